@@ -1,5 +1,6 @@
-# Publishes the labs' site (docs/site.md). Copy this to .github/workflows/ of the PRIVATE repository
-# that holds the kit, and choose Settings, Pages, Source: GitHub Actions. Only the site is published.
+# Publishes the site and, inside it, the zip of the students' copy (docs/site.md), and nothing else.
+# Copy this to .github/workflows/ of the PRIVATE repository that holds the kit, and choose Settings,
+# Pages, Source: GitHub Actions.
 #
 # Pages for a private repository needs a paid or an education plan. Without one, do not make the kit
 # public: run `flotilla site` into a clone of another, public repository, and push that.
@@ -14,6 +15,7 @@ permissions:
 concurrency: pages
 env:
   # For a course, write `--course raft26`, and commit its student-kit.zip after each release.
+  # Add `--open-on labs` to open on the labs instead of the cluster.
   OPTIONS: --labs 1-7
 jobs:
   publish:

@@ -17,6 +17,7 @@ export const part: Part = {
     .option('--labs <labs>', 'such as 1-3 (default: 1-7; in a course, the released labs)')
     .option('--course <folder>', 'use this course\'s last release (default: the course you are in)')
     .option('--copy <folder>', 'use the last release that handout made in this folder')
+    .option('--open-on <page>', 'the first page: play (the cluster, by default) or labs')
     .action(lazily(
       () => require('./site-command') as typeof import('./site-command'), 'siteCommand')),
   nondeterministic: {

@@ -12,13 +12,15 @@ import {choiceBehind} from '../handout/carried-choice';
 import {choose} from '../handout/choice';
 import type {Choice} from '../handout/choice';
 import type {CopyFiles} from '../handout/copy-files';
+import {zipOf} from '../handout/copy-zip';
 import {nextRelease} from '../handout/next-release';
-import {proveContents} from '../handout/proof';
+import {NotProved, proveContents} from '../handout/proof';
 import {listReleases, pathInCopy, readCopyRecord} from '../handout/releases';
 import {buildDigest} from '../parts/build';
 import {WrongUse} from '../system/wrong-use';
 
 const TITLE = 'Flotilla';
+const FOLDER_IN_ZIP = 'flotilla-kit';
 /** These entries of a zip are folders, or lead out of the copy. */
 const NO_FILE = /\/$|\.\.[\\/]/;
 
@@ -26,6 +28,7 @@ export interface SiteOptions {
   readonly labs?: string;
   readonly course?: string;
   readonly copy?: string;
+  readonly openOn?: string;
 }
 
 export interface SiteCopy {
@@ -33,6 +36,7 @@ export interface SiteCopy {
   readonly files: CopyFiles;
   readonly choice: Choice;
   readonly isReleased: boolean;
+  readonly releasedZip?: Buffer;
 }
 
 /** @throws WrongUse, NotProved */
@@ -41,6 +45,11 @@ export function findSiteCopy(options: SiteOptions): SiteCopy {
   const released = copy.isReleased ? copy.files : new Map<string, Buffer>();
   proveContents(copy.files, {choice: copy.choice, released, tell: () => undefined});
   return copy;
+}
+
+/** Returns the zip that visitors download. */
+export function zipSiteCopy(copy: SiteCopy): Buffer {
+  return copy.releasedZip ?? zipOf(copy.files, FOLDER_IN_ZIP);
 }
 
 function chooseCopy(options: SiteOptions): SiteCopy {
@@ -68,7 +77,22 @@ function readRelease(folder: string, command: string): SiteCopy {
   if (readCopyRecord(String(files.get('package.json'))).build !== buildDigest()) {
     throw new WrongUse(`the kit has changed since the last release: run flotilla ${command} first`);
   }
-  return {title: TITLE, files, choice: choiceBehind({files, labs: release.labs}), isReleased: true};
+  const releasedZip = fs.readFileSync(zip);
+  // The zip is published as it is, so none of its files may escape the check.
+  if (countFiles(releasedZip) !== files.size) {
+    throw new NotProved(`"${zip}" has files outside the copy: run flotilla ${command} again`);
+  }
+  const choice = choiceBehind({files, labs: release.labs});
+  return {title: TITLE, files, choice, isReleased: true, releasedZip};
+}
+
+function countFiles(zip: Buffer): number {
+  let count = 0;
+  unzipSync(zip, {filter: ({name}) => {
+    if (!name.endsWith('/')) count++;
+    return false;
+  }});
+  return count;
 }
 
 /** A zip that is missing or damaged has no files. */

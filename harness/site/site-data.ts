@@ -11,6 +11,10 @@ import type {Picture} from './engine/messages';
 
 export type Texts = Readonly<Record<string, string>>;
 
+/** A visitor of index.html gets one of these pages. */
+export const OPENING_PAGES = ['play', 'labs'] as const;
+export type OpeningPage = (typeof OPENING_PAGES)[number];
+
 export interface SiteUnit extends Unit {
   /** The part of the page's address after the #: 'lab-7a'. */
   readonly address: string;

@@ -1,5 +1,5 @@
 /**
- * Makes all files of a site from a students' copy.
+ * Makes the pages and scripts of a site from a students' copy.
  *
  * Promises: the scripts hold only files of the copy, of this folder and of packages.
  * Read next: site-data.ts; site-pages.ts.
@@ -18,15 +18,16 @@ import {allRecordings, recordingPage} from '../play/recordings';
 import {removeFolder} from '../system/remove-folder.js';
 import {bundleWorker} from './engine/bundle-worker';
 import type {WorkerScripts} from './engine/messages';
+import {kitPage} from './kit-page';
 import {renderPages} from './lab-pages';
 import {licenceText} from './licences';
 import {PAGE_FOLDER} from './page-frame';
 import type {SiteCopy} from './site-copy';
 import {PIECES_GLOBAL} from './site-data';
-import type {Pieces, StartData} from './site-data';
+import type {OpeningPage, Pieces, StartData} from './site-data';
 import {digestText} from './site-folder';
 import type {SiteFiles} from './site-folder';
-import {frontPage, labsPage} from './site-pages';
+import {frontPage, indexPage, labsPage} from './site-pages';
 import {describeCopy, selectTexts} from './start-data';
 import {collectTypeFiles} from './type-files';
 
@@ -36,18 +37,21 @@ const READABLE =
 const BANNER = '/* For the licences, see ../licences.txt */\n';
 
 /** @throws WrongUse, NotProved */
-export async function buildSite(copy: SiteCopy): Promise<{files: SiteFiles; start: StartData}> {
+export async function buildSite(
+  copy: SiteCopy, openOn: OpeningPage = 'play',
+): Promise<{files: SiteFiles; start: StartData}> {
   const description = await describeCopy(copy);
   const pages = renderPages(copy.files, description.units);
   const start = {...description, firstPage: pages[description.units[0]!.page]!};
-  const [worker, page, front, typeWorker] = await Promise.all([
+  const [worker, page, front, forward, typeWorker] = await Promise.all([
     bundleCopy(copy.files),
     bundlePageScript('main.ts'),
     bundlePageScript('front/main.ts'),
+    bundlePageScript('forward.ts'),
     bundlePageScript('type-worker.ts'),
   ]);
   const types = collectTypeFiles(copy.files);
-  const inputs = [worker, page, front, typeWorker, types].flatMap(bundle => bundle.inputs);
+  const inputs = [worker, page, front, forward, typeWorker, types].flatMap(bundle => bundle.inputs);
   refuseInstructorsCode(inputs);
   const pieces: Pieces = {
     start,
@@ -60,15 +64,17 @@ export async function buildSite(copy: SiteCopy): Promise<{files: SiteFiles; star
   const files = new Map([
     ['scripts/page.js', BANNER + page.script],
     ['scripts/front.js', BANNER + front.script],
+    ['scripts/forward.js', forward.script],
   ]);
   for (const [name, piece] of Object.entries(pieces)) {
     files.set(`scripts/${name}.js`,
       `${BANNER}(self.${PIECES_GLOBAL} ??= {}).${name} = ${JSON.stringify(piece)};\n`);
   }
   const site = {title: copy.title, version: digestText([...files.values()].join())};
-  files.set('index.html', frontPage(site));
+  files.set('index.html', indexPage(site, openOn));
   files.set('play.html', frontPage(site));
   files.set('labs.html', labsPage(site));
+  files.set('kit.html', kitPage(site));
   for (const lecture of pieces.recordings) {
     files.set(`watch/${lecture.name}.html`, recordingPage(lecture));
   }

@@ -33,12 +33,12 @@ export function checkSiteFolder(folder: string): void {
 }
 
 /** @throws WrongUse */
-export function writeSite(folder: string, files: SiteFiles): void {
+export function writeSite(folder: string, files: ReadonlyMap<string, string | Buffer>): void {
   const before = readRecord(folder);
   const now: DigestsByFile = {};
   const owned = {...before};
-  for (const [name, text] of files) {
-    now[name] = [digestText(text)];
+  for (const [name, content] of files) {
+    now[name] = [digestBytes(Buffer.from(content))];
     owned[name] = [...before[name] ?? [], ...now[name]];
   }
   const isOwn = (name: string): boolean => hasDigest(path.join(folder, name), owned[name]!);
@@ -48,7 +48,7 @@ export function writeSite(folder: string, files: SiteFiles): void {
     throw new WrongUse(`"${file}" has your changes, so nothing was written: move it away`);
   }
   writeWhole(path.join(folder, RECORD_FILE), JSON.stringify(owned));
-  for (const [name, text] of files) writeWhole(path.join(folder, name), text);
+  for (const [name, content] of files) writeWhole(path.join(folder, name), content);
   for (const name of Object.keys(before)) {
     if (!files.has(name) && isOwn(name)) removeFolder(path.join(folder, name));
   }
@@ -69,18 +69,23 @@ function readRecord(folder: string): DigestsByFile {
 
 function hasDigest(file: string, digests: readonly string[]): boolean {
   if (!fs.existsSync(file) || isFolder(file)) return false;
-  return digests.includes(digestText(fs.readFileSync(file, 'utf8')));
+  return digests.includes(digestBytes(fs.readFileSync(file)));
 }
 
-/** Line ends make no difference, because git may change them. */
 export function digestText(text: string): string {
-  const hash = crypto.createHash('sha256').update(text.replaceAll('\r\n', '\n'));
+  return digestBytes(Buffer.from(text));
+}
+
+/** Line ends make no difference, because git may change them. Latin-1 keeps all other bytes. */
+function digestBytes(bytes: Buffer): string {
+  const text = bytes.toString('latin1').replaceAll('\r\n', '\n');
+  const hash = crypto.createHash('sha256').update(text, 'latin1');
   return hash.digest('hex').slice(0, 16);
 }
 
-function writeWhole(file: string, text: string): void {
+function writeWhole(file: string, content: string | Buffer): void {
   fs.mkdirSync(path.dirname(file), {recursive: true});
-  fs.writeFileSync(`${file}.part`, text);
+  fs.writeFileSync(`${file}.part`, content);
   rename(`${file}.part`, file);
 }
 

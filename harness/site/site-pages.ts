@@ -3,12 +3,27 @@
  *
  * Read next: page-frame.ts; page/front/main.ts; page/main.ts.
  */
-import {constant, html} from '../report/markup';
+import {constant, html, NOTHING} from '../report/markup';
+import type {Markup} from '../report/markup';
 import {framePage, readPageFile} from './page-frame';
 import type {SiteIdentity} from './page-frame';
+import type {OpeningPage} from './site-data';
 
-export function frontPage(site: SiteIdentity): string {
+export function indexPage(site: SiteIdentity, openOn: OpeningPage): string {
+  // This script is not deferred, so that the wrong page never shows.
+  const head =
+    html`<script src="scripts/forward.js?${site.version}" data-open-on="${openOn}"></script>`;
+  if (openOn === 'play') return frontPage(site, head);
   return framePage(site, {
+    head,
+    style: 'main { padding: 24px; }',
+    body: html`<main><h1><a href="labs.html">Go to the labs</a></h1></main>`,
+  });
+}
+
+export function frontPage(site: SiteIdentity, head: Markup = NOTHING): string {
+  return framePage(site, {
+    head,
     section: 'play',
     style: readPageFile('front/style.css'),
     scripts: ['front'],

@@ -4,13 +4,16 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {parse} from 'yaml';
+import {choose} from '../../../harness/handout/choice';
 import {zipOf} from '../../../harness/handout/copy-zip';
 import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {renderPages} from '../../../harness/site/lab-pages';
+import {describeSolutions} from '../../../harness/site/site-command';
 import {findSiteCopy} from '../../../harness/site/site-copy';
 import {refuseInstructorsCode} from '../../../harness/site/site-files';
 import {checkSiteFolder, writeSite} from '../../../harness/site/site-folder';
+import {runFlotilla} from '../../../harness/system/run-command';
 import {WrongUse} from '../../../harness/system/wrong-use';
 
 const copyOf = (texts: Record<string, string>) =>
@@ -19,7 +22,8 @@ const copyOf = (texts: Record<string, string>) =>
 describe('the site command', () => {
   let top: string;
   const at = (name: string) => path.join(top, name);
-  const write = (texts: Record<string, string>) => writeSite(top, new Map(Object.entries(texts)));
+  const write = (files: Record<string, string | Buffer>) =>
+    writeSite(top, new Map(Object.entries(files)));
   beforeEach(() => { top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla site ')); });
   afterEach(() => fs.rmSync(top, {recursive: true}));
 
@@ -48,6 +52,14 @@ describe('the site command', () => {
     expect(fs.existsSync(at('new.txt'))).to.equal(false);
   });
 
+  it('updates a binary file, unless one of its bytes has changed', () => {
+    write({'kit.zip': Buffer.of(0xfd)});
+    write({'kit.zip': Buffer.of(0xfe)});
+    expect(fs.readFileSync(at('kit.zip'))).to.deep.equal(Buffer.of(0xfe));
+    fs.writeFileSync(at('kit.zip'), Buffer.of(0xff));
+    expect(() => write({'kit.zip': Buffer.of(0)})).to.throw(WrongUse, 'kit.zip');
+  });
+
   it('needs a release of this very kit', () => {
     const copy = at('copy');
     expect(() => findSiteCopy({copy})).to.throw(WrongUse, 'no released copy');
@@ -59,6 +71,19 @@ describe('the site command', () => {
 });
 
 describe('a site', () => {
+  it('opens on the cluster or on the labs, and on nothing else', async () => {
+    const {code, output} = await runFlotilla(root, ['site', 'no/site', '--open-on', 'lab']);
+    expect(output).to.equal('flotilla: --open-on takes play or labs, not "lab"\n');
+    expect(code).to.equal(2);
+  });
+
+  it('is said to have the solutions that its zip has', () => {
+    expect(describeSolutions(choose('1-5')).join()).to.include('passed the check');
+    expect(describeSolutions({...choose('1-5'), hasHunts: true}).join()).to.include('(hunts)');
+    expect(describeSolutions(choose('1-5', ['1']))).to.deep.equal(
+      ['It has the solutions of the unlocked labs: 1.']);
+  });
+
   it('bundles no file of the instructor\'s', () => {
     for (const file of ['reference/log.ts', 'harness/grade/policy.ts']) {
       expect(() => refuseInstructorsCode([path.join(root, file)])).to.throw(file);

@@ -7,6 +7,8 @@ import path from 'node:path';
 import type {BrowserContext, Page} from 'playwright-core';
 
 const WITHHELD = /^\/light.*(compiler|engine|types)|^\/zips.*(compiler|types)/;
+const TYPES_BY_EXTENSION: Readonly<Record<string, string>> =
+  {'.js': 'text/javascript', '.zip': 'application/zip'};
 
 /** Any first folder serves the site. Under `light…/` and `zips/` it lacks costly scripts. */
 export class SiteHost {
@@ -15,10 +17,10 @@ export class SiteHost {
   private readonly server = http.createServer(({url = ''}, response) => {
     const file = path.join(this.folder, /^\/[^/]*\/([^?]*)/.exec(url)?.[1] || 'index.html');
     const isThere = fs.existsSync(file) && !WITHHELD.test(url);
-    const text = isThere ? this.rewrite(fs.readFileSync(file, 'utf8')) : '';
-    this.requests.push({url, bytes: Buffer.byteLength(text)});
-    const type = file.endsWith('.js') ? 'text/javascript' : 'text/html';
-    response.writeHead(isThere ? 200 : 404, {'content-type': type}).end(text);
+    const content = isThere ? this.read(file) : '';
+    this.requests.push({url, bytes: Buffer.byteLength(content)});
+    const type = TYPES_BY_EXTENSION[path.extname(file)] ?? 'text/html';
+    response.writeHead(isThere ? 200 : 404, {'content-type': type}).end(content);
   });
 
   constructor(private readonly folder: string) {}
@@ -34,6 +36,11 @@ export class SiteHost {
 
   close(): void {
     this.server.close().closeAllConnections();
+  }
+
+  private read(file: string): string | Buffer {
+    const bytes = fs.readFileSync(file);
+    return file.endsWith('.zip') ? bytes : this.rewrite(String(bytes));
   }
 }
 

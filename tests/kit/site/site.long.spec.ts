@@ -9,6 +9,7 @@ import type {Browser, BrowserContext} from 'playwright-core';
 import {unpackInto} from '../../../harness/cli/unpack';
 import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
+import {findSiteCopy} from '../../../harness/site/site-copy';
 import {packHandIn} from '../../../harness/submission/hand-in-zip';
 import {runFlotilla} from '../../../harness/system/run-command';
 import {itAtFullSize} from '../full-size';
@@ -64,7 +65,7 @@ describe('a course\'s site', () => {
     await flotilla('course', 'new', at('course'), '--name', 'Raft <b>$&', '--zone', 'UTC',
       '--due', '1=2040-10-16 23:59');
     await flotilla('course', 'release', '1-5', '--no-proof', '--course', at('course'));
-    await flotilla('site', at('the site'), '--course', at('course'));
+    await flotilla('site', at('the site'), '--course', at('course'), '--open-on', 'labs');
     shared.host = await new SiteHost(at('the site')).start();
     shared.browser = await launch({servedBy: '127.0.0.1'});
   });
@@ -110,6 +111,20 @@ function testFiles(shared: Shared) {
     }
   });
 
+  it('has the released zip, byte for byte', () => {
+    const released = fs.readFileSync(at('course/student-kit.zip'));
+    expect(fs.readFileSync(at('the site/flotilla-kit.zip')).equals(released)).to.equal(true);
+  });
+
+  it('is not made from a zip with a file that the check would miss', () => {
+    const entries = unzipSync(fs.readFileSync(at('course/student-kit.zip')));
+    const solution = strToU8(readKitFile('reference/log.ts'));
+    for (const name of ['../log.ts', 'solved/skeleton/log.ts']) {
+      fs.writeFileSync(at('padded.zip'), zipSync({[name]: solution, ...entries}, {level: 0}));
+      expect(() => findSiteCopy({copy: at('padded')}), name).to.throw('files outside the copy');
+    }
+  });
+
   it('is not made from a copy that has a solution', async () => {
     const entries = unzipSync(fs.readFileSync(at('course/student-kit.zip')));
     entries['student-kit/tests/1-log/notes.ts'] = strToU8(readKitFile('reference/log.ts'));
@@ -135,10 +150,10 @@ function testOpening(shared: Shared) {
     await phone.close();
   });
 
-  it('the released labs, their pages and the lectures', async () => {
+  it('the released labs and their pages', async () => {
     const student = await visitLight('light/#lab-5');
     const {page} = student;
-    expect(await page.innerText('h1')).to.equal('Raft <b>$&');
+    expect(await page.innerText('.site-title')).to.equal('Raft <b>$&');
     expect(await page.locator('#labs a').count()).to.equal(6);
     await student.press('npx flotilla play split-vote');
     await student.sees('#picture-title', 'recorded');
@@ -147,12 +162,12 @@ function testOpening(shared: Shared) {
     await student.sees('#page', 'Back to Lab 5');
     await student.press('npx flotilla replay');
     await student.sees('dialog', 'from your feedback');
-    await student.press('Close');
-    await student.press('Lectures');
-    await student.sees('dialog', /Lab 1: Three logs.*Lab 5: Figure 7/);
-    const [lecture] =
-      await Promise.all([page.waitForEvent('popup'), page.click('[href$="/figure-8.html"]')]);
-    expect(await lecture.innerText('h1')).to.include('Figure 8');
+  });
+
+  it('the cluster for a shared link, although its first page is the labs', async () => {
+    await shared.context.route('**/scripts/front.js*', route => route.abort());
+    const {page} = await visitLight('light/#state-1');
+    expect(page.url()).to.equal(`${shared.host.address}/light/play.html#state-1`);
   });
 }
 
@@ -434,13 +449,13 @@ function testFirefox(shared: Shared) {
         content.dispatchEvent(Object.assign(new Event('paste'),
           {clipboardData: {getData: () => ${JSON.stringify(text)}}}));
       }`);
-      await page.goto(`${shared.host.address}/whole/`);
+      await page.goto(`${shared.host.address}/whole/labs.html`);
       await type(reachingOut(shared.host));
       await sees('report', 'null,false,false');
       await type(withLine(`${FIX} server.votedFro;`));
       await sees('verdict', '3 passed, 1 type error');
       expect(shared.reached()).to.deep.equal([]);
-      await page.goto(`${shared.host.address}/whole/index.html`);
+      await page.goto(`${shared.host.address}/whole/labs.html?again`);
       await sees('editor', 'votedFro');
     } finally {
       await firefox.close();

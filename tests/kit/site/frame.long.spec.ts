@@ -1,0 +1,98 @@
+/** The default site in a browser: its header, the labs' former addresses, and the kit's zip. */
+import {expect} from 'chai';
+import {unzipSync} from 'fflate';
+import fs from 'node:fs';
+import path from 'node:path';
+import {pathToFileURL} from 'node:url';
+import type {Browser, Page} from 'playwright-core';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {KIT_ZIP} from '../../../harness/site/kit-page';
+import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
+import {builtSite} from './built-site';
+import {SiteHost} from './site-visit';
+
+const PHONE = {viewport: {width: 360, height: 740}, reducedMotion: 'reduce'} as const;
+const HEADINGS_BY_ADDRESS = {
+  'index.html#lab-5': 'Lab 5',
+  '#warm-up': 'Warm-up',
+  '?from=mail#5': 'Lab 5',
+  '#log': 'Lab 1',
+  '#HANDOUT.md:the-labs': 'The labs',
+};
+
+let folder: string;
+let host: SiteHost;
+let page: Page;
+
+const visit = (address: string) => page.goto(`${host.address}/light/${address}`);
+const seeHeading = (name: string) =>
+  page.locator('#page').getByRole('heading', {name}).first().waitFor();
+
+describe('the site\'s frame', () => {
+  let browser: Browser;
+  before(async function start() {
+    if (!isThere) skipWithoutBrowser(this);
+    folder = await builtSite();
+    host = await new SiteHost(folder).start();
+    browser = await launch({servedBy: '127.0.0.1'});
+    page = await (await browser.newContext(PHONE)).newPage();
+  });
+  after(async () => {
+    await browser?.close();
+    host?.close();
+  });
+
+  describe('forwards', testForwarding);
+  describe('offers the kit', testKit);
+});
+
+function testForwarding(): void {
+  for (const [address, heading] of Object.entries(HEADINGS_BY_ADDRESS)) {
+    it(`${address} to the labs, and Back still leaves the site`, async () => {
+      await page.goto('about:blank');
+      await visit(address);
+      expect(page.url()).to.include(`/light/labs.html${address.replace('index.html', '')}`);
+      await seeHeading(heading);
+      await page.goBack();
+      expect(page.url()).to.equal('about:blank');
+    });
+  }
+
+  it('a hash that is typed later, but not the cluster\'s own', async () => {
+    await visit('index.html#state-1');
+    await visit('index.html#break-1');
+    expect(page.url()).to.include('index.html');
+    await page.evaluate('location.hash = "election"');
+    await seeHeading('Lab 5');
+    await page.goBack();
+    expect(page.url()).to.include('index.html');
+  });
+}
+
+function testKit(): void {
+  const getKit = async (): Promise<Buffer> => {
+    const [download] =
+      await Promise.all([page.waitForEvent('download'), page.click('text="Get the kit"')]);
+    expect(download.suggestedFilename()).to.equal(KIT_ZIP);
+    return fs.readFileSync(await download.path());
+  };
+
+  it('with one click, and says how to start', async () => {
+    await visit('');
+    const entries = unzipSync(await getKit());
+    const log = Buffer.from(entries['flotilla-kit/skeleton/log.ts']!);
+    const secrets = Object.keys(entries)
+      .filter(name => /\/(reference|hidden|packed|finished)\//.test(name));
+    expect(String(log)).to.equal(readKitFile('skeleton/log.ts'));
+    expect(secrets).to.deep.equal([]);
+    expect(await page.innerText('main')).to.include('npm ci');
+    expect(await page.evaluate('document.documentElement.scrollWidth')).to.equal(360);
+    expect(await violationsOf(page)).to.deep.equal([]);
+  });
+
+  it('from the disk too', async () => {
+    await page.goto(pathToFileURL(path.join(folder, 'play.html')).href);
+    const zip = await getKit();
+    expect(zip.equals(fs.readFileSync(path.join(folder, KIT_ZIP)))).to.equal(true);
+  });
+}
