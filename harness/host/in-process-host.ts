@@ -36,6 +36,7 @@ export class InProcessHost implements WatchedHost {
    * @param options.read how messages and arguments are read, if they are no JSON text here.
    * @param options.reach notes what runs of students' files.
    * @param options.skipsStacks for runs whose failures nobody reads; see box-runner.ts.
+   * @param options.isSynchronous for programs of the kit that make no promise, and need no drain.
    */
   constructor(private readonly options: {
     readonly watchdog?: Guard | undefined;
@@ -43,6 +44,7 @@ export class InProcessHost implements WatchedHost {
     readonly read?: (text: WireText) => Json;
     readonly reach?: Reach;
     readonly skipsStacks?: boolean;
+    readonly isSynchronous?: boolean;
     readonly beforeInput?: (item: BoxInput) => void;
   } = {}) {
     this.loader = new ModuleLoader(options.reach);
@@ -56,6 +58,7 @@ export class InProcessHost implements WatchedHost {
   }
 
   step(batch: readonly BoxInput[]): BatchEffects | Promise<BatchEffects> {
+    if (this.options.isSynchronous === true) return batch.map(item => this.runUndrained(item));
     if (this.options.drain === 'hop') return this.stepByHops(batch);
     this.drains ??= canDrain();
     if (!this.drains) return this.stepByHops(batch);
@@ -90,6 +93,16 @@ export class InProcessHost implements WatchedHost {
     const runner = this.runnerOf(item);
     do this.drainNow(runner, item);
     while (runner.ringsAgain(item.input));
+    return runner.finish();
+  }
+
+  private runUndrained(item: BoxInput): readonly Effect[] {
+    this.options.beforeInput?.(item);
+    const runner = this.runnerOf(item);
+    do {
+      runner.begin(item.input, item.leftOut);
+      while (runner.isUnsettled) runner.settle();
+    } while (runner.ringsAgain(item.input));
     return runner.finish();
   }
 

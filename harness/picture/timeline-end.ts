@@ -14,10 +14,15 @@ const SPANS_KEPT = 3_000;
 
 /** Keeps at most so many events, the last of which is `lastEvent`. */
 export function timelineEnd(timeline: Timeline, count: number, lastEvent = Infinity): Timeline {
-  const {events, flights, operations, spans} = timeline;
+  const {events} = timeline;
   if (events.length <= count) return timeline;
   const end = Math.min(events.length, Math.max(count, lastEvent + 1));
-  const firstEvent = end - count;
+  return timelineBetween(timeline, end - count, end);
+}
+
+/** Keeps the events from `firstEvent` up to `end`, which is left out. */
+export function timelineBetween(timeline: Timeline, firstEvent: number, end: number): Timeline {
+  const {events, flights, operations, spans} = timeline;
   const kept = <Item extends {readonly event: number}>(items: readonly Item[]): readonly Item[] =>
     items.slice(Math.max(0, lastReached(items, ({event}) => event <= firstEvent)),
       lastReached(items, ({event}) => event < end) + 1);

@@ -54,6 +54,7 @@ export class TimelineRecorder {
   private readonly events: RunEvent[] = [];
   private readonly firstSequences: number[] = [];
   private readonly touched = new Set<BoxRecorder>();
+  private readonly boxesApart: DatedCircumstance[] = [];
   private readonly taken = {steps: 0, circumstances: 0};
   /** The latest event's act until a box takes it up, its input, and its changes in words. */
   private open: {act?: Act; input?: Input; results: string[]; applied: number[]} =
@@ -91,7 +92,7 @@ export class TimelineRecorder {
       if (Object.keys(row).length > 1 && (!hasLogs || box.row !== undefined)) box.row = row;
     }
     this.settle();
-    const isShown = boxesAtEnd(this.trace);
+    const isShown = boxesAtEnd({steps, circumstances: this.boxesApart});
     const boxes = [...this.boxesByName.values()].filter(box => isShown(box.name))
       .filter((box, _, all) => box.name !== OBJECT || all.length === 1)
       .map(({name, isClient, states, timers}) => ({name, isClient, states, timers}));
@@ -312,7 +313,9 @@ export class TimelineRecorder {
   private notice(change: DatedCircumstance): void {
     const now = {event: this.now.event, atMs: change.atMs};
     switch (change.kind) {
-      case 'apart': return;
+      case 'apart':
+        this.boxesApart.push(change);
+        return;
       case 'played': return this.box(change.box).play();
       case 'link': return this.spans.link(change.from, change.to, change.isCut);
       case 'clock': return this.box(change.box).setRate(change.rate, now);

@@ -16,7 +16,7 @@ import {StoryPlayer} from '../stories/play-story';
 import type {DamageRecord} from '../stories/play-story';
 import type {AnyAct, Story} from '../stories/story';
 import type {Trace} from '../world/trace';
-import {momentOf} from './moment';
+import {briefMoment, momentOf} from './moment';
 import type {Moment} from './moment';
 import type {RunBefore} from './run-before';
 
@@ -30,6 +30,7 @@ export interface Played {
   /** Unlike `broken`, it stays when the run ends. */
   readonly firstFailure?: FailureReport | undefined;
   readonly damage?: DamageRecord | undefined;
+  readonly sentBytes?: number | undefined;
 }
 
 export interface BrokenRule {
@@ -43,6 +44,8 @@ export interface BrokenRule {
 export interface LiveOptions {
   readonly subject: Subject;
   readonly host: Host;
+  /** Asks for brief moments; see moment.ts. */
+  readonly isBrief?: boolean;
 }
 
 /** A run that somebody goes on with, from an instant on. */
@@ -59,9 +62,14 @@ export class LiveRun {
   private told: ((played: Played) => void) | undefined;
   private last: Played | undefined;
   private readonly acts: AnyAct[] = [];
-  private broken: {readonly result: ScenarioResult; readonly acts: number} | undefined;
+  private plays = 0;
+  private broken: {readonly result: ScenarioResult; readonly plays: number} | undefined;
+  private isAbandoned = false;
 
-  private constructor(story: Story<AnyAct>, private readonly before: TakenOver | undefined) {
+  private constructor(
+    story: Story<AnyAct>, private readonly options: LiveOptions,
+    private readonly before: TakenOver | undefined,
+  ) {
     const definition = before?.definition ?? scenarioOf({...story, acts: []}, 'played');
     this.definition = {
       ...definition,
@@ -77,8 +85,8 @@ export class LiveRun {
   static async begin(
     story: Story<AnyAct>, options: LiveOptions, before?: TakenOver,
   ): Promise<LiveRun> {
-    const run = new LiveRun(story, before);
-    await run.until(() => { void run.run(options); });
+    const run = new LiveRun(story, options, before);
+    await run.until(() => { void run.run(); });
     return run;
   }
 
@@ -87,18 +95,30 @@ export class LiveRun {
     return this.last;
   }
 
+  /** Runs that follow each other are one act here. */
+  get playedActs(): readonly AnyAct[] {
+    return this.acts;
+  }
+
   whyImpossible(act: AnyAct): string | undefined {
     return this.now.ended === undefined ? this.player?.whyImpossible(act) : undefined;
   }
 
   async play(act: AnyAct): Promise<Played> {
     if (this.now.ended !== undefined) throw new Error('nothing follows what has ended');
-    this.acts.push(act);
+    const last = this.acts.at(-1);
+    if (last?.kind === 'run' && act.kind === 'run') {
+      this.acts[this.acts.length - 1] = {kind: 'run', ms: last.ms + act.ms};
+    } else {
+      this.acts.push(act);
+    }
+    this.plays++;
     return this.until(() => this.next?.(act));
   }
 
   /** Nobody wants to see more of it. */
   end(): void {
+    this.isAbandoned = true;
     this.next?.(undefined);
   }
 
@@ -130,18 +150,18 @@ export class LiveRun {
     }
   }
 
-  private async run(options: LiveOptions): Promise<void> {
-    const {subject, host} = options;
+  private async run(): Promise<void> {
+    const {subject, host} = this.options;
     const {outcome, trace} = await runSeed(this.definition, {
       seed: 1, ...this.before?.told(), subject, host, wholeTrace: true,
       isUnjudged: this.broken !== undefined,
     });
-    if (outcome.verdict === 'passed') return;
+    if (outcome.verdict === 'passed' || this.isAbandoned) return;
     const result = resultOfRun(this.definition, outcome);
     const isOver = this.broken !== undefined || this.before !== undefined;
     if (isOver || outcome.verdict !== 'failed') return this.tell({ended: result, trace});
-    this.broken = {result, acts: this.acts.length};
-    return this.run(options);
+    this.broken = {result, plays: this.plays};
+    return this.run();
   }
 
   private until(begin: () => void): Promise<Played> {
@@ -152,14 +172,16 @@ export class LiveRun {
   }
 
   private tell(news: Omit<Played, 'moment'>): void {
-    const {scene, player, broken} = this;
+    const {scene, player, broken, options} = this;
     this.last = {
-      ...news, moment: momentOf(scene, player, news.trace),
+      ...news,
+      moment: options.isBrief === true ? briefMoment(scene) : momentOf(scene, player, news.trace),
+      sentBytes: scene?.world.counts.bytes,
       firstFailure: (broken?.result ?? news.ended)?.shown.failure,
       damage: this.damage,
       ...broken === undefined || news.ended !== undefined ? {} : {
         broken: {
-          result: broken.result, isNew: broken.acts === this.acts.length,
+          result: broken.result, isNew: broken.plays === this.plays,
           harm: scene?.ownActs?.harm?.told ?? [],
         },
       },

@@ -52,6 +52,14 @@ const NOTHING: Moment = {atMs: 0, hasSteadyLinks: false, servers: [], mail: [], 
 /** A cluster that runs by itself has a new moment several times a second. */
 const wordsByMessage = new WeakMap<SentMessage, Pick<SeenMessage, 'name' | 'text' | 'isRoutine'>>();
 
+/** Has only the time and the servers' rows, so its cost does not grow with the run. */
+export function briefMoment(scene: AnyScene | undefined): Moment {
+  if (scene === undefined) return NOTHING;
+  const {world} = scene;
+  const servers = scene.rows().map(row => seenServer(row, {world, detailsOf: () => ({})}));
+  return {...NOTHING, atMs: world.nowMs, servers};
+}
+
 export function momentOf(
   scene: AnyScene | undefined, player: StoryPlayer | undefined, trace: Trace,
 ): Moment {
@@ -85,7 +93,9 @@ function inOrder(mail: readonly SeenMessage[]): readonly SeenMessage[] {
   });
 }
 
-function seenServer(row: ServerRow, {detailsOf, world}: AnyScene): SeenServer {
+function seenServer(
+  row: ServerRow, {detailsOf, world}: Pick<AnyScene, 'detailsOf' | 'world'>,
+): SeenServer {
   const {id} = row;
   const isUp = world.isUp(id);
   return {log: [], ...detailsOf(id), row, isUp, timerMs: isUp ? world.timerOf(id) : null};

@@ -50,11 +50,15 @@ export function flightOfStep(step: Step, underWay: Map<string, Flight[]>): Fligh
   return flight;
 }
 
+/** A story that loses a message knows when it was sent. */
+type FateStep = Step & {readonly kind: 'fate'; readonly sentAtMs?: number};
+
 /** A fate drawn while sending is the newest message's, one met on arrival the oldest's. */
-function meet(step: Step & {kind: 'fate'}, underWay: Map<string, Flight[]>): Flight | null {
+function meet(step: FateStep, underWay: Map<string, Flight[]>): Flight | null {
   const waiting = underWay.get(keyOf(step.from, step.to, step.message)) ?? [];
   const newest = waiting.at(-1);
-  const flight = newest?.sent.atMs === step.atMs ? newest : waiting[0];
+  const named = waiting.find(({sent}) => sent.atMs === step.sentAtMs);
+  const flight = named ?? (newest?.sent.atMs === step.atMs ? newest : waiting[0]);
   if (flight === undefined) return null;
   flight.fates.push(step.fate);
   if (step.fate === 'duplicated') flight.copies += 1;

@@ -53,6 +53,8 @@ export interface Pieces {
   readonly recordings: readonly Recording[];
   readonly compiler: string;
   readonly engine: string;
+  /** The worker of the front page's model. */
+  readonly live: string;
   readonly types: {readonly script: string; readonly files: Texts};
 }
 

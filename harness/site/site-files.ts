@@ -16,8 +16,9 @@ import {root} from '../host/register.js';
 import {liesIn, toKitPath} from '../parts/kit-files';
 import {allRecordings, recordingPage} from '../play/recordings';
 import {removeFolder} from '../system/remove-folder.js';
-import {bundleWorker} from './engine/bundle-worker';
+import {bundlePlan, bundleWorker} from './engine/bundle-worker';
 import type {WorkerScripts} from './engine/messages';
+import {MODEL_WORKER} from './engine/worker-plans';
 import {kitPage} from './kit-page';
 import {renderPages} from './lab-pages';
 import {licenceText} from './licences';
@@ -59,6 +60,7 @@ export async function buildSite(
     recordings: allRecordings(),
     compiler: worker.compiler,
     engine: worker.engine,
+    live: worker.live,
     types: {script: typeWorker.script, files: types.files},
   };
   const files = new Map([
@@ -89,11 +91,13 @@ export function refuseInstructorsCode(bundled: readonly string[]): void {
   if (leaked !== undefined) throw new NotProved(`its scripts would contain ${leaked}`);
 }
 
-async function bundleCopy(files: CopyFiles): Promise<WorkerScripts> {
+async function bundleCopy(files: CopyFiles): Promise<WorkerScripts & Pick<Pieces, 'live'>> {
   const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-site-')));
   try {
     writeFiles(files, folder);
-    return await bundleWorker(folder);
+    const labs = await bundleWorker(folder);
+    const model = await bundlePlan(folder, MODEL_WORKER);
+    return {...labs, live: model.script, inputs: [...labs.inputs, ...model.inputs]};
   } finally {
     removeFolder(folder);
   }

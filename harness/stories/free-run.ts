@@ -10,7 +10,8 @@ import type {World} from '../world/world';
 import type {HandClocks} from './hand-clocks';
 
 /** A person can follow a message that takes this long, and a round trip fits into any timeout. */
-const TRAVEL_MS = 20;
+export const TRAVEL_MS = 20;
+export const RUNNING = 'the cluster runs';
 
 export interface RunParts {
   readonly world: World;
@@ -33,7 +34,7 @@ export class FreeRun {
   async runFor(durationMs: number): Promise<void> {
     const {world, sent} = this.parts;
     for (let n = 0; n < durationMs; n++) {
-      await world.run(world.nowMs + 1);
+      if (!world.skipTo(world.nowMs + 1)) await world.run(world.nowMs + 1);
       if (!this.isOn) this.start();
       while ((sent[this.delivered]?.atMs ?? Infinity) <= world.nowMs - TRAVEL_MS) {
         this.parts.deliver(sent[this.delivered++]!);
@@ -54,7 +55,7 @@ export class FreeRun {
   private start(): void {
     const {world, clocks} = this.parts;
     this.isOn = true;
-    world.act('the cluster runs', {kind: 'run'});
+    world.act(RUNNING, {kind: 'run'});
     world.notice({kind: 'pace', travelMs: TRAVEL_MS});
     clocks.start();
   }

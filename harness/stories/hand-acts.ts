@@ -24,6 +24,8 @@ export type HandAct =
   | {readonly kind: 'pass'; readonly ms: number}
   /** Clocks run for so long, messages take 20 ms, and servers without timers borrow the kit's. */
   | {readonly kind: 'run'; readonly ms: number}
+  /** The election timeouts that the kit lends are from now on between this time and its double. */
+  | {readonly kind: 'timeouts'; readonly shortestMs: number; readonly seed: number}
   | {readonly kind: 'lose all'}
   /** Messages between two servers arrive, and so do their answers, until none is left. */
   | {readonly kind: 'exchange'; readonly from: BoxId; readonly server: BoxId}
@@ -58,6 +60,10 @@ export const HAND_FORMS: readonly Form[] = [
   {pattern: /^a timer of ([A-Z]\d*) rings$/, read: ([server = '']) => ({kind: 'ring', server})},
   {pattern: /^(\d+) ?ms pass(?:es)?$/, read: ([ms]) => ({kind: 'pass', ms: Number(ms)})},
   {pattern: /^run for (\d+) ?ms$/, read: ([ms]) => ({kind: 'run', ms: Number(ms)})},
+  {
+    pattern: /^draw timeouts from ([1-9]\d{0,5}) ?ms up with seed (\d{1,10})$/,
+    read: ([ms, seed]) => ({kind: 'timeouts', shortestMs: Number(ms), seed: Number(seed)}),
+  },
   {pattern: /^lose all messages$/, read: () => ({kind: 'lose all'})},
   {
     pattern: /^([A-Z]\d*) and ([A-Z]\d*) exchange messages$/,
@@ -91,6 +97,7 @@ export function writeHandAct(act: HandAct): string {
     case 'ring': return `${act.server}'s timer fires`;
     case 'pass': return `wait ${act.ms} ms`;
     case 'run': return `run for ${act.ms} ms`;
+    case 'timeouts': return `draw timeouts from ${act.shortestMs} ms up with seed ${act.seed}`;
     case 'lose all': return 'lose all messages';
     case 'exchange': return `${act.from} and ${act.server} exchange messages`;
     case 'cut':
@@ -106,7 +113,7 @@ export function namesInHandAct(act: HandAct): readonly BoxId[] {
 
 const KINDS: Readonly<Record<HandAct['kind'], true>> = {
   call: true, lose: true, crash: true, start: true, ring: true, pass: true, cut: true, heal: true,
-  run: true, 'lose all': true, exchange: true,
+  run: true, 'lose all': true, exchange: true, timeouts: true,
 };
 
 export function isHandAct<A extends {readonly kind: string}>(act: A | HandAct): act is HandAct {

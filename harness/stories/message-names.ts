@@ -16,6 +16,23 @@ export function nameOfMessage(message: RaftMessage): string {
   return `${describe(message)} #${digestOf(JSON.stringify(message))}`;
 }
 
+/** This tells identical messages apart, and still fits when other code sends another message. */
+export interface SendingTime {
+  readonly atMs: number;
+  /** Counts from 0 among the link's messages of that time that are still under way. */
+  readonly position: number;
+}
+
+export function nameBySendingTime({atMs, position}: SendingTime): string {
+  return `message ${position + 1} sent at ${atMs} ms`;
+}
+
+export function readSendingTime(name: string): SendingTime | undefined {
+  const found = /^message (\d+) sent at (\d+) ?ms$/.exec(name);
+  if (found === null) return undefined;
+  return {atMs: Number(found[2]), position: Number(found[1]) - 1};
+}
+
 /** Describes a message as the page and the terminal list it. */
 export function screenText(
   {from, message}: {readonly from: string; readonly message: RaftMessage},

@@ -16,7 +16,9 @@ import type {FreeRun} from './free-run';
 import type {HandAct} from './hand-acts';
 import {isHandAct} from './hand-acts';
 import {HandClocks} from './hand-clocks';
-import {fits, isSameScreenText, likeness, nameOfMessage, screenText} from './message-names';
+import {
+  fits, isSameScreenText, likeness, nameOfMessage, readSendingTime, screenText,
+} from './message-names';
 import type {AnyAct, OwnAct, StoryAct} from './story';
 import {serversIn, writeAct} from './story';
 
@@ -98,6 +100,10 @@ export class StoryPlayer {
   readonly arrived = new Set<SentMessage>();
   /** Those that a person said are lost. */
   readonly lost = new Set<SentMessage>();
+  /** The story's latest choice for the timers that the kit lends. */
+  timeouts: Extract<HandAct, {readonly kind: 'timeouts'}> | undefined;
+  /** Counts the messages before the oldest one that may still be under way. */
+  private settled = 0;
   private readonly boxes: AllBoxes;
   private readonly clocks: HandClocks;
   private freeRun: FreeRun | undefined;
@@ -173,6 +179,11 @@ export class StoryPlayer {
 
   /** Finds the message that an act names, by its name in stories or by its text on the screen. */
   private find(act: Named): SentMessage | undefined {
+    const time = readSendingTime(act.message);
+    if (time !== undefined) {
+      const onLink = this.underWay.filter(sent => isOnLink(sent, act));
+      return onLink.filter(sent => sent.atMs === time.atMs)[time.position];
+    }
     const named = this.findByName(act);
     if (named === undefined) return this.findByScreenText(act);
     // The shortener tells identical messages apart by their place on the link.
@@ -218,6 +229,7 @@ export class StoryPlayer {
       case 'start': world.boot(act.server); break;
       case 'ring': await this.clocks.ring(act.server); break;
       case 'pass': await this.clocks.pass(act.ms, () => this.arriveAll()); break;
+      case 'timeouts': this.timeouts = act; break;
       case 'cut':
       case 'heal':
         world.network[act.kind](act.from, act.server);
@@ -227,9 +239,10 @@ export class StoryPlayer {
   }
 
   private lose(sent: SentMessage): void {
-    const {from, to, message} = sent;
+    const {from, to, atMs: sentAtMs} = sent;
+    const message = JSON.stringify(sent.message);
     this.lost.add(sent);
-    this.ground.world.notice({kind: 'dropped', from, to, message: JSON.stringify(message)});
+    this.ground.world.notice({kind: 'dropped', from, to, message, sentAtMs});
   }
 
   private async exchange(one: string, other: string): Promise<void> {
@@ -249,7 +262,7 @@ export class StoryPlayer {
     this.freeRun ??= new FreeRun({
       world, clocks, sent,
       tick: () => isUntimed === true ? ownActs?.tick?.(this, world) : undefined,
-      deliver: one => { if (!this.arrived.has(one) && !this.lost.has(one)) this.arrive(one); },
+      deliver: one => { if (this.isUnderWay(one)) this.arrive(one); },
     });
     return this.freeRun.runFor(durationMs);
   }
@@ -277,7 +290,13 @@ export class StoryPlayer {
 
   /** Messages that have neither arrived nor been lost, oldest first. */
   get underWay(): readonly SentMessage[] {
-    return this.sent.filter(one => !this.arrived.has(one) && !this.lost.has(one));
+    const {sent} = this;
+    while (this.settled < sent.length && !this.isUnderWay(sent[this.settled]!)) this.settled++;
+    return sent.slice(this.settled).filter(message => this.isUnderWay(message));
+  }
+
+  private isUnderWay(message: SentMessage): boolean {
+    return !this.arrived.has(message) && !this.lost.has(message);
   }
 
   private passOver(act: AnyAct, why: string): void {

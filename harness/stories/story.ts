@@ -55,6 +55,11 @@ export function serversIn(act: AnyAct): readonly string[] {
   ];
 }
 
+/** Returns the least time that the acts take, in ms. */
+export function durationOfActs(acts: readonly AnyAct[]): number {
+  return acts.reduce((sumMs, act) => sumMs + ('ms' in act ? act.ms : 1), 0);
+}
+
 /** @typeParam A what happens in it. */
 export interface Story<A extends AnyAct = StoryAct> {
   readonly lab: number;

@@ -23,7 +23,10 @@ export type Circumstance =
   /** A timer that the kit keeps for a server that has none. */
   | {readonly kind: 'timer'; readonly box: BoxId; readonly inMs: number | null}
   /** A held message that will not be delivered. */
-  | {readonly kind: 'dropped'; readonly from: BoxId; readonly to: BoxId; readonly message: WireText}
+  | {
+    readonly kind: 'dropped'; readonly from: BoxId; readonly to: BoxId; readonly message: WireText;
+    readonly sentAtMs?: number;
+  }
   /** From now on held messages are delivered after this time. Null: they wait for a person. */
   | {readonly kind: 'pace'; readonly travelMs: number | null}
   /** The test tries this box on its own, outside the cluster. */
@@ -36,7 +39,9 @@ export type Circumstance =
 export type DatedCircumstance = Circumstance & {readonly steps: number; readonly atMs: number};
 
 /** A run ends either in the cluster or in a box outside it. The result accepts those boxes. */
-export function boxesAtEnd({circumstances, steps}: Trace): (box: BoxId) => boolean {
+export function boxesAtEnd(
+  {circumstances, steps}: Pick<Trace, 'circumstances' | 'steps'>,
+): (box: BoxId) => boolean {
   const apart = circumstances.flatMap(change => change.kind === 'apart' ? [change.box] : []);
   const last = steps.findLast(step => step.kind === 'input')?.box ?? '';
   return box => apart.includes(last) ? box === last : !apart.includes(box);

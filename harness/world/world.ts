@@ -251,6 +251,14 @@ export class World {
     return ran.finally(() => { this.isRunning = false; });
   }
 
+  /** Moves on to a time without a turn of the event loop. False if `run` is needed. */
+  skipTo(atMs: number): boolean {
+    if (this.isRunning || this.broken !== undefined || this.takeover !== undefined) return false;
+    if ((this.agenda.nextAtMs ?? Infinity) <= atMs) return false;
+    this.nowMs = atMs;
+    return true;
+  }
+
   /**
    * From now on all that is drawn is drawn from another seed: fates of messages, when alarms ring
    * that are set, the chance of boxes that boot. Nothing is left of crashes that were to come.

@@ -1,5 +1,5 @@
 /**
- * Bundles the site's worker from a students' copy.
+ * Bundles the site's workers from a students' copy.
  *
  * Promises: only this folder and packages come from the kit itself, so the worker holds no solution
  * and no hidden test. No module of Node.js is faked: a use of one stops the build.
@@ -14,6 +14,8 @@ import {listCandidateFiles} from '../../parts/imports';
 import {liesIn, toKitPath} from '../../parts/kit-files';
 import {CopyImage} from './copy-image';
 import type {WorkerScripts} from './messages';
+import {LABS_WORKER} from './worker-plans';
+import type {WorkerPlan} from './worker-plans';
 
 /** The two sides of the seam. */
 const REPLACED_FILES: Readonly<Record<string, string>> = {
@@ -28,32 +30,51 @@ const OPTIONS = {
   bundle: true, write: false, metafile: true, platform: 'browser', target: 'es2023',
   logLevel: 'silent', absWorkingDir: root, tsconfigRaw: {}, banner: {js: '"use strict";'},
   charset: 'utf8',
-  // Names stay, because failures show those of classes and functions.
   minifyWhitespace: true,
 } as const satisfies esbuild.BuildOptions;
 
-/** @param entry the worker's first file. */
+export interface Bundle {
+  readonly script: string;
+  /** The absolute paths of the bundled files. */
+  readonly inputs: readonly string[];
+}
+
+/** Bundles the labs' worker and its compiler. @param entry the worker's first file. */
 export async function bundleWorker(
-  copyFolder: string, entry = path.join(__dirname, 'worker.ts'),
+  copyFolder: string, entry = LABS_WORKER.entry,
 ): Promise<WorkerScripts> {
-  const copy = fs.realpathSync.native(copyFolder);
-  const image = new CopyImage(copy);
-  for (const file of image.courseSpecs()) {
-    if (await needsNode(path.join(copy, file), copy)) image.leaveOut(file);
-  }
-  const contents = `${image.script()}\nrequire(${JSON.stringify(entry)});`;
-  const engine = await esbuild.build({
-    ...OPTIONS, stdin: {contents, resolveDir: __dirname}, plugins: [fromCopy(copy)],
-  });
+  const engine = await bundlePlan(copyFolder, {...LABS_WORKER, entry});
   const typescript = require.resolve('typescript');
   const source = fs.readFileSync(typescript, 'utf8');
   const minify = (): string => esbuild.transformSync(source, {minify: true}).code;
-  const bundled = Object.keys(engine.metafile.inputs).map(file => path.resolve(root, file));
   return {
     compiler: cachedOnDisk(['minified', esbuild.version, source], minify),
+    engine: engine.script,
+    inputs: [typescript, ...engine.inputs],
+  };
+}
+
+export async function bundlePlan(copyFolder: string, plan: WorkerPlan): Promise<Bundle> {
+  const copy = fs.realpathSync.native(copyFolder);
+  const image = new CopyImage(copy, plan);
+  for (const file of image.courseSpecs()) {
+    if (await needsNode(path.join(copy, file), copy)) image.leaveOut(file);
+  }
+  const contents = `${image.script()}\nrequire(${JSON.stringify(plan.entry)});`;
+  const {metafile, outputFiles} = await esbuild.build({
+    ...OPTIONS,
+    stdin: {contents, resolveDir: __dirname},
+    plugins: [fromCopy(copy)],
+    external: [...plan.unusedPackages],
+    minifyIdentifiers: !plan.keepsNames,
+    minifySyntax: !plan.keepsNames,
+  });
+  const bundled = Object.keys(metafile.inputs).map(file => path.resolve(root, file));
+  const packageFiles = image.packageFiles.map(file => require.resolve(file));
+  return {
     // Modules are named by their paths, and the copy's folder differs in each build.
-    engine: engine.outputFiles[0]!.text.replaceAll(`"${toKitPath(copy)}/`, '"'),
-    inputs: [typescript, image.sinonFile, ...bundled.filter(fs.existsSync)],
+    script: outputFiles[0]!.text.replaceAll(`"${toKitPath(copy)}/`, '"'),
+    inputs: [...packageFiles, ...bundled.filter(fs.existsSync)],
   };
 }
 

@@ -15,19 +15,7 @@ import {CARRIED_TESTS} from '../../scenario/course-tests';
 import {allLabs, folderOf} from '../../scenario/labs';
 import {ROOT} from './kit-image';
 import type {KitImage} from './kit-image';
-
-/** Boxes evaluate these afresh at each boot. */
-const IN_BOXES = [
-  /^(harness\/(guests|raft)|tests\/[^/]+\/variants)\/.*(?<!\.d)\.ts$/,
-  /^harness\/host\/(guest|json|of-package|stack-overflow)\.ts$/,
-];
-/** The kit loads these when it needs them. */
-const LOADED = [/^tests\/.*\.spec\.ts$/, /^labs\/[^/]+\/lab\.ts$/, /^harness\/diagnosis\/part\.ts/];
-/** The kit only reads these. */
-const READ = [
-  /^package\.json$/, /^skeleton\/.*\.ts$/, /^labs\/.*\.md$/, /^(harness|tests)\/.*\.story$/,
-  /^harness\/host\/instrumenter\//,
-];
+import type {WorkerPlan} from './worker-plans';
 
 /** This runs in the copy, and prints the tests of the spec files that it is given. */
 const LIST_TESTS = `JSON.stringify(require('./harness/scenario/registry').registry
@@ -35,11 +23,13 @@ const LIST_TESTS = `JSON.stringify(require('./harness/scenario/registry').regist
   .map(test => ({...test, options: {points: test.options.points, needsNode: true}})))`;
 
 export class CopyImage {
-  readonly sinonFile = require.resolve(SINON);
+  /** Boxes evaluate these files of packages, so the image has them as texts. */
+  readonly packageFiles: readonly string[];
   private readonly files: readonly string[];
   private readonly leftOut: string[] = [];
 
-  constructor(private readonly copy: string) {
+  constructor(private readonly copy: string, private readonly plan: WorkerPlan) {
+    this.packageFiles = plan.unusedPackages.includes('sinon') ? [] : [SINON];
     const electives = allLabs().flatMap(lab => (lab.elective ? [lab.elective, folderOf(lab)] : []));
     const files = ['harness', 'labs', 'skeleton', 'tests'].flatMap(folder =>
       fs.readdirSync(path.join(copy, folder), {recursive: true, encoding: 'utf8'})
@@ -49,7 +39,7 @@ export class CopyImage {
   }
 
   courseSpecs(): readonly string[] {
-    return this.matching(LOADED).filter(file => file.startsWith(`${CARRIED_TESTS}/`));
+    return this.matching(this.plan.loaded).filter(file => file.startsWith(`${CARRIED_TESTS}/`));
   }
 
   /** The worker will know only the names and points of this file's tests. */
@@ -59,22 +49,27 @@ export class CopyImage {
 
   /** Writes the code that fills the image. */
   script(): string {
+    const {inBoxes, loaded, read} = this.plan;
     const {rootDir: _root, sourceMap: _map, ...options} = compilerOptions;
     const image: KitImage = {
-      textsByFile: {[`${ROOT}/node_modules/${SINON}`]: fs.readFileSync(this.sinonFile, 'utf8')},
+      textsByFile: {},
       codeByFile: {},
       loadersByName: {},
       compilerOptions: {...options, inlineSourceMap: true},
       unbundledTests: this.leftOutTests(),
     };
-    for (const file of this.matching([...IN_BOXES, ...LOADED, ...READ])) {
+    for (const file of this.packageFiles) {
+      const text = fs.readFileSync(require.resolve(file), 'utf8');
+      image.textsByFile[`${ROOT}/node_modules/${file}`] = text;
+    }
+    for (const file of this.matching([...inBoxes, ...loaded, ...read])) {
       image.textsByFile[`${ROOT}/${file}`] = fs.readFileSync(this.placeOf(file), 'utf8');
     }
-    compileAhead(this.matching(IN_BOXES).map(this.placeOf));
-    for (const file of this.matching(IN_BOXES)) {
+    compileAhead(this.matching(inBoxes).map(this.placeOf));
+    for (const file of this.matching(inBoxes)) {
       image.codeByFile[`${ROOT}/${file}`] = withoutFolder(compile(this.placeOf(file)));
     }
-    const loaders = this.matching(LOADED).map(file =>
+    const loaders = this.matching(loaded).map(file =>
       `${JSON.stringify(`${ROOT}/${file}`)}: () => require(${JSON.stringify(this.placeOf(file))})`);
     return `Object.assign(require('./kit-image').image, ${JSON.stringify(image)},
       {loadersByName: {chai: () => require('chai'), ${loaders.join()}}});`;

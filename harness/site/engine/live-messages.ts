@@ -6,6 +6,7 @@
  */
 import type {Timeline} from '../../picture/timeline';
 import type {Safety} from '../../play/safety';
+import type {StudentFiles} from './messages';
 
 export type LiveCommand =
   /** Begins a new run, or goes to the end of the run that an address holds. */
@@ -39,3 +40,17 @@ export interface LiveFrame {
   /** It repeats the run up to `atMs`. */
   readonly address?: string;
 }
+
+/** This first message turns the labs' worker into a cluster of the student's servers. */
+export interface OwnCodeRequest {
+  readonly kind: 'cluster';
+  /** The files that the student has edited. */
+  readonly files: StudentFiles;
+}
+
+export type LiveAnswer =
+  | {readonly kind: 'ready'}
+  /** A sign of life. Another answer follows. */
+  | {readonly kind: 'busy'}
+  | {readonly kind: 'frame'; readonly frame: LiveFrame}
+  | {readonly kind: 'refused'; readonly reason: string};

@@ -4,7 +4,10 @@
  * Read next: messages.ts; tasks.ts.
  */
 import {path} from '../../host/surroundings';
+import {findSubject} from '../../scenario/subject';
 import {ROOT, image} from './kit-image';
+import type {OwnCodeRequest} from './live-messages';
+import {serveCluster} from './live-service';
 import type {StudentFiles, WorkerAnswer, WorkerRequest} from './messages';
 import {runTask} from './tasks';
 import {scope} from './worker-loop';
@@ -17,7 +20,12 @@ const SKELETON = `${ROOT}/skeleton/`;
 const controllersByRequest = new Map<WorkerRequest, AbortController>();
 
 scope.onmessage = ({data}) => {
-  const request = data as WorkerRequest;
+  const request = data as WorkerRequest | OwnCodeRequest;
+  if (request.kind === 'cluster') {
+    useFiles(request.files);
+    serveCluster(findSubject());
+    return;
+  }
   for (const [earlier, controller] of controllersByRequest) {
     if (earlier.kind !== request.kind || controller.signal.aborted) continue;
     controller.abort();

@@ -23,6 +23,12 @@ export interface EarlierVersion extends SavedFile {
   readonly name: string;
 }
 
+/** Reads the edits once, for a page that has no editor. */
+export function readEditedTexts(storage: SiteStorage): Texts {
+  const edits = [...storage.readAll<SavedFile>(FILE)];
+  return Object.fromEntries(edits.map(([name, {text}]) => [name, text]));
+}
+
 export class SavedWork {
   private readonly editsByName: Map<string, SavedFile>;
 

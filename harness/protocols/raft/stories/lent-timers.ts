@@ -6,6 +6,7 @@
  * Promises: timeouts are drawn from the server's name and state, so a story always runs alike.
  * Read next: own-acts.ts; stories/free-run.ts, which calls `tick`.
  */
+import type {StoryPlayer} from '../../../stories/play-story';
 import {fraction, nameNumber} from '../../../world/chance';
 import type {World} from '../../../world/world';
 import type {Cluster} from '../cluster/cluster';
@@ -29,25 +30,26 @@ export class LentTimers {
   ) {}
 
   /** Lets one millisecond pass on every timer. */
-  async tick(): Promise<void> {
+  async tick(timeouts?: StoryPlayer['timeouts']): Promise<void> {
     const {world, cluster, timersByServer} = this;
     for (const server of cluster.servers.filter(one => world.isUp(one))) {
       const view = cluster.view(server);
       const timer = timersByServer.get(server);
-      if (timer?.cause !== causeOf(view)) this.restart(view);
+      if (timer?.cause !== causeOf(view)) this.restart(view, timeouts);
       else if (--timer.leftMs === 0) {
         if (view.state.role === 'leader') await callServer(world, server, 'replicate');
         else await this.timeOut(server);
-        this.restart(cluster.view(server));
+        this.restart(cluster.view(server), timeouts);
       }
     }
   }
 
-  private restart(view: ServerView): void {
+  private restart(view: ServerView, timeouts: StoryPlayer['timeouts']): void {
     const {id, state: {role}} = view;
     const {electionTimeoutMs, heartbeatIntervalMs} = this.cluster.settings;
+    const {shortestMs = electionTimeoutMs, seed = 1} = timeouts ?? {};
     const leftMs = role === 'leader' ? heartbeatIntervalMs
-      : Math.floor(electionTimeoutMs * (1 + fraction(1, nameNumber(id), this.draws++)));
+      : Math.floor(shortestMs * (1 + fraction(seed, nameNumber(id), this.draws++)));
     this.timersByServer.set(id, {cause: causeOf(view), leftMs});
     this.world.notice({kind: 'timer', box: id, inMs: role === 'leader' ? null : leftMs});
   }

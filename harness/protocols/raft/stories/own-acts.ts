@@ -59,7 +59,7 @@ export class RaftActs implements OwnActs {
     const {LentTimers} = require('./lent-timers') as typeof import('./lent-timers');
     this.timers ??=
       new LentTimers(world, this.cluster, server => this.timeOut(server, player, world));
-    return this.timers.tick();
+    return this.timers.tick(player.timeouts);
   }
 
   /** Before lab 5 a server wins at once, if those that it can reach would have elected it. */

@@ -1,0 +1,45 @@
+/**
+ * The contents of each worker, besides the files that its entry point imports.
+ *
+ * Read next: bundle-worker.ts; copy-image.ts.
+ */
+import path from 'node:path';
+
+/** The patterns match paths within the students' copy. */
+export interface WorkerPlan {
+  readonly entry: string;
+  /** Boxes evaluate these afresh at each boot. They are compiled in advance. */
+  readonly inBoxes: readonly RegExp[];
+  /** The kit loads these when it needs them. */
+  readonly loaded: readonly RegExp[];
+  /** The kit only reads these. */
+  readonly read: readonly RegExp[];
+  /** The worker never reaches the code that loads these packages, so they are left out. */
+  readonly unusedPackages: readonly string[];
+  /** Failures of a student's code show the names of classes and functions. */
+  readonly keepsNames: boolean;
+}
+
+export const LABS_WORKER: WorkerPlan = {
+  entry: path.join(__dirname, 'worker.ts'),
+  inBoxes: [
+    /^(harness\/(guests|raft)|tests\/[^/]+\/variants)\/.*(?<!\.d)\.ts$/,
+    /^harness\/host\/(guest|json|of-package|stack-overflow)\.ts$/,
+  ],
+  loaded: [/^tests\/.*\.spec\.ts$/, /^labs\/[^/]+\/lab\.ts$/, /^harness\/diagnosis\/part\.ts/],
+  read: [
+    /^package\.json$/, /^skeleton\/.*\.ts$/, /^labs\/.*\.md$/, /^(harness|tests)\/.*\.story$/,
+    /^harness\/host\/instrumenter\//,
+  ],
+  unusedPackages: [],
+  keepsNames: true,
+};
+
+export const MODEL_WORKER: WorkerPlan = {
+  entry: path.join(__dirname, 'live-worker.ts'),
+  inBoxes: [/^harness\/guests\/(model\/.*|state-changes)\.ts$/],
+  loaded: [],
+  read: [/^package\.json$/],
+  unusedPackages: ['acorn', 'acorn-walk', 'chai', 'sinon'],
+  keepsNames: false,
+};
