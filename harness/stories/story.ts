@@ -69,6 +69,8 @@ export interface Story<A extends AnyAct = StoryAct> {
   readonly scenario?: string;
   /** What is in a server's log from the start, as Figure 7 draws it: '1 1 2'. */
   readonly logs?: Readonly<Record<string, string>>;
+  /** Present if `play` runs it on the model for lectures: the rules that are switched off. */
+  readonly rulesOff?: readonly string[];
   readonly acts: readonly A[];
   /** What is said behind an act, by its place; -1 is the beginning. Nobody plays it. */
   readonly remarks?: Remarks;
@@ -84,6 +86,7 @@ export class UnreadableStory extends Error {
 const FIRST_LINE = /^lab (\d+|warm-up) ?, ?(?:([1-9]) servers?|([a-z][a-z\d-]*))$/;
 const LINE_END = /\r\n?|\n/;
 const LOG = /^(S\d+) begins with the log ([\d ]+)$/;
+const MODEL = /^the servers are the model(?: without ([\w, -]+))?$/;
 
 interface Form {
   readonly pattern: RegExp;
@@ -112,14 +115,20 @@ export function writeAct(act: AnyAct): string {
 }
 
 export function writeStory(
-  {lab, servers, scenario, logs = {}, acts, remarks = {}}: Story<AnyAct>,
+  {lab, servers, scenario, logs = {}, rulesOff, acts, remarks = {}}: Story<AnyAct>,
 ): string {
   const begins = Object.entries(logs).map(([server, log]) => writeLog(server, log));
+  if (rulesOff !== undefined) begins.unshift(writeModel(rulesOff));
   const told = acts.flatMap((act, n) =>
     [writeAct(act), ...remarks[n] === undefined ? [] : [`# ${remarks[n]}`]]);
   const whose = scenario ?? `${servers} servers`;
   const first = remarks[-1] === undefined ? [] : [`# ${remarks[-1]}`];
   return [`lab ${labWord(lab)}, ${whose}`, ...begins, ...first, ...told, ''].join('\n');
+}
+
+function writeModel(rulesOff: readonly string[]): string {
+  const without = rulesOff.length === 0 ? '' : ` without ${rulesOff.join(', ')}`;
+  return `the servers are the model${without}`;
 }
 
 export function writeLog(server: string, log: string): string {
@@ -146,7 +155,13 @@ export class StoryReader {
     const servers = Number(count);
     const logs: Record<string, string> = {};
     const acts: AnyAct[] = [];
+    let rulesOff: readonly string[] | undefined;
     for (const {line, number} of rest) {
+      const model = MODEL.exec(singleSpaced(line));
+      if (model !== null) {
+        rulesOff = model[1]?.split(/[, ]+/) ?? [];
+        continue;
+      }
       const [, server, log] = LOG.exec(singleSpaced(line)) ?? [];
       if (server !== undefined && log !== undefined) {
         expectThere([server], servers, number);
@@ -160,6 +175,7 @@ export class StoryReader {
       lab: readLabWord(lab), servers, acts, ...scenario === undefined ? {} : {scenario},
       ...Object.keys(remarks).length === 0 ? {} : {remarks},
       ...Object.keys(logs).length === 0 ? {} : {logs},
+      ...rulesOff === undefined ? {} : {rulesOff},
     };
   }
 
@@ -200,7 +216,8 @@ function remarksIn(text: string): Remarks {
   let isBegun = false;
   for (const line of text.split(LINE_END).map(one => one.trim()).filter(one => one !== '')) {
     if (!line.startsWith('#')) {
-      if (isBegun && !LOG.test(singleSpaced(line))) act++;
+      const isSetting = [LOG, MODEL].some(pattern => pattern.test(singleSpaced(line)));
+      if (isBegun && !isSetting) act++;
       isBegun = true;
     } else if (isBegun) {
       remarks[act] = [remarks[act] ?? '', line.replace(/^#+ */, '')].join(' ').trim();

@@ -42,8 +42,8 @@ export class HarmWatch implements RaftCheck {
     const known = this.first.get(index);
     if (known === undefined) this.first.set(index, {id, index, term, command});
     else if (known.command !== command) {
-      this.worst(`${id} applies ${plainCommand(command)} at index ${index}, where ${known.id} has ` +
-        `applied ${plainCommand(known.command)}`);
+      this.worst(`${id} applies ${plainCommand(command)} at index ${index}, where ` +
+        `${known.id} has applied ${plainCommand(known.command)}`);
       const isLost = known.term < state.currentTerm;
       if (isLost && !this.done.includes(LOST_WRITE)) this.done.push(LOST_WRITE);
     }
