@@ -16,7 +16,6 @@ const LEFT = 34;
 const RIGHT = 22;
 const AXIS_HEIGHT = 18;
 const LANE_HEIGHT = 16;
-const LABEL_WIDTH = 105;
 /** With more servers than this, a server to which nothing happens gets no lane. */
 const LANES_MAX = 7;
 const DURATION_MS_MIN = 4;
@@ -30,6 +29,20 @@ export interface StripOptions extends Size {
   /** The time that the list of steps covers. */
   readonly stretch?: readonly [fromMs: number, toMs: number] | undefined;
 }
+
+interface Lane {
+  readonly xOf: (atMs: number) => number;
+  readonly endMs: number;
+  readonly laneHeight: number;
+}
+
+interface Extent {
+  readonly x: number;
+  readonly width: number;
+}
+
+type Bar = Extent & {readonly span: Span};
+type Label = Extent & {readonly text: string};
 
 /** The height in pixels that the strip of a run needs. */
 export function stripHeight(timeline: Timeline): number {
@@ -127,35 +140,57 @@ function drawAxis(
   ];
 }
 
-/** A span that would hide behind the one before it is left out. Cuts lie on top of the rest. */
-function drawSpans(
-  spans: readonly Span[],
-  {xOf, endMs, laneHeight}: {
-    readonly xOf: (atMs: number) => number; readonly endMs: number; readonly laneHeight: number;
-  },
-): Content {
-  const drawnUntil = new Map<string, number>();
+function drawSpans(spans: readonly Span[], lane: Lane): Content {
+  const {endMs, laneHeight} = lane;
   const height = Math.min(18, laneHeight - 1.5);
   const size = Math.min(11, height - 1.5);
-  const isUnder = (cut: Span): boolean => spans.some(({look, fromMs, toMs = endMs}) =>
-    look !== 'cut' && fromMs < (cut.toMs ?? endMs) && toMs > cut.fromMs &&
-    Math.abs(xOf(fromMs) - xOf(cut.fromMs)) < LABEL_WIDTH &&
-    xOf(toMs) - xOf(fromMs) > 12);
-  return spans.toSorted((a, b) => Number(a.look === 'cut') - Number(b.look === 'cut')).map(span => {
-    const {look, text, term, fromMs, toMs = endMs} = span;
-    const [x, width] = [xOf(fromMs), Math.max(3, xOf(toMs) - xOf(fromMs))];
-    if (x + width < (drawnUntil.get(look) ?? 0) + 2) return '';
-    drawnUntil.set(look, x + width);
-    const words = look === 'down' ? '✕ down' : text;
-    // The label of a cut makes room for that of the span under it.
-    const indent = look === 'cut' && isUnder(span) ? LABEL_WIDTH * 2 : 0;
-    const short = look === 'down' ? '✕' : String(term ?? '');
-    const label = [words, short].find(one => textWidth(one, size) + 5 <= width - indent) ?? '';
+  const bars = visibleBars(spans, lane);
+  const labels: Label[] = [];
+  return bars.map((bar, n) => {
+    const {x, width, span: {look, text, term, fromMs, toMs = endMs}} = bar;
+    // Later bars cover this one, except cuts, which are transparent.
+    const covers = bars.slice(n + 1).filter(later => later.span.look !== 'cut');
+    const label = placeLabel(bar, [...labels, ...covers], size);
+    if (label !== undefined) labels.push(label);
     return element('g', {
       class: classNames('span', look, look in COLOURS_BY_LOOK &&
         termColour(term ?? COLOURS_BY_LOOK[look])),
     }, tooltip(`${text}, from ${timeText(fromMs)} to ${timeText(toMs)}`),
     element('rect', {x, y: (laneHeight - height) / 2, width, height, rx: 3}),
-    textLine(label, {x: x + 4 + indent, y: laneHeight / 2, size}));
+    label === undefined ? '' : textLine(label.text, {x: label.x + 4, y: laneHeight / 2, size}));
   });
+}
+
+/** A span that would hide behind the one before it is left out. Cuts lie on top of the rest. */
+function visibleBars(spans: readonly Span[], {xOf, endMs}: Lane): readonly Bar[] {
+  const endsByLook = new Map<string, number>();
+  const bars: Bar[] = [];
+  const cutsLast = spans.toSorted((a, b) => Number(a.look === 'cut') - Number(b.look === 'cut'));
+  for (const span of cutsLast) {
+    const x = xOf(span.fromMs);
+    const width = Math.max(3, xOf(span.toMs ?? endMs) - x);
+    if (x + width < (endsByLook.get(span.look) ?? 0) + 2) continue;
+    endsByLook.set(span.look, x + width);
+    bars.push({span, x, width});
+  }
+  return bars;
+}
+
+/** A label takes the first gap in its bar that is wide enough. Without one, it is shortened. */
+function placeLabel(bar: Bar, obstacles: readonly Extent[], size: number): Label | undefined {
+  const {look, text: fullText, term} = bar.span;
+  const texts = look === 'down' ? ['✕ down', '✕'] : [fullText, String(term ?? '')];
+  const inTheWay = obstacles.filter(obstacle => overlaps(obstacle, bar)).sort((a, b) => a.x - b.x);
+  for (const text of texts.filter(Boolean)) {
+    const label = {text, x: bar.x, width: textWidth(text, size) + 5};
+    for (const obstacle of inTheWay) {
+      if (overlaps(obstacle, label)) label.x = obstacle.x + obstacle.width;
+    }
+    if (label.x + label.width <= bar.x + bar.width) return label;
+  }
+  return undefined;
+}
+
+function overlaps(a: Extent, b: Extent): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width;
 }
