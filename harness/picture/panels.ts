@@ -25,6 +25,10 @@ export const SPEEDS = [10, 25, 50, 100, 250, 500, 1000] as const;
 const DEFAULT_SPEED = 3;
 const STEPS_AROUND = 30;
 const LEGEND_ITEMS_MAX = 16;
+const PROGRESS_LEGEND =
+  html`<span translate="no">● matchIndex</span><span translate="no">▲ nextIndex</span>`;
+/** This matches S1, R, "tea" and nextIndex. */
+const NAME_OR_VALUE = /(\b[A-Z]\d+\b|\b[B-HJ-Z]\b|"\w+"|\b[A-Z]?[a-z]+[A-Z]\w+)/;
 
 export interface Showing extends RingOptions {
   readonly timeline: Timeline;
@@ -61,7 +65,7 @@ function stretchOfRows(rows: readonly StepRow[]): readonly [number, number] | un
 }
 
 function view(name: ViewName, showing: Showing, size: Size): Markup {
-  return html`<div class="view" id="view-${name}" data-view="${name}"
+  return html`<div class="view" id="view-${name}" data-view="${name}" translate="no"
 style="--boxes: ${showing.timeline.boxes.length}">${
     showing.isLeftToScript === true ? '' : VIEWS[name](showing, size)}</div>`;
 }
@@ -96,7 +100,7 @@ export function gridPanel(showing: Showing, size: Size): Markup {
   const hasProgress = boxes.some(({states}) => states.some(({progress}) => progress !== undefined));
   const legend = html`<p class="legend"><span><i class="solid"></i>committed</span><span><i
 class="dashed"></i>not committed</span>${
-    hasProgress ? html`<span>● matchIndex</span><span>▲ nextIndex</span>` : ''}</p>`;
+    hasProgress ? PROGRESS_LEGEND : ''}</p>`;
   return panel('grid', {title: tableTitle ?? 'Logs', aside: tableTitle === undefined ? legend : ''},
     view('grid', showing, size));
 }
@@ -175,9 +179,16 @@ export function clockText({atMs}: Cursor): string {
 }
 
 /** The first sentence of a remark is its headline. */
-export function captionLines(remark: string): Markup {
+export function captionLines(remark: string, markUp = (text: string): Content => text): Markup {
   const [, headline = remark, rest = ''] = /^(.+?[.?!])\s+(?=[A-Z"(])(.*)$/s.exec(remark) ?? [];
-  return html`<p class="headline">${headline}</p>${rest === '' ? '' : html`<p>${rest}</p>`}`;
+  const more = rest === '' ? '' : html`<p>${markUp(rest)}</p>`;
+  return html`<p class="headline">${markUp(headline)}</p>${more}`;
+}
+
+/** Keeps a browser from translating names and values, because the views show them unchanged. */
+export function protectNames(text: string): Content {
+  return text.split(NAME_OR_VALUE).map((piece, n) =>
+    n % 2 === 0 ? piece : html`<span translate="no">${piece}</span>`);
 }
 
 export const DETAILS_BUTTON: Markup = html`<button type="button" class="scripted" id="details"

@@ -1,9 +1,10 @@
 /**
  * Stories for a lecture, with a sentence a step.
  *
- * Read next: lectures/, where they are; play/play-command.ts.
+ * Read next: lectures/, where they are; syllabus.ts; play/play-command.ts.
  */
 import {fileSystem, path, root} from '../host/surroundings';
+import {syllabusEntry} from './syllabus';
 
 /** Files by the name that a person gives: 'figure-8'. */
 export const LECTURES = storiesInFolder('lectures');
@@ -18,9 +19,10 @@ export const ENDINGS = storiesInFolder('endings');
 export const BEFORE_ELECTIONS: ReadonlyMap<string, string> =
   new Map([['figure-8', 'figure-8-commit']]);
 
-/** 'Figure 8'. */
+/** A lecture that the syllabus lacks is named after its file. */
 export function lectureTitle(name: string): string {
-  return name.replaceAll('-', ' ').replace(/^./, first => first.toUpperCase());
+  return syllabusEntry(name)?.title ??
+    name.replaceAll('-', ' ').replace(/^./, first => first.toUpperCase());
 }
 
 function storiesInFolder(name: string): ReadonlyMap<string, string> {

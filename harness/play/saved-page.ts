@@ -10,6 +10,7 @@ import type {ShownRun} from '../picture/packed-run';
 import {
   VIEW_BUTTONS, captionLines, gridPanel, operationsPanel, ringPanel, stepsPanel, timePanel,
 } from '../picture/panels';
+import type {Showing} from '../picture/panels';
 import {NO_FILTER} from '../picture/step-rows';
 import {cursorAtTime} from '../picture/timeline';
 import {html} from '../report/markup';
@@ -39,10 +40,15 @@ export function pageOfRuns(
   return pageAsFile(title, html`<header>${header}<nav aria-label="View">${
     VIEW_BUTTONS}</nav></header>
 <div class="caption"><div id="caption" role="status">${captionLines(stops[0]!.remark)}</div></div>
-<div class="board game">${ringPanel(showing, {width: 420, height: 420})}<div class="row top">${
-  gridPanel(showing, {width: 860, height: 250})}${
-  operationsPanel(showing, {width: 330, height: 250})}</div><div class="row low">${
-  stepsPanel(showing, {width: 860, height: 140})}</div></div>
+${gameBoard(showing)}
 ${timePanel(showing, 1312, FILE_TRANSPORT)}
 ${packedElement(packRuns(runs).packed, {cursor: showing.cursor, startsRunning})}`);
+}
+
+export function gameBoard(showing: Showing): Markup {
+  return html`<div class="board game">${
+    ringPanel(showing, {width: 420, height: 420})}<div class="row top">${
+    gridPanel(showing, {width: 860, height: 250})}${
+    operationsPanel(showing, {width: 330, height: 250})}</div><div class="row low">${
+    stepsPanel(showing, {width: 860, height: 140})}</div></div>`;
 }

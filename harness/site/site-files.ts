@@ -14,13 +14,14 @@ import {NotProved} from '../handout/proof';
 import {writeFiles} from '../handout/write-copy';
 import {root} from '../host/register.js';
 import {liesIn, toKitPath} from '../parts/kit-files';
-import {allRecordings, recordingPage} from '../play/recordings';
+import {allRecordings} from '../play/recordings';
 import {removeFolder} from '../system/remove-folder.js';
 import {bundlePlan, bundleWorker} from './engine/bundle-worker';
 import type {WorkerScripts} from './engine/messages';
 import {MODEL_WORKER} from './engine/worker-plans';
 import {kitPage} from './kit-page';
 import {renderPages} from './lab-pages';
+import {lectureFiles} from './lectures/lecture-files';
 import {licenceText} from './licences';
 import {PAGE_FOLDER} from './page-frame';
 import type {SiteCopy} from './site-copy';
@@ -77,8 +78,8 @@ export async function buildSite(
   files.set('play.html', frontPage(site));
   files.set('labs.html', labsPage(site));
   files.set('kit.html', kitPage(site));
-  for (const lecture of pieces.recordings) {
-    files.set(`watch/${lecture.name}.html`, recordingPage(lecture));
+  for (const [file, text] of lectureFiles(site, pieces.recordings, start.units)) {
+    files.set(file, text);
   }
   files.set('licences.txt', licenceText(inputs));
   return {files, start};

@@ -63,6 +63,18 @@ describe('a lecture', () => {
     expect(leadersAt('Writes work again')).to.deep.equal(['S3 in term 5']);
   });
 
+  it('refuses the stale server in the introduction, and loses no order', () => {
+    const {timeline, stops} = readRecording('raft-in-five-minutes').runs[0]!;
+    const serversAt = (caption: string): readonly string[] => {
+      const {atMs} = stops.find(stop => stop.remark.includes(caption))!;
+      const states = timeline.boxes.map(box => stateAt(box, cursorAtTime(timeline, atMs).event));
+      return states.map(state => `${state.role} ${state.commitIndex}`);
+    };
+    expect(serversAt('without S3')).to.deep.equal(['leader 2', 'follower 2', 'crashed 1']);
+    expect(serversAt('says no')).to.deep.equal(['crashed 2', 'follower 2', 'candidate 0']);
+    expect(serversAt('That is Raft')).to.deep.equal(['follower 3', 'leader 3', 'follower 3']);
+  });
+
   it('is a recording while nothing is written', async () => {
     for (const name of LECTURES.keys()) {
       const chosen = await chooseLecture(name, {subject: findSubject('skeleton'), host});

@@ -1,0 +1,23 @@
+/**
+ * Makes the site's gallery and a page for each lecture.
+ *
+ * Read next: gallery-page.ts; lecture-page.ts.
+ */
+import type {Recording} from '../../play/recordings';
+import type {SiteIdentity} from '../page-frame';
+import {galleryPage} from './gallery-page';
+import {lecturePage} from './lecture-page';
+import type {LinkedUnit} from './lecture-page';
+import {inTeachingOrder} from './teaching-order';
+
+/** @param units the labs that the site has. */
+export function lectureFiles(
+  site: SiteIdentity, recordings: readonly Recording[], units: readonly LinkedUnit[],
+): ReadonlyMap<string, string> {
+  const lectures = inTeachingOrder(recordings);
+  const files = new Map([['lectures.html', galleryPage(site, lectures)]]);
+  for (const lecture of lectures) {
+    files.set(`watch/${lecture.name}.html`, lecturePage(lecture, {site, lectures, units}));
+  }
+  return files;
+}

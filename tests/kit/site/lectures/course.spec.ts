@@ -1,0 +1,87 @@
+/** The syllabus, the links between the lectures' pages, and the addresses of their steps. */
+import {expect} from 'chai';
+import {readKitFile} from '../../../../harness/parts/kit-files';
+import {captionLines, protectNames} from '../../../../harness/picture/panels';
+import {LECTURES} from '../../../../harness/play/lectures';
+import {MODEL_RULES} from '../../../../harness/play/model/rules';
+import {allRecordings, readRecording} from '../../../../harness/play/recordings';
+import {SYLLABUS} from '../../../../harness/play/syllabus';
+import {unitsOf} from '../../../../harness/progress/units';
+import {allLabs} from '../../../../harness/scenario/labs';
+import {lectureFiles} from '../../../../harness/site/lectures/lecture-files';
+import {
+  lectureSteps, readStepAddress, writeStepAddress,
+} from '../../../../harness/site/lectures/step-address';
+
+const SITE = {title: 'CS <101>', version: '1'};
+const ENTRIES = SYLLABUS.flatMap(chapter => chapter.entries);
+const NAMES = ENTRIES.map(entry => entry.name);
+
+describe('the course of lectures', () => {
+  let files: ReadonlyMap<string, string>;
+  before(() => {
+    files = lectureFiles(SITE, allRecordings(), [{id: '5', address: 'lab-5'}]);
+  });
+
+  it('has one entry in the syllabus for each lecture', () => {
+    expect(NAMES.toSorted()).to.deep.equal([...LECTURES.keys()]);
+  });
+
+  it('names only captions, labs and rules that exist', () => {
+    const units = unitsOf(allLabs(), readKitFile).map(unit => unit.id);
+    const rules = MODEL_RULES.map(rule => rule.name);
+    for (const {name, cover, unit, rule} of ENTRIES) {
+      const captions = readRecording(name).runs[0]!.stops.map(stop => stop.remark);
+      expect(captions.join('\n'), name).to.include(cover.caption);
+      expect(unit, name).to.be.oneOf(units);
+      expect(rule, name).to.be.oneOf([undefined, ...rules]);
+    }
+  });
+
+  it('links the lectures in order, in the gallery and from page to page', () => {
+    const listed = files.get('lectures.html')!.match(/(?<=href="watch\/)[\w-]+/g);
+    expect(listed).to.deep.equal(NAMES);
+    for (const [n, name] of NAMES.entries()) {
+      const page = files.get(`watch/${name}.html`)!;
+      expect(/rel="prev" href="([\w-]+)/.exec(page)?.[1]).to.equal(NAMES[n - 1]);
+      expect(/rel="next" href="([\w-]+)/.exec(page)?.[1]).to.equal(NAMES[n + 1]);
+    }
+  });
+
+  it('names each protocol, and offers a lab only if the site has it', () => {
+    for (const {name, protocol = 'Raft', unit} of ENTRIES) {
+      const page = files.get(`watch/${name}.html`)!;
+      expect(/<title>(.*?)</.exec(page)![1]).to.include(`${protocol} lecture · CS &lt;101&gt;`);
+      expect(page.includes('href="../play.html">Try it yourself'), name).to.equal(true);
+      expect(page.includes('../labs.html#lab-'), name).to.equal(unit === '5');
+      expect(page.includes('not your code'), name).to.equal(false);
+    }
+  });
+
+  it("publishes an instructor's lecture that the syllabus lacks", () => {
+    const published = lectureFiles(SITE, [{...readRecording('duel'), name: 'mine'}], []);
+    expect([...published.keys()]).to.deep.equal(['lectures.html', 'watch/mine.html']);
+  });
+
+  it('has an address for each step of each ending', () => {
+    for (const {name, runs} of allRecordings()) {
+      const steps = lectureSteps(runs);
+      const reopened = steps.map(step => readStepAddress(runs, writeStepAddress(runs, step)));
+      expect(reopened, name).to.deep.equal(steps);
+      const moments = new Set(steps.map(({run, atMs}) => `${run} ${atMs}`));
+      expect(moments.size, name).to.equal(steps.length);
+    }
+  });
+
+  it('finds no moment at a damaged address', () => {
+    const {runs} = readRecording('figure-8');
+    const damaged = ['', '0', '-1', '1.5', '99', '%', '9'.repeat(400), '2-at-', '2-at-99999ms'];
+    for (const end of damaged) expect(readStepAddress(runs, `#step-${end}`)).to.equal(undefined);
+  });
+
+  it('keeps names and values in a caption from being translated', () => {
+    const caption = String(captionLines('A leader, S1, sends "a". R has nextIndex.', protectNames));
+    expect(caption.match(/(?<=translate="no">)[^<]+/g))
+      .to.deep.equal(['S1', '&quot;a&quot;', 'R', 'nextIndex']);
+  });
+});
