@@ -1,12 +1,14 @@
 /**
  * Keeps the spans of a growing run few, by joining those that the strip could hardly tell apart.
  *
- * Promises: a short run keeps all its spans. An open span is never joined.
+ * Promises: an open span is never joined. Spans with a gap between them stay apart in a short run.
  * Read next: span-recorder.ts; strip.ts.
  */
 import type {Span} from './timeline';
 
 const SPANS_MAX = 200;
+/** A server that is cut off stands for election for ever. Its earlier terms become one span. */
+const TOUCHING_MS = 1;
 const JOINED_TEXTS: Partial<Record<Span['look'], string>> = {
   leading: 'leads several terms',
   rising: 'candidate in several terms',
@@ -19,10 +21,11 @@ export class SpanSummary {
 
   /** @param all the recorder's list, which only grows. */
   update(all: readonly Span[]): readonly Span[] {
-    this.spans = [...this.spans, ...all.slice(this.taken)];
+    if (this.taken === all.length) return this.spans;
+    this.spans = joinNeighbours([...this.spans, ...all.slice(this.taken)], TOUCHING_MS);
     this.taken = all.length;
     const lastMs = all.at(-1)?.fromMs ?? 0;
-    for (let gapMs = 1; this.spans.length > SPANS_MAX && gapMs <= lastMs; gapMs *= 2) {
+    for (let gapMs = 2; this.spans.length > SPANS_MAX && gapMs <= lastMs; gapMs *= 2) {
       this.spans = joinNeighbours(this.spans, gapMs);
     }
     return this.spans;
