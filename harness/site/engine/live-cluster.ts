@@ -18,11 +18,9 @@ import {durationOfActs} from '../../stories/story';
 import type {AnyAct} from '../../stories/story';
 import {WrongUse} from '../../system/wrong-use';
 import type {LiveCommand, LiveFrame} from './live-messages';
-import {EMPTY_STORY, actsUntil, isPageMove, readLiveStory} from './live-story';
+import {EMPTY_STORY, TIMEOUT_MS_MIN, actsUntil, isPageMove, readLiveStory} from './live-story';
 import {WatchedRun} from './watched-run';
 
-/** The paper's timeouts are 150 to 300 ms (§5.2). Those of the labs are too long to watch. */
-const TIMEOUT_MS_MIN = 150;
 /** A new run is first shown this long before its first election. */
 const LEAD_IN_MS = 40;
 /** Some timer fires within this time, unless all servers are down. */

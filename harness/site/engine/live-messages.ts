@@ -46,11 +46,13 @@ export interface OwnCodeRequest {
   readonly kind: 'cluster';
   /** The files that the student has edited. */
   readonly files: StudentFiles;
+  /** Asks for the place at which the last of these commands hangs; see hang-finder.ts. */
+  readonly hungCommands?: readonly LiveCommand[];
 }
 
 export type LiveAnswer =
   | {readonly kind: 'ready'}
-  /** A sign of life. Another answer follows. */
-  | {readonly kind: 'busy'}
+  /** A sign of life. Another answer follows. The place is a file and a line. */
+  | {readonly kind: 'busy'; readonly place?: string}
   | {readonly kind: 'frame'; readonly frame: LiveFrame}
   | {readonly kind: 'refused'; readonly reason: string};

@@ -21,25 +21,25 @@ export function serveCluster(ownCode?: Subject): void {
   let inputs = 0;
   const beforeInput = (): void => {
     inputs++;
-    if (inputs % INPUTS_PER_SIGN_OF_LIFE === 0) post({kind: 'busy'});
+    if (inputs % INPUTS_PER_SIGN_OF_LIFE === 0) postAnswer({kind: 'busy'});
   };
   const host = new InProcessHost({beforeInput, isSynchronous: ownCode === undefined});
   const cluster = new LiveCluster(host, ownCode);
   scope.onmessage = ({data}) => {
-    cluster.answer(data as LiveCommand).then(frame => post({kind: 'frame', frame}), refuse);
+    cluster.answer(data as LiveCommand).then(frame => postAnswer({kind: 'frame', frame}), refuse);
   };
-  if (ownCode === undefined) return post({kind: 'ready'});
+  if (ownCode === undefined) return postAnswer({kind: 'ready'});
   if (labNumbered(MODEL_LAB) === undefined) {
     return refuse(new Error(`your servers need lab ${MODEL_LAB}, which is not on this site`));
   }
-  cluster.expectRunnable().then(() => post({kind: 'ready'}), refuse);
+  cluster.expectRunnable().then(() => postAnswer({kind: 'ready'}), refuse);
 }
 
-function post(answer: LiveAnswer): void {
+export function postAnswer(answer: LiveAnswer): void {
   scope.postMessage(answer);
 }
 
 function refuse({message}: Error): void {
   const text = cut(message, REASON_LENGTH_MAX).replace(/\.$/, '');
-  post({kind: 'refused', reason: `${text.charAt(0).toUpperCase()}${text.slice(1)}.`});
+  postAnswer({kind: 'refused', reason: `${text.charAt(0).toUpperCase()}${text.slice(1)}.`});
 }

@@ -14,6 +14,8 @@ import type {AnyAct, Story} from '../../stories/story';
 import {WrongUse} from '../../system/wrong-use';
 
 export const EMPTY_STORY: Story<AnyAct> = {lab: MODEL_LAB, servers: 5, acts: []};
+/** The paper's timeouts are 150 to 300 ms (§5.2). Those of the labs are too long to watch. */
+export const TIMEOUT_MS_MIN = 150;
 /** The whole trace stays in memory. This is more than eight hours at the page's usual speed. */
 export const LIVE_MS_MAX = 960_000;
 export const ACTS_MAX = 10_000;
@@ -25,8 +27,8 @@ export function isPageMove(act: AnyAct): boolean {
   switch (act.kind) {
     case 'own': return ['stand', 'submit', 'replicate'].includes(raftActIn(act.line)!.kind);
     case 'lose': return readSendingTime(act.message) !== undefined;
-    default:
-      return ['run', 'timeouts', 'crash', 'start', 'restart', 'cut', 'heal'].includes(act.kind);
+    case 'timeouts': return act.shortestMs >= TIMEOUT_MS_MIN;
+    default: return ['run', 'crash', 'start', 'restart', 'cut', 'heal'].includes(act.kind);
   }
 }
 

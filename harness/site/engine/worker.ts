@@ -5,6 +5,7 @@
  */
 import {path} from '../../host/surroundings';
 import {findSubject} from '../../scenario/subject';
+import {findHang} from './hang-finder';
 import {ROOT, image} from './kit-image';
 import type {OwnCodeRequest} from './live-messages';
 import {serveCluster} from './live-service';
@@ -23,7 +24,8 @@ scope.onmessage = ({data}) => {
   const request = data as WorkerRequest | OwnCodeRequest;
   if (request.kind === 'cluster') {
     useFiles(request.files);
-    serveCluster(findSubject());
+    if (request.hungCommands === undefined) serveCluster(findSubject());
+    else void findHang(findSubject(), request.hungCommands);
     return;
   }
   for (const [earlier, controller] of controllersByRequest) {

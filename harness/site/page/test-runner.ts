@@ -12,9 +12,9 @@ import {tryStorage} from './site-storage';
 
 const LAST_ANSWERS = ['done', 'refused', 'overtaken'];
 const BUSY = 'flotilla-busy';
-export const TICK_MS = 1000;
-export const TOO_LONG = 'Your code took too long, so it was stopped. Look for a call that may ' +
-  'never return, such as a regular expression on a long text.';
+const TICK_MS = 1000;
+const TOO_LONG = 'Your code took too long, so it was stopped. Look for a call that may never ' +
+  'return, such as a regular expression on a long text.';
 
 interface OpenTask {
   readonly request: WorkerRequest;

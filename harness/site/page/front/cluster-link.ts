@@ -2,16 +2,16 @@
  * Connects the front page to a cluster in a sealed worker.
  *
  * Promises: commands are answered in their order, whatever the servers do. An error's message is a
- * sentence for the visitor.
- * Read next: ../../engine/live-messages.ts; ../../engine/live-service.ts, the other end.
+ * sentence for the visitor. After a hang, the next command gets a new worker with the same run.
+ * Read next: ../../engine/live-messages.ts; cluster-worker.ts.
  */
-import type {LiveAnswer, LiveCommand, LiveFrame, OwnCodeRequest} from '../../engine/live-messages';
+import type {LiveCommand, LiveFrame, OwnCodeRequest} from '../../engine/live-messages';
 import {SILENCE_MS_MAX} from '../../engine/messages';
 import {loadPiece} from '../pieces';
 import {readEditedTexts} from '../saved-work';
-import {SealedWorker} from '../sealed-worker';
 import {SiteStorage} from '../site-storage';
-import {TICK_MS, TOO_LONG} from '../test-runner';
+import {ClusterWorker} from './cluster-worker';
+import type {Reply} from './cluster-worker';
 
 export interface ClusterLink {
   send(command: LiveCommand): Promise<LiveFrame>;
@@ -25,32 +25,28 @@ export async function connectToModel(): Promise<ClusterLink> {
 export async function connectToOwnCode(): Promise<ClusterLink> {
   const scripts = await Promise.all([loadPiece('compiler'), loadPiece('engine')]);
   const files = readEditedTexts(new SiteStorage(() => undefined));
-  return new WorkerLink(scripts).connect({kind: 'cluster', files});
+  return new WorkerLink(scripts, {kind: 'cluster', files}).connect();
 }
 
 class WorkerLink implements ClusterLink {
-  private readonly worker: SealedWorker<LiveCommand | OwnCodeRequest, LiveAnswer>;
-  // Silence is counted in ticks, so the time in which a laptop sleeps does not count.
-  private readonly ticker = setInterval(() => this.tick(), TICK_MS);
-  private silentMs = 0;
-  private listener: ((answer: LiveAnswer) => void) | undefined;
+  private worker!: ClusterWorker;
   private queue: Promise<unknown> = Promise.resolve();
+  /** These commands lead a new worker to the last frame. */
+  private history: LiveCommand[] = [];
   private lastFrame: LiveFrame | undefined;
-  private stopReason: string | undefined;
+  private hasHung = false;
+  private isEnded = false;
 
-  constructor(scripts: readonly string[]) {
-    this.worker = new SealedWorker(scripts, {
-      onAnswer: answer => this.receive(answer),
-      onError: message => this.stop(`The cluster has stopped: ${message}`),
-    });
-  }
+  constructor(
+    private readonly scripts: readonly string[], private readonly ownCode?: OwnCodeRequest,
+  ) {}
 
-  async connect(request?: OwnCodeRequest): Promise<ClusterLink> {
-    if (request !== undefined) this.worker.post(request);
-    const answer = await this.nextAnswer();
-    if (answer.kind !== 'refused') return this;
+  async connect(): Promise<ClusterLink> {
+    const reply = await this.startWorker(this.ownCode);
+    if (reply.kind === 'ready') return this;
+    const reason = await this.explain(reply, []);
     this.end();
-    throw new Error(answer.reason);
+    throw new Error(reason);
   }
 
   send(command: LiveCommand): Promise<LiveFrame> {
@@ -60,43 +56,50 @@ class WorkerLink implements ClusterLink {
   }
 
   end(): void {
-    this.stop('The cluster has stopped.');
+    this.isEnded = true;
+    this.worker.end();
+  }
+
+  private startWorker(request: OwnCodeRequest | undefined): Promise<Reply> {
+    // The model never hangs, however slow the machine is.
+    const silenceMsMax = request === undefined ? Infinity : SILENCE_MS_MAX;
+    this.worker = new ClusterWorker(this.scripts, silenceMsMax);
+    return this.worker.ask(request);
   }
 
   private async exchange(command: LiveCommand): Promise<LiveFrame> {
-    if (this.stopReason !== undefined) throw new Error(this.stopReason);
-    this.worker.post(command);
-    const answer = await this.nextAnswer();
-    if (answer.kind === 'frame') {
-      this.lastFrame = answer.frame;
-      return answer.frame;
+    if (this.hasHung && !this.isEnded) await this.recover();
+    const reply = await this.worker.ask(command);
+    if (reply.kind === 'frame') {
+      this.remember(command);
+      this.lastFrame = reply.frame;
+      return reply.frame;
     }
-    const remark = answer.kind === 'refused' ? answer.reason : 'The cluster did not answer.';
-    if (this.stopReason === undefined || this.lastFrame === undefined) throw new Error(remark);
+    this.hasHung = reply.kind === 'hung';
+    const remark = await this.explain(reply, [...this.history, command]);
+    if (!this.hasHung || this.lastFrame === undefined) throw new Error(remark);
     return {...this.lastFrame, remark, hasEnded: true};
   }
 
-  private nextAnswer(): Promise<LiveAnswer> {
-    return new Promise(resolve => { this.listener = resolve; });
+  private remember(command: LiveCommand): void {
+    if (command.kind === 'begin' || command.kind === 'open') this.history = [];
+    if (command.kind === 'show' && this.history.at(-1)?.kind === 'show') this.history.pop();
+    this.history.push(command);
   }
 
-  private receive(answer: LiveAnswer): void {
-    this.silentMs = 0;
-    if (answer.kind === 'busy') return;
-    this.listener?.(answer);
-    this.listener = undefined;
+  private async recover(): Promise<void> {
+    this.hasHung = false;
+    await this.connect();
+    for (const command of this.history) await this.worker.ask(command);
   }
 
-  private tick(): void {
-    if (this.listener === undefined) return;
-    this.silentMs += TICK_MS;
-    if (this.silentMs >= SILENCE_MS_MAX) this.stop(TOO_LONG);
-  }
-
-  private stop(reason: string): void {
-    this.stopReason = reason;
-    clearInterval(this.ticker);
+  private async explain(reply: Reply, hungCommands: readonly LiveCommand[]): Promise<string> {
+    if ('reason' in reply) return reply.reason;
+    if (reply.kind !== 'hung' || this.ownCode === undefined) return 'The cluster did not answer.';
+    const repeated = await this.startWorker({...this.ownCode, hungCommands});
     this.worker.end();
-    this.receive({kind: 'refused', reason});
+    const place = repeated.kind === 'hung' ? repeated.place : undefined;
+    if (place === undefined) return 'Your code took too long, so it was stopped.';
+    return `Your code hangs at ${place}, so it was stopped.`;
   }
 }

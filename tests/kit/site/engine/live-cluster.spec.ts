@@ -27,6 +27,11 @@ describe('the front page\'s cluster', () => {
   after(() => Promise.all([shared.host.close(), shared.modelHost.close()]));
   afterEach(() => sinon.restore());
 
+  it('names a function that a student\'s servers lack', async () => {
+    const {cluster} = new Visitor(shared.host, findSubject('skeleton'));
+    expect(await refusal(cluster.expectRunnable())).to.match(/Lab 1's .* is not written yet/);
+  });
+
   describe('in time', testTime);
   describe('with messages', testMessages);
   describe('under random moves', testRandomMoves);

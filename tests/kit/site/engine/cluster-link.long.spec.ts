@@ -1,0 +1,111 @@
+/** The front page's cluster in a browser, with the model and with a student's saved files. */
+import {expect} from 'chai';
+import {buildSync} from 'esbuild';
+import fs from 'node:fs';
+import path from 'node:path';
+import type {Browser, Page} from 'playwright-core';
+import {InProcessHost} from '../../../../harness/host/in-process-host';
+import {root} from '../../../../harness/host/register.js';
+import {readKitFile} from '../../../../harness/parts/kit-files';
+import type {LiveCommand, LiveFrame} from '../../../../harness/site/engine/live-messages';
+import {itAtFullSize} from '../../full-size';
+import {isThere, launch, skipWithoutBrowser} from '../../grade/reports/html/browser';
+import {builtSite} from '../built-site';
+import {SiteHost} from '../site-visit';
+import {Visitor} from './live-visitor';
+
+const LIVE_BYTES_MAX = 720_000;
+const FILES = ['log', 'terms', 'replication', 'commit', 'election'].map(name => `${name}.ts`);
+const BEGIN: LiveCommand = {kind: 'begin', seed: 1, rulesOff: []};
+const WRITE = ['S1 stands for election', 'run for 50 ms', 'submit x=1 to S1', 'run for 150 ms'];
+const START_ELECTION = /export function startElection\(.*\{$/m;
+
+const shared = {} as {page: Page};
+const connect = (name: string) => shared.page.evaluate<string>(`self.link?.end();
+  links.${name}().then(link => { self.link = link; return 'connected'; }, error => error.message)`);
+const send = (command: LiveCommand) =>
+  shared.page.evaluate<LiveFrame>(`link.send(${JSON.stringify(command)})`);
+
+describe('the link to the front page\'s cluster', () => {
+  let browser: Browser;
+  let host: SiteHost;
+  before(async function start() {
+    if (!isThere) skipWithoutBrowser(this);
+    host = await new SiteHost(await builtSite()).start();
+    browser = await launch({servedBy: '127.0.0.1'});
+    shared.page = await browser.newPage();
+    // Any page of the site has its storage, and this one starts no cluster of its own.
+    await shared.page.goto(`${host.address}/site/licences.txt`);
+    await shared.page.addScriptTag({content: bundleLinks()});
+  });
+  after(async () => {
+    await browser?.close();
+    host?.close();
+  });
+
+  it('runs the model from one small piece, and its link opens in Node.js', async () => {
+    expect(await connect('connectToModel')).to.equal('connected');
+    await send(BEGIN);
+    await send({kind: 'act', lines: WRITE});
+    const {address, ...frame} = await send({kind: 'link'});
+    const inNode = new InProcessHost();
+    const opened = await new Visitor(inNode).send({kind: 'open', address: address!});
+    await inNode.close();
+    expect(opened).to.deep.equal(frame);
+    expect(frame.safety.confirmedWrites).to.equal(1);
+    expect(await send({kind: 'open', address: 'state-abc'}).catch(String))
+      .to.include('This address of a state is cut off or mistyped.');
+    const scripts = host.requests.filter(({url}) => url.includes('/scripts/'));
+    expect(scripts).to.have.length(1);
+    expect(scripts[0]!.bytes).to.be.below(LIVE_BYTES_MAX);
+    expect(fs.readFileSync(path.join(await builtSite(), 'licences.txt'), 'utf8'))
+      .to.include('fflate');
+  });
+
+  describe('with a student\'s code', testOwnCode);
+});
+
+function bundleLinks(): string {
+  const entryPoints = [path.join(root, 'harness/site/page/front/cluster-link.ts')];
+  const {outputFiles} = buildSync({entryPoints, bundle: true, write: false, globalName: 'links'});
+  return outputFiles[0]!.text;
+}
+
+async function saveSolution(election: string): Promise<void> {
+  for (const name of FILES) {
+    const text = name === 'election.ts' ? election : readKitFile(`reference/${name}`);
+    const item = [`flotilla:/site/:file/${name}`, JSON.stringify({text})];
+    await shared.page.evaluate(`localStorage.setItem(...${JSON.stringify(item)})`);
+  }
+}
+
+function testOwnCode(): void {
+  itAtFullSize('names the function that is missing', async () => {
+    await saveSolution(readKitFile('skeleton/election.ts'));
+    expect(await connect('connectToOwnCode'))
+      .to.match(/^Lab 5's startElection\(\) is not written yet: skeleton\/election.ts:\d+\.$/);
+  });
+
+  const faults = [
+    {name: 'a throw', code: 'throw new Error("oh");', test: it},
+    {name: 'an endless loop', code: 'for (;;) {}', test: itAtFullSize},
+    {name: 'a hang', code: '/^(a+)+\\1b/.test("a".repeat(99));', test: itAtFullSize},
+  ];
+  for (const {name, code, test} of faults) {
+    test(`ends the run at the line of ${name}, and can still show the past`, async () => {
+      const election = readKitFile('reference/election.ts')
+        .replace(START_ELECTION, head => `${head}\nif (server.id === 'S4') ${code}`);
+      const line = election.split('\n').findIndex(text => text.includes(code)) + 1;
+      await saveSolution(election);
+      expect(await connect('connectToOwnCode')).to.equal('connected');
+      await send(BEGIN);
+      const {atMs} = await send({kind: 'act', lines: WRITE});
+      const ended = await send({kind: 'act', lines: ['S4 stands for election']});
+      expect(ended.hasEnded).to.equal(true);
+      expect(ended.remark).to.include(`skeleton/election.ts:${line}`);
+      const past = await send({kind: 'show', atMs});
+      expect(past.hasEnded).to.equal(false);
+      expect(past.safety).to.deep.equal({confirmedWrites: 1, harm: [], hasLostWrite: false});
+    });
+  }
+}
