@@ -4,7 +4,6 @@
  * Promises: the cost and the size of a frame do not grow with idle time.
  * Read next: play/live-run.ts; live-cluster.ts, which replaces the run to change its past.
  */
-import {SpanSummary} from '../../picture/span-summary';
 import {cursorAtTime, lastReached} from '../../picture/timeline';
 import type {Timeline} from '../../picture/timeline';
 import {timelineBetween} from '../../picture/timeline-end';
@@ -19,6 +18,7 @@ import type {AnyAct} from '../../stories/story';
 import type {Trace} from '../../world/trace';
 import type {LiveFrame} from './live-messages';
 import {ACTS_MAX, EMPTY_STORY, LIVE_MS_MAX} from './live-story';
+import {SpanSummary} from './span-summary';
 
 /** A frame has the events of this much time before it. */
 const RECENT_MS = 5 * TRAVEL_MS;

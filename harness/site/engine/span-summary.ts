@@ -2,9 +2,9 @@
  * Keeps the spans of a growing run few, by joining those that the strip could hardly tell apart.
  *
  * Promises: an open span is never joined. Spans with a gap between them stay apart in a short run.
- * Read next: span-recorder.ts; strip.ts.
+ * Read next: picture/span-recorder.ts; picture/strip.ts.
  */
-import type {Span} from './timeline';
+import type {Span} from '../../picture/timeline';
 
 const SPANS_MAX = 200;
 /** A server that is cut off stands for election for ever. Its earlier terms become one span. */
