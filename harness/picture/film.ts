@@ -13,7 +13,7 @@ const EVENT_MS = 700;
 const RUN_MS_MAX = 20_000;
 
 /** A shot moves from one moment to the next, and then stands still. Its times are real. */
-interface Shot {
+export interface Shot {
   readonly timeline: Timeline;
   readonly from: Cursor;
   readonly to: Cursor;
@@ -23,7 +23,10 @@ interface Shot {
   readonly endMs: number;
 }
 
-export function shotsOfRuns(runs: readonly ShownRun[]): readonly Shot[] {
+/** The first caption of a run is cut short, unless `readsOpening` is set. */
+export function shotsOfRuns(
+  runs: readonly ShownRun[], {readsOpening = false} = {},
+): readonly Shot[] {
   const shots: Shot[] = [];
   for (const {timeline, stops} of runs) {
     const targets = stops?.map(({atMs, remark}) => ({
@@ -34,7 +37,8 @@ export function shotsOfRuns(runs: readonly ShownRun[]): readonly Shot[] {
       const from = targets[n - 1]?.to ?? to;
       const startMs = shots.at(-1)?.endMs ?? 0;
       const moveMs = stops ? Math.min(2_200, 320 * (to.atMs - from.atMs)) : eventMs;
-      const readMs = stops ? (n === 0 ? 20 : 45) * caption.length : 0;
+      const msPerCharacter = n === 0 && !readsOpening ? 20 : 45;
+      const readMs = stops ? msPerCharacter * caption.length : 0;
       shots.push({timeline, from, to, caption, startMs, moveMs, endMs: startMs + moveMs + readMs});
     }
   }

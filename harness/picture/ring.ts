@@ -20,6 +20,9 @@ const CLIENTS_WIDTH = 46;
 const LABEL_HEIGHT = 29;
 /** A ring of smaller servers has no room to call its followers so. */
 const SMALL_RADIUS = 27;
+/** A click this far beside a link still hits it. */
+const LINK_REACH = 15;
+const AS_BUTTON = {role: 'button', tabindex: 0, 'aria-haspopup': 'dialog'};
 const POWER_SIGN = 'm0 -5v4.5m-3 -2.5a4.3 4.3 0 1 0 6 0';
 
 export interface RingOptions {
@@ -27,6 +30,8 @@ export interface RingOptions {
   readonly switchable?: readonly string[];
   /** The server whose buttons are shown beside the ring. */
   readonly chosen?: string;
+  /** Makes each server, link and message a button, for a page that offers acts on them. */
+  readonly isTouchable?: boolean;
 }
 
 interface Seat extends Point {
@@ -43,13 +48,36 @@ export function drawRing(
   const seats = seatsFor(timeline.boxes, size);
   const messages = messagesAt(timeline, cursor);
   const said = seats.map(({box}) => `${box.name} ${stateText(stateAt(box, cursor.event))}`);
+  const cuts = cutLinksAt(timeline, cursor);
   return viewSvg(size, `${said.join('; ')}. Messages in flight: ${messages.length}.`,
-    element('g', {}, drawLinks(seats, cutLinksAt(timeline, cursor))),
+    element('g', {}, drawLinks(seats, cuts)),
     element('g', {}, seats.map(seat => drawSeat(seat, cursor, {
       ...size, isBlamed: cursor.event === timeline.failedEvent &&
         timeline.blamedBoxes.includes(seat.box.name),
     }))),
-    element('g', {}, drawMessages(latestOfLinks(messages), seats)));
+    size.isTouchable ? element('g', {}, drawLinkButtons(seats, cuts)) : '',
+    element('g', {}, drawMessages(latestOfLinks(messages), seats, size)));
+}
+
+/** These follow the servers in the document, so that the Tab key reaches the servers first. */
+function drawLinkButtons(
+  seats: readonly Seat[], cuts: readonly (readonly [string, string])[],
+): Content {
+  return seats.map((from, n) => seats.slice(n + 1).map(to => {
+    const names = [from.box.name, to.box.name];
+    const isCut = cuts.some(link => link.every(name => names.includes(name)));
+    const corners = [
+      pointOnWay(from, to, 0, -LINK_REACH), pointOnWay(from, to, 1, -LINK_REACH),
+      pointOnWay(from, to, 1, LINK_REACH), pointOnWay(from, to, 0, LINK_REACH),
+    ];
+    return element('polygon', {
+      ...AS_BUTTON,
+      id: `link-${names.join('-')}`,
+      class: 'link-button',
+      'data-link': names.join(' '),
+      points: corners.map(({x, y}) => `${tenths(x)},${tenths(y)}`).join(' '),
+    }, tooltip(`${isCut ? 'Cut link' : 'Link'} between ${names.join(' and ')}`));
+  }));
 }
 
 function seatsFor(boxes: readonly BoxTrack[], {width, height}: Size): readonly Seat[] {
@@ -101,9 +129,9 @@ function drawLinks(
 }
 
 function drawSeat(
-  seat: Seat, cursor: Cursor,
-  {switchable = [], chosen, isBlamed, width}: RingOptions & Size & {readonly isBlamed: boolean},
+  seat: Seat, cursor: Cursor, options: RingOptions & Size & {readonly isBlamed: boolean},
 ): Markup {
+  const {switchable = [], chosen, isBlamed, isTouchable, width} = options;
   const {box, x, y, radius, isBeside} = seat;
   const state = stateAt(box, cursor.event);
   const {look, term} = state;
@@ -116,7 +144,7 @@ function drawSeat(
     })
     : element('circle', {cx: x, cy: y, r: radius, class: 'body'});
   return element('g', {
-    id: `ring-${box.name}`, 'data-server': box.name,
+    id: `ring-${box.name}`, 'data-server': box.name, ...isTouchable && AS_BUTTON,
     class: classNames('seat', look, seatColour(state),
       isBlamed && 'blamed', chosen === box.name && 'chosen'),
   }, tooltip(`${box.name} ${stateText(state)}`),
@@ -195,7 +223,9 @@ function latestOfLinks(messages: readonly MessageInFlight[]): readonly MessageIn
 }
 
 /** Messages on one link keep their distance, so that each can be clicked. */
-function drawMessages(messages: readonly MessageInFlight[], seats: readonly Seat[]): Content {
+function drawMessages(
+  messages: readonly MessageInFlight[], seats: readonly Seat[], options: RingOptions,
+): Content {
   const seatsByName = new Map(seats.map(seat => [seat.box.name, seat]));
   const sharesByLink = new Map<string, number>();
   return messages.toSorted((a, b) => a.progress - b.progress || b.position - a.position)
@@ -206,7 +236,7 @@ function drawMessages(messages: readonly MessageInFlight[], seats: readonly Seat
       const step = 1.6 * dotRadius(to, from) / Math.max(20, freeLength(from, to));
       const share = Math.min(1, Math.max(message.progress, sharesByLink.get(link) ?? 0));
       sharesByLink.set(link, share + step);
-      return [{position: message.position, dot: drawDot(message, {from, to, share})}];
+      return [{position: message.position, dot: drawDot(message, {from, to, share}, options)}];
     }).sort((a, b) => a.position - b.position).map(({dot}) => dot);
 }
 
@@ -229,6 +259,7 @@ function pointOnWay(from: Seat, to: Seat, share: number, aside: number): Point {
 function drawDot(
   {flight, position, isLost}: MessageInFlight,
   {from, to, share}: {readonly from: Seat; readonly to: Seat; readonly share: number},
+  {isTouchable}: RingOptions,
 ): Markup {
   const full = dotRadius(from, to);
   const radius = flight.look === 'heartbeat' ? 0.6 * full : full;
@@ -237,7 +268,7 @@ function drawDot(
   const fate = isLost ? ` (${flight.end?.fate})` : '';
   const [tip, base] = [tenths(radius + 6), tenths(radius - 1)];
   return element('g', {
-    id: `dot-${position}`, 'data-flight': position,
+    id: `dot-${position}`, 'data-flight': position, ...isTouchable && !isLost && AS_BUTTON,
     transform: `translate(${tenths(x)} ${tenths(y)})`,
     class: classNames('dot', flight.look, termColour(flight.term), isLost && 'lost'),
   }, tooltip(`${flight.from} → ${flight.to}  ${flight.text}${fate}`),

@@ -35,10 +35,13 @@ export function element(name: string, attributes: object, ...children: Content[]
 }
 
 /** @param label says in words what the view shows, for a screen reader. */
-export function viewSvg({width, height}: Size, label: string, ...children: Content[]): Markup {
+export function viewSvg(
+  view: Size & {readonly isTouchable?: boolean}, label: string, ...children: Content[]
+): Markup {
+  const {width, height, isTouchable} = view;
   return element('svg', {
     viewBox: `0 0 ${tenths(width)} ${tenths(height)}`, width, height,
-    role: 'img', 'aria-label': label === '' ? 'Nothing yet.' : label,
+    role: isTouchable ? 'group' : 'img', 'aria-label': label === '' ? 'Nothing yet.' : label,
   }, children);
 }
 

@@ -345,5 +345,5 @@ function showRunning(isRunning) {
 }
 
 module.exports = {
-  Viewer, byId, prefersStills, readingMs, showRunning, stepDurationMs, targetElement,
+  STILL_MS, Viewer, byId, prefersStills, readingMs, showRunning, stepDurationMs, targetElement,
 };
