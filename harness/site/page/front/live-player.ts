@@ -7,6 +7,7 @@
  */
 import {clamp, timeText} from '../../../picture/shapes';
 import {cursorAtTime} from '../../../picture/timeline';
+import {prefersStills} from '../../../picture/viewer.js';
 import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
 import type {ClusterLink} from './cluster-link';
 import type {Player, Scene} from './scene';
@@ -17,6 +18,8 @@ const AHEAD_MS_MAX = 25;
 /** A change of a log stays marked for this long. */
 const MARKED_MS = 30;
 const SLIDER_MS_MIN = 1000;
+/** A first election is usually over after this time. */
+const ELECTION_MS = 150;
 
 interface LiveListeners {
   onFrame(frame: LiveFrame): void;
@@ -45,6 +48,14 @@ export class LivePlayer implements Player {
 
   get hasEnded(): boolean {
     return this.frame?.hasEnded === true;
+  }
+
+  /** With reduced motion nothing runs by itself, so the run then opens after its election. */
+  async begin(seed: number, rulesOff: readonly string[]): Promise<void> {
+    const {atMs} = await this.send({kind: 'begin', seed, rulesOff});
+    if (!prefersStills()) return;
+    this.wantedMs = atMs + ELECTION_MS;
+    await this.send({kind: 'show', atMs: this.wantedMs});
   }
 
   advance(realMs: number): void {

@@ -46,7 +46,7 @@ class FrontPage implements Stage, TouchedCluster, RuleListeners {
   }
 
   async start(): Promise<void> {
-    await this.model.send({kind: 'begin', seed: this.seed, rulesOff: []});
+    await this.model.begin(this.seed, []);
     byId('write').onclick = () => this.actOrSay(linesToWrite, NO_LEADER);
     byId('repair').onclick = () => this.actOrSay(linesToRepair, NOTHING_TO_REPAIR);
     byId('start-over').onclick = () => this.startOver();
@@ -144,7 +144,8 @@ class FrontPage implements Stage, TouchedCluster, RuleListeners {
   }
 
   private async startOver(): Promise<void> {
-    await this.live.send({kind: 'begin', seed: ++this.seed, rulesOff: this.rules.rulesOff});
+    byId('notice').replaceChildren();
+    await this.live.begin(++this.seed, this.rules.rulesOff);
     this.showLive();
   }
 
@@ -158,12 +159,12 @@ class FrontPage implements Stage, TouchedCluster, RuleListeners {
 
   private showLive(): void {
     clearAddress();
-    byId('notice').replaceChildren();
     this.demonstration = undefined;
     this.transport.start();
   }
 
   private async toggleOwnCode(): Promise<void> {
+    byId('notice').replaceChildren();
     if (this.ownCode !== undefined) {
       this.endOwnCode();
       this.say('The model is running again.');
@@ -173,7 +174,7 @@ class FrontPage implements Stage, TouchedCluster, RuleListeners {
     let player: LivePlayer | undefined;
     try {
       player = this.makePlayer(await connectToOwnCode());
-      await player.send({kind: 'begin', seed: this.seed, rulesOff: []});
+      await player.begin(this.seed, []);
     } catch (error) {
       player?.end();
       this.say('');
