@@ -4,6 +4,7 @@
  * Each piece is a classic script, because a page that was opened from the disk may not fetch.
  * Read next: site-files.ts; page/pieces.ts.
  */
+import type {Demonstration} from '../play/model/demonstrations';
 import type {Recording} from '../play/recordings';
 import type {Unit} from '../progress/units';
 import type {GradedNames} from '../submission/names-and-sizes';
@@ -51,6 +52,7 @@ export interface Pieces {
   readonly start: StartData;
   readonly library: Library;
   readonly recordings: readonly Recording[];
+  readonly demonstrations: readonly Demonstration[];
   readonly compiler: string;
   readonly engine: string;
   /** The worker of the front page's model. */

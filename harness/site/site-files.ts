@@ -14,6 +14,7 @@ import {NotProved} from '../handout/proof';
 import {writeFiles} from '../handout/write-copy';
 import {root} from '../host/register.js';
 import {liesIn, toKitPath} from '../parts/kit-files';
+import {recordDemonstrations} from '../play/model/demonstrations';
 import {allRecordings} from '../play/recordings';
 import {removeFolder} from '../system/remove-folder.js';
 import {bundlePlan, bundleWorker} from './engine/bundle-worker';
@@ -59,6 +60,7 @@ export async function buildSite(
     start,
     library: {pages, sources: selectTexts(copy.files, file => READABLE.test(file))},
     recordings: allRecordings(),
+    demonstrations: await recordDemonstrations(),
     compiler: worker.compiler,
     engine: worker.engine,
     live: worker.live,

@@ -3,6 +3,7 @@
  *
  * Read next: page-frame.ts; page/front/main.ts; page/main.ts.
  */
+import {LEGEND_STYLE, VIEW_STYLE} from '../picture/view-style';
 import {constant, html, NOTHING} from '../report/markup';
 import type {Markup} from '../report/markup';
 import {framePage, readPageFile} from './page-frame';
@@ -25,7 +26,7 @@ export function frontPage(site: SiteIdentity, head: Markup = NOTHING): string {
   return framePage(site, {
     head,
     section: 'play',
-    style: readPageFile('front/style.css'),
+    style: VIEW_STYLE + LEGEND_STYLE + readPageFile('front/style.css'),
     scripts: ['front'],
     body: constant(readPageFile('front/body.html')),
   });
