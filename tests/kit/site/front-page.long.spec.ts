@@ -180,7 +180,7 @@ function testRules() {
     await visitor.choose(stale, 'Reconnect');
     await visitor.stepUntil(`${stale}.leading`);
     await visitor.choose(stale, 'Write a value');
-    await visitor.stepUntil('#safety:has-text("A confirmed write is lost")');
+    await visitor.stepUntil('#safety:has-text("Data is lost")');
 
     const link = await visitor.copyLink();
     const friend = await Visitor.arrive(LAPTOP, link);

@@ -14,6 +14,8 @@ import {linkMenu, messageMenu, serverMenu} from './menus';
 import type {Menu} from './menus';
 
 const MARGIN_PX = 10;
+/** The menu opens this far to the right, so that it does not cover a chosen server. */
+const ASIDE_PX = 50;
 const MOVES_BY_KEY: Readonly<Record<string, number>> = {ArrowDown: 1, ArrowUp: -1};
 
 export interface TouchedCluster {
@@ -106,8 +108,8 @@ export class RingMenu {
       makeTag('p', {translate: false}, facts.join('\n')));
     if (!this.isOpen) sheet.showPopover();
     const {clientWidth, clientHeight} = document.documentElement;
-    const x = clamp(at.x + MARGIN_PX, 0, clientWidth - sheet.offsetWidth - MARGIN_PX);
-    const y = clamp(at.y + MARGIN_PX, 0, clientHeight - sheet.offsetHeight - MARGIN_PX);
+    const x = clamp(at.x + ASIDE_PX, 0, clientWidth - sheet.offsetWidth - MARGIN_PX);
+    const y = clamp(at.y - ASIDE_PX, 0, clientHeight - sheet.offsetHeight - MARGIN_PX);
     sheet.style.left = `${x + scrollX}px`;
     sheet.style.top = `${y + scrollY}px`;
     buttons[0]!.focus({preventScroll: true});

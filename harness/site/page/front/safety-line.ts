@@ -13,12 +13,9 @@ export interface SafetyLine {
 
 export function describeSafety(safety: Safety): SafetyLine {
   const {confirmedWrites, brokenRule, harm, hasLostWrite} = safety;
-  const damage = harm.map(sentence => `${sentence}.`).join(' ');
-  if (hasLostWrite) {
-    return {look: 'damaged', verdict: '✕ A confirmed write is lost.', reason: damage};
-  }
   if (harm.length > 0) {
-    return {look: 'damaged', verdict: `✕ ${damage}`, reason: 'Writes are no longer safe.'};
+    const verdict = hasLostWrite ? '✕ Data is lost.' : '✕ Writes are not safe.';
+    return {look: 'damaged', verdict, reason: `${harm.at(-1)}.`};
   }
   if (brokenRule !== undefined) {
     return {look: 'endangered', verdict: '! Writes are in danger.', reason: brokenRule};
