@@ -11,7 +11,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {root} from '../host/register.js';
+import {cachedOnDisk, root} from '../host/register.js';
 import {isPackedFile, unpack} from '../hunt/hunted';
 import {CARRIED_TESTS} from '../scenario/course-tests';
 import {allLabs} from '../scenario/labs';
@@ -20,7 +20,7 @@ import {filesOf, isUnlocked} from './choice';
 import type {Choice} from './choice';
 import type {CopyFiles} from './copy-files';
 import {withFullComments} from './full-comments';
-import {readAhead, TokenWindows} from './token-windows';
+import {describeCompilers, readAhead, TokenWindows} from './token-windows';
 import {listModelFiles} from './variants';
 
 export interface Leak {
@@ -45,11 +45,24 @@ const WRITERS =
 const COMPILED = /^(tests\/\d-\w+\/variants|harness\/(raft\/finished|hunt\/packed))\//;
 const COMPILED_LEAST = 30;
 
+/** The search takes seconds, so its result is kept under everything that it reads. */
 export function leaksIn(copy: CopyFiles, choice: Choice): readonly Leak[] {
-  const windows = secretsBeside(copy);
   const unlocked = new Set(filesOf(choice.unlocked.map(({lab}) => lab))
     .filter(({file}) => isUnlocked(choice, file))
     .flatMap(({file}) => [`skeleton/${file}`, `unlocked/${file}`]));
+  const inputs = [
+    'leaks',
+    describeCompilers(),
+    JSON.stringify([copy.size, [...unlocked], allLabs().flatMap(listModelFiles)]),
+    ...[...copy].flatMap(([file, content]) => [file, content.toString('utf8')]),
+    // The kit's texts include the code of the search.
+    ...listKitTexts().flatMap(file => [file, read(file)]),
+  ];
+  return JSON.parse(cachedOnDisk(inputs, () => JSON.stringify(searchCopy(copy, unlocked))));
+}
+
+function searchCopy(copy: CopyFiles, unlocked: ReadonlySet<string>): readonly Leak[] {
+  const windows = secretsBeside(copy);
   return [...copy].flatMap(([file, content]) => {
     // The instructor wrote the course's public tests for students, maybe from a hidden test.
     if (unlocked.has(file) || file.startsWith(`${CARRIED_TESTS}/`)) return [];
@@ -71,7 +84,7 @@ function textsWithin(file: string, text: string): readonly string[] {
 function secretsBeside(copy: CopyFiles): TokenWindows {
   const windows = new TokenWindows();
   // What the kit says in a file that is handed out, not what the copy says there.
-  const files = ['reference', 'harness', 'tests', 'skeleton', 'labs'].flatMap(textsBelow);
+  const files = listKitTexts();
   const models = new Set(allLabs().flatMap(listModelFiles));
   const isSolution = (file: string): boolean => SOLUTIONS.test(file) && !models.has(file);
   const isGiven = (file: string): boolean => copy.has(file) && !isSolution(file);
@@ -100,6 +113,10 @@ function secretsBeside(copy: CopyFiles): TokenWindows {
     windows.allow(file, withFullComments(file, read(`skeleton/${file}`)));
   }
   return windows;
+}
+
+function listKitTexts(): readonly string[] {
+  return ['reference', 'harness', 'tests', 'skeleton', 'labs'].flatMap(textsBelow);
 }
 
 function textsBelow(folder: string): readonly string[] {

@@ -116,10 +116,7 @@ const COMPILED_TOGETHER = 200;
 export function readAhead(textsBySource: ReadonlyMap<string, string>): void {
   const code = [...textsBySource].filter(([source]) => isCode(source)).map(([, text]) => text);
   const texts = [...new Set(code)].filter(text => !bareTokensByText.has(text));
-  const compiler = [
-    'bare code', ts.version, readKitFile('harness/system/native-compiler.js'),
-    fs.readFileSync(path.join(packageFolder('typescript-native'), 'package.json'), 'utf8'),
-  ].join('\n');
+  const compiler = describeCompilers();
   let batch: ReadonlyMap<string, string> = new Map();
   let batchEnd = 0;
   for (const [n, text] of texts.entries()) {
@@ -134,6 +131,14 @@ export function readAhead(textsBySource: ReadonlyMap<string, string>): void {
     });
     bareTokensByText.set(text, numbersOf(bare));
   }
+}
+
+/** This text changes whenever the same source might compile to other code. */
+export function describeCompilers(): string {
+  return [
+    'bare code', ts.version, readKitFile('harness/system/native-compiler.js'),
+    fs.readFileSync(path.join(packageFolder('typescript-native'), 'package.json'), 'utf8'),
+  ].join('\n');
 }
 
 /** As it stands, and if it is code, without types and comments. */
