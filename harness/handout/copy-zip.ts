@@ -14,8 +14,8 @@ import type {CopyFiles} from './copy-files';
 import {SKELETON} from './next-release';
 
 export const EXECUTABLE = 'harness/cli/flotilla.js';
-/** A zip knows only local times, so this date is the same in every build. */
-const DATE = new Date(2026, 0, 1);
+/** A zip knows only local times. A Date would shift when a simulation changes the time zone. */
+const DATE = '2026-01-01T00:00:00';
 const UNIX = 3;
 
 export function fileMode(file: string): number {

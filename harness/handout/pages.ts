@@ -35,6 +35,9 @@ const UPDATING_ALONE = `
 Commit your work. Then update the kit that made this copy, and run
 \`npx flotilla handout --out FOLDER\` there, with this copy's folder. Your files in \`skeleton/\`
 stay as they are. Afterwards, run \`npm ci\` here.
+
+If this copy came from a website, unzip the new one in another place. Then copy the files that you
+have edited into its \`skeleton/\`.
 `;
 const IN_A_COURSE = `
 ## Handing in

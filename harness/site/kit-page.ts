@@ -15,6 +15,7 @@ h2 { margin: 28px 0 0; font-size: 18px; }
 ol { padding-left: 24px; }
 li { margin: 10px 0; }
 pre { margin: 8px 0; padding: 10px 12px; border-radius: 8px; background: var(--faint); }
+@media (max-width: 420px) { pre { font-size: 12.5px; } }
 `;
 
 export function kitPage(site: SiteIdentity): string {

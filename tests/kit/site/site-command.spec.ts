@@ -84,6 +84,20 @@ describe('a site', () => {
       ['It has the solutions of the unlocked labs: 1.']);
   });
 
+  it('has the same zip in every time zone', () => {
+    const zoneBefore = process.env['TZ'];
+    const zipIn = (zone: string) => {
+      process.env['TZ'] = zone;
+      return zipOf(copyOf({'README.md': ''}), 'copy');
+    };
+    try {
+      expect(zipIn('Asia/Tokyo')).to.deep.equal(zipIn('UTC'));
+    } finally {
+      if (zoneBefore === undefined) delete process.env['TZ'];
+      else process.env['TZ'] = zoneBefore;
+    }
+  });
+
   it('bundles no file of the instructor\'s', () => {
     for (const file of ['reference/log.ts', 'harness/grade/policy.ts']) {
       expect(() => refuseInstructorsCode([path.join(root, file)])).to.throw(file);

@@ -19,7 +19,7 @@ import {summaryOf} from './summary';
 
 const PAGE = 'feedback.html';
 /** A fixed date, so that every build is the same; a zip knows local times only. */
-const MTIME = new Date(2026, 0, 1);
+const MTIME = '2026-01-01T00:00:00';
 const MOODLE = /^.+_assignsubmission_[a-z]+/s;
 /** Moodle writes 'Default group_assignsubmission_file' for students without a group. */
 const UNNUMBERED = /(?<!_\d+)_assignsubmission_/;
