@@ -36,7 +36,7 @@ export const builtSite = computedOnce(async (): Promise<string> => {
     fs.mkdirSync(BUILDS);
     const {code, output} = await runFlotilla(root, ['site', folder]);
     expect(code, output).to.equal(0);
-    // Somebody may have saved a file during the build.
+    // A source may have changed during the build.
     if (digestSources() === digest) sealFolder(folder);
     return folder;
   } finally {

@@ -20,57 +20,63 @@ const HEADINGS_BY_ADDRESS = {
   '#HANDOUT.md:the-labs': 'The labs',
 };
 
-let folder: string;
-let host: SiteHost;
-let page: Page;
-
-const visit = (address: string) => page.goto(`${host.address}/light/${address}`);
-const seeHeading = (name: string) =>
-  page.locator('#page').getByRole('heading', {name}).first().waitFor();
+/** The suite's hook fills this in. */
+class Shared {
+  folder!: string;
+  host!: SiteHost;
+  page!: Page;
+  visit = (address: string) => this.page.goto(`${this.host.address}/light/${address}`);
+  seeHeading = (name: string) =>
+    this.page.locator('#page').getByRole('heading', {name}).first().waitFor();
+}
 
 describe('the site\'s frame', () => {
+  const shared = new Shared();
   let browser: Browser;
   before(async function start() {
     if (!isThere) skipWithoutBrowser(this);
-    folder = await builtSite();
-    host = await new SiteHost(folder).start();
+    shared.folder = await builtSite();
+    shared.host = await new SiteHost(shared.folder).start();
     browser = await launch({servedBy: '127.0.0.1'});
-    page = await (await browser.newContext(PHONE)).newPage();
+    shared.page = await (await browser.newContext(PHONE)).newPage();
   });
   after(async () => {
     await browser?.close();
-    host?.close();
+    shared.host?.close();
   });
 
-  describe('forwards', testForwarding);
-  describe('offers the kit', testKit);
+  describe('forwards', () => testForwarding(shared));
+  describe('offers the kit', () => testKit(shared));
 });
 
-function testForwarding(): void {
+function testForwarding(shared: Shared): void {
   for (const [address, heading] of Object.entries(HEADINGS_BY_ADDRESS)) {
     it(`${address} to the labs, and Back still leaves the site`, async () => {
+      const {page} = shared;
       await page.goto('about:blank');
-      await visit(address);
+      await shared.visit(address);
       expect(page.url()).to.include(`/light/labs.html${address.replace('index.html', '')}`);
-      await seeHeading(heading);
+      await shared.seeHeading(heading);
       await page.goBack();
       expect(page.url()).to.equal('about:blank');
     });
   }
 
   it('a hash that is typed later, but not the cluster\'s own', async () => {
-    await visit('index.html#state-1');
-    await visit('index.html#break-1');
+    const {page} = shared;
+    await shared.visit('index.html#state-1');
+    await shared.visit('index.html#break-1');
     expect(page.url()).to.include('index.html');
     await page.evaluate('location.hash = "election"');
-    await seeHeading('Lab 5');
+    await shared.seeHeading('Lab 5');
     await page.goBack();
     expect(page.url()).to.include('index.html');
   });
 }
 
-function testKit(): void {
+function testKit(shared: Shared): void {
   const getKit = async (): Promise<Buffer> => {
+    const {page} = shared;
     const [download] =
       await Promise.all([page.waitForEvent('download'), page.click('text="Get the kit"')]);
     expect(download.suggestedFilename()).to.equal(KIT_ZIP);
@@ -78,7 +84,8 @@ function testKit(): void {
   };
 
   it('with one click, and says how to start', async () => {
-    await visit('');
+    const {page} = shared;
+    await shared.visit('');
     const entries = unzipSync(await getKit());
     const log = Buffer.from(entries['flotilla-kit/skeleton/log.ts']!);
     const secrets = Object.keys(entries)
@@ -91,8 +98,9 @@ function testKit(): void {
   });
 
   it('from the disk too', async () => {
-    await page.goto(pathToFileURL(path.join(folder, 'play.html')).href);
+    const {page} = shared;
+    await page.goto(pathToFileURL(path.join(shared.folder, 'play.html')).href);
     const zip = await getKit();
-    expect(zip.equals(fs.readFileSync(path.join(folder, KIT_ZIP)))).to.equal(true);
+    expect(zip.equals(fs.readFileSync(path.join(shared.folder, KIT_ZIP)))).to.equal(true);
   });
 }

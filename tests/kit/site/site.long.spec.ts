@@ -1,6 +1,6 @@
 /** A course's site, built once by the command, and used in real browsers. */
 import {expect} from 'chai';
-import {strToU8, unzipSync, zipSync} from 'fflate';
+import {strToU8, unzipSync} from 'fflate';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -9,7 +9,6 @@ import type {Browser, BrowserContext} from 'playwright-core';
 import {unpackInto} from '../../../harness/cli/unpack';
 import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
-import {findSiteCopy} from '../../../harness/site/site-copy';
 import {packHandIn} from '../../../harness/submission/hand-in-zip';
 import {runFlotilla} from '../../../harness/system/run-command';
 import {itAtFullSize} from '../full-size';
@@ -17,6 +16,7 @@ import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/report
 import {eventually} from '../waiting';
 import {skipBecause} from '../skip';
 import {hasFirefox, launchFirefox} from './engine/firefox';
+import {testPublishedFiles} from './published-files';
 import {SiteHost, Student} from './site-visit';
 
 const VOTE = readKitFile('skeleton/warm-up/vote.ts');
@@ -75,7 +75,7 @@ describe('a course\'s site', () => {
     if (shared.top) fs.rmSync(shared.top, {recursive: true});
   });
 
-  describe('as files', () => testFiles(shared));
+  describe('as files', () => testPublishedFiles(at));
   describe('without its compiler', () => {
     beforeEach(async () => { shared.context = await shared.browser.newContext(LAPTOP); });
     afterEach(() => shared.context.close());
@@ -99,41 +99,6 @@ describe('a course\'s site', () => {
   });
   describe('in Firefox', () => testFirefox(shared));
 });
-
-function testFiles(shared: Shared) {
-  const {at} = shared;
-  it('has the licences of its packages, and no path of this machine', () => {
-    expect(fs.readFileSync(at('the site/licences.txt'), 'utf8')).to.include('Marijn Haverbeke')
-      .and.include('Apache License').and.include('@sinonjs/samsam');
-    for (const name of fs.readdirSync(at('the site/scripts'))) {
-      const text = fs.readFileSync(at(`the site/scripts/${name}`), 'utf8');
-      expect(text.includes(`${root}/harness`) || text.includes('flotilla-site-'), name).to.be.false;
-    }
-  });
-
-  it('has the released zip, byte for byte', () => {
-    const released = fs.readFileSync(at('course/student-kit.zip'));
-    expect(fs.readFileSync(at('the site/flotilla-kit.zip')).equals(released)).to.equal(true);
-  });
-
-  it('is not made from a zip with a file that the check would miss', () => {
-    const entries = unzipSync(fs.readFileSync(at('course/student-kit.zip')));
-    const solution = strToU8(readKitFile('reference/log.ts'));
-    for (const name of ['../log.ts', 'solved/skeleton/log.ts']) {
-      fs.writeFileSync(at('padded.zip'), zipSync({[name]: solution, ...entries}, {level: 0}));
-      expect(() => findSiteCopy({copy: at('padded')}), name).to.throw('files outside the copy');
-    }
-  });
-
-  it('is not made from a copy that has a solution', async () => {
-    const entries = unzipSync(fs.readFileSync(at('course/student-kit.zip')));
-    entries['student-kit/tests/1-log/notes.ts'] = strToU8(readKitFile('reference/log.ts'));
-    fs.writeFileSync(at('leaky.zip'), zipSync(entries, {level: 0}));
-    const {code, output} = await runFlotilla(root, ['site', at('none'), '--copy', at('leaky')]);
-    expect(output).to.include('tests/1-log/notes.ts has a piece of');
-    expect([code, fs.existsSync(at('none'))]).to.deep.equal([1, false]);
-  });
-}
 
 function testOpening(shared: Shared) {
   const {visitLight} = shared;
