@@ -26,7 +26,7 @@ const RECENT_MS = 5 * TRAVEL_MS;
 const PIECE_MS = 100;
 /** A leader repeats all missing entries in each heartbeat, so time alone does not bound memory. */
 const SENT_BYTES_MAX = 100_000_000;
-const STEPS_MAX = 1_500_000;
+const STEPS_MAX = 1_000_000;
 const FULL = 'This run is as long as the page can hold. Go back, or start a new one.';
 
 interface Recording {
