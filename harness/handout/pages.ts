@@ -24,6 +24,7 @@ import {hasCluster} from './student-package';
 
 /** Marks of sections; no copy has them. */
 const MARK = /^<!-- (?:start|labs|play|quiz|hunt|cluster|course) -->\n/gm;
+const NEEDS_SERVERS = /flotilla (explore|play(?! model))|test (-- )?mine/;
 const ANSWER = /\s*<details>\s*<summary>Answer<\/summary>[^]*?<\/details>/g;
 /** The lab that examples of commands are about. */
 const EXAMPLE = 'election';
@@ -186,7 +187,8 @@ function withoutAbsentLabs(section: string, choice: Choice): string {
       new RegExp(`test (-- )?${lab.number}${letter}`).test(text));
   const isGone = (text: string): boolean => absent.some(lab => isOf(lab, text)) ||
     (!hasCluster(choice) && text.includes('npm run cluster')) ||
-    (!choice.labs.some(isPlayed) && /flotilla (explore|play)|test (-- )?mine/.test(text)) ||
+    (!choice.labs.some(isPlayed) && NEEDS_SERVERS.test(text)) ||
+    (choice.labs.every(lab => lab.isFromScratch === true) && text.includes('play model')) ||
     (huntedIn(choice).length === 0 && text.includes('flotilla hunt')) ||
     (!choice.labs.some(({name}) => name === EXAMPLE) && text.includes('play figure-'));
   const isTable = (part = ''): boolean => part.trimStart().startsWith('|');

@@ -6,6 +6,7 @@
 import type {Command} from 'commander';
 import {HAS_REFERENCE, lazily, PROGRAM, SUBJECT} from '../cli/command-words';
 import {existsInKit} from '../parts/kit-files';
+import {MODEL_RULES} from '../play/model/rules';
 
 export function addTutorCommands(program: Command): void {
   addPlay(program);
@@ -17,12 +18,16 @@ export function addTutorCommands(program: Command): void {
 function addPlay(program: Command): void {
   program.command('play')
     .description('control a cluster\'s messages, timers and crashes in a browser')
-    .argument('<what>', 'a lab, a replay token, a .story file, or a lecture such as figure-8')
+    .argument('[what]', 'a lab, a replay token, a .story file, a lecture such as figure-8, ' +
+      'model (a small Raft that needs no code), or break-RULE (what that rule prevents)')
+    .option('--off <rules>',
+      `switch off rules of the model: ${MODEL_RULES.map(rule => rule.name).join(', ')}`,
+      (rules: string, earlier: readonly string[] = []) => [...earlier, rules])
     .option('--subject <subject>', SUBJECT)
     .option('--program <command>', PROGRAM)
     .option('--servers <count>', 'number of servers, 1 to 9 (default: 3)')
     .option('--port <port>', 'the local port for the page (default: any free one)')
-    .option('--mine', 'run a lecture on your code, even if it goes wrong there')
+    .option('--mine', 'run a lecture or a story of the model on your code, even if it goes wrong')
     .option('--recorded', 'show the recording of a lecture, even if your code can play it')
     .option('--at <ms>', 'start the run or story at this virtual time')
     .option('--plain', 'play in the terminal, one action per line')

@@ -6,6 +6,7 @@
 import {PLAIN} from '../report/look';
 import {notWrittenYet} from '../report/not-written';
 import {FAILURE_WIDTH, renderFailure} from '../report/render-failure';
+import {labNumbered} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
 import {wrap} from '../world/text-layout';
 import type {Played} from './live-run';
@@ -13,7 +14,8 @@ import type {Played} from './live-run';
 export function endingOf(ended: ScenarioResult): readonly string[] {
   const {notWritten} = ended.shown;
   if (notWritten === undefined) return renderFailure(ended, {...PLAIN, replayCommand: ''});
-  return [notWrittenYet(notWritten)];
+  if (labNumbered(ended.lab)?.elective !== undefined) return [notWrittenYet(notWritten)];
+  return [notWrittenYet(notWritten), 'Until you have written it, try: npx flotilla play model'];
 }
 
 /** A broken rule in full where it broke, and by its claim later on; then the harm it has done. */

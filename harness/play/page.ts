@@ -85,7 +85,8 @@ export function isGivenAhead({nextStop}: Game): boolean {
   return nextStop?.isGiven === true;
 }
 
-export function titleOf({lab, labName, lecture}: PlayedPage): string {
+export function titleOf({lab, labName, lecture, game}: PlayedPage): string {
+  if (game.told.rulesOff !== undefined) return 'Raft';
   return lecture === undefined ? labHeading(lab, labName) : lectureTitle(lecture);
 }
 

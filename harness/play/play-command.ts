@@ -1,5 +1,5 @@
 /**
- * `flotilla play <lab | token | story>`: a cluster in a browser, by hand or by itself.
+ * `flotilla play <model | lab | token | story>`: a cluster in a browser, by hand or by itself.
  *
  * Promises: only the person who sees the terminal gets the page's address. The page is served until
  * Ctrl-C. When a file of the subject is saved, the same story runs on the new code.
@@ -10,7 +10,10 @@ import {openGame} from './lecture-game';
 import {chooseLecture} from './lecture-trial';
 import {LECTURES} from './lectures';
 import type {LiveOptions} from './live-run';
-import {modelSubject} from './model/model-subject';
+import {
+  MODEL_WORD, demonstrationRecording, modelForStory, ruleToBreak, withModelOffer,
+} from './model/model-game';
+import type {ModelOptions} from './model/model-game';
 import type {PlayedPage} from './page';
 import {PlayServer} from './play-server';
 import {playInTerminal} from './terminal';
@@ -18,6 +21,7 @@ import {PLAIN} from '../report/look';
 import {wholeNumber, withProgramFor} from '../cli/options';
 import {hostFor} from '../runner/lab-run';
 import {findLab} from '../scenario/labs';
+import {labNameOfStory} from '../scenario/played-story';
 import {registry} from '../scenario/registry';
 import {findSubject} from '../scenario/subject';
 import type {AnyAct, Story} from '../stories/story';
@@ -25,16 +29,16 @@ import {FolderWatch} from '../system/folder-watch';
 import {WrongUse} from '../system/wrong-use';
 import {leave} from '../cli/leave';
 import {servedUntilStopped} from './served-page';
-import {showRecording} from './show-recording';
+import {showRecordedRuns, showRecording} from './show-recording';
 import {whatToPlay} from './what-to-play';
+import type {Playable} from './what-to-play';
 
 /** A day of virtual time is longer than any run. */
 const AT_MS_MAX = 86_400_000;
 
-export interface PlayOptions {
+export interface PlayOptions extends ModelOptions {
   readonly subject?: string;
   readonly program?: string;
-  readonly servers?: string;
   readonly port?: string;
   /** The virtual time at which to begin, in ms. */
   readonly at?: string;
@@ -44,21 +48,59 @@ export interface PlayOptions {
   readonly recorded?: boolean;
 }
 
-export async function playCommand(word: string, options: PlayOptions): Promise<void> {
-  const subject = findSubject(options.subject);
+interface GameStart {
+  readonly code: LiveOptions;
+  /** Loads the code again after a file was saved. The model has no such files. */
+  readonly codeNow?: () => Promise<LiveOptions>;
+  readonly atMs: number | undefined;
+}
+
+export async function playCommand(word: string | undefined, options: PlayOptions): Promise<void> {
+  if (word === undefined) {
+    throw new WrongUse(withModelOffer('name a lab, a lecture, a replay token or a .story file'));
+  }
+  checkModelOptions(word, options);
   const atMs = options.at === undefined ? undefined
     : wholeNumber(options.at, '--at', 0, AT_MS_MAX);
+  const rule = ruleToBreak(word);
+  if (rule !== undefined) {
+    return showRecordedRuns(await demonstrationRecording(rule), {...options, reason: '', atMs});
+  }
   const watchdog = Watchdog.start();
   const codeNow = async (): Promise<LiveOptions> => {
-    const now = word === 'model' ? modelSubject()
-      : withProgramFor([], findSubject(options.subject), options.program);
+    const now = withProgramFor([], findSubject(options.subject), options.program);
     return {subject: now, host: await hostFor(now, watchdog)};
   };
-  let code = await codeNow();
+  const code = await codeNow();
   const asked = await playableOrRecording(word, options, code);
   if ('reason' in asked) return showRecording(word, {...options, ...asked, atMs});
+  const {rulesOff, ...story} = asked.story;
+  if (rulesOff !== undefined && !namesCode(options)) {
+    const model = {...code, subject: modelForStory(asked.story)};
+    return playGame(asked, {code: model, atMs}, options);
+  }
+  withProgramFor([findLab(String(story.lab))], findSubject(options.subject), options.program);
+  return playGame({...asked, story}, {code, codeNow, atMs}, options);
+}
+
+function namesCode({mine, subject, program}: PlayOptions): boolean {
+  return mine === true || subject !== undefined || program !== undefined;
+}
+
+function checkModelOptions(word: string, options: PlayOptions): void {
+  if (options.off !== undefined && word !== MODEL_WORD) {
+    throw new WrongUse('--off is only for "npx flotilla play model"');
+  }
+  const isModel = word === MODEL_WORD || ruleToBreak(word) !== undefined;
+  if (isModel && namesCode(options)) {
+    throw new WrongUse(`${word} runs no code of yours: leave out --mine, --subject and --program`);
+  }
+}
+
+async function playGame(asked: Playable, start: GameStart, options: PlayOptions): Promise<void> {
   const {story, inShort, lecture} = asked;
-  withProgramFor([findLab(String(story.lab))], subject, options.program);
+  const {atMs, codeNow, code: {subject}} = start;
+  let {code} = start;
   const game = await openGame(asked, code);
   if (atMs !== undefined) await game.goToTime(atMs);
   if (options.plain === true) {
@@ -76,7 +118,7 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
     ...other === undefined ? {} : {other: {game: other, title: 'Shortened run'}},
   });
   const watched = code.subject.program?.sources ?? subject.folder;
-  new FolderWatch(watched, () => void server.change(async () => {
+  if (codeNow !== undefined) new FolderWatch(watched, () => void server.change(async () => {
     const former = code;
     try {
       code = await codeNow();
@@ -104,15 +146,15 @@ async function playableOrRecording(
     return {reason: ''};
   }
   if (LECTURES.has(word) && !isMine) return chooseLecture(word, code);
-  return whatToPlay(word === 'model' ? '5' : word, options, code);
+  return whatToPlay(word, options, code);
 }
 
 function aboutOf(
   {lab, scenario}: Story<AnyAct>,
 ): Pick<PlayedPage, 'lab' | 'labName' | 'calls' | 'lasting'> {
-  const found = findLab(String(lab));
-  const about = {lab, labName: found.name};
+  const about = {lab, labName: labNameOfStory(lab)};
   if (scenario === undefined) return about;
+  const found = findLab(String(lab));
   const {calls = [], lasting = []} = registry.find(found, scenario).options.protocol ?? {};
   return {...about, calls, lasting};
 }

@@ -20,6 +20,8 @@ export interface Recording {
   readonly lab: number;
   /** Each ending has one run. */
   readonly runs: readonly Required<ShownRun>[];
+  /** Replaces `WHOSE_RUN` if other code than the reference has played it. */
+  readonly whoseRun?: string;
 }
 
 export function recordingFile(name: string): string {
@@ -41,10 +43,11 @@ export function allRecordings(): readonly Recording[] {
 }
 
 /** @param reason says why the student's code is not shown. */
-export function recordingPage({title, runs}: Recording, reason = '', atMs?: number): string {
+export function recordingPage(recording: Recording, reason = '', atMs?: number): string {
+  const {title, runs, whoseRun = WHOSE_RUN} = recording;
   return pageOfRuns(runs, {
     title,
-    header: html`<div><h1>${title}</h1><p class="quiet">${WHOSE_RUN} ${reason}</p></div>`,
+    header: html`<div><h1>${title}</h1><p class="quiet">${whoseRun} ${reason}</p></div>`,
     startsRunning: atMs === undefined,
     atMs: Math.min(atMs ?? 0, runs[0]!.timeline.endMs),
   });

@@ -13,6 +13,7 @@ import {alignColumns, wrap} from '../world/text-layout';
 import {PageServer} from './page-server';
 import type {Answer} from './page-server';
 import {WHOSE_RUN, readRecording, recordingPage} from './recordings';
+import type {Recording} from './recordings';
 import {servedUntilStopped} from './served-page';
 
 const WIDTH = 95;
@@ -35,17 +36,25 @@ export class RecordingServer extends PageServer {
 }
 
 export async function showRecording(name: string, options: RecordingOptions): Promise<void> {
-  const recording = readRecording(name);
-  const notice = `${WHOSE_RUN}\n${options.reason}`.trim();
+  return showRecordedRuns(readRecording(name), options);
+}
+
+export async function showRecordedRuns(
+  recording: Recording, options: RecordingOptions,
+): Promise<void> {
+  const notice = `${recording.whoseRun ?? WHOSE_RUN}\n${options.reason}`.trim();
   if (options.plain === true) {
-    const lines = recording.runs.flatMap(run =>
-      run.stops.flatMap(stop => stopLines(run.timeline, stop)));
-    print(`${notice}\n${lines.map(line => tidy(line, PLAIN)).join('\n')}`);
+    print(`${notice}\n${recordingText(recording)}`);
   } else {
     const page = recordingPage(recording, options.reason, options.atMs);
     await servedUntilStopped(new RecordingServer(page), `${notice}\n`, options.port);
   }
   await leave(0);
+}
+
+export function recordingText({runs}: Recording): string {
+  const lines = runs.flatMap(run => run.stops.flatMap(stop => stopLines(run.timeline, stop)));
+  return lines.map(line => tidy(line, PLAIN)).join('\n');
 }
 
 function stopLines(timeline: Timeline, {atMs, remark}: Stop): readonly string[] {

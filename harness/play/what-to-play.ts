@@ -7,6 +7,8 @@ import {storyAt} from './address';
 import {lectureFor} from './lecture-game';
 import {LECTURES} from './lectures';
 import type {LiveOptions} from './live-run';
+import {MODEL_WORD, emptyModelStory, withModelOffer} from './model/model-game';
+import type {ModelOptions} from './model/model-game';
 import {runBefore} from './run-before';
 import type {RunAsTold, RunBefore} from './run-before';
 import {hasServers, isRandom} from '../scenario/definition';
@@ -45,8 +47,9 @@ export interface Playable {
 
 /** @throws WrongUse if it names nothing that one could play with. */
 export async function whatToPlay(
-  word: string, options: AskedServers, code: LiveOptions,
+  word: string, options: AskedServers & ModelOptions, code: LiveOptions,
 ): Promise<Playable> {
+  if (word === MODEL_WORD) return {story: emptyModelStory(options)};
   const token = tokenIn(word);
   if (token !== undefined) return failingRunOf(token, code);
   if (isStoryFile(word)) return {story: storyIn(word)};
@@ -112,7 +115,11 @@ async function runOf(token: Token, code: LiveOptions): Promise<RunOfToken> {
 
 /** Nothing has happened yet. @throws WrongUse if nobody can play with this lab. */
 function storyOf(word: string, {servers = '3'}: AskedServers): Story<AnyAct> {
-  refuseAbsentLabs([word]);
+  try {
+    refuseAbsentLabs([word]);
+  } catch (error) {
+    throw new WrongUse(withModelOffer((error as Error).message));
+  }
   const {lab} = labNamed(word);
   const count = wholeNumber(servers, '--servers', 1, 9);
   if (isExplored(lab)) return {lab: lab.number, servers: count, acts: []};
@@ -122,8 +129,9 @@ function storyOf(word: string, {servers = '3'}: AskedServers): Story<AnyAct> {
     return {lab: lab.number, servers: 0, scenario: searched.name, acts: []};
   }
   const played = allLabs().filter(isPlayed).map(folderOf).join(', ');
-  throw new WrongUse(`there are no servers in lab ${lab.number}, ${lab.name}, to play with: ` +
-    `they are in labs ${played}`);
+  const refusal = `there are no servers in lab ${lab.number}, ${lab.name}, to play with`;
+  if (played === '') throw new WrongUse(withModelOffer(refusal));
+  throw new WrongUse(`${refusal}: they are in labs ${played}`);
 }
 
 /** @throws WrongUse, with the stories that there are, too. */

@@ -1,6 +1,7 @@
 /**
  * Finds code in a submission that was pasted from a compiled solution, or from the given code
- * that does a lab's job: the model of lab 1, and the records that are saved before lab 7a.
+ * that does a lab's job: the model of lab 1, the model for lectures, and the records that are saved
+ * before lab 7a.
  *
  * shipped-builds.json has the builds of all releases, because a student may have an older copy.
  * Windows of the reference's source do not count, because an honest solution may resemble the
@@ -17,6 +18,7 @@ import type {CodeWindow} from './code-shapes';
 /** A file with fewer different known windows may have them by chance. */
 const MATCHES_MIN = 20;
 const KIT_RECORDS = 'harness/raft/given/kit-records.ts';
+const LECTURE_MODEL = 'harness/guests/model/raft-model.ts';
 const CODE_FILE = /\.[cm]?[jt]s$/;
 
 /** The lines span all matches in the file. */
@@ -28,7 +30,7 @@ export interface PastedCode {
 
 const knownShapes = computedOnce((): ReadonlySet<string> => {
   const buildsByFile = require('./shipped-builds.json') as Record<string, readonly string[]>;
-  const given = [KIT_RECORDS, ...allLabs().flatMap(listModelFiles)].map(readKitFile);
+  const given = [KIT_RECORDS, LECTURE_MODEL, ...allLabs().flatMap(listModelFiles)].map(readKitFile);
   const shapes = new Set<string>();
   for (const code of [...Object.values(buildsByFile).flat(), ...given]) {
     for (const {shape} of codeWindows(code)) shapes.add(shape);

@@ -169,8 +169,8 @@ export const STEPS_BY_RULE: Readonly<Record<string, readonly DemonstrationStep[]
     },
     {
       moves: ['submit z=3 to S3', 'S3 and S2 exchange messages', 'S3 and S1 exchange messages'],
-      caption: 'A client writes z=3, and S3 confirms its whole log: y=2, then z=3. The ' +
-        'confirmed x=1 has lost its place, and the logs disagree.',
+      caption: 'A client writes z=3. It goes into the second place of every log, where it ' +
+        'wipes out the confirmed y=2 on S2. Now every server lacks a confirmed write.',
       withRule: 'A client writes z=3, and all three logs are equal. Each entry was checked ' +
         'against the one before it, so none can be skipped.',
     },

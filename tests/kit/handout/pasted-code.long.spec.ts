@@ -50,7 +50,11 @@ describe('code that was pasted from the kit', () => {
     });
   }
 
-  for (const file of ['tests/1-log/variants/answers.ts', 'harness/raft/given/kit-records.ts']) {
+  const givenFiles = [
+    'tests/1-log/variants/answers.ts', 'harness/raft/given/kit-records.ts',
+    'harness/guests/model/raft-model.ts',
+  ];
+  for (const file of givenFiles) {
     it(`is found in ${file}, also without its types`, () => {
       expect(isListed(readKitFile(file))).to.equal(true);
       expect(isListed(transformSync(readKitFile(file), {loader: 'ts'}).code)).to.equal(true);
