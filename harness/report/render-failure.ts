@@ -10,6 +10,7 @@
 import {boxesAtEnd} from '../world/circumstances';
 import {ERROR_OF_KIT} from '../scenario/kit-error';
 import {bugAdvice} from './bug-advice';
+import {ELECTING, labNumbered} from '../scenario/labs';
 import {handoutOf} from '../scenario/outcome';
 import type {FailureReport, ScenarioResult, ServerRow} from '../scenario/outcome';
 import {playCommandFor, replayCommandFor} from '../scenario/token';
@@ -228,7 +229,9 @@ class FailureWriter {
 
   private labelled(places: number): string[] {
     const {report, result, options} = this;
-    const handout = this.isBrief ? '' : handoutOf(result);
+    // The model for lectures runs before a copy has the page of lab 5.
+    const lacksPage = result.lab === ELECTING && labNumbered(ELECTING) === undefined;
+    const handout = this.isBrief || lacksPage ? '' : handoutOf(result);
     const trace = options.tracePath;
     const steps = report.trace.length;
     const replay = options.replayCommand ??
