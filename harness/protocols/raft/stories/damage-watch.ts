@@ -49,7 +49,7 @@ export class DamageWatch implements RaftCheck, DamageRecord {
     for (const [index, writes] of this.writesByIndex) {
       const held = this.servers.map(({log}) => JSON.stringify(log[index - 1]?.command));
       const gone = writes.find(write => !held.includes(write));
-      if (gone !== undefined) this.lose(gone, `no log has it at index ${index} any more`, atMs);
+      if (gone !== undefined) this.lose(gone, `no log holds it at index ${index}`, atMs);
     }
   }
 
