@@ -35,7 +35,10 @@ describe('the link to the front page\'s cluster', () => {
     browser = await launch({servedBy: '127.0.0.1'});
     shared.page = await browser.newPage();
     // Any page of the site has its storage, and this one starts no cluster of its own.
-    await shared.page.goto(`${host.address}/site/licences.txt`);
+    const blank = `${host.address}/site/blank.html`;
+    const content = {contentType: 'text/html', body: '<meta charset="utf-8">'};
+    await shared.page.route(blank, route => route.fulfill(content));
+    await shared.page.goto(blank);
     await shared.page.addScriptTag({content: bundleLinks()});
   });
   after(async () => {
