@@ -18,7 +18,7 @@ const LIVE_BYTES_MAX = 720_000;
 const FILES = ['log', 'terms', 'replication', 'commit', 'election'].map(name => `${name}.ts`);
 const BEGIN: LiveCommand = {kind: 'begin', seed: 1, rulesOff: []};
 const WRITE = ['S1 stands for election', 'run for 50 ms', 'submit x=1 to S1', 'run for 150 ms'];
-const START_ELECTION = /export function startElection\(.*\{$/m;
+const BECOME_CANDIDATE = /export function becomeCandidate\(.*\{$/m;
 
 const shared = {} as {page: Page};
 const connect = (name: string) => shared.page.evaluate<string>(`self.link?.end();
@@ -86,7 +86,7 @@ function testOwnCode(): void {
   itAtFullSize('names the function that is missing', async () => {
     await saveSolution(readKitFile('skeleton/election.ts'));
     expect(await connect('connectToOwnCode'))
-      .to.match(/^Lab 5's startElection\(\) is not written yet: skeleton\/election.ts:\d+\.$/);
+      .to.match(/^Lab 5's becomeCandidate\(\) is not written yet: skeleton\/election.ts:\d+\.$/);
   });
 
   const faults = [
@@ -97,7 +97,7 @@ function testOwnCode(): void {
   for (const {name, code, test} of faults) {
     test(`ends the run at the line of ${name}, and can still show the past`, async () => {
       const election = readKitFile('reference/election.ts')
-        .replace(START_ELECTION, head => `${head}\nif (server.id === 'S4') ${code}`);
+        .replace(BECOME_CANDIDATE, head => `${head}\nif (server.id === 'S4') ${code}`);
       const line = election.split('\n').findIndex(text => text.includes(code)) + 1;
       await saveSolution(election);
       expect(await connect('connectToOwnCode')).to.equal('connected');
