@@ -97,7 +97,7 @@ function testOwnCode(): void {
   for (const {name, code, test} of faults) {
     test(`ends the run at the line of ${name}, and can still show the past`, async () => {
       const election = readKitFile('reference/election.ts')
-        .replace(BECOME_CANDIDATE, head => `${head}\nif (server.id === 'S4') ${code}`);
+        .replace(BECOME_CANDIDATE, head => `${head}\nif (server.self === 'S4') ${code}`);
       const line = election.split('\n').findIndex(text => text.includes(code)) + 1;
       await saveSolution(election);
       expect(await connect('connectToOwnCode')).to.equal('connected');
