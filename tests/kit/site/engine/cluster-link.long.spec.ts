@@ -20,26 +20,30 @@ const BEGIN: LiveCommand = {kind: 'begin', seed: 1, rulesOff: []};
 const WRITE = ['S1 stands for election', 'run for 50 ms', 'submit x=1 to S1', 'run for 150 ms'];
 const BECOME_CANDIDATE = /export function becomeCandidate\(.*\{$/m;
 
-const shared = {} as {page: Page};
-const connect = (name: string) => shared.page.evaluate<string>(`self.link?.end();
-  links.${name}().then(link => { self.link = link; return 'connected'; }, error => error.message)`);
-const send = (command: LiveCommand) =>
-  shared.page.evaluate<LiveFrame>(`link.send(${JSON.stringify(command)})`);
+function connect(page: Page, name: string): Promise<string> {
+  return page.evaluate(`self.link?.end(); links.${name}()
+    .then(link => { self.link = link; return 'connected'; }, error => error.message)`);
+}
+
+function send(page: Page, command: LiveCommand): Promise<LiveFrame> {
+  return page.evaluate(`link.send(${JSON.stringify(command)})`);
+}
 
 describe('the link to the front page\'s cluster', () => {
   let browser: Browser;
+  let page: Page;
   let host: SiteHost;
   before(async function start() {
     if (!isThere) skipWithoutBrowser(this);
     host = await new SiteHost(await builtSite()).start();
     browser = await launch({servedBy: '127.0.0.1'});
-    shared.page = await browser.newPage();
+    page = await browser.newPage();
     // Any page of the site has its storage, and this one starts no cluster of its own.
     const blank = `${host.address}/site/blank.html`;
     const content = {contentType: 'text/html', body: '<meta charset="utf-8">'};
-    await shared.page.route(blank, route => route.fulfill(content));
-    await shared.page.goto(blank);
-    await shared.page.addScriptTag({content: bundleLinks()});
+    await page.route(blank, route => route.fulfill(content));
+    await page.goto(blank);
+    await page.addScriptTag({content: bundleLinks()});
   });
   after(async () => {
     await browser?.close();
@@ -47,16 +51,16 @@ describe('the link to the front page\'s cluster', () => {
   });
 
   it('runs the model from one small piece, and its link opens in Node.js', async () => {
-    expect(await connect('connectToModel')).to.equal('connected');
-    await send(BEGIN);
-    await send({kind: 'act', lines: WRITE});
-    const {address, ...frame} = await send({kind: 'link'});
+    expect(await connect(page, 'connectToModel')).to.equal('connected');
+    await send(page, BEGIN);
+    await send(page, {kind: 'act', lines: WRITE});
+    const {address, ...frame} = await send(page, {kind: 'link'});
     const inNode = new InProcessHost();
     const opened = await new Visitor(inNode).send({kind: 'open', address: address!});
     await inNode.close();
     expect(opened).to.deep.equal(frame);
     expect(frame.safety.confirmedWrites).to.equal(1);
-    expect(await send({kind: 'open', address: 'state-abc'}).catch(String))
+    expect(await send(page, {kind: 'open', address: 'state-abc'}).catch(String))
       .to.include('This address of a state is cut off or mistyped.');
     const scripts = host.requests.filter(({url}) => url.includes('/scripts/'));
     expect(scripts).to.have.length(1);
@@ -65,7 +69,7 @@ describe('the link to the front page\'s cluster', () => {
       .to.include('fflate');
   });
 
-  describe('with a student\'s code', testOwnCode);
+  describe('with a student\'s code', () => testOwnCode(() => page));
 });
 
 function bundleLinks(): string {
@@ -74,18 +78,19 @@ function bundleLinks(): string {
   return outputFiles[0]!.text;
 }
 
-async function saveSolution(election: string): Promise<void> {
+async function saveSolution(page: Page, election: string): Promise<void> {
   for (const name of FILES) {
     const text = name === 'election.ts' ? election : readKitFile(`reference/${name}`);
     const item = [`flotilla:/site/:file/${name}`, JSON.stringify({text})];
-    await shared.page.evaluate(`localStorage.setItem(...${JSON.stringify(item)})`);
+    await page.evaluate(`localStorage.setItem(...${JSON.stringify(item)})`);
   }
 }
 
-function testOwnCode(): void {
+function testOwnCode(currentPage: () => Page): void {
   itAtFullSize('names the function that is missing', async () => {
-    await saveSolution(readKitFile('skeleton/election.ts'));
-    expect(await connect('connectToOwnCode'))
+    const page = currentPage();
+    await saveSolution(page, readKitFile('skeleton/election.ts'));
+    expect(await connect(page, 'connectToOwnCode'))
       .to.match(/^Lab 5's becomeCandidate\(\) is not written yet: skeleton\/election.ts:\d+\.$/);
   });
 
@@ -99,14 +104,15 @@ function testOwnCode(): void {
       const election = readKitFile('reference/election.ts')
         .replace(BECOME_CANDIDATE, head => `${head}\nif (server.self === 'S4') ${code}`);
       const line = election.split('\n').findIndex(text => text.includes(code)) + 1;
-      await saveSolution(election);
-      expect(await connect('connectToOwnCode')).to.equal('connected');
-      await send(BEGIN);
-      const {atMs} = await send({kind: 'act', lines: WRITE});
-      const ended = await send({kind: 'act', lines: ['S4 stands for election']});
+      const page = currentPage();
+      await saveSolution(page, election);
+      expect(await connect(page, 'connectToOwnCode')).to.equal('connected');
+      await send(page, BEGIN);
+      const {atMs} = await send(page, {kind: 'act', lines: WRITE});
+      const ended = await send(page, {kind: 'act', lines: ['S4 stands for election']});
       expect(ended.hasEnded).to.equal(true);
       expect(ended.remark).to.include(`skeleton/election.ts:${line}`);
-      const past = await send({kind: 'show', atMs});
+      const past = await send(page, {kind: 'show', atMs});
       expect(past.hasEnded).to.equal(false);
       expect(past.safety).to.deep.equal({confirmedWrites: 1, harm: [], hasLostWrite: false});
     });

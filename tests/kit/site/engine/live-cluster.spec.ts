@@ -14,33 +14,36 @@ import {Visitor, cutOff} from './live-visitor';
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const S1_LEADS = ['S1 stands for election', 'run for 100 ms'];
 
-const shared = {} as {host: InProcessHost; modelHost: InProcessHost};
-const visit = (seed?: number, rulesOff?: readonly string[]) =>
-  new Visitor(shared.modelHost).begin(seed, rulesOff);
+interface Setup {
+  readonly host: InProcessHost;
+  readonly modelHost: InProcessHost;
+  readonly visit: (seed?: number, rulesOff?: readonly string[]) => Promise<Visitor>;
+}
+
 const refusal = (work: Promise<unknown>) => work.then(() => 'accepted', String);
 
 describe('the front page\'s cluster', () => {
-  before(() => {
-    shared.host = new InProcessHost();
-    shared.modelHost = new InProcessHost({isSynchronous: true});
-  });
-  after(() => Promise.all([shared.host.close(), shared.modelHost.close()]));
+  const host = new InProcessHost();
+  const modelHost = new InProcessHost({isSynchronous: true});
+  const visit: Setup['visit'] = (seed, rulesOff) => new Visitor(modelHost).begin(seed, rulesOff);
+  const setup = {host, modelHost, visit};
+  after(() => Promise.all([host.close(), modelHost.close()]));
   afterEach(() => sinon.restore());
 
   it('names a function that a student\'s servers lack', async () => {
-    const {cluster} = new Visitor(shared.host, findSubject('skeleton'));
+    const {cluster} = new Visitor(host, findSubject('skeleton'));
     expect(await refusal(cluster.expectRunnable())).to.match(/Lab 1's .* is not written yet/);
   });
 
-  describe('in time', testTime);
-  describe('with messages', testMessages);
-  describe('under random moves', testRandomMoves);
-  describe('without a rule', testSafety);
-  describe('refuses an address', testRefusals);
-  describe('in a long run', testLongRuns);
+  describe('in time', () => testTime(setup));
+  describe('with messages', () => testMessages(setup));
+  describe('under random moves', () => testRandomMoves(setup));
+  describe('without a rule', () => testSafety(setup));
+  describe('refuses an address', () => testRefusals(setup));
+  describe('in a long run', () => testLongRuns(setup));
 });
 
-function testTime(): void {
+function testTime({visit, modelHost}: Setup): void {
   it('starts an election soon, and the seed chooses the candidate', async () => {
     const candidates = new Set<number>();
     for (let seed = 0; seed < 8; seed++) {
@@ -61,7 +64,7 @@ function testTime(): void {
       sights.unshift(visitor.sight);
     }
     expect(new Set(sights.map(sight => sight.atMs)).size).to.equal(8);
-    const inputs = sinon.spy(shared.modelHost, 'step');
+    const inputs = sinon.spy(modelHost, 'step');
     for (const sight of sights) {
       expect(visitor.sight).to.deep.equal(sight);
       await visitor.send({kind: 'step', direction: -1});
@@ -82,7 +85,7 @@ function testTime(): void {
   });
 }
 
-function testMessages(): void {
+function testMessages({visit}: Setup): void {
   it('moves them on evenly during other moves', async () => {
     const visitor = await visit();
     await visitor.act('S1 stands for election');
@@ -126,7 +129,7 @@ async function moveAtRandom(visitor: Visitor, chance: Chance): Promise<void> {
   ])();
 }
 
-function testRandomMoves(): void {
+function testRandomMoves({host, modelHost}: Setup): void {
   const allRules = MODEL_RULES.map(rule => rule.name);
   const cases = [
     {name: 'the model', rulesOff: [], ownCode: undefined},
@@ -137,15 +140,15 @@ function testRandomMoves(): void {
     it(`gives links that repeat the present and the past of ${name}`, async () => {
       for (let seed = 1; seed <= bySize({usual: 1, full: 12}); seed++) {
         const chance = new Chance(seed, 'test');
-        const host = ownCode === undefined ? shared.modelHost : shared.host;
-        const visitor = await new Visitor(host, ownCode).begin(seed, rulesOff);
+        const firstHost = ownCode === undefined ? modelHost : host;
+        const visitor = await new Visitor(firstHost, ownCode).begin(seed, rulesOff);
         for (let move = 0; move < 40; move++) await moveAtRandom(visitor, chance);
         expect(visitor.frame.hasEnded, visitor.frame.remark).to.equal(false);
         if (rulesOff.length === 0) {
           expect(visitor.frame.safety.brokenRule).to.equal(undefined);
           expect(visitor.frame.safety.harm).to.deep.equal([]);
         }
-        const guest = new Visitor(shared.host, ownCode);
+        const guest = new Visitor(host, ownCode);
         for (const ms of [0, -1, -333]) {
           await visitor.wait(ms);
           await guest.send({kind: 'open', address: await visitor.link()});
@@ -156,7 +159,7 @@ function testRandomMoves(): void {
   }
 }
 
-function testSafety(): void {
+function testSafety({visit}: Setup): void {
   it('calls a write lost when its last copy goes, before anything else is applied', async () => {
     const visitor = await visit(1, ['up-to-date']);
     await visitor.act(...cutOff('S5'), ...S1_LEADS, 'crash S5', 'submit x=1 to S1');
@@ -191,7 +194,7 @@ function testSafety(): void {
   });
 }
 
-function testRefusals(): void {
+function testRefusals({visit, modelHost}: Setup): void {
   const withLines = (lines: string) => addressOf(readStory(`lab 5, 5 servers\n${lines}`));
   const cases: readonly [name: string, address: () => string, message: string][] = [
     ['of something else', () => 'hello', 'not the address'],
@@ -209,7 +212,7 @@ function testRefusals(): void {
     it(`${name}, runs no server, and keeps its run`, async () => {
       const visitor = await visit();
       const before = await visitor.link();
-      const inputs = sinon.spy(shared.modelHost, 'step');
+      const inputs = sinon.spy(modelHost, 'step');
       expect(await refusal(visitor.send({kind: 'open', address: address()}))).to.include(message);
       expect(inputs.callCount).to.equal(0);
       expect(await visitor.link()).to.equal(before);
@@ -250,7 +253,7 @@ async function measureFrames(visitor: Visitor): Promise<{items: number; bytes: n
   return cost;
 }
 
-function testLongRuns(): void {
+function testLongRuns({visit}: Setup): void {
   it('keeps the work and size of a frame, while servers stand for election for ever', async () => {
     const visitor = await visit();
     await visitor.act(...S1_LEADS, ...cutOff('S4'), ...cutOff('S5'), 'run for 3000 ms');
