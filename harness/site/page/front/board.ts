@@ -26,15 +26,26 @@ export class Board {
   private readonly textsById = new Map<string, string>();
   /** The legend keeps each kind of message that it has shown, so it does not flicker. */
   private readonly flightsByMeaning = new Map<string, DrawnFlight>();
+  private ringSize: Size = {width: 0, height: 0};
+  /** The messages in the ring are numbered by their positions in this timeline. */
+  drawnTimeline: Timeline | undefined;
 
   draw(scene: Scene): void {
-    const {timeline, cursor} = scene;
-    const isTouchable = scene.caption === undefined;
+    const {timeline, cursor, caption} = scene;
     this.drawWords(scene);
-    const sizes = {ring: measure('ring'), grid: measure('grid'), strip: measure('strip')};
-    this.put('ring', drawRing(timeline, cursor, {...sizes.ring, isTouchable}));
-    this.put('grid', drawGrid(timeline, cursor, sizes.grid));
-    if (isTouchable) this.put('strip', drawStrip(leadersLane(scene), cursor, sizes.strip));
+    const gridSize = measure('grid');
+    const stripSize = measure('strip');
+    this.ringSize = measure('ring');
+    this.drawMotion(scene);
+    this.put('grid', drawGrid(timeline, cursor, gridSize));
+    if (caption === undefined) this.put('strip', drawStrip(leadersLane(scene), cursor, stripSize));
+  }
+
+  /** Draws only the ring, where messages and timers move. */
+  drawMotion({timeline, cursor, caption}: Scene): void {
+    const isTouchable = caption === undefined;
+    this.drawnTimeline = timeline;
+    this.put('ring', drawRing(timeline, cursor, {...this.ringSize, isTouchable}));
   }
 
   private drawWords({caption, safety, rulesOff, timeline}: Scene): void {

@@ -5,7 +5,6 @@
  * (`#state-…`) or of a demonstration (`#break-…`).
  * Read next: body.html; transport.ts; ring-menu.ts; board.ts.
  */
-import type {Timeline} from '../../../picture/timeline';
 import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
 import {byId, makeTag, paragraph, showDialog, showNotice} from '../elements';
 import {loadPiece} from '../pieces';
@@ -29,11 +28,10 @@ const NO_LEADER = 'Only a leader takes writes, and there is none right now.';
 const NOTHING_TO_REPAIR = 'All servers are up, and no link is cut.';
 
 class FrontPage implements Stage, TouchedCluster, RuleListeners {
-  drawnTimeline: Timeline | undefined;
   private readonly model: LivePlayer;
   private ownCode: LivePlayer | undefined;
   private demonstration: DemonstrationPlayer | undefined;
-  private readonly board = new Board();
+  readonly board = new Board();
   private readonly menu: RingMenu = new RingMenu(this);
   private readonly rules: RuleList = new RuleList(this);
   private readonly transport: Transport = new Transport(this);
@@ -68,7 +66,6 @@ class FrontPage implements Stage, TouchedCluster, RuleListeners {
 
   draw(scene: Scene): void {
     const isOwnCode = this.player === this.ownCode;
-    this.drawnTimeline = scene.timeline;
     this.board.draw(scene);
     this.rules.show(scene.rulesOff, {isOwnCode});
     byId('own-code').ariaPressed = String(isOwnCode);

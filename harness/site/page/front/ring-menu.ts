@@ -7,9 +7,9 @@
  */
 import {clamp} from '../../../picture/shapes';
 import type {Point} from '../../../picture/shapes';
-import type {Timeline} from '../../../picture/timeline';
 import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
 import {button, byId, makeTag} from '../elements';
+import type {Board} from './board';
 import {linkMenu, messageMenu, serverMenu} from './menus';
 import type {Menu} from './menus';
 
@@ -19,7 +19,7 @@ const ASIDE_PX = 50;
 const MOVES_BY_KEY: Readonly<Record<string, number>> = {ArrowDown: 1, ArrowUp: -1};
 
 export interface TouchedCluster {
-  readonly drawnTimeline: Timeline | undefined;
+  readonly board: Board;
   latestFrame(): Promise<LiveFrame>;
   act(command: LiveCommand): void;
 }
@@ -83,7 +83,7 @@ export class RingMenu {
       const ends = link.split(' ') as [string, string];
       return {menuAt: frame => linkMenu(frame, ends), returnId: element.id};
     }
-    const message = this.cluster.drawnTimeline!.flights[Number(flight)]!;
+    const message = this.cluster.board.drawnTimeline!.flights[Number(flight)]!;
     return {menuAt: frame => messageMenu(frame, message), returnId: `ring-${message.from}`};
   }
 

@@ -7,15 +7,19 @@
  */
 import {STILL_MS, prefersStills} from '../../../picture/viewer.js';
 import {byId} from '../elements';
+import type {Board} from './board';
 import type {Player, Scene} from './scene';
 
 /** A hidden tab draws no frames, and the cluster waits for it. */
 const FRAME_MS_MAX = 100;
+/** The ring is drawn at each frame, and the rest of the page this often. */
+const REDRAW_MS = 120;
 const DIRECTIONS_BY_KEY: Readonly<Record<string, 1 | -1>> =
   {ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1};
 
 export interface Stage {
   readonly player: Player;
+  readonly board: Board;
   readonly holdsTime: boolean;
   draw(scene: Scene): void;
 }
@@ -76,9 +80,13 @@ export class Transport {
     if (player.hasEnded) return this.pause();
     const speed = Number(byId<HTMLSelectElement>('speed').value);
     if (!holdsTime) player.advance(speed * Math.min(FRAME_MS_MAX, nowMs - beforeMs));
-    if (!prefersStills() || nowMs - this.drawnAtMs >= STILL_MS) {
+    const isStill = prefersStills();
+    const {scene} = player;
+    if (nowMs - this.drawnAtMs >= (isStill ? STILL_MS : REDRAW_MS)) {
       this.drawnAtMs = nowMs;
       this.draw();
+    } else if (!isStill && scene !== undefined) {
+      this.stage.board.drawMotion(scene);
     }
     this.request = requestAnimationFrame(nextMs => this.tick(nowMs, nextMs));
   }
