@@ -6,9 +6,9 @@
 'use strict';
 const {frameAt, shotsOfRuns} = require('./film');
 const {VIEWS, messageLegend} = require('./panels');
+const {prefersStills} = require('./reduced-motion');
 const {NO_FILTER} = require('./step-rows');
 const {DAY_COLOURS, LEGEND_STYLE, NIGHT_COLOURS, VIEW_STYLE} = require('./view-style');
-const {prefersStills} = require('./viewer');
 
 /** @import {Embedded} from './embed.js' */
 

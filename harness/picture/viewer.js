@@ -6,6 +6,7 @@
  */
 'use strict';
 const {SPEEDS, VIEWS, clockText, speedText} = require('./panels');
+const {STILL_MS, prefersStills} = require('./reduced-motion');
 const {timeText} = require('./shapes');
 const {NO_FILTER, nextListed, readStepFilter} = require('./step-rows');
 const {timeAtShare} = require('./strip');
@@ -38,8 +39,6 @@ const {cursorAtEvent, cursorAtTime} = require('./timeline');
 /** Presenting draws each view this much smaller, and lets the browser enlarge it. */
 const PRESENTING_ZOOM = 1.4;
 const CALM_ZOOM = 1.25;
-/** With reduced motion a run is shown in stills, this far apart. */
-const STILL_MS = 600;
 /** @type {Record<string, string>} */
 const BUTTONS_BY_KEY = {
   ArrowRight: 'on', PageDown: 'on', ArrowLeft: 'back', PageUp: 'back', Home: 'start', End: 'end',
@@ -300,10 +299,6 @@ function currentZoom() {
   return zoom * Math.max(1, Math.min(innerHeight / 768, innerWidth / 1366));
 }
 
-function prefersStills() {
-  return matchMedia('(prefers-reduced-motion: reduce)').matches;
-}
-
 /** @returns {Promise<number>} */
 function nextFrame() {
   return new Promise(resolve => { requestAnimationFrame(resolve); });
@@ -345,5 +340,5 @@ function showRunning(isRunning) {
 }
 
 module.exports = {
-  STILL_MS, Viewer, byId, prefersStills, readingMs, showRunning, stepDurationMs, targetElement,
+  Viewer, byId, prefersStills, readingMs, showRunning, stepDurationMs, targetElement,
 };

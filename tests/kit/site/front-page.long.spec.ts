@@ -15,15 +15,13 @@ const PHONE = {viewport: {width: 360, height: 740}, hasTouch: true, colorScheme:
 const FILES_UP_TO_LAB_5 = ['log.ts', 'terms.ts', 'replication.ts', 'commit.ts', 'election.ts'];
 const STEPS_MAX = 200;
 
-const shared = {} as {browser: Browser; host: SiteHost};
-const frontAddress = () => `${shared.host.address}/site/`;
+/** The suite's hooks fill this in. */
+class Shared {
+  browser!: Browser;
+  host!: SiteHost;
 
-/** With reduced motion the cluster waits, so a test moves through time by steps. */
-class Visitor {
-  constructor(readonly page: Page) {}
-
-  static async arrive(options: BrowserContextOptions = LAPTOP, address = frontAddress()) {
-    const context = await shared.browser.newContext({
+  async arrive(options: BrowserContextOptions = LAPTOP, address = `${this.host.address}/site/`) {
+    const context = await this.browser.newContext({
       reducedMotion: 'reduce', permissions: ['clipboard-read', 'clipboard-write'], ...options,
     });
     const page = await context.newPage();
@@ -31,6 +29,11 @@ class Visitor {
     await page.waitForSelector('.seat.leading');
     return new Visitor(page);
   }
+}
+
+/** With reduced motion the cluster waits, so a test moves through time by steps. */
+class Visitor {
+  constructor(readonly page: Page) {}
 
   sees(selector: string, hasText: string | RegExp = '') {
     return this.page.locator(selector, {hasText}).first().waitFor();
@@ -78,6 +81,7 @@ class Visitor {
 }
 
 describe('the front page', () => {
+  const shared = new Shared();
   before(async function build() {
     if (!isThere) skipWithoutBrowser(this);
     shared.host = await new SiteHost(await builtSite()).start();
@@ -91,16 +95,16 @@ describe('the front page', () => {
 
   it('elects a leader by itself, from the disk', async () => {
     const file = pathToFileURL(path.join(await builtSite(), 'index.html')).href;
-    const {page} = await Visitor.arrive({...LAPTOP, reducedMotion: 'no-preference'}, file);
+    const {page} = await shared.arrive({...LAPTOP, reducedMotion: 'no-preference'}, file);
     expect(await page.innerText('#run')).to.equal('Pause');
     expect(await page.evaluate('document.documentElement.scrollHeight')).to.equal(768);
   });
 
-  describe('takes acts', testActs);
-  describe('has rules', testRules);
+  describe('takes acts', () => testActs(shared));
+  describe('has rules', () => testRules(shared));
 
   it('runs the student\'s code once it is written', async () => {
-    const visitor = await Visitor.arrive();
+    const visitor = await shared.arrive();
     await visitor.press('Run my code');
     await visitor.sees('dialog', /lab 1/i);
     await visitor.press('Close');
@@ -118,9 +122,9 @@ describe('the front page', () => {
   });
 });
 
-function testActs() {
+function testActs(shared: Shared) {
   it('by mouse, and goes on differently from an earlier moment', async () => {
-    const visitor = await Visitor.arrive();
+    const visitor = await shared.arrive();
     const {page} = visitor;
     expect(await page.innerText('#run'), 'reduced motion').to.equal('Play');
     await visitor.choose('.seat.leading', 'Write a value');
@@ -136,7 +140,7 @@ function testActs() {
   });
 
   it('by keyboard', async () => {
-    const visitor = await Visitor.arrive();
+    const visitor = await shared.arrive();
     const {page} = visitor;
     const choose = async (selector: string, ...keys: string[]) => {
       await page.press(selector, 'Enter');
@@ -156,7 +160,7 @@ function testActs() {
   });
 
   it('by finger, on a phone at night', async () => {
-    const visitor = await Visitor.arrive(PHONE);
+    const visitor = await shared.arrive(PHONE);
     const {page} = visitor;
     await page.tap('#ring-S2');
     await visitor.sees('#menu button');
@@ -167,9 +171,9 @@ function testActs() {
   });
 }
 
-function testRules() {
+function testRules(shared: Shared) {
   it('without which a visitor loses a write, and a link repeats that', async () => {
-    const visitor = await Visitor.arrive();
+    const visitor = await shared.arrive();
     await visitor.page.getByLabel('Vote only for an up-to-date log').uncheck();
     await visitor.sees('#rules button:visible');
     const stale = `#${await visitor.page.getAttribute('.seat.quiet', 'id')}`;
@@ -183,7 +187,7 @@ function testRules() {
     await visitor.stepUntil('#safety:has-text("Data is lost")');
 
     const link = await visitor.copyLink();
-    const friend = await Visitor.arrive(LAPTOP, link);
+    const friend = await shared.arrive(LAPTOP, link);
     await friend.sees('#remark', 'the moment that was shared');
     expect(await friend.readCluster()).to.deep.equal(await visitor.readCluster());
     await friend.page.goto(link.slice(0, -9));
@@ -194,7 +198,7 @@ function testRules() {
   for (const {label} of casesToTest({usual: MODEL_RULES.slice(1, 2), full: MODEL_RULES})) {
     it(`and shows within 1 MB what breaks without "${label}"`, async () => {
       shared.host.requests.length = 0;
-      const visitor = await Visitor.arrive();
+      const visitor = await shared.arrive();
       const {page} = visitor;
       await page.getByLabel(label).uncheck();
       await visitor.press('Show me what breaks');

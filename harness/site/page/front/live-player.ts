@@ -5,9 +5,9 @@
  * builds up no backlog.
  * Read next: cluster-link.ts; ../../engine/live-messages.ts.
  */
+import {prefersStills} from '../../../picture/reduced-motion';
 import {clamp, timeText} from '../../../picture/shapes';
 import {cursorAtTime} from '../../../picture/timeline';
-import {prefersStills} from '../../../picture/viewer.js';
 import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
 import type {ClusterLink} from './cluster-link';
 import type {Player, Scene} from './scene';

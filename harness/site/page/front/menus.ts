@@ -1,5 +1,5 @@
 /**
- * What a visitor can do to a server, a link or a message at one moment.
+ * The menus of a server, a link and a message. They offer the acts that are possible now.
  *
  * Read next: ring-menu.ts, which shows it; ../../../stories/hand-acts.ts, which reads the lines.
  */

@@ -1,5 +1,5 @@
 /**
- * What the front page shows at one moment, and the players that make such scenes.
+ * A scene is one moment on the front page. A player makes scenes as time passes.
  *
  * Read next: live-player.ts; demonstration-player.ts; board.ts, which draws a scene.
  */

@@ -5,7 +5,7 @@
  * visitor asks, and a run is then shown in stills.
  * Read next: scene.ts.
  */
-import {STILL_MS, prefersStills} from '../../../picture/viewer.js';
+import {STILL_MS, prefersStills} from '../../../picture/reduced-motion';
 import {byId} from '../elements';
 import type {Board} from './board';
 import type {Player, Scene} from './scene';
