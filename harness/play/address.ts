@@ -39,6 +39,8 @@ export function storyAt(address: string): Story<AnyAct> | undefined {
   if (address.length > TEXT_MOST) throw new UnreadableStory(TOO_LONG);
   const letters = checkedLetters(address.slice(START.length));
   const story = readStory(inflateText(Buffer.from(letters, 'base64')));
+  // The first version had no limit on time, and its addresses must still open.
+  if (!address.startsWith(START + VERSION)) return story;
   if (durationOfActs(story.acts) > DURATION_MS_MAX) throw new UnreadableStory(TOO_LONG);
   return story;
 }

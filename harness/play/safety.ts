@@ -18,11 +18,9 @@ export interface Safety {
 
 export function safetyOf(played: Played, atMs: number = played.moment.atMs): Safety {
   const {confirmedAtMs = [], harm = [], lostAtMs = Infinity} = played.damage ?? {};
-  // Nothing is worse than a lost write, so the list of damage ends with it.
-  const untilMs = Math.min(atMs, lostAtMs);
   const safety = {
     confirmedWrites: lastReached(confirmedAtMs, timeMs => timeMs <= atMs) + 1,
-    harm: harm.filter(finding => finding.atMs <= untilMs).map(finding => finding.text),
+    harm: harm.filter(finding => finding.atMs <= atMs).map(finding => finding.text),
     hasLostWrite: lostAtMs <= atMs,
   };
   const failure = played.firstFailure;

@@ -54,7 +54,8 @@ export const STEPS_BY_RULE: Readonly<Record<string, readonly DemonstrationStep[]
       moves: [
         'S1 stands for election', 'S1 and S2 exchange messages', 'S1 and S3 exchange messages',
       ],
-      caption: 'S1 asks for votes, gets them, and becomes the leader.',
+      caption: 'S1 asks for votes, gets them, and becomes the leader. Each election has a ' +
+        'number, called its term.',
     },
     {
       moves: ['submit x=1 to S1'],
@@ -80,7 +81,7 @@ export const STEPS_BY_RULE: Readonly<Record<string, readonly DemonstrationStep[]
       moves: ['submit y=2 to S3'],
       caption: 'A client writes y=2. S3 puts it first in its log, where the others have x=1.',
       withRule: 'A client offers y=2 to S3. S3 is not the leader, so it turns the client ' +
-        'away.',
+        'away. The new term has ended S1’s lead too, so S1 or S2 must win a later election.',
     },
     {
       moves: ['S3 and S2 exchange messages', 'S3 and S1 exchange messages'],

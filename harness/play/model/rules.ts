@@ -10,13 +10,45 @@ export interface ModelRule {
   readonly label: string;
   /** The section of the paper that explains the rule. */
   readonly section: string;
+  /** This tells a visitor how to do damage while the rule is off. */
+  readonly hint: string;
 }
 
 export const MODEL_RULES: readonly ModelRule[] = [
-  {name: 'vote-once', label: 'Vote once in a term', section: '§5.2'},
-  {name: 'up-to-date', label: 'Vote only for an up-to-date log', section: '§5.4.1'},
-  {name: 'remember-vote', label: 'Remember the vote after a crash', section: '§5.2'},
-  {name: 'previous-entry', label: 'Check the entry before the new ones', section: '§5.3'},
-  {name: 'majority', label: 'Commit only what a majority stores', section: '§5.3'},
-  {name: 'current-term', label: 'Count copies only in the current term', section: '§5.4.2'},
+  {
+    name: 'vote-once',
+    label: 'Vote once in a term',
+    section: '§5.2',
+    hint: 'Pause, make two followers time out, and play on.',
+  },
+  {
+    name: 'up-to-date',
+    label: 'Vote only for an up-to-date log',
+    section: '§5.4.1',
+    hint: 'Let a server miss a write. Then make it time out, and write to it.',
+  },
+  {
+    name: 'remember-vote',
+    label: 'Remember the vote after a crash',
+    section: '§5.2',
+    hint: 'Crash and restart a voter between the requests of two candidates.',
+  },
+  {
+    name: 'previous-entry',
+    label: 'Check the entry before the new ones',
+    section: '§5.3',
+    hint: 'Crash a follower, write, and change the leader. Then restart it, and write.',
+  },
+  {
+    name: 'majority',
+    label: 'Commit only what a majority stores',
+    section: '§5.3',
+    hint: 'Cut the leader off, and write to it. Then write to the next leader.',
+  },
+  {
+    name: 'current-term',
+    label: 'Count copies only in the current term',
+    section: '§5.4.2',
+    hint: 'Give two cut-off leaders a write each. Then let each of them lead again.',
+  },
 ];

@@ -19,7 +19,12 @@ export function makeTag<Tag extends keyof HTMLElementTagNameMap>(
 }
 
 export function button(label: string, act: () => unknown, className = ''): HTMLButtonElement {
-  return makeTag('button', {type: 'button', className, onclick: () => act()}, label);
+  return makeTag('button', {type: 'button', className, onclick: () => reportFailure(act())}, label);
+}
+
+/** Tells the visitor if a promise fails. A page from the disk gets no event for that. */
+export function reportFailure(work: unknown): void {
+  Promise.resolve(work).catch((error: Error) => showNotice(error.message));
 }
 
 export function paragraph(...children: readonly Child[]): HTMLElement {

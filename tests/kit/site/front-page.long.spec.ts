@@ -93,10 +93,12 @@ describe('the front page', () => {
     shared.host?.close();
   });
 
-  it('elects a leader by itself, from the disk', async () => {
-    const file = pathToFileURL(path.join(await builtSite(), 'index.html')).href;
+  it('elects a leader by itself, also from the disk and after a damaged link', async () => {
+    const file = pathToFileURL(path.join(await builtSite(), 'index.html')).href + '#state-v2-VY9R';
     const {page} = await shared.arrive({...LAPTOP, reducedMotion: 'no-preference'}, file);
     expect(await page.innerText('#run')).to.equal('Pause');
+    expect(await page.innerText('#notice')).to.include('cut off');
+    await page.click('#notice button');
     expect(await page.evaluate('document.documentElement.scrollHeight')).to.equal(768);
   });
 
@@ -134,7 +136,7 @@ function testActs(shared: Shared) {
     await visitor.press('Write a value');
     await visitor.sees('#remark', 'Only a leader');
     await visitor.moves(() => page.fill('#time', before));
-    await visitor.choose('.seat.quiet', 'Time out');
+    await visitor.choose('.seat.quiet', /Time out/);
     await visitor.stepUntil('.seat.leading.term-2');
     expect(await page.locator('.seat.down').count()).to.equal(0);
   });
@@ -180,7 +182,7 @@ function testRules(shared: Shared) {
     await visitor.choose(stale, 'Cut off');
     await visitor.choose('.seat.leading', 'Write a value');
     await visitor.stepUntil('#safety.safe');
-    await visitor.choose(stale, 'Time out');
+    await visitor.choose(stale, /Time out/);
     await visitor.choose(stale, 'Reconnect');
     await visitor.stepUntil(`${stale}.leading`);
     await visitor.choose(stale, 'Write a value');

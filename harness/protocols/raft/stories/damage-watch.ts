@@ -69,6 +69,8 @@ export class DamageWatch implements RaftCheck, DamageRecord {
   }
 
   private dateFindings(atMs: number): void {
+    // Nothing is worse than a lost write, so the list of damage ends with it.
+    if (this.lostAtMs <= atMs) return;
     const {done} = this.harmWatch;
     for (const text of done.slice(this.datedFindings)) {
       if (text !== LOST_WRITE) this.harm.push({text, atMs});

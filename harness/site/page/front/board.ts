@@ -48,7 +48,8 @@ export class Board {
     this.put('ring', drawRing(timeline, cursor, {...this.ringSize, isTouchable}));
   }
 
-  private drawWords({caption, safety, rulesOff, timeline}: Scene): void {
+  private drawWords(scene: Scene): void {
+    const {caption, rulesOff, timeline} = scene;
     const isLive = caption === undefined;
     byId('welcome').hidden = !isLive;
     byId('strip').hidden = !isLive;
@@ -61,7 +62,7 @@ export class Board {
     byId('chapter').classList.toggle('rule-off', rulesOff.length > 0);
     byId('caption').classList.toggle('moving', caption?.isMoving === true);
 
-    const {look, verdict, reason = ''} = describeSafety(safety);
+    const {look, verdict, reason} = describeSafety(scene);
     this.put('safety', html`${verdict} <small>${reason}</small>`);
     byId('safety').className = look;
 

@@ -32,7 +32,7 @@ export class DemonstrationPlayer implements Player {
     const stop = isOff ? position : position - off.stops.length;
     const {label} = MODEL_RULES.find(({name}) => name === rule)!;
     const opening = isOff ? 'Without the rule' : 'The same moves with the rule';
-    const chapter = `${opening} “${label}” · ${stop + 1} of ${run.stops.length}`;
+    const chapter = `${opening} “${label}” · ${position + 1} of ${this.shots.length}`;
     const {timeline, cursor} = frameAt(this.shots, this.filmMs);
     return {
       timeline,

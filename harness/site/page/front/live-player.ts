@@ -17,12 +17,14 @@ const VIRTUAL_MS_PER_REAL_MS = 0.03;
 const AHEAD_MS_MAX = 25;
 /** A change of a log stays marked for this long. */
 const MARKED_MS = 30;
+const SLOW_MS = 500;
 const SLIDER_MS_MIN = 1000;
 /** A first election is usually over after this time. */
 const ELECTION_MS = 150;
 
 interface LiveListeners {
   onFrame(frame: LiveFrame): void;
+  onSlow(): void;
   onError(error: Error): void;
 }
 
@@ -84,7 +86,9 @@ export class LivePlayer implements Player {
   send(command: LiveCommand | ((frame: LiveFrame) => LiveCommand)): Promise<LiveFrame> {
     const answer = this.queue.then(async () => {
       const made = typeof command === 'function' ? command(this.frame!) : command;
-      this.frame = await this.link.send(made);
+      // A change to the past repeats the whole run, which can take seconds.
+      const slowTimer = setTimeout(() => this.listeners.onSlow(), SLOW_MS);
+      this.frame = await this.link.send(made).finally(() => clearTimeout(slowTimer));
       const isOnTime = made.kind === 'show' && made.atMs === this.frame.atMs;
       if (!isOnTime) this.wantedMs = this.frame.atMs;
       this.listeners.onFrame(this.frame);

@@ -6,7 +6,7 @@
  * Read next: body.html; transport.ts; ring-menu.ts; board.ts.
  */
 import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
-import {byId, makeTag, paragraph, showDialog, showNotice} from '../elements';
+import {byId, makeTag, paragraph, reportFailure, showDialog, showNotice} from '../elements';
 import {loadPiece} from '../pieces';
 import {Board} from './board';
 import {connectToModel, connectToOwnCode} from './cluster-link';
@@ -24,7 +24,7 @@ import type {Stage} from './transport';
 
 const RUN_ADDRESS = 'state-';
 const REMARK_MS = 6000;
-const NO_LEADER = 'Only a leader takes writes, and there is none right now.';
+const NO_LEADER = 'Only a leader takes writes. Try again when a server has the crown.';
 const NOTHING_TO_REPAIR = 'All servers are up, and no link is cut.';
 
 class FrontPage implements Stage, TouchedCluster, RuleListeners {
@@ -47,11 +47,11 @@ class FrontPage implements Stage, TouchedCluster, RuleListeners {
     await this.model.begin(this.seed, []);
     byId('write').onclick = () => this.actOrSay(linesToWrite, NO_LEADER);
     byId('repair').onclick = () => this.actOrSay(linesToRepair, NOTHING_TO_REPAIR);
-    byId('start-over').onclick = () => this.startOver();
-    byId('copy').onclick = () => this.copyLink();
-    byId('own-code').onclick = () => this.toggleOwnCode();
-    byId('try').onclick = () => this.tryDemonstratedRule();
-    addEventListener('hashchange', () => void this.followAddress());
+    byId('start-over').onclick = () => reportFailure(this.startOver());
+    byId('copy').onclick = () => reportFailure(this.copyLink());
+    byId('own-code').onclick = () => reportFailure(this.toggleOwnCode());
+    byId('try').onclick = () => reportFailure(this.tryDemonstratedRule());
+    addEventListener('hashchange', () => reportFailure(this.followAddress()));
     this.transport.start();
     await this.followAddress();
   }
@@ -78,14 +78,13 @@ class FrontPage implements Stage, TouchedCluster, RuleListeners {
 
   act(command: Parameters<LivePlayer['send']>[0]): void {
     clearAddress();
-    void this.live.send(command);
+    reportFailure(this.live.send(command));
   }
 
-  switchRules(rulesOff: readonly string[]): void {
+  async switchRules(rulesOff: readonly string[]): Promise<void> {
     clearAddress();
-    void this.model.send({kind: 'switch', rulesOff}).then(() => {
-      if (this.demonstration !== undefined) this.showLive();
-    });
+    await this.model.send({kind: 'switch', rulesOff});
+    if (this.demonstration !== undefined) this.showLive();
   }
 
   async demonstrate(rule: string): Promise<void> {
@@ -102,13 +101,19 @@ class FrontPage implements Stage, TouchedCluster, RuleListeners {
   }
 
   private makePlayer(link: ClusterLink): LivePlayer {
+    let harms = 0;
     return new LivePlayer(link, {
-      onFrame: ({remark, hasEnded}) => {
+      onFrame: ({remark, hasEnded, safety}) => {
+        byId('cluster').classList.remove('busy');
+        // The logs soon agree again, and the damage could no longer be seen.
+        if (safety.harm.length > harms) this.transport.pause();
+        harms = safety.harm.length;
         this.transport.redraw();
         if (remark === undefined) return;
         if (hasEnded) showNotice(remark);
         else this.say(remark);
       },
+      onSlow: () => byId('cluster').classList.add('busy'),
       onError: error => {
         this.transport.pause();
         showNotice(error.message);
@@ -137,7 +142,7 @@ class FrontPage implements Stage, TouchedCluster, RuleListeners {
     this.endOwnCode();
     this.demonstration = undefined;
     this.transport.pause();
-    this.say('This is the moment that was shared. Go back, or press Play to go on.');
+    this.say('This is the moment that was shared. The slider below shows how it came about.');
   }
 
   private async startOver(): Promise<void> {
@@ -221,8 +226,4 @@ function clearAddress(): void {
   if (location.hash !== '') history.replaceState(null, '', location.pathname + location.search);
 }
 
-addEventListener('unhandledrejection', event => {
-  event.preventDefault();
-  showNotice((event.reason as Error).message);
-});
-void connectToModel().then(link => new FrontPage(link).start());
+reportFailure(connectToModel().then(link => new FrontPage(link).start()));

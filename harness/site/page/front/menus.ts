@@ -37,7 +37,7 @@ export function serverMenu(frame: LiveFrame, server: string): Menu {
     offer('Restart', `start ${server}`);
   } else {
     if (state.look === 'leading') offer('Write a value', writeLine(frame, server));
-    else offer('Time out', `${server} stands for election`);
+    else offer('Time out, and stand for election', `${server} stands for election`);
     offer('Crash', `crash ${server}`);
   }
   const others = [...statesByServer.keys()].filter(other => other !== server);

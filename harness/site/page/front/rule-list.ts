@@ -4,11 +4,11 @@
  * Read next: ../../../play/model/rules.ts.
  */
 import {MODEL_RULES} from '../../../play/model/rules';
-import {button, byId, makeTag} from '../elements';
+import {button, byId, makeTag, reportFailure} from '../elements';
 
 export interface RuleListeners {
-  switchRules(rulesOff: readonly string[]): void;
-  demonstrate(rule: string): unknown;
+  switchRules(rulesOff: readonly string[]): Promise<void>;
+  demonstrate(rule: string): Promise<void>;
 }
 
 interface RuleRow {
@@ -19,13 +19,14 @@ interface RuleRow {
 
 export class RuleList {
   private readonly rows: RuleRow[] = [];
+  private readonly usualAdvice = byId('advice').textContent;
   private shownKey = '';
 
   constructor(listeners: RuleListeners) {
     for (const {name, label} of MODEL_RULES) {
       const toggle = makeTag('input', {type: 'checkbox', role: 'switch'});
       const offer = button('Show me what breaks', () => listeners.demonstrate(name));
-      toggle.onchange = () => listeners.switchRules(this.rulesOff);
+      toggle.onchange = () => reportFailure(listeners.switchRules(this.rulesOff));
       const words = makeTag('span', {}, label);
       byId('rule-list').append(makeTag('li', {}, makeTag('label', {}, toggle, words), offer));
       this.rows.push({name, toggle, offer});
@@ -45,6 +46,9 @@ export class RuleList {
     byId('rules-help').textContent = isOwnCode
       ? 'your code is running, so they are up to you'
       : 'switch one off, and find out what it was for';
+    const hint = MODEL_RULES.find(rule => rulesOff.includes(rule.name))?.hint;
+    byId('advice').textContent = hint ?? this.usualAdvice;
+    byId('advice').classList.toggle('hint', hint !== undefined);
     for (const {name, toggle, offer} of this.rows) {
       toggle.checked = !rulesOff.includes(name);
       toggle.disabled = isOwnCode;
