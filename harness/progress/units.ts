@@ -61,15 +61,22 @@ function kindOf(lab: Lab, course: Course): Unit['kind'] {
   return isCore ? 'core' : 'elective';
 }
 
+/** A step is a section of the page whose heading begins with a number. */
+export function stepTextsIn(
+  page: string,
+): readonly (Pick<Step, 'number' | 'title'> & {readonly text: string})[] {
+  return page.split(/^##+ /m).flatMap(text => {
+    const heading = /^(?:Step )?(\d+)[.:] (.+)/.exec(text);
+    return heading === null ? [] : {number: Number(heading[1]), title: heading[2]!, text};
+  });
+}
+
 /** The page of an instructor's own lab may name its tests itself, with --grep. */
 function stepsIn(page: string, testsByStep: Lab['testsByStep'] = {}): readonly Step[] {
-  return page.split(/^##+ /m).flatMap(section => {
-    const heading = /^(?:Step )?(\d+)[.:] (.+)/.exec(section);
-    if (heading === null) return [];
-    const commands = section.matchAll(/^npm test -- \S+(?: --grep "(.+?)")?/gm);
+  return stepTextsIn(page).map(({number, title, text}) => {
+    const commands = text.matchAll(/^npm test -- \S+(?: --grep "(.+?)")?/gm);
     const greps = Array.from(commands, command => command[1] ?? '');
-    const number = Number(heading[1]);
-    return {number, title: heading[2]!, greps: [...greps, ...testsByStep[number] ?? []]};
+    return {number, title, greps: [...greps, ...testsByStep[number] ?? []]};
   });
 }
 

@@ -13,6 +13,9 @@ import {constant, html} from '../report/markup';
 import {decodeSavedText} from '../system/saved-text';
 import type {SiteUnit, Texts} from './site-data';
 
+/** A page puts into such brackets whatever the site does by itself. */
+const FOR_TERMINALS = /\s\(at\s+a\s+terminal,[^()]*\)/gi;
+
 /** Renders the units' pages, the handout, and all pages that these lead to. */
 export function renderPages(copy: CopyFiles, units: readonly SiteUnit[]): Texts {
   const pages: Record<string, string> = {};
@@ -31,7 +34,8 @@ export function renderPages(copy: CopyFiles, units: readonly SiteUnit[]): Texts 
     const renderer = createRenderer(findAddress, link => copy.get(resolve(link)));
     // Markdown ignores backticks on the line right below an HTML tag.
     const text = decodeSavedText(copy.get(file) ?? Buffer.of())
-      .replaceAll('</summary>', '</summary>\n\n');
+      .replaceAll('</summary>', '</summary>\n\n')
+      .replace(FOR_TERMINALS, '');
     pages[file] = new Marked({renderer}).parse(text, {async: false});
   }
   return pages;
@@ -43,7 +47,7 @@ function createRenderer(
   return {
     heading({depth, text, tokens}) {
       const anchor = text.toLowerCase().replace(/[^\w -]/g, '').replaceAll(' ', '-');
-      const tag = `h${Math.min(depth + 1, 6)}`;
+      const tag = `h${depth}`;
       return `<${tag} id="page-${anchor}">${this.parser.parseInline(tokens)}</${tag}>\n`;
     },
     link({href, tokens}) {

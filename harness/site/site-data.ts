@@ -8,7 +8,6 @@ import type {Demonstration} from '../play/model/demonstrations';
 import type {Recording} from '../play/recordings';
 import type {Unit} from '../progress/units';
 import type {GradedNames} from '../submission/names-and-sizes';
-import type {Picture} from './engine/messages';
 
 export type Texts = Readonly<Record<string, string>>;
 
@@ -16,7 +15,16 @@ export type Texts = Readonly<Record<string, string>>;
 export const OPENING_PAGES = ['play', 'labs'] as const;
 export type OpeningPage = (typeof OPENING_PAGES)[number];
 
+/** The code that one paragraph of a step names. Its files are paths within the skeleton. */
+export interface Mention {
+  readonly files: readonly string[];
+  readonly names: readonly string[];
+}
+
 export interface SiteUnit extends Unit {
+  /** The title of its page: 'Lab 5: Election'. */
+  readonly name: string;
+  readonly mentionsByStep: Readonly<Record<string, readonly Mention[]>>;
   /** The part of the page's address after the #: 'lab-7a'. */
   readonly address: string;
   /** The files that a student writes in it, within the skeleton. */
@@ -25,7 +33,7 @@ export interface SiteUnit extends Unit {
   readonly lecture: string | undefined;
 }
 
-/** The page needs only this piece for its first picture. */
+/** The page needs only this piece for its first screen. */
 export interface StartData {
   readonly title: string;
   readonly kit: string;
@@ -39,7 +47,6 @@ export interface StartData {
   readonly releaseNotes: Texts;
   readonly gradedNames: GradedNames;
   readonly firstPage: string;
-  readonly firstPicture: Picture;
 }
 
 /** Keys are paths within the students' copy. */

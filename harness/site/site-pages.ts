@@ -10,6 +10,11 @@ import {framePage, readPageFile} from './page-frame';
 import type {SiteIdentity} from './page-frame';
 import type {OpeningPage} from './site-data';
 
+const LABS_STYLES = [
+  'style.css',
+  'steps/steps.css',
+];
+
 export function indexPage(site: SiteIdentity, openOn: OpeningPage): string {
   // This script is not deferred, so that the wrong page never shows.
   const head =
@@ -36,10 +41,10 @@ export function labsPage(site: SiteIdentity): string {
   return framePage(site, {
     section: 'labs',
     title: 'Labs',
-    style: readPageFile('style.css'),
+    style: LABS_STYLES.map(readPageFile).join(''),
     scripts: ['start', 'page'],
     controls: html`<button type="button" id="skip">Skip to the code</button>
-      <button type="button" id="progress">Progress</button>
+      <button type="button" id="progress" title="Map of the course">Map</button>
       <button type="button" id="hand-in">Hand in</button>`,
     body: constant(readPageFile('labs.html')),
   });

@@ -1,26 +1,21 @@
 /**
- * Describes a students' copy for the page: its labs, its given files, and the first picture.
+ * Describes a students' copy for the page: its labs and its given files.
  *
  * Read next: site-data.ts.
  */
 import type {CopyFiles} from '../handout/copy-files';
 import {SKELETON} from '../handout/next-release';
-import {InProcessHost} from '../host/in-process-host';
 import {kitBuild} from '../parts/build';
-import {failedTimeline} from '../picture/failed-timeline';
 import {allRecordings} from '../play/recordings';
 import {unitsOf} from '../progress/units';
 import type {Unit} from '../progress/units';
 import {warmUp} from '../scenario/labs';
-import {registry} from '../scenario/registry';
 import {newestRelease, releaseNamedBy} from '../scenario/release-notes';
-import {runSeed} from '../scenario/run';
-import {findSubject} from '../scenario/subject';
 import {GRADED_NAMES, gradedText, isInWarmUp, whyPassedOver} from '../submission/file-rule';
 import {WrongUse} from '../system/wrong-use';
-import type {Picture} from './engine/messages';
 import type {SiteCopy} from './site-copy';
 import type {SiteUnit, StartData, Texts} from './site-data';
+import {findMentionsByStep} from './step-mentions';
 
 /** @throws WrongUse */
 export async function describeCopy(copy: SiteCopy): Promise<Omit<StartData, 'firstPage'>> {
@@ -43,7 +38,6 @@ export async function describeCopy(copy: SiteCopy): Promise<Omit<StartData, 'fir
     given: selectTexts(skeleton, name => isInWarmUp(name) || whyPassedOver(name) === undefined),
     releaseNotes: selectTexts(skeleton, name => releaseNamedBy(name) === release),
     gradedNames: GRADED_NAMES,
-    firstPicture: await recordFirstPicture(),
   };
 }
 
@@ -60,19 +54,13 @@ function toSiteUnit(unit: Unit, copy: CopyFiles): SiteUnit {
   const {id, kind, lab, part} = unit;
   const files = part?.files ?? lab.files.map(({file}) => file);
   const address = kind === 'warm-up' ? id : `lab-${id}`;
-  const lecture = /npx flotilla play ([\w-]+)/.exec(String(copy.get(unit.page)))?.[1];
-  return {...unit, address, lecture, files: [...files, ...part?.goesOnIn ?? []]};
-}
-
-/** The page shows this run while it loads the compiler. */
-async function recordFirstPicture(): Promise<Picture> {
-  const definition = registry.scenariosOf(warmUp)[0]!;
-  const {outcome: {failure}, trace} = await runSeed(definition, {
-    subject: findSubject('skeleton'), host: new InProcessHost(), seed: 1, wholeTrace: true,
-  });
+  const page = String(copy.get(unit.page));
   return {
-    title: definition.title,
-    claim: failure!.parts.claim,
-    runs: [{timeline: failedTimeline(failure!, trace)}],
+    ...unit,
+    address,
+    name: /^# (.+)/m.exec(page)?.[1] ?? unit.heading,
+    lecture: /npx flotilla play ([\w-]+)/.exec(page)?.[1],
+    files: [...files, ...part?.goesOnIn ?? []],
+    mentionsByStep: findMentionsByStep(page),
   };
 }

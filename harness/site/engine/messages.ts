@@ -54,6 +54,8 @@ export interface TestVerdict
   readonly notWritten?: NotWrittenYet | undefined;
 }
 
+export type PlannedTest = Pick<TestVerdict, 'name' | 'group' | 'title' | 'points'>;
+
 export interface Picture {
   readonly title: string;
   readonly claim?: string | undefined;
@@ -75,6 +77,8 @@ export type Answer =
   | {readonly kind: 'progress'; readonly text: string}
   /** The next lines of the terminal's output, without colours. */
   | {readonly kind: 'output'; readonly text: string}
+  /** The tests that are about to run, in the order of their files. */
+  | {readonly kind: 'plan'; readonly tests: readonly PlannedTest[]}
   | {readonly kind: 'verdict'; readonly test: TestVerdict}
   /** The run that the output tells. If no test fails, it is a run of the lab's cluster. */
   | {readonly kind: 'picture'; readonly picture: Picture}

@@ -84,6 +84,7 @@ async function test(task: TestTask, code: LiveOptions, signal: AbortSignal): Pro
   const tests = selectScenarios(progress.select(scenariosOf(run.words, run)), run.options);
   const setup = setUpRun({...run, progress, lastRun}, code.host, watchdog);
   const waiting = new Set(tests);
+  output.send({kind: 'plan', tests: tests.map(describeScenario)});
   const runOnce = runningOnce(tests.length, signal, async definition => {
     const result = await resultOf(definition, setup.running);
     signal.throwIfAborted();

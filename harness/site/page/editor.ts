@@ -15,11 +15,14 @@ import type {Extension} from '@codemirror/state';
 import {EditorView, highlightActiveLine, keymap, lineNumbers} from '@codemirror/view';
 import {classHighlighter} from '@lezer/highlight';
 import {button, byId, showNotice} from './elements';
+import {showPane} from './panes';
 import {loadPiece} from './pieces';
 import type {SavedWork} from './saved-work';
 import type {TypeService} from './type-service';
 
 export const SKELETON = 'skeleton/';
+/** Some lines above the cursor may wrap, and some below it should be seen. */
+const SPARE_LINES = 4;
 
 const BASICS: Extension = [
   typescriptLanguage, syntaxHighlighting(classHighlighter), lineNumbers(), highlightActiveLine(),
@@ -33,6 +36,14 @@ const BASICS: Extension = [
   ]),
 ];
 
+/** A place in a file. The numbers are positions in its text. */
+export interface EditorPlace {
+  readonly path: string;
+  readonly cursor: number;
+  /** The first thing in sight. */
+  readonly top: number;
+}
+
 export class Editor {
   private readonly view = new EditorView({parent: byId('editor')});
   private readonly statesByPath = new Map<string, EditorState>();
@@ -44,6 +55,28 @@ export class Editor {
   /** The name of the open file within the skeleton, unless it is a file of the kit. */
   get name(): string | undefined {
     return nameInSkeleton(this.path);
+  }
+
+  get place(): EditorPlace {
+    const {path, view} = this;
+    const top = view.lineBlockAtHeight(view.scrollDOM.scrollTop + view.defaultLineHeight / 2).from;
+    return {path, top, cursor: view.state.selection.main.head};
+  }
+
+  /** The focus stays where it is. The cursor comes into sight, also if `top` then does not. */
+  async showPlace({path, cursor, top}: EditorPlace): Promise<void> {
+    const name = nameInSkeleton(path);
+    if (name !== undefined && !(name in this.work.texts)) return;
+    await this.open(path);
+    if (this.path !== path) return;
+    const {view} = this;
+    const {doc} = view.state;
+    const anchor = Math.min(cursor, doc.length);
+    const first = Math.min(top, anchor);
+    const lines = doc.lineAt(anchor).number - doc.lineAt(first).number;
+    const fits = (lines + SPARE_LINES) * view.defaultLineHeight < view.scrollDOM.clientHeight;
+    view.dispatch({selection: {anchor}, effects: EditorView.scrollIntoView(first, {y: 'start'})});
+    if (!fits) this.scrollToCursor();
   }
 
   showFiles(names: readonly string[]): void {
@@ -64,7 +97,7 @@ export class Editor {
   }
 
   focus(): void {
-    byId('editor').scrollIntoView({block: 'nearest'});
+    showPane('code');
     this.view.focus();
   }
 

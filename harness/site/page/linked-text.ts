@@ -1,11 +1,12 @@
 /**
  * Turns the places and commands in a text into buttons. All the rest stays text.
  *
- * Pages and reports are written for a terminal, so this is how they work on the site.
+ * The full report is written for a terminal, so this is how it works on the site.
  * Read next: main.ts, which has the actions.
  */
 import type {TestTask} from '../engine/messages';
-import {button, makeTag, showDialog} from './elements';
+import {findCommand} from './commands';
+import {button, makeTag} from './elements';
 import type {Child} from './elements';
 
 export type TestScope = Omit<TestTask, 'kind' | 'lab'>;
@@ -15,6 +16,9 @@ export interface Actions {
   test(lab: string | undefined, scope: TestScope): void;
   testVerbosely(): void;
   replay(token: string): void;
+  askForToken(): void;
+  listTests(): void;
+  lectureTitle(name: string): string | undefined;
   canPlay(name: string): boolean;
   play(name: string): void;
   showProgress(): void;
@@ -50,7 +54,7 @@ export function createReplayForm(actions: Actions): HTMLElement {
 function createLink(text: string, actions: Actions): Child {
   if (text === VERBOSE) return button(text, () => actions.testVerbosely(), 'link command');
   if (PROGRAM.test(text)) {
-    const act = findAction(text, actions);
+    const act = findCommand(text, actions)?.run;
     if (act !== undefined) return button(text, act, 'link command');
     return makeTag('span', {}, text, makeTag('i', {className: 'aside'}, ' (command line only)'));
   }
@@ -58,38 +62,4 @@ function createLink(text: string, actions: Actions): Child {
   if (TRACE.test(text)) return button(text, () => actions.play(text), 'link command');
   const [path = '', line] = text.split(':');
   return button(text, () => actions.goTo(path, Number(line) || undefined), 'link');
-}
-
-function findAction(command: string, actions: Actions): (() => void) | undefined {
-  const [words = '', ...options] =
-    command.replace(/^npm test( --(?= ))?/, 'npx flotilla test').split(' --');
-  const [, , verb = 'status', word] = words.split(' ');
-  if (verb === 'status') return () => actions.showProgress();
-  if (verb === 'hand-in') return () => actions.handIn();
-  if (verb === 'play' && word && actions.canPlay(word)) return () => actions.play(word);
-  if (verb === 'replay' && options.length === 0) {
-    if (word) return () => actions.replay(word);
-    return () => showDialog('Replay', createReplayForm(actions));
-  }
-  const scope = verb === 'test' ? readScope(options) : undefined;
-  return scope && (() => actions.test(word, scope));
-}
-
-/** Gives undefined if the site lacks one of the options. */
-function readScope(options: readonly string[]): TestScope | undefined {
-  let scope: TestScope = {};
-  for (const option of options) {
-    const [, name, value = ''] = /^(\w+) ?"?([^"]*)/.exec(option) ?? [];
-    if (name === 'grep') scope = {...scope, grep: value};
-    else if (name === 'id') scope = {...scope, testId: value};
-    else if (name === 'step') scope = {...scope, step: Number(value)};
-    else if (name === 'seeds' && /^\d{1,4}$/.test(value)) scope = {...scope, seeds: upTo(value)};
-    else if (name === 'verbose') scope = {...scope, isVerbose: true};
-    else if (name !== 'watch') return undefined;
-  }
-  return scope;
-}
-
-function upTo(count: string): readonly number[] {
-  return Array.from({length: Number(count)}, (_, n) => n + 1);
 }

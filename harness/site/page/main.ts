@@ -1,62 +1,70 @@
 /**
- * The labs' page: it joins the panels, and follows the address.
+ * The labs' page. It joins the panes, and has the actions that their buttons share.
  *
- * An address is that of a lab (`#lab-5`), or of a page with an optional heading
- * (`#HANDOUT.md:handing-in`).
- * Read next: labs.html; tests-panel.ts; editor.ts.
+ * Read next: labs.html; steps/navigation.ts; tests-panel.ts; editor.ts.
  */
 import type {Task} from '../engine/messages';
 import type {SiteUnit} from '../site-data';
 import {Editor} from './editor';
-import {byId, closeDialog, makeTag, paragraph, showDialog, showNotice} from './elements';
+import {byId, closeDialog, makeTag, reportFailure, showDialog, showNotice} from './elements';
 import {FilesDialog} from './files-dialog';
 import {downloadHandIn} from './hand-in';
 import type {Actions, TestScope} from './linked-text';
+import {createReplayForm} from './linked-text';
+import {startPanes} from './panes';
 import {findRecording, PicturePanel, RECORDED} from './picture-panel';
 import {loadedPiece} from './pieces';
 import {ProgressPanel} from './progress-panel';
-import {Reader} from './reader';
 import {TerminalView} from './report-view';
+import {selectResultTab, startResultTabs} from './result-tabs';
 import {SavedWork} from './saved-work';
 import {SiteStorage} from './site-storage';
+import {describePoints, drawMap, drawMapNotes} from './steps/course-map';
+import type {CourseState} from './steps/course-map';
+import {Navigation} from './steps/navigation';
+import {findUnit} from './steps/screens';
+import {drawStepBar} from './steps/step-bar';
+import {StepTests} from './steps/step-tests';
 import {TestRunner} from './test-runner';
 import {TestsPanel} from './tests-panel';
 import {TypeService} from './type-service';
 
 const site = loadedPiece('start');
-const LAST_LAB = 'last-lab';
 const NOT_SAVED = 'This browser is not saving your work, because its storage is blocked or full. ' +
   'Before you leave, press "Hand in" to download your labs.';
 
 class LabsPage implements Actions {
-  unit = site.units[0]!;
-  private readonly storage = new SiteStorage(showSaved);
-  private readonly work = new SavedWork(site.given, this.storage, () => this.onEdit());
-  readonly progress = new ProgressPanel(site.units, this.storage);
+  readonly storage = new SiteStorage(showSaved);
+  readonly work = new SavedWork(site.given, this.storage, () => this.onEdit());
+  readonly progress = new ProgressPanel(site.units, this.storage, () => this.drawProgress());
   readonly runner =
     new TestRunner(() => ({files: this.work.texts, records: this.progress.records}));
   readonly types = new TypeService(this.work);
   readonly picture = new PicturePanel();
-  private readonly editor = new Editor(this.work, this.types);
-  private readonly reader: Reader = new Reader(site, this);
+  readonly editor = new Editor(this.work, this.types);
+  readonly stepTests = new StepTests(token => this.play(token));
+  readonly navigation: Navigation = new Navigation(site, this);
   private readonly tests: TestsPanel = new TestsPanel(this);
 
+  get unit(): SiteUnit {
+    return this.navigation.current.unit;
+  }
+
   start(): void {
+    startPanes(this.storage);
+    startResultTabs();
+    byId('lab-name').onclick = () => this.showProgress();
     byId('skip').onclick = () => this.editor.focus();
     byId('files').onclick = () => new FilesDialog(site, this.work, this.editor).show();
     byId('progress').onclick = () => this.showProgress();
     byId('hand-in').onclick = () => this.handIn();
-    addEventListener('hashchange', () => this.followAddress());
     addEventListener('unhandledrejection', ({reason}) => showNotice((reason as Error).message));
     addEventListener('keydown', event => {
       if (!(event.ctrlKey || event.metaKey) || !['Enter', 's'].includes(event.key)) return;
       event.preventDefault();
       this.tests.runSoon(0);
     });
-    const last = findUnit(this.storage.read(LAST_LAB));
-    this.enter(findUnit(readAddress().place) ?? last ?? this.unit);
-    if (location.hash === '') history.replaceState(null, '', `#${this.unit.address}`);
-    this.followAddress();
+    reportFailure(this.navigation.start());
     if (this.runner.hasCrashed) this.tests.pauseAfterCrash();
   }
 
@@ -65,19 +73,31 @@ class LabsPage implements Actions {
     void this.editor.goTo(path, line);
   }
 
+  /** Without a lab, the scope is added to that of the open screen. */
   test(lab: string | undefined, scope: TestScope): void {
-    const unit = lab === undefined ? this.unit : findUnit(lab);
     closeDialog();
+    if (lab === undefined) return this.tests.choose({...this.tests.scope, ...scope});
+    const unit = findUnit(site.units, lab);
     if (unit === undefined) return showNotice(`This site has no lab "${lab}".`);
-    if (unit !== this.unit) this.enter(unit);
-    else byId('tests').scrollIntoView({block: 'nearest'});
-    location.hash = unit.address;
-    void this.reader.show(unit).then(() => this.reader.scrollToStep(Number(scope.step)));
+    this.navigation.goToTests(unit, scope.step);
     this.tests.choose(scope);
   }
 
   testVerbosely(): void {
-    this.test(undefined, {...this.tests.scope, isVerbose: true});
+    this.test(undefined, {isVerbose: true});
+  }
+
+  listTests(): void {
+    for (const group of byId('test-list').querySelectorAll('details')) group.open = true;
+    byId('step-tests').scrollIntoView();
+  }
+
+  askForToken(): void {
+    showDialog('Replay', createReplayForm(this));
+  }
+
+  lectureTitle(name: string): string | undefined {
+    return site.lectures.find(lecture => lecture.name === name)?.title;
   }
 
   canPlay(name: string): boolean {
@@ -99,10 +119,8 @@ class LabsPage implements Actions {
   }
 
   showProgress(): void {
-    const others = site.otherLabs.map(lab => paragraph(`${lab} needs the command line.`));
-    showDialog('Progress', this.printTask({kind: 'status'}),
-      paragraph('These points count only the public tests that can run in a browser. A course\'s ' +
-        'grader also runs the others and hidden ones, so a grade may differ.'), ...others);
+    showDialog('The course', drawMap(this.course), ...drawMapNotes(site));
+    byId('map').querySelector('.current')!.scrollIntoView({block: 'nearest'});
   }
 
   handIn(): void {
@@ -114,27 +132,26 @@ class LabsPage implements Actions {
     this.tests.runSoon();
   }
 
-  private followAddress(): void {
-    const {place, anchor} = readAddress();
-    const unit = findUnit(place);
-    closeDialog();
-    if (unit !== undefined && unit !== this.unit) this.enter(unit);
-    void this.reader.show(this.unit, unit?.page ?? (place || undefined), anchor);
+  onEnter(scope: TestScope): void {
+    this.drawProgress();
+    this.stepTests.clear();
+    this.picture.clear();
+    selectResultTab('problem');
+    byId('report').replaceChildren();
+    this.tests.choose(scope);
   }
 
-  private enter(unit: SiteUnit): void {
-    const isWarmUp = unit.kind === 'warm-up';
-    const isUntouched = unit.files.every(name => this.work.texts[name] === site.given[name]);
-    this.unit = unit;
-    document.title = `${unit.heading} · ${site.title}`;
-    this.storage.write(LAST_LAB, unit.id);
-    this.progress.markCurrent(unit);
-    this.editor.showFiles(unit.files.filter(name => name in site.given));
-    this.picture.clear();
-    if (isWarmUp && isUntouched) this.picture.show(site.firstPicture, {isLooping: true});
-    byId('report').replaceChildren();
-    // The warm-up goes step by step, so that the picture shows the effect of the first fix.
-    this.tests.choose(isWarmUp ? {step: this.progress.nextStep(unit)} : {});
+  private get course(): CourseState {
+    const {screens, current} = this.navigation;
+    return {screens, current, standings: site.units.map(unit => this.progress.standing(unit))};
+  }
+
+  private drawProgress(): void {
+    const {course} = this;
+    byId('progress').textContent = describePoints(course.standings);
+    drawStepBar(course.current, course.screens, this.progress.standing(this.unit));
+    const map = document.querySelector('dialog[open] #map:not(:focus-within)');
+    map?.replaceWith(drawMap(course));
   }
 
   /** The recording plays until the student's own code has got through the story. */
@@ -156,16 +173,6 @@ class LabsPage implements Actions {
     });
     return view.block;
   }
-}
-
-function readAddress(): {readonly place: string; readonly anchor: string | undefined} {
-  const [place = '', anchor] = location.hash.slice(1).split(':');
-  return {place, anchor};
-}
-
-function findUnit(name = ''): SiteUnit | undefined {
-  return site.units.find(({id, address, page, lab, part}) =>
-    [id, address, page, lab.name, part?.name, `lab-${lab.number}`].includes(name));
 }
 
 function showSaved(isSaved: boolean): void {

@@ -1,5 +1,5 @@
 /**
- * Keeps the records of a student's runs, and shows them in the list of labs.
+ * Keeps the records of a student's runs, and works out how far each lab is.
  *
  * Read next: ../../progress/standing.ts, which `flotilla status` uses too.
  */
@@ -8,20 +8,18 @@ import {nextOf, standingOf} from '../../progress/standing';
 import type {Standing} from '../../progress/standing';
 import type {RecordsByUnit} from '../engine/messages';
 import type {SiteUnit} from '../site-data';
-import {byId, makeTag} from './elements';
 import type {SiteStorage} from './site-storage';
 
 const RECORD = 'record-1/';
 
 export class ProgressPanel {
-  private readonly linksByUnit: ReadonlyMap<SiteUnit, HTMLElement>;
-
-  constructor(readonly units: readonly SiteUnit[], private readonly storage: SiteStorage) {
-    this.linksByUnit = new Map(units.map(unit => [unit, makeTag('a', {href: `#${unit.address}`})]));
-    byId('labs').append(...this.linksByUnit.values());
-    this.showStates();
+  constructor(
+    readonly units: readonly SiteUnit[],
+    private readonly storage: SiteStorage,
+    private readonly onChange: () => void,
+  ) {
     storage.onOtherTab(key => {
-      if (key.startsWith(RECORD)) this.showStates();
+      if (key.startsWith(RECORD)) this.onChange();
     });
   }
 
@@ -33,7 +31,7 @@ export class ProgressPanel {
     for (const {id} of this.units) {
       if (Array.isArray(records[id]?.tests)) this.storage.write(RECORD + id, records[id]);
     }
-    this.showStates();
+    this.onChange();
   }
 
   /** Only the worker knows whether files have changed since. */
@@ -48,22 +46,5 @@ export class ProgressPanel {
 
   nextStep(unit: SiteUnit): number | undefined {
     return nextOf([this.standing(unit)])?.step?.number;
-  }
-
-  markCurrent(current: SiteUnit): void {
-    for (const [unit, link] of this.linksByUnit) {
-      link.ariaCurrent = String(unit === current);
-      link.textContent = unit === current ? unit.heading : unit.heading.split(' · ')[0]!;
-    }
-    byId('labs').scrollLeft = this.linksByUnit.get(current)!.offsetLeft - innerWidth / 3;
-  }
-
-  private showStates(): void {
-    for (const [unit, link] of this.linksByUnit) {
-      const {state} = this.standing(unit);
-      link.className = state;
-      link.title = `${unit.heading}: ${state}`;
-      link.ariaLabel = link.title;
-    }
   }
 }

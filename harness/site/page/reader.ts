@@ -1,57 +1,90 @@
 /**
- * Shows a lab's page, or another page of the students' copy.
+ * Shows the text of a screen, or another page of the students' copy.
  *
- * Read next: ../lab-pages.ts, which made the HTML; linked-text.ts.
+ * A lab's page is written for a terminal too. Here its commands become buttons, and the names of
+ * files and functions lead into the editor.
+ * Read next: ../lab-pages.ts, which made the HTML; steps/page-parts.ts; commands.ts.
  */
-import type {SiteUnit, StartData} from '../site-data';
-import {byId, makeTag, paragraph, showNotice} from './elements';
+import type {StartData} from '../site-data';
+import {findCommand} from './commands';
+import {button, byId, makeTag, paragraph} from './elements';
 import {linkText} from './linked-text';
 import type {Actions} from './linked-text';
 import {loadPiece} from './pieces';
+import type {Screen} from './steps/screens';
+
+const COMMAND = /^np[mx] /;
+/** The site runs these tests by itself. */
+const STEP_COMMAND = /^npx flotilla test \S+ --step \d+$/;
+
+export interface LoadedPage {
+  readonly title: string;
+  readonly body: HTMLElement;
+}
 
 export class Reader {
-  private readonly pane = byId('page');
-  private readonly scrollByPage = new Map<string, number>();
-  private shown = '';
-  private wanted = '';
-
   constructor(private readonly site: StartData, private readonly actions: Actions) {}
 
-  async show(unit: SiteUnit, page = unit.page, anchor?: string): Promise<void> {
-    this.wanted = page;
+  /** Gives undefined if the site has no such page. */
+  async load(page: string): Promise<LoadedPage | undefined> {
     const isFirst = page === this.site.units[0]!.page;
     const markup = isFirst ? this.site.firstPage : (await loadPiece('library')).pages[page];
-    if (this.wanted !== page) return;
-    if (markup === undefined) {
-      showNotice(`This site has no page ${page}.`);
-      return this.show(unit);
-    }
-    if (page !== this.shown) this.fill(page, markup, unit);
-    const heading = document.getElementById(`page-${anchor}`);
-    if (heading !== null) this.pane.scrollTop = heading.offsetTop;
-  }
-
-  scrollToStep(step: number): void {
-    const heading = this.pane.querySelector<HTMLElement>(`[id^="page-${step}-"]`);
-    if (heading !== null) this.pane.scrollTop = heading.offsetTop - heading.offsetHeight / 2;
-  }
-
-  private fill(page: string, markup: string, unit: SiteUnit): void {
-    const {pane} = this;
-    this.scrollByPage.set(this.shown, pane.scrollTop);
-    this.shown = page;
-    pane.innerHTML = markup;
-    for (const code of pane.querySelectorAll('code:not(a *, summary *)')) {
-      code.replaceChildren(...linkText(code.textContent, this.actions));
-    }
+    if (typeof markup !== 'string') return undefined;
+    const body = makeTag('div', {innerHTML: markup});
+    const heading = body.querySelector('h1');
+    heading?.remove();
+    for (const code of body.querySelectorAll('code')) code.translate = false;
     // A block that scrolls must be reachable by keyboard.
-    for (const block of pane.querySelectorAll('pre')) block.tabIndex = 0;
-    if (page !== unit.page) {
-      pane.prepend(paragraph(makeTag('a', {href: `#${unit.address}`}, `Back to ${unit.heading}`)));
-    }
-    pane.append(makeTag('p', {className: 'aside'}, `Flotilla ${this.site.kit} · `,
-      makeTag('a', {href: '#HANDOUT.md'}, 'Handout'), ' · ',
-      makeTag('a', {href: 'licences.txt', target: '_blank'}, 'Licences')));
-    pane.scrollTop = this.scrollByPage.get(page) ?? 0;
+    for (const block of body.querySelectorAll<HTMLElement>('pre, table')) block.tabIndex = 0;
+    return {title: heading?.textContent ?? page, body};
   }
+
+  /** @param jumpsByName lead to the functions of the step. */
+  showScreen({title, body}: LoadedPage, jumpsByName: ReadonlyMap<string, () => void>): void {
+    const forTerminal = new Set<Element>();
+    for (const code of body.querySelectorAll('code:not(a *, summary *)')) {
+      const text = code.textContent.trim();
+      const whole = code.closest('pre') ?? code;
+      const item = code.closest('ul > li');
+      const command = findCommand(text, this.actions);
+      const jump = jumpsByName.get(text.replace(/^[A-Z]\w*\./, ''));
+      if (STEP_COMMAND.test(text) && whole !== code) whole.remove();
+      else if (command) whole.replaceWith(button(command.label, command.run, 'link command'));
+      else if (jump) code.replaceChildren(button(text, jump, 'link'));
+      else if (item && COMMAND.test(text)) forTerminal.add(item);
+      else code.replaceChildren(...linkText(code.textContent, this.actions));
+    }
+    foldAway([...forTerminal]);
+    show({title, body});
+  }
+
+  /** Such a page is the manual of the downloaded kit, so its commands stay as they are. */
+  showOtherPage({title, body}: LoadedPage, from: Screen): void {
+    const codes = [...body.querySelectorAll('code:not(a *, summary *)')];
+    const others = codes.filter(code => !COMMAND.test(code.textContent));
+    for (const code of others) code.replaceChildren(...linkText(code.textContent, this.actions));
+    if (others.length < codes.length) {
+      body.prepend(makeTag('p', {className: 'aside'}, 'The commands on this page are for ',
+        linkToKit('the kit'), ' on your own computer. This site needs none of them.'));
+    }
+    body.prepend(paragraph(makeTag('a', {href: `#${from.address}`}, `Back to ${from.unit.name}`)));
+    show({title, body});
+  }
+}
+
+function show({title, body}: LoadedPage): void {
+  byId('title').textContent = title;
+  byId('page').replaceChildren(body);
+  byId('reading').scrollTop = 0;
+}
+
+/** Puts the items of a list that only a terminal can run behind that list. */
+function foldAway(items: readonly Element[]): void {
+  const list = items.at(-1)?.parentElement;
+  list?.after(makeTag('details', {}, makeTag('summary', {}, 'More, on your own computer'),
+    makeTag('ul', {}, ...items), paragraph(linkToKit('Get the kit'))));
+}
+
+function linkToKit(label: string): HTMLElement {
+  return makeTag('a', {href: 'kit.html'}, label);
 }

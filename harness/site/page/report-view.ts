@@ -1,14 +1,14 @@
 /**
- * Shows one run of the tests: the terminal's report, the sum, and the list of verdicts.
+ * Shows one run of the tests: the terminal's report, and the sum.
  *
  * Promises: the last report stays until the next one begins, so the panel does not flicker.
  * Read next: tests-panel.ts.
  */
 import {legibleText} from '../../report/markup';
 import type {TestVerdict} from '../engine/messages';
-import {button, byId, makeTag, showDialog} from './elements';
+import {byId} from './elements';
 import type {Child} from './elements';
-import {createReplayForm, linkText} from './linked-text';
+import {linkText} from './linked-text';
 import type {Actions} from './linked-text';
 
 /** A longer text would slow down the page. Its end is kept, because that has the result. */
@@ -51,25 +51,6 @@ export function showVerdict(text: string, state: 'running' | 'passed' | 'failed'
   Object.assign(byId('verdict'), {textContent: text, className: state});
   byId('run').textContent = state === 'running' ? 'Stop' : 'Run';
   byId('activity').textContent = '';
-}
-
-export function showTestList(tests: readonly TestVerdict[], actions: Actions): void {
-  const groups = [...new Set(tests.map(test => test.group))];
-  const rows = groups.flatMap(group => [
-    makeTag('h3', {}, group),
-    ...tests.filter(test => test.group === group).map(test => createRow(test, actions)),
-  ]);
-  showDialog(`Tests: ${sumUpVerdicts(tests)}`, createReplayForm(actions), ...rows);
-}
-
-function createRow(test: TestVerdict, actions: Actions): HTMLElement {
-  const {verdict, title, token} = test;
-  const mark = makeTag('b', {className: verdict}, verdictWord(test));
-  const row = makeTag('div', {}, mark, ` ${title} `);
-  if (token !== undefined && verdict !== 'not written') {
-    row.append(button('Watch', () => actions.play(token), 'link command'));
-  }
-  return row;
 }
 
 function verdictWord({verdict, needsNode}: TestVerdict): string {

@@ -14,7 +14,8 @@ import {linkText} from './linked-text';
 import type {Actions, TestScope} from './linked-text';
 import type {PicturePanel} from './picture-panel';
 import type {ProgressPanel} from './progress-panel';
-import {showTestList, showVerdict, sumUpVerdicts, TerminalView} from './report-view';
+import {showVerdict, sumUpVerdicts, TerminalView} from './report-view';
+import type {StepTests} from './steps/step-tests';
 import type {TestRunner} from './test-runner';
 import type {TypeService} from './type-service';
 
@@ -26,6 +27,7 @@ interface Page extends Actions {
   readonly runner: TestRunner;
   readonly types: TypeService;
   readonly picture: PicturePanel;
+  readonly stepTests: StepTests;
   readonly progress: ProgressPanel;
 }
 
@@ -37,40 +39,20 @@ interface Run {
 }
 
 export class TestsPanel {
-  private readonly menu = byId<HTMLSelectElement>('scope');
+  scope: TestScope = {};
   private current: Run | undefined;
   /** Only the newest timer may start a run. */
   private timer = 0;
 
   constructor(private readonly page: Page) {
-    this.menu.onchange = () => page.test(undefined, this.scope);
-    byId('list').onclick = () => showTestList(this.current?.verdicts ?? [], page);
     byId('run').onclick = () => {
       if (byId('verdict').className === 'running') this.stop();
       else this.runSoon(0);
     };
-    const enlarge = byId('enlarge');
-    enlarge.onclick = () => {
-      enlarge.ariaPressed = String(enlarge.ariaPressed !== 'true');
-    };
-  }
-
-  get scope(): TestScope {
-    return JSON.parse(this.menu.value) as TestScope;
   }
 
   choose(scope: TestScope): void {
-    const value = JSON.stringify(scope);
-    const options = [new Option('All tests', '{}')];
-    for (const {number, title, greps} of this.page.unit.steps) {
-      if (greps.length === 0) continue;
-      options.push(new Option(`Step ${number}: ${title}`, JSON.stringify({step: number})));
-    }
-    if (!options.some(option => option.value === value)) {
-      options.push(new Option(scope.grep ?? scope.testId ?? 'As in the command', value));
-    }
-    this.menu.replaceChildren(...options);
-    this.menu.value = value;
+    this.scope = scope;
     byId('output').scrollTop = 0;
     this.runSoon(0);
   }
@@ -123,7 +105,7 @@ export class TestsPanel {
   private outdate(): void {
     this.current = undefined;
     byId('report').className = 'outdated';
-    byId('next').hidden = true;
+    this.page.stepTests.outdate();
     if (byId('verdict').className !== 'running') showVerdict('Testing…', 'running');
   }
 
@@ -141,7 +123,9 @@ export class TestsPanel {
   private receive(run: Run, answer: Answer): void {
     if (answer.kind === 'output') run.report.print(answer.text);
     if (answer.kind === 'done') this.finish(run, answer);
+    if (answer.kind === 'plan') this.page.stepTests.plan(answer.tests);
     if (answer.kind === 'verdict') {
+      this.page.stepTests.tick(answer.test);
       run.verdicts.push(answer.test);
       byId('activity').textContent = sumUpVerdicts(run.verdicts);
     }
@@ -166,27 +150,10 @@ export class TestsPanel {
     if (!run.hasPicture) void this.page.picture.fallBack(this.page.unit.lecture);
     if (hasPassed) {
       showVerdict(sum, 'passed');
-      this.offerNext();
     } else {
       showVerdict(sum, hasFailed ? 'failed' : 'open');
       if (hasFailed) byId('activity').append(...run.report.linkLastPlace());
     }
-  }
-
-  private offerNext(): void {
-    const {unit, progress} = this.page;
-    const step = progress.nextStep(unit);
-    const later = progress.units[progress.units.indexOf(unit) + 1];
-    const offer = (label: string, lab: string, scope: TestScope): void => {
-      const onclick = (): void => {
-        this.menu.focus();
-        this.page.test(lab, scope);
-      };
-      Object.assign(byId('next'), {hidden: false, textContent: `Next: ${label}`, onclick});
-    };
-    if (step !== undefined) offer(`step ${step}`, unit.id, {step});
-    else if (this.menu.selectedIndex > 0) offer('all tests', unit.id, {});
-    else if (later !== undefined) offer(`lab ${later.id}`, later.id, {});
   }
 }
 

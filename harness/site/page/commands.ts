@@ -1,0 +1,81 @@
+/**
+ * The site's counterparts of the terminal's commands.
+ *
+ * Read next: reader.ts, which shows them as buttons; linked-text.ts.
+ */
+import type {Actions, TestScope} from './linked-text';
+
+export interface SiteCommand {
+  /** The label stands in a sentence, where the command stood. */
+  readonly label: string;
+  run(): void;
+}
+
+interface CommandWords {
+  readonly word: string | undefined;
+  readonly options: readonly string[];
+}
+
+type CommandReader = (words: CommandWords, actions: Actions) => SiteCommand | undefined;
+
+const READERS_BY_VERB = new Map<string, CommandReader>([
+  ['status', (_words, actions) => ({label: 'The map', run: () => actions.showProgress()})],
+  ['hand-in', (_words, actions) => ({label: 'Hand in', run: () => actions.handIn()})],
+  ['play', readPlay],
+  ['replay', readReplay],
+  ['test', readTest],
+]);
+
+/** Gives undefined if only a terminal can run the command. */
+export function findCommand(command: string, actions: Actions): SiteCommand | undefined {
+  const seeds = /^--seeds (\d{1,4})$/.exec(command)?.[1];
+  if (seeds !== undefined) {
+    return {label: `${seeds} seeds`, run: () => actions.test(undefined, {seeds: upTo(seeds)})};
+  }
+  const [words = '', ...options] =
+    command.replace(/^npm test( --(?= ))?/, 'npx flotilla test').split(' --');
+  const [, program, verb = 'status', word] = words.split(' ');
+  if (program !== 'flotilla') return undefined;
+  return READERS_BY_VERB.get(verb)?.({word, options}, actions);
+}
+
+function readPlay({word = ''}: CommandWords, actions: Actions): SiteCommand | undefined {
+  const openCluster = (): void => location.assign('play.html');
+  if (word === 'model') return {label: 'The front page', run: openCluster};
+  if (word === 'election') return {label: '“Run my code” on the front page', run: openCluster};
+  if (!actions.canPlay(word)) return undefined;
+  const title = actions.lectureTitle(word);
+  return {label: title === undefined ? 'Watch' : `“${title}”`, run: () => actions.play(word)};
+}
+
+function readReplay({word, options}: CommandWords, actions: Actions): SiteCommand | undefined {
+  if (options.length > 0) return undefined;
+  if (word === undefined) return {label: 'Replay', run: () => actions.askForToken()};
+  return {label: 'Replay', run: () => actions.replay(word)};
+}
+
+function readTest({word, options}: CommandWords, actions: Actions): SiteCommand | undefined {
+  if (options.includes('list')) return {label: 'The list', run: () => actions.listTests()};
+  const scope = readScope(options);
+  if (scope === undefined || word === 'mine') return undefined;
+  return {label: 'Run the tests', run: () => actions.test(word, scope)};
+}
+
+/** Gives undefined if the site lacks one of the options. */
+function readScope(options: readonly string[]): TestScope | undefined {
+  let scope: TestScope = {};
+  for (const option of options) {
+    const [, name, value = ''] = /^(\w+) ?"?([^"]*)/.exec(option) ?? [];
+    if (name === 'grep') scope = {...scope, grep: value};
+    else if (name === 'id') scope = {...scope, testId: value};
+    else if (name === 'step') scope = {...scope, step: Number(value)};
+    else if (name === 'seeds' && /^\d{1,4}$/.test(value)) scope = {...scope, seeds: upTo(value)};
+    else if (name === 'verbose') scope = {...scope, isVerbose: true};
+    else if (name !== 'watch') return undefined;
+  }
+  return scope;
+}
+
+function upTo(count: string): readonly number[] {
+  return Array.from({length: Number(count)}, (_, n) => n + 1);
+}

@@ -1,0 +1,37 @@
+/**
+ * The signs for a test, a step or a lab that is done, has failed, or is still open.
+ *
+ * Read next: step-tests.ts; course-map.ts.
+ */
+import type {Standing} from '../../../progress/standing';
+import {makeTag} from '../elements';
+import {ENDING} from './screens';
+import type {Screen} from './screens';
+
+export const MARKS = {
+  done: {sign: '✓', look: 'passed', words: 'passed'},
+  stale: {sign: '✓', look: 'open', words: 'passed before your last change'},
+  failed: {sign: '✕', look: 'failed', words: 'failed'},
+  begun: {sign: '◐', look: 'open', words: 'begun'},
+  waiting: {sign: '○', look: 'open', words: 'to do'},
+  untested: {sign: '–', look: 'open', words: 'not tested here'},
+} as const;
+
+export type MarkName = keyof typeof MARKS;
+
+export function drawMark(name: MarkName): HTMLElement {
+  const {sign, look, words} = MARKS[name];
+  return makeTag('i', {className: `mark ${look}`, role: 'img', title: words}, sign);
+}
+
+/** A screen without tests counts as done once a later step of its lab is. */
+export function markScreen({name, step}: Screen, standing: Standing): MarkName {
+  const position = standing.steps.findIndex(tally => tally.step.number === step?.number);
+  if (name !== ENDING && !step?.greps.length) {
+    const later = [...standing.steps.slice(position + 1), standing];
+    return later.some(tally => tally.state === 'done') ? 'done' : 'waiting';
+  }
+  const {state} = standing.steps[position] ?? standing;
+  const isStale = standing.state === 'done' && standing.changedFiles.length > 0;
+  return isStale && name === ENDING ? 'stale' : state;
+}

@@ -1,0 +1,169 @@
+/**
+ * Follows the address: it shows a screen's text, opens its function, and chooses its tests.
+ *
+ * An address is that of a screen (`#lab-5/3`), of a lab (`#lab-5`), which opens where the student
+ * left it, or of a page with an optional heading (`#HANDOUT.md:handing-in`).
+ * Read next: screens.ts; ../reader.ts; step-target.ts.
+ */
+import type {SiteUnit, StartData} from '../../site-data';
+import {SKELETON} from '../editor';
+import type {Editor} from '../editor';
+import {byId, closeDialog, reportFailure, showNotice} from '../elements';
+import type {Actions, TestScope} from '../linked-text';
+import {showPane} from '../panes';
+import type {ProgressPanel} from '../progress-panel';
+import {Reader} from '../reader';
+import type {SavedWork} from '../saved-work';
+import type {SiteStorage} from '../site-storage';
+import {splitPage} from './page-parts';
+import {Places} from './places';
+import {ENDING, OVERVIEW, findUnit, hasOwnTests, listScreens} from './screens';
+import type {Screen} from './screens';
+import {chooseTarget, listTargets} from './step-target';
+import type {Target} from './step-target';
+
+export interface NavigatedPage extends Actions {
+  readonly storage: SiteStorage;
+  readonly work: SavedWork;
+  readonly editor: Editor;
+  readonly progress: ProgressPanel;
+  onEnter(scope: TestScope): void;
+}
+
+export class Navigation {
+  readonly screens: readonly Screen[];
+  current: Screen;
+  private readonly places: Places;
+  private readonly reader: Reader;
+
+  constructor(private readonly site: StartData, private readonly page: NavigatedPage) {
+    this.screens = listScreens(site.units);
+    this.places = new Places(page.storage, page.editor);
+    this.reader = new Reader(site, page);
+    const lastUnit = findUnit(site.units, this.places.lastLab) ?? site.units[0]!;
+    this.current = this.findScreen(readAddress().place) ?? this.resumeUnit(lastUnit);
+  }
+
+  /** The screen after this one, also in the next lab. */
+  get next(): Screen | undefined {
+    return this.screens[this.screens.indexOf(this.current) + 1];
+  }
+
+  async start(): Promise<void> {
+    addEventListener('hashchange', () => reportFailure(this.onNewAddress()));
+    this.showFiles(this.current.unit);
+    this.enter(this.current);
+    await this.follow();
+    await this.places.resume();
+  }
+
+  /** Goes to a step of a lab, or without one to the screen with all its tests. */
+  goToTests(unit: SiteUnit, step: TestScope['step']): void {
+    const screen = this.findScreen(`${unit.address}/${step ?? ENDING}`)!;
+    if (screen !== this.current) this.enter(screen);
+    location.hash = screen.address;
+  }
+
+  private async onNewAddress(): Promise<void> {
+    closeDialog();
+    showPane('text');
+    byId('title').focus({preventScroll: true});
+    await this.follow();
+  }
+
+  private async follow(): Promise<void> {
+    const {hash} = location;
+    const {place, anchor} = readAddress();
+    const named = place === '' ? this.current : this.findScreen(place);
+    if (named !== undefined && named !== this.current) this.enter(named);
+    const loaded = await this.reader.load(named?.unit.page ?? place);
+    if (location.hash !== hash) return;
+    if (loaded === undefined) {
+      showNotice(`This site has no page ${place}.`);
+      history.replaceState(null, '', `#${this.current.address}`);
+      return this.follow();
+    }
+    byId('step-tests').hidden = true;
+    if (named === undefined) this.reader.showOtherPage(loaded, this.current);
+    else this.showText(loaded.body, anchor);
+    const heading = byId('page').querySelector(`:not(div)#${CSS.escape(`page-${anchor}`)}`);
+    heading?.scrollIntoView();
+  }
+
+  private showText(wholePage: HTMLElement, anchor: string | undefined): void {
+    const partsByScreen = splitPage(wholePage, this.screensOf(this.current.unit));
+    const heading = `#${CSS.escape(`page-${anchor}`)}`;
+    for (const [screen, part] of partsByScreen) {
+      const isMeant = part.matches(`${heading}, :has(${heading})`);
+      if (isMeant && screen !== this.current) this.enter(screen);
+    }
+    const {current} = this;
+    const title = current.name === OVERVIEW ? current.unit.name : current.title;
+    const jumps = this.findTargets().map(({name}) => [name, () => this.jumpTo(name)] as const);
+    this.reader.showScreen({title, body: partsByScreen.get(current)!}, new Map(jumps));
+    history.replaceState(null, '', `#${current.address}`);
+
+    const tests = byId('step-tests');
+    tests.hidden = !hasOwnTests(current);
+    byId('step-tests-title').textContent = `Tests of this ${current.step ? 'step' : 'lab'}`;
+    if (current.name === ENDING) byId('page').before(tests);
+    else byId('page').after(tests);
+  }
+
+  private enter(screen: Screen): void {
+    if (screen.unit !== this.current.unit) this.showFiles(screen.unit);
+    this.current = screen;
+    document.title = `${screen.title} · ${screen.unit.name} · ${this.site.title}`;
+    this.places.remember(screen);
+    const target = chooseTarget(this.findTargets());
+    const file = screen.unit.mentionsByStep[screen.name]?.[0]?.files[0];
+    if (target !== undefined) this.open(target);
+    else if (file !== undefined) this.open({file, from: 0, cursor: 0});
+    // A screen without tests of its own runs those that the student needs next.
+    const neededStep = this.page.progress.nextStep(screen.unit);
+    const step = hasOwnTests(screen) ? screen.step?.number : neededStep;
+    this.page.onEnter(step === undefined ? {} : {step});
+  }
+
+  private showFiles(unit: SiteUnit): void {
+    this.page.editor.showFiles(unit.files.filter(name => name in this.site.given));
+  }
+
+  private findTargets(): readonly Target[] {
+    const {unit, name} = this.current;
+    return listTargets(unit.mentionsByStep[name] ?? [], this.page.work.texts);
+  }
+
+  private jumpTo(name: string): void {
+    const target = chooseTarget(this.findTargets().filter(found => found.name === name));
+    if (target === undefined) return showNotice(`Your files have no function ${name} now.`);
+    this.open(target);
+    this.page.editor.focus();
+  }
+
+  private open({file, from, cursor}: Pick<Target, 'file' | 'from' | 'cursor'>): void {
+    reportFailure(this.page.editor.showPlace({path: SKELETON + file, top: from, cursor}));
+  }
+
+  private findScreen(place: string): Screen | undefined {
+    const [lab, name] = place.split('/');
+    const unit = findUnit(this.site.units, place) ?? findUnit(this.site.units, lab);
+    if (unit === undefined) return undefined;
+    return this.screensOf(unit).find(screen => screen.name === name) ?? this.resumeUnit(unit);
+  }
+
+  private resumeUnit(unit: SiteUnit): Screen {
+    const screens = this.screensOf(unit);
+    const last = this.places.lastScreenOf(unit);
+    return screens.find(screen => screen.name === last) ?? screens[0]!;
+  }
+
+  private screensOf(unit: SiteUnit): readonly Screen[] {
+    return this.screens.filter(screen => screen.unit === unit);
+  }
+}
+
+function readAddress(): {readonly place: string; readonly anchor: string | undefined} {
+  const [place = '', anchor] = location.hash.slice(1).split(':');
+  return {place, anchor};
+}
