@@ -74,7 +74,9 @@ export class Editor {
     const anchor = Math.min(cursor, doc.length);
     const first = Math.min(top, anchor);
     const lines = doc.lineAt(anchor).number - doc.lineAt(first).number;
-    const fits = (lines + SPARE_LINES) * view.defaultLineHeight < view.scrollDOM.clientHeight;
+    // The editor measures its own lines only at the next frame.
+    const lineHeight = parseFloat(getComputedStyle(view.scrollDOM).lineHeight);
+    const fits = (lines + SPARE_LINES) * lineHeight < view.scrollDOM.clientHeight;
     view.dispatch({selection: {anchor}, effects: EditorView.scrollIntoView(first, {y: 'start'})});
     if (!fits) this.scrollToCursor();
   }

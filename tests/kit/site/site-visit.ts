@@ -61,9 +61,11 @@ export class Student {
     return this.page.locator(within).getByRole('button', {name, exact: true}).first().click();
   }
 
+  /** A lab without a step opens with all its tests. */
   async openLab(address: string): Promise<void> {
-    await this.page.click(`#labs [href="#${address}"]`);
-    await this.page.waitForSelector(`[href="#${address}"][aria-current=true]`);
+    const screen = address.includes('/') ? address : `${address}/end`;
+    await this.page.evaluate(`location.hash = '${screen}'`);
+    await this.page.waitForSelector(`#step-bar [href="#${screen}"][aria-current=step]`);
   }
 
   /** Replaces the open file's text. */

@@ -13,7 +13,7 @@ const TODO = /\btodo\(/;
 export interface Target {
   readonly file: string;
   readonly name: string;
-  /** The position of its comment, which is its specification. */
+  /** Its first position. An unwritten function begins with its comment, which specifies it. */
   readonly from: number;
   /** The position of its `todo`, or else of its name. */
   readonly cursor: number;
@@ -44,12 +44,13 @@ function listFunctions(file: string, text: string): readonly Target[] {
     const whole = isExported ? declaration.parent! : declaration;
     const before = whole.prevSibling;
     const todoAt = text.slice(whole.from, whole.to).search(TODO);
+    const isWritten = todoAt === -1;
     targets.push({
       file,
       name: text.slice(walk.from, walk.to),
-      from: before?.name === 'BlockComment' ? before.from : whole.from,
-      cursor: todoAt === -1 ? walk.from : whole.from + todoAt,
-      isWritten: todoAt === -1,
+      isWritten,
+      from: before?.name === 'BlockComment' && !isWritten ? before.from : whole.from,
+      cursor: isWritten ? walk.from : whole.from + todoAt,
     });
   }
   return targets;
