@@ -62,6 +62,8 @@ export interface Pieces {
   readonly demonstrations: readonly Demonstration[];
   readonly compiler: string;
   readonly engine: string;
+  readonly transpiler: string;
+  readonly labs: string;
   /** The worker of the front page's model. */
   readonly live: string;
   readonly types: {readonly script: string; readonly files: Texts};

@@ -17,6 +17,7 @@ import {liesIn, toKitPath} from '../parts/kit-files';
 import {recordDemonstrations} from '../play/model/demonstrations';
 import {allRecordings} from '../play/recordings';
 import {removeFolder} from '../system/remove-folder.js';
+import {bundleCompiler} from './engine/bundle-typescript';
 import {bundlePlan, bundleWorker} from './engine/bundle-worker';
 import type {WorkerScripts} from './engine/messages';
 import {MODEL_WORKER} from './engine/worker-plans';
@@ -24,6 +25,7 @@ import {kitPage} from './kit-page';
 import {renderPages} from './lab-pages';
 import {lectureFiles} from './lectures/lecture-files';
 import {licenceText} from './licences';
+import {packScript} from './packed-script';
 import {PAGE_FOLDER} from './page-frame';
 import type {SiteCopy} from './site-copy';
 import {PIECES_GLOBAL} from './site-data';
@@ -38,6 +40,7 @@ import {collectTypeFiles} from './type-files';
 const READABLE =
   /^(harness\/raft(\/given)?|tests\/(?!.*variants).*|unlocked.*|revised.*)\/[^/]+\.ts$/;
 const BANNER = '/* For the licences, see ../licences.txt */\n';
+const PLAIN_CHARACTERS_MAX = 300_000;
 
 /** @throws WrongUse, NotProved */
 export async function buildSite(
@@ -61,8 +64,10 @@ export async function buildSite(
     library: {pages, sources: selectTexts(copy.files, file => READABLE.test(file))},
     recordings: allRecordings(),
     demonstrations: await recordDemonstrations(),
-    compiler: worker.compiler,
+    compiler: bundleCompiler(),
     engine: worker.engine,
+    transpiler: worker.transpiler,
+    labs: worker.labs,
     live: worker.live,
     types: {script: typeWorker.script, files: types.files},
   };
@@ -75,6 +80,7 @@ export async function buildSite(
     files.set(`scripts/${name}.js`,
       `${BANNER}(self.${PIECES_GLOBAL} ??= {}).${name} = ${JSON.stringify(piece)};\n`);
   }
+  packLargeScripts(files);
   const site = {title: copy.title, version: digestText([...files.values()].join())};
   files.set('index.html', indexPage(site, openOn));
   files.set('play.html', frontPage(site));
@@ -92,6 +98,13 @@ export function refuseInstructorsCode(bundled: readonly string[]): void {
   const leaked = bundled.map(toKitPath)
     .find(file => !liesIn(file, 'harness/site') && isForInstructors(file));
   if (leaked !== undefined) throw new NotProved(`its scripts would contain ${leaked}`);
+}
+
+function packLargeScripts(scriptsByFile: Map<string, string>): void {
+  for (const [file, script] of scriptsByFile) {
+    if (script.length <= PLAIN_CHARACTERS_MAX) continue;
+    scriptsByFile.set(file, BANNER + packScript(script, file));
+  }
 }
 
 async function bundleCopy(files: CopyFiles): Promise<WorkerScripts & Pick<Pieces, 'live'>> {

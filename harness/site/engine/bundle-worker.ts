@@ -8,11 +8,12 @@
 import esbuild from 'esbuild';
 import fs from 'node:fs';
 import path from 'node:path';
-import {cachedOnDisk, root} from '../../host/register.js';
+import {root} from '../../host/register.js';
 import {fileSystem} from '../../host/surroundings';
 import {listCandidateFiles} from '../../parts/imports';
 import {liesIn, toKitPath} from '../../parts/kit-files';
-import {CopyImage} from './copy-image';
+import {TYPESCRIPT, bundleTranspiler} from './bundle-typescript';
+import {CopyImage, writeLoaders} from './copy-image';
 import type {WorkerScripts} from './messages';
 import {LABS_WORKER} from './worker-plans';
 import type {WorkerPlan} from './worker-plans';
@@ -39,28 +40,52 @@ export interface Bundle {
   readonly inputs: readonly string[];
 }
 
-/** Bundles the labs' worker and its compiler. @param entry the worker's first file. */
+/** Bundles the labs' worker and its additions. @param entry the worker's first file. */
 export async function bundleWorker(
   copyFolder: string, entry = LABS_WORKER.entry,
 ): Promise<WorkerScripts> {
-  const engine = await bundlePlan(copyFolder, {...LABS_WORKER, entry});
-  const typescript = require.resolve('typescript');
-  const source = fs.readFileSync(typescript, 'utf8');
-  const minify = (): string => esbuild.transformSync(source, {minify: true}).code;
+  const image = await openImage(copyFolder, LABS_WORKER);
+  const filling = image.firstScript();
+  const start = `require(${JSON.stringify(entry)});`;
+  // The first build only finds the engine's modules, which the second script must not repeat.
+  const {inputs} = await bundleText(filling + start, image);
+  const sharedFilesByName: Record<string, string> = {};
+  const labs = await bundleText(image.secondScript(), image, {
+    format: 'cjs',
+    plugins: [fromCopy(image.copy), fromEngine(inputs, image.copy, sharedFilesByName)],
+  });
+  // Imports are found in no fixed order, and each build must give the same script.
+  const loaders = writeLoaders(Object.fromEntries(Object.entries(sharedFilesByName).sort()));
+  const sharing = `Object.assign(image.loadersByName, ${loaders});`;
+  const engine = await bundleText(filling + sharing + start, image);
+  const packageFiles = image.packageFiles.map(file => require.resolve(file));
   return {
-    compiler: cachedOnDisk(['minified', esbuild.version, source], minify),
     engine: engine.script,
-    inputs: [typescript, ...engine.inputs],
+    labs: labs.script,
+    transpiler: bundleTranspiler(),
+    inputs: [...new Set([TYPESCRIPT, ...packageFiles, ...engine.inputs, ...labs.inputs])],
   };
 }
 
+/** Bundles a worker that starts with all its files. */
 export async function bundlePlan(copyFolder: string, plan: WorkerPlan): Promise<Bundle> {
+  const image = await openImage(copyFolder, plan);
+  return bundleText(`${image.firstScript()}require(${JSON.stringify(plan.entry)});`, image);
+}
+
+async function openImage(copyFolder: string, plan: WorkerPlan): Promise<CopyImage> {
   const copy = fs.realpathSync.native(copyFolder);
   const image = new CopyImage(copy, plan);
   for (const file of image.courseSpecs()) {
     if (await needsNode(path.join(copy, file), copy)) image.leaveOut(file);
   }
-  const contents = `${image.script()}\nrequire(${JSON.stringify(plan.entry)});`;
+  return image;
+}
+
+async function bundleText(
+  contents: string, {copy, plan}: CopyImage,
+  options: Pick<esbuild.BuildOptions, 'format' | 'plugins'> = {},
+): Promise<Bundle> {
   const {metafile, outputFiles} = await esbuild.build({
     ...OPTIONS,
     stdin: {contents, resolveDir: __dirname},
@@ -68,14 +93,29 @@ export async function bundlePlan(copyFolder: string, plan: WorkerPlan): Promise<
     external: [...plan.unusedPackages],
     minifyIdentifiers: !plan.keepsNames,
     minifySyntax: !plan.keepsNames,
+    ...options,
   });
   const bundled = Object.keys(metafile.inputs).map(file => path.resolve(root, file));
-  const packageFiles = image.packageFiles.map(file => require.resolve(file));
   return {
     // Modules are named by their paths, and the copy's folder differs in each build.
     script: outputFiles[0]!.text.replaceAll(`"${toKitPath(copy)}/`, '"'),
-    inputs: [...packageFiles, ...bundled.filter(fs.existsSync)],
+    inputs: bundled.filter(fs.existsSync),
   };
+}
+
+/** Replaces each module of the kit that the engine has with a call for it, and notes the module. */
+function fromEngine(
+  engineFiles: readonly string[], copy: string, sharedFilesByName: Record<string, string>,
+): esbuild.Plugin {
+  const setup = (build: esbuild.PluginBuild): void => build.onLoad({filter: /./}, asked => {
+    const file = asked.path;
+    if (!engineFiles.includes(file)) return undefined;
+    const name = toKitPath(file).replace(`${toKitPath(copy)}/`, '');
+    if (name.includes('node_modules/')) return undefined;
+    sharedFilesByName[name] = file;
+    return {contents: `module.exports = engineModules[${JSON.stringify(name)}]();`};
+  });
+  return {name: 'engine\'s modules', setup};
 }
 
 /** Whether a file, or one of the copy that it imports, uses a module or a global of Node.js. */
@@ -97,12 +137,14 @@ export async function usesNodeGlobal(file: string): Promise<boolean> {
 /** Leads imports of the kit's files into the copy, and imports of packages out of it. */
 function fromCopy(copy: string): esbuild.Plugin {
   const setup = (build: esbuild.PluginBuild): void => build.onResolve({filter: /./}, asked => {
-    const {path: name, resolveDir, kind} = asked;
+    const {path: name, resolveDir} = asked;
     if (asked.pluginData === copy || path.isAbsolute(name)) return undefined;
     const isInCopy = resolveDir.startsWith(copy + path.sep);
     const folder = isInCopy ? path.join(root, path.relative(copy, resolveDir)) : resolveDir;
     if (!/^(harness|labs|tests)\//.test(toKitPath(folder))) return undefined;
     const place = placeInKit(name, folder);
+    // With one kind for all, a package that is both imported and required is bundled once.
+    const kind = 'import-statement';
     if (place === undefined) return build.resolve(name, {kind, resolveDir: root, pluginData: copy});
     if (liesIn(place, 'harness/site') || liesIn(place, 'tests/kit')) return undefined;
     if (Object.hasOwn(REPLACED_FILES, place)) return {path: REPLACED_FILES[place]!};

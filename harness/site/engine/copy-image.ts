@@ -14,7 +14,7 @@ import {compile, compileAhead} from '../../host/register.js';
 import {CARRIED_TESTS} from '../../scenario/course-tests';
 import {allLabs, folderOf} from '../../scenario/labs';
 import {ROOT} from './kit-image';
-import type {KitImage} from './kit-image';
+import type {ImageFiles, KitImage} from './kit-image';
 import type {WorkerPlan} from './worker-plans';
 
 /** This runs in the copy, and prints the tests of the spec files that it is given. */
@@ -22,13 +22,20 @@ const LIST_TESTS = `JSON.stringify(require('./harness/scenario/registry').regist
   .scenariosIn(process.argv.slice(1))
   .map(test => ({...test, options: {points: test.options.points, needsNode: true}})))`;
 
+/** Writes an object for `loadersByName`. */
+export function writeLoaders(modulesByName: Readonly<Record<string, string>>): string {
+  const loaders = Object.entries(modulesByName)
+    .map(([name, file]) => `${JSON.stringify(name)}: () => require(${JSON.stringify(file)})`);
+  return `{${loaders.join()}}`;
+}
+
 export class CopyImage {
   /** Boxes evaluate these files of packages, so the image has them as texts. */
   readonly packageFiles: readonly string[];
   private readonly files: readonly string[];
   private readonly leftOut: string[] = [];
 
-  constructor(private readonly copy: string, private readonly plan: WorkerPlan) {
+  constructor(readonly copy: string, readonly plan: WorkerPlan) {
     this.packageFiles = plan.unusedPackages.includes('sinon') ? [] : [SINON];
     const electives = allLabs().flatMap(lab => (lab.elective ? [lab.elective, folderOf(lab)] : []));
     const files = ['harness', 'labs', 'skeleton', 'tests'].flatMap(folder =>
@@ -47,38 +54,68 @@ export class CopyImage {
     this.leftOut.push(specFile);
   }
 
-  /** Writes the code that fills the image. */
-  script(): string {
-    const {inBoxes, loaded, read} = this.plan;
+  /** Writes the code that fills the image at the worker's start. */
+  firstScript(): string {
     const {rootDir: _root, sourceMap: _map, ...options} = compilerOptions;
-    const image: KitImage = {
-      textsByFile: {},
-      codeByFile: {},
-      loadersByName: {},
+    const files = this.allFiles().filter(this.isAtStart);
+    const image: Omit<KitImage, 'loadersByName'> = {
+      ...this.readFiles(files),
+      laterFiles: this.laterFiles().map(file => `${ROOT}/${file}`),
       compilerOptions: {...options, inlineSourceMap: true},
       unbundledTests: this.leftOutTests(),
     };
+    return `const {image} = require('./kit-image');
+      Object.assign(image, ${JSON.stringify(image)});
+      image.loadersByName = ${writeLoaders(this.findModules(files))};`;
+  }
+
+  /** Writes a module that exports the other `ImageFiles`. */
+  secondScript(): string {
+    const files = this.laterFiles();
+    const contents = this.readFiles(files);
     for (const file of this.packageFiles) {
       const text = fs.readFileSync(require.resolve(file), 'utf8');
-      image.textsByFile[`${ROOT}/node_modules/${file}`] = text;
+      contents.textsByFile[`${ROOT}/node_modules/${file}`] = text;
     }
-    for (const file of this.matching([...inBoxes, ...loaded, ...read])) {
-      image.textsByFile[`${ROOT}/${file}`] = fs.readFileSync(this.placeOf(file), 'utf8');
-    }
-    compileAhead(this.matching(inBoxes).map(this.placeOf));
-    for (const file of this.matching(inBoxes)) {
-      image.codeByFile[`${ROOT}/${file}`] = withoutFolder(compile(this.placeOf(file)));
-    }
-    const loaders = this.matching(loaded).map(file =>
-      `${JSON.stringify(`${ROOT}/${file}`)}: () => require(${JSON.stringify(this.placeOf(file))})`);
-    return `Object.assign(require('./kit-image').image, ${JSON.stringify(image)},
-      {loadersByName: {chai: () => require('chai'), ${loaders.join()}}});`;
+    const loaders = writeLoaders({chai: 'chai', ...this.findModules(files)});
+    return `module.exports = {...${JSON.stringify(contents)}, loadersByName: ${loaders}};`;
   }
+
+  private allFiles(): readonly string[] {
+    const {inBoxes, loaded, read} = this.plan;
+    return this.matching([...inBoxes, ...loaded, ...read]);
+  }
+
+  private laterFiles(): readonly string[] {
+    return this.allFiles().filter(file => !this.isAtStart(file));
+  }
+
+  private readFiles(files: readonly string[]): Omit<ImageFiles, 'loadersByName'> {
+    const textsByFile: Record<string, string> = {};
+    for (const file of files) {
+      textsByFile[`${ROOT}/${file}`] = fs.readFileSync(this.placeOf(file), 'utf8');
+    }
+    const codeByFile: Record<string, string> = {};
+    const inBoxes = this.matching(this.plan.inBoxes, files);
+    compileAhead(inBoxes.map(this.placeOf));
+    for (const file of inBoxes) {
+      codeByFile[`${ROOT}/${file}`] = withoutFolder(compile(this.placeOf(file)));
+    }
+    return {textsByFile, codeByFile};
+  }
+
+  private findModules(files: readonly string[]): Record<string, string> {
+    const loaded = this.matching(this.plan.loaded, files);
+    return Object.fromEntries(loaded.map(file => [`${ROOT}/${file}`, this.placeOf(file)]));
+  }
+
+  private readonly isAtStart = (file: string): boolean =>
+    this.plan.atStart.some(pattern => pattern.test(file));
 
   private readonly placeOf = (file: string): string => path.join(this.copy, file);
 
-  private matching(patterns: readonly RegExp[]): readonly string[] {
-    return this.files
+  private matching(patterns: readonly RegExp[], files = this.files): readonly string[] {
+    return files
       .filter(file => patterns.some(pattern => pattern.test(file)) && !this.leftOut.includes(file));
   }
 

@@ -6,7 +6,7 @@
  */
 import type {Timeline} from '../../picture/timeline';
 import type {Safety} from '../../play/safety';
-import type {StudentFiles} from './messages';
+import type {Additions, StudentFiles} from './messages';
 
 export type LiveCommand =
   /** Begins a new run, or goes to the end of the run that an address holds. */
@@ -42,7 +42,7 @@ export interface LiveFrame {
 }
 
 /** This first message turns the labs' worker into a cluster of the student's servers. */
-export interface OwnCodeRequest {
+export interface OwnCodeRequest extends Additions {
   readonly kind: 'cluster';
   /** The files that the student has edited. */
   readonly files: StudentFiles;

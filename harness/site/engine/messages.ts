@@ -39,8 +39,8 @@ export type Task =
 
 export type RecordsByUnit = Readonly<Record<string, UnitRecord>>;
 
-export type WorkerRequest =
-  Task & {readonly id: number; readonly files: StudentFiles; readonly records?: RecordsByUnit};
+export type WorkerRequest = Task & Additions &
+  {readonly id: number; readonly files: StudentFiles; readonly records?: RecordsByUnit};
 
 export interface TestVerdict
   extends Omit<ScenarioResult, 'verdict' | 'shown' | 'seedsRun' | 'seedsPassed'> {
@@ -93,10 +93,16 @@ export type WorkerAnswer = Answer & {readonly id: number};
 /** Loops are counted, but only the page can stop endless work inside a built-in function. */
 export const SILENCE_MS_MAX = 30_000;
 
-/** Two classic scripts. The worker is `new Blob([compiler, engine])`. */
-export interface WorkerScripts {
-  /** TypeScript, as the global `ts`. */
-  readonly compiler: string;
+/** A request may bring these scripts. The worker keeps them for all later requests. */
+export interface Additions {
+  /** The part of TypeScript that compiles a student's files. */
+  readonly transpiler?: string;
+  /** The tests, files and packages that the warm-up does not need. */
+  readonly labs?: string;
+}
+
+export interface WorkerScripts extends Required<Additions> {
+  /** The worker starts with this classic script, which can test the given warm-up by itself. */
   readonly engine: string;
   /** The absolute paths of the bundled files. */
   readonly inputs: readonly string[];

@@ -5,6 +5,7 @@
  */
 import {refuseAbsentLabs} from '../../cli/absent-labs';
 import {InProcessHost} from '../../host/in-process-host';
+import {kitModules} from '../../host/surroundings';
 import {timelineOfResult} from '../../picture/failed-timeline';
 import {timelineEnd} from '../../picture/timeline-end';
 import {runsOfGame} from '../../play/game-runs';
@@ -32,9 +33,8 @@ import {describeScenario, resultOf} from '../../scenario/results';
 import {runSeed} from '../../scenario/run';
 import {findSubject} from '../../scenario/subject';
 import {kitVersion, writeToken} from '../../scenario/token';
-import {takeZip} from '../../submission/take-zip';
 import {WrongUse} from '../../system/wrong-use';
-import {image} from './kit-image';
+import {ROOT, image} from './kit-image';
 import type {Done, TestTask, TestVerdict, WorkerRequest} from './messages';
 import {output} from './worker-output';
 
@@ -188,6 +188,8 @@ async function playLecture(name: string, code: LiveOptions): Promise<Done> {
 }
 
 async function unpack(zip: Uint8Array): Promise<Done> {
+  const {takeZip} = kitModules.load(`${ROOT}/harness/submission/take-zip.ts`) as
+    typeof import('../../submission/take-zip');
   const {texts, remarks} = await takeZip(zip);
   const files = Object.fromEntries([...texts].map(([name, text]) => [name, text.toString()]));
   output.send({kind: 'unpacked', files, remarks});

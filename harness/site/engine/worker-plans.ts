@@ -14,6 +14,8 @@ export interface WorkerPlan {
   readonly loaded: readonly RegExp[];
   /** The kit only reads these. */
   readonly read: readonly RegExp[];
+  /** The worker starts with these files. The others come in a second script. */
+  readonly atStart: readonly RegExp[];
   /** The worker never reaches the code that loads these packages, so they are left out. */
   readonly unusedPackages: readonly string[];
   /** Failures of a student's code show the names of classes and functions. */
@@ -25,12 +27,17 @@ export const LABS_WORKER: WorkerPlan = {
   inBoxes: [
     /^(harness\/(guests|raft)|tests\/[^/]+\/variants)\/.*(?<!\.d)\.ts$/,
     /^harness\/host\/(guest|json|of-package|stack-overflow)\.ts$/,
+    /^skeleton\/warm-up\/.*\.ts$/,
   ],
-  loaded: [/^tests\/.*\.spec\.ts$/, /^labs\/[^/]+\/lab\.ts$/, /^harness\/diagnosis\/part\.ts/],
+  loaded: [
+    /^tests\/.*\.spec\.ts$/, /^labs\/[^/]+\/lab\.ts$/, /^harness\/diagnosis\/part\.ts/,
+    /^harness\/submission\/take-zip\.ts$/,
+  ],
   read: [
     /^package\.json$/, /^skeleton\/.*\.ts$/, /^labs\/.*\.md$/, /^(harness|tests)\/.*\.story$/,
     /^harness\/host\/instrumenter\//,
   ],
+  atStart: [/^package\.json$/, /^(labs|harness\/(diagnosis|host|raft))\//, /\/warm-up\//],
   unusedPackages: [],
   keepsNames: true,
 };
@@ -40,6 +47,7 @@ export const MODEL_WORKER: WorkerPlan = {
   inBoxes: [/^harness\/guests\/(model\/.*|state-changes)\.ts$/],
   loaded: [],
   read: [/^package\.json$/],
+  atStart: [/./],
   unusedPackages: ['acorn', 'acorn-walk', 'chai', 'sinon'],
   keepsNames: false,
 };

@@ -4,12 +4,9 @@
  * Promises: a file compiles to the same JavaScript as in Node.js.
  * Read next: host/compiler.js; host/faults.ts, which reads the stacks.
  */
-import type TypeScript from 'typescript';
 import type {sourceLines} from '../../host/source-scan';
 import type {Files, Scripts} from '../../host/surroundings';
 import {ROOT, image} from './kit-image';
-
-declare const ts: typeof TypeScript;
 
 /** Both have a name, a file, a line and a column. The second is of Firefox and Safari. */
 const V8_FRAME = /^ {4}at (?:(.*?) \()?(\/kit\/.*):(\d+):(\d+)\)?$/;
@@ -60,6 +57,8 @@ function cached(inputs: readonly string[], make: () => string): string {
 }
 
 function transpile(source: string, fileName: string): string {
+  const ts = image.transpiler;
+  if (ts === undefined) throw new Error('the compiler has not been loaded');
   const compilerOptions = ts.convertCompilerOptionsFromJson(image.compilerOptions, ROOT).options;
   const {outputText, diagnostics = []} =
     ts.transpileModule(source, {fileName, compilerOptions, reportDiagnostics: true});

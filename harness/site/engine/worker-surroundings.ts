@@ -15,7 +15,9 @@ import {ROOT, image} from './kit-image';
 import {eventLoop} from './worker-loop';
 import {scriptsOf} from './worker-scripts';
 
-export const textsByFile = new Map(Object.entries(image.textsByFile));
+/** A file of the second script has no text until that script has come. */
+export const textsByFile = new Map<string, string | undefined>(Object.entries(image.textsByFile));
+for (const file of image.laterFiles) textsByFile.set(file, undefined);
 const notesByFile = new Map<string, string>();
 const loadingFiles: string[] = [];
 const encoder = new TextEncoder();

@@ -11,6 +11,7 @@ import type {OwnCodeRequest} from './live-messages';
 import {serveCluster} from './live-service';
 import type {StudentFiles, WorkerAnswer, WorkerRequest} from './messages';
 import {runTask} from './tasks';
+import {takeAdditions} from './worker-additions';
 import {scope} from './worker-loop';
 import {output} from './worker-output';
 import {textsByFile} from './worker-surroundings';
@@ -22,6 +23,7 @@ const controllersByRequest = new Map<WorkerRequest, AbortController>();
 
 scope.onmessage = ({data}) => {
   const request = data as WorkerRequest | OwnCodeRequest;
+  takeAdditions(request);
   if (request.kind === 'cluster') {
     useFiles(request.files);
     if (request.hungCommands === undefined) serveCluster(findSubject());

@@ -12,7 +12,7 @@ import {counted} from '../../world/text-layout';
 import type {Answer, WorkerRequest} from '../engine/messages';
 import type {StartData, Texts} from '../site-data';
 import {makeTag, paragraph, showDialog} from './elements';
-import {loadPiece} from './pieces';
+import {loadEngine} from './engine-pieces';
 import type {SavedWork} from './saved-work';
 import {SealedWorker} from './sealed-worker';
 
@@ -65,7 +65,7 @@ function encodeTexts(texts: Texts): Map<string, Uint8Array> {
 
 /** This worker runs no code of the student, so it needs no compiler. */
 async function unpackInWorker(zip: Uint8Array): Promise<Extract<Answer, {kind: 'unpacked'}>> {
-  const engine = await loadPiece('engine');
+  const {engine, additions} = await loadEngine(['labs']);
   let worker: SealedWorker<WorkerRequest, Answer> | undefined;
   try {
     return await new Promise((resolve, reject) => {
@@ -76,7 +76,7 @@ async function unpackInWorker(zip: Uint8Array): Promise<Extract<Answer, {kind: '
         },
         onError: message => reject(new Error(message)),
       });
-      worker.post({kind: 'unpack', zip, id: 1, files: {}});
+      worker.post({kind: 'unpack', zip, id: 1, files: {}, ...additions});
     });
   } finally {
     worker?.end();

@@ -3,13 +3,13 @@
  *
  * It starts in a sandboxed frame, so it has no origin and no storage. It inherits the frame's
  * content security policy, which allows no address at all.
- * Read next: test-runner.ts and type-service.ts, which each have one.
+ * Read next: engine-worker.ts and type-service.ts, which each have one.
  */
 import {RELAY_SCRIPT} from '../site-data';
 
 const POLICY = "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; worker-src blob:";
 
-interface Listeners<Answer> {
+export interface Listeners<Answer> {
   onAnswer(answer: Answer): void;
   onError(message: string): void;
 }

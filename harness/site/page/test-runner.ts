@@ -6,8 +6,7 @@
  */
 import {SILENCE_MS_MAX} from '../engine/messages';
 import type {Answer, Task, WorkerAnswer, WorkerRequest} from '../engine/messages';
-import {loadPiece} from './pieces';
-import {SealedWorker} from './sealed-worker';
+import {EngineWorker} from './engine-worker';
 import {tryStorage} from './site-storage';
 
 const LAST_ANSWERS = ['done', 'refused', 'overtaken'];
@@ -24,7 +23,7 @@ interface OpenTask {
 export class TestRunner {
   /** Code that uses up the memory can end the whole tab, and would do so again after a reload. */
   readonly hasCrashed = tryStorage(() => sessionStorage.getItem(BUSY)) === 'true';
-  private worker: SealedWorker<WorkerRequest, WorkerAnswer> | undefined;
+  private worker: EngineWorker | undefined;
   private readonly tasksById = new Map<number, OpenTask>();
   private lastId = 0;
   private silentMs = 0;
@@ -38,7 +37,7 @@ export class TestRunner {
   start(task: Task, listen: OpenTask['listen']): void {
     const request = {...task, ...this.readWork(), id: ++this.lastId};
     this.tasksById.set(request.id, {request, listen});
-    void this.send(request);
+    this.send(request);
   }
 
   stop(reason: string): void {
@@ -46,19 +45,13 @@ export class TestRunner {
     for (const id of [...this.tasksById.keys()]) this.receive({id, kind: 'refused', reason});
   }
 
-  private async send(request: WorkerRequest): Promise<void> {
-    try {
-      const scripts = await Promise.all([loadPiece('compiler'), loadPiece('engine')]);
-      if (!this.tasksById.has(request.id)) return;
-      this.worker ??= new SealedWorker(scripts, {
-        onAnswer: answer => this.receive(answer),
-        onError: message => this.stop(`The tests have stopped: ${message}`),
-      });
-      markBusy(true);
-      this.worker.post(request);
-    } catch (error) {
-      this.stop((error as Error).message);
-    }
+  private send(request: WorkerRequest): void {
+    this.worker ??= new EngineWorker({
+      onAnswer: answer => this.receive(answer),
+      onError: message => this.stop(`The tests have stopped: ${message}`),
+    });
+    markBusy(true);
+    this.worker.post(request);
   }
 
   private receive(answer: WorkerAnswer): void {
@@ -73,12 +66,12 @@ export class TestRunner {
   /** Only the oldest task is to blame. A later one may already have the fix. */
   private tick(): void {
     const [oldest, ...later] = this.tasksById.values();
-    if (oldest === undefined || this.worker === undefined) return;
+    if (oldest === undefined || this.worker === undefined || this.worker.isLoading) return;
     this.silentMs += TICK_MS;
     if (this.silentMs < SILENCE_MS_MAX) return;
     this.endWorker();
     this.receive({id: oldest.request.id, kind: 'refused', reason: TOO_LONG});
-    for (const task of later) void this.send(task.request);
+    for (const task of later) this.send(task.request);
   }
 
   private endWorker(): void {

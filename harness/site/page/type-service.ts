@@ -1,7 +1,7 @@
 /**
  * Gives the editor TypeScript's errors, completions and descriptions.
  *
- * Promises: the compiler loads with the first question, and never runs on the page's thread.
+ * Promises: the compiler loads after the first verdict, and never runs on the page's thread.
  * Read next: type-worker.ts; editor.ts.
  */
 import {autocompletion} from '@codemirror/autocomplete';
@@ -13,6 +13,7 @@ import type {TypeErrorLine} from '../../report/report-ending';
 import {typeErrorHint} from '../../scenario/type-error-hint';
 import type {Texts} from '../site-data';
 import {makeTag, showNotice} from './elements';
+import {connectionIsFree} from './engine-worker';
 import {loadPiece} from './pieces';
 import type {SavedWork} from './saved-work';
 import {SealedWorker} from './sealed-worker';
@@ -44,6 +45,7 @@ export class TypeService {
   private async ask<Kind extends keyof TypeAnswers>(
     kind: Kind, name: string, position = 0,
   ): Promise<TypeAnswers[Kind] | undefined> {
+    await connectionIsFree;
     const [compiler, types] = await Promise.all([loadPiece('compiler'), loadPiece('types')]);
     if (this.worker === undefined) {
       this.worker = new SealedWorker([compiler, types.script], {

@@ -4,8 +4,16 @@ import {strToU8, unzipSync, zipSync} from 'fflate';
 import fs from 'node:fs';
 import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
+import {unpackText} from '../../../harness/site/packed-text';
 import {findSiteCopy} from '../../../harness/site/site-copy';
 import {runFlotilla} from '../../../harness/system/run-command';
+
+/** Returns the code of a site's script, whether it is packed or not. */
+export function readScript(file: string): string {
+  const script = fs.readFileSync(file, 'utf8');
+  const packed = /^\{const packed = "(.*)";$/m.exec(script)?.[1];
+  return packed === undefined ? script : unpackText(packed);
+}
 
 /** @param at gives a path in the folder with `course` and `the site`. */
 export function testPublishedFiles(at: (name: string) => string): void {
@@ -13,7 +21,7 @@ export function testPublishedFiles(at: (name: string) => string): void {
     expect(fs.readFileSync(at('the site/licences.txt'), 'utf8')).to.include('Marijn Haverbeke')
       .and.include('Apache License').and.include('@sinonjs/samsam');
     for (const name of fs.readdirSync(at('the site/scripts'))) {
-      const text = fs.readFileSync(at(`the site/scripts/${name}`), 'utf8');
+      const text = readScript(at(`the site/scripts/${name}`));
       expect(text.includes(`${root}/harness`) || text.includes('flotilla-site-'), name).to.be.false;
     }
   });

@@ -6,7 +6,8 @@ import type {AddressInfo} from 'node:net';
 import path from 'node:path';
 import type {BrowserContext, Page} from 'playwright-core';
 
-const WITHHELD = /^\/light.*(compiler|engine|types)|^\/zips.*(compiler|types)/;
+const WITHHELD =
+  /^\/light.*(compiler|engine|labs\.js|transpiler|types)|^\/zips.*(compiler|transpiler|types)/;
 const TYPES_BY_EXTENSION: Readonly<Record<string, string>> =
   {'.js': 'text/javascript', '.zip': 'application/zip'};
 

@@ -7,6 +7,7 @@
  */
 import type {LiveCommand, LiveFrame, OwnCodeRequest} from '../../engine/live-messages';
 import {SILENCE_MS_MAX} from '../../engine/messages';
+import {loadEngine} from '../engine-pieces';
 import {loadPiece} from '../pieces';
 import {readEditedTexts} from '../saved-work';
 import {SiteStorage} from '../site-storage';
@@ -23,9 +24,9 @@ export async function connectToModel(): Promise<ClusterLink> {
 }
 
 export async function connectToOwnCode(): Promise<ClusterLink> {
-  const scripts = await Promise.all([loadPiece('compiler'), loadPiece('engine')]);
+  const {engine, additions} = await loadEngine(['transpiler', 'labs']);
   const files = readEditedTexts(new SiteStorage(() => undefined));
-  return new WorkerLink(scripts, {kind: 'cluster', files}).connect();
+  return new WorkerLink([engine], {kind: 'cluster', files, ...additions}).connect();
 }
 
 class WorkerLink implements ClusterLink {

@@ -2,6 +2,7 @@
 import {findSubject} from '../../../../harness/scenario/subject';
 import type {WorkerRequest} from '../../../../harness/site/engine/messages';
 import {useFiles} from '../../../../harness/site/engine/worker';
+import {takeAdditions} from '../../../../harness/site/engine/worker-additions';
 import {scope} from '../../../../harness/site/engine/worker-loop';
 import {digestRuns} from './run-digests';
 import type {DigestOrder} from './run-digests';
@@ -11,6 +12,7 @@ const takeRequest = scope.onmessage;
 scope.onmessage = event => {
   const {id, files, order} = event.data as WorkerRequest & {readonly order?: DigestOrder};
   if (order === undefined) return takeRequest(event);
+  takeAdditions(event.data as WorkerRequest);
   useFiles(files);
   digestRuns(order, findSubject()).then(
     digests => scope.postMessage({id, kind: 'done', digests}),

@@ -26,17 +26,20 @@ onmessage = ({data, ports: [port]}) => {
 
 const PAGE = `<!doctype html><meta charset="utf-8"><script src="scripts.js"></script><script>
 let port;
+let additions;
 let lastId = 0;
 function restart() {
   const channel = new MessageChannel();
-  frames[0].postMessage(scripts, '*', [channel.port2]);
+  frames[0].postMessage([built.engine], '*', [channel.port2]);
   port = channel.port1;
   port.start();
+  additions = {transpiler: built.transpiler, labs: built.labs};
 }
 function ask(request) {
   const id = ++lastId;
   const answers = [];
-  port.postMessage({...request, id});
+  port.postMessage({...additions, ...request, id});
+  additions = {};
   return new Promise(resolve => port.addEventListener('message', ({data}) => {
     if ((data.id ?? id) !== id) return;
     answers.push(data);
@@ -58,8 +61,7 @@ export async function buildWorker(labs?: string, more: StudentFiles = {}): Promi
   for (const [file, text] of Object.entries(more)) files.set(file, Buffer.from(text));
   writeFiles(files, copy);
   const built = await bundleWorker(copy, path.join(__dirname, 'digest-worker.ts'));
-  const scripts = JSON.stringify([built.compiler, built.engine]);
-  fs.writeFileSync(path.join(copy, 'scripts.js'), `const scripts = ${scripts};`);
+  fs.writeFileSync(path.join(copy, 'scripts.js'), `const built = ${JSON.stringify(built)};`);
   fs.writeFileSync(path.join(copy, 'index.html'), PAGE);
   return {...built, copy};
 }

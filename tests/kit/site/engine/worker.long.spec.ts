@@ -94,10 +94,11 @@ describe('the site\'s worker', () => {
 
 function testBundle(shared: Shared): void {
   it('takes only the engine and packages from outside the copy', () => {
-    const {inputs, copy, engine} = shared.built;
+    const {inputs, copy, engine, labs} = shared.built;
+    const scripts = engine + labs;
     const outside = inputs.filter(file => !file.startsWith(copy)).map(toKitPath);
     expect(outside.filter(file => !/node_modules\/|\/site\/engine\//.test(file))).to.deep.equal([]);
-    expect([path.basename(copy), root].filter(place => engine.includes(place))).to.deep.equal([]);
+    expect([path.basename(copy), root].filter(place => scripts.includes(place))).to.deep.equal([]);
   });
 
   it('uses no global of Node.js', async () => {

@@ -1,0 +1,50 @@
+/** The warm-up's first verdict needs at most 2 MB from a host that does not compress. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import type {Browser} from 'playwright-core';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
+import {builtSite} from './built-site';
+import {SiteHost, Student} from './site-visit';
+
+const BYTES_MAX = 2_000_000;
+const FOR_GIVEN_CODE = ['labs.html', 'scripts/start.js', 'scripts/page.js', 'scripts/engine.js'];
+const FOR_EDITED_CODE = [...FOR_GIVEN_CODE, 'scripts/transpiler.js'];
+
+describe('the warm-up\'s first verdict', () => {
+  let browser: Browser;
+  let host: SiteHost;
+  before(async function open() {
+    if (!isThere) skipWithoutBrowser(this);
+    host = await new SiteHost(await builtSite()).start();
+    browser = await launch({servedBy: '127.0.0.1'});
+  });
+  after(async () => {
+    await browser?.close();
+    host?.close();
+  });
+
+  it('comes before and after an edit, while all other files are withheld', async () => {
+    const context = await browser.newContext();
+    let served = FOR_GIVEN_CODE;
+    // These requests never get an answer, as on a very slow connection.
+    const isWithheld = ({protocol, pathname}: URL): boolean =>
+      protocol === 'http:' && !served.includes(pathname.slice('/site/'.length));
+    await context.route(isWithheld, () => undefined);
+    const student = await Student.visit(context, `${host.address}/site/labs.html`);
+    expect(await student.verdict()).to.include('failed');
+    expect(await student.report()).to.include('vote.ts').and.not.include('cannot load');
+
+    served = FOR_EDITED_CODE;
+    await student.paste(readKitFile('reference/warm-up/vote.ts'));
+    await student.sees('#verdict.passed', 'passed');
+    expect(student.errors).to.deep.equal([]);
+  });
+
+  it('needs at most 2 MB', async () => {
+    const site = await builtSite();
+    const sizes = FOR_EDITED_CODE.map(file => fs.statSync(path.join(site, file)).size);
+    expect(sizes.reduce((sum, size) => sum + size)).to.be.at.most(BYTES_MAX);
+  });
+});
