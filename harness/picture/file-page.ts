@@ -1,7 +1,7 @@
 /**
  * A page with the views as one file, which works from the disk: a failure, or a saved game.
  *
- * Promises: it loads nothing, and its policy lets no script run but the kit's own.
+ * Promises: it needs no other file, and its policy lets no script run but the kit's own.
  * Read next: file-script.js; report/trace-picture.ts; play/saved-page.ts.
  */
 import crypto from 'node:crypto';
@@ -31,18 +31,22 @@ interface FileOptions {
   /** This is added to the usual style sheet. */
   readonly style?: string;
   readonly banner?: Content;
+  /** A page of the site also has the site's start script, and allows its sources. */
+  readonly site?: {readonly tag: Markup; readonly sources: string; readonly version: string};
 }
 
 export function pageAsFile(title: string, content: Content, options: FileOptions = {}): string {
-  const {script = fileScript(), style = '', banner = ''} = options;
+  const {script = fileScript(), style = '', banner = '', site} = options;
   const hash = crypto.createHash('sha256').update(script).digest('base64');
+  const sources = site === undefined ? '' : ` ${site.sources}`;
+  const version = site === undefined ? '' : html` data-version="${site.version}"`;
   const policy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; " +
-    `script-src 'sha256-${hash}'`;
+    `script-src 'sha256-${hash}'${sources}`;
   return String(html`<!doctype html>
 <html lang="en"><head>${PAGE_META}
 <meta http-equiv="Content-Security-Policy" content="${constant(policy)}">
-<title>${title}</title><style>${constant(PAGE_STYLE_SHEET + style)}</style></head>
-<body>${banner}<main class="screen">${content}</main>
+<title>${title}</title><style>${constant(PAGE_STYLE_SHEET + style)}</style>${site?.tag ?? ''}</head>
+<body${version}>${banner}<main class="screen">${content}</main>
 <script>${constant(script)}</script></body></html>
 `);
 }

@@ -27,7 +27,8 @@ export function kitPage(site: SiteIdentity): string {
     body: html`<main>
 <h1>The labs on your own computer</h1>
 <p>With the kit, you work in your own editor, use a debugger, and have the commands that a browser
-cannot run. If the download has not started, get <a href="${zip}" download>${KIT_ZIP}</a> here.</p>
+cannot run. If the download has not started, get <a href="${zip}" download
+translate="no">${KIT_ZIP}</a> here.</p>
 <ol>
   <li>Install a current version of Node.js.</li>
   <li>Unzip the kit in a new place, and open a terminal in the folder with its README.md.</li>
@@ -40,6 +41,7 @@ npx flotilla test warm-up --step 1</pre></li>
 <p>Press "Hand in" in <a href="labs.html">the labs</a>, or run <code>npx flotilla hand-in</code> in
 your older copy. Put that zip into the new folder, and run:</p>
 <pre>npx flotilla unpack hand-in.zip</pre>
+<p>This site contains open-source packages. Here are <a href="licences.txt">their licences</a>.</p>
 </main>`,
   });
 }

@@ -10,6 +10,8 @@ import {DAY_COLOURS, NIGHT_COLOURS} from '../picture/view-style';
 import {constant, html, NOTHING} from '../report/markup';
 import type {Markup} from '../report/markup';
 import {RELAY_SCRIPT} from './site-data';
+import type {StartOptions} from './site-data';
+import {startScript} from './start-script';
 
 export const PAGE_FOLDER = 'harness/site/page';
 
@@ -18,8 +20,6 @@ const BOAT = 'M13 2v14h8zM11 6l-7 10h7zM2 18l3 4h14l3-4z';
 const RELAY_HASH = crypto.createHash('sha256').update(RELAY_SCRIPT).digest('base64');
 const POLICY = [
   "default-src 'none'",
-  // The workers inherit this policy, and they must evaluate the student's code.
-  `script-src 'self' 'unsafe-eval' 'sha256-${RELAY_HASH}'`,
   'worker-src blob:',
   "style-src 'unsafe-inline'",
   'img-src data:',
@@ -39,23 +39,22 @@ export interface HeaderOptions {
   readonly controls?: Markup;
 }
 
-export interface PageContent extends HeaderOptions {
+export interface PageContent extends HeaderOptions, StartOptions {
   /** The browser's tab shows this before the site's title. */
   readonly title?: string;
   readonly head?: Markup;
   readonly style?: string;
-  /** Names in `scripts/`, without `.js`. They run in this order, once the body is there. */
-  readonly scripts?: readonly string[];
   /** The body brings its own `main` and `h1`. */
   readonly body: Markup;
 }
 
 export function framePage(site: SiteIdentity, page: PageContent): string {
-  const {toTop = '', head = NOTHING, style = '', scripts = []} = page;
+  const {toTop = '', head = NOTHING, style = '', scripts = [], openOn} = page;
   const title = page.title === undefined ? site.title : `${page.title} · ${site.title}`;
   const styles = [DAY_COLOURS, NIGHT_COLOURS, readPageFile('frame.css'), headerStyle(), style];
-  const scriptTags = scripts.map(name =>
-    html`<script defer src="${toTop}scripts/${name}.js?${site.version}"></script>`);
+  const start = startScript({toTop, scripts, openOn});
+  // The workers inherit this policy, and they must evaluate the student's code.
+  const policy = `${POLICY}; script-src ${start.sources} 'unsafe-eval' 'sha256-${RELAY_HASH}'`;
   return String(html`<!doctype html>
 <html lang="en">
 <head>
@@ -63,11 +62,11 @@ export function framePage(site: SiteIdentity, page: PageContent): string {
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <meta name="description" content="Learn Raft in your browser: break a cluster, then build one.">
-<meta http-equiv="Content-Security-Policy" content="${constant(POLICY)}">
+<meta http-equiv="Content-Security-Policy" content="${constant(policy)}">
 <title>${title}</title>
 <link rel="icon" href="data:,">
 <style>${constant(styles.join(''))}</style>
-${head}${scriptTags}
+${start.tag}${head}
 </head>
 <body data-version="${site.version}">
 ${siteHeader(site.title, page)}
@@ -85,7 +84,7 @@ export function siteHeader(title: string, options: HeaderOptions): Markup {
     return html`<a href="${toTop}${name}.html" aria-current="${current}">${label}</a>`;
   });
   return html`<header class="site-header">
-  <a class="site-title" href="${toTop}index.html">
+  <a class="site-title" href="${toTop}index.html" translate="no">
     <svg viewBox="0 0 24 24" aria-hidden="true"><path d="${BOAT}"/></svg><span>${title}</span>
   </a>
   <nav aria-label="Site">${links}</nav>

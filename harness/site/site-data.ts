@@ -21,6 +21,15 @@ export interface Mention {
   readonly names: readonly string[];
 }
 
+export interface StartOptions {
+  /** The way from the page to the site's top folder, such as '../'. */
+  readonly toTop?: string;
+  /** Names in `scripts/`, without `.js`. They run in this order, once the body is there. */
+  readonly scripts?: readonly string[];
+  /** Only index.html has this. */
+  readonly openOn?: OpeningPage | undefined;
+}
+
 export interface SiteUnit extends Unit {
   /** The title of its page: 'Lab 5: Election'. */
   readonly name: string;

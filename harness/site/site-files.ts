@@ -27,6 +27,7 @@ import {lectureFiles} from './lectures/lecture-files';
 import {licenceText} from './licences';
 import {packScript} from './packed-script';
 import {PAGE_FOLDER} from './page-frame';
+import {stampScript} from './release-stamp';
 import type {SiteCopy} from './site-copy';
 import {PIECES_GLOBAL} from './site-data';
 import type {OpeningPage, Pieces, StartData} from './site-data';
@@ -49,15 +50,14 @@ export async function buildSite(
   const description = await describeCopy(copy);
   const pages = renderPages(copy.files, description.units);
   const start = {...description, firstPage: pages[description.units[0]!.page]!};
-  const [worker, page, front, forward, typeWorker] = await Promise.all([
+  const [worker, page, front, typeWorker] = await Promise.all([
     bundleCopy(copy.files),
     bundlePageScript('main.ts'),
     bundlePageScript('front/main.ts'),
-    bundlePageScript('forward.ts'),
     bundlePageScript('type-worker.ts'),
   ]);
   const types = collectTypeFiles(copy.files);
-  const inputs = [worker, page, front, forward, typeWorker, types].flatMap(bundle => bundle.inputs);
+  const inputs = [worker, page, front, typeWorker, types].flatMap(bundle => bundle.inputs);
   refuseInstructorsCode(inputs);
   const pieces: Pieces = {
     start,
@@ -74,7 +74,8 @@ export async function buildSite(
   const files = new Map([
     ['scripts/page.js', BANNER + page.script],
     ['scripts/front.js', BANNER + front.script],
-    ['scripts/forward.js', forward.script],
+    // Pages load this empty script only to learn the host's release.
+    ['scripts/release.js', ''],
   ]);
   for (const [name, piece] of Object.entries(pieces)) {
     files.set(`scripts/${name}.js`,
@@ -82,6 +83,7 @@ export async function buildSite(
   }
   packLargeScripts(files);
   const site = {title: copy.title, version: digestText([...files.values()].join())};
+  for (const [file, script] of files) files.set(file, stampScript(script, site.version));
   files.set('index.html', indexPage(site, openOn));
   files.set('play.html', frontPage(site));
   files.set('labs.html', labsPage(site));

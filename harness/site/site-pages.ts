@@ -4,8 +4,7 @@
  * Read next: page-frame.ts; page/front/main.ts; page/main.ts.
  */
 import {LEGEND_STYLE, VIEW_STYLE} from '../picture/view-style';
-import {constant, html, NOTHING} from '../report/markup';
-import type {Markup} from '../report/markup';
+import {constant, html} from '../report/markup';
 import {framePage, readPageFile} from './page-frame';
 import type {SiteIdentity} from './page-frame';
 import type {OpeningPage} from './site-data';
@@ -13,23 +12,21 @@ import type {OpeningPage} from './site-data';
 const LABS_STYLES = [
   'style.css',
   'steps/steps.css',
+  'versions/style.css',
 ];
 
 export function indexPage(site: SiteIdentity, openOn: OpeningPage): string {
-  // This script is not deferred, so that the wrong page never shows.
-  const head =
-    html`<script src="scripts/forward.js?${site.version}" data-open-on="${openOn}"></script>`;
-  if (openOn === 'play') return frontPage(site, head);
+  if (openOn === 'play') return frontPage(site, openOn);
   return framePage(site, {
-    head,
+    openOn,
     style: 'main { padding: 24px; }',
     body: html`<main><h1><a href="labs.html">Go to the labs</a></h1></main>`,
   });
 }
 
-export function frontPage(site: SiteIdentity, head: Markup = NOTHING): string {
+export function frontPage(site: SiteIdentity, openOn?: OpeningPage): string {
   return framePage(site, {
-    head,
+    openOn,
     section: 'play',
     style: VIEW_STYLE + LEGEND_STYLE + readPageFile('front/style.css'),
     scripts: ['front'],

@@ -1,7 +1,7 @@
 /**
  * A lecture's page on the site: its recording, its neighbours, and what to do afterwards.
  *
- * Promises: the page is one file and loads nothing. Its links are relative.
+ * Promises: the page works as one file, and only asks for a newer release. Its links are relative.
  * Read next: lecture-script.js; lecture.css.
  */
 import path from 'node:path';
@@ -20,6 +20,7 @@ import {computedOnce} from '../../system/computed-once';
 import {headerStyle, siteHeader} from '../page-frame';
 import type {SiteIdentity} from '../page-frame';
 import type {SiteUnit} from '../site-data';
+import {startScript} from '../start-script';
 import {lectureSteps} from './step-address';
 import {RAFT} from './teaching-order';
 import type {SiteLecture} from './teaching-order';
@@ -64,6 +65,7 @@ ${lecturePlayer(lecture)}
 ${onwardLinks(lecture, context)}`;
   return pageAsFile(`${title} · ${protocol} lecture · ${site.title}`, content, {
     script: lectureScript(),
+    site: {...startScript({toTop: '../'}), version: site.version},
     style: headerStyle() + readKitFile('harness/site/lectures/lecture.css'),
     banner: siteHeader(site.title, {section: 'lectures', toTop: '../'}),
   });

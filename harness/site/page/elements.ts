@@ -14,6 +14,7 @@ export function makeTag<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag, properties: Partial<HTMLElementTagNameMap[Tag]>, ...children: readonly Child[]
 ): HTMLElementTagNameMap[Tag] {
   const made = Object.assign(document.createElement(tag), properties);
+  if (tag === 'pre' || tag === 'code') made.translate = false;
   made.append(...children);
   return made;
 }

@@ -1,5 +1,5 @@
 /**
- * The dialog "Files": all files, a new one, a zip to open, and earlier versions.
+ * The dialog "Files": all files, a new one, and a zip to open.
  *
  * Read next: saved-work.ts; hand-in.ts.
  */
@@ -7,8 +7,8 @@ import {whyNameIsUngraded, whyRefused} from '../../submission/names-and-sizes';
 import type {StartData} from '../site-data';
 import {SKELETON} from './editor';
 import type {Editor} from './editor';
-import {button, closeDialog, makeTag, paragraph, showDialog} from './elements';
-import {openHandIn} from './hand-in';
+import {button, closeDialog, makeTag, reportFailure, showDialog} from './elements';
+import {zipChooser} from './hand-in';
 import {loadPiece} from './pieces';
 import type {SavedWork} from './saved-work';
 
@@ -20,21 +20,19 @@ export class FilesDialog {
   ) {}
 
   show(): void {
-    const own = Object.keys(this.work.texts).sort()
-      .map(name => button(name, () => this.open(SKELETON + name)));
+    const {texts, given} = this.work;
+    const own = Object.keys(texts).sort().map(name =>
+      button(name, () => this.open(SKELETON + name), texts[name] === given[name] ? '' : 'edited'));
     showDialog('Files',
-      makeTag('p', {className: 'row'}, ...own),
+      makeTag('div', {className: 'file-list', translate: false}, ...own),
       this.kitFiles(),
-      this.newFileForm(),
-      this.zipChooser(),
-      makeTag('h3', {}, 'Earlier versions'),
-      paragraph('Whenever a file is replaced, your text is kept here. ', this.resetButton()),
-      ...this.versions());
+      makeTag('div', {className: 'row file-actions'},
+        this.newFileForm(), zipChooser(this.work), this.resetButton()));
   }
 
   private open(path: string): void {
     closeDialog();
-    void this.editor.goTo(path);
+    reportFailure(this.editor.goTo(path));
   }
 
   private replace(name: string, text: string | undefined): void {
@@ -44,17 +42,17 @@ export class FilesDialog {
   }
 
   private kitFiles(): HTMLElement {
-    const list = makeTag('details', {}, makeTag('summary', {}, 'Given code and tests, to read'));
-    void loadPiece('library').then(({sources}) => {
-      for (const path of Object.keys(sources)) {
-        list.append(makeTag('div', {}, button(path, () => this.open(path), 'link')));
-      }
-    });
-    return list;
+    const list = makeTag('div', {className: 'file-list', translate: false});
+    const fill = async (): Promise<void> => {
+      const paths = Object.keys((await loadPiece('library')).sources);
+      list.replaceChildren(...paths.map(path => button(path, () => this.open(path))));
+    };
+    return makeTag('details', {ontoggle: () => reportFailure(fill())},
+      makeTag('summary', {className: 'work-note'}, 'Given code and tests, to read'), list);
   }
 
   private newFileForm(): HTMLElement {
-    const input = makeTag('input', {placeholder: 'tools.ts', required: true});
+    const input = makeTag('input', {placeholder: 'tools.ts', required: true, translate: false});
     input.oninput = () => {
       const names = [...Object.keys(this.work.texts), input.value.trim()];
       const reason = whyNameIsUngraded(input.value.trim(), this.site.gradedNames) ??
@@ -69,33 +67,11 @@ export class FilesDialog {
       makeTag('label', {}, 'New file ', input), makeTag('button', {}, 'Add'));
   }
 
-  private zipChooser(): HTMLElement {
-    const input = makeTag('input', {type: 'file', accept: '.zip'});
-    input.onchange = () => {
-      const zip = input.files?.[0];
-      if (zip !== undefined) void openHandIn(zip, this.work);
-    };
-    return paragraph(makeTag('label', {}, 'Open a hand-in.zip ', input));
-  }
-
   private resetButton(): HTMLElement | '' {
     const {name} = this.editor;
     if (name === undefined) return '';
-    const label = name in this.work.given ? `Start ${name} again` : `Remove ${name}`;
-    return button(label, () => this.replace(name, undefined));
-  }
-
-  private versions(): readonly HTMLElement[] {
-    return [...this.work.versionsByKey].reverse().map(([key, {name, text, modifiedMs}]) => {
-      const discard = (): void => {
-        this.work.deleteVersion(key);
-        this.show();
-      };
-      return makeTag('details', {className: 'version'},
-        makeTag('summary', {}, `${name}, ${new Date(modifiedMs).toLocaleString()}`),
-        makeTag('p', {className: 'row'},
-          button('Restore', () => this.replace(name, text)), button('Delete for good', discard)),
-        makeTag('pre', {}, text));
-    });
+    const fileName = makeTag('span', {translate: false}, name);
+    const label = name in this.work.given ? ['Start ', fileName, ' again'] : ['Remove ', fileName];
+    return makeTag('button', {onclick: () => this.replace(name, undefined)}, ...label);
   }
 }

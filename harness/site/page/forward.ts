@@ -7,21 +7,22 @@
 import type {OpeningPage} from '../site-data';
 
 const CLUSTER_HASH = /^#(state|break)-/;
-const openingPage = document.currentScript!.dataset['openOn'] as OpeningPage;
 
-function findWantedPage(): OpeningPage {
+export function forwardVisitor(openingPage: OpeningPage): void {
+  addEventListener('hashchange', event => forward(openingPage, event));
+  forward(openingPage);
+}
+
+function findWantedPage(openingPage: OpeningPage): OpeningPage {
   if (location.hash === '') return openingPage;
   return CLUSTER_HASH.test(location.hash) ? 'play' : 'labs';
 }
 
-function forward(event?: Event): void {
-  const wanted = findWantedPage();
+function forward(openingPage: OpeningPage, event?: Event): void {
+  const wanted = findWantedPage(openingPage);
   const isShownHere = wanted === 'play' && openingPage === 'play';
   if (isShownHere) return;
   event?.stopImmediatePropagation();
   // This address must not stay in the history, or Back would lead forward again.
   location.replace(`${wanted}.html${location.search}${location.hash}`);
 }
-
-addEventListener('hashchange', forward);
-forward();

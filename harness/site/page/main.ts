@@ -3,7 +3,7 @@
  *
  * Read next: labs.html; steps/navigation.ts; tests-panel.ts; editor.ts.
  */
-import type {Task} from '../engine/messages';
+import type {RecordsByUnit, Task} from '../engine/messages';
 import type {SiteUnit} from '../site-data';
 import {Editor} from './editor';
 import {byId, closeDialog, makeTag, reportFailure, showDialog, showNotice} from './elements';
@@ -28,13 +28,13 @@ import {StepTests} from './steps/step-tests';
 import {TestRunner} from './test-runner';
 import {TestsPanel} from './tests-panel';
 import {TypeService} from './type-service';
+import {namePassingStep} from './versions/passing-step';
+import {keepWorkSaved} from './versions/save-status';
 
 const site = loadedPiece('start');
-const NOT_SAVED = 'This browser is not saving your work, because its storage is blocked or full. ' +
-  'Before you leave, press "Hand in" to download your labs.';
 
 class LabsPage implements Actions {
-  readonly storage = new SiteStorage(showSaved);
+  readonly storage = new SiteStorage();
   readonly work = new SavedWork(site.given, this.storage, () => this.onEdit());
   readonly progress = new ProgressPanel(site.units, this.storage, () => this.drawProgress());
   readonly runner =
@@ -53,6 +53,7 @@ class LabsPage implements Actions {
   start(): void {
     startPanes(this.storage);
     startResultTabs();
+    keepWorkSaved(this.work, this.storage);
     byId('lab-name').onclick = () => this.showProgress();
     byId('skip').onclick = () => this.editor.focus();
     byId('files').onclick = () => new FilesDialog(site, this.work, this.editor).show();
@@ -123,6 +124,11 @@ class LabsPage implements Actions {
     byId('map').querySelector('.current')!.scrollIntoView({block: 'nearest'});
   }
 
+  keepPassingStep(records: RecordsByUnit = {}): void {
+    const title = namePassingStep(this.unit, records[this.unit.id]);
+    if (title !== undefined) this.work.keepPassingStep(title, this.unit.files);
+  }
+
   handIn(): void {
     downloadHandIn(this.work, site);
   }
@@ -173,13 +179,6 @@ class LabsPage implements Actions {
     });
     return view.block;
   }
-}
-
-function showSaved(isSaved: boolean): void {
-  const warning = isSaved ? '' : NOT_SAVED;
-  byId('saved').textContent = isSaved ? 'Saved in this browser' : 'Not saved';
-  // A screen reader would read the warning out again at each change.
-  if (byId('unsaved').textContent !== warning) byId('unsaved').textContent = warning;
 }
 
 new LabsPage().start();

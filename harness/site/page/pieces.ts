@@ -5,6 +5,7 @@
  */
 import {PIECES_GLOBAL} from '../site-data';
 import type {Pieces} from '../site-data';
+import {loadScript} from './hosting/site-scripts';
 
 const loadsByName = new Map<string, Promise<unknown>>();
 
@@ -18,15 +19,11 @@ export function loadedPiece<Name extends keyof Pieces>(name: Name): Pieces[Name]
   return (Reflect.get(globalThis, PIECES_GLOBAL) as Pieces)[name];
 }
 
-function addScript(name: string): Promise<unknown> {
-  return new Promise((resolve, reject) => {
-    const script = document.createElement('script');
-    script.src = `scripts/${name}.js?${document.body.dataset['version']}`;
-    script.onload = resolve;
-    script.onerror = () => {
-      loadsByName.delete(name);
-      reject(new Error('A part of this site did not load. Check your connection, and try again.'));
-    };
-    document.head.append(script);
-  });
+async function addScript(name: string): Promise<void> {
+  try {
+    await loadScript(name);
+  } catch (error) {
+    loadsByName.delete(name);
+    throw error;
+  }
 }

@@ -1,52 +1,52 @@
 /**
  * A student's files: the given ones, with the saved edits on top.
  *
- * Promises: only typing discards a text. A text that is replaced in any other way, also by a tab
- * that had not seen it, is kept as an earlier version.
- * Read next: site-storage.ts; files-dialog.ts, which brings earlier versions back.
+ * Promises: only small edits discard a text. A text that is replaced in any other way, also by a
+ * tab that had not seen it, is kept as a version.
+ * Read next: versions/mirrored-storage.ts; versions/version-store.ts.
  */
 import type {Texts} from '../site-data';
-import {showNotice} from './elements';
-import type {SiteStorage} from './site-storage';
+import {DeletionWatch, isLargeLoss} from './versions/deletion-watch';
+import {FILE} from './versions/mirrored-storage';
+import type {MirroredStorage} from './versions/mirrored-storage';
+import {VersionStore} from './versions/version-store';
 
-const FILE = 'file/';
-const VERSION = 'version/';
+const DOWNLOADED = 'downloaded-ms';
+const BEFORE_DELETION = 'Before a large deletion';
 
-interface SavedFile {
-  readonly text: string;
+interface EditStamp {
   readonly modifiedMs: number;
   /** Counts the edits. Two tabs that edit the same text reach the same count. */
   readonly revision: number;
 }
 
-export interface EarlierVersion extends SavedFile {
-  readonly name: string;
+interface SavedFile extends EditStamp {
+  readonly text: string;
 }
 
 /** Reads the edits once, for a page that has no editor. */
-export function readEditedTexts(storage: SiteStorage): Texts {
+export function readEditedTexts(storage: MirroredStorage): Texts {
   const edits = [...storage.readAll<SavedFile>(FILE)];
   return Object.fromEntries(edits.map(([name, {text}]) => [name, text]));
 }
 
 export class SavedWork {
+  readonly versions: VersionStore;
+  onConflict: ((name: string) => void) | undefined;
+  onOwnEdit: (() => void) | undefined;
   private readonly editsByName: Map<string, SavedFile>;
+  private readonly removalsByName = new Map<string, EditStamp>();
+  private readonly watchesByName = new Map<string, DeletionWatch>();
 
   constructor(
     readonly given: Texts,
-    private readonly storage: SiteStorage,
+    private readonly storage: MirroredStorage,
     private readonly onChange: () => void,
   ) {
+    this.versions = new VersionStore(storage);
     this.editsByName = storage.readAll(FILE);
     storage.onOtherTab(key => {
       if (key.startsWith(FILE)) this.takeFromOtherTab(key.slice(FILE.length));
-    });
-    // A page hears nothing while it waits in the browser's history.
-    addEventListener('pageshow', () => {
-      for (const name of storage.readAll(FILE).keys()) this.takeFromOtherTab(name);
-    });
-    addEventListener('beforeunload', event => {
-      if (storage.isUnsaved(FILE)) event.preventDefault();
     });
   }
 
@@ -56,8 +56,12 @@ export class SavedWork {
     return texts;
   }
 
-  get versionsByKey(): ReadonlyMap<string, EarlierVersion> {
-    return this.storage.readAll(VERSION);
+  get downloadedMs(): number | undefined {
+    return this.storage.read(DOWNLOADED);
+  }
+
+  noteDownload(): void {
+    this.storage.write(DOWNLOADED, Date.now());
   }
 
   /** A file that was never edited has the time of the newest edit. */
@@ -67,56 +71,105 @@ export class SavedWork {
     return this.editsByName.get(name)?.modifiedMs ?? Math.max(...times);
   }
 
-  edit(name: string, text: string | undefined): void {
-    const known = this.editsByName.get(name);
-    const stored = this.storage.read<SavedFile>(FILE + name);
-    if (stored !== undefined && stored.text !== known?.text) this.keepConflict(name, stored);
-    const revision = (known?.revision ?? 0) + 1;
-    const file = text === undefined ? undefined : {text, modifiedMs: Date.now(), revision};
-    this.storage.write(FILE + name, file);
-    this.take(name, file);
+  edit(name: string, text: string): void {
+    const watch = this.watchesByName.get(name) ?? new DeletionWatch(this.texts[name] ?? '');
+    this.watchesByName.set(name, watch);
+    const lost = watch.follow(text);
+    this.write(name, text);
+    if (lost !== undefined) this.rescue(BEFORE_DELETION, {[name]: lost});
+    this.onChange();
   }
 
   /** Undefined brings back the given text, or removes a file that the student has added. */
   replace(name: string, text: string | undefined): void {
-    if (text === this.texts[name]) return;
-    const known = this.editsByName.get(name);
-    if (known !== undefined) this.keepVersion(name, known);
-    this.edit(name, text);
+    this.replaceAll({[name]: text}, 'Before it was replaced or removed');
+  }
+
+  /** Returns the names of the changed files. @param title names the version of their old texts. */
+  replaceAll(texts: Partial<Texts>, title: string): readonly string[] {
+    this.storage.catchUp();
+    const before = this.texts;
+    const names = Object.keys(texts).filter(name => texts[name] !== before[name]);
+    const replaced = Object.entries(before).filter(([name]) => names.includes(name));
+    this.rescue(title, Object.fromEntries(replaced));
+    for (const name of names) {
+      this.watchesByName.delete(name);
+      this.write(name, texts[name]);
+    }
+    if (names.length > 0) this.onChange();
+    return names;
+  }
+
+  keepPassingStep(title: string, labFiles: readonly string[]): void {
+    this.versions.keepStep(title, this.withoutGiven(this.texts), labFiles);
   }
 
   deleteVersion(key: string): void {
-    this.storage.free(VERSION + key);
+    // A watch may rely on this version.
+    this.watchesByName.clear();
+    this.storage.free(key);
+  }
+
+  private lastStamp(name: string): EditStamp {
+    const stamp = this.editsByName.get(name) ?? this.removalsByName.get(name);
+    return stamp ?? {modifiedMs: 0, revision: 0};
+  }
+
+  private write(name: string, text: string | undefined): void {
+    const stamp = {modifiedMs: Date.now(), revision: this.lastStamp(name).revision + 1};
+    if (text === undefined) {
+      this.editsByName.delete(name);
+      this.removalsByName.set(name, stamp);
+    } else {
+      this.editsByName.set(name, {text, ...stamp});
+    }
+    this.storage.write(FILE + name, this.editsByName.get(name));
+    this.onOwnEdit?.();
   }
 
   private takeFromOtherTab(name: string): void {
     const known = this.editsByName.get(name);
     const stored = this.storage.readStored<SavedFile>(FILE + name);
     if (stored?.text === known?.text) return;
-    if (this.storage.isUnsaved(FILE + name)) {
+    if (this.storage.isPending(FILE + name) || this.isOutdated(name, stored)) {
+      this.storage.write(FILE + name, known);
       if (stored !== undefined) this.keepConflict(name, stored);
       return;
     }
-    if (known !== undefined && stored !== undefined && stored.revision <= known.revision) {
-      this.keepConflict(name, known);
-    }
-    this.take(name, stored);
-  }
-
-  private take(name: string, file: SavedFile | undefined): void {
-    if (file === undefined) this.editsByName.delete(name);
-    else this.editsByName.set(name, file);
+    this.watchesByName.delete(name);
+    if (stored === undefined) this.editsByName.delete(name);
+    else this.editsByName.set(name, stored);
+    if (known !== undefined) this.keepOverwritten(name, known, stored);
     this.onChange();
   }
 
-  private keepConflict(name: string, file: SavedFile): void {
-    this.keepVersion(name, file);
-    showNotice(`Two tabs changed ${name} at once. You find the other text under Files.`);
+  /** A tab that was asleep refills a cleared storage with old texts. */
+  private isOutdated(name: string, file: SavedFile | undefined): boolean {
+    const {revision, modifiedMs} = this.lastStamp(name);
+    return file !== undefined && file.revision < revision && file.modifiedMs < modifiedMs;
   }
 
-  private keepVersion(name: string, file: SavedFile): void {
-    const versions = [...this.versionsByKey.values()];
-    if (versions.some(version => version.name === name && version.text === file.text)) return;
-    this.storage.write(`${VERSION}${file.modifiedMs}-${Math.random()}`, {...file, name});
+  /** The other tab may have started from a cleared storage, and never have seen this text. */
+  private keepOverwritten(name: string, known: SavedFile, stored: SavedFile | undefined): void {
+    if (stored !== undefined && stored.revision <= known.revision) {
+      return this.keepConflict(name, known);
+    }
+    if (!isLargeLoss(known.text, stored?.text ?? '')) return;
+    const isKept = this.versions.list().some(({texts}) => texts[name] === known.text);
+    if (!isKept) this.rescue(BEFORE_DELETION, {[name]: known.text});
+  }
+
+  private keepConflict(name: string, {text}: SavedFile): void {
+    this.rescue('Changed in two tabs at once', {[name]: text});
+    this.onConflict?.(name);
+  }
+
+  private rescue(title: string, texts: Texts): void {
+    this.versions.rescue(title, this.withoutGiven(texts));
+  }
+
+  private withoutGiven(texts: Texts): Texts {
+    const own = Object.entries(texts).filter(([name, text]) => text !== this.given[name]);
+    return Object.fromEntries(own);
   }
 }

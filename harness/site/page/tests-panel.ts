@@ -29,6 +29,7 @@ interface Page extends Actions {
   readonly picture: PicturePanel;
   readonly stepTests: StepTests;
   readonly progress: ProgressPanel;
+  keepPassingStep(records: Done['records']): void;
 }
 
 interface Run {
@@ -147,6 +148,7 @@ export class TestsPanel {
     const hasFailed = typeErrors.length > 0 || verdicts.some(test => test.verdict === 'failed');
     run.report.draw();
     this.page.progress.save(records);
+    this.page.keepPassingStep(records);
     if (!run.hasPicture) void this.page.picture.fallBack(this.page.unit.lecture);
     if (hasPassed) {
       showVerdict(sum, 'passed');

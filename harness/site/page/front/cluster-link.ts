@@ -25,7 +25,7 @@ export async function connectToModel(): Promise<ClusterLink> {
 
 export async function connectToOwnCode(): Promise<ClusterLink> {
   const {engine, additions} = await loadEngine(['transpiler', 'labs']);
-  const files = readEditedTexts(new SiteStorage(() => undefined));
+  const files = readEditedTexts(new SiteStorage());
   return new WorkerLink([engine], {kind: 'cluster', files, ...additions}).connect();
 }
 

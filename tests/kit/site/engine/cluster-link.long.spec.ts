@@ -40,7 +40,9 @@ describe('the link to the front page\'s cluster', () => {
     page = await browser.newPage();
     // Any page of the site has its storage, and this one starts no cluster of its own.
     const blank = `${host.address}/site/blank.html`;
-    const content = {contentType: 'text/html', body: '<meta charset="utf-8">'};
+    const front = fs.readFileSync(path.join(await builtSite(), 'play.html'), 'utf8');
+    const [bodyTag] = /<body data-version.*?>/.exec(front)!;
+    const content = {contentType: 'text/html', body: `<meta charset="utf-8">${bodyTag}`};
     await page.route(blank, route => route.fulfill(content));
     await page.goto(blank);
     await page.addScriptTag({content: bundleLinks()});

@@ -1,0 +1,88 @@
+/**
+ * The dialog "Your work": the versions with their differences, and the download.
+ *
+ * Read next: version-store.ts; difference-view.ts.
+ */
+import {button, closeDialog, makeTag, paragraph, showDialog} from '../elements';
+import {downloadBackup, zipChooser} from '../hand-in';
+import type {SavedWork} from '../saved-work';
+import {drawDifference} from './difference-view';
+import type {StoredVersion} from './version-store';
+
+export function showVersions(work: SavedWork): void {
+  const rows = work.versions.list().map((version, position) =>
+    drawVersion(work, version, {isOpen: position === 0}));
+  showDialog('Your work',
+    describeStorage(),
+    drawDownload(work),
+    makeTag('h3', {className: 'work-heading'}, 'Versions'),
+    makeTag('p', {className: 'work-note'},
+      'A version is kept when a step passes, and before a large deletion.'),
+    makeTag('div', {}, ...rows));
+}
+
+function describeStorage(): HTMLElement {
+  const risk = makeTag('span', {}, 'It may clear its storage when the disk is nearly full.');
+  navigator.storage?.persisted?.().then(isLasting => {
+    if (isLasting) risk.textContent = 'It has agreed to keep it until you clear the site\'s data.';
+  }).catch(() => undefined);
+  return paragraph('Your work is stored only in this browser. ', risk,
+    ' Safari clears it after a week without a visit, so download it now and then.');
+}
+
+function drawDownload(work: SavedWork): HTMLElement {
+  const note = makeTag('span', {className: 'work-note', role: 'status'}, describeDownload(work));
+  const download = (): void => {
+    downloadBackup(work);
+    note.textContent = describeDownload(work);
+  };
+  return makeTag('div', {className: 'row'},
+    button('Download all my work', download, 'primary'), zipChooser(work), note);
+}
+
+function describeDownload({downloadedMs}: SavedWork): string {
+  if (downloadedMs === undefined) return 'Not downloaded yet';
+  return `Last downloaded ${formatTime(downloadedMs)}`;
+}
+
+function drawVersion(
+  work: SavedWork, version: StoredVersion, {isOpen}: {readonly isOpen: boolean},
+): HTMLElement {
+  const summary = makeTag('summary', {},
+    makeTag('span', {className: `version-${version.kind}`}, version.title),
+    makeTag('code', {}, Object.keys(version.texts).join(', ')),
+    makeTag('time', {}, formatTime(version.atMs)));
+  const body = makeTag('div', {});
+  const row = makeTag('details', {className: 'version', open: isOpen}, summary, body);
+  const fill = (): void => body.replaceChildren(...drawChanges(work, version));
+  summary.onclick = fill;
+  if (isOpen) fill();
+  return row;
+}
+
+function drawChanges(work: SavedWork, {key, texts}: StoredVersion): readonly HTMLElement[] {
+  const changed = Object.entries(texts).filter(([name, text]) => text !== work.texts[name]);
+  const restore = button('Restore', () => {
+    work.replaceAll(texts, 'Before a version was restored');
+    closeDialog();
+  });
+  const discard = button('Delete', () => {
+    if (!confirm('Delete this version for good?')) return;
+    work.deleteVersion(key);
+    showVersions(work);
+  });
+  restore.disabled = changed.length === 0;
+  const note = restore.disabled
+    ? 'Your files are the same as in this version.'
+    : 'Restoring makes these changes. Your current text becomes a version.';
+  const controls = makeTag('div', {className: 'row'},
+    restore, makeTag('span', {className: 'work-note'}, note), discard);
+  const differences = changed.map(([name, text]) => makeTag('figure', {},
+    makeTag('figcaption', {translate: false}, name),
+    drawDifference(work.texts[name] ?? '', text)));
+  return [controls, ...differences];
+}
+
+function formatTime(ms: number): string {
+  return new Date(ms).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'short'});
+}

@@ -1,0 +1,102 @@
+/** A student's work in a browser: slips, a cleared storage, downloads and an earlier release. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import type {Browser, BrowserContext} from 'playwright-core';
+import {readKitFile} from '../../../../harness/parts/kit-files';
+import {itAtFullSize} from '../../full-size';
+import {isThere, launch, skipWithoutBrowser, violationsOf} from '../../grade/reports/html/browser';
+import {builtSite} from '../built-site';
+import {SiteHost, Student} from '../site-visit';
+
+type Visit = (address: string, initScript?: string) => Promise<Student>;
+
+const RELEASED = readKitFile('tests/kit/compatibility/fixtures/62d3b6ca/site-storage.json');
+const FIXED_VOTE = readKitFile('skeleton/warm-up/vote.ts')
+  .replace(/function onVoteForMe.*\n/, '$&if (server.votedFor !== null) return;\n');
+
+describe('work on the site', () => {
+  let browser: Browser;
+  let host: SiteHost;
+  let context: BrowserContext | undefined;
+  before(async function start() {
+    if (!isThere) skipWithoutBrowser(this);
+    host = await new SiteHost(await builtSite()).start();
+    browser = await launch({servedBy: '127.0.0.1'});
+  });
+  after(async () => {
+    await browser?.close();
+    host?.close();
+  });
+
+  const visitAfresh: Visit = async (address, initScript = ';') => {
+    await context?.close();
+    context = await browser.newContext({reducedMotion: 'reduce'});
+    await context.addInitScript(initScript);
+    return Student.visit(context, `${host.address}/${address}`);
+  };
+  describe('survives', () => testSurvival(visitAfresh));
+  describe('is kept', () => testKeeping(visitAfresh));
+});
+
+function testSurvival(visit: Visit): void {
+  it('a slip, a cleared storage and a reload', async () => {
+    const student = await visit('light/labs.html#lab-1',
+      'self.asked = 0; navigator.storage.persist = async () => ++self.asked');
+    const {page} = student;
+    expect(await page.evaluate('asked')).to.equal(0);
+    await student.paste('// hours of work');
+    await page.keyboard.press('ControlOrMeta+a');
+    await page.keyboard.type('x');
+    await student.sees('#saved', '1 version');
+    expect(await page.evaluate('asked')).to.equal(1);
+    await page.evaluate('localStorage.clear()');
+    await page.reload();
+    await student.press('Saved · 1 version');
+    expect(await page.locator('.difference :is(del, ins)').allTextContents())
+      .to.deep.equal(['- x', '+ // hours of work']);
+    await student.press('Restore');
+    expect(await student.code()).to.equal('// hours of work');
+    expect(student.errors).to.deep.equal([]);
+  });
+
+  it('the step from 62d3b6ca to this release', async () => {
+    const student = await visit('light/labs.html', `Object.assign(localStorage, ${RELEASED})`);
+    await student.sees('.cm-content', '// second try');
+    await student.press('Saved · 1 version');
+    await student.sees('.difference ins', '// first try');
+    await student.press('Close');
+    await student.press('Files');
+    expect(await student.page.locator('.edited').allTextContents())
+      .to.deep.equal(['log.ts', 'tools.ts', 'warm-up/vote.ts']);
+    expect(await student.page.evaluate('({...localStorage})')).to.include(JSON.parse(RELEASED));
+  });
+}
+
+function testKeeping(visit: Visit): void {
+  it('when a step passes', async () => {
+    const student = await visit('whole/labs.html#warm-up/1');
+    await student.paste(FIXED_VOTE);
+    await student.press('Saved · 1 version');
+    await student.sees('.version', 'Warm-up, step 1 passed');
+  });
+
+  itAtFullSize('in a download that another browser opens, even with a huge file', async () => {
+    const student = await visit('light/labs.html#warm-up');
+    await student.paste('// my warm-up');
+    await student.paste(`// ${'huge '.repeat(20)}\n`.repeat(6000));
+    await student.sees('#unsaved', 'too large');
+    await student.press('Saved · 1 version');
+    await student.sees('dialog', /Safari.*Not downloaded yet/);
+    expect(await violationsOf(student.page)).to.deep.equal([]);
+    const download = student.page.waitForEvent('download');
+    await student.press('Download all my work', 'dialog');
+    await student.sees('dialog', 'Last downloaded');
+    const zip = fs.readFileSync(await (await download).path());
+
+    const atHome = await visit('light/labs.html#warm-up');
+    expect(await atHome.openZip(zip)).to.include('Changed: warm-up/vote.ts.');
+    await atHome.press('Saved · 1 version');
+    await atHome.press('Restore');
+    expect(await atHome.code()).to.equal('// my warm-up');
+  });
+}
