@@ -76,9 +76,9 @@ export class InProcessHost implements WatchedHost {
     return Promise.resolve(reach.take());
   }
 
-  /** Boxes that boot from now on run this patch, and no earlier one. */
-  patch(patch: Patch | undefined): void {
-    this.loader.patch(patch);
+  /** Boxes that boot from now on run these patches, and no earlier ones. */
+  patch(first: Patch | undefined, ...others: readonly Patch[]): void {
+    this.loader.patch(first, ...others);
   }
 
   close(): Promise<void> {

@@ -118,7 +118,7 @@ export interface LoadingBox {
 }
 
 export class ModuleLoader {
-  private patched: (Patch & {readonly factory: Factory}) | undefined;
+  private patches: readonly (Patch & {readonly factory: Factory})[] = [];
   private readonly factories = new Map<string, Factory>();
   /** By the files of a table, the programs that were compiled with them. */
   private readonly prepared = new Map<string, Set<string>>();
@@ -140,7 +140,7 @@ export class ModuleLoader {
       const module = {exports: {}};
       loaded.set(file, module);
       const source = sources.get(file);
-      const patched = this.patched?.file === file ? this.patched : undefined;
+      const patched = this.patches.find(patch => patch.file === file);
       const instantiate = (patched?.factory ?? this.factoryOf(file, spec))(
         ...source?.isStateMachine === true ? environmentWithoutChance(environment) : environment,
         patched?.probes ?? this.reach?.marks, patched?.limit ?? limit);
@@ -184,9 +184,10 @@ export class ModuleLoader {
     for (const file of sources.keys()) visit(file);
   }
 
-  /** Boxes that boot from now on run this patch, and no earlier one. */
-  patch(patch: Patch | undefined): void {
-    this.patched = patch && {...patch, factory: patchedFactory(patch)};
+  /** Boxes that boot from now on run these patches, and no earlier ones. */
+  patch(first: Patch | undefined, ...others: readonly Patch[]): void {
+    const patches = first === undefined ? others : [first, ...others];
+    this.patches = patches.map(patch => ({...patch, factory: patchedFactory(patch)}));
   }
 
   private tableOf({modules}: BoxSpec): Table {

@@ -4,8 +4,9 @@
  * Read next: embed.d.ts; film.ts.
  */
 'use strict';
+const {html} = require('../report/markup');
 const {frameAt, shotsOfRuns} = require('./film');
-const {VIEWS, messageLegend} = require('./panels');
+const {VIEWS, logLegend, messageLegend, protectNames} = require('./panels');
 const {prefersStills} = require('./reduced-motion');
 const {NO_FILTER} = require('./step-rows');
 const {DAY_COLOURS, LEGEND_STYLE, NIGHT_COLOURS, VIEW_STYLE} = require('./view-style');
@@ -29,18 +30,37 @@ input { accent-color: var(--accent); }
 .views, #ring, #grid, input { flex: 1; position: relative; min-width: 0; }
 .views svg { position: absolute; overflow: visible; }
 #grid { flex: 1.2; }
-button { width: 4.5em; font: inherit; }
-@container (max-width: 440px) { .views { flex-direction: column; } #grid { flex: .7; } }
-</style><div class="picture"><p id="caption"></p>
-<div class="views"><div id="ring"></div><div id="grid"></div></div><div id="legend"></div>
-<div class="bar"><button id="back">Back</button><button id="run"></button>
-<button id="on">Step</button>
+.bar { align-items: center; justify-content: center; }
+button { flex: none; width: 42px; height: 30px; font: inherit; }
+#run { width: 56px; }
+#count { min-width: 7.5em; text-align: center; white-space: nowrap; }
+.legend { justify-content: center; }
+.legend i { display: inline-block; width: 9px; height: 9px; margin-right: 4px; border-radius: 2px; }
+.solid { border: 2px solid var(--soft); }
+.dashed { border: 1px dashed var(--soft); }
+.small { padding: 2px 0 0; font-size: 13px; }
+.small #caption { order: 1; min-height: 1.3em; overflow: hidden; font-weight: 400;
+  text-align: center; text-overflow: ellipsis; white-space: nowrap; }
+.small .bar { order: 2; }
+.small .legend { gap: 0 8px; font-size: 11px; }
+.small .messages, .small input { display: none; }
+.small #grid { flex: 1; }
+@container (max-width: 440px) {
+  :not(.small) > .views { flex-direction: column; }
+  #grid { flex: .7; }
+}
+</style><div class="picture" id="frame"><p id="caption"></p>
+<div class="views" translate="no"><div id="ring"></div><div id="grid"></div></div>
+<div id="legend"></div>
+<div class="bar"><button id="back" aria-label="Back">◀&#xfe0e;</button><span id="count"></span>
+<button id="on" aria-label="Step">▶&#xfe0e;</button><button id="run"></button>
 <input id="time" type="range" step="any" aria-label="Time"></div></div>`;
 
 /** @type {WeakMap<Element, Picture>} */
 const picturesByElement = new WeakMap();
 
 class Picture {
+  step = 0;
   resizes = new ResizeObserver(() => this.draw());
   /** @type {Map<string, string>} */
   drawnKeysByView = new Map();
@@ -49,19 +69,23 @@ class Picture {
    * @param {Element} element
    * @param {Embedded} embedded
    */
-  constructor(element, {runs, caption, isLooping}) {
+  constructor(element, {runs, caption, isLooping, isSmall = false, step, onStep}) {
     const root = element.shadowRoot ?? element.attachShadow({mode: 'open'});
     const [{timeline, stops}] = runs;
     this.root = root;
     this.caption = caption;
     this.isLooping = isLooping;
     this.shots = shotsOfRuns(runs);
+    this.stills = this.shots.map(shot => shot.startMs + shot.moveMs);
     root.innerHTML = CONTENT;
+    this.part('frame').classList.toggle('small', isSmall);
     this.endMs = this.shots.at(-1)?.endMs ?? 0;
     this.realMs = prefersStills() && stops === undefined ? this.endMs : 0;
     const hasCells = timeline.boxes.some(box => box.states.some(state => state.cells));
-    this.part('grid').hidden = timeline.entries.length === 0 && !hasCells;
-    this.part('legend').innerHTML = String(messageLegend(timeline));
+    const hasGrid = timeline.entries.length > 0 || hasCells && !isSmall;
+    this.part('grid').hidden = !hasGrid;
+    this.part('legend').innerHTML =
+      String(html`${messageLegend(timeline)}${hasGrid ? logLegend(timeline) : ''}`);
     this.slider = root.querySelector('input');
     this.slider.max = String(this.endMs);
     this.slider.oninput = () => {
@@ -75,7 +99,16 @@ class Picture {
     this.part('back').onclick = () => this.stepBy(-1);
     this.part('on').onclick = () => this.stepBy(1);
     this.resizes.observe(element);
-    this.setRunning(!prefersStills());
+    if (step === undefined) this.setRunning(!prefersStills());
+    else this.goToStep(step);
+    this.onStep = onStep;
+  }
+
+  /** @param {number} step */
+  goToStep(step) {
+    this.step = step;
+    this.realMs = this.stills[step] ?? 0;
+    this.setRunning(false);
   }
 
   /** @param {string} id */
@@ -85,10 +118,9 @@ class Picture {
 
   /** @param {1 | -1} direction */
   stepBy(direction) {
-    const stills = this.shots.map(shot => shot.startMs + shot.moveMs);
-    if (direction > 0) this.realMs = stills.find(ms => ms > this.realMs) ?? this.endMs;
-    else this.realMs = stills.findLast(ms => ms < this.realMs) ?? 0;
-    this.setRunning(false);
+    const step = Math.max(0, Math.min(this.stills.length - 1, this.step + direction));
+    this.goToStep(step);
+    this.onStep?.(step);
   }
 
   /** @param {boolean} isRunning */
@@ -116,7 +148,8 @@ class Picture {
     if (this.shots.length === 0) return;
     const frame = frameAt(this.shots, this.realMs);
     const closing = this.realMs >= this.endMs ? this.caption : undefined;
-    this.part('caption').textContent = closing ?? frame.caption;
+    this.showCaption(closing ?? frame.caption);
+    this.countStep();
     this.slider.value = String(this.realMs);
     for (const name of /** @type {const} */ (['ring', 'grid'])) {
       const view = this.part(name);
@@ -127,6 +160,22 @@ class Picture {
       }
       this.drawnKeysByView.set(name, key);
     }
+  }
+
+  /** @param {string} text */
+  showCaption(text) {
+    const caption = this.part('caption');
+    if (caption.title === text) return;
+    caption.title = text;
+    caption.innerHTML = String(html`${protectNames(text)}`);
+  }
+
+  countStep() {
+    const step = Math.max(0, this.stills.findLastIndex(ms => ms <= this.realMs));
+    this.part('count').textContent = `step ${step + 1} of ${this.stills.length}`;
+    if (step === this.step) return;
+    this.step = step;
+    this.onStep?.(step);
   }
 
   destroy() {

@@ -4,9 +4,10 @@
  * Events get equal time, because a message takes a hundredth of the wait for a timer.
  * Read next: embed.js.
  */
+import {listEvents} from './listed-events';
 import type {ShownRun} from './packed-run';
 import {eventCaption} from './steps';
-import {WEIGHT, cursorAtEvent, cursorAtTime, lastReached} from './timeline';
+import {cursorAtEvent, cursorAtTime, lastReached} from './timeline';
 import type {Cursor, Timeline} from './timeline';
 
 const EVENT_MS = 700;
@@ -46,14 +47,9 @@ export function shotsOfRuns(
 }
 
 function notableEvents(timeline: Timeline): readonly Pick<Shot, 'to' | 'caption'>[] {
-  const {events, firstEvent, failedEvent = firstEvent + events.length - 1} = timeline;
-  const targets = [];
-  for (const [n, event] of events.slice(0, failedEvent - firstEvent + 1).entries()) {
-    if (event.weight === WEIGHT.idle && firstEvent + n < failedEvent) continue;
-    const caption = eventCaption(timeline, firstEvent + n);
-    targets.push({to: cursorAtEvent(timeline, firstEvent + n), caption});
-  }
-  return targets;
+  return listEvents(timeline).map(number => ({
+    to: cursorAtEvent(timeline, number), caption: eventCaption(timeline, number),
+  }));
 }
 
 interface FilmFrame {

@@ -95,13 +95,18 @@ export function messageLegend({flights}: Timeline): Markup {
   return html`<p class="legend messages">${items}</p>`;
 }
 
-export function gridPanel(showing: Showing, size: Size): Markup {
-  const {tableTitle, boxes} = showing.timeline;
+/** Explains the marks in the logs. A table of states needs no legend. */
+export function logLegend({tableTitle, boxes}: Timeline): Content {
+  if (tableTitle !== undefined) return '';
   const hasProgress = boxes.some(({states}) => states.some(({progress}) => progress !== undefined));
-  const legend = html`<p class="legend"><span><i class="solid"></i>committed</span><span><i
+  return html`<p class="legend"><span><i class="solid"></i>committed</span><span><i
 class="dashed"></i>not committed</span>${
     hasProgress ? PROGRESS_LEGEND : ''}</p>`;
-  return panel('grid', {title: tableTitle ?? 'Logs', aside: tableTitle === undefined ? legend : ''},
+}
+
+export function gridPanel(showing: Showing, size: Size): Markup {
+  const {timeline} = showing;
+  return panel('grid', {title: timeline.tableTitle ?? 'Logs', aside: logLegend(timeline)},
     view('grid', showing, size));
 }
 

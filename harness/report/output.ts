@@ -17,6 +17,8 @@ import type {TracePageOptions} from './trace-picture';
 export interface DrawnRun extends TracePageOptions {
   readonly result: ScenarioResult;
   readonly trace: Trace;
+  /** This token or file replays the run. The default is the token of the result's seed. */
+  readonly token?: string;
 }
 
 export interface Output {

@@ -144,7 +144,7 @@ function failureLines(
 }
 
 /** A problem needs no line if the edit that fixed the first one fixed all its tests too. */
-function withoutRepaired({problems, fixFirst}: ExplainedProblems): OtherProblems {
+export function withoutRepaired({problems, fixFirst}: ExplainedProblems): OtherProblems {
   const repaired = fixFirst?.kind === 'function' ? fixFirst.repaired ?? [] : [];
   const others = problems.slice(1);
   const left = others.flatMap(({harm, failures}): Problem[] => {

@@ -290,7 +290,7 @@ class FailureWriter {
   }
 }
 
-function claimOf(parts: FailureParts): string[] {
+export function claimOf(parts: FailureParts): string[] {
   if (parts.kind !== 'kit') return [parts.claim];
   // A student's servers or test can cause such a history, by leaving many operations open.
   if (parts.rule === 'history-too-long-to-judge') return [parts.claim];

@@ -60,11 +60,15 @@ export function readReplay(text: string): Replay {
   return {text, token, story};
 }
 
+/** @throws WrongUse */
+export function replayedScenario({token, story}: Replay, subject: Subject): ScenarioDefinition {
+  return story === undefined ? scenarioNamed(token, subject) : storyDefinition(story, token.name);
+}
+
 export async function printReplay(
   {text, token, story}: Replay, {subject, host, watchdog}: ReplayedCode, options: ReplayOptions,
 ): Promise<DrawnRun> {
-  const definition = story === undefined ? scenarioNamed(token, subject)
-    : storyDefinition(story, token.name);
+  const definition = replayedScenario({text, token, story}, subject);
   const look = output.look(options);
   const listCalls = options.values === undefined ? undefined
     : loadDiagnosis().watchFunction(options.values, definition, subject);
@@ -95,7 +99,7 @@ export async function printReplay(
       ? await shrinkFailure(definition, {subject, host, seed, off, look}) : undefined;
     if (short !== undefined) print('', ...short.lines);
   }
-  return {result: resultOfRun(definition, outcome), trace};
+  return {result: resultOfRun(definition, outcome), trace, token: text};
 }
 
 function print(...lines: readonly string[]): void {

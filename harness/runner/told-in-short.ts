@@ -62,7 +62,7 @@ export async function toldInShort(
   const told = resultOfRun(definition, short.outcome);
   const replay = replayCommandFor(token, outcome.failure?.subject);
   const picture = output.keepPicture(`${story.lab}-${name}.html`,
-    {result: told, trace: short.outcome.failure!.trace, replay});
+    {result: told, trace: short.outcome.failure!.trace, replay, token});
   const tracePath = picture ?? undefined;
   return {
     result: told, options: {story: storyLines(short, look), replayCommand: replay, tracePath},
@@ -87,7 +87,7 @@ async function calmedFailure(
   noteDigest(token, digestOf(run.subject, definition.lab));
   const replay = replayCommandFor(token, failure.subject, failure.program);
   const result = resultOfRun(definition, outcome);
-  const tracePath = output.keepPicture(`${name}.html`, {result, trace, replay}) ?? undefined;
+  const tracePath = output.keepPicture(`${name}.html`, {result, trace, replay, token}) ?? undefined;
   return {
     result, options: {replayCommand: replay, tracePath},
     lines: renderCalmed(outcome.failure!, {...look, replay, picture: tracePath}),

@@ -35,8 +35,7 @@ export function functionNamed(
   if (subject.program !== undefined) {
     throw new WrongUse('--values needs TypeScript files, so it cannot be used with a program');
   }
-  const sources = [...new Set(Object.values(modulesOf(subject, definition.lab)))]
-    .filter(({file}) => file.endsWith('.ts') && file.startsWith(subject.folder + path.sep));
+  const sources = ownSources(subject, definition.lab);
   const functionsByFile = sources.map(functionsIn);
   const all = functionsByFile.flatMap(functions => functions ?? []);
   const found = all.filter(({name, fullName}) => [name, fullName].includes(asked));
@@ -52,6 +51,11 @@ export function functionNamed(
   const nearest = nearestName(asked, all.flatMap(({name, fullName}) => [name, fullName]));
   throw new WrongUse(`your code for this run has no function "${asked}"` +
     (nearest === undefined ? '' : `; did you mean ${nearest}?`));
+}
+
+export function ownSources(subject: Subject, lab: number): readonly ModuleSource[] {
+  return [...new Set(Object.values(modulesOf(subject, lab)))]
+    .filter(({file}) => file.endsWith('.ts') && file.startsWith(subject.folder + path.sep));
 }
 
 /** Undefined if the file does not compile. */

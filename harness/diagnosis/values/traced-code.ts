@@ -30,6 +30,8 @@ export interface TracedStatement {
   /** A field is known by its name alone: 'this.round', or 'sentAt' for that of any record. */
   readonly readFields: readonly string[];
   readonly changedFields: readonly string[];
+  /** The statement's result is the new value of this variable or field. */
+  readonly assigned?: string | undefined;
 }
 
 export interface TracedValue {
@@ -154,6 +156,7 @@ export class TracedCode {
       showsResult: head === undefined ? 'never' : resultPolicy(node, head),
       readFields: head === undefined ? [] : readFields(head),
       changedFields: head === undefined ? [] : changedFields(head),
+      assigned: node.type === 'ExpressionStatement' ? assignedLabel(node.expression) : undefined,
     }) - 1;
   }
 }
@@ -199,6 +202,11 @@ function changedFields(head: AnyNode): readonly string[] {
   const keys = places.length === 0 ? []
     : parts.flatMap(one => (one.type === 'Property' ? [mainName(one.key)] : []));
   return [...places.flatMap(fieldName), ...keys];
+}
+
+function assignedLabel(node: AnyNode): string | undefined {
+  if (node.type === 'AssignmentExpression') return labelOf(node.left);
+  return node.type === 'UpdateExpression' ? labelOf(node.argument) : undefined;
 }
 
 function fieldName(node: AnyNode): readonly string[] {

@@ -5,11 +5,14 @@
  * The worker runs the student's code, so the page must treat every string in an answer as text.
  * Read next: worker.ts; bundle-worker.ts.
  */
+import type {EventAddress} from '../../picture/listed-events';
 import type {ShownRun} from '../../picture/packed-run';
 import type {UnitRecord} from '../../progress/records';
 import type {Standing} from '../../progress/standing';
 import type {TypeErrorLine} from '../../report/report-ending';
 import type {NotWrittenYet, ScenarioResult, Verdict} from '../../scenario/outcome';
+import type {ProblemCard} from './problem-cards';
+import type {RanLine} from './step-lines';
 
 /** Texts by their path in skeleton/: 'election.ts'. Other files are as the copy has them. */
 export type StudentFiles = Readonly<Record<string, string>>;
@@ -32,8 +35,12 @@ export type Task =
   | {readonly kind: 'status'}
   /** Reads a zip as the grader would. */
   | {readonly kind: 'unpack'; readonly zip: Uint8Array}
-  /** As `flotilla replay`. It takes a token, or a file in traces/ that a report has named. */
+  /** As `flotilla replay`. It takes a token, or a story in traces/ that a report has named. */
   | {readonly kind: 'replay'; readonly token: string}
+  /** Sends only the picture. It also takes the name of a picture in the last report. */
+  | {readonly kind: 'draw'; readonly token: string}
+  /** Finds the student's lines that ran in these steps of a picture. */
+  | {readonly kind: 'lines'; readonly token: string; readonly steps: readonly EventAddress[]}
   /** Plays a lecture, such as 'figure-8', on the student's code. */
   | {readonly kind: 'lecture'; readonly name: string};
 
@@ -59,6 +66,10 @@ export type PlannedTest = Pick<TestVerdict, 'name' | 'group' | 'title' | 'points
 export interface Picture {
   readonly title: string;
   readonly claim?: string | undefined;
+  /** This token or file replays the run. A lecture has none. */
+  readonly token?: string;
+  /** The picture of a long run begins at this time, and may lack some events of that instant. */
+  readonly cutAtMs?: number | undefined;
   /** A lecture has one for each ending. */
   readonly runs: readonly ShownRun[];
 }
@@ -80,6 +91,8 @@ export type Answer =
   /** The tests that are about to run, in the order of their files. */
   | {readonly kind: 'plan'; readonly tests: readonly PlannedTest[]}
   | {readonly kind: 'verdict'; readonly test: TestVerdict}
+  | {readonly kind: 'problems'; readonly problems: readonly ProblemCard[]}
+  | {readonly kind: 'lines'; readonly linesByStep: readonly (readonly RanLine[])[]}
   /** The run that the output tells. If no test fails, it is a run of the lab's cluster. */
   | {readonly kind: 'picture'; readonly picture: Picture}
   | {readonly kind: 'unpacked'; readonly files: StudentFiles; readonly remarks: readonly string[]}

@@ -14,28 +14,33 @@ import {LECTURES, lectureTitle} from '../../play/lectures';
 import type {LiveOptions} from '../../play/live-run';
 import {nextLines, overviewLines} from '../../progress/progress-lines';
 import type {DrawnRun} from '../../report/output';
+import type {ExplainedProblems} from '../../report/problem-lines';
 import {verdictKey} from '../../report/since-last-run';
 import {scenariosOf} from '../../runner/own-scenarios';
 import {ProgressStore} from '../../runner/progress-store';
-import {printReplay, readReplay} from '../../runner/replayed-run';
+import {printReplay, readReplay, replayedScenario} from '../../runner/replayed-run';
 import {reportScenarios, runningOnce} from '../../runner/reported-scenarios';
 import {RunProgress} from '../../runner/run-progress';
 import {keepVerdicts, setUpRun} from '../../runner/run-setup';
 import type {RunSetup} from '../../runner/run-setup';
 import {selectScenarios} from '../../runner/test-list';
 import type {LastRun, TestRun} from '../../runner/test-run';
+import {sparedBy} from '../../runner/token-run';
 import {canRunHere, hasServers} from '../../scenario/definition';
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {findAllNamed} from '../../scenario/labs';
 import type {ScenarioResult} from '../../scenario/outcome';
 import {registry} from '../../scenario/registry';
-import {describeScenario, resultOf} from '../../scenario/results';
+import {describeScenario, resultOf, resultOfRun} from '../../scenario/results';
 import {runSeed} from '../../scenario/run';
 import {findSubject} from '../../scenario/subject';
 import {kitVersion, writeToken} from '../../scenario/token';
 import {WrongUse} from '../../system/wrong-use';
+import {traceCutAtMs} from '../../world/trace';
 import {ROOT, image} from './kit-image';
 import type {Done, TestTask, TestVerdict, WorkerRequest} from './messages';
+import {describeProblems, toldResult} from './problem-cards';
+import {findStepLines} from './step-lines';
 import {output} from './worker-output';
 
 interface WatchedLab extends LastRun {
@@ -66,6 +71,8 @@ export async function runTask(request: WorkerRequest, signal: AbortSignal): Prom
     switch (request.kind) {
       case 'test': return await test(request, code, signal);
       case 'replay': return await replay(request.token, code);
+      case 'draw': return await draw(request.token, code);
+      case 'lines': return await sendLines(request, code);
       case 'lecture': return await playLecture(request.name, code);
       case 'unpack': return await unpack(request.zip);
       case 'status': return status(store.load());
@@ -92,12 +99,17 @@ async function test(task: TestTask, code: LiveOptions, signal: AbortSignal): Pro
     output.send({kind: 'verdict', test: verdictOf(definition, result)});
     return result;
   });
-  const hasFailed =
-    await reportScenarios(tests, runOnce, {options: setup.running, shown: setup.shown});
+  let explained: ExplainedProblems | undefined;
+  const explain: RunSetup['shown']['explain'] = async look => {
+    explained = await setup.shown.explain?.(look);
+    return explained;
+  };
+  const shown = {...setup.shown, explain};
+  const hasFailed = await reportScenarios(tests, runOnce, {options: setup.running, shown});
   keepVerdicts(lastRun, [...setup.definitionsByResult.keys()]);
   for (const definition of waiting) output.send({kind: 'verdict', test: verdictOf(definition)});
 
-  const failure = output.toldFailure();
+  const failure = explained && sendProblems(explained, task);
   if (failure !== undefined) lastRun.failedKey = verdictKey(failure.result);
   const drawn = failure ?? await runToWatch(setup, lastRun.failedKey);
   if (drawn !== undefined) sendPicture(drawn);
@@ -109,6 +121,14 @@ async function test(task: TestTask, code: LiveOptions, signal: AbortSignal): Pro
     records: Object.fromEntries(records.map(([unit, record]) => [unit.id, record])),
     standings: progress.store.standings(),
   };
+}
+
+/** Returns the run of the first problem. */
+function sendProblems(explained: ExplainedProblems, task: TestTask): DrawnRun {
+  output.send({kind: 'problems', problems: describeProblems(explained, task)});
+  const result = toldResult(explained);
+  const kept = [...output.runsByPath.values()].find(run => run.result === result);
+  return kept ?? {result, trace: result.shown.failure!.trace};
 }
 
 function testRunOf(task: TestTask, {subject}: LiveOptions): TestRun {
@@ -131,9 +151,12 @@ function verdictOf(definition: ScenarioDefinition, result?: ScenarioResult): Tes
   const described = describeScenario(definition);
   if (!canRunHere(definition)) return {...described, verdict: 'not run', needsNode: true};
   if (result === undefined) return {...described, verdict: 'not run'};
-  const {lab, name, verdict, shown: {seed, failure, notWritten}} = result;
-  const token = writeToken({lab, name, seed, off: [], version: kitVersion()});
-  return {...described, verdict, token, claim: failure?.parts.claim, notWritten};
+  const {verdict, shown: {failure, notWritten}} = result;
+  return {...described, verdict, token: seedToken(result), claim: failure?.parts.claim, notWritten};
+}
+
+function seedToken({lab, name, shown: {seed}}: ScenarioResult): string {
+  return writeToken({lab, name, seed, off: [], version: kitVersion()});
 }
 
 /** Repeats the preferred test, or else the short one with the most messages. */
@@ -153,23 +176,50 @@ async function runToWatch(
   return {result, trace};
 }
 
-function sendPicture({result, trace}: DrawnRun): void {
+function sendPicture({result, trace, token = seedToken(result)}: DrawnRun): void {
   const whole = timelineOfResult(result, trace);
   const timeline = timelineEnd(whole, DRAWN_EVENTS_MAX, whole.failedEvent ?? Infinity);
   const claim = result.shown.failure?.parts.claim;
-  output.send({kind: 'picture', picture: {title: result.title, claim, runs: [{timeline}]}});
+  const cutAtMs = timeline.firstEvent > 0 ? timeline.events[0]!.atMs : traceCutAtMs(trace.steps);
+  const picture = {title: result.title, claim, token, cutAtMs, runs: [{timeline}]};
+  output.send({kind: 'picture', picture});
+}
+
+function readReleasedReplay(text: string): ReturnType<typeof readReplay> {
+  if (text.endsWith('.html')) throw new WrongUse('That picture belongs to an earlier run.');
+  const asked = readReplay(text);
+  refuseAbsentLabs([String(asked.token.lab)]);
+  return asked;
 }
 
 async function replay(text: string, code: LiveOptions): Promise<Done> {
-  let drawn = output.runsByPath.get(text);
-  if (drawn === undefined) {
-    if (text.endsWith('.html')) throw new WrongUse('That picture belongs to an earlier run.');
-    const asked = readReplay(text);
-    refuseAbsentLabs([String(asked.token.lab)]);
-    drawn = await printReplay(asked, {...code, watchdog}, {});
-  }
+  const drawn = await printReplay(readReleasedReplay(text), {...code, watchdog}, {});
   sendPicture(drawn);
   return {kind: 'done', hasPassed: drawn.result.verdict === 'passed'};
+}
+
+async function draw(text: string, code: LiveOptions): Promise<Done> {
+  const drawn = output.runsByPath.get(text) ?? await repeatRun(text, code);
+  const missing = drawn.result.shown.notWritten?.functionName;
+  if (missing !== undefined) throw new WrongUse(`${missing}() is not written yet`);
+  sendPicture(drawn);
+  return {kind: 'done', hasPassed: drawn.result.verdict === 'passed'};
+}
+
+async function repeatRun(text: string, {subject, host}: LiveOptions): Promise<DrawnRun> {
+  const asked = readReleasedReplay(text);
+  const definition = replayedScenario(asked, subject);
+  const {outcome, trace} = await runSeed(definition, {
+    ...sparedBy(asked.token, definition), subject, host, seed: asked.token.seed, wholeTrace: true,
+  });
+  return {result: resultOfRun(definition, outcome), trace, token: text};
+}
+
+async function sendLines(
+  {token, steps}: WorkerRequest & {readonly kind: 'lines'}, {subject}: LiveOptions,
+): Promise<Done> {
+  output.send({kind: 'lines', linesByStep: await findStepLines(token, steps, {subject, watchdog})});
+  return {kind: 'done', hasPassed: true};
 }
 
 async function playLecture(name: string, code: LiveOptions): Promise<Done> {

@@ -16,7 +16,6 @@ class WorkerOutput implements Output {
   readonly folder = ROOT;
   private id = 0;
   private signal: AbortSignal | undefined;
-  private printed = '';
   private progress = '';
   private progressAtMs = 0;
   /** The pictures that the last report of tests has named. */
@@ -35,7 +34,6 @@ class WorkerOutput implements Output {
   begin(id: number, signal: AbortSignal): void {
     this.id = id;
     this.signal = signal;
-    this.printed = '';
     this.progress = 'Running';
   }
 
@@ -47,7 +45,6 @@ class WorkerOutput implements Output {
   readonly flush: Output['flush'] = () => Promise.resolve();
 
   readonly print = (text: string): void => {
-    this.printed += text;
     this.send({kind: 'output', text});
   };
 
@@ -67,13 +64,6 @@ class WorkerOutput implements Output {
   keepPicture(name: string, run: DrawnRun): string {
     this.runsByPath.set(`traces/${name}`, run);
     return `traces/${name}`;
-  }
-
-  /** Finds the first failure whose picture the report has named. */
-  toldFailure(): DrawnRun | undefined {
-    const failures = [...this.runsByPath].filter(([, run]) => run.result.verdict === 'failed');
-    const named = failures.find(([file]) => this.printed.includes(file));
-    return (named ?? failures[0])?.[1];
   }
 }
 
