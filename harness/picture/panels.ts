@@ -28,7 +28,7 @@ const LEGEND_ITEMS_MAX = 16;
 const PROGRESS_LEGEND =
   html`<span translate="no">● matchIndex</span><span translate="no">▲ nextIndex</span>`;
 /** This matches S1, R, "tea" and nextIndex. */
-const NAME_OR_VALUE = /(\b[A-Z]\d+\b|\b[B-HJ-Z]\b|"\w+"|\b[A-Z]?[a-z]+[A-Z]\w+)/;
+export const NAME_OR_VALUE = /(\b[A-Z]\d+\b|\b[B-HJ-Z]\b|"\w+"|\b[A-Z]?[a-z]+[A-Z]\w+)/;
 
 export interface Showing extends RingOptions {
   readonly timeline: Timeline;

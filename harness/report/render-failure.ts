@@ -110,7 +110,7 @@ export function renderFailure(result: ScenarioResult, options: FailureOptions): 
 /** The claim and the facts alone, for a failure that has no trace: a plain test of the kit. */
 export function renderParts(parts: FailureParts, look: Look): string[] {
   const paint = paintFor(look);
-  const claim = claimOf(parts).flatMap(text => wrap(tidy(text, look), FAILURE_WIDTH));
+  const claim = claimSentences(parts).flatMap(text => wrap(tidy(text, look), FAILURE_WIDTH));
   const facts = factLines(parts.facts ?? [], look, 10);
   return [...claim.map(line => paint.red(line)), ...facts.map(line => `  ${line}`)];
 }
@@ -154,7 +154,7 @@ class FailureWriter {
   }
 
   private claim(most: number): string[] {
-    const lines = claimOf(this.report.parts)
+    const lines = claimSentences(this.report.parts)
       .flatMap(text => wrap(tidy(text, this.options), FAILURE_WIDTH));
     return this.atMost(lines, most).map(line => this.paint.bold(this.paint.red(line)));
   }
@@ -290,7 +290,7 @@ class FailureWriter {
   }
 }
 
-export function claimOf(parts: FailureParts): string[] {
+export function claimSentences(parts: FailureParts): string[] {
   if (parts.kind !== 'kit') return [parts.claim];
   // A student's servers or test can cause such a history, by leaving many operations open.
   if (parts.rule === 'history-too-long-to-judge') return [parts.claim];

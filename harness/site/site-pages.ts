@@ -13,6 +13,7 @@ const LABS_STYLES = [
   'style.css',
   'steps/steps.css',
   'versions/style.css',
+  'problems/problems.css',
 ];
 
 export function indexPage(site: SiteIdentity, openOn: OpeningPage): string {

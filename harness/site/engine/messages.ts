@@ -5,12 +5,12 @@
  * The worker runs the student's code, so the page must treat every string in an answer as text.
  * Read next: worker.ts; bundle-worker.ts.
  */
-import type {EventAddress} from '../../picture/listed-events';
 import type {ShownRun} from '../../picture/packed-run';
 import type {UnitRecord} from '../../progress/records';
 import type {Standing} from '../../progress/standing';
 import type {TypeErrorLine} from '../../report/report-ending';
 import type {NotWrittenYet, ScenarioResult, Verdict} from '../../scenario/outcome';
+import type {EventAddress} from './event-address';
 import type {ProblemCard} from './problem-cards';
 import type {RanLine} from './step-lines';
 

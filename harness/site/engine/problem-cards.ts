@@ -6,7 +6,7 @@
  */
 import {withoutRepaired} from '../../report/problem-lines';
 import type {ExplainedProblems} from '../../report/problem-lines';
-import {claimOf} from '../../report/render-failure';
+import {claimSentences} from '../../report/render-failure';
 import type {FixFirst} from '../../scenario/diagnosis';
 import type {ScenarioResult} from '../../scenario/outcome';
 import type {Fact, FailureParts} from '../../world/lab-failure';
@@ -62,7 +62,7 @@ function describeFailure({title, shown}: ScenarioResult, testCount: number): Pro
   return {
     testCount, token, why, hint, facts,
     testTitle: title,
-    claim: claimOf(parts).join(' '),
+    claim: claimSentences(parts).join(' '),
     cause: origin?.text,
     snippet: code?.join('\n'),
     places: readPlaces([...places, ...stack]),

@@ -7,8 +7,6 @@ import {ownSources} from '../../diagnosis/values/replay-values';
 import {valueText} from '../../diagnosis/values/value-text';
 import {InProcessHost} from '../../host/in-process-host';
 import type {Guard} from '../../host/watchdog';
-import {findEvent} from '../../picture/listed-events';
-import type {EventAddress} from '../../picture/listed-events';
 import {TimelineRecorder} from '../../picture/timeline-recorder';
 import {readReplay, replayedScenario} from '../../runner/replayed-run';
 import {sparedBy} from '../../runner/token-run';
@@ -16,6 +14,8 @@ import {runSeed} from '../../scenario/run';
 import type {Subject} from '../../scenario/subject';
 import type {Trace} from '../../world/trace';
 import type {World} from '../../world/world';
+import {findEvent} from './event-address';
+import type {EventAddress} from './event-address';
 import type {CodePlace} from './problem-cards';
 import {StatementLog} from './statement-log';
 import type {LoggedStatement} from './statement-log';
@@ -114,9 +114,13 @@ function findStateChanges(
 ): ReadonlyMap<LoggedStatement, readonly string[]> {
   const changesByWriter = new Map<LoggedStatement, readonly string[]>();
   for (const field of Object.keys(before)) {
-    const writer = statements.findLast(({ran}) => ran.statement.changedFields[0] === field);
+    const writers = statements.filter(({ran}) => ran.statement.changedFields[0] === field);
+    const last = writers.at(-1);
     const changes = describeChange(field, before[field], after[field]);
-    if (writer !== undefined && changes.length > 0) changesByWriter.set(writer, changes);
+    if (last === undefined || changes.length === 0) continue;
+    // After another statement has written the field, its value from before the step would mislead.
+    const isAlone = writers.every(({ran}) => ran.statement === last.ran.statement);
+    changesByWriter.set(last, isAlone ? changes : [`${field} is now ${stateText(after[field])}`]);
   }
   return changesByWriter;
 }
@@ -134,7 +138,7 @@ function describeChange(name: string, before: unknown, after: unknown): readonly
 function describeWrite({ran: {changed, result, statement}}: LoggedStatement): readonly string[] {
   if (changed !== undefined) return [`${changed.label} is now ${changed.text}`];
   if (statement.assigned === undefined || result === undefined) return [];
-  return [`${statement.assigned} = ${result}`];
+  return [`${statement.assigned} is now ${result}`];
 }
 
 function isRecord(value: unknown): value is Fields {

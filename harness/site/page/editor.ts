@@ -17,6 +17,7 @@ import {classHighlighter} from '@lezer/highlight';
 import {button, byId, showNotice} from './elements';
 import {showPane} from './panes';
 import {loadPiece} from './pieces';
+import {LineMarks} from './problems/line-marks';
 import type {SavedWork} from './saved-work';
 import type {TypeService} from './type-service';
 
@@ -45,6 +46,7 @@ export interface EditorPlace {
 }
 
 export class Editor {
+  readonly marks = new LineMarks();
   private readonly view = new EditorView({parent: byId('editor')});
   private readonly statesByPath = new Map<string, EditorState>();
   private tabs: readonly string[] = [];
@@ -155,6 +157,7 @@ export class Editor {
     const extensions = [BASICS, EditorView.contentAttributes.of(attributes)];
     if (name === undefined) extensions.push(EditorState.readOnly.of(true));
     else extensions.push(this.saveEdits(name));
+    extensions.push(this.marks.extensionFor(path));
     if (name?.endsWith('.ts')) extensions.push(this.types.extensionFor(name));
     return EditorState.create({doc, extensions});
   }

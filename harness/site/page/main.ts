@@ -3,19 +3,19 @@
  *
  * Read next: labs.html; steps/navigation.ts; tests-panel.ts; editor.ts.
  */
-import type {RecordsByUnit, Task} from '../engine/messages';
+import type {RecordsByUnit} from '../engine/messages';
 import type {SiteUnit} from '../site-data';
 import {Editor} from './editor';
-import {byId, closeDialog, makeTag, reportFailure, showDialog, showNotice} from './elements';
+import {byId, closeDialog, reportFailure, showDialog, showNotice} from './elements';
 import {FilesDialog} from './files-dialog';
 import {downloadHandIn} from './hand-in';
 import type {Actions, TestScope} from './linked-text';
 import {createReplayForm} from './linked-text';
 import {startPanes} from './panes';
-import {findRecording, PicturePanel, RECORDED} from './picture-panel';
 import {loadedPiece} from './pieces';
+import {openLecture} from './problems/large-picture';
+import {RunView} from './problems/run-view';
 import {ProgressPanel} from './progress-panel';
-import {TerminalView} from './report-view';
 import {selectResultTab, startResultTabs} from './result-tabs';
 import {SavedWork} from './saved-work';
 import {SiteStorage} from './site-storage';
@@ -40,8 +40,8 @@ class LabsPage implements Actions {
   readonly runner =
     new TestRunner(() => ({files: this.work.texts, records: this.progress.records}));
   readonly types = new TypeService(this.work);
-  readonly picture = new PicturePanel();
   readonly editor = new Editor(this.work, this.types);
+  readonly runView: RunView = new RunView(this);
   readonly stepTests = new StepTests(token => this.play(token));
   readonly navigation: Navigation = new Navigation(site, this);
   private readonly tests: TestsPanel = new TestsPanel(this);
@@ -107,16 +107,13 @@ class LabsPage implements Actions {
 
   /** @param name a lecture, a token, or a picture's file that a report names. */
   play(name: string): void {
-    closeDialog();
-    if (site.lectures.some(lecture => lecture.name === name)) return void this.playLecture(name);
-    this.runner.start({kind: 'replay', token: name}, answer => {
-      if (answer.kind === 'picture') this.picture.reveal(answer.picture);
-      if (answer.kind === 'refused') showNotice(answer.reason);
-    });
+    if (this.lectureTitle(name) === undefined) this.replay(name);
+    else reportFailure(openLecture(name, this.runner));
   }
 
   replay(token: string): void {
-    showDialog('Replay', this.printTask({kind: 'replay', token}));
+    closeDialog();
+    this.runView.replay(token);
   }
 
   showProgress(): void {
@@ -141,7 +138,6 @@ class LabsPage implements Actions {
   onEnter(scope: TestScope): void {
     this.drawProgress();
     this.stepTests.clear();
-    this.picture.clear();
     selectResultTab('problem');
     byId('report').replaceChildren();
     this.tests.choose(scope);
@@ -158,26 +154,6 @@ class LabsPage implements Actions {
     drawStepBar(course.current, course.screens, this.progress.standing(this.unit));
     const map = document.querySelector('dialog[open] #map:not(:focus-within)');
     map?.replaceWith(drawMap(course));
-  }
-
-  /** The recording plays until the student's own code has got through the story. */
-  private async playLecture(name: string): Promise<void> {
-    this.picture.reveal((await findRecording(name))!, RECORDED);
-    this.runner.start({kind: 'lecture', name}, answer => {
-      if (answer.kind !== 'picture' || !this.picture.isPinned) return;
-      if (answer.picture.claim !== undefined) return;
-      this.picture.reveal(answer.picture, 'Your code');
-    });
-  }
-
-  private printTask(task: Task): HTMLElement {
-    const view = new TerminalView(makeTag('pre', {}, 'Waiting for the tests…'), this);
-    this.runner.start(task, answer => {
-      if (answer.kind === 'output') view.print(answer.text);
-      if (answer.kind === 'refused') view.print(answer.reason);
-      if (answer.kind === 'picture') this.picture.reveal(answer.picture);
-    });
-    return view.block;
   }
 }
 

@@ -7,7 +7,6 @@
 import {legibleText} from '../../report/markup';
 import type {TestVerdict} from '../engine/messages';
 import {byId} from './elements';
-import type {Child} from './elements';
 import {linkText} from './linked-text';
 import type {Actions} from './linked-text';
 
@@ -26,11 +25,6 @@ export class TerminalView {
     this.frame ||= requestAnimationFrame(() => this.draw());
   }
 
-  /** A report ends with the place to work on, which is often scrolled out of sight. */
-  linkLastPlace(): readonly Child[] {
-    return linkText(this.text.match(/skeleton\/[\w./-]+:\d+/g)?.at(-1) ?? '', this.actions);
-  }
-
   draw(): void {
     cancelAnimationFrame(this.frame);
     this.frame = 0;
@@ -39,21 +33,21 @@ export class TerminalView {
   }
 }
 
+/** Counts as the report's last lines do: beside a failure, a test that waits has failed too. */
 export function sumUpVerdicts(tests: readonly TestVerdict[]): string {
-  const countsByWord = new Map([['passed', 0]]);
-  for (const word of tests.map(verdictWord).sort()) {
-    countsByWord.set(word, (countsByWord.get(word) ?? 0) + 1);
-  }
-  return [...countsByWord].map(([word, count]) => `${count} ${word}`).join(', ');
+  const count = (verdict: TestVerdict['verdict']): number =>
+    tests.filter(test => test.verdict === verdict).length;
+  const failed = count('failed');
+  const waiting = count('not written');
+  let sum = `${count('passed')} passed`;
+  if (failed > 0) sum += `, ${failed + waiting} failed`;
+  if (waiting > 0) sum += failed > 0 ? ` (${waiting} not written)` : `, ${waiting} to go`;
+  if (count('not run') > 0) sum += `, ${count('not run')} skipped`;
+  return sum;
 }
 
 export function showVerdict(text: string, state: 'running' | 'passed' | 'failed' | 'open'): void {
   Object.assign(byId('verdict'), {textContent: text, className: state});
   byId('run').textContent = state === 'running' ? 'Stop' : 'Run';
   byId('activity').textContent = '';
-}
-
-function verdictWord({verdict, needsNode}: TestVerdict): string {
-  if (needsNode) return 'not run in a browser';
-  return verdict === 'not written' ? 'to go' : verdict;
 }

@@ -3,30 +3,36 @@
  *
  * Promises: a verdict is never shown for an older text than the editor's. The tests wait only
  * briefly for the type checker: if it finds errors later, they start again with those.
- * Read next: report-view.ts; test-runner.ts.
+ * Read next: problems/result-cards.ts; report-view.ts; test-runner.ts.
  */
 import type {TypeErrorLine} from '../../report/report-ending';
 import {counted} from '../../world/text-layout';
 import type {Answer, Done, Picture, TestVerdict} from '../engine/messages';
-import type {SiteUnit} from '../site-data';
-import {byId} from './elements';
-import {linkText} from './linked-text';
+import type {ProblemCard} from '../engine/problem-cards';
+import {button, byId, makeTag} from './elements';
 import type {Actions, TestScope} from './linked-text';
-import type {PicturePanel} from './picture-panel';
+import type {Card, CardActions} from './problems/card';
+import {ResultCards} from './problems/result-cards';
+import type {RunView} from './problems/run-view';
+import {noteCard, passedCard, typeErrorCard, unwrittenCard} from './problems/status-cards';
 import type {ProgressPanel} from './progress-panel';
 import {showVerdict, sumUpVerdicts, TerminalView} from './report-view';
+import type {Screen} from './steps/screens';
 import type {StepTests} from './steps/step-tests';
 import type {TestRunner} from './test-runner';
 import type {TypeService} from './type-service';
 
 const PAUSE_MS = 500;
 const TYPES_WAIT_MS = 300;
+const STOPPED = 'You have stopped the tests.';
+const CRASHED = 'This tab ended during the last tests. Your code may have used up the memory. ' +
+  'Change it, or run it again.';
 
-interface Page extends Actions {
-  readonly unit: SiteUnit;
+interface Page extends Actions, CardActions {
   readonly runner: TestRunner;
   readonly types: TypeService;
-  readonly picture: PicturePanel;
+  readonly runView: RunView;
+  readonly navigation: {readonly next: Screen | undefined};
   readonly stepTests: StepTests;
   readonly progress: ProgressPanel;
   keepPassingStep(records: Done['records']): void;
@@ -36,16 +42,19 @@ interface Run {
   readonly report: TerminalView;
   readonly verdicts: TestVerdict[];
   readonly typeErrors: readonly TypeErrorLine[];
-  hasPicture: boolean;
+  problems: readonly ProblemCard[];
+  picture?: Picture;
 }
 
 export class TestsPanel {
   scope: TestScope = {};
+  private readonly cards: ResultCards;
   private current: Run | undefined;
   /** Only the newest timer may start a run. */
   private timer = 0;
 
   constructor(private readonly page: Page) {
+    this.cards = new ResultCards(page, page.runView);
     byId('run').onclick = () => {
       if (byId('verdict').className === 'running') this.stop();
       else this.runSoon(0);
@@ -55,12 +64,12 @@ export class TestsPanel {
   choose(scope: TestScope): void {
     this.scope = scope;
     byId('output').scrollTop = 0;
+    this.cards.show(noteCard('Testing…', 'The tests run by themselves whenever you stop typing.'));
     this.runSoon(0);
   }
 
   runSoon(delayMs = PAUSE_MS): void {
     this.outdate();
-    this.page.picture.isPinned = false;
     // A hidden tab gets no frame, so it does not repeat the runs of another tab.
     const timer = window.setTimeout(() => requestAnimationFrame(() => {
       if (timer === this.timer) void this.run();
@@ -82,30 +91,33 @@ export class TestsPanel {
     else if (this.current === undefined || errors.length > 0) this.start(errors);
   }
 
-  /** A pause in the middle of a line must not take away the report that the student works from. */
-  private waitForSyntax({file, line, text, hint}: TypeErrorLine): void {
+  private waitForSyntax(error: TypeErrorLine): void {
     this.outdate();
     showVerdict('Syntax error', 'open');
-    byId('activity').append(...linkText(`${file}:${line} ${hint ?? text}`, this.page));
+    this.cards.showSyntaxError(error);
   }
 
   private stop(): void {
     this.timer = 0;
-    this.page.runner.stop('You have stopped the tests.');
-    showVerdict('Stopped', 'open');
+    this.page.runner.stop(STOPPED);
+    this.showNoResult('Stopped', STOPPED);
   }
 
   pauseAfterCrash(): void {
     this.timer = 0;
     this.outdate();
-    showVerdict('Paused', 'open');
-    byId('report').textContent = 'This tab ended during the last tests. Your code may have used ' +
-      'up the memory. Change it, or press Run.';
+    this.showNoResult('Paused', CRASHED);
+  }
+
+  private showNoResult(verdict: string, reason: string): void {
+    showVerdict(verdict, 'open');
+    this.cards.show(noteCard(verdict, reason, button('Run again', () => this.runSoon(0))));
   }
 
   private outdate(): void {
     this.current = undefined;
     byId('report').className = 'outdated';
+    this.cards.outdate();
     this.page.stepTests.outdate();
     if (byId('verdict').className !== 'running') showVerdict('Testing…', 'running');
   }
@@ -113,7 +125,7 @@ export class TestsPanel {
   private start(typeErrors: readonly TypeErrorLine[]): void {
     const {page} = this;
     const report = new TerminalView(byId('report'), page);
-    const run: Run = {report, typeErrors, verdicts: [], hasPicture: false};
+    const run: Run = {report, typeErrors, verdicts: [], problems: []};
     this.outdate();
     this.current = run;
     page.runner.start({...this.scope, kind: 'test', lab: page.unit.word, typeErrors}, answer => {
@@ -130,14 +142,12 @@ export class TestsPanel {
       run.verdicts.push(answer.test);
       byId('activity').textContent = sumUpVerdicts(run.verdicts);
     }
-    if (answer.kind === 'picture' && hasCluster(answer.picture)) {
-      run.hasPicture = true;
-      this.page.picture.show(answer.picture);
-    }
+    if (answer.kind === 'problems') run.problems = answer.problems;
+    if (answer.kind === 'picture') run.picture = answer.picture;
     if (answer.kind === 'refused') {
       run.report.print(`\n${answer.reason}`);
       run.report.draw();
-      showVerdict('No result', 'failed');
+      this.showNoResult('No result', answer.reason);
     }
   }
 
@@ -149,17 +159,24 @@ export class TestsPanel {
     run.report.draw();
     this.page.progress.save(records);
     this.page.keepPassingStep(records);
-    if (!run.hasPicture) void this.page.picture.fallBack(this.page.unit.lecture);
-    if (hasPassed) {
-      showVerdict(sum, 'passed');
-    } else {
-      showVerdict(sum, hasFailed ? 'failed' : 'open');
-      if (hasFailed) byId('activity').append(...run.report.linkLastPlace());
-    }
+    if (hasPassed) showVerdict(sum, 'passed');
+    else showVerdict(sum, hasFailed ? 'failed' : 'open');
+    if (run.problems.length > 0) this.cards.showProblems(run);
+    else if (hasPassed) this.cards.show(passedCard(verdicts, this.wayOn()), run.picture);
+    else this.cards.show(this.unfinishedCard(run));
   }
-}
 
-/** A test of a single object, as in lab 1, would be drawn as one empty circle. */
-function hasCluster({runs}: Picture): boolean {
-  return runs.some(({timeline}) => timeline.boxes.length > 1 || timeline.entries.length > 0);
+  private unfinishedCard({verdicts, typeErrors}: Run): Card {
+    if (typeErrors.length > 0) return typeErrorCard(typeErrors, this.page);
+    const waiting = verdicts.flatMap(test => test.notWritten ?? []);
+    if (waiting.length > 0) return unwrittenCard(waiting, this.page);
+    return noteCard('Not run', 'These tests cannot run in a browser, but will be graded as usual.');
+  }
+
+  private wayOn(): HTMLElement {
+    const {unit, navigation: {next}} = this.page;
+    if (next === undefined) return button('Hand in', () => this.page.handIn(), 'primary');
+    const title = next.unit === unit ? next.title : next.unit.name;
+    return makeTag('a', {href: `#${next.address}`, className: 'button primary'}, `Next: ${title}`);
+  }
 }

@@ -1,0 +1,52 @@
+/**
+ * Shows one card in the result's first tab.
+ *
+ * Promises: a long card gets smaller type, so that its hint and buttons need no scrolling.
+ * Read next: card.ts; problems.css.
+ */
+import {byId, makeTag} from '../elements';
+import {labelResultTab} from '../result-tabs';
+import type {Card} from './card';
+
+const MARKS_BY_TONE = {failed: '✕ ', passed: '✓ ', open: ''};
+/** problems.css has a rule for each. The last one moves the reason below the buttons. */
+const FITS = ['roomy', 'snug', 'tight', 'reordered'];
+
+export class CardPane {
+  private readonly element = byId('card');
+  private readonly buttons = makeTag('div', {className: 'row'});
+
+  constructor() {
+    new ResizeObserver(() => this.fit()).observe(byId('problem'));
+  }
+
+  show({label, tone, heading, body, buttons, details = [], evidence = []}: Card): void {
+    const {element} = this;
+    const hadFocus = element.contains(document.activeElement);
+    const mark = makeTag('span', {className: tone, ariaHidden: 'true'}, MARKS_BY_TONE[tone]);
+    const beside = byId('evidence');
+    beside.replaceChildren(...evidence);
+    const below = makeTag('div', {className: 'evidence'}, ...beside.cloneNode(true).childNodes);
+    this.buttons.replaceChildren(...buttons);
+    element.replaceChildren(makeTag('h2', {}, mark, ...heading), ...body, this.buttons,
+      makeTag('div', {className: 'details'}, ...details, below));
+    element.classList.remove('outdated');
+    element.scrollTop = 0;
+    if (hadFocus) element.focus({preventScroll: true});
+    labelResultTab('problem', label);
+    this.fit();
+  }
+
+  /** The card stays readable until the next result, because the student works from it. */
+  outdate(): void {
+    this.element.classList.add('outdated');
+  }
+
+  fit(): void {
+    const {element, buttons} = this;
+    for (const fit of FITS) {
+      element.dataset['fit'] = fit;
+      if (buttons.offsetTop + buttons.offsetHeight <= element.clientHeight) return;
+    }
+  }
+}

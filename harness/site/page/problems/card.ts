@@ -1,0 +1,57 @@
+/**
+ * The parts that all cards share.
+ *
+ * Read next: failure-card.ts; status-cards.ts; card-pane.ts, which shows a card.
+ */
+import type {CodePlace} from '../../engine/problem-cards';
+import type {SiteUnit} from '../../site-data';
+import {button, makeTag, paragraph} from '../elements';
+import type {Child} from '../elements';
+import {prose, untranslated} from './prose';
+
+export interface Card {
+  /** The card's tab gets this label. */
+  readonly label: string;
+  readonly tone: 'failed' | 'passed' | 'open';
+  readonly heading: readonly Child[];
+  readonly body: readonly Child[];
+  readonly buttons: readonly HTMLElement[];
+  /** These follow the buttons, and may need scrolling. */
+  readonly details?: readonly Child[];
+  /** These stand beside the card if it has no picture, and else below it. */
+  readonly evidence?: readonly Child[];
+}
+
+export interface CardActions {
+  readonly unit: SiteUnit;
+  readonly progress: {readonly units: readonly SiteUnit[]};
+  readonly console?: {runSnippet(code: string): unknown};
+  goTo(path: string, line?: number): void;
+}
+
+export function placeButton(
+  {name, file, line}: CodePlace, actions: Pick<CardActions, 'goTo'>, look: 'primary' | 'link',
+): HTMLElement {
+  const made = button(look === 'primary' ? 'Go to ' : '', () => actions.goTo(file, line), look);
+  made.append(untranslated(name));
+  made.title = `${file}:${line}`;
+  return made;
+}
+
+export function placeLinks(
+  places: readonly CodePlace[], actions: Pick<CardActions, 'goTo'>,
+): readonly Child[] {
+  return places.flatMap(place => [', ', placeButton(place, actions, 'link')]).slice(1);
+}
+
+export function labLink({address, name}: SiteUnit): HTMLElement {
+  return makeTag('a', {href: `#${address}`, className: 'button primary'}, `Go to ${name}`);
+}
+
+/** Returns no paragraph if there is no text. */
+export function labelledText(label: string, text: string | undefined): readonly HTMLElement[] {
+  if (!text) return [];
+  const made = paragraph(makeTag('b', {}, `${label}. `), ...prose(text));
+  made.className = label.toLowerCase();
+  return [made];
+}

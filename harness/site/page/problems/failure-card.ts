@@ -1,0 +1,74 @@
+/**
+ * The card of one problem: what broke, why that matters, a hint, and the place to go to.
+ *
+ * Read next: ../../engine/problem-cards.ts, which makes its data.
+ */
+import {counted} from '../../../world/text-layout';
+import type {ProblemCard} from '../../engine/problem-cards';
+import {button, makeTag, paragraph} from '../elements';
+import type {Child} from '../elements';
+import {labelledText, labLink, placeButton, placeLinks} from './card';
+import type {Card, CardActions} from './card';
+import {prose, untranslated} from './prose';
+
+export function failureCard(problem: ProblemCard, actions: CardActions): Omit<Card, 'label'> {
+  const {claim, why, hint, snippet, places: [suspect]} = problem;
+  const earlierLab = actions.progress.units.find(unit => unit.id === problem.earlierLab);
+  const body: Child[] = [];
+  const buttons: HTMLElement[] = [];
+  if (why !== undefined) {
+    const source = makeTag('span', {className: 'quiet'}, ` (${why.source})`);
+    body.push(makeTag('p', {className: 'why'}, ...prose(why.text), source));
+  }
+  if (earlierLab === undefined) {
+    body.push(...labelledText('Hint', hint));
+  } else {
+    body.push(...labelledText('Hint', `Fix lab ${earlierLab.id} first, because it fails too.`));
+    buttons.push(labLink(earlierLab));
+  }
+  if (suspect !== undefined) buttons.push(placeButton(suspect, actions, 'primary'));
+  if (snippet !== undefined) {
+    buttons.push(button('See it yourself', () => actions.console?.runSnippet(snippet)));
+  }
+  return {
+    body, buttons,
+    tone: 'failed',
+    heading: writeClaim(claim),
+    details: listDetails(problem, actions),
+    evidence: listEvidence(problem),
+  };
+}
+
+/** A claim may name its rule after a dash. Only the part before that is bold. */
+function writeClaim(claim: string): readonly Child[] {
+  const dashAt = claim.lastIndexOf(' — ');
+  if (dashAt === -1) return prose(claim);
+  const rule = makeTag('span', {className: 'rule'}, ...prose(claim.slice(dashAt)));
+  return [...prose(claim.slice(0, dashAt)), rule];
+}
+
+function listDetails(problem: ProblemCard, actions: CardActions): readonly Child[] {
+  const {cause, remark, testTitle, testCount, places: [, ...others]} = problem;
+  const details = labelledText('Cause', cause).slice();
+  if (remark !== undefined) details.push(paragraph(...prose(remark)));
+  if (others.length > 0) {
+    details.push(paragraph('Or look at ', ...placeLinks(others, actions), '.'));
+  }
+  const more = testCount > 1 ? `, and ${counted(testCount - 1, 'other')}` : '';
+  const test = prose(`Found by the test “${testTitle}”${more}.`);
+  return [...details, makeTag('p', {className: 'quiet'}, ...test)];
+}
+
+function listEvidence({facts, snippet}: ProblemCard): readonly Child[] {
+  const evidence: Child[] = [];
+  const cells = facts.flatMap(({who, what, atMs}) => [
+    makeTag('dt', {}, ...prose(who)),
+    makeTag('dd', {}, ...prose(atMs === undefined ? what : `${what}, at ${atMs} ms`)),
+  ]);
+  if (cells.length > 0) evidence.push(makeTag('dl', {}, ...cells));
+  if (snippet !== undefined) {
+    const summary = makeTag('summary', {className: 'quiet'}, 'The same as code');
+    evidence.push(makeTag('details', {}, summary, untranslated(snippet, 'pre')));
+  }
+  return evidence;
+}

@@ -1,0 +1,103 @@
+/**
+ * Pairs each card with its run, and turns the pages between the problems of a result.
+ *
+ * Read next: card-pane.ts; run-view.ts.
+ */
+import type {TypeErrorLine} from '../../../report/report-ending';
+import type {Picture} from '../../engine/messages';
+import type {ProblemCard} from '../../engine/problem-cards';
+import {button, byId, makeTag} from '../elements';
+import {labelledText} from './card';
+import type {Card, CardActions} from './card';
+import {CardPane} from './card-pane';
+import {failureCard} from './failure-card';
+import type {RunView} from './run-view';
+import {syntaxCard, typeErrorNote} from './status-cards';
+
+export interface FoundProblems {
+  readonly problems: readonly ProblemCard[];
+  readonly typeErrors: readonly TypeErrorLine[];
+  /** This is the run of the first problem. */
+  readonly picture?: Picture;
+}
+
+const PAGE_TURNS = [
+  {id: 'previous-problem', ariaLabel: 'Previous problem', sign: '‹', move: -1},
+  {id: 'next-problem', ariaLabel: 'Next problem', sign: '›', move: 1},
+];
+
+export class ResultCards {
+  private readonly pane = new CardPane();
+  private isOutdated = false;
+  private lastProblem: ProblemCard | undefined;
+
+  constructor(private readonly actions: CardActions, private readonly runView: RunView) {}
+
+  show(card: Card, picture?: Picture): void {
+    this.lastProblem = undefined;
+    this.runView.show(picture);
+    const buttons = picture === undefined ? card.buttons : [...card.buttons, this.largeButton()];
+    this.pane.show({...card, buttons});
+  }
+
+  showProblems(found: FoundProblems): void {
+    this.isOutdated = false;
+    this.showProblem(found, 0);
+  }
+
+  /** A pause in the middle of a line must not take away the hint that the student works from. */
+  showSyntaxError(error: TypeErrorLine): void {
+    const {claim, hint} = this.lastProblem ?? {};
+    const evidence = [...labelledText('Before', claim), ...labelledText('Hint', hint)];
+    this.runView.show(undefined);
+    this.pane.show({...syntaxCard(error, this.actions), evidence});
+  }
+
+  outdate(): void {
+    this.isOutdated = true;
+    this.pane.outdate();
+    this.runView.outdate();
+  }
+
+  private showProblem(found: FoundProblems, position: number): void {
+    const {actions, runView, pane} = this;
+    const {problems, typeErrors, picture} = found;
+    const problem = problems[position]!;
+    this.lastProblem = problem;
+    // After an edit, the token would bring back another run than the one that the card tells.
+    if (this.isOutdated) runView.show(undefined);
+    else if (position === 0) runView.show(picture);
+    else runView.load(problem.token, () => pane.fit());
+
+    const card = failureCard(problem, actions);
+    const buttons = [...card.buttons, this.largeButton()];
+    const [suspect] = problem.places;
+    if (suspect !== undefined) buttons[0]!.addEventListener('click', () => runView.seek(suspect));
+    if (problems.length > 1) buttons.push(this.createPager(found, position));
+    // A type error is often the cause, so the first one stands above the buttons.
+    const notes = typeErrors.map(error => typeErrorNote(error, actions));
+    pane.show({
+      ...card, buttons,
+      label: `Problem ${position + 1} of ${problems.length}`,
+      body: [...card.body, ...notes.slice(0, 1)],
+      details: [...notes.slice(1), ...card.details ?? []],
+    });
+    if (this.isOutdated) pane.outdate();
+  }
+
+  private largeButton(): HTMLElement {
+    return button('Watch it large', () => this.runView.enlarge(), 'needs-picture');
+  }
+
+  private createPager(found: FoundProblems, position: number): HTMLElement {
+    const count = found.problems.length;
+    const [back, on] = PAGE_TURNS.map(({id, ariaLabel, sign, move}) => {
+      const turn = button(sign, () => {
+        this.showProblem(found, (position + move + count) % count);
+        byId(id).focus();
+      });
+      return Object.assign(turn, {id, ariaLabel, title: ariaLabel});
+    });
+    return makeTag('span', {className: 'pager'}, back!, `${position + 1} of ${count}`, on!);
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * The cards of runs in which no test has failed. Each gives one direction.
+ *
+ * Read next: ../tests-panel.ts, which chooses among them.
+ */
+import type {TypeErrorLine} from '../../../report/report-ending';
+import type {NotWrittenYet} from '../../../scenario/outcome';
+import {counted} from '../../../world/text-layout';
+import type {TestVerdict} from '../../engine/messages';
+import {makeTag, paragraph} from '../elements';
+import {labelledText, labLink, placeButton} from './card';
+import type {Card, CardActions} from './card';
+import {prose, untranslated} from './prose';
+
+export function noteCard(heading: string, text: string, ...buttons: readonly HTMLElement[]): Card {
+  const body = [paragraph(...prose(text))];
+  return {label: 'Result', tone: 'open', heading: [heading], body, buttons};
+}
+
+export function passedCard(tests: readonly TestVerdict[], wayOn: HTMLElement): Card {
+  const passed = tests.filter(test => test.verdict === 'passed').length;
+  const heading = ['The test passes.', 'Both tests pass.'][passed - 1];
+  const body: HTMLElement[] = [];
+  if (passed < tests.length) {
+    const others = counted(tests.length - passed, 'other test');
+    body.push(paragraph(`${others} cannot run in a browser, but will be graded as usual.`));
+  }
+  return {
+    body,
+    label: 'Result',
+    tone: 'passed',
+    buttons: [wayOn],
+    heading: [heading ?? `All ${passed} tests pass.`],
+  };
+}
+
+/** @param waiting has an item for each test that waits. The earliest lab's function is named. */
+export function unwrittenCard(waiting: readonly NotWrittenYet[], actions: CardActions): Card {
+  const {lab, functionName, file, line} = waiting.toSorted((a, b) => a.lab - b.lab)[0]!;
+  const isTests = functionName === 'describe';
+  const name = isTests ? 'your tests' : functionName;
+  const owners = actions.progress.units.filter(unit =>
+    unit.lab.number === lab && unit.files.some(own => file === `skeleton/${own}`));
+  const [owner] = owners;
+  if (owner !== undefined && !owners.includes(actions.unit)) {
+    const text = `These tests need \`${name}\` from that lab, which is not written yet.`;
+    return noteCard(`Lab ${owner.id} comes first.`, text, labLink(owner));
+  }
+  const text = `${counted(waiting.length, 'test')} to go. The tests run again as you type.`;
+  const buttons =
+    file === null ? [] : [placeButton({name, file, line: line ?? 1}, actions, 'primary')];
+  const heading = isTests ? ['Your tests are'] : [untranslated(name), ' is'];
+  return {...noteCard('', text, ...buttons), heading: [...heading, ' not written yet.']};
+}
+
+export function syntaxCard(error: TypeErrorLine, actions: CardActions): Card {
+  const note = makeTag('p', {className: 'quiet'}, 'The tests will run when it is fixed.');
+  return {...compilerCard('Syntax error', error, actions), details: [note]};
+}
+
+export function typeErrorCard(errors: readonly TypeErrorLine[], actions: CardActions): Card {
+  const [first, ...others] = errors;
+  return {
+    ...compilerCard('Type error', first!, actions),
+    label: counted(errors.length, 'type error'),
+    details: others.map(error => typeErrorNote(error, actions)),
+  };
+}
+
+export function typeErrorNote(error: TypeErrorLine, actions: CardActions): HTMLElement {
+  const place = placeButton({...error, name: placeName(error)}, actions, 'link');
+  return paragraph(makeTag('b', {}, 'Type error'), ' in ', place, ': ', untranslated(error.text));
+}
+
+function compilerCard(label: string, error: TypeErrorLine, actions: CardActions): Card {
+  const {file, line, text, hint, more = []} = error;
+  return {
+    label,
+    tone: 'open',
+    heading: [`${label} in `, untranslated(placeName(error))],
+    body: [untranslated([text, ...more].join('\n'), 'pre'), ...labelledText('Hint', hint)],
+    buttons: [placeButton({name: `line ${line}`, file, line}, actions, 'primary')],
+  };
+}
+
+function placeName({file, line}: TypeErrorLine): string {
+  return `${file.split('/').at(-1)}:${line}`;
+}
