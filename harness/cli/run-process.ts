@@ -11,6 +11,7 @@ import path from 'node:path';
 import {inspect} from 'node:util';
 import {root} from '../host/register.js';
 import {loadedMocha} from '../runner/mocha-run';
+import {isTestSource} from '../system/source-names';
 
 const FOREIGN_FRAME = /^\s+at .*(node:|[\\/](harness|node_modules)[\\/]).*[^{]$/;
 
@@ -39,7 +40,7 @@ function leadImportsTo(solution: string): void {
 
 async function run(file: string, solution: string): Promise<void> {
   leadImportsTo(solution);
-  if (!/\.(test|spec)\.[jt]s$/.test(file)) {
+  if (!isTestSource(file)) {
     require(file);
     return;
   }

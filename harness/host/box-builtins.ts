@@ -1,20 +1,32 @@
 /**
  * Node's modules as a program in a box gets them: on the box's own clock.
  *
- * Read next: module-loader.ts, which says which ones a program may import.
+ * Read next: module-loader.ts.
  */
-import type {BoxClock} from './box-clock';
 import {kitModules} from './surroundings';
 
+const ALLOWED = new Set(['events', 'assert', 'assert/strict', 'util', 'buffer', 'timers/promises']);
+
+interface Clock {
+  setTimeout(callback: () => void, delayMs: number): unknown;
+  setImmediate(callback: () => void): unknown;
+}
+
+/** Says whether a student's file may import it. @param name without 'node:'. */
+export function isAllowedBuiltin(name: string): boolean {
+  return ALLOWED.has(name);
+}
+
 /** @param name without 'node:'. */
-export function builtin(name: string, clock: BoxClock): unknown {
+export function builtin(name: string, clock: Clock): unknown {
   if (name === 'timers/promises') return timersPromises(clock);
-  if (kitModules.ofNode === undefined) throw new Error('this test cannot run in a browser');
-  return kitModules.ofNode(name);
+  if (kitModules.ofNode !== undefined) return kitModules.ofNode(name);
+  if (!isAllowedBuiltin(name)) throw new Error('this test cannot run in a browser');
+  return kitModules.load(`node:${name}`);
 }
 
 /** `node:timers/promises` on the box's own clock. */
-function timersPromises(clock: BoxClock): object {
+function timersPromises(clock: Clock): object {
   const wait = (delayMs = 0, value?: unknown): Promise<unknown> =>
     new Promise(done => { clock.setTimeout(() => done(value), delayMs); });
   const next = (value?: unknown): Promise<unknown> =>

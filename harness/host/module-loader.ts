@@ -8,7 +8,7 @@
  * Read next: box-runner.ts.
  */
 import type {BoxSpec, ModuleSource} from './box';
-import {builtin} from './box-builtins';
+import {builtin, isAllowedBuiltin} from './box-builtins';
 import type {BoxClock} from './box-clock';
 import {packageFor} from './box-packages';
 import {PARAMETERS} from './environment';
@@ -18,7 +18,7 @@ import {MARKS} from './reach';
 import type {Reach} from './reach';
 import {scan} from './source-scan';
 import {environmentWithoutChance} from './state-machine';
-import {fileSystem, kitModules, path, root, scripts} from './surroundings';
+import {fileSystem, path, root, scripts} from './surroundings';
 import * as surroundings from './surroundings';
 import type {WorkLimit} from './work-limit';
 
@@ -41,9 +41,6 @@ type ModuleFunction = (
   filename: string, dirname: string,
 ) => void;
 type Factory = (...environment: readonly unknown[]) => ModuleFunction;
-
-/** Node's modules a program may import, whole, with or without `node:`. */
-const BUILTINS = new Set(['events', 'assert', 'assert/strict', 'util', 'buffer']);
 
 /** Said after "imports 'timers' — ". */
 const INSTEAD: Readonly<Record<string, string>> = {
@@ -309,8 +306,7 @@ function resolve(
   }
   if (spec.packages?.includes(name) === true) return {package: name};
   const plain = name.replace(/^node:/, '');
-  if (plain === 'timers/promises') return {builtin: plain};
-  if (BUILTINS.has(plain) && kitModules.ofNode !== undefined) return {builtin: plain};
+  if (isAllowedBuiltin(plain)) return {builtin: plain};
   throw refusedImport(name, from, importer, spec);
 }
 
@@ -365,9 +361,6 @@ function insteadOfImport(name: string, importer: string, given: string): string 
     return `write '#solution/${folders}${path.basename(name).replace(/\.[jt]s$/, '')}' instead`;
   }
   const module = name.replace(/^node:/, '').split('/')[0] ?? '';
-  if (BUILTINS.has(module) && kitModules.ofNode === undefined) {
-    return 'a browser has no modules of Node.js. Do without it, or run the tests in a terminal';
-  }
   return Object.hasOwn(INSTEAD, module) ? INSTEAD[module] as string
     : `a server may import ${given}, #solution/… and a few modules of Node.js, and nothing else`;
 }

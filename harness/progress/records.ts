@@ -7,6 +7,11 @@ import type {NotWrittenYet, ScenarioResult, Verdict} from '../scenario/outcome';
 
 export type DigestsByFile = Readonly<Record<string, string>>;
 
+/** The tests have a digest too, under this name. */
+export const KIT_TESTS = 'the kit\'s tests';
+/** A digest is this many digits of the text's SHA-1. */
+export const DIGEST_LENGTH = 12;
+
 export interface TestRecord {
   readonly name: string;
   readonly title: string;

@@ -74,7 +74,8 @@ function tallyOf(all: readonly TestRecord[]): Tally {
   const failed = tests.filter(({verdict}) => verdict === 'failed').length;
   let state: Tally['state'] = passed === tests.length ? 'done' : 'begun';
   if (passed + failed === 0) state = 'waiting';
-  const waitsFor = tests.find(test => test.waitsFor)?.waitsFor;
+  // The report also sends the student to the earliest lab that is missing.
+  const [waitsFor] = tests.flatMap(test => test.waitsFor ?? []).sort((a, b) => a.lab - b.lab);
   return {state, passed, failed, total: tests.length, waitsFor};
 }
 

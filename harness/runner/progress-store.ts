@@ -5,17 +5,20 @@
  * Read next: progress/records.ts; run-progress.ts.
  */
 import {fileSystem, hexDigest, notes, path, root} from '../host/surroundings';
+import {DIGEST_LENGTH, KIT_TESTS} from '../progress/records';
 import type {DigestsByFile, UnitRecord} from '../progress/records';
 import {nextOf, standingOf} from '../progress/standing';
 import type {Next, Standing} from '../progress/standing';
 import {unitsOf} from '../progress/units';
 import type {Unit} from '../progress/units';
 import {copySettings, pointsInCourse} from '../scenario/course';
-import {allLabs, specFilesOf, warmUp} from '../scenario/labs';
+import {absentFiles, allLabs, specFilesOf, warmUp} from '../scenario/labs';
 import {modulesOf} from '../scenario/subject';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {isProgramSource} from '../system/source-names';
+
+const SOLUTION_IMPORT = /['"]#solution\/([^'"\n]+)['"]/g;
 
 /** Its points are those of the spec files, because a course may change its own. */
 export interface StoredRecord extends UnitRecord {
@@ -83,12 +86,16 @@ export class ProgressStore {
     const modules = Object.values(modulesOf(this.subject, lab.number))
       .filter(({file}) => file.startsWith(folder + path.sep))
       .map(({file}) => path.relative(folder, file).replaceAll(path.sep, '/'));
-    let files = [...lab.files.map(({file}) => file), ...modules];
+    const labFiles = this.units.flatMap(unit => unit.lab.files.map(({file}) => file));
+    labFiles.push(...absentFiles().keys());
+    const ownFiles = lab.files.map(({file}) => file);
+    const usedFiles = modules.filter(file => labFiles.includes(file));
+    let files = withAddedFiles([...ownFiles, ...usedFiles], labFiles, folder);
     if (program && fileSystem.exists(folder)) {
       files = fileSystem.list(folder).filter(isProgramSource);
     }
     const tests = [copySettings().build, ...specFilesOf({lab}).map(readText)];
-    const digests: Record<string, string> = {'the kit\'s tests': digest(tests.join())};
+    const digests: Record<string, string> = {[KIT_TESTS]: digest(tests.join())};
     for (const file of new Set(files)) {
       if (!laterFiles?.includes(file)) digests[file] = digest(readText(path.join(folder, file)));
     }
@@ -100,8 +107,22 @@ export class ProgressStore {
   }
 }
 
+/** An added file counts only if it is imported, so an edit of scratch.ts outdates no verdict. */
+function withAddedFiles(
+  files: readonly string[], labFiles: readonly string[], folder: string,
+): readonly string[] {
+  const found = new Set(files);
+  // Iterating over a set also visits the items that are added meanwhile.
+  for (const file of found) {
+    for (const [, name] of readText(path.join(folder, file)).matchAll(SOLUTION_IMPORT)) {
+      if (!labFiles.includes(`${name}.ts`)) found.add(`${name}.ts`);
+    }
+  }
+  return [...found];
+}
+
 function digest(text: string): string {
-  return hexDigest('sha1', [text]).slice(0, 12);
+  return hexDigest('sha1', [text]).slice(0, DIGEST_LENGTH);
 }
 
 /** A file that is missing or unreadable counts as empty. */

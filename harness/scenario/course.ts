@@ -9,6 +9,7 @@ import {fileSystem, path, root} from '../host/surroundings';
 import type {Languages} from '../programs/languages';
 import {computedOnce} from '../system/computed-once';
 import type {Versions} from '../programs/versions';
+import {weighPoints} from './points';
 
 export interface CourseLab {
   /** The lab's points in the course; 0 if it is not graded. */
@@ -64,8 +65,7 @@ export function pointsInCourse(
   {lab, name, points}: {readonly lab: number; readonly name: string; readonly points: number},
   course: Course = courseHere(),
 ): number {
-  const {share = 1, scenarios = {}} = course[lab] ?? {};
-  return scenarios[name] ?? points * share;
+  return weighPoints({name, points}, course[lab] ?? {});
 }
 
 /** 'Lab 1 is due 10 November 2026, 23:59 UTC+01:00'; nothing where the course says nothing. */

@@ -43,3 +43,16 @@ export function addPoints(items: readonly {readonly points: number}[]): number {
 export function roundPoints(points: number): number {
   return Math.round(Math.round(points * 1e6) / 1e4) / 100;
 }
+
+/** A course may scale a lab's points, and set those of single tests. */
+export interface LabWeights {
+  readonly share?: number | undefined;
+  readonly scenarios?: Readonly<Record<string, number>> | undefined;
+}
+
+export function weighPoints(
+  {name, points}: {readonly name: string; readonly points: number},
+  {share = 1, scenarios = {}}: LabWeights,
+): number {
+  return scenarios[name] ?? points * share;
+}

@@ -22,6 +22,7 @@ export const part: Part = {
       () => require('./site-command') as typeof import('./site-command'), 'siteCommand')),
   nondeterministic: {
     'harness/site/page': 'The page waits for pauses in typing, and dates the edits.',
+    'harness/site/engine/console': 'It runs a student\'s file in real time.',
     'harness/site/engine/tasks.ts': 'It reports how long the tests took.',
     'harness/site/engine/worker-output.ts': 'It gives the page signs of life.',
   },

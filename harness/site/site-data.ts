@@ -7,6 +7,7 @@
 import type {Demonstration} from '../play/model/demonstrations';
 import type {Recording} from '../play/recordings';
 import type {Unit} from '../progress/units';
+import type {LabWeights} from '../scenario/points';
 import type {GradedNames} from '../submission/names-and-sizes';
 
 export type Texts = Readonly<Record<string, string>>;
@@ -38,6 +39,9 @@ export interface SiteUnit extends Unit {
   readonly address: string;
   /** The files that a student writes in it, within the skeleton. */
   readonly files: readonly string[];
+  /** Their types are checked: those of its lab, and of the labs that it needs. */
+  readonly checkedFiles: readonly string[];
+  readonly weights: LabWeights;
   /** The first lecture that its page names. */
   readonly lecture: string | undefined;
 }
@@ -73,6 +77,8 @@ export interface Pieces {
   readonly engine: string;
   readonly transpiler: string;
   readonly labs: string;
+  readonly nodeModules: string;
+  readonly mocha: string;
   /** The worker of the front page's model. */
   readonly live: string;
   readonly types: {readonly script: string; readonly files: Texts};

@@ -59,16 +59,14 @@ export async function buildSite(
   const types = collectTypeFiles(copy.files);
   const inputs = [worker, page, front, typeWorker, types].flatMap(bundle => bundle.inputs);
   refuseInstructorsCode(inputs);
+  const {inputs: _inputs, ...workerScripts} = worker;
   const pieces: Pieces = {
     start,
     library: {pages, sources: selectTexts(copy.files, file => READABLE.test(file))},
     recordings: allRecordings(),
     demonstrations: await recordDemonstrations(),
     compiler: bundleCompiler(),
-    engine: worker.engine,
-    transpiler: worker.transpiler,
-    labs: worker.labs,
-    live: worker.live,
+    ...workerScripts,
     types: {script: typeWorker.script, files: types.files},
   };
   const files = new Map([

@@ -11,6 +11,7 @@ import type {OpeningPage} from './site-data';
 
 const LABS_STYLES = [
   'style.css',
+  'console/console.css',
   'steps/steps.css',
   'versions/style.css',
   'problems/problems.css',

@@ -9,7 +9,7 @@ import {kitBuild} from '../parts/build';
 import {allRecordings} from '../play/recordings';
 import {unitsOf} from '../progress/units';
 import type {Unit} from '../progress/units';
-import {warmUp} from '../scenario/labs';
+import {warmUp, withNeeded} from '../scenario/labs';
 import {newestRelease, releaseNamedBy} from '../scenario/release-notes';
 import {GRADED_NAMES, gradedText, isInWarmUp, whyPassedOver} from '../submission/file-rule';
 import {WrongUse} from '../system/wrong-use';
@@ -21,7 +21,7 @@ import {findMentionsByStep} from './step-mentions';
 export async function describeCopy(copy: SiteCopy): Promise<Omit<StartData, 'firstPage'>> {
   const {title, files, choice} = copy;
   const units = unitsOf([warmUp, ...choice.labs], page => String(files.get(page)), choice.course);
-  const siteUnits = units.filter(runsInBrowser).map(unit => toSiteUnit(unit, files));
+  const siteUnits = units.filter(runsInBrowser).map(unit => toSiteUnit(unit, copy));
   if (siteUnits.every(unit => unit.kind === 'warm-up')) {
     throw new WrongUse('none of these labs runs in a browser: a site needs one of labs 1 to 7');
   }
@@ -50,17 +50,20 @@ function runsInBrowser({kind, lab}: Unit): boolean {
   return kind === 'warm-up' || lab.elective === undefined;
 }
 
-function toSiteUnit(unit: Unit, copy: CopyFiles): SiteUnit {
+function toSiteUnit(unit: Unit, copy: SiteCopy): SiteUnit {
   const {id, kind, lab, part} = unit;
   const files = part?.files ?? lab.files.map(({file}) => file);
   const address = kind === 'warm-up' ? id : `lab-${id}`;
-  const page = String(copy.get(unit.page));
+  const page = String(copy.files.get(unit.page));
+  const {share, scenarios} = copy.choice.course?.[lab.number] ?? {};
   return {
     ...unit,
     address,
     name: /^# (.+)/m.exec(page)?.[1] ?? unit.heading,
     lecture: /npx flotilla play ([\w-]+)/.exec(page)?.[1],
     files: [...files, ...part?.goesOnIn ?? []],
+    checkedFiles: withNeeded([lab]).flatMap(needed => needed.files.map(({file}) => file)),
+    weights: {share, scenarios},
     mentionsByStep: findMentionsByStep(page),
   };
 }

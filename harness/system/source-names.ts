@@ -23,3 +23,8 @@ export function isProgramSource(name: string): boolean {
   const dot = name.lastIndexOf('.');
   return dot > 0 && PROGRAM_ENDINGS.includes(name.slice(dot + 1)) && !isSideFile(name);
 }
+
+/** `flotilla run` gives such a file to mocha. */
+export function isTestSource(file: string): boolean {
+  return /\.(test|spec)\.[jt]s$/.test(file);
+}

@@ -12,6 +12,7 @@ import {root} from '../../host/register.js';
 import {fileSystem} from '../../host/surroundings';
 import {listCandidateFiles} from '../../parts/imports';
 import {liesIn, toKitPath} from '../../parts/kit-files';
+import {bundleLibraries} from './bundle-libraries';
 import {TYPESCRIPT, bundleTranspiler} from './bundle-typescript';
 import {CopyImage, writeLoaders} from './copy-image';
 import type {WorkerScripts} from './messages';
@@ -59,11 +60,14 @@ export async function bundleWorker(
   const sharing = `Object.assign(image.loadersByName, ${loaders});`;
   const engine = await bundleText(filling + sharing + start, image);
   const packageFiles = image.packageFiles.map(file => require.resolve(file));
+  const libraries = await bundleLibraries();
+  const bundled = [engine, labs, libraries].flatMap(bundle => bundle.inputs);
   return {
+    ...libraries,
     engine: engine.script,
     labs: labs.script,
     transpiler: bundleTranspiler(),
-    inputs: [...new Set([TYPESCRIPT, ...packageFiles, ...engine.inputs, ...labs.inputs])],
+    inputs: [...new Set([TYPESCRIPT, ...packageFiles, ...bundled])],
   };
 }
 

@@ -10,6 +10,7 @@ import type {UnitRecord} from '../../progress/records';
 import type {Standing} from '../../progress/standing';
 import type {TypeErrorLine} from '../../report/report-ending';
 import type {NotWrittenYet, ScenarioResult, Verdict} from '../../scenario/outcome';
+import type {ConsoleAnswer} from './console/console-messages';
 import type {EventAddress} from './event-address';
 import type {ProblemCard} from './problem-cards';
 import type {RanLine} from './step-lines';
@@ -26,12 +27,16 @@ export interface TestTask {
   readonly step?: number | string | undefined;
   readonly seeds?: readonly number[] | undefined;
   readonly isVerbose?: boolean;
+  /** A run in the background does not explain its failures. */
+  readonly isUnreported?: boolean;
   readonly typeErrors?: readonly TypeErrorLine[];
 }
 
 /** A task overtakes the earlier ones of its kind. */
 export type Task =
   | TestTask
+  /** As `flotilla run`. The worker is of no use afterwards. */
+  | {readonly kind: 'run'; readonly name: string}
   | {readonly kind: 'status'}
   /** Reads a zip as the grader would. */
   | {readonly kind: 'unpack'; readonly zip: Uint8Array}
@@ -46,8 +51,13 @@ export type Task =
 
 export type RecordsByUnit = Readonly<Record<string, UnitRecord>>;
 
-export type WorkerRequest = Task & Additions &
-  {readonly id: number; readonly files: StudentFiles; readonly records?: RecordsByUnit};
+export type WorkerRequest = Task & Additions & {
+  readonly id: number;
+  readonly files: StudentFiles;
+  readonly records?: RecordsByUnit;
+  /** Such a request has a new worker, which also knows the student's own scenarios. */
+  readonly isOfConsole?: boolean;
+};
 
 export interface TestVerdict
   extends Omit<ScenarioResult, 'verdict' | 'shown' | 'seedsRun' | 'seedsPassed'> {
@@ -96,6 +106,7 @@ export type Answer =
   /** The run that the output tells. If no test fails, it is a run of the lab's cluster. */
   | {readonly kind: 'picture'; readonly picture: Picture}
   | {readonly kind: 'unpacked'; readonly files: StudentFiles; readonly remarks: readonly string[]}
+  | ConsoleAnswer
   | Done
   /** Bad input, or an error of the kit. */
   | {readonly kind: 'refused'; readonly reason: string}
@@ -112,6 +123,8 @@ export interface Additions {
   readonly transpiler?: string;
   /** The tests, files and packages that the warm-up does not need. */
   readonly labs?: string;
+  readonly nodeModules?: string;
+  readonly mocha?: string;
 }
 
 export interface WorkerScripts extends Required<Additions> {

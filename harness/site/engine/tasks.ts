@@ -4,7 +4,6 @@
  * Read next: runner/run-setup.ts; runner/replayed-run.ts; play/lecture-game.ts.
  */
 import {refuseAbsentLabs} from '../../cli/absent-labs';
-import {InProcessHost} from '../../host/in-process-host';
 import {kitModules} from '../../host/surroundings';
 import {timelineOfResult} from '../../picture/failed-timeline';
 import {timelineEnd} from '../../picture/timeline-end';
@@ -16,7 +15,7 @@ import {nextLines, overviewLines} from '../../progress/progress-lines';
 import type {DrawnRun} from '../../report/output';
 import type {ExplainedProblems} from '../../report/problem-lines';
 import {verdictKey} from '../../report/since-last-run';
-import {scenariosOf} from '../../runner/own-scenarios';
+import {MINE, labsOfOwn, scenariosOf} from '../../runner/own-scenarios';
 import {ProgressStore} from '../../runner/progress-store';
 import {printReplay, readReplay, replayedScenario} from '../../runner/replayed-run';
 import {reportScenarios, runningOnce} from '../../runner/reported-scenarios';
@@ -37,11 +36,15 @@ import {findSubject} from '../../scenario/subject';
 import {kitVersion, writeToken} from '../../scenario/token';
 import {WrongUse} from '../../system/wrong-use';
 import {traceCutAtMs} from '../../world/trace';
+import {PrintingHost} from './console/printing-host';
+import {runFile} from './console/run-file';
 import {ROOT, image} from './kit-image';
 import type {Done, TestTask, TestVerdict, WorkerRequest} from './messages';
 import {describeProblems, toldResult} from './problem-cards';
 import {findStepLines} from './step-lines';
 import {output} from './worker-output';
+
+type TestedCode = LiveOptions & {readonly host: PrintingHost};
 
 interface WatchedLab extends LastRun {
   /** The picture stays with a test that has failed, so that it shows the effect of the fix. */
@@ -61,7 +64,8 @@ for (const test of image.unbundledTests) {
 }
 
 export async function runTask(request: WorkerRequest, signal: AbortSignal): Promise<Done> {
-  const code = {subject: findSubject(), host: new InProcessHost({watchdog})};
+  if (request.kind === 'run') return runFile(request.name);
+  const code = {subject: findSubject(), host: new PrintingHost({watchdog})};
   const store = new ProgressStore(code.subject);
   for (const unit of store.units) {
     const record = request.records?.[unit.id];
@@ -82,7 +86,7 @@ export async function runTask(request: WorkerRequest, signal: AbortSignal): Prom
   }
 }
 
-async function test(task: TestTask, code: LiveOptions, signal: AbortSignal): Promise<Done> {
+async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Promise<Done> {
   output.runsByPath.clear();
   const lastRun = {...lastRunsByLab.get(task.lab), signal};
   lastRunsByLab.set(task.lab, lastRun);
@@ -93,7 +97,7 @@ async function test(task: TestTask, code: LiveOptions, signal: AbortSignal): Pro
   const waiting = new Set(tests);
   output.send({kind: 'plan', tests: tests.map(describeScenario)});
   const runOnce = runningOnce(tests.length, signal, async definition => {
-    const result = await resultOf(definition, setup.running);
+    const result = await code.host.sendPrints(() => resultOf(definition, setup.running));
     signal.throwIfAborted();
     waiting.delete(definition);
     output.send({kind: 'verdict', test: verdictOf(definition, result)});
@@ -101,7 +105,7 @@ async function test(task: TestTask, code: LiveOptions, signal: AbortSignal): Pro
   });
   let explained: ExplainedProblems | undefined;
   const explain: RunSetup['shown']['explain'] = async look => {
-    explained = await setup.shown.explain?.(look);
+    if (!task.isUnreported) explained = await setup.shown.explain?.(look);
     return explained;
   };
   const shown = {...setup.shown, explain};
@@ -140,7 +144,7 @@ function testRunOf(task: TestTask, {subject}: LiveOptions): TestRun {
   return {
     subject, seeds,
     words: [lab],
-    named: findAllNamed([lab]),
+    named: lab === MINE ? labsOfOwn([lab], subject) : findAllNamed([lab]),
     options: {...Object.fromEntries(given), verbose: isVerbose},
     typesChecked: Promise.resolve(typeErrors.map(error => ({more: [], ...error}))),
     clockMs: () => performance.now() - beganAtMs,

@@ -5,6 +5,7 @@
  */
 import {path} from '../../host/surroundings';
 import {findSubject} from '../../scenario/subject';
+import {addOwnScenarios} from './console/run-file';
 import {findHang} from './hang-finder';
 import {ROOT, image} from './kit-image';
 import type {OwnCodeRequest} from './live-messages';
@@ -46,6 +47,7 @@ async function answerAll(): Promise<void> {
     try {
       signal.throwIfAborted();
       useFiles(request.files);
+      if (request.isOfConsole) addOwnScenarios(request.files);
       output.send(await runTask(request, signal));
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
@@ -65,7 +67,7 @@ export function useFiles(files: StudentFiles): void {
   for (const [name, text] of Object.entries(files)) {
     const file = path.join(SKELETON, name);
     if (!file.startsWith(SKELETON)) throw new Error(`"${name}" is not in skeleton/`);
-    // A student's own scenarios import the kit, so only a terminal can run them.
+    // A student's own scenarios could change the kit, so only the Console's workers get them.
     if (!file.endsWith('.spec.ts')) textsByFile.set(file, text);
   }
 }

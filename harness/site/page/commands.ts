@@ -23,6 +23,7 @@ const READERS_BY_VERB = new Map<string, CommandReader>([
   ['hand-in', (_words, actions) => ({label: 'Hand in', run: () => actions.handIn()})],
   ['play', readPlay],
   ['replay', readReplay],
+  ['run', readRun],
   ['test', readTest],
 ]);
 
@@ -54,10 +55,19 @@ function readReplay({word, options}: CommandWords, actions: Actions): SiteComman
   return {label: 'Replay', run: () => actions.replay(word)};
 }
 
+function readRun({word, options}: CommandWords, actions: Actions): SiteCommand | undefined {
+  if (word === undefined || options.length > 0) return undefined;
+  const name = word.replace(/^skeleton\//, '');
+  return {label: `Run ${name}`, run: () => actions.console.runFile(name)};
+}
+
 function readTest({word, options}: CommandWords, actions: Actions): SiteCommand | undefined {
   if (options.includes('list')) return {label: 'The list', run: () => actions.listTests()};
   const scope = readScope(options);
-  if (scope === undefined || word === 'mine') return undefined;
+  if (scope === undefined) return undefined;
+  if (word === 'mine') {
+    return {label: 'Run my tests', run: () => actions.console.runScenarios(scope)};
+  }
   return {label: 'Run the tests', run: () => actions.test(word, scope)};
 }
 

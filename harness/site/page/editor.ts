@@ -124,7 +124,7 @@ export class Editor {
     });
   }
 
-  private async open(path: string): Promise<void> {
+  async open(path: string): Promise<void> {
     const name = nameInSkeleton(path);
     const text = name === undefined
       ? (await loadPiece('library')).sources[path] : this.work.texts[name];

@@ -3,14 +3,26 @@
  *
  * Read next: ../engine/worker-plans.ts; ../engine/worker-additions.ts.
  */
-import type {Additions, WorkerRequest} from '../engine/messages';
+import {isTestSource} from '../../system/source-names';
+import type {Additions, StudentFiles, WorkerRequest} from '../engine/messages';
 import {loadedPiece, loadPiece} from './pieces';
 
 type AdditionName = keyof Additions;
 
 const WARM_UP = 'warm-up';
+const IMPORT_FROM_NODE = /['"`](node:)?(assert|assert\/strict|events|util|buffer)['"`]/;
 
 export function chooseAdditions(request: WorkerRequest): readonly AdditionName[] {
+  const names = [...chooseKitScripts(request), ...chooseLibraries(request.files)];
+  if (request.kind === 'run' && isTestSource(request.name)) names.push('mocha');
+  return names;
+}
+
+export function chooseLibraries(files: StudentFiles): readonly AdditionName[] {
+  return Object.values(files).some(text => IMPORT_FROM_NODE.test(text)) ? ['nodeModules'] : [];
+}
+
+function chooseKitScripts(request: WorkerRequest): readonly AdditionName[] {
   const files = Object.entries(request.files).filter(([name]) => name.startsWith(`${WARM_UP}/`));
   const isOfWarmUp = 'lab' in request && request.lab === WARM_UP;
   // The record of a lab is compared with the texts of its tests.

@@ -12,6 +12,11 @@ import type {Child} from './elements';
 export type TestScope = Omit<TestTask, 'kind' | 'lab'>;
 
 export interface Actions {
+  readonly console: {
+    runFile(name: string): void;
+    runSnippet(code: string): void;
+    runScenarios(scope: TestScope): void;
+  };
   goTo(path: string, line?: number): void;
   test(lab: string | undefined, scope: TestScope): void;
   testVerbosely(): void;

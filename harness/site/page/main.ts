@@ -5,6 +5,8 @@
  */
 import type {RecordsByUnit} from '../engine/messages';
 import type {SiteUnit} from '../site-data';
+import {BackgroundTests} from './background-tests';
+import {ConsolePanel} from './console/console-panel';
 import {Editor} from './editor';
 import {byId, closeDialog, reportFailure, showDialog, showNotice} from './elements';
 import {FilesDialog} from './files-dialog';
@@ -36,12 +38,14 @@ const site = loadedPiece('start');
 class LabsPage implements Actions {
   readonly storage = new SiteStorage();
   readonly work = new SavedWork(site.given, this.storage, () => this.onEdit());
-  readonly progress = new ProgressPanel(site.units, this.storage, () => this.drawProgress());
+  readonly progress: ProgressPanel = new ProgressPanel(site.units, this, () => this.drawProgress());
   readonly runner =
     new TestRunner(() => ({files: this.work.texts, records: this.progress.records}));
   readonly types = new TypeService(this.work);
   readonly editor = new Editor(this.work, this.types);
   readonly runView: RunView = new RunView(this);
+  readonly console: ConsolePanel = new ConsolePanel(this);
+  private readonly background: BackgroundTests = new BackgroundTests(this);
   readonly stepTests = new StepTests(token => this.play(token));
   readonly navigation: Navigation = new Navigation(site, this);
   private readonly tests: TestsPanel = new TestsPanel(this);
@@ -133,6 +137,8 @@ class LabsPage implements Actions {
   private onEdit(): void {
     this.editor.refresh();
     this.tests.runSoon();
+    this.background.noteEdit();
+    this.drawProgress();
   }
 
   onEnter(scope: TestScope): void {

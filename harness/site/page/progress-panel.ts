@@ -3,21 +3,38 @@
  *
  * Read next: ../../progress/standing.ts, which `flotilla status` uses too.
  */
-import type {UnitRecord} from '../../progress/records';
+import {sha1} from '@noble/hashes/legacy.js';
+import {bytesToHex, utf8ToBytes} from '@noble/hashes/utils.js';
+import {DIGEST_LENGTH, KIT_TESTS, filesChangedSince} from '../../progress/records';
+import type {DigestsByFile, UnitRecord} from '../../progress/records';
 import {nextOf, standingOf} from '../../progress/standing';
 import type {Standing} from '../../progress/standing';
+import {weighPoints} from '../../scenario/points';
 import type {RecordsByUnit} from '../engine/messages';
 import type {SiteUnit} from '../site-data';
+import type {SavedWork} from './saved-work';
 import type {SiteStorage} from './site-storage';
 
 const RECORD = 'record-1/';
 
+interface SiteRecord extends UnitRecord {
+  /** Another version of the site may have other tests. */
+  readonly siteVersion?: string | undefined;
+}
+
 export class ProgressPanel {
+  private readonly storage: SiteStorage;
+  private readonly work: SavedWork;
+  private readonly siteVersion = document.body.dataset['version'];
+  private readonly digestsByName = new Map<string, {text: string; digest: string}>();
+
   constructor(
     readonly units: readonly SiteUnit[],
-    private readonly storage: SiteStorage,
+    {storage, work}: {readonly storage: SiteStorage; readonly work: SavedWork},
     private readonly onChange: () => void,
   ) {
+    this.storage = storage;
+    this.work = work;
     storage.onOtherTab(key => {
       if (key.startsWith(RECORD)) this.onChange();
     });
@@ -29,15 +46,18 @@ export class ProgressPanel {
 
   save(records: RecordsByUnit): void {
     for (const {id} of this.units) {
-      if (Array.isArray(records[id]?.tests)) this.storage.write(RECORD + id, records[id]);
+      if (!Array.isArray(records[id]?.tests)) continue;
+      this.storage.write(RECORD + id, {...records[id], siteVersion: this.siteVersion});
     }
     this.onChange();
   }
 
-  /** Only the worker knows whether files have changed since. */
   standing(unit: SiteUnit): Standing {
     try {
-      return standingOf(unit, this.storage.read(RECORD + unit.id), {});
+      const record = this.storage.read<SiteRecord>(RECORD + unit.id);
+      if (record === undefined) return standingOf(unit, undefined, {});
+      const tests = record.tests.map(test => ({...test, points: weighPoints(test, unit.weights)}));
+      return standingOf(unit, {...record, tests}, this.digestFiles(record));
     } catch {
       this.storage.free(RECORD + unit.id);
       return standingOf(unit, undefined, {});
@@ -46,5 +66,37 @@ export class ProgressPanel {
 
   nextStep(unit: SiteUnit): number | undefined {
     return nextOf([this.standing(unit)])?.step?.number;
+  }
+
+  /** Says whether a run of all the unit's tests could change its standing. */
+  needsTests(unit: SiteUnit): boolean {
+    if (this.standing(unit).changedFiles.length > 0) return true;
+    const {texts, given} = this.work;
+    if (unit.files.every(name => texts[name] === given[name])) return false;
+    const record = this.storage.read<SiteRecord>(RECORD + unit.id);
+    if (record === undefined) return true;
+    const now = this.digestFiles(record);
+    return record.tests.some(({needsNode, order}) =>
+      !needsNode && (order === undefined || filesChangedSince(record, order, now).length > 0));
+  }
+
+  /** A unit depends on other files than in its last run only if one of those has changed. */
+  private digestFiles(record: SiteRecord): DigestsByFile {
+    const digests = {...record.filesByOrder[record.order]};
+    const {texts} = this.work;
+    for (const name of Object.keys(digests)) {
+      if (name !== KIT_TESTS) digests[name] = this.digest(name, texts[name] ?? '');
+    }
+    if (record.siteVersion !== this.siteVersion) digests[KIT_TESTS] = '';
+    return digests;
+  }
+
+  private digest(name: string, text: string): string {
+    const known = this.digestsByName.get(name);
+    if (known?.text === text) return known.digest;
+    const hash = sha1(utf8ToBytes(text.replaceAll('\r\n', '\n')));
+    const digest = bytesToHex(hash).slice(0, DIGEST_LENGTH);
+    this.digestsByName.set(name, {text, digest});
+    return digest;
   }
 }

@@ -15,27 +15,42 @@ const TICK_MS = 1000;
 const TOO_LONG = 'Your code took too long, so it was stopped. Look for a call that may never ' +
   'return, such as a regular expression on a long text.';
 
+type Work = Pick<WorkerRequest, 'files' | 'records' | 'isOfConsole'>;
+
 interface OpenTask {
   readonly request: WorkerRequest;
   readonly listen: (answer: Answer) => void;
 }
+
+/** The answer is undefined at the start of a task. */
+type Observer = (task: Task, answer?: Answer) => void;
 
 export class TestRunner {
   /** Code that uses up the memory can end the whole tab, and would do so again after a reload. */
   readonly hasCrashed = tryStorage(() => sessionStorage.getItem(BUSY)) === 'true';
   private worker: EngineWorker | undefined;
   private readonly tasksById = new Map<number, OpenTask>();
+  private readonly observers: Observer[] = [];
   private lastId = 0;
   private silentMs = 0;
 
-  constructor(private readonly readWork: () => Pick<WorkerRequest, 'files' | 'records'>) {
+  constructor(private readonly readWork: () => Work) {
     // Silence is counted in ticks, so the time in which a laptop sleeps does not count.
     setInterval(() => this.tick(), TICK_MS);
     addEventListener('pagehide', () => markBusy(false));
   }
 
+  get isBusy(): boolean {
+    return this.tasksById.size > 0;
+  }
+
+  observe(observer: Observer): void {
+    this.observers.push(observer);
+  }
+
   start(task: Task, listen: OpenTask['listen']): void {
     const request = {...task, ...this.readWork(), id: ++this.lastId};
+    for (const observer of this.observers) observer(request);
     this.tasksById.set(request.id, {request, listen});
     this.send(request);
   }
@@ -60,6 +75,7 @@ export class TestRunner {
     this.silentMs = 0;
     if (LAST_ANSWERS.includes(answer.kind)) this.tasksById.delete(answer.id);
     if (this.tasksById.size === 0) markBusy(false);
+    for (const observer of this.observers) observer(task.request, answer);
     task.listen(answer);
   }
 

@@ -79,7 +79,7 @@ export class TestsPanel {
 
   private async run(): Promise<void> {
     const {timer, page} = this;
-    const checked = page.types.findErrors(page.unit.files).catch(() => []);
+    const checked = page.types.findErrors(page.unit).catch(() => []);
     const impatience = setTimeout(() => {
       if (timer === this.timer) this.start([]);
     }, TYPES_WAIT_MS);

@@ -11,7 +11,7 @@ import type {Extension} from '@codemirror/state';
 import {hoverTooltip} from '@codemirror/view';
 import type {TypeErrorLine} from '../../report/report-ending';
 import {typeErrorHint} from '../../scenario/type-error-hint';
-import type {Texts} from '../site-data';
+import type {SiteUnit, Texts} from '../site-data';
 import {makeTag, showNotice} from './elements';
 import {connectionIsFree} from './engine-worker';
 import {loadPiece} from './pieces';
@@ -28,22 +28,21 @@ export class TypeService {
 
   constructor(private readonly work: SavedWork) {}
 
-  async findErrors(names: readonly string[]): Promise<readonly CodeError[]> {
-    const errors = [];
-    for (const name of names) {
-      const file = `skeleton/${name}`;
-      const problems = await this.ask('problems', name) ?? [];
-      for (const {line, character, code, message, isSyntax} of problems) {
-        const [text = '', ...more] = `TS${code}: ${message}`.split('\n');
-        const hint = typeErrorHint(text, this.work.texts[name] ?? '', line + 1);
-        errors.push({file, line: line + 1, column: character + 1, text, more, isSyntax, hint});
-      }
-    }
-    return errors;
+  /** `isSyntax` is true only in the unit's own files, where the student may still be typing. */
+  async findErrors(unit: SiteUnit): Promise<readonly CodeError[]> {
+    const problems = await this.ask('verdict', unit.checkedFiles) ?? [];
+    return problems.map(({name, line, character, code, message, isSyntax}) => {
+      const [text = '', ...more] = `TS${code}: ${message}`.split('\n');
+      return {
+        file: `skeleton/${name}`, line: line + 1, column: character + 1, text, more,
+        isSyntax: isSyntax && unit.files.includes(name),
+        hint: typeErrorHint(text, this.work.texts[name] ?? '', line + 1),
+      };
+    });
   }
 
   private async ask<Kind extends keyof TypeAnswers>(
-    kind: Kind, name: string, position = 0,
+    kind: Kind, names: readonly string[], position = 0,
   ): Promise<TypeAnswers[Kind] | undefined> {
     await connectionIsFree;
     const [compiler, types] = await Promise.all([loadPiece('compiler'), loadPiece('types')]);
@@ -58,19 +57,19 @@ export class TypeService {
       this.worker.post(types.files);
     }
     const id = ++this.lastId;
-    this.worker.post({id, kind, name, position, work: this.work.texts});
+    this.worker.post({id, kind, names, position, work: this.work.texts});
     return new Promise(resolve => this.resolversById.set(id, resolve));
   }
 
   extensionFor(name: string): Extension {
     return [
       linter(async () => {
-        const problems = await this.ask('problems', name) ?? [];
+        const problems = await this.ask('problems', [name]) ?? [];
         return problems.map(problem => ({...problem, severity: 'error'}));
       }),
       autocompletion({override: [context => this.complete(name, context)]}),
       hoverTooltip(async (_view, pos) => {
-        const text = await this.ask('description', name, pos);
+        const text = await this.ask('description', [name], pos);
         if (!text) return null;
         return {pos, create: () => ({dom: makeTag('pre', {className: 'description'}, text)})};
       }),
@@ -81,7 +80,7 @@ export class TypeService {
     name: string, context: CompletionContext,
   ): Promise<CompletionResult | null> {
     if (!context.explicit && context.matchBefore(/\.|[a-z_$#][\w$]*/i) === null) return null;
-    const entries = await this.ask('completions', name, context.pos) ?? [];
+    const entries = await this.ask('completions', [name], context.pos) ?? [];
     // TypeScript's sortText begins with a rank, which is lowest for the nearest names.
     const options = entries.map(({name: label, kind, sortText}) =>
       ({label, type: kind, boost: -(parseInt(sortText, 10) || 99)}));

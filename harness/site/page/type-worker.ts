@@ -4,11 +4,14 @@
  * Read next: type-service.ts, which asks it; ../type-files.ts.
  */
 import type TypeScript from 'typescript';
+import {FORMER_OPTIONS} from '../../scenario/type-options';
 import type {Texts} from '../site-data';
 
 declare const ts: typeof TypeScript;
 
 export interface TypeProblem {
+  /** The file's path within the skeleton. */
+  readonly name: string;
   readonly from: number;
   readonly to: number;
   readonly line: number;
@@ -20,6 +23,8 @@ export interface TypeProblem {
 
 export interface TypeAnswers {
   readonly problems: readonly TypeProblem[];
+  /** The problems that `flotilla test` finds in these files and those that they import. */
+  readonly verdict: readonly TypeProblem[];
   readonly completions: readonly Pick<TypeScript.CompletionEntry, 'name' | 'kind' | 'sortText'>[];
   readonly description: string;
 }
@@ -28,7 +33,8 @@ export interface TypeQuestion {
   readonly id: number;
   readonly kind: keyof TypeAnswers;
   readonly work: Texts;
-  readonly name: string;
+  /** Only a verdict is about more than one file. */
+  readonly names: readonly string[];
   readonly position: number;
 }
 
@@ -36,28 +42,44 @@ const SKELETON = '/skeleton/';
 
 class Project {
   private readonly service: TypeScript.LanguageService;
+  /** These two see only the checked files, so a scratch file cannot change a verdict. */
+  private readonly labService: TypeScript.LanguageService;
+  private readonly formerLabService: TypeScript.LanguageService;
+  private readonly parsedFiles = ts.createDocumentRegistry(true);
   private work: Texts = {};
+  private checkedNames: readonly string[] = [];
 
   constructor(private readonly files: Texts) {
     const {compilerOptions} = JSON.parse(files['tsconfig.json']!) as {compilerOptions: unknown};
     const {options} = ts.convertCompilerOptionsFromJson(compilerOptions, '/');
     const settings = {...options, noUnusedLocals: false, noUnusedParameters: false};
-    this.service = ts.createLanguageService({
+    this.service = this.createService(settings, () => Object.keys(this.work));
+    this.labService = this.createService(settings, () => this.checkedNames);
+    this.formerLabService =
+      this.createService({...settings, ...FORMER_OPTIONS}, () => this.checkedNames);
+  }
+
+  private createService(
+    settings: TypeScript.CompilerOptions, listNames: () => readonly string[],
+  ): TypeScript.LanguageService {
+    return ts.createLanguageService({
+      useCaseSensitiveFileNames: () => true,
       getCompilationSettings: () => settings,
       getCurrentDirectory: () => '/',
       getDefaultLibFileName: () => '/node_modules/typescript/lib/lib.d.ts',
-      getScriptFileNames: () => Object.keys(this.work).map(name => SKELETON + name),
+      getScriptFileNames: () => listNames().map(name => SKELETON + name),
       getScriptVersion: file => this.read(file) ?? '',
       getScriptSnapshot: file => ts.ScriptSnapshot.fromString(this.read(file) ?? ''),
       fileExists: file => this.read(file) !== undefined,
       readFile: file => this.read(file),
-    });
+    }, this.parsedFiles);
   }
 
-  answer({kind, work, name, position}: TypeQuestion): unknown {
+  answer({kind, work, names, position}: TypeQuestion): unknown {
     this.work = work;
     try {
-      return this[kind](SKELETON + name, position);
+      if (kind === 'verdict') return this.verdict(names);
+      return this[kind](SKELETON + names[0]!, position);
     } catch {
       // The next edit gets a new chance, and the tests do not depend on the types.
       return undefined;
@@ -65,17 +87,17 @@ class Project {
   }
 
   problems(file: string): TypeAnswers['problems'] {
-    let found: readonly TypeScript.Diagnostic[] = this.service.getSyntacticDiagnostics(file);
-    const isSyntax = found.length > 0;
-    if (!isSyntax) found = this.service.getSemanticDiagnostics(file);
-    return found.map(({start = 0, length = 0, code, messageText, file: source}) => ({
-      from: start,
-      to: start + length,
-      ...source!.getLineAndCharacterOfPosition(start),
-      code,
-      isSyntax,
-      message: ts.flattenDiagnosticMessageText(messageText, '\n'),
-    }));
+    return findProblems(this.service, [file]);
+  }
+
+  verdict(names: readonly string[]): TypeAnswers['verdict'] {
+    this.checkedNames = names.filter(name => Object.hasOwn(this.work, name));
+    const files = this.labService.getProgram()!.getSourceFiles().map(source => source.fileName)
+      .filter(file => file.startsWith(SKELETON));
+    const problems = findProblems(this.labService, files);
+    if (problems.length === 0) return problems;
+    const formerProblems = findProblems(this.formerLabService, files);
+    return formerProblems.length < problems.length ? formerProblems : problems;
   }
 
   completions(file: string, position: number): TypeAnswers['completions'] {
@@ -94,6 +116,26 @@ class Project {
     if (!file.startsWith(SKELETON)) return this.files[file.slice(1)];
     return this.work[file.slice(SKELETON.length)]?.replaceAll('\r\n', '\n');
   }
+}
+
+/** The compiler looks at types only if no file has a syntax error. */
+function findProblems(
+  service: TypeScript.LanguageService, files: readonly string[],
+): readonly TypeProblem[] {
+  let found: readonly TypeScript.Diagnostic[] =
+    files.flatMap(file => service.getSyntacticDiagnostics(file));
+  const isSyntax = found.length > 0;
+  if (!isSyntax) found = files.flatMap(file => service.getSemanticDiagnostics(file));
+  const sorted = ts.sortAndDeduplicateDiagnostics(found);
+  return sorted.map(({start = 0, length = 0, code, messageText, file: source}) => ({
+    name: source!.fileName.slice(SKELETON.length),
+    from: start,
+    to: start + length,
+    ...source!.getLineAndCharacterOfPosition(start),
+    code,
+    isSyntax,
+    message: ts.flattenDiagnosticMessageText(messageText, '\n'),
+  }));
 }
 
 onmessage = (first: MessageEvent<Texts>) => {

@@ -65,6 +65,17 @@ describe('the next command', () => {
     });
   }
 
+  it('leads to the earliest lab that any test waits for, as the report does', () => {
+    const tests = [5, 1, 3].map(lab => ({
+      ...TESTS[0]!, verdict: 'not written' as const,
+      waitsFor: {lab, functionName: 'f', file: null, line: null},
+    }));
+    const record = {order: 1, tests, filesByOrder: {}};
+    const standings = unitsOf(LABS, () => PAGE)
+      .map(unit => standingOf(unit, unit.id === '5' ? record : undefined, {}));
+    expect(nextOf(standings)?.command).to.equal('npx flotilla test log --step 2');
+  });
+
   const textAfter = (history: string) => {
     const standings = standingsAfter(history);
     return nextLines(standings, PLAIN, nextOf(standings)).join('\n');

@@ -7,7 +7,7 @@
  */
 import type {LiveCommand, LiveFrame, OwnCodeRequest} from '../../engine/live-messages';
 import {SILENCE_MS_MAX} from '../../engine/messages';
-import {loadEngine} from '../engine-pieces';
+import {chooseLibraries, loadEngine} from '../engine-pieces';
 import {loadPiece} from '../pieces';
 import {readEditedTexts} from '../saved-work';
 import {SiteStorage} from '../site-storage';
@@ -24,8 +24,8 @@ export async function connectToModel(): Promise<ClusterLink> {
 }
 
 export async function connectToOwnCode(): Promise<ClusterLink> {
-  const {engine, additions} = await loadEngine(['transpiler', 'labs']);
   const files = readEditedTexts(new SiteStorage());
+  const {engine, additions} = await loadEngine(['transpiler', 'labs', ...chooseLibraries(files)]);
   return new WorkerLink([engine], {kind: 'cluster', files, ...additions}).connect();
 }
 

@@ -7,6 +7,7 @@ import type {CodePlace} from '../../engine/problem-cards';
 import type {SiteUnit} from '../../site-data';
 import {button, makeTag, paragraph} from '../elements';
 import type {Child} from '../elements';
+import type {Actions} from '../linked-text';
 import {prose, untranslated} from './prose';
 
 export interface Card {
@@ -25,7 +26,7 @@ export interface Card {
 export interface CardActions {
   readonly unit: SiteUnit;
   readonly progress: {readonly units: readonly SiteUnit[]};
-  readonly console?: {runSnippet(code: string): unknown};
+  readonly console: Actions['console'];
   goTo(path: string, line?: number): void;
 }
 

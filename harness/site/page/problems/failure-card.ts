@@ -28,7 +28,7 @@ export function failureCard(problem: ProblemCard, actions: CardActions): Omit<Ca
   }
   if (suspect !== undefined) buttons.push(placeButton(suspect, actions, 'primary'));
   if (snippet !== undefined) {
-    buttons.push(button('See it yourself', () => actions.console?.runSnippet(snippet)));
+    buttons.push(button('See it yourself', () => actions.console.runSnippet(snippet)));
   }
   return {
     body, buttons,

@@ -166,7 +166,7 @@ function testPlaces(shared: Shared): void {
     ['a syntax error', 'const = 1;', /cannot load/],
     ['a global of the worker', 'postMessage(1);', /uses `postMessage`/],
     ['an inherited global', 'self.name;', /uses `self`/],
-    ['a module of Node.js', 'require("node:assert");', /a browser has no modules/],
+    ['a module of Node.js', 'require("node:fs");', /imports .node:fs./],
   ] as const;
   for (const [title, code, claim] of rows) {
     it(`of ${title}`, async () => {

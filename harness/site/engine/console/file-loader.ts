@@ -1,0 +1,83 @@
+/**
+ * Loads a student's files outside a box, with the imports that `flotilla run` gives them.
+ *
+ * Read next: run-file.ts; cli/run-process.ts, which does this in Node.js.
+ */
+import {TEST_PACKAGES} from '../../../guests/student-tests/test-collector';
+import {builtin, isAllowedBuiltin} from '../../../host/box-builtins';
+import {packageFor} from '../../../host/box-packages';
+import {PARAMETERS} from '../../../host/environment';
+import {cachedCounters} from '../../../host/instrumenter/cached-counters';
+import {WORK, instrument, withMovedColumns} from '../../../host/instrumenter/insertion';
+import {fileSystem, path, scripts} from '../../../host/surroundings';
+import {FINISHED, GIVEN_MODULES} from '../../../protocols/given-files';
+import * as scenarioLanguage from '../../../scenario';
+import {ROOT} from '../kit-image';
+import type {BusyLimit} from './busy-limit';
+
+export const SKELETON_FOLDER = `${ROOT}/skeleton/`;
+const SOLUTION = '#solution/';
+const SCENARIO_LANGUAGE = /^flotilla\/scenario$|\/harness\/scenario(\/index)?$/;
+/** The inner function lets a file declare a `process` of its own. */
+const HEAD =
+  `(({console,process},${WORK})=>function(exports,require,module,__filename,__dirname){`;
+
+/** These are no globals, because a library would take a browser with `process` for Node.js. */
+interface GivenNames {
+  readonly console: object;
+  readonly process?: object;
+}
+
+type Factory = (names: GivenNames, limit: BusyLimit) => (...values: unknown[]) => void;
+
+export class FileLoader {
+  private readonly modulesByFile = new Map<string, {exports: unknown}>();
+  private readonly environment = PARAMETERS.map((name): unknown => Reflect.get(globalThis, name));
+
+  constructor(private readonly limit: BusyLimit, private readonly names: GivenNames) {}
+
+  load(file: string): unknown {
+    let loaded = this.modulesByFile.get(file);
+    if (loaded !== undefined) return loaded.exports;
+    loaded = {exports: {}};
+    this.modulesByFile.set(file, loaded);
+    const code = `${HEAD}${compileWithCounters(file)}\n})`;
+    const factory = scripts.evaluate(code, file, -HEAD.length) as Factory;
+    const evaluate = factory(this.names, this.limit);
+    const importByName = (name: string): unknown => this.import(name, file);
+    evaluate(loaded.exports, importByName, loaded, file, path.dirname(file));
+    return loaded.exports;
+  }
+
+  private import(name: string, importer: string): unknown {
+    const plainName = name.replace(/^node:/, '');
+    if (isAllowedBuiltin(plainName)) return builtin(plainName, globalThis);
+    if (TEST_PACKAGES.includes(name)) return packageFor(this.environment, name);
+    if (SCENARIO_LANGUAGE.test(name)) return scenarioLanguage;
+    // Mocha's functions are globals too.
+    if (name === 'mocha') return globalThis;
+    const file = listCandidates(name, importer).find(fileSystem.isFile);
+    if (file !== undefined) return this.load(file);
+    const reason = /^[.#]/.test(name) ? '' : '. A browser has only the modules in HANDOUT.md';
+    throw new Error(`Cannot find module '${name}'${reason}`);
+  }
+}
+
+function compileWithCounters(file: string): string {
+  const code = scripts.compile(file);
+  if (!file.startsWith(SKELETON_FOLDER)) return code;
+  const counters = cachedCounters(file, code);
+  scripts.mapStacksBy(file, () => withMovedColumns(code, counters));
+  return instrument(code, counters);
+}
+
+function listCandidates(name: string, importer: string): readonly string[] {
+  if (Object.hasOwn(GIVEN_MODULES, name)) return [GIVEN_MODULES[name]!.file];
+  if (name.startsWith(SOLUTION)) {
+    const file = `${name.slice(SOLUTION.length)}.ts`;
+    return [path.join(SKELETON_FOLDER, file), path.join(ROOT, FINISHED, file)];
+  }
+  if (!name.startsWith('.')) return [];
+  const place = path.resolve(path.dirname(importer), name);
+  return [place, `${place}.ts`, `${place}/index.ts`];
+}

@@ -1,0 +1,124 @@
+/**
+ * Runs one file of a student, as `flotilla run` does: in real time, and a test under mocha.
+ *
+ * The file takes over the worker's globals, so the page ends the worker afterwards.
+ * Read next: file-loader.ts; real-timers.ts; cli/run-process.ts.
+ */
+import {Buffer, kitModules} from '../../../host/surroundings';
+import {isTestSource} from '../../../system/source-names';
+import {image} from '../kit-image';
+import type {Done, StudentFiles} from '../messages';
+import {eventLoop} from '../worker-loop';
+import {output} from '../worker-output';
+import {textsByFile} from '../worker-surroundings';
+import {BusyLimit} from './busy-limit';
+import type {OwnTestResult} from './console-messages';
+import {FileConsole, showValues} from './file-console';
+import {FileLoader, SKELETON_FOLDER} from './file-loader';
+import {RealTimers} from './real-timers';
+
+const SIGN_OF_LIFE_MS = 1000;
+const NEVER_FINISHES = 'This test never finishes: it waits for a promise that never settles, or ' +
+  'it does not call done().';
+
+export function runFile(name: string): Promise<Done> {
+  return new Promise(resolve => new FileRun(resolve).start(SKELETON_FOLDER + name));
+}
+
+/** Lets the kit find a student's own scenarios. It never forgets them, so use a new worker. */
+export function addOwnScenarios(files: StudentFiles): void {
+  const loader = new FileLoader(new BusyLimit(), {console: new FileConsole().methods});
+  for (const [name, text] of Object.entries(files)) {
+    const file = SKELETON_FOLDER + name;
+    textsByFile.set(file, text);
+    image.loadersByName[file] = () => loader.load(file);
+  }
+}
+
+class FileRun {
+  private readonly console = new FileConsole();
+  private readonly limit = new BusyLimit(error => this.fail(error));
+  private readonly timers = new RealTimers(this);
+  private runner: (Mocha.Runner & {currentRunnable?: Mocha.Runnable}) | undefined;
+  private hasEnded = false;
+
+  constructor(private readonly onEnd: (done: Done) => void) {}
+
+  start(file: string): void {
+    setInterval(() => output.send({kind: 'progress', text: 'Running'}), SIGN_OF_LIFE_MS);
+    eventLoop.watchRejections(reason => this.onError(reason));
+    Object.assign(globalThis, this.timers.globals, {Buffer, global: globalThis});
+    const names = {console: this.console.methods, process: this.createProcess(file)};
+    const loader = new FileLoader(this.limit, names);
+    this.timers.runTurn(() => {
+      if (isTestSource(file)) this.runTests(() => loader.load(file));
+      else loader.load(file);
+    });
+  }
+
+  onError(error: unknown): void {
+    const current = this.runner?.currentRunnable;
+    if (current?.callback !== undefined && current.state === undefined) current.callback(error);
+    else this.fail(error);
+  }
+
+  onIdle(): void {
+    if (this.hasEnded) return;
+    if (this.runner === undefined) this.end(true);
+    else this.onError(new Error(NEVER_FINISHES));
+  }
+
+  private createProcess(file: string): object {
+    const stream = {write: this.console.write};
+    return {
+      argv: ['node', file], env: {}, stdout: stream, stderr: stream,
+      exit: (code = 0) => this.end(code === 0),
+      nextTick: (callback: (...values: unknown[]) => void, ...values: unknown[]) =>
+        queueMicrotask(() => callback(...values)),
+    };
+  }
+
+  private runTests(loadTests: () => void): void {
+    // The script defines the global `mocha`.
+    kitModules.load('mocha');
+    mocha.setup({ui: 'bdd', timeout: 0, fullTrace: true, reporter: 'base'});
+    loadTests();
+    this.runner = mocha.run(failures => this.end(failures === 0));
+    this.runner.on('pass', test => sendResult(test, 'passed'));
+    this.runner.on('pending', test => sendResult(test, 'skipped'));
+    this.runner.on('fail', (test, error: Error) => {
+      sendResult(test, 'failed');
+      output.send({kind: 'thrown', text: describeTestError(error)});
+    });
+  }
+
+  private fail(error: unknown): void {
+    this.end(false, showValues(error));
+  }
+
+  private end(hasPassed: boolean, errorText?: string): void {
+    if (this.hasEnded) return;
+    this.hasEnded = true;
+    this.console.printWithheld();
+    if (errorText !== undefined) output.send({kind: 'thrown', text: errorText});
+    const done: Done = {kind: 'done', hasPassed};
+    // A loop that catches its error goes on, so the page cannot wait for the promise.
+    output.send(done);
+    this.onEnd(done);
+  }
+}
+
+function sendResult(test: Mocha.Test, state: OwnTestResult['state']): void {
+  output.send({kind: 'own test', test: {title: test.fullTitle(), state}});
+}
+
+/** Chai shortens objects in its message. Mocha has made whole texts of them by now. */
+function describeTestError(error: Error & {actual?: unknown; expected?: unknown}): string {
+  const {message, name, stack, actual, expected} = error;
+  const frames = showValues(stack ?? '').match(/^ +at .*skeleton\/.*/gm) ?? [];
+  const lines = [`${name}: ${message}`, ...frames];
+  if (typeof actual === 'string' && /…|Object \(|Array\(/.test(message)) {
+    lines.push(`Expected: ${String(expected)}`, `Actual: ${actual}`);
+  }
+  return lines.join('\n');
+}

@@ -1,0 +1,54 @@
+/**
+ * Shows the lines that a student's code printed in a run of tests, grouped by test.
+ *
+ * Read next: ../../engine/console/printing-host.ts; console-panel.ts.
+ */
+import {counted} from '../../../world/text-layout';
+import type {PrintedLine, TestPrints} from '../../engine/console/console-messages';
+import {makeTag} from '../elements';
+import type {Child} from '../elements';
+
+/** Later tests start folded, because many lines would slow down typing. */
+const OPEN_LINES_MAX = 200;
+
+export class PrintsView {
+  readonly element = makeTag('div', {className: 'prints'});
+  lineCount = 0;
+  private hasFailure = false;
+
+  constructor(private readonly renderText: (text: string) => readonly Child[]) {}
+
+  /** The first test that fails goes to the top. */
+  add(prints: TestPrints): void {
+    const {title, hasFailed, first, omittedCount, last} = prints;
+    const count = first.length + omittedCount + last.length;
+    const isFirstFailure = hasFailed && !this.hasFailure;
+    const mark = hasFailed ? makeTag('b', {className: 'wrong'}, 'failed ') : '';
+    const summary = makeTag('summary', {}, mark, `${title} (${counted(count, 'line')})`);
+    const open = isFirstFailure || this.lineCount < OPEN_LINES_MAX;
+    const group = makeTag('details', {open}, summary);
+    const fill = (): void => group.append(this.renderLines(prints));
+    if (open) fill();
+    else group.addEventListener('toggle', fill, {once: true});
+    if (isFirstFailure) this.element.prepend(group);
+    else this.element.append(group);
+    this.hasFailure ||= hasFailed;
+    this.lineCount += count;
+  }
+
+  clear(): void {
+    this.element.replaceChildren();
+    this.lineCount = 0;
+    this.hasFailure = false;
+  }
+
+  private renderLines({first, omittedCount, last}: TestPrints): HTMLElement {
+    const render = ({server, atMs, text}: PrintedLine): readonly Child[] => [
+      makeTag('span', {className: 'origin'}, `${server} · ${Math.round(atMs)} ms  `),
+      ...this.renderText(`${text}\n`),
+    ];
+    const gap = omittedCount > 0 ? `… ${counted(omittedCount, 'more line')} …\n` : '';
+    const lines = [...first.flatMap(render), gap, ...last.flatMap(render)];
+    return makeTag('pre', {translate: false}, ...lines);
+  }
+}

@@ -1,0 +1,171 @@
+/** The Console tab runs a student's files as the command line does, and shows what they print. */
+import {expect} from 'chai';
+import path from 'node:path';
+import {readKitFile} from '../../../../harness/parts/kit-files';
+import {itAtFullSize} from '../../full-size';
+import {violationsOf} from '../../grade/reports/html/browser';
+import {REFERENCE} from '../engine/worker-page';
+import type {Student} from '../site-visit';
+import {BothPlaces} from './both-places';
+
+const LOG = REFERENCE['log.ts']!;
+const FILES = {'log.ts': LOG, 'scratch.ts': '', 'tools.ts': 'export const two = 2;'};
+
+const PROGRAMS_BY_TOPIC = {
+  'imports and values': `import {RaftLog} from '#solution/log';
+    import {two} from './tools';
+    import {expect} from 'chai';
+    expect(two).to.equal(2);
+    console.log(new RaftLog().lastIndex, new Map([[1, {a: [{b: 1}]}]]), '<b>x</b>');
+    console.group('%d votes', 3); console.count(); console.groupEnd();`,
+  'timers and promises': `import {setTimeout as sleep} from 'node:timers/promises';
+    let ticks = 0;
+    const ticker = setInterval(async () => {
+      console.log(++ticks);
+      if (ticks < 3) return;
+      clearInterval(ticker);
+      console.log(await sleep(5, 'slept'));
+    }, 1);
+    setInterval(() => {}, 1000).unref();
+    void new Promise(() => {});
+    queueMicrotask(() => console.log('first'));`,
+  'modules of Node.js': `import assert from 'node:assert/strict';
+    import {EventEmitter, once} from 'events';
+    import * as util from 'node:util';
+    import {Buffer as Imported} from 'node:buffer';
+    assert.throws(() => assert.deepEqual(new Set([1]), new Set(['1'])), assert.AssertionError);
+    try { assert.equal(1, 2); } catch (error) { console.log((error as Error).message); }
+    console.log(util.isDeepStrictEqual([0], [-0]), util.inspect(new Set([1])), Imported === Buffer);
+    console.log(new util.TextDecoder().decode(Buffer.from('ü')), Buffer.from('a'));
+    const emitter = new EventEmitter();
+    void once(emitter, 'vote').then(console.log);
+    emitter.emit('vote', 'S1');`,
+  'process': `process.nextTick(() => { process.stdout.write('b'); process.exit(0); });
+    process.stdout.write('a');
+    setTimeout(() => console.log('never'), 1000);`,
+};
+
+/** Each fault is in line 2. */
+const FAULTS = [
+  ['an error', 'throw Object.assign(new Error("no"), {code: 1});', 'Error: no'],
+  ['an error in a timer', 'setTimeout(() => { throw new RangeError("late"); });', 'late'],
+  ['a rejection', 'void Promise.reject(new Error("lost"));', 'lost'],
+  ['a syntax error', 'const = 1;', 'TS1134'],
+  ['a missing import', 'import "#solution/none";', 'Cannot find module'],
+  ['an assertion', 'require("node:assert")(false);', 'AssertionError'],
+  ['endless recursion', 'function f(): number { return f() + 1; } f();', 'RangeError'],
+  ['an endless loop that prints', 'for (;;) try { for (;;) console.log(1); } catch {}', 'too much'],
+  ['endless promises', 'void (async () => { for (;;) await 0; })();', 'without a pause'],
+] as const;
+
+const OWN_TESTS = `import {expect} from 'chai';
+import sinon from 'sinon';
+import {RaftLog} from '#solution/log';
+describe('my log', () => {
+  it('appends', () => console.log('index', new RaftLog().append({term: 1, command: 'x'})));
+  it('is wrong', () => expect(1).to.equal(2));
+  it('forgets done', done => {});
+  it('throws late', done => void setTimeout(() => { throw new Error('late'); }));
+  it('fakes time', done => {
+    const clock = sinon.useFakeTimers();
+    setTimeout(done, 1e9);
+    clock.runAll();
+    clock.restore();
+  });
+  it('is planned');
+});`;
+
+describe('the site\'s Console', () => {
+  const places = new BothPlaces();
+  describe('runs a file', () => testFiles(places));
+  describe('beside the labs', () => testLabs(places));
+});
+
+async function startFile(student: Student, name: string, text: string): Promise<void> {
+  await student.write(name, text);
+  await student.page.click('#console-tab');
+  await student.press('Run the open file');
+}
+
+async function readRun({page}: Student): Promise<{status: string; text: string}> {
+  const status = await page.locator('#console-status', {hasNotText: 'Running'}).innerText();
+  return {status, text: await page.innerText('#console-run')};
+}
+
+function testFiles(places: BothPlaces): void {
+  let student: Student;
+  before(async () => { student = await places.visit('warm-up', FILES); });
+
+  for (const [topic, program] of Object.entries(PROGRAMS_BY_TOPIC)) {
+    const test = topic === 'modules of Node.js' ? it : itAtFullSize;
+    test(`with the command line's output: ${topic}`, async () => {
+      await startFile(student, 'scratch.ts', program);
+      const file = path.join(places.subject, 'scratch.ts');
+      const {output} = await places.command(['run', file], {...FILES, 'scratch.ts': program});
+      expect(await readRun(student)).to.deep.equal({status: 'scratch.ts: Finished', text: output});
+    });
+  }
+
+  for (const [fault, code, said] of FAULTS) {
+    itAtFullSize(`and links the line of ${fault}`, async () => {
+      await startFile(student, 'scratch.ts', `type Unused = 1;\n${code}\n`);
+      const {status, text} = await readRun(student);
+      expect(status).to.equal('scratch.ts: Failed');
+      expect(text).to.include(said).and.include('scratch.ts:2').and.not.match(/blob:|harness/);
+      expect(text.length).to.be.below(10_000);
+      await student.press(/^skeleton\/scratch.ts:2/, '#console');
+      await student.sees('.cm-activeLine', code);
+    });
+  }
+
+  itAtFullSize('and stops one that hangs, while the lab\'s tests go on', async () => {
+    await startFile(student, 'scratch.ts', 'console.log("begun"); /(a+)+b/.test("a".repeat(99));');
+    await student.sees('#console-run', 'begun');
+    await student.verdict();
+    await student.press('Stop', '#console');
+    expect((await readRun(student)).status).to.equal('scratch.ts: Stopped');
+  });
+
+  it('of tests, with a result for each', async () => {
+    await startFile(student, 'tests/log.test.ts', OWN_TESTS);
+    const {status, text} = await readRun(student);
+    expect(status, text).to.equal('tests/log.test.ts: 2 passed, 3 failed, 1 skipped');
+    expect(text).to.include('index 1\npassed my log appends').and.include('never finishes');
+    expect(text).to.match(/expected 1 to equal 2\n.*skeleton\/tests\/log.test.ts:6/);
+    expect(student.errors).to.deep.equal([]);
+  });
+}
+
+function testLabs(places: BothPlaces): void {
+  itAtFullSize('shows each printed line once, also on a dark phone', async () => {
+    const vote = `console.log('<i>top</i>');\n${readKitFile('skeleton/warm-up/vote.ts')}`;
+    const phone = {viewport: {width: 360, height: 740}, colorScheme: 'dark'} as const;
+    const student = await places.visit('warm-up/1', {'warm-up/vote.ts': vote}, phone);
+    await student.page.click('#result-switch');
+    await student.verdict();
+    await student.page.click('#console-tab:has-text("Console (")');
+    const lines = await student.page.innerText('#console details pre');
+    expect(lines).to.equal(['S1', 'S2', 'S3'].map(id => `${id} · 0 ms  <i>top</i>\n`).join(''));
+    expect(await violationsOf(student.page)).to.deep.equal([]);
+  });
+
+  itAtFullSize('shows the lines of a student\'s own tests that pass', async () => {
+    const tests = `${REFERENCE['tests/log.test.ts']}
+      it('prints', () => { for (let n = 0; n < 150; n++) console.log('mine', n); });`;
+    const student = await places.visit('lab-1/6', {'log.ts': LOG, 'tests/log.test.ts': tests});
+    expect(await student.verdict()).to.not.include('failed');
+    await student.page.click('#console-tab');
+    expect(await student.page.innerText('#console')).to.match(/mine 0\n[^]*more lines/);
+  });
+
+  itAtFullSize('runs lab 6\'s scenario, and replays one that fails', async () => {
+    const [scenario] = /import \{lab,[^`]+/.exec(readKitFile('labs/6-timing/README.md'))!;
+    const student = await places.visit('warm-up', {...REFERENCE, 'tests/mine.spec.ts': ''});
+    await startFile(student, 'tests/mine.spec.ts', scenario);
+    expect((await readRun(student)).text).to.include('1 passed, 0 failed');
+    await startFile(student, 'tests/mine.spec.ts', scenario.replace('servers: 2', 'servers: 3'));
+    expect((await readRun(student)).text).to.include('0 passed, 1 failed');
+    await student.press(/flotilla replay/, '#console');
+    expect((await readRun(student)).status).to.equal('Replay: Failed');
+  });
+}

@@ -1,0 +1,91 @@
+/** For the same files, the site has the command line's verdicts, type errors and points. */
+import {expect} from 'chai';
+import {zipSync} from 'fflate';
+import {readKitFile} from '../../../../harness/parts/kit-files';
+import type {Texts} from '../../../../harness/site/site-data';
+import {itAtFullSize} from '../../full-size';
+import {REFERENCE} from '../engine/worker-page';
+import {BothPlaces} from './both-places';
+
+const SOLVED: Texts = Object.fromEntries(
+  ['log.ts', 'terms.ts', 'replication.ts'].map(name => [name, REFERENCE[name]!]));
+const WRONG_TYPE = 'export const count: number = "one";';
+const RESULT_LINE = /^(\d+ passed, .*|[\d.]+ of [\d.]+ points|\d+ type errors?| +\S+ {2}TS\d+)/gm;
+
+/** These texts go to the top of their files. The last entry is part of the result. */
+const CASES: readonly (readonly [string, Texts, string])[] = [
+  ['type errors in an imported file and an earlier lab, but not in a scratch file', {
+    'terms.ts': 'import "#solution/tools";',
+    'tools.ts': WRONG_TYPE, 'log.ts': WRONG_TYPE, 'scratch.ts': WRONG_TYPE, 'reads.ts': WRONG_TYPE,
+  }, '2 type errors'],
+  ['a syntax error in an earlier lab\'s tests',
+    {'tests/log.test.ts': 'let a = ;', 'terms.ts': WRONG_TYPE}, 'TS1109'],
+  ['code that only the former options accept', {
+    'terms.ts': `let first = [1][0]; first = undefined; ${WRONG_TYPE}`,
+  }, '1 type error'],
+  ['the modules that the Handout allows', {
+    'terms.ts': `import check from 'node:assert'; import {EventEmitter} from 'node:events';
+      import {format} from 'util'; import {Buffer} from 'node:buffer';
+      check.deepStrictEqual([format('%d', 1)], [String(Buffer.from('1'))]); new EventEmitter();`,
+  }, ' 0 failed'],
+  ['an assertion that fails',
+    {'terms.ts': 'import check from "node:assert"; check.deepEqual([1], [2]);'}, '0 passed'],
+  ['a module that the Handout refuses', {'terms.ts': 'import "node:fs";'}, '0 passed'],
+];
+
+describe('the site and the command line agree on', () => {
+  const places = new BothPlaces();
+
+  for (const [position, [title, additions, expected]] of CASES.entries()) {
+    const test = position === 0 ? it : itAtFullSize;
+    test(title, async () => {
+      const files = {...SOLVED};
+      for (const [name, text] of Object.entries(additions)) {
+        files[name] = `${text}\n${SOLVED[name] ?? ''}`;
+      }
+      const {output} = await places.command(['test', 'replication', '--step', '2'], files);
+      expect(output).to.include(expected);
+      const student = await places.visit('lab-3/2', files);
+      if (output.includes('type error')) await student.sees('#verdict', 'type error');
+      expect((await student.report()).match(RESULT_LINE)).to.deep.equal(output.match(RESULT_LINE));
+    });
+  }
+
+  itAtFullSize('the points after a zip is opened, and after another lab\'s file is reset',
+    () => testPoints(places));
+
+  itAtFullSize('the added files that outdate a verdict', async () => {
+    const files = {'log.ts': `import '#solution/tools';\n${SOLVED['log.ts']}`, 'tools.ts': ''};
+    await places.command(['test', 'log'], files);
+    const edited = {...files, 'tools.ts': '// new', 'scratch.ts': '// new'};
+    const {output} = await places.command(['status'], edited);
+    expect(output).to.include('changed since tests ran: tools.ts\n');
+  });
+});
+
+async function testPoints(places: BothPlaces): Promise<void> {
+  const findPoints = async (files: Texts): Promise<string> => {
+    await places.command(['test', 'log', 'replication'], files);
+    const {output} = await places.command(['status'], files);
+    return /[\d.]+ of 100 points/.exec(output)![0];
+  };
+  const emptyLog = readKitFile('skeleton/log.ts');
+  const solvedPoints = await findPoints(SOLVED);
+  const resetPoints = await findPoints({...SOLVED, 'log.ts': emptyLog});
+  expect(solvedPoints).to.not.equal(resetPoints);
+
+  const student = await places.visit('warm-up', {});
+  const entries = Object.entries(SOLVED).map(([name, text]) => [name, Buffer.from(text)] as const);
+  await student.openZip(Buffer.from(zipSync({skeleton: Object.fromEntries(entries)})));
+  await student.press(solvedPoints);
+  expect(await student.page.innerText('#map')).to.not.include('changed since');
+  await student.press('Close');
+
+  // While the clock stands, no test can run.
+  await student.page.clock.pauseAt('2100-01-01');
+  await student.write('log.ts', emptyLog);
+  await student.press(solvedPoints);
+  expect((await student.page.innerText('#map')).match(/changed since/g)).to.have.length(2);
+  await student.page.clock.resume();
+  await student.sees('#progress', new RegExp(`^${resetPoints}`));
+}
