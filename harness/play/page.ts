@@ -132,7 +132,7 @@ function caption({game, refused, task}: PlayedPage): Content {
     return html`<div class="caption bad" id="caption"><div role="status"><p class="headline">${
       broken?.isNew === false ? 'Earlier: ' : ''}${failure?.parts.claim ?? lines.join(' ')}</p><p>${
       below}</p></div>${failure === undefined ? ''
-      : menu('failure', 'Full report', html`<pre>${lines.join('\n')}</pre>`)}</div>`;
+      : menu('failure', 'Full report', html`<pre translate="no">${lines.join('\n')}</pre>`)}</div>`;
   }
   if (task !== undefined && news === undefined) return '';
   return html`<div class="caption" id="caption"><div role="status">${

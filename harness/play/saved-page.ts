@@ -8,7 +8,8 @@ import {FILE_TRANSPORT, pageAsFile} from '../picture/file-page';
 import {packRuns, packedElement} from '../picture/packed-run';
 import type {ShownRun} from '../picture/packed-run';
 import {
-  VIEW_BUTTONS, captionLines, gridPanel, operationsPanel, ringPanel, stepsPanel, timePanel,
+  VIEW_BUTTONS, captionLines, gridPanel, operationsPanel, protectNames, ringPanel, stepsPanel,
+  timePanel,
 } from '../picture/panels';
 import type {Showing} from '../picture/panels';
 import {NO_FILTER} from '../picture/step-rows';
@@ -39,7 +40,8 @@ export function pageOfRuns(
   const showing = {timeline, stops, cursor: cursorAtTime(timeline, atMs), filter: NO_FILTER};
   return pageAsFile(title, html`<header>${header}<nav aria-label="View">${
     VIEW_BUTTONS}</nav></header>
-<div class="caption"><div id="caption" role="status">${captionLines(stops[0]!.remark)}</div></div>
+<div class="caption"><div id="caption" role="status">${
+  captionLines(stops[0]!.remark, protectNames)}</div></div>
 ${gameBoard(showing)}
 ${timePanel(showing, 1312, FILE_TRANSPORT)}
 ${packedElement(packRuns(runs).packed, {cursor: showing.cursor, startsRunning})}`);

@@ -47,7 +47,7 @@ export function quizPart({title, questions, place, chosen, trace}: AskedPage): M
   return html`<header><h1>${title} <span class="quiet">question ${place + 1} of ${
     questions.length}</span></h1>${isText ? '' : DETAILS_BUTTON}</header>${isText
     ? html`<div class="board quiz bare">${panel('state', {title: 'The state'},
-      html`<pre>${pictureOf(question)}</pre>`)}${asked}</div>`
+      html`<pre translate="no">${pictureOf(question)}</pre>`)}${asked}</div>`
     : withViews(question, trace, asked)}`;
 }
 
@@ -63,7 +63,8 @@ function withViews({moment}: ShownServers, trace: Trace, asked: Markup): Markup 
   panel('state', {title: 'State when the question was asked'}, html`<div
 class="scroll mail" tabindex="0" role="group" aria-label="Servers and messages">${
   serverRowsTable(moment.servers.map(({row}) => row))}${
-  bookkeepingNotes(moment).map(note => html`<pre>${note}</pre>`)}<h2>Messages in flight</h2>${
+  bookkeepingNotes(moment).map(note => html`<pre
+translate="no">${note}</pre>`)}<h2>Messages in flight</h2>${
   mailList(moment, true)}</div>`)}${stepsPanel(showing, {width: 380, height: 250})}</div>${asked}
 </div>${timePanel(showing, 1312)}${packedElement(packRuns([{timeline}]).packed, {cursor})}`;
 }
@@ -73,9 +74,11 @@ function questionPart(question: Question, choice: number | undefined): Markup {
   const verdict = (n: number): string => n === right ? 'right' : n === choice ? 'wrong' : '';
   return panel('question', {title: 'Question'}, html`<div class="scroll" tabindex="0" role="group"
 aria-label="Question and choices">
-${about === undefined ? '' : html`<p class="quiet">${about.place}</p><pre>${about.code}</pre>`}
+${about === undefined ? '' : html`<p class="quiet" translate="no">${about.place}</p><pre
+translate="no">${about.code}</pre>`}
 <p class="asks">${asks}</p><ol class="choices">${choices.map((one, n) => html`<li>${
-  choice === undefined ? choiceForm(one, n) : html`<div class="answered ${verdict(n)}"><pre>${
+  choice === undefined ? choiceForm(one, n) : html`<div class="answered ${verdict(n)}"><pre
+translate="no">${
     one.text}</pre>${n === right ? html`<b>✔ correct answer</b>`
     : n === choice ? html`<b>✘ your choice</b>` : ''}</div>`}</li>`)}</ol>
 <p role="status" class="asks">${choice === undefined ? '' : choice === right ? 'Right.' : 'No.'}</p>
@@ -86,7 +89,8 @@ ${choice === undefined ? html`<p class="quiet">${legendFor([question])}</p>`
 
 function choiceForm({text}: Choice, place: number): Markup {
   return html`<form method="post" action="choose"><input type="hidden" name="choice" value="${
-    String(place)}"><button id="choice-${letterOf(place)}"><pre>${text}</pre></button></form>`;
+    String(place)}"><button id="choice-${letterOf(place)}"><pre
+translate="no">${text}</pre></button></form>`;
 }
 
 function answered(question: Question, choice: number): Markup {
@@ -94,7 +98,7 @@ function answered(question: Question, choice: number): Markup {
   return html`${choice === right ? '' : html`<p>${choices[choice]!.because}</p>
 ${idea === undefined ? '' : html`<p><strong>The rule:</strong> ${idea.rule}</p>`}
 ${decidedIn.length === 0 ? '' : html`<p>Decided in ${decidedIn.join(', ')}.</p>`}`}
-<h3>What happens</h3><pre class="happens">${
+<h3>What happens</h3><pre translate="no" class="happens">${
   happens.length === 0 ? 'Nothing else.' : happens.join('\n')}</pre>
 ${'story' in question ? html`<p class="quiet">The picture now shows this too.</p>` : ''}`;
 }

@@ -111,7 +111,8 @@ class="sides">${facts.map(fact =>
     }</td></tr>`)}</table>`}
 ${why === undefined ? '' : said(`Why it matters (${why.source})`, why.text)}
 ${said('Code', [...stack, ...places].join(', '))}
-${code === undefined ? '' : html`<pre>${code.join('\n').slice(0, 10 * TEXT_MAX)}</pre>`}
+${code === undefined ? '' : html`<pre
+translate="no">${code.join('\n').slice(0, 10 * TEXT_MAX)}</pre>`}
 ${needs.length === 0 ? ''
   : said('Needs', `${needs.join(', ')}: without any one of them, this seed passes.`)}
 ${said('Conditions', conditions ?? '')}
@@ -122,7 +123,8 @@ ${servers.length === 0 ? '' : html`<p><b>The cluster</b> at ${timeText(atMs)}</p
 /** The table of servers with their exact values, as the terminal prints it. */
 export function serverRowsTable(servers: readonly ServerRow[]): Markup {
   const names = namesOf(servers);
-  return html`<table><tr><td></td>${names.map(name => html`<th>${name}</th>`)}</tr>${
+  return html`<table translate="no"><tr><td></td>${
+    names.map(name => html`<th>${name}</th>`)}</tr>${
     servers.map(row => html`<tr><th scope="row">${row.id}</th>${names.map(name =>
       html`<td>${brief(String(valueOf(row, name) ?? '-'), 200)}</td>`)}</tr>`)}</table>`;
 }

@@ -33,14 +33,14 @@ translate="no">${KIT_ZIP}</a> here.</p>
   <li>Install a current version of Node.js.</li>
   <li>Unzip the kit in a new place, and open a terminal in the folder with its README.md.</li>
   <li>Install its packages, and start the warm-up:
-<pre>npm ci
+<pre translate="no">npm ci
 npx flotilla test warm-up --step 1</pre></li>
 </ol>
 <p>From then on, <code>npx flotilla</code> tells you what to do next.</p>
 <h2>If you have already started</h2>
 <p>Press "Hand in" in <a href="labs.html">the labs</a>, or run <code>npx flotilla hand-in</code> in
 your older copy. Put that zip into the new folder, and run:</p>
-<pre>npx flotilla unpack hand-in.zip</pre>
+<pre translate="no">npx flotilla unpack hand-in.zip</pre>
 <p>This site contains open-source packages. Here are <a href="licences.txt">their licences</a>.</p>
 </main>`,
   });

@@ -129,10 +129,12 @@ function keyPage(sheets: readonly Sheet[]): string {
 <html lang="en"><head><meta charset="utf-8"><link rel="icon" href="data:,"><title>Key</title>
 <style>body{font:11pt/1.4 sans-serif;max-width:60rem;margin:1rem auto;padding:0 1rem}
 pre{white-space:pre-wrap;overflow-wrap:anywhere}</style></head><body><h1>Key</h1>
-${sheets.map(sheet => html`<h2>${nameWithId(sheet)}</h2><ol>${sheet.questions.map(one =>
+${sheets.map(sheet => html`<h2
+translate="no">${nameWithId(sheet)}</h2><ol>${sheet.questions.map(one =>
   html`<li><strong>${letterOf(one.right)}</strong> ${one.asks}
-<pre>${one.choices[one.right]!.text}</pre>${one.happens.length === 0 ? ''
-  : html`<details><summary>What happens</summary><pre>${one.happens.join('\n')}</pre></details>`}
+<pre translate="no">${one.choices[one.right]!.text}</pre>${one.happens.length === 0 ? ''
+  : html`<details><summary>What happens</summary><pre
+translate="no">${one.happens.join('\n')}</pre></details>`}
 <p>Decided in ${one.decidedIn.join(', ')}.</p></li>`)}</ol>`)}</body></html>
 `);
 }

@@ -113,7 +113,8 @@ function sheetPart(sheet: Sheet, isToFillIn: boolean): Markup {
   const sides = spreadOverSides(questions);
   return html`<form class="sheet" data-submission="${submission}" data-file="${file}"
 data-exam="${exam}" autocomplete="off">
-<h1 class="who"><span>${who}</span><span>Questions about your code</span></h1>
+<h1 class="who"><span translate="no">${who}</span><span
+>Questions about your code</span></h1>
 <p class="exam">Exam ${exam}</p>
 <p class="legend">${legendFor(questions)}${questions.some(one => 'grid' in one)
   ? ' A solid frame marks a committed entry.' : ''} A change of your code holds on all
@@ -135,9 +136,10 @@ function questionPart(question: Question, place: number): Markup {
   const {asks, about, choices} = question;
   const {grid, heightEm, text} = printedState(question);
   return html`<fieldset><legend>${place + 1}. ${asks}</legend>
-${about === undefined ? '' : html`<pre class="about">${about.code}</pre>`}
-${grid === undefined ? '' : html`<div class="logs" style="--em: ${heightEm}em">${grid}</div>`}
-${text === '' ? '' : html`<pre>${text}</pre>`}
+${about === undefined ? '' : html`<pre translate="no" class="about">${about.code}</pre>`}
+${grid === undefined ? '' : html`<div class="logs" translate="no"
+style="--em: ${heightEm}em">${grid}</div>`}
+${text === '' ? '' : html`<pre translate="no">${text}</pre>`}
 ${choices.map(({text}, n): Content => html`<label><input type="radio" name="${String(place)}"
-value="${letterOf(n)}"> ${letterOf(n)})<pre>${text}</pre></label>`)}</fieldset>`;
+value="${letterOf(n)}"> ${letterOf(n)})<pre translate="no">${text}</pre></label>`)}</fieldset>`;
 }

@@ -35,7 +35,7 @@ describe('the people in an exam', () => {
   it('have a sheet each, with their name and id on every side', () => {
     const sheets = read('sheets.html');
     for (const who of ['Ada &lt;b&gt; (s1)', 'Ben Bo (ben@x.example)', 'Cleo Cho (s3)']) {
-      expect(sheets).to.include(`<span>${who}</span>`).and.include(`${who} · exam`);
+      expect(sheets).to.include(`<span translate="no">${who}</span>`).and.include(`${who} · exam`);
     }
     expect(fs.readdirSync(path.join(folder, 'pages'))).to.have.lengthOf(3);
   });

@@ -101,7 +101,7 @@ function lettersOf(name: string): string {
 
 /** @param up from the page that links to the report's folder: '' or '../'. */
 export function linkTo({grade, file}: Entry, up: string): Content {
-  const name = html`<bdi>${nameOf(grade)}</bdi>`;
+  const name = html`<bdi translate="no">${nameOf(grade)}</bdi>`;
   return file === '' ? name : html`<a href="${up}submissions/${file}.html">${name}</a>`;
 }
 

@@ -86,6 +86,7 @@ function listing({name, text, id, labs, linkedLines}: ShownFile): Content {
   return html`<details${constant(linkedLines.size > 0 ? ' open' : '')}><summary><code>${
     brief(name, 200)}</code> as graded in lab ${[...labs].join(', ')}</summary>
 <div class="text code" role="group" tabindex="0" aria-label="Code: ${brief(name, 200)}"
-><pre class="quiet" aria-hidden="true">${lines.map((_, index) => index + 1).join('\n')}</pre>
-<pre>\n${code}</pre></div></details>`;
+><pre class="quiet" aria-hidden="true"
+translate="no">${lines.map((_, index) => index + 1).join('\n')}</pre>
+<pre translate="no">\n${code}</pre></div></details>`;
 }

@@ -27,13 +27,14 @@ function whyIn({length}: readonly Question[], why: string): string {
 
 function questionPart({asks, about, choices, right, decidedIn, ...question}: Question): Content {
   return html`<li><p><strong>${brief(asks, 600)}</strong></p>
-${about === undefined ? NOTHING : html`<pre>${inLines(about.code)}</pre>
+${about === undefined ? NOTHING : html`<pre translate="no">${inLines(about.code)}</pre>
 <p>The state before the change:</p>`}
-<pre>${inLines(pictureOf(question))}</pre>
+<pre translate="no">${inLines(pictureOf(question))}</pre>
 <ul>${choices.map(({text}, n) =>
-  html`<li>${letterOf(n)}) <pre>${inLines(text)}</pre></li>`)}</ul>
+  html`<li>${letterOf(n)}) <pre translate="no">${inLines(text)}</pre></li>`)}</ul>
 <details><summary>Answer</summary><p><strong>${letterOf(right)}</strong>, decided in
-${brief(decidedIn.join(', '), 400)}</p><pre>${inLines(question.happens.join('\n'))}</pre>
+${brief(decidedIn.join(', '), 400)}</p><pre
+translate="no">${inLines(question.happens.join('\n'))}</pre>
 </details></li>`;
 }
 

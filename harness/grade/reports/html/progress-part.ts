@@ -34,6 +34,6 @@ there.`;
 single submissions are written at the end.</p>
 ${absent.length === 0 ? NOTHING : html`<details><summary>${countOf(absent.length, 'submission')}
 without a grade yet</summary>${
-  joined(absent.map(name => html`<bdi>${brief(name, 80)}</bdi>`), ', ')}
+  joined(absent.map(name => html`<bdi translate="no">${brief(name, 80)}</bdi>`), ', ')}
 </details>`}</section>`;
 }

@@ -83,7 +83,8 @@ function whatStudentsSee({reveal, visibility}: ScenarioGrade): string {
 }
 
 function failureText(name: string, text: Content): Content {
-  return html`<div class="text" role="group" tabindex="0" aria-label="Failure text: ${name}"><pre>${
+  return html`<div class="text" role="group" tabindex="0" aria-label="Failure text: ${name}"><pre
+translate="no">${
     text}</pre></div>`;
 }
 

@@ -51,7 +51,7 @@ export function submissionPage(
 ): string {
   const step = (to: Entry | undefined, look: string, write: (name: Content) => Content): Content =>
     (to === undefined ? NOTHING : html`<a class="${look}" href="${to.file}.html">${
-      write(html`<bdi>${nameOf(to.grade)}</bdi>`)}</a>`);
+      write(html`<bdi translate="no">${nameOf(to.grade)}</bdi>`)}</a>`);
   const {grade, flags} = entry;
   // Code often names its author.
   const isHidden = course !== undefined && ANONYMOUS.test(grade.submission);
@@ -86,7 +86,7 @@ function whole(
     readonly flags: readonly Flag[]; readonly reader: Reader; readonly about: Content;
   },
 ): Content {
-  return html`<header><h1><bdi>${nameOf(grade)}</bdi></h1>
+  return html`<header><h1><bdi translate="no">${nameOf(grade)}</bdi></h1>
 <dl class="tiles"><div><dt>total</dt><dd>${pointsText(grade.total)} <small>of ${
   pointsText(grade.pointsMost)}</small></dd></div></dl>
 ${whereToBegin(grade, reader)}${about}${notes(grade, flags)}</header>
@@ -241,7 +241,8 @@ function typeErrors(grade: Grade): Content {
   if (errors.length === 0) return NOTHING;
   const more = errors.length - TYPE_ERRORS_SHOWN;
   return html`<section aria-labelledby="types"><h2 id="types">Type errors (${errors.length})</h2>
-<ul class="mono">${errors.slice(0, TYPE_ERRORS_SHOWN).map(one => html`<li>${brief(one, 400)}</li>`)}
+<ul class="mono" translate="no">${
+  errors.slice(0, TYPE_ERRORS_SHOWN).map(one => html`<li>${brief(one, 400)}</li>`)}
 ${more > 0 ? html`<li>and ${more} more</li>` : NOTHING}</ul></section>`;
 }
 

@@ -7,7 +7,7 @@
  */
 import {Idiomorph} from 'idiomorph';
 import {drawGrid} from '../../../picture/grid';
-import {messageLegend} from '../../../picture/panels';
+import {messageLegend, protectNames} from '../../../picture/panels';
 import {drawRing} from '../../../picture/ring';
 import type {Size} from '../../../picture/shapes';
 import {drawStrip} from '../../../picture/strip';
@@ -58,12 +58,12 @@ export class Board {
       control.disabled = !isLive;
     }
     this.put('chapter', html`${caption?.chapter ?? ''}`);
-    this.put('caption', html`${caption?.text ?? ''}`);
+    this.put('caption', html`${protectNames(caption?.text ?? '')}`);
     byId('chapter').classList.toggle('rule-off', rulesOff.length > 0);
     byId('caption').classList.toggle('moving', caption?.isMoving === true);
 
     const {look, verdict, reason} = describeSafety(scene);
-    this.put('safety', html`${verdict} <small>${reason}</small>`);
+    this.put('safety', html`${verdict} <small>${protectNames(reason)}</small>`);
     byId('safety').className = look;
 
     for (const flight of timeline.flights) this.flightsByMeaning.set(flight.meaning, flight);

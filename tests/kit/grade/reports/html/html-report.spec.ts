@@ -245,7 +245,8 @@ describe('the pages of a hostile class', () => {
     'aria-sort', 'autocomplete', 'charset', 'class', 'colspan', 'content', 'd', 'data-figure',
     'data-find', 'data-group', 'data-points', 'data-states', 'height', 'hidden', 'href',
     'http-equiv', 'id', 'lang', 'loading', 'name', 'open', 'preserveAspectRatio', 'rel', 'role',
-    'rx', 'scope', 'src', 'tabindex', 'title', 'type', 'value', 'viewBox', 'width', 'x', 'y']);
+    'rx', 'scope', 'src', 'tabindex', 'title', 'translate', 'type', 'value', 'viewBox', 'width',
+    'x', 'y']);
 
   it('hold no element and no attribute that the templates do not', () => {
     for (const [name, page] of hostile) {
