@@ -32,6 +32,7 @@ import {TestsPanel} from './tests-panel';
 import {TypeService} from './type-service';
 import {namePassingStep} from './versions/passing-step';
 import {keepWorkSaved} from './versions/save-status';
+import {showVersions} from './versions/versions-dialog';
 
 const site = loadedPiece('start');
 
@@ -62,6 +63,7 @@ class LabsPage implements Actions {
     byId('skip').onclick = () => this.editor.focus();
     byId('files').onclick = () => new FilesDialog(site, this.work, this.editor).show();
     byId('progress').onclick = () => this.showProgress();
+    byId('saved').onclick = () => showVersions(this);
     byId('hand-in').onclick = () => this.handIn();
     addEventListener('unhandledrejection', ({reason}) => showNotice((reason as Error).message));
     addEventListener('keydown', event => {

@@ -161,8 +161,8 @@ function testSaving(shared: Shared) {
     await first.paste('// missed');
     await second.paste('// two');
     await first.sees('.cm-content', '// two');
-    await first.press('Files');
-    expect(await first.page.locator('.version pre').allTextContents()).to.include('// missed');
+    await first.press(/^Saved/);
+    await first.sees('.difference ins', '// missed');
   });
 
   it('in a new file, and after its removal', async () => {
@@ -175,8 +175,7 @@ function testSaving(shared: Shared) {
     await student.paste('// tools');
     await student.press('Files');
     await student.press('Remove tools.ts');
-    await student.press('Files');
-    await student.page.click('.version summary');
+    await student.press(/^Saved/);
     expect(await violationsOf(student.page)).to.deep.equal([]);
     await student.press('Restore');
     expect(await student.code()).to.equal('// tools');
@@ -191,8 +190,8 @@ function testTrouble(shared: Shared) {
       localStorage['flotilla:/light/:record-1/2'] = '{"tests": [null]}';`);
     const student = await visitLight('light/');
     expect(await student.code()).to.equal('// mine');
-    await student.press('Files');
-    expect(await student.page.textContent('.version pre')).to.equal('// earlier');
+    await student.press(/^Saved/);
+    expect(await student.page.textContent('.difference ins')).to.equal('+ // earlier');
   });
 
   it('says that the storage is blocked, and still hands in', async () => {
@@ -251,8 +250,8 @@ function testHandIn(shared: Shared) {
     expect(await student.openZip(home.zip)).to.include('Changed: log.ts.');
     expect(await student.code()).to.include('// at home');
     expect(await student.handIn(at('again.zip'))).to.equal(home.checksum);
-    await student.press('Files');
-    expect(await student.page.textContent('.version pre')).to.equal('// §5.3 → mine');
+    await student.press(/^Saved/);
+    expect(await student.page.textContent('.difference ins')).to.equal('+ // §5.3 → mine');
   });
 }
 

@@ -10,7 +10,6 @@ import {downloadBackup} from '../hand-in';
 import type {SavedWork} from '../saved-work';
 import {FILE, isVersionKey} from './mirrored-storage';
 import type {MirroredStorage} from './mirrored-storage';
-import {showVersions} from './versions-dialog';
 
 const NOT_SAVED = 'This browser is not saving your work, because its storage is blocked or full.';
 const NO_ROOM = 'Your files are saved, but this browser has no room for all their versions. ' +
@@ -43,7 +42,6 @@ export function keepWorkSaved(work: SavedWork, storage: MirroredStorage): void {
     work.onOwnEdit = undefined;
     navigator.storage?.persist?.().catch(() => false);
   };
-  byId('saved').onclick = () => showVersions(work);
   show();
 }
 

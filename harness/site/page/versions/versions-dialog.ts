@@ -3,15 +3,23 @@
  *
  * Read next: version-store.ts; difference-view.ts.
  */
+import {SKELETON} from '../editor';
+import type {Editor} from '../editor';
 import {button, closeDialog, makeTag, paragraph, showDialog} from '../elements';
 import {downloadBackup, zipChooser} from '../hand-in';
 import type {SavedWork} from '../saved-work';
 import {drawDifference} from './difference-view';
 import type {StoredVersion} from './version-store';
 
-export function showVersions(work: SavedWork): void {
+interface Workplace {
+  readonly work: SavedWork;
+  readonly editor: Editor;
+}
+
+export function showVersions(page: Workplace): void {
+  const {work} = page;
   const rows = work.versions.list().map((version, position) =>
-    drawVersion(work, version, {isOpen: position === 0}));
+    drawVersion(page, version, {isOpen: position === 0}));
   showDialog('Your work',
     describeStorage(),
     drawDownload(work),
@@ -22,12 +30,12 @@ export function showVersions(work: SavedWork): void {
 }
 
 function describeStorage(): HTMLElement {
-  const risk = makeTag('span', {}, 'It may clear its storage when the disk is nearly full.');
+  const risk = makeTag('span', {}, 'which may clear it when the disk is nearly full.');
   navigator.storage?.persisted?.().then(isLasting => {
-    if (isLasting) risk.textContent = 'It has agreed to keep it until you clear the site\'s data.';
+    if (isLasting) risk.textContent = 'which has granted it lasting storage.';
   }).catch(() => undefined);
-  return paragraph('Your work is stored only in this browser. ', risk,
-    ' Safari clears it after a week without a visit, so download it now and then.');
+  return paragraph('Your work is stored only in this browser, ', risk,
+    ' Safari clears it after a week without a visit, so download your work now and then.');
 }
 
 function drawDownload(work: SavedWork): HTMLElement {
@@ -46,7 +54,7 @@ function describeDownload({downloadedMs}: SavedWork): string {
 }
 
 function drawVersion(
-  work: SavedWork, version: StoredVersion, {isOpen}: {readonly isOpen: boolean},
+  page: Workplace, version: StoredVersion, {isOpen}: {readonly isOpen: boolean},
 ): HTMLElement {
   const summary = makeTag('summary', {},
     makeTag('span', {className: `version-${version.kind}`}, version.title),
@@ -54,22 +62,25 @@ function drawVersion(
     makeTag('time', {}, formatTime(version.atMs)));
   const body = makeTag('div', {});
   const row = makeTag('details', {className: 'version', open: isOpen}, summary, body);
-  const fill = (): void => body.replaceChildren(...drawChanges(work, version));
+  const fill = (): void => body.replaceChildren(...drawChanges(page, version));
   summary.onclick = fill;
   if (isOpen) fill();
   return row;
 }
 
-function drawChanges(work: SavedWork, {key, texts}: StoredVersion): readonly HTMLElement[] {
+function drawChanges(page: Workplace, {key, texts}: StoredVersion): readonly HTMLElement[] {
+  const {work, editor} = page;
   const changed = Object.entries(texts).filter(([name, text]) => text !== work.texts[name]);
-  const restore = button('Restore', () => {
-    work.replaceAll(texts, 'Before a version was restored');
+  const restore = button('Restore', async () => {
+    const names = work.replaceAll(texts, 'Before a version was restored');
     closeDialog();
+    const shown = names.find(name => name === editor.name) ?? names[0];
+    if (shown !== undefined) await editor.goTo(SKELETON + shown);
   });
   const discard = button('Delete', () => {
     if (!confirm('Delete this version for good?')) return;
     work.deleteVersion(key);
-    showVersions(work);
+    showVersions(page);
   });
   restore.disabled = changed.length === 0;
   const note = restore.disabled
