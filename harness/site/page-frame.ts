@@ -54,7 +54,8 @@ export function framePage(site: SiteIdentity, page: PageContent): string {
   const styles = [DAY_COLOURS, NIGHT_COLOURS, readPageFile('frame.css'), headerStyle(), style];
   const start = startScript({toTop, scripts, openOn});
   // The workers inherit this policy, and they must evaluate the student's code.
-  const policy = `${POLICY}; script-src ${start.sources} 'unsafe-eval' 'sha256-${RELAY_HASH}'`;
+  // In WebKit, they load it from blobs.
+  const policy = `${POLICY}; script-src ${start.sources} 'unsafe-eval' blob: 'sha256-${RELAY_HASH}'`;
   return String(html`<!doctype html>
 <html lang="en">
 <head>

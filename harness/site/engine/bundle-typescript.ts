@@ -21,7 +21,9 @@ export type Transpiler = Pick<typeof TypeScript, (typeof USED_NAMES)[number]>;
 /** The package is one scope, in which a comment names each of its source files. */
 const SOURCE_START = /^(?=\/\/ src\/)/m;
 /** The other files serve editors. They register themselves, so tree shaking would keep them. */
-const USED_SOURCE = /^\/\/ src\/(compiler\/|services\/(services|transpile|utilities)\.ts)/;
+const USED_SOURCE = /^\/\/ src\/(compiler\/|services\/(services|transpile)\.ts)/;
+/** This statement gives syntax nodes their methods for editors. `tsc` does without it too. */
+const EDITOR_NODES = 'setObjectAllocator(getServicesObjectAllocator());';
 const STRICT = '"use strict";';
 
 /** The script defines the global `ts`. */
@@ -36,7 +38,7 @@ export function bundleTranspiler(): string {
   const helpers = head.slice(head.indexOf(STRICT));
   const used = sources.filter(source => USED_SOURCE.test(source));
   const source = `${helpers}${used.join('')}module.exports = {${USED_NAMES.join()}};`;
-  return minify(source, {format: 'cjs', treeShaking: true});
+  return minify(source.replace(EDITOR_NODES, ''), {format: 'cjs', treeShaking: true});
 }
 
 function minify(source: string, options: esbuild.TransformOptions): string {

@@ -5,7 +5,7 @@
  * the rejection would be blamed on the next input.
  * Read next: host/in-process-host.ts.
  */
-import type {EventLoop} from '../../host/surroundings';
+import type {EventLoop, RejectionListener} from '../../host/surroundings';
 
 interface RejectionEvent extends Event {
   readonly reason: unknown;
@@ -24,26 +24,39 @@ declare const self: WorkerScope;
 
 export const scope = self;
 
-const channel = new MessageChannel();
-const waitingWork: (() => void)[] = [];
-Object.assign(channel.port1, {onmessage: () => waitingWork.shift()!()});
+/** A promise is rejected with this only to get a task. */
+class NextTask {
+  constructor(readonly work: () => void) {}
+}
 
+const listeners = new Set<RejectionListener>();
+
+scope.onunhandledrejection = event => {
+  const {reason, promise} = event;
+  if (reason instanceof NextTask) {
+    event.preventDefault();
+    reason.work();
+    return;
+  }
+  for (const listener of listeners) {
+    event.preventDefault();
+    listener(reason, promise);
+  }
+};
+
+/** In WebKit, this is about 30 times as fast as a `MessageChannel`. A timer would take 4 ms. */
 function inNextTask(work: () => void): void {
-  waitingWork.push(work);
-  channel.port2.postMessage(null);
+  void Promise.reject(new NextTask(work));
 }
 
 export const eventLoop: EventLoop = {
   later(work) {
-    // One task of the lowest priority takes a third of the time of two messages.
+    // The first task may come before the rejections of microtasks that have yet to run.
     if (scope.scheduler === undefined) inNextTask(() => inNextTask(work));
     else scope.scheduler.postTask(work, {priority: 'background'});
   },
   watchRejections(listener) {
-    scope.onunhandledrejection = event => {
-      event.preventDefault();
-      listener(event.reason, event.promise);
-    };
-    return () => { scope.onunhandledrejection = null; };
+    listeners.add(listener);
+    return () => listeners.delete(listener);
   },
 };

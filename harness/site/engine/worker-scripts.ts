@@ -7,10 +7,13 @@
 import type {sourceLines} from '../../host/source-scan';
 import type {Files, Scripts} from '../../host/surroundings';
 import {ROOT, image} from './kit-image';
+import {evaluateAsScript, restorePlaces} from './webkit-scripts';
 
 /** Both have a name, a file, a line and a column. The second is of Firefox and Safari. */
 const V8_FRAME = /^ {4}at (?:(.*?) \()?(\/kit\/.*):(\d+):(\d+)\)?$/;
 const OTHER_FRAME = /^\s*([^@]*)@((?:\/kit\/|blob:).*):(\d+):(\d+)$/;
+/** Safari has no place for built-in functions, or for the worker's additions. */
+const PLACELESS_FRAME = /^[\w$# ]*@(\[native code\])?$/;
 /** Each edit adds a text to the cache. */
 const CACHED_TEXTS_MAX = 300;
 
@@ -35,17 +38,25 @@ export function scriptsOf(files: Files): Scripts {
     return cached([source], () => transpile(source, file));
   }
   return {
-    compile, cached,
+    compile, cached, mapStack,
     compileToRun: compile,
-    evaluate: (code, file) => (0, eval)(`${code}\n//# sourceURL=${encodeURI(file)}`) as unknown,
+    evaluate: evalNamesFiles() ? evaluateNamed : evaluateAsScript,
     checkSyntax: code => void new Function(code),
     mapStacksBy(file, makeCode) {
       codeMakersByFile.set(file, makeCode);
       lineFindersByFile.delete(file);
     },
-    mapStack: text => (text.includes(ROOT) ? text.split('\n').map(mapFrame).join('\n') : text),
     isDebugged: () => false,
   };
+}
+
+function evaluateNamed(code: string, file: string): unknown {
+  return (0, eval)(`${code}\n//# sourceURL=${encodeURI(file)}`);
+}
+
+function evalNamesFiles(): boolean {
+  const file = `${ROOT}/probe.js`;
+  return String(evaluateNamed('new Error().stack', file)).includes(file);
 }
 
 function cached(inputs: readonly string[], make: () => string): string {
@@ -68,6 +79,12 @@ function transpile(source: string, fileName: string): string {
     getCurrentDirectory: () => ROOT,
     getNewLine: () => '\n',
   }));
+}
+
+function mapStack(text: string): string {
+  const stack = restorePlaces(text);
+  if (!stack.includes(ROOT)) return stack;
+  return stack.split('\n').filter(line => !PLACELESS_FRAME.test(line)).map(mapFrame).join('\n');
 }
 
 function mapFrame(text: string): string {

@@ -6,14 +6,20 @@
  */
 import type {WorkerAnswer, WorkerRequest} from '../engine/messages';
 import {chooseAdditions, loadEngine} from './engine-pieces';
+import {loadPiece} from './pieces';
 import {SealedWorker} from './sealed-worker';
 import type {Listeners} from './sealed-worker';
 
 const connection = new EventTarget();
 
-/** Other large downloads wait for this, so that they do not delay the first verdict. */
-export const connectionIsFree =
-  new Promise<unknown>(resolve => connection.addEventListener('free', resolve));
+/**
+ * Other large downloads wait for this, so that they delay neither the first verdict nor that of the
+ * first edit. If the transpiler does not load here, that edit tries again.
+ */
+export const connectionIsFree: Promise<unknown> =
+  new Promise(resolve => connection.addEventListener('free', resolve))
+    .then(() => loadPiece('transpiler'))
+    .catch(() => undefined);
 
 function freeConnection(): void {
   connection.dispatchEvent(new Event('free'));

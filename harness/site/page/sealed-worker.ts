@@ -2,12 +2,13 @@
  * A worker that can reach neither the page, nor the saved work, nor the network.
  *
  * It starts in a sandboxed frame, so it has no origin and no storage. It inherits the frame's
- * content security policy, which allows no address at all.
+ * content security policy, which allows no address but those of its own blobs.
  * Read next: engine-worker.ts and type-service.ts, which each have one.
  */
 import {RELAY_SCRIPT} from '../site-data';
 
-const POLICY = "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; worker-src blob:";
+const POLICY =
+  "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval' blob:; worker-src blob:";
 
 export interface Listeners<Answer> {
   onAnswer(answer: Answer): void;

@@ -2,15 +2,17 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {Browser} from 'playwright-core';
+import type {Browser, Route} from 'playwright-core';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
+import {eventually} from '../waiting';
 import {builtSite} from './built-site';
 import {SiteHost, Student} from './site-visit';
 
 const BYTES_MAX = 2_000_000;
+const TRANSPILER = 'scripts/transpiler.js';
 const FOR_GIVEN_CODE = ['labs.html', 'scripts/start.js', 'scripts/page.js', 'scripts/engine.js'];
-const FOR_EDITED_CODE = [...FOR_GIVEN_CODE, 'scripts/transpiler.js'];
+const FOR_EDITED_CODE = [...FOR_GIVEN_CODE, TRANSPILER];
 
 describe('the warm-up\'s first verdict', () => {
   let browser: Browser;
@@ -27,16 +29,19 @@ describe('the warm-up\'s first verdict', () => {
 
   it('comes before and after an edit, while all other files are withheld', async () => {
     const context = await browser.newContext();
-    let served = FOR_GIVEN_CODE;
-    // These requests never get an answer, as on a very slow connection.
-    const isWithheld = ({protocol, pathname}: URL): boolean =>
-      protocol === 'http:' && !served.includes(pathname.slice('/site/'.length));
-    await context.route(isWithheld, () => undefined);
+    const heldRoutesByFile = new Map<string, Route>();
+    await context.route(`${host.address}/**`, async route => {
+      const file = new URL(route.request().url()).pathname.slice('/site/'.length);
+      if (FOR_GIVEN_CODE.includes(file)) await route.continue();
+      else heldRoutesByFile.set(file, route);
+    });
     const student = await Student.visit(context, `${host.address}/site/labs.html`);
     expect(await student.verdict()).to.include('failed');
     expect(await student.report()).to.include('vote.ts').and.not.include('cannot load');
 
-    served = FOR_EDITED_CODE;
+    await eventually('the page asks for more', () => heldRoutesByFile.has(TRANSPILER));
+    expect([...heldRoutesByFile.keys()]).to.deep.equal([TRANSPILER]);
+    await heldRoutesByFile.get(TRANSPILER)!.continue();
     await student.paste(readKitFile('reference/warm-up/vote.ts'));
     await student.sees('#verdict.passed', 'passed');
     expect(student.errors).to.deep.equal([]);

@@ -9,13 +9,13 @@ import {writeFiles} from '../../../../harness/handout/write-copy';
 import {listKitFiles, readKitFile} from '../../../../harness/parts/kit-files';
 import {bundleWorker} from '../../../../harness/site/engine/bundle-worker';
 import type {
-  Answer, StudentFiles, Task, WorkerScripts,
+  Additions, Answer, StudentFiles, Task, WorkerScripts,
 } from '../../../../harness/site/engine/messages';
 import type {PlainBrowser, PlainPage} from './firefox';
 import type {DigestOrder, RunDigest} from './run-digests';
 
-const FRAME = `<meta http-equiv="Content-Security-Policy"
-content="default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; worker-src blob:"><script>
+const FRAME = `<meta http-equiv="Content-Security-Policy" content="default-src 'none';
+script-src 'unsafe-inline' 'unsafe-eval' blob:; worker-src blob:"><script>
 onmessage = ({data, ports: [port]}) => {
   self.worker?.terminate();
   self.worker = new Worker(URL.createObjectURL(new Blob(data, {type: 'text/javascript'})));
@@ -28,12 +28,12 @@ const PAGE = `<!doctype html><meta charset="utf-8"><script src="scripts.js"></sc
 let port;
 let additions;
 let lastId = 0;
-function restart() {
+function restart(names = ['transpiler', 'labs']) {
   const channel = new MessageChannel();
   frames[0].postMessage([built.engine], '*', [channel.port2]);
   port = channel.port1;
   port.start();
-  additions = {transpiler: built.transpiler, labs: built.labs};
+  additions = Object.fromEntries(names.map(name => [name, built[name]]));
 }
 function ask(request) {
   const id = ++lastId;
@@ -45,6 +45,12 @@ function ask(request) {
     answers.push(data);
     if (/done|refused|overtaken/.test(data.kind)) resolve(JSON.stringify(answers));
   }));
+}
+async function interrupt(first, second) {
+  const answers = [ask(first)];
+  await new Promise(resolve => port.addEventListener('message', resolve));
+  answers.push(ask(second));
+  return '[' + await Promise.all(answers) + ']';
 }</script><iframe sandbox="allow-scripts" onload="restart()"
 srcdoc="${FRAME.replaceAll('"', '&quot;')}"></iframe>`;
 
@@ -75,8 +81,9 @@ export class WorkerPage {
     return new WorkerPage(page);
   }
 
-  async restart(): Promise<void> {
-    await this.page.evaluate('restart()');
+  /** @param additions the default is all of them. */
+  async restart(additions?: readonly (keyof Additions)[]): Promise<void> {
+    await this.page.evaluate(`restart(${JSON.stringify(additions)})`);
   }
 
   async ask(task: Task | {order: DigestOrder}, files: StudentFiles, more = {}) {
@@ -89,6 +96,13 @@ export class WorkerPage {
       done: answers.find(answer => answer.kind === 'done'),
       last: answers.at(-1)!,
     };
+  }
+
+  /** Sends the second task once the first is running. Returns the last answer to each. */
+  async interrupt(first: Task, second: Task, files: StudentFiles): Promise<readonly Answer[]> {
+    const requests = JSON.stringify([{...first, files}, {...second, files}]);
+    const text = String(await this.page.evaluate(`interrupt(...${requests})`));
+    return (JSON.parse(text) as Answer[][]).map(answers => answers.at(-1)!);
   }
 
   async digests(order: DigestOrder, files: StudentFiles): Promise<readonly RunDigest[]> {

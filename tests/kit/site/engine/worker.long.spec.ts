@@ -18,6 +18,7 @@ import {hasFirefox, launchFirefox} from './firefox';
 import type {PlainBrowser} from './firefox';
 import {digestRuns} from './run-digests';
 import type {RunDigest} from './run-digests';
+import {hasWebKit, launchWebKit, NEEDS_WEBKIT} from './webkit';
 import {REFERENCE, WorkerPage, buildWorker} from './worker-page';
 import type {BuiltWorker} from './worker-page';
 
@@ -57,7 +58,6 @@ const forgetfulVoter = () => withEdit('election.ts', /[\w.]*votedFor = [\w.]*can
 
 interface Shared {
   built: BuiltWorker;
-  browser: PlainBrowser;
   worker: WorkerPage;
 }
 
@@ -72,25 +72,34 @@ describe('the site\'s worker', () => {
 
   describe('as a bundle', () => testBundle(shared));
 
-  for (const name of casesToTest({usual: ['Chromium'], full: ['Chromium', 'Firefox']})) {
+  for (const name of casesToTest({usual: ['Chromium'], full: ['Chromium', 'Firefox', 'WebKit']})) {
     describe(`in ${name}`, () => {
       const isV8 = name === 'Chromium';
+      let browser: PlainBrowser | undefined;
       before(async function open() {
-        if (!isThere) skipWithoutBrowser(this);
-        if (!isV8 && !hasFirefox) skipBecause(this, 'needs Firefox');
-        shared.browser = await (isV8 ? launch() : launchFirefox());
-        shared.worker = await WorkerPage.open(shared.browser, shared.built);
+        browser = await launchOrSkip(name, this);
+        shared.worker = await WorkerPage.open(browser, shared.built);
       });
-      after(() => shared.browser?.close());
+      after(() => browser?.close());
 
       describe('has the runs of Node.js', () => testRuns(shared, isV8));
       describe('names the line', () => testPlaces(shared));
       describe('runs tests', () => testTests(shared));
       describe('takes other tasks', () => testOtherTasks(shared));
+      describe('needs no other lab for the warm-up', () => testWarmUpAlone(shared));
       describe('prints the terminal\'s report', () => testReports(shared));
     });
   }
 });
+
+function launchOrSkip(name: string, context: Mocha.Context): Promise<PlainBrowser> {
+  if (name === 'WebKit') return hasWebKit ? launchWebKit() : skipBecause(context, NEEDS_WEBKIT);
+  if (name === 'Firefox') {
+    return hasFirefox ? launchFirefox() : skipBecause(context, 'needs Firefox');
+  }
+  if (!isThere) skipWithoutBrowser(context);
+  return launch();
+}
 
 function testBundle(shared: Shared): void {
   it('takes only the engine and packages from outside the copy', () => {
@@ -119,7 +128,7 @@ function testBundle(shared: Shared): void {
 
 function testRuns(shared: Shared, isV8: boolean): void {
   const ofKit = (runs: readonly RunDigest[]) => runs.filter(({run}) => !run.startsWith('course-'));
-  // Firefox has other words for its errors, and leaves out the classes of methods.
+  // Firefox and WebKit have other words for their errors, and leave out the classes of methods.
   const withoutTexts = (runs: readonly RunDigest[]) =>
     runs.map(run => (isV8 ? run : {...run, claim: '', trace: ''}));
 
@@ -162,6 +171,8 @@ function testPlaces(shared: Shared): void {
     ['endless promises', '(async () => { for (;;) await 1; })();', /does not end/],
     ['an endless recursion', 'const deep = (): number => 1 + deep(); deep();', /stack|recursion/],
     ['a thrown error', 'JSON.parse("null").field;', /threw TypeError/],
+    ['a last call', 'return JSON.parse("{");', /threw SyntaxError/],
+    ['a recursion of last calls', 'const on = (): void => on(); return on();', /stack|recursion/],
     ['a rejection', 'void Promise.reject(new Error("lost"));', /rejected with Error: lost/],
     ['a syntax error', 'const = 1;', /cannot load/],
     ['a global of the worker', 'postMessage(1);', /uses `postMessage`/],
@@ -175,6 +186,13 @@ function testPlaces(shared: Shared): void {
       expect(tests[0]?.claim).to.match(claim).and.to.include(place);
     });
   }
+
+  it('of a todo()', async () => {
+    const {files, place} = withLine('return require("#raft").todo(1, "onVoteForMe");');
+    const {text, tests} = await shared.worker.ask(ONE_ELECTION, files);
+    expect(tests[0]?.verdict).to.equal('not written');
+    expect(text).to.include(place);
+  });
 }
 
 function testTests(shared: Shared): void {
@@ -213,12 +231,10 @@ function testTests(shared: Shared): void {
   });
 
   it('and drops a run that a later one overtakes', async () => {
-    const [first, second] = await Promise.all([
-      shared.worker.ask({kind: 'test', lab: '7c'}, REFERENCE),
-      shared.worker.ask(ONE_ELECTION, REFERENCE),
-    ]);
-    expect(first.last.kind).to.equal('overtaken');
-    expect(second.done?.hasPassed).to.equal(true);
+    const [first, second] =
+      await shared.worker.interrupt({kind: 'test', lab: '7c'}, ONE_ELECTION, REFERENCE);
+    expect(first?.kind).to.equal('overtaken');
+    expect(second).to.include({kind: 'done', hasPassed: true});
   });
 }
 
@@ -250,6 +266,27 @@ function testOtherTasks(shared: Shared): void {
     const {text} = await shared.worker.ask({kind: 'status'}, REFERENCE, {records: done!.records});
     expect(text).to.match(/done +Warm-up/);
   });
+}
+
+function testWarmUpAlone(shared: Shared): void {
+  const rows = [
+    ['as it is given', {}, []],
+    ['with a throw', withLine('JSON.parse("null").field;').files, ['transpiler']],
+    ['once it is solved', {[VOTE]: REFERENCE[VOTE]!}, ['transpiler']],
+  ] as const;
+  for (const [title, files, additions] of casesToTest({usual: rows.slice(0, 1), full: rows})) {
+    it(title, async () => {
+      const test = async (): Promise<object> => {
+        const {text, tests, picture, done} =
+          await shared.worker.ask({kind: 'test', lab: 'warm-up'}, files);
+        return {text: text.replace(/Took .*/, ''), tests, picture, records: done!.records};
+      };
+      await shared.worker.restart(additions);
+      const alone = await test();
+      await shared.worker.restart();
+      expect(alone).to.deep.equal(await test());
+    });
+  }
 }
 
 async function expectSameReport(shared: Shared, lab: string, files: StudentFiles): Promise<string> {
