@@ -55,7 +55,8 @@ export function framePage(site: SiteIdentity, page: PageContent): string {
   const start = startScript({toTop, scripts, openOn});
   // The workers inherit this policy, and they must evaluate the student's code.
   // In WebKit, they load it from blobs.
-  const policy = `${POLICY}; script-src ${start.sources} 'unsafe-eval' blob: 'sha256-${RELAY_HASH}'`;
+  const policy =
+    `${POLICY}; script-src ${start.sources} 'unsafe-eval' blob: 'sha256-${RELAY_HASH}'`;
   return String(html`<!doctype html>
 <html lang="en">
 <head>

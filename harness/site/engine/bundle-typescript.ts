@@ -21,7 +21,7 @@ export type Transpiler = Pick<typeof TypeScript, (typeof USED_NAMES)[number]>;
 /** The package is one scope, in which a comment names each of its source files. */
 const SOURCE_START = /^(?=\/\/ src\/)/m;
 /** The other files serve editors. They register themselves, so tree shaking would keep them. */
-const USED_SOURCE = /^\/\/ src\/(compiler\/|services\/(services|transpile)\.ts)/;
+const USED_SOURCE = /^\/\/ src\/(compiler\/|services\/(services|transpile|utilities)\.ts)/;
 /** This statement gives syntax nodes their methods for editors. `tsc` does without it too. */
 const EDITOR_NODES = 'setObjectAllocator(getServicesObjectAllocator());';
 const STRICT = '"use strict";';

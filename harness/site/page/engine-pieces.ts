@@ -24,13 +24,19 @@ export function chooseLibraries(files: StudentFiles): readonly AdditionName[] {
 
 function chooseKitScripts(request: WorkerRequest): readonly AdditionName[] {
   const files = Object.entries(request.files).filter(([name]) => name.startsWith(`${WARM_UP}/`));
-  const isOfWarmUp = 'lab' in request && request.lab === WARM_UP;
   // The record of a lab is compared with the texts of its tests.
   const hasOtherRecords = Object.keys(request.records ?? {}).some(unit => unit !== WARM_UP);
-  if (!isOfWarmUp || hasOtherRecords) return ['transpiler', 'labs'];
+  if (namesOtherLab(request) || hasOtherRecords) return ['transpiler', 'labs'];
   const {given} = loadedPiece('start');
   const isEdited = files.some(([name, text]) => text !== given[name]);
   return isEdited ? ['transpiler'] : [];
+}
+
+function namesOtherLab(request: WorkerRequest): boolean {
+  if ('lab' in request) return request.lab !== WARM_UP;
+  if (!('token' in request)) return true;
+  // A worker that has written a file in traces/ has that file's lab already.
+  return ![`${WARM_UP}-`, 'traces/'].some(start => request.token.startsWith(start));
 }
 
 export async function loadEngine(

@@ -37,7 +37,8 @@ describe('the warm-up\'s first verdict', () => {
     });
     const student = await Student.visit(context, `${host.address}/site/labs.html`);
     expect(await student.verdict()).to.include('failed');
-    expect(await student.report()).to.include('vote.ts').and.not.include('cannot load');
+    expect(await student.page.innerText('#problem')).to.include('vote.ts').and.include('leader');
+    await student.page.waitForSelector('#problem svg');
 
     await eventually('the page asks for more', () => heldRoutesByFile.has(TRANSPILER));
     expect([...heldRoutesByFile.keys()]).to.deep.equal([TRANSPILER]);
