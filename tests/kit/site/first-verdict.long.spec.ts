@@ -11,7 +11,8 @@ import {SiteHost, Student} from './site-visit';
 
 const BYTES_MAX = 2_000_000;
 const TRANSPILER = 'scripts/transpiler.js';
-const FOR_GIVEN_CODE = ['labs.html', 'scripts/start.js', 'scripts/page.js', 'scripts/engine.js'];
+const FOR_GIVEN_CODE =
+  ['labs.html', 'scripts/release.js', 'scripts/start.js', 'scripts/page.js', 'scripts/engine.js'];
 const FOR_EDITED_CODE = [...FOR_GIVEN_CODE, TRANSPILER];
 
 describe('the warm-up\'s first verdict', () => {
@@ -37,7 +38,7 @@ describe('the warm-up\'s first verdict', () => {
     });
     const student = await Student.visit(context, `${host.address}/site/labs.html`);
     expect(await student.verdict()).to.include('failed');
-    expect(await student.page.innerText('#problem')).to.include('vote.ts').and.include('leader');
+    expect(await student.page.innerText('#problem')).to.include('both leaders').and.include('Hint');
     await student.page.waitForSelector('#problem svg');
 
     await eventually('the page asks for more', () => heldRoutesByFile.has(TRANSPILER));
