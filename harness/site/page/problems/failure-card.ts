@@ -12,7 +12,7 @@ import type {Card, CardActions} from './card';
 import {prose, untranslated} from './prose';
 
 export function failureCard(problem: ProblemCard, actions: CardActions): Omit<Card, 'label'> {
-  const {claim, why, hint, snippet, places: [suspect]} = problem;
+  const {claim, why, cause, hint, snippet, places: [suspect]} = problem;
   const earlierLab = actions.progress.units.find(unit => unit.id === problem.earlierLab);
   const body: Child[] = [];
   const buttons: HTMLElement[] = [];
@@ -21,7 +21,7 @@ export function failureCard(problem: ProblemCard, actions: CardActions): Omit<Ca
     body.push(makeTag('p', {className: 'why'}, ...prose(why.text), source));
   }
   if (earlierLab === undefined) {
-    body.push(...labelledText('Hint', hint));
+    body.push(...labelledText('Cause', cause), ...labelledText('Hint', hint));
   } else {
     body.push(...labelledText('Hint', `Fix lab ${earlierLab.id} first, because it fails too.`));
     buttons.push(labLink(earlierLab));
@@ -48,8 +48,8 @@ function writeClaim(claim: string): readonly Child[] {
 }
 
 function listDetails(problem: ProblemCard, actions: CardActions): readonly Child[] {
-  const {cause, remark, testTitle, testCount, places: [, ...others]} = problem;
-  const details = labelledText('Cause', cause).slice();
+  const {remark, testTitle, testCount, places: [, ...others]} = problem;
+  const details: Child[] = [];
   if (remark !== undefined) details.push(paragraph(...prose(remark)));
   if (others.length > 0) {
     details.push(paragraph('Or look at ', ...placeLinks(others, actions), '.'));

@@ -1,0 +1,219 @@
+/** The cards, the steps and the editor's marks, as a student meets them in a browser. */
+import {expect} from 'chai';
+import type {Browser, BrowserContext} from 'playwright-core';
+import {readKitFile} from '../../../../harness/parts/kit-files';
+import {itAtFullSize} from '../../full-size';
+import {isThere, launch, skipWithoutBrowser, violationsOf} from '../../grade/reports/html/browser';
+import {builtSite} from '../built-site';
+import {SiteHost, Student} from '../site-visit';
+
+const VOTE = readKitFile('skeleton/warm-up/vote.ts');
+const FIX = 'if (server.votedFor !== null) return;';
+const LAPTOP = {width: 1366, height: 768};
+
+interface Shared {
+  host: SiteHost;
+  browser: Browser;
+  context: BrowserContext;
+  student: Student;
+}
+
+const withLine = (line: string) => VOTE.replace(/function onVoteForMe.*\n/, `$&${line}\n`);
+
+function mutated(name: string, find: string, replacement: string): string {
+  const text = readKitFile(`reference/${name}`);
+  expect(text).to.include(find);
+  return text.replace(find, replacement);
+}
+
+async function expectInSight({page}: Student, selector: string): Promise<void> {
+  const isInSight = await page.evaluate(`{
+    const element = document.querySelector('${selector}');
+    const {right, bottom} = element.getBoundingClientRect();
+    element.contains(document.elementFromPoint(right - 5, bottom - 5)) &&
+      element.scrollWidth <= element.clientWidth;
+  }`);
+  expect(isInSight, selector).to.equal(true);
+}
+
+describe('the result of a run on the site', () => {
+  const shared = {} as Shared;
+  before(async function open() {
+    if (!isThere) skipWithoutBrowser(this);
+    shared.host = await new SiteHost(await builtSite()).start();
+    shared.browser = await launch({servedBy: '127.0.0.1'});
+    shared.context = await shared.browser.newContext({viewport: LAPTOP, reducedMotion: 'reduce'});
+    shared.student = await Student.visit(shared.context, `${shared.host.address}/whole/labs.html`);
+  });
+  afterEach(() => expect(shared.student.errors).to.deep.equal([]));
+  after(async () => {
+    await shared.browser?.close();
+    shared.host?.close();
+  });
+
+  describe('for a failure', () => testFailure(shared));
+  describe('for other runs', () => testOtherRuns(shared));
+  describe('after an edit', () => testEdits(shared));
+  describe('in lab 1', () => testLog(shared));
+  describe('in lab 5', () => testElection(shared));
+});
+
+function testFailure(shared: Shared): void {
+  it('has the claim, the hint, the place and the picture in sight', async () => {
+    const {student} = shared;
+    await student.sees('#problem-tab', 'Problem 1 of 1');
+    await student.sees('#card .hint', 'What should a server do');
+    for (const part of ['#card h2', '#card .hint', '#card .primary', '#picture']) {
+      await expectInSight(student, part);
+    }
+    expect(await student.page.locator('#card h2 [translate=no]').allInnerTexts())
+      .to.deep.equal(['S1', 'S3']);
+    expect(await student.page.locator('.ran').count()).to.equal(0);
+  });
+
+  it('goes to the suspect, and to the last step in which it ran', async () => {
+    const {student, student: {page}} = shared;
+    await student.press('Go to onVoteForMe');
+    expect(await page.getAttribute('.wrote', 'data-note'))
+      .to.match(/^S2 in step \d: votedFor S1 → S3$/);
+    expect(await page.innerText('.wrote')).to.include('votedFor = candidate');
+  });
+
+  it('keeps the list, the pictures and the marks in step, and leaves the cursor', async () => {
+    const {student, student: {page}} = shared;
+    await page.click('#steps-tab');
+    await page.locator('#step-rows li > button').last().click();
+    await student.press('Watch it large', '#steps');
+    await student.press('Back', 'dialog');
+    await student.press('Close');
+    expect(await page.innerText('#step-rows [aria-current]')).to.match(/^8\s/);
+    expect(await page.textContent('#picture #count')).to.equal('step 8 of 9');
+    expect(await page.textContent('#steps-picture #count')).to.equal('step 8 of 9');
+    expect(await page.getAttribute('[data-note]', 'data-note')).to.include('in step 8');
+    expect(await page.innerText('.cm-activeLine')).to.include('function onVoteForMe');
+  });
+
+  itAtFullSize('passes axe by night and by day', async () => {
+    const {student, student: {page}} = shared;
+    for (const colorScheme of ['dark', 'light'] as const) {
+      await page.emulateMedia({colorScheme});
+      for (const tab of ['#problem-tab', '#steps-tab']) {
+        await page.click(tab);
+        expect(await violationsOf(page)).to.deep.equal([]);
+      }
+      await student.press('Watch it large', '#steps');
+      expect(await violationsOf(page)).to.deep.equal([]);
+      await student.press('Close');
+    }
+  });
+}
+
+function testOtherRuns(shared: Shared): void {
+  it('replays a pasted command or token, also as text', async () => {
+    const {student, student: {page}} = shared;
+    const [command, token] = /npx flotilla replay (\S+)/.exec(await student.report())!;
+    const answersByInput =
+      {[`Replay  ${command} `]: 'both leaders', nonsense: 'replay token', [token!]: 'both leaders'};
+    for (const [input, answer] of Object.entries(answersByInput)) {
+      await student.press('Open a run from your feedback');
+      await page.getByLabel('A run from your feedback').fill(input);
+      await student.press('Replay', 'dialog');
+      await student.sees('#steps-title', answer);
+    }
+    await student.press('Every step as text');
+    await student.sees('dialog pre', 'VoteForMe');
+    await student.press('Close');
+    await page.click('#problem-tab');
+  });
+}
+
+function testEdits(shared: Shared): void {
+  it('drops the marks, and shows the passing run in the same place', async () => {
+    const {student, student: {page}} = shared;
+    await page.waitForSelector('.ran');
+    const place = await page.locator('#picture').boundingBox();
+    await student.paste(withLine(FIX));
+    expect(await page.locator('.ran').count()).to.equal(0);
+    await student.sees('#card', 'All 3 tests pass.');
+    expect((await page.innerHTML('#picture #ring')).match(/♛/g)).to.have.length(1);
+    expect(await page.locator('#picture').boundingBox()).to.deep.equal(place);
+    expect(await page.getAttribute('#card a', 'href')).to.equal('#warm-up/2');
+  });
+
+  it('shows thrown markup as text, and goes to the line that threw', async () => {
+    const {student, student: {page}} = shared;
+    await student.paste(withLine('if (candidate) throw new Error("<b id=x>");'));
+    await student.sees('#card h2', '<b id=x>');
+    await student.press('Go to onVoteForMe');
+    expect(await page.innerText('.cm-activeLine')).to.include('throw');
+    expect(await page.locator('#x').count()).to.equal(0);
+  });
+
+  it('shows a whole syntax error on a phone, without the old picture', async () => {
+    const {student, student: {page}} = shared;
+    await student.paste(`${VOTE}function f(if x) {}`);
+    await student.sees('#card pre', 'is not allowed as a parameter name');
+    await page.setViewportSize({width: 390, height: 844});
+    await page.click('#result-switch');
+    await expectInSight(student, '#card pre');
+    expect(await page.isVisible('#picture')).to.equal(false);
+    await page.setViewportSize(LAPTOP);
+  });
+
+  itAtFullSize('shows a type error, beside a failure or alone', async () => {
+    const {student} = shared;
+    await student.paste(withLine('void server.votedFro;'));
+    await student.sees('#card', /both leaders.*Did you mean 'votedFor'/);
+    await student.paste(withLine(`${FIX} void server.votedFro;`));
+    await student.sees('#card', /^Type error in vote.ts.*Did you mean 'votedFor'/);
+  });
+}
+
+function testLog(shared: Shared): void {
+  it('is asked for first by a later lab', async () => {
+    const {student, student: {page}} = shared;
+    await student.openLab('lab-5/3');
+    await student.sees('#card h2', 'Lab 1 comes first.');
+    expect(await page.locator('#card :is(a, button)').count()).to.equal(1);
+    await page.click('#card a');
+    await student.sees('#card h2', 'is not written yet');
+  });
+
+  it('shows the logs in place of a picture, and runs the failure in the console', async () => {
+    const {student, student: {page}} = shared;
+    await student.openLab('lab-1/2');
+    await student.paste(mutated('log.ts', 'Of(index)]?.term', 'Of(index) + 1]?.term'));
+    await student.sees('#problem-tab', 'Problem 1');
+    expect(await page.isVisible('#picture')).to.equal(false);
+    expect(await page.isVisible('#evidence dl')).to.equal(true);
+    await student.press('See it yourself');
+    expect(await page.isVisible('#console')).to.equal(true);
+  });
+}
+
+function testElection(shared: Shared): void {
+  itAtFullSize('has the report\'s first suspect, problems and counts', async () => {
+    const {student, student: {page}} = shared;
+    for (const name of ['log.ts', 'terms.ts', 'replication.ts', 'commit.ts']) {
+      await student.write(name, readKitFile(`reference/${name}`));
+    }
+    await student.openLab('lab-5');
+    await student.paste(mutated('election.ts', 'servers.length / 2', 'servers.length / 2 - 1'));
+    const report = await student.report();
+    const [, suspect] = /(?:Suspects|Fix first):\s+(\w+)/.exec(report)!;
+    const count = 1 + Number(/(\d+) other problem/.exec(report)![1]);
+    expect(await page.innerText('#card .primary')).to.equal(`Go to ${suspect}`);
+    expect(report.split('\n').at(-1)).to.equal(await student.verdict());
+    await student.press('Next problem');
+    expect(await page.innerText('#problem-tab')).to.equal(`Problem 2 of ${count}`);
+    await page.waitForSelector('#picture');
+    expect(await page.innerText('#card h2')).to.include(await page.textContent('#steps-title'));
+  });
+
+  itAtFullSize('says that the tests were stopped', async () => {
+    const {student, student: {page}} = shared;
+    await page.evaluate('run.click(); run.click();');
+    await student.sees('#card', 'You have stopped the tests.');
+    expect(await page.isVisible('#picture')).to.equal(false);
+  });
+}
