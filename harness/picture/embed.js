@@ -16,6 +16,8 @@ const {DAY_COLOURS, LEGEND_STYLE, NIGHT_COLOURS, VIEW_STYLE} = require('./view-s
 const LOOP_PAUSE_MS = 3_000;
 /** A hidden tab draws no frames, and the picture waits for it. */
 const FRAME_MS_MAX = 200;
+/** A small picture with more log entries has no room for the ring. */
+const ENTRIES_BESIDE_RING = 2;
 const COLOURS = `${DAY_COLOURS}${NIGHT_COLOURS}`.replaceAll(':root', '.picture');
 const CONTENT = `<style>${COLOURS}${VIEW_STYLE}${LEGEND_STYLE}
 .picture { display: flex; flex-direction: column; gap: 4px; box-sizing: border-box; height: 100%;
@@ -35,7 +37,8 @@ button { flex: none; width: 42px; height: 30px; font: inherit; }
 #run { width: 56px; }
 #count { min-width: 7.5em; text-align: center; white-space: nowrap; }
 .legend { justify-content: center; }
-.legend i { display: inline-block; width: 9px; height: 9px; margin-right: 4px; border-radius: 2px; }
+.legend i { display: inline-block; box-sizing: border-box; width: 11px; height: 11px;
+  margin-right: 4px; border-radius: 2px; vertical-align: -1px; }
 .solid { border: 2px solid var(--soft); }
 .dashed { border: 1px dashed var(--soft); }
 .small { padding: 2px 0 0; font-size: 13px; }
@@ -43,8 +46,9 @@ button { flex: none; width: 42px; height: 30px; font: inherit; }
   text-align: center; text-overflow: ellipsis; white-space: nowrap; }
 .small .bar { order: 2; }
 .small .legend { gap: 0 8px; font-size: 11px; }
-.small .messages, .small input { display: none; }
+.small .messages, .small input, .small span:has(.dashed) { display: none; }
 .small #grid { flex: 1; }
+@container (max-width: 520px) { .small.crowded #ring { display: none; } }
 @container (max-width: 440px) {
   :not(.small) > .views { flex-direction: column; }
   #grid { flex: .7; }
@@ -79,6 +83,7 @@ class Picture {
     this.stills = this.shots.map(shot => shot.startMs + shot.moveMs);
     root.innerHTML = CONTENT;
     this.part('frame').classList.toggle('small', isSmall);
+    this.part('frame').classList.toggle('crowded', timeline.entries.length > ENTRIES_BESIDE_RING);
     this.endMs = this.shots.at(-1)?.endMs ?? 0;
     this.realMs = prefersStills() && stops === undefined ? this.endMs : 0;
     const hasCells = timeline.boxes.some(box => box.states.some(state => state.cells));

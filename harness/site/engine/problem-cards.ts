@@ -58,15 +58,14 @@ export function toldResult({short, problems}: ExplainedProblems): ScenarioResult
 
 function describeFailure({title, shown}: ScenarioResult, testCount: number): ProblemCard {
   const {parts, token} = shown.failure!;
-  const {why, hint, origin, code, facts = [], stack = [], places = [], responsible = []} = parts;
-  const named = [...places, ...stack];
+  const {why, hint, origin, code, facts = [], stack = [], places = []} = parts;
   return {
     testCount, token, why, hint, facts,
     testTitle: title,
     claim: claimSentences(parts).join(' '),
     cause: origin?.text,
     snippet: code?.join('\n'),
-    places: readPlaces(named.length > 0 ? named : responsible),
+    places: readPlaces([...places, ...stack]),
   };
 }
 

@@ -39,10 +39,15 @@ export function placeButton(
   return made;
 }
 
+/** A function gets its file too if another one of `rivals` has the same name. */
 export function placeLinks(
-  places: readonly CodePlace[], actions: Pick<CardActions, 'goTo'>,
+  places: readonly CodePlace[], actions: Pick<CardActions, 'goTo'>, rivals = places,
 ): readonly Child[] {
-  return places.flatMap(place => [', ', placeButton(place, actions, 'link')]).slice(1);
+  return places.flatMap(place => {
+    const isAmbiguous = rivals.some(rival => rival !== place && rival.name === place.name);
+    const name = isAmbiguous ? `${place.name} (${place.file.split('/').at(-1)})` : place.name;
+    return [', ', placeButton({...place, name}, actions, 'link')];
+  }).slice(1);
 }
 
 export function labLink({address, name}: SiteUnit): HTMLElement {

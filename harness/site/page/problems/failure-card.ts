@@ -12,7 +12,7 @@ import type {Card, CardActions} from './card';
 import {prose, untranslated} from './prose';
 
 export function failureCard(problem: ProblemCard, actions: CardActions): Omit<Card, 'label'> {
-  const {claim, why, cause, hint, snippet, places: [suspect]} = problem;
+  const {claim, why, cause, hint, remark, snippet, places: [suspect]} = problem;
   const earlierLab = actions.progress.units.find(unit => unit.id === problem.earlierLab);
   const body: Child[] = [];
   const buttons: HTMLElement[] = [];
@@ -26,6 +26,7 @@ export function failureCard(problem: ProblemCard, actions: CardActions): Omit<Ca
     body.push(...labelledText('Hint', `Fix lab ${earlierLab.id} first, because it fails too.`));
     buttons.push(labLink(earlierLab));
   }
+  if (remark !== undefined) body.push(paragraph(...prose(remark)));
   if (suspect !== undefined) buttons.push(placeButton(suspect, actions, 'primary'));
   if (snippet !== undefined) {
     buttons.push(button('See it yourself', () => actions.console.runSnippet(snippet)));
@@ -48,11 +49,10 @@ function writeClaim(claim: string): readonly Child[] {
 }
 
 function listDetails(problem: ProblemCard, actions: CardActions): readonly Child[] {
-  const {remark, testTitle, testCount, places: [, ...others]} = problem;
+  const {testTitle, testCount, places: [, ...others]} = problem;
   const details: Child[] = [];
-  if (remark !== undefined) details.push(paragraph(...prose(remark)));
   if (others.length > 0) {
-    details.push(paragraph('Or look at ', ...placeLinks(others, actions), '.'));
+    details.push(paragraph('Or look at ', ...placeLinks(others, actions, problem.places), '.'));
   }
   const more = testCount > 1 ? `, and ${counted(testCount - 1, 'other')}` : '';
   const test = prose(`Found by the test “${testTitle}”${more}.`);

@@ -11,6 +11,7 @@ import {labelledText} from './card';
 import type {Card, CardActions} from './card';
 import {CardPane} from './card-pane';
 import {failureCard} from './failure-card';
+import {prose} from './prose';
 import type {RunView} from './run-view';
 import {syntaxCard, typeErrorNote} from './status-cards';
 
@@ -36,8 +37,11 @@ export class ResultCards {
   show(card: Card, picture?: Picture): void {
     this.lastProblem = undefined;
     this.runView.show(picture);
-    const buttons = picture === undefined ? card.buttons : [...card.buttons, this.largeButton()];
-    this.pane.show({...card, buttons});
+    if (picture === undefined) return this.pane.show(card);
+    const text = prose(`The picture shows your code in the test “${picture.title}”.`);
+    const caption = makeTag('p', {className: 'needs-picture'}, ...text);
+    const buttons = [...card.buttons, this.largeButton()];
+    this.pane.show({...card, buttons, body: [...card.body, caption]});
   }
 
   showProblems(found: FoundProblems): void {

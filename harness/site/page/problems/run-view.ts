@@ -50,6 +50,8 @@ export class RunView {
   private listedRun: OpenRun | undefined;
   /** Only the answer to the newest request is shown. */
   private requestCount = 0;
+  /** A replay waits for running tests, and their result must not cancel it. */
+  private awaitedToken: string | undefined;
 
   constructor(private readonly page: Page) {
     this.list = new StepList(page, step => this.explore(this.listedRun, step));
@@ -65,7 +67,8 @@ export class RunView {
     this.requestCount++;
     this.cardRun = picture && openRun(picture);
     this.mount('picture', this.cardRun);
-    this.showSteps(this.cardRun);
+    if (this.awaitedToken === undefined) this.showSteps(this.cardRun);
+    else this.requestSteps(this.awaitedToken);
   }
 
   /** Repeats the run of the card, because only the first problem comes with its picture. */
@@ -79,10 +82,7 @@ export class RunView {
 
   /** Opens any run in the tab "Steps". */
   replay(token: string): void {
-    this.request(token, picture => {
-      this.showSteps(openRun(picture));
-      this.exploreIfListed();
-    });
+    this.requestSteps(token);
     showResultTab('steps');
   }
 
@@ -129,11 +129,20 @@ export class RunView {
     if (byId('steps').clientWidth > 0) this.explore(this.listedRun);
   }
 
+  private requestSteps(token: string): void {
+    this.awaitedToken = token;
+    this.request(token, picture => {
+      this.showSteps(openRun(picture));
+      this.exploreIfListed();
+    });
+  }
+
   private request(token: string, onPicture: (picture: Picture) => void): void {
     const number = ++this.requestCount;
     this.showSteps(undefined, 'Running it again…');
     this.page.runner.start({kind: 'draw', token}, answer => {
       if (number !== this.requestCount) return;
+      if (answer.kind !== 'progress') this.awaitedToken = undefined;
       if (answer.kind === 'picture') onPicture(answer.picture);
       if (answer.kind === 'refused') this.showSteps(undefined, answer.reason);
     });

@@ -109,6 +109,15 @@ function testFailure(shared: Shared): void {
 }
 
 function testOtherRuns(shared: Shared): void {
+  it('answers a replay that was asked for while the tests ran', async () => {
+    const {student, student: {page}} = shared;
+    await student.press('Open a run from your feedback');
+    await page.getByLabel('A run from your feedback').fill('nonsense');
+    await page.evaluate('document.querySelector("#dialog-body form").requestSubmit(); run.click()');
+    await student.verdict();
+    await student.sees('#steps-title', 'replay token');
+  });
+
   it('replays a pasted command or token, also as text', async () => {
     const {student, student: {page}} = shared;
     const [command, token] = /npx flotilla replay (\S+)/.exec(await student.report())!;
@@ -192,12 +201,21 @@ function testLog(shared: Shared): void {
 }
 
 function testElection(shared: Shared): void {
-  itAtFullSize('has the report\'s first suspect, problems and counts', async () => {
-    const {student, student: {page}} = shared;
-    for (const name of ['log.ts', 'terms.ts', 'replication.ts', 'commit.ts']) {
+  itAtFullSize('links to an earlier lab that fails too', async () => {
+    const {student} = shared;
+    for (const name of ['terms.ts', 'replication.ts', 'commit.ts', 'election.ts']) {
       await student.write(name, readKitFile(`reference/${name}`));
     }
+    await student.openLab('lab-5/5');
+    await student.verdict();
+    expect(await student.page.innerText('#card .primary')).to.include('Go to Lab 1');
+  });
+
+  itAtFullSize('has the report\'s first suspect, problems and counts', async () => {
+    const {student, student: {page}} = shared;
+    await student.write('log.ts', readKitFile('reference/log.ts'));
     await student.openLab('lab-5');
+    await student.press('election.ts', '#tabs');
     await student.paste(mutated('election.ts', 'servers.length / 2', 'servers.length / 2 - 1'));
     const report = await student.report();
     const [, suspect] = /(?:Suspects|Fix first):\s+(\w+)/.exec(report)!;
@@ -210,8 +228,17 @@ function testElection(shared: Shared): void {
     expect(await page.innerText('#card h2')).to.include(await page.textContent('#steps-title'));
   });
 
+  it('opens a lecture of its page large', async () => {
+    const {student, student: {page}} = shared;
+    await student.openLab('lab-5/start');
+    await student.press(/^“/, '#page');
+    await page.waitForSelector('#large-picture .seat');
+    await student.press('Close');
+  });
+
   itAtFullSize('says that the tests were stopped', async () => {
     const {student, student: {page}} = shared;
+    await student.verdict();
     await page.evaluate('run.click(); run.click();');
     await student.sees('#card', 'You have stopped the tests.');
     expect(await page.isVisible('#picture')).to.equal(false);

@@ -19,13 +19,14 @@ import {SiteHost, Student} from '../site-visit';
 
 const MUTANTS_PER_LAB = bySize({usual: 1, full: 20});
 
-/** Each card gets a pager and room for a picture, because both take space from its text. */
+/** Each card gets a pager, a remark and room for a picture, as a whole lab's run may give it. */
 const MEASURING_SCRIPT = `import {ResultCards} from './result-cards';
 const cards = new ResultCards({progress: {units: []}}, {show() {}});
 self.findHiddenParts = problem => {
   picture.hidden = problem.snippet !== undefined;
+  problem.remark = 'Look near line 91. A small change there fixed this problem in a trial run.';
   cards.showProblems({problems: [problem, problem], typeErrors: []});
-  return [...card.querySelectorAll('h2, .why, .hint, .row')]
+  return [...card.querySelectorAll(':scope > :not(.details)')]
     .filter(part => part.getBoundingClientRect().bottom > innerHeight + 1)
     .map(part => part.textContent);
 };`;
@@ -76,7 +77,6 @@ describe('a failure\'s card at 1366×768', () => {
     it(`needs no scrolling and no shell for mutants of lab ${lab}`, async () => {
       for (const card of await findMutantCards(lab)) {
         const hidden = await page.evaluate(`findHiddenParts(${JSON.stringify(card)})`);
-        console.log('FIT', await page.getAttribute('#card', 'data-fit'), card.places.length, !!card.hint, card.cause ? 'cause' : '', card.places.length ? '' : card.claim);
         expect(hidden, card.claim).to.deep.equal([]);
         expect(await page.textContent('#card')).to.include(card.claim.slice(-5))
           .and.not.match(/\bnp[mx] /);
