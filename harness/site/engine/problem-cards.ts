@@ -64,7 +64,7 @@ function describeFailure({title, shown}: ScenarioResult, testCount: number): Pro
     testTitle: title,
     claim: claimSentences(parts).join(' '),
     cause: origin?.text,
-    snippet: code?.join('\n'),
+    snippet: code?.join('\n') || undefined,
     places: readPlaces([...places, ...stack]),
   };
 }

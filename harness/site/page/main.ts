@@ -69,7 +69,8 @@ class LabsPage implements Actions {
     addEventListener('keydown', event => {
       if (!(event.ctrlKey || event.metaKey) || !['Enter', 's'].includes(event.key)) return;
       event.preventDefault();
-      this.tests.runSoon(0);
+      if (this.console.ownsOpenFile) this.console.runOpenFile();
+      else this.tests.runSoon(0);
     });
     reportFailure(this.navigation.start());
     if (this.runner.hasCrashed) this.tests.pauseAfterCrash();

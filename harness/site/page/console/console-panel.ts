@@ -85,7 +85,13 @@ export class ConsolePanel {
     this.page.goTo(SKELETON + SCENARIOS);
   }
 
-  private runOpenFile(): void {
+  /** No test of a lab runs such a file, so the key for "Run" belongs to the Console. */
+  get ownsOpenFile(): boolean {
+    const {name = ''} = this.page.editor;
+    return name === SCRATCH || IS_SCENARIO.test(name);
+  }
+
+  runOpenFile(): void {
     const {name} = this.page.editor;
     if (name?.endsWith('.ts')) this.runFile(name);
     else this.say('Open one of your own .ts files first.');
@@ -102,7 +108,7 @@ export class ConsolePanel {
   }
 
   private start(title: string, task: Task): void {
-    const run = new ConsoleRun(text => this.renderRunText(text));
+    const run: ConsoleRun = new ConsoleRun(text => this.renderRunText(text, run));
     this.endRun();
     this.current = run;
     this.stopButton.disabled = false;
@@ -120,12 +126,15 @@ export class ConsolePanel {
   }
 
   /** Only the Console's worker knows a student's own scenarios, so it takes their commands. */
-  private renderRunText(text: string): readonly Child[] {
-    const replay = (token: string): void =>
-      this.start('Replay', {kind: 'replay', token});
+  private renderRunText(text: string, run: ConsoleRun): readonly Child[] {
+    const replay = (token: string): void => this.start('Replay', {kind: 'replay', token});
+    const play = (name: string): void => {
+      if (this.page.lectureTitle(name) === undefined) run.watch();
+      else this.page.play(name);
+    };
     const testVerbosely = (): void => this.runScenarios({isVerbose: true});
     const actions = Object.create(this.page) as Actions;
-    return linkText(legibleText(text), Object.assign(actions, {replay, testVerbosely}));
+    return linkText(legibleText(text), Object.assign(actions, {replay, play, testVerbosely}));
   }
 
   private say(text: string): void {

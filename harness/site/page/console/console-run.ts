@@ -4,9 +4,10 @@
  * Read next: console-panel.ts; ../../engine/console/run-file.ts.
  */
 import type {OwnTestResult} from '../../engine/console/console-messages';
-import type {Answer} from '../../engine/messages';
-import {makeTag} from '../elements';
+import type {Answer, Picture} from '../../engine/messages';
+import {button, makeTag} from '../elements';
 import type {Child} from '../elements';
+import {openLargePicture} from '../problems/large-picture';
 import {PrintsView} from './test-prints';
 
 /** The worker limits printed text. This limit is for thousands of tests, and huge errors. */
@@ -19,6 +20,7 @@ export class ConsoleRun {
   private readonly text = makeTag('pre', {translate: false});
   private readonly prints: PrintsView;
   private readonly countsByState = {passed: 0, failed: 0, skipped: 0};
+  private picture: Picture | undefined;
   private charactersLeft = CHARACTERS_MAX;
 
   constructor(private readonly renderText: (text: string) => readonly Child[]) {
@@ -32,6 +34,16 @@ export class ConsoleRun {
     if (answer.kind === 'refused') this.write(`${answer.reason}\n`, 'thrown');
     if (answer.kind === 'prints') this.prints.add(answer.prints);
     if (answer.kind === 'own test') this.addTest(answer.test);
+    if (answer.kind === 'picture') {
+      this.picture = answer.picture;
+      this.text.before(button('Watch the run', () => this.watch()));
+    }
+  }
+
+  watch(): void {
+    if (this.picture === undefined) return;
+    const {title, runs, claim} = this.picture;
+    openLargePicture(`Test: ${title}`, {runs, caption: claim});
   }
 
   sumUp(hasPassed: boolean): string {

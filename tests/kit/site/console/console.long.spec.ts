@@ -158,6 +158,19 @@ function testLabs(places: BothPlaces): void {
     expect(await student.page.innerText('#console')).to.match(/mine 0\n[^]*more lines/);
   });
 
+  itAtFullSize('runs a failure\'s code, and keeps the earlier scratch file', async () => {
+    const log = `${LOG}\nRaftLog.prototype.append = () => 77;`;
+    const student = await places.visit('lab-1/2', {'log.ts': log, 'scratch.ts': '// my notes'});
+    await student.press('See it yourself');
+    expect((await readRun(student)).text).to.include('77').and.include('kept as a version');
+    expect(await student.code()).to.include('must be');
+    await student.paste('console.log("by the key");');
+    await student.page.keyboard.press('Control+Enter');
+    await student.sees('#console-run', 'by the key');
+    await student.page.click('#saved');
+    await student.sees('dialog', 'Before it was replaced');
+  });
+
   itAtFullSize('runs lab 6\'s scenario, and replays one that fails', async () => {
     const [scenario] = /import \{lab,[^`]+/.exec(readKitFile('labs/6-timing/README.md'))!;
     const student = await places.visit('warm-up', {...REFERENCE, 'tests/mine.spec.ts': ''});
@@ -165,6 +178,9 @@ function testLabs(places: BothPlaces): void {
     expect((await readRun(student)).text).to.include('1 passed, 0 failed');
     await startFile(student, 'tests/mine.spec.ts', scenario.replace('servers: 2', 'servers: 3'));
     expect((await readRun(student)).text).to.include('0 passed, 1 failed');
+    await student.press('Watch the run', '#console');
+    await student.sees('#dialog-title', 'a crashed leader is replaced');
+    await student.press('Close');
     await student.press(/flotilla replay/, '#console');
     expect((await readRun(student)).status).to.equal('Replay: Failed');
   });
