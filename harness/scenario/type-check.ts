@@ -18,9 +18,6 @@ import {removeFolder} from '../system/remove-folder.js';
 import {ABSENT, GIVEN_MODULES} from '../protocols/given-files';
 import {contractModules} from './subject';
 import type {Subject} from './subject';
-import {FORMER_OPTIONS, STUDENT_OPTIONS} from './type-options';
-
-export {FORMER_OPTIONS, STUDENT_OPTIONS};
 
 export interface TypeError {
   /** As a person knows it: 'skeleton/log.ts'. */
@@ -38,6 +35,11 @@ export interface TypeError {
  * can cause one.
  */
 export const REFUSED_PROJECT = /^error TS(?:5\d{3}|6059): .*/m;
+
+/** The kit's own code is stricter. Students may write `nextIndex[s] - 1` or `timer = undefined`. */
+export const STUDENT_OPTIONS = {noUncheckedIndexedAccess: false, exactOptionalPropertyTypes: false};
+/** Earlier releases used these. They accept some code that the others refuse, so both are tried. */
+export const FORMER_OPTIONS = {noUncheckedIndexedAccess: true, exactOptionalPropertyTypes: true};
 
 const LOOKS_BINARY = 'TS1490';
 

@@ -9,7 +9,9 @@ import type {CopyFiles} from '../handout/copy-files';
 import {packageFolder, TYPES} from '../host/folders.js';
 import {importedFiles} from '../parts/imports';
 import {isKitFile} from '../parts/kit-files';
+import {FORMER_OPTIONS} from '../scenario/type-check';
 import {listFilesDeep} from '../system/folder-entries';
+import {FORMER_OPTIONS_FILE} from './site-data';
 import type {Texts} from './site-data';
 
 const OF_COPY = /^(package\.json|tsconfig\.json|harness\/raft\/(index|absent\/.*)\.ts)$/;
@@ -23,7 +25,7 @@ export interface TypeFiles {
 }
 
 export function collectTypeFiles(copy: CopyFiles): TypeFiles {
-  const files: Record<string, string> = {};
+  const files: Record<string, string> = {[FORMER_OPTIONS_FILE]: JSON.stringify(FORMER_OPTIONS)};
   const inputs: string[] = [];
   // Iterating over a set or a map also visits the items that are added meanwhile.
   const needed = new Set([...copy.keys()].filter(file => OF_COPY.test(file)));

@@ -4,7 +4,7 @@
  * Read next: type-service.ts, which asks it; ../type-files.ts.
  */
 import type TypeScript from 'typescript';
-import {FORMER_OPTIONS} from '../../scenario/type-options';
+import {FORMER_OPTIONS_FILE} from '../site-data';
 import type {Texts} from '../site-data';
 
 declare const ts: typeof TypeScript;
@@ -55,8 +55,9 @@ class Project {
     const settings = {...options, noUnusedLocals: false, noUnusedParameters: false};
     this.service = this.createService(settings, () => Object.keys(this.work));
     this.labService = this.createService(settings, () => this.checkedNames);
+    const formerOptions = JSON.parse(files[FORMER_OPTIONS_FILE]!) as TypeScript.CompilerOptions;
     this.formerLabService =
-      this.createService({...settings, ...FORMER_OPTIONS}, () => this.checkedNames);
+      this.createService({...settings, ...formerOptions}, () => this.checkedNames);
   }
 
   private createService(

@@ -1,7 +1,7 @@
 /**
  * Loads a student's files outside a box, with the imports that `flotilla run` gives them.
  *
- * Read next: run-file.ts; cli/run-process.ts, which does this in Node.js.
+ * Read next: run-file.ts; cli/run-process.ts, which does this at a terminal.
  */
 import {TEST_PACKAGES} from '../../../guests/student-tests/test-collector';
 import {builtin, isAllowedBuiltin} from '../../../host/box-builtins';
