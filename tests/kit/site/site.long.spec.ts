@@ -216,6 +216,8 @@ function testTrouble(shared: Shared) {
     await student.write('terms.ts', '// more');
     expect(await student.page.innerText('#unsaved')).to.equal('');
     await student.page.reload();
+    await student.sees('.cm-content', '// more');
+    await student.press('log.ts', '#tabs');
     expect(await student.code()).to.equal('// mine');
   });
 
