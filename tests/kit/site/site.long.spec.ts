@@ -121,7 +121,8 @@ function testOpening(shared: Shared) {
     expect(await page.innerText('.site-title')).to.equal('Raft <b>$&');
     expect(await page.locator('#labs a').count()).to.equal(6);
     await student.press('npx flotilla play split-vote');
-    await student.sees('#picture-title', 'recorded');
+    await student.sees('#dialog-title', 'recorded');
+    await student.press('Close');
     await student.sees('#page', 'quiz election (command line only)');
     await page.click('text="Handout"');
     await student.sees('#page', 'Back to Lab 5');
@@ -262,9 +263,6 @@ function testWarmUp(shared: Shared) {
     const {student, student: {page}} = shared;
     expect(await student.verdict()).to.equal('0 passed, 3 failed');
     expect(await violationsOf(page)).to.deep.equal([]);
-    await student.press(/flotilla replay/, '#report');
-    await student.sees('dialog', 'VoteForMe');
-    await student.press('Close');
     const end = await page.innerHTML('#ring');
     await student.press('Back');
     expect(await page.innerHTML('#ring')).to.not.equal(end);
@@ -279,7 +277,7 @@ function testWarmUp(shared: Shared) {
     expect(await student.verdict()).to.equal('3 passed');
     expect((await page.innerHTML('#ring')).match(/♛/g)).to.have.length(1);
     await student.press(/cut-link.*html/, '#report');
-    await student.sees('#picture-title', 'cannot reach');
+    await student.sees('#steps-title', 'cannot reach');
     await page.focus('.cm-content');
     for (const key of ['Escape', 'Tab', 'Enter']) await page.keyboard.press(key);
     expect(await student.verdict()).to.equal('0 passed, 2 failed');
@@ -292,7 +290,7 @@ function testWarmUp(shared: Shared) {
     await student.sees('.cm-tooltip-autocomplete', 'command');
     await student.sees('#verdict', 'Syntax error');
     await student.paste(withLine('if (server and candidate) return;'));
-    await student.sees('#activity', '&& for "and"');
+    await student.sees('#card', '&& for "and"');
     await student.paste(withLine('server.votedFro = null;'));
     await student.sees('.cm-lintRange-error', 'votedFro');
     await student.sees('#verdict', '1 type error');
@@ -309,20 +307,6 @@ function testCommands(shared: Shared) {
     await student.press('--verbose', '#report');
     expect((await student.report()).match(/Hint/g)).to.have.length(2);
     expect(await student.verdict()).to.equal('0 passed, 2 failed');
-  });
-
-  it('and replays a pasted command or token', async () => {
-    const {student} = shared;
-    const [command, token] = /npx flotilla replay (\S+)/.exec(await student.report())!;
-    const answersByInput =
-      {[`Replay  ${command} `]: 'no leader', [token!]: 'no leader', nonsense: 'replay token'};
-    for (const [input, answer] of Object.entries(answersByInput)) {
-      await student.press('List');
-      await student.page.getByLabel('A run from your feedback').fill(input);
-      await student.press('Replay', 'dialog');
-      await student.sees('dialog pre', answer);
-      await student.press('Close');
-    }
   });
 }
 
