@@ -17,6 +17,7 @@ const FLOOD = '\n… This is too much to show. The last lines follow when the ru
 const FOREIGN_FRAME = /\n +at (?!.*\/kit\/skeleton\/).*/g;
 /** The column of a frame is that of the compiled code. The second form is the compiler's. */
 const PLACE_WITH_COLUMN = /\.ts(?::(\d+):\d+|\((\d+),\d+\))/g;
+const AS_IN_NODE = {depth: 2, breakLength: 80};
 const INDENT = '  ';
 
 export class FileConsole {
@@ -56,7 +57,8 @@ export class FileConsole {
     groupEnd: () => { this.indent = this.indent.slice(INDENT.length); },
     time: (label = 'default') => this.startsMsByLabel.set(label, performance.now()),
     timeLog: this.logTime, timeEnd: this.logTime,
-    dir: (value: unknown, options = {}) => this.log(formatValues(options, '%O', value)),
+    dir: (value: unknown, {depth = AS_IN_NODE.depth} = {}) =>
+      this.log(formatValues({...AS_IN_NODE, depth: depth ?? Infinity}, '%O', value)),
     table: (rows: unknown) => this.log(showTable(rows)),
     trace: (...values: unknown[]) => this.log('Trace:', new Error(showValues(...values))),
     assert: (holds: unknown, ...values: unknown[]) => {
@@ -78,7 +80,7 @@ export class FileConsole {
 
 /** A stack keeps only the student's lines, in a form that the page turns into links. */
 export function showValues(...values: readonly unknown[]): string {
-  const text = formatValues({}, ...values);
+  const text = formatValues(AS_IN_NODE, ...values);
   if (!/\/kit\/|blob:/.test(text)) return text;
   // The properties of an error begin on the line of its last frame.
   const mapped = scripts.mapStack(text.replace(/(:\d+\)?) \{$/gm, '$1\n{'));

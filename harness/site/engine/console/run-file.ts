@@ -39,7 +39,7 @@ class FileRun {
   private readonly console = new FileConsole();
   private readonly limit = new BusyLimit(error => this.fail(error));
   private readonly timers = new RealTimers(this);
-  private runner: (Mocha.Runner & {currentRunnable?: Mocha.Runnable}) | undefined;
+  private runner: Mocha.Runner | undefined;
   private hasEnded = false;
 
   constructor(private readonly onEnd: (done: Done) => void) {}
