@@ -1,8 +1,8 @@
 /**
  * Keeps a function on the stack during its last call, as in `return todo()`.
  *
- * WebKit has proper tail calls. They would hide the student's line, and let a recursion pass that
- * overflows the stack in Node.js.
+ * WebKit has proper tail calls. They would hide the student's line, and an endless recursion
+ * would never overflow the stack.
  * Promises: the code keeps its lines, its values and its counted work.
  * Read next: webkit-scripts.ts.
  */

@@ -74,7 +74,6 @@ describe('the site\'s worker', () => {
 
   for (const name of casesToTest({usual: ['Chromium'], full: ['Chromium', 'Firefox', 'WebKit']})) {
     describe(`in ${name}`, () => {
-      const isV8 = name === 'Chromium';
       let browser: PlainBrowser | undefined;
       before(async function open() {
         browser = await launchOrSkip(name, this);
@@ -82,7 +81,7 @@ describe('the site\'s worker', () => {
       });
       after(() => browser?.close());
 
-      describe('has the runs of Node.js', () => testRuns(shared, isV8));
+      describe('has the runs of Node.js', () => testRuns(shared, name));
       describe('names the line', () => testPlaces(shared));
       describe('runs tests', () => testTests(shared));
       describe('takes other tasks', () => testOtherTasks(shared));
@@ -126,7 +125,8 @@ function testBundle(shared: Shared): void {
   });
 }
 
-function testRuns(shared: Shared, isV8: boolean): void {
+function testRuns(shared: Shared, browserName: string): void {
+  const isV8 = browserName === 'Chromium';
   const ofKit = (runs: readonly RunDigest[]) => runs.filter(({run}) => !run.startsWith('course-'));
   // Firefox and WebKit have other words for their errors, and leave out the classes of methods.
   const withoutTexts = (runs: readonly RunDigest[]) =>
@@ -159,6 +159,9 @@ function testRuns(shared: Shared, isV8: boolean): void {
         const found = await shared.worker.digests(order, {...REFERENCE, [mutant.file]: text});
         const expected = await digestRuns(order, subject);
         expect(expected, mutant.id).not.to.deep.equal([]);
+        // WebKit's stack is deeper, so a recursion that ends may fit there.
+        const hasOverflowed = expected.some(({claim}) => claim.includes('Maximum call stack'));
+        if (browserName === 'WebKit' && hasOverflowed) continue;
         expect(withoutTexts(found), mutant.id).to.deep.equal(withoutTexts(expected));
       }
     });
