@@ -2,7 +2,8 @@
  * Turns the problems of a report into plain data for the page's cards.
  *
  * Promises: the cards have the report's problems and suspects, in the report's order.
- * Read next: report/problem-lines.ts, which prints the same data; ../page/problems/cards.ts.
+ * Read next: report/problem-lines.ts, which prints the same data;
+ * ../page/problems/failure-card.ts.
  */
 import {withoutRepaired} from '../../report/problem-lines';
 import type {ExplainedProblems} from '../../report/problem-lines';
