@@ -45,7 +45,7 @@ describe('a step on the site', () => {
   it('ticks its tests as the student types, and nothing jumps', async () => {
     const student = await shared.visit('whole/labs.html');
     const {page} = student;
-    const fixed = ['#page', '#editor', '#problem', '#next-step', '#run'];
+    const fixed = ['#page', '#editor', '#problem', '#next-step', '#result-tabs'];
     const before = await measure(page, ...fixed);
     expect(await page.innerText('.cm-activeLine')).to.include('function onVoteForMe');
     await student.verdict();

@@ -15,7 +15,8 @@ describe('the target of a step', () => {
     it(`is the first function that it says to write, in ${unit.heading}`, () => {
       const page = readKitFile(unit.page);
       const mentionsByStep = findMentionsByStep(page);
-      const steps = page.split(/^### /m).flatMap(text => {
+      const tested = page.split(/^### /m).filter(text => text.includes('--step'));
+      const steps = tested.flatMap(text => {
         const name = /(?:Write|Change|one line to) `(?:[A-Z]\w*\.)?(\w+)`/.exec(text)?.[1];
         return name === undefined ? [] : {number: parseInt(text, 10), name};
       });
