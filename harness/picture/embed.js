@@ -16,7 +16,7 @@ const {DAY_COLOURS, LEGEND_STYLE, NIGHT_COLOURS, VIEW_STYLE} = require('./view-s
 const LOOP_PAUSE_MS = 3_000;
 /** A hidden tab draws no frames, and the picture waits for it. */
 const FRAME_MS_MAX = 200;
-/** A small picture with more log entries has no room for the ring. */
+/** A small picture with a longer log has no room for the ring. */
 const ENTRIES_BESIDE_RING = 2;
 const COLOURS = `${DAY_COLOURS}${NIGHT_COLOURS}`.replaceAll(':root', '.picture');
 const CONTENT = `<style>${COLOURS}${VIEW_STYLE}${LEGEND_STYLE}
@@ -83,7 +83,8 @@ class Picture {
     this.stills = this.shots.map(shot => shot.startMs + shot.moveMs);
     root.innerHTML = CONTENT;
     this.part('frame').classList.toggle('small', isSmall);
-    this.part('frame').classList.toggle('crowded', timeline.entries.length > ENTRIES_BESIDE_RING);
+    const isCrowded = timeline.entries.some(entry => entry.index > ENTRIES_BESIDE_RING);
+    this.part('frame').classList.toggle('crowded', isCrowded);
     this.endMs = this.shots.at(-1)?.endMs ?? 0;
     this.realMs = prefersStills() && stops === undefined ? this.endMs : 0;
     const hasCells = timeline.boxes.some(box => box.states.some(state => state.cells));

@@ -28,7 +28,7 @@ const READERS_BY_VERB = new Map<string, CommandReader>([
 ]);
 
 /** Gives undefined if only a terminal can run the command. */
-export function findCommand(command: string, actions: Actions): SiteCommand | undefined {
+export function findSiteCommand(command: string, actions: Actions): SiteCommand | undefined {
   const seeds = /^--seeds (\d{1,4})$/.exec(command)?.[1];
   if (seeds !== undefined) {
     return {label: `${seeds} seeds`, run: () => actions.test(undefined, {seeds: upTo(seeds)})};

@@ -5,7 +5,7 @@
  * Read next: main.ts, which has the actions.
  */
 import type {TestTask} from '../engine/messages';
-import {findCommand} from './commands';
+import {findSiteCommand} from './commands';
 import {button, makeTag} from './elements';
 import type {Child} from './elements';
 
@@ -59,7 +59,7 @@ export function createReplayForm(actions: Actions): HTMLElement {
 function createLink(text: string, actions: Actions): Child {
   if (text === VERBOSE) return button(text, () => actions.testVerbosely(), 'link command');
   if (PROGRAM.test(text)) {
-    const act = findCommand(text, actions)?.run;
+    const act = findSiteCommand(text, actions)?.run;
     if (act !== undefined) return button(text, act, 'link command');
     return makeTag('span', {}, text, makeTag('i', {className: 'aside'}, ' (command line only)'));
   }

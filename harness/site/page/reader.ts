@@ -6,7 +6,7 @@
  * Read next: ../lab-pages.ts, which made the HTML; steps/page-parts.ts; commands.ts.
  */
 import type {StartData} from '../site-data';
-import {findCommand} from './commands';
+import {findSiteCommand} from './commands';
 import {button, byId, makeTag, paragraph} from './elements';
 import {linkText} from './linked-text';
 import type {Actions} from './linked-text';
@@ -46,7 +46,7 @@ export class Reader {
       const text = code.textContent.trim();
       const whole = code.closest('pre') ?? code;
       const item = code.closest('ul > li');
-      const command = findCommand(text, this.actions);
+      const command = findSiteCommand(text, this.actions);
       const jump = jumpsByName.get(text.replace(/^[A-Z]\w*\./, ''));
       if (STEP_COMMAND.test(text) && whole !== code) whole.remove();
       else if (command) whole.replaceWith(button(command.label, command.run, 'link command'));

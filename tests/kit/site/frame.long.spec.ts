@@ -12,13 +12,13 @@ import {builtSite} from './built-site';
 import {SiteHost} from './site-visit';
 
 const PHONE = {viewport: {width: 360, height: 740}, reducedMotion: 'reduce'} as const;
-const HEADINGS_BY_ADDRESS = {
-  'index.html#lab-5': 'Lab 5',
-  '#warm-up': 'Warm-up',
-  '?from=mail#5': 'Lab 5',
-  '#log': 'Lab 1',
-  '#HANDOUT.md:the-labs': 'The labs',
-};
+const ARRIVALS_BY_ADDRESS = {
+  'index.html#lab-5': ['#lab-5/start', 'Lab 5'],
+  '#warm-up': ['#warm-up/1', 'Two leaders'],
+  '?from=mail#5': ['?from=mail#lab-5/start', 'Lab 5'],
+  '#log': ['#lab-1/start', 'Lab 1'],
+  '#HANDOUT.md:the-labs': ['#HANDOUT.md:the-labs', 'The labs'],
+} as const;
 
 /** The suite's hook fills this in. */
 class Shared {
@@ -27,7 +27,7 @@ class Shared {
   page!: Page;
   visit = (address: string) => this.page.goto(`${this.host.address}/light/${address}`);
   seeHeading = (name: string) =>
-    this.page.locator('#page').getByRole('heading', {name}).first().waitFor();
+    this.page.locator('#reading').getByRole('heading', {name}).first().waitFor();
 }
 
 describe('the site\'s frame', () => {
@@ -50,13 +50,13 @@ describe('the site\'s frame', () => {
 });
 
 function testForwarding(shared: Shared): void {
-  for (const [address, heading] of Object.entries(HEADINGS_BY_ADDRESS)) {
+  for (const [address, [arrival, heading]] of Object.entries(ARRIVALS_BY_ADDRESS)) {
     it(`${address} to the labs, and Back still leaves the site`, async () => {
       const {page} = shared;
       await page.goto('about:blank');
       await shared.visit(address);
-      expect(page.url()).to.include(`/light/labs.html${address.replace('index.html', '')}`);
       await shared.seeHeading(heading);
+      expect(page.url()).to.equal(`${shared.host.address}/light/labs.html${arrival}`);
       await page.goBack();
       expect(page.url()).to.equal('about:blank');
     });

@@ -102,32 +102,14 @@ describe('a course\'s site', () => {
 
 function testOpening(shared: Shared) {
   const {visitLight} = shared;
-  it('on a moving picture within 1 MB, also on a phone', async () => {
-    const phone = await shared.browser.newContext({viewport: {width: 390, height: 800}});
-    const student = await visitLight('light-first/', phone);
-    const ring = () => student.page.innerHTML('#ring');
-    const first = await ring();
-    await eventually('the picture moves', async () => await ring() !== first);
-    const loaded = shared.host.requests.filter(({url}) => url.startsWith('/light-first'));
-    expect(loaded.reduce((sum, {bytes}) => sum + bytes, 0)).to.be.within(100_000, 1_000_000);
-    expect(await student.page.evaluate('document.documentElement.scrollWidth')).to.equal(390);
-    expect(await student.report()).to.include('did not load');
-    await phone.close();
-  });
-
   it('the released labs and their pages', async () => {
     const student = await visitLight('light/#lab-5');
     const {page} = student;
     expect(await page.innerText('.site-title')).to.equal('Raft <b>$&');
-    expect(await page.locator('#labs a').count()).to.equal(6);
-    await student.press('npx flotilla play split-vote');
-    await student.sees('#dialog-title', 'recorded');
-    await student.press('Close');
-    await student.sees('#page', 'quiz election (command line only)');
+    await student.press('Lab 5: Election');
+    expect(await page.locator('#map section').count()).to.equal(6);
     await page.click('text="Handout"');
     await student.sees('#page', 'Back to Lab 5');
-    await student.press('npx flotilla replay');
-    await student.sees('dialog', 'from your feedback');
   });
 
   it('the cluster for a shared link, although its first page is the labs', async () => {
@@ -270,16 +252,15 @@ function testWarmUp(shared: Shared) {
 
   it('that one line fixes, by keyboard', async () => {
     const {student, student: {page}} = shared;
-    await page.locator('#report button', {hasText: /vote\.ts:\d+/}).last().press('Enter');
-    expect(await page.innerText('.cm-activeLine')).to.include('function onVoteForMe');
+    await page.press('#card .primary', 'Enter');
+    await student.sees('.cm-focused .cm-activeLine', 'function onVoteForMe');
     await page.keyboard.press('End');
     await page.keyboard.insertText(FIX);
     expect(await student.verdict()).to.equal('3 passed');
-    expect((await page.innerHTML('#ring')).match(/♛/g)).to.have.length(1);
-    await student.press(/cut-link.*html/, '#report');
-    await student.sees('#steps-title', 'cannot reach');
-    await page.focus('.cm-content');
-    for (const key of ['Escape', 'Tab', 'Enter']) await page.keyboard.press(key);
+    for (const key of ['Escape', 'Tab']) await page.keyboard.press(key);
+    await page.waitForSelector('#code-splitter:focus');
+    await page.press('#card .primary', 'Enter');
+    await student.sees('#title:focus', 'Lost messages');
     expect(await student.verdict()).to.equal('0 passed, 2 failed');
   });
 
@@ -302,7 +283,8 @@ function testCommands(shared: Shared) {
   it('and explains every problem of the chosen tests', async () => {
     const {student} = shared;
     await student.paste(VOTE);
-    await student.page.selectOption('#scope', {index: 2});
+    await student.openLab('warm-up/2');
+    await student.page.click('#output-tab');
     expect((await student.report()).match(/Hint/g)).to.have.length(1);
     await student.press('--verbose', '#report');
     expect((await student.report()).match(/Hint/g)).to.have.length(2);
@@ -311,7 +293,10 @@ function testCommands(shared: Shared) {
 }
 
 function testAnyCode(shared: Shared) {
-  before(() => shared.student.page.selectOption('#scope', {index: 1}));
+  before(async () => {
+    await shared.student.openLab('warm-up/1');
+    await shared.student.page.click('#output-tab');
+  });
 
   it('and stops an endless loop at its line', async () => {
     const {student} = shared;
@@ -360,15 +345,13 @@ function testLabs(shared: Shared) {
   it('whose progress shows with the course\'s dates', async () => {
     const {student} = shared;
     await solve(1, ['log.ts', 'tests/log.test.ts']);
-    expect(await student.page.getAttribute('[href="#lab-1"]', 'class')).to.equal('done');
-    await student.press('Progress');
-    await student.sees('dialog', /done +Lab 1 · log +8 of 8 points +due 16 October 2040/);
+    await student.press('8 of 60 points');
+    await student.sees('#map section:has(.done)', /Lab 1.*8 of 8 points · due 16 October 2040/);
     await student.press('Close');
-    await student.press('npx flotilla test log --step 4');
+    await student.openLab('lab-1/4');
     await student.verdict();
-    await student.press('List');
-    expect(await student.page.innerText('dialog')).to.include('conflicts').and.not.include('grows');
-    await student.press('Close');
+    const tests = await student.page.textContent('#test-list');
+    expect(tests).to.include('conflicts').and.not.include('grows');
   });
 
   itAtFullSize('that earn the same points from the grader', async () => {

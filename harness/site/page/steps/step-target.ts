@@ -13,7 +13,7 @@ const TODO = /\btodo\(/;
 export interface Target {
   readonly file: string;
   readonly name: string;
-  /** Its first position. An unwritten function begins with its comment, which specifies it. */
+  /** The position of its comment, which is its specification. */
   readonly from: number;
   /** The position of its `todo`, or else of its name. */
   readonly cursor: number;
@@ -49,7 +49,7 @@ function listFunctions(file: string, text: string): readonly Target[] {
       file,
       name: text.slice(walk.from, walk.to),
       isWritten,
-      from: before?.name === 'BlockComment' && !isWritten ? before.from : whole.from,
+      from: before?.name === 'BlockComment' ? before.from : whole.from,
       cursor: isWritten ? walk.from : whole.from + todoAt,
     });
   }
