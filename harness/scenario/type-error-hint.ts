@@ -5,6 +5,7 @@
  */
 const SYNTAX = /^TS1\d{3}:/;
 const STRINGS_AND_COMMENTS = /(["'`])(?:\\.|(?!\1)[^\\])*\1|\/\/.*|\/\*.*?\*\//g;
+const STATE_FIELD = /'(currentTerm|votedFor|log|role|lastApplied|\w+Index)' .* type 'RaftServer'/;
 
 const HINTS: readonly (readonly [error: RegExp, hint: string, code?: RegExp])[] = [
   [SYNTAX, 'A comment starts with //.', /(^|\s)# /],
@@ -18,6 +19,8 @@ const HINTS: readonly (readonly [error: RegExp, hint: string, code?: RegExp])[] 
   [/name '(None|True|False)'/, 'Write null, true and false.'],
   [/name 'self'/, 'Write "this" for "self".'],
   [/name 'len'/, 'Write array.length.'],
+  [/'length' does not exist on type '(Readonly)?(Set|Map)</, 'A Set or a Map has a size.'],
+  [STATE_FIELD, 'The fields of Figure 2 are in server.state.'],
   [/name 'print'/, 'Write console.log(…).'],
   [/name '(min|max)'/, 'Write Math.min(…) and Math.max(…).'],
   [/'append' does not exist on type '.*\[\]'/, 'Write array.push(…).'],

@@ -154,7 +154,9 @@ class LabsPage implements Actions {
 
   private get course(): CourseState {
     const {screens, current} = this.navigation;
-    return {screens, current, standings: site.units.map(unit => this.progress.standing(unit))};
+    const standings = site.units.map(unit => this.progress.standing(unit));
+    const outdatedUnits = site.units.filter(unit => this.progress.needsTests(unit));
+    return {screens, current, standings, outdatedUnits};
   }
 
   private drawProgress(): void {

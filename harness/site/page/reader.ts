@@ -16,6 +16,8 @@ import type {Screen} from './steps/screens';
 const COMMAND = /^np[mx] /;
 /** The site runs these tests by itself. */
 const STEP_COMMAND = /^npx flotilla test \S+ --step \d+$/;
+const CITES_PAPER = /Figures?\s\d|§/;
+const PAPER = 'https://raft.github.io/raft.pdf';
 
 export interface LoadedPage {
   readonly title: string;
@@ -54,6 +56,7 @@ export class Reader {
       else if (item && COMMAND.test(text)) forTerminal.add(item);
       else code.replaceChildren(...linkText(code.textContent, this.actions));
     }
+    if (CITES_PAPER.test(body.textContent)) body.append(linkToPaper());
     foldAway([...forTerminal]);
     show({title, body});
   }
@@ -87,4 +90,9 @@ function foldAway(items: readonly Element[]): void {
 
 function linkToKit(label: string): HTMLElement {
   return makeTag('a', {href: 'kit.html'}, label);
+}
+
+function linkToPaper(): HTMLElement {
+  const link = makeTag('a', {href: PAPER, target: '_blank', rel: 'noreferrer'}, 'the Raft paper');
+  return makeTag('p', {className: 'aside'}, 'Figures and § refer to ', link, '.');
 }

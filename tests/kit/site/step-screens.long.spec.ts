@@ -129,6 +129,11 @@ function testPanes(shared: Shared) {
     await student.sees('#tabs [aria-current=true]', 'terms.ts');
     await student.sees('#page details[open]', '');
     expect(await readPlace()).to.equal(before);
+    expect(await page.evaluate('document.documentElement.scrollHeight')).to.equal(768);
+
+    await student.paste('x');
+    await page.reload();
+    await student.sees('#notice', 'terms.ts has lost its code');
   });
 
   it('of which a phone shows one', async () => {

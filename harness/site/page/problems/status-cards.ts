@@ -69,7 +69,8 @@ export function typeErrorCard(errors: readonly TypeErrorLine[], actions: CardAct
 
 export function typeErrorNote(error: TypeErrorLine, actions: CardActions): HTMLElement {
   const place = placeButton({...error, name: placeName(error)}, actions, 'link');
-  return paragraph(makeTag('b', {}, 'Type error'), ' in ', place, ': ', untranslated(error.text));
+  const text = untranslated(`${error.text} ${error.hint ?? ''}`);
+  return paragraph(makeTag('b', {}, 'Type error'), ' in ', place, ': ', text);
 }
 
 function compilerCard(label: string, error: TypeErrorLine, actions: CardActions): Card {

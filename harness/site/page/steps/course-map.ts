@@ -5,7 +5,7 @@
  */
 import {sumPoints} from '../../../progress/standing';
 import type {Standing} from '../../../progress/standing';
-import type {StartData} from '../../site-data';
+import type {SiteUnit, StartData} from '../../site-data';
 import {closeDialog, makeTag, paragraph} from '../elements';
 import {drawMark, markScreen} from './marks';
 import type {Screen} from './screens';
@@ -17,6 +17,8 @@ export interface CourseState {
   readonly screens: readonly Screen[];
   readonly current: Screen;
   readonly standings: readonly Standing[];
+  /** These units will be tested again in the background. */
+  readonly outdatedUnits: readonly SiteUnit[];
 }
 
 export function describePoints(standings: readonly Standing[]): string {
@@ -37,7 +39,7 @@ export function drawMapNotes(site: StartData): readonly HTMLElement[] {
   return [...others, makeTag('p', {className: 'aside'}, ABOUT_POINTS), credits];
 }
 
-function drawLab(standing: Standing, {screens, current}: CourseState): HTMLElement {
+function drawLab(standing: Standing, {screens, current, outdatedUnits}: CourseState): HTMLElement {
   const ownScreens = screens.filter(screen => screen.unit.id === standing.unit.id);
   const ending = ownScreens.at(-1)!;
   const {unit} = ending;
@@ -47,7 +49,7 @@ function drawLab(standing: Standing, {screens, current}: CourseState): HTMLEleme
 
   const facts = [standing.pointsMax > 0 ? describePoints([standing]) : 'no points'];
   if (standing.isCapped) facts.push('capped, because data can be lost');
-  if (standing.changedFiles.length > 0) facts.push('changed since its tests');
+  if (outdatedUnits.includes(unit)) facts.push('waiting to be tested');
   if (unit.due !== undefined) facts.push(`due ${unit.due}`);
 
   const steps = ownScreens.filter(screen => screen.step !== undefined).map(screen => makeTag('a', {

@@ -22,6 +22,9 @@ import type {Screen} from './screens';
 import {chooseTarget, listTargets} from './step-target';
 import type {Target} from './step-target';
 
+/** A file has this many characters left after "select all" and a slip of the hand. */
+const WIPED_LENGTH_MAX = 3;
+
 export interface NavigatedPage extends Actions {
   readonly storage: SiteStorage;
   readonly work: SavedWork;
@@ -126,7 +129,12 @@ export class Navigation {
   }
 
   private showFiles(unit: SiteUnit): void {
-    this.page.editor.showFiles(unit.files.filter(name => name in this.site.given));
+    const names = unit.files.filter(name => name in this.site.given);
+    this.page.editor.showFiles(names);
+    const {texts} = this.page.work;
+    const wiped = names.find(name => texts[name]!.trim().length <= WIPED_LENGTH_MAX);
+    if (wiped === undefined) return;
+    showNotice(`${wiped} has lost its code. "Saved", above the editor, has your earlier versions.`);
   }
 
   private findTargets(): readonly Target[] {

@@ -173,6 +173,8 @@ function testEdits(shared: Shared): void {
     const {student} = shared;
     await student.paste(withLine('void server.votedFro;'));
     await student.sees('#card', /both leaders.*Did you mean 'votedFor'/);
+    await student.paste(withLine('server.votedFor = None;'));
+    await student.sees('#card', /Type error.*Write null/);
     await student.paste(withLine(`${FIX} void server.votedFro;`));
     await student.sees('#card', /^Type error in vote.ts.*Did you mean 'votedFor'/);
   });
