@@ -1,7 +1,7 @@
 /**
  * The lab that a command was given which is made for some labs alone, such as `quiz` and `hunt`.
  *
- * Read next: quiz/quiz-command.ts; hunt/hunt-command.ts.
+ * Read next: tutor/quiz/quiz-command.ts; tutor/hunt/hunt-command.ts.
  */
 import {allLabs, findNamed, folderOf, warmUp} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';

@@ -5,7 +5,7 @@
  * Does not: stop anybody. docs/handing-out.md says what does more.
  * Read next: pages.ts, for the pages that students read.
  */
-import {isAsked} from '../quiz/question-sources';
+import {isAsked} from '../tutor/quiz/question-sources';
 import {folderOf, isPlayed} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import {wrap} from '../world/text-layout';

@@ -4,7 +4,7 @@
  * Promises: a lab, an unlocked lab or the hunts are never taken back once students have them.
  * Read next: choice.ts; next-release.ts.
  */
-import {isPackedFile} from '../hunt/hunted';
+import {isPackedFile} from '../tutor/hunt/hunted';
 import {readKitFile} from '../parts/kit-files';
 import type {Course} from '../scenario/course';
 import type {Lab} from '../scenario/labs';

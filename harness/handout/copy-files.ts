@@ -8,7 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
-import {pack, packedFileOf} from '../hunt/hunted';
+import {pack, packedFileOf} from '../tutor/hunt/hunted';
 import type {KitPath} from '../parts/declaration';
 import {isKitFile} from '../parts/kit-files';
 import {ABSENT, FINISHED} from '../protocols/given-files';

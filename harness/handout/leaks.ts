@@ -12,7 +12,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {cachedOnDisk, root} from '../host/register.js';
-import {isPackedFile, unpack} from '../hunt/hunted';
+import {isPackedFile, unpack} from '../tutor/hunt/hunted';
 import {CARRIED_TESTS} from '../scenario/course-tests';
 import {allLabs} from '../scenario/labs';
 import {listFilesDeep} from '../system/folder-entries';
@@ -33,7 +33,7 @@ export interface Leak {
 
 const SOLUTIONS = /^(reference|tests\/\d-\w+\/variants)\//;
 const INSTRUCTORS = /^(harness|tests\/(hidden|kit))\//;
-const TEXTS = /\.(ts|js|md|py|go|c)$|^harness\/play\/recorded\/.*\.json$/;
+const TEXTS = /\.(ts|js|md|py|go|c)$|^harness\/tutor\/play\/recorded\/.*\.json$/;
 /** What everybody may know: log-notation.ts is how tests of lab 1 write entries. */
 const KNOWN_ANYWAY =
   /^(skeleton|harness\/raft|labs\/[^/]+\/starters)\/|^tests\/1-log\/log-notation\.ts$/;
@@ -42,7 +42,7 @@ const WRITERS =
   /handout\/(pages|assistant-page|finished-files|compiled-logs|next-release|editor-settings)\.ts$/;
 
 /** Public names stand between mangled ones, so that a short piece of a build means nothing. */
-const COMPILED = /^(tests\/\d-\w+\/variants|harness\/(raft\/finished|hunt\/packed))\//;
+const COMPILED = /^(tests\/\d-\w+\/variants|harness\/(raft\/finished|(tutor\/)?hunt\/packed))\//;
 const COMPILED_LEAST = 30;
 
 /** The search takes seconds, so its result is kept under everything that it reads. */

@@ -11,7 +11,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
-import {isAsked} from '../quiz/question-sources';
+import {isAsked} from '../tutor/quiz/question-sources';
 import {folderOf, isPlayed, isSearched} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import {kitBuild} from '../parts/build';

@@ -168,7 +168,7 @@ export interface BoxInput {
   readonly input: Input;
   /** With 'boot' only: what to run. */
   readonly spec?: BoxSpec;
-  /** The line of a student's that this one input runs without; see quiz/own-lines.ts. */
+  /** The line of a student's that this one input runs without; see tutor/quiz/own-lines.ts. */
   readonly leftOut?: number;
 }
 

@@ -10,9 +10,13 @@ import type {Probe} from './instrumenter/insertion';
 
 /** The parameter of a module that holds the marks. No student's variable has this name. */
 export const MARKS = '$statementsThatRan';
-/** The place of the marks that holds the number of a line to leave out; see quiz/own-lines.ts. */
+/**
+ * The place of the marks that holds the number of a line to leave out; see tutor/quiz/own-lines.ts.
+ */
 export const LEFT_OUT = (1 << 16) - 1;
-/** A mark that a file has already, by a number that its maker knows; see quiz/own-lines.ts. */
+/**
+ * A mark that a file has already, by a number that its maker knows; see tutor/quiz/own-lines.ts.
+ */
 const OWN_MARK = /\$statementsThatRan\[(\d+)\]\s*=[^=]/g;
 /** Tells a process of boxes to note what runs. */
 export const WATCHING = 'watching';

@@ -1,7 +1,7 @@
 /**
  * `flotilla quiz --exam <folder>`: a sheet for each student, about the code that they handed in.
  *
- * Read next: grade/questions/exam.ts; quiz/quiz-command.ts, for questions at home.
+ * Read next: grade/questions/exam.ts; tutor/quiz/quiz-command.ts, for questions at home.
  */
 import crypto from 'node:crypto';
 import fs from 'node:fs';
@@ -28,7 +28,7 @@ import {fileNamesAsked} from './grade-options';
 import {leave, print} from '../cli/leave';
 import {wholeNumber} from '../cli/options';
 import {checkPointsFolder} from './points-folder';
-import type {QuizOptions} from '../quiz/quiz-command';
+import type {QuizOptions} from '../tutor/quiz/quiz-command';
 import {shellOption} from '../system/shell-option';
 import {writeCount} from './write-count';
 import {WrongUse} from '../system/wrong-use';
@@ -55,7 +55,8 @@ export async function examCommand(word: string | undefined, options: ExamOptions
   if (answers !== undefined) return countAnswers(out, answers);
   if (exam === undefined) {
     // A quiz at home loads the TypeScript compiler, which an exam's main thread does not need.
-    const {quizCommand} = require('../quiz/quiz-command') as typeof import('../quiz/quiz-command');
+    const {quizCommand} = require('../tutor/quiz/quiz-command') as
+      typeof import('../tutor/quiz/quiz-command');
     return quizCommand(word, options);
   }
   const folder = path.resolve(exam);

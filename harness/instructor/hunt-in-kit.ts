@@ -2,7 +2,7 @@
  * `flotilla hunt` as the kit has it, which makes the servers when they are needed; and
  * `flotilla hunt --grade <folder>`, which counts the mistakes that each submission caught.
  *
- * Read next: hunt/hunt-command.ts; handout/hunt/hunted-builds.ts; grade/hunts/caught-in.ts.
+ * Read next: tutor/hunt/hunt-command.ts; handout/hunt/hunted-builds.ts; grade/hunts/caught-in.ts.
  */
 import path from 'node:path';
 import {caughtIn} from '../grade/hunts/caught-in';
@@ -16,8 +16,8 @@ import {counted} from '../world/text-layout';
 import {ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
 import {refuseIgnoredOptions} from './command-uses';
 import {fileNamesAsked} from './grade-options';
-import {huntAmong, labToHunt} from '../hunt/hunt-command';
-import type {HuntCommandOptions} from '../hunt/hunt-command';
+import {huntAmong, labToHunt} from '../tutor/hunt/hunt-command';
+import type {HuntCommandOptions} from '../tutor/hunt/hunt-command';
 import {leave, print} from '../cli/leave';
 import {checkPointsFolder} from './points-folder';
 import {isStoryFile} from '../runner/story-file';

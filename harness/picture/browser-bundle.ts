@@ -3,7 +3,7 @@
  *
  * The kit compiles its TypeScript as it runs, so the views reach the browser without a build step.
  * Promises: the same files give the same script. It has no path of this machine in it.
- * Read next: file-page.ts; play/page-server.ts.
+ * Read next: file-page.ts; tutor/play/page-server.ts.
  */
 import fs from 'node:fs';
 import {createRequire} from 'node:module';

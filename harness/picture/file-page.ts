@@ -2,7 +2,7 @@
  * A page with the views as one file, which works from the disk: a failure, or a saved game.
  *
  * Promises: it needs no other file, and its policy lets no script run but the kit's own.
- * Read next: file-script.js; report/trace-picture.ts; play/saved-page.ts.
+ * Read next: file-script.js; report/trace-picture.ts; tutor/play/saved-page.ts.
  */
 import crypto from 'node:crypto';
 import path from 'node:path';

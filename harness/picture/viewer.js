@@ -2,7 +2,7 @@
  * Draws the views of a page in the browser, at the size that each has, and moves them through time.
  *
  * It handles what all pages share: the strip, the filter, the arrow keys, menus and presenting.
- * Read next: panels.ts, which has the views; file-player.js and play/script.js, which use it.
+ * Read next: panels.ts, which has the views; file-player.js and tutor/play/script.js, which use it.
  */
 'use strict';
 const {SPEEDS, VIEWS, clockText, speedText} = require('./panels');

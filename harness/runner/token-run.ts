@@ -1,7 +1,7 @@
 /**
  * Which run a token means: its scenario, and what of it does not happen.
  *
- * Read next: cli/replay.ts; play/play-command.ts.
+ * Read next: cli/replay.ts; tutor/play/play-command.ts.
  */
 import type {ScenarioDefinition} from '../scenario/definition';
 import {canRunHere} from '../scenario/definition';

@@ -1,7 +1,7 @@
 /**
  * An object of a student's at a moment, and what could be asked of it next: labs without servers.
  *
- * Read next: own-questions.ts; harness/quiz/ask-call.ts.
+ * Read next: own-questions.ts; harness/tutor/quiz/ask-call.ts.
  */
 import type {Answer, Operation} from '../guests/scripted/script';
 

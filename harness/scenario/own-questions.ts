@@ -1,7 +1,7 @@
 /**
  * Questions that only one protocol can ask: about its elections, its leaders, its logs.
  *
- * Read next: harness/quiz/question.ts; protocols/raft/questions/index.ts.
+ * Read next: harness/tutor/quiz/question.ts; protocols/raft/questions/index.ts.
  */
 import type {AnyAct} from '../stories/story';
 import type {BoxView, Fields} from '../world/notation';

@@ -1,7 +1,7 @@
 /**
  * An idea of a lab that a quiz asks about: its rule, where it shows, and the templates that fit it.
  *
- * Read next: protocols/raft/questions/ideas.ts; harness/quiz/make-questions.ts.
+ * Read next: protocols/raft/questions/ideas.ts; harness/tutor/quiz/make-questions.ts.
  */
 import type {SentMessage} from '../cluster/message-pattern';
 import type {Effect} from '../host/box';

@@ -4,8 +4,8 @@
  * Each piece is a classic script, because a page that was opened from the disk may not fetch.
  * Read next: site-files.ts; page/pieces.ts.
  */
-import type {Demonstration} from '../play/model/demonstrations';
-import type {Recording} from '../play/recordings';
+import type {Demonstration} from '../tutor/play/model/demonstrations';
+import type {Recording} from '../tutor/play/recordings';
 import type {Unit} from '../progress/units';
 import type {LabWeights} from '../scenario/points';
 import type {GradedNames} from '../submission/names-and-sizes';

@@ -6,7 +6,7 @@
 import type {CopyFiles} from '../handout/copy-files';
 import {SKELETON} from '../handout/next-release';
 import {kitBuild} from '../parts/build';
-import {allRecordings} from '../play/recordings';
+import {allRecordings} from '../tutor/play/recordings';
 import {unitsOf} from '../progress/units';
 import type {Unit} from '../progress/units';
 import {warmUp, withNeeded} from '../scenario/labs';

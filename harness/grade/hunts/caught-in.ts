@@ -3,12 +3,12 @@
  *
  * Promises: no code of the submission runs. Its stories are read as text, and played on the kit's
  * own servers.
- * Read next: ../../hunt/hunted-servers.ts, which judges; ../../instructor/hunt-in-kit.ts.
+ * Read next: ../../tutor/hunt/hunted-servers.ts, which judges; ../../instructor/hunt-in-kit.ts.
  */
 import type {Host} from '../../host/box';
-import {caughtFileOf, readCaught} from '../../hunt/caught-file';
-import type {HuntedLab} from '../../hunt/hunted';
-import {judgeStory, serversWith} from '../../hunt/hunted-servers';
+import {caughtFileOf, readCaught} from '../../tutor/hunt/caught-file';
+import type {HuntedLab} from '../../tutor/hunt/hunted';
+import {judgeStory, serversWith} from '../../tutor/hunt/hunted-servers';
 import {readStory} from '../../protocols';
 import type {Lab} from '../../scenario/labs';
 import {UnreadableStory} from '../../stories/story';

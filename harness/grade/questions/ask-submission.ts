@@ -3,16 +3,16 @@
  *
  * They are about the last labs that run: somebody whose election fails is asked about what works.
  * Promises: the same secret, name and code give the same questions.
- * Read next: marked-code.ts; quiz/make-questions.ts; ../sandbox/stage.ts.
+ * Read next: marked-code.ts; tutor/quiz/make-questions.ts; ../sandbox/stage.ts.
  */
 import crypto from 'node:crypto';
 import {HostDied} from '../../host/box';
 import {usesNode} from '../../host/fresh-realm';
 import type {ProcessHost} from '../../host/process-host';
-import {makeQuestions, whyNoQuestions} from '../../quiz/make-questions';
-import type {Runs, Wanted} from '../../quiz/make-questions';
-import type {Question} from '../../quiz/question';
-import type {WatchedCode} from '../../quiz/what-happens';
+import {makeQuestions, whyNoQuestions} from '../../tutor/quiz/make-questions';
+import type {Runs, Wanted} from '../../tutor/quiz/make-questions';
+import type {Question} from '../../tutor/quiz/question';
+import type {WatchedCode} from '../../tutor/quiz/what-happens';
 import {Refused} from '../intake/submission';
 import type {Submission} from '../intake/submission';
 import type {Sandbox} from '../sandbox/sandbox';

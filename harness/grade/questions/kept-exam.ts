@@ -7,7 +7,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {isDeepStrictEqual} from 'node:util';
-import {letterOf} from '../../quiz/question-text';
+import {letterOf} from '../../tutor/quiz/question-text';
 import {Refused, take} from '../intake/submission';
 import type {Submission} from '../intake/submission';
 import {takenOf} from '../../submission/intake/taken';

@@ -5,7 +5,7 @@
  * other.
  * Read next: marked-code.ts; marking-thread.ts.
  */
-import {isAsked, objectsAskedIn} from '../../quiz/question-sources';
+import {isAsked, objectsAskedIn} from '../../tutor/quiz/question-sources';
 import {allLabs} from '../../scenario/labs';
 import {Refused, take} from '../intake/submission';
 import type {Submission} from '../intake/submission';

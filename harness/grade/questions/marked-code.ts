@@ -3,15 +3,15 @@
  *
  * Promises: nothing of it runs here; it is read, and written down as JavaScript. All files go
  * through the compiler together, which takes a tenth of the time of starting one in a sandbox.
- * Read next: marking-thread.ts, where this runs; quiz/own-lines.ts.
+ * Read next: marking-thread.ts, where this runs; tutor/quiz/own-lines.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
 import {COUNTERS_ENDING, countersIfCheap} from '../../host/instrumenter/cached-counters';
 import {root} from '../../host/register.js';
-import {switchedFiles} from '../../quiz/own-code';
-import type {SwitchedFiles} from '../../quiz/own-code';
+import {switchedFiles} from '../../tutor/quiz/own-code';
+import type {SwitchedFiles} from '../../tutor/quiz/own-code';
 import {allLabs, needsOf} from '../../scenario/labs';
 import {compileNatively} from '../../system/native-compiler.js';
 import type {MarkingOrder} from './marking-thread';

@@ -7,7 +7,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {letterOf} from '../../quiz/question-text';
+import {letterOf} from '../../tutor/quiz/question-text';
 import {POINTS_FILE} from '../lists/counted-points';
 import {ListMistake} from '../lists/list-mistake';
 import {readAnswers} from './answer-lists';

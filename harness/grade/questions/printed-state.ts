@@ -7,9 +7,9 @@
  */
 import {drawGridRows} from '../../picture/grid';
 import type {GridRow} from '../../picture/grid-columns';
-import type {SeenServer} from '../../play/moment';
-import {pictureOf} from '../../quiz/picture';
-import type {Question} from '../../quiz/question';
+import type {SeenServer} from '../../tutor/play/moment';
+import {pictureOf} from '../../tutor/quiz/picture';
+import type {Question} from '../../tutor/quiz/question';
 import type {Markup} from '../../report/markup';
 import {readDrawnLog} from '../../picture/entry-store';
 

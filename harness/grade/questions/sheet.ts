@@ -8,8 +8,8 @@
 import {DAY_COLOURS, VIEW_STYLE} from '../../picture/view-style';
 import {constant, html} from '../../report/markup';
 import type {Content, Markup} from '../../report/markup';
-import type {Question} from '../../quiz/question';
-import {legendFor, letterOf} from '../../quiz/question-text';
+import type {Question} from '../../tutor/quiz/question';
+import {legendFor, letterOf} from '../../tutor/quiz/question-text';
 import type {AskedAbout} from './ask-submission';
 import {printedState} from './printed-state';
 import {spreadOverSides} from './sides';

@@ -5,7 +5,7 @@
  * document on both sides, so one side too many would put two students on every later leaf.
  * Read next: sheet.ts, whose style has the measures that are assumed here.
  */
-import type {Question} from '../../quiz/question';
+import type {Question} from '../../tutor/quiz/question';
 import {printedState} from './printed-state';
 
 export interface Side {

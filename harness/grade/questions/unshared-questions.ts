@@ -6,8 +6,8 @@
  * Promises: the result does not depend on which submission is done first.
  * Read next: ask-class.ts; exam.ts.
  */
-import {pictureOf} from '../../quiz/picture';
-import type {Question} from '../../quiz/question';
+import {pictureOf} from '../../tutor/quiz/picture';
+import type {Question} from '../../tutor/quiz/question';
 import type {Submission} from '../intake/submission';
 import {askClass} from './ask-class';
 import type {ClassToAsk} from './ask-class';

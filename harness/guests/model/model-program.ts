@@ -2,7 +2,7 @@
  * Runs the model for lectures in a box, where the checks take it for a server of lab 5.
  *
  * Promises: after each input it reports, saves, sends and applies, in this order.
- * Read next: raft-model.ts; play/model/model-subject.ts.
+ * Read next: raft-model.ts; tutor/play/model/model-subject.ts.
  */
 import type {Guest, GuestContext} from '../../host/guest';
 import type {Command, Json, LogEntry, RaftMessage} from '../../raft/messages';

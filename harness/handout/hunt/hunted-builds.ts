@@ -3,14 +3,15 @@
  *
  * Promises: no build is a whole solution. Each has a small fault that tests of its lab find
  * and hunts do not; so have those without a mistake.
- * Read next: planted.ts; ../sealed/sealed-build.ts; ../../hunt/hunted.ts, which reads the result.
+ * Read next: planted.ts; ../sealed/sealed-build.ts; ../../tutor/hunt/hunted.ts, which reads the
+ * result.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {allMutants} from '../../../tests/kit/mutants/lay-over';
 import type {Mutant} from '../../../tests/kit/mutants/mutant';
 import {root} from '../../host/register.js';
-import type {Builds, HuntedLab} from '../../hunt/hunted';
+import type {Builds, HuntedLab} from '../../tutor/hunt/hunted';
 import {findLab, withNeeded} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {filesOf} from '../choice';

@@ -5,7 +5,7 @@
  * Read next: live-cluster.ts; ../page/front/main.ts.
  */
 import type {Timeline} from '../../picture/timeline';
-import type {Safety} from '../../play/safety';
+import type {Safety} from '../../tutor/play/safety';
 import type {Additions, StudentFiles} from './messages';
 
 export type LiveCommand =

@@ -4,7 +4,7 @@
  * Read next: live-cluster.ts; ../page/front/cluster-link.ts, the other end.
  */
 import {InProcessHost} from '../../host/in-process-host';
-import {MODEL_LAB} from '../../play/model/model-subject';
+import {MODEL_LAB} from '../../tutor/play/model/model-subject';
 import {labNumbered} from '../../scenario/labs';
 import type {Subject} from '../../scenario/subject';
 import {cut} from '../../world/text-layout';

@@ -5,8 +5,8 @@
  * move takes one millisecond, so it keeps its time under other rules.
  * Read next: watched-run.ts.
  */
-import {TOO_LONG, storyAt} from '../../play/address';
-import {MODEL_LAB} from '../../play/model/model-subject';
+import {TOO_LONG, storyAt} from '../../tutor/play/address';
+import {MODEL_LAB} from '../../tutor/play/model/model-subject';
 import {raftActIn} from '../../protocols/raft/stories/raft-acts';
 import {readSendingTime} from '../../stories/message-names';
 import {durationOfActs, writeAct} from '../../stories/story';

@@ -1,16 +1,16 @@
 /**
  * The worker's tasks. Each calls the code of the terminal's command, and adds a picture.
  *
- * Read next: runner/run-setup.ts; runner/replayed-run.ts; play/lecture-game.ts.
+ * Read next: runner/run-setup.ts; runner/replayed-run.ts; tutor/play/lecture-game.ts.
  */
 import {refuseAbsentLabs} from '../../cli/absent-labs';
 import {kitModules} from '../../host/surroundings';
 import {timelineOfResult} from '../../picture/failed-timeline';
 import {timelineEnd} from '../../picture/timeline-end';
-import {runsOfGame} from '../../play/game-runs';
-import {lectureFor, openGame} from '../../play/lecture-game';
-import {LECTURES, lectureTitle} from '../../play/lectures';
-import type {LiveOptions} from '../../play/live-run';
+import {runsOfGame} from '../../tutor/play/game-runs';
+import {lectureFor, openGame} from '../../tutor/play/lecture-game';
+import {LECTURES, lectureTitle} from '../../tutor/play/lectures';
+import type {LiveOptions} from '../../tutor/play/live-run';
 import {nextLines, overviewLines} from '../../progress/progress-lines';
 import type {DrawnRun} from '../../report/output';
 import type {ExplainedProblems} from '../../report/problem-lines';

@@ -2,15 +2,15 @@
  * One run of the front page's cluster, with its timeline. It can show any time that it has reached.
  *
  * Promises: the cost and the size of a frame do not grow with idle time.
- * Read next: play/live-run.ts; live-cluster.ts, which replaces the run to change its past.
+ * Read next: tutor/play/live-run.ts; live-cluster.ts, which replaces the run to change its past.
  */
 import {cursorAtTime, lastReached} from '../../picture/timeline';
 import type {Timeline} from '../../picture/timeline';
 import {timelineBetween} from '../../picture/timeline-end';
 import {TimelineRecorder} from '../../picture/timeline-recorder';
-import {LiveRun} from '../../play/live-run';
-import type {LiveOptions} from '../../play/live-run';
-import {safetyOf} from '../../play/safety';
+import {LiveRun} from '../../tutor/play/live-run';
+import type {LiveOptions} from '../../tutor/play/live-run';
+import {safetyOf} from '../../tutor/play/safety';
 import {raftActIn} from '../../protocols/raft/stories/raft-acts';
 import {notWrittenYet} from '../../report/not-written';
 import {TRAVEL_MS} from '../../stories/free-run';

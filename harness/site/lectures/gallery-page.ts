@@ -8,7 +8,7 @@ import {VIEWS} from '../../picture/panels';
 import {NO_FILTER} from '../../picture/step-rows';
 import {cursorAtTime} from '../../picture/timeline';
 import {VIEW_STYLE} from '../../picture/view-style';
-import {INTRODUCTION} from '../../play/syllabus';
+import {INTRODUCTION} from '../../tutor/play/syllabus';
 import {constant, html} from '../../report/markup';
 import type {Markup} from '../../report/markup';
 import {framePage} from '../page-frame';

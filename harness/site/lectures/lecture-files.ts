@@ -3,7 +3,7 @@
  *
  * Read next: gallery-page.ts; lecture-page.ts.
  */
-import type {Recording} from '../../play/recordings';
+import type {Recording} from '../../tutor/play/recordings';
 import type {SiteIdentity} from '../page-frame';
 import {galleryPage} from './gallery-page';
 import {lecturePage} from './lecture-page';

@@ -2,11 +2,11 @@
  * Joins the recordings with the syllabus.
  *
  * Promises: an instructor's own lecture is published even if the syllabus lacks it. It comes last.
- * Read next: play/syllabus.ts.
+ * Read next: tutor/play/syllabus.ts.
  */
-import type {Recording} from '../../play/recordings';
-import {SYLLABUS, syllabusEntry} from '../../play/syllabus';
-import type {SyllabusEntry} from '../../play/syllabus';
+import type {Recording} from '../../tutor/play/recordings';
+import {SYLLABUS, syllabusEntry} from '../../tutor/play/syllabus';
+import type {SyllabusEntry} from '../../tutor/play/syllabus';
 
 export const RAFT = 'Raft';
 

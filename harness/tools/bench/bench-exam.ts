@@ -13,7 +13,7 @@ import path from 'node:path';
 import {alternativesOf} from '../../../tests/kit/alternatives/all-alternatives';
 import {print} from '../../cli/leave';
 import {root} from '../../host/register.js';
-import {isAsked} from '../../quiz/question-sources';
+import {isAsked} from '../../tutor/quiz/question-sources';
 import {allLabs} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';

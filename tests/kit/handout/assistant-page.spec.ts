@@ -4,7 +4,7 @@ import {assistantPage} from '../../../harness/handout/assistant-page';
 import {ASSISTANTS, choose} from '../../../harness/handout/choice';
 import type {Assistant, Choice} from '../../../harness/handout/choice';
 import {studentReadme} from '../../../harness/handout/pages';
-import {isAsked} from '../../../harness/quiz/question-sources';
+import {isAsked} from '../../../harness/tutor/quiz/question-sources';
 import {allLabs, findNamed, folderOf, isPlayed} from '../../../harness/scenario/labs';
 
 const CHOICES = [undefined, '1', '1-2', '1,2,5', '3', '6-7', '0-10', '0', '8', '9-10'];

@@ -1,2 +1,5 @@
-/** play/page-server.ts puts this library before play/script.js. The package has no types. */
+/**
+ * tutor/play/page-server.ts puts this library before tutor/play/script.js. The package has no
+ * types.
+ */
 declare const Idiomorph: {morph(element: Element, html: string, options: object): void};

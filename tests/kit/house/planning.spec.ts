@@ -1,7 +1,7 @@
 /** The labs, hours and lectures in docs/planning.md are the kit's own. */
 import {expect} from 'chai';
 import {readKitFile} from '../../../harness/parts/kit-files';
-import {LECTURES} from '../../../harness/play/lectures';
+import {LECTURES} from '../../../harness/tutor/play/lectures';
 import {shippedLabs} from '../shipped-labs';
 import {estimatedHours, pagesWithSteps} from './lab-hours';
 

@@ -4,9 +4,9 @@ import {choose} from '../../../harness/handout/choice';
 import {copiedCode} from '../../../harness/handout/copied-code';
 import {labPage} from '../../../harness/handout/pages';
 import {readKitFile, toKitPath} from '../../../harness/parts/kit-files';
-import {LECTURES} from '../../../harness/play/lectures';
-import {readRecording, recordingFile} from '../../../harness/play/recordings';
-import {isAsked} from '../../../harness/quiz/question-sources';
+import {LECTURES} from '../../../harness/tutor/play/lectures';
+import {readRecording, recordingFile} from '../../../harness/tutor/play/recordings';
+import {isAsked} from '../../../harness/tutor/quiz/question-sources';
 import {folderOf, isPlayed, isSearched} from '../../../harness/scenario/labs';
 import {shippedLabs} from '../shipped-labs';
 

@@ -1,6 +1,6 @@
 /** A caught story as a file: what is written is read again, and nothing of it runs. */
 import {expect} from 'chai';
-import {readCaught, writeCaught} from '../../../harness/hunt/caught-file';
+import {readCaught, writeCaught} from '../../../harness/tutor/hunt/caught-file';
 import {readStory} from '../../../harness/protocols';
 import {writeStory} from '../../../harness/stories/story';
 

@@ -22,7 +22,8 @@ describe('the parts', () => {
   it('give each file of the harness exactly one owner', () => {
     expect(unownedFiles(parts), 'add its folder to a part.ts').to.deep.equal([]);
     expect(pathsOwnedTwice(parts)).to.deep.equal([]);
-    expect(unownedFiles(withChange('tutor', {layers: []}))).to.include('harness/play/game.ts');
+    expect(unownedFiles(withChange('tutor', {layers: []})))
+      .to.include('harness/tutor/play/game.ts');
     expect(pathsOwnedTwice(withChange('tutor', {layers: [['harness/world']]})))
       .to.deep.equal(['harness/world']);
   });
@@ -49,7 +50,7 @@ describe('the parts', () => {
     const found =
       importsAcrossBorders(withChange('tutor', {needs: [], layers: layers.toReversed()}));
     expect(found.join('\n')).to.match(/but tutor does not need course/)
-      .and.to.match(/harness\/quiz\/\S+ imports harness\/play\/\S+ of a higher layer/);
+      .and.to.match(/tutor\/quiz\/\S+ imports harness\/tutor\/play\/\S+ of a higher layer/);
   });
 
   it('keep each protocol\'s details inside harness/protocols/', () => {

@@ -2,9 +2,9 @@
 import {expect} from 'chai';
 import type {Browser} from 'playwright-core';
 import {bundleForBrowser} from '../../../harness/picture/browser-bundle';
-import {LECTURES} from '../../../harness/play/lectures';
-import {readRecording, recordingPage} from '../../../harness/play/recordings';
-import {RecordingServer} from '../../../harness/play/show-recording';
+import {LECTURES} from '../../../harness/tutor/play/lectures';
+import {readRecording, recordingPage} from '../../../harness/tutor/play/recordings';
+import {RecordingServer} from '../../../harness/tutor/play/show-recording';
 import {casesToTest} from '../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
 import {LAPTOP, PHONE, clippedTexts} from './screens';

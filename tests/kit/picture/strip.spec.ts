@@ -4,7 +4,7 @@ import {textWidth} from '../../../harness/picture/shapes';
 import {drawStrip, stripHeight} from '../../../harness/picture/strip';
 import {cursorAtTime} from '../../../harness/picture/timeline';
 import type {Timeline} from '../../../harness/picture/timeline';
-import {allRecordings, readRecording} from '../../../harness/play/recordings';
+import {allRecordings, readRecording} from '../../../harness/tutor/play/recordings';
 
 const LABEL = /<text x="([\d.]+)" y="[\d.]+" font-size="([\d.]+)">([^<]+)/g;
 

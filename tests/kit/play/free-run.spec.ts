@@ -1,9 +1,9 @@
 /** A cluster runs by itself in a game, and a lecture steps from remark to remark. */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {Game} from '../../../harness/play/game';
-import {offersFor} from '../../../harness/play/offers';
-import {whatToPlay} from '../../../harness/play/what-to-play';
+import {Game} from '../../../harness/tutor/play/game';
+import {offersFor} from '../../../harness/tutor/play/offers';
+import {whatToPlay} from '../../../harness/tutor/play/what-to-play';
 import {readStory} from '../../../harness/protocols';
 import {findSubject} from '../../../harness/scenario/subject';
 import {writeAct} from '../../../harness/stories/story';

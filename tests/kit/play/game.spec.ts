@@ -2,10 +2,10 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {addressOf, storyAt} from '../../../harness/play/address';
-import {brokenOf} from '../../../harness/play/ending';
-import {Game} from '../../../harness/play/game';
-import {LECTURES} from '../../../harness/play/lectures';
+import {addressOf, storyAt} from '../../../harness/tutor/play/address';
+import {brokenOf} from '../../../harness/tutor/play/ending';
+import {Game} from '../../../harness/tutor/play/game';
+import {LECTURES} from '../../../harness/tutor/play/lectures';
 import {readStory} from '../../../harness/protocols';
 import {findSubject} from '../../../harness/scenario/subject';
 import {writeStory} from '../../../harness/stories/story';

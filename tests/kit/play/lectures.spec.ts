@@ -1,18 +1,18 @@
 /**
  * Lectures happen as they are written, and play on any code.
  *
- * UPDATE_GOLDENS=1 writes the recordings in harness/play/recorded/.
+ * UPDATE_GOLDENS=1 writes the recordings in harness/tutor/play/recorded/.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {stateAt} from '../../../harness/picture/frame';
 import {cursorAtTime} from '../../../harness/picture/timeline';
-import {chooseLecture, statesAtStops} from '../../../harness/play/lecture-trial';
-import {LECTURES} from '../../../harness/play/lectures';
-import {readRecording, recordingFile} from '../../../harness/play/recordings';
-import {runsOfGame} from '../../../harness/play/game-runs';
-import {openGame, readLecture} from '../../../harness/play/lecture-game';
+import {chooseLecture, statesAtStops} from '../../../harness/tutor/play/lecture-trial';
+import {LECTURES} from '../../../harness/tutor/play/lectures';
+import {readRecording, recordingFile} from '../../../harness/tutor/play/recordings';
+import {runsOfGame} from '../../../harness/tutor/play/game-runs';
+import {openGame, readLecture} from '../../../harness/tutor/play/lecture-game';
 import {findSubject} from '../../../harness/scenario/subject';
 import {passedOverLines} from '../../../harness/stories/passed-over-acts';
 import {allMutants, layOver} from '../mutants/lay-over';

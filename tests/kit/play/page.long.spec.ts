@@ -5,9 +5,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {Game} from '../../../harness/play/game';
-import {PlayServer} from '../../../harness/play/play-server';
-import {whatToPlay} from '../../../harness/play/what-to-play';
+import {Game} from '../../../harness/tutor/play/game';
+import {PlayServer} from '../../../harness/tutor/play/play-server';
+import {whatToPlay} from '../../../harness/tutor/play/what-to-play';
 import {findSubject} from '../../../harness/scenario/subject';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {

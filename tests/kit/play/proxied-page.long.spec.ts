@@ -2,8 +2,8 @@
 import {expect} from 'chai';
 import type {Browser, Page} from 'playwright-core';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {Game} from '../../../harness/play/game';
-import {PlayServer} from '../../../harness/play/play-server';
+import {Game} from '../../../harness/tutor/play/game';
+import {PlayServer} from '../../../harness/tutor/play/play-server';
 import {findSubject} from '../../../harness/scenario/subject';
 import {casesToTest} from '../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';

@@ -2,9 +2,9 @@
 import {expect} from 'chai';
 import http from 'node:http';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {Game} from '../../../harness/play/game';
-import {PlayServer} from '../../../harness/play/play-server';
-import {proxiedAddress} from '../../../harness/play/proxied-address';
+import {Game} from '../../../harness/tutor/play/game';
+import {PlayServer} from '../../../harness/tutor/play/play-server';
+import {proxiedAddress} from '../../../harness/tutor/play/proxied-address';
 import {findSubject} from '../../../harness/scenario/subject';
 import {PLACES, ReverseProxy} from './reverse-proxy';
 

@@ -5,10 +5,10 @@
  */
 import {expect} from 'chai';
 import {Readable} from 'node:stream';
-import {whatToPlay} from '../../../harness/play/what-to-play';
+import {whatToPlay} from '../../../harness/tutor/play/what-to-play';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {Game} from '../../../harness/play/game';
-import {playInTerminal} from '../../../harness/play/terminal';
+import {Game} from '../../../harness/tutor/play/game';
+import {playInTerminal} from '../../../harness/tutor/play/terminal';
 import {readStory} from '../../../harness/protocols';
 import {PLAIN} from '../../../harness/report/look';
 import {isPlayed} from '../../../harness/scenario/labs';

@@ -1,8 +1,8 @@
 /** A token of a failing world is played from its end, with the same in short beside it. */
 import {expect} from 'chai';
-import {whatToPlay} from '../../../harness/play/what-to-play';
+import {whatToPlay} from '../../../harness/tutor/play/what-to-play';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {Game} from '../../../harness/play/game';
+import {Game} from '../../../harness/tutor/play/game';
 import {folderOf, isPlayed} from '../../../harness/scenario/labs';
 import {findSubject} from '../../../harness/scenario/subject';
 import {kitVersion} from '../../../harness/scenario/token';

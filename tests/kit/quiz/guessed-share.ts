@@ -1,6 +1,6 @@
 /** The share of questions that a guess wins. Among choices that it rates alike, it draws one. */
-import type {GUESSES} from '../../../harness/quiz/blind-guesses';
-import type {Question} from '../../../harness/quiz/question';
+import type {GUESSES} from '../../../harness/tutor/quiz/blind-guesses';
+import type {Question} from '../../../harness/tutor/quiz/question';
 
 export function guessedShare(
   guess: (typeof GUESSES)[string], questions: readonly Question[],

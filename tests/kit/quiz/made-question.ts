@@ -1,5 +1,5 @@
 /** A question that no code stands behind, for tests of sheets. */
-import type {Question} from '../../../harness/quiz/question';
+import type {Question} from '../../../harness/tutor/quiz/question';
 
 export function madeQuestion(asks: string, more: Partial<Question> = {}): Question {
   return {

@@ -3,8 +3,8 @@
  * model that reads nothing else finds the right answer.
  */
 import {expect} from 'chai';
-import {makeQuestions} from '../../../harness/quiz/make-questions';
-import {openCode} from '../../../harness/quiz/quiz-code';
+import {makeQuestions} from '../../../harness/tutor/quiz/make-questions';
+import {openCode} from '../../../harness/tutor/quiz/quiz-code';
 import {findSubject} from '../../../harness/scenario/subject';
 import {bySize} from '../full-size';
 

@@ -1,11 +1,11 @@
 /** A person answers a quiz in a browser, with and without script. */
 import {expect} from 'chai';
 import type {Browser} from 'playwright-core';
-import {makeQuestions} from '../../../harness/quiz/make-questions';
-import type {Question} from '../../../harness/quiz/question';
-import {openCode} from '../../../harness/quiz/quiz-code';
-import type {OpenCode} from '../../../harness/quiz/quiz-code';
-import {QuizServer} from '../../../harness/quiz/quiz-server';
+import {makeQuestions} from '../../../harness/tutor/quiz/make-questions';
+import type {Question} from '../../../harness/tutor/quiz/question';
+import {openCode} from '../../../harness/tutor/quiz/quiz-code';
+import type {OpenCode} from '../../../harness/tutor/quiz/quiz-code';
+import {QuizServer} from '../../../harness/tutor/quiz/quiz-server';
 import {findSubject} from '../../../harness/scenario/subject';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
 import {LAPTOP, PHONE, clippedOnScreens} from '../picture/screens';

@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import type {Browser} from 'playwright-core';
 import {sheetsPage} from '../../../harness/grade/questions/sheet';
-import type {Question} from '../../../harness/quiz/question';
+import type {Question} from '../../../harness/tutor/quiz/question';
 import {Chance} from '../../../harness/world/chance';
 import {bySize, kindsToTest} from '../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';

@@ -2,8 +2,8 @@
 import {expect} from 'chai';
 import {ProcessHost} from '../../../harness/host/process-host';
 import {raftQuestions} from '../../../harness/protocols/raft/questions';
-import {drawRun} from '../../../harness/quiz/draw-moment';
-import {runAgain} from '../../../harness/quiz/second-run';
+import {drawRun} from '../../../harness/tutor/quiz/draw-moment';
+import {runAgain} from '../../../harness/tutor/quiz/second-run';
 import type {ServerIdea} from '../../../harness/scenario/quiz-idea';
 import {Chance} from '../../../harness/world/chance';
 import {referenceWith} from '../host/broken-subject';

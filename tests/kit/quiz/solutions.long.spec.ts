@@ -2,17 +2,17 @@
  * Questions about solutions that are written differently, in three labs. FULL_SIZE=1 takes two
  * solutions of every lab, and asks 100 questions about each.
  *
- * Read next: harness/quiz/make-questions.ts.
+ * Read next: harness/tutor/quiz/make-questions.ts.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Reach} from '../../../harness/host/reach';
-import {GUESSES} from '../../../harness/quiz/blind-guesses';
-import {makeQuestions} from '../../../harness/quiz/make-questions';
-import type {Question} from '../../../harness/quiz/question';
-import {isAsked} from '../../../harness/quiz/question-sources';
-import {openCode} from '../../../harness/quiz/quiz-code';
-import {whatHappens} from '../../../harness/quiz/what-happens';
+import {GUESSES} from '../../../harness/tutor/quiz/blind-guesses';
+import {makeQuestions} from '../../../harness/tutor/quiz/make-questions';
+import type {Question} from '../../../harness/tutor/quiz/question';
+import {isAsked} from '../../../harness/tutor/quiz/question-sources';
+import {openCode} from '../../../harness/tutor/quiz/quiz-code';
+import {whatHappens} from '../../../harness/tutor/quiz/what-happens';
 import {allLabs} from '../../../harness/scenario/labs';
 import {findSubject} from '../../../harness/scenario/subject';
 import {alternativesOf} from '../alternatives/all-alternatives';

@@ -7,7 +7,7 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {Game} from '../../../harness/play/game';
+import {Game} from '../../../harness/tutor/play/game';
 import {readStory} from '../../../harness/protocols';
 import {findProblems} from '../../../harness/report/problems';
 import {stepsThatMatter} from '../../../harness/report/causal-steps';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import {pathToFileURL} from 'node:url';
 import type {Browser, BrowserContextOptions, Page} from 'playwright-core';
 import {readKitFile} from '../../../harness/parts/kit-files';
-import {MODEL_RULES} from '../../../harness/play/model/rules';
+import {MODEL_RULES} from '../../../harness/tutor/play/model/rules';
 import {casesToTest} from '../full-size';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
 import {builtSite} from './built-site';

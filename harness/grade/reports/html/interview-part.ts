@@ -4,9 +4,9 @@
  * Promises: they are on the instructor's page alone.
  * Read next: ../../questions/ask-submission.ts.
  */
-import {pictureOf} from '../../../quiz/picture';
-import {legendFor, letterOf} from '../../../quiz/question-text';
-import type {Question} from '../../../quiz/question';
+import {pictureOf} from '../../../tutor/quiz/picture';
+import {legendFor, letterOf} from '../../../tutor/quiz/question-text';
+import type {Question} from '../../../tutor/quiz/question';
 import type {AskedAbout} from '../../questions/ask-submission';
 import type {Content} from './markup';
 import {NOTHING, brief, html} from './markup';

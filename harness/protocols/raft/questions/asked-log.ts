@@ -4,7 +4,7 @@
  * Promises: all requests are pieces of logs that other servers could hold at the same time, so two
  * entries with one index and term are the same entry (Log Matching, Figure 3).
  * Paper: §5.3; Figure 2, "AppendEntries RPC".
- * Read next: drawn-logs.ts; harness/quiz/ask-call.ts.
+ * Read next: drawn-logs.ts; harness/tutor/quiz/ask-call.ts.
  */
 import type {Answer, Operation} from '../../../guests/scripted/script';
 import type {AskedCall, AskedObject} from '../../../scenario/asked-object';

@@ -4,7 +4,7 @@
  * Promises: nothing is left to chance. Every message takes the same time, and a probability is 0 or
  * 1. No two things happen at the same instant.
  * Paper: §2.
- * Read next: harness/raft/network-interface.ts, the contract; harness/quiz/ask-call.ts.
+ * Read next: harness/raft/network-interface.ts, the contract; harness/tutor/quiz/ask-call.ts.
  */
 import type {Answer, Operation, ScriptValue} from '../../../guests/scripted/script';
 import type {AskedCall, AskedObject} from '../../../scenario/asked-object';

@@ -4,7 +4,7 @@
  * Promises: a client's late copy of an earlier command has any outcome that the store likes, so
  * only the value of the key is asked for.
  * Paper: §8.
- * Read next: harness/raft/kv-messages.ts, the commands; harness/quiz/ask-call.ts.
+ * Read next: harness/raft/kv-messages.ts, the commands; harness/tutor/quiz/ask-call.ts.
  */
 import type {Answer, Operation} from '../../../guests/scripted/script';
 import type {KvCommand, KvOperation} from '../../../raft/kv-messages';

@@ -3,7 +3,7 @@
  *
  * Promises: these work on any code. Each returns the facts that the picture does not show, or
  * undefined if the code took another way.
- * Read next: ideas.ts; harness/quiz/draw-moment.ts, which is the director.
+ * Read next: ideas.ts; harness/tutor/quiz/draw-moment.ts, which is the director.
  */
 import type {SentMessage} from '../../../cluster/message-pattern';
 import {elects, needsOf} from '../../../scenario/labs';

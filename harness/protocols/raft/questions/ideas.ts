@@ -1,7 +1,7 @@
 /**
  * The ideas of labs 1 to 7 that a quiz asks about. The first idea of a lab is its main one.
  *
- * Read next: directed-stories.ts; watched.ts; harness/quiz/make-questions.ts.
+ * Read next: directed-stories.ts; watched.ts; harness/tutor/quiz/make-questions.ts.
  */
 import type {Idea, ObjectTemplate, Template} from '../../../scenario/quiz-idea';
 import {askedLog} from './asked-log';

@@ -2,7 +2,7 @@
  * Questions of a quiz about Raft alone: who votes for whom, and which message decides.
  *
  * Paper: §5.2 to §5.4.
- * Read next: harness/quiz/question.ts.
+ * Read next: harness/tutor/quiz/question.ts.
  */
 import {elects} from '../../../scenario/labs';
 import type {ServerRow} from '../../../scenario/outcome';

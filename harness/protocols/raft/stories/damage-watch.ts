@@ -3,7 +3,7 @@
  *
  * A write is confirmed when a leader applies it. It is lost when no log holds it any more, or when
  * another command is confirmed in its place. A crashed server's log counts, because it may return.
- * Read next: harm-watch.ts, whose findings it dates; play/safety.ts.
+ * Read next: harm-watch.ts, whose findings it dates; tutor/play/safety.ts.
  */
 import type {LogEntry} from '../../../raft/messages';
 import type {DamageRecord} from '../../../stories/play-story';

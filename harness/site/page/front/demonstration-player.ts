@@ -1,14 +1,14 @@
 /**
  * Plays "Show me what breaks": a recorded run without a rule, and then its moves with the rule.
  *
- * Read next: ../../../play/model/demonstrations.ts; ../../../picture/film.ts.
+ * Read next: ../../../tutor/play/model/demonstrations.ts; ../../../picture/film.ts.
  */
 import {frameAt, shotsOfRuns} from '../../../picture/film';
 import type {Shot} from '../../../picture/film';
 import {clamp} from '../../../picture/shapes';
 import {lastReached} from '../../../picture/timeline';
-import type {Demonstration} from '../../../play/model/demonstrations';
-import {MODEL_RULES} from '../../../play/model/rules';
+import type {Demonstration} from '../../../tutor/play/model/demonstrations';
+import {MODEL_RULES} from '../../../tutor/play/model/rules';
 import type {Player, Scene} from './scene';
 
 export const DEMONSTRATION_ADDRESS = 'break-';

@@ -1,9 +1,9 @@
 /**
  * The switches of the model's rules.
  *
- * Read next: ../../../play/model/rules.ts.
+ * Read next: ../../../tutor/play/model/rules.ts.
  */
-import {MODEL_RULES} from '../../../play/model/rules';
+import {MODEL_RULES} from '../../../tutor/play/model/rules';
 import {button, byId, makeTag, reportFailure} from '../elements';
 
 export interface RuleListeners {

@@ -1,7 +1,7 @@
 /**
  * The line that says whether every confirmed write is still safe.
  *
- * Read next: ../../../play/safety.ts, which asks the checks.
+ * Read next: ../../../tutor/play/safety.ts, which asks the checks.
  */
 import {stateAt} from '../../../picture/frame';
 import type {Scene} from './scene';

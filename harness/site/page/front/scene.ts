@@ -4,7 +4,7 @@
  * Read next: live-player.ts; demonstration-player.ts; board.ts, which draws a scene.
  */
 import type {Cursor, Timeline} from '../../../picture/timeline';
-import type {Safety} from '../../../play/safety';
+import type {Safety} from '../../../tutor/play/safety';
 
 export interface Scene {
   readonly timeline: Timeline;

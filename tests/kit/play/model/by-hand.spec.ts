@@ -1,10 +1,10 @@
 /** A visitor can do damage to five running servers with a few clicks, if a rule is off. */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {LiveRun} from '../../../../harness/play/live-run';
-import {modelSubject} from '../../../../harness/play/model/model-subject';
-import {MODEL_RULES} from '../../../../harness/play/model/rules';
-import {safetyOf} from '../../../../harness/play/safety';
+import {LiveRun} from '../../../../harness/tutor/play/live-run';
+import {modelSubject} from '../../../../harness/tutor/play/model/model-subject';
+import {MODEL_RULES} from '../../../../harness/tutor/play/model/rules';
+import {safetyOf} from '../../../../harness/tutor/play/safety';
 import {readStory} from '../../../../harness/protocols';
 
 const WAIT = 'run for 200 ms';

@@ -1,12 +1,12 @@
 /** Each rule of the model is needed, and its demonstration shows why. */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {STEPS_BY_RULE} from '../../../../harness/play/model/demonstration-steps';
-import {recordDemonstration} from '../../../../harness/play/model/demonstrations';
-import {demonstrationRecording} from '../../../../harness/play/model/model-game';
-import {MODEL_LAB, modelSubject} from '../../../../harness/play/model/model-subject';
-import {MODEL_RULES} from '../../../../harness/play/model/rules';
-import {recordingText} from '../../../../harness/play/show-recording';
+import {STEPS_BY_RULE} from '../../../../harness/tutor/play/model/demonstration-steps';
+import {recordDemonstration} from '../../../../harness/tutor/play/model/demonstrations';
+import {demonstrationRecording} from '../../../../harness/tutor/play/model/model-game';
+import {MODEL_LAB, modelSubject} from '../../../../harness/tutor/play/model/model-subject';
+import {MODEL_RULES} from '../../../../harness/tutor/play/model/rules';
+import {recordingText} from '../../../../harness/tutor/play/show-recording';
 import {exploreLab} from '../../../../harness/scenario/explored-lab';
 import {findLab} from '../../../../harness/scenario/labs';
 import {expectGolden} from '../../report/golden';

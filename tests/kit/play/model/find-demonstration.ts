@@ -4,8 +4,8 @@
  * In each round one server acts, and reaches some of the others. A move never names a single
  * message, because the answers differ when the rule is on.
  */
-import type {LiveOptions} from '../../../../harness/play/live-run';
-import {MODEL_LAB} from '../../../../harness/play/model/model-subject';
+import type {LiveOptions} from '../../../../harness/tutor/play/live-run';
+import {MODEL_LAB} from '../../../../harness/tutor/play/model/model-subject';
 import {readActs} from '../../../../harness/protocols';
 import type {Scene} from '../../../../harness/scenario/definition';
 import {fewest} from '../../../../harness/scenario/fewest';

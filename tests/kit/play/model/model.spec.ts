@@ -2,8 +2,8 @@
 import {expect} from 'chai';
 import fc from 'fast-check';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {MODEL_LAB, modelSubject} from '../../../../harness/play/model/model-subject';
-import {MODEL_RULES} from '../../../../harness/play/model/rules';
+import {MODEL_LAB, modelSubject} from '../../../../harness/tutor/play/model/model-subject';
+import {MODEL_RULES} from '../../../../harness/tutor/play/model/rules';
 import {readStory} from '../../../../harness/protocols';
 import {isRandom} from '../../../../harness/scenario/definition';
 import {exploreLab} from '../../../../harness/scenario/explored-lab';

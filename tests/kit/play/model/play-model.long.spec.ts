@@ -3,8 +3,8 @@ import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import type {SpawnSyncReturns} from 'node:child_process';
 import {root} from '../../../../harness/host/register.js';
-import {addressOf} from '../../../../harness/play/address';
-import {STEPS_BY_RULE} from '../../../../harness/play/model/demonstration-steps';
+import {addressOf} from '../../../../harness/tutor/play/address';
+import {STEPS_BY_RULE} from '../../../../harness/tutor/play/model/demonstration-steps';
 import {readStory} from '../../../../harness/protocols';
 import {casesToTest} from '../../full-size';
 

@@ -1,7 +1,7 @@
 /** A person can play a job to its result, and what a search writes is what happens again. */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {Game} from '../../../../harness/play/game';
+import {Game} from '../../../../harness/tutor/play/game';
 import {readStory} from '../../../../harness/protocols';
 import {scenarioOf} from '../../../../harness/scenario/played-story';
 import {runSeed} from '../../../../harness/scenario/run';

@@ -2,8 +2,8 @@
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {addressOf} from '../../../../harness/play/address';
-import {MODEL_RULES} from '../../../../harness/play/model/rules';
+import {addressOf} from '../../../../harness/tutor/play/address';
+import {MODEL_RULES} from '../../../../harness/tutor/play/model/rules';
 import {readStory} from '../../../../harness/protocols';
 import {findSubject} from '../../../../harness/scenario/subject';
 import {ACTS_MAX, LIVE_MS_MAX} from '../../../../harness/site/engine/live-story';

@@ -2,10 +2,10 @@
 import {expect} from 'chai';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {captionLines, protectNames} from '../../../../harness/picture/panels';
-import {LECTURES} from '../../../../harness/play/lectures';
-import {MODEL_RULES} from '../../../../harness/play/model/rules';
-import {allRecordings, readRecording} from '../../../../harness/play/recordings';
-import {SYLLABUS} from '../../../../harness/play/syllabus';
+import {LECTURES} from '../../../../harness/tutor/play/lectures';
+import {MODEL_RULES} from '../../../../harness/tutor/play/model/rules';
+import {allRecordings, readRecording} from '../../../../harness/tutor/play/recordings';
+import {SYLLABUS} from '../../../../harness/tutor/play/syllabus';
 import {unitsOf} from '../../../../harness/progress/units';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {lectureFiles} from '../../../../harness/site/lectures/lecture-files';

@@ -1,0 +1,33 @@
+/**
+ * The tutor: `play`, `quiz` and `hunt`.
+ *
+ * Read next: parts/declaration.ts.
+ */
+import type {Part} from '../parts/declaration';
+
+export const part: Part = {
+  name: 'tutor',
+  audience: 'students',
+  layers: [
+    ['harness/tutor/play', 'harness/protocols/raft/questions', 'harness/scenario/own-questions.ts'],
+    ['harness/tutor/quiz'],
+    ['harness/tutor/hunt'],
+    ['harness/tutor'],
+  ],
+  needs: ['course'],
+  foreignSources: [
+    'harness/tutor/play/lectures',
+    'harness/tutor/play/endings',
+    'harness/tutor/play/recorded',
+  ],
+  addCommands: program => (require('./tutor-commands') as typeof import('./tutor-commands'))
+    .addTutorCommands(program),
+  tests: ['tests/kit/hunt', 'tests/kit/play', 'tests/kit/quiz'],
+  nondeterministic: {
+    'harness/tutor/play/page-server.ts':
+      'It draws a secret key, and limits how long a request waits.',
+    'harness/tutor/play/script.js': 'The browser retries a lost connection.',
+    'harness/tutor/quiz/kept-files.ts': 'It marks cached files as recently used.',
+    'harness/tutor/quiz/quiz-command.ts': 'It draws a seed if the student names none.',
+  },
+};

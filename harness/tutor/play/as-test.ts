@@ -1,0 +1,63 @@
+/**
+ * What was played, as a scenario to paste into a file of one's own: `npm test -- mine` runs it.
+ *
+ * It expects what is to be seen at the end. Whoever thinks that something else is right changes it.
+ * Read next: runner/own-scenarios.ts; scenario/definition.ts, where `story` is.
+ */
+import {usual} from '../../protocols';
+import {findLab, isWarmUp} from '../../scenario/labs';
+import {registry} from '../../scenario/registry';
+import {withoutDigest} from '../../stories/message-names';
+import {digestOf, writeAct} from '../../stories/story';
+import type {AnyAct, Story} from '../../stories/story';
+import type {Game} from './game';
+
+export function asTest(game: Game, {labName}: {readonly labName: string}): string {
+  const {told: story, now: {moment: {servers}}} = game;
+  const lines = story.acts.map(act => `        ${writeAct(act).replace(/[\\`$]/g, '\\$&')}`);
+  const options = [...optionsOf(story), 'points: 0'].join(', ');
+  const isUsual = story.scenario === undefined;
+  const expected = isUsual ? servers
+    .flatMap(({row, isUp}) => isUp ? usual.stories.expectationsOf(row) : []) : [];
+  const words = isUsual ? `import {lab, scenario, section} from '../../scenario';`
+    : `import {lab, section} from '../../scenario';\n` +
+      `import {scenario} from '../../protocols${labName}';`;
+  return `// Save it in skeleton/tests/ under a name like mine.spec.ts. npm test -- mine runs it.
+${words}
+
+lab(${isWarmUp(story.lab) ? `'${labName}'` : story.lab}, '${labName}', () => {
+  section('${isUsual ? '§5' : 'by hand'}', 'by hand', () => {
+    scenario('${titleOf(game)}', {${options}}, async ({${isUsual ? 'cluster, ' : ''}story}) => {
+      await story(\`
+${lines.join('\n')}
+      \`);
+${expected.map(line => `      ${line}\n`).join('')}    });
+  });
+});
+`;
+}
+
+/** An elective's are those of the scenario that has its servers. */
+const NOT_ASKED: ReadonlySet<string> = new Set([
+  'name', 'points', 'protocol', 'isSearched', 'mustReach', 'seeds',
+]);
+
+function optionsOf({lab, servers, scenario, logs = {}}: Story<AnyAct>): readonly string[] {
+  if (scenario !== undefined) {
+    const {options} = registry.find(findLab(String(lab)), scenario);
+    return Object.entries(options).filter(([name]) => !NOT_ASKED.has(name))
+      .map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
+  }
+  const initial = Object.entries(logs).map(([server, log]) => `${server}: {log: '${log}'}`);
+  return [
+    `servers: ${servers}`, ...initial.length === 0 ? [] : [`initial: {${initial.join(', ')}}`],
+  ];
+}
+
+/** Two tests of one lab need two titles. */
+function titleOf({told}: Game): string {
+  const last = told.acts.at(-1);
+  const digest = digestOf(told.acts.map(writeAct).join());
+  return last === undefined ? 'nothing has happened'
+    : `${withoutDigest(writeAct(last)).replaceAll('\\', '\\\\').replaceAll("'", '’')} (${digest})`;
+}
