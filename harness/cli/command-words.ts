@@ -1,7 +1,7 @@
 /**
  * Helpers that all parts use to declare their commands.
  *
- * Read next: course-commands.ts, which has the first of them.
+ * Read next: lab-commands.ts, which has the first of them.
  */
 import {existsInKit} from '../parts/kit-files';
 

@@ -1,11 +1,11 @@
 /**
  * Collects the commands of all parts that this copy of the kit has.
  *
- * Read next: parts/declaration.ts; course-commands.ts.
+ * Read next: parts/declaration.ts; lab-commands.ts.
  */
 import type {Command} from 'commander';
 import type {Audience} from '../parts/declaration';
-import {addCourseCommands} from './course-commands';
+import {addLabCommands} from './lab-commands';
 
 const HEADINGS: Readonly<Record<Audience, string>> = {
   students: 'For students:', instructors: 'For instructors:', makers: 'For maintainers:',
@@ -17,10 +17,10 @@ const HEADINGS: Readonly<Record<Audience, string>> = {
  */
 export function addCommands(program: Command, named?: string): void {
   program.commandsGroup(HEADINGS.students);
-  addCourseCommands(program);
+  addLabCommands(program);
   if (program.commands.some(command => command.name() === named)) return;
   const {allParts} = require('../parts/all-parts') as typeof import('../parts/all-parts');
-  for (const part of allParts().filter(({name}) => name !== 'course')) {
+  for (const part of allParts().filter(({name}) => name !== 'labs')) {
     program.commandsGroup(HEADINGS[part.audience]);
     part.addCommands?.(program);
   }

@@ -1,5 +1,5 @@
 /**
- * The course: Raft's given half, its checks, scenarios, reports, and the commands that run labs.
+ * The labs: Raft's given half, its checks, scenarios, reports, and the commands that run them.
  *
  * Read next: parts/declaration.ts.
  */
@@ -8,7 +8,7 @@ import type {Part} from '../parts/declaration';
 const RAFT = 'harness/protocols/raft';
 
 export const part: Part = {
-  name: 'course',
+  name: 'labs',
   audience: 'students',
   layers: [
     ['harness/raft', 'harness/rules'],
@@ -29,8 +29,8 @@ export const part: Part = {
   ],
   needs: ['simulator'],
   pages: ['docs/glossary.md', 'docs/test-cluster.md', 'docs/typescript.md'],
-  addCommands: program => (require('./course-commands') as typeof import('./course-commands'))
-    .addCourseCommands(program),
+  addCommands: program => (require('./lab-commands') as typeof import('./lab-commands'))
+    .addLabCommands(program),
   packages: ['@types/mocha', '@types/node', 'chai', 'fast-check', 'nyc', 'sinon'],
   inSandbox: ['harness/guests', 'harness/raft'],
   decidesVerdicts: ['harness/scenario/door.js', 'harness/world/door.js'],

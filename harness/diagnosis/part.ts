@@ -9,6 +9,6 @@ export const part: Part = {
   name: 'diagnosis',
   audience: 'students',
   layers: [['harness/diagnosis'], ['harness/former']],
-  needs: ['course'],
+  needs: ['labs'],
   service: () => (require('./index') as typeof import('./index')).diagnosis,
 };

@@ -68,7 +68,7 @@ export function studentPackage(choice: Choice, packages: readonly string[]): Jso
 
 /** Whether the lab is there whose servers `npm run cluster` runs. */
 export function hasCluster({labs}: Choice): boolean {
-  return partsInCopy(labs).some(({name}) => name === 'cluster');
+  return partsInCopy(labs).some(({name}) => name === 'runtime');
 }
 
 /** The kit must know which lab a file belongs to, and what it is called, though it is not here. */

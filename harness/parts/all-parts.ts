@@ -15,6 +15,9 @@ export const AUDIENCES: readonly Audience[] = ['students', 'instructors', 'maker
 /** An elective's folders, lowest layer first. */
 const ELECTIVE_HOMES = ['harness/guests', 'harness/protocols', 'harness/runtime'];
 
+/** An instructor's own part or elective may need a part by its former name. */
+const NAMES_BY_FORMER_NAME = new Map([['course', 'labs'], ['cluster', 'runtime']]);
+
 interface LabModule {
   readonly lab: {readonly number: number; readonly name: string; readonly elective?: string};
   readonly part?: ElectivePart;
@@ -22,7 +25,11 @@ interface LabModule {
 
 /** Lists the parts by audience, each after those that it needs. */
 export const allParts = computedOnce((): readonly Part[] =>
-  inOrderOfNeeds([...declaredParts(), ...electiveParts()]));
+  inOrderOfNeeds([...declaredParts(), ...electiveParts()].map(withTodaysNeeds)));
+
+export function withTodaysNeeds(part: Part): Part {
+  return {...part, needs: part.needs.map(name => NAMES_BY_FORMER_NAME.get(name) ?? name)};
+}
 
 /** Loads the `service` of the part in this folder of `harness/`. */
 export function loadService(folder: string): unknown {
@@ -49,7 +56,7 @@ function electiveParts(): readonly Part[] {
         .filter(folder => existsInKit(folder) && !isKitFile(`${folder}/part.ts`))
         .map(folder => [folder]);
       return [{
-        name, audience: 'students', layers, needs: ['course'], onlyWithLab: number, ...part,
+        name, audience: 'students', layers, needs: ['labs'], onlyWithLab: number, ...part,
       }];
     });
 }

@@ -26,7 +26,7 @@ export interface Part {
   /** A students' copy has the part only if it has the lab with this number. */
   readonly onlyWithLab?: number;
   /**
-   * Adds its commands. It may extend those of parts that it needs, except the course's. It loads
+   * Adds its commands. It may extend those of parts that it needs, except the labs'. It loads
    * them only when it is called, because each worker of the grader reads the declarations.
    */
   readonly addCommands?: (program: Command) => void;

@@ -6,10 +6,10 @@
 import type {Part} from '../parts/declaration';
 
 export const part: Part = {
-  name: 'cluster',
+  name: 'runtime',
   audience: 'students',
   layers: [['harness/runtime']],
-  needs: ['course'],
+  needs: ['labs'],
   onlyWithLab: 7,
   pages: ['docs/cluster.md', 'docs/cluster-design.md'],
   addCommands: program => (require('./commands') as typeof import('./commands'))

@@ -17,7 +17,7 @@ export const part: Part = {
     ],
     ['harness/tools'],
   ],
-  needs: ['instructor', 'cluster'],
+  needs: ['instructor', 'runtime'],
   addCommands: program => (require('./commands') as typeof import('./commands'))
     .addMakersCommands(program),
   tests: ['tests/kit/compatibility', 'tests/kit/house', 'tests/kit/install', 'tests/kit/mutants'],

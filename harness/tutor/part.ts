@@ -14,7 +14,7 @@ export const part: Part = {
     ['harness/tutor/hunt'],
     ['harness/tutor'],
   ],
-  needs: ['course'],
+  needs: ['labs'],
   foreignSources: [
     'harness/tutor/play/lectures',
     'harness/tutor/play/endings',

@@ -16,16 +16,16 @@ import {testedPart} from '../../../harness/runner/spec-choice';
 import {findLab} from '../../../harness/scenario/labs';
 import {kitVersion, replaysExactly} from '../../../harness/scenario/token';
 
-const ALWAYS = ['simulator', 'course', 'diagnosis', 'tutor'];
+const ALWAYS = ['simulator', 'labs', 'diagnosis', 'tutor'];
 const labsNamed = (...numbers: readonly number[]) => numbers.map(number => findLab(`${number}`));
 
 describe('a students\' copy', () => {
   const rows = [
     {labs: [1, 2], parts: []},
-    {labs: [1, 7], parts: ['cluster']},
+    {labs: [1, 7], parts: ['runtime']},
     {labs: [10], parts: ['mapreduce']},
     {labs: [11], parts: ['shards']},
-    {labs: [7, 11], parts: ['cluster', 'shards', 'groups']},
+    {labs: [7, 11], parts: ['runtime', 'shards', 'groups']},
   ];
   for (const {labs, parts} of rows) {
     it(`with labs ${labs.join(' and ')} adds these parts: ${parts.join(', ') || 'none'}`, () => {
@@ -132,7 +132,7 @@ describe('the kit\'s own tests', () => {
     expect(specs.filter(file => partOf(file) === undefined)).to.deep.equal([]);
     expect(['world/a', 'checks/a', 'protocols/paxos/a', 'grade/run/a', 'mutants/a']
       .map(name => partOf(`tests/kit/${name}.spec.ts`)))
-      .to.deep.equal(['simulator', 'course', 'paxos', 'instructor', 'tools']);
+      .to.deep.equal(['simulator', 'labs', 'paxos', 'instructor', 'tools']);
   });
 });
 

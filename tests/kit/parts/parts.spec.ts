@@ -1,7 +1,7 @@
 /** The declarations of the parts agree with the kit's files, their imports and its package. */
 import {expect} from 'chai';
 import ts from 'typescript';
-import {allParts} from '../../../harness/parts/all-parts';
+import {allParts, withTodaysNeeds} from '../../../harness/parts/all-parts';
 import type {Part} from '../../../harness/parts/declaration';
 import {importedFiles, importedNames, resolveImport} from '../../../harness/parts/imports';
 import {
@@ -30,18 +30,24 @@ describe('the parts', () => {
 
   it('name only paths that exist', () => {
     expect(missingPaths(parts)).to.deep.equal([]);
-    expect(missingPaths(withChange('course', {nondeterministic: {'harness/checks': 'Moved.'}})))
-      .to.deep.equal(['course names harness/checks']);
+    expect(missingPaths(withChange('labs', {nondeterministic: {'harness/checks': 'Moved.'}})))
+      .to.deep.equal(['labs names harness/checks']);
   });
 
   it('need only parts that their users get, and in no circle', () => {
     expect(brokenNeeds(parts)).to.deep.equal([]);
-    expect(brokenNeeds(withChange('cluster', {needs: ['instructor', 'tutors']}))).to.deep.equal([
-      'cluster needs instructor, which students do not get',
-      'cluster needs tutors, which is no part',
+    expect(brokenNeeds(withChange('runtime', {needs: ['instructor', 'tutors']}))).to.deep.equal([
+      'runtime needs instructor, which students do not get',
+      'runtime needs tutors, which is no part',
     ]);
-    expect(brokenNeeds(withChange('simulator', {needs: ['course']})))
-      .to.include('simulator and course form a circle');
+    expect(brokenNeeds(withChange('simulator', {needs: ['labs']})))
+      .to.include('simulator and labs form a circle');
+  });
+
+  it('may be needed by their former names', () => {
+    const declared = withChange('paxos', {needs: ['course', 'cluster']});
+    expect(brokenNeeds(declared)).to.have.length(2);
+    expect(brokenNeeds(declared.map(withTodaysNeeds))).to.deep.equal([]);
   });
 
   it('import from the parts that they need, and from their own lower layers', () => {
@@ -49,7 +55,7 @@ describe('the parts', () => {
     const {layers} = parts.find(({name}) => name === 'tutor')!;
     const found =
       importsAcrossBorders(withChange('tutor', {needs: [], layers: layers.toReversed()}));
-    expect(found.join('\n')).to.match(/but tutor does not need course/)
+    expect(found.join('\n')).to.match(/but tutor does not need labs/)
       .and.to.match(/tutor\/quiz\/\S+ imports harness\/tutor\/play\/\S+ of a higher layer/);
   });
 

@@ -63,7 +63,7 @@ describe('the digest of verdicts', () => {
 
   it('covers nothing of the diagnosis, the tutor, the real cluster or the tools', () => {
     const owners = new Set(verdictFiles().map(file => findOwner(file)?.part.name));
-    expect([...owners]).to.not.include.oneOf(['diagnosis', 'tutor', 'cluster', 'groups', 'tools']);
+    expect([...owners]).to.not.include.oneOf(['diagnosis', 'tutor', 'runtime', 'groups', 'tools']);
   });
 
   it('covers no command, no list of students and no report or picture', () => {

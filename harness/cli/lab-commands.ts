@@ -6,7 +6,7 @@
 import type {Command} from 'commander';
 import {HAS_REFERENCE, lazily, PROGRAM, SUBJECT} from './command-words';
 
-export function addCourseCommands(program: Command): void {
+export function addLabCommands(program: Command): void {
   const test = program.command('test')
     .description('run the tests of some labs (default: all except electives)')
     .argument('[labs...]', 'a number, name or file, such as 5, election or terms')
