@@ -47,6 +47,8 @@ function declaredParts(): readonly Part[] {
 }
 
 function electiveParts(): readonly Part[] {
+  // An instructor's elective may be called like a folder of the kit, such as 'storage'.
+  const claimed = declaredParts().flatMap(part => part.layers.flat());
   return listSubfolders('labs').map(folder => `${folder}/lab.ts`).filter(isKitFile)
     .map(file => kitModules.load(path.join(root, file)) as LabModule)
     .toSorted((a, b) => a.lab.number - b.lab.number)
@@ -54,6 +56,7 @@ function electiveParts(): readonly Part[] {
       if (elective === undefined) return [];
       const layers = ELECTIVE_HOMES.map(home => `${home}/${elective}`)
         .filter(folder => existsInKit(folder) && !isKitFile(`${folder}/part.ts`))
+        .filter(folder => !claimed.includes(folder))
         .map(folder => [folder]);
       return [{
         name, audience: 'students', layers, needs: ['labs'], onlyWithLab: number, ...part,

@@ -4,7 +4,7 @@
  * Promises: `start` resolves when all servers answer, or rejects with one line and leaves nothing
  * behind; `stop` resolves when no process is left. A server that somebody ended is started again;
  * one that ended by itself has said why, and stays down.
- * Read next: data-folder.ts (what is kept), server-process.ts (one server), server-end.ts.
+ * Read next: storage/data-folder.ts (what is kept), server-process.ts (one server), server-end.ts.
  */
 import {fork} from 'node:child_process';
 import type {ChildProcess} from 'node:child_process';
@@ -14,11 +14,11 @@ import {root} from '../host/register.js';
 import type {Json, ServerId} from '../raft/messages';
 import {lockFolder} from '../system/folder-lock';
 import {removeNow} from '../system/remove-folder.js';
-import type {ServerAddress} from './command';
-import {folderOfServer, generationOf, prepareDataFolder} from './data-folder';
-import {raiseGeneration, refuseOlderFolders} from './generation';
-import type {GenerationParts} from './generation';
-import {RecordFileError} from './record-format';
+import type {ServerAddress} from './redis/command';
+import {folderOfServer, generationOf, prepareDataFolder} from './storage/data-folder';
+import {raiseGeneration, refuseOlderFolders} from './storage/generation';
+import type {GenerationParts} from './storage/generation';
+import {RecordFileError} from './storage/record-format';
 import {lastWordsOf, ownReasonOf} from './server-end';
 import type {ServerEnd} from './server-end';
 import {EXIT, SHORT_LIVED} from './server-options';

@@ -8,7 +8,7 @@ import type {Part} from '../parts/declaration';
 export const part: Part = {
   name: 'runtime',
   audience: 'students',
-  layers: [['harness/runtime']],
+  layers: [['harness/runtime', 'harness/runtime/redis', 'harness/runtime/storage']],
   needs: ['labs'],
   onlyWithLab: 7,
   pages: ['docs/cluster.md', 'docs/cluster-design.md'],

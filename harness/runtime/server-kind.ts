@@ -8,8 +8,8 @@ import path from 'node:path';
 import type {BoxSpec} from '../host/box';
 import type {Json} from '../raft/messages';
 import {findSubject, modulesOfProcess} from '../scenario/subject';
-import {RespFrontEnd} from './front-end';
-import type {FrontEndParts} from './front-end';
+import {RespFrontEnd} from './redis/front-end';
+import type {FrontEndParts} from './redis/front-end';
 import type {ServerOptions} from './server-options';
 
 export interface KindsFrontEndParts extends FrontEndParts {
@@ -38,7 +38,7 @@ export function makeServerKind(options: ServerOptions, tell: (news: Json) => voi
 }
 
 class StoreKind implements ServerKind {
-  readonly program = path.join(__dirname, 'counting-program.ts');
+  readonly program = path.join(__dirname, 'redis/counting-program.ts');
   readonly modules: BoxSpec['modules'];
   readonly settings = {};
 

@@ -4,7 +4,7 @@
  * Read next: server-process.ts.
  */
 import type {Json, ServerId} from '../raft/messages';
-import type {ServerAddress} from './command';
+import type {ServerAddress} from './redis/command';
 import type {StatusNow} from './server-status';
 
 /** In the process's arguments, as JSON. */

@@ -3,7 +3,7 @@
  *
  * Promises: an acknowledged write is on the disk. If anything is wrong, the process says so in one
  * line and exits; it never goes on with less. It does not outlive the cluster that started it.
- * Read next: machine.ts, record-file.ts, real-sockets.ts, front-end.ts: its parts.
+ * Read next: machine.ts, storage/record-file.ts, real-sockets.ts, redis/front-end.ts: its parts.
  */
 import './soon-fast';
 import crypto from 'node:crypto';
@@ -13,25 +13,25 @@ import type {Fault} from '../host/box';
 import {NotJson} from '../host/json';
 import type {Json} from '../raft/messages';
 import {FolderInUse} from '../system/folder-lock';
-import {describeDiskError, openDisk} from './driver-disk';
-import {NEEDED, REACHED, TAKEN} from './filed-snapshots';
-import type {NeededFile, ReachedSnapshot, TakenSnapshot} from './filed-snapshots';
-import type {RespFrontEnd} from './front-end';
+import {describeDiskError, openDisk} from './storage/driver-disk';
+import {NEEDED, REACHED, TAKEN} from './storage/filed-snapshots';
+import type {NeededFile, ReachedSnapshot, TakenSnapshot} from './storage/filed-snapshots';
+import type {RespFrontEnd} from './redis/front-end';
 import {BoxMachine} from './machine';
 import type {CallAnswer} from './machine';
 import {watchForOrphanhood} from './orphan-watch';
 import {Outbox} from './outbox';
 import {Door, PortTaken, RealSockets} from './real-sockets';
-import type {RecordFile} from './record-file';
-import {RecordFileError} from './record-format';
+import type {RecordFile} from './storage/record-file';
+import {RecordFileError} from './storage/record-format';
 import {AwakeTime, followersPace, ServerClock} from './server-clock';
 import {makeServerKind} from './server-kind';
 import type {ServerKind} from './server-kind';
 import {EXIT} from './server-options';
 import type {ServerOptions, ServerOrder, ServerReport} from './server-options';
 import {standStillWhile} from './stand-still';
-import {SnapshotExchange} from './snapshot-exchange';
-import {SnapshotFiles} from './snapshot-files';
+import {SnapshotExchange} from './storage/snapshot-exchange';
+import {SnapshotFiles} from './storage/snapshot-files';
 import {describeStray} from './stray-error';
 import {loadStudentParts} from './student-parts';
 import type {Driver, Transport} from './student-parts';

@@ -5,13 +5,13 @@
  * Promises: each line gets one answer, and lines are carried out in order. A request goes to the
  * server that leads, or first to the one that the line names. It is sent again only if it was
  * certainly not done.
- * Read next: reply-text.ts; cluster.ts.
+ * Read next: redis/reply-text.ts; cluster.ts.
  */
 import net from 'node:net';
 import {setTimeout as wait} from 'node:timers/promises';
 import type {ServerId} from '../raft/messages';
 import type {Cluster} from './cluster';
-import {replyText} from './reply-text';
+import {replyText} from './redis/reply-text';
 
 export interface OrderParts {
   readonly cluster: Pick<Cluster, 'addresses' | 'view' | 'leader' | 'kill' | 'startAgain'> & {

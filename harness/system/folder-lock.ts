@@ -2,7 +2,7 @@
  * One process per folder: a file that says which process uses it.
  *
  * Promises: the file of a process that is gone, however it went, is no hindrance.
- * Read next: process-mark.ts; ../runtime/record-file.ts.
+ * Read next: process-mark.ts; ../runtime/storage/record-file.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';

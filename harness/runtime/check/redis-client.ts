@@ -5,9 +5,9 @@
  */
 import type {KvInput, KvOutput} from '../../linearizability/kv-model';
 import type {ServerId} from '../../raft/messages';
-import type {ServerAddress} from '../command';
-import {RedisConnection} from '../redis-connection';
-import type {RedisAnswer} from '../redis-connection';
+import type {ServerAddress} from '../redis/command';
+import {RedisConnection} from '../redis/redis-connection';
+import type {RedisAnswer} from '../redis/redis-connection';
 import type {Answer, Answers} from './answers';
 import type {PaddedValues} from './padded-values';
 

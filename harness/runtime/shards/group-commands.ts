@@ -3,9 +3,9 @@
  *
  * Read next: group-links.ts, which sends them.
  */
-import {RefusedRequest} from '../command';
-import type {Asked, Command, CommandCall} from '../command';
-import type {Reply} from '../resp-replies';
+import {RefusedRequest} from '../redis/command';
+import type {Asked, Command, CommandCall} from '../redis/command';
+import type {Reply} from '../redis/resp-replies';
 import type {GroupFrontEnd} from './group-front-end';
 import {questionIn} from './group-questions';
 

@@ -3,19 +3,19 @@
  * others.
  *
  * Promises: a command for a shard that is on its way waits for a moment. Then it is refused, and
- * was not done. The promises of ../front-end.ts hold here, too.
+ * was not done. The promises of ../redis/front-end.ts hold here, too.
  * Read next: groups.ts; group-service.ts, which is asked.
  */
 import type {ShardReply} from '#solution/shards/shard-server';
 import type {KvOperation} from '../../raft/kv-messages';
 import type {ServerId} from '../../raft/messages';
-import {slotOf} from '../ask-store';
-import {RefusedRequest} from '../command';
-import type {Asked, Command, HowToAsk, SlotOwner} from '../command';
-import type {StoreOperation} from '../counting-service';
-import {RespFrontEnd} from '../front-end';
-import {CURSORS} from '../key-set';
-import type {ListedKeys} from '../key-set';
+import {slotOf} from '../redis/ask-store';
+import {RefusedRequest} from '../redis/command';
+import type {Asked, Command, HowToAsk, SlotOwner} from '../redis/command';
+import type {StoreOperation} from '../redis/counting-service';
+import {RespFrontEnd} from '../redis/front-end';
+import {CURSORS} from '../redis/key-set';
+import type {ListedKeys} from '../redis/key-set';
 import type {KindsFrontEndParts} from '../server-kind';
 import {groupCommands} from './group-commands';
 import {changesNothing} from './group-questions';
@@ -141,7 +141,7 @@ export class GroupFrontEnd extends RespFrontEnd {
   }
 }
 
-/** ../front-end.ts takes operations of lab 7, and has to know which of them only read. */
+/** ../redis/front-end.ts takes operations of lab 7, and has to know which of them only read. */
 function carrierOf(question: GroupQuestion): KvOperation {
   const text = JSON.stringify(question);
   const isRead = changesNothing(question) ||

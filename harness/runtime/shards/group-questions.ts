@@ -9,7 +9,7 @@
 import type {Answer, Question} from '../../guests/shards/messages';
 import {isCount} from '../../host/json';
 import type {Json} from '../../raft/messages';
-import {RefusedRequest} from '../command';
+import {RefusedRequest} from '../redis/command';
 import {shardOfKey, SHARDS} from './slots';
 
 /** Data of a shard that is too long for one entry of the log comes in parts: JSON in Base64. */

@@ -1,13 +1,13 @@
 /**
  * The program of a server's box in a group: the student's Raft, and the group's service on top.
  *
- * Read next: group-service.ts; ../counting-program.ts, the same without groups.
+ * Read next: group-service.ts; ../redis/counting-program.ts, the same without groups.
  */
 import {solution} from '../../guests/server';
 import type {Guest, GuestContext} from '../../host/guest';
 import {ServerProgram} from '../../raft/given/server';
 import type {RaftService} from '../../raft/service';
-import {filingService} from '../filed-snapshots';
+import {filingService} from '../storage/filed-snapshots';
 import {GroupService} from './group-service';
 import type {GroupGiven} from './group-given';
 

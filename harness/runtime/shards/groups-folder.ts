@@ -3,7 +3,7 @@
  *
  * Promises: a folder is used again only as it was. Data of another cluster are left alone. A group
  * whose folder is from an older copy is found out, since shards may have come to it meanwhile.
- * Read next: ../data-folder.ts, for the folder of one group; ../generation.ts.
+ * Read next: ../storage/data-folder.ts, for the folder of one group; ../storage/generation.ts.
  */
 import crypto from 'node:crypto';
 import fs from 'node:fs';
@@ -12,9 +12,9 @@ import type {Configuration} from '../../guests/shards/messages';
 import {rename} from '../../system/held-files.js';
 import {syncFolder} from '../../system/sync-folder';
 import {counted} from '../../world/text-layout';
-import {CLUSTER_FILE, GROUPS_FILE} from '../data-folder';
-import type {ClusterGeneration} from '../generation';
-import {RecordFileError} from '../record-format';
+import {CLUSTER_FILE, GROUPS_FILE} from '../storage/data-folder';
+import type {ClusterGeneration} from '../storage/generation';
+import {RecordFileError} from '../storage/record-format';
 
 const FORMAT = 'flotilla groups';
 const VERSION = 1;

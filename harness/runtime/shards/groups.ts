@@ -8,7 +8,7 @@
  */
 import type {Configurations} from '../../guests/shards/messages';
 import type {ServerId} from '../../raft/messages';
-import type {ServerAddress} from '../command';
+import type {ServerAddress} from '../redis/command';
 
 export type GroupId = string;
 

@@ -5,7 +5,7 @@
  */
 import type {Configurations} from '../../guests/shards/messages';
 import type {ServerId} from '../../raft/messages';
-import {RedisConnection} from '../redis-connection';
+import {RedisConnection} from '../redis/redis-connection';
 import {DESCRIBE_GROUPS, fromBytes} from './group-commands';
 import type {GroupServers} from './groups';
 

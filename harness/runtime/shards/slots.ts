@@ -3,8 +3,8 @@
  *
  * Read next: groups.ts, for who serves them.
  */
-import {slotOf} from '../ask-store';
-import type {SlotOwner} from '../command';
+import {slotOf} from '../redis/ask-store';
+import type {SlotOwner} from '../redis/command';
 
 export const SHARDS = 12;
 const SLOTS = 16_384;

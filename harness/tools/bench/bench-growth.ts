@@ -4,18 +4,18 @@
  *
  * The folder is made at once, as a million writes would leave it. Then clients write until there is
  * another snapshot on every server.
- * Read next: runtime/filed-snapshots.ts.
+ * Read next: runtime/storage/filed-snapshots.ts.
  */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {print} from '../../cli/leave';
 import {Cluster} from '../../runtime/cluster';
-import {folderOfServer, prepareDataFolder} from '../../runtime/data-folder';
+import {folderOfServer, prepareDataFolder} from '../../runtime/storage/data-folder';
 import {freePorts} from '../../runtime/free-ports';
-import {KeySet} from '../../runtime/key-set';
-import {RecordFile} from '../../runtime/record-file';
-import {SnapshotFiles} from '../../runtime/snapshot-files';
+import {KeySet} from '../../runtime/redis/key-set';
+import {RecordFile} from '../../runtime/storage/record-file';
+import {SnapshotFiles} from '../../runtime/storage/snapshot-files';
 import {removeFolder} from '../../system/remove-folder.js';
 import {LoadClients} from './bench-load';
 import {sendPipeline} from './bench-pipeline';

@@ -7,7 +7,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {VALUE_BYTES_MAX} from '../../../harness/runtime/value-limit';
+import {VALUE_BYTES_MAX} from '../../../harness/runtime/redis/value-limit';
 import {FakeFrontEnd} from './fake-front-end';
 import {FakeStore} from './fake-store';
 

@@ -2,7 +2,7 @@
  * What Redis clients are answered: keys, redirects, the cluster, the order of a pipeline.
  */
 import {expect} from 'chai';
-import {slotOf} from '../../../harness/runtime/ask-store';
+import {slotOf} from '../../../harness/runtime/redis/ask-store';
 import {FakeFrontEnd} from './fake-front-end';
 
 describe('commands of Redis clients', () => {

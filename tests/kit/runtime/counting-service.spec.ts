@@ -5,8 +5,8 @@ import {expect} from 'chai';
 import type {KvAnswer, KvCommand, KvOperation} from '../../../harness/raft/kv-messages';
 import type {Command, Json} from '../../../harness/raft/messages';
 import type {RaftService, Service} from '../../../harness/raft/service';
-import {countingService} from '../../../harness/runtime/counting-service';
-import type {StoreOperation} from '../../../harness/runtime/counting-service';
+import {countingService} from '../../../harness/runtime/redis/counting-service';
+import type {StoreOperation} from '../../../harness/runtime/redis/counting-service';
 import {FakeStore} from './fake-store';
 
 /** What a subject's service is, as far as it matters here. */

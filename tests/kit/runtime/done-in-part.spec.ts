@@ -5,7 +5,7 @@
  */
 import {expect} from 'chai';
 import type {KvOutcome} from '../../../harness/raft/kv-messages';
-import type {StoreOperation} from '../../../harness/runtime/counting-service';
+import type {StoreOperation} from '../../../harness/runtime/redis/counting-service';
 import {FakeFrontEnd} from './fake-front-end';
 import {FakeStore} from './fake-store';
 

@@ -3,12 +3,14 @@
  */
 import {Duplex} from 'node:stream';
 import type net from 'node:net';
-import {ClientConnection} from '../../../harness/runtime/client-connection';
-import type {Asked, Client, Counts, FrontEnd, HowToAsk} from '../../../harness/runtime/command';
-import {Counters} from '../../../harness/runtime/counters';
+import {ClientConnection} from '../../../harness/runtime/redis/client-connection';
+import type {
+  Asked, Client, Counts, FrontEnd, HowToAsk,
+} from '../../../harness/runtime/redis/command';
+import {Counters} from '../../../harness/runtime/redis/counters';
 import type {StatusNow} from '../../../harness/runtime/server-status';
 import type {KvOutcome} from '../../../harness/raft/kv-messages';
-import type {StoreOperation} from '../../../harness/runtime/counting-service';
+import type {StoreOperation} from '../../../harness/runtime/redis/counting-service';
 import type {FakeStore} from './fake-store';
 
 interface Question {

@@ -2,8 +2,8 @@
  * What a front end asks of the store, done at once: for tests of what is built on it.
  */
 import type {KvOutcome} from '../../../harness/raft/kv-messages';
-import {KeySet} from '../../../harness/runtime/key-set';
-import type {StoreOperation} from '../../../harness/runtime/counting-service';
+import {KeySet} from '../../../harness/runtime/redis/key-set';
+import type {StoreOperation} from '../../../harness/runtime/redis/counting-service';
 
 export class FakeStore {
   private readonly values: Map<string, string>;

@@ -1,17 +1,17 @@
 /**
  * A service whose large snapshots are files has one state, however the files come.
  *
- * Read next: harness/runtime/filed-snapshots.ts.
+ * Read next: harness/runtime/storage/filed-snapshots.ts.
  */
 import {expect} from 'chai';
 import diagnostics from 'node:diagnostics_channel';
 import type {Command, Json} from '../../../harness/raft/messages';
 import type {RaftService, Service} from '../../../harness/raft/service';
-import {filingService, NEEDED, REACHED} from '../../../harness/runtime/filed-snapshots';
+import {filingService, NEEDED, REACHED} from '../../../harness/runtime/storage/filed-snapshots';
 import type {
   NeededFile, ReachedSnapshot, SnapshotOrder,
-} from '../../../harness/runtime/filed-snapshots';
-import type {FiledSnapshot} from '../../../harness/runtime/snapshot-names';
+} from '../../../harness/runtime/storage/filed-snapshots';
+import type {FiledSnapshot} from '../../../harness/runtime/storage/snapshot-names';
 
 /** The state of the service: all commands. */
 const commands: Command[] = [];

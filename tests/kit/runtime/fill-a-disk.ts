@@ -1,7 +1,7 @@
 /**
  * A process whose files may not grow: appends and syncs until that fails, and then once more.
  */
-import {RecordFile} from '../../../harness/runtime/record-file';
+import {RecordFile} from '../../../harness/runtime/storage/record-file';
 
 async function fill(): Promise<void> {
   process.on('SIGXFSZ', () => undefined);

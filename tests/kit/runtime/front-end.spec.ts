@@ -4,8 +4,8 @@
 import {expect} from 'chai';
 import {useFakeTimers} from 'sinon';
 import type {KvAnswer, KvOperation} from '../../../harness/raft/kv-messages';
-import type {Asked} from '../../../harness/runtime/command';
-import {RespFrontEnd} from '../../../harness/runtime/front-end';
+import type {Asked} from '../../../harness/runtime/redis/command';
+import {RespFrontEnd} from '../../../harness/runtime/redis/front-end';
 import {ServerStatus} from '../../../harness/runtime/server-status';
 import {eventually} from '../waiting';
 

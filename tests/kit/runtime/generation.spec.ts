@@ -7,10 +7,10 @@ import os from 'node:os';
 import path from 'node:path';
 import {
   folderOfServer, generationOf, prepareDataFolder,
-} from '../../../harness/runtime/data-folder';
-import {raiseGeneration, refuseOlderFolders} from '../../../harness/runtime/generation';
-import {RecordFile} from '../../../harness/runtime/record-file';
-import {RecordFileError, WHAT_NOW} from '../../../harness/runtime/record-format';
+} from '../../../harness/runtime/storage/data-folder';
+import {raiseGeneration, refuseOlderFolders} from '../../../harness/runtime/storage/generation';
+import {RecordFile} from '../../../harness/runtime/storage/record-file';
+import {RecordFileError, WHAT_NOW} from '../../../harness/runtime/storage/record-format';
 
 const SERVERS = ['S1', 'S2', 'S3'];
 const PARTS = ['cluster.json', ...SERVERS];

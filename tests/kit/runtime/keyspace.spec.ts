@@ -2,8 +2,8 @@
  * Walking through all keys: what SCAN promises, and patterns as Redis reads them.
  */
 import {expect} from 'chai';
-import {fitsPattern} from '../../../harness/runtime/glob-pattern';
-import {KeySet} from '../../../harness/runtime/key-set';
+import {fitsPattern} from '../../../harness/runtime/redis/glob-pattern';
+import {KeySet} from '../../../harness/runtime/redis/key-set';
 import {FakeFrontEnd} from './fake-front-end';
 import {FakeStore} from './fake-store';
 

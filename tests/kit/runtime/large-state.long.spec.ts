@@ -1,7 +1,7 @@
 /**
  * A state of many megabytes, which one server saves and the others take over: nothing gets lost.
  *
- * Read next: harness/runtime/filed-snapshots.ts.
+ * Read next: harness/runtime/storage/filed-snapshots.ts.
  */
 import {expect} from 'chai';
 import type {Cluster as RedisCluster} from 'ioredis';

@@ -7,10 +7,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {createRecordFile, RecordFile} from '../../../harness/runtime/record-file';
+import {createRecordFile, RecordFile} from '../../../harness/runtime/storage/record-file';
 import {
   readRecords, RecordFileError, recordLine, recordLineInTurns, WHAT_NOW,
-} from '../../../harness/runtime/record-format';
+} from '../../../harness/runtime/storage/record-format';
 import {FolderInUse} from '../../../harness/system/folder-lock';
 import {eventually} from '../waiting';
 import {skipBecause} from '../skip';

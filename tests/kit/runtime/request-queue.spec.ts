@@ -2,8 +2,8 @@
  * Ten thousand writes at once: the driver has a part of them, and the rest waits in order.
  */
 import {expect} from 'chai';
-import {RequestQueue} from '../../../harness/runtime/request-queue';
-import type {QueuedRequest} from '../../../harness/runtime/request-queue';
+import {RequestQueue} from '../../../harness/runtime/redis/request-queue';
+import type {QueuedRequest} from '../../../harness/runtime/redis/request-queue';
 
 describe('the queue of requests', () => {
   const begun: number[] = [];

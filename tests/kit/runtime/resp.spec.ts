@@ -2,11 +2,11 @@
  * The protocol of Redis clients: requests out of bytes in any pieces, replies in both versions.
  */
 import {expect} from 'chai';
-import {encodeReply} from '../../../harness/runtime/resp-replies';
-import type {Reply} from '../../../harness/runtime/resp-replies';
-import {ProtocolError, RequestReader} from '../../../harness/runtime/resp-requests';
-import type {Words} from '../../../harness/runtime/resp-requests';
-import {VALUE_BYTES_MAX} from '../../../harness/runtime/value-limit';
+import {encodeReply} from '../../../harness/runtime/redis/resp-replies';
+import type {Reply} from '../../../harness/runtime/redis/resp-replies';
+import {ProtocolError, RequestReader} from '../../../harness/runtime/redis/resp-requests';
+import type {Words} from '../../../harness/runtime/redis/resp-requests';
+import {VALUE_BYTES_MAX} from '../../../harness/runtime/redis/value-limit';
 
 const ANY_BYTES = String.fromCharCode(...Array.from({length: 256}, (_, n) => n));
 

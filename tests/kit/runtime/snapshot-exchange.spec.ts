@@ -2,7 +2,7 @@
  * A server takes over the snapshot files of another one whole, or not at all.
  *
  * S2 makes the files, and S1 hears of them.
- * Read next: harness/runtime/snapshot-exchange.ts.
+ * Read next: harness/runtime/storage/snapshot-exchange.ts.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
@@ -10,10 +10,10 @@ import os from 'node:os';
 import path from 'node:path';
 import {useFakeTimers} from 'sinon';
 import type {Json} from '../../../harness/raft/messages';
-import type {Change, SnapshotOrder} from '../../../harness/runtime/filed-snapshots';
+import type {Change, SnapshotOrder} from '../../../harness/runtime/storage/filed-snapshots';
 import type {StatusNow} from '../../../harness/runtime/server-status';
-import {SnapshotExchange} from '../../../harness/runtime/snapshot-exchange';
-import {SnapshotFiles} from '../../../harness/runtime/snapshot-files';
+import {SnapshotExchange} from '../../../harness/runtime/storage/snapshot-exchange';
+import {SnapshotFiles} from '../../../harness/runtime/storage/snapshot-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 const STATE = {values: [['a', '1'], ['b', 'ü\n']], count: 2};

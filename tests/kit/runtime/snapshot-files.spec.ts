@@ -1,7 +1,7 @@
 /**
  * Files of large snapshots are found by a record's own field, and not by what clients write.
  *
- * Read next: harness/runtime/snapshot-files.ts.
+ * Read next: harness/runtime/storage/snapshot-files.ts.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
@@ -9,8 +9,8 @@ import os from 'node:os';
 import path from 'node:path';
 import zlib from 'node:zlib';
 import type {Json} from '../../../harness/raft/messages';
-import {RecordFileError} from '../../../harness/runtime/record-format';
-import {SnapshotFiles} from '../../../harness/runtime/snapshot-files';
+import {RecordFileError} from '../../../harness/runtime/storage/record-format';
+import {SnapshotFiles} from '../../../harness/runtime/storage/snapshot-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 const NEVER_WAS = 'snapshot-999999-2-deadbeef';

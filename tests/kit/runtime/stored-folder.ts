@@ -6,8 +6,8 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {folderOfServer, prepareDataFolder} from '../../../harness/runtime/data-folder';
-import {headerLine, recordLine} from '../../../harness/runtime/record-format';
+import {folderOfServer, prepareDataFolder} from '../../../harness/runtime/storage/data-folder';
+import {headerLine, recordLine} from '../../../harness/runtime/storage/record-format';
 
 export interface Stored {
   readonly servers: readonly string[];

@@ -2,7 +2,7 @@
  * Values of any bytes: they take little room as JSON, and no client can tell how they are kept.
  */
 import {expect} from 'chai';
-import {bytesOf, storedForm} from '../../../harness/runtime/stored-values';
+import {bytesOf, storedForm} from '../../../harness/runtime/redis/stored-values';
 import {FakeFrontEnd} from './fake-front-end';
 import {FakeStore} from './fake-store';
 

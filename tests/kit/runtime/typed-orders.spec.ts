@@ -6,7 +6,7 @@
 import {expect} from 'chai';
 import net from 'node:net';
 import type {AddressInfo} from 'node:net';
-import {replyText} from '../../../harness/runtime/reply-text';
+import {replyText} from '../../../harness/runtime/redis/reply-text';
 import {carryOutOrder, ordersInTurn} from '../../../harness/runtime/typed-orders';
 import type {OrderParts} from '../../../harness/runtime/typed-orders';
 import {down, leading, serverView} from './server-view';

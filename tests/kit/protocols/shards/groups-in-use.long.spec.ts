@@ -5,7 +5,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {Cluster as RedisCluster} from 'ioredis';
-import {RedisConnection} from '../../../../harness/runtime/redis-connection';
+import {RedisConnection} from '../../../../harness/runtime/redis/redis-connection';
 import {shardOfKey, SHARDS} from '../../../../harness/runtime/shards/slots';
 import {FEW_SERVERS} from '../../runtime/cluster-sizes';
 import {eventually, within} from '../../waiting';

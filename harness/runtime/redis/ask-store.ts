@@ -4,7 +4,7 @@
  * Read next: key-commands.ts, keyspace-commands.ts.
  */
 import calculateSlot from 'cluster-key-slot';
-import type {KvOutcome} from '../raft/kv-messages';
+import type {KvOutcome} from '../../raft/kv-messages';
 import {RefusedRequest} from './command';
 import type {CommandCall, HowToAsk} from './command';
 import type {StoreOperation} from './counting-service';

@@ -7,18 +7,18 @@
  * Read next: client-connection.ts.
  */
 import type net from 'node:net';
-import type {KvAnswer} from '../raft/kv-messages';
-import type {ServerId} from '../raft/messages';
+import type {KvAnswer} from '../../raft/kv-messages';
+import type {ServerId} from '../../raft/messages';
 import {ClientConnection} from './client-connection';
 import {COUNT_KEYS, LIST_KEYS} from './command';
 import type {Asked, Client, Counts, FrontEnd, HowToAsk, ServerAddress} from './command';
 import {Counters} from './counters';
 import type {StoreOperation} from './counting-service';
 import {LeaderReads} from './leader-reads';
-import type {CallAnswer} from './machine';
+import type {CallAnswer} from '../machine';
 import {RequestQueue} from './request-queue';
 import type {QueuedRequest} from './request-queue';
-import type {ServerStatus, StatusNow} from './server-status';
+import type {ServerStatus, StatusNow} from '../server-status';
 
 /** How long an operation may go without an answer, once the driver has it. */
 const ANSWER_WITHIN_MS = 5_000;

@@ -6,9 +6,9 @@
  * Does not: need any message to arrive. A server that misses a snapshot takes the next one.
  * Read next: filed-snapshots.ts, the half inside of the box.
  */
-import type {Json, ServerId} from '../raft/messages';
+import type {Json, ServerId} from '../../raft/messages';
 import type {ReachedSnapshot, SnapshotOrder, TakenSnapshot} from './filed-snapshots';
-import type {ServerStatus} from './server-status';
+import type {ServerStatus} from '../server-status';
 import type {SnapshotFiles} from './snapshot-files';
 import {filedIn} from './snapshot-names';
 

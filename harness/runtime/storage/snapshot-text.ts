@@ -14,8 +14,8 @@
  */
 import fs from 'node:fs';
 import zlib from 'node:zlib';
-import {toWire} from '../host/json';
-import type {Json} from '../raft/messages';
+import {toWire} from '../../host/json';
+import type {Json} from '../../raft/messages';
 import {decodeUtf8} from './snapshot-names';
 
 const LINE_CHARACTERS = 64 * 1024;

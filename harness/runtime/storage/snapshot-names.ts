@@ -5,7 +5,7 @@
  * Read next: snapshot-files.ts.
  */
 import {isAscii} from 'node:buffer';
-import type {Json} from '../raft/messages';
+import type {Json} from '../../raft/messages';
 
 export type FiledSnapshot = {
   /** The state. */

@@ -12,7 +12,7 @@
  * Read next: record-file.ts.
  */
 import zlib from 'node:zlib';
-import type {WireText} from '../host/box';
+import type {WireText} from '../../host/box';
 import {decodeUtf8} from './snapshot-names';
 
 export const FORMAT_VERSION = 1;

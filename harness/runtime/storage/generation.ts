@@ -14,9 +14,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import zlib from 'node:zlib';
-import type {ServerId} from '../raft/messages';
-import {rename} from '../system/held-files.js';
-import {syncFolder} from '../system/sync-folder';
+import type {ServerId} from '../../raft/messages';
+import {rename} from '../../system/held-files.js';
+import {syncFolder} from '../../system/sync-folder';
 import {RecordFileError, WHAT_NOW} from './record-format';
 
 const FILE = 'generation';

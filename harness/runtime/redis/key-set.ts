@@ -8,8 +8,8 @@
  * cursor is a hash.
  * Read next: counting-service.ts.
  */
-import type {KvCommand} from '../raft/kv-messages';
-import type {Command} from '../raft/messages';
+import type {KvCommand} from '../../raft/kv-messages';
+import type {Command} from '../../raft/messages';
 
 /** Some keys, and the cursor of the next ones; 0 after the last. */
 export interface ListedKeys {

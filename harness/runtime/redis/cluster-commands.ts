@@ -4,7 +4,7 @@
  * Read next: front-end.ts.
  */
 import crypto from 'node:crypto';
-import type {ServerId} from '../raft/messages';
+import type {ServerId} from '../../raft/messages';
 import {RefusedRequest, upper, wrongNumberOfWords} from './command';
 import type {Command, CommandCall, FrontEnd, SlotOwner} from './command';
 import {slotOf} from './ask-store';

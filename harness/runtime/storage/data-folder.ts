@@ -8,9 +8,9 @@
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {ServerId} from '../raft/messages';
-import {rename} from '../system/held-files.js';
-import {syncFolder} from '../system/sync-folder';
+import type {ServerId} from '../../raft/messages';
+import {rename} from '../../system/held-files.js';
+import {syncFolder} from '../../system/sync-folder';
 import type {ClusterGeneration, GenerationParts} from './generation';
 import {FORMAT_VERSION, RecordFileError, WHAT_NOW} from './record-format';
 import {createRecordFile} from './record-file';

@@ -9,11 +9,11 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import type {WireText} from '../host/box';
-import type {Json} from '../raft/messages';
-import {removeNow} from '../system/remove-folder.js';
-import {syncFolderLater} from '../system/sync-folder';
-import {renameWhenFree} from '../system/when-free';
+import type {WireText} from '../../host/box';
+import type {Json} from '../../raft/messages';
+import {removeNow} from '../../system/remove-folder.js';
+import {syncFolderLater} from '../../system/sync-folder';
+import {renameWhenFree} from '../../system/when-free';
 import type {ReachedSnapshot} from './filed-snapshots';
 import {PacedFile} from './paced-file';
 import {RecordFileError, shownSum, WHAT_NOW} from './record-format';

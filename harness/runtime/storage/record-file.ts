@@ -11,12 +11,12 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import type {WireText} from '../host/box';
-import {lockFolder} from '../system/folder-lock';
-import {rename} from '../system/held-files.js';
-import {removeNow} from '../system/remove-folder.js';
-import {syncFolder, syncFolderLater} from '../system/sync-folder';
-import {renameWhenFree, whenFree} from '../system/when-free';
+import type {WireText} from '../../host/box';
+import {lockFolder} from '../../system/folder-lock';
+import {rename} from '../../system/held-files.js';
+import {removeNow} from '../../system/remove-folder.js';
+import {syncFolder, syncFolderLater} from '../../system/sync-folder';
+import {renameWhenFree, whenFree} from '../../system/when-free';
 import {
   headerLine, readRecords, RecordFileError, recordLine, recordLineInTurns, WHAT_NOW,
 } from './record-format';

@@ -3,13 +3,13 @@
  *
  * Read next: key-commands.ts, connection-commands.ts, server-commands.ts, cluster-commands.ts.
  */
-import type {KvOutcome} from '../raft/kv-messages';
-import type {ServerId} from '../raft/messages';
+import type {KvOutcome} from '../../raft/kv-messages';
+import type {ServerId} from '../../raft/messages';
 import type {Counters} from './counters';
 import type {StoreOperation} from './counting-service';
 import type {ProtocolVersion, Reply} from './resp-replies';
 import type {Words} from './resp-requests';
-import type {StatusNow} from './server-status';
+import type {StatusNow} from '../server-status';
 
 /** The command with which a server asks its leader for the number of keys. */
 export const COUNT_KEYS = 'COUNTKEYS';

@@ -9,9 +9,9 @@
  * Hides: the keys from the subject, in the snapshots and in their size.
  * Read next: key-set.ts; harness/raft/service.ts.
  */
-import type {KvAnswer, KvCommand, KvOperation, KvOutcome} from '../raft/kv-messages';
-import type {Command, Json} from '../raft/messages';
-import type {RaftService, Service} from '../raft/service';
+import type {KvAnswer, KvCommand, KvOperation, KvOutcome} from '../../raft/kv-messages';
+import type {Command, Json} from '../../raft/messages';
+import type {RaftService, Service} from '../../raft/service';
 import {KeySet} from './key-set';
 import type {KeyTexts} from './key-set';
 

@@ -12,9 +12,9 @@
  * Read next: snapshot-exchange.ts, outside of the box.
  */
 import diagnostics from 'node:diagnostics_channel';
-import type {KvAnswer, KvCommand} from '../raft/kv-messages';
-import type {Command, Json} from '../raft/messages';
-import type {RaftService, Service} from '../raft/service';
+import type {KvAnswer, KvCommand} from '../../raft/kv-messages';
+import type {Command, Json} from '../../raft/messages';
+import type {RaftService, Service} from '../../raft/service';
 import {bytesOfFile, filedIn, indexOfFile} from './snapshot-names';
 import type {FiledSnapshot} from './snapshot-names';
 

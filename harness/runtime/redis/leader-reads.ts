@@ -6,7 +6,7 @@
  * it then. A leader that falls meanwhile costs the answer, and the client asks again.
  * Read next: front-end.ts.
  */
-import type {ServerId} from '../raft/messages';
+import type {ServerId} from '../../raft/messages';
 import type {ServerAddress} from './command';
 import {RedisConnection} from './redis-connection';
 

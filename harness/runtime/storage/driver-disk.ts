@@ -4,9 +4,9 @@
  * Read next: record-file.ts.
  */
 import {setTimeout as wait} from 'node:timers/promises';
-import {FolderInUse} from '../system/folder-lock';
+import {FolderInUse} from '../../system/folder-lock';
 import {RecordFile} from './record-file';
-import type {ServerOptions} from './server-options';
+import type {ServerOptions} from '../server-options';
 
 /** A process that was killed a moment ago may not be gone yet. */
 const PATIENCE_MS = 3_000;
