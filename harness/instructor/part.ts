@@ -11,39 +11,58 @@ export const part: Part = {
   layers: [
     // Hunts plant the mistakes of these tables, and instructors add their own mutants to them.
     ['tests/kit/mutants'],
-    ['harness/handout'],
+    // Users' editors and programs find two schemas there.
     ['harness/grade'],
-    ['harness/similarity'],
-    ['harness/course-folder'],
+    ['harness/instructor/handout'],
+    ['exams', 'grader', 'journal', 'people', 'points', 'reports']
+      .map(folder => `harness/instructor/${folder}`),
+    ['harness/instructor/similarity'],
+    ['harness/instructor/course-folder'],
     ['harness/instructor'],
   ],
   needs: ['tutor', 'diagnosis'],
-  addCommands: program => (require('./commands') as typeof import('./commands'))
+  addCommands: program => (require('./commands/commands') as typeof import('./commands/commands'))
     .addInstructorsCommands(program),
-  service: () => (require('../grade/reports/failure-feedback') as
-    typeof import('../grade/reports/failure-feedback')).failureFeedback,
-  decidesVerdicts: ['harness/grade/engine', 'harness/grade/sandbox', 'harness/grade/verdicts'],
+  service: () => (require('./reports/failure-feedback') as
+    typeof import('./reports/failure-feedback')).failureFeedback,
+  decidesVerdicts: [
+    'harness/instructor/grader/engine',
+    'harness/instructor/grader/sandbox',
+    'harness/instructor/grader/verdicts',
+  ],
   decidesNoVerdict: {
-    'harness/grade/engine/suspected-function.ts': [],
+    'harness/instructor/grader/engine/suspected-function.ts': [],
     // These say what a machine lacks, before anybody is graded.
-    'harness/grade/sandbox/language-trial.ts': [],
-    'harness/grade/sandbox/obstacles.ts': ['harness/grade/sandbox/probe.ts'],
+    'harness/instructor/grader/sandbox/language-trial.ts': [],
+    'harness/instructor/grader/sandbox/obstacles.ts':
+      ['harness/instructor/grader/sandbox/probe.ts'],
   },
+  tests: [
+    'tests/kit/course-folder',
+    'tests/kit/grade',
+    'tests/kit/handout',
+    'tests/kit/similarity',
+  ],
   nondeterministic: {
-    'harness/course-folder/course-journal.ts': 'It dates the journal.',
-    'harness/course-folder/new-course.ts': 'It draws the secret of a new course.',
-    'harness/grade/engine/renewable-host.ts':
+    'harness/instructor/course-folder/course-journal.ts': 'It dates the journal.',
+    'harness/instructor/course-folder/new-course.ts': 'It draws the secret of a new course.',
+    'harness/instructor/grader/engine/renewable-host.ts':
       'It notices a process that stays silent.',
-    'harness/grade/questions/marking-thread.ts': 'It limits the time for marking an answer.',
-    'harness/grade/run': 'It dates the journal, and limits the time of workers.',
-    'harness/grade/sandbox/captured.ts': 'It limits the time of a process.',
-    'harness/grade/sandbox/memory-watch-thread.ts': 'It polls the memory of processes.',
-    'harness/grade/sandbox/place.ts': 'It removes old folders.',
-    'harness/grade/sandbox/probe-inside.js':
+    'harness/instructor/exams/marking-thread.ts': 'It limits the time for marking an answer.',
+    'harness/instructor/journal': 'It dates the journal.',
+    'harness/instructor/grader/grade-class.ts': 'It names and dates a run.',
+    'harness/instructor/grader/timed.ts': 'It times the grading of a submission.',
+    'harness/instructor/grader/worker-pool.ts': 'It limits the time of workers.',
+    'harness/instructor/people/roster-correction.ts': 'It dates the journal.',
+    'harness/instructor/reports/running-page.ts': 'It shows how long a run has taken.',
+    'harness/instructor/grader/sandbox/captured.ts': 'It limits the time of a process.',
+    'harness/instructor/grader/sandbox/memory-watch-thread.ts': 'It polls the memory of processes.',
+    'harness/instructor/grader/sandbox/place.ts': 'It removes old folders.',
+    'harness/instructor/grader/sandbox/probe-inside.js':
       'It keeps a process alive to try the sandbox\'s limits.',
-    'harness/grade/sandbox/shared-folder.ts': 'It marks cached files as recently used.',
-    'harness/grade/verdicts/known-verdicts.ts':
+    'harness/instructor/grader/sandbox/shared-folder.ts': 'It marks cached files as recently used.',
+    'harness/instructor/grader/verdicts/known-verdicts.ts':
       'It waits for a verdict that another worker is finding.',
-    'harness/instructor': 'Commands show progress, limit time and draw secrets.',
+    'harness/instructor/commands': 'Commands show progress, limit time and draw secrets.',
   },
 };

@@ -2,7 +2,7 @@
  * The languages in which a course takes lab 12, and the one that a submission is written in.
  *
  * Promises: only the course names commands. A submission chooses a language by its main file.
- * Read next: labs/12-own-raft/programs.md; grade/sandbox/program-stage.ts.
+ * Read next: labs/12-own-raft/programs.md; instructor/grader/sandbox/program-stage.ts.
  */
 
 export interface Language {

@@ -1,7 +1,7 @@
 /**
  * The failure of a program that answers the same inputs differently in a second process.
  *
- * Read next: home-host.ts; grade/engine/finding.ts, which says the same in a grade.
+ * Read next: home-host.ts; instructor/grader/engine/finding.ts, which says the same in a grade.
  */
 import {describeDifference} from '../host/same-again';
 import type {Difference} from '../host/same-again';

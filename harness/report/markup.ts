@@ -6,7 +6,7 @@
  * of the direction of writing, heaps of accents) is shown as its code.
  * Promises: a Markup was made by `html` or is a constant of the kit's; nothing else passes
  * unescaped. Attributes are in double quotes in every template, so that escaping covers them.
- * Read next: ../grade/reports/html/page.ts; ../tutor/play/page.ts.
+ * Read next: ../instructor/reports/html/page.ts; ../tutor/play/page.ts.
  */
 import {html as escaping, raw} from 'hono/html';
 

@@ -5,7 +5,7 @@
  * copy of one of the kit's tests works unchanged. A students' copy and an autograder carry them in
  * `tests/course/`.
  * Promises: processes that this one starts use the same folder.
- * Read next: labs.ts, which lists spec files; handout/course-test-files.ts.
+ * Read next: labs.ts, which lists spec files; instructor/handout/course-test-files.ts.
  */
 import {fileSystem, kitModules, path, root, variables} from '../host/surroundings';
 import {computedOnce} from '../system/computed-once';

@@ -3,7 +3,7 @@
  *
  * Promises: only package.json says it, and the kit itself has none. Then points are those of the
  * tests. Nothing of a policy is here but what every student may know.
- * Read next: language.ts, which states points; grade/course-labs.ts, which writes this.
+ * Read next: language.ts, which states points; instructor/points/course-labs.ts, which writes this.
  */
 import {fileSystem, path, root} from '../host/surroundings';
 import type {Languages} from '../programs/languages';

@@ -96,7 +96,8 @@ export interface ScenarioOptions extends UsualOptions {
   readonly reference?: 'servers' | 'clients' | readonly string[];
   /**
    * The default seeds; one if absent. A grade runs all of them, except in a hidden test, where it
-   * runs the first (see grade/engine/tasks.ts). So the seed that catches most comes first.
+   * runs the first (see instructor/grader/engine/tasks.ts). So the seed that catches most comes
+   * first.
    */
   readonly seeds?: readonly number[];
   /**

@@ -2,7 +2,7 @@
  * Counts the points of a lab, or of one of its parts. The grader and all commands at home use it.
  *
  * Promises: pure, so the site's page runs it too.
- * Read next: grade/run/settle-lab.ts; progress/standing.ts.
+ * Read next: instructor/points/settle-lab.ts; progress/standing.ts.
  */
 
 export interface ScoredTest {

@@ -3,7 +3,7 @@
  *
  * Each release adds one, so no file of `skeleton/` ever changes. They lie in the folder that
  * students hand in, so a submission says which release it was written in.
- * Read next: handout/next-release.ts, which writes them.
+ * Read next: instructor/handout/next-release.ts, which writes them.
  */
 
 /** The folder within `skeleton/`. */

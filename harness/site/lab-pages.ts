@@ -8,7 +8,7 @@
 import {Marked} from 'marked';
 import type {RendererObject} from 'marked';
 import path from 'node:path';
-import type {CopyFiles} from '../handout/copy-files';
+import type {CopyFiles} from '../instructor/handout/copy-files';
 import {constant, html} from '../report/markup';
 import {decodeSavedText} from '../system/saved-text';
 import type {SiteUnit, Texts} from './site-data';

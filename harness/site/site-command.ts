@@ -7,10 +7,10 @@
 import path from 'node:path';
 import {EXIT} from '../cli/exit-codes';
 import {leave} from '../cli/leave';
-import {unlockedNames} from '../handout/choice';
-import type {Choice} from '../handout/choice';
-import {NotProved} from '../handout/proof';
-import {describeRecoverable} from '../handout/recoverable-labs';
+import {unlockedNames} from '../instructor/handout/choice';
+import type {Choice} from '../instructor/handout/choice';
+import {NotProved} from '../instructor/handout/proof';
+import {describeRecoverable} from '../instructor/handout/recoverable-labs';
 import {WrongUse} from '../system/wrong-use';
 import {KIT_ZIP} from './kit-page';
 import {findSiteCopy, zipSiteCopy} from './site-copy';

@@ -7,15 +7,15 @@
 import {unzipSync} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
-import {findCourseFolder, openCourse} from '../course-folder/course';
-import {choiceBehind} from '../handout/carried-choice';
-import {choose} from '../handout/choice';
-import type {Choice} from '../handout/choice';
-import type {CopyFiles} from '../handout/copy-files';
-import {zipOf} from '../handout/copy-zip';
-import {nextRelease} from '../handout/next-release';
-import {NotProved, proveContents} from '../handout/proof';
-import {listReleases, pathInCopy, readCopyRecord} from '../handout/releases';
+import {findCourseFolder, openCourse} from '../instructor/course-folder/course';
+import {choiceBehind} from '../instructor/handout/carried-choice';
+import {choose} from '../instructor/handout/choice';
+import type {Choice} from '../instructor/handout/choice';
+import type {CopyFiles} from '../instructor/handout/copy-files';
+import {zipOf} from '../instructor/handout/copy-zip';
+import {nextRelease} from '../instructor/handout/next-release';
+import {NotProved, proveContents} from '../instructor/handout/proof';
+import {listReleases, pathInCopy, readCopyRecord} from '../instructor/handout/releases';
 import {buildDigest} from '../parts/build';
 import {WrongUse} from '../system/wrong-use';
 

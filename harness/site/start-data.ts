@@ -3,8 +3,8 @@
  *
  * Read next: site-data.ts.
  */
-import type {CopyFiles} from '../handout/copy-files';
-import {SKELETON} from '../handout/next-release';
+import type {CopyFiles} from '../instructor/handout/copy-files';
+import {SKELETON} from '../instructor/handout/next-release';
 import {kitBuild} from '../parts/build';
 import {allRecordings} from '../tutor/play/recordings';
 import {unitsOf} from '../progress/units';

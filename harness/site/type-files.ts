@@ -5,7 +5,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import type {CopyFiles} from '../handout/copy-files';
+import type {CopyFiles} from '../instructor/handout/copy-files';
 import {packageFolder, TYPES} from '../host/folders.js';
 import {importedFiles} from '../parts/imports';
 import {isKitFile} from '../parts/kit-files';

@@ -4,7 +4,7 @@
  * Promises: another process that has got the same number since is told apart. Linux and macOS say
  * when a process began. Windows says it only after a second of work, so there a process that leaves
  * a mark opens a pipe, whose name is in the mark; the system closes it when the process ends.
- * Read next: folder-lock.ts; ../grade/sandbox/place.ts.
+ * Read next: folder-lock.ts; ../instructor/grader/sandbox/place.ts.
  */
 import {spawnSync} from 'node:child_process';
 import crypto from 'node:crypto';

@@ -3,7 +3,7 @@
  *
  * Hides: that not every kernel lists a process's children. Then all processes are asked for their
  * parents, which takes longer.
- * Read next: kill-tree.ts; ../grade/sandbox/memory-watch-thread.ts.
+ * Read next: kill-tree.ts; ../instructor/grader/sandbox/memory-watch-thread.ts.
  */
 import fs from 'node:fs';
 import {listProcFolder, readProcFile} from './proc-files';

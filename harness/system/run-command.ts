@@ -3,7 +3,7 @@
  *
  * Promises: settings of the instructor's npm run do not reach it. It ends with this process, and
  * all that it has started, too.
- * Read next: ../handout/proof.ts.
+ * Read next: ../instructor/handout/proof.ts.
  */
 import {spawn} from 'node:child_process';
 import path from 'node:path';

@@ -6,14 +6,14 @@
  * Read next: mutant-points.ts, the command.
  */
 import type {Mutant} from '../../tests/kit/mutants/mutant';
-import {findingOf} from '../grade/engine/finding';
-import {labFound} from '../grade/engine/lab-found';
-import {tasksOf} from '../grade/engine/tasks';
-import type {Task} from '../grade/engine/tasks';
-import {DEFAULT_POLICY, NEW_COURSE_CAP} from '../grade/policy';
-import type {Policy} from '../grade/policy';
-import {labGrade} from '../grade/run/settle-lab';
-import {safetyBrokenBy} from '../grade/safety';
+import {findingOf} from '../instructor/grader/engine/finding';
+import {labFound} from '../instructor/grader/engine/lab-found';
+import {tasksOf} from '../instructor/grader/engine/tasks';
+import type {Task} from '../instructor/grader/engine/tasks';
+import {DEFAULT_POLICY, NEW_COURSE_CAP} from '../instructor/points/policy';
+import type {Policy} from '../instructor/points/policy';
+import {labGrade} from '../instructor/points/settle-lab';
+import {safetyBrokenBy} from '../instructor/points/safety';
 import {InProcessHost} from '../host/in-process-host';
 import {Reach} from '../host/reach';
 import type {Watchdog} from '../host/watchdog';

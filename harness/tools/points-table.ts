@@ -5,7 +5,7 @@
  * Read next: mutant-points.ts, the command; mutant-grades.ts, which measures.
  */
 import type {CaseResult, ResultsByCase} from '../../tests/kit/mutants/baselines/baseline';
-import {NEW_COURSE_CAP} from '../grade/policy';
+import {NEW_COURSE_CAP} from '../instructor/points/policy';
 import {percent} from '../scenario/course';
 import type {Protection} from '../world/lab-failure';
 import type {FullGrade} from './mutant-grades';

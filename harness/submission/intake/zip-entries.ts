@@ -3,7 +3,7 @@
  *
  * Promises: an entry is unpacked only on request, and must match its size and its CRC. A zip stores
  * each name twice, and both must agree. Errors of the file system pass through unchanged.
- * Read next: zip-file.ts; course-folder/class-zip.ts.
+ * Read next: zip-file.ts; instructor/course-folder/class-zip.ts.
  */
 import type {Entry, FileEntry} from '@zip.js/zip.js';
 import {shownName} from './choose';

@@ -4,7 +4,7 @@
  * The kernel enforces the limits. The zip's own script runs the reference, in the sandbox that a
  * container allows. Node.js is copied inside the limits, so its memory counts. It must be a single
  * file, as official builds are. The packages are this kit's, and their cached files do not count.
- * Read next: limited-group.ts; grade/reports/formats/gradescope/run_autograder.
+ * Read next: limited-group.ts; instructor/reports/formats/gradescope/run_autograder.
  */
 import {unzipSync} from 'fflate';
 import {spawn} from 'node:child_process';
@@ -13,9 +13,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {print} from '../../cli/leave';
-import {DEFAULT_POLICY} from '../../grade/policy';
-import {autograderZip} from '../../grade/reports/formats/gradescope/autograder-zip';
-import type {GradescopeResults} from '../../grade/reports/formats/gradescope/results';
+import {DEFAULT_POLICY} from '../../instructor/points/policy';
+import {autograderZip} from '../../instructor/reports/formats/gradescope/autograder-zip';
+import type {GradescopeResults} from '../../instructor/reports/formats/gradescope/results';
 import {root} from '../../host/register.js';
 import {coreLabs} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';

@@ -7,8 +7,8 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import type {Grade} from '../../grade/grade';
-import {samplesFolder} from '../../grade/make-samples';
+import type {Grade} from '../../instructor/points/grade';
+import {samplesFolder} from '../../instructor/grader/make-samples';
 import {root} from '../../host/register.js';
 import {run} from '../../system/run-command';
 import type {Program, Ran} from '../../system/run-command';

@@ -2,7 +2,7 @@
  * A story that caught a mistake, as a file that a student hands in: `tests/hunt-4-2.ts`.
  *
  * It is TypeScript, since nothing else is taken of a submission. Nobody runs it: its text is read.
- * Read next: hunt.ts, which writes it; ../../grade/hunts/caught-in.ts.
+ * Read next: hunt.ts, which writes it; ../../instructor/exams/caught-in.ts.
  */
 import type {Lab} from '../../scenario/labs';
 import {writeStory} from '../../stories/story';

@@ -3,7 +3,8 @@
  *
  * A students' copy has them in a packed file for each lab, so that nobody reads by accident what
  * the mistakes are. The kit makes them when they are needed.
- * Read next: handout/hunt/planted.ts, which no copy has; hunted-servers.ts, which runs them.
+ * Read next: instructor/handout/hunt/planted.ts, which no copy has; hunted-servers.ts, which runs
+ * them.
  */
 import fs from 'node:fs';
 import path from 'node:path';

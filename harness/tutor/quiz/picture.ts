@@ -1,7 +1,7 @@
 /**
  * All that a person needs to answer a question, as text.
  *
- * Read next: question-text.ts; grade/questions/sheet.ts.
+ * Read next: question-text.ts; instructor/exams/sheet.ts.
  */
 import type {Moment} from '../play/moment';
 import {serverTable} from '../../report/server-table';

@@ -6,7 +6,7 @@
  * Read next: attack.ts; trial.ts.
  */
 import {expect} from 'chai';
-import type {Grade, SandboxReport} from '../../../harness/grade/grade';
+import type {Grade, SandboxReport} from '../../../harness/instructor/points/grade';
 import type {NamedAttack, Shown} from './trial';
 import {Ground, SECRET} from './ground';
 import {readReference} from './pieces';

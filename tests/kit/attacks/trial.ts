@@ -5,13 +5,13 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {findIn} from '../../../harness/grade/engine/grade-submission';
-import type {Grade, SandboxReport} from '../../../harness/grade/grade';
-import {DEFAULT_POLICY} from '../../../harness/grade/policy';
-import {gradeAlone} from '../../../harness/grade/run/grade-alone';
-import {KeptSandbox} from '../../../harness/grade/sandbox/kept-sandbox';
-import {findSandbox} from '../../../harness/grade/sandbox/sandbox';
-import type {Sandbox} from '../../../harness/grade/sandbox/sandbox';
+import {findIn} from '../../../harness/instructor/grader/engine/grade-submission';
+import type {Grade, SandboxReport} from '../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {gradeAlone} from '../../../harness/instructor/points/grade-alone';
+import {KeptSandbox} from '../../../harness/instructor/grader/sandbox/kept-sandbox';
+import {findSandbox} from '../../../harness/instructor/grader/sandbox/sandbox';
+import type {Sandbox} from '../../../harness/instructor/grader/sandbox/sandbox';
 import {ProcessHost} from '../../../harness/host/process-host';
 import {root} from '../../../harness/host/register.js';
 import {allLabs, findLab} from '../../../harness/scenario/labs';

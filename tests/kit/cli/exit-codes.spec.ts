@@ -11,7 +11,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {explain} from '../../../harness/cli/main';
 import {WrongUse} from '../../../harness/system/wrong-use';
-import {CannotWrite} from '../../../harness/grade/run/journal';
+import {CannotWrite} from '../../../harness/instructor/journal/journal';
 import {bugAdvice} from '../../../harness/report/bug-advice';
 import {flotilla} from './run-flotilla';
 

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {setUpOne} from '../../../harness/instructor/grade-one-setup';
+import {setUpOne} from '../../../harness/instructor/commands/grade-one-setup';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 describe('one submission', () => {

@@ -1,7 +1,7 @@
 /** Who is told to be late, or not, by the times of files alone. */
 import {expect} from 'chai';
-import {notesOnLost, notesOnTimes} from '../../../harness/grade/run/who-is-who';
-import {DEFAULT_POLICY} from '../../../harness/grade/policy';
+import {notesOnLost, notesOnTimes} from '../../../harness/instructor/people/who-is-who';
+import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
 import {allLabs} from '../../../harness/scenario/labs';
 
 describe('times of files', () => {

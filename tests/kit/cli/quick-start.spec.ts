@@ -13,8 +13,7 @@ import {copyOf, flotilla} from './run-flotilla';
 const LOADED_MOST = 260;
 /** Other commands and protocols, and all that explains, shrinks or draws a failure. */
 const NOT_NEEDED = new RegExp([
-  'harness/(course-folder|diagnosis|grade|handout|instructor|picture|programs|tutor|' +
-    'rules|runtime|similarity|tools)/',
+  'harness/(diagnosis|instructor|picture|programs|rules|runtime|tools|tutor)/',
   'harness/cli/(coverage|explore|hand-in|replay|run|update|watch)',
   'harness/protocols/(?!raft/|index|given-files)',
   'harness/protocols/raft/questions/',

@@ -6,8 +6,8 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {listReleases} from '../../../harness/handout/releases';
-import {beginAt, writeCopy} from '../../../harness/handout/write-copy';
+import {listReleases} from '../../../harness/instructor/handout/releases';
+import {beginAt, writeCopy} from '../../../harness/instructor/handout/write-copy';
 import {runUserGit} from '../../../harness/system/user-git';
 import {filesOfRelease} from '../handout/tiny-release';
 import {unpacked} from './fixtures';

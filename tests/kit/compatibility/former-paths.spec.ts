@@ -78,6 +78,9 @@ describe('former paths', () => {
     const isThere = (name: string): boolean =>
       ['', '.ts', '.js'].some(ending => fs.existsSync(path.join(root, name + ending)));
     expect(Object.values(table).filter(name => !isThere(name))).to.deep.equal([]);
-    expect(Object.keys(table).filter(isThere)).to.deep.equal([]);
+    // A folder of today may have a former file's name, as long as no import finds it.
+    const isImportable = (name: string): boolean =>
+      ['.ts', '.js', '/index.ts'].some(ending => fs.existsSync(path.join(root, name + ending)));
+    expect(Object.keys(table).filter(isImportable)).to.deep.equal([]);
   });
 });

@@ -6,10 +6,10 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {isUntouchedFrom} from '../../../harness/grade/engine/untouched';
+import {isUntouchedFrom} from '../../../harness/instructor/grader/engine/untouched';
 import {allLabs} from '../../../harness/scenario/labs';
-import {hashesIn} from '../../../harness/similarity/document';
-import {givenHashes} from '../../../harness/similarity/report';
+import {hashesIn} from '../../../harness/instructor/similarity/document';
+import {givenHashes} from '../../../harness/instructor/similarity/report';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {filesBelow} from './archive';
 import {RELEASES, unpacked} from './fixtures';

@@ -9,10 +9,10 @@ import {expect} from 'chai';
 import fc from 'fast-check';
 import fs from 'node:fs';
 import sinon from 'sinon';
-import {currentGrades} from '../../../harness/course-folder/course-journal';
-import {journalFile} from '../../../harness/grade/run/journal';
-import {historyIn} from '../../../harness/grade/run/undo';
-import {undoInCourse} from '../../../harness/instructor/course-undo';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {journalFile} from '../../../harness/instructor/journal/journal';
+import {historyIn} from '../../../harness/instructor/journal/undo';
+import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {bySize} from '../full-size';
 import {
   emailOf, handedInOn, idOf, NAMES, printedBy, skipUsualReports, tickOnEachLook, TrialCourse,

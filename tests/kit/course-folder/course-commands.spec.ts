@@ -4,17 +4,17 @@ import {strToU8, unzipSync, zipSync} from 'fflate';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import {openCourse} from '../../../harness/course-folder/course';
-import {dueDatesIn} from '../../../harness/grade/policy';
-import {writeExam} from '../../../harness/grade/questions/exam';
-import {readKeptExam} from '../../../harness/grade/questions/kept-exam';
-import {journalFile} from '../../../harness/grade/run/journal';
-import {historyIn} from '../../../harness/grade/run/undo';
-import {adjustPoints, extendDueDate} from '../../../harness/instructor/course-adjust';
-import {mergeIntoCourse, reportCourse} from '../../../harness/instructor/course-grade';
-import {askAboutCourse, makeCourse} from '../../../harness/instructor/course-new';
-import {statusLines} from '../../../harness/instructor/course-status';
-import {forgetInCourse, undoInCourse} from '../../../harness/instructor/course-undo';
+import {openCourse} from '../../../harness/instructor/course-folder/course';
+import {dueDatesIn} from '../../../harness/instructor/points/policy';
+import {writeExam} from '../../../harness/instructor/exams/exam';
+import {readKeptExam} from '../../../harness/instructor/exams/kept-exam';
+import {journalFile} from '../../../harness/instructor/journal/journal';
+import {historyIn} from '../../../harness/instructor/journal/undo';
+import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
+import {mergeIntoCourse, reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {askAboutCourse, makeCourse} from '../../../harness/instructor/commands/course-new';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {NAMES, printedBy, TrialCourse} from './trial-course';
 
 describe('a course', () => {

@@ -2,8 +2,8 @@
 import {expect} from 'chai';
 import {strToU8, unzipSync, zipSync} from 'fflate';
 import fs from 'node:fs';
-import {reportCourse} from '../../../harness/instructor/course-grade';
-import {forgetInCourse} from '../../../harness/instructor/course-undo';
+import {reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
 import {printedBy, TrialCourse} from './trial-course';
 
 describe('a download in a course', () => {

@@ -3,8 +3,8 @@ import {expect} from 'chai';
 import {unzipSync} from 'fflate';
 import fs from 'node:fs';
 import sinon from 'sinon';
-import {reportCourse} from '../../../harness/instructor/course-grade';
-import {forgetInCourse, undoInCourse} from '../../../harness/instructor/course-undo';
+import {reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {commitAll, git} from './course-clones';
 import {printedBy, skipUsualReports, tickOnEachLook, TrialCourse} from './trial-course';
 

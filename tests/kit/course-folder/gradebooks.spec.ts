@@ -3,10 +3,10 @@ import {expect} from 'chai';
 import {unzipSync} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
-import {chooseColumn} from '../../../harness/course-folder/canvas-columns';
-import {Table} from '../../../harness/grade/lists/table';
-import {adjustPoints} from '../../../harness/instructor/course-adjust';
-import {reportCourse} from '../../../harness/instructor/course-grade';
+import {chooseColumn} from '../../../harness/instructor/course-folder/canvas-columns';
+import {Table} from '../../../harness/instructor/people/lists/table';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {findLab} from '../../../harness/scenario/labs';
 import {printedBy, TrialCourse} from './trial-course';
 

@@ -4,12 +4,12 @@ import {parse} from 'csv-parse/sync';
 import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
-import {currentGrades} from '../../../harness/course-folder/course-journal';
-import {feedbackOf} from '../../../harness/grade/reports/feedback';
-import {remarksOn} from '../../../harness/grade/reports/remarks';
-import {extendDueDate} from '../../../harness/instructor/course-adjust';
-import {reportCourse} from '../../../harness/instructor/course-grade';
-import {forgetInCourse, undoInCourse} from '../../../harness/instructor/course-undo';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {feedbackOf} from '../../../harness/instructor/reports/feedback';
+import {remarksOn} from '../../../harness/instructor/reports/remarks';
+import {extendDueDate} from '../../../harness/instructor/commands/course-adjust';
+import {reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {filesBelow} from '../compatibility/archive';
 import {
   dueOn, handedInOn, printedBy, skipUsualReports, tickOnEachLook, TrialCourse,

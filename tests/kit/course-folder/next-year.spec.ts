@@ -2,8 +2,8 @@
 import {expect} from 'chai';
 import {strToU8, zipSync} from 'fflate';
 import fs from 'node:fs';
-import {openCourse} from '../../../harness/course-folder/course';
-import {makeCourse} from '../../../harness/instructor/course-new';
+import {openCourse} from '../../../harness/instructor/course-folder/course';
+import {makeCourse} from '../../../harness/instructor/commands/course-new';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {printedBy, TrialCourse} from './trial-course';
 

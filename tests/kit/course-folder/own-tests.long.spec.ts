@@ -4,7 +4,7 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {statusLines} from '../../../harness/instructor/course-status';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {dueOn, TrialCourse} from './trial-course';
 
 function specHolding(terms: string): string {

@@ -2,13 +2,13 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {gradeClass} from '../../../harness/grade/run/grade-class';
-import type {ClassOptions} from '../../../harness/grade/run/grade-class';
-import {adjustPoints} from '../../../harness/instructor/course-adjust';
-import {gradeCourse, reportCourse} from '../../../harness/instructor/course-grade';
-import {regradeCourse} from '../../../harness/instructor/course-regrade';
-import {courseHistory, statusLines} from '../../../harness/instructor/course-status';
-import type {Grading} from '../../../harness/instructor/grade';
+import {gradeClass} from '../../../harness/instructor/grader/grade-class';
+import type {ClassOptions} from '../../../harness/instructor/grader/grade-class';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {gradeCourse, reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {regradeCourse} from '../../../harness/instructor/commands/course-regrade';
+import {courseHistory, statusLines} from '../../../harness/instructor/commands/course-status';
+import type {Grading} from '../../../harness/instructor/commands/grade';
 import {textOf} from '../grade/reports/html/made-pages';
 import {dueOn, fakePool, printedBy, TrialCourse} from './trial-course';
 

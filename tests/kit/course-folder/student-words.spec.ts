@@ -1,9 +1,9 @@
 /** Each word that the class list has for a student finds them, wherever a student is named. */
 import {expect} from 'chai';
-import {currentGrades} from '../../../harness/course-folder/course-journal';
-import {findStudent} from '../../../harness/grade/run/find-student';
-import {adjustPoints, extendDueDate} from '../../../harness/instructor/course-adjust';
-import {reportCourse} from '../../../harness/instructor/course-grade';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {findStudent} from '../../../harness/instructor/people/find-student';
+import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
+import {reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {printedBy, TrialCourse} from './trial-course';
 
 const CLASS = 'id,name,email,login\ns1,Ada Lovelace,ada@uni.example,alove\n' +

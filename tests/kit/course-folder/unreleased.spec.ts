@@ -1,7 +1,7 @@
 /** A course is compared with the files that its students have. */
 import {expect} from 'chai';
-import {courseFrom} from '../../../harness/grade/course-labs';
-import {unreleasedChanges} from '../../../harness/instructor/unreleased';
+import {courseFrom} from '../../../harness/instructor/points/course-labs';
+import {unreleasedChanges} from '../../../harness/instructor/commands/unreleased';
 import {buildDigest, kitVersion} from '../../../harness/parts/build';
 import {findLab} from '../../../harness/scenario/labs';
 import {dueOn, TrialCourse} from './trial-course';

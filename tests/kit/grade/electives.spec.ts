@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import {choose} from '../../../harness/submission/intake/choose';
 import {LAB_FILES} from '../../../harness/submission/intake/taken';
-import {DEFAULT_POLICY, worthOf} from '../../../harness/grade/policy';
+import {DEFAULT_POLICY, worthOf} from '../../../harness/instructor/points/policy';
 import {findLab} from '../../../harness/scenario/labs';
 
 function takenOf(...names: readonly string[]): readonly string[] {

@@ -1,6 +1,6 @@
 /** What the table of a class says beside the points. */
 import {expect} from 'chai';
-import {gradeTable} from '../../../harness/grade/reports/grade-table';
+import {gradeTable} from '../../../harness/instructor/reports/grade-table';
 import {allLabs} from '../../../harness/scenario/labs';
 import {madeGrade, madeLab, madeScenario} from './run/made-grades';
 

@@ -20,9 +20,10 @@ const LOAD = `
 
 describe('grading begins soon', () => {
   const entries = [
-    'harness/instructor/grade.ts', 'harness/instructor/grade-merge.ts',
-    'harness/instructor/grade-one.ts', 'harness/grade/engine/grade-submission.ts',
-    'harness/instructor/exam.ts',
+    'harness/instructor/commands/grade.ts', 'harness/instructor/commands/grade-merge.ts',
+    'harness/instructor/commands/grade-one.ts',
+    'harness/instructor/grader/engine/grade-submission.ts',
+    'harness/instructor/commands/exam.ts',
   ].map(entry => path.join(root, entry));
 
   it('loads no large package that it may not need, in any command or worker', () => {

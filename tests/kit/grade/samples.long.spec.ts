@@ -7,15 +7,17 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {Grade, LabGrade} from '../../../harness/grade/grade';
-import {submissionsIn} from '../../../harness/grade/intake/class-folder';
-import type {Submission} from '../../../harness/grade/intake/submission';
-import {isSampleGradedOn, SAMPLE_LABS, samplesFolder} from '../../../harness/grade/make-samples';
-import {DEFAULT_POLICY} from '../../../harness/grade/policy';
-import {gradeTable} from '../../../harness/grade/reports/grade-table';
-import {gradeClass} from '../../../harness/grade/run/grade-class';
-import type {ClassOptions} from '../../../harness/grade/run/grade-class';
-import {ALWAYS, REPORT_MAKERS, writeReports} from '../../../harness/grade/run/reports';
+import type {Grade, LabGrade} from '../../../harness/instructor/points/grade';
+import {submissionsIn} from '../../../harness/instructor/grader/intake/class-folder';
+import type {Submission} from '../../../harness/instructor/grader/intake/submission';
+import {
+  isSampleGradedOn, SAMPLE_LABS, samplesFolder,
+} from '../../../harness/instructor/grader/make-samples';
+import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {gradeTable} from '../../../harness/instructor/reports/grade-table';
+import {gradeClass} from '../../../harness/instructor/grader/grade-class';
+import type {ClassOptions} from '../../../harness/instructor/grader/grade-class';
+import {ALWAYS, REPORT_MAKERS, writeReports} from '../../../harness/instructor/reports/reports';
 import {root} from '../../../harness/host/register.js';
 import {coreLabs} from '../../../harness/scenario/labs';
 import {removeFolder} from '../../../harness/system/remove-folder.js';

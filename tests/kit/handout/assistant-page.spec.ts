@@ -1,9 +1,9 @@
 /** The page for coding assistants in a student's copy. */
 import {expect} from 'chai';
-import {assistantPage} from '../../../harness/handout/assistant-page';
-import {ASSISTANTS, choose} from '../../../harness/handout/choice';
-import type {Assistant, Choice} from '../../../harness/handout/choice';
-import {studentReadme} from '../../../harness/handout/pages';
+import {assistantPage} from '../../../harness/instructor/handout/assistant-page';
+import {ASSISTANTS, choose} from '../../../harness/instructor/handout/choice';
+import type {Assistant, Choice} from '../../../harness/instructor/handout/choice';
+import {studentReadme} from '../../../harness/instructor/handout/pages';
 import {isAsked} from '../../../harness/tutor/quiz/question-sources';
 import {allLabs, findNamed, folderOf, isPlayed} from '../../../harness/scenario/labs';
 

@@ -2,15 +2,15 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../harness/grade/policy';
-import {choose} from '../../../harness/handout/choice';
-import type {Choice} from '../../../harness/handout/choice';
-import {copyFiles} from '../../../harness/handout/copy-files';
-import type {CopyFiles} from '../../../harness/handout/copy-files';
-import {handoutPage} from '../../../harness/handout/pages';
-import {courseFrom} from '../../../harness/grade/course-labs';
-import {leaksIn} from '../../../harness/handout/leaks';
-import {zipOf} from '../../../harness/handout/copy-zip';
+import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {choose} from '../../../harness/instructor/handout/choice';
+import type {Choice} from '../../../harness/instructor/handout/choice';
+import {copyFiles} from '../../../harness/instructor/handout/copy-files';
+import type {CopyFiles} from '../../../harness/instructor/handout/copy-files';
+import {handoutPage} from '../../../harness/instructor/handout/pages';
+import {courseFrom} from '../../../harness/instructor/points/course-labs';
+import {leaksIn} from '../../../harness/instructor/handout/leaks';
+import {zipOf} from '../../../harness/instructor/handout/copy-zip';
 import {root} from '../../../harness/host/register.js';
 import {allLabs} from '../../../harness/scenario/labs';
 import {kitVersion} from '../../../harness/scenario/token';
@@ -53,7 +53,7 @@ describe('a copy with labs 1 and 2', () => {
   });
 
   it('has nothing of the instructor, and nothing of later labs', () => {
-    const wrong = new RegExp('^(reference|harness/(grade|handout|similarity)|tests/(kit|hidden))|' +
+    const wrong = new RegExp('^(reference|harness/(grade|instructor)|tests/(kit|hidden))|' +
       'mutant|sample(?!r)');
     expect(names.filter(name => wrong.test(name))).to.deep.equal([]);
     const commands = names.filter(name => name.startsWith('harness/cli/'));
@@ -205,8 +205,9 @@ describe('a copy with labs 1, 2 and 5, of which lab 1 is finished', () => {
       .map(String).find(file => file.endsWith('.spec.ts')) ?? 'none';
     const planted = new Map([...copy, ...Object.entries({
       'labs/1-log/notes.md': `See:\n${body.slice(body.indexOf('handleAppendEntries('))}`,
-      'harness/report/extra.js': kit('harness/handout/leaks.ts'),
-      'harness/cli/replay.ts': kit('harness/cli/replay.ts') + kit('harness/handout/proof.ts'),
+      'harness/report/extra.js': kit('harness/instructor/handout/leaks.ts'),
+      'harness/cli/replay.ts':
+        kit('harness/cli/replay.ts') + kit('harness/instructor/handout/proof.ts'),
       'tests/1-log/more.ts': kit(path.join('tests/hidden', hidden)),
       'traces/old.txt': kit('tests/1-log/variants/sound-log.ts'),
       'skeleton/election.ts': kit('reference/election.ts'),
@@ -216,8 +217,8 @@ describe('a copy with labs 1, 2 and 5, of which lab 1 is finished', () => {
     const leaks = leaksIn(planted, choice);
     expect(leaks.map(({file, source}) => `${file} ${source}`)).to.have.members([
       'labs/1-log/notes.md reference/replication.ts',
-      'harness/report/extra.js harness/handout/leaks.ts',
-      'harness/cli/replay.ts harness/handout/proof.ts',
+      'harness/report/extra.js harness/instructor/handout/leaks.ts',
+      'harness/cli/replay.ts harness/instructor/handout/proof.ts',
       `tests/1-log/more.ts tests/hidden/${hidden.split(path.sep).join('/')}`,
       'traces/old.txt tests/1-log/variants/sound-log.ts',
       'skeleton/election.ts reference/election.ts', 'skeleton/other-log.ts reference/log.ts',

@@ -1,11 +1,11 @@
 /** A step has the one command that `status` prints, and a Question has its answer. */
 import {expect} from 'chai';
-import {carriedChoice} from '../../../harness/handout/carried-choice';
-import {choose} from '../../../harness/handout/choice';
-import type {Choice} from '../../../harness/handout/choice';
-import {labPage} from '../../../harness/handout/pages';
-import type {LastRelease} from '../../../harness/handout/releases';
-import {studentPackage} from '../../../harness/handout/student-package';
+import {carriedChoice} from '../../../harness/instructor/handout/carried-choice';
+import {choose} from '../../../harness/instructor/handout/choice';
+import type {Choice} from '../../../harness/instructor/handout/choice';
+import {labPage} from '../../../harness/instructor/handout/pages';
+import type {LastRelease} from '../../../harness/instructor/handout/releases';
+import {studentPackage} from '../../../harness/instructor/handout/student-package';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
 import {unitsOf} from '../../../harness/progress/units';
 import {fullTitleOf} from '../../../harness/report/scenario-list';

@@ -6,9 +6,9 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {choose} from '../../../harness/handout/choice';
-import {copyFiles} from '../../../harness/handout/copy-files';
-import {writeFiles} from '../../../harness/handout/write-copy';
+import {choose} from '../../../harness/instructor/handout/choice';
+import {copyFiles} from '../../../harness/instructor/handout/copy-files';
+import {writeFiles} from '../../../harness/instructor/handout/write-copy';
 import {root} from '../../../harness/host/register.js';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 

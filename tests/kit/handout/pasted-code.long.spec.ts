@@ -4,14 +4,14 @@ import {transformSync} from 'esbuild';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../harness/grade/policy';
-import {feedbackOf} from '../../../harness/grade/reports/feedback';
-import {pastedCodeLines} from '../../../harness/grade/reports/pasted-code';
-import {gradeSubmission} from '../../../harness/grade/run/one-submission';
-import {filesOf} from '../../../harness/handout/choice';
-import {huntedLab} from '../../../harness/handout/hunt/hunted-builds';
-import {findPastedCode} from '../../../harness/handout/pasted/find-pasted';
-import {sealedBuild} from '../../../harness/handout/sealed/sealed-build';
+import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {feedbackOf} from '../../../harness/instructor/reports/feedback';
+import {pastedCodeLines} from '../../../harness/instructor/reports/pasted-code';
+import {gradeSubmission} from '../../../harness/instructor/grader/one-submission';
+import {filesOf} from '../../../harness/instructor/handout/choice';
+import {huntedLab} from '../../../harness/instructor/handout/hunt/hunted-builds';
+import {findPastedCode} from '../../../harness/instructor/handout/pasted/find-pasted';
+import {sealedBuild} from '../../../harness/instructor/handout/sealed/sealed-build';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
 import {findLab} from '../../../harness/scenario/labs';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
@@ -20,7 +20,8 @@ import {foundLab, foundLine, madeRun, standingFrom} from '../grade/run/made-grad
 import {shippedLabs} from '../shipped-labs';
 
 const SHIPPED =
-  require('../../../harness/handout/pasted/shipped-builds.json') as Record<string, string[]>;
+  require('../../../harness/instructor/handout/pasted/shipped-builds.json') as
+    Record<string, string[]>;
 const ADVICE = 'run tests/kit/compatibility/make/shipped-builds.ts';
 
 const format = (code: string): string => transformSync(code).code;

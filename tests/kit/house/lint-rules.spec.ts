@@ -167,7 +167,8 @@ describe('ESLint', () => {
 
   it('guards determinism everywhere, except where a part says why not', async () => {
     const guarded = [
-      'harness/new/a.ts', 'harness/host/a.js', 'harness/grade/engine/a.ts', 'labs/20-new/lab.ts',
+      'harness/new/a.ts', 'harness/host/a.js', 'harness/instructor/grader/engine/a.ts',
+      'labs/20-new/lab.ts',
       'tests/20-new/a.spec.ts', 'tests/hidden/1-log/a.ts', 'tests/1-log/variants/a.ts',
     ];
     const free = ['harness/host/deadline.ts', 'harness/runtime/a.ts', 'tests/kit/waiting.ts'];

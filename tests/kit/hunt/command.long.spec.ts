@@ -5,7 +5,7 @@ import type {SpawnSyncReturns} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {samplesFolder} from '../../../harness/grade/make-samples';
+import {samplesFolder} from '../../../harness/instructor/grader/make-samples';
 import {root} from '../../../harness/host/register.js';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 

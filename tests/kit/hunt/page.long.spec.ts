@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import type {Browser} from 'playwright-core';
-import {huntedLab} from '../../../harness/handout/hunt/hunted-builds';
+import {huntedLab} from '../../../harness/instructor/handout/hunt/hunted-builds';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Hunt} from '../../../harness/tutor/hunt/hunt';
 import {HuntServer} from '../../../harness/tutor/hunt/hunt-server';

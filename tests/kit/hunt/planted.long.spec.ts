@@ -2,9 +2,9 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {FAULTS, huntedLab} from '../../../harness/handout/hunt/hunted-builds';
-import {PLANTED} from '../../../harness/handout/hunt/planted';
-import {leaksIn} from '../../../harness/handout/leaks';
+import {FAULTS, huntedLab} from '../../../harness/instructor/handout/hunt/hunted-builds';
+import {PLANTED} from '../../../harness/instructor/handout/hunt/planted';
+import {leaksIn} from '../../../harness/instructor/handout/leaks';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {root} from '../../../harness/host/register.js';
 import {Watchdog} from '../../../harness/host/watchdog';

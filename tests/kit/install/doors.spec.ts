@@ -23,7 +23,7 @@ const PATHS: readonly (readonly [path: string, today: string])[] = [
   ['harness/host/compiler.js', 'harness/host/compiler.js'],
   ['harness/checks/words', 'harness/protocols/raft/checks/failures.ts'],
   ['harness/cluster/border.ts', 'harness/protocols/raft/cluster/read-effects.ts'],
-  ['harness/grade/similarity/winnowing', 'harness/similarity/winnowing.ts'],
+  ['harness/grade/similarity/winnowing', 'harness/instructor/similarity/winnowing.ts'],
   ['harness/grade/policy.schema.json', 'harness/grade/policy.schema.json'],
   ['reference/log', 'reference/log.ts'],
   ['labs/1-log/lab', 'labs/1-log/lab.ts'],

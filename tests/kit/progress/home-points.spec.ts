@@ -1,12 +1,12 @@
 /** Points at home are those that the grader gives for the same verdicts of the public tests. */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import {courseFrom} from '../../../harness/grade/course-labs';
-import {weightsOf} from '../../../harness/grade/engine/lab-found';
-import {DEFAULT_POLICY} from '../../../harness/grade/policy';
-import type {Policy} from '../../../harness/grade/policy';
-import {labGrade} from '../../../harness/grade/run/settle-lab';
-import {safetyBrokenBy} from '../../../harness/grade/safety';
+import {courseFrom} from '../../../harness/instructor/points/course-labs';
+import {weightsOf} from '../../../harness/instructor/grader/engine/lab-found';
+import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import type {Policy} from '../../../harness/instructor/points/policy';
+import {labGrade} from '../../../harness/instructor/points/settle-lab';
+import {safetyBrokenBy} from '../../../harness/instructor/points/safety';
 import {withRun} from '../../../harness/progress/records';
 import {standingOf} from '../../../harness/progress/standing';
 import {unitsOf} from '../../../harness/progress/units';

@@ -4,11 +4,11 @@ import {Command} from 'commander';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {refuseIgnoredOptions} from '../../../harness/instructor/command-uses';
+import {refuseIgnoredOptions} from '../../../harness/instructor/commands/command-uses';
 import {addCommands} from '../../../harness/cli/commands';
-import {examCommand} from '../../../harness/instructor/exam';
-import {huntInKitCommand, labsToCount} from '../../../harness/instructor/hunt-in-kit';
-import {checkPointsFolder} from '../../../harness/instructor/points-folder';
+import {examCommand} from '../../../harness/instructor/commands/exam';
+import {huntInKitCommand, labsToCount} from '../../../harness/instructor/commands/hunt-in-kit';
+import {checkPointsFolder} from '../../../harness/instructor/commands/points-folder';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 const ALLOWED = {

@@ -4,7 +4,7 @@ import {execFileSync, spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {samplesFolder} from '../../../harness/grade/make-samples';
+import {samplesFolder} from '../../../harness/instructor/grader/make-samples';
 import {root} from '../../../harness/host/register.js';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {removeFolder} from '../../../harness/system/remove-folder.js';

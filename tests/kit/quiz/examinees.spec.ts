@@ -3,12 +3,12 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {withListedStudents} from '../../../harness/course-folder/exam-students';
-import type {Submission} from '../../../harness/grade/intake/submission';
-import {examWithSheets, writeExam} from '../../../harness/grade/questions/exam';
-import {examineesAmong} from '../../../harness/grade/questions/examinees';
-import {readKeptExam, refuseChangedSheets} from '../../../harness/grade/questions/kept-exam';
-import {marksOf} from '../../../harness/grade/questions/marks';
+import {withListedStudents} from '../../../harness/instructor/course-folder/exam-students';
+import type {Submission} from '../../../harness/instructor/grader/intake/submission';
+import {examWithSheets, writeExam} from '../../../harness/instructor/exams/exam';
+import {examineesAmong} from '../../../harness/instructor/exams/examinees';
+import {readKeptExam, refuseChangedSheets} from '../../../harness/instructor/exams/kept-exam';
+import {marksOf} from '../../../harness/instructor/exams/marks';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {madeQuestion} from './made-question';
 

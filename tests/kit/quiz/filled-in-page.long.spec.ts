@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import type {Browser, Page} from 'playwright-core';
-import {sheetsPage} from '../../../harness/grade/questions/sheet';
+import {sheetsPage} from '../../../harness/instructor/exams/sheet';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {isThere, launch, visit, skipWithoutBrowser} from '../grade/reports/html/browser';
 import {madeQuestion} from './made-question';

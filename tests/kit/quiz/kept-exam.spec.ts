@@ -4,12 +4,12 @@ import fc from 'fast-check';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {examWithSheets, writeExam} from '../../../harness/grade/questions/exam';
+import {examWithSheets, writeExam} from '../../../harness/instructor/exams/exam';
 import {
   codeDigests, readKeptExam, refuseChangedSheets,
-} from '../../../harness/grade/questions/kept-exam';
-import type {WantedExam} from '../../../harness/grade/questions/kept-exam';
-import {marksOf} from '../../../harness/grade/questions/marks';
+} from '../../../harness/instructor/exams/kept-exam';
+import type {WantedExam} from '../../../harness/instructor/exams/kept-exam';
+import {marksOf} from '../../../harness/instructor/exams/marks';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {madeQuestion} from './made-question';
 

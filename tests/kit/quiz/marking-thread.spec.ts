@@ -1,7 +1,7 @@
 /** The time that a slow machine needs to load the compiler is not charged to a submission. */
 import {expect} from 'chai';
 import sinon from 'sinon';
-import {MarkingThread} from '../../../harness/grade/questions/marking-thread';
+import {MarkingThread} from '../../../harness/instructor/exams/marking-thread';
 
 describe('the thread that marks submissions', () => {
   it('starts its deadline only when it is ready', async () => {

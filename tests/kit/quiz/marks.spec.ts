@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {marksOf} from '../../../harness/grade/questions/marks';
+import {marksOf} from '../../../harness/instructor/exams/marks';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 const KEY = 'submission,exam,1,2,3,choices\nada,KXWPLM,a,b,c,4 3 3\nben,KXWPLM,b,a,,3 3\n';

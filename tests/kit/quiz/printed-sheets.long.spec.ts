@@ -1,7 +1,7 @@
 /** Sheets of an exam as a browser prints them: each student begins on the front of a leaf. */
 import {expect} from 'chai';
 import type {Browser} from 'playwright-core';
-import {sheetsPage} from '../../../harness/grade/questions/sheet';
+import {sheetsPage} from '../../../harness/instructor/exams/sheet';
 import type {Question} from '../../../harness/tutor/quiz/question';
 import {Chance} from '../../../harness/world/chance';
 import {bySize, kindsToTest} from '../full-size';

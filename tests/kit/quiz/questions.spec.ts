@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import vm from 'node:vm';
-import {situationIn} from '../../../harness/grade/questions/unshared-questions';
+import {situationIn} from '../../../harness/instructor/exams/unshared-questions';
 import {root} from '../../../harness/host/register.js';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {LEFT_OUT, MARKS} from '../../../harness/host/reach';

@@ -1,6 +1,6 @@
 /** A loose side of a printed sheet says where it belongs. */
 import {expect} from 'chai';
-import {sheetsPage} from '../../../harness/grade/questions/sheet';
+import {sheetsPage} from '../../../harness/instructor/exams/sheet';
 import {madeQuestion} from './made-question';
 
 describe('a printed sheet', () => {

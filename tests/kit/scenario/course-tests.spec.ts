@@ -3,14 +3,16 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {tasksOf} from '../../../harness/grade/engine/tasks';
-import {DEFAULT_POLICY} from '../../../harness/grade/policy';
-import {readPolicy} from '../../../harness/grade/policy-file';
-import {kitDigest} from '../../../harness/grade/run/kit-digest';
-import {digestFrom} from '../../../harness/grade/verdicts/spec-digest';
-import {allCourseTests, publicCourseTests} from '../../../harness/handout/course-test-files';
-import {writeFiles} from '../../../harness/handout/write-copy';
-import {labsAsked} from '../../../harness/instructor/grade-options';
+import {tasksOf} from '../../../harness/instructor/grader/engine/tasks';
+import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {readPolicy} from '../../../harness/instructor/points/policy-file';
+import {kitDigest} from '../../../harness/instructor/grader/kit-digest';
+import {digestFrom} from '../../../harness/instructor/grader/verdicts/spec-digest';
+import {
+  allCourseTests, publicCourseTests,
+} from '../../../harness/instructor/handout/course-test-files';
+import {writeFiles} from '../../../harness/instructor/handout/write-copy';
+import {labsAsked} from '../../../harness/instructor/commands/grade-options';
 import {courseTestsFolder, useCourseTests} from '../../../harness/scenario/course-tests';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
 import {Registry, registry} from '../../../harness/scenario/registry';

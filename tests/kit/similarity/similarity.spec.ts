@@ -3,10 +3,12 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {similarityReport} from '../../../harness/similarity/report';
-import type {SimilarityReport} from '../../../harness/similarity/report';
-import {similarityCsv, similarityLines} from '../../../harness/similarity/similarity-text';
-import {tokensOf} from '../../../harness/similarity/tokens';
+import {similarityReport} from '../../../harness/instructor/similarity/report';
+import type {SimilarityReport} from '../../../harness/instructor/similarity/report';
+import {
+  similarityCsv, similarityLines,
+} from '../../../harness/instructor/similarity/similarity-text';
+import {tokensOf} from '../../../harness/instructor/similarity/tokens';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {Chance} from '../../../harness/world/chance';
 import {disguised, filesOf, honest, reordered, writeClass} from './generated-class';

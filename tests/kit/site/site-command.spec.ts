@@ -4,8 +4,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {parse} from 'yaml';
-import {choose} from '../../../harness/handout/choice';
-import {zipOf} from '../../../harness/handout/copy-zip';
+import {choose} from '../../../harness/instructor/handout/choice';
+import {zipOf} from '../../../harness/instructor/handout/copy-zip';
 import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {renderPages} from '../../../harness/site/lab-pages';
@@ -99,7 +99,7 @@ describe('a site', () => {
   });
 
   it('bundles no file of the instructor\'s', () => {
-    for (const file of ['reference/log.ts', 'harness/grade/policy.ts']) {
+    for (const file of ['reference/log.ts', 'harness/instructor/points/policy.ts']) {
       expect(() => refuseInstructorsCode([path.join(root, file)])).to.throw(file);
     }
   });

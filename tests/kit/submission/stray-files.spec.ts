@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import {execFileSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import {take} from '../../../harness/grade/intake/submission';
+import {take} from '../../../harness/instructor/grader/intake/submission';
 import {fileSystem} from '../../../harness/host/surroundings';
 import {languageLine} from '../../../harness/programs/home-language';
 import {digestOf} from '../../../harness/runner/subject-digest';

@@ -1,6 +1,6 @@
 /** What Windows-1252 has and Latin-1 has not: quotes, dashes, and letters of some names. */
 import {expect} from 'chai';
-import {ListText} from '../../../harness/grade/lists/list-text';
+import {ListText} from '../../../harness/instructor/people/lists/list-text';
 import {windowsText} from '../../../harness/system/windows-text';
 
 describe('text of Windows-1252', () => {

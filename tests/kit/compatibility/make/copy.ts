@@ -11,7 +11,7 @@ import {makeScratchFolder} from '../../submission/scratch-folder';
 import {pack} from '../archive';
 import {fixture} from '../fixtures';
 
-type Writer = typeof import('../../../../harness/handout/write-copy');
+type Writer = typeof import('../../../../harness/instructor/handout/write-copy');
 
 async function makeCopyFixture(kit: string, archive: string): Promise<void> {
   const {beginAt, writeCopy} =

@@ -8,9 +8,9 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {adjustPoints, extendDueDate} from '../../../../harness/instructor/course-adjust';
-import {forgetInCourse, undoInCourse} from '../../../../harness/instructor/course-undo';
-import {withdrawHandIn} from '../../../../harness/instructor/course-withdraw';
+import {adjustPoints, extendDueDate} from '../../../../harness/instructor/commands/course-adjust';
+import {forgetInCourse, undoInCourse} from '../../../../harness/instructor/commands/course-undo';
+import {withdrawHandIn} from '../../../../harness/instructor/commands/course-withdraw';
 import {TrialCourse} from '../../course-folder/trial-course';
 import {filesBelow, pack} from '../archive';
 import {fixture} from '../fixtures';

@@ -9,7 +9,7 @@ import {execFileSync, spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {Grade} from '../../../../harness/grade/grade';
+import type {Grade} from '../../../../harness/instructor/points/grade';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {Instructor} from '../../course-folder/instructor';

@@ -7,7 +7,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
-import {COURSE_FILE, readRules} from '../../../../harness/grade/policy-file';
+import {COURSE_FILE, readRules} from '../../../../harness/instructor/points/policy-file';
 import {StateChanges} from '../../../../harness/guests/state-changes';
 import type {Input} from '../../../../harness/host/box';
 import {

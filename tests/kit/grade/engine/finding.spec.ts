@@ -1,7 +1,7 @@
 /** Results name the rule that broke, but not to everybody. */
 import {expect} from 'chai';
-import {findingOf} from '../../../../harness/grade/engine/finding';
-import type {Task} from '../../../../harness/grade/engine/tasks';
+import {findingOf} from '../../../../harness/instructor/grader/engine/finding';
+import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
 import type {FailureParts} from '../../../../harness/world/lab-failure';
 import {failed, passed} from '../../report/trace-builder';
 

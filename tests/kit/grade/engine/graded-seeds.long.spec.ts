@@ -8,10 +8,10 @@
  * ../../alternatives/alternatives.long.spec.ts, on all seeds.
  */
 import {expect} from 'chai';
-import {tasksOf} from '../../../../harness/grade/engine/tasks';
-import type {Task} from '../../../../harness/grade/engine/tasks';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import type {Policy} from '../../../../harness/grade/policy';
+import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
+import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {Policy} from '../../../../harness/instructor/points/policy';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {Watchdog} from '../../../../harness/host/watchdog';
 import {isRandom} from '../../../../harness/scenario/definition';

@@ -6,8 +6,8 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {LabGrade} from '../../../../harness/grade/grade';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
+import type {LabGrade} from '../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {root} from '../../../../harness/host/register.js';
 import {findLab} from '../../../../harness/scenario/labs';
 import {copyFolder} from '../../../../harness/system/copy-folder';

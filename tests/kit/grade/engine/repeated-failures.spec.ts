@@ -1,10 +1,10 @@
 /** Long failures get no second run once their rule has repeated, and only then. */
 import {expect} from 'chai';
-import {ProcessBudget} from '../../../../harness/grade/engine/process-budget';
-import {runTasks} from '../../../../harness/grade/engine/run-tasks';
-import {tasksOf} from '../../../../harness/grade/engine/tasks';
-import type {Task} from '../../../../harness/grade/engine/tasks';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
+import {ProcessBudget} from '../../../../harness/instructor/grader/engine/process-budget';
+import {runTasks} from '../../../../harness/instructor/grader/engine/run-tasks';
+import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
+import type {Task} from '../../../../harness/instructor/grader/engine/tasks';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {findLab} from '../../../../harness/scenario/labs';
 import {findReference} from '../../../../harness/scenario/subject';

@@ -6,13 +6,13 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {findIn} from '../../../../harness/grade/engine/grade-submission';
-import type {GradingOptions} from '../../../../harness/grade/engine/grade-submission';
-import type {Grade} from '../../../../harness/grade/grade';
-import {gradeAlone} from '../../../../harness/grade/run/grade-alone';
-import {KeptSandbox} from '../../../../harness/grade/sandbox/kept-sandbox';
-import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
-import {Stage} from '../../../../harness/grade/sandbox/stage';
+import {findIn} from '../../../../harness/instructor/grader/engine/grade-submission';
+import type {GradingOptions} from '../../../../harness/instructor/grader/engine/grade-submission';
+import type {Grade} from '../../../../harness/instructor/points/grade';
+import {gradeAlone} from '../../../../harness/instructor/points/grade-alone';
+import {KeptSandbox} from '../../../../harness/instructor/grader/sandbox/kept-sandbox';
+import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
+import {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 export interface SuiteGrader {

@@ -1,10 +1,10 @@
 /** A graded report names a function, unless that would mean waiting for a dead process again. */
 import {expect} from 'chai';
-import type {Finding} from '../../../../harness/grade/engine/finding';
-import {functionToFixOn} from '../../../../harness/grade/engine/suspected-function';
-import {tasksOf} from '../../../../harness/grade/engine/tasks';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import type {Stage} from '../../../../harness/grade/sandbox/stage';
+import type {Finding} from '../../../../harness/instructor/grader/engine/finding';
+import {functionToFixOn} from '../../../../harness/instructor/grader/engine/suspected-function';
+import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {Reach} from '../../../../harness/host/reach';
 import {findLab} from '../../../../harness/scenario/labs';

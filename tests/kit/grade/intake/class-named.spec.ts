@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {notesOnFolder, submissionsNamed} from '../../../../harness/instructor/class-named';
+import {notesOnFolder, submissionsNamed} from '../../../../harness/instructor/commands/class-named';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 interface Folder {

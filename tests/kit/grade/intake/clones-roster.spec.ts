@@ -4,7 +4,7 @@ import {execFileSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {withRoster} from '../../../../harness/grade/lists/roster';
+import {withRoster} from '../../../../harness/instructor/people/lists/roster';
 import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 

@@ -3,11 +3,11 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {notesOnCopies} from '../../../../harness/grade/run/who-is-who';
+import {notesOnCopies} from '../../../../harness/instructor/people/who-is-who';
 import {isCalled, strayIn, submissionAt, submissionsIn}
-  from '../../../../harness/grade/intake/class-folder';
-import {Refused, take} from '../../../../harness/grade/intake/submission';
-import type {Submission} from '../../../../harness/grade/intake/submission';
+  from '../../../../harness/instructor/grader/intake/class-folder';
+import {Refused, take} from '../../../../harness/instructor/grader/intake/submission';
+import type {Submission} from '../../../../harness/instructor/grader/intake/submission';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {zipOf} from './archives';
 

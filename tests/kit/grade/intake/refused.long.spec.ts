@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {refusalFrom} from '../../../../harness/submission/intake/refused';
-import {take, takeInto} from '../../../../harness/grade/intake/submission';
+import {take, takeInto} from '../../../../harness/instructor/grader/intake/submission';
 import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {
@@ -178,7 +178,8 @@ describe('a submission is refused', () => {
     const outcome = spawnSync(process.execPath, ['-e', `
       require(${JSON.stringify(path.join(root, 'harness/host/register.js'))});
       const {take} =
-        require(${JSON.stringify(path.join(root, 'harness/grade/intake/submission.ts'))});
+        require(${JSON.stringify(
+          path.join(root, 'harness/instructor/grader/intake/submission.ts'))});
       const said = path => take({name: 'kim', path}).then(() => 'taken', ({message}) => message);
       // The first zip loads the library.
       said(${JSON.stringify(zip)})

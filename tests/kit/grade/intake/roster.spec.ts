@@ -3,10 +3,10 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {Submission} from '../../../../harness/grade/intake/submission';
-import {CourseClock} from '../../../../harness/grade/lists/course-clock';
-import {withPlatformExport} from '../../../../harness/grade/lists/platform-export';
-import {withRoster} from '../../../../harness/grade/lists/roster';
+import type {Submission} from '../../../../harness/instructor/grader/intake/submission';
+import {CourseClock} from '../../../../harness/instructor/points/course-clock';
+import {withPlatformExport} from '../../../../harness/instructor/people/lists/platform-export';
+import {withRoster} from '../../../../harness/instructor/people/lists/roster';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 const CLASS = ['kim', 'lee', 'submission_71'].map(name => ({name, path: `/class/${name}.zip`}));

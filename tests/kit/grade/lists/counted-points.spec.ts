@@ -4,9 +4,9 @@ import fc from 'fast-check';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {listWithCount} from '../../../../harness/grade/lists/counted-points';
-import type {CountedPoints} from '../../../../harness/grade/lists/counted-points';
-import {readExtraPoints} from '../../../../harness/grade/lists/extra-points';
+import {listWithCount} from '../../../../harness/instructor/exams/counted-points';
+import type {CountedPoints} from '../../../../harness/instructor/exams/counted-points';
+import {readExtraPoints} from '../../../../harness/instructor/exams/extra-points';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 function counted(submission: string, right?: number): CountedPoints {

@@ -3,12 +3,12 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {readExtraPoints} from '../../../../harness/grade/lists/extra-points';
-import {readJson} from '../../../../harness/grade/lists/json-text';
-import {withRoster} from '../../../../harness/grade/lists/roster';
-import {readPolicy} from '../../../../harness/grade/policy-file';
-import {readAnswers} from '../../../../harness/grade/questions/answer-lists';
-import {readSettings} from '../../../../harness/grade/reports/formats/gradescope/settings';
+import {readExtraPoints} from '../../../../harness/instructor/exams/extra-points';
+import {readJson} from '../../../../harness/instructor/points/json-text';
+import {withRoster} from '../../../../harness/instructor/people/lists/roster';
+import {readPolicy} from '../../../../harness/instructor/points/policy-file';
+import {readAnswers} from '../../../../harness/instructor/exams/answer-lists';
+import {readSettings} from '../../../../harness/instructor/reports/formats/gradescope/settings';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 describe('a file that an instructor gives', () => {

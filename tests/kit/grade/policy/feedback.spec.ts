@@ -1,8 +1,8 @@
 /** What a student may see of a grade, and what cannot be worked out from it. */
 import {expect} from 'chai';
-import type {Grade, ScenarioGrade} from '../../../../harness/grade/grade';
-import type {Reveal, Visibility} from '../../../../harness/grade/policy';
-import {AT_ONCE, feedbackOf, revealed} from '../../../../harness/grade/reports/feedback';
+import type {Grade, ScenarioGrade} from '../../../../harness/instructor/points/grade';
+import type {Reveal, Visibility} from '../../../../harness/instructor/points/policy';
+import {AT_ONCE, feedbackOf, revealed} from '../../../../harness/instructor/reports/feedback';
 import {playCommandFor, replayCommandFor} from '../../../../harness/scenario/token';
 import {madeGrade, madeLab, madeScenario} from '../run/made-grades';
 

@@ -1,15 +1,15 @@
 /** Late rules of real courses: steps, earned points, hours, and free time where it helps most. */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import {courseFrom} from '../../../../harness/grade/course-labs';
-import {lateRuleFrom, lateRuleMistakes} from '../../../../harness/grade/late-rule';
-import {daysInWords} from '../../../../harness/grade/lateness';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import type {LatePolicy, Policy} from '../../../../harness/grade/policy';
-import {feedbackOf} from '../../../../harness/grade/reports/feedback';
-import {countLateDays} from '../../../../harness/grade/run/late-days';
-import type {LateDays} from '../../../../harness/grade/run/late-days';
-import {withCoursePoints} from '../../../../harness/handout/course-pages';
+import {courseFrom} from '../../../../harness/instructor/points/course-labs';
+import {lateRuleFrom, lateRuleMistakes} from '../../../../harness/instructor/points/late-rule';
+import {daysInWords} from '../../../../harness/instructor/points/lateness';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {LatePolicy, Policy} from '../../../../harness/instructor/points/policy';
+import {feedbackOf} from '../../../../harness/instructor/reports/feedback';
+import {countLateDays} from '../../../../harness/instructor/points/late-days';
+import type {LateDays} from '../../../../harness/instructor/points/late-days';
+import {withCoursePoints} from '../../../../harness/instructor/handout/course-pages';
 import {courseLines} from '../../../../harness/scenario/course';
 import {findLab} from '../../../../harness/scenario/labs';
 import {madeGrade, madeLab, madeScenario} from '../run/made-grades';

@@ -6,9 +6,11 @@ import os from 'node:os';
 import path from 'node:path';
 import {
   DEFAULT_POLICY, digestOf, revealOf, runDigestOf, visibilityOf, worthOf,
-} from '../../../../harness/grade/policy';
-import type {Policy} from '../../../../harness/grade/policy';
-import {courseSchema, PolicyMistakes, readPolicy} from '../../../../harness/grade/policy-file';
+} from '../../../../harness/instructor/points/policy';
+import type {Policy} from '../../../../harness/instructor/points/policy';
+import {
+  courseSchema, PolicyMistakes, readPolicy,
+} from '../../../../harness/instructor/points/policy-file';
 import {root} from '../../../../harness/host/register.js';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';

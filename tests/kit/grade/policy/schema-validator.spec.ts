@@ -3,9 +3,9 @@ import {Ajv} from 'ajv';
 import {expect} from 'chai';
 import {execFileSync} from 'node:child_process';
 import path from 'node:path';
-import {isTimeZone} from '../../../../harness/grade/lists/calendar';
-import {courseSchema, isMoment} from '../../../../harness/grade/policy-file';
-import {compileValidator} from '../../../../harness/grade/schema-validator';
+import {isTimeZone} from '../../../../harness/instructor/points/calendar';
+import {courseSchema, isMoment} from '../../../../harness/instructor/points/policy-file';
+import {compileValidator} from '../../../../harness/instructor/points/schema-validator';
 import {root} from '../../../../harness/host/register.js';
 
 const LIST_LOADED = `
@@ -40,7 +40,7 @@ describe('a cached validator', () => {
     compileValidator({type: 'string'}, {});
     const loaded = execFileSync(process.execPath, [
       '-e', LIST_LOADED, path.join(root, 'harness/host/register.js'),
-      path.join(root, 'harness/grade/schema-validator.ts'),
+      path.join(root, 'harness/instructor/points/schema-validator.ts'),
     ], {encoding: 'utf8'});
     expect(loaded).to.include('schema-validator.ts').and.not.to.match(/ajv[\\/]dist/);
   });

@@ -1,8 +1,8 @@
 /** How a lab's points are shared among its tests: they always add up. */
 import {expect} from 'chai';
-import {roundPoints} from '../../../../harness/grade/grade';
-import type {LabGrade} from '../../../../harness/grade/grade';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
+import {roundPoints} from '../../../../harness/instructor/points/grade';
+import type {LabGrade} from '../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {allLabs, findLab} from '../../../../harness/scenario/labs';
 import {passedWithout} from '../engine/passed-lab';
 

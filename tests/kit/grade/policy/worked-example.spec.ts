@@ -2,9 +2,9 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {roundPoints} from '../../../../harness/grade/grade';
-import type {ScenarioGrade} from '../../../../harness/grade/grade';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
+import {roundPoints} from '../../../../harness/instructor/points/grade';
+import type {ScenarioGrade} from '../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {root} from '../../../../harness/host/register.js';
 import {findLab} from '../../../../harness/scenario/labs';
 import {passedWithout} from '../engine/passed-lab';

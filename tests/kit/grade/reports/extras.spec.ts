@@ -1,16 +1,16 @@
 /** Points of an exam and of a hunt, in every report that people read. */
 import {expect} from 'chai';
-import {settledPoints} from '../../../../harness/grade/grade';
-import type {Grade} from '../../../../harness/grade/grade';
-import {feedbackOf} from '../../../../harness/grade/reports/feedback';
-import {classroomResult} from '../../../../harness/grade/reports/formats/classroom';
-import {gradesCsv} from '../../../../harness/grade/reports/formats/grades-csv';
-import {gradescopeResults} from '../../../../harness/grade/reports/formats/gradescope/results';
-import {moodle} from '../../../../harness/grade/reports/formats/moodle';
-import {summaryOf} from '../../../../harness/grade/reports/formats/summary';
-import {gradeTable} from '../../../../harness/grade/reports/grade-table';
-import {studentPage} from '../../../../harness/grade/reports/html/html-report';
-import {REPORT_MAKERS} from '../../../../harness/grade/run/reports';
+import {settledPoints} from '../../../../harness/instructor/points/grade';
+import type {Grade} from '../../../../harness/instructor/points/grade';
+import {feedbackOf} from '../../../../harness/instructor/reports/feedback';
+import {classroomResult} from '../../../../harness/instructor/reports/formats/classroom';
+import {gradesCsv} from '../../../../harness/instructor/reports/formats/grades-csv';
+import {gradescopeResults} from '../../../../harness/instructor/reports/formats/gradescope/results';
+import {moodle} from '../../../../harness/instructor/reports/formats/moodle';
+import {summaryOf} from '../../../../harness/instructor/reports/formats/summary';
+import {gradeTable} from '../../../../harness/instructor/reports/grade-table';
+import {studentPage} from '../../../../harness/instructor/reports/html/html-report';
+import {REPORT_MAKERS} from '../../../../harness/instructor/reports/reports';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {madeGrade, madeLab, madeScenario} from '../run/made-grades';
 import {context, PLAIN} from './formats/example-grades';

@@ -5,10 +5,10 @@
  */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import type {Grade} from '../../../../harness/grade/grade';
-import {FORMATS, ONE_FORMATS} from '../../../../harness/grade/reports/formats/formats';
-import {gradeTable} from '../../../../harness/grade/reports/grade-table';
-import {htmlReport} from '../../../../harness/grade/reports/html/html-report';
+import type {Grade} from '../../../../harness/instructor/points/grade';
+import {FORMATS, ONE_FORMATS} from '../../../../harness/instructor/reports/formats/formats';
+import {gradeTable} from '../../../../harness/instructor/reports/grade-table';
+import {htmlReport} from '../../../../harness/instructor/reports/html/html-report';
 import {coreLabs} from '../../../../harness/scenario/labs';
 import {context, failed, grade, lab, scenario} from './formats/example-grades';
 

@@ -1,6 +1,6 @@
 /** Files that were taken by a near name are named wherever their student or instructor reads. */
 import {expect} from 'chai';
-import {summaryOf} from '../../../../harness/grade/reports/formats/summary';
+import {summaryOf} from '../../../../harness/instructor/reports/formats/summary';
 import {foundLab, foundLine, madeRun, standingFrom} from '../run/made-grades';
 import {pagesOf, textOf} from './html/made-pages';
 

@@ -1,11 +1,11 @@
 /** A roster that is given to a merge brings in the students who handed in nothing. */
 import {expect} from 'chai';
 import fs from 'node:fs';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import {addAbsentMembers} from '../../../../harness/grade/run/absent-members';
-import type {JournalLine, RunLine} from '../../../../harness/grade/run/journal';
-import {merge} from '../../../../harness/grade/run/merge';
-import {gatherInto} from '../../../../harness/grade/run/one-journal';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import {addAbsentMembers} from '../../../../harness/instructor/people/absent-members';
+import type {JournalLine, RunLine} from '../../../../harness/instructor/journal/journal';
+import {merge} from '../../../../harness/instructor/journal/merge';
+import {gatherInto} from '../../../../harness/instructor/journal/one-journal';
 import {foundLab, foundLine, madeRun, writtenJournal} from './made-grades';
 
 const MAX = {name: 'max', student: {id: 's9', name: 'Max M'}, handedInNothing: true};

@@ -1,8 +1,8 @@
 /** What journals amount to over a term: what stands, whose it is, and what was never graded. */
 import {expect} from 'chai';
-import type {Grade} from '../../../../harness/grade/grade';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import type {JournalLine} from '../../../../harness/grade/run/journal';
+import type {Grade} from '../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {JournalLine} from '../../../../harness/instructor/journal/journal';
 import {
   foundLab, foundLine, madeRun, runBy, seenLine, standingFrom,
 } from './made-grades';

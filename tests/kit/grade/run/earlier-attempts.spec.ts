@@ -3,10 +3,10 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {whoIsWho} from '../../../../harness/grade/run/who-is-who';
-import {submissionsIn} from '../../../../harness/grade/intake/class-folder';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import {earlierRounds} from '../../../../harness/grade/run/earlier-attempts';
+import {whoIsWho} from '../../../../harness/instructor/people/who-is-who';
+import {submissionsIn} from '../../../../harness/instructor/grader/intake/class-folder';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import {earlierRounds} from '../../../../harness/instructor/grader/earlier-attempts';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 

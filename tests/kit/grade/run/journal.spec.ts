@@ -4,10 +4,10 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {CannotWrite, Journal, journalsIn} from '../../../../harness/grade/run/journal';
-import type {JournalLine} from '../../../../harness/grade/run/journal';
-import {lineAt, readLines} from '../../../../harness/grade/run/journal-lines';
-import type {Place} from '../../../../harness/grade/run/journal-lines';
+import {CannotWrite, Journal, journalsIn} from '../../../../harness/instructor/journal/journal';
+import type {JournalLine} from '../../../../harness/instructor/journal/journal';
+import {lineAt, readLines} from '../../../../harness/instructor/journal/journal-lines';
+import type {Place} from '../../../../harness/instructor/journal/journal-lines';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {foundLab, foundLine, madeRun, seenLine} from './made-grades';
 
@@ -84,7 +84,7 @@ describe('a journal', () => {
     const script = `
       require(${JSON.stringify(path.resolve('harness/host/register.js'))});
       const {Journal} = require(${JSON.stringify(
-        path.resolve('harness/grade/run/journal.ts'))});
+        path.resolve('harness/instructor/journal/journal.ts'))});
       const journal = new Journal(${JSON.stringify(file)}, 0);
       journal.append({kind: 'run', text: 'x'.repeat(3000)});
       try { journal.append({kind: 'run', text: 'x'.repeat(9000)}); }

@@ -2,8 +2,8 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {take} from '../../../../harness/grade/intake/submission';
-import {keepFiles, readKeptFiles} from '../../../../harness/grade/run/kept-files';
+import {take} from '../../../../harness/instructor/grader/intake/submission';
+import {keepFiles, readKeptFiles} from '../../../../harness/instructor/journal/kept-files';
 import {checksumOf} from '../../../../harness/submission/checksum';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeScratchFolder} from '../../submission/scratch-folder';

@@ -1,10 +1,10 @@
 /** The digest of verdicts covers the code that grades, and no other code. */
 import {expect} from 'chai';
 import {execFileSync} from 'node:child_process';
-import {FORMER_TABLES} from '../../../../harness/grade/verdicts/former-imports';
+import {FORMER_TABLES} from '../../../../harness/instructor/grader/verdicts/former-imports';
 import {
   decidingImports, owningElective, verdictFiles,
-} from '../../../../harness/grade/verdicts/verdict-files';
+} from '../../../../harness/instructor/grader/verdicts/verdict-files';
 import {root} from '../../../../harness/host/register.js';
 import {allParts, findOwner} from '../../../../harness/parts/all-parts';
 import {withLoadedFiles} from '../../../../harness/parts/imports';
@@ -15,7 +15,7 @@ import {RULE_TABLE, describeHarms} from '../../../../harness/rules/table';
 /** Loads the engine and all scenarios as a worker does, and prints what Node.js has loaded. */
 const LOAD_GRADER = `
   require('./harness/host/register.js');
-  require('./harness/grade/engine/grade-submission.ts');
+  require('./harness/instructor/grader/engine/grade-submission.ts');
   const {registry} = require('./harness/scenario/registry.ts');
   for (const lab of require('./harness/scenario/labs.ts').allLabs()) {
     registry.scenariosOf(lab);
@@ -56,7 +56,7 @@ describe('the digest of verdicts', () => {
   it('covers the programs that are started by their names', () => {
     expect(verdictFiles()).to.include.members([
       'harness/guests/server.ts', 'harness/guests/paxos/server.ts', 'harness/host/process-guest.js',
-      'harness/host/watchdog-worker.ts', 'harness/grade/sandbox/memory-watch-thread.ts',
+      'harness/host/watchdog-worker.ts', 'harness/instructor/grader/sandbox/memory-watch-thread.ts',
       'harness/raft/given/placeholders/election.ts', 'reference/log.ts', 'labs/5-election/lab.ts',
     ]);
   });
@@ -68,8 +68,11 @@ describe('the digest of verdicts', () => {
 
   it('covers no command, no list of students and no report or picture', () => {
     const folders = [
-      'cli', 'runner', 'instructor', 'similarity', 'grade/lists', 'grade/reports', 'grade/run',
-      'grade/questions', 'grade/hunts', 'grade/intake/platforms', 'handout/hunt',
+      ...[
+        'commands', 'exams', 'journal', 'people', 'points/settle.ts', 'reports', 'similarity',
+        'grader/grade-class.ts', 'grader/intake/platforms', 'handout/hunt',
+      ].map(folder => `instructor/${folder}`),
+      'cli', 'runner',
       'picture', 'progress', 'report', 'site',
     ].map(folder => `harness/${folder}`);
     expect(verdictFiles().filter(file => folders.some(folder => liesIn(file, folder))))

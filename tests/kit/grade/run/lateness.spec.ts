@@ -1,6 +1,8 @@
 /** Moments and late days as people read them. */
 import {expect} from 'chai';
-import {datesInWords, daysInWords, momentInWords} from '../../../../harness/grade/lateness';
+import {
+  datesInWords, daysInWords, momentInWords,
+} from '../../../../harness/instructor/points/lateness';
 
 describe('a moment in words', () => {
   for (const [iso, like, says] of [

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {longestFirst} from '../../../../harness/grade/run/longest-first';
+import {longestFirst} from '../../../../harness/instructor/grader/longest-first';
 import {root} from '../../../../harness/host/register.js';
 import {coreLabs} from '../../../../harness/scenario/labs';
 

@@ -2,17 +2,19 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {LabFound, ScenarioFound, SubmissionFound} from '../../../../harness/grade/found';
-import type {Grade, LabGrade, ScenarioGrade} from '../../../../harness/grade/grade';
-import {DEFAULT_POLICY, digestOf, runDigestOf} from '../../../../harness/grade/policy';
-import type {Policy} from '../../../../harness/grade/policy';
-import {classGradesIn} from '../../../../harness/grade/run/class-grades';
-import type {ClassGrades} from '../../../../harness/grade/run/class-grades';
+import type {
+  LabFound, ScenarioFound, SubmissionFound,
+} from '../../../../harness/instructor/grader/found';
+import type {Grade, LabGrade, ScenarioGrade} from '../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY, digestOf, runDigestOf} from '../../../../harness/instructor/points/policy';
+import type {Policy} from '../../../../harness/instructor/points/policy';
+import {classGradesIn} from '../../../../harness/instructor/points/class-grades';
+import type {ClassGrades} from '../../../../harness/instructor/points/class-grades';
 import type {
   FoundLine, JournalLine, Member, RunLine, SeenLine, Stated,
-} from '../../../../harness/grade/run/journal';
-import {digestOfBytes, keyOf} from '../../../../harness/grade/run/known';
-import type {GradeLine} from '../../../../harness/grade/run/schema-1';
+} from '../../../../harness/instructor/journal/journal';
+import {digestOfBytes, keyOf} from '../../../../harness/instructor/grader/known';
+import type {GradeLine} from '../../../../harness/instructor/journal/schema-1';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 export function madeScenario(change: Partial<ScenarioGrade> = {}): ScenarioGrade {

@@ -3,9 +3,9 @@
  * comes to by a few lines of arithmetic that know nothing of the kit.
  */
 import fc from 'fast-check';
-import type {Student} from '../../../../harness/grade/grade';
-import type {PlatformName} from '../../../../harness/grade/intake/submission';
-import type {JournalLine, Member} from '../../../../harness/grade/run/journal';
+import type {Student} from '../../../../harness/instructor/points/grade';
+import type {PlatformName} from '../../../../harness/instructor/grader/intake/submission';
+import type {JournalLine, Member} from '../../../../harness/instructor/journal/journal';
 import {foundLab, foundLine, madeRun} from './made-grades';
 
 type Platform = 'folder' | 'canvas' | 'moodle' | 'gradescope';

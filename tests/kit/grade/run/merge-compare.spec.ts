@@ -3,14 +3,14 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {Grade} from '../../../../harness/grade/grade';
-import {DEFAULT_POLICY, digestOf} from '../../../../harness/grade/policy';
-import type {ClassGrades} from '../../../../harness/grade/run/class-grades';
-import {linesThatStand, writeJournal} from '../../../../harness/grade/run/compact';
-import {compare} from '../../../../harness/grade/run/compare';
-import type {JournalLine, RunLine} from '../../../../harness/grade/run/journal';
-import {merge} from '../../../../harness/grade/run/merge';
-import type {GradeLine} from '../../../../harness/grade/run/schema-1';
+import type {Grade} from '../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY, digestOf} from '../../../../harness/instructor/points/policy';
+import type {ClassGrades} from '../../../../harness/instructor/points/class-grades';
+import {linesThatStand, writeJournal} from '../../../../harness/instructor/journal/compact';
+import {compare} from '../../../../harness/instructor/points/compare';
+import type {JournalLine, RunLine} from '../../../../harness/instructor/journal/journal';
+import {merge} from '../../../../harness/instructor/journal/merge';
+import type {GradeLine} from '../../../../harness/instructor/journal/schema-1';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {
   FORMER, foundLab, foundLine, madeGrade, madeLab, madeRun, madeScenario, runBy, standingFrom,

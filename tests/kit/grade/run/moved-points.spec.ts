@@ -2,15 +2,15 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {LabFound} from '../../../../harness/grade/found';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import {HandIns} from '../../../../harness/grade/run/hand-ins';
-import {classGradesIn} from '../../../../harness/grade/run/class-grades';
-import type {JournalLine} from '../../../../harness/grade/run/journal';
+import type {LabFound} from '../../../../harness/instructor/grader/found';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import {HandIns} from '../../../../harness/instructor/journal/hand-ins';
+import {classGradesIn} from '../../../../harness/instructor/points/class-grades';
+import type {JournalLine} from '../../../../harness/instructor/journal/journal';
 import {
   MOVED_POINTS, movedPointsIn, writeMovedPoints,
-} from '../../../../harness/grade/run/moved-points';
-import type {MovedPoints} from '../../../../harness/grade/run/moved-points';
+} from '../../../../harness/instructor/points/moved-points';
+import type {MovedPoints} from '../../../../harness/instructor/points/moved-points';
 import {foundLab, foundLine, foundScenario, madeRun, writtenJournal} from './made-grades';
 
 const names = ['ada', 'ben', 'cleo', 'dan'];

@@ -6,11 +6,11 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {tasksOf} from '../../../../harness/grade/engine/tasks';
-import type {Grade} from '../../../../harness/grade/grade';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import type {Policy} from '../../../../harness/grade/policy';
-import {Sandbox} from '../../../../harness/grade/sandbox/sandbox';
+import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
+import type {Grade} from '../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {Policy} from '../../../../harness/instructor/points/policy';
+import {Sandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
 import {root} from '../../../../harness/host/register.js';
 import {allLabs, coreLabs, findLab} from '../../../../harness/scenario/labs';
 import {bySize, oneOfEachKind} from '../../full-size';

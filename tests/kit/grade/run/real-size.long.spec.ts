@@ -4,7 +4,7 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {LabFound, ScenarioFound} from '../../../../harness/grade/found';
+import type {LabFound, ScenarioFound} from '../../../../harness/instructor/grader/found';
 import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {program} from '../../cli/run-flotilla';

@@ -2,15 +2,15 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import type {Policy} from '../../../../harness/grade/policy';
-import {classGradesIn} from '../../../../harness/grade/run/class-grades';
-import {compare} from '../../../../harness/grade/run/compare';
-import type {JournalLine, RunLine} from '../../../../harness/grade/run/journal';
-import {merge} from '../../../../harness/grade/run/merge';
-import {gatherInto} from '../../../../harness/grade/run/one-journal';
-import {linesOfRoster} from '../../../../harness/grade/run/roster-correction';
-import {runLineOf} from '../../../../harness/grade/run/run-line';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {Policy} from '../../../../harness/instructor/points/policy';
+import {classGradesIn} from '../../../../harness/instructor/points/class-grades';
+import {compare} from '../../../../harness/instructor/points/compare';
+import type {JournalLine, RunLine} from '../../../../harness/instructor/journal/journal';
+import {merge} from '../../../../harness/instructor/journal/merge';
+import {gatherInto} from '../../../../harness/instructor/journal/one-journal';
+import {linesOfRoster} from '../../../../harness/instructor/people/roster-correction';
+import {runLineOf} from '../../../../harness/instructor/journal/run-line';
 import {foundLab, foundLine, madeRun, runBy, standingFrom, writtenJournal} from './made-grades';
 
 const POLICY: Policy = {

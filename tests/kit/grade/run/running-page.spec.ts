@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {RunningPage} from '../../../../harness/grade/run/running-page';
+import {RunningPage} from '../../../../harness/instructor/reports/running-page';
 import {allOf, linksOf, textOf} from '../reports/html/made-pages';
 import {foundLab, foundLine, madeRun, writtenJournal} from './made-grades';
 

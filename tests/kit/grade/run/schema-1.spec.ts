@@ -1,7 +1,7 @@
 /** Journals as kit 0.1.0 first wrote them: they say what they said then. */
 import {expect} from 'chai';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import type {Policy} from '../../../../harness/grade/policy';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {Policy} from '../../../../harness/instructor/points/policy';
 import {FORMER, madeGrade, madeLab, madeScenario, runBy, standingFrom} from './made-grades';
 
 const kim = madeGrade('kim', {labs: [madeLab(1), madeLab(2, 4)]});

@@ -1,9 +1,9 @@
 /** What counts in the end: scaled points, late days, type errors, an instructor's word. */
 import {expect} from 'chai';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import type {LatePolicy, Policy} from '../../../../harness/grade/policy';
-import {settle} from '../../../../harness/grade/run/settle';
-import type {Settled} from '../../../../harness/grade/run/settle';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {LatePolicy, Policy} from '../../../../harness/instructor/points/policy';
+import {settle} from '../../../../harness/instructor/points/settle';
+import type {Settled} from '../../../../harness/instructor/points/settle';
 import {foundLab} from './made-grades';
 
 const DUE = '2026-11-10T23:59:00+01:00';

@@ -1,6 +1,6 @@
 /** How a class is split, and what job engines say of it. */
 import {expect} from 'chai';
-import {parseShard, shardFrom, shareOf} from '../../../../harness/grade/run/shards';
+import {parseShard, shardFrom, shareOf} from '../../../../harness/instructor/grader/shards';
 
 const NAMES = Array.from({length: 103}, (_, n) => `student-${n}`);
 

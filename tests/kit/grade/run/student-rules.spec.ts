@@ -1,8 +1,8 @@
 /** Names in a policy's `students`: a submission, or one student by id or email. */
 import {expect} from 'chai';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import {StudentRules} from '../../../../harness/grade/run/student-rules';
-import type {Named} from '../../../../harness/grade/run/student-rules';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import {StudentRules} from '../../../../harness/instructor/points/student-rules';
+import type {Named} from '../../../../harness/instructor/points/student-rules';
 
 const KIM: Named = {names: ['kim'], students: [{id: '17', email: 'kim@uni.example'}]};
 const LEE: Named = {names: ['lee', '18'], students: [{id: '19', email: 'lee@uni.example'}]};

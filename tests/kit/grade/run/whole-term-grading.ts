@@ -6,24 +6,24 @@
  * Read next: whole-term-downloads.ts, which writes that line.
  */
 import fs from 'node:fs';
-import {whoIsWho} from '../../../../harness/grade/run/who-is-who';
-import {labFilesOf} from '../../../../harness/grade/engine/lab-files';
-import {submissionsIn} from '../../../../harness/grade/intake/class-folder';
-import {take} from '../../../../harness/grade/intake/submission';
-import type {Submission} from '../../../../harness/grade/intake/submission';
-import {runDigestOf} from '../../../../harness/grade/policy';
-import type {Policy} from '../../../../harness/grade/policy';
-import {studentsListedIn} from '../../../../harness/grade/reports/formats/gradebook-people';
-import type {Gradebooks} from '../../../../harness/grade/reports/formats/gradebook-people';
-import {earlierRounds} from '../../../../harness/grade/run/earlier-attempts';
-import {statedOf} from '../../../../harness/grade/run/grade-class';
-import {HandIns} from '../../../../harness/grade/run/hand-ins';
-import {journalFile} from '../../../../harness/grade/run/journal';
-import type {JournalLine} from '../../../../harness/grade/run/journal';
-import {isNews, keyOf, keysDone} from '../../../../harness/grade/run/known';
-import {gatherFolder, gatherInto} from '../../../../harness/grade/run/one-journal';
-import {listOf, runLineOf} from '../../../../harness/grade/run/run-line';
-import {inTime} from '../../../../harness/grade/run/telling-runs';
+import {whoIsWho} from '../../../../harness/instructor/people/who-is-who';
+import {labFilesOf} from '../../../../harness/instructor/grader/engine/lab-files';
+import {submissionsIn} from '../../../../harness/instructor/grader/intake/class-folder';
+import {take} from '../../../../harness/instructor/grader/intake/submission';
+import type {Submission} from '../../../../harness/instructor/grader/intake/submission';
+import {runDigestOf} from '../../../../harness/instructor/points/policy';
+import type {Policy} from '../../../../harness/instructor/points/policy';
+import {studentsListedIn} from '../../../../harness/instructor/reports/formats/gradebook-people';
+import type {Gradebooks} from '../../../../harness/instructor/reports/formats/gradebook-people';
+import {earlierRounds} from '../../../../harness/instructor/grader/earlier-attempts';
+import {statedOf} from '../../../../harness/instructor/grader/grade-class';
+import {HandIns} from '../../../../harness/instructor/journal/hand-ins';
+import {journalFile} from '../../../../harness/instructor/journal/journal';
+import type {JournalLine} from '../../../../harness/instructor/journal/journal';
+import {isNews, keyOf, keysDone} from '../../../../harness/instructor/grader/known';
+import {gatherFolder, gatherInto} from '../../../../harness/instructor/journal/one-journal';
+import {listOf, runLineOf} from '../../../../harness/instructor/journal/run-line';
+import {inTime} from '../../../../harness/instructor/journal/telling-runs';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {foundLab, foundLine} from './made-grades';
 

@@ -1,7 +1,7 @@
 /** A sandbox shows in nothing: what a submission comes to is the same with it and without. */
 import {expect} from 'chai';
 import path from 'node:path';
-import {samplesFolder} from '../../../../harness/grade/make-samples';
+import {samplesFolder} from '../../../../harness/instructor/grader/make-samples';
 import {ProcessHost} from '../../../../harness/host/process-host';
 import {findLab} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';

@@ -11,7 +11,7 @@ import {HANGS_AFTER_MS} from '../../waiting';
 import {
   LEAVES_A_PROCESS, ShutIn, deathOf, hostOf, processesOf, saidBy, untilNoProcess,
 } from './shut-in';
-import type {Stage} from '../../../../harness/grade/sandbox/stage';
+import type {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
 
 /** Names of the machine and of the kit's own folders that nothing inside may show. */
 const TELLING = [root, 'flotilla', 'grade', 'submission', 'reference', os.hostname()];

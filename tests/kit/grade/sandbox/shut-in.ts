@@ -6,10 +6,10 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {Tier} from '../../../../harness/grade/sandbox/confinement';
-import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
-import type {Sandbox, SandboxOptions} from '../../../../harness/grade/sandbox/sandbox';
-import type {Stage} from '../../../../harness/grade/sandbox/stage';
+import type {Tier} from '../../../../harness/instructor/grader/sandbox/confinement';
+import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
+import type {Sandbox, SandboxOptions} from '../../../../harness/instructor/grader/sandbox/sandbox';
+import type {Stage} from '../../../../harness/instructor/grader/sandbox/stage';
 import {HostDied} from '../../../../harness/host/box';
 import type {Effect} from '../../../../harness/host/box';
 import type {ProcessHost} from '../../../../harness/host/process-host';

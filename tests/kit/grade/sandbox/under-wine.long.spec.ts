@@ -20,11 +20,11 @@ const GRADER = `
       return original(file, ...rest);
     };
   }
-  const {CONFINEMENTS} = require('./harness/grade/sandbox/confinement');
-  const {canSeeMemory} = require('./harness/grade/sandbox/memory-used');
-  const {startProgram} = require('./harness/grade/sandbox/start-program');
+  const {CONFINEMENTS} = require('./harness/instructor/grader/sandbox/confinement');
+  const {canSeeMemory} = require('./harness/instructor/grader/sandbox/memory-used');
+  const {startProgram} = require('./harness/instructor/grader/sandbox/start-program');
   const {killTree} = require('./harness/system/kill-tree');
-  require('./harness/grade/sandbox/one-core').stayOnOneCore(0);
+  require('./harness/instructor/grader/sandbox/one-core').stayOnOneCore(0);
   canSeeMemory();
   const start = () => startProgram(CONFINEMENTS[4], {
     executable: {outside: process.execPath}, arguments: ['-e', 'setTimeout(() => {}, 1000)'],

@@ -1,7 +1,7 @@
 /** Verdicts stay the same when the code outside their digest is broken. */
 import {expect} from 'chai';
 import {execFileSync} from 'node:child_process';
-import type {Verdict} from '../../../../harness/grade/verdicts/store';
+import type {Verdict} from '../../../../harness/instructor/grader/verdicts/store';
 import {root} from '../../../../harness/host/register.js';
 import {computedOnce} from '../../../../harness/system/computed-once';
 import {bySize} from '../../full-size';
@@ -13,7 +13,8 @@ const PRINT_FINDINGS = `
   const {damage, trials} = JSON.parse(fs.readFileSync(0, 'utf8'));
   require('./harness/host/register.js');
   const {toKitPath} = require('./harness/parts/kit-files.ts');
-  const counted = new Set(require('./harness/grade/verdicts/verdict-files.ts').verdictFiles());
+  const counted =
+    new Set(require('./harness/instructor/grader/verdicts/verdict-files.ts').verdictFiles());
   const fail = () => { throw new Error('broken on purpose'); };
   const load = require.extensions['.ts'];
   let isGrading = false;
@@ -25,11 +26,11 @@ const PRINT_FINDINGS = `
     module.exports = new Proxy({}, {get: () => new Proxy(fail, {get: () => fail})});
   };
 
-  const {safeFeedback} = require('./harness/grade/engine/failure-feedback.ts');
-  const {ProcessBudget} = require('./harness/grade/engine/process-budget.ts');
-  const {runTasks} = require('./harness/grade/engine/run-tasks.ts');
-  const {tasksOf} = require('./harness/grade/engine/tasks.ts');
-  const {DEFAULT_POLICY} = require('./harness/grade/policy.ts');
+  const {safeFeedback} = require('./harness/instructor/grader/engine/failure-feedback.ts');
+  const {ProcessBudget} = require('./harness/instructor/grader/engine/process-budget.ts');
+  const {runTasks} = require('./harness/instructor/grader/engine/run-tasks.ts');
+  const {tasksOf} = require('./harness/instructor/grader/engine/tasks.ts');
+  const {DEFAULT_POLICY} = require('./harness/instructor/points/policy.ts');
   const {ProcessHost} = require('./harness/host/process-host.ts');
   const {findLab} = require('./harness/scenario/labs.ts');
   (async () => {

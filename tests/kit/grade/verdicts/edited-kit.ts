@@ -22,9 +22,9 @@ const PRINT_DIGESTS = `
   fs.readFileSync = (file, options) => textsByFile.get(file) ?? readFileSync(file, options);
 
   require('./harness/host/register.js');
-  const {kitDigest, verdictRoomsDigest} = require('./harness/grade/run/kit-digest.ts');
-  const {digestFrom} = require('./harness/grade/verdicts/spec-digest.ts');
-  const {electiveDigest} = require('./harness/grade/verdicts/verdict-files.ts');
+  const {kitDigest, verdictRoomsDigest} = require('./harness/instructor/grader/kit-digest.ts');
+  const {digestFrom} = require('./harness/instructor/grader/verdicts/spec-digest.ts');
+  const {electiveDigest} = require('./harness/instructor/grader/verdicts/verdict-files.ts');
   const {findLab} = require('./harness/scenario/labs.ts');
   const [, courseTests] = process.argv;
   if (courseTests) require('./harness/scenario/course-tests.ts').useCourseTests(courseTests);

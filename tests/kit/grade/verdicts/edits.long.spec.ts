@@ -23,7 +23,8 @@ const HARMLESS_PLACES = [
   'reference/warm-up', 'skeleton/warm-up', 'tests/warm-up',
   ...[
     'cli', 'diagnosis', 'picture', 'progress', 'report', 'runner', 'runtime', 'site', 'rules/rows',
-    'grade/reports', 'grade/engine/suspected-function.ts', 'grade/sandbox/obstacles.ts',
+    'instructor/reports', 'instructor/grader/engine/suspected-function.ts',
+    'instructor/grader/sandbox/obstacles.ts',
     'guests/warm-up', 'host/former-paths.json', 'host/node-version.js', 'host/register.d.ts',
     'programs/home-program.ts', 'protocols/raft/picture-hints.ts', 'protocols/warm-up',
     'protocols/global-snapshots/commands.ts', 'scenario/mocha-bridge.ts', 'system/progress.ts',
@@ -41,8 +42,8 @@ const ALL: readonly DigestName[] = ['grades', 'cache'];
 
 const DECIDING_FILES: Readonly<Record<KitPath, readonly DigestName[]>> = {
   'harness/protocols/raft/checks/one-vote.ts': ALL,
-  'harness/grade/engine/given-files.json': ALL,
-  'harness/grade/sandbox/limits.ts': ALL,
+  'harness/instructor/grader/engine/given-files.json': ALL,
+  'harness/instructor/grader/sandbox/limits.ts': ALL,
   'harness/host/register.js': ALL,
   'harness/raft/messages.ts': ALL,
   'harness/world/network.ts': ALL,

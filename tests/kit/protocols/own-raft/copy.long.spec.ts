@@ -2,10 +2,10 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {choose} from '../../../../harness/handout/choice';
-import {copyFiles} from '../../../../harness/handout/copy-files';
-import type {CopyFiles} from '../../../../harness/handout/copy-files';
-import {leaksIn} from '../../../../harness/handout/leaks';
+import {choose} from '../../../../harness/instructor/handout/choice';
+import {copyFiles} from '../../../../harness/instructor/handout/copy-files';
+import type {CopyFiles} from '../../../../harness/instructor/handout/copy-files';
+import {leaksIn} from '../../../../harness/instructor/handout/leaks';
 import {root} from '../../../../harness/host/register.js';
 
 const STARTERS = 'labs/12-own-raft/starters';

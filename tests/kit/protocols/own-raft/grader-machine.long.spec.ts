@@ -5,14 +5,14 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import sinon from 'sinon';
-import {courseFrom} from '../../../../harness/grade/course-labs';
-import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import {unfinishedLines} from '../../../../harness/grade/reports/remarks';
-import {tryLanguages} from '../../../../harness/grade/sandbox/language-trial';
-import {ProgramStage} from '../../../../harness/grade/sandbox/program-stage';
-import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
-import type {Sandbox} from '../../../../harness/grade/sandbox/sandbox';
-import {changesOfLab} from '../../../../harness/handout/next-release';
+import {courseFrom} from '../../../../harness/instructor/points/course-labs';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import {unfinishedLines} from '../../../../harness/instructor/reports/remarks';
+import {tryLanguages} from '../../../../harness/instructor/grader/sandbox/language-trial';
+import {ProgramStage} from '../../../../harness/instructor/grader/sandbox/program-stage';
+import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
+import type {Sandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
+import {changesOfLab} from '../../../../harness/instructor/handout/next-release';
 import {root} from '../../../../harness/host/register.js';
 import type {Language, Languages} from '../../../../harness/programs/languages';
 import {findLab} from '../../../../harness/scenario/labs';
@@ -166,7 +166,7 @@ describe('the grader\'s machine for lab 12', () => {
     fs.symlinkSync(path.join(root, 'harness'), at('source/harness'));
     for (const tool of ['apt-get', 'npm']) write(`node/bin/${tool}`, '#!/bin/sh\necho "$@"\n');
     fs.symlinkSync(process.execPath, at('node/bin/node'));
-    const script = path.join(root, 'harness/grade/reports/formats/gradescope/setup.sh');
+    const script = path.join(root, 'harness/instructor/reports/formats/gradescope/setup.sh');
     const env = {
       PATH: `${at('node/bin')}:/usr/bin:/bin`, TMPDIR: os.tmpdir(),
       AUTOGRADER_ROOT: folder, FLOTILLA_NODE_HOME: at('node'),

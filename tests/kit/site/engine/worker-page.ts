@@ -3,9 +3,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {pathToFileURL} from 'node:url';
-import {choose} from '../../../../harness/handout/choice';
-import {copyFiles} from '../../../../harness/handout/copy-files';
-import {writeFiles} from '../../../../harness/handout/write-copy';
+import {choose} from '../../../../harness/instructor/handout/choice';
+import {copyFiles} from '../../../../harness/instructor/handout/copy-files';
+import {writeFiles} from '../../../../harness/instructor/handout/write-copy';
 import {listKitFiles, readKitFile} from '../../../../harness/parts/kit-files';
 import {bundleWorker} from '../../../../harness/site/engine/bundle-worker';
 import type {

@@ -6,9 +6,9 @@ import {parse} from 'csv-parse/sync';
 import {stringify} from 'csv-stringify/sync';
 import fc from 'fast-check';
 import {toUSVString} from 'node:util';
-import type {Grade} from '../../../../../harness/grade/grade';
-import {canvas, checkCanvas} from '../../../../../harness/grade/reports/formats/canvas';
-import type {CanvasColumn} from '../../../../../harness/grade/reports/formats/report-maker';
+import type {Grade} from '../../../../../harness/instructor/points/grade';
+import {canvas, checkCanvas} from '../../../../../harness/instructor/reports/formats/canvas';
+import type {CanvasColumn} from '../../../../../harness/instructor/reports/formats/report-maker';
 import type {Told} from './example-grades';
 import {context, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario} from './example-grades';
 

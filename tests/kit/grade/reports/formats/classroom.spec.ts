@@ -3,8 +3,8 @@
  */
 import {expect} from 'chai';
 import {classroomFailure, classroomResult, stepOutput}
-  from '../../../../../harness/grade/reports/formats/classroom';
-import type {ClassroomResult} from '../../../../../harness/grade/reports/formats/classroom';
+  from '../../../../../harness/instructor/reports/formats/classroom';
+import type {ClassroomResult} from '../../../../../harness/instructor/reports/formats/classroom';
 import {failed, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario, WHOLE}
   from './example-grades';
 import {oneFormat} from './one-format';

@@ -3,9 +3,9 @@
  *
  * Read next: schema.long.spec.ts.
  */
-import type {Grade, LabGrade, ScenarioGrade} from '../../../../../harness/grade/grade';
-import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
-import type {ReportContext} from '../../../../../harness/grade/reports/formats/report-maker';
+import type {Grade, LabGrade, ScenarioGrade} from '../../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import type {ReportContext} from '../../../../../harness/instructor/reports/formats/report-maker';
 
 const ESCAPE = '\u001b';
 

@@ -6,8 +6,8 @@ import {expect} from 'chai';
 import fc from 'fast-check';
 import {unzipSync} from 'fflate';
 import zlib from 'node:zlib';
-import type {Grade} from '../../../../../harness/grade/grade';
-import {feedbackZip} from '../../../../../harness/grade/reports/formats/feedback-zip';
+import type {Grade} from '../../../../../harness/instructor/points/grade';
+import {feedbackZip} from '../../../../../harness/instructor/reports/formats/feedback-zip';
 import {context, failed, grade, lab, PLAIN} from './example-grades';
 import type {Told} from './example-grades';
 

@@ -2,9 +2,9 @@
  * All formats together: what students see is feedback, and the same grades give the same files.
  */
 import {expect} from 'chai';
-import type {Grade} from '../../../../../harness/grade/grade';
-import {FORMATS, ONE_FORMATS} from '../../../../../harness/grade/reports/formats/formats';
-import type {ReportMaker} from '../../../../../harness/grade/reports/formats/report-maker';
+import type {Grade} from '../../../../../harness/instructor/points/grade';
+import {FORMATS, ONE_FORMATS} from '../../../../../harness/instructor/reports/formats/formats';
+import type {ReportMaker} from '../../../../../harness/instructor/reports/formats/report-maker';
 import {computedOnce} from '../../../../../harness/system/computed-once';
 import {context, failed, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario, WHOLE}
   from './example-grades';
@@ -26,7 +26,7 @@ const SECRETIVE = grade([lab([
   failed({
     isHidden: true, reveal: 'claim', title: 'told', text: 'SECRET text', token: 'SECRET-token',
   }),
-])], {slips: ['SECRET at harness/grade/engine/x.ts']});
+])], {slips: ['SECRET at harness/instructor/grader/engine/x.ts']});
 
 function written(maker: ReportMaker, grades: readonly Grade[]): ReadonlyMap<string, string> {
   const files = maker.write(grades, context({canvas: CANVAS, moodle: MOODLE}));

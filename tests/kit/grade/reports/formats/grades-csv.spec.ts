@@ -3,8 +3,8 @@
  */
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
-import type {Grade} from '../../../../../harness/grade/grade';
-import {gradesCsv} from '../../../../../harness/grade/reports/formats/grades-csv';
+import type {Grade} from '../../../../../harness/instructor/points/grade';
+import {gradesCsv} from '../../../../../harness/instructor/reports/formats/grades-csv';
 import {context, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario, WHOLE}
   from './example-grades';
 

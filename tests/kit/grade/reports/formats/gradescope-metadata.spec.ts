@@ -2,9 +2,9 @@
  * What Gradescope says of a submission, and what of it is believed.
  */
 import {expect} from 'chai';
-import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
 import {readMetadata, withDueDate}
-  from '../../../../../harness/grade/reports/formats/gradescope/metadata';
+  from '../../../../../harness/instructor/reports/formats/gradescope/metadata';
 import {HOSTILE} from './example-grades';
 
 const ADA = {id: 5, email: 'ada@example.org', name: 'Ada Lovelace'};

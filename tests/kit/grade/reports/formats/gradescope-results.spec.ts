@@ -3,11 +3,11 @@
  */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import type {Grade} from '../../../../../harness/grade/grade';
+import type {Grade} from '../../../../../harness/instructor/points/grade';
 import {gradescopeFailure, gradescopeResults}
-  from '../../../../../harness/grade/reports/formats/gradescope/results';
+  from '../../../../../harness/instructor/reports/formats/gradescope/results';
 import type {GradescopeResults}
-  from '../../../../../harness/grade/reports/formats/gradescope/results';
+  from '../../../../../harness/instructor/reports/formats/gradescope/results';
 import {failed, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario, WHOLE}
   from './example-grades';
 

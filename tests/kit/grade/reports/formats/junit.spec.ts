@@ -3,7 +3,9 @@
  */
 import {expect} from 'chai';
 import {SaxesParser} from 'saxes';
-import {junit, junitFailure, junitOf} from '../../../../../harness/grade/reports/formats/junit';
+import {
+  junit, junitFailure, junitOf,
+} from '../../../../../harness/instructor/reports/formats/junit';
 import {context, failed, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario, WHOLE}
   from './example-grades';
 

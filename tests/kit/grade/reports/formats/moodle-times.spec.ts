@@ -1,9 +1,9 @@
 /** When something was handed in, by a worksheet that Moodle exported. */
 import {expect} from 'chai';
-import {withWorksheet} from '../../../../../harness/grade/run/who-is-who';
-import type {Submission} from '../../../../../harness/grade/intake/submission';
-import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
-import type {Timed} from '../../../../../harness/grade/reports/formats/moodle-times';
+import {withWorksheet} from '../../../../../harness/instructor/people/who-is-who';
+import type {Submission} from '../../../../../harness/instructor/grader/intake/submission';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import type {Timed} from '../../../../../harness/instructor/reports/formats/moodle-times';
 
 const SHEET = [
   'Identifier,Full name,Email address,Grade,Last modified (submission),Last modified (grade)',

@@ -4,8 +4,8 @@
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
 import {stringify} from 'csv-stringify/sync';
-import type {Grade} from '../../../../../harness/grade/grade';
-import {checkMoodle, moodle} from '../../../../../harness/grade/reports/formats/moodle';
+import type {Grade} from '../../../../../harness/instructor/points/grade';
+import {checkMoodle, moodle} from '../../../../../harness/instructor/reports/formats/moodle';
 import {context, HOSTILE, hostile, PLAIN, REFUSED, WHOLE} from './example-grades';
 
 const SHEET = [

@@ -1,6 +1,6 @@
 /** A format of one submission by its name. */
-import {ONE_FORMATS} from '../../../../../harness/grade/reports/formats/formats';
-import type {OneFormat} from '../../../../../harness/grade/reports/formats/formats';
+import {ONE_FORMATS} from '../../../../../harness/instructor/reports/formats/formats';
+import type {OneFormat} from '../../../../../harness/instructor/reports/formats/formats';
 
 export function oneFormat(named: string): OneFormat {
   const found = ONE_FORMATS.find(({name}) => name === named);

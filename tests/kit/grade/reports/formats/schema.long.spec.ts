@@ -5,7 +5,7 @@
  */
 import {expect} from 'chai';
 import path from 'node:path';
-import {jsonFiles, jsonOf} from '../../../../../harness/grade/reports/formats/json-files';
+import {jsonFiles, jsonOf} from '../../../../../harness/instructor/reports/formats/json-files';
 import {root} from '../../../../../harness/host/register.js';
 import {allLabs} from '../../../../../harness/scenario/labs';
 import {context, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario, WHOLE}
@@ -19,8 +19,9 @@ function changed(changes: Readonly<Record<string, unknown>>): unknown {
 
 describe('the schema of a grade', () => {
   const fieldsOf = interfacesOf(
-    path.join(root, 'harness/grade/grade.ts'), path.join(root, 'harness/grade/extras.ts'),
-    path.join(root, 'harness/handout/pasted/find-pasted.ts'));
+    path.join(root, 'harness/instructor/points/grade.ts'),
+    path.join(root, 'harness/instructor/points/extras.ts'),
+    path.join(root, 'harness/instructor/handout/pasted/find-pasted.ts'));
   const definitions = {Grade: schema, ...schema.$defs};
 
   for (const [name, definition] of Object.entries(definitions)) {

@@ -5,11 +5,11 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import type {Page} from 'playwright-core';
-import {gradebookPoints} from '../../../../../harness/grade/grade';
-import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
-import {labFigures, medianOf} from '../../../../../harness/grade/reports/html/class-figures';
-import {pageUnderWay} from '../../../../../harness/grade/reports/html/html-report';
-import {pointsText} from '../../../../../harness/grade/reports/html/markup';
+import {gradebookPoints} from '../../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import {labFigures, medianOf} from '../../../../../harness/instructor/reports/html/class-figures';
+import {pageUnderWay} from '../../../../../harness/instructor/reports/html/html-report';
+import {pointsText} from '../../../../../harness/instructor/reports/html/markup';
 import {bySize} from '../../../full-size';
 import {HANGS_AFTER_MS, eventually} from '../../../waiting';
 import {openAll, violationsOf} from './browser';

@@ -1,7 +1,7 @@
 /** Who is late, excused, unsafe or missing on a class's page, and figures that allow for it. */
 import {expect} from 'chai';
-import type {Grade} from '../../../../../harness/grade/grade';
-import {totalsOf} from '../../../../../harness/grade/reports/html/class-figures';
+import type {Grade} from '../../../../../harness/instructor/points/grade';
+import {totalsOf} from '../../../../../harness/instructor/reports/html/class-figures';
 import {madeGrade, madeLab} from '../../run/made-grades';
 import {allOf, pagesOf, textOf} from './made-pages';
 

@@ -1,6 +1,6 @@
 /** A student's code on the instructor's page: linked from failures, only text, and nowhere else. */
 import {expect} from 'chai';
-import type {Grade} from '../../../../../harness/grade/grade';
+import type {Grade} from '../../../../../harness/instructor/points/grade';
 import {allOf, linksOf, pagesOf, textOf} from './made-pages';
 import {gradeFor} from './sample-class';
 

@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import fc from 'fast-check';
 import path from 'node:path';
-import {fileNamesOf} from '../../../../../harness/grade/reports/html/file-names';
+import {fileNamesOf} from '../../../../../harness/instructor/reports/html/file-names';
 
 const one = (name: string): string => fileNamesOf([name])[0] ?? '';
 

@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import crypto from 'node:crypto';
 import path from 'node:path';
-import {FILTER_SCRIPT} from '../../../../../harness/grade/reports/html/filter-script';
+import {FILTER_SCRIPT} from '../../../../../harness/instructor/reports/html/filter-script';
 import {allOf, linksOf, pagesOf, textOf} from './made-pages';
 import {MISTAKES, gradeFor} from './sample-class';
 import {hostileClass, sampleClass} from './sample-students';

@@ -3,10 +3,10 @@
  *
  * Read next: html-report.spec.ts.
  */
-import type {Grade} from '../../../../../harness/grade/grade';
-import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
-import type {ReportContext} from '../../../../../harness/grade/reports/formats/report-maker';
-import {htmlReport} from '../../../../../harness/grade/reports/html/html-report';
+import type {Grade} from '../../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import type {ReportContext} from '../../../../../harness/instructor/reports/formats/report-maker';
+import {htmlReport} from '../../../../../harness/instructor/reports/html/html-report';
 
 type Pages = ReadonlyMap<string, string>;
 

@@ -1,12 +1,12 @@
 /** The mistakes of a class: which failures are one mistake, and what each really cost. */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import type {ScenarioFound} from '../../../../../harness/grade/found';
-import type {Grade} from '../../../../../harness/grade/grade';
-import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
-import {rankMistakes} from '../../../../../harness/grade/reports/html/mistakes';
-import {findWorstProblem} from '../../../../../harness/grade/reports/remarks';
-import {labGrade} from '../../../../../harness/grade/run/settle-lab';
+import type {ScenarioFound} from '../../../../../harness/instructor/grader/found';
+import type {Grade} from '../../../../../harness/instructor/points/grade';
+import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import {rankMistakes} from '../../../../../harness/instructor/reports/html/mistakes';
+import {findWorstProblem} from '../../../../../harness/instructor/reports/remarks';
+import {labGrade} from '../../../../../harness/instructor/points/settle-lab';
 import {withoutNames} from '../../../../../harness/world/broken-rule';
 import {pagesOf, textOf} from './made-pages';
 import {gradeFor} from './sample-class';

@@ -5,8 +5,8 @@
  */
 import type {
   Cause, Grade, LabGrade, Lateness, SandboxReport, ScenarioGrade,
-} from '../../../../../harness/grade/grade';
-import {roundPoints} from '../../../../../harness/grade/grade';
+} from '../../../../../harness/instructor/points/grade';
+import {roundPoints} from '../../../../../harness/instructor/points/grade';
 import {failurePicture} from '../../../../../harness/report/failure-picture';
 import {PLAIN} from '../../../../../harness/report/look';
 import {renderFailure} from '../../../../../harness/report/render-failure';

@@ -3,7 +3,7 @@
  *
  * Read next: html-report.spec.ts.
  */
-import type {Grade} from '../../../../../harness/grade/grade';
+import type {Grade} from '../../../../../harness/instructor/points/grade';
 import {MISTAKES, SECURE, gradeFor} from './sample-class';
 import type {Mistake, Student} from './sample-class';
 

@@ -1,6 +1,6 @@
 /** The page that a student is given: what they may see, and a way to nobody else's. */
 import {expect} from 'chai';
-import {feedbackOf} from '../../../../../harness/grade/reports/feedback';
+import {feedbackOf} from '../../../../../harness/instructor/reports/feedback';
 import {linksOf, pagesOf, textOf} from './made-pages';
 import {MISTAKES, gradeFor} from './sample-class';
 import {sampleClass} from './sample-students';

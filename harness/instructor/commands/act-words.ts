@@ -1,0 +1,70 @@
+/**
+ * Describes the acts of a journal, for `history`, `undo` and the commands that record them.
+ *
+ * Read next: journal/acts.ts.
+ */
+import {momentInWords} from '../points/lateness';
+import {momentWith, offsetMs} from '../points/calendar';
+import type {Extension} from '../points/policy';
+import {signed} from '../reports/remarks';
+import type {ActLine, AdjustEntry, StudentReference} from '../journal/acts';
+import {studentLabel} from '../points/point-changes';
+import type {HistoryEntry} from '../journal/undo';
+import {checksumOf} from '../../submission/checksum';
+import {alignColumns, counted} from '../../world/text-layout';
+
+const MINUTE_MS = 60_000;
+
+/** @param history gives an undo the number of the act that it cancels. */
+export function actInWords(act: ActLine, history: readonly HistoryEntry[] = []): string {
+  switch (act.type) {
+    case 'grade': return `Graded lab ${act.labs.join(', ')} from ${act.source}`;
+    case 'regrade': return `Graded lab ${act.labs.join(', ')} again`;
+    case 'merge': return 'Merged results';
+    case 'adjust': return adjustmentInWords(act.entries);
+    case 'extend':
+      return `Extended lab ${act.lab} for ${whoInWords(act.who)} ${timeInWords(act.extension)}`;
+    case 'forget': return 'Forgot a student';
+    case 'readmit': return 'Readmitted a forgotten student';
+    case 'withdraw': {
+      const students = act.entries.map(({who}) => whoInWords(who)).join(', ');
+      return `Withdrew hand-in ${checksumOf(act.digest)} of ${students} from lab ${act.lab}`;
+    }
+    case 'undo': {
+      const number = history.findLast(entry => entry.act.id === act.undoes)?.number;
+      return number === undefined ? 'Undid an earlier act' : `Undid act ${number}`;
+    }
+  }
+}
+
+export function historyLines(
+  history: readonly HistoryEntry[], timeZone: string | undefined,
+): readonly string[] {
+  if (history.length === 0) return ['No act has been recorded yet.'];
+  return alignColumns(history.map(({number, act, isUndone}) => {
+    const ms = Date.parse(act.at);
+    return [
+      String(number), momentInWords(momentWith(ms, offsetMs(ms, timeZone) / MINUTE_MS)),
+      act.by ?? '-',
+      `${act.merge === undefined ? '' : '  merged: '}${actInWords(act, history)}` +
+        (isUndone ? ' (undone)' : ''),
+    ];
+  }), ['right', 'left', 'left', 'left']);
+}
+
+function adjustmentInWords(entries: readonly AdjustEntry[]): string {
+  const [{who, lab, column, points, reason, replaces}] = entries as [AdjustEntry];
+  const part = column ?? `lab ${lab}`;
+  if (entries.length > 1) return `Adjusted ${part} for ${counted(entries.length, 'student')}`;
+  const change = replaces === true ? `to ${points}` : `by ${signed(points)}`;
+  return `Adjusted ${part} for ${whoInWords(who)} ${change}${reason === '' ? '' : `: ${reason}`}`;
+}
+
+function whoInWords(who: StudentReference): string {
+  return studentLabel(who, [who.submission]);
+}
+
+function timeInWords({due, extraDays = 0, extraHours}: Extension): string {
+  if (due !== undefined) return `to ${momentInWords(due)}`;
+  return `by ${extraHours === undefined ? counted(extraDays, 'day') : counted(extraHours, 'hour')}`;
+}

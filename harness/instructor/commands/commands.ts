@@ -1,0 +1,165 @@
+/**
+ * The commands of instructors, as --help shows them.
+ *
+ * Read next: grade.ts; each other command has a file beside it.
+ */
+import type {Command} from 'commander';
+import {lazily} from '../../cli/command-words';
+import {collect} from '../../cli/options';
+import {addCourseFolderCommands, FILE_NAMES} from './course-folder-commands';
+import {addPlatformCommands} from './platform-commands';
+import {POLICY_PAGE} from './policy-page';
+import {leadHelpWithTerm} from './term-help';
+import {addNamed} from '../../cli/star-names';
+
+export function addInstructorsCommands(program: Command): void {
+  // Options behind a command's name are its own: those of `grade merge` are not those of `grade`.
+  program.enablePositionalOptions();
+  addExam(program);
+  addHunts(program);
+  addLearnCommand(program);
+  addCourseFolderCommands(program);
+  addHandoutCommand(program);
+  addGradeCommand(program);
+  addPlatformCommands(program);
+  program.command('similarity')
+    .description('list submissions that share code (in a course: course grade --similarity)')
+    .argument('<folder>', 'a download: a folder or a zip with all submissions')
+    .option('--past <folders...>', 'also compare with these folders from earlier classes')
+    .option('--file-names <pattern>', FILE_NAMES)
+    .option('--top <count>', 'number of pairs to list', '20')
+    .option('--csv <file>', 'also write the list as CSV')
+    .action(lazily(() =>
+      require('./similarity') as typeof import('./similarity'), 'similarityCommand'));
+  program.command('samples')
+    .description('print the folder of the sample submissions')
+    .action(lazily(() => require('./samples') as typeof import('./samples'), 'samplesCommand'));
+  leadHelpWithTerm(program);
+}
+
+function addExam(program: Command): void {
+  const quiz = program.commands.find(command => command.name() === 'quiz');
+  const questions = quiz?.options.find(({long}) => long === '--questions');
+  if (questions !== undefined) questions.description += '; with --exam, 1 to 20 (default: 4)';
+  quiz?.optionsGroup('For exams:')
+    .option('--exam <folder>', 'make exam sheets for this folder (in a course: course exam)')
+    .option('--roster <file>', 'with --exam: a CSV file with names, ids and groups')
+    .option('--file-names <pattern>', `with --exam: ${FILE_NAMES}`)
+    .option('--labs <labs>', 'with --exam: ask about these labs only: 3-5, or log,election')
+    .option('--secret <text>', 'with --exam: recreate an exam, or add a late student')
+    .option('--answers <file>', 'score exam answers from a CSV file, or a folder of them')
+    .option('--out <folder>', 'with --exam or --answers: the exam\'s folder (default: exam)')
+    .action(lazily(() => require('./exam') as typeof import('./exam'), 'examCommand'));
+}
+
+function addHunts(program: Command): void {
+  program.commands.find(command => command.name() === 'hunt')
+    ?.option('--grade <folder>', 'count the mistakes that each submission\'s stories catch')
+    .option('--file-names <pattern>', `with --grade: ${FILE_NAMES}`)
+    .option('--out <folder>', 'with --grade: the folder for the points (default: hunt)')
+    .action(lazily(() =>
+      require('./hunt-in-kit') as typeof import('./hunt-in-kit'), 'huntInKitCommand'));
+}
+
+function addLearnCommand(program: Command): void {
+  program.command('learn').helpGroup('For students:')
+    .description('make a copy with all labs and no solutions, to learn without a course')
+    .argument('<folder>', 'a new folder outside the kit, such as ../my-raft')
+    .option('--no-install', 'do not run npm ci in the copy')
+    .action(lazily(() => require('./learn') as typeof import('./learn'), 'learnCommand'));
+}
+
+function addHandoutCommand(program: Command): void {
+  program.command('handout')
+    .description('build the students\' copy, and check that it works and has no solutions')
+    .option('--out <folder>', 'a new folder, or an existing copy to update')
+    .option('--labs <labs>', 'the labs to include: 1-3, or 1,2,5, or log,network')
+    .option('--unlock <labs...>', 'include the solutions of these labs: log, 3, 7a')
+    .option('--comments <length>', 'comments in the skeleton: brief or full (default: brief)')
+    .option('--guidance <amount>', 'less omits folded rules and trial lines (default: full)')
+    .option('--assistant <part>',
+      'the instructions for coding assistants: tutor, free or none (default: tutor)')
+    .option('--answers', 'include the answers to the pages\' Questions')
+    .option('--no-answers', 'take them out of the next release')
+    .option('--hunts', 'include hunts, which use compiled builds of the reference')
+    .option('--policy <file>', 'show the points and due dates of this policy')
+    .option('--proof <extent>', 'how much of the copy to test: all or quick', 'all')
+    .option('--no-proof', 'skip the checks of the copy')
+    .addHelpText('after', '\nWith npm: npm run handout -- --out ../student-kit')
+    .addHelpText('after', 'In a course folder, use: course release')
+    .action(lazily(() => require('./handout') as typeof import('./handout'), 'handoutCommand'));
+}
+
+function addGradeCommand(program: Command): void {
+  const grade = program.command('grade').enablePositionalOptions()
+    .description('grade a folder of submissions (default: the sample class)')
+    .argument('[folder]', 'a folder with one folder, zip or tarball per submission')
+    .option('--jobs <count>', 'submissions to grade at once (default: one per core)')
+    .option('--policy <file>', `points and dates, see ${POLICY_PAGE} (default: as in the last run)`)
+    .option('--roster <file>', 'the class as CSV: file, id, name, email, section, submitted_at, ' +
+      'excused')
+    .option('--file-names <pattern>', FILE_NAMES)
+    .option('--only <name>', 'grade only this submission; can be repeated', collect)
+    .option('--lab <lab>', 'grade only this lab; can be repeated', collect)
+    .option('--dry-run', 'run no code: only list who would be graded, and on which files')
+    .option('--force', 'also grade unchanged submissions, and ignore cached verdicts')
+    .option('--verdicts <folder>', 'cache verdicts here, to share them between results folders')
+    .option('--similarity', 'also list pairs that share code, for you to review')
+    .option('--past <folders...>', 'with --similarity: submissions of earlier classes')
+    .option('--questions', 'add three questions to ask in person to each submission\'s page')
+    .option('--shard <i/n>', 'grade part i of n; combine the parts with grade merge')
+    .option('--require-sandbox', 'grade only if a secure sandbox is available')
+    .option('--sandbox-at-most <tier>', 'use no better sandbox than this tier, 1 (best) to 4')
+    .action(lazily(() => require('./grade') as typeof import('./grade'), 'gradeCommand'));
+  addReportingOptions(grade)
+    .addHelpText('after', '\nWith npm: npm run grade -- submissions/ --out results/')
+    .addHelpText('after', 'In a course folder, use: course grade');
+  const merge = grade.command('merge')
+    .description('merge the results of shards, or of runs over different labs')
+    .argument('<folders...>', 'folders of results, or their journals', addNamed)
+    .option('--policy <file>', 'points and dates (default: as in the last run)')
+    .option('--roster <file>', 'a corrected roster, in the format that grade takes')
+    .option('--lab <lab>', 'the lab that the roster corrects (default: the last graded)', collect)
+    .action(lazily(() =>
+      require('./grade-merge') as typeof import('./grade-merge'), 'gradeMergeCommand'));
+  grade.command('compact')
+    .description('shrink journals by removing outdated grades')
+    .argument('<folders...>', 'folders of results, or their journals', addNamed)
+    .action(lazily(() =>
+      require('./grade-compact') as typeof import('./grade-compact'), 'gradeCompactCommand'));
+  addReportingOptions(merge)
+    .addHelpText('after', '\nWith npm: npm run grade -- merge results-*/ --out results/');
+  addUndoCommands(grade);
+}
+
+function addUndoCommands(grade: Command): void {
+  const load = (): typeof import('./grade-undo') =>
+    require('./grade-undo') as typeof import('./grade-undo');
+  grade.command('history')
+    .description('list the gradings and merges in a folder of results')
+    .option('--out <folder>', 'the folder of results', 'results')
+    .action(lazily(load, 'gradeHistoryCommand'));
+  addReportingOptions(grade.command('undo'))
+    .description('undo the last grading or merge')
+    .argument('[number]', 'the entry of grade history to undo (default: the last)')
+    .action(lazily(load, 'gradeUndoCommand'));
+  addReportingOptions(grade.command('forget'))
+    .description('permanently remove a student from a folder of results')
+    .argument('<student>', 'an id, an e-mail, a name, or a submission')
+    .option('--yes', 'do not ask for confirmation')
+    .option('--readmit', 'let a forgotten student be listed and graded again')
+    .action(lazily(load, 'gradeForgetCommand'));
+}
+
+function addReportingOptions(command: Command): Command {
+  return command
+    .option('--out <folder>', 'the folder for the results', 'results')
+    .option('--format <names>', 'extra reports, such as junit,gradescope,feedback', collect)
+    .option('--canvas <file>', 'fill in this gradebook exported from Canvas')
+    .option('--canvas-column <title>',
+      'the column for the total; use 5=title, quiz=title or hunt=title for one item', collect)
+    .option('--moodle <file>', 'fill in this grading worksheet exported from Moodle')
+    .option('--moodle-lab <lab>', 'use this lab (or quiz, or hunt) instead of the total')
+    .option('--compare <folder>', 'list submissions whose points differ from these results')
+    .option('--plain', 'no colours or progress bar, ASCII only');
+}

@@ -1,0 +1,208 @@
+/**
+ * `flotilla course adjust` and `course extend`: points by hand, and later due dates.
+ *
+ * Read next: points/personal-acts.ts, which says what they do to a grade.
+ */
+import {leave} from '../../cli/leave';
+import {readStudentTable, studentsInTable} from '../course-folder/class-list';
+import {openCourse} from '../course-folder/course';
+import type {CourseFolder, CourseOption} from '../course-folder/course';
+import {momentInWords} from '../points/lateness';
+import {CourseClock} from '../points/course-clock';
+import {readMoments} from '../people/lists/moments';
+import {dueDatesIn, worthOf} from '../points/policy';
+import type {Extension, Policy} from '../points/policy';
+import {newAct} from '../journal/acts';
+import type {ActLine, AdjustEntry} from '../journal/acts';
+import {findStudent} from '../people/find-student';
+import type {FoundStudent} from '../people/find-student';
+import type {People} from '../people/people';
+import {pointsByStudent} from '../points/point-changes';
+import {naming} from '../people/who-is-who';
+import {UnknownLab} from '../../scenario/labs';
+import {WrongUse} from '../../system/wrong-use';
+import {actInWords} from './act-words';
+import {notesOnExcess} from './course-notes';
+import {CourseChange} from './course-reports';
+import {wholeLab} from './grade-options';
+import {recordOnce} from './unfinished-acts';
+
+export interface AdjustRequest {
+  /** A student, or a CSV file with a line for each. */
+  readonly student: string;
+  /** A lab, or the name of a column. */
+  readonly part: string;
+  readonly points?: string | undefined;
+  readonly reason?: string | undefined;
+}
+
+type Target = {readonly lab: number; readonly pointsMax: number} |
+  {readonly column: string; readonly pointsMax: number};
+
+const POINTS = /^([+-]?)(\d{1,6}(?:[.,]\d{1,2})?)$/;
+const REASON_LENGTH_MAX = 500;
+const DAYS_MAX = 1000;
+
+export async function courseAdjustCommand(
+  ...[student, part, points, words, options]:
+  [string, string, string | undefined, readonly string[], CourseOption]
+): Promise<void> {
+  adjustPoints(openCourse(options), {student, part, points, reason: words.join(' ')});
+  await leave(0);
+}
+
+/** @throws WrongUse */
+export function adjustPoints(course: CourseFolder, request: AdjustRequest): void {
+  const change = new CourseChange(course);
+  const {people} = change.journal.currentGrades();
+  const target = targetNamed(request.part, course.policy);
+  const lines = /\.csv$/i.test(request.student) ? linesInList(request, people, target)
+    : [{...findInClass(people, request.student), points: pointsFrom(request, target)}];
+  const act = newAct({type: 'adjust', entries: lines.map(({who, points}) => ({who, ...points}))});
+  const cell = 'lab' in target ? `lab ${target.lab}` : target.column;
+  recordOnce(change.journal.file, {
+    request: lines.map(({label, points}) => [label, points]),
+    addsUp: lines.some(({points}) => points.replaces !== true),
+    record: id => change.record({...act, id}),
+    finish: () => reportAdjustment(change, act, lines, cell),
+  });
+}
+
+function reportAdjustment(
+  change: CourseChange, act: ActLine, lines: readonly FoundStudent[], cell: string,
+): void {
+  const grades = change.record();
+  const isNamed = ({label}: {readonly label: string}): boolean =>
+    lines.some(line => line.label === label);
+  const fixed = pointsByStudent({
+    ...grades, grades: grades.grades.filter(({override}) => override !== undefined),
+  }).filter(isNamed).map(({label}) => label);
+  for (const note of naming('An override in course.json keeps the total', fixed)) change.say(note);
+  for (const note of notesOnExcess(grades)) change.say(note);
+  change.finish(grades, `${actInWords(act)}.`,
+    (student, moved) => [cell, 'total'].includes(moved) && isNamed(student));
+}
+
+function targetNamed(part: string, policy: Policy): Target {
+  const columns = Object.entries(policy.columns ?? {});
+  const [column, settings] = columns.find(([name]) => name === part) ?? [];
+  if (column !== undefined) return {column, pointsMax: settings!.points};
+  try {
+    const lab = wholeLab(part, 'adjust');
+    const pointsMax = worthOf(policy, lab);
+    if (pointsMax > 0) return {lab: lab.number, pointsMax};
+    throw new WrongUse(`lab ${lab.number} is worth 0 points in this course`);
+  } catch (error) {
+    if (!(error instanceof UnknownLab)) throw error;
+    throw new WrongUse(`"${part}" is neither a lab nor a column. A column of your own is a ` +
+      'setting in course.json: "columns": {"design": {"points": 10}}');
+  }
+}
+
+function pointsFrom(
+  {points: text = '', reason: given = ''}: Pick<AdjustRequest, 'points' | 'reason'>, target: Target,
+): Omit<AdjustEntry, 'who'> {
+  const {pointsMax, ...part} = target;
+  const [, sign, digits] = POINTS.exec(text.trim().replace('−', '-')) ?? [];
+  if (digits === undefined || sign === '' && 'lab' in target) {
+    throw new WrongUse(`the points must be written as ${
+      'lab' in target ? '+2 or -0.5' : '8, +2 or -0.5'}, not "${text}"`);
+  }
+  const points = Number(`${sign}${digits.replace(',', '.')}`);
+  if (Math.abs(points) > pointsMax) {
+    throw new WrongUse(`${text} is more than the ${pointsMax} points that it is worth`);
+  }
+  const reason = given.trim().replace(/\s+/g, ' ');
+  if (reason === '' && 'lab' in target || reason.length > REASON_LENGTH_MAX) {
+    throw new WrongUse(`give a reason of at most ${REASON_LENGTH_MAX} characters after the ` +
+      'points, such as "oral check". The student will see it');
+  }
+  return {...part, points, reason, ...sign === '' ? {replaces: true} : {}};
+}
+
+function linesInList(
+  {student: file, points: extra}: AdjustRequest, people: People, target: Target,
+): readonly (FoundStudent & {readonly points: Omit<AdjustEntry, 'who'>})[] {
+  if (extra !== undefined) throw new WrongUse(`${file} has the points: leave out "${extra}"`);
+  const table = readStudentTable(file);
+  const [points, reason] = [table.columnOf('points'), table.columnOf('reason', 'comment')];
+  const lines = studentsInTable(table).flatMap(({student, accounts}, row) => {
+    const text = table.cell(row, points);
+    if (text === '') return [];
+    const [{id, email, name = ''}, {line}] = [student, table.rows[row]!];
+    // Spreadsheets drop a plus sign.
+    const signed = 'lab' in target && /^\d/.test(text) ? `+${text}` : text;
+    try {
+      return [{
+        ...findInClass(people, id ?? email ?? accounts[0] ?? name),
+        points: pointsFrom({points: signed, reason: table.cell(row, reason)}, target),
+      }];
+    } catch (error) {
+      throw error instanceof WrongUse ? new WrongUse(`${file}:${line}: ${error.message}`) : error;
+    }
+  });
+  const twice = lines.find(({person}, n) => lines.findIndex(one => one.person === person) < n);
+  if (twice !== undefined) throw new WrongUse(`${file} has two lines for ${twice.label}`);
+  if (lines.length > 0) return lines;
+  throw new WrongUse(`${file} has no points: it needs the columns id, points and reason`);
+}
+
+export function findInClass(people: People, word: string): FoundStudent {
+  const found = findStudent(people, word);
+  if (people.removed.has(found.person)) {
+    throw new WrongUse(`${found.label} is no longer in students.csv`);
+  }
+  return found;
+}
+
+export interface ExtendRequest {
+  readonly student: string;
+  readonly lab: string;
+  /** '3d', '12h', or a day and a time. */
+  readonly time: string;
+}
+
+export async function courseExtendCommand(
+  ...[student, lab, words, options]: [string, string, readonly string[], CourseOption]
+): Promise<void> {
+  extendDueDate(openCourse(options), {student, lab, time: words.join(' ')});
+  await leave(0);
+}
+
+/** @throws WrongUse */
+export function extendDueDate(course: CourseFolder, request: ExtendRequest): void {
+  const change = new CourseChange(course);
+  const {who, label} = findInClass(change.journal.currentGrades().people, request.student);
+  const {number: lab} = wholeLab(request.lab, 'extend');
+  const dates = dueDatesIn(course.policy, lab);
+  if (dates.length === 0) {
+    throw new WrongUse(`lab ${lab} has no due date: set labs.${lab}.due in course.json first`);
+  }
+  const extension = extensionFrom(request.time, course.policy);
+  const {due} = extension;
+  if (due !== undefined && dates.every(date => Date.parse(due) < Date.parse(date))) {
+    throw new WrongUse(`lab ${lab} is due later anyway: ${momentInWords(dates[0]!)}`);
+  }
+  const act = newAct({type: 'extend', who, lab, extension});
+  recordOnce(change.journal.file, {
+    request: ['extend', label, lab, extension],
+    record: id => change.record({...act, id}),
+    finish: () =>
+      change.finish(change.record(), `${actInWords(act)}.`, student => student.label === label),
+  });
+}
+
+function extensionFrom(time: string, policy: Policy): Extension {
+  const [, count, unit] = /^\+?(\d+) ?(d|days?|h|hours?)$/i.exec(time) ?? [];
+  if (count !== undefined && Number(count) <= DAYS_MAX) {
+    return /^d/i.test(unit!) ? {extraDays: Number(count)} : {extraHours: Number(count)};
+  }
+  if (/^\d{4}-\d\d-\d\d/.test(time)) return {due: dueDateFrom(time, 'the extension', policy)};
+  throw new WrongUse(`an extension is 3d, 12h, or a date such as 2026-11-30 23:59, not "${time}"`);
+}
+
+/** A day without a time ends at 23:59 on the course's clock. @throws ListMistake */
+export function dueDateFrom(text: string, place: string, policy: Policy): string {
+  const whole = /^\d{4}-\d\d-\d\d$/.test(text) ? `${text} 23:59` : text;
+  return readMoments([{place, text: whole}], CourseClock.of(policy)).moments[0]!;
+}

@@ -1,0 +1,159 @@
+/**
+ * The `course` commands, as --help shows them.
+ *
+ * Read next: course-folder/course.ts; each command has a file beside this one.
+ */
+import type {Command} from 'commander';
+import {lazily} from '../../cli/command-words';
+import {collect} from '../../cli/options';
+import {addNamed} from '../../cli/star-names';
+
+export const FILE_NAMES = 'another platform\'s file names: "{email}_{version}_{file}"';
+const STUDENT = 'an id, an e-mail, a login, a name, or a submission';
+
+export function addCourseFolderCommands(program: Command): void {
+  const course = program.command('course')
+    .description('run a term from one folder, also with exams and assistants');
+  course.command('new')
+    .description('create a course folder')
+    .argument('<folder>', 'a new or empty folder')
+    .option('--name <text>', 'the course\'s name (default: the folder\'s)')
+    .option('--zone <zone>', 'the time zone of due dates (default: this machine\'s)')
+    .option('--platform <name>', 'canvas, moodle, gradescope or other')
+    .option('--students <file>', 'the class as CSV, such as the platform\'s export')
+    .option('--due <lab=date>',
+      'a due date, such as "1=2026-10-16 23:59"; can be repeated', collect)
+    .option('--policy <file>', 'start with the settings of this policy')
+    .option('--from <folder>', 'start from last year\'s course, or import the results of grade')
+    .action(lazily(() =>
+      require('./course-new') as typeof import('./course-new'), 'courseNewCommand'));
+  addReleaseCommand(course);
+  addGradingCommands(course);
+  addExamCommand(course);
+  addCorrectingCommands(course);
+  addHistoryCommands(course);
+}
+
+function addReleaseCommand(course: Command): void {
+  addCourseCommand(course, 'release')
+    .description('give students new labs, corrected tests and new dates, in student-kit/')
+    .argument('[labs...]', 'labs to add, such as 1-2; labs released earlier stay')
+    .option('--unlock <labs...>', 'give students the solutions of these labs: log, 3, 7a')
+    .option('--hunts', 'include hunts, which use compiled builds of the reference')
+    .option('--proof <extent>', 'how much of the copy to test: all or quick', 'all')
+    .option('--no-proof', 'skip the checks of the copy')
+    .action(lazily(() =>
+      require('./course-release') as typeof import('./course-release'), 'courseReleaseCommand'));
+}
+
+function addGradingCommands(course: Command): void {
+  const load = (): typeof import('./course-grade') =>
+    require('./course-grade') as typeof import('./course-grade');
+  addRunOptions(addCourseCommand(course, 'grade'))
+    .description('grade a download, and write the reports and the gradebook')
+    .argument('<labs>', 'the lab or labs to grade, such as 3 or 1-2')
+    .argument('<download>', 'a zip or a folder: the platform\'s download, or one submission')
+    .option('--roster <file>', 'groups and times of this download, as CSV: file, id, submitted_at')
+    .option('--at <time>', 'when this was handed in, such as "2026-11-30 18:05"')
+    .option('--moodle <file>', 'fill in this grading worksheet, and take the times from it')
+    .option('--file-names <pattern>', FILE_NAMES)
+    .option('--only <name>', 'grade only this submission; can be repeated', collect)
+    .option('--dry-run', 'only show who would get which points, and on which files')
+    .option('--force', 'also grade unchanged submissions, and ignore cached verdicts')
+    .option('--shard <i/n>', 'grade part i of n; combine the parts with course merge')
+    .option('--verdicts <folder>', 'cache verdicts here instead of in results/')
+    .option('--similarity', 'also list pairs that share code, for you to review')
+    .option('--past <downloads...>', 'with --similarity: submissions of earlier classes')
+    .action(lazily(load, 'courseGradeCommand'));
+  addRunOptions(addCourseCommand(course, 'regrade'))
+    .description('grade the kept hand-ins again, after a change of the tests or the kit')
+    .argument('[labs]', 'such as 3 or 1-2 (default: all)')
+    .option('--student <student>', 'run this student\'s tests again, even if nothing has changed')
+    .option('--dry-run', 'only show whose points would move')
+    .action(lazily(() =>
+      require('./course-regrade') as typeof import('./course-regrade'), 'courseRegradeCommand'));
+  addCourseCommand(course, 'merge')
+    .description('import grades from shards, or from an assistant\'s copy of the course')
+    .argument('[folders...]', 'copies of the course, or their results', addNamed, [])
+    .action(lazily(load, 'courseMergeCommand'));
+  addCourseCommand(course, 'report')
+    .description('rewrite the reports, such as after editing course.json or students.csv')
+    .action(lazily(load, 'courseReportCommand'));
+}
+
+function addRunOptions(command: Command): Command {
+  return command
+    .option('--jobs <count>', 'submissions to grade at once (default: one per core)')
+    .option('--anyway', 'grade even if the run seems to be a mistake')
+    .option('--yes', 'do not ask before code runs without a secure sandbox')
+    .option('--require-sandbox', 'grade only if a secure sandbox is available')
+    .option('--sandbox-at-most <tier>', 'use no better sandbox than this tier, 1 (best) to 4')
+    .option('--plain', 'no colours or progress bar, ASCII only');
+}
+
+function addExamCommand(course: Command): void {
+  addCourseCommand(course, 'exam')
+    .description('make an exam sheet for each student, about their own code')
+    .argument('<download>', 'a zip or a folder with the submissions')
+    .option('--labs <labs>', 'ask about these labs only: 3-5, or log,election')
+    .option('--questions <count>', 'questions on a sheet, 1 to 20 (default: 4)')
+    .option('--roster <file>', 'groups of this download, as CSV: file, id')
+    .option('--file-names <pattern>', FILE_NAMES)
+    .option('--out <folder>', 'the exam\'s folder (default: exam/ in the course)')
+    .action(lazily(() =>
+      require('./course-exam') as typeof import('./course-exam'), 'courseExamCommand'));
+}
+
+function addCorrectingCommands(course: Command): void {
+  const load = (): typeof import('./course-adjust') =>
+    require('./course-adjust') as typeof import('./course-adjust');
+  addCourseCommand(course, 'adjust')
+    .description('add or remove points, or fill in a column of your own')
+    .argument('<student>', `${STUDENT}; or a CSV file with id, points and reason`)
+    .argument('<lab>', 'a lab, or a column of course.json')
+    .argument('[points]', 'a change such as +2 or -0.5; for a column, a value such as 8')
+    .argument('[reason...]', 'the reason, which the student sees')
+    .action(lazily(load, 'courseAdjustCommand'));
+  addCourseCommand(course, 'extend')
+    .description('give a student, and their group, more time for a lab')
+    .argument('<student>', STUDENT)
+    .argument('<lab>', 'the lab')
+    .argument('<time...>', '3d, 12h, or a date such as 2026-11-30 23:59')
+    .action(lazily(load, 'courseExtendCommand'));
+  addCourseCommand(course, 'withdraw')
+    .description('take one hand-in out of a lab\'s grades')
+    .argument('<student>', STUDENT)
+    .argument('<lab>', 'the lab')
+    .argument('[checksum]', 'the hand-in (default: the one that counts)')
+    .action(lazily(() =>
+      require('./course-withdraw') as typeof import('./course-withdraw'), 'courseWithdrawCommand'));
+}
+
+function addHistoryCommands(course: Command): void {
+  const status = (): typeof import('./course-status') =>
+    require('./course-status') as typeof import('./course-status');
+  const undo = (): typeof import('./course-undo') =>
+    require('./course-undo') as typeof import('./course-undo');
+  addCourseCommand(course, 'status')
+    .description('show what is released, due and graded, and what needs attention')
+    .action(lazily(status, 'courseStatusCommand'));
+  addCourseCommand(course, 'history')
+    .description('list releases, gradings, merges, adjustments and extensions')
+    .action(lazily(status, 'courseHistoryCommand'));
+  addCourseCommand(course, 'undo')
+    .description('undo the last grading, merge, adjustment or extension')
+    .argument('[number]', 'the entry of course history to undo (default: the last)')
+    .action(lazily(undo, 'courseUndoCommand'));
+  addCourseCommand(course, 'forget')
+    .description('permanently remove a student\'s data from the course')
+    .argument('<student>', STUDENT)
+    .option('--yes', 'do not ask for confirmation')
+    .option('--readmit', 'let a forgotten student be listed and graded again')
+    .action(lazily(undo, 'courseForgetCommand'));
+}
+
+/** Adds a command that works on an existing course. */
+export function addCourseCommand(course: Command, name: string): Command {
+  return course.command(name)
+    .option('--course <folder>', 'the course folder (default: the one that you are in)');
+}

@@ -1,0 +1,276 @@
+/**
+ * `flotilla course grade`, `course merge` and `course report`: `grade` with a course's settings.
+ *
+ * Promises: a shard writes only its own journal, so any number of them may share the folder.
+ * Read next: grade.ts, which does the grading; course-reports.ts.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {leave} from '../../cli/leave';
+import {openCourse} from '../course-folder/course';
+import type {CourseFolder, CourseOption} from '../course-folder/course';
+import {openDownload, withScratchFolder} from '../course-folder/download';
+import {conflictedCopies} from '../course-folder/sharing';
+import {CourseClock} from '../points/course-clock';
+import {worthOf} from '../points/policy';
+import {labStatesInWords} from '../reports/lab-states';
+import {newAct} from '../journal/acts';
+import type {ClassGrades} from '../points/class-grades';
+import type {GradedClass} from '../grader/grade-class';
+import {journalFile, lockResults} from '../journal/journal';
+import {copyKeptFiles, keptFolderBeside, readNamedChecksums} from '../journal/kept-files';
+import {journalFilesOf, merge} from '../journal/merge';
+import {absorbShards, gatherInto, shardJournalsBeside} from '../journal/one-journal';
+import {findOutdated, notesOnOutdated} from '../grader/outdated';
+import type {Today} from '../grader/outdated';
+import {areReportsBehind} from '../reports/report-stamp';
+import {labsWorthPoints} from '../journal/run-line';
+import {naming} from '../people/who-is-who';
+import {VERDICTS} from '../grader/verdicts/store';
+import {labNamesIn} from '../handout/choice';
+import {allLabs} from '../../scenario/labs';
+import {checksumOf} from '../../submission/checksum';
+import {WrongUse} from '../../system/wrong-use';
+import {counted} from '../../world/text-layout';
+import {dueDateFrom} from './course-adjust';
+import {notesOnClass} from './course-notes';
+import {copyForPreview, COURSE_UNCHANGED, tellPreview} from './course-preview';
+import {gradeOutdated} from './course-regrade';
+import {CourseChange, reportingOptionsFor} from './course-reports';
+import {notesOnDownload} from './course-withdraw';
+import {doubtsAboutDownload} from './download-doubts';
+import {checkComparison, compareCode, gradedNames, runGrading} from './grade';
+import {tellFilesToGrade} from './grade-dry-run';
+import {labsAsked} from './grade-options';
+import {report, reportMoved} from './grade-report';
+import {setUp} from './grade-setup';
+import type {GradeOptions, Setup} from './grade-setup';
+import {gradedScope, mergedScope} from './moved-elsewhere';
+import {checkRun, warn} from './run-checks';
+import {adviseOnFailure} from './unfinished-acts';
+import {releasedVersions} from './unreleased';
+import type {CheckOptions} from './run-checks';
+
+export interface CourseGradeOptions
+  extends CourseOption, CheckOptions, Omit<GradeOptions, 'out' | 'lab' | 'policy'> {
+  readonly at?: string;
+}
+
+export interface GradeRequest extends CourseGradeOptions {
+  /** '1', '1-2' or 'log,network'. */
+  readonly labs: string;
+  readonly download: string;
+}
+
+type Grader = typeof runGrading;
+
+export async function courseGradeCommand(
+  labs: string, download: string, options: CourseGradeOptions,
+): Promise<void> {
+  const course = openCourse(options);
+  await leave(await adviseOnFailure(journalFile(course.resultsFolder),
+    () => gradeCourse(course, {...options, labs, download})));
+}
+
+/** Returns the exit code. @param grade is replaced in tests. */
+export function gradeCourse(
+  course: CourseFolder, request: GradeRequest, grade = runGrading,
+): Promise<number> {
+  return withScratchFolder(async scratch => {
+    const setup = await setUpCourse(course, request, scratch);
+    checkComparison(request, setup);
+    const change = new CourseChange(course, {reporting: setup});
+    change.say(`${counted(setup.submissions.length, 'submission')} in ${request.download}`);
+    for (const note of setup.notes) change.say(note);
+    const doubts = await doubtsAboutDownload(setup, course.classList().members);
+    if (request.dryRun === true) {
+      warn(doubts);
+      if (doubts.length > 0) change.say('The real run needs --anyway.');
+      await previewGrading(course, setup, {request, grade});
+      return 0;
+    }
+    await checkRun(setup.run, request, doubts);
+    if (setup.run.shard !== undefined) {
+      const {grades} = await grade(setup);
+      change.say('This shard is done. When all are: npx flotilla course merge');
+      return grades.some(({slips}) => slips.length > 0) ? 1 : 0;
+    }
+    const {grades, run, moved} = await gradeAndUpdate(course, setup, {change, grade});
+    const code = report(grades, setup, {only: gradedNames(setup)});
+    reportMoved(moved, setup);
+    const labs = labsWorthPoints(setup.run);
+    const notes = [
+      ...notesOnClass(grades, gradedNames(setup)), ...notesOnDownload(grades, setup),
+      ...notesOnOutdated(findOutdated(grades, run), grades),
+      ...naming('Another hand-in counts, by its time or its points (--at corrects a time)',
+        [...gradedNames(setup)].filter(name => isOutranked(name, labs, grades))),
+    ];
+    for (const note of notes) change.say(note);
+    await compareCode(request, setup);
+    change.tellMoves(grades, countsInWords(grades, labs),
+      {scope: gradedScope(labs, gradedNames(setup))});
+    return code;
+  });
+}
+
+/** Grades the download, and then the outdated hand-ins of its labs. It writes no reports. */
+async function gradeAndUpdate(
+  course: CourseFolder, setup: Setup, {change, grade}: {change: CourseChange; grade: Grader},
+): Promise<{grades: ClassGrades; run: Today; moved: GradedClass['moved']}> {
+  change.journal.record();
+  takeInShards(course);
+  const graded = await grade(setup);
+  const run = {...setup.run, keptFolder: setup.run.keptFolder!, kitDigest: graded.kitDigest};
+  const outdated = run.only === undefined ? findOutdated(graded, run) : [];
+  const regraded = await gradeOutdated(outdated, {change, run, grade});
+  return {grades: change.record(), run, moved: regraded?.moved ?? graded.moved};
+}
+
+function previewGrading(
+  course: CourseFolder, setup: Setup, {request, grade}: {request: GradeRequest; grade: Grader},
+): Promise<void> {
+  return withScratchFolder(async scratch => {
+    const names = new Set(await tellFilesToGrade(setup, {isCourse: true}));
+    const copy = copyForPreview(course, scratch);
+    const outFolder = copy.resultsFolder;
+    const {shard, ...wholeRun} = setup.run;
+    const trial: Setup = {...setup, outFolder, run: {
+      ...wholeRun, outFolder, keptFolder: keptFolderBeside(outFolder), isPreview: true,
+      verdictsFolder: path.resolve(request.verdicts ?? path.join(course.resultsFolder, VERDICTS)),
+      ...shard === undefined ? {} : {only: names},
+    }};
+    const change = new CourseChange(copy, {reporting: trial});
+    try {
+      await checkRun(trial.run, {...request, anyway: true});
+      const {grades, run, moved = []} = await gradeAndUpdate(copy, trial, {change, grade});
+      for (const {submission, lab, because} of moved) {
+        for (const reason of because) change.say(`${submission}, lab ${lab}: ${reason}`);
+      }
+      const notes = [...notesOnClass(grades, names), ...notesOnDownload(grades, trial)];
+      for (const note of notes) change.say(note);
+      const untried = findOutdated(grades, {...run, labs: allLabs()});
+      const summary = countsInWords(grades, labsWorthPoints(setup.run));
+      tellPreview(change, {grades, untried, summary});
+    } catch (error) {
+      // The list of files is also of use on a machine that cannot grade.
+      if (!(error instanceof WrongUse)) throw error;
+      change.say(`The points are unknown: ${error.message}`);
+      change.say(COURSE_UNCHANGED);
+    }
+  });
+}
+
+async function setUpCourse(
+  course: CourseFolder, {labs, download, at, ...options}: GradeRequest, scratch: string,
+): Promise<Setup> {
+  const asked = labsAsked(labNamesIn(labs));
+  const free = asked.find(lab => worthOf(course.policy, lab) === 0);
+  if (free !== undefined) {
+    throw new WrongUse(`lab ${free.number} is worth 0 points: set labs.${free.number}.points in ` +
+      'course.json');
+  }
+  const lab = asked.map(({number}) => String(number));
+  const submittedAt = at === undefined ? undefined : dueDateFrom(at, '--at', course.policy);
+  const {members, notes} = course.classList();
+  const {fileNames = course.policy.fileNames} = options;
+  const {folder, alone, notes: ofZip} =
+    await openDownload(download, scratch, {fileNames, clock: CourseClock.of(course.policy)});
+  if (alone !== undefined && options.similarity === true) {
+    throw new WrongUse('--similarity needs the download of the whole class');
+  }
+  const setup = setUp(folder, {
+    ...reportingOptionsFor(course), ...options, lab,
+    policy: path.relative(process.cwd(), course.file),
+    ...options.moodle !== undefined && lab.length === 1 ? {moodleLab: lab[0]!} : {},
+  }, {classList: members, shown: download, submittedAt, ...alone === undefined ? {} : {alone}});
+  const run = {
+    ...setup.run, keptFolder: keptFolderBeside(course.resultsFolder),
+    releasedVersions: releasedVersions(course.studentKitFolder),
+  };
+  return {...setup, run, notes: [...notes, ...ofZip, ...setup.notes]};
+}
+
+function isOutranked(name: string, labs: readonly number[], grades: ClassGrades): boolean {
+  return grades.grades.some(grade => grade.labs.some(({lab, checksum, handIns}) => {
+    if (handIns === undefined || !labs.includes(lab)) return false;
+    const given = grades.rowOf(grade)?.handIns.findLast(({submission}) => submission === name);
+    return given?.asked.includes(lab) === true && checksumOf(given.digest) !== checksum;
+  }));
+}
+
+function countsInWords(grades: ClassGrades, labs: readonly number[]): string {
+  const counts = labStatesInWords([...grades.grades, ...grades.unreached ?? []], labs);
+  return `${labs.length === 1 ? 'Lab' : 'Labs'} ${labs.join(', ')}: ${counts}.`;
+}
+
+/** @param others journals from elsewhere. */
+function takeInShards({resultsFolder}: CourseFolder, others: readonly string[] = []): void {
+  const file = journalFile(resultsFolder);
+  const act = newAct({type: 'merge'});
+  const unlock = lockResults(file);
+  try {
+    absorbShards(file, act);
+    gatherInto(file, others, [], act);
+  } finally {
+    unlock();
+  }
+}
+
+export async function courseMergeCommand(
+  folders: readonly string[], options: CourseOption,
+): Promise<void> {
+  const course = openCourse(options);
+  await leave(await adviseOnFailure(journalFile(course.resultsFolder),
+    () => mergeIntoCourse(course, folders)));
+}
+
+/** Returns the exit code. @param folders of results, or copies of the course. */
+export function mergeIntoCourse(course: CourseFolder, folders: readonly string[]): number {
+  const change = new CourseChange(course);
+  const file = journalFile(course.resultsFolder);
+  const others = folders.flatMap(folder => journalFilesOf(
+    fs.existsSync(path.join(folder, 'results')) ? path.join(folder, 'results') : folder));
+  const copies = conflictedCopies(file);
+  const beside = shardJournalsBeside(file);
+  const all = [...new Set([...beside, ...others.map(one => path.resolve(one))])]
+    .filter(one => one !== file && !copies.includes(one));
+  if (all.length + copies.length === 0) {
+    // A merge that failed on its reports has used up the shards' journals.
+    const isBehind = areReportsBehind(course.resultsFolder, change.journal.recordedGrades());
+    if (isBehind) return reportCourse(course);
+    throw new WrongUse('there is nothing to merge: no shard has left a journal in results/, and ' +
+      'no other folder was named');
+  }
+  const shards = all.filter(one => path.basename(one) !== path.basename(file));
+  const {missingShards = [], notes = []} = shards.length === 0 ? {} : merge(shards);
+  for (const note of notes) change.say(note);
+  if (missingShards.length > 0) {
+    change.say(`Missing shards: ${missingShards.join(', ')}. Nothing was merged.`);
+    return 1;
+  }
+  const scope = mergedScope(file, [...all, ...copies]);
+  change.journal.record();
+  takeInShards(course, all.filter(one => !beside.includes(one)));
+  const keptFolder = keptFolderBeside(course.resultsFolder);
+  const named = readNamedChecksums([file]);
+  for (const other of all) copyKeptFiles(keptFolderBeside(path.dirname(other)), keptFolder, named);
+  const grades = change.record();
+  const code = report(grades, change.reporting);
+  for (const note of notesOnClass(grades)) change.say(note);
+  change.tellMoves(grades, `Merged ${counted(all.length + copies.length, 'journal')}.`, {scope});
+  return grades.absent.length > 0 ? 1 : code;
+}
+
+export async function courseReportCommand(options: CourseOption): Promise<void> {
+  await leave(reportCourse(openCourse(options)));
+}
+
+/** Returns the exit code. */
+export function reportCourse(course: CourseFolder): number {
+  const change = new CourseChange(course);
+  const grades = change.record();
+  const code = report(grades, change.reporting);
+  for (const note of notesOnClass(grades)) change.say(note);
+  change.tellMoves(grades, 'The reports are up to date.');
+  return code;
+}

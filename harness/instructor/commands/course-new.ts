@@ -1,0 +1,198 @@
+/**
+ * `flotilla course new`: makes the folder of a course. In a terminal it asks for what no flag says.
+ *
+ * Promises: every answer is checked before the first file is written.
+ * Read next: course-folder/new-course.ts; course-folder/take-over.ts.
+ */
+import fs from 'node:fs';
+import os from 'node:os';
+import readline from 'node:readline/promises';
+import {EXIT} from '../../cli/exit-codes';
+import {leave, print} from '../../cli/leave';
+import {readStudentsFile} from '../course-folder/class-list';
+import {openCourse, PLATFORMS} from '../course-folder/course';
+import {refuseUsedFolder, writeNewCourse} from '../course-folder/new-course';
+import {readLastYear} from '../course-folder/next-year';
+import {
+  policySettings, readOldResults, takeOverResults, writePointLists,
+} from '../course-folder/take-over';
+import {isTimeZone} from '../points/calendar';
+import {readGivenFile} from '../people/lists/given-file';
+import {DEFAULT_POLICY, dueDatesIn, NEW_COURSE_CAP} from '../points/policy';
+import type {Policy} from '../points/policy';
+import {WALL_TIME} from '../points/policy-file';
+import {pointsByStudent} from '../points/point-changes';
+import {percent} from '../../scenario/course';
+import {copyFolder} from '../../system/copy-folder';
+import {WrongUse} from '../../system/wrong-use';
+import {counted} from '../../world/text-layout';
+import {dueDateFrom} from './course-adjust';
+import {CourseChange} from './course-reports';
+import {policyAsked, wholeLab} from './grade-options';
+
+export interface NewCourseOptions {
+  readonly name?: string;
+  readonly zone?: string;
+  readonly platform?: string;
+  readonly students?: string;
+  /** Each is a lab and a date: '1=2026-10-16 23:59'. */
+  readonly due?: readonly string[];
+  readonly policy?: string;
+  readonly from?: string;
+}
+
+type Asked = 'name' | 'zone' | 'platform' | 'students';
+
+const NAME_LENGTH_MAX = 200;
+const DUE_EXAMPLE = '"labs": {"1": {"due": "2026-10-16 23:59"}}';
+
+/** Each check throws an error whose name is 'WrongUse'. */
+const CHECKS: Readonly<Record<Asked, (answer: string) => unknown>> = {
+  name: name => name.trim() !== '' && name.length <= NAME_LENGTH_MAX ||
+    refuse(`the name must have 1 to ${NAME_LENGTH_MAX} characters`),
+  zone: zone => isTimeZone(zone) || refuse(`"${zone}" is not a time zone, such as Europe/Berlin`),
+  platform: word => PLATFORMS.some(one => one === word) ||
+    refuse(`the platform is one of ${PLATFORMS.join(', ')}, not "${word}"`),
+  students: readStudentsFile,
+};
+
+export async function courseNewCommand(folder: string, options: NewCourseOptions): Promise<void> {
+  refuseUsedFolder(folder);
+  const isAsking = process.stdin.isTTY && process.stdout.isTTY && options.from === undefined;
+  const terminal = isAsking
+    ? readline.createInterface({input: process.stdin, output: process.stdout}) : undefined;
+  const stop = (): Promise<never> => leave(EXIT.interrupted);
+  terminal?.on('SIGINT', () => void stop());
+  const answers = terminal === undefined ? options
+    : await askAboutCourse(options, question => terminal.question(question).catch(stop));
+  terminal?.close();
+  makeCourse(folder, answers);
+  await leave(0);
+}
+
+/** Repeats a question until its answer can be used. An empty answer takes the default. */
+export async function askAboutCourse(
+  options: NewCourseOptions, ask: (question: string) => Promise<string>,
+): Promise<NewCourseOptions> {
+  const questions: Readonly<Record<Asked, string>> = {
+    name: 'Name of the course (Enter: that of the folder): ',
+    zone: `Time zone of its due dates (Enter: ${machineZone()}): `,
+    platform: `Platform: ${PLATFORMS.join(', ')} (Enter: other): `,
+    students: 'CSV file with the class, such as the platform\'s export (Enter: later): ',
+  };
+  const answers: Partial<Record<Asked, string>> = {};
+  for (const key of ['name', 'zone', 'platform', 'students'] as const) {
+    let mistake = '';
+    while (options[key] === undefined && answers[key] === undefined) {
+      const answer = answerFrom(key, await ask(mistake + questions[key]));
+      if (answer === '') break;
+      mistake = mistakeIn(key, answer);
+      if (mistake === '') answers[key] = answer;
+    }
+  }
+  return {...options, ...answers};
+}
+
+/** No shell reads an answer, but people type paths as for one, or drag a file into the window. */
+function answerFrom(key: Asked, typed: string): string {
+  const answer = typed.trim().replace(/^(["'])(.*)\1$/, '$2');
+  if (key === 'platform') return answer.toLowerCase();
+  if (key !== 'students' || fs.existsSync(answer)) return answer;
+  const unescaped = process.platform === 'win32' ? answer : answer.replace(/\\(.)/g, '$1');
+  return unescaped.replace(/^~(?=[\\/])/, () => os.homedir());
+}
+
+function mistakeIn(key: Asked, answer: string): string {
+  try {
+    CHECKS[key](answer);
+    return '';
+  } catch (error) {
+    if (error instanceof Error && error.name === 'WrongUse') return `${error.message}\n`;
+    throw error;
+  }
+}
+
+/** @throws WrongUse */
+export function makeCourse(folder: string, options: NewCourseOptions): void {
+  for (const key of ['name', 'zone', 'platform', 'students'] as const) {
+    if (options[key] !== undefined) CHECKS[key](options[key]);
+  }
+  const {name, platform, students, from} = options;
+  const lastYear = from === undefined ? undefined : readLastYear(from);
+  const old = from === undefined || lastYear !== undefined ? undefined : readOldResults(from);
+  const policy = policyFor(options, (lastYear ?? old)?.policy);
+  const paths = writeNewCourse(folder, {
+    ...lastYear?.settings,
+    ...name === undefined ? {} : {name}, ...platform === undefined ? {} : {platform},
+    ...policySettings(policy),
+  });
+  if (lastYear === undefined) writePointLists(paths, policy);
+  else if (fs.existsSync(lastYear.testsFolder)) copyFolder(lastYear.testsFolder, paths.testsFolder);
+  if (old !== undefined) takeOverResults(paths, old);
+  if (students !== undefined) fs.writeFileSync(paths.studentsFile, readGivenFile(students, 'list'));
+  const count = readStudentsFile(paths.studentsFile).members.length;
+  print(`The course is in ${folder}: course.json, tests/, and students.csv with ` +
+    `${counted(count, 'student')}. Keep it private: course.json has the secret of hidden seeds.`);
+  for (const note of notesOnOrigin(options, lastYear !== undefined)) print(note);
+  if (old === undefined) {
+    if (dueDatesIn(policy).length === 0) print(`Due dates go into course.json: ${DUE_EXAMPLE}`);
+    const cap = policy.safety?.labAtMost ?? 1;
+    if (cap < 1) {
+      print(`A lab that can lose data earns at most ${percent(cap)} of its points: see ` +
+        '"safety" in course.json.');
+    }
+    print(`Next: cd ${folder}, then npx flotilla course release 1`);
+    return;
+  }
+  if (policy.hiddenSeeds.secret === '') {
+    print('The course has a new secret, so a lab that is graded again runs on other hidden seeds.');
+  }
+  const before = pointsByStudent(old.grades);
+  const change = new CourseChange(openCourse({course: folder}), {before});
+  change.finish(change.record(), `Took over ${options.from}.`);
+}
+
+function notesOnOrigin({policy: file}: NewCourseOptions, isNextYear: boolean): string[] {
+  if (file === undefined) {
+    return !isNextYear ? [] : ['It has the old course\'s rules and tests, and a new secret. ' +
+      'Dates, students, gradebook columns, unlocked labs and hunts were not copied.'];
+  }
+  const policy = policyAsked(file);
+  const reused = [
+    ...policy.hiddenSeeds.secret === DEFAULT_POLICY.hiddenSeeds.secret ? [] : ['secret'],
+    ...dueDatesIn(policy).length === 0 ? [] : ['due dates'],
+    ...Object.keys(policy.students).length === 0 ? [] : ['rules for single students'],
+  ];
+  return reused.length === 0 ? [] : [`It keeps the ${reused.join(' and the ')} of ${file}. For ` +
+    'a new class, use --from with last year\'s course folder instead.'];
+}
+
+function policyFor(
+  {zone, due = [], policy: file}: NewCourseOptions, old: Policy | undefined,
+): Policy {
+  const base = file === undefined && old !== undefined ? old : policyAsked(file);
+  // A zone changes how days are counted, so old results get one only on request.
+  const timeZone = zone ?? base.timeZone ?? (old === undefined ? machineZone() : undefined);
+  // Grades that are taken over stay as they are, so only a new course gets a cap.
+  const cap = old === undefined ? {safety: {labAtMost: NEW_COURSE_CAP, ...base.safety}} : {};
+  const policy = {...base, ...cap, ...timeZone === undefined ? {} : {timeZone}};
+  const dated = due.map(text => {
+    const [, lab, date] = /^(\w+)=(.+)$/.exec(text) ??
+      refuse(`--due takes a lab and a date, such as "1=2026-10-16 23:59", not "${text}"`);
+    const {number} = wholeLab(lab!, '--due');
+    const moment = dueDateFrom(date!, '--due', policy);
+    // People copy this line for the next lab, and an offset would be wrong after summer time.
+    const isByClock = timeZone !== undefined && WALL_TIME.test(date!);
+    return [number, {...base.labs[number], due: isByClock ? date! : moment}] as const;
+  });
+  return {...policy, labs: {...base.labs, ...Object.fromEntries(dated)}};
+}
+
+function machineZone(): string {
+  const {timeZone = ''} = Intl.DateTimeFormat().resolvedOptions();
+  return isTimeZone(timeZone) ? timeZone : 'UTC';
+}
+
+function refuse(message: string): never {
+  throw new WrongUse(message);
+}

@@ -1,0 +1,77 @@
+/**
+ * The `--dry-run` of `course grade` and `course regrade`, which grade into a copy of the results.
+ *
+ * Promises: the course gains nothing but cached verdicts. Points that were not tried are reported
+ * as unknown.
+ * Read next: course-grade.ts; course-regrade.ts.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import type {CourseFolder} from '../course-folder/course';
+import {conflictedCopies} from '../course-folder/sharing';
+import {pastedCodeLines} from '../reports/pasted-code';
+import type {ClassGrades} from '../points/class-grades';
+import {journalFile, journalsIn} from '../journal/journal';
+import {copyKeptFiles, keptFolderBeside} from '../journal/kept-files';
+import {notesOnOutdated} from '../grader/outdated';
+import type {Outdated} from '../grader/outdated';
+import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
+import {counted} from '../../world/text-layout';
+import {notesOnUnfinished} from './course-matters';
+import type {CourseChange} from './course-reports';
+import {movesSince} from './moved-elsewhere';
+
+export const COURSE_UNCHANGED = 'This was a dry run: the course is as it was.';
+
+/** Returns the course with its journals and hand-ins copied into the scratch folder. */
+export function copyForPreview(course: CourseFolder, scratch: string): CourseFolder {
+  const original = course.resultsFolder;
+  const resultsFolder = path.join(scratch, 'results');
+  fs.mkdirSync(resultsFolder);
+  const journals = fs.existsSync(original) ? journalsIn(original) : [];
+  for (const file of [...journals, ...conflictedCopies(journalFile(original))]) {
+    const copy = path.join(resultsFolder, path.relative(original, file));
+    fs.mkdirSync(path.dirname(copy), {recursive: true});
+    fs.copyFileSync(file, copy);
+  }
+  copyKeptFiles(keptFolderBeside(original), keptFolderBeside(resultsFolder));
+  return {...course, resultsFolder};
+}
+
+interface Preview {
+  readonly grades: ClassGrades;
+  /** The hand-ins of all labs that today's tests have still not graded. */
+  readonly untried: readonly Outdated[];
+  readonly summary: string;
+}
+
+export function tellPreview(change: CourseChange, {grades, untried, summary}: Preview): void {
+  const lines = [
+    ...movesSince(change.before, grades).lines,
+    ...pastedCodeLines(grades.grades),
+    ...notesOnUnfinished(grades),
+    ...notesOnOutdated(untried, grades),
+  ];
+  if (untried.length > 0) lines.push('To preview those too, add --dry-run to these commands');
+  for (const line of lines) change.say(line);
+
+  const pairs = pairStudents(change.before, pointsByStudent(grades));
+  const moved = pairs.filter(pair => changesIn(pair).length > 0);
+  const unknown = new Set([
+    ...untried.map(({handIn}) => handIn),
+    ...grades.waiting,
+    ...grades.grades.filter(({slips}) => slips.length > 0),
+  ].map(({submission}) => submission));
+  change.say(`${summary} ${forecast(moved.length, unknown.size)} ${COURSE_UNCHANGED}`);
+}
+
+function forecast(movedCount: number, unknownCount: number): string {
+  const sentences: string[] = [];
+  if (movedCount > 0) {
+    sentences.push(`The points of ${counted(movedCount, 'student')} would move: see above.`);
+  }
+  if (unknownCount > 0) {
+    sentences.push(`Not tried, so the effect is unknown: ${counted(unknownCount, 'submission')}.`);
+  }
+  return sentences.join(' ') || 'Nobody\'s points would move.';
+}

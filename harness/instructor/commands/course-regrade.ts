@@ -1,0 +1,148 @@
+/**
+ * `flotilla course regrade`: brings the grades up to date from the files that the course keeps.
+ *
+ * Promises: a regrade changes verdicts, and never whose a hand-in is or when it came.
+ * Read next: grader/outdated.ts; course-grade.ts, which ends with the same step.
+ */
+import path from 'node:path';
+import {leave} from '../../cli/leave';
+import {openCourse} from '../course-folder/course';
+import type {CourseFolder, CourseOption} from '../course-folder/course';
+import {withScratchFolder} from '../course-folder/download';
+import type {Submission} from '../grader/intake/submission';
+import {newAct} from '../journal/acts';
+import type {ClassGrades} from '../points/class-grades';
+import {compare} from '../points/compare';
+import {findStudent} from '../people/find-student';
+import type {ClassOptions, GradedClass, Regrade} from '../grader/grade-class';
+import {journalFile} from '../journal/journal';
+import {keptFolderBeside} from '../journal/kept-files';
+import {kitDigest} from '../grader/kit-digest';
+import {findOutdated, notesOnOutdated} from '../grader/outdated';
+import type {Outdated, Today} from '../grader/outdated';
+import {VERDICTS} from '../grader/verdicts/store';
+import {labNamesIn} from '../handout/choice';
+import {allLabs} from '../../scenario/labs';
+import type {Lab} from '../../scenario/labs';
+import {checksumOf} from '../../submission/checksum';
+import {groupedBy} from '../../system/grouped-by';
+import {WrongUse} from '../../system/wrong-use';
+import {counted} from '../../world/text-layout';
+import {copyForPreview, tellPreview} from './course-preview';
+import {CourseChange, reportingOptionsFor} from './course-reports';
+import {runGrading} from './grade';
+import type {Grading} from './grade';
+import {labsAsked} from './grade-options';
+import {reportMoved} from './grade-report';
+import {setUpReporting} from './grade-reporting';
+import {workersAsked} from './grade-setup';
+import type {GradeOptions} from './grade-setup';
+import {checkRun} from './run-checks';
+import {adviseOnFailure} from './unfinished-acts';
+import {releasedVersions} from './unreleased';
+import type {CheckOptions} from './run-checks';
+
+export interface RegradeRequest extends CourseOption, CheckOptions, Partial<GradeOptions> {
+  readonly labs?: string | undefined;
+  /** This student's hand-ins are graded again even if nothing has changed. */
+  readonly student?: string;
+  /** Replaces the kit's own digest in tests. */
+  readonly kitDigest?: string;
+}
+
+export async function courseRegradeCommand(
+  labs: string | undefined, options: RegradeRequest,
+): Promise<void> {
+  const course = openCourse(options);
+  await leave(await adviseOnFailure(journalFile(course.resultsFolder),
+    () => regradeCourse(course, {...options, labs})));
+}
+
+/** Returns the exit code: 1 if a hand-in is still outdated. @param grade is replaced in tests. */
+export function regradeCourse(
+  course: CourseFolder, request: RegradeRequest, grade = runGrading,
+): Promise<number> {
+  const {resultsFolder, policy, file: policyFile} = course;
+  const {student} = request;
+  const isDryRun = request.dryRun === true;
+  return withScratchFolder(async scratch => {
+    const trial = isDryRun ? copyForPreview(course, scratch) : course;
+    const outFolder = trial.resultsFolder;
+    const labs = labsAsked(request.labs === undefined ? undefined : labNamesIn(request.labs));
+    const run = {
+      ...workersAsked(request), labs, outFolder, policy, policyFile, force: student !== undefined,
+      kitDigest: request.kitDigest ?? kitDigest(), keptFolder: keptFolderBeside(resultsFolder),
+      verdictsFolder: path.join(resultsFolder, VERDICTS),
+      isPreview: isDryRun,
+      releasedVersions: releasedVersions(course.studentKitFolder),
+    };
+    const reporting = setUpReporting({...request, ...reportingOptionsFor(trial)});
+    const change = new CourseChange(trial, {reporting});
+    const before = change.journal.currentGrades();
+    const choose = (grades: ClassGrades): readonly Outdated[] =>
+      (student === undefined ? findOutdated(grades, run) : findOwnHandIns(grades, student, run));
+    const toRun = labsToRun(choose(before), labs);
+    if (toRun.length > 0) await checkRun({...run, labs: toRun}, request);
+    const graded = await gradeOutdated(choose(change.record()), {change, run, grade});
+    const grades = change.record();
+    const outdated = findOutdated(grades, isDryRun ? {...run, labs: allLabs()} : run);
+    const left = choose(grades).filter(({handIn, lab, isKept}) =>
+      !isKept || outdated.some(other => other.handIn === handIn && other.lab === lab));
+    const untried = [...outdated, ...left];
+    const idle = untried.length === 0 ? 'The grades are up to date.' : 'Nothing was graded again.';
+    const summary = graded === undefined ? idle : 'Graded again.';
+    if (isDryRun) {
+      const reasons = graded === undefined ? [] : compare(before, grades);
+      // The last line would count the untried hand-ins as unchanged.
+      for (const line of reasons.slice(0, -1)) change.say(line);
+      tellPreview(change, {grades, untried, summary});
+    } else {
+      for (const note of notesOnOutdated(untried, grades)) change.say(note);
+      if (graded !== undefined) reportMoved(graded.moved, change.reporting);
+      change.finish(grades, summary);
+    }
+    return left.length === 0 ? 0 : 1;
+  });
+}
+
+/** @throws WrongUse */
+function findOwnHandIns(grades: ClassGrades, student: string, today: Today): readonly Outdated[] {
+  const {person, label} = findStudent(grades.people, student);
+  // Every hand-in is outdated for a kit that has graded none.
+  const all = findOutdated(grades, {...today, kitDigest: 'none'});
+  const own = all.filter(({handIn}) => grades.people.owners.get(handIn)?.includes(person));
+  if (own.length === 0) throw new WrongUse(`${label} has no graded hand-in in these labs`);
+  return own;
+}
+
+function labsToRun(outdated: readonly Outdated[], labs: readonly Lab[]): readonly Lab[] {
+  return labs.filter(({number}) => outdated.some(({lab, isKept}) => isKept && lab === number));
+}
+
+interface Means {
+  readonly change: CourseChange;
+  readonly run: ClassOptions & {readonly keptFolder: string};
+  readonly grade: (grading: Grading) => Promise<GradedClass>;
+}
+
+/** Grades those whose files are kept. Returns undefined if there are none. */
+export async function gradeOutdated(
+  outdated: readonly Outdated[], {change, run, grade}: Means,
+): Promise<GradedClass | undefined> {
+  const kept = outdated.filter(({isKept}) => isKept);
+  const regrades = new Map<Submission, Regrade>();
+  for (const own of groupedBy(kept, ({handIn}) => String(handIn.position)).values()) {
+    const {handIn} = own[0]!;
+    const folder = path.join(run.keptFolder, checksumOf(handIn.digest));
+    regrades.set({name: handIn.submission, path: folder}, {handIn, labs: own.map(({lab}) => lab)});
+  }
+  if (regrades.size === 0) return undefined;
+  const labs = labsToRun(outdated, run.labs);
+  const {act = newAct({type: 'regrade', labs: labs.map(({number}) => number)})} = run;
+  const {only: _only, missing: _missing, listed: _listed, ...orders} = run;
+  const why = run.force === true ? '' : ', because the tests, the seeds or the kit have changed';
+  change.say(`Grading ${counted(regrades.size, 'kept hand-in')} again${why}`);
+  return grade({
+    ...change.reporting, submissions: [...regrades.keys()], run: {...orders, labs, act, regrades},
+  });
+}

@@ -1,0 +1,176 @@
+/**
+ * Writes a course's reports after a command, with the options that course.json gives.
+ *
+ * Promises: a gradebook that cannot be filled in is refused before the command changes anything.
+ * Read next: grade-reporting.ts; moved-elsewhere.ts.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {chooseColumn} from '../course-folder/canvas-columns';
+import type {LabColumn} from '../course-folder/canvas-columns';
+import {readStudentTable} from '../course-folder/class-list';
+import type {CourseFolder} from '../course-folder/course';
+import {CourseJournal} from '../course-folder/course-journal';
+import {gradebookPoints} from '../points/grade';
+import {worthOf} from '../points/policy';
+import type {ReportedCourse} from '../reports/formats/report-maker';
+import type {ActLine} from '../journal/acts';
+import type {ClassGrades} from '../points/class-grades';
+import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
+import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
+import type {StudentPoints} from '../points/point-changes';
+import {writeReports} from '../reports/reports';
+import {naming} from '../people/who-is-who';
+import {tidy} from '../../report/look';
+import {allLabs} from '../../scenario/labs';
+import type {Lab} from '../../scenario/labs';
+import {courseMatters, notesOnUnfinished} from './course-matters';
+import {setUpReporting} from './grade-reporting';
+import type {Reporting, ReportingOptions} from './grade-reporting';
+import {movesSince} from './moved-elsewhere';
+import type {MoveOptions, Scope} from './moved-elsewhere';
+
+/** The first of these files that a command has written is the one to upload. */
+const GRADEBOOKS = ['moodle-worksheet.csv', 'canvas.csv', 'moodle.csv'];
+/** These answer a download, so only a grading can write them once they are gone. */
+const MADE_BY_GRADING = ['moodle-worksheet.csv', 'feedback.zip'];
+
+/** @throws WrongUse */
+export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
+  const canvas = canvasGradebook(course);
+  const {platform = canvas && 'canvas', gradebook} = course.settings;
+  const {formats = platform === 'canvas' || platform === 'moodle' ? ['feedback'] : []} =
+    course.settings;
+  const chosen = [...chooseColumns(course)].flatMap(([lab, {title}]) =>
+    (title === undefined ? [] : [[String(lab), title] as const]));
+  const columns = [...chosen, ...Object.entries(gradebook?.columns ?? {})]
+    .map(([part, title]) => (part === 'total' ? title : `${part}=${title}`));
+  return {
+    out: course.resultsFolder,
+    format: [...formats, ...platform === 'moodle' || platform === 'gradescope' ? [platform] : []],
+    ...canvas === undefined || columns.length === 0 ? {} : {canvas, canvasColumn: columns},
+    ownColumns: Object.keys(course.policy.columns ?? {}), reportedCourse: reportedCourse(course),
+  };
+}
+
+export function reportedCourse(course: CourseFolder): ReportedCourse {
+  return {
+    name: course.name,
+    findMatters: grades => [...courseMatters(course, grades), ...notesOnColumns(course, grades)],
+    readFiles: checksum => readKeptFiles(keptFolderBeside(course.resultsFolder), checksum),
+  };
+}
+
+export function canvasGradebook(course: CourseFolder): string | undefined {
+  const {folder, settings, studentsFile} = course;
+  const {isFromCanvas} = course.classList();
+  const file = settings.gradebook?.file;
+  if (file !== undefined) return path.resolve(folder, file);
+  return isFromCanvas ? studentsFile : undefined;
+}
+
+/** Covers the labs for which course.json names no column. */
+function chooseColumns(course: CourseFolder): ReadonlyMap<number, LabColumn> {
+  const file = canvasGradebook(course);
+  if (file === undefined) return new Map();
+  const named = course.settings.gradebook?.columns ?? {};
+  const table = file === course.studentsFile ? course.classList().table : readStudentTable(file);
+  const isNamed = ({number, name}: Lab): boolean => number in named || name in named;
+  return new Map(allLabs().filter(lab => !isNamed(lab)).map(lab => [lab.number,
+    chooseColumn(table, {...lab, points: worthOf(course.policy, lab)}, Object.values(named))]));
+}
+
+function notesOnColumns(course: CourseFolder, {grades}: ClassGrades): readonly string[] {
+  const labs = allLabs()
+    .filter(({number}) => grades.some(grade => gradebookPoints(grade, number) !== undefined));
+  if (labs.length > 0 && course.settings.platform === 'canvas' && !canvasGradebook(course)) {
+    return ['To get canvas.csv, export the gradebook from Canvas and save it as students.csv'];
+  }
+  const columns = chooseColumns(course);
+  return labs.flatMap(({number: lab}) => {
+    const {title, candidates} = columns.get(lab) ?? {};
+    if (candidates === undefined || title !== undefined) return [];
+    const why = candidates.length === 0 ? `No column of the Canvas gradebook is called "Lab ${lab}"`
+      : `Lab ${lab} is not in canvas.csv, because its column may be "${candidates.join('" or "')}"`;
+    return `${why}: name it in course.json, as in "gradebook": {"columns": {"${lab}": ` +
+      '"Its title (901)"}}';
+  });
+}
+
+interface ChangeOptions {
+  readonly reporting?: Reporting;
+  /** The default is what the course's journal says. */
+  readonly before?: readonly StudentPoints[];
+}
+
+/** One command's change to a course: it remembers the points before, and reports at the end. */
+export class CourseChange {
+  readonly reporting: Reporting;
+  readonly journal: CourseJournal;
+  readonly before: readonly StudentPoints[];
+  private readonly answersBefore: readonly string[];
+
+  /** @throws WrongUse */
+  constructor(private readonly course: CourseFolder, {reporting, before}: ChangeOptions = {}) {
+    this.reporting = reporting ?? setUpReporting(reportingOptionsFor(course));
+    this.journal = new CourseJournal(course);
+    this.answersBefore = MADE_BY_GRADING.filter(name => this.hasReport(name));
+    this.before = before ?? pointsByStudent(this.journal.recordedGrades());
+  }
+
+  /** The points that have moved in the journal so far, before today's files are recorded. */
+  scopeOfJournal(): Scope | undefined {
+    const now = pointsByStudent(this.journal.recordedGrades());
+    const moved = new Set(pairStudents(this.before, now).flatMap(changesIn)
+      .map(({student, cell}) => `${student.label} ${cell}`));
+    return moved.size === 0 ? undefined : ({label}, cell) => moved.has(`${label} ${cell}`);
+  }
+
+  /** Prints the points that edits of the course's files have moved. */
+  tellMovesOfEdits(grades: ClassGrades): void {
+    for (const line of movesSince(this.before, grades).lines) this.say(line);
+  }
+
+  /** Records today's files and the act, and returns the grades that count now. */
+  record(act?: ActLine): ClassGrades {
+    this.journal.record(act);
+    return this.journal.recordedGrades()!;
+  }
+
+  /** Writes all reports, and prints each grade that moved and then one last line. */
+  finish(grades: ClassGrades, summary: string, scope?: Scope): void {
+    const {outFolder, makers, files} = this.reporting;
+    const context = {...files, tell: () => undefined, warn: (line: string) => this.say(line)};
+    writeReports(grades, {outFolder, makers, context});
+    this.tellMoves(grades, summary, {scope, listsFirstGrades: true});
+  }
+
+  tellMoves(grades: ClassGrades, summary: string, options?: MoveOptions): void {
+    const {outShown} = this.reporting;
+    const {lines, verdict} = movesSince(this.before, grades, options);
+    for (const note of this.journal.takeNotes()) this.say(note);
+    const upload = GRADEBOOKS.find(name => this.hasReport(name));
+    for (const name of this.answersBefore.filter(one => !this.hasReport(one))) {
+      this.say(`${name} may be outdated, and was removed. To get a new one, repeat its course ` +
+        'grade: no test runs twice');
+    }
+    for (const note of notesOnColumns(this.course, grades)) this.say(note);
+    const unfinished = [
+      ...notesOnUnfinished(grades),
+      ...naming('Graded by other tests than the rest (run: course regrade)', grades.others),
+    ];
+    for (const note of unfinished) this.say(note);
+    let next = `${unfinished.length === 0 ? 'Upload' : 'Finish the grading before you upload'} ` +
+      `${outShown}/${upload}`;
+    if (upload === undefined) next = `See ${outShown}/grades.csv`;
+    for (const line of [...lines, `${summary} ${verdict} ${next}`]) this.say(line);
+  }
+
+  say(line: string): void {
+    process.stdout.write(`${tidy(line, this.reporting.look)}\n`);
+  }
+
+  private hasReport(name: string): boolean {
+    return fs.existsSync(path.join(this.reporting.outFolder, name));
+  }
+}

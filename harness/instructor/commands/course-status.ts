@@ -1,0 +1,133 @@
+/**
+ * `flotilla course status` and `course history`: how the course stands, and how it got there.
+ *
+ * Promises: neither writes to the results.
+ * Read next: course-matters.ts; act-words.ts.
+ */
+import {leave, print} from '../../cli/leave';
+import {openCourse} from '../course-folder/course';
+import type {CourseFolder, CourseOption} from '../course-folder/course';
+import {CourseJournal} from '../course-folder/course-journal';
+import type {Grade} from '../points/grade';
+import {momentInWords} from '../points/lateness';
+import {worthOf} from '../points/policy';
+import {flagsOf, flagTitle} from '../reports/html/flags';
+import {countLabStates, countStudents, LAB_STATES} from '../reports/lab-states';
+import type {ClassGrades} from '../points/class-grades';
+import {journalFile} from '../journal/journal';
+import {nameList} from '../people/name-list';
+import {pointsByStudent} from '../points/point-changes';
+import type {StudentPoints} from '../points/point-changes';
+import {areReportsBehind} from '../reports/report-stamp';
+import {historyIn} from '../journal/undo';
+import {listReleases} from '../handout/releases';
+import {allLabs} from '../../scenario/labs';
+import {groupedBy} from '../../system/grouped-by';
+import {alignColumns, counted, cut, escapeControls} from '../../world/text-layout';
+import {historyLines} from './act-words';
+import {reportedCourse} from './course-reports';
+import {movesSince} from './moved-elsewhere';
+
+const FLAG_WIDTH = 100;
+const REPORTS_BEHIND =
+  'The reports may be older than the journal. Before you upload, run: course report';
+
+export async function courseStatusCommand(options: CourseOption): Promise<void> {
+  await printAndLeave(statusLines(openCourse(options)));
+}
+
+export async function courseHistoryCommand(options: CourseOption): Promise<void> {
+  await printAndLeave(courseHistory(openCourse(options)));
+}
+
+export function courseHistory(course: CourseFolder): readonly string[] {
+  const {resultsFolder, studentKitFolder, policy} = course;
+  const history = historyIn(journalFile(resultsFolder));
+  const {waiting = []} = new CourseJournal(course).recordedGrades() ?? {};
+  const unfinished = new Set(waiting.map(({act}) => act));
+  return [
+    ...listReleases(studentKitFolder).map(({number, newLabs, kit}) => `Release ${number}: ` +
+      `${newLabs.length === 0 ? 'no new lab' : `lab ${newLabs.join(', ')}`}, from kit ${kit}`),
+    ...historyLines(history, policy.timeZone).map((line, index) =>
+      (unfinished.has(history[index]?.act.id ?? '') ? `${line} (unfinished)` : line)),
+  ];
+}
+
+export function statusLines(course: CourseFolder): readonly string[] {
+  const journal = new CourseJournal(course);
+  const grades = journal.currentGrades();
+  const recorded = journal.recordedGrades();
+  const looks = [
+    ...areReportsBehind(course.resultsFolder, recorded) ? [REPORTS_BEHIND] : [],
+    ...journal.notesOnForgotten(),
+    ...needsALook(course, grades, pointsByStudent(recorded)),
+  ];
+  return [
+    `${course.name}: ${counted(countStudents(everybodyIn(grades)), 'student')}`, '',
+    ...labTable(course, grades), '',
+    ...looks.length === 0 ? ['Nothing needs a look.']
+      : ['Needs a look:', ...looks.map(line => `  ${line}`)],
+  ];
+}
+
+function everybodyIn({grades, unreached = []}: ClassGrades): readonly Grade[] {
+  return [...grades, ...unreached];
+}
+
+function labTable(course: CourseFolder, grades: ClassGrades): readonly string[] {
+  const {policy, studentKitFolder} = course;
+  const releases = listReleases(studentKitFolder);
+  const countsByLab =
+    new Map(grades.labs.map(({lab}) => [lab, countLabStates(everybodyIn(grades), [lab])]));
+  const rareStates = LAB_STATES
+    .filter(state => state !== 'graded' && state !== 'handed in nothing')
+    .filter(state => [...countsByLab.values()].some(counts => counts.has(state)));
+  const ungradedStates = [...rareStates, 'handed in nothing'] as const;
+  const rows = allLabs().flatMap(lab => {
+    const {number} = lab;
+    const release = releases.find(({labs}) => labs.includes(number));
+    if (worthOf(policy, lab) === 0 && release === undefined) return [];
+    const due = policy.labs[number]?.due;
+    const byState = countsByLab.get(number);
+    const counts = [
+      byState?.get('graded'),
+      countStudents(grades.grades.filter(({late}) => late.some(one => one.lab === number))),
+      ...ungradedStates.map(state => byState?.get(state)),
+    ];
+    return [[
+      `${number} ${lab.name}`, String(worthOf(policy, lab)),
+      release === undefined ? '-' : `release ${release.number}`,
+      due === undefined ? '-' : momentInWords(due),
+      ...counts.map((count = 0) => (byState === undefined ? '-' : String(count))),
+    ]];
+  });
+  const countTitles = ['graded', 'of them late', ...ungradedStates];
+  return alignColumns([['lab', 'points', 'released', 'due', ...countTitles], ...rows],
+    ['left', 'right', 'left', 'left', ...countTitles.map(() => 'right' as const)]);
+}
+
+function needsALook(
+  course: CourseFolder, grades: ClassGrades, recorded: readonly StudentPoints[],
+): readonly string[] {
+  const edits = recorded.length === 0 ? [] : movesSince(recorded, grades).lines;
+  return [
+    ...edits.length === 0 ? [] : [
+      'The reports are older than your edits. Write them again with: course report',
+      ...edits.map(line => `  ${line}`),
+    ],
+    ...reportedCourse(course).findMatters(grades), ...notesOnFlags(grades.grades),
+  ];
+}
+
+/** One line for each kind of flag. The class page has each submission's reason. */
+function notesOnFlags(grades: readonly Grade[]): readonly string[] {
+  const flagged = grades.flatMap(grade => flagsOf(grade).map(flag => ({...flag, grade})));
+  return [...groupedBy(flagged, flagTitle)].map(([word, own]) =>
+    `${counted(own.length, 'submission')}, ${word}: ${
+      nameList(own.map(({grade}) => grade.submission))} (${cut(own[0]!.text, FLAG_WIDTH)})`);
+}
+
+async function printAndLeave(lines: readonly string[]): Promise<void> {
+  for (const line of lines) print(escapeControls(line));
+  await leave(0);
+}

@@ -1,0 +1,109 @@
+/**
+ * `flotilla course withdraw`: one hand-in no longer counts in a lab.
+ *
+ * Read next: journal/withdrawals.ts.
+ */
+import {leave} from '../../cli/leave';
+import {openCourse} from '../course-folder/course';
+import type {CourseFolder, CourseOption} from '../course-folder/course';
+import {newAct} from '../journal/acts';
+import type {ClassGrades} from '../points/class-grades';
+import type {FoundStudent} from '../people/find-student';
+import type {HandIn} from '../journal/hand-ins';
+import {referenceTo, studentLabel} from '../points/point-changes';
+import {labsWorthPoints} from '../journal/run-line';
+import {naming} from '../people/who-is-who';
+import {identifyHandIn} from '../journal/withdrawals';
+import {checksumOf} from '../../submission/checksum';
+import {WrongUse} from '../../system/wrong-use';
+import {actInWords} from './act-words';
+import {findInClass} from './course-adjust';
+import {CourseChange} from './course-reports';
+import {wholeLab} from './grade-options';
+import type {Setup} from './grade-setup';
+import {recordOnce} from './unfinished-acts';
+
+export interface WithdrawRequest {
+  readonly student: string;
+  readonly lab: string;
+  /** The default is the hand-in that counts. */
+  readonly checksum?: string | undefined;
+}
+
+export async function courseWithdrawCommand(
+  ...[student, lab, checksum, options]: [string, string, string | undefined, CourseOption]
+): Promise<void> {
+  withdrawHandIn(openCourse(options), {student, lab, checksum});
+  await leave(0);
+}
+
+/** @throws WrongUse */
+export function withdrawHandIn(course: CourseFolder, request: WithdrawRequest): void {
+  const change = new CourseChange(course);
+  const grades = change.journal.currentGrades();
+  const {people} = grades;
+  const student = findInClass(people, request.student);
+  const {number: lab} = wholeLab(request.lab, 'withdraw');
+  recordOnce(change.journal.file, {
+    request: ['withdraw', student.label, lab, request.checksum],
+    addsUp: true,
+    record(id) {
+      const handIn = chooseHandIn(grades, student, lab, request.checksum);
+      const entries = people.ownersOf(handIn)
+        .map(person => ({who: referenceTo(person, people.everybody.get(person) ?? [])}));
+      change.record({...newAct({type: 'withdraw', entries, ...identifyHandIn(handIn, lab)}), id});
+    },
+    finish(act) {
+      const after = change.record();
+      const sentences = [`${actInWords(act)}.`];
+      if (hasMissed(after, request.student, lab)) {
+        sentences.push(`Lab ${lab} now counts as not handed in, with 0 points.`);
+      }
+      change.finish(after, sentences.join(' '), change.scopeOfJournal());
+    },
+  });
+}
+
+function hasMissed({grades, people, rowOf}: ClassGrades, word: string, lab: number): boolean {
+  const {person} = findInClass(people, word);
+  return grades.some(grade => rowOf(grade)?.people.includes(person) && grade.missed?.includes(lab));
+}
+
+function chooseHandIn(
+  {grades, rowOf}: ClassGrades, {person, label}: FoundStudent, lab: number, asked?: string,
+): HandIn {
+  const grade = grades.find(other => rowOf(other)?.people.includes(person));
+  const row = grade && rowOf(grade);
+  const handIns = row?.handIns.filter(({assignment}) => assignment.includes(lab)) ?? [];
+  if (handIns.length === 0) throw new WrongUse(`${label} has no hand-in for lab ${lab}`);
+  const checksums = handIns.map(({digest}) => (digest === '' ? 'refused' : checksumOf(digest)));
+  const counted = grade?.labs.find(graded => graded.lab === lab)?.checksum;
+  const chosen = handIns[checksums.lastIndexOf(asked ?? counted ?? checksums.at(-1)!)];
+  if (chosen !== undefined) return chosen;
+  throw new WrongUse(`name one of the hand-ins of ${label} for lab ${lab}: ` +
+    [...new Set(checksums)].join(', '));
+}
+
+/** Names the withdrawn hand-ins that a download has, and the earlier students whom it lacks. */
+export function notesOnDownload(
+  {people}: ClassGrades, {submissions, run, isOneSubmission}: Setup,
+): readonly string[] {
+  const isOfClass = isOneSubmission !== true && run.only === undefined;
+  return labsWorthPoints(run).flatMap(lab => {
+    const isForLab = ({assignment}: HandIn): boolean => assignment.includes(lab);
+    const newestByName = new Map([...people.owners.keys()].filter(isForLab)
+      .map(handIn => [handIn.submission, handIn]));
+    const given = submissions.flatMap(({name}) => newestByName.get(name) ?? []);
+    const present = new Set(given.flatMap(handIn => people.ownersOf(handIn)));
+    const lacking = people.rows.filter(row => row.handIns.some(isForLab))
+      .flatMap(row => row.people.filter(person => !present.has(person))
+        .map(person => studentLabel(person, row.names)));
+    const withdrawn = given.filter(handIn => people.isWithdrawn(handIn, lab));
+    return [
+      ...naming(`Withdrawn from lab ${lab}, and so not counted (see: course history)`,
+        withdrawn.map(({submission}) => submission)),
+      ...naming(`Not in this download, but an earlier hand-in for lab ${lab} still counts ` +
+        '(course withdraw takes it out)', isOfClass ? lacking : []),
+    ];
+  });
+}

@@ -1,0 +1,154 @@
+/**
+ * Finds reasons to think that a download was not meant for the labs that were named.
+ *
+ * Promises: nothing is run or written. Files that these labs have seen before raise no doubt.
+ * Read next: run-checks.ts, which stops the run.
+ */
+import {belongsToLab} from '../grader/engine/lab-files';
+import {isAsGiven} from '../grader/engine/untouched';
+import {Refused, takenOrRefused} from '../grader/intake/submission';
+import type {Submission, Taken} from '../grader/intake/submission';
+import {lateRuleInWords} from '../points/late-rule';
+import {momentInWords} from '../points/lateness';
+import {dueDatesIn} from '../points/policy';
+import {HandIns} from '../journal/hand-ins';
+import {journalFile} from '../journal/journal';
+import type {Member} from '../journal/journal';
+import {ANONYMOUS, People} from '../people/people';
+import type {Person} from '../people/register';
+import {runLineOf} from '../journal/run-line';
+import {coreLabs} from '../../scenario/labs';
+import type {Lab} from '../../scenario/labs';
+import {counted} from '../../world/text-layout';
+import type {Setup} from './grade-setup';
+
+/** One or two students may well be late, or hand in a lab that they have not begun. */
+const CLASS_MIN = 3;
+
+interface Arrival {
+  readonly submission: Submission;
+  readonly taken: Taken;
+  readonly owners: readonly Person[];
+  /** The labs for which the same files were handed in before. */
+  readonly knownLabs: readonly number[];
+}
+
+interface Download extends Pick<Setup, 'run'> {
+  readonly arrivals: readonly Arrival[];
+  readonly people: People;
+}
+
+export async function doubtsAboutDownload(
+  {submissions, run}: Setup, classList: readonly Member[],
+): Promise<readonly string[]> {
+  const handIns = new HandIns();
+  handIns.read(journalFile(run.outFolder));
+  const line = runLineOf(submissions, {...run, kitDigest: ''}, []);
+  handIns.runs.push({...line, isClassList: true, labs: [], members: classList}, line);
+  const people = new People([], handIns);
+  const earlier = handIns.all;
+  const arrivals: Arrival[] = [];
+  const refusals: string[] = [];
+  for (const [position, submission] of submissions.entries()) {
+    if (run.only?.has(submission.name) === false) continue;
+    const taken = await takenOrRefused(submission);
+    if (taken instanceof Refused) {
+      refusals.push(`${submission.name}: ${taken.message}`);
+      continue;
+    }
+    const sighting = people.sightings.ofMember(line.members[position]!, line);
+    const same = earlier.filter(({digest}) => digest === taken.digest);
+    arrivals.push({
+      submission, taken, owners: people.register.peopleBehind(sighting),
+      knownLabs: same.flatMap(({assignment}) => assignment),
+    });
+  }
+  if (arrivals.length === 0 && refusals.length > 1) {
+    return [`No submission can be graded (${refusals[0]}).`];
+  }
+  const download = {arrivals, people, run};
+  const labs = run.labs.filter(({number}) =>
+    arrivals.some(({knownLabs}) => !knownLabs.includes(number)));
+  return labs.flatMap(lab => otherLab(lab, download) ?? notBegun(lab, download) ??
+    nextLab(lab, download) ?? allLate(lab, download) ?? [])
+    .concat(labs.length === 0 ? [] : strangers(download));
+}
+
+function otherLab(lab: Lab, {arrivals, run}: Download): string | undefined {
+  const asked = run.labs.map(({number}) => number);
+  const reused = arrivals.filter(({knownLabs}) =>
+    knownLabs.length > 0 && !knownLabs.some(number => asked.includes(number)));
+  if (!isMost(reused, arrivals)) return undefined;
+  // A latecomer may catch up on two labs with one zip.
+  if (arrivals.length === 1 && hasBegun(lab, reused[0]!)) return undefined;
+  return `This download was already graded as lab ${reused[0]!.knownLabs[0]}: the files are the ` +
+    `same in ${reused.length} of ${counted(arrivals.length, 'submission')}.`;
+}
+
+function notBegun(lab: Lab, {arrivals, run}: Download): string | undefined {
+  const isClass = arrivals.length >= CLASS_MIN;
+  const needed = isClass ? [lab] : run.labs;
+  if (arrivals.every(arrival => needed.every(wanted => filesFor(wanted, arrival).length === 0))) {
+    return `No submission has a file of lab ${lab.number}.`;
+  }
+  if (!isClass) return undefined;
+  const begun = arrivals.filter(arrival => hasBegun(lab, arrival)).length;
+  // A few students work ahead, and a few may be all who chose an elective.
+  if (begun >= (lab.elective === undefined ? arrivals.length / 4 : 1)) return undefined;
+  return `Lab ${lab.number} is missing or still the skeleton in ${arrivals.length - begun} of ` +
+    `${arrivals.length} submissions.`;
+}
+
+function nextLab(lab: Lab, {arrivals, people, run}: Download): string | undefined {
+  const next = coreLabs().find(({number}) => number === lab.number + 1);
+  if (next === undefined || run.labs.includes(next)) return undefined;
+  if (whoHandedIn(next, people).size > 0) return undefined;
+  const done = whoHandedIn(lab, people);
+  const replacing = arrivals.filter(({owners, knownLabs}) =>
+    !knownLabs.includes(lab.number) && owners.some(owner => done.has(owner)));
+  const ahead = replacing.filter(arrival => hasBegun(next, arrival));
+  if (ahead.length < 2 || !isMost(ahead.flatMap(({owners}) => owners), [...done])) return undefined;
+  return `This looks like the download of lab ${next.number}: ${ahead.length} submissions have ` +
+    `work on it, and would replace hand-ins of lab ${lab.number}.`;
+}
+
+/** After a lab's first grading, a download of latecomers is to be expected. */
+function allLate(lab: Lab, {arrivals, people, run: {policy}}: Download): string | undefined {
+  const dueDates = dueDatesIn(policy, lab.number);
+  if (dueDates.length === 0 || lateRuleInWords(policy.late).length === 0) return undefined;
+  if (arrivals.length < CLASS_MIN || whoHandedIn(lab, people).size > 0) return undefined;
+  const isLate = ({submission, taken}: Arrival): boolean => {
+    const stated = submission.submittedAtByLab?.[lab.number] ?? submission.submittedAt;
+    if (stated === undefined && submission.isMarkedLate !== undefined) {
+      return submission.isMarkedLate;
+    }
+    return dueDates.every(due => Date.parse(stated ?? taken.newestAt ?? '') > Date.parse(due));
+  };
+  if (!arrivals.every(isLate)) return undefined;
+  return `Everybody would be late for lab ${lab.number}, due ${momentInWords(dueDates[0]!)}. ` +
+    'Check that date, or give the times with --roster.';
+}
+
+function strangers({arrivals, people: {listed}}: Download): readonly string[] {
+  const fits = ({submission, owners}: Arrival): boolean =>
+    ANONYMOUS.test(submission.name) || owners.some(owner => listed.has(owner));
+  if (listed.size === 0 || arrivals.length < 2 || arrivals.some(fits)) return [];
+  return [`Nobody in this download is in students.csv (it begins with ${
+    arrivals[0]!.submission.name}). --roster can say who is who.`];
+}
+
+function whoHandedIn({number}: Lab, {owners}: People): ReadonlySet<Person> {
+  return new Set([...owners].flatMap(([{asked}, own]) => (asked.includes(number) ? own : [])));
+}
+
+function filesFor(lab: Lab, {taken}: Arrival): readonly (readonly [string, Buffer])[] {
+  return [...taken.texts].filter(([name]) => belongsToLab(lab, name));
+}
+
+function hasBegun(lab: Lab, arrival: Arrival): boolean {
+  return filesFor(lab, arrival).some(([name, text]) => !isAsGiven(name, text));
+}
+
+function isMost(some: readonly unknown[], all: readonly unknown[]): boolean {
+  return 2 * some.length > all.length;
+}

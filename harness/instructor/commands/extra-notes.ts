@@ -1,0 +1,88 @@
+/**
+ * Notes of `grade` and `grade merge` on the lists of points that the policy counts.
+ *
+ * Promises: points that have counted never go without a word, and a file that has changed since the
+ * policy was read is told.
+ * Read next: exams/extra-points.ts; points/extra-results.ts.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {EXTRAS} from '../points/extras';
+import type {Extra} from '../points/extras';
+import {namesWithoutPoints} from '../exams/extra-points';
+import {ListMistake} from '../people/lists/list-mistake';
+import type {Policy, ExtraPolicy} from '../points/policy';
+import {withLines} from '../points/policy-file';
+import type {ClassGrades} from '../points/class-grades';
+import {hasCountedExtra} from '../journal/last-policy';
+import {nameList} from '../people/name-list';
+import {WrongUse} from '../../system/wrong-use';
+
+/** @param outFolder with the results that this policy is for. @throws WrongUse */
+export function refuseLostPoints(policy: Policy, policyFile: string, outFolder: string): void {
+  for (const {kind} of EXTRAS) {
+    const {file, lines} = policy[kind] ?? {};
+    if (file === undefined || lines !== undefined || !hasCountedExtra(outFolder, kind)) continue;
+    throw new WrongUse(`${policyFile}: ${kind}.file: there is no "${file}", and these results ` +
+      `have counted points from it: put it back, or take "${kind}" out of the policy`);
+  }
+}
+
+type Counted = Pick<ClassGrades, 'run' | 'extraStrangers'>;
+
+/** A line each. */
+export function notesOnExtras(classGrades: Counted): readonly string[] {
+  return EXTRAS.flatMap(extra => notesOnList(extra, classGrades));
+}
+
+function notesOnList(
+  {kind, heading, handedIn}: Extra, {run: {policy, policyFile}, extraStrangers}: Counted,
+): readonly string[] {
+  const list = policy[kind];
+  if (list === undefined) return [];
+  const {file, lines} = list;
+  const strangers = extraStrangers[kind] ?? [];
+  const unfilled = unfilledNames(list, policyFile);
+  const whyEmpty = lines === undefined ? `there is no ${file} in the policy's folder yet`
+    : `${file} has no ${handedIn} yet`;
+  return [
+    ...hasChanged(list, policyFile) ? [
+      `${heading}: ${file} has changed since the policy was read. ${howToCount(policyFile)}`,
+    ] : lines?.length ? [] : [`${heading}: ${whyEmpty}, so it counts nothing.`],
+    ...strangers.length === 0 ? [] : [
+      `In ${file}, but nobody in the class, or several students: ${nameList(strangers)}`,
+    ],
+    ...unfilled.length === 0 ? [] : [
+      `In ${file}, but without points, because "right" is empty: ${nameList(unfilled)}`,
+    ],
+  ];
+}
+
+/** Each run reads the policy's file again. `grade undo` and `grade forget` do not. */
+function howToCount(policyFile: string | undefined): string {
+  return policyFile !== undefined && fs.existsSync(policyFile)
+    ? 'The next grading or merge counts it as it is now.'
+    : 'The policy\'s file is gone: name another with --policy.';
+}
+
+/** Results do not keep such lines, so they are looked up in the file while it can be read. */
+function unfilledNames({file}: ExtraPolicy, policyFile: string | undefined): readonly string[] {
+  if (policyFile === undefined) return [];
+  try {
+    return namesWithoutPoints(path.resolve(path.dirname(policyFile), file));
+  } catch (error) {
+    if (error instanceof ListMistake) return [];
+    throw error;
+  }
+}
+
+/** A file that is gone or broken has no news: the results have what it said. */
+function hasChanged(list: ExtraPolicy, policyFile: string | undefined): boolean {
+  if (policyFile === undefined) return false;
+  try {
+    const {lines} = withLines(list, policyFile);
+    return lines !== undefined && JSON.stringify(lines) !== JSON.stringify(list.lines);
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,32 @@
+/**
+ * `flotilla grade compact`: takes out of journals what is outdated.
+ *
+ * Promises: no grade changes by it; exit 2 if there is no journal, or somebody writes to it.
+ * Read next: journal/compact.ts.
+ */
+import path from 'node:path';
+import {compactJournal} from '../journal/compact';
+import {CannotMerge, journalFilesOf} from '../journal/merge';
+import {FolderInUse} from '../../system/folder-lock';
+import {leave, print} from '../../cli/leave';
+import {WrongUse} from '../../system/wrong-use';
+
+export async function gradeCompactCommand(folders: readonly string[]): Promise<void> {
+  try {
+    for (const file of folders.flatMap(journalFilesOf)) {
+      const {bytesBefore, bytesAfter} = compactJournal(file);
+      print(`${path.relative(process.cwd(), file)}: ${megabytes(bytesBefore)}, ` +
+        `now ${megabytes(bytesAfter)}`);
+    }
+  } catch (error) {
+    if (error instanceof CannotMerge || error instanceof FolderInUse) {
+      throw new WrongUse(error.message);
+    }
+    throw error;
+  }
+  await leave(0);
+}
+
+function megabytes(bytes: number): string {
+  return `${(bytes / 1e6).toFixed(1)} MB`;
+}

@@ -1,0 +1,125 @@
+/**
+ * `flotilla grade merge`: the results of shards, and of runs over different labs, made one class.
+ *
+ * Promises: exit 1 when shards or submissions are missing, so that no script takes a part for the
+ * whole; 2 when the results do not belong together, and then nothing has changed. What was merged
+ * is in the one journal of the results before any report is written.
+ * Read next: journal/merge.ts; journal/one-journal.ts.
+ */
+import path from 'node:path';
+import {studentsOf} from '../points/grade';
+import {addAbsentMembers} from '../people/absent-members';
+import {newAct} from '../journal/acts';
+import {classGradesInFolder} from '../points/class-grades';
+import {journalFile, journalsIn, lockResults} from '../journal/journal';
+import type {JournalLine} from '../journal/journal';
+import {settleBy} from '../journal/last-policy';
+import type {PolicyFrom} from '../journal/last-policy';
+import {journalFilesOf, merge} from '../journal/merge';
+import type {Merged} from '../journal/merge';
+import {gatherInto} from '../journal/one-journal';
+import {pointsByStudent} from '../points/point-changes';
+import {linesOfRoster} from '../people/roster-correction';
+import {tidy} from '../../report/look';
+import {counted} from '../../world/text-layout';
+import {FolderInUse} from '../../system/folder-lock';
+import {refuseLostPoints} from './extra-notes';
+import {labsAsked, policyAsked, policyEditedSince} from './grade-options';
+import {report, sayWhatIsNext} from './grade-report';
+import {setUpReporting} from './grade-reporting';
+import type {Reporting, ReportingOptions} from './grade-reporting';
+import {mergedScope, movesSince} from './moved-elsewhere';
+import {leave, print} from '../../cli/leave';
+import {naming, notesOnStudents} from '../people/who-is-who';
+import {WrongUse} from '../../system/wrong-use';
+import {adviseOnFailure} from './unfinished-acts';
+
+export interface MergeCommandOptions extends ReportingOptions {
+  readonly policy?: string;
+  readonly roster?: string;
+  readonly lab?: readonly string[];
+}
+
+export async function gradeMergeCommand(
+  folders: readonly string[], options: MergeCommandOptions,
+): Promise<void> {
+  await adviseOnFailure(journalFile(options.out), () => mergeAndLeave(folders, options));
+}
+
+async function mergeAndLeave(
+  folders: readonly string[], options: MergeCommandOptions,
+): Promise<void> {
+  const named = folders.flatMap(journalFilesOf);
+  const reporting = setUpReporting(options);
+  const file = journalFile(reporting.outFolder);
+  const {outFolder} = reporting;
+  const asked = options.policy === undefined ? undefined
+    : {policy: policyAsked(options.policy), policyFile: options.policy};
+  if (asked !== undefined) refuseLostPoints(asked.policy, asked.policyFile, outFolder);
+  if (options.lab !== undefined && options.roster === undefined) {
+    throw new WrongUse('--lab says which lab a roster corrects: give --roster, too');
+  }
+  const labs = options.lab && labsAsked(options.lab).map(({number}) => number);
+  const sources = [...new Set([...journalsIn(outFolder), ...named].map(one => path.resolve(one)))];
+  const before = pointsByStudent(classGradesInFolder(outFolder));
+  try {
+    const first = merge(sources, {...asked, outFolder});
+    const edited = asked === undefined ? policyEditedSince(first.run, outFolder) : undefined;
+    const from = asked ?? edited;
+    const lines = options.roster === undefined ? [] : linesOfRoster(options.roster, first, labs);
+    const scope = before.length === 0 ? undefined : mergedScope(file, sources);
+    keep(file, sources, {from, lines});
+    const {notes, missingShards} = first;
+    const isWhole = lines.length === 0 && edited === undefined &&
+      !first.handIns.acts.some(({type}) => type === 'undo' || type === 'forget');
+    const merged = isWhole ? first : {...merge([file], {...from, outFolder}), notes, missingShards};
+    const strangers = from === undefined ? []
+      : notesOnStudents(from.policy, merged.grades.map(grade =>
+        ({names: merged.namesOf(grade), students: studentsOf(grade)})));
+    const idle = lines.length === 0 ? [] : naming('In the roster, but nothing was handed in',
+      merged.grades.filter(one => one.handedInNothing === true).map(one => one.submission));
+    const moves = scope && movesSince(before, merged, {scope});
+    await leave(tell(merged, reporting, {
+      first: [...edited?.notes ?? [], ...idle, ...strangers],
+      last: moves === undefined ? [] : [...moves.lines, moves.verdict],
+    }));
+  } catch (error) {
+    if (error instanceof FolderInUse) {
+      throw new WrongUse(`another run is writing to ${reporting.outShown}/ (${error.message})`);
+    }
+    throw error;
+  }
+}
+
+/** Writes all that was merged, and the policy, into one journal. */
+function keep(
+  file: string, sources: readonly string[], {from, lines}: {
+    readonly from: PolicyFrom | undefined; readonly lines: readonly JournalLine[];
+  },
+): void {
+  const act = newAct({type: 'merge'});
+  const unlock = lockResults(file);
+  try {
+    gatherInto(file, sources, lines, act);
+    addAbsentMembers(file, lines.flatMap(line => (line.kind === 'people' ? line.members : []))
+      .filter(({handedInNothing}) => handedInNothing === true), act);
+  } finally {
+    unlock();
+  }
+  if (from !== undefined) settleBy([file], from, act);
+}
+
+/** The exit code. */
+function tell(merged: Merged, reporting: Reporting, {first, last}: {
+  readonly first: readonly string[]; readonly last: readonly string[];
+}): number {
+  const {grades, absent, notes, missingShards} = merged;
+  const {length} = grades.filter(grade => grade.handedInNothing !== true);
+  print(`Merged: ${counted(length, 'submission')} of ${length + absent.length}`);
+  for (const note of [...notes, ...first]) print(tidy(note, reporting.look));
+  if (missingShards.length > 0) print(`Missing shards: ${missingShards.join(', ')}`);
+  const code = report(merged, reporting);
+  for (const line of last) print(tidy(line, reporting.look));
+  sayWhatIsNext(merged, reporting);
+  return missingShards.length + absent.length > 0 ? 1 : code;
+}

@@ -1,0 +1,138 @@
+/**
+ * What `flotilla grade-one` was asked to do, checked before anything is graded.
+ *
+ * Read next: grade-one.ts.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import type {SandboxOptions} from '../grader/engine/grade-submission';
+import {submissionAt} from '../grader/intake/class-folder';
+import type {Submission} from '../grader/intake/submission';
+import type {Policy} from '../points/policy';
+import {ONE_FORMATS} from '../reports/formats/formats';
+import type {OneFormat} from '../reports/formats/formats';
+import {readGivenFile} from '../people/lists/given-file';
+import {readMetadata, withDueDate} from '../reports/formats/gradescope/metadata';
+import type {SubmissionFacts} from '../reports/formats/gradescope/metadata';
+import {readSettings, RESERVE_SECONDS} from '../reports/formats/gradescope/settings';
+import type {AutograderSettings} from '../reports/formats/gradescope/settings';
+import {allLabs} from '../../scenario/labs';
+import type {Lab} from '../../scenario/labs';
+import {labsAsked, notesOnFreeTime, notesOnWorth, policyAsked} from './grade-options';
+import {wholeNumber} from '../../cli/options';
+import {naming, notesOnTimes, whoIsWho, withOwnNames} from '../people/who-is-who';
+import type {Sources, WhoIsWho} from '../people/who-is-who';
+import {WrongUse} from '../../system/wrong-use';
+
+export interface GradeOneOptions {
+  readonly format: string;
+  readonly out: string;
+  readonly lab?: readonly string[];
+  readonly name?: string;
+  readonly policy?: string;
+  readonly roster?: string;
+  /** Gradescope's submission_metadata.json. */
+  readonly metadata?: string;
+  /** An autograder's autograder.json, which says what else is left out here. */
+  readonly settings?: string;
+  readonly seconds?: string;
+  readonly requireSandbox?: boolean;
+}
+
+export interface OneSetup {
+  readonly format: OneFormat;
+  readonly outFile: string;
+  readonly submission: Submission;
+  readonly labs: readonly Lab[];
+  readonly policy: Policy;
+  readonly sandbox: SandboxOptions;
+  readonly seconds?: number;
+  /** To be said before grading. */
+  readonly notes: readonly string[];
+}
+
+const HOURS_24 = 86_400;
+
+/** @throws WrongUse */
+export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
+  const settings = settingsFrom(options.settings);
+  const labs = options.lab === undefined && settings !== undefined
+    ? allLabs().filter(({number}) => settings.labs.includes(number)) : labsAsked(options.lab);
+  const facts = factsFrom(options.metadata);
+  const asked = options.policy === undefined && settings !== undefined
+    ? settings.policy : policyAsked(options.policy);
+  const seconds = secondsFrom(options.seconds, settings);
+  const format = formatNamed(options.format);
+  const {submission, notes} = withFacts(submissionNamed(named), facts, {
+    policy: asked, roster: options.roster, name: options.name,
+  });
+  const policy = withDueDate(
+    withOwnNames(asked, [submission]), labs.map(({number}) => number), facts);
+  return {
+    format, outFile: path.resolve(options.out), labs, submission, policy,
+    sandbox: {
+      require: options.requireSandbox ?? settings?.requireSandbox ?? false,
+      ...settings?.sandboxAtMost === undefined ? {} : {atMost: settings.sandboxAtMost},
+    },
+    ...seconds === undefined ? {} : {seconds},
+    notes: [
+      ...notesOnWorth(options.lab, policy), ...notesOnFreeTime(policy), ...facts.trouble, ...notes,
+      ...notesOnTimes([submission], labs, policy),
+    ],
+  };
+}
+
+/** As `grade` would know it in its folder; but what is said of this one alone counts more. */
+function withFacts(
+  alone: Submission, {name, student, submittedAt}: SubmissionFacts,
+  {name: called, ...sources}: Omit<Sources, 'folder'> & {readonly name: string | undefined},
+): Pick<WhoIsWho, 'notes'> & {readonly submission: Submission} {
+  const {submissions: [known = alone], unknown, notes} =
+    whoIsWho([alone], {...sources, folder: path.dirname(alone.path)});
+  return {
+    submission: {
+      ...known, name: called ?? name ?? known.name, ...student === undefined ? {} : {student},
+      ...submittedAt === undefined ? {} : {submittedAt},
+    },
+    notes: [...notes, ...naming('Handed in, but not in the roster', unknown)],
+  };
+}
+
+function formatNamed(named: string): OneFormat {
+  const format = ONE_FORMATS.find(({name}) => name === named);
+  if (format !== undefined) return format;
+  throw new WrongUse(`--format takes ${ONE_FORMATS.map(({name}) => name).join(', ')}, ` +
+    `not "${named}"`);
+}
+
+function submissionNamed(named: string): Submission {
+  const place = path.resolve(named);
+  if (!fs.existsSync(place)) throw new WrongUse(`there is no submission "${named}"`);
+  return submissionAt(place);
+}
+
+export function settingsFrom(file: string | undefined): AutograderSettings | undefined {
+  if (file === undefined) return undefined;
+  try {
+    return readSettings(file);
+  } catch (error) {
+    throw new WrongUse(`cannot read the settings in "${file}": ${(error as Error).message}`);
+  }
+}
+
+/** A platform that says nothing of a submission is no reason not to grade it. */
+function factsFrom(file: string | undefined): SubmissionFacts {
+  if (file === undefined) return {trouble: []};
+  try {
+    return readMetadata(readGivenFile(file, 'records').toString('utf8'));
+  } catch (error) {
+    return {trouble: [(error as Error).message]};
+  }
+}
+
+function secondsFrom(
+  asked: string | undefined, settings: AutograderSettings | undefined,
+): number | undefined {
+  if (asked !== undefined) return wholeNumber(asked, '--seconds', 1, HOURS_24);
+  return settings === undefined ? undefined : settings.seconds - RESERVE_SECONDS;
+}

@@ -1,0 +1,133 @@
+/**
+ * `flotilla grade-one`: one submission in, one report out, for platforms that grade each submission
+ * by itself.
+ *
+ * Promises: the report is written whole, and is valid even when grading fails or takes too long.
+ * With a time limit it is written after each lab, so finished labs count however the run ends.
+ * Exit 0 when there is a whole grade, whatever it is. Without one the report says so.
+ * Read next: grade-one-setup.ts; reports/formats/formats.ts.
+ */
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import type {Grade} from '../points/grade';
+import type {OneReport} from '../reports/formats/formats';
+import {oneLine, withoutCommands} from '../reports/formats/plain-text';
+import {pastedCodeLines} from '../reports/pasted-code';
+import {unfinishedLines} from '../reports/remarks';
+import {CannotWrite} from '../journal/journal';
+import {gradeSubmission} from '../grader/one-submission';
+import {sandboxLines} from '../grader/sandbox-tier';
+import {timed} from '../grader/timed';
+import {tryLanguages} from '../grader/sandbox/language-trial';
+import {rename} from '../../system/held-files.js';
+import {removeFolder} from '../../system/remove-folder.js';
+import {WrongUse} from '../../system/wrong-use';
+import {EXIT} from '../../cli/exit-codes';
+import {setUpOne} from './grade-one-setup';
+import type {GradeOneOptions, OneSetup} from './grade-one-setup';
+import {leave} from '../../cli/leave';
+
+export async function gradeOneCommand(named: string, options: GradeOneOptions): Promise<void> {
+  const setup = setUpOne(named, options);
+  for (const note of setup.notes) print(note);
+  // Left alone, Node would answer this one by opening its inspector to anybody on the machine.
+  process.on('SIGUSR1', () => undefined);
+  const workFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-one-'));
+  const progress = new Progress(setup);
+  let code: number = EXIT.passed;
+  try {
+    const grade = await withinTime(gradedIn(workFolder, setup, progress), setup.seconds);
+    write(setup.format.write(grade), setup.outFile);
+    tell(grade);
+  } catch (error) {
+    code = EXIT.noResult;
+    const {stack, message} = error as Error;
+    const grade = progress.stoppedBy(error as Error);
+    write(grade === undefined ? setup.format.writeFailure(message) : setup.format.write(grade),
+      setup.outFile);
+    if (grade !== undefined) tell(grade);
+    print(error instanceof OutOfTime || error instanceof WrongUse ? `Stopped: ${message}`
+      : `The grader failed: ${stack ?? message}`);
+  } finally {
+    removeFolder(workFolder);
+  }
+  await leave(code);
+}
+
+class OutOfTime extends Error {}
+
+/** Keeps the report on the disk up to date while labs are finished. */
+class Progress {
+  private grade: Grade | undefined;
+  private isStopped = false;
+
+  constructor(private readonly setup: OneSetup) {}
+
+  note(grade: Grade): void {
+    if (this.isStopped) return;
+    this.grade = grade;
+    // A workflow gets its step output once, at the end.
+    write({text: this.setup.format.write(grade).text}, this.setup.outFile);
+  }
+
+  /** Returns the grade so far, with the reason why it ends here. Undefined if there is none. */
+  stoppedBy(error: Error): Grade | undefined {
+    this.isStopped = true;
+    const {grade, setup: {seconds = 0}} = this;
+    if (grade === undefined) return undefined;
+    if (!(error instanceof OutOfTime)) return {...grade, slips: [...grade.slips, error.message]};
+    const {unfinished} = grade;
+    return unfinished === undefined ? grade : {...grade, unfinished: {...unfinished, seconds}};
+  }
+}
+
+async function gradedIn(workFolder: string, setup: OneSetup, progress: Progress): Promise<Grade> {
+  const {submission, labs, policy, sandbox, seconds} = setup;
+  await tryLanguages(setup);
+  return timed(() => gradeSubmission(submission, {
+    labs, policy, workFolder, slot: 0, sandbox,
+    onSandbox: report => sandboxLines(report).forEach(print),
+    ...seconds === undefined ? {} : {onGrade: grade => progress.note(grade)},
+  }));
+}
+
+/** A platform that ends a grader that takes too long keeps nothing of it. */
+function withinTime(grading: Promise<Grade>, seconds: number | undefined): Promise<Grade> {
+  if (seconds === undefined) return grading;
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(
+      () => reject(new OutOfTime(`grading took more than ${seconds} seconds`)), seconds * 1000);
+    void grading.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}
+
+/** Beside and renamed: no reader sees half a file. @throws CannotWrite */
+function write({text, stepOutput}: OneReport, file: string): void {
+  try {
+    fs.mkdirSync(path.dirname(file), {recursive: true});
+    fs.writeFileSync(`${file}.part`, text);
+    rename(`${file}.part`, file);
+  } catch (error) {
+    throw new CannotWrite(`cannot write ${file}`, error);
+  }
+  const outputs = process.env['GITHUB_OUTPUT'];
+  if (stepOutput !== undefined && outputs !== undefined && outputs !== '') {
+    fs.appendFileSync(outputs, stepOutput);
+  }
+}
+
+/** For the platform's log, which instructors read. */
+function tell(grade: Grade): void {
+  const {submission, total, pointsMost, refused, slips, held} = grade;
+  if (held === undefined) print(`${submission}: ${total} of ${pointsMost} points` +
+    (refused === undefined ? '' : ` (refused: ${refused})`));
+  for (const line of unfinishedLines(grade)) print(line);
+  for (const line of pastedCodeLines([grade])) print(line);
+  for (const error of slips) print(`Error of the grader: ${error}`);
+}
+
+/** Names and reasons are students' words, and a log may take a line for a command. */
+function print(line: string): void {
+  process.stdout.write(`${withoutCommands(oneLine(line, 2_000))}\n`);
+}

@@ -1,0 +1,94 @@
+/**
+ * How far a run of the grader is: a bar when a person watches, a line a submission when not.
+ *
+ * Read next: grade.ts.
+ */
+import {print} from '../../cli/leave';
+import type {Grade} from '../points/grade';
+import type {RunStart, RunWatcher} from '../grader/grade-class';
+import {sandboxLines} from '../grader/sandbox-tier';
+import {tidy} from '../../report/look';
+import type {Look} from '../../report/look';
+import {progress} from '../../system/progress';
+
+const BAR_WIDTH = 24;
+
+export class GradeProgress implements RunWatcher {
+  private count = 0;
+  private known = 0;
+  private graded = 0;
+  private failed = 0;
+  private startedAt = 0;
+
+  /** @param isWatched whether a person's terminal takes what is printed. */
+  constructor(private readonly look: Look, private readonly isWatched: boolean) {}
+
+  /** Submissions that are done, now or before. */
+  get done(): number {
+    return this.known + this.graded;
+  }
+
+  onStart({count, sandbox, damaged, isPolicyGone}: RunStart): void {
+    this.count = count;
+    this.startedAt = Date.now();
+    print(...sandboxLines(sandbox));
+    if (damaged.length > 0) {
+      print(`Lines ${damaged.join(', ')} of the journal cannot be read and are ignored.`);
+    }
+    if (isPolicyGone) {
+      print('The last run here had another policy, and this one is empty: the defaults now ' +
+        'decide all points and dates. Name the former --policy to get them back.');
+    }
+    this.draw();
+  }
+
+  onKnown(name: string): void {
+    this.known++;
+    if (this.isWatched) this.draw();
+    else print(`  ${this.position()}  ${tidy(name, this.look)}  graded before, unchanged`);
+  }
+
+  onGraded(grade: Grade): void {
+    this.graded++;
+    const trouble = troubleOf(grade);
+    if (trouble !== undefined) this.failed++;
+    if (!this.isWatched || trouble !== undefined) {
+      print(`  ${this.position()}  ${tidy(grade.submission, this.look)}  ` + tidy(
+        trouble ?? `${grade.total} of ${grade.pointsMost} points${knownIn(grade)}`, this.look));
+    }
+    this.draw();
+  }
+
+  private position(): string {
+    return `${this.done} of ${this.count}`;
+  }
+
+  private draw(): void {
+    if (this.done === this.count) return progress.show('Writing the reports');
+    const full = Math.floor(BAR_WIDTH * this.done / Math.max(1, this.count));
+    const bar = '#'.repeat(full).padEnd(BAR_WIDTH, '-');
+    const said = [`${this.position()} done`, `${this.failed} failed`, ...this.timeLeft()];
+    progress.show(`${bar}  ${said.join(', ')}`);
+  }
+
+  /** By how long those that were graded now took. */
+  private timeLeft(): readonly string[] {
+    if (this.graded === 0) return [];
+    const each = (Date.now() - this.startedAt) / this.graded;
+    const seconds = Math.round(each * (this.count - this.done) / 1000);
+    return [seconds < 90 ? `${seconds} s left` : `${Math.round(seconds / 60)} min left`];
+  }
+}
+
+/** How much of it did not have to be run. */
+function knownIn({labs, times}: Grade): string {
+  const known = Object.values(times?.known ?? {}).reduce((sum, count) => sum + count, 0);
+  const all = labs.reduce((sum, {scenarios}) => sum + scenarios.length, 0);
+  return known === 0 ? '' : `, ${known} of ${all} verdicts known from the same code`;
+}
+
+/** Why a submission has no grade of its own, if so. */
+export function troubleOf({refused, slips}: Grade): string | undefined {
+  if (refused !== undefined) return `refused: ${refused}`;
+  return slips.length > 0 ? `look at it: ${slips[0]}` : undefined;
+}

@@ -1,0 +1,167 @@
+/**
+ * What `flotilla grade` says and writes when the grading is over.
+ *
+ * Read next: reports/reports.ts.
+ */
+import path from 'node:path';
+import {print} from '../../cli/leave';
+import type {Grade} from '../points/grade';
+import {hasOpenSeeds} from '../points/policy';
+import {gradeTable} from '../reports/grade-table';
+import {pastedCodeLines} from '../reports/pasted-code';
+import type {ClassGrades} from '../points/class-grades';
+import {compare} from '../points/compare';
+import {journalsIn} from '../journal/journal';
+import {MOVED_POINTS, writeMovedPoints} from '../points/moved-points';
+import type {MovedPoints} from '../points/moved-points';
+import {FORMER, REPORT_PAGE, writeReports} from '../reports/reports';
+import type {Shard} from '../grader/shards';
+import {paintFor, tidy} from '../../report/look';
+import {counted} from '../../world/text-layout';
+import {allLabs} from '../../scenario/labs';
+import type {Lab} from '../../scenario/labs';
+import {notesOnExtras} from './extra-notes';
+import {OPEN_SEEDS} from './grade-options';
+import {troubleOf} from './grade-progress';
+import type {Reporting} from './grade-reporting';
+import {nameList} from '../people/name-list';
+import {notesOnLost} from '../people/who-is-who';
+
+/** Lines of a list, and tests on one of them. */
+const [MOVED_TOLD, TESTS_TOLD] = [12, 3];
+
+export interface ReportOn {
+  /** Whose rows are shown, if not everybody's. */
+  readonly only?: ReadonlySet<string>;
+}
+
+/** The exit code: 1 if the grader itself failed on somebody. */
+export function report(
+  classGrades: ClassGrades, reporting: Reporting, {only}: ReportOn = {},
+): number {
+  const {look, former} = reporting;
+  const say = (line: string): void => print(tidy(line, look));
+  const {grades} = classGrades;
+  const shown = grades.filter(grade => only === undefined ||
+    classGrades.rowOf(grade)?.handIns.some(({submission}) => only.has(submission)));
+  print('');
+  for (const line of gradeTable(shown, labsIn(classGrades))) say(line);
+  if (shown.length < grades.length) {
+    print(`and ${counted(grades.length - shown.length, 'other')}, not graded in this run`);
+  }
+  print('');
+  const notGraded = grades.filter(({slips}) => slips.length > 0);
+  // A course has its own words for these, at the end.
+  const left = reporting.files.course === undefined ? {} : {others: [], absent: []};
+  for (const line of remarksOnClass({...classGrades, ...left})) say(line);
+  for (const line of pastedCodeLines(shown)) say(line);
+  if (classGrades.run.shard === undefined) writeAll(classGrades, reporting, say);
+  else say(howToMerge(reporting, classGrades.run.shard));
+  if (former !== undefined) {
+    print('\nCompared with before:');
+    for (const line of compare(former, classGrades)) say(`  ${line}`);
+  }
+  return notGraded.length > 0 ? 1 : 0;
+}
+
+/** Whose points a corrected test has moved, in a few lines; all of them are in a file. */
+export function reportMoved(
+  moved: readonly MovedPoints[] | undefined, {look, outFolder, outShown}: Reporting,
+): void {
+  if (moved === undefined) return;
+  writeMovedPoints(outFolder, moved);
+  if (moved.length === 0) return;
+  const gained = moved.filter(({before, now}) => now > before).length;
+  print('\nThe kit or the tests have changed, and the same files have other points: ' +
+    `${gained} gained, ${moved.length - gained} lost.`);
+  for (const {submission, lab, before, now, because} of moved.slice(0, MOVED_TOLD)) {
+    const tests = because.length > TESTS_TOLD
+      ? [...because.slice(0, TESTS_TOLD), `${because.length - TESTS_TOLD} more`] : because;
+    print(tidy(`  ${submission}  lab ${lab}: ${before} -> ${now}  ` +
+      (tests.length === 0 ? 'its tests are worth other shares' : tests.join(', ')), look));
+  }
+  const more = moved.length - MOVED_TOLD;
+  print(`  ${more > 0 ? `and ${more} more, ` : ''}all in ${outShown}/${MOVED_POINTS}`);
+}
+
+/** When all else is said: what to set before grading in earnest, and the page to open. */
+export function sayWhatIsNext(
+  {run, grades}: ClassGrades, {look, outFolder}: Reporting, {isInEarnest = true} = {},
+): void {
+  if (isInEarnest && hasOpenSeeds(run.policy, run.policyDigest)) {
+    print(paintFor(look).dim(OPEN_SEEDS));
+  }
+  if (run.shard !== undefined || grades.length === 0) return;
+  print(`Open ${openable(path.join(outFolder, REPORT_PAGE))}`);
+}
+
+/** npm runs a script in the folder of its package.json, wherever it was called. */
+function openable(file: string): string {
+  const here = process.env['INIT_CWD'] ?? process.cwd();
+  const way = path.relative(here, file);
+  return way.startsWith('..') ? file : way;
+}
+
+function writeAll(
+  classGrades: ClassGrades, {outFolder, outShown, makers, files}: Reporting,
+  tell: (line: string) => void,
+): void {
+  const context = {...files, tell};
+  const {counts, setAside} = writeReports(classGrades, {outFolder, makers, context});
+  if (setAside.length > 0) {
+    tell(`Not in these results: ${nameList(setAside)}. What an earlier run had of them is in ` +
+      `${outShown}/${FORMER}/.`);
+  }
+  const said = [...counts].filter(([, count]) => count > 0)
+    .map(([name, count]) => `${name} (${counted(count, 'file')})`);
+  tell(`In ${outShown}/: ${said.join(', ')}`);
+}
+
+/** Shards on one disk may share a folder; the folders of others only an instructor knows. */
+function howToMerge({outFolder, outShown}: Reporting, {count}: Shard): string {
+  const own = journalsIn(outFolder).filter(file => file.endsWith(`-of-${count}.jsonl`));
+  const folders = own.length === count ? outShown : `${outShown} OTHERS`;
+  return 'Reports are made of all shards, when the last is done: ' +
+    `npm run grade -- merge ${folders} --out results`;
+}
+
+export function remarksOnClass(classGrades: ClassGrades): readonly string[] {
+  const {absent, others, grades} = classGrades;
+  const notGraded = grades.filter(({slips}) => slips.length > 0);
+  return [
+    ...others.length === 0 ? [] : [
+      `Graded by another kit or policy than the rest: ${nameList(others)}. Grade again without ` +
+        '--only to update them.',
+    ],
+    ...absent.length === 0 ? [] : [`Not graded yet: ${nameList(absent)}`],
+    ...notesOnPoints(classGrades),
+    ...notGraded.length === 0 ? [] : [
+      `The grader itself failed on ${counted(notGraded.length, 'submission')}. Nobody should ` +
+        'lose points for that. Run `grade` again to try again:',
+      ...notGraded.map(grade => `  ${grade.submission}  ${troubleOf(grade) ?? ''}`),
+    ],
+  ];
+}
+
+export function notesOnPoints(classGrades: ClassGrades): readonly string[] {
+  const {grades} = classGrades;
+  return [...notesOnLost(grades), ...notesOnDoubts(grades), ...notesOnExtras(classGrades)];
+}
+
+/** Names alone never make two students one, so a person has to say it. */
+function notesOnDoubts(grades: readonly Grade[]): readonly string[] {
+  const unsure = grades.filter(({maybeAlso}) => maybeAlso !== undefined);
+  return unsure.length === 0 ? [] : [
+    'Several students may have these names, and their submissions are counted apart: ' +
+      `${nameList(unsure.map(({submission}) => submission))}. Give a roster (--roster) with a ` +
+      'line for each: file,id,email',
+  ];
+}
+
+/** With what they are worth in the course. */
+function labsIn({labs}: ClassGrades): readonly Lab[] {
+  return allLabs().flatMap(lab => {
+    const found = labs.find(one => one.lab === lab.number);
+    return found === undefined ? [] : [{...lab, points: found.pointsMost}];
+  });
+}

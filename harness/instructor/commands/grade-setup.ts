@@ -1,0 +1,223 @@
+/**
+ * What `flotilla grade` was asked to do, checked before anything is graded.
+ *
+ * Promises: whatever is wrong with an option is said in one line that says what would be right.
+ * Read next: grade.ts.
+ */
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {studentsOf} from '../points/grade';
+import {isCalled} from '../grader/intake/class-folder';
+import type {Submission} from '../grader/intake/submission';
+import {
+  isSampleGradedOn, isSamplesFolder, SAMPLE_LABS, samplesFolder,
+} from '../grader/make-samples';
+import {studentsListedIn} from '../reports/formats/gradebook-people';
+import {newAct} from '../journal/acts';
+import type {ActLine} from '../journal/acts';
+import {notesOnSharedAddresses, refuseContradictions} from '../people/contradictions';
+import {ForgottenFilter} from '../people/forgotten-filter';
+import {HandIns} from '../journal/hand-ins';
+import {journalsIn} from '../journal/journal';
+import {isSampleRun} from '../journal/sample-runs';
+import {worthOf} from '../points/policy';
+import type {Policy} from '../points/policy';
+import type {WhoIsWho} from '../people/who-is-who';
+import type {Lab} from '../../scenario/labs';
+import type {Member} from '../journal/journal';
+import type {ClassOptions} from '../grader/grade-class';
+import {parseShard, shardFrom} from '../grader/shards';
+import {tidy} from '../../report/look';
+import {fittingPattern, notesOnFolder, submissionsNamed} from './class-named';
+import {labsAsked, notesOnOffsets, notesOnWorth, policyHere} from './grade-options';
+import {makeWritableFolder, setUpReporting} from './grade-reporting';
+import type {Reporting, ReportingOptions} from './grade-reporting';
+import {nameList} from '../people/name-list';
+import {wholeNumber} from '../../cli/options';
+import {
+  namedAs, naming, notesOnCopies, notesOnStudents, notesOnTimes, whoIsWho, withOwnNames,
+  withWorksheet,
+} from '../people/who-is-who';
+import {WrongUse} from '../../system/wrong-use';
+
+const JOBS_MOST = 64;
+
+export interface GradeOptions extends ReportingOptions {
+  readonly jobs?: string;
+  readonly only?: readonly string[];
+  readonly lab?: readonly string[];
+  readonly force?: boolean;
+  readonly verdicts?: string;
+  readonly shard?: string;
+  readonly policy?: string;
+  readonly roster?: string;
+  readonly fileNames?: string;
+  readonly requireSandbox?: boolean;
+  readonly sandboxAtMost?: string;
+  readonly similarity?: boolean;
+  /** Questions to ask in person, on the instructor's pages. */
+  readonly questions?: boolean;
+  readonly past?: readonly string[];
+}
+
+export interface Setup extends Reporting {
+  readonly submissions: readonly Submission[];
+  readonly folder: string;
+  readonly folderShown: string;
+  /** The pattern by which the folder's names were read. */
+  readonly fileNames: string | undefined;
+  /** Whether they are the kit's own, which nobody grades in earnest. */
+  readonly isSample: boolean;
+  /** True if a course was given one submission, and no download of the class. */
+  readonly isOneSubmission?: boolean;
+  readonly run: ClassOptions;
+  /** To be said before the run. */
+  readonly notes: readonly string[];
+}
+
+/** The facts that `course grade` adds to the options of `grade`. */
+export interface CourseSource {
+  readonly classList: readonly Member[];
+  /** The download as the instructor named it. */
+  readonly shown: string;
+  /** The one submission to grade, whatever else its folder holds. */
+  readonly alone?: Submission;
+  /** ISO 8601: the time that --at gives to all submissions. */
+  readonly submittedAt?: string | undefined;
+}
+
+export function setUp(
+  named: string | undefined, given: GradeOptions, course?: CourseSource,
+): Setup {
+  const isSample = named === undefined || isSamplesFolder(path.resolve(named));
+  const folder = isSample ? samplesFolder() : path.resolve(named);
+  const options = isSample ? besideRealClass(given) : given;
+  const {policy: asked, notes: ofPolicy, ...from} =
+    policyHere(options.policy, path.resolve(options.out));
+  const {fileNames = fittingPattern(folder, asked.fileNames)} = given;
+  const listing = listFolder(named, folder, {course, pattern: fileNames});
+  const all = whoIsWho(listing.submissions, {folder, roster: options.roster, policy: asked});
+  const only = onlyThose(all.submissions, options.only);
+  const shard = options.shard === undefined ? shardFrom(process.env) : parseShard(options.shard);
+  const labs = labsAsked(options.lab ?? (isSample ? SAMPLE_LABS : undefined));
+  const workers = workersAsked(options);
+  const reporting = setUpReporting(options);
+  const inGradebooks = studentsListedIn(reporting.files, all.submissions);
+  const filter =
+    forgottenIn(options.out, [...course?.classList ?? [], ...all.submissions, ...inGradebooks]);
+  const download = filter.filterDownload(all);
+  const {submissions: known, absent, elsewhere} = download;
+  const policy = withOwnNames(filter.filterPolicy(asked), known);
+  const {submissions, notes: ofTimes} = withTimes(known, {reporting, policy, course});
+  const listed = filter.filterList(inGradebooks);
+  refuseContradictions(known, listed, 'the gradebook');
+  refuseContradictions(known, course?.classList ?? [], 'students.csv');
+  const said = [
+    ...shard === undefined ? [] : [`Shard ${shard.index} of ${shard.count}`],
+    ...ofPolicy, ...notesOnWorth(options.lab, policy), ...notesOnOffsets(policy), ...listing.notes,
+    ...notesOnOwners(download),
+    ...course ? [] : notesOnStudents(policy, [...submissions, ...listed].map(namedAs)),
+    ...ofTimes, ...notesOnTimes(submissions, labs, policy),
+  ];
+  return {
+    ...reporting, submissions, folder, isOneSubmission: course?.alone !== undefined,
+    folderShown: path.relative(process.cwd(), folder) || '.', fileNames, isSample,
+    run: {
+      ...from, labs, policy, outFolder: reporting.outFolder, ...workers, listed, isSample,
+      act: gradingAct(course?.shown ?? folder, labs.filter(lab => worthOf(policy, lab) > 0)),
+      ...isSample && options.lab === undefined
+        ? {isGradedOn: isSampleGradedOn, hasOneSeed: from.policyFile === undefined} : {},
+      ...options.roster === undefined ? {} : {missing: [...absent, ...elsewhere]},
+      ...options.verdicts === undefined || options.dryRun === true
+        ? {} : {verdictsFolder: makeWritableFolder(options.verdicts, 'keep verdicts in')},
+      ...shard === undefined ? {} : {shard},
+      ...only === undefined ? {} : {only: withAliases(only, filter)},
+    },
+    notes: said.map(line => tidy(line, reporting.look)),
+  };
+}
+
+function withAliases(names: ReadonlySet<string>, filter: ForgottenFilter): ReadonlySet<string> {
+  const named = [...names].map(name => ({name}));
+  return new Set(filter.filterList(named).map(({name}) => name));
+}
+
+function notesOnOwners({submissions, notes, absent, unknown}: WhoIsWho): readonly string[] {
+  return [
+    ...notesOnCopies(submissions), ...notes,
+    ...naming('In the roster, but nothing was handed in', absent.map(({name}) => name)),
+    ...naming('Handed in, but not in the roster', unknown),
+    ...notesOnSharedAddresses([...submissions, ...absent].flatMap(studentsOf)),
+  ];
+}
+
+export function forgottenIn(
+  results: string, known: readonly (Member | Submission)[],
+): ForgottenFilter {
+  const isFolder = fs.existsSync(results) && fs.statSync(results).isDirectory();
+  return new ForgottenFilter(isFolder ? journalsIn(results) : [], known);
+}
+
+function withTimes(known: readonly Submission[], {reporting, policy, course}: {
+  reporting: Reporting; policy: Policy; course: CourseSource | undefined;
+}): Pick<Setup, 'submissions' | 'notes'> {
+  const submittedAt = course?.submittedAt;
+  if (submittedAt === undefined) return withWorksheet(known, reporting.files.moodle, policy);
+  const submissions = known.map(({submittedAtByLab: _byLab, ...submission}) =>
+    ({...submission, submittedAt, isTimeByRoster: true as const}));
+  return {submissions, notes: []};
+}
+
+function listFolder(
+  named: string | undefined, folder: string,
+  {course, pattern}: {course: CourseSource | undefined; pattern: string | undefined},
+): Pick<Setup, 'submissions' | 'notes'> {
+  if (course?.alone !== undefined) return {submissions: [course.alone], notes: []};
+  const submissions = submissionsNamed(course?.shown ?? named, folder, undefined, pattern);
+  return {submissions, notes: notesOnFolder(folder, submissions, pattern)};
+}
+
+export function workersAsked(
+  options: Partial<GradeOptions>,
+): Pick<ClassOptions, 'jobs' | 'sandbox' | 'force'> {
+  return {
+    jobs: options.jobs === undefined
+      ? os.availableParallelism() : wholeNumber(options.jobs, '--jobs', 1, JOBS_MOST),
+    sandbox: {require: options.requireSandbox === true, ...tierAtMost(options.sandboxAtMost)},
+    force: options.force === true,
+  };
+}
+
+function gradingAct(download: string, labs: readonly Lab[]): ActLine {
+  const source = path.basename(path.resolve(download));
+  return newAct({type: 'grade', labs: labs.map(({number}) => number), source});
+}
+
+/** The samples go to a folder of their own if the results hold a real class. */
+function besideRealClass(options: GradeOptions): GradeOptions {
+  const {out} = options;
+  const isFolder = fs.statSync(out, {throwIfNoEntry: false})?.isDirectory() === true;
+  const handIns = new HandIns();
+  for (const file of isFolder ? journalsIn(out) : []) handIns.read(file);
+  return handIns.runs.every(isSampleRun) ? options : {...options, out: path.join(out, 'samples')};
+}
+
+function onlyThose(
+  submissions: readonly Submission[], only: readonly string[] | undefined,
+): ReadonlySet<string> | undefined {
+  if (only === undefined || only.length === 0) return undefined;
+  const names = submissions.map(({name}) => name);
+  const unknown = only.find(name => !submissions.some(submission => isCalled(submission, name)));
+  if (unknown === undefined) {
+    return new Set(submissions.filter(submission => only.some(name => isCalled(submission, name)))
+      .map(({name}) => name));
+  }
+  throw new WrongUse(`no submission in the folder is called "${unknown}"; there are ` +
+    nameList(names));
+}
+
+function tierAtMost(asked: string | undefined): {readonly atMost?: 1 | 2 | 3 | 4} {
+  if (asked === undefined) return {};
+  return {atMost: wholeNumber(asked, '--sandbox-at-most', 1, 4) as 1 | 2 | 3 | 4};
+}

@@ -1,0 +1,159 @@
+/**
+ * `flotilla grade`: a folder of submissions in, a table and reports out.
+ *
+ * Promises: exit 0 when every submission was graded or refused with a reason, whatever their
+ * scores; 1 when the grader itself failed on one.
+ * Stopped by Ctrl-C it leaves no process and no folder, and says how to go on.
+ * Read next: grade-setup.ts, for the options; grader/grade-class.ts.
+ */
+import os from 'node:os';
+import path from 'node:path';
+import {classGradesInFolder} from '../points/class-grades';
+import {earlierRounds} from '../grader/earlier-attempts';
+import {gradeClass, Stopped} from '../grader/grade-class';
+import type {GradedClass} from '../grader/grade-class';
+import {journalFile} from '../journal/journal';
+import {pointsByStudent} from '../points/point-changes';
+import {labsWorthPoints} from '../journal/run-line';
+import {RunningPage, watchedBy} from '../reports/running-page';
+import {NotSecure} from '../grader/sandbox-tier';
+import {counted} from '../../world/text-layout';
+import {FolderInUse} from '../../system/folder-lock';
+import {notesOnSuggestions} from './course-notes';
+import {tellDryRun} from './grade-dry-run';
+import {GradeProgress} from './grade-progress';
+import {report, reportMoved, sayWhatIsNext} from './grade-report';
+import type {Reporting} from './grade-reporting';
+import {forgottenIn, setUp} from './grade-setup';
+import type {GradeOptions, Setup} from './grade-setup';
+import {gradedScope, movesSince} from './moved-elsewhere';
+import {doubtsAboutOwnTests, warn} from './run-checks';
+import {tidy} from '../../report/look';
+import {leave, print} from '../../cli/leave';
+import {nameList} from '../people/name-list';
+import {WrongUse} from '../../system/wrong-use';
+import {adviseOnFailure} from './unfinished-acts';
+
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const PAIRS_TOLD = 20;
+
+type Comparison = Pick<GradeOptions, 'similarity' | 'past'>;
+
+export async function gradeCommand(
+  named: string | undefined, options: GradeOptions,
+): Promise<void> {
+  const setup = setUp(named, options);
+  await adviseOnFailure(journalFile(setup.outFolder), () => gradeAndLeave(setup, options));
+}
+
+async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void> {
+  checkComparison(options, setup);
+  print(`Subject: ${counted(setup.submissions.length, 'submission')} in ${setup.folderShown}`);
+  for (const note of setup.notes) print(note);
+  if (setup.run.hasOneSeed === true) {
+    print('To save time, each test runs once here. A real class gets all seeds and all checks.');
+  }
+  if (options.dryRun === true) {
+    await tellDryRun(setup);
+    await leave(0);
+  }
+  warn(await doubtsAboutOwnTests(setup.run));
+  const before = setup.run.shard !== undefined ? []
+    : pointsByStudent(classGradesInFolder(setup.outFolder, {withSamples: setup.isSample}));
+  const classGrades = await runGrading(setup);
+  const {only} = setup.run;
+  const code = report(
+    classGrades, options.questions === true ? await withQuestions(setup, classGrades) : setup,
+    only === undefined ? {} : {only});
+  if (setup.run.shard === undefined) reportMoved(classGrades.moved, setup);
+  if (setup.run.shard === undefined) {
+    const names = gradedNames(setup);
+    const {lines, verdict} =
+      movesSince(before, classGrades, {scope: gradedScope(labsWorthPoints(setup.run), names)});
+    const said = [...notesOnSuggestions(classGrades, names), ...lines];
+    for (const line of [...said, ...before.length === 0 ? [] : [verdict]]) {
+      print(tidy(line, setup.look));
+    }
+  }
+  await compareCode(options, setup);
+  sayWhatIsNext(classGrades, setup, {isInEarnest: !setup.isSample});
+  await leave(code);
+}
+
+/** The names of the submissions that a run looks at. */
+export function gradedNames({submissions, run}: Setup): ReadonlySet<string> {
+  return run.only ?? new Set(submissions.map(({name}) => name));
+}
+
+async function withQuestions(setup: Setup, {grades}: GradedClass): Promise<Setup> {
+  const {askForInterviews} = require('./interviews') as typeof import('./interviews');
+  return {...setup, files: {...setup.files, questions: await askForInterviews(setup, grades)}};
+}
+
+/** @throws WrongUse */
+export function checkComparison({similarity, past = []}: Comparison, {fileNames}: Setup): void {
+  if (past.length > 0 && similarity !== true) {
+    throw new WrongUse('--past names former classes to compare code with: give --similarity, too');
+  }
+  for (const folder of past) comparing().requireSubmissions(folder, fileNames);
+}
+
+export async function compareCode(
+  {similarity, past = []}: Comparison, {folder, fileNames, outFolder, outShown}: Setup,
+): Promise<void> {
+  if (similarity !== true) return;
+  print('');
+  const csv = path.join(outFolder, 'similarity.csv');
+  const filter = forgottenIn(outFolder, []);
+  await comparing().tellSimilarity(
+    {folder, past, fileNames, top: PAIRS_TOLD, csv, choose: all => filter.filterList(all)});
+  print(`The list is in ${outShown}/similarity.csv`);
+}
+
+/** Loaded only where code is compared: it takes a compiler with it. */
+function comparing(): typeof import('./similarity') {
+  return require('./similarity') as typeof import('./similarity');
+}
+
+export type Grading = Pick<Setup, 'submissions' | 'run' | keyof Reporting>;
+
+/** Ends the process when the run was stopped or could not write. */
+export async function runGrading(setup: Grading): Promise<GradedClass> {
+  const stopper = new AbortController();
+  const caught = {signal: undefined as NodeJS.Signals | undefined};
+  for (const signal of SIGNALS) {
+    process.on(signal, () => {
+      caught.signal ??= signal;
+      stopper.abort();
+    });
+  }
+  const progress = new GradeProgress(setup.look, setup.isWatched);
+  try {
+    const earlier = await earlierRounds(setup.submissions, setup.run);
+    if (earlier.length > 0) {
+      print('Earlier attempts are graded first, because a later one is late or unreadable: ' +
+        nameList([...earlier.at(-1)!.only]));
+    }
+    for (const {submissions, only} of earlier) {
+      await gradeClass(submissions, {...setup.run, only, signal: stopper.signal});
+    }
+    return await gradeClass(setup.submissions, {
+      ...setup.run, signal: stopper.signal,
+      // Shards have no report of their own.
+      watcher: setup.run.shard === undefined
+        ? watchedBy(progress, new RunningPage(setup.outFolder)) : progress,
+    });
+  } catch (error) {
+    if (error instanceof Stopped) {
+      const kept = `What is done (${progress.done}) is kept in ${setup.outShown}/: the same ` +
+        'command goes on from there.';
+      print(`Stopped. ${setup.run.isPreview ? 'This was a dry run: nothing is recorded.' : kept}`);
+      return await leave(128 + os.constants.signals[caught.signal ?? 'SIGINT']);
+    }
+    if (error instanceof FolderInUse) {
+      throw new WrongUse(`another run is writing to ${setup.outShown}/ (${error.message})`);
+    }
+    if (error instanceof NotSecure) throw new WrongUse(error.message);
+    throw error;
+  }
+}

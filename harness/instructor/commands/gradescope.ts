@@ -1,0 +1,75 @@
+/**
+ * `flotilla gradescope`: builds the zip that an instructor uploads as an autograder.
+ *
+ * Read next: reports/formats/gradescope/autograder-zip.ts.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {hasOpenSeeds, worthOf} from '../points/policy';
+import {COURSE_FILE} from '../points/policy-file';
+import {autograderZip} from '../reports/formats/gradescope/autograder-zip';
+import {gradedLanguages, packagesOf} from '../grader/sandbox/language-trial';
+import {counted} from '../../world/text-layout';
+import {
+  courseFileAround, labsAsked, notesOnFreeTime, notesOnWorth, OPEN_SEEDS, policyAsked,
+} from './grade-options';
+import {leave, print} from '../../cli/leave';
+import {wholeNumber} from '../../cli/options';
+import {WrongUse} from '../../system/wrong-use';
+
+/** Gradescope lets an instructor raise its limit to this. */
+const MINUTES_MOST = 40;
+const MINUTES_LEAST = 3;
+
+export interface GradescopeOptions {
+  readonly out: string;
+  readonly lab?: readonly string[];
+  readonly policy?: string;
+  readonly minutes: string;
+  readonly requireSandbox?: boolean;
+}
+
+export async function gradescopeCommand(options: GradescopeOptions): Promise<void> {
+  const minutes = wholeNumber(options.minutes, '--minutes', MINUTES_LEAST, MINUTES_MOST);
+  const policyFile = options.policy ?? courseFileAround();
+  // The policy comes first, because a course.json says where the course's own tests are.
+  const policy = policyAsked(policyFile);
+  const asked = labsAsked(options.lab);
+  // Electives without points would only use up the container's time.
+  const labs = asked.filter(lab => options.lab !== undefined || worthOf(policy, lab) > 0);
+  const zip = autograderZip({
+    labs: labs.map(({number}) => number), seconds: minutes * 60,
+    requireSandbox: options.requireSandbox === true, policy,
+  });
+  const file = path.resolve(options.out);
+  try {
+    fs.mkdirSync(path.dirname(file), {recursive: true});
+    fs.writeFileSync(file, zip);
+  } catch (error) {
+    throw new WrongUse(`cannot write "${options.out}": ${(error as Error).message}`);
+  }
+  const points = labs.reduce((sum, lab) => sum + worthOf(policy, lab), 0);
+  print(`Wrote ${options.out} (${(zip.length / 1e6).toFixed(1)} MB): it grades ` +
+    `${counted(labs.length, 'lab')}, ${points} points, within ${minutes} minutes.`);
+  print('It holds the reference and the hidden tests: upload it to Gradescope, give it to nobody.');
+  print(`On Gradescope: Configure Autograder, base image Ubuntu 22.04, time limit ${minutes} ` +
+    'minutes. The default container is enough; a larger one is faster.');
+  print('Gradescope\'s containers probably allow no secure sandbox. ' + (options.requireSandbox
+    ? 'With --require-sandbox nobody is graded then: try one submission first.'
+    : 'Students\' code could then reach the network and tamper with its own run. For grades that ' +
+      'must hold, export the submissions and use flotilla grade.'));
+  if (policyFile !== undefined && path.basename(policyFile) === COURSE_FILE) {
+    print(`It has the settings of ${policyFile} and the course's own tests, but nothing of ` +
+      'course adjust and course extend.');
+  }
+  for (const language of gradedLanguages({labs, policy})) {
+    const packages = packagesOf(language).join(', ') || 'nothing (set "packages" in the policy)';
+    print(`For lab 12 in ${language.name}, its setup installs ${packages}.`);
+    if (language.version !== undefined) continue;
+    print('  The setup\'s log shows the version. Set it as "version" in the policy, and release.');
+  }
+  for (const note of notesOnFreeTime(policy)) print(note);
+  for (const note of notesOnWorth(options.lab, policy)) print(note);
+  if (hasOpenSeeds(policy)) print(OPEN_SEEDS);
+  await leave(0);
+}

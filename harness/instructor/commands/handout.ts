@@ -1,0 +1,174 @@
+/**
+ * `flotilla handout`: the students' copy of the kit, as a folder and as a zip, proved.
+ *
+ * Onto an earlier copy it makes the next release.
+ * Promises: exit 0 when the copy is there and everything asked for was proved, 1 when the proof
+ * failed, 2 when it cannot be made as asked. Nothing is left behind unless it is 0.
+ * Read next: handout/next-release.ts; handout/copy-files.ts.
+ */
+import {carriedChoice} from '../handout/carried-choice';
+import type {AskedChoice} from '../handout/carried-choice';
+import {ASSISTANTS, isUnlocked, unlockedNames} from '../handout/choice';
+import type {Assistant, Choice, Comments, Guidance} from '../handout/choice';
+import {nextRelease} from '../handout/next-release';
+import {courseFrom} from '../points/course-labs';
+import type {Policy} from '../points/policy';
+import {tryLanguages} from '../grader/sandbox/language-trial';
+import {NotProved, prove} from '../handout/proof';
+import {describeRecoverable} from '../handout/recoverable-labs';
+import {countUncommitted} from '../handout/uncommitted';
+import {beginAt, writeCopy} from '../handout/write-copy';
+import type {Building} from '../handout/write-copy';
+import {counted} from '../../world/text-layout';
+import {kitBuild} from '../../parts/build';
+import {EXIT} from '../../cli/exit-codes';
+import {policyAsked} from './grade-options';
+import {releasedVersions} from './unreleased';
+import {leave, print} from '../../cli/leave';
+import {swallowed} from '../../cli/options';
+import {WrongUse} from '../../system/wrong-use';
+
+export interface HandoutOptions {
+  readonly out?: string;
+  readonly labs?: string;
+  readonly unlock?: readonly string[];
+  readonly comments?: string;
+  readonly guidance?: string;
+  readonly assistant?: string;
+  readonly answers?: boolean;
+  readonly hunts?: boolean;
+  readonly policy?: string;
+  /** False after --no-proof. */
+  readonly proof: string | false;
+}
+
+export async function handoutCommand(options: HandoutOptions): Promise<void> {
+  await handOut(options);
+}
+
+/** @param coursePolicy is given by a course, whose folder may also lie inside the kit. */
+export async function handOut(options: HandoutOptions, coursePolicy?: Policy): Promise<void> {
+  const out = options.out ?? swallowed('out');
+  if (out === undefined) {
+    throw new WrongUse('no folder for the copy was given: name one, such as --out ../student-kit');
+  }
+  const file = options.policy ?? swallowed('policy');
+  const policy = coursePolicy ?? (file === undefined ? undefined : policyAsked(file));
+  const asked = askedChoice(options, policy);
+  const extent = extentOf(options.proof);
+  const building = beginAt(out, {mayBeInKit: coursePolicy !== undefined});
+  process.once('exit', () => building.clean());
+  try {
+    let choice = carriedChoice(asked, building.last);
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+      process.once(signal, () => void leave(EXIT.interrupted));
+    }
+    if (policy !== undefined) {
+      const {labs} = choice;
+      const versions =
+        extent === 'none' ? releasedVersions(out) : await tryLanguages({labs, policy});
+      choice = {...choice, course: courseFrom(policy, labs, versions)};
+    }
+    printChoice(choice, asked);
+    await build(building, choice, extent);
+  } catch (error) {
+    building.clean();
+    if (!(error instanceof NotProved)) throw error;
+    process.stderr.write(`flotilla: the copy was not made, for ${error.message}\n`);
+    await leave(1);
+  }
+  await leave(0);
+}
+
+function askedChoice(options: HandoutOptions, policy: Policy | undefined): AskedChoice {
+  const [comments, assistant] = (['comments', 'assistant'] as const)
+    .map(name => options[name] ?? swallowed(name));
+  return {
+    labs: options.labs ?? swallowed('labs'),
+    unlock: options.unlock ?? [swallowed('unlock') ?? []].flat(),
+    comments: comments === undefined ? undefined : commentsOf(comments),
+    guidance: parseGuidance(options.guidance ?? swallowed('guidance')),
+    assistant: assistant === undefined ? undefined : assistantOf(assistant),
+    answers: swallowed('answers') === 'true' || options.answers,
+    hunts: options.hunts === true || swallowed('hunts') === 'true',
+    courseFor: policy === undefined ? undefined : labs => courseFrom(policy, labs),
+  };
+}
+
+function printChoice(choice: Choice, {courseFor}: AskedChoice): void {
+  const labs = choice.labs.map(({number}) => number).join(', ');
+  print(`The students' copy of kit ${kitBuild()}, with ${
+    choice.labs.length === 1 ? 'lab' : 'labs'} ${labs}`);
+  for (const name of unlockedNames(choice)) print(`  unlocked: lab ${name}, finished`);
+  if (choice.course !== undefined) {
+    print(`  points and due dates: ${
+      courseFor === undefined ? 'as in the last release (no --policy)' : 'by the policy'}`);
+  }
+  print(`  comments: ${choice.comments}`);
+  if (choice.guidance === 'less') print('  guidance: less (no folded rules, no trial lines)');
+  if (choice.hasAnswers === true) print('  answers: folded below the pages\' Questions');
+  print(`  coding assistants: ${choice.assistant}`);
+  if (choice.hasHunts === true) print('  hunts: with compiled builds of the reference');
+  const recoverable = describeRecoverable(choice);
+  if (recoverable !== undefined) print(`  ${recoverable}`);
+}
+
+async function build(
+  building: Building, choice: Choice, extent: 'all' | 'quick' | 'none',
+): Promise<void> {
+  const {out, last, trial} = building;
+  const release = nextRelease(choice, last);
+  const {files, number} = release;
+  const {commit, notes} = writeCopy(release, building);
+  if (!release.isNew) {
+    building.finish();
+    print(`Nothing has changed since release ${number}. It is in ${out} and in ${out}.zip.`);
+    return;
+  }
+  print(`  made: ${counted(files.size, 'file')}, commit ${commit.slice(0, 12)}`);
+  for (const note of notes) print(`  your own: ${note}`);
+  const uncommitted = countUncommitted(files, file => isUnlocked(choice, file));
+  if (uncommitted > 0) {
+    print(`  not committed: ${counted(uncommitted, 'file')} of the copy ${
+      uncommitted === 1 ? 'differs' : 'differ'} from the kit's last commit (see git status)`);
+  }
+  if (extent === 'none') print('  nothing was proved (--no-proof)');
+  else {
+    await prove(files, {
+      choice, extent, trial, tell: line => print(`  proved: ${line}`),
+      ...last === undefined ? {} : {released: last.files},
+    });
+  }
+  building.finish();
+  if (last === undefined) {
+    print(`It is in ${out}, a git repository, and ${out}.zip has the same files.`);
+    print(`To push it to an empty repository: git -C ${out} push -u ADDRESS main`);
+    return;
+  }
+  for (const change of release.changes) print(`  for students: ${change}`);
+  print(`Release ${number} is committed in ${out}. Push it, or give students ${out}.zip, which ` +
+    'updates a copy. If you have a site, build it again.');
+}
+
+function commentsOf(word: string): Comments {
+  if (word === 'full' || word === 'brief') return word;
+  throw new WrongUse(`--comments takes full or brief, not "${word}"`);
+}
+
+function parseGuidance(word: string | undefined): Guidance | undefined {
+  if (word === undefined || word === 'full' || word === 'less') return word;
+  throw new WrongUse(`--guidance takes full or less, not "${word}"`);
+}
+
+function assistantOf(word: string): Assistant {
+  const assistant = ASSISTANTS.find(one => one === word);
+  if (assistant !== undefined) return assistant;
+  throw new WrongUse(`--assistant takes ${ASSISTANTS.join(', ').replace(/, (\w+)$/, ' or $1')}, ` +
+    `not "${word}"`);
+}
+
+function extentOf(proof: string | false): 'all' | 'quick' | 'none' {
+  if (proof === false) return 'none';
+  if (proof === 'all' || proof === 'quick') return proof;
+  throw new WrongUse(`--proof takes all or quick, not "${proof}"`);
+}

@@ -1,0 +1,27 @@
+/**
+ * `grade --questions`: three questions about each submission, to ask in person.
+ *
+ * Read next: exams/ask-class.ts.
+ */
+import type {Grade} from '../points/grade';
+import {askClass} from '../exams/ask-class';
+import type {AskedAbout} from '../exams/ask-submission';
+import type {Setup} from './grade-setup';
+
+/** Two minutes with a student are enough for them. */
+const QUESTIONS = 3;
+
+/** Questions by submission. Nothing is asked about one that was refused. */
+export async function askForInterviews(
+  {submissions, run: {jobs, policy, only, sandbox}}: Setup, grades: readonly Grade[],
+): Promise<ReadonlyMap<string, AskedAbout>> {
+  const refused = new Set(grades.filter(grade => grade.refused !== undefined)
+    .map(({submission}) => submission));
+  const asked = submissions.filter(({name}) =>
+    !refused.has(name) && only?.has(name) !== false);
+  const all = await askClass(asked, {
+    count: QUESTIONS, secret: policy.hiddenSeeds.secret, jobs,
+    ...sandbox?.atMost === undefined ? {} : {atMost: sandbox.atMost},
+  });
+  return new Map(all.map(one => [one.submission, one]));
+}

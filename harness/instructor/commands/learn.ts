@@ -1,0 +1,61 @@
+/**
+ * `flotilla learn`: a copy without solutions for someone who has no course.
+ *
+ * Promises: the copy has every lab and the hunts. An existing copy is never changed.
+ * Read next: handout.ts, which makes copies for a class and updates them.
+ */
+import path from 'node:path';
+import {EXIT} from '../../cli/exit-codes';
+import {leave, print} from '../../cli/leave';
+import {choose} from '../handout/choice';
+import {nextRelease} from '../handout/next-release';
+import {NotProved, proveContents} from '../handout/proof';
+import {beginAt, writeCopy} from '../handout/write-copy';
+import {allLabs} from '../../scenario/labs';
+import {removeFolder} from '../../system/remove-folder.js';
+import {WrongUse} from '../../system/wrong-use';
+import {runNpm} from '../../system/run-command';
+
+export async function learnCommand(
+  folder: string, options: {readonly install: boolean},
+): Promise<void> {
+  const typed = /\s/.test(folder) ? `"${folder}"` : folder;
+  const building = beginAt(folder);
+  process.once('exit', () => building.clean());
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+    process.once(signal, () => void leave(EXIT.interrupted));
+  }
+  if (building.last !== undefined) {
+    throw new WrongUse(`"${folder}" is already a copy of the kit. Name a new folder, or update ` +
+      `this one: npx flotilla handout --out ${typed}`);
+  }
+  print('Making a copy with all labs and no solutions.');
+  const labs = allLabs().map(({number}) => number).join();
+  const choice = {...choose(labs), hasHunts: true, isSelfStudy: true};
+  const release = nextRelease(choice, undefined);
+  try {
+    proveContents(release.files, {choice, tell: () => undefined});
+  } catch (error) {
+    if (!(error instanceof NotProved)) throw error;
+    process.stderr.write(`flotilla: the copy was not made, because ${error.message}\n`);
+    await leave(EXIT.failed);
+  }
+  writeCopy(release, building);
+  building.finish();
+  // Only a class needs the zip.
+  removeFolder(`${path.resolve(folder)}.zip`);
+  const isInstalled = options.install && await installPackages(folder);
+  print(`It is ready. Start with the ten-minute warm-up:\n\n  cd ${typed}`);
+  if (!isInstalled) print('  npm ci');
+  print('  npx flotilla test warm-up --step 1');
+  await leave(EXIT.passed);
+}
+
+/** npm has the packages in its cache since the kit was installed. Without them, it fails fast. */
+async function installPackages(folder: string): Promise<boolean> {
+  print('Installing its packages.');
+  const ran = await runNpm(folder, ['ci', '--offline', '--no-audit']).catch(() => undefined);
+  if (ran?.code === 0) return true;
+  print('That did not work offline, so you need to run npm ci yourself.');
+  return false;
+}

@@ -1,0 +1,97 @@
+/**
+ * The end of every command that changes results: the points that moved, or that none did.
+ *
+ * Promises: every change is printed, however many there are. Only a first grade in a lab that the
+ * command named is left out, because the table of grades has it.
+ * Read next: points/point-changes.ts.
+ */
+import type {ClassGrades} from '../points/class-grades';
+import {HandIns} from '../journal/hand-ins';
+import {nameList} from '../people/name-list';
+import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
+import type {PointChange, StudentPair, StudentPoints} from '../points/point-changes';
+import {counted} from '../../world/text-layout';
+
+/** Says whether a command named this student's points in this cell. */
+export type Scope = (student: StudentPoints, cell: string) => boolean;
+
+export interface Moves {
+  readonly lines: readonly string[];
+  /** One sentence that sums up the moves outside the scope. */
+  readonly verdict: string;
+}
+
+export interface MoveOptions {
+  /** Absent for a command that names no student. */
+  readonly scope?: Scope | undefined;
+  /** True for a command that prints no table of grades. */
+  readonly listsFirstGrades?: boolean;
+}
+
+export function gradedScope(labs: readonly number[], names: ReadonlySet<string>): Scope {
+  return ({submissions}, cell) => submissions.some(name => names.has(name)) &&
+    (cell === 'total' || labs.some(lab => cell === `lab ${lab}`));
+}
+
+/** A merge names the hand-ins that the other journals have, and this one lacks. */
+export function mergedScope(file: string, others: readonly string[]): Scope {
+  const known = new HandIns();
+  const [labs, names] = [new Set<number>(), new Set<string>()];
+  known.read(file);
+  for (const other of others) {
+    known.read(other, {onNew: line => {
+      if (line.kind === 'run') for (const lab of line.labs) labs.add(lab);
+      if (line.kind === 'found' || line.kind === 'seen') names.add(line.submission);
+    }});
+  }
+  return gradedScope([...labs], names);
+}
+
+export function movesSince(
+  before: readonly StudentPoints[], after: ClassGrades | undefined,
+  {scope, listsFirstGrades = false}: MoveOptions = {},
+): Moves {
+  const pairs = pairStudents(before, pointsByStudent(after));
+  const changes = pairs.flatMap(changesIn);
+  const named = changes.filter(({student, cell}) => scope?.(student, cell) === true);
+  const others = changes.filter(({student, cell}) => scope?.(student, cell) !== true);
+  const shown = named.filter(change => listsFirstGrades || change.before !== undefined);
+  const count = new Set(others.map(({student}) => student)).size;
+  const listed = (title: string, some: readonly PointChange[]): readonly string[] =>
+    (some.length === 0 ? [] : [title, ...some.map(changeInWords)]);
+  return {
+    lines: [
+      ...before.length === 0 ? [] : classChanges(pairs), ...listed('Changed:', shown),
+      ...listed(scope === undefined ? 'Changed:' : 'Also moved:', others),
+    ],
+    verdict: verdictInWords(count, scope),
+  };
+}
+
+function verdictInWords(count: number, scope: Scope | undefined): string {
+  const students = counted(count, 'student');
+  if (scope === undefined) {
+    return count === 0 ? 'Nobody\'s points moved.' : `The points of ${students} moved: see above.`;
+  }
+  return count === 0 ? 'Nobody else\'s points moved.'
+    : `Other points of ${students} moved, too: see above.`;
+}
+
+function classChanges(pairs: readonly StudentPair[]): readonly string[] {
+  const line = (what: string, fits: (pair: StudentPair) => boolean): readonly string[] => {
+    const labels = pairs.filter(fits).map(({before, after}) => (after ?? before)!.label);
+    return labels.length === 0 ? [] : [`${what}: ${nameList(labels)}`];
+  };
+  return [
+    ...line('New in the class', ({before}) => before === undefined),
+    ...line('No longer in the class', ({after}) => after === undefined),
+    ...line('Held back now', ({before, after}) =>
+      after?.isHeld === true && before?.isHeld !== true),
+    ...line('No longer held back', ({before, after}) =>
+      after?.isHeld === false && before?.isHeld === true),
+  ];
+}
+
+function changeInWords({student, cell, before, after}: PointChange): string {
+  return `  ${student.label}  ${cell}: ${before ?? 'none'} -> ${after ?? 'none'}`;
+}

@@ -1,0 +1,44 @@
+/**
+ * The commands for platforms that grade each submission as it comes in, as --help shows them.
+ *
+ * Read next: grade-one.ts, gradescope.ts.
+ */
+import type {Command} from 'commander';
+import {lazily} from '../../cli/command-words';
+import {collect} from '../../cli/options';
+
+export function addPlatformCommands(program: Command): void {
+  program.command('grade-one')
+    .description('grade one submission into one report, as Gradescope and GitHub need')
+    .argument('<submission>', 'a folder, a zip or a tarball')
+    .requiredOption('--format <name>', 'gradescope, classroom, junit or json')
+    .requiredOption('--out <file>', 'the report to write')
+    .option('--lab <lab>', 'grade only this lab; can be repeated', collect)
+    .option('--name <name>', 'the name of the submission')
+    .option('--policy <file>', 'points, dates, and what students see')
+    .option('--roster <file>', 'the class as CSV, as for grade')
+    .option('--seconds <count>', 'stop after this many seconds; finished labs still count')
+    .option('--metadata <file>', 'Gradescope\'s submission_metadata.json, with student and dates')
+    .option('--settings <file>', 'autograder.json of a Gradescope autograder')
+    .option('--require-sandbox', 'grade only if a secure sandbox is available')
+    .addHelpText('after', '\nThe format classroom also writes the step output "result", if ' +
+      'GITHUB_OUTPUT is set.')
+    .action(lazily(() =>
+      require('./grade-one') as typeof import('./grade-one'), 'gradeOneCommand'));
+  program.command('gradescope')
+    .description('build an autograder zip for Gradescope; it contains the solutions')
+    .requiredOption('--out <file>', 'the zip to write')
+    .option('--lab <lab>', 'grade only this lab; can be repeated', collect)
+    .option('--policy <file>', 'points, dates, and what students see (in a course: course.json)')
+    .option('--minutes <count>', 'the time limit set on Gradescope', '10')
+    .option('--require-sandbox', 'grade only if a secure sandbox is available')
+    .action(lazily(() =>
+      require('./gradescope') as typeof import('./gradescope'), 'gradescopeCommand'));
+  program.command('languages')
+    .description('try the languages of lab 12 in the sandbox, and print their versions')
+    .option('--policy <file>', 'names the languages (in a course: course.json)')
+    .option('--settings <file>', 'autograder.json of a Gradescope autograder')
+    .option('--packages', 'only list their packages, for apt-get install')
+    .action(lazily(() =>
+      require('./languages') as typeof import('./languages'), 'languagesCommand'));
+}

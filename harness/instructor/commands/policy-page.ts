@@ -1,0 +1,10 @@
+/**
+ * Where the page about policies lies, as a person opens it from the folder they are in.
+ *
+ * Promises: the path is right for an installed kit, too, whose pages are in node_modules.
+ * Read next: docs/policy.md.
+ */
+import path from 'node:path';
+import {root} from '../../host/register.js';
+
+export const POLICY_PAGE = path.relative(process.cwd(), path.join(root, 'docs/policy.md'));

@@ -1,0 +1,92 @@
+/**
+ * Checks a course's grading as a whole, before anything is recorded.
+ *
+ * Promises: all doubts are in one message, so that --anyway overrules none unseen.
+ * Read next: download-doubts.ts.
+ */
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import readline from 'node:readline/promises';
+import {tasksOf} from '../grader/engine/tasks';
+import {gradeClass} from '../grader/grade-class';
+import type {ClassOptions} from '../grader/grade-class';
+import {sandboxLines, sandboxReport} from '../grader/sandbox-tier';
+import {root} from '../../host/register.js';
+import {listCourseTests} from '../../scenario/course-tests';
+import {removeFolder} from '../../system/remove-folder.js';
+import {WrongUse} from '../../system/wrong-use';
+import {escapeControls} from '../../world/text-layout';
+
+export interface CheckOptions {
+  readonly anyway?: boolean;
+  /** True if code may run without a sandbox, unasked. */
+  readonly yes?: boolean;
+}
+
+/** A test that throws blames the kit, but these tests are the course's. */
+const KIT_BLAMED = /^This is a bug in the lab kit.*?: /;
+
+type Run = Pick<ClassOptions, 'labs' | 'policy' | 'sandbox'>;
+
+/** @param doubts those about the download, if there is one. @throws WrongUse */
+export async function checkRun(
+  run: Run, {anyway = false, yes = false}: CheckOptions, doubts: readonly string[] = [],
+): Promise<void> {
+  const all = [...new Set(doubts), ...await doubtsAboutOwnTests(run)];
+  if (all.length > 0 && !anyway) {
+    throw new WrongUse(`nothing was graded. ${all.join(' ')} If you mean it, add --anyway`);
+  }
+  warn(all);
+  if (yes || run.sandbox?.require === true || !isAtTerminal()) return;
+  const sandbox = await sandboxReport({...run.sandbox, require: false});
+  if (sandbox.isSecure) return;
+  process.stdout.write(`${sandboxLines(sandbox).join('\n')}\n`);
+  if (await isConfirmed('Run the students\' code?')) return;
+  throw new WrongUse('nothing was graded. docs/grading.md says how to get a sandbox');
+}
+
+export function warn(doubts: readonly string[]): void {
+  for (const doubt of doubts) process.stdout.write(`Warning: ${escapeControls(doubt)}\n`);
+}
+
+/** Grades the reference on the course's own tests, in the same way as a student. */
+export async function doubtsAboutOwnTests(run: Run): Promise<readonly string[]> {
+  if (listCourseTests().length === 0) return [];
+  const {policy, sandbox = {require: false}} = run;
+  const tasks = run.labs.flatMap(lab => tasksOf(lab, policy))
+    .filter(({definition}) => definition.courseFile !== undefined);
+  if (tasks.length === 0) return [];
+  const outFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-reference-'));
+  try {
+    const {grades} = await gradeClass([{name: 'reference', path: path.join(root, 'reference')}], {
+      policy: {...policy, students: {}}, outFolder, jobs: 1, sandbox: {...sandbox, require: false},
+      labs: [...new Set(tasks.map(({lab}) => lab))],
+      scenarios: tasks.map(({definition}) => definition.name),
+    });
+    const failures = tasks.flatMap(({lab, definition: {name, courseFile}}) => {
+      const test = grades[0]?.labs.find(graded => graded.lab === lab.number)?.scenarios
+        .find(scenario => scenario.name === name);
+      if (test?.verdict === 'passed') return [];
+      const reason = test?.reason?.replace(KIT_BLAMED, '') ?? grades[0]?.slips[0];
+      return `The reference solution fails ${name} in your tests/${courseFile} (${reason}).`;
+    });
+    const more = failures.length - 1;
+    return more > 0 ? [`${failures[0]} It fails ${more} more of your tests.`] : failures;
+  } finally {
+    removeFolder(outFolder);
+  }
+}
+
+export function isAtTerminal(): boolean {
+  return process.stdin.isTTY && process.stdout.isTTY;
+}
+
+export async function isConfirmed(question: string): Promise<boolean> {
+  const terminal = readline.createInterface({input: process.stdin, output: process.stdout});
+  const closed = new Promise<string>(resolve => terminal.once('close', () => resolve('')));
+  const answer = await Promise.race([terminal.question(`${question} (y/N) `), closed])
+    .catch(() => '');
+  terminal.close();
+  return /^y(?:es)?$/i.test(answer.trim());
+}

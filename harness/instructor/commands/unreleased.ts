@@ -1,0 +1,36 @@
+/**
+ * Compares a course's dates, points, public tests and kit with those that its students have.
+ *
+ * Promises: it needs no git, and builds no release.
+ * Read next: handout/next-release.ts, which words the changes.
+ */
+import {courseFrom} from '../points/course-labs';
+import type {Policy} from '../points/policy';
+import {publicCourseTests} from '../handout/course-test-files';
+import {changedFiles, changesOfLab} from '../handout/next-release';
+import {listReleases, readCopyRecord, readOutline} from '../handout/releases';
+import {kitBuild} from '../../parts/build';
+import type {Versions} from '../../programs/versions';
+import {allLabs} from '../../scenario/labs';
+
+export function releasedVersions(copyFolder: string): Versions {
+  const {course = {}} = readCopyRecord(String(readOutline(copyFolder).get('package.json')));
+  return Object.values(course).find(lab => lab.versions !== undefined)?.versions ?? {};
+}
+
+/** Returns sentences as the next release's notes would have them. @throws WrongUse */
+export function unreleasedChanges(copyFolder: string, policy: Policy): readonly string[] {
+  const files = readOutline(copyFolder);
+  const last = listReleases(copyFolder, files).at(-1);
+  if (last === undefined) return [];
+  const labs = allLabs().filter(({number}) => last.labs.includes(number));
+  const difference = {
+    before: readCopyRecord(String(files.get('package.json'))).course,
+    now: courseFrom(policy, labs),
+    changed: changedFiles(files, publicCourseTests(labs).files),
+  };
+  return [
+    ...labs.flatMap(lab => changesOfLab(lab, difference)),
+    ...last.kit === kitBuild() ? [] : [`The kit is now ${kitBuild()}.`],
+  ];
+}

@@ -1,0 +1,48 @@
+/**
+ * Chooses the column of a Canvas gradebook for each lab that course.json gives none.
+ *
+ * Promises: a lab gets a column only if no other one could be meant.
+ * Read next: reports/formats/canvas.ts, which fills them in.
+ */
+import type {Table} from '../people/lists/table';
+import {assignmentsIn, columnsCalled} from '../reports/formats/canvas';
+import type {Assignment} from '../reports/formats/canvas';
+import type {Lab} from '../../scenario/labs';
+
+export interface LabColumn {
+  /** Undefined if there is none, or if it is in doubt. */
+  readonly title: string | undefined;
+  readonly candidates: readonly string[];
+}
+
+const LAB_NUMBER = /\blab\s*0?(\d+)(?![\w.]\w|\w)/gi;
+
+/** @param taken titles that course.json has given to something. */
+export function chooseColumn(
+  table: Table, lab: Pick<Lab, 'number' | 'name' | 'title' | 'points'>, taken: readonly string[],
+): LabColumn {
+  const takenColumns = taken.flatMap(title => columnsCalled(table, title));
+  const free = assignmentsIn(table).filter(({column}) => !takenColumns.includes(column));
+  const numbered = free.filter(({name}) => labsNamedIn(name).includes(lab.number));
+  const [first] = numbered;
+  const ownWords = wordsIn(`raft the lab ${lab.number} ${lab.name} ${lab.title}`);
+  const otherWords = wordsIn(first?.name ?? '').filter(word => !ownWords.includes(word));
+  // "Lab 1 reading quiz" may stand beside the real column, which is called "Raft log".
+  const isRival = ({name, pointsPossible}: Assignment): boolean =>
+    labsNamedIn(name).length === 0 &&
+    (wordsIn(name).includes(lab.name) || pointsPossible === lab.points);
+  const candidates = [...numbered, ...otherWords.length === 0 ? [] : free.filter(isRival)];
+  const mayNameTwoLabs = otherWords.some(word => /^\d\d?$/.test(word));
+  return {
+    title: candidates.length === 1 && !mayNameTwoLabs ? first?.title : undefined,
+    candidates: candidates.map(({title}) => title),
+  };
+}
+
+function labsNamedIn(name: string): readonly number[] {
+  return [...name.matchAll(LAB_NUMBER)].map(([, digits]) => Number(digits));
+}
+
+function wordsIn(text: string): readonly string[] {
+  return text.toLowerCase().match(/\p{L}+|[1-9]\d*/gu) ?? [];
+}

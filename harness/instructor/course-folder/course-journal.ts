@@ -1,0 +1,154 @@
+/**
+ * Brings course.json and students.csv into the course's journal.
+ *
+ * The two files are the truth, and the journal keeps the version that the reports were made from.
+ * So a command can tell which points an edit has moved. Such a line belongs to no act, and an undo
+ * leaves it alone.
+ * Read next: journal/journal.ts; class-list.ts.
+ */
+import fs from 'node:fs';
+import {digestOf, runDigestOf} from '../points/policy';
+import type {ActLine} from '../journal/acts';
+import {wholeClassGrades} from '../points/class-grades';
+import type {ClassGrades} from '../points/class-grades';
+import {ForgottenFilter} from '../people/forgotten-filter';
+import {HandIns} from '../journal/hand-ins';
+import {Journal, journalFile, lockResults} from '../journal/journal';
+import type {RunLine} from '../journal/journal';
+import {readLines} from '../journal/journal-lines';
+import {policyLine} from '../journal/last-policy';
+import {classListsIn, inTime, policyThatStands} from '../journal/telling-runs';
+import {kitBuild} from '../../parts/build';
+import {computedOnce} from '../../system/computed-once';
+import type {CourseFolder} from './course';
+import {notesOnConflictedFiles, reuniteJournal, setUpGit} from './sharing';
+
+interface JournalState {
+  /** It changes whenever the file does. */
+  readonly stamp: string;
+  readonly wholeBytes: number;
+  readonly handIns: HandIns;
+  readonly filter: ForgottenFilter;
+  grades(): ClassGrades | undefined;
+}
+
+/** A course's journal during one command. It is read again only after it has changed. */
+export class CourseJournal {
+  readonly file: string;
+  private readonly notes: string[] = [];
+  private state: JournalState | undefined;
+
+  constructor(private readonly course: CourseFolder) {
+    this.file = journalFile(course.resultsFolder);
+  }
+
+  /** The grades that the reports were made from; undefined if nothing is recorded yet. */
+  recordedGrades(): ClassGrades | undefined {
+    return this.read().grades();
+  }
+
+  /** The grades by today's files. Nothing is written. */
+  currentGrades(): ClassGrades {
+    const edits = changedFiles(this.course, this.read());
+    if (edits.length === 0) return this.recordedGrades()!;
+    const {handIns} = readJournal(this.file, '');
+    handIns.runs.push(...edits);
+    return wholeClassGrades(handIns);
+  }
+
+  /** Records the files if they have changed, and then the act. @throws CannotWrite, FolderInUse */
+  record(act?: ActLine): void {
+    const unlock = lockResults(this.file);
+    try {
+      this.notes.push(...setUpGit(this.course.resultsFolder), ...reuniteJournal(this.file));
+      const state = this.read();
+      const lines = [...changedFiles(this.course, state), ...act === undefined ? [] : [act]];
+      if (lines.length === 0) return;
+      const journal = new Journal(this.file, state.wholeBytes);
+      try {
+        journal.appendAll(lines);
+      } finally {
+        journal.close();
+      }
+    } finally {
+      unlock();
+    }
+  }
+
+  /** Notes on the shared folder, for the command to print. */
+  takeNotes(): readonly string[] {
+    const conflicts = notesOnConflictedFiles(this.course.folder);
+    return [...this.notes.splice(0), ...conflicts, ...this.notesOnForgotten()];
+  }
+
+  /** These notes have names, so they are for the terminal and for no report. */
+  notesOnForgotten(): readonly string[] {
+    return this.read().filter.notesOnLeftOut(this.course.classList().members, 'students.csv');
+  }
+
+  /** True if course.json or students.csv said something else when this act was recorded. */
+  isEditedSince({id}: ActLine): boolean {
+    const lists: RunLine[] = [];
+    let isBefore = true;
+    readLines(this.file, line => {
+      if (line.kind === 'act' && line.id === id) isBefore = false;
+      if (isBefore && line.kind === 'run' && line.isClassList === true) lists.push(line);
+    });
+    return lists.length > 0 && !isRecorded(withoutForgotten(this.course, this.read()), lists);
+  }
+
+  private read(): JournalState {
+    const {ino, size, mtimeMs} = fs.statSync(this.file, {throwIfNoEntry: false}) ?? {};
+    const stamp = `${ino} ${size} ${mtimeMs}`;
+    if (this.state?.stamp !== stamp) this.state = readJournal(this.file, stamp);
+    return this.state;
+  }
+}
+
+/** The grades by today's files. Nothing is written. */
+export function currentGrades(course: CourseFolder): ClassGrades {
+  return new CourseJournal(course).currentGrades();
+}
+
+function readJournal(file: string, stamp: string): JournalState {
+  const handIns = new HandIns();
+  const filter = new ForgottenFilter([file]);
+  const {wholeBytes} = handIns.read(file, {filter});
+  handIns.dropSamples();
+  return {
+    stamp, wholeBytes, handIns, filter,
+    grades: computedOnce(() => (handIns.runs.length === 0 ? undefined : wholeClassGrades(handIns))),
+  };
+}
+
+function withoutForgotten(course: CourseFolder, {filter}: JournalState): CourseFolder {
+  const list = course.classList();
+  const members = filter.filterList(list.members);
+  const policy = filter.filterPolicy(course.policy);
+  return {...course, policy, classList: () => ({...list, members})};
+}
+
+function isRecorded(course: CourseFolder, runs: readonly RunLine[]): boolean {
+  const list = classListsIn(runs).at(-1);
+  return policyThatStands(runs)?.policyDigest === digestOf(course.policy) &&
+    list?.mergedFrom === undefined &&
+    JSON.stringify(list?.members) === JSON.stringify(course.classList().members);
+}
+
+/** The line also records the time, so it is due again when somebody has missed a date. */
+function changedFiles(files: CourseFolder, state: JournalState): readonly RunLine[] {
+  const course = withoutForgotten(files, state);
+  const {runs} = state.handIns;
+  if (isRecorded(course, runs) && !state.grades()!.isOutdatedAt(Date.now())) return [];
+  const {members} = course.classList();
+  const policy = policyLine({policy: course.policy, policyFile: course.file});
+  const newest = inTime(runs).at(-1);
+  // The line must be the newest, even if another machine's clock was ahead.
+  const ms =
+    Math.max(Date.now(), ...runs.map(run => Date.parse(run.policyAt ?? run.at ?? '') || 0));
+  return [{
+    kind: 'run', schema: 4, at: new Date(ms).toISOString(), isClassList: true,
+    kit: newest?.kit ?? kitBuild(), kitDigest: newest?.kitDigest ?? '', ...policy,
+    runDigest: runDigestOf(course.policy), labs: [], members,
+  }];
+}

@@ -1,0 +1,99 @@
+/**
+ * Finds a course folder and reads its course.json.
+ *
+ * Promises: the file is read and checked on every call, so an edit counts at once.
+ * Read next: new-course.ts, which makes such a folder; points/course-settings.schema.json.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {readJson} from '../points/json-text';
+import type {Policy} from '../points/policy';
+import {COURSE_FILE, readPolicy} from '../points/policy-file';
+import {allLabs} from '../../scenario/labs';
+import {computedOnce} from '../../system/computed-once';
+import {WrongUse} from '../../system/wrong-use';
+import {readStudentsFile} from './class-list';
+import type {ClassList} from './class-list';
+import {refreshKitLink} from './kit-link';
+
+export const PLATFORMS = ['canvas', 'moodle', 'gradescope', 'other'] as const;
+
+/** The settings that course.json has in addition to those of a policy. */
+export interface CourseSettings {
+  readonly name?: string;
+  readonly platform?: typeof PLATFORMS[number];
+  /** Further reports, as `grade --format` names them. */
+  readonly formats?: readonly string[];
+  /** A gradebook that Canvas exported, and the titles of its columns by lab. */
+  readonly gradebook?: {
+    readonly file?: string;
+    readonly columns?: Readonly<Record<string, string>>;
+  };
+  /** Options of the students' copy. */
+  readonly handout?: {
+    readonly comments?: 'brief' | 'full';
+    readonly guidance?: 'full' | 'less';
+    readonly assistant?: 'tutor' | 'free' | 'none';
+    readonly answers?: boolean;
+    readonly hunts?: boolean;
+    readonly unlock?: readonly string[];
+  };
+}
+
+/** Absolute paths. Only `folder` and `file` are sure to exist. */
+export interface CoursePaths {
+  readonly folder: string;
+  readonly file: string;
+  readonly studentsFile: string;
+  readonly testsFolder: string;
+  readonly studentKitFolder: string;
+  readonly resultsFolder: string;
+}
+
+export interface CourseFolder extends CoursePaths {
+  readonly name: string;
+  readonly settings: CourseSettings;
+  readonly policy: Policy;
+  /** Reads students.csv on the first call. @throws ListMistake */
+  classList(): ClassList;
+}
+
+/** The option that all `course` commands take, except `new`. */
+export interface CourseOption {
+  readonly course?: string;
+}
+
+export function coursePaths(named: string): CoursePaths {
+  const folder = path.resolve(named);
+  return {
+    folder, file: path.join(folder, COURSE_FILE), studentsFile: path.join(folder, 'students.csv'),
+    testsFolder: path.join(folder, 'tests'), studentKitFolder: path.join(folder, 'student-kit'),
+    resultsFolder: path.join(folder, 'results'),
+  };
+}
+
+/** Returns the nearest folder with a course.json, from `start` upwards. */
+export function findCourseFolder(start: string): string | undefined {
+  const folder = path.resolve(start);
+  if (fs.existsSync(path.join(folder, COURSE_FILE))) return folder;
+  const parent = path.dirname(folder);
+  return parent === folder ? undefined : findCourseFolder(parent);
+}
+
+/** Opens the course that --course names, or the one around the current folder. @throws WrongUse */
+export function openCourse({course}: CourseOption = {}): CourseFolder {
+  const folder = course ?? findCourseFolder(process.cwd());
+  if (folder === undefined) {
+    throw new WrongUse('this is not a course folder: go into one, name it with --course, or ' +
+      'make one with flotilla course new');
+  }
+  const paths = coursePaths(folder);
+  if (!fs.existsSync(paths.file)) throw new WrongUse(`there is no ${COURSE_FILE} in "${folder}"`);
+  refreshKitLink(paths.folder);
+  const policy = readPolicy(path.relative(process.cwd(), paths.file), allLabs());
+  const settings = readJson(fs.readFileSync(paths.file)) as CourseSettings;
+  return {
+    ...paths, name: settings.name ?? path.basename(paths.folder), settings, policy,
+    classList: computedOnce(() => readStudentsFile(paths.studentsFile)),
+  };
+}

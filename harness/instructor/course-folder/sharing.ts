@@ -1,0 +1,70 @@
+/**
+ * Lets several people share a course, through git or a file sync.
+ *
+ * The journal is the only file that two people both change. Its lines can stand in any order, so
+ * git merges it as a union, and the kit does the same with a file sync's conflicted copy.
+ * Read next: course-journal.ts, which calls this before it writes.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {writeJournal} from '../journal/compact';
+import {filteredLines, needsFiltering, replaceJournal} from '../journal/filtered-journal';
+import {ForgottenFilter} from '../people/forgotten-filter';
+import {journalsIn} from '../journal/journal';
+import {keptFolderBeside} from '../journal/kept-files';
+import {MOVED_POINTS} from '../points/moved-points';
+import {FORMER, REPORTS, submissionIn, writeWhole} from '../reports/reports';
+import {VERDICTS} from '../grader/verdicts/store';
+import {removeNow} from '../../system/remove-folder.js';
+import {runUserGit} from '../../system/user-git';
+
+const GENERATED = [...REPORTS, FORMER, VERDICTS, MOVED_POINTS];
+
+/** Each file sync has its own words for such a copy: 'journal (1).jsonl', 'journal-PC.jsonl'. */
+export function conflictedCopies(journal: string): readonly string[] {
+  const folder = path.dirname(journal);
+  if (!fs.existsSync(folder)) return [];
+  const known = journalsIn(folder);
+  return fs.readdirSync(folder).sort()
+    .filter(name => /^journal(?:.+\.jsonl$|\.jsonl.*conflict)/i.test(name))
+    .map(name => path.join(folder, name)).filter(file => !known.includes(file));
+}
+
+/**
+ * Takes in conflicted copies, and removes forgotten lines that a merge has brought back. The caller
+ * has locked the journal. Returns notes. @throws CannotWrite
+ */
+export function reuniteJournal(journal: string): readonly string[] {
+  const copies = conflictedCopies(journal);
+  const all = [journal, ...copies];
+  const filter = new ForgottenFilter(all);
+  if (copies.length === 0 && !needsFiltering(journal, filter)) return [];
+  replaceJournal(all, draft => writeJournal(draft, filteredLines(all, filter)));
+  for (const copy of copies) removeNow(copy);
+  return copies.map(copy => `Merged and removed the conflicted copy ${path.basename(copy)}`);
+}
+
+/** Only a person can merge two versions of course.json or of students.csv. */
+export function notesOnConflictedFiles(courseFolder: string): readonly string[] {
+  return fs.readdirSync(courseFolder).filter(name => /^(?:course|students)\b.*conflict/i.test(name))
+    .map(name => `${name} is a conflicted copy, and is not read: merge it by hand, and delete it`);
+}
+
+/** Writes git's settings for results/ and hand-ins/, unless they are there. Returns notes. */
+export function setUpGit(results: string): readonly string[] {
+  writeIfMissing(path.join(keptFolderBeside(results), '.gitattributes'), ['* -text']);
+  writeIfMissing(path.join(results, '.gitattributes'), ['journal*.jsonl merge=union -text']);
+  const ignored = [...GENERATED, '*.json', 'lock*', '*.part'].map(name => `/${name}`);
+  if (!writeIfMissing(path.join(results, '.gitignore'), ignored)) return [];
+  const names = [...GENERATED, ...fs.readdirSync(results).filter(name =>
+    name.endsWith('.json') && submissionIn(path.join(results, name)) !== undefined)];
+  const {output} = runUserGit(results,
+    ['--literal-pathspecs', 'rm', '-rf', '--cached', '--ignore-unmatch', '--', ...names]);
+  return output ? ['Git no longer tracks the reports. Commit that after: git add -A'] : [];
+}
+
+function writeIfMissing(file: string, lines: readonly string[]): boolean {
+  if (fs.existsSync(file)) return false;
+  writeWhole(file, `${lines.join('\n')}\n`);
+  return true;
+}

@@ -1,0 +1,111 @@
+/**
+ * Makes a folder of results from plain `grade` into the results of a new course.
+ *
+ * Promises: the old folder is only read. The course gets its policy, its students and its lists of
+ * points, so every total stays what it was.
+ * Read next: new-course.ts; journal/one-journal.ts.
+ */
+import {stringify} from 'csv-stringify/sync';
+import fs from 'node:fs';
+import path from 'node:path';
+import {isDeepStrictEqual} from 'node:util';
+import {EXTRAS} from '../points/extras';
+import {DEFAULT_POLICY} from '../points/policy';
+import type {Policy} from '../points/policy';
+import {plainCell} from '../reports/formats/plain-text';
+import {wholeClassGrades} from '../points/class-grades';
+import type {ClassGrades} from '../points/class-grades';
+import {ForgottenFilter} from '../people/forgotten-filter';
+import {HandIns} from '../journal/hand-ins';
+import {isFullName} from '../people/identity-keys';
+import {journalFile} from '../journal/journal';
+import {lastPolicyIn, SecretUnknown} from '../journal/last-policy';
+import {CannotMerge, journalFilesOf} from '../journal/merge';
+import {gatherInto} from '../journal/one-journal';
+import type {People} from '../people/people';
+import {isRecord} from '../../host/json';
+import type {CoursePaths} from './course';
+
+export interface OldResults {
+  readonly journals: readonly string[];
+  readonly grades: ClassGrades;
+  /** Its secret is empty if the results had none, or if its file is gone. */
+  readonly policy: Policy;
+}
+
+/** @throws CannotMerge */
+export function readOldResults(folder: string): OldResults {
+  const own = path.basename(journalFile(folder));
+  const journals = journalFilesOf(folder).toSorted((a, b) =>
+    Number(path.basename(b) === own) - Number(path.basename(a) === own));
+  const handIns = new HandIns();
+  const filter = new ForgottenFilter(journals);
+  for (const file of journals) handIns.read(file, {filter});
+  handIns.dropSamples();
+  if (handIns.runs.length === 0) throw new CannotMerge(`no class was graded in "${folder}"`);
+  const grades = wholeClassGrades(handIns);
+  const {policy} = grades.run;
+  const hiddenSeeds = {...policy.hiddenSeeds, secret: secretOf(folder)};
+  return {journals, grades, policy: {...policy, hiddenSeeds}};
+}
+
+function secretOf(folder: string): string {
+  try {
+    const secret = lastPolicyIn(folder)?.policy.hiddenSeeds.secret ?? '';
+    return secret === DEFAULT_POLICY.hiddenSeeds.secret ? '' : secret;
+  } catch (error) {
+    if (error instanceof SecretUnknown) return '';
+    throw error;
+  }
+}
+
+/** The settings of a policy that differ from the defaults, as a file would have them. */
+export function policySettings(policy: Policy): Readonly<Record<string, unknown>> {
+  const lists = EXTRAS.flatMap(({kind}) => {
+    const {points} = policy[kind] ?? {};
+    return points === undefined ? [] : [[kind, {points}] as const];
+  });
+  return withoutDefaults({...policy, ...Object.fromEntries(lists)}, DEFAULT_POLICY);
+}
+
+function withoutDefaults(settings: object, defaults: object): Record<string, unknown> {
+  const usual = new Map<string, unknown>(Object.entries(defaults));
+  return Object.fromEntries(Object.entries(settings).flatMap(([name, value]: [string, unknown]) => {
+    const other = usual.get(name);
+    if (value === '' || isDeepStrictEqual(value, other)) return [];
+    return [[name, isRecord(value) && isRecord(other) ? withoutDefaults(value, other) : value]];
+  }));
+}
+
+/** Writes the lists of an exam and a hunt to the places where a course looks for them. */
+export function writePointLists({folder}: CoursePaths, policy: Policy): void {
+  for (const {kind, file} of EXTRAS) {
+    const lines = policy[kind]?.lines;
+    if (lines === undefined) continue;
+    const titles = ['submission', 'email', 'id', 'name'];
+    fs.mkdirSync(path.dirname(path.join(folder, file)), {recursive: true});
+    fs.writeFileSync(path.join(folder, file), stringify([
+      [...titles, 'right', 'questions'], ...lines.map(({names, right, questions}) =>
+        [...titles.map((_, n) => plainCell(names[n] ?? '')), right, questions]),
+    ]));
+  }
+}
+
+export function takeOverResults(course: CoursePaths, {journals, grades}: OldResults): void {
+  fs.mkdirSync(course.resultsFolder);
+  gatherInto(journalFile(course.resultsFolder), journals);
+  fs.writeFileSync(course.studentsFile, stringify(classTable(grades.people)));
+}
+
+/** A student without an id or an e-mail is listed under the name of their own submission. */
+function classTable({rows, everybody}: People): (readonly (string | undefined)[])[] {
+  const allNames = [...everybody.values()].flat();
+  const lines = rows.flatMap(({people}) => people).flatMap(person => {
+    const {id, name, email, section} = person.student ?? {};
+    const login = (id ?? email) !== undefined ? undefined : everybody.get(person)
+      ?.find(own => allNames.indexOf(own) === allNames.lastIndexOf(own));
+    const key = id ?? email ?? login ?? (isFullName(name ?? '') ? name : undefined);
+    return key === undefined ? [] : [[key, [id, name, email, section, login]] as const];
+  });
+  return [['id', 'name', 'email', 'section', 'login'], ...new Map(lines).values()];
+}

@@ -1,0 +1,45 @@
+/**
+ * Questions for all submissions of a class, several at a time, each in a sandbox of its own.
+ *
+ * Read next: ask-submission.ts; ../grader/sandbox/kept-sandbox.ts.
+ */
+import {optimizeLittle} from '../../host/inline-little';
+import type {Submission} from '../grader/intake/submission';
+import {KeptSandbox} from '../grader/sandbox/kept-sandbox';
+import {findSandbox} from '../grader/sandbox/sandbox';
+import {questionsAbout} from './ask-submission';
+import type {AskedAbout, WantedQuestions} from './ask-submission';
+import {MarkedClass} from './marked-class';
+
+export interface ClassToAsk extends Omit<WantedQuestions, 'marked'> {
+  /** Submissions at a time. */
+  readonly jobs: number;
+  /** A lesser sandbox than could be had. */
+  readonly atMost?: 1 | 2 | 3 | 4;
+  /** Told after each submission. */
+  onAsked?(asked: AskedAbout): void;
+}
+
+/** In the order of the submissions. */
+export async function askClass(
+  submissions: readonly Submission[], {jobs, onAsked, atMost, ...wanted}: ClassToAsk,
+): Promise<readonly AskedAbout[]> {
+  optimizeLittle();
+  const all: AskedAbout[] = [];
+  const code = new MarkedClass(submissions);
+  const waiting = [...submissions.entries()];
+  await Promise.all(Array.from({length: Math.min(jobs, submissions.length)}, async (_, slot) => {
+    const kept = new KeptSandbox(() =>
+      findSandbox({slot, ...atMost === undefined ? {} : {atMost}}));
+    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+      const [place, submission] = next;
+      const asked = await kept.use(sandbox =>
+        questionsAbout(submission, sandbox, {...wanted, marked: () => code.codeOf(place)}));
+      all[place] = asked;
+      onAsked?.(asked);
+    }
+    await kept.close();
+  }));
+  await code.close();
+  return all;
+}

@@ -1,0 +1,145 @@
+/**
+ * Questions about the code of one submission, which runs in a sandbox as it does for a grade.
+ *
+ * They are about the last labs that run: somebody whose election fails is asked about what works.
+ * Promises: the same secret, name and code give the same questions.
+ * Read next: marked-code.ts; tutor/quiz/make-questions.ts; ../grader/sandbox/stage.ts.
+ */
+import crypto from 'node:crypto';
+import {HostDied} from '../../host/box';
+import {usesNode} from '../../host/fresh-realm';
+import type {ProcessHost} from '../../host/process-host';
+import {makeQuestions, whyNoQuestions} from '../../tutor/quiz/make-questions';
+import type {Runs, Wanted} from '../../tutor/quiz/make-questions';
+import type {Question} from '../../tutor/quiz/question';
+import type {WatchedCode} from '../../tutor/quiz/what-happens';
+import {Refused} from '../grader/intake/submission';
+import type {Submission} from '../grader/intake/submission';
+import type {Sandbox} from '../grader/sandbox/sandbox';
+import type {Stage} from '../grader/sandbox/stage';
+import type {MarkedCode} from './marked-code';
+import {ASKED_LABS} from './marked-class';
+
+export interface WantedQuestions extends Pick<Wanted, 'isTaken' | 'isBrief'> {
+  readonly count: number;
+  /** The labs to ask about, if not all that have questions. */
+  readonly labs?: readonly number[];
+  /** Decides which questions are drawn, together with the submission's name. */
+  readonly secret: string;
+  /** The submission's code, with a switch at each line. @throws Refused */
+  marked(): Promise<MarkedCode>;
+}
+
+export interface AskedAbout {
+  readonly submission: string;
+  readonly questions: readonly Question[];
+  /** Why there are none, or fewer than wanted: 'becomeCandidate() is not written yet'. */
+  readonly why?: string;
+}
+
+type WantedOfLabs = Omit<Wanted, 'lab'> & Pick<WantedQuestions, 'labs'>;
+
+/** Wall-clock time for one answer of a process without a watchdog. */
+const UNGUARDED_MS = 5_000;
+
+export async function questionsAbout(
+  submission: Submission, sandbox: Sandbox, {secret, marked, ...asked}: WantedQuestions,
+): Promise<AskedAbout> {
+  const {name} = submission;
+  const digest = crypto.createHash('sha256').update(JSON.stringify([secret, name])).digest();
+  const wanted = {...asked, seed: digest.readUInt32BE()};
+  try {
+    const code = await marked();
+    const stage = sandbox.openCompiled(code.files);
+    return {submission: name, ...await askedFrom(stage, code, wanted)};
+  } catch (error) {
+    if (!(error instanceof Refused)) throw error;
+    return {submission: name, questions: [], why: error.message};
+  }
+}
+
+/**
+ * A watchdog takes as long to start as all the rest. So the first try has none. If code is stuck,
+ * everything is asked again with one, which ends that input alone.
+ */
+async function askedFrom(
+  stage: Stage, marked: MarkedCode, wanted: WantedOfLabs,
+): Promise<Omit<AskedAbout, 'submission'>> {
+  for (const isUnguarded of [true, false]) {
+    const runs = new TwoRuns(stage, marked, isUnguarded);
+    try {
+      return await askedOn(runs, wanted);
+    } catch (error) {
+      if (!(error instanceof HostDied)) throw error;
+      if (!isUnguarded) return {questions: [], why: `its servers cannot go on: ${error.message}`};
+    } finally {
+      await runs.close();
+    }
+  }
+  throw new Error('unreachable');
+}
+
+/** @throws HostDied */
+async function askedOn(
+  runs: TwoRuns, {count, labs, ...wanted}: WantedOfLabs,
+): Promise<Omit<AskedAbout, 'submission'>> {
+  const questions: Question[] = [];
+  const ofSheet: Pick<Wanted, 'topics' | 'templates'> = {topics: new Set(), templates: new Set()};
+  const asked = ASKED_LABS.filter(lab => labs?.includes(lab) !== false);
+  for (const lab of asked) {
+    const left = count - questions.length;
+    if (left === 0) break;
+    // Half of them are about the last lab, and the first lab has all that are left.
+    const share = lab === asked.at(-1) ? left : Math.ceil(left / 2);
+    questions.push(...await makeQuestions({...wanted, ...ofSheet, lab, count: share}, runs));
+    // A world in which servers die only says that it failed.
+    await runs.code.host.whatRan();
+  }
+  if (questions.length === count) return {questions};
+  const why = questions.length > 0 ? `only ${questions.length} could be made`
+    : await whyNoQuestions(asked.at(-1)!, runs);
+  return {questions, why};
+}
+
+/**
+ * Two runs of the code. Servers of the second share nothing with those of the first, and have to
+ * say the same. A realm of their own is enough, except for code that uses what Node.js has once for
+ * a process.
+ */
+class TwoRuns implements Runs {
+  readonly own: Runs['own'];
+  readonly code: WatchedCode;
+  private readonly first: ProcessHost;
+  private readonly usesNode: boolean;
+  private second: ProcessHost | undefined;
+
+  constructor(
+    private readonly stage: Stage, {lines, functions, files}: MarkedCode,
+    private readonly isUnguarded: boolean,
+  ) {
+    const {subject} = stage;
+    this.own = {subject, lines, functions};
+    this.usesNode = [...files].some(([name, code]) =>
+      name.endsWith('.js') && usesNode(code));
+    this.first = this.newHost();
+    this.code = {subject, host: this.first};
+  }
+
+  /** It starts when it is needed: code that does not run has no questions. */
+  get again(): WatchedCode {
+    const {subject} = this.stage;
+    return {subject, host: this.usesNode ? this.second ??= this.newHost() : this.first.afresh};
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.first.close(), this.second?.close()]);
+  }
+
+  private newHost(): ProcessHost {
+    const {isUnguarded} = this;
+    return this.stage.newHost({
+      isWatched: true, isUnguarded,
+      ...isUnguarded ? {deadlineMs: UNGUARDED_MS} : {},
+    });
+  }
+}

@@ -1,0 +1,108 @@
+/**
+ * Reads the list of an exam or a hunt, as the kit writes it or as a person has typed it.
+ *
+ * Columns: `submission` or another one that says who it is, as in a roster; `right`; `questions`.
+ * Promises: a mistake is told with its line. A line without right answers says that there are none.
+ * Read next: people/lists/table.ts; ../points/extra-results.ts, which finds the students.
+ */
+import type {ExtraLine} from '../points/policy';
+import {readGivenFile} from '../people/lists/given-file';
+import {ListMistake} from '../people/lists/list-mistake';
+import {Table} from '../people/lists/table';
+import type {Row} from '../people/lists/table';
+import {rosterColumn} from '../people/lists/titles';
+import type {RosterColumn} from '../people/lists/titles';
+
+const RIGHT = ['right', 'correct', 'right answers', 'correct answers', 'richtig'];
+const QUESTIONS = ['questions', 'Fragen'];
+/** The surest first. */
+const WHO: readonly RosterColumn[] = ['file', 'email', 'id', 'name'];
+/** Whole, or with a part of a point that a person has given: '2.5', '2,5'. */
+const COUNT = /^\d{1,4}(?:[.,]\d{1,4})?$/;
+
+interface Columns {
+  readonly who: readonly number[];
+  readonly right: number;
+  readonly questions: number;
+}
+
+/** @throws ListMistake */
+export function readExtraTable(file: string): {readonly table: Table; readonly columns: Columns} {
+  const table = Table.read(readGivenFile(file, 'list'), {
+    what: file, isHeader: titles => titles.some(title => titleOf(title) !== undefined) &&
+      titles.some(title => RIGHT.includes(title.trim().toLowerCase())),
+  });
+  return {table, columns: columnsOf(table, file)};
+}
+
+/** Spreadsheets keep the mark that stops a cell from being a formula. */
+export function withoutFormulaMark(cell: string): string {
+  return cell.replace(/^'(?=[=+\-@])/, '');
+}
+
+/** @throws ListMistake */
+export function readExtraPoints(file: string): readonly ExtraLine[] {
+  const {table, columns} = readExtraTable(file);
+  const lines = new Map<string, {readonly line: number; readonly read: ExtraLine}>();
+  for (const row of table.rows) {
+    const read = lineFrom(row, columns, file);
+    if (read === undefined) continue;
+    const key = read.names.join('\n');
+    const former = lines.get(key);
+    if (former !== undefined && JSON.stringify(former.read) !== JSON.stringify(read)) {
+      throw new ListMistake(`${file}:${row.line}: "${read.names[0]}" has other points on line ` +
+        `${former.line}`);
+    }
+    lines.set(key, {line: row.line, read});
+  }
+  return [...lines.values()].map(({read}) => read);
+}
+
+/** Names on lines with an empty `right`, unless another line has their points. */
+export function namesWithoutPoints(file: string): readonly string[] {
+  const {table: {rows}, columns} = readExtraTable(file);
+  const isFilled = ({cells}: Row): boolean => (cells[columns.right] ?? '') !== '';
+  const withPoints = new Set(rows.filter(isFilled).flatMap(row => namesIn(row, columns)));
+  return rows.map(row => namesIn(row, columns))
+    .filter(names => !names.some(name => withPoints.has(name))).flatMap(names => names[0] ?? []);
+}
+
+function namesIn({cells}: Row, {who}: Columns): readonly string[] {
+  return who.map(at => withoutFormulaMark(cells[at] ?? '')).filter(name => name !== '');
+}
+
+function columnsOf(table: Table, file: string): Columns {
+  const who = WHO.flatMap(column => {
+    const at = table.header.findIndex(title => titleOf(title) === column);
+    return at === -1 ? [] : [at];
+  });
+  const [right, questions] = [table.columnOf(...RIGHT), table.columnOf(...QUESTIONS)];
+  if (who.length > 0 && right >= 0 && questions >= 0) return {who, right, questions};
+  throw new ListMistake(`${file}: the columns should be submission, right and questions, as ` +
+    `the kit writes them, not ${table.header.join(', ') || 'none'}`);
+}
+
+function titleOf(title: string): RosterColumn | undefined {
+  return rosterColumn(title)?.column;
+}
+
+/** Undefined where nobody is named, or no answers have come back. */
+function lineFrom(row: Row, columns: Columns, file: string): ExtraLine | undefined {
+  const {cells, line} = row;
+  const names = namesIn(row, columns);
+  const [right = '', questions = ''] = [cells[columns.right], cells[columns.questions]];
+  if (right === '') return undefined;
+  const fail = (why: string): never => {
+    throw new ListMistake(`${file}:${line}: ${why}`);
+  };
+  if (names.length === 0) return fail('nobody is named here');
+  const [count, of] = [right, questions].map(text =>
+    (COUNT.test(text) ? Number(text.replace(',', '.')) : undefined));
+  if (of === undefined || of <= 0) {
+    return fail(`questions takes a number above 0, not "${questions}"`);
+  }
+  if (count === undefined || count > of) {
+    return fail(`right takes a number from 0 to ${of}, not "${right}"`);
+  }
+  return {names, right: count, questions: of};
+}

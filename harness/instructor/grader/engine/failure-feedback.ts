@@ -1,0 +1,51 @@
+/**
+ * The texts, pictures and advice that the engine adds to verdicts.
+ *
+ * Promises: their code is reached only through the part's declaration, so a change to it regrades
+ * nobody. If it throws or does not load, the verdict stays.
+ * Read next: ../../reports/failure-feedback.ts, which implements it.
+ */
+import {loadService} from '../../../parts/all-parts';
+import type {ScenarioResult} from '../../../scenario/outcome';
+import {cut, escapeControls} from '../../../world/text-layout';
+import type {functionToFixOn} from './suspected-function';
+
+const ERROR_LENGTH_MAX = 1_000;
+
+export interface FailureFeedback {
+  text(result: ScenarioResult): string;
+  /** Returns null if the run has nothing to draw. */
+  picture(result: ScenarioResult): string | null;
+  readonly functionToFix: typeof functionToFixOn;
+}
+
+function loadFeedback(): FailureFeedback {
+  return loadService('instructor') as FailureFeedback;
+}
+
+export const safeFeedback: FailureFeedback = {
+  text(result) {
+    try {
+      return loadFeedback().text(result);
+    } catch (error) {
+      const reason = cut(escapeControls(String(error)), ERROR_LENGTH_MAX);
+      return `The steps of this run cannot be shown: ${reason}`;
+    }
+  },
+
+  picture(result) {
+    try {
+      return loadFeedback().picture(result);
+    } catch {
+      return null;
+    }
+  },
+
+  async functionToFix(stage, findings, options) {
+    try {
+      return await loadFeedback().functionToFix(stage, findings, options);
+    } catch {
+      return undefined;
+    }
+  },
+};

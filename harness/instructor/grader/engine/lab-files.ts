@@ -1,0 +1,84 @@
+/**
+ * Which of a submission's files matter for a lab, so that nobody is late for a lab by what was
+ * handed in for another.
+ *
+ * A lab's own files matter, and those files of the student's own making which they name. Files of
+ * other labs do not: each lab is graded by itself, with earlier ones stood in where they fail.
+ * Promises: a file that is taken in by a name which is only made up while code runs matters too.
+ * Read next: ../../journal/hand-ins.ts.
+ */
+import crypto from 'node:crypto';
+import path from 'node:path';
+import {allLabs, coreLabs} from '../../../scenario/labs';
+import type {Lab} from '../../../scenario/labs';
+import {isProgramFile} from '../../../submission/file-rule';
+import type {LabFiles} from '../found';
+import {pathsImportedBy} from '../../../submission/intake/imported-names';
+import type {Taken} from '../intake/submission';
+
+const LABS: readonly {readonly number: number; readonly files: readonly string[]}[] =
+  allLabs().map(({number, files}) => ({number, files: files.map(({file}) => file)}));
+const OF_LABS: ReadonlySet<string> = new Set(LABS.flatMap(({files}) => files));
+const LAB_OF: ReadonlyMap<string, number> =
+  new Map(coreLabs().flatMap(({number, files}) => files.map(({file}) => [file, number])));
+const QUOTED = /(['"`])([^'"`\n]+)\1/g;
+/** `require(name)`, or `import(...)` of anything but a plain text in quotes. */
+const COMPUTED = /\b(?:require|import)\s*\(\s*(?!(['"])[^'"\n]*\1\s*\))/;
+
+/** By the lab's number. */
+export function labFilesOf(
+  {texts, writtenAt}: Pick<Taken, 'texts' | 'writtenAt'>,
+): Readonly<Record<string, LabFiles>> {
+  return Object.fromEntries(LABS.map(({number, files}) => {
+    const ofProgram = [...texts.keys()].filter(name => isProgramFile(name) &&
+      files.some(file => path.posix.dirname(file) === path.posix.dirname(name)));
+    const names = [...reachedFrom(files.filter(file => texts.has(file)), texts), ...ofProgram];
+    const hash = crypto.createHash('sha256');
+    for (const name of names) hash.update(`${name}\0`).update(texts.get(name) ?? '').update('\0');
+    const newest = names.flatMap(name => writtenAt.get(name) ?? []).sort().at(-1);
+    return [number, {digest: hash.digest('hex').slice(0, 16), ...timeWritten(newest)}];
+  }));
+}
+
+function timeWritten(newest: string | undefined): Omit<LabFiles, 'digest'> {
+  if (newest === undefined) return {};
+  return newest.endsWith('Z') ? {writtenAt: newest} : {writtenAt: `${newest}Z`, isWallTime: true};
+}
+
+export function belongsToLab(lab: Lab, name: string): boolean {
+  return isInElective(lab, name) || lab.files.some(({file}) => file === name);
+}
+
+/** Whether a file stands in the folder of an elective, which sees no other. */
+export function isInElective({elective}: Pick<Lab, 'elective'>, file: string): boolean {
+  return elective !== undefined && file.startsWith(`${elective}/`);
+}
+
+/**
+ * The number of the first core lab whose code can import a file. Further files of a student's own
+ * can be imported from the first lab on, but not what lies in a folder.
+ */
+export function firstLabWith(file: string): number {
+  return LAB_OF.get(file) ?? (file.includes('/') ? Infinity : 0);
+}
+
+function reachedFrom(
+  files: readonly string[], texts: ReadonlyMap<string, Buffer>,
+): readonly string[] {
+  const further = [...texts.keys()].filter(name => !OF_LABS.has(name) && !isProgramFile(name));
+  const reached = new Set(files);
+  // A set hands out what is added to it on the way.
+  for (const file of reached) {
+    const text = texts.get(file)?.toString('utf8') ?? '';
+    const named = new Set([...text.matchAll(QUOTED)].map(([, , quoted = '']) => stemOf(quoted)));
+    for (const name of pathsImportedBy(file, Buffer.from(text))) named.add(stemOf(name));
+    const isComputed = COMPUTED.test(text);
+    for (const name of further) if (isComputed || named.has(stemOf(name))) reached.add(name);
+  }
+  return [...reached].sort();
+}
+
+/** 'mine' of './mine', '#solution/mine' and 'mine.ts'. */
+function stemOf(file: string): string {
+  return path.posix.basename(file).replace(/\.[jt]s$/, '');
+}

@@ -1,0 +1,78 @@
+/**
+ * From findings to what is kept of a lab: each scenario, as it went on the student's own earlier
+ * labs, and with earlier labs stood in.
+ *
+ * Hides: no points are counted here. points/settle-lab.ts does that, when a grade is read.
+ * Read next: grade-submission.ts.
+ */
+import type {Lab} from '../../../scenario/labs';
+import {registry} from '../../../scenario/registry';
+import type {LabFound, RunFound, ScenarioFound, Weights} from '../found';
+import type {FunctionToFix} from '../../points/grade';
+import {worthByDefault} from '../../points/policy';
+import type {Finding} from './finding';
+
+export interface LabFindings {
+  readonly lab: Lab;
+  /** On the student's own earlier labs. */
+  readonly own: readonly Finding[];
+  /**
+   * What failed there, with earlier labs stood in; the rest as it was, and all of it where nobody
+   * could have won anything. Absent if nothing was to be won.
+   */
+  readonly standIns?: readonly Finding[];
+  /** Whether something was to be won, and the policy wants no stand-ins. */
+  readonly isLeftOut?: boolean;
+  readonly fixFirst?: FunctionToFix | undefined;
+}
+
+export function labFound({
+  lab, own, standIns, isLeftOut = false, fixFirst,
+}: LabFindings): LabFound {
+  const slips = graderErrorsIn(lab, [...own, ...standIns ?? []]);
+  return {
+    lab: lab.number, name: lab.name,
+    title: lab.elective === undefined ? lab.title : `${lab.title}, an elective`,
+    points: worthByDefault(lab), weights: weightsOf(lab),
+    scenarios: own.map((finding, n) => scenarioFound(finding, standIns?.[n])),
+    standIns: isLeftOut ? 'left out' : standIns === undefined ? 'not needed' : 'judged',
+    ...lab.parts === undefined ? {} : {isByPart: true},
+    ...fixFirst === undefined ? {} : {fixFirst},
+    ...slips.length === 0 ? {} : {slips},
+  };
+}
+
+/** Whether nothing was lost, so that nothing could be won. */
+export function isFull(findings: readonly Finding[]): boolean {
+  return findings.every(({verdict}) => verdict === 'passed');
+}
+
+export function weightsOf(lab: Lab): Weights {
+  const sum = (scenarios: readonly {readonly points: number}[]): number =>
+    scenarios.reduce((all, {points}) => all + points, 0);
+  return {public: sum(registry.scenariosOf(lab)), hidden: sum(registry.hiddenScenariosOf(lab))};
+}
+
+function scenarioFound(own: Finding, standIn: Finding | undefined): ScenarioFound {
+  const {definition: {name, part, section, group, title, points}, isHidden} = own.task;
+  const isAgain = standIn !== undefined && standIn !== own;
+  return {
+    name, ...part === undefined ? {} : {part}, section, group, title, isHidden, weight: points,
+    ...isAgain && standIn.verdict === 'passed' ? withoutText(runFound(own)) : runFound(own),
+    ...isAgain ? {stoodIn: runFound(standIn)} : {},
+  };
+}
+
+function runFound({verdict, seedsRun, seedsPassed, told}: Finding): RunFound {
+  return {verdict, seedsRun, seedsPassed, ...told};
+}
+
+/** What passes in the end needs no page of its failure: a broken log alone would fill hundreds. */
+function withoutText({text: _text, picture: _picture, ...run}: RunFound): RunFound {
+  return run;
+}
+
+function graderErrorsIn(lab: Lab, findings: readonly Finding[]): readonly string[] {
+  return [...new Set(findings)].filter(({told}) => told.cause === 'grader')
+    .map(({task, told}) => `${lab.number}-${task.definition.name}: ${told.reason ?? ''}`);
+}

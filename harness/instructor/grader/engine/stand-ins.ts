@@ -1,0 +1,74 @@
+/**
+ * Decides which files are replaced by stand-ins, and which tests run again with them.
+ *
+ * Promises: a file is replaced only if its lab, or its part of a lab, is known to fail. That is so
+ * if one of its tests fails even with the stand-ins that this lab got itself.
+ * Read next: grade-submission.ts; handout/sealed/sealed-build.ts, which builds the stand-ins.
+ */
+import {protocolOf} from '../../../scenario/definition';
+import {allLabs, needsOf} from '../../../scenario/labs';
+import type {Lab, LabPart} from '../../../scenario/labs';
+import type {Finding} from './finding';
+import {firstLabWith} from './lab-files';
+
+/** The labs whose files this one needs or may use, in order. */
+export function labsUsedBy({number}: Lab): readonly Lab[] {
+  const {labs, mayUse = []} = needsOf(number);
+  return allLabs().filter(lab => labs.includes(lab.number) || mayUse.includes(lab.number));
+}
+
+/** These labs and all that they use, directly or not, in order. */
+export function withUsedLabs(labs: readonly Lab[]): readonly Lab[] {
+  const reached = new Set(labs);
+  for (const lab of reached) for (const used of labsUsedBy(lab)) reached.add(used);
+  return [...reached].sort((a, b) => a.number - b.number);
+}
+
+/** A lab's parts in order. `undefined` comes last, for the tests that belong to no part. */
+export function partsInOrder({parts = []}: Lab): readonly (LabPart | undefined)[] {
+  return [...parts, undefined];
+}
+
+export function findingsInPart(
+  findings: readonly Finding[], part: LabPart | undefined,
+): readonly Finding[] {
+  return findings.filter(({task}) => task.definition.part === part?.letter);
+}
+
+/** The files that these findings of one lab show to be broken. */
+export function failingFiles(findings: readonly Finding[]): readonly string[] {
+  const files = findings.filter(blamesCode).flatMap(({task: {lab, definition}}) => {
+    const part = lab.parts?.find(({letter}) => letter === definition.part);
+    return part === undefined
+      ? lab.files.map(({file}) => file) : [...part.files, ...part.goesOnIn ?? []];
+  });
+  // Nothing imports a student's tests, or the files of an elective.
+  return [...new Set(files)].filter(file => !file.includes('/'));
+}
+
+/** Weak tests of a student's own say nothing about the code that later labs use. */
+function blamesCode({verdict, task: {lab, definition: {options}}}: Finding): boolean {
+  const isOfOwnTests = lab.files.some(({file}) => file.startsWith('tests/')) &&
+    options.servers === undefined && options.module === undefined;
+  return verdict !== 'passed' && !isOfOwnTests;
+}
+
+/**
+ * A test that failed runs again with stand-ins. But a lab may go on in a file of an earlier one,
+ * and nothing can stand in for the very object that a test asks for.
+ */
+export function isToRepeat({verdict, task: {lab, definition: {options}}}: Finding): boolean {
+  const {module, servers} = options;
+  if (verdict === 'passed') return false;
+  const needed = needsOf(lab.number).labs;
+  if (needed.length === 0) return protocolOf(options).usesEarlierLabs?.(options) === true;
+  if (servers !== undefined || module === undefined) return true;
+  return !needed.includes(firstLabWith(`${module}.ts`));
+}
+
+/** Whether a part has a test to repeat, after an earlier part of the same lab has failed. */
+export function followsFailedPart(lab: Lab, findings: readonly Finding[]): boolean {
+  const byPart = partsInOrder(lab).map(part => findingsInPart(findings, part));
+  const first = byPart.findIndex(some => some.some(blamesCode));
+  return first !== -1 && byPart.slice(first + 1).flat().some(isToRepeat);
+}

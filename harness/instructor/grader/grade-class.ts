@@ -1,0 +1,356 @@
+/**
+ * Grades a class: whoever is not graded yet, many at a time, each written down when it is done.
+ *
+ * Promises: one bad submission never stops the run; stopped in the middle of anything, by Ctrl-C,
+ * kill -9 or a power cut, it goes on from there and comes to the same results; an error of the
+ * grader itself never costs points, and is always reported.
+ * Read next: journal/journal.ts, worker-pool.ts, known.ts, points/class-grades.ts.
+ */
+import crypto from 'node:crypto';
+import path from 'node:path';
+import {definedFields} from '../../host/json';
+import type {Lab} from '../../scenario/labs';
+import {checksumOf} from '../../submission/checksum';
+import type {SandboxOptions} from './engine/grade-submission';
+import type {SubmissionFound} from './found';
+import {studentsOf} from '../points/grade';
+import type {Grade, SandboxReport} from '../points/grade';
+import {Refused, take} from './intake/submission';
+import type {Submission} from './intake/submission';
+import type {Absent} from '../people/lists/roster';
+import {DEFAULT_POLICY, digestOf} from '../points/policy';
+import type {Policy} from '../points/policy';
+import {tryLanguages} from './sandbox/language-trial';
+import type {Trial} from './sandbox/language-trial';
+import {VERDICTS} from './verdicts/store';
+import type {ActLine} from '../journal/acts';
+import {classGradesIn} from '../points/class-grades';
+import type {ClassGrades} from '../points/class-grades';
+import {gradeAlone} from '../points/grade-alone';
+import {HandIns} from '../journal/hand-ins';
+import type {HandIn} from '../journal/hand-ins';
+import {CannotWrite, Journal, journalFile, lockResults} from '../journal/journal';
+import type {Member, RunLine, SeenLine, Stated} from '../journal/journal';
+import {keepFiles} from '../journal/kept-files';
+import {verdictRoomsDigest} from './kit-digest';
+import {isNews, keysDone} from './known';
+import type {PolicyFrom} from '../journal/last-policy';
+import {longestFirst} from './longest-first';
+import {gatherFolder} from '../journal/one-journal';
+import {movedPointsIn} from '../points/moved-points';
+import type {MovedPoints} from '../points/moved-points';
+import {
+  isSameRun, labsOfSubmission, labsWorthPoints, listOf, policyForWorkers, runLineOf,
+} from '../journal/run-line';
+import {sandboxReport} from './sandbox-tier';
+import type {Shard} from './shards';
+import {shareOf} from './shards';
+import {inTime, policyThatStands} from '../journal/telling-runs';
+import type {LastAnswer, WorkerTask} from './worker-messages';
+import {WorkerPool} from './worker-pool';
+
+export interface ClassOptions extends PolicyFrom, Pick<Trial, 'releasedVersions'> {
+  readonly labs: readonly Lab[];
+  readonly outFolder: string;
+  /** Submissions graded at a time. */
+  readonly jobs: number;
+  readonly sandbox?: SandboxOptions;
+  readonly shard?: Shard;
+  /** Students on the roster of whom nothing was handed in. */
+  readonly missing?: readonly Absent[];
+  /** Students named in the gradebooks of platforms. */
+  readonly listed?: readonly Member[];
+  /** Names of those to grade; the others of the class stay as they stand. */
+  readonly only?: ReadonlySet<string>;
+  /** Leaves out labs for some submissions. By default all are graded on every lab. */
+  readonly isGradedOn?: (name: string, lab: number) => boolean;
+  /** Runs scenarios on one seed, unconfirmed. The policy is not changed for later runs. */
+  readonly hasOneSeed?: boolean;
+  /** Grades again what is graded already. */
+  readonly force?: boolean;
+  /** Where verdicts are known from, and kept; beside the results if absent. */
+  readonly verdictsFolder?: string;
+  /** A course keeps the files of each submission there. */
+  readonly keptFolder?: string;
+  /** True if `outFolder` is a copy that is thrown away. */
+  readonly isPreview?: boolean;
+  /** Set if the submissions are kept files, which are graded again. */
+  readonly regrades?: ReadonlyMap<Submission, Regrade>;
+  /** The act that this run is, so that it can be undone. */
+  readonly act?: ActLine;
+  /** True if the submissions are the kit's own samples. */
+  readonly isSample?: boolean;
+  /** Stops the run. */
+  readonly signal?: AbortSignal;
+  readonly watcher?: RunWatcher;
+  /** For the grader's own tests. */
+  readonly workerFile?: string;
+  readonly scenarios?: readonly string[];
+  readonly kitDigest?: string;
+  readonly patienceMs?: number;
+  /** Replaces the workers and the search for a sandbox. */
+  readonly grader?: {readonly pool: Pool; readonly sandbox: SandboxReport};
+}
+
+export interface Regrade {
+  readonly handIn: HandIn;
+  readonly labs: readonly number[];
+}
+
+type Pool = Pick<WorkerPool, 'prepare' | 'run' | 'stop'>;
+
+/** Told what happens, as it happens. */
+export interface RunWatcher {
+  /** Once, before anything is graded. */
+  onStart?(start: RunStart): void;
+  onGraded?(grade: Grade): void;
+  /** It was graded before, and has not changed. */
+  onKnown?(name: string): void;
+  /** The run was told to stop; what is done is in the journal. */
+  onStopped?(): void;
+}
+
+export interface RunStart {
+  /** How many submissions are looked at. */
+  readonly count: number;
+  readonly sandbox: SandboxReport;
+  /** Numbers of lines of the journal that cannot be read. */
+  readonly damaged: readonly number[];
+  /** Whether the run before had a policy of the course's own, and this one has none. */
+  readonly isPolicyGone: boolean;
+}
+
+export interface GradedClass extends ClassGrades {
+  /** By nothing that anybody handed in. */
+  readonly moved: readonly MovedPoints[] | undefined;
+  readonly kitDigest: string;
+}
+
+/** The run was told to stop; what is done stays done. */
+export class Stopped extends Error {
+  override readonly name = 'Stopped';
+}
+
+/** @throws Stopped, CannotWrite, FolderInUse, NotSecure, WrongUse */
+export async function gradeClass(
+  submissions: readonly Submission[], options: ClassOptions,
+): Promise<GradedClass> {
+  const {jobs, workerFile, patienceMs} = options;
+  const pool = options.grader?.pool ?? new WorkerPool({
+    jobs, ...definedFields({workerFile, patienceMs}),
+  });
+  try {
+    // They load while the sandbox is tried out.
+    pool.prepare(chosenOf(submissions, options).length, labsWorthPoints(options));
+    return await gradeWith(pool, submissions, options);
+  } finally {
+    pool.stop();
+  }
+}
+
+async function gradeWith(
+  pool: Pool, submissions: readonly Submission[], options: ClassOptions,
+): Promise<GradedClass> {
+  const file = journalFile(options.outFolder, options.shard);
+  const sandbox = options.sandbox ?? {require: false};
+  const report = options.grader?.sandbox ?? await sandboxReport(sandbox);
+  if (options.grader === undefined) await tryLanguages(options);
+  const unlock = lockResults(file);
+  try {
+    if (options.shard === undefined) gatherFolder(file, options.act);
+    const known = new HandIns();
+    const {wholeBytes, damaged} = known.read(file);
+    if (options.isSample !== true) known.dropSamples();
+    const former = inTime(known.runs);
+    const checksums = await keepSubmissions(chosenOf(submissions, options), options);
+    const line = runLineOf(options.regrades === undefined ? submissions : [], options, former);
+    const members = line.members.map(member => ({...member, ...checksums.get(member.name)}));
+    const run = {...line, members};
+    const journal = new Journal(file, wholeBytes, options.act);
+    try {
+      if (!isRepeated(run, former)) journal.append(run);
+      else if (options.act !== undefined) journal.prepare(run);
+      const list = listOf(options.listed, run.labs, known);
+      if (list !== undefined) journal.append(list);
+      await new ClassRun({run, journal, report, sandbox, known, pool}, options).grade(
+        chosenOf(submissions, options), damaged);
+    } finally {
+      journal.close();
+    }
+    const classGrades = classGradesIn(file);
+    const moved = movedPointsIn(file, known.runs, classGrades, run.at);
+    return {...classGrades, moved, kitDigest: run.kitDigest};
+  } finally {
+    unlock();
+  }
+}
+
+async function keepSubmissions(
+  submissions: readonly Submission[], {keptFolder, regrades}: ClassOptions,
+): Promise<ReadonlyMap<string, Pick<Member, 'checksum'>>> {
+  const checksums = new Map<string, Pick<Member, 'checksum'>>();
+  if (keptFolder === undefined || regrades !== undefined) return checksums;
+  for (const submission of submissions) {
+    try {
+      const {texts, digest} = await take(submission);
+      keepFiles(keptFolder, texts);
+      checksums.set(submission.name, {checksum: checksumOf(digest)});
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+    }
+  }
+  return checksums;
+}
+
+/** A run that repeats the last one and finds nothing new leaves nothing to undo. */
+function isRepeated(run: RunLine, former: readonly RunLine[]): boolean {
+  return isSameRun(former.findLast(({isClassList}) => isClassList !== true), run) &&
+    former.at(-1)?.policyDigest === run.policyDigest;
+}
+
+/** Whoever goes back to the defaults changes the points of a whole class. */
+export function isPolicyGone(
+  former: Pick<RunLine, 'policyDigest'> | undefined, policy: Policy,
+): boolean {
+  const defaults = digestOf(DEFAULT_POLICY);
+  return former !== undefined && former.policyDigest !== defaults && digestOf(policy) === defaults;
+}
+
+function chosenOf(
+  submissions: readonly Submission[], {shard, only}: ClassOptions,
+): readonly Submission[] {
+  const mine = new Set(shareOf(submissions.map(({name}) => name), shard));
+  return submissions.filter(({name}) => mine.has(name) && (only === undefined || only.has(name)));
+}
+
+interface Means {
+  readonly run: RunLine;
+  readonly journal: Journal;
+  readonly report: SandboxReport;
+  readonly sandbox: SandboxOptions;
+  /** What was handed in and graded before this run. */
+  readonly known: HandIns;
+  readonly pool: Pool;
+}
+
+class ClassRun {
+  constructor(private readonly means: Means, private readonly options: ClassOptions) {}
+
+  async grade(
+    submissions: readonly Submission[], damaged: readonly number[],
+  ): Promise<void> {
+    const {policy, watcher, signal, force, scenarios, hasOneSeed = false} = this.options;
+    const {run: {labs, kit, kitDigest: digest}, report, sandbox, known, pool} = this.means;
+    const {outFolder, verdictsFolder = path.join(outFolder, VERDICTS)} = this.options;
+    const standIns = policy.standIns !== false;
+    watcher?.onStart?.({
+      count: submissions.length, sandbox: report, damaged,
+      isPolicyGone: isPolicyGone(policyThatStands(known.runs), policy),
+    });
+    const ordered = await longestFirst(submissions,
+      this.options.labs.filter(({number}) => labs.includes(number)));
+    const tasks = ordered.map(({submission, sharedLabs}) => {
+      const regrade = this.options.regrades?.get(submission);
+      const own = regrade?.labs ?? labsOfSubmission(submission.name, this.options);
+      return {
+        kind: 'grade' as const, submission, labs: own, sharedLabs, tier: report.tier,
+        keysDone: force === true || regrade !== undefined
+          ? [] : keysDone(known.of(submission.name), {labs: own, standIns}),
+      };
+    });
+    const orders = {
+      labs, policy: policyForWorkers(this.options), kit, kitDigest: digest, hasOneSeed,
+      sandbox: {...sandbox, expected: report.tier},
+      verdicts: {
+        folder: verdictsFolder, rooms: verdictRoomsDigest(), force: force === true,
+        ...report.tier === 4 ? {seal: crypto.randomUUID()} : {},
+      },
+      ...definedFields({only: scenarios}),
+    };
+    const stop = (): void => pool.stop();
+    signal?.addEventListener('abort', stop);
+    if (signal?.aborted === true) stop();
+    try {
+      await pool.run(tasks, orders, (task, answer) => this.note(task, answer));
+    } finally {
+      signal?.removeEventListener('abort', stop);
+    }
+    if (signal?.aborted !== true) return;
+    watcher?.onStopped?.();
+    throw new Stopped('stopped');
+  }
+
+  private note(task: WorkerTask, answer: LastAnswer): void {
+    const {watcher} = this.options;
+    if (answer.kind === 'no room') {
+      throw new CannotWrite('cannot unpack submissions', new Error(answer.why));
+    }
+    const {submission} = task;
+    const {run: {runDigest, kitDigest: digest}, journal} = this.means;
+    const labs = labsOfSubmission(submission.name, this.options);
+    const about = {at: new Date().toISOString(), submission: submission.name,
+      stated: statedOf(submission)};
+    const regraded = this.options.regrades?.get(submission)?.handIn;
+    if (regraded !== undefined) return this.noteRegrade(regraded, answer);
+    if (answer.kind === 'known') {
+      this.noteSeen(answer, about);
+      watcher?.onKnown?.(submission.name);
+      return;
+    }
+    const {found, key} = answer.kind === 'graded' ? answer
+      : {found: this.notGraded(answer.why), key: 'slipped'};
+    journal.append(
+      {kind: 'found', schema: 5, ...about, labs, key, runDigest, kitDigest: digest, found});
+    watcher?.onGraded?.(gradeAlone(found, submission, this.options));
+  }
+
+  /** The line says of the hand-in what the journal says already. Only the verdicts are new. */
+  private noteRegrade(handIn: HandIn, answer: LastAnswer): void {
+    const {run: {runDigest, kitDigest}, journal, known} = this.means;
+    const {submission, at, stated, digest, labFiles, assignment, actIds} = handIn;
+    const isGraded = answer.kind === 'graded' && answer.found.digest === digest;
+    let found = this.notGraded(answer.kind === 'failed' ? answer.why : 'its files have changed');
+    if (isGraded) {
+      const first = known.of(submission).find(other => other.grading?.digest === digest)?.grading;
+      const {passedOver = [], renamedFiles, unclearFiles, fileOrigins, release} = first ?? {};
+      const intake = {labFiles, passedOver, renamedFiles, unclearFiles, fileOrigins, release};
+      found = {...answer.found, ...intake} as SubmissionFound;
+      journal.append({
+        kind: 'found', schema: 5, at: at!, regradedAt: new Date().toISOString(), origin: actIds,
+        submission, stated, labs: assignment, key: answer.key, runDigest, kitDigest, found,
+      });
+    }
+    const alone = {...stated, name: submission, path: ''};
+    this.options.watcher?.onGraded?.(gradeAlone(found, alone, this.options));
+  }
+
+  /** A student may hand in again what was graded before, and a roster may be corrected. */
+  private noteSeen(
+    {kind: _kind, ...bytes}: Extract<LastAnswer, {kind: 'known'}>,
+    about: Pick<SeenLine, 'at' | 'submission' | 'stated'>,
+  ): void {
+    const {journal, known} = this.means;
+    const labs = labsOfSubmission(about.submission, this.options);
+    if (!isNews(known.of(about.submission), labs, {...bytes, ...about})) return;
+    journal.append({kind: 'seen', schema: 5, ...about, labs, ...bytes});
+  }
+
+  /** Not graded, and not for anything its student did. */
+  private notGraded(why: string): SubmissionFound {
+    const {run, report} = this.means;
+    return {
+      kit: run.kit, sandbox: report, digest: '', files: [], passedOver: [], typeErrors: [],
+      slips: [`not graded: ${why}`], labFiles: {}, labs: [],
+    };
+  }
+}
+
+export function statedOf(submission: Submission): Stated {
+  const {platformName, submittedAt, submittedAtByLab, isTimeByRoster, attemptAt} = submission;
+  const students = studentsOf(submission);
+  return {
+    ...definedFields({isMarkedLate: submission.isMarkedLate, platformName}),
+    ...students.length === 0 ? {} : {students},
+    ...definedFields({submittedAt, submittedAtByLab, isTimeByRoster, attemptAt}),
+  };
+}

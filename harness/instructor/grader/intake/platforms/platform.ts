@@ -1,0 +1,56 @@
+/**
+ * How a platform names the files and folders of a class that it lets an instructor download.
+ *
+ * Each platform is a description of its names: whose an entry is, what identifies that student, and
+ * which attempt it belongs to. All descriptions give the same kind of answer.
+ * Promises: one odd name among many changes nothing for the others.
+ * Read next: canvas.ts, the longest description; ../downloads.ts, which asks them all.
+ */
+import type fs from 'node:fs';
+import type {Student} from '../../../points/grade';
+import type {PlatformName} from '../submission';
+
+/** One file or folder of a download. */
+export interface PlatformEntry {
+  readonly entry: fs.Dirent;
+  /** One key for everything that one student or group handed in. */
+  readonly owner: string;
+  /** The name in results, the same whenever the student hands in again. */
+  readonly submission: string;
+  readonly platformName: PlatformName;
+  readonly student?: Student;
+  /** The file as its student called it; '' where the entry is a folder or holds no file. */
+  readonly file: string;
+  /**
+   * The platform's clock when this attempt was handed in, without an offset: '2026-11-03T21:04:00'.
+   * Absent where a download holds one attempt of each student.
+   */
+  readonly attemptAt?: string;
+  /** The attempt's number, where a platform counts attempts. */
+  readonly version?: string;
+  /** The file's name with the platform's mark, if `file` is without it: 'log-1.ts'. */
+  readonly uploadedAs?: string;
+  /** The platform's own verdict, where it gives one. */
+  readonly isMarkedLate?: boolean;
+}
+
+export interface Platform {
+  readonly title: string;
+  /** A name as the platform writes it, for messages. */
+  readonly example: string;
+  /** Names that remind of the platform, whether they can be read or not. */
+  readonly alike: RegExp;
+  /** Whether hardly anybody gives such names to folders of their own. */
+  readonly isDistinct: boolean;
+  /** @param folder the one that holds the entries. */
+  read(entries: readonly fs.Dirent[], folder: string): readonly PlatformEntry[];
+}
+
+/** The beginning that all names share, up to the last of these marks in it. */
+export function sharedStart([first = '', ...others]: readonly string[], mark: string): string {
+  let length = first.length;
+  for (const other of others) {
+    while (!other.startsWith(first.slice(0, length))) length--;
+  }
+  return first.slice(0, first.slice(0, length).lastIndexOf(mark) + 1);
+}

@@ -1,0 +1,95 @@
+/**
+ * A submission: what an instructor's folder holds for one student, and how its files are taken.
+ *
+ * Promises: only regular `.ts` files are taken, by allow-list and with caps on count and size; the
+ * rest of what a student handed in is never used, and nothing of it is run here. What cannot be
+ * taken is refused with a reason, and only that submission is marked.
+ * Read next: submission/intake/choose.ts.
+ */
+import {writeFilesInto} from '../../../system/write-files';
+import type {Student} from '../../points/grade';
+import {takeAttempts} from './attempts';
+import {openFileTree} from './open-file-tree';
+import {Refused} from '../../../submission/intake/refused';
+import type {Taken} from '../../../submission/intake/taken';
+import {takeTree, takeUploads} from './uploads';
+import type {Upload} from './uploads';
+
+export {Refused};
+export type {Taken} from '../../../submission/intake/taken';
+
+/** How a platform's download names the student or the group that handed in. */
+export interface PlatformName {
+  readonly platform:
+    'canvas' | 'moodle' | 'gradescope' | 'blackboard' | 'brightspace' | 'clones' | 'pattern';
+  /** As people write it, or the account: 'Ada Lovelace', 's10000'. */
+  readonly name?: string;
+  /** The platform's number of the student, or of the student in one assignment. */
+  readonly number?: string;
+  /** True if the number holds for one assignment only, as Moodle's do. */
+  readonly isForAssignment?: true;
+}
+
+/** A hand-in of a student of whom a platform keeps several. */
+export interface Attempt {
+  readonly path: string;
+  readonly uploads: readonly Upload[];
+  /** The platform's clock, without an offset: '2026-11-03T21:04:00'; '' if it is unknown. */
+  readonly attemptAt: string;
+  /** The attempt's number, where a platform counts them. */
+  readonly version?: string;
+  /** ISO 8601, once the course's clock is known. */
+  readonly submittedAt?: string;
+}
+
+export interface Submission {
+  /** From the folder's or the archive's name. */
+  readonly name: string;
+  readonly platformName?: PlatformName;
+  readonly path: string;
+  /** Where a platform keeps it as several files: all of them, `path` too. */
+  readonly uploads?: readonly Upload[];
+  /** In the order of time, the last one too, which is `uploads`; absent if there is only one. */
+  readonly attempts?: readonly Attempt[];
+  /** The platform's clock at the last attempt, without an offset. */
+  readonly attemptAt?: string;
+  readonly student?: Student;
+  /** All members of a group, if there are several; `student` is the first. */
+  readonly students?: readonly Student[];
+  /** ISO 8601: what the roster or the platform says; if absent, its newest file says. */
+  readonly submittedAt?: string;
+  /** True if a roster says so, and not the platform. */
+  readonly isTimeByRoster?: true;
+  /** The same for single labs, by number: it counts more there than `submittedAt`. */
+  readonly submittedAtByLab?: Readonly<Record<string, string>>;
+  /** The platform's own verdict, where it gives one and no time. */
+  readonly isMarkedLate?: boolean;
+  /** Numbers of labs from which the roster excuses the student. */
+  readonly excused?: readonly number[];
+}
+
+/** Reads what counts of a submission, with the attempts before `path`. @throws Refused */
+export async function take({path: place, uploads, attempts = []}: Submission): Promise<Taken> {
+  const count = attempts.findIndex(attempt => attempt.path === place) + 1;
+  if (count > 1) return takeAttempts(attempts.slice(0, count));
+  return uploads === undefined ? takeTree(openFileTree(place)) : takeUploads(uploads);
+}
+
+export async function takenOrRefused(submission: Submission): Promise<Taken | Refused> {
+  try {
+    return await take(submission);
+  } catch (error) {
+    if (error instanceof Refused) return error;
+    throw error;
+  }
+}
+
+/** Copies what counts of a submission into a fresh folder. @throws Refused */
+export async function takeInto(submission: Submission, folder: string): Promise<Taken> {
+  const taken = await take(submission);
+  writeFilesInto(folder, taken.texts);
+  return taken;
+}
+
+// Earlier releases exported this name from here.
+export {takeInto as stage};

@@ -1,0 +1,80 @@
+/**
+ * What need not be graded again: the same bytes, graded in the same way.
+ *
+ * Read next: grade-class.ts, which asks; worker.ts, which knows the bytes.
+ */
+import crypto from 'node:crypto';
+import type {LabFound} from './found';
+import type {Grade} from '../points/grade';
+import type {HandIn} from '../journal/hand-ins';
+import type {Stated} from '../journal/journal';
+
+/** By what a submission is graded: the kit, what the policy has it run, the sandbox. */
+export interface GradedBy {
+  readonly kitDigest: string;
+  readonly runDigest: string;
+  readonly tier: Grade['sandbox']['tier'];
+}
+
+/** Which bytes are graded, and by what: the same key needs no second run. */
+export function keyOf(digest: string, {kitDigest, runDigest, tier}: GradedBy): string {
+  return crypto.hash('sha256', [digest, kitDigest, runDigest, tier].join('\0')).slice(0, 16);
+}
+
+/** What stands for the bytes of a submission, refused ones too. */
+export function digestOfBytes({digest, refused}: Pick<Grade, 'digest' | 'refused'>): string {
+  return refused === undefined ? digest : `refused: ${refused}`;
+}
+
+export interface Asked {
+  /** By number. */
+  readonly labs: readonly number[];
+  /** Whether what fails is to be judged with earlier labs stood in, too. */
+  readonly standIns: boolean;
+}
+
+/** Keys under which all these labs of a submission are graded already. */
+export function keysDone(
+  handIns: readonly HandIn[], {labs, standIns}: Asked,
+): readonly string[] {
+  const refused = new Set<string>();
+  const done = new Map<string, Set<number>>();
+  for (const {grading, labs: graded} of handIns) {
+    if (grading === undefined || grading.slips.length > 0) continue;
+    if (grading.refused !== undefined) refused.add(grading.key);
+    const good = graded.filter(lab => isComplete(lab, standIns));
+    const known = done.get(grading.key) ?? new Set<number>();
+    for (const {lab} of good) known.add(lab);
+    done.set(grading.key, known);
+  }
+  const isDone = ([, known]: readonly [string, ReadonlySet<number>]): boolean =>
+    labs.every(lab => known.has(lab));
+  return [...refused, ...[...done].filter(isDone).map(([key]) => key)];
+}
+
+export function isComplete(lab: LabFound, wantsStandIns: boolean): boolean {
+  return lab.slips === undefined && (!wantsStandIns || lab.standIns !== 'left out');
+}
+
+/** Whether the journal does not say yet that this was handed in last, by whom and when. */
+export function isNews(
+  handIns: readonly HandIn[], labs: readonly number[],
+  {digest, refused, stated, labFiles}: Pick<HandIn, 'digest' | 'refused' | 'stated' | 'labFiles'>,
+): boolean {
+  const isThis = (one: HandIn | undefined): boolean => one !== undefined &&
+    one.digest === digest && one.refused === refused && isSame(one.stated, stated) &&
+    // Copying makes the times of files later, so only an earlier one is news.
+    labs.every(lab => (labFiles[lab]?.writtenAt ?? '') >= (one.labFiles[lab]?.writtenAt ?? ''));
+  const isFor = (lab: number, handIn: HandIn): boolean =>
+    (handIn.refused === undefined ? handIn.asked : handIn.assignment).includes(lab);
+  return !isThis(handIns.at(-1)) ||
+    labs.some(lab => !isThis(handIns.findLast(handIn => isFor(lab, handIn))));
+}
+
+function isSame(one: Stated, other: Stated): boolean {
+  const said = (stated: Stated): string => JSON.stringify([
+    stated.students ?? [], stated.submittedAt, stated.isTimeByRoster,
+    Object.entries(stated.submittedAtByLab ?? {}).sort(),
+  ]);
+  return said(one) === said(other) && one.isMarkedLate === other.isMarkedLate;
+}

@@ -1,0 +1,73 @@
+/**
+ * Finds the hand-ins that today's tests and seeds have not graded.
+ *
+ * Hand-ins that do not count are among them, because one may count once it is graded again.
+ * Read next: journal/kept-files.ts; commands/course-regrade.ts.
+ */
+import type {Lab} from '../../scenario/labs';
+import {checksumOf} from '../../submission/checksum';
+import {groupedBy} from '../../system/grouped-by';
+import {runDigestOf} from '../points/policy';
+import type {Policy} from '../points/policy';
+import type {ClassGrades} from '../points/class-grades';
+import {filesOf} from '../journal/hand-ins';
+import type {HandIn} from '../journal/hand-ins';
+import {readKeptFiles} from '../journal/kept-files';
+import {isComplete} from './known';
+import {nameList} from '../people/name-list';
+
+export interface Today {
+  readonly policy: Policy;
+  readonly kitDigest: string;
+  readonly keptFolder: string;
+  /** The default is all labs. */
+  readonly labs?: readonly Lab[];
+}
+
+export interface Outdated {
+  readonly handIn: HandIn;
+  readonly lab: number;
+  /** False if the course lacks the files, so that their download has to be given again. */
+  readonly isKept: boolean;
+}
+
+export function findOutdated({people, labs}: ClassGrades, today: Today): readonly Outdated[] {
+  const outdated = new Map<string, Outdated>();
+  for (const {lab} of labs) {
+    if (today.labs?.some(({number}) => number === lab) === false) continue;
+    for (const {handIns} of people.rows) {
+      const ofLab = handIns.filter(({asked, digest}) => asked.includes(lab) && digest !== '');
+      const current = ofLab.filter(handIn => isCurrent(handIn, lab, today));
+      // The last line about some files stands for all lines about them.
+      for (const handIn of new Map(ofLab.map(line => [line.digest, line])).values()) {
+        if (current.some(({digest}) => digest === handIn.digest)) continue;
+        const isKept = handIn.isDated &&
+          readKeptFiles(today.keptFolder, checksumOf(handIn.digest)) !== undefined;
+        const isReplaced = current.some(other => filesOf(other, lab) === filesOf(handIn, lab));
+        if (isKept || !isReplaced) outdated.set(`${lab} ${handIn.position}`, {handIn, lab, isKept});
+      }
+    }
+  }
+  return [...outdated.values()];
+}
+
+/** One line for each lab that a regrade would change, and one for each download that it needs. */
+export function notesOnOutdated(
+  outdated: readonly Outdated[], {acts}: ClassGrades,
+): readonly string[] {
+  const sources = new Map(
+    acts.filter(act => act.type === 'grade').map(act => [act.id, act.source]));
+  const byRemedy = groupedBy(outdated, ({handIn, lab, isKept}) => {
+    if (isKept) return `Not graded by today's tests yet (run: course regrade ${lab})`;
+    const download = sources.get(handIn.actIds[0] ?? '') ?? 'their download';
+    return `To regrade lab ${lab}, the course needs ${download} once more (give it to: course ` +
+      `grade ${lab})`;
+  });
+  return [...byRemedy].map(([remedy, own]) =>
+    `${remedy}: ${nameList([...new Set(own.map(({handIn}) => handIn.submission))])}`);
+}
+
+function isCurrent({grading, labs}: HandIn, lab: number, {policy, kitDigest}: Today): boolean {
+  return grading?.kitDigest === kitDigest && grading.runDigest === runDigestOf(policy) &&
+    labs.some(found => found.lab === lab && isComplete(found, policy.standIns !== false));
+}

@@ -1,0 +1,51 @@
+/**
+ * How well student code will be shut in, known before anything is graded.
+ *
+ * Read next: ./sandbox/sandbox.ts.
+ */
+import type {SandboxOptions} from './engine/grade-submission';
+import type {SandboxReport} from '../points/grade';
+import {findSandbox} from './sandbox/sandbox';
+
+/** Less than a secure sandbox, and somebody asked for one. */
+export class NotSecure extends Error {
+  override readonly name = 'NotSecure';
+}
+
+/** @throws NotSecure */
+export async function sandboxReport({atMost, require}: SandboxOptions): Promise<SandboxReport> {
+  const sandbox = await findSandbox({slot: 0, ...atMost === undefined ? {} : {atMost}});
+  const {report} = sandbox;
+  await sandbox.close();
+  if (!require || report.isSecure) return report;
+  throw new NotSecure(`--require-sandbox: the best here is tier ${report.tier}, ${report.name}, ` +
+    `which is not secure.${whyOf(report)}`);
+}
+
+/** What a submission could do to a machine on which it is not shut in. */
+const COULD: Readonly<Record<SandboxReport['tier'], readonly string[]>> = {
+  1: [], 2: [],
+  3: [
+    'A submission here can read each file that all users may read, and send it anywhere.',
+    'It can also reach the servers of this machine and its network.',
+  ],
+  4: [
+    'This machine has no sandbox. A submission can do what you can: read, change and delete your',
+    'files, these results and the solutions among them, send them anywhere, and leave programs',
+    'running.',
+  ],
+};
+
+/** What a run says first: how well code is shut in, why no better, and what it could do. */
+export function sandboxLines(report: SandboxReport): readonly string[] {
+  const {tier, name, isSecure} = report;
+  const judged = isSecure ? 'Secure.' : 'Not secure: only for code of people you trust.';
+  return [
+    `Sandbox: tier ${tier}, ${name}. ${judged}${whyOf(report)}`,
+    ...COULD[tier].map(line => `  ${line}`),
+  ];
+}
+
+function whyOf({why}: SandboxReport): string {
+  return why === undefined ? '' : ` No better one, because ${why}`;
+}

@@ -1,0 +1,195 @@
+/**
+ * How a program is shut in: the command line that starts it, by tier.
+ *
+ * Tier 1: limits, then a user of its own without privileges, then namespaces of its own. The order
+ * matters: bubblewrap started by root maps another user id and still reads what only root may.
+ * Tier 2: namespaces, started by a plain user. Tier 3: root where no namespaces are to be had.
+ * Tier 4: a process and nothing else.
+ * Read next: probe.ts, which finds out what this machine allows; sandbox.ts.
+ */
+import {execFileSync} from 'node:child_process';
+import type {SandboxReport} from '../../points/grade';
+import {bubblewrap} from './bubblewrap';
+import {RESERVED_MB} from './limits';
+import type {Limits} from './limits';
+import {findTool} from './tools';
+
+/** Tests written for 25e3bf6 import it from here. */
+export {findTool} from './tools';
+
+/** A folder or file, and what it is called inside. Where nothing is mounted, it keeps its name. */
+export interface Mount {
+  readonly outside: string;
+  readonly inside: string;
+  readonly isWritable?: boolean;
+}
+
+export interface Program {
+  /** Mounted like any other file. */
+  readonly executable: Mount;
+  readonly arguments: readonly string[];
+  readonly mounts: readonly Mount[];
+  readonly limits: Limits;
+  /** Its environment, which is otherwise empty. */
+  readonly variables?: Readonly<Record<string, string>>;
+  /** Only for the tools and programs of lab 12. */
+  readonly surroundings?: Surroundings;
+}
+
+/** Other languages need more of a system than Node.js does. */
+export interface Surroundings {
+  /** The program runs in this folder, and may write there. No other process has it. */
+  readonly folder?: Mount;
+  /** The file that /proc/self/exe leads to. Java and Rust find their libraries by it. */
+  readonly self: string;
+  readonly variables: Readonly<Record<string, string>>;
+  /** Folders within the mounts that it must not see. */
+  readonly hidden: readonly string[];
+  /** The size of /tmp. */
+  readonly scratchMb: number;
+}
+
+export type Tier = SandboxReport['tier'];
+
+export interface Confinement {
+  readonly report: SandboxReport;
+  /** Whether a program sees mounts by their inner names. */
+  readonly mounts: boolean;
+  /** Whether each process has a user of its own. */
+  readonly hasUsers: boolean;
+  commandLine(program: Program, user: number, group: number): readonly string[];
+}
+
+export type Confinements = Readonly<Record<Tier, Confinement>>;
+
+export const CONFINEMENTS = confinementsBy();
+
+/** @param bwrap another bubblewrap than the system's: how the tests try older ones. */
+export function confinementsBy(bwrap?: string): Confinements {
+  const shutIn = (program: Program, ...tools: readonly Mount[]): readonly string[] =>
+    bubblewrap(bwrap ?? findTool('bwrap'), {
+      ...program, mounts: mountsWith(program, tools),
+    });
+  return {1: ownUserAndNamespaces(shutIn), 2: ownNamespaces(shutIn), 3: ownUser(), 4: nothing()};
+}
+
+/** A program of lab 12 is in its mounts already, and `ldd` must never look at a submission's. */
+function mountsWith({executable, mounts, surroundings}: Program, tools: readonly Mount[]): Mount[] {
+  if (surroundings === undefined) {
+    return [...mountsOf(executable), ...mounts, ...tools.flatMap(mountsOf)];
+  }
+  const isMounted = ({inside}: Mount): boolean =>
+    mounts.some(mount => inside.startsWith(`${mount.inside}/`));
+  const further = surroundings.folder === undefined ? mountsOf(executable) : [];
+  return [...mounts, ...further.filter(one => !isMounted(one))];
+}
+
+type ShutIn = (program: Program, ...tools: readonly Mount[]) => readonly string[];
+
+function ownUserAndNamespaces(shutIn: ShutIn): Confinement {
+  return {
+    report: {tier: 1, name: 'own user, own namespaces, limits', isSecure: true},
+    mounts: true, hasUsers: true,
+    commandLine: (program, user, group) => [
+      ...prlimit(program.limits), ...setpriv(user, group), ...shutIn(program),
+      ...innerCommand(program),
+    ],
+  };
+}
+
+/** Processes are counted by user, and this user has others; inside, the count begins anew. */
+function ownNamespaces(shutIn: ShutIn): Confinement {
+  return {
+    report: {tier: 2, name: 'own namespaces, limits', isSecure: true},
+    mounts: true, hasUsers: false,
+    commandLine: program => {
+      const inner = {outside: findTool('prlimit'), inside: '/bin/prlimit'};
+      // With the system's folders mounted, it is there under its own name.
+      if (program.surroundings !== undefined) inner.inside = inner.outside;
+      return [
+        ...prlimit(program.limits, {countsProcesses: false}), ...shutIn(program, inner),
+        inner.inside, `--nproc=${program.limits.processes}`, ...innerCommand(program),
+      ];
+    },
+  };
+}
+
+function ownUser(): Confinement {
+  return {
+    report: {
+      tier: 3, isSecure: false,
+      name: 'own user, limits; the network and all that every user may read are open',
+    },
+    mounts: false, hasUsers: true,
+    commandLine: (program, user, group) => [
+      ...prlimit(program.limits), ...setpriv(user, group), ...outerCommand(program),
+    ],
+  };
+}
+
+function nothing(): Confinement {
+  return {
+    report: {
+      tier: 4, isSecure: false,
+      name: 'a process of its own, a heap limit; nothing is shut to it',
+    },
+    mounts: false, hasUsers: false, commandLine: outerCommand,
+  };
+}
+
+function prlimit(limits: Limits, {countsProcesses = true} = {}): readonly string[] {
+  const mb = 1024 * 1024;
+  return [
+    findTool('prlimit'), `--cpu=${limits.cpuSeconds}:${limits.cpuSeconds + 1}`,
+    `--data=${RESERVED_MB * mb}`, `--nofile=${limits.openFiles}`,
+    `--fsize=${limits.fileMb * mb}`, '--core=0',
+    ...countsProcesses ? [`--nproc=${limits.processes}`] : [],
+  ];
+}
+
+function setpriv(user: number, group: number): readonly string[] {
+  return [
+    findTool('setpriv'), `--reuid=${user}`, `--regid=${group}`, '--clear-groups',
+    '--no-new-privs', '--bounding-set=-all', '--inh-caps=-all', '--pdeathsig=KILL',
+  ];
+}
+
+function innerCommand(program: Program): readonly string[] {
+  return [program.executable.inside, ...withHeap(program)];
+}
+
+function outerCommand(program: Program): readonly string[] {
+  return [program.executable.outside, ...withHeap(program)];
+}
+
+function withHeap({limits: {heapMb}, arguments: given}: Program): readonly string[] {
+  return heapMb === undefined ? given
+    : [`--max-old-space-size=${heapMb}`, ...given];
+}
+
+/** An executable with the libraries it is linked to, each under its own name. */
+function mountsOf(executable: Mount): readonly Mount[] {
+  return [
+    executable,
+    ...librariesOf(executable.outside).map(file => ({outside: file, inside: file})),
+  ];
+}
+
+const libraries = new Map<string, readonly string[]>();
+
+/** Only for executables of this machine: `ldd` may run what it looks at. */
+function librariesOf(executable: string): readonly string[] {
+  let known = libraries.get(executable);
+  if (known === undefined) {
+    let listed = '';
+    try {
+      const stdio = ['ignore', 'pipe', 'ignore'] as const;
+      listed = execFileSync('ldd', [executable], {encoding: 'utf8', stdio: [...stdio]});
+    } catch {
+      // It is linked to nothing.
+    }
+    const found = [...listed.matchAll(/(?:=>\s+|^\s+)(\/\S+)/gm)].map(([, file = '']) => file);
+    libraries.set(executable, known = [...new Set(found)]);
+  }
+  return known;
+}

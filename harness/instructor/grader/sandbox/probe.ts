@@ -1,0 +1,108 @@
+/**
+ * Tries out what a confinement really shuts, with a program that does what it must not be able to.
+ *
+ * Versions and privileges say little: a container may have bubblewrap and forbid namespaces. So a
+ * tier is there if the program ran, answered, and got nowhere.
+ * Read next: probe-inside.js, the program; obstacles.ts, what is said if it is not; confinement.ts.
+ */
+import fs from 'node:fs';
+import net from 'node:net';
+import path from 'node:path';
+import type {Readable} from 'node:stream';
+import {removeFolder} from '../../../system/remove-folder.js';
+import {capture} from './captured';
+import type {Confinement, Mount, Program, Tier} from './confinement';
+import {SERVERS} from './limits';
+import {canSeeMemory} from './memory-used';
+import {obstacleIn} from './obstacles';
+import {endUser, makeReadable} from './place';
+import type {Place} from './place';
+import {startProgram} from './start-program';
+
+/** What a program got done that it should not: see probe-inside.js. */
+const DEEDS = ['reads', 'writes', 'connects', 'signals', 'fills'] as const;
+export type Deed = typeof DEEDS[number];
+
+/** What each tier must shut. */
+const SHUT: Readonly<Record<Tier, readonly Deed[]>> = {
+  1: DEEDS, 2: DEEDS, 3: ['reads', 'writes', 'signals', 'fills'], 4: [],
+};
+/** What the program may use, and what it tries to use: far more than Node itself does. */
+const [MEMORY_MB, FILL_MB] = [64, 512];
+/** Long: on a busy machine a good tier must not be taken for a lesser one. */
+const PROBE_DEADLINE_MS = 60_000;
+/** Characters of what is said when something does not start. */
+const COMPLAINT_MOST = 2_000;
+
+/** @param tell is given in a few words what stands in the way, if something does. */
+export async function isAvailable(
+  confinement: Confinement, place: Place, node: Mount,
+  tell: (obstacle: string) => void = () => undefined,
+): Promise<boolean> {
+  const {deeds, complaint} = await tryOut(confinement, place, node);
+  const open = SHUT[confinement.report.tier].filter(deed => deeds?.[deed] !== false);
+  if (deeds !== undefined && open.length === 0) return true;
+  tell(obstacleIn({complaint, open: deeds === undefined ? [] : open}));
+  return false;
+}
+
+interface Outcome {
+  /** Undefined if it did not even run. */
+  readonly deeds: Partial<Record<Deed, unknown>> | undefined;
+  /** What was written to stderr. */
+  readonly complaint: string;
+}
+
+async function tryOut(confinement: Confinement, place: Place, node: Mount): Promise<Outcome> {
+  const folder = place.makeFolder('probe');
+  fs.copyFileSync(path.join(__dirname, 'probe-inside.js'), path.join(folder, 'probe.js'));
+  makeReadable(folder);
+  const server = net.createServer(socket => socket.destroy());
+  await new Promise<void>(resolve => { server.listen(0, '127.0.0.1', resolve); });
+  const kept = confinement.mounts ? '/kit' : folder;
+  const asked = {
+    secret: path.join(place.folder, 'owner'), port: (server.address() as net.AddressInfo).port,
+    pid: process.pid, folder: kept,
+    fillMb: SHUT[confinement.report.tier].includes('fills') && canSeeMemory() ? FILL_MB : 0,
+  };
+  try {
+    return await run(confinement, place, {
+      executable: node, arguments: [path.join(kept, 'probe.js')],
+      mounts: [{outside: folder, inside: '/kit'}],
+      limits: {...SERVERS, memoryMb: MEMORY_MB, heapMb: 64},
+    }, JSON.stringify(asked));
+  } finally {
+    server.close();
+    removeFolder(folder);
+  }
+}
+
+async function run(
+  confinement: Confinement, place: Place, program: Program, asked: string,
+): Promise<Outcome> {
+  const user = confinement.hasUsers ? place.takeUser() : 0;
+  const {child, tookTooMuch} = startProgram(
+    confinement, program, {user, group: place.group}, ['pipe', 'pipe', 'pipe']);
+  let complaint = '';
+  (child.stdio[2] as Readable | null)?.setEncoding('utf8').on('data', (text: string) => {
+    complaint = (complaint + text).slice(0, COMPLAINT_MOST);
+  });
+  let output = '';
+  try {
+    ({output} = await capture(child, asked, {
+      deadlineMs: PROBE_DEADLINE_MS, characters: 10_000,
+    }));
+  } catch (error) {
+    complaint ||= (error as Error).message;
+  }
+  if (confinement.hasUsers) {
+    if (output !== '') endUser(user);
+    place.giveBack(user);
+  }
+  try {
+    const deeds = JSON.parse(output) as Partial<Record<Deed, unknown>>;
+    return {deeds: {...deeds, fills: !tookTooMuch()}, complaint};
+  } catch {
+    return {deeds: undefined, complaint};
+  }
+}

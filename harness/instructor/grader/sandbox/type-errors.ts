@@ -1,0 +1,128 @@
+/**
+ * Checks the types of a submission, in the sandbox.
+ *
+ * Promises: the checker's output is a submission's text as much as the checker's, so lines are
+ * counted and cut, and only errors of the submission's own files are told. A checker that is not
+ * there, or does not start, is no error of the submission, and throws.
+ * Read next: scenario/type-check.ts, the same for whoever trusts the code.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {
+  asPattern, FORMER_OPTIONS, REFUSED_PROJECT, STUDENT_OPTIONS,
+} from '../../../scenario/type-check';
+import {LAB_FILES} from '../../../submission/file-rule';
+import {capture} from './captured';
+import {BUILD_DEADLINE_MS, CHECKED_LIMIT, CHECKER} from './limits';
+import type {Stage} from './stage';
+
+const ERRORS_KEPT = 50;
+const ERROR_CHARACTERS = 300;
+const CONTROL = /[\u0000-\u001f\u007f-\u009f]+/g;
+
+/** Names that the checker has: on Windows, elsewhere, and where Node.js runs it. */
+const PROGRAMS = ['tsc.exe', 'tsc', 'tsc.js'];
+const NOT_STARTED = 'did not start';
+/** How Go programs end that break down. */
+const GO_BROKE_DOWN = 2;
+
+/** A checker that was ended on a busy machine gets a second try. */
+export async function typeErrorsOf(stage: Stage): Promise<readonly string[]> {
+  const {checkerProgram} = stage.equipment;
+  const name = PROGRAMS.find(one => fs.existsSync(path.join(checkerProgram, one)));
+  if (name === undefined) throw new Error(`there is no type checker in ${checkerProgram}`);
+  const {errors, ending} = await check(stage, name);
+  if (ending === undefined) return errors;
+  const again = await check(stage, name);
+  if (again.ending === undefined) return again.errors;
+  if (again.ending.startsWith(NOT_STARTED)) throw new Error(`the type checker ${again.ending}`);
+  return [...again.errors, `the type checker ${again.ending}`];
+}
+
+interface Checked {
+  readonly errors: readonly string[];
+  /** Why it did not come to its end. */
+  readonly ending?: string;
+}
+
+async function check(stage: Stage, name: string): Promise<Checked> {
+  const checked = await checkWith(stage, name, STUDENT_OPTIONS);
+  if (checked.ending !== undefined || checked.errors.length === 0) return checked;
+  const former = await checkWith(stage, name, FORMER_OPTIONS);
+  return former.errors.length < checked.errors.length ? former : checked;
+}
+
+async function checkWith(stage: Stage, name: string, options: object): Promise<Checked> {
+  const {packages: {checker}, checkerProgram, node} = stage.equipment;
+  const folder = path.join(stage.folder, 'project');
+  fs.mkdirSync(folder, {recursive: true});
+  const project = {outside: folder, inside: '/kit/project'};
+  fs.writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify(projectOf(stage, options)));
+  const words = ['-p', stage.inside(project.outside, project.inside, ''), '--pretty', 'false'];
+  const programFolder = {outside: checkerProgram, inside: '/tsc'};
+  const {child, gone} = stage.start({
+    ...name.endsWith('.js')
+      ? {executable: node, arguments: [stage.inside(checkerProgram, '/tsc', name), ...words]}
+      : {
+        executable: {outside: path.join(checkerProgram, name), inside: `/tsc/${name}`},
+        // Its worker has one core.
+        arguments: [...words, '--singleThreaded'],
+        // It is written in Go, and would spend a third of its time collecting garbage.
+        variables: {GOGC: '400'},
+      },
+    limits: CHECKER,
+    mounts: [programFolder, {outside: checker, inside: '/kit'}, ...stage.mounts, project],
+  });
+  const {output, code, stopped} = await capture(child, '', {
+    deadlineMs: BUILD_DEADLINE_MS, characters: CHECKED_LIMIT,
+  });
+  await gone;
+  const refused = REFUSED_PROJECT.exec(output)?.[0];
+  if (refused !== undefined) throw new Error(`the type checker cannot work here: ${refused}`);
+  const ending = stopped ?? (code !== 0 && output === '' ? endingBy(code) : undefined);
+  const errors = errorsIn(output, stage);
+  return ending === undefined ? {errors} : {errors, ending};
+}
+
+/** It ended without a word: a program that breaks down has a code that a sandbox has not. */
+function endingBy(code: number | null): string {
+  return code === GO_BROKE_DOWN ? 'took more memory than it may'
+    : `${NOT_STARTED} (exit code ${code})`;
+}
+
+function projectOf(stage: Stage, options: object): object {
+  const {packages: {checker}} = stage.equipment;
+  const ofKit = (name: string): string => stage.inside(checker, '/kit', name);
+  const skeleton = stage.pathOf(path.join(stage.subject.folder, '*.ts'));
+  const files = [...LAB_FILES].filter(name => !name.includes('/'))
+    .map(name => path.join(stage.subject.folder, name)).filter(file => fs.existsSync(file))
+    .map(file => stage.pathOf(file));
+  return {
+    extends: ofKit('tsconfig.json'),
+    compilerOptions: {
+      ...options,
+      // Windows has a root for each drive.
+      rootDir: path.parse(skeleton).root, typeRoots: [ofKit('node_modules/@types')],
+      paths: {'#solution/*': [skeleton], '#raft': [ofKit('harness/raft/index.ts')]},
+    },
+    // As at home, a file of the student's own is checked only if a lab's file imports it.
+    ...files.length === 0 ? {include: [asPattern(skeleton)]} : {files, include: []},
+  };
+}
+
+/** The checker names files from where it runs, which is /tmp inside and / outside. */
+function errorsIn(output: string, stage: Stage): readonly string[] {
+  const start = stage.equipment.confinement.mounts ? '/tmp' : '/';
+  const skeleton = path.dirname(stage.pathOf(path.join(stage.subject.folder, 'x.ts')));
+  const errors: string[] = [];
+  for (const line of output.split(/\r?\n/)) {
+    const found = /^([^()]{1,200})\((\d{1,7}),\d{1,7}\): error (TS\d{1,6}: .*)$/.exec(line);
+    if (found === null) continue;
+    const [, name = '', row = '', text = ''] = found;
+    const file = path.relative(skeleton, path.resolve(start, name)).split(path.sep).join('/');
+    if (file.startsWith('..')) continue;
+    errors.push(`skeleton/${file}:${row} ${text.replace(CONTROL, ' ').slice(0, ERROR_CHARACTERS)}`);
+    if (errors.length === ERRORS_KEPT) break;
+  }
+  return errors;
+}

@@ -1,0 +1,102 @@
+/**
+ * The files of the kit that a verdict can depend on.
+ *
+ * These are the entry points that parts declare, the sandbox, the labs with their tests, and
+ * everything that any of them loads, except what a part lists under `decidesNoVerdict`.
+ * A change to any other file regrades nobody.
+ * Read next: names.ts; ../kit-digest.ts.
+ */
+import {allParts, findOwner, neededParts} from '../../../parts/all-parts';
+import {digestKitFiles, labTestFolders} from '../../../parts/build';
+import type {KitPath} from '../../../parts/declaration';
+import {namesImportedByText, resolveImport} from '../../../parts/imports';
+import {isScript, liesIn, listKitFiles, readKitFile} from '../../../parts/kit-files';
+import {sandboxFiles} from '../../../parts/sandbox-files';
+import {GO_LABS} from '../../../programs/languages';
+import {allLabs} from '../../../scenario/labs';
+import type {Lab} from '../../../scenario/labs';
+import {computedOnce} from '../../../system/computed-once';
+import {FORMER_TABLES, filesOfFormerImport} from './former-imports';
+
+/** Editors and file managers leave the hidden files and backups. */
+const PAGE_OR_LITTER = /\.md$|~$|[\\/]\.[^\\/]*$/;
+const GO_TEST_FILE = /^harness\/.*(_test\.go$|\/testdata\/)/;
+
+/** These files count only by their harms, so a new hint regrades nobody. */
+export const RULE_ROWS = 'harness/rules/rows';
+
+const digestsByElective = new Map<string, string>();
+
+const exceptions = computedOnce(() =>
+  allParts().flatMap(({decidesNoVerdict = {}}) => Object.entries(decidesNoVerdict)));
+
+export const verdictFiles = computedOnce(findVerdictFiles);
+
+function findVerdictFiles(): readonly KitPath[] {
+  const declared = allParts().flatMap(({decidesVerdicts = []}) => decidesVerdicts);
+  const programs = [...declared, 'labs', 'reference', 'skeleton']
+    .flatMap(listKitFiles)
+    .filter(file => isScript(file) && !file.endsWith('.d.ts'));
+  const wholeFolders = [...labTestFolders(), GO_LABS.kitFolder].flatMap(listKitFiles)
+    .filter(file => !GO_TEST_FILE.test(file));
+  // The sandbox's .d.ts files count, because type errors can cost points.
+  const entryPoints = [...programs, ...sandboxFiles(), ...wholeFolders];
+  return withDecidingImports(entryPoints.filter(file => isCodeOrData(file) && !isExcepted(file)));
+}
+
+export function isCodeOrData(file: string): boolean {
+  return !PAGE_OR_LITTER.test(file);
+}
+
+/** @param importer is absent for an entry point. */
+function isExcepted(file: KitPath, importer?: KitPath): boolean {
+  if (FORMER_TABLES.includes(file)) return true;
+  return exceptions().some(([place, importers]) =>
+    liesIn(file, place) && (importer === undefined || importers.includes(importer)));
+}
+
+/** Lists the files with all that they can load for a verdict, sorted. */
+export function withDecidingImports(entryPoints: readonly KitPath[]): readonly KitPath[] {
+  const files = new Set(entryPoints);
+  // Iterating over a set also visits the items that are added meanwhile.
+  for (const file of files) {
+    if (!isScript(file)) continue;
+    for (const imported of decidingImports(file, readKitFile(file))) files.add(imported);
+  }
+  return [...files].sort();
+}
+
+export function decidingImports(importer: KitPath, text: string): readonly KitPath[] {
+  return namesImportedByText(text).flatMap(({specifier, isTypeOnly}) => {
+    if (isTypeOnly) return [];
+    const file = resolveImport(specifier, importer);
+    const former = filesOfFormerImport(specifier, importer, text);
+    if (file === undefined) return former;
+    // A lab.ts loads its commands, which decide no verdict.
+    const isCommand = liesIn(importer, 'labs') && /commands?\.ts$/.test(file);
+    return isCommand || isExcepted(file, importer) ? [] : [file, ...former];
+  });
+}
+
+/** The name of the elective that owns a file of the harness. Other files give undefined. */
+export function owningElective(file: KitPath): string | undefined {
+  if (liesIn(file, GO_LABS.kitFolder)) return allLabs().find(lab => lab.isFromScratch)?.name;
+  const owner = findOwner(file)?.part.name;
+  return allLabs().find(({name, elective}) => elective !== undefined && name === owner)?.name;
+}
+
+/** Hashes the files of the harness that belong to this elective, or to one that it needs. */
+export function electiveDigest({name, elective, isFromScratch}: Lab): string {
+  if (elective === undefined) return '';
+  let digest = digestsByElective.get(name);
+  if (digest === undefined) {
+    const part = allParts().find(candidate => candidate.name === name);
+    const needed = part === undefined ? [] : neededParts(part);
+    const owners = [name, ...needed.map(other => other.name)];
+    const files = verdictFiles().filter(file => (liesIn(file, GO_LABS.kitFolder)
+      ? isFromScratch : owners.includes(owningElective(file) ?? '')));
+    digest = digestKitFiles(files);
+    digestsByElective.set(name, digest);
+  }
+  return digest;
+}

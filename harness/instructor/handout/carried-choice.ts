@@ -1,0 +1,77 @@
+/**
+ * The choice for a release: the instructor's options, on top of those of the last release.
+ *
+ * Promises: a lab, an unlocked lab or the hunts are never taken back once students have them.
+ * Read next: choice.ts; next-release.ts.
+ */
+import {isPackedFile} from '../../tutor/hunt/hunted';
+import {readKitFile} from '../../parts/kit-files';
+import type {Course} from '../../scenario/course';
+import type {Lab} from '../../scenario/labs';
+import {ASSISTANT_FILE} from './assistant-page';
+import {ASSISTANTS, choose, filesOf, isUnlocked, unlockedNames} from './choice';
+import type {Assistant, Choice, Comments, Guidance} from './choice';
+import {commentedParts} from './full-comments';
+import {readCopyRecord} from './releases';
+import type {LastRelease} from './releases';
+
+/** An option that is undefined stays as it was, or has its default in a first release. */
+export interface AskedChoice {
+  readonly labs: string | undefined;
+  readonly unlock: readonly string[];
+  readonly comments: Comments | undefined;
+  readonly guidance?: Guidance | undefined;
+  readonly assistant: Assistant | undefined;
+  readonly answers?: boolean | undefined;
+  readonly hunts: boolean;
+  readonly courseFor: ((labs: readonly Lab[]) => Course) | undefined;
+}
+
+/** @throws UnknownLab */
+export function carriedChoice(asked: AskedChoice, last?: LastRelease): Choice {
+  const before = last === undefined ? undefined : choiceBehind(last);
+  const labs = last === undefined ? asked.labs
+    : [...last.labs, ...asked.labs === undefined ? [] : [asked.labs]].join(',');
+  const unlock = [...before === undefined ? [] : unlockedNames(before), ...asked.unlock];
+  const chosen = choose(labs, unlock, asked.comments ?? before?.comments);
+  const course = asked.courseFor?.(chosen.labs) ?? before?.course;
+  return {
+    ...chosen, assistant: asked.assistant ?? before?.assistant ?? chosen.assistant,
+    guidance: asked.guidance ?? before?.guidance ?? chosen.guidance,
+    hasAnswers: asked.answers ?? before?.hasAnswers,
+    isSelfStudy: before?.isSelfStudy === true && course === undefined,
+    hasHunts: asked.hunts || before?.hasHunts === true, ...course === undefined ? {} : {course},
+  };
+}
+
+/** Copies of earlier kits did not record their options, so their files have to show them. */
+export function choiceBehind({files, labs}: Pick<LastRelease, 'files' | 'labs'>): Choice {
+  const textOf = (file: string): string => files.get(file)?.toString('utf8') ?? '';
+  const {course, handout} = readCopyRecord(textOf('package.json'));
+  const finished = [...textOf('README.md').matchAll(/`skeleton\/(\S+)` \(lab \d+\) is finished/g)]
+    .map(([, file = '']) => file);
+  const chosen = choose(labs.join(','), handout?.unlock ?? finished);
+  const isFull = handout === undefined
+    ? filesOf(chosen.labs).some(({file}) =>
+      !isUnlocked(chosen, file) && hasFullComments(file, textOf(`skeleton/${file}`)))
+    : handout.comments === 'full';
+  const page = textOf(ASSISTANT_FILE);
+  return {
+    ...chosen, comments: isFull ? 'full' : 'brief',
+    guidance: handout?.guidance === 'less' ? 'less' : 'full',
+    hasAnswers: handout?.answers,
+    isSelfStudy: handout?.selfStudy === true,
+    assistant: ASSISTANTS.find(one => one === handout?.assistant) ??
+      (page === '' ? 'none' : page.includes('be a tutor') ? 'tutor' : 'free'),
+    hasHunts: [...files.keys()].some(isPackedFile), ...course === undefined ? {} : {course},
+  };
+}
+
+/** Whether a file has a comment that only the reference has today. */
+function hasFullComments(file: string, text: string): boolean {
+  const [reference, skeleton] = ['reference', 'skeleton'].map(at => readKitFile(`${at}/${file}`));
+  return commentedParts(text).some(({comment}) => {
+    const words = comment === undefined ? '' : text.slice(comment.start, comment.end);
+    return reference!.includes(words) && !skeleton!.includes(words);
+  });
+}

@@ -1,0 +1,147 @@
+/**
+ * Every file of a student's copy, made from this kit: the same choice gives the same bytes.
+ *
+ * Promises: a file is here because it belongs to a part for students or to a chosen lab. Anything
+ * else stays with the instructor.
+ * Read next: write-copy.ts, which puts them on a disk; proof.ts, which does not believe this file.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {root} from '../../host/register.js';
+import {pack, packedFileOf} from '../../tutor/hunt/hunted';
+import type {KitPath} from '../../parts/declaration';
+import {isKitFile} from '../../parts/kit-files';
+import {ABSENT, FINISHED} from '../../protocols/given-files';
+import {folderOf, warmUp} from '../../scenario/labs';
+import type {Lab, NamedLab} from '../../scenario/labs';
+import {ASSISTANT_FILE, assistantPage} from './assistant-page';
+import {absentFiles, filesOf, huntedIn, isUnlocked, neededFiles} from './choice';
+import type {Choice} from './choice';
+import {compiledLogs} from './compiled-logs';
+import {copiedCode} from './copied-code';
+import {withCoursePoints} from './course-pages';
+import {publicCourseTests} from './course-test-files';
+import {
+  EDITOR_SETTINGS, TEST_TYPE_SETTINGS, editorSettings, mochaSettings, typeSettings,
+} from './editor-settings';
+import {compiledFile, declarationsOf, stillToWrite, unlockedFile} from './finished-files';
+import {withCommentsOf, withFullComments, withLinesIn} from './full-comments';
+import {huntedLab} from './hunt/hunted-builds';
+import {handoutPage, labPage, studentReadme} from './pages';
+import {studentLock, studentPackage} from './student-package';
+
+export type CopyFiles = ReadonlyMap<KitPath, Buffer>;
+
+/** `](picture.png "A title")`, `src="picture.png"`, `[one]: notes.md`; without what is after #. */
+const LINK = /(?:\]\(<?|\b(?:src|href)="|^\[[^\]]+\]: *<?)([^\s"#)>]+)/gm;
+const AS_THEY_ARE = [
+  'LICENSE', '.gitattributes', '.devcontainer/devcontainer.json', '.vscode/launch.json',
+  `labs/${folderOf(warmUp)}/README.md`, ...warmUp.files.map(({file}) => `skeleton/${file}`),
+];
+/** What a student's commands make. npm installs no .gitignore, so an installed kit has none. */
+const IGNORED = [
+  'node_modules/', 'build/', 'traces/', 'results/', 'coverage/', '.nyc_output/', 'cluster-data/',
+  'hand-in.zip', 'replaced/', '*.class', '__pycache__/', 'raft.exe',
+];
+const PAGES = /^(HANDOUT|labs\/.*)\.md$/;
+const LAB_PAGE = /^labs\/.*\.md$/;
+
+/** @param kept the files of `skeleton/` that students have already. Pages describe those. */
+export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFiles {
+  const courseTests = publicCourseTests(choice.labs);
+  const {files, packages} = copiedCode(choice.labs, courseTests.kitFiles);
+  const student = studentPackage(choice, packages);
+  const copy = new Map(courseTests.files);
+  const put = (file: KitPath, text: string): unknown => copy.set(file, Buffer.from(text));
+  const textOf = (file: KitPath): string => copy.get(file)?.toString('utf8') ?? '';
+  for (const file of [...AS_THEY_ARE, ...files, ...filesOfLabs(choice)]) copy.set(file, read(file));
+  for (const {file} of filesOf(choice.labs)) put(`skeleton/${file}`, unwrittenFile(file, choice));
+  for (const {file} of filesOf(choice.unlocked.map(({lab}) => lab))) {
+    if (isUnlocked(choice, file)) put(`skeleton/${file}`, finishedFile(file, choice));
+  }
+  // The declarations of the core labs would suggest a design.
+  const isFromScratch = choice.labs.every(lab => lab.isFromScratch === true);
+  for (const {file} of isFromScratch ? [] : absentFiles(choice)) {
+    put(`${ABSENT}/${file.replace(/\.ts$/, '.d.ts')}`, declarationsOf(file));
+  }
+  for (const needed of neededFiles(choice)) {
+    put(`${FINISHED}/${needed.file}`, compiledFile(needed));
+  }
+  for (const [file, text] of choice.labs.flatMap(lab => [...compiledLogs(lab)])) put(file, text);
+  for (const lab of huntedIn(choice)) put(packedFileOf(lab), pack(huntedLab(lab)));
+  for (const file of [...copy.keys()].filter(name => LAB_PAGE.test(name))) {
+    put(file, labPage(textOf(file), choice));
+  }
+  put('.gitignore', `${IGNORED.join('\n')}\n`);
+  put(EDITOR_SETTINGS, editorSettings(copy.keys()));
+  const apart = [...kept].filter(([file, text]) => copy.get(file)?.equals(text) === false);
+  const told = {...choice, setApart: apart.map(([file]) => file)};
+  put('README.md', studentReadme(told));
+  put('HANDOUT.md', handoutPage(told));
+  const forAssistants = assistantPage(choice);
+  if (forAssistants !== undefined) put(ASSISTANT_FILE, forAssistants);
+  for (const [file, named] of choice.course === undefined ? [] : choice.labs.flatMap(pagesOfLab)) {
+    put(file, withCoursePoints(textOf(file), choice.course, named));
+  }
+  if (choice.comments === 'full' || apart.length > 0) {
+    const given = (file: KitPath): string => kept.get(file)?.toString('utf8') ?? textOf(file);
+    for (const file of [...copy.keys()].filter(name => PAGES.test(name))) {
+      put(file, withLinesIn(textOf(file), one => given(`skeleton/${one}`)));
+    }
+  }
+  put('package.json', inJson(student));
+  put('package-lock.json', inJson(studentLock(student)));
+  put('tsconfig.json', inJson(typeSettings()));
+  put('tests/tsconfig.json', inJson(TEST_TYPE_SETTINGS));
+  put('.mocharc.js', mochaSettings(copy.keys()));
+  return new Map([...copy].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/** The lab's own page, and that of each part which has one. */
+function pagesOfLab(lab: Lab): readonly (readonly [KitPath, NamedLab])[] {
+  const folder = `labs/${folderOf(lab)}`;
+  const parts = lab.parts?.filter(({handout}) => handout !== 'README.md') ?? [];
+  return [
+    [`${folder}/README.md`, {lab}],
+    ...parts.map(part => [`${folder}/${part.handout}`, {lab, part}] as const),
+  ];
+}
+
+function unwrittenFile(file: string, {comments}: Choice): string {
+  const text = read(`skeleton/${file}`).toString('utf8');
+  return comments === 'full' ? withFullComments(file, text) : text;
+}
+
+/** What is finished keeps its comments: they explain the code below them. */
+function finishedFile(file: string, choice: Choice): string {
+  const text = unlockedFile(file, choice);
+  if (choice.comments === 'full') return text;
+  const left = new Set(stillToWrite(file, choice));
+  return withCommentsOf(read(`skeleton/${file}`).toString('utf8'), text, name => left.has(name));
+}
+
+/** Handouts, with whatever pages and pictures of the lab's own folder they lead to. */
+function filesOfLabs({labs}: Choice): readonly KitPath[] {
+  return labs.flatMap(lab => {
+    const folder = `labs/${folderOf(lab)}`;
+    const pages = ['README.md', ...(lab.parts ?? []).map(({handout}) => handout)];
+    const files = new Set(['lab.ts', ...pages].map(file => `${folder}/${file}`));
+    // A set hands out what is added to it on the way.
+    for (const file of files) {
+      if (!file.endsWith('.md')) continue;
+      for (const [, link = ''] of read(file).toString('utf8').matchAll(LINK)) {
+        const linked = path.posix.join(path.posix.dirname(file), link);
+        if (linked.startsWith(`${folder}/`) && isKitFile(linked)) files.add(linked);
+      }
+    }
+    return [...files].sort();
+  });
+}
+
+function inJson(value: object): string {
+  return `${JSON.stringify(value, null, 2)}\n`;
+}
+
+function read(file: KitPath): Buffer {
+  return fs.readFileSync(path.join(root, file));
+}

@@ -1,0 +1,83 @@
+/**
+ * Merges a release with the instructor's own changes to the students' copy, file by file.
+ *
+ * Promises: a file is replaced or removed only if an earlier release brought it and nobody has
+ * changed it since. An edited file is merged. A conflict stops the release.
+ * Read next: release-record.ts; write-copy.ts.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import type {KitPath} from '../../parts/declaration';
+import type {CopyFiles} from './copy-files';
+import {gitBytes, GitFailed, PlaceRefused} from './copy-git';
+import {RECORD_FILE, releaseRecord, textId, withUnixLines} from './release-record';
+import type {LastRelease} from './releases';
+
+interface MergedRelease {
+  readonly written: CopyFiles;
+  readonly removed: readonly KitPath[];
+  readonly notes: readonly string[];
+}
+
+/** @param scratch a folder for temporary files. @throws PlaceRefused */
+export function mergeRelease(
+  files: CopyFiles, last: LastRelease | undefined, scratch: string,
+): MergedRelease {
+  const written = new Map<KitPath, Buffer>();
+  const edited = new Set<KitPath>();
+  const [removed, notes, conflicts]: [KitPath[], string[], KitPath[]] = [[], [], []];
+  for (const file of new Set([...files.keys(), ...last?.ids.keys() ?? []])) {
+    const [own, fresh] = [last?.headFiles.get(file), files.get(file)];
+    const releasedId = last?.ids.get(file);
+    if (textId(own) === textId(fresh)) continue;
+    if (textId(fresh) === releasedId) edited.add(file);
+    else if (own === undefined || textId(own) === releasedId) {
+      if (fresh === undefined) removed.push(file);
+      else written.set(file, fresh);
+    } else if (fresh === undefined) {
+      notes.push(`${file} is no longer part of the kit. It stays because you changed it`);
+    } else {
+      const merged = mergedText(file, {own, fresh, last: last!}, scratch);
+      if (merged === undefined) conflicts.push(file);
+      else written.set(file, merged);
+      edited.add(file);
+    }
+  }
+  if (conflicts.length > 0) {
+    throw new PlaceRefused('your own commits in the copy conflict with this release ' +
+      `(${conflicts.join(', ')}): remove those files in a commit, release, and edit them again`);
+  }
+  if (last?.isOutdated === true) {
+    notes.push(`release ${last.number} was rewritten in git, so the kit cannot tell your edits ` +
+      'in it from its own text. Before you push, check them with git show in the copy');
+  }
+  written.set(RECORD_FILE, releaseRecord(files, edited));
+  return {written, removed, notes};
+}
+
+interface Versions {
+  readonly own: Buffer;
+  readonly fresh: Buffer;
+  readonly last: LastRelease;
+}
+
+/** Returns undefined for a conflict. Against an outdated original, the kit's text wins. */
+function mergedText(
+  file: KitPath, {own, fresh, last}: Versions, scratch: string,
+): Buffer | undefined {
+  // Code that is merged from three kits might not work.
+  if (last.isOutdated && /\.(ts|js|json)$/.test(file)) return fresh;
+  const original = last.original(file);
+  if (original === undefined) return undefined;
+  const texts = {own, original, fresh};
+  for (const [name, text] of Object.entries(texts)) {
+    fs.writeFileSync(path.join(scratch, name), withUnixLines(text), 'latin1');
+  }
+  try {
+    return gitBytes(scratch,
+      ['merge-file', '--stdout', ...last.isOutdated ? ['--theirs'] : [], ...Object.keys(texts)]);
+  } catch (error) {
+    if (error instanceof GitFailed) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,138 @@
+/**
+ * The files of a release: a fresh copy, changed so that it never meets a student's work.
+ *
+ * Promises: every file that an earlier release put into `skeleton/` stays byte for byte. If the kit
+ * has another text for it now, that text goes to `unlocked/` or `revised/`.
+ * Read next: copy-files.ts; write-copy.ts.
+ */
+import {isDeepStrictEqual} from 'node:util';
+import {kitBuild} from '../../parts/build';
+import type {KitPath} from '../../parts/declaration';
+import {percent} from '../../scenario/course';
+import type {Course, CourseLab} from '../../scenario/course';
+import {CARRIED_TESTS} from '../../scenario/course-tests';
+import {folderOf} from '../../scenario/labs';
+import type {Lab} from '../../scenario/labs';
+import {releaseNotesFile} from '../../scenario/release-notes';
+import {wrap} from '../../world/text-layout';
+import {isUnlocked} from './choice';
+import type {Choice} from './choice';
+import {copyFiles} from './copy-files';
+import type {CopyFiles} from './copy-files';
+import {isSameText} from './release-record';
+import {readCopyRecord} from './releases';
+import type {LastRelease} from './releases';
+
+export interface NextRelease {
+  /** This is the last release's number if nothing has changed. */
+  readonly number: number;
+  readonly isNew: boolean;
+  readonly files: CopyFiles;
+  /** Sentences for students. */
+  readonly changes: readonly string[];
+}
+
+export const SKELETON = 'skeleton/';
+const WIDTH = 98;
+const HAND_IN_NOTE =
+  'Leave this file here and hand it in with the rest. It tells the grader which release you have.';
+
+export function nextRelease(choice: Choice, last?: LastRelease): NextRelease {
+  const kept = new Map([...last?.files ?? []].filter(([file]) => file.startsWith(SKELETON)));
+  const files = new Map(copyFiles(choice, kept));
+  for (const [file, content] of kept) {
+    const fresh = files.get(file);
+    const name = file.slice(SKELETON.length);
+    if (fresh !== undefined && !isSameText(fresh, content)) {
+      files.set(`${isUnlocked(choice, name) ? 'unlocked' : 'revised'}/${name}`, fresh);
+    }
+    files.set(file, content);
+  }
+  const changed = changedFiles(last?.files ?? new Map(), files);
+  if (last !== undefined && changed.length === 0) {
+    return {number: last.number, isNew: false, files, changes: []};
+  }
+  const number = (last?.number ?? 0) + 1;
+  const newLabs = choice.labs.filter(lab => last?.labs.includes(lab.number) !== true);
+  const changes = [
+    ...newLabs
+      .map(lab => `New: lab ${lab.number}, ${lab.title} (labs/${folderOf(lab)}/README.md).`),
+    ...newLabs.flatMap(lab => newVersions(choice.course?.[lab.number])
+      .map(change => `Lab ${lab.number} ${change}.`)),
+    ...last === undefined ? [] : changesSince(last, {choice, files, changed}),
+  ];
+  files.set(releaseNotesFile(number), Buffer.from(releaseNotes(number, changes, choice)));
+  return {number, isNew: true, changes, files: new Map([...files].sort(byName))};
+}
+
+function byName([a]: readonly [string, Buffer], [b]: readonly [string, Buffer]): number {
+  return a < b ? -1 : 1;
+}
+
+export function changedFiles(before: CopyFiles, now: CopyFiles): readonly KitPath[] {
+  return [...new Set([...before.keys(), ...now.keys()])]
+    .filter(file => !isSameText(before.get(file), now.get(file)));
+}
+
+interface Difference {
+  readonly choice: Choice;
+  readonly files: CopyFiles;
+  readonly changed: readonly KitPath[];
+}
+
+function changesSince(last: LastRelease, {choice, files, changed}: Difference): readonly string[] {
+  const below = (folder: string): readonly string[] =>
+    changed.filter(file => file.startsWith(`${folder}/`));
+  const packageOf = (copy: CopyFiles): string => copy.get('package.json')?.toString() ?? '{}';
+  const {course} = readCopyRecord(packageOf(last.files));
+  const ofLabs = choice.labs.filter(({number}) => last.labs.includes(number))
+    .flatMap(lab => changesOfLab(lab, {before: course, now: choice.course, changed}));
+  const beside = (folder: string, sentence: (own: string) => string): readonly string[] =>
+    below(folder).filter(file => files.has(file))
+      .map(file => `${file} ${sentence(SKELETON + file.slice(folder.length + 1))}`);
+  return [
+    ...ofLabs,
+    ...beside('unlocked', own => `is a finished solution. To go on with it, copy it to ${own}.`),
+    ...beside('revised', own => `is a newer version of the given ${own}. Compare it with yours.`),
+    ...last.kit === kitBuild() ? [] : [`The kit is now ${kitBuild()}.`],
+    ...changed.includes('package-lock.json') ? ['The packages have changed: run npm ci.'] : [],
+  ];
+}
+
+interface CourseDifference {
+  readonly before: Course | undefined;
+  readonly now: Course | undefined;
+  readonly changed: readonly KitPath[];
+}
+
+export function changesOfLab(lab: Lab, difference: CourseDifference): readonly string[] {
+  const [before, now] = [difference.before?.[lab.number], difference.now?.[lab.number]];
+  const hasOtherTests = ['tests', CARRIED_TESTS].some(folder =>
+    difference.changed.some(file => file.startsWith(`${folder}/${folderOf(lab)}/`)));
+  return [
+    ...hasOtherTests ? ['has changed tests'] : [],
+    ...before?.due === now?.due ? [] : [now?.due ? `is now due ${now.due}` : 'has no due date'],
+    ...now === undefined || now.points === (before ?? lab).points
+      ? [] : [`is now worth ${now.points} points`],
+    ...isDeepStrictEqual(before?.late, now?.late) ? [] : ['has a new rule for late work'],
+    ...before?.cap === now?.cap ? [] : [now?.cap === undefined ? 'has no cap any more'
+      : `now earns at most ${percent(now.cap)} of its points if it can lose data`],
+    ...newVersions(now, before),
+  ].map(change => `Lab ${lab.number} ${change}.`);
+}
+
+function newVersions(now?: CourseLab, before?: CourseLab): readonly string[] {
+  return Object.entries(now?.versions ?? {})
+    .filter(([name, version]) => before?.versions?.[name] !== version)
+    .map(([name, version]) => `is graded with ${name} ${version}`);
+}
+
+function releaseNotes(number: number, changes: readonly string[], {isSelfStudy}: Choice): string {
+  const points = changes.length === 0 ? ['Pages or settings of the copy have changed.'] : changes;
+  return `# Release ${number}
+
+${points.map(point => `- ${wrap(point, WIDTH).join('\n  ')}`).join('\n')}
+
+${isSelfStudy === true ? 'Leave this file here. Updates need it.' : HAND_IN_NOTE}
+`;
+}

@@ -1,0 +1,36 @@
+/**
+ * Sorts the implementations that students' own tests run on into models and classes.
+ *
+ * The kit's variants are models, which a copy gets as they are. An instructor may have added a
+ * class. That is a solution, or nearly one.
+ * Read next: compiled-logs.ts; recoverable-labs.ts.
+ */
+import type {KitPath} from '../../parts/declaration';
+import {importedFiles} from '../../parts/imports';
+import {listKitFiles, readKitFile} from '../../parts/kit-files';
+import {folderOf} from '../../scenario/labs';
+import type {Lab} from '../../scenario/labs';
+
+/** Lists the models with all files that they load. */
+export function listModelFiles(lab: Lab): readonly KitPath[] {
+  const files = new Set(listVariants(lab).filter(isModel));
+  // Iterating over a set also visits the items that are added meanwhile.
+  for (const file of files) {
+    for (const imported of importedFiles(file, {withTypes: false})) files.add(imported);
+  }
+  return [...files];
+}
+
+export function listClassVariants(lab: Lab): readonly KitPath[] {
+  return listVariants(lab).filter(file => !isModel(file));
+}
+
+function listVariants(lab: Lab): readonly KitPath[] {
+  return ['correct', 'broken']
+    .flatMap(kind => listKitFiles(`tests/${folderOf(lab)}/variants/${kind}`))
+    .filter(file => file.endsWith('.ts'));
+}
+
+function isModel(file: KitPath): boolean {
+  return /^export const model\b/m.test(readKitFile(file));
+}

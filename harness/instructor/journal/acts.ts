@@ -1,0 +1,142 @@
+/**
+ * The acts of a term: gradings, merges, points by hand, extensions, and taking one of them back.
+ *
+ * An act is one line of the journal. The other lines that it writes carry its id. An undo is an
+ * act, too: it names the act that it cancels, and readers skip every line of that act.
+ * Read next: undo.ts; hand-ins.ts, which skips the lines.
+ */
+import crypto from 'node:crypto';
+import os from 'node:os';
+import {runUserGit} from '../../system/user-git';
+import type {Student} from '../points/grade';
+import type {Extension} from '../points/policy';
+import type {Marks} from '../people/tombstone';
+
+/** The ids of the acts that put a line into the journal. Earlier kits wrote none. */
+export interface ActStamps {
+  readonly act?: string;
+  /** The act that brought the line here from another journal. */
+  readonly merge?: string;
+  /** In a regrade: the acts that brought the hand-in. Undoing one cancels the regrade, too. */
+  readonly origin?: readonly string[];
+}
+
+/** A student as an act names them. The submission counts only without an id or an e-mail. */
+export interface StudentReference {
+  readonly student?: Student;
+  readonly submission: string;
+}
+
+/** Points by hand, for either a lab or one of the course's own columns. */
+export interface Adjustment {
+  readonly lab?: number;
+  readonly column?: string;
+  readonly points: number;
+  readonly reason: string;
+}
+
+export interface AdjustEntry extends Adjustment {
+  readonly who: StudentReference;
+  /** True if the points replace the column's earlier ones. Otherwise they are added. */
+  readonly replaces?: true;
+}
+
+export interface ExtendEntry {
+  readonly who: StudentReference;
+  readonly lab: number;
+  readonly extension: Extension;
+}
+
+export interface Withdrawal {
+  readonly lab: number;
+  /** The digest of the whole hand-in. */
+  readonly digest: string;
+  /** The digest of the files that matter for the lab. */
+  readonly files: string;
+}
+
+export type ActDetails =
+  | {readonly type: 'grade'; readonly labs: readonly number[]; readonly source: string}
+  | {readonly type: 'regrade'; readonly labs: readonly number[]}
+  | {readonly type: 'merge'}
+  | {readonly type: 'adjust'; readonly entries: readonly AdjustEntry[]}
+  | ({readonly type: 'extend'} & ExtendEntry)
+  | Withdrawal & {readonly type: 'withdraw'; readonly entries: readonly Pick<AdjustEntry, 'who'>[]}
+  /** The student whom these acts forgot may come back. */
+  | {readonly type: 'readmit'; readonly lifts: readonly string[]}
+  | {readonly type: 'undo'; readonly undoes: string}
+  | {
+    readonly type: 'forget';
+    /** The due dates that partners had through the forgotten student. */
+    readonly kept: readonly ExtendEntry[];
+    /** Hashes of the lines that are gone, so that no merge brings them back. */
+    readonly dropped?: readonly string[];
+    /** Hashes of the student's ids and names, since schema 6. */
+    readonly marks?: Marks;
+  };
+
+export type ActLine = ActDetails & Pick<ActStamps, 'merge'> & {
+  readonly kind: 'act';
+  readonly schema: 4 | 5 | 6;
+  readonly id: string;
+  /** ISO 8601. */
+  readonly at: string;
+  /** The author, since schema 5. */
+  readonly by?: string;
+  /** True if the act cannot be undone, because the journal was rewritten after it. */
+  readonly isFinal?: true;
+  /** Its number in the history. A rewrite records it, because it drops earlier acts. */
+  readonly number?: number;
+};
+
+export type NumberedAct = ActLine & {readonly number: number};
+
+const ID_BYTES = 6;
+/** An older kit would not obey these acts, so it must refuse their journal. */
+const SINCE_SCHEMA_6: readonly ActDetails['type'][] = ['withdraw', 'forget', 'readmit'];
+
+/** Readers find an act's line by this start, without parsing the other lines. */
+export const ACT_START = Buffer.from('{"kind":"act"');
+
+export function newAct(details: ActDetails): ActLine {
+  const schema = SINCE_SCHEMA_6.includes(details.type) ? 6 : 5;
+  return {kind: 'act', schema, id: newActId(), at: new Date().toISOString(), ...details};
+}
+
+export function newActId(): string {
+  return crypto.randomBytes(ID_BYTES).toString('hex');
+}
+
+/** The name that git would put on a commit in this folder, or else the user's login. */
+export function authorIn(folder: string): string {
+  const name = process.env['GIT_AUTHOR_NAME'] || runUserGit(folder, ['config', 'user.name']).output;
+  try {
+    return name?.trim() || os.userInfo().username;
+  } catch {
+    return 'a user without a name';
+  }
+}
+
+/** @param acts in the journal's order. An undo that was undone itself cancels nothing. */
+export function undoneIds(acts: readonly ActLine[]): ReadonlySet<string> {
+  const undone = new Set<string>();
+  for (const act of acts.toReversed()) {
+    if (act.type === 'undo' && !isCancelled(act, undone)) undone.add(act.undoes);
+  }
+  return undone;
+}
+
+/** Gives each act its number in the history. Numbers from another journal do not count here. */
+export function withNumbers(acts: readonly ActLine[]): readonly NumberedAct[] {
+  let number = 0;
+  return [...new Map(acts.map(act => [`${act.id} ${act.merge}`, act])).values()].map(act => {
+    number = Math.max(number + 1, act.merge === undefined ? act.number ?? 0 : 0);
+    return {...act, number};
+  });
+}
+
+export function isCancelled(
+  {id, act, merge, origin = []}: ActStamps & {readonly id?: string}, undone: ReadonlySet<string>,
+): boolean {
+  return [id, act, merge, ...origin].some(one => one !== undefined && undone.has(one));
+}

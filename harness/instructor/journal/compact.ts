@@ -1,0 +1,150 @@
+/**
+ * Journals without what is outdated, and without the verdicts that other kits have found.
+ *
+ * Promises: what stands is all there: every grading that a lab's newest policy may still choose,
+ * and every time at which something was handed in. A journal is replaced only when the new one is
+ * on the disk, whole. Afterwards only adjustments, extensions and withdrawals can be undone.
+ * Read next: hand-ins.ts, which says what is outdated.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {rename} from '../../system/held-files.js';
+import {removeFolder} from '../../system/remove-folder.js';
+import {syncFolder} from '../../system/sync-folder';
+import {VERDICTS, forgetOtherKits} from '../grader/verdicts/store';
+import type {ActLine} from './acts';
+import type {HandIn} from './hand-ins';
+import {HandIns} from './hand-ins';
+import {CannotWrite, lineText, lockResults} from './journal';
+import type {JournalLine, PeopleLine, RunLine} from './journal';
+import {verdictRoomsDigest} from '../grader/kit-digest';
+import {lineAt} from './journal-lines';
+import {SpentMemory} from '../reports/spent-memory';
+import {inTime, policyThatStands, runsWithMembers} from './telling-runs';
+
+export interface Compacted {
+  readonly bytesBefore: number;
+  readonly bytesAfter: number;
+}
+
+/** @throws CannotWrite, FolderInUse */
+export function compactJournal(file: string): Compacted {
+  const unlock = lockResults(file);
+  try {
+    const bytesBefore = fs.statSync(file).size;
+    const handIns = new HandIns();
+    handIns.read(file);
+    writeJournal(file, linesThatStand(runsThatStand(handIns), handIns));
+    forgetOtherKits(path.join(path.dirname(file), VERDICTS), verdictRoomsDigest());
+    return {bytesBefore, bytesAfter: fs.statSync(file).size};
+  } finally {
+    unlock();
+  }
+}
+
+/** Runs that say who is in the class, and the run that was given the policy. */
+export function runsThatStand({runs}: HandIns): readonly RunLine[] {
+  const policy = policyThatStands(runs);
+  const given = runs.findLast(run => run.policyDigest === policy?.policyDigest);
+  const telling = runsWithMembers(runs);
+  return inTime(runs).filter(run => run === given || telling.includes(run));
+}
+
+/** Beside and renamed, so that a power cut leaves the former file or the new one. */
+export function writeJournal(file: string, lines: Iterable<JournalLine | string>): void {
+  const beside = `${file}.part`;
+  try {
+    const handle = fs.openSync(beside, 'w');
+    try {
+      const spent = new SpentMemory();
+      for (const line of lines) {
+        const text = typeof line === 'string' ? line : lineText(line, file);
+        fs.writeFileSync(handle, text);
+        spent.add(text.length);
+      }
+      fs.fsyncSync(handle);
+    } finally {
+      fs.closeSync(handle);
+    }
+    rename(beside, file);
+    syncFolder(path.dirname(file));
+  } catch (error) {
+    removeFolder(beside);
+    throw new CannotWrite(`cannot write ${file}`, error);
+  }
+}
+
+/**
+ * Runs first, since they say who is in the class, and then what was handed in.
+ *
+ * @param kept the hand-ins to write, if they are not all.
+ */
+export function* linesThatStand(
+  runs: readonly RunLine[], handIns: HandIns, kept = handIns.all,
+): Generator<JournalLine> {
+  const standing = new Set(handIns.acts.map(({id, merge}) => `${id} ${merge}`));
+  yield* handIns.history.filter(({id, merge}) => standing.has(`${id} ${merge}`)).map(finalAct);
+  for (const run of runs) yield withoutStamps(withoutTimes(run));
+  for (const list of listsBeside(runs, handIns)) yield withoutStamps(list);
+  const newest = new Set(handIns.submissions.map(name => handIns.of(name).at(-1)?.position));
+  for (const handIn of kept) yield withoutStamps(lineOf(handIn, newest.has(handIn.position)));
+}
+
+function finalAct({merge: _merge, ...act}: ActLine): ActLine {
+  return ['adjust', 'extend', 'withdraw'].includes(act.type) ? act : {...act, isFinal: true};
+}
+
+function withoutStamps<Line extends JournalLine>(line: Line): Line {
+  return {...line, act: undefined, merge: undefined, origin: undefined};
+}
+
+/** Words of other runs and lists about people, which the register needs. */
+function* listsBeside(
+  runs: readonly RunLine[], {runs: all, lists}: HandIns,
+): Generator<PeopleLine> {
+  const known = new Set(runs.map(({members}) => JSON.stringify(members)));
+  for (const line of inTime([...all, ...lists])) {
+    const key = JSON.stringify(line.members);
+    if (line.kind === 'run' && (line.members.length === 0 || known.has(key))) continue;
+    if (line.kind === 'run' && line.isClassList === true) continue;
+    known.add(key);
+    if (line.kind === 'people') yield line;
+    else {
+      const members = line.members.map(({submittedAt: _former, excused: _labs, ...one}) => one);
+      yield {
+        kind: 'people', schema: 3, ...line.at === undefined ? {} : {at: line.at}, members,
+      };
+    }
+  }
+}
+
+/** Times stand with what was handed in, as later journals have them. */
+export function withoutTimes(run: RunLine): RunLine {
+  return {
+    ...run, schema: run.schema === 1 ? 2 : run.schema,
+    members: run.members.map(({submittedAt: _former, ...member}) => member),
+  };
+}
+
+function lineOf(handIn: HandIn, isNewest: boolean): JournalLine {
+  const {submission, at, stated, asked, digest, labFiles, refused, grading, labs} = handIn;
+  const isRefused = refused !== undefined;
+  if (grading !== undefined && (isNewest || labs.length > 0 || isRefused)) {
+    const line = lineAt(grading.place);
+    if (line.kind !== 'found') return line;
+    const whole = new Map(line.found.labs.map(lab => [lab.lab, lab]));
+    return {
+      ...line, submission, stated,
+      ...handIn.isOldFormat && !isRefused ? {} : {labs: handIn.assignment},
+      found: {
+        ...line.found,
+        labs: labs.map(lab => ({...lab, ...whole.get(lab.lab), points: lab.points})),
+      },
+    };
+  }
+  return {
+    kind: 'seen', ...handIn.isOldFormat ? {} : {schema: handIn.isDated ? 5 : 4},
+    ...at === undefined ? {} : {at},
+    submission, stated, labs: asked, digest, labFiles, ...refused === undefined ? {} : {refused},
+  };
+}

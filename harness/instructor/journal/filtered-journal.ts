@@ -1,0 +1,68 @@
+/**
+ * Removes forgotten students from a journal into which a merge has brought them, or their record.
+ *
+ * Promises: all other lines keep their bytes, so their acts can still be undone.
+ * Read next: people/forgotten-filter.ts.
+ */
+import path from 'node:path';
+import {rename} from '../../system/held-files.js';
+import {removeNow} from '../../system/remove-folder.js';
+import {syncFolder} from '../../system/sync-folder';
+import type {ForgottenFilter} from '../people/forgotten-filter';
+import {lineHash, parseLine, wholeLinesIn} from './journal-lines';
+import {keptFolderBeside, readNamedChecksums} from './kept-files';
+
+/** Yields the union of the journals' lines. A damaged line stays as it is. */
+export function* filteredLines(
+  journals: readonly string[], filter: ForgottenFilter,
+): Generator<string> {
+  const known = new Set<string>();
+  for (const file of journals) {
+    for (const text of wholeLinesIn(file)) {
+      const kept = filterText(text, filter);
+      if (kept === undefined) continue;
+      const hash = lineHash(kept);
+      if (file === journals[0] || !known.has(hash)) yield `${kept}\n`;
+      known.add(hash);
+    }
+  }
+}
+
+export function needsFiltering(journal: string, filter: ForgottenFilter): boolean {
+  if (filter.isEmpty) return false;
+  for (const text of wholeLinesIn(journal)) {
+    if (filterText(text, filter) !== text) return true;
+  }
+  return false;
+}
+
+/**
+ * Lets `write` make a draft, which then replaces the first journal. Kept files go if only removed
+ * lines named them. The caller has locked the journal.
+ */
+export function replaceJournal(journals: readonly string[], write: (draft: string) => void): void {
+  const file = journals[0]!;
+  const folder = path.dirname(file);
+  const draft = `${file}.draft`;
+  try {
+    write(draft);
+    const staying = readNamedChecksums([draft]);
+    for (const checksum of readNamedChecksums(journals)) {
+      if (!staying.has(checksum)) removeNow(path.join(keptFolderBeside(folder), checksum));
+    }
+    rename(draft, file);
+    syncFolder(folder);
+  } finally {
+    removeNow(draft);
+  }
+}
+
+function filterText(text: Buffer, filter: ForgottenFilter): Buffer | undefined {
+  const line = parseLine(String(text));
+  if (line === undefined) return text;
+  const kept = filter.filterLine(line, text);
+  if (kept === undefined) return undefined;
+  if (kept === line) return text;
+  const changed = JSON.stringify(kept);
+  return changed === JSON.stringify(line) ? text : Buffer.from(changed);
+}

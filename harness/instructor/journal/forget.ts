@@ -1,0 +1,185 @@
+/**
+ * Rewrites a journal without one student.
+ *
+ * Promises: the new journal replaces the old one only if it gives everybody else the same points.
+ * A group keeps the hand-ins and the due dates that it shared with the student. The rewrite also
+ * compacts the journal, so lines of undone acts go, too.
+ * Read next: people/forgotten-student.ts; compact.ts.
+ */
+import path from 'node:path';
+import {rename} from '../../system/held-files.js';
+import {removeNow} from '../../system/remove-folder.js';
+import {syncFolder} from '../../system/sync-folder';
+import {WrongUse} from '../../system/wrong-use';
+import {studentsOf} from '../points/grade';
+import type {Student} from '../points/grade';
+import {newAct, newActId} from './acts';
+import type {ActLine, ExtendEntry} from './acts';
+import {wholeClassGrades} from '../points/class-grades';
+import {linesThatStand, runsThatStand, writeJournal} from './compact';
+import {findStudent} from '../people/find-student';
+import {actWithout, ForgottenStudent} from '../people/forgotten-student';
+import {HandIns} from './hand-ins';
+import type {HandIn} from './hand-ins';
+import {lockResults} from './journal';
+import type {JournalLine, Member, PeopleLine, RunLine} from './journal';
+import {lineHash, readLines, wholeLinesIn} from './journal-lines';
+import {withPolicyEdit} from './last-policy';
+import {nameList} from '../people/name-list';
+import {absorbShards} from './one-journal';
+import type {People} from '../people/people';
+import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
+import type {StudentPair, StudentPoints} from '../points/point-changes';
+import type {Person} from '../people/register';
+import {clearReports, removeTraces} from '../reports/reports';
+import {Tombstone} from '../people/tombstone';
+import {appendAct} from './undo';
+
+/** Also removes all reports and known verdicts. @throws WrongUse, CannotWrite, FolderInUse */
+export function forgetInResults(file: string, word: string): ForgottenStudent {
+  const unlock = lockResults(file);
+  const [folder, draft] = [path.dirname(file), `${file}.draft`];
+  try {
+    absorbShards(file, newAct({type: 'merge'}));
+    const handIns = new HandIns();
+    handIns.read(file);
+    const grades = wholeClassGrades(handIns);
+    const {person, label} = findStudent(grades.people, word);
+    const student = new ForgottenStudent(person, grades.people);
+    const others = pointsByStudent(grades).filter(one => one.label !== label);
+    const tombstone = new Tombstone(newActId());
+    const rewrite = new Rewrite(student, grades.people, tombstone);
+    writeJournal(draft, rewrite.lines(handIns));
+    const {pairs, wholeBytes} = compareWith(draft, others);
+    const staying = new Set(Array.from(wholeLinesIn(draft), lineHash));
+    const dropped = Array.from(wholeLinesIn(file), lineHash).filter(hash => !staying.has(hash));
+    const shared = [...rewrite.renamed.keys()].filter(name => student.ofOthers.has(name));
+    const marks = tombstone.hashWords({...student.wordsByKind(), shared, typed: [word]});
+    const act = newAct({type: 'forget', kept: pairs.flatMap(lostDueDates), dropped, marks});
+    const number = (handIns.history.at(-1)?.number ?? 0) + 1;
+    appendAct(draft, wholeBytes, {...act, id: tombstone.id, number});
+    refuseMoves(compareWith(draft, others).pairs, label);
+    rename(draft, file);
+    syncFolder(folder);
+    clearReports(folder);
+    removeTraces(folder);
+    return student;
+  } finally {
+    removeNow(draft);
+    unlock();
+  }
+}
+
+/** Lets a forgotten student come back. @param lifts the ids of the acts that forgot them. */
+export function readmitInResults(file: string, lifts: readonly string[], id: string): void {
+  const unlock = lockResults(file);
+  try {
+    const {wholeBytes} = readLines(file, () => undefined);
+    appendAct(file, wholeBytes, {...newAct({type: 'readmit', lifts}), id});
+  } finally {
+    unlock();
+  }
+}
+
+function compareWith(draft: string, before: readonly StudentPoints[]): {
+  readonly pairs: readonly StudentPair[]; readonly wholeBytes: number;
+} {
+  const handIns = new HandIns();
+  const {wholeBytes} = handIns.read(draft);
+  return {wholeBytes, pairs: pairStudents(before, pointsByStudent(wholeClassGrades(handIns)))};
+}
+
+function lostDueDates({before, after}: StudentPair): readonly ExtendEntry[] {
+  if (before === undefined || after === undefined) return [];
+  return (before.grade.ownDueDates ?? [])
+    .filter(({lab, dueAt}) =>
+      !after.grade.ownDueDates?.some(one => one.lab === lab && one.dueAt === dueAt))
+    .map(({lab, dueAt}) => ({who: after.who, lab, extension: {due: dueAt}}));
+}
+
+function refuseMoves(pairs: readonly StudentPair[], label: string): void {
+  const moved = pairs.filter(pair => changesIn(pair).length > 0 ||
+    (pair.before?.isHeld ?? false) !== (pair.after?.isHeld ?? false));
+  if (moved.length === 0) return;
+  throw new WrongUse(`forgetting ${label} would change the grade of ` +
+    `${nameList(moved.map(({before, after}) => (before ?? after)!.label))}, so nothing was ` +
+    'removed. Give them their own entries in the policy, or name their submissions in a roster');
+}
+
+class Rewrite {
+  /** New names of the shared submissions whose names tell the student. */
+  readonly renamed = new Map<string, string>();
+
+  constructor(
+    private readonly student: ForgottenStudent, private readonly people: People,
+    tombstone: Tombstone,
+  ) {
+    for (const [{submission, stated}, owners] of people.owners) {
+      const isNamedByPlatform = stated.platformName?.name !== undefined &&
+        owners.includes(student.person) && stated.platformName.platform !== 'clones';
+      const tells = isNamedByPlatform || (owners.includes(student.person)
+        ? student.isPartOf(submission) : student.isMentionedIn(submission));
+      if (!tells) continue;
+      this.renamed.set(submission, tombstone.aliasFor(submission));
+    }
+  }
+
+  *lines(handIns: HandIns): Generator<JournalLine> {
+    const kept = [...this.people.owners].flatMap(([handIn, owners]) => this.handIn(handIn, owners));
+    for (const line of linesThatStand(runsThatStand(handIns), handIns, kept)) {
+      if (line.kind === 'act') yield* this.act(line);
+      else if (line.kind === 'found' || line.kind === 'seen') yield line;
+      else {
+        const members = line.members.flatMap(member => this.member(member, line));
+        yield line.kind === 'people' ? {...line, members}
+          : {...line, members, ...withPolicyEdit(line, one => this.student.withoutEntries(one))};
+      }
+    }
+  }
+
+  private handIn(handIn: HandIn, owners: readonly Person[]): readonly HandIn[] {
+    const {students: named = [], platformName, ...times} = handIn.stated;
+    const students = this.remaining(named, owners);
+    if (students === undefined) return [];
+    const submission = this.renamed.get(handIn.submission) ?? handIn.submission;
+    const keepsPlatform = platformName !== undefined && submission === handIn.submission;
+    const stated = {
+      ...times, ...students.length === 0 ? {} : {students}, ...keepsPlatform ? {platformName} : {},
+    };
+    return [{...handIn, submission, stated}];
+  }
+
+  private member(member: Member, line: RunLine | PeopleLine): readonly Member[] {
+    const {student: _first, students: _all, platformName, uploads, ...rest} = member;
+    const {register, sightings} = this.people;
+    const students = this.remaining(
+      studentsOf(member), register.peopleBehind(sightings.ofMember(member, line)));
+    if (students === undefined || this.student.submissions.has(member.name)) return [];
+    const name = this.renamed.get(member.name) ?? member.name;
+    const keepsUploads = uploads !== undefined && name === member.name &&
+      !uploads.some(file => this.student.isMentionedIn(file));
+    return [{
+      ...rest, name, ...platformName !== undefined && name === member.name ? {platformName} : {},
+      ...students.length === 0 ? {} : {student: students[0]!},
+      ...students.length < 2 ? {} : {students}, ...keepsUploads ? {uploads} : {},
+    }];
+  }
+
+  /** The students that a line names from now on; undefined if it was the student's alone. */
+  private remaining(
+    named: readonly Student[], owners: readonly Person[],
+  ): readonly Student[] | undefined {
+    const others = owners.filter(person => person !== this.student.person);
+    if (others.length === owners.length) return named.filter(one => !this.student.is(one));
+    if (others.length === 0) return undefined;
+    // The line's own words about the others keep their tutor groups of that time.
+    return others.flatMap(person => named.find(one =>
+      this.people.find({student: one, submission: ''}).includes(person)) ?? person.student ?? []);
+  }
+
+  private act(act: ActLine): readonly ActLine[] {
+    const {student, people} = this;
+    const kept = actWithout(act, student, who => people.find(who).includes(student.person));
+    return kept === undefined ? [] : [kept];
+  }
+}

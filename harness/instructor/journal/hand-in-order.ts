@@ -1,0 +1,71 @@
+/**
+ * The order of what one student handed in, which says what is the newest.
+ *
+ * Promises: a lab's hand-ins are ordered by their times, whichever was graded first. Lines before
+ * schema 5 keep the order of their runs, and only within one run does the time decide.
+ * Read next: people/people.ts; points/late-days.ts, which says what counts.
+ */
+import type {HandInTime} from './hand-in-times';
+import type {HandIn} from './hand-ins';
+import type {HandedIn} from '../points/late-days';
+
+/**
+ * Sorts the hand-ins of one lab. Files that come twice in a row count at their first time.
+ *
+ * In a course the better one wins a tie. Plain `grade` takes the one that it saw last, because
+ * there an instructor replaces a student's files and keeps the roster.
+ */
+export function inOrderOfTime(
+  handIns: readonly HandedIn[], {isCourse = false}: {readonly isCourse?: boolean},
+): readonly HandedIn[] {
+  if (handIns[0]?.dated === undefined) return handIns;
+  const byPoints = (a: HandedIn, b: HandedIn): number =>
+    a.grade.points - b.grade.points || a.dated!.files.localeCompare(b.dated!.files);
+  const tiesSettled = isCourse ? handIns.toSorted(byPoints) : handIns;
+  const sorted = tiesSettled.toSorted((a, b) => handedInMs(a) - handedInMs(b));
+  return sorted.filter(({dated}, n) => dated!.files !== sorted[n - 1]?.dated!.files);
+}
+
+export function handedInMs({submittedAt, dated}: HandInTime): number {
+  return Date.parse(submittedAt ?? dated?.writtenAt ?? '') || 0;
+}
+
+/** @param handIns by time. @param begun ISO 8601: when each run began, in order. */
+export function inOrder(
+  handIns: readonly HandIn[], begun: readonly string[],
+): readonly HandIn[] {
+  if (new Set(handIns.map(({submission}) => submission)).size < 2) return handIns;
+  const runOf = ({at = ''}: HandIn): number => begun.findLastIndex(one => one <= at);
+  const runs = new Map<number, Map<string, HandIn[]>>();
+  for (const handIn of handIns) {
+    const run = runs.get(runOf(handIn)) ?? new Map<string, HandIn[]>();
+    runs.set(runOf(handIn), run);
+    run.set(handIn.submission, [...run.get(handIn.submission) ?? [], handIn]);
+  }
+  return [...runs].sort(([a], [b]) => a - b).flatMap(([number, run]) => (number < 0
+    ? handIns.filter(handIn => runOf(handIn) === number)
+    : [...run.values()].sort(compareNewest).flat()));
+}
+
+function compareNewest(one: readonly HandIn[], other: readonly HandIn[]): number {
+  const [a, b] = [one.at(-1)!, other.at(-1)!];
+  return msOf(a) - msOf(b) || sharesOf(a) - sharesOf(b) || (a.submission < b.submission ? -1 : 1);
+}
+
+/** Returns an order by the time at which files first came. Lines about the same files are equal. */
+export function byFirstArrival(handIns: readonly HandIn[]): (a: HandIn, b: HandIn) => number {
+  const firstMs = ({digest}: HandIn): number =>
+    Math.min(...handIns.filter(other => other.digest === digest).map(msOf));
+  return (a, b) => firstMs(a) - firstMs(b) || a.digest.localeCompare(b.digest);
+}
+
+function msOf({stated, labFiles, asked}: HandIn): number {
+  const written = asked.flatMap(lab => labFiles[lab]?.writtenAt ?? []);
+  return Math.max(0, ...(stated.submittedAt === undefined ? written : [stated.submittedAt])
+    .map(iso => Date.parse(iso)));
+}
+
+function sharesOf({labs}: HandIn): number {
+  return labs.flatMap(({scenarios}) => scenarios)
+    .reduce((sum, {verdict, weight}) => sum + (verdict === 'passed' ? weight : 0), 0);
+}

@@ -1,0 +1,64 @@
+/**
+ * Dates a hand-in for which no list has a time.
+ *
+ * A platform's verdict beats the times of files, because single files have the time of the
+ * download. A hand-in that is marked late counts as late by the least amount, until a roster says
+ * when it came. A zip without a time zone is read by the course's clock.
+ * Read next: versions.ts, which asks the lists first; points/settle.ts.
+ */
+import type {LabFiles} from '../grader/found';
+import type {OwnDueDate} from '../points/grade';
+import {CourseClock} from '../points/course-clock';
+import type {Policy} from '../points/policy';
+
+export interface HandInTime {
+  /** ISO 8601, if it is known. */
+  readonly submittedAt?: string;
+  /** True if only the files' own times say so. */
+  readonly isByFileTimes?: boolean;
+  /** True if `submittedAt` is the time on the student's clock, written as if it were UTC. */
+  readonly isWallTime?: true;
+  /** True if a platform says that it was late, and nobody says when it came. */
+  readonly isTimeUnknown?: true;
+  /** Absent if the order of the runs is the order of the hand-ins, as it was before schema 5. */
+  readonly dated?: {
+    /** Stands for the lab's files. */
+    readonly files: string;
+    /** ISO 8601: the time of the newest of them. */
+    readonly writtenAt: string | undefined;
+  };
+}
+
+const MINUTE_MS = 60_000;
+
+/**
+ * @param marks the platform's verdicts on the hand-ins of one version: true is late.
+ * @param files the lab's files in each of these hand-ins.
+ */
+export function timeWithoutList(
+  marks: readonly (boolean | undefined)[], files: readonly (LabFiles | undefined)[],
+): HandInTime & {readonly isByFileTimes: boolean} {
+  if (marks.includes(false)) return {isByFileTimes: false};
+  if (marks.includes(true)) return {isByFileTimes: false, isTimeUnknown: true};
+  const [first] = files.filter(one => one?.writtenAt !== undefined)
+    .sort((a, b) => Date.parse(a!.writtenAt!) - Date.parse(b!.writtenAt!));
+  if (first?.writtenAt === undefined) return {isByFileTimes: false};
+  const {writtenAt, isWallTime} = first;
+  return {submittedAt: writtenAt, isByFileTimes: true, ...isWallTime ? {isWallTime} : {}};
+}
+
+/** Gives the moment from which lateness is counted. */
+export function withMoment<Time extends HandInTime>(
+  time: Time, lab: number, {policy, own}: {policy: Policy; own: readonly OwnDueDate[]},
+): Time {
+  const {submittedAt, isWallTime, isTimeUnknown} = time;
+  const clock = isWallTime ? CourseClock.of(policy) : undefined;
+  if (clock !== undefined && submittedAt !== undefined) {
+    return {...time, submittedAt: clock.momentAt(Date.parse(submittedAt))};
+  }
+  const {dueAt = policy.labs[lab]?.due, because} = own.find(date => date.lab === lab) ?? {};
+  // The platform may not know of an extension.
+  if (!isTimeUnknown || dueAt === undefined || because === 'extension') return time;
+  const firstLateMs = Date.parse(dueAt) + (policy.late.graceMinutes + 1) * MINUTE_MS;
+  return {...time, submittedAt: new Date(firstLateMs).toISOString()};
+}

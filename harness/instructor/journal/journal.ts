@@ -1,0 +1,266 @@
+/**
+ * The journal of a run: one line of JSON for each submission that is finished, appended and synced.
+ *
+ * It holds what was found, and when it was handed in; what that is worth is settled whenever it is
+ * read. Everything else in a folder of results is made from it, so a run that ended in the middle
+ * of anything goes on from here. Old lines stay: a regrade adds a line and hides none.
+ * Promises: a line is there whole or is not there; a torn last line is overwritten by the next.
+ * Read next: journal-lines.ts, which reads; points/class-grades.ts, which says what the lines
+ * amount to.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {lockFolder} from '../../system/folder-lock';
+import {syncFolder} from '../../system/sync-folder';
+import type {LabFiles, SubmissionFound} from '../grader/found';
+import type {Student} from '../points/grade';
+import type {PlatformName} from '../grader/intake/submission';
+import type {Policy} from '../points/policy';
+import {COURSE_FILE} from '../points/policy-file';
+import {authorIn} from './acts';
+import type {ActLine, ActStamps} from './acts';
+import type {Shard} from '../grader/shards';
+
+/** Written when a run begins: what it was asked to do. */
+export interface RunLine extends ActStamps {
+  readonly kind: 'run';
+  /**
+   * 1 in journals of kit 0.1.0 before they kept what was found: schema-1.ts reads them. Before 4,
+   * a run replaced the members of earlier runs of its labs. Since then it only adds members.
+   */
+  readonly schema: 1 | 2 | 4;
+  /** True if the run graded the kit's own samples. */
+  readonly isSample?: true;
+  /** True if the line only records a course's class list and policy. It has no labs. */
+  readonly isClassList?: true;
+  /** ISO 8601: when the run began. Schema 1 does not say. */
+  readonly at?: string;
+  readonly kit: string;
+  /** Of its code: grader/kit-digest.ts. */
+  readonly kitDigest: string;
+  /** Its secret left out. */
+  readonly policy: Policy;
+  readonly policyDigest: string;
+  /** Where it was read, and its secret with it; absent if it is the default, or not known. */
+  readonly policyFile?: string;
+  /** ISO 8601: when a merge named the policy, if the run itself did not. */
+  readonly policyAt?: string;
+  readonly runDigest: string;
+  /** By number. */
+  readonly labs: readonly number[];
+  readonly shard?: Shard;
+  /** Stands for the folder of results that it was merged from; absent if it began in this one. */
+  readonly mergedFrom?: string;
+  /** Everybody in the folder of submissions and on the roster, other shards' too. */
+  readonly members: readonly Member[];
+}
+
+export interface Member {
+  readonly name: string;
+  readonly platformName?: PlatformName;
+  readonly student?: Student;
+  readonly students?: readonly Student[];
+  /** True for somebody on the roster of whom nothing was in the folder. */
+  readonly handedInNothing?: boolean;
+  /** In a course's run: the checksum of the files that it was to grade. */
+  readonly checksum?: string;
+  /** The names of its files in a download of Canvas or Moodle, which take feedback under them. */
+  readonly uploads?: readonly string[];
+  /** Numbers of labs from which the roster excuses them; absent if it says nothing of that. */
+  readonly excused?: readonly number[];
+  /** In a class list: the student's other names on platforms, such as a login. */
+  readonly accounts?: readonly string[];
+  /** In a correction or a worksheet since schema 4: the labs that it is for. */
+  readonly labs?: readonly number[];
+  /** Schema 1 only: ISO 8601. Later journals say it beside what was handed in. */
+  readonly submittedAt?: string;
+}
+
+/** What the roster or the platform says of a hand-in. */
+export interface Stated {
+  /** The platform's own verdict, where it gives one and no time. */
+  readonly isMarkedLate?: boolean;
+  readonly platformName?: PlatformName;
+  readonly students?: readonly Student[];
+  /** ISO 8601. */
+  readonly submittedAt?: string;
+  readonly submittedAtByLab?: Readonly<Record<string, string>>;
+  /** True if `submittedAt` comes from a roster. A platform's time never replaces such a time. */
+  readonly isTimeByRoster?: true;
+  /** Tells a platform's attempts apart, even if they have the same bytes. */
+  readonly attemptAt?: string;
+}
+
+/** Written when a submission is finished. */
+export interface FoundLine extends ActStamps {
+  readonly kind: 'found';
+  /**
+   * Absent in earlier schemas, where names and times counted for all labs. Before 5, the hand-in
+   * that was graded last counted as the newest.
+   */
+  readonly schema?: 4 | 5;
+  /** The labs of its run. Absent in earlier schemas. */
+  readonly labs?: readonly number[];
+  /** ISO 8601: when its grading was over. */
+  readonly at?: string;
+  /** ISO 8601. A regrade repeats the hand-in's line, with its `at`, and has its own time here. */
+  readonly regradedAt?: string;
+  readonly submission: string;
+  readonly stated: Stated;
+  /** The same key: the same bytes, graded in the same way. */
+  readonly key: string;
+  readonly runDigest: string;
+  readonly kitDigest: string;
+  readonly found: SubmissionFound;
+}
+
+/** Written when somebody handed in, or is said to have handed in, what was graded before. */
+export interface SeenLine extends ActStamps {
+  readonly kind: 'seen';
+  readonly schema?: 4 | 5;
+  readonly at?: string;
+  readonly submission: string;
+  readonly stated: Stated;
+  /** By number: those that were asked for, and are known. */
+  readonly labs: readonly number[];
+  readonly digest: string;
+  readonly labFiles: Readonly<Record<string, LabFiles>>;
+  readonly refused?: string;
+}
+
+/** Written when a list names people: a platform's gradebook, or a roster given to a merge. */
+export interface PeopleLine extends ActStamps {
+  readonly kind: 'people';
+  readonly schema: 3 | 4;
+  readonly at?: string;
+  /** True for a roster that corrects: it also counts for earlier hand-ins. */
+  readonly isCorrection?: true;
+  /** A member without a submission has the name ''. */
+  readonly members: readonly Member[];
+}
+
+/** The newest schema that this kit reads. */
+export const SCHEMA_MOST = 6;
+
+export type JournalLine = RunLine | FoundLine | SeenLine | PeopleLine | ActLine;
+
+/** The disk is full, or the folder cannot be written to: nothing to do with any submission. */
+export class CannotWrite extends Error {
+  override readonly name = 'CannotWrite';
+
+  constructor(what: string, cause: unknown) {
+    super(`${what}: ${(cause as Error).message}`);
+  }
+}
+
+export function journalFile(folder: string, shard?: Shard): string {
+  const name = shard === undefined ? 'journal' : `journal-${shard.index}-of-${shard.count}`;
+  return path.join(folder, `${name}.jsonl`);
+}
+
+/** Earlier kits left merged results there, beside the journal. */
+export const MERGED = 'merged.jsonl';
+
+/** All journals in a folder: its own, those of shards, and what a merge of earlier kits left. */
+export function journalsIn(folder: string): readonly string[] {
+  return fs.readdirSync(folder)
+    .filter(name => /^journal(-\d+-of-\d+)?\.jsonl$/.test(name) || name === MERGED)
+    .sort().map(name => path.join(folder, name));
+}
+
+/**
+ * Keeps others from writing to a journal, and from making reports of it, until it is called back.
+ *
+ * @throws CannotWrite, FolderInUse
+ */
+export function lockResults(file: string): () => void {
+  const folder = path.dirname(file);
+  const shard = /-\d+-of-\d+(?=\.jsonl$)/.exec(file)?.[0] ?? '';
+  try {
+    fs.mkdirSync(folder, {recursive: true});
+    return lockFolder(folder, `lock${shard}`);
+  } catch (error) {
+    if (error instanceof Error && 'code' in error) {
+      throw new CannotWrite(`cannot write to ${folder}`, error);
+    }
+    throw error;
+  }
+}
+
+/** The text of a line. A course's journal holds no absolute path, so its folder can be moved. */
+export function lineText(line: JournalLine, file: string): string {
+  const policyFile = `../${COURSE_FILE}`;
+  const isOfCourse = line.kind === 'run' && line.policyFile !== undefined &&
+    fs.existsSync(path.join(path.dirname(file), policyFile));
+  return `${JSON.stringify(isOfCourse ? {...line, policyFile} : line)}\n`;
+}
+
+/** Appends to a journal. One process at a time. */
+export class Journal {
+  private readonly handle: number;
+  private bytes: number;
+  private readonly opening: JournalLine[];
+
+  /** @param act stamps all lines. Its own line is written with the first. @throws CannotWrite */
+  constructor(private readonly file: string, wholeBytes: number, private readonly act?: ActLine) {
+    this.opening = act === undefined ? [] : [act];
+    try {
+      this.handle = fs.openSync(file, 'a');
+      // A torn last line would spoil the next one.
+      fs.ftruncateSync(this.handle, wholeBytes);
+      syncFolder(path.dirname(file));
+    } catch (error) {
+      throw new CannotWrite(`cannot write ${file}`, error);
+    }
+    this.bytes = wholeBytes;
+  }
+
+  /** Writes this line only if another one follows. */
+  prepare(line: JournalLine): void {
+    this.opening.push(line);
+  }
+
+  /** It is on the disk when this returns. @throws CannotWrite, and then nothing of it is there. */
+  append(line: JournalLine): void {
+    this.appendAll([line]);
+  }
+
+  /** Syncs once, behind the last line. @throws CannotWrite, and then none of them is there. */
+  appendAll(lines: Iterable<JournalLine>): void {
+    const before = this.bytes;
+    try {
+      for (const line of [...this.opening, ...lines]) {
+        this.write(Buffer.from(lineText(this.stamped(line), this.file)));
+      }
+      fs.fsyncSync(this.handle);
+      this.opening.length = 0;
+    } catch (error) {
+      fs.ftruncateSync(this.handle, before);
+      this.bytes = before;
+      throw new CannotWrite(`cannot write ${this.file}`, error);
+    }
+  }
+
+  private stamped(line: JournalLine): JournalLine {
+    const {act} = this;
+    if (line.kind === 'act' && line.schema >= 5 && line.by === undefined) {
+      return {...line, by: authorIn(path.dirname(this.file))};
+    }
+    return act === undefined || line.kind === 'act' || line.merge === act.id
+      ? line : {...line, act: act.id};
+  }
+
+  private write(text: Buffer): void {
+    for (let written = 0; written < text.length;) {
+      written += fs.writeSync(this.handle, text, written);
+    }
+    this.bytes += text.length;
+  }
+
+  close(): void {
+    fs.closeSync(this.handle);
+  }
+}
+
+// Earlier releases exported this name from here.
+export {syncFolder} from '../../system/sync-folder';

@@ -1,0 +1,89 @@
+/**
+ * The folder hand-ins/ of a course: the files of each hand-in, in a folder named by their checksum.
+ *
+ * Promises: a folder depends on the files alone, so two clones of a course write the same bytes.
+ * It has the receipt that `hand-in` writes, so the grader takes its files exactly as they are.
+ * Read next: grader/outdated.ts. The journal says whose the files are, and when they came.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {checksumOf, RECEIPT_FILE, sortedByName, submissionDigest} from '../../submission/checksum';
+import type {GradedTexts} from '../../submission/checksum';
+import {whyPassedOver} from '../../submission/file-rule';
+import {removeNow} from '../../system/remove-folder.js';
+import {writeFilesInto} from '../../system/write-files';
+import {HandIns} from './hand-ins';
+import {CannotWrite} from './journal';
+import {readLines} from './journal-lines';
+
+const CHECKSUM = /^[\da-f]{12}$/;
+
+export function keptFolderBeside(resultsFolder: string): string {
+  return path.join(resultsFolder, '..', 'hand-ins');
+}
+
+/** Also repairs a folder that was damaged, or only half written. @throws CannotWrite */
+export function keepFiles(keptFolder: string, texts: GradedTexts): void {
+  const checksum = checksumOf(submissionDigest(texts));
+  if (readKeptFiles(keptFolder, checksum) !== undefined) return;
+  const folder = path.join(keptFolder, checksum);
+  const receipt = Buffer.from(`${JSON.stringify({checksum})}\n`);
+  try {
+    removeNow(folder);
+    writeFilesInto(folder, [...texts, [RECEIPT_FILE, receipt] as const]);
+  } catch (error) {
+    throw new CannotWrite(`cannot write ${folder}`, error);
+  }
+}
+
+/** Returns undefined if the files are not there, or if they were changed. */
+export function readKeptFiles(keptFolder: string, checksum = ''): GradedTexts | undefined {
+  const folder = path.join(keptFolder, checksum);
+  if (!/^\w+$/.test(checksum) || !fs.existsSync(path.join(folder, RECEIPT_FILE))) return undefined;
+  const texts = new Map<string, Buffer>();
+  for (const entry of fs.readdirSync(folder, {recursive: true, withFileTypes: true})) {
+    const file = path.join(entry.parentPath, entry.name);
+    const name = path.relative(folder, file).replaceAll(path.sep, '/');
+    const isCode = entry.isFile() && whyPassedOver(name) === undefined;
+    if (isCode) texts.set(name, fs.readFileSync(file));
+  }
+  return checksumOf(submissionDigest(texts)) === checksum ? sortedByName(texts) : undefined;
+}
+
+/** Copies the hand-ins of another course folder. @throws CannotWrite */
+export function copyKeptFiles(from: string, to: string, only?: ReadonlySet<string>): void {
+  for (const checksum of listChecksums(from)) {
+    if (only?.has(checksum) === false) continue;
+    const texts = readKeptFiles(from, checksum);
+    if (texts !== undefined) keepFiles(to, texts);
+  }
+}
+
+/** Removes the files that no line of the journal names. Returns true if there were any. */
+export function removeUnnamedFiles(journal: string): boolean {
+  const keptFolder = keptFolderBeside(path.dirname(journal));
+  const handIns = new HandIns();
+  handIns.read(journal);
+  const named = new Set(handIns.all.map(({digest}) => checksumOf(digest)));
+  const unnamed = listChecksums(keptFolder).filter(checksum => !named.has(checksum));
+  for (const checksum of unnamed) removeNow(path.join(keptFolder, checksum));
+  return unnamed.length > 0;
+}
+
+/** The checksums in any line, also in those of undone acts and of unfinished runs. */
+export function readNamedChecksums(journals: readonly string[]): ReadonlySet<string> {
+  const named: string[] = [];
+  for (const file of journals) {
+    readLines(file, line => {
+      if (line.kind === 'run') named.push(...line.members.flatMap(({checksum}) => checksum ?? []));
+      if (line.kind === 'found') named.push(checksumOf(line.found.digest));
+      if (line.kind === 'seen') named.push(checksumOf(line.digest));
+    });
+  }
+  return new Set(named.filter(checksum => CHECKSUM.test(checksum)));
+}
+
+function listChecksums(keptFolder: string): readonly string[] {
+  const names = fs.existsSync(keptFolder) ? fs.readdirSync(keptFolder) : [];
+  return names.filter(name => CHECKSUM.test(name));
+}

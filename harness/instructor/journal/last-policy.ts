@@ -1,0 +1,175 @@
+/**
+ * The policy that results in a folder were settled by last: it stands until another one is named.
+ *
+ * Promises: results tell no secret. It is read again from the policy's own file, and taken only if
+ * it is still the same; nobody is graded on other hidden seeds because an option was forgotten.
+ * Read next: journal.ts; commands/grade-options.ts, which asks.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {allLabs} from '../../scenario/labs';
+import type {ExtraKind} from '../points/extras';
+import {DEFAULT_POLICY, digestOf, withoutSecret} from '../points/policy';
+import type {Policy} from '../points/policy';
+import {readPolicy, readRules} from '../points/policy-file';
+import type {ActLine} from './acts';
+import {HandIns} from './hand-ins';
+import {Journal, journalsIn, lockResults} from './journal';
+import type {RunLine} from './journal';
+import {readLines} from './journal-lines';
+import {inTime, policyThatStands} from './telling-runs';
+import type {PolicyLine} from './telling-runs';
+
+/** A policy, and the file it was read from, if any. */
+export interface PolicyFrom {
+  readonly policy: Policy;
+  readonly policyFile?: string;
+}
+
+/** One line. */
+export class SecretUnknown extends Error {
+  override readonly name = 'WrongUse';
+}
+
+export function policyLine({policy, policyFile}: PolicyFrom): PolicyLine {
+  return {
+    policy: withoutSecret(policy), policyDigest: digestOf(policy),
+    ...policyFile === undefined ? {} : {policyFile: path.resolve(policyFile)},
+  };
+}
+
+/** Nothing where no run has begun, or the last one went by the defaults. @throws SecretUnknown */
+export function lastPolicyIn(folder: string): PolicyFrom | undefined {
+  const last = lastLineIn(folder);
+  if (last === undefined || last.policyDigest === digestOf(DEFAULT_POLICY)) return undefined;
+  const {policyFile} = last;
+  return {policy: withItsSecret(last), ...policyFile === undefined ? {} : {policyFile}};
+}
+
+/**
+ * Reads the file of the last policy again, so that an edit is never ignored. Returns undefined if
+ * the file is gone or says the same.
+ *
+ * @throws PolicyMistakes, ListMistake
+ */
+export function editedPolicy({policy, policyFile}: PolicyFrom): PolicyFrom | undefined {
+  if (policyFile === undefined || !fs.existsSync(policyFile)) return undefined;
+  const edited = withRecordedNames(readPolicy(policyFile, allLabs()), policy);
+  const isSame = digestOf(withoutSecret(edited)) === digestOf(withoutSecret(policy));
+  return isSame ? undefined : {policy: edited, policyFile};
+}
+
+/** A run records 'ada' for the policy's 'ada.zip', and that difference is no edit. */
+function withRecordedNames(edited: Policy, recorded: Policy): Policy {
+  const renamed = Object.keys(recorded.students).filter(name => !(name in edited.students));
+  const partsOf = (name: string): readonly string[] => name.split(/[^\p{L}\p{N}]+/u);
+  const students = Object.entries(edited.students).map(([file, entry]) => [
+    file in recorded.students || file.includes('@') ? file
+      : renamed.find(name => partsOf(name).every(part => partsOf(file).includes(part))) ?? file,
+    entry,
+  ]);
+  return {...edited, students: Object.fromEntries(students)};
+}
+
+/** Whether the results in a folder have points of this kind. */
+export function hasCountedExtra(folder: string, kind: ExtraKind): boolean {
+  return (lastLineIn(folder)?.policy[kind]?.lines ?? []).length > 0;
+}
+
+function lastLineIn(folder: string): PolicyLine | undefined {
+  if (!fs.existsSync(folder) || !fs.statSync(folder).isDirectory()) return undefined;
+  const handIns = new HandIns();
+  for (const file of journalsIn(folder)) handIns.read(file);
+  return policyThatStands(handIns.runs);
+}
+
+/** What an earlier merge into a folder was given, if that was after the newest run. */
+export function policyMergedBy(
+  folder: string, newest: RunLine | undefined,
+): PolicyLine | undefined {
+  if (!fs.existsSync(folder)) return undefined;
+  const runs: RunLine[] = [];
+  for (const file of journalsIn(folder)) {
+    readLines(file, line => {
+      if (line.kind === 'run') runs.push(line);
+    });
+  }
+  const last = inTime(runs).findLast(({policyAt}) => policyAt !== undefined);
+  if (last?.policyAt === undefined || last.policyAt <= (newest?.at ?? '')) return undefined;
+  const {policy, policyDigest, policyFile, policyAt} = last;
+  return {policy, policyDigest, policyAt, ...policyFile === undefined ? {} : {policyFile}};
+}
+
+/** Edits a recorded policy. Its digest follows, because that is how the secret is recognised. */
+export function withPolicyEdit(
+  line: PolicyLine, edit: (policy: Policy) => Policy,
+): Pick<PolicyLine, 'policy' | 'policyDigest'> {
+  const policy = edit(line.policy);
+  const whole = digestOf(policy) === digestOf(line.policy) ? undefined : findWholePolicy(line);
+  return {policy, policyDigest: whole === undefined ? line.policyDigest : digestOf(edit(whole))};
+}
+
+function findWholePolicy({policy, policyDigest, policyFile}: PolicyLine): Policy | undefined {
+  const secrets = [
+    policy.hiddenSeeds.secret, DEFAULT_POLICY.hiddenSeeds.secret, ...secretIn(policyFile),
+  ];
+  return secrets.map(secret => ({...policy, hiddenSeeds: {...policy.hiddenSeeds, secret}}))
+    .find(one => digestOf(one) === policyDigest);
+}
+
+function withItsSecret(line: PolicyLine): Policy {
+  const whole = findWholePolicy(line);
+  if (whole !== undefined) return whole;
+  const {policyFile} = line;
+  throw new SecretUnknown('the last run here used a policy with a secret. Results do not ' +
+    `keep the secret${policyFile === undefined ? '' : `, and ${policyFile} no longer has it`}: ` +
+    'name the policy with --policy');
+}
+
+function secretIn(file: string | undefined): readonly string[] {
+  if (file === undefined) return [];
+  try {
+    return [readRules(file, allLabs()).hiddenSeeds.secret];
+  } catch {
+    return [];
+  }
+}
+
+/**
+ * Writes into journals that their results were settled by another policy, without a new run.
+ *
+ * @throws CannotWrite, FolderInUse, and then none of them has changed.
+ */
+export function settleBy(files: readonly string[], from: PolicyFrom, act?: ActLine): void {
+  const unlocks: (() => void)[] = [];
+  try {
+    for (const file of files) unlocks.push(lockResults(file));
+    const newest = files.flatMap(file => {
+      const handIns = new HandIns();
+      const {wholeBytes} = handIns.read(file);
+      const run = inTime(handIns.runs).at(-1);
+      return run === undefined ? [] : [{file, wholeBytes, run}];
+    });
+    // The newest run stays the newest: it says who is in the class.
+    newest.sort((a, b) => Number((a.run.at ?? '') > (b.run.at ?? '')) -
+      Number((a.run.at ?? '') < (b.run.at ?? '')));
+    const now = Date.now();
+    newest.forEach(({file, wholeBytes, run}, n) => {
+      const journal = new Journal(file, wholeBytes, act);
+      const at = new Date(now + n).toISOString();
+      try {
+        const {act: _act, merge: _merge, ...unstamped} = run;
+        // Since schema 4 a run keeps its time, so that its roster outranks no later correction.
+        const dated = run.schema >= 4 ? unstamped : {...unstamped, at};
+        journal.append({...dated, ...policyLine(from), policyAt: at});
+      } finally {
+        journal.close();
+      }
+    });
+  } finally {
+    for (const unlock of unlocks) unlock();
+  }
+}
+
+// Earlier releases exported this name from here.
+export type {PolicyLine} from './telling-runs';

@@ -1,0 +1,90 @@
+/**
+ * The line that a run writes into the journal when it begins: its orders, and the class.
+ *
+ * Read next: grader/grade-class.ts; journal.ts.
+ */
+import path from 'node:path';
+import {definedFields} from '../../host/json';
+import {kitBuild} from '../../parts/build';
+import type {Submission} from '../grader/intake/submission';
+import {runDigestOf, worthOf} from '../points/policy';
+import type {Policy} from '../points/policy';
+import {isPlatformUpload} from '../reports/formats/feedback-zip';
+import type {ClassOptions} from '../grader/grade-class';
+import type {HandIns} from './hand-ins';
+import type {Member, PeopleLine, RunLine} from './journal';
+import {kitDigest} from '../grader/kit-digest';
+import {policyLine} from './last-policy';
+import {excusedIn} from './telling-runs';
+import {ALIAS} from '../people/tombstone';
+
+/** Numbers of the labs that are worth points. The others are not graded. */
+export function labsWorthPoints({labs, policy}: ClassOptions): readonly number[] {
+  return labs.filter(lab => worthOf(policy, lab) > 0).map(({number}) => number);
+}
+
+/** Numbers of the labs on which one submission is graded. */
+export function labsOfSubmission(name: string, options: ClassOptions): readonly number[] {
+  return labsWorthPoints(options).filter(lab => options.isGradedOn?.(name, lab) !== false);
+}
+
+/** The policy that decides which seeds are run. */
+export function policyForWorkers({policy, hasOneSeed}: ClassOptions): Policy {
+  return hasOneSeed !== true ? policy
+    : {...policy, seeds: 1, hiddenSeeds: {...policy.hiddenSeeds, count: 0}};
+}
+
+/** @param former runs and lists: excused labs stay so until a roster says otherwise. */
+export function runLineOf(
+  submissions: readonly Submission[], options: ClassOptions,
+  former: readonly (RunLine | PeopleLine)[],
+): RunLine {
+  const {policy, shard, missing} = options;
+  const excusedBefore = excusedIn(former);
+  return {
+    kind: 'run', schema: 4, at: new Date().toISOString(), kit: kitBuild(),
+    kitDigest: options.kitDigest ?? kitDigest(),
+    ...policyLine(options), runDigest: runDigestOf(policy),
+    labs: labsWorthPoints(options),
+    ...definedFields({shard}), ...options.isSample === true ? {isSample: true} : {},
+    members: [
+      ...submissions.map(one => memberFrom(one, excusedBefore.get(one.name))),
+      ...missing?.map(one => ({...one, handedInNothing: true})) ?? [],
+    ],
+  };
+}
+
+function memberFrom(
+  {name, path: place, uploads: files, platformName, student, students, excused}: Submission,
+  excusedBefore: readonly number[] | undefined,
+): Member {
+  const labs = excused ?? excusedBefore;
+  const uploads = (files ?? [{path: place}]).map(file => path.basename(file.path))
+    .filter(isPlatformUpload);
+  return {
+    name, ...definedFields({platformName, student, students, excused: labs}),
+    ...uploads.length === 0 || ALIAS.test(name) ? {} : {uploads},
+  };
+}
+
+/**
+ * The line for a gradebook's students. Returns undefined if the journal says the same already.
+ *
+ * @param labs those of the run. A worksheet names the students of a download for these only.
+ */
+export function listOf(
+  listed: readonly Member[] = [], labs: readonly number[], {lists}: Pick<HandIns, 'lists'>,
+): PeopleLine | undefined {
+  const members = listed.map(member => (member.name === '' ? member : {...member, labs}));
+  const labsIn = (some: readonly Member[]): string => String(some.find(one => one.labs)?.labs);
+  const newest = lists.findLast(list =>
+    list.isCorrection !== true && labsIn(list.members) === labsIn(members));
+  return members.length === 0 || JSON.stringify(newest?.members) === JSON.stringify(members)
+    ? undefined : {kind: 'people', schema: 4, at: new Date().toISOString(), members};
+}
+
+export function isSameRun(former: RunLine | undefined, run: RunLine): boolean {
+  const text = (line: RunLine): string =>
+    JSON.stringify({...line, at: '', act: undefined, merge: undefined});
+  return former !== undefined && text(former) === text(run);
+}

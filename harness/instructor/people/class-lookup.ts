@@ -1,0 +1,43 @@
+/**
+ * Finds the students whom a submission's name stands for in a course's class list.
+ *
+ * Promises: an id, an e-mail or an account decides. A full name or the start of an e-mail is only a
+ * suggestion. A word that fits two students finds neither.
+ * Read next: sightings.ts, which asks.
+ */
+import type {Student} from '../points/grade';
+import type {Member} from '../journal/journal';
+import {CERTAIN, StudentIndex} from './student-index';
+
+export interface ClassMatch {
+  readonly students: readonly Student[];
+  readonly isSuggested: boolean;
+}
+
+/** A group may hand in as 's17+s18'. Ids may contain the later separators themselves. */
+export const SEPARATORS = [/\s*[+&,]\s*/, /[\s_]+/, /-/];
+
+export function withLogins({student = {}, accounts}: Member): Student {
+  return accounts === undefined ? student : {...student, logins: accounts};
+}
+
+export function indexClassList(members: readonly Member[]): StudentIndex<Student> {
+  return new StudentIndex(members.map(member => [member.student ?? {}, withLogins(member)]));
+}
+
+/** @param lists all versions of the class list, the newest first. */
+export function findInClassLists(
+  lists: readonly StudentIndex<Student>[], submission: string,
+): ClassMatch | undefined {
+  for (const list of lists) {
+    for (const words of [[submission], ...SEPARATORS.map(one => submission.split(one))]) {
+      const students = words.map(word => list.findOne(word, CERTAIN));
+      if (students.every(student => student !== undefined)) {
+        return {students: [...new Set(students)], isSuggested: false};
+      }
+    }
+    const students = list.find(submission, [['joined name', 'joined mailbox']]);
+    if (students.length > 0) return students.length > 1 ? undefined : {students, isSuggested: true};
+  }
+  return undefined;
+}

@@ -1,0 +1,40 @@
+/**
+ * Finds the one student whom an instructor names in a command.
+ *
+ * Promises: the surest kind of name decides. A word that fits several students is refused, and the
+ * message names them.
+ * Read next: student-index.ts.
+ */
+import {WrongUse} from '../../system/wrong-use';
+import type {StudentReference} from '../journal/acts';
+import {nameList} from './name-list';
+import type {People} from './people';
+import {referenceTo, studentLabel} from '../points/point-changes';
+import type {Person} from './register';
+import {CERTAIN, StudentIndex} from './student-index';
+import type {Ranks} from './student-index';
+
+export interface FoundStudent {
+  readonly person: Person;
+  readonly who: StudentReference;
+  readonly label: string;
+}
+
+const TYPED_WORDS: Ranks =
+  [...CERTAIN, ['submission'], ['number'], ['name', 'mailbox'], ['part of name']];
+
+/** @throws WrongUse */
+export function findStudent(people: People | undefined, word: string): FoundStudent {
+  const everybody = [...people?.everybody ?? []];
+  const index = new StudentIndex(everybody.map(([person, names]) =>
+    [{person, names}, person.student ?? {}, names]));
+  const found = index.find(word, TYPED_WORDS).map(({person, names}) =>
+    ({person, who: referenceTo(person, names), label: studentLabel(person, names)}));
+  if (found.length === 1) return found[0]!;
+  if (found.length > 1) {
+    throw new WrongUse(`"${word}" fits several students: ${nameList(found.map(one => one.label))}` +
+      '. Name one by id or e-mail');
+  }
+  throw new WrongUse(`no student is called "${word}": give an id, an e-mail, a login, a name, or ` +
+    'the name of a submission');
+}

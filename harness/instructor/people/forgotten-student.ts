@@ -1,0 +1,139 @@
+/**
+ * The words that identify a student who is being forgotten, and the tests that use them.
+ *
+ * Read next: journal/forget.ts; course-folder/forget-files.ts.
+ */
+import type {Student} from '../points/grade';
+import type {Policy} from '../points/policy';
+import {EXTRAS} from '../points/extras';
+import {stemOf} from '../grader/intake/open-file-tree';
+import {nameKey, plainKey} from '../reports/formats/name-keys';
+import type {ActLine, StudentReference} from '../journal/acts';
+import {certainKeysOf, isFullName} from './identity-keys';
+import type {People} from './people';
+import type {Person} from './register';
+import type {Marks} from './tombstone';
+
+/** Shorter words, such as the id 17, also occur in texts by chance. */
+export const DISTINCT = /^(?:\d{5,}|(?=.*\D).{3,})$/;
+
+/** The tests by which a student is found in files and texts. */
+export interface SoughtStudent
+  extends Pick<ForgottenStudent, 'is' | 'isCalled' | 'isMentionedIn' | 'withoutMentions'> {
+  readonly submissions: Pick<ReadonlySet<string>, 'has'>;
+  readonly ofOthers: ReadonlySet<string>;
+}
+
+export class ForgottenStudent {
+  /** Names of the submissions that are this student's alone. */
+  readonly submissions: ReadonlySet<string>;
+  /** Names of the submissions that others have handed in, alone or with this student. */
+  readonly ofOthers: ReadonlySet<string>;
+  private readonly words: ReadonlySet<string>;
+  /** Absent if another student has the same name. */
+  private readonly fullName: string | undefined;
+  private readonly mentions: RegExp;
+
+  constructor(readonly person: Person, private readonly people: People) {
+    const others = [...people.everybody].filter(([other]) => other !== person);
+    this.ofOthers = new Set(others.flatMap(([, names]) => names));
+    this.submissions =
+      new Set(people.everybody.get(person)?.filter(name => !this.ofOthers.has(name)));
+    const {name = ''} = person.student ?? {};
+    const hasNamesake =
+      others.some(([{student}]) => nameKey(student?.name ?? '') === nameKey(name));
+    this.fullName = name === '' || hasNamesake ? undefined : name;
+    const keys = [...person.keys].filter(key => /^(?:id|email|canvas) /.test(key));
+    this.words = new Set([...keys.map(key => key.replace(/^\S+ /, '')), ...this.submissions,
+      ...person.student?.logins ?? []].map(plainKey));
+    // The folder 'ada' is this student's, but the word in a text may be another Ada's first name.
+    const othersWords =
+      new Set(others.flatMap(([{student}]) => nameKey(student?.name ?? '').split(' ')));
+    this.mentions = this.pattern([...this.words, isFullName(name) ? this.fullName ?? '' : '']
+      .filter(word => DISTINCT.test(word) && !othersWords.has(word)));
+  }
+
+  /** Whether a list's line with these facts is about this student. */
+  is(student: Student, submission = ''): boolean {
+    if (certainKeysOf(student).length > 0) {
+      return this.people.find({student, submission}).includes(this.person);
+    }
+    return this.isCalled(submission) || this.isCalled(student.name ?? '');
+  }
+
+  /** Whether the whole word names this student, also as a member: 'team1 / s17'. */
+  isCalled(word: string): boolean {
+    return [word, stemOf(word), word.replace(/^.* \/ /, '')].some(one =>
+      this.words.has(plainKey(one)) ||
+      this.fullName !== undefined && nameKey(one) === nameKey(this.fullName));
+  }
+
+  /** Whether a group's name contains a word of this student: 's17+s18'. */
+  isPartOf(submission: string): boolean {
+    return this.pattern([...this.words, this.person.student?.name ?? '']).test(submission);
+  }
+
+  isMentionedIn(text: string): boolean {
+    return text.search(this.mentions) >= 0;
+  }
+
+  withoutMentions(text: string): string {
+    return this.isCalled(text) ? '(forgotten)' : text.replace(this.mentions, '(forgotten)');
+  }
+
+  withoutEntries(policy: Policy): Policy {
+    return policyWithout(policy, this);
+  }
+
+  /** The words for the student's tombstone, still in clear. */
+  wordsByKind(): Marks {
+    const {keys, student, fullNames} = this.person;
+    const keysOfKind = (kind: string): readonly string[] =>
+      [...keys].filter(key => key.startsWith(`${kind} `)).map(key => key.slice(kind.length + 1));
+    const others = [...this.people.everybody.keys()].filter(other => other !== this.person);
+    return {
+      id: keysOfKind('id'),
+      email: keysOfKind('email'),
+      canvas: keysOfKind('canvas'),
+      login: student?.logins ?? [],
+      name: [...fullNames].filter(name => !others.some(other => other.fullNames.has(name))),
+      mailbox: keysOfKind('email').map(email => email.split('@')[0]!)
+        .filter(mailbox => !this.ofOthers.has(mailbox)),
+      submission: [...this.submissions],
+    };
+  }
+
+  private pattern(words: readonly string[]): RegExp {
+    const escaped = words.filter(word => word !== '').sort((a, b) => b.length - a.length)
+      .map(word => word.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+    return new RegExp(
+      `(?<![\\p{L}\\p{N}])(?:${escaped.join('|') || '(?!)'})(?![\\p{L}\\p{N}])`, 'giu');
+  }
+}
+
+export function policyWithout(policy: Policy, student: SoughtStudent): Policy {
+  const students = Object.entries(policy.students).filter(([name]) => !student.isCalled(name));
+  const lists = EXTRAS.flatMap(({kind}) => {
+    const list = policy[kind];
+    const lines = list?.lines?.filter(({names}) => !names.some(name => student.isCalled(name)));
+    return lines === undefined ? [] : [[kind, {...list, lines}] as const];
+  });
+  return {...policy, students: Object.fromEntries(students), ...Object.fromEntries(lists)};
+}
+
+/** Returns undefined if the act was about this student alone. */
+export function actWithout(
+  act: ActLine, student: SoughtStudent, isMeant: (who: StudentReference) => boolean,
+): ActLine | undefined {
+  if (act.type === 'grade') return {...act, source: student.withoutMentions(act.source)};
+  if (act.type === 'extend') return isMeant(act.who) ? undefined : act;
+  if (act.type === 'forget') return {...act, kept: act.kept.filter(({who}) => !isMeant(who))};
+  if (act.type === 'withdraw') {
+    const entries = act.entries.filter(({who}) => !isMeant(who));
+    return entries.length === 0 ? undefined : {...act, entries};
+  }
+  if (act.type !== 'adjust') return act;
+  const entries = act.entries.filter(({who}) => !isMeant(who))
+    .map(entry => ({...entry, reason: student.withoutMentions(entry.reason)}));
+  return entries.length === 0 ? undefined : {...act, entries};
+}

@@ -1,0 +1,292 @@
+/**
+ * Who is who: an instructor's list of students, matched to submissions by the names of their files.
+ *
+ * Columns: `file` or `submission`, and any of `id`, `name`, `email`, `section`, `submitted_at`,
+ * `submitted_at_5` for lab 5 alone, and `excused` for labs that do not count, or what people call
+ * them. Several students with one file are a group.
+ * A student without a file handed in nothing, unless a platform names them with a submission.
+ * Promises: a mistake in the list is reported with its line; a column that is not used is named;
+ * nobody is matched by guess.
+ * Read next: titles.ts, for what columns may be called; ../../grader/intake/submission.ts;
+ * platform-export.ts, for lists that a platform wrote.
+ */
+import {definedFields} from '../../../host/json';
+import {allLabs} from '../../../scenario/labs';
+import {studentsOf} from '../../points/grade';
+import type {Student} from '../../points/grade';
+import {callNames} from '../../grader/intake/class-folder';
+import {stemOf} from '../../grader/intake/open-file-tree';
+import type {Submission} from '../../grader/intake/submission';
+import type {CourseClock} from '../../points/course-clock';
+import {readGivenFile} from './given-file';
+import {ListMistake} from './list-mistake';
+import {readMoments} from './moments';
+import type {Moments} from './moments';
+import {Table} from './table';
+import {rosterColumn} from './titles';
+import type {RosterColumn, RosterTitle} from './titles';
+
+export interface Listed {
+  readonly submissions: readonly Submission[];
+  /** In the folder, but not in the list. */
+  readonly unknown: readonly string[];
+  /** In the list, but not in the folder. */
+  readonly missing: readonly string[];
+  /** The same without the endings of files, and with what the list says of them. */
+  readonly absent: readonly Absent[];
+  /** Lines on students who are in the folder under another name: that of another download. */
+  readonly elsewhere: readonly Absent[];
+  /** What an instructor should know of the list itself, a line each. */
+  readonly notes: readonly string[];
+}
+
+export type Absent = Pick<Submission, 'name' | 'student' | 'students' | 'excused'>;
+
+/** What a list says of one submission. */
+type Entry = Absent & Pick<Submission, 'submittedAt' | 'submittedAtByLab'>;
+
+interface Line {
+  readonly number: number;
+  readonly entry: Entry;
+}
+
+/** Between the sections of one student. */
+export const SECTIONS = '; ';
+
+const NOBODY = 'there is neither a file nor an id, an email or a name';
+
+/** @param clock by which times without an offset are told. @throws ListMistake */
+export function withRoster(
+  submissions: readonly Submission[], roster: string, clock?: CourseClock,
+): Listed {
+  const table = Table.read(readGivenFile(roster, 'list'), {
+    what: roster, isHeader: titles => titles.some(title => rosterColumn(title)?.column === 'file'),
+  });
+  const {entries, notes} = new Roster(roster, table, clock).read();
+  const unknown: string[] = [];
+  const entryOf = new Map(submissions.map(submission => [submission,
+    callNames(submission).flatMap(name => entries.get(name) ?? [])[0]]));
+  const used = new Set([...entryOf.values()]);
+  const listed = submissions.map(submission => {
+    // A list that names an archive is good for the folder that the same student hands in later.
+    const entry = entryOf.get(submission) ?? [...entries.values()].find(one => !used.has(one) &&
+      (stemOf(one.name) === submission.name || hasSameKey(one.student, submission.student)));
+    if (entry === undefined) {
+      unknown.push(submission.name);
+      return submission;
+    }
+    used.add(entry);
+    return withEntry(submission, entry);
+  });
+  const without = [...entries.values()].filter(entry => !used.has(entry));
+  const here = new Set(listed.flatMap(studentsOf).flatMap(keysOf));
+  const isHere = (entry: Entry): boolean => {
+    const students = studentsOf(entry);
+    return students.length > 0 && students.every(one => keysOf(one).some(key => here.has(key)));
+  };
+  const about = ({name, student, students, excused}: Entry): Absent => ({
+    name: stemOf(name), ...definedFields({student, students, excused}),
+  });
+  return {
+    submissions: listed, unknown, missing: without.map(({name}) => name),
+    absent: without.filter(entry => !isHere(entry)).map(about),
+    elsewhere: without.filter(isHere).map(about),
+    notes: [...table.notes, ...notes, ...notesOnSeveral(roster, listed)],
+  };
+}
+
+/** A student has one grade, and the list cannot say which of two submissions counts. */
+function notesOnSeveral(roster: string, submissions: readonly Submission[]): readonly string[] {
+  const owned = new Map<string, string[]>();
+  for (const submission of submissions) {
+    for (const {id, email} of studentsOf(submission)) {
+      const key = id ?? email;
+      if (key !== undefined) owned.set(key, [...owned.get(key) ?? [], submission.name]);
+    }
+  }
+  const several = [...owned].filter(([, names]) => names.length > 1)
+    .map(([student, names]) => `${student} (${names.join(', ')})`);
+  return several.length === 0 ? [] : [
+    `${roster}: of students with several submissions here the newest counts; if groups have ` +
+      `changed, give each lab its own roster: ${several.join('; ')}`,
+  ];
+}
+
+/** The list counts more than what a platform says, but takes nobody out of a platform's group. */
+function withEntry(submission: Submission, {name: _file, ...about}: Entry): Submission {
+  const student = {...submission.student, ...about.student};
+  const whole: Submission = {
+    ...submission, ...about, ...Object.keys(student).length === 0 ? {} : {student},
+    ...about.submittedAt === undefined ? {} : {isTimeByRoster: true},
+  };
+  const {student: own} = about;
+  if (own === undefined || about.students !== undefined || submission.students === undefined) {
+    return whole;
+  }
+  const same = submission.students.find(one => isSameStudent(one, own));
+  const first = {...same, ...own};
+  return {
+    ...whole, student: first,
+    students: [first, ...submission.students.filter(one => one !== same)],
+  };
+}
+
+export function isSameStudent(one: Student, other: Student): boolean {
+  return (['id', 'email', 'name'] as const)
+    .some(key => one[key] !== undefined && one[key] === other[key]);
+}
+
+/** Names alone tell nobody apart. */
+function hasSameKey(one: Student = {}, other: Student = {}): boolean {
+  return (['id', 'email'] as const)
+    .some(key => one[key] !== undefined && one[key] === other[key]);
+}
+
+function keysOf({id, email, name}: Student): readonly string[] {
+  return [id ?? '', email?.toLowerCase() ?? '', /\s/.test(name ?? '') ? name! : '']
+    .flatMap((value, kind) => (value === '' ? [] : [`${kind} ${value}`]));
+}
+
+interface Column extends RosterTitle {
+  readonly title: string;
+  readonly at: number;
+}
+
+class Roster {
+  private readonly columns: readonly Column[];
+  private readonly unused: readonly string[];
+
+  constructor(
+    private readonly file: string, private readonly table: Table,
+    private readonly clock: CourseClock | undefined,
+  ) {
+    const found = table.header.map((title, at) => ({title, at, ...rosterColumn(title)}));
+    const isFirst = ({column, lab, at}: typeof found[number]): boolean => column !== undefined &&
+      found.findIndex(one => one.column === column && one.lab === lab) === at;
+    this.columns = found.filter((one): one is Column => isFirst(one));
+    this.unused = found.filter(one => one.title !== '' && !isFirst(one)).map(({title}) => title);
+  }
+
+  read(): {readonly entries: ReadonlyMap<string, Entry>; readonly notes: readonly string[]} {
+    if (!this.columns.some(({column}) => column === 'file')) {
+      throw new ListMistake(`${this.file}: it needs a column "file" or "submission"; it has ` +
+        `${this.table.header.filter(title => title !== '').join(', ') || 'no columns'}`);
+    }
+    const times = this.columns.filter(({column}) => column === 'submittedAt')
+      .map(column => ({...column, ...this.momentsIn(column)}));
+    const lines = new Map<string, Line[]>();
+    this.table.rows.forEach(({line}, row) => {
+      const about = this.studentIn(row);
+      const {id, email, name: called} = about.student ?? {};
+      const name = (this.cell(row, 'file') || (id ?? email ?? called ?? '')).normalize('NFC');
+      if (name === '') this.fail(line, NOBODY);
+      const timesOf = times.map(({lab, moments}) => [lab, moments[row]!] as const);
+      const entry = {
+        name, ...about, ...submittedFrom(timesOf), ...this.excusedIn(row, line),
+      };
+      lines.set(name, [...lines.get(name) ?? [], {number: line, entry}]);
+    });
+    return {
+      entries: new Map([...lines].map(([name, own]) => [name, this.together(own)])),
+      notes: [
+        ...this.unused.length === 0 ? []
+          : [`${this.file}: these columns are not used: ${this.unused.join(', ')}`],
+        ...!times.some(({isByClock}) => isByClock) ? []
+          : [`${this.file}: times without an offset are those of ${this.clock?.name}`],
+        ...times.flatMap(({serials}) => serials ?? []).slice(0, 1)
+          .map(serials => `${this.file}: ${serials}`),
+      ],
+    };
+  }
+
+  private momentsIn({title, at}: Column): Moments {
+    return readMoments(this.table.rows.map(({line, cells}) =>
+      ({place: `${this.file}:${line}: ${title}`, text: cells[at] ?? ''})), this.clock);
+  }
+
+  private cell(row: number, column: RosterColumn): string {
+    const at = this.columns.find(one => one.column === column)?.at;
+    return at === undefined ? '' : this.table.cell(row, at);
+  }
+
+  private studentIn(row: number): Pick<Submission, 'student'> {
+    const parts = [this.cell(row, 'firstName'), this.cell(row, 'lastName')];
+    return studentFrom({
+      id: this.cell(row, 'id'), email: this.cell(row, 'email'), section: this.cell(row, 'section'),
+      name: this.cell(row, 'name') || parts.filter(part => part !== '').join(' '),
+    });
+  }
+
+  /** '3', or '3 5'. */
+  private excusedIn(row: number, line: number): Pick<Submission, 'excused'> {
+    if (!this.columns.some(({column}) => column === 'excused')) return {};
+    const known = allLabs().map(({number}) => number);
+    const words = this.cell(row, 'excused').split(/[\s,;]+/).filter(word => word !== '');
+    const wrong = words.find(word => !known.includes(Number(word)));
+    if (wrong === undefined) return {excused: words.map(Number)};
+    return this.fail(line, 'excused takes numbers of labs, such as "3" or "3 5", not ' +
+      `"${wrong}"; the labs are ${known.join(', ')}`);
+  }
+
+  /** Different students with one file are a group; a student may be in several sections. */
+  private together(lines: readonly Line[]): Entry {
+    const [first, ...others] = lines as [Line, ...Line[]];
+    if (others.length === 0) return first.entry;
+    const students = new Map<string, Student>();
+    for (const {number, entry} of lines) {
+      const {student} = entry;
+      const key = student?.id ?? student?.email ?? student?.name;
+      if (student === undefined || key === undefined) {
+        this.fail(others[0]!.number, `"${entry.name}" is already on line ${first.number}`);
+      }
+      if (sharedIn(entry) !== sharedIn(first.entry)) {
+        this.fail(number, `the group of "${entry.name}" has another time, or other excused labs, ` +
+          `on line ${first.number}`);
+      }
+      students.set(key, inSections(students.get(key), student));
+    }
+    const [student, ...members] = [...students.values()] as [Student, ...Student[]];
+    return {
+      ...first.entry, student, ...members.length === 0 ? {} : {students: [student, ...members]},
+    };
+  }
+
+  private fail(line: number, why: string): never {
+    throw new ListMistake(`${this.file}:${line}: ${why}`);
+  }
+}
+
+/** A class list has a line for each section that a student is in. */
+function inSections(known: Student | undefined, student: Student): Student {
+  const sections = [known?.section, student.section].flatMap(one => one?.split(SECTIONS) ?? []);
+  return {
+    ...known, ...student,
+    ...sections.length === 0 ? {} : {section: [...new Set(sections)].join(SECTIONS)},
+  };
+}
+
+/** What all members of a group have in common. */
+function sharedIn({submittedAt, submittedAtByLab, excused}: Entry): string {
+  return JSON.stringify([submittedAt, submittedAtByLab, excused]);
+}
+
+/** @param times a lab's number, or undefined for all labs, and the moment; '' if none is known. */
+function submittedFrom(
+  times: readonly (readonly [string | undefined, string])[],
+): Pick<Submission, 'submittedAt' | 'submittedAtByLab'> {
+  const known = times.filter(([, when]) => when !== '');
+  const whole = known.find(([lab]) => lab === undefined)?.[1];
+  const byLab = known.filter(([lab]) => lab !== undefined);
+  return {
+    ...definedFields({submittedAt: whole}),
+    ...byLab.length === 0 ? {} : {submittedAtByLab: Object.fromEntries(byLab)},
+  };
+}
+
+/** What is known of a student; nothing if nothing is. */
+export function studentFrom(
+  facts: Readonly<Partial<Record<keyof Student, string | undefined>>>,
+): Pick<Submission, 'student'> {
+  const known = Object.entries(facts).filter(([, value]) => value !== undefined && value !== '');
+  return known.length === 0 ? {} : {student: Object.fromEntries(known)};
+}

@@ -1,0 +1,230 @@
+/**
+ * Whose hand-ins are whose, over a whole term: a row for each student.
+ *
+ * Platforms give the downloads of one student another name for every assignment, and groups change.
+ * So results belong to people, and the register says who is behind a submission.
+ * Promises: a student has one row. What the same students handed in together is one row, too. Of
+ * several submissions that a student has in one folder the newest comes last.
+ * Read next: register.ts; points/class-grades.ts.
+ */
+import type {Student} from '../points/grade';
+import type {StudentReference, Withdrawal} from '../journal/acts';
+import {inOrder} from '../journal/hand-in-order';
+import type {HandIn, HandIns} from '../journal/hand-ins';
+import {certainKeysOf} from './identity-keys';
+import type {RunLine} from '../journal/journal';
+import {Register} from './register';
+import type {Person} from './register';
+import {Sightings} from './sightings';
+import type {OwnedPart} from './sightings';
+import {classListsIn, inTime} from '../journal/telling-runs';
+import {isWithdrawnBy, withoutLab} from '../journal/withdrawals';
+
+/** What a report has a row for: a student, or several who handed in everything together. */
+export interface Row {
+  /** Of the submission, as the newest run names it. */
+  readonly name: string;
+  /** All names of its submissions, the newest first; but for it, none that is another row's now. */
+  readonly names: readonly string[];
+  readonly people: readonly Person[];
+  readonly students: readonly Student[];
+  readonly handIns: readonly HandIn[];
+  /** Names of other rows that may be the same student's: only a roster can tell. */
+  readonly maybeAlso: readonly string[];
+  /** The group's row, if this member has a row apart because of points of their own. */
+  readonly team?: Row;
+}
+
+interface Seen {
+  readonly person: Person;
+  /** Of submissions, the newest last. */
+  readonly names: Set<string>;
+  readonly handIns: HandIn[];
+}
+
+/** Names that Canvas and Moodle give to submissions while they hide the students. */
+export const ANONYMOUS = /^(?:anon_[A-Za-z0-9]+$|Participant_\d+_)/;
+
+export class People {
+  readonly rows: readonly Row[];
+  /** Students whom the instructor has taken off the class list. They have no row. */
+  readonly removed: ReadonlySet<Person>;
+  /** Students on the newest class list. */
+  readonly listed: ReadonlySet<Person>;
+  /** The owners of each hand-in, in the order of time. */
+  readonly owners = new Map<HandIn, readonly Person[]>();
+  readonly sightings: Sightings;
+  readonly register: Register;
+  private readonly seen = new Map<Person, Seen>();
+  /** A row has a smaller copy of a hand-in that was withdrawn from one of its labs. */
+  private readonly originals = new Map<HandIn, HandIn>();
+  private readonly withdrawn: {person: Person; handIn: HandIn; lab: number}[] = [];
+
+  /** @param telling runs that say who is in the class. */
+  constructor(telling: readonly RunLine[], handIns: HandIns) {
+    this.sightings = new Sightings(handIns);
+    this.register = new Register(this.sightings.lists);
+    const classLists = classListsIn(handIns.runs).map(run => run.members.flatMap(member =>
+      this.register.peopleBehind(this.sightings.ofMember(member, run))));
+    this.listed = new Set(classLists.at(-1));
+    this.removed = new Set(classLists.flat().filter(person => !this.listed.has(person)));
+    this.seeAll(telling, handIns);
+    for (const act of handIns.acts.filter(line => line.type === 'withdraw')) {
+      for (const person of act.entries.flatMap(({who}) => this.find(who))) {
+        this.withdraw(person, act);
+      }
+    }
+    this.rows = this.makeRows(inTime(handIns.runs).flatMap(({at}) => at ?? []));
+  }
+
+  /** Finds the students whom an act names. */
+  find({student, submission}: StudentReference): readonly Person[] {
+    if (student !== undefined && certainKeysOf(student).length > 0) {
+      return this.register.peopleBehind({submission, students: [student], isAbsent: true});
+    }
+    const named = [...this.seen.values()].filter(({names}) => names.has(submission))
+      .map(({person}) => person);
+    return named.length < 2 || student?.name === undefined
+      ? named : named.filter(person => person.student?.name === student.name);
+  }
+
+  /** Everybody who was ever seen, with the names of their submissions, the newest first. */
+  get everybody(): ReadonlyMap<Person, readonly string[]> {
+    return new Map([...this.seen].map(([person, {names}]) => [person, [...names].reverse()]));
+  }
+
+  /** Unlike `owners`, this also knows the hand-ins of rows. */
+  ownersOf(handIn: HandIn): readonly Person[] {
+    return this.owners.get(this.original(handIn)) ?? [];
+  }
+
+  isWithdrawn(handIn: HandIn, lab: number): boolean {
+    return this.withdrawn.some(entry => entry.handIn === handIn && entry.lab === lab);
+  }
+
+  withdrawnLabs({people}: Row): readonly number[] {
+    const entries = this.withdrawn.filter(({person}) => people.includes(person));
+    return [...new Set(entries.map(({lab}) => lab))].sort((a, b) => a - b);
+  }
+
+  private original(handIn: HandIn): HandIn {
+    return this.originals.get(handIn) ?? handIn;
+  }
+
+  private withdraw(person: Person, withdrawal: Withdrawal): void {
+    const seen = this.seen.get(person);
+    if (seen === undefined) return;
+    const handIns = seen.handIns.flatMap(handIn => {
+      if (!isWithdrawnBy(handIn, withdrawal)) return handIn;
+      this.withdrawn.push({person, handIn: this.original(handIn), lab: withdrawal.lab});
+      const rest = withoutLab(handIn, withdrawal.lab);
+      if (rest !== undefined) this.originals.set(rest, this.original(handIn));
+      return rest ?? [];
+    });
+    this.seen.set(person, {...seen, handIns});
+  }
+
+  private seeAll(telling: readonly RunLine[], handIns: HandIns): void {
+    const handedIn = new Set(handIns.submissions);
+    // A newer line about a single student corrects the older line with the same name.
+    const newest = new Map(telling.flatMap(run => run.members.map(member =>
+      [JSON.stringify([run.isClassList, member.name, member.students]), {member, run}] as const)));
+    // Names under which something was handed in are newer than any other.
+    for (const {member, run} of newest.values()) {
+      const isAbsent = member.handedInNothing === true && run.schema >= 4;
+      if (handedIn.has(member.name) && !isAbsent) continue;
+      for (const person of this.register.peopleBehind(this.sightings.ofMember(member, run))) {
+        this.see(person, member.name);
+      }
+    }
+    const byName = new Map<string, HandIn[]>();
+    for (const {handIn, sighting} of withoutRevealed(this.sightings.parts)) {
+      const people = this.register.peopleBehind(sighting);
+      this.owners.set(handIn, people);
+      for (const person of people) this.see(person, handIn.submission).handIns.push(handIn);
+      byName.set(handIn.submission, [...byName.get(handIn.submission) ?? [], handIn]);
+    }
+    for (const {labs, members} of telling) {
+      const ofRun = members.filter(member => member.handedInNothing !== true).flatMap(({name}) =>
+        byName.get(name)?.findLast(one => one.assignment.some(lab => labs.includes(lab))) ?? []);
+      for (const handIn of ofRun) {
+        for (const person of this.owners.get(handIn) ?? []) this.see(person, handIn.submission);
+      }
+    }
+  }
+
+  private see(person: Person, name: string): Seen {
+    const seen = this.seen.get(person) ?? {person, names: new Set<string>(), handIns: []};
+    this.seen.set(person, seen);
+    seen.names.delete(name);
+    seen.names.add(name);
+    return seen;
+  }
+
+  /** @param begun ISO 8601: when each run began, in order. */
+  private makeRows(begun: readonly string[]): readonly Row[] {
+    const numbers = new Map([...this.owners.keys()].map((handIn, n) => [handIn, n]));
+    const rows = new Map<string, Seen[]>();
+    for (const seen of this.seen.values()) {
+      if (this.removed.has(seen.person)) continue;
+      const key = seen.handIns.length === 0 ? JSON.stringify([...seen.names])
+        : seen.handIns.map(one => `${numbers.get(this.original(one))} ${one.assignment}`).join(';');
+      const handIns = [...inOrder(seen.handIns, begun)];
+      rows.set(key, [...rows.get(key) ?? [], {...seen, handIns}]);
+    }
+    return withNames([...rows.values()]);
+  }
+}
+
+/** An anonymous hand-in is dropped once the same bytes have come again with a name. */
+function withoutRevealed(parts: readonly OwnedPart[]): readonly OwnedPart[] {
+  const keysOf = ({digest, refused, assignment}: HandIn): readonly string[] =>
+    assignment.map(lab => `${lab} ${digest} ${refused}`);
+  const named = new Set(parts.map(({handIn}) => handIn)
+    .filter(one => !one.isOldFormat && !ANONYMOUS.test(one.submission)).flatMap(keysOf));
+  return parts.filter(({handIn, sighting}) => !ANONYMOUS.test(handIn.submission) ||
+    sighting.students.length > 0 || !keysOf(handIn).every(key => named.has(key)));
+}
+
+/**
+ * A group that has changed leaves rows that would share its name. What a platform or a policy says
+ * of '01' is meant for who has that name now.
+ */
+function withNames(rows: readonly (readonly Seen[])[]): readonly Row[] {
+  const named = rows.map(people => ({
+    people, names: [...new Set(people.flatMap(one => [...one.names].reverse()))],
+  }));
+  const sharing = new Map<string, Student[]>();
+  for (const {people, names: [name = '']} of named) {
+    sharing.set(name, [...sharing.get(name) ?? [], people[0]!.person.student ?? {}]);
+  }
+  const nameOf = new Map(named.flatMap(({people, names: [name = '']}) => {
+    const shown = nameApart(name, people[0]!.person.student ?? {}, sharing.get(name)!);
+    return people.map(({person}) => [person, shown] as const);
+  }));
+  return named.map(({people, names}) => ({
+    name: nameOf.get(people[0]!.person)!, handIns: people[0]!.handIns,
+    names: names.filter((name, n) => n === 0 || !sharing.has(name)),
+    people: people.map(({person}) => person),
+    students: people.flatMap(({person}) => person.student ?? []),
+    maybeAlso: people.flatMap(({person}) =>
+      [...person.maybeAlso].flatMap(other => nameOf.get(other) ?? [])),
+  })).sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+/** Gives each member of a group a row of their own. */
+export function splitRow(team: Row): readonly Row[] {
+  if (team.people.length < 2) return [team];
+  return team.people.map(person => ({
+    ...team, team, people: [person], students: person.student === undefined ? [] : [person.student],
+    name: nameApart(team.names[0] ?? '', person.student ?? {}, team.students),
+  }));
+}
+
+/** Adds a word that tells a student from the others whose rows have this name, if there is one. */
+function nameApart(name: string, student: Student, all: readonly Student[]): string {
+  const keys = ['name', 'id', 'email', 'canvasId'] as const;
+  const own = keys.find(key => student[key] !== undefined &&
+    all.filter(one => one[key] === student[key]).length === 1);
+  return all.length < 2 || own === undefined ? name : `${name} (${student[own]})`;
+}

@@ -1,0 +1,128 @@
+/**
+ * A corrected roster, brought into the results without a new run: names, groups, excused labs and
+ * times of hand-ins.
+ *
+ * Promises: writes the lines that a run with this roster would write for unchanged files. A line of
+ * the roster counts for one assignment: the labs that were named, or else the newest one that has
+ * a submission of its name.
+ * Read next: journal/merge.ts; ./lists/roster.ts.
+ */
+import {definedFields} from '../../host/json';
+import {WrongUse} from '../../system/wrong-use';
+import {studentsOf} from '../points/grade';
+import type {Student} from '../points/grade';
+import type {Submission} from '../grader/intake/submission';
+import {CourseClock} from '../points/course-clock';
+import {withRoster} from './lists/roster';
+import {statedOf} from '../grader/grade-class';
+import type {HandIn} from '../journal/hand-ins';
+import type {JournalLine, Member, PeopleLine, SeenLine} from '../journal/journal';
+import {isNews} from '../grader/known';
+import type {Merged} from '../journal/merge';
+
+/** @param named the labs that the roster is for. @throws ListMistake, WrongUse */
+export function linesOfRoster(
+  roster: string, {handIns, run, people}: Pick<Merged, 'handIns' | 'run' | 'people'>,
+  named?: readonly number[],
+): readonly JournalLine[] {
+  const at = new Date().toISOString();
+  const {submissions, absent, elsewhere} = withRoster(
+    handIns.submissions.map(name => ({name, path: name})), roster, CourseClock.of(run.policy));
+  const owned = new Map<string, Owned[]>();
+  for (const {handIn, sighting: {students}} of people.sightings.parts) {
+    owned.set(handIn.submission, [...owned.get(handIn.submission) ?? [], {handIn, students}]);
+  }
+  const lines = submissions.map(submission => {
+    const all = owned.get(submission.name) ?? [];
+    return {submission, all, labs: named ?? all.at(-1)?.handIn.assignment ?? []};
+  });
+  if (named === undefined) refuseEarlierRoster(roster, lines);
+  const list: PeopleLine = {
+    kind: 'people', schema: 4, at, isCorrection: true,
+    members: [
+      ...lines.filter(({submission}) => submission.student !== undefined)
+        .map(line => correctedMember(line, named === undefined)),
+      ...[...absent, ...elsewhere].map(one => ({...one, handedInNothing: true, labs: []})),
+    ],
+  };
+  return [list, ...lines.flatMap(line => datedAnew(line, at))];
+}
+
+interface Owned {
+  readonly handIn: HandIn;
+  readonly students: readonly Student[];
+}
+
+interface RosterLine {
+  readonly submission: Submission;
+  /** All hand-ins under the submission's name, in the order of time. */
+  readonly all: readonly Owned[];
+  readonly labs: readonly number[];
+}
+
+/** A corrected spelling, and a first name for an unknown submission, also reach its other labs. */
+function correctedMember({submission, all, labs}: RosterLine, reachesOthers: boolean): Member {
+  const {name, student, students, excused} = submission;
+  const others = all.filter(one => reachesOthers &&
+    (one.students.length === 0 || areSamePeople(one.students, studentsOf(submission))));
+  return {
+    name, labs: [...new Set([...labs, ...others.flatMap(({handIn}) => handIn.assignment)])],
+    ...definedFields({student, students, excused}),
+  };
+}
+
+/** A roster that fits an earlier assignment better than the newest must say which one it is for. */
+function refuseEarlierRoster(roster: string, lines: readonly RosterLine[]): void {
+  const leads = new Map<number, number>();
+  for (const {submission, all, labs} of lines) {
+    const fit = (one: Owned | undefined): number => (one === undefined ? 0
+      : Number(areSamePeople(one.students, studentsOf(submission))) + Number(
+        submission.submittedAt !== undefined &&
+        submission.submittedAt === one.handIn.stated.submittedAt));
+    for (const lab of new Set(all.flatMap(({handIn}) => handIn.assignment))) {
+      if (labs.includes(lab)) continue;
+      const earlier = all.findLast(({handIn}) => handIn.assignment.includes(lab));
+      leads.set(lab, (leads.get(lab) ?? 0) + fit(earlier) - fit(all.at(-1)));
+    }
+  }
+  const [lab] = [...leads].find(([, lead]) => lead > 0) ?? [];
+  if (lab === undefined) return;
+  throw new WrongUse(`${roster} fits lab ${lab} better than the lab that was graded last: say ` +
+    'with --lab which lab it corrects');
+}
+
+function areSamePeople(some: readonly Student[], others: readonly Student[]): boolean {
+  const keys = ['id', 'email', 'name'] as const;
+  return some.length > 0 && some.length === others.length && some.every(one =>
+    others.some(other => keys.some(key => one[key] !== undefined && one[key] === other[key])));
+}
+
+/** The newest hand-in of each lab, with the times that the roster gives. */
+function datedAnew({submission, all, labs}: RosterLine, at: string): readonly SeenLine[] {
+  const {students: _students, submittedAt, ...times} = statedOf(submission);
+  const ofSingleLabs = Object.keys(times.submittedAtByLab ?? {}).map(Number);
+  const labsByNewest = new Map<Owned, number[]>();
+  for (const lab of new Set([...submittedAt === undefined ? [] : labs, ...ofSingleLabs])) {
+    const newest = all.findLast(({handIn}) => handIn.asked.includes(lab));
+    if (newest !== undefined) labsByNewest.set(newest, [...labsByNewest.get(newest) ?? [], lab]);
+  }
+  return all.flatMap(owned => {
+    const {handIn} = owned;
+    const own = labsByNewest.get(owned);
+    if (own === undefined) return [];
+    const isNamed = own.some(lab => labs.includes(lab));
+    const students = isNamed && submission.student !== undefined
+      ? studentsOf(submission) : owned.students;
+    const {digest, labFiles, refused} = handIn;
+    const stated = {
+      ...handIn.stated, ...times, ...students.length === 0 ? {} : {students},
+      ...isNamed && submittedAt !== undefined ? {submittedAt} : {},
+    };
+    const about = {stated, digest, labFiles, ...definedFields({refused})};
+    if (!isNews([handIn], own, about)) return [];
+    return [{
+      kind: 'seen', schema: handIn.isDated ? 5 : 4, at, submission: submission.name, labs: own,
+      ...about,
+    }];
+  });
+}

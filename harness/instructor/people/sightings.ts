@@ -1,0 +1,209 @@
+/**
+ * Says whose each hand-in is, from the claims that runs and lists make about a submission's name.
+ *
+ * Promises: a claim holds for the labs of its own assignment. A later claim overrules it only for
+ * the same labs, and only if it is a correction or is about the same bytes. A hand-in without any
+ * claim is looked up in the class list. Failing that, its name means what it meant in another lab,
+ * and the run says so. In a course that never holds for a group.
+ * Read next: register.ts, which finds out who is who; old-claims.ts, for earlier kits' journals.
+ */
+import {groupedBy} from '../../system/grouped-by';
+import {studentsOf} from '../points/grade';
+import type {Student} from '../points/grade';
+import type {PlatformName} from '../grader/intake/submission';
+import {findInClassLists, indexClassList, withLogins} from './class-lookup';
+import type {HandIn, HandIns} from '../journal/hand-ins';
+import {accountKey, isForOneAssignment, platformNameIn, studentBy} from './identity-keys';
+import type {Member, PeopleLine, RunLine} from '../journal/journal';
+import {OldClaims, oldMention} from './old-claims';
+import type {StudentIndex} from './student-index';
+import {classListsIn, inTime} from '../journal/telling-runs';
+
+/** One submission, or a line of a list, and the students it is said to be of. */
+export interface Sighting {
+  readonly submission: string;
+  readonly students: readonly Student[];
+  /** The student as the platform itself names them. */
+  readonly byPlatform?: Student;
+  /** The name by which a platform calls the student or the group. */
+  readonly name?: string;
+  /** The student's account on a platform. */
+  readonly account?: string;
+  /** Whether nothing was handed in under this name. */
+  readonly isAbsent: boolean;
+  /** True if only a similar name suggests these students. */
+  readonly isSuggested?: boolean;
+  /** True if only another lab's list gives these students to the submission's name. */
+  readonly isCarriedOver?: boolean;
+}
+
+export interface SightingList {
+  readonly sightings: readonly Sighting[];
+  readonly isClassList?: boolean;
+}
+
+/** A hand-in, cut down to the labs for which it has the same owners. */
+export interface OwnedPart {
+  readonly handIn: HandIn;
+  readonly sighting: Sighting;
+}
+
+/** A name in a run, a list or a hand-in. It is a claim if it names students. */
+export interface Mention {
+  readonly submission: string;
+  readonly students: readonly Student[];
+  readonly platformName: PlatformName | undefined;
+  readonly isAbsent: boolean;
+  /** ISO 8601. */
+  readonly at: string;
+  /** Absent in an old line. */
+  readonly labs?: readonly number[];
+  readonly digest?: string;
+  readonly isCorrection?: boolean;
+  /** True before schema 4. */
+  readonly isOld?: true;
+}
+
+export type Owners = Pick<Sighting, 'students' | 'isSuggested' | 'isCarriedOver'>;
+
+export class Sightings {
+  /** The newest first. */
+  readonly lists: readonly SightingList[];
+  /** In the order of time. */
+  readonly parts: readonly OwnedPart[];
+  private readonly claimsByName: ReadonlyMap<string, readonly Mention[]>;
+  private readonly oldClaims: OldClaims;
+  private readonly classLists: readonly StudentIndex<Student>[];
+  private readonly courseBeganAt: string | undefined;
+
+  constructor({runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>) {
+    const classLists = classListsIn(runs);
+    this.classLists = classLists.map(({members}) => indexClassList(members)).reverse();
+    this.courseBeganAt = classLists[0]?.at;
+    const told = inTime([...runs.filter(run => run.isClassList !== true), ...lists]);
+    const claims = [
+      ...all.map(handInMention),
+      ...told.flatMap(line => line.members.map(member => memberMention(member, line))),
+    ].filter(({submission, students}) => submission !== '' && students.length > 0)
+      .sort(compareClaims);
+    this.claimsByName = groupedBy(claims, ({submission}) => submission);
+    this.oldClaims = new OldClaims(claims.filter(({isOld}) => isOld));
+    this.parts = all.flatMap(handIn => this.partsOf(handIn));
+    this.lists = [
+      // The class list is the instructor's own word, so it counts before all others.
+      ...[...told, ...classLists].toReversed().map(line => ({
+        sightings: line.members.map(member => this.ofMember(member, line)),
+        isClassList: line.kind === 'run' && line.isClassList === true,
+      })),
+      ...this.parts.toReversed().map(({sighting}) => ({sightings: [sighting]})),
+    ];
+  }
+
+  ofMember(member: Member, line: RunLine | PeopleLine): Sighting {
+    if (line.kind === 'run' && line.isClassList === true) {
+      const students = member.accounts === undefined ? studentsOf(member) : [withLogins(member)];
+      return {submission: member.name, students, isAbsent: true};
+    }
+    const mention = memberMention(member, line);
+    return sightingFrom(mention, this.ownersOf(mention, mention.labs?.at(-1)));
+  }
+
+  private partsOf(handIn: HandIn): readonly OwnedPart[] {
+    const mention = handInMention(handIn);
+    const owners = handIn.assignment.map(lab => ({lab, ...this.ownersOf(mention, lab)}));
+    const byStudents = new Map(owners.map(one => [JSON.stringify(one.students), one]));
+    if (byStudents.size < 2) {
+      const only = owners[0] ?? this.ownersOf(mention, undefined);
+      return [{handIn, sighting: sightingFrom(mention, only)}];
+    }
+    return [...byStudents].map(([key, owner]) => {
+      const own = owners.filter(one => JSON.stringify(one.students) === key).map(({lab}) => lab);
+      const part = {
+        ...handIn, assignment: own, asked: handIn.asked.filter(lab => own.includes(lab)),
+        labs: handIn.labs.filter(({lab}) => own.includes(lab)),
+      };
+      return {handIn: part, sighting: sightingFrom(mention, owner)};
+    });
+  }
+
+  private ownersOf(mention: Mention, lab: number | undefined): Owners {
+    const claims = this.claimsByName.get(mention.submission) ?? [];
+    const covers = ({labs}: Mention): boolean =>
+      (labs === undefined ? mention.isOld === true : lab === undefined || labs.includes(lab));
+    const overruling = claims.findLast(claim => claim.at >= mention.at &&
+      (covers(claim) ? corrects(claim, mention) : namesOtherDownload(claim, mention)));
+    const own = mention.isOld ? this.oldClaims.ownersOf(mention)
+      : mention.students.length > 0 ? mention : undefined;
+    return overruling ?? own ?? claims.findLast(covers) ??
+      findInClassLists(this.classLists, mention.submission) ?? this.carriedOver(mention, claims);
+  }
+
+  /** Plain `grade` has always taken the last roster for a run without one. */
+  private carriedOver({at}: Mention, claims: readonly Mention[]): Owners {
+    const {students = []} = claims.findLast(one => one.at <= at) ??
+      claims.find(one => one.students.length === 1) ?? {};
+    const isInCourse = this.courseBeganAt !== undefined && at > this.courseBeganAt;
+    return students.length === 0 || students.length > 1 && isInCourse
+      ? {students: []} : {students, isCarriedOver: true};
+  }
+}
+
+function corrects(claim: Mention, {digest}: Mention): boolean {
+  return claim.isCorrection === true || digest !== undefined && claim.digest === digest;
+}
+
+/**
+ * One roster may have lines for the downloads of several assignments. Such a line counts for a name
+ * that a platform uses only once. Moodle uses a group's name again, whoever is in the group.
+ */
+function namesOtherDownload(claim: Mention, {platformName, students}: Mention): boolean {
+  if (platformName === undefined || !isForOneAssignment(platformName)) return false;
+  const isGroup = Math.max(claim.students.length, students.length) > 1;
+  return (claim.isAbsent || claim.isCorrection === true) &&
+    !(isGroup && platformName.platform === 'moodle');
+}
+
+function handInMention(handIn: HandIn): Mention {
+  const {submission, digest, isOldFormat, assignment, at = '', stated} = handIn;
+  const {students = [], platformName} = stated;
+  const mention = {submission, digest, platformName, students: named(students), isAbsent: false};
+  return isOldFormat ? oldMention(mention, students) : {...mention, at, labs: assignment};
+}
+
+function memberMention(member: Member, line: RunLine | PeopleLine): Mention {
+  const students = studentsOf(member);
+  const labs = line.kind === 'run' ? line.labs : member.labs;
+  const mention = {
+    submission: member.name, students: named(students), isAbsent: member.handedInNothing === true,
+    // A list gives only the name of a download.
+    platformName: member.platformName ?? platformNameIn(member.name),
+    isCorrection: line.kind === 'people' && line.isCorrection === true,
+  };
+  return line.schema < 4 || labs === undefined
+    ? oldMention(mention, students) : {...mention, at: line.at ?? '', labs};
+}
+
+/** A correction counts more than other claims that were made at the same time. */
+function compareClaims(one: Mention, other: Mention): number {
+  return Number(one.at > other.at) - Number(one.at < other.at) ||
+    Number(one.isCorrection === true) - Number(other.isCorrection === true);
+}
+
+function sightingFrom(
+  {submission, platformName, isAbsent}: Mention,
+  {students, isSuggested = false, isCarriedOver = false}: Owners,
+): Sighting {
+  const sighting = {submission, students, isAbsent, isSuggested, isCarriedOver};
+  if (platformName === undefined) return sighting;
+  const {name} = platformName;
+  const account = accountKey(platformName);
+  return {
+    ...sighting, byPlatform: studentBy(platformName), ...name === undefined ? {} : {name},
+    ...account === undefined ? {} : {account},
+  };
+}
+
+/** Students of whom more is known than their number on Canvas. */
+function named(students: readonly Student[]): readonly Student[] {
+  return students.filter(({id, email, name}) => (id ?? email ?? name) !== undefined);
+}

@@ -1,0 +1,67 @@
+/**
+ * The record of one forgotten student: salted hashes of their ids and names.
+ *
+ * It can tell whether a given word was theirs, and cannot list the words.
+ * Read next: forgotten-filter.ts, which asks; forgotten-student.ts, which has the words.
+ */
+import crypto from 'node:crypto';
+import type {Student} from '../points/grade';
+import {stemOf} from '../grader/intake/open-file-tree';
+import {plainKey} from '../reports/formats/name-keys';
+import {fullNameKey, isFullName} from './identity-keys';
+
+/**
+ * A 'submission' was the student's alone. A 'shared' one named them, and has an alias now.
+ * The word that was 'typed' after `forget` only serves to recognize the same command.
+ */
+export type MarkKind =
+  'id' | 'email' | 'canvas' | 'login' | 'name' | 'mailbox' | 'submission' | 'shared' | 'typed';
+export type Marks = Readonly<Partial<Record<MarkKind, readonly string[]>>>;
+
+export const ALIAS = /^submission-[\da-f]{6}$/;
+
+export class Tombstone {
+  /** @param id of the act that forgot the student. It is also the salt. */
+  constructor(readonly id: string, private readonly marks: Marks = {}) {}
+
+  hashWords(wordsByKind: Marks): Marks {
+    return Object.fromEntries(Object.entries(wordsByKind).map(([kind, words]) =>
+      [kind, [...new Set(words.map(word => this.hash(kind, word)))].sort()]));
+  }
+
+  has(word: string | undefined, ...kinds: readonly MarkKind[]): boolean {
+    return word !== undefined && word !== '' &&
+      kinds.some(kind => this.marks[kind]?.includes(this.hash(kind, word)));
+  }
+
+  hasAccount(word: string): boolean {
+    return [word, stemOf(word)].some(form => this.has(form, 'id', 'email', 'login'));
+  }
+
+  isCalled(word: string): boolean {
+    return this.hasAccount(word) ||
+      [word, stemOf(word)].some(form => this.has(form, 'submission', 'name', 'mailbox'));
+  }
+
+  /** The surest fact that both sides have decides. Returns undefined if they have none. */
+  recognizes({id, email, canvasId, name = ''}: Student): boolean | undefined {
+    if (this.has(email, 'email') && this.has(name, 'name')) return true;
+    const facts = [
+      ['id', id], ['canvas', canvasId], ['email', email], ['name', isFullName(name) ? name : ''],
+    ] as const;
+    for (const [kind, word] of facts) {
+      if (word && this.marks[kind]?.length) return this.has(word, kind);
+    }
+    return undefined;
+  }
+
+  /** The new name of a shared submission. It is the same in every copy of the course. */
+  aliasFor(submission: string): string {
+    return `submission-${this.hash('alias', submission).slice(0, 6)}`;
+  }
+
+  private hash(kind: string, word: string): string {
+    const key = kind === 'name' || kind === 'mailbox' ? fullNameKey(word) : plainKey(word);
+    return crypto.hash('sha256', `${this.id} ${kind} ${key}`).slice(0, 16);
+  }
+}

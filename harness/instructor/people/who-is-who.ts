@@ -1,0 +1,164 @@
+/**
+ * Whose submissions these are, and when they were handed in: by a platform, and by the roster,
+ * which counts more. `grade` and `grade-one` ask alike.
+ *
+ * Promises: who is missing on either side is told, and so is lateness that only the times of files
+ * can tell.
+ * Read next: lists/roster.ts; lists/platform-export.ts.
+ */
+import path from 'node:path';
+import {studentsOf} from '../points/grade';
+import type {Grade} from '../points/grade';
+import {isCalled} from '../grader/intake/class-folder';
+import {stemOf} from '../grader/intake/open-file-tree';
+import {numberedBeside} from '../grader/intake/platforms/canvas';
+import type {Submission} from '../grader/intake/submission';
+import {lateRuleInWords} from '../points/late-rule';
+import {withAttemptTimes} from './lists/attempt-times';
+import {CourseClock} from '../points/course-clock';
+import {withPlatformExport} from './lists/platform-export';
+import {withRoster} from './lists/roster';
+import type {Listed} from './lists/roster';
+import {dueDatesIn} from '../points/policy';
+import type {Policy} from '../points/policy';
+import {withMoodleTimes} from '../reports/formats/moodle-times';
+import type {Timed} from '../reports/formats/moodle-times';
+import type {MoodleWorksheet} from '../reports/formats/report-maker';
+import {idleExtensions, isSameSection} from '../points/due-dates';
+import {StudentRules} from '../points/student-rules';
+import type {Named} from '../points/student-rules';
+import type {Lab} from '../../scenario/labs';
+import {nameList} from './name-list';
+
+export interface WhoIsWho extends Pick<Listed, 'submissions' | 'unknown' | 'absent' | 'elsewhere'> {
+  readonly notes: readonly string[];
+}
+
+export interface Sources {
+  /** Where the submissions lie, and what a platform wrote beside them. */
+  readonly folder: string;
+  readonly roster: string | undefined;
+  readonly policy: Policy;
+}
+
+export function whoIsWho(
+  submissions: readonly Submission[], {folder, roster, policy}: Sources,
+): WhoIsWho {
+  const notes: string[] = [];
+  const clock = CourseClock.of(policy);
+  const {submissions: known, notes: ofTimes} = withAttemptTimes(
+    withPlatformExport(submissions, folder, line => notes.push(line)), clock);
+  notes.push(...ofTimes);
+  if (roster === undefined) {
+    return {submissions: known, unknown: [], absent: [], elsewhere: [], notes};
+  }
+  const listed = withRoster(known, roster, clock);
+  return {...listed, notes: [...notes, ...listed.notes]};
+}
+
+/** Without due dates nobody is late, so that nobody is asked for the course's clock. */
+export function withWorksheet(
+  submissions: readonly Submission[], worksheet: MoodleWorksheet | undefined, policy: Policy,
+): Timed {
+  const clock = CourseClock.of(policy);
+  const isNeeded = clock !== undefined ||
+    dueDatesIn(policy).length > 0;
+  return worksheet === undefined || !isNeeded
+    ? {submissions, notes: []} : withMoodleTimes(submissions, worksheet, clock);
+}
+
+/**
+ * Copying or unpacking a class may change such times, so this is said before anybody is graded.
+ * Nobody is late for a lab that they are excused from.
+ */
+export function notesOnTimes(
+  submissions: readonly Submission[], labs: readonly Lab[], policy: Policy,
+): readonly string[] {
+  const due = labs.filter(({number}) => dueDatesIn(policy, number).length > 0);
+  const rules = new StudentRules(policy, submissions.map(namedAs));
+  const timeless = submissions.filter(submission => {
+    const {excused, submittedAt, submittedAtByLab = {}} = submission;
+    const free = [...excused ?? [],
+      ...rules.entriesFor(namedAs(submission)).flatMap(entry => entry.excused ?? [])];
+    return submittedAt === undefined && due.some(({number}) =>
+      submittedAtByLab[number] === undefined && !free.includes(number));
+  });
+  const marked = (mark: boolean | undefined): readonly string[] =>
+    timeless.filter(({isMarkedLate}) => isMarkedLate === mark).map(({name}) => name);
+  // Without a late rule the kit takes nothing off, so the mark and the time make no difference.
+  const isMarkUsed = marked(undefined).length < timeless.length &&
+    lateRuleInWords(policy.late).length > 0;
+  const column = due.length === 1 ? `submitted_at_${due[0]!.number}` : 'submitted_at';
+  return [
+    ...naming('No roster (submitted_at) says when these were handed in, so their files\' times ' +
+      'decide who is late', marked(undefined)),
+    ...!isMarkUsed ? [] : [
+      'Canvas\' own mark says who is late, by the due date that is set there. If Canvas has a ' +
+        'late policy too, it takes a second penalty off these points: use only one of the two',
+      ...naming('Canvas marks these late but gives no time, so they count as late by the least ' +
+        `amount. SpeedGrader shows the time: put it into a roster (file, ${column}) and run ` +
+        'this again, which grades nobody again', marked(true)),
+    ],
+  ];
+}
+
+/** Who unpacks a second download over the first would grade the older files, and not see it. */
+export function notesOnCopies(submissions: readonly Submission[]): readonly string[] {
+  return naming('Not graded, since the same name without its number is there (unpack each ' +
+    'download into a folder of its own)', submissions.flatMap(({name, uploads = []}) =>
+    numberedBeside(uploads.map(upload => upload.name)).map(file => `${file} of ${name}`)));
+}
+
+/** A class that was unpacked after a lab was due looks late, and would lose its points. */
+export function notesOnLost(
+  grades: readonly Pick<Grade, 'submission' | 'late'>[],
+): readonly string[] {
+  const lost = grades.flatMap(({submission, late}) => late
+    .filter(({isByFileTimes, points}) => isByFileTimes === true && points > 0)
+    .map(({lab}) => ({submission, lab})));
+  const columns = [...new Set(lost.map(({lab}) => `submitted_at_${lab}`))].sort().join(', ');
+  return naming('Lost points for being late by the times of files alone, which unpacking or ' +
+    `copying changes (if they were in time, say so in the roster, column ${columns}, and run ` +
+    'this again: it grades nobody again)', [...new Set(lost.map(({submission}) => submission))]);
+}
+
+/** An instructor may name a submission by any of its files; results name it in one way. */
+export function withOwnNames(policy: Policy, submissions: readonly Submission[]): Policy {
+  const students = Object.entries(policy.students).map(([named, rules]) =>
+    [submissionCalled(named, submissions)?.name ?? named, rules]);
+  return {...policy, students: Object.fromEntries(students)};
+}
+
+function submissionCalled(
+  named: string, submissions: readonly Submission[],
+): Submission | undefined {
+  return submissions.find(submission => isCalled(submission, named)) ??
+    submissions.find(({path: place}) => stemOf(path.basename(place)) === named);
+}
+
+/** As a policy may name whoever handed it in. */
+export function namedAs(submission: Pick<Submission, 'name' | 'student' | 'students'>): Named {
+  return {names: [submission.name], students: studentsOf(submission)};
+}
+
+/** A name that nobody has changes nobody's points, and nobody would see it. */
+export function notesOnStudents(policy: Policy, all: readonly Named[]): readonly string[] {
+  const rules = new StudentRules(policy, all);
+  const known = all.flatMap(({students}) => students.flatMap(({section}) => section ?? []));
+  const strangers = Object.keys(policy.sections ?? {})
+    .filter(section => !known.some(one => isSameSection(one, section)));
+  return [
+    ...naming('In the policy\'s students, but nothing was handed in', rules.unknownNames),
+    ...naming('In the policy\'s students, but it may be several students, so it changes nothing',
+      rules.unclearNames),
+    ...naming('In the policy\'s students, a member of a group: it counts for the whole group',
+      rules.namesOfMembers(all)),
+    ...naming('In the policy\'s students, an extension that moves no due date',
+      idleExtensions(policy)),
+    ...naming('In the policy\'s sections, but the roster has no student of it', strangers),
+  ];
+}
+
+export function naming(what: string, names: readonly string[]): readonly string[] {
+  return names.length === 0 ? [] : [`${what}: ${nameList(names)}`];
+}

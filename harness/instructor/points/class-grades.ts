@@ -1,0 +1,194 @@
+/**
+ * What journals amount to: who is in the class, and the grade of each.
+ *
+ * Promises: a grade of a lab stands until that lab is graded again, whatever else was handed in
+ * since; a total is the sum of the grades that stand, and what was never graded is said. Worth,
+ * dates, penalties, overrides and what is revealed are the newest policy's, and names are the
+ * newest roster's. The end of a run and a merge are this one function.
+ * Read next: people/people.ts, for rows; row-grade.ts, for the grade of each; reports/reports.ts.
+ */
+import path from 'node:path';
+import {allLabs} from '../../scenario/labs';
+import type {Grade} from './grade';
+import {worthByDefault, worthOf} from './policy';
+import type {Policy} from './policy';
+import {CommonValues} from '../journal/common-values';
+import {filesOf, HandIns} from '../journal/hand-ins';
+import type {HandIn} from '../journal/hand-ins';
+import {journalFile} from '../journal/journal';
+import type {Member, RunLine} from '../journal/journal';
+import {findStrictLabs, findWaiting} from './missed-labs';
+import type {Waiting} from './missed-labs';
+import {People, splitRow} from '../people/people';
+import type {Row} from '../people/people';
+import {PersonalActs} from './personal-acts';
+import {ExtraResults} from './extra-results';
+import {deadlinesMs, gradeOf, gradeOfNobody, wholeGradeOf} from './row-grade';
+import type {Class, ClassLab} from './row-grade';
+import {shareOf} from '../grader/shards';
+import {StudentRules} from './student-rules';
+import {
+  excusedByStudent, policyThatStands, runsWithMembers, wholeRuns,
+} from '../journal/telling-runs';
+
+export interface ClassGrades {
+  /** What was asked last. */
+  readonly run: RunLine;
+  /** The newest run over a download of Canvas or Moodle. */
+  readonly lastDownload: RunLine | undefined;
+  /** Labs that anybody was to be graded in, and that are worth something, in order. */
+  readonly labs: readonly ClassLab[];
+  /** By name, in the order of names. Long texts and pictures are left out: `whole` has them. */
+  readonly grades: readonly Grade[];
+  /** In the class, and in the shard if it is one, but not graded yet. */
+  readonly absent: readonly string[];
+  /** Empty grades for the students whom no run has reached. Reports only count them. */
+  readonly unreached?: readonly Grade[];
+  /** In one of their labs graded by another kit, or on other seeds, than its newest run asked. */
+  readonly others: readonly string[];
+  /** Names in the lists of an exam or a hunt that fit nobody, or several students. */
+  readonly extraStrangers: ExtraResults['strangers'];
+  readonly people: People;
+  /** Submissions that a stopped run, or one with --only, has left out. */
+  readonly waiting: readonly Waiting[];
+  /** True if a lab that somebody lacks has become due between the newest run and this time. */
+  isOutdatedAt(ms: number): boolean;
+  /** The acts that were not undone. */
+  readonly acts: HandIns['acts'];
+  /** The row that one of the grades was made from. */
+  rowOf(grade: Grade): Row | undefined;
+  /** One of the grades with all there is to know, read from its journal. */
+  whole(grade: Grade): Grade;
+  /** All names under which the student of a grade has handed in, the newest first. */
+  namesOf(grade: Grade): readonly string[];
+  /** Stands for all files of a lab on which the student of a grade was graded. */
+  filesGraded(grade: Grade, lab: number): string;
+}
+
+/** Of one journal, in which a run has begun. */
+export function classGradesIn(file: string): ClassGrades {
+  const handIns = new HandIns();
+  handIns.read(file);
+  const isOfShard = file !== journalFile(path.dirname(file));
+  return isOfShard
+    ? classGradesOf(runsWithMembers(handIns.runs), handIns) : wholeClassGrades(handIns);
+}
+
+/** The grades in a folder's own journal; undefined if no run has begun there. */
+export function classGradesInFolder(
+  folder: string, {withSamples = false} = {},
+): ClassGrades | undefined {
+  const handIns = new HandIns();
+  handIns.read(journalFile(folder));
+  if (!withSamples) handIns.dropSamples();
+  return handIns.runs.length === 0 ? undefined : wholeClassGrades(handIns);
+}
+
+export function wholeClassGrades(handIns: HandIns): ClassGrades {
+  const {runs} = handIns;
+  return classGradesOf(wholeRuns(runsWithMembers(runs), policyThatStands(runs)), handIns);
+}
+
+/** @param runs those that say who is in the class, the newest last; at least one. */
+export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): ClassGrades {
+  const run = runs.at(-1);
+  if (run === undefined) throw new Error('no run has begun');
+  const members = new Map(runs.toSorted((a, b) => Number(!a.isClassList) - Number(!b.isClassList))
+    .flatMap(one => one.members).map(member => [member.name, member]));
+  const common = new CommonValues();
+  const people = new People(runs, handIns);
+  const teams = people.rows.filter(({names}) => names.some(name => members.has(name)));
+  const of = classOf(runs, {handIns, people, teams});
+  const {labs} = of;
+  const rows = teams.flatMap(team => (of.acts.adjustmentsFor(team).length > 0 ||
+    team.students.some(student => of.extras.hasOwnLine(student)) ? splitRow(team) : [team]));
+  const known = new Map(rows.filter(hasHandIns).map(row => [row.name, row]));
+  const rowOf = new Map(rows.map(row => [row.name, row]));
+  const unknown = rows.filter(row => !hasHandIns(row));
+  const isNobody = ({names}: Row): boolean =>
+    names.every(name => members.get(name)?.handedInNothing === true || of.labsByName.has(name));
+  const nobody = run.shard === undefined ? unknown.filter(isNobody) : [];
+  const mine = new Set(shareOf(handedIn(run.members), run.shard));
+  const grades = [
+    ...[...known.values()].map(row => gradeOf(row, of, common)),
+    ...nobody.map(row => gradeOfNobody(row, of)),
+  ].sort((a, b) => (a.submission < b.submission ? -1 : 1));
+  return {
+    run, labs, people, grades, acts: handIns.acts, waiting: of.waiting,
+    lastDownload: runs.findLast(one => one.members.some(({uploads}) => uploads)),
+    rowOf: ({submission}) => rowOf.get(submission),
+    isOutdatedAt: ms => grades
+      .flatMap(({submission, notGraded = []}) => deadlinesMs(rowOf.get(submission)!, notGraded, of))
+      .some(deadline => of.nowMs <= deadline && deadline < ms),
+    absent: unknown.filter(row => !isNobody(row)).map(({name}) => name)
+      .filter(name => run.shard === undefined || mine.has(name)),
+    unreached: unknown.filter(row => !isNobody(row)).map(row => gradeOfNobody(row, of)),
+    others: [...known.values()].filter(row => isByOthers(row, runs)).map(({name}) => name),
+    extraStrangers: of.extras.strangers,
+    whole: grade => {
+      const row = known.get(grade.submission);
+      return row === undefined ? grade : wholeGradeOf(row, of);
+    },
+    filesGraded: ({submission}, lab) => gradedFiles(known.get(submission)?.handIns ?? [], lab),
+    namesOf: ({submission}) => rowOf.get(submission)?.names ?? [],
+  };
+}
+
+function classOf(runs: readonly RunLine[], {handIns, people, teams}: {
+  readonly handIns: HandIns; readonly people: People; readonly teams: readonly Row[];
+}): Class {
+  const run = runs.at(-1)!;
+  return {
+    run, labs: labsOf(runs, handIns, run.policy),
+    excused: excusedByStudent([...runs, ...handIns.lists], teams),
+    rules: new StudentRules(run.policy, teams), extras: new ExtraResults(run.policy, teams),
+    acts: new PersonalActs(handIns.acts, people), waiting: findWaiting(runs, handIns, people),
+    isCourse: runs.some(({isClassList}) => isClassList),
+    nowMs: Date.parse(run.at ?? ''), strictLabs: findStrictLabs(handIns, people),
+    withdrawnLabs: row => people.withdrawnLabs(row),
+    labsByName: new Map(handIns.submissions.map(name =>
+      [name, handIns.of(name).flatMap(({asked}) => asked)])),
+  };
+}
+
+function labsOf(
+  runs: readonly RunLine[], handIns: HandIns, policy: Policy,
+): readonly ClassLab[] {
+  const graded = handIns.all.flatMap(({labs}) => labs);
+  const points = new Map(allLabs().map(lab => [lab.number, worthByDefault(lab)]));
+  for (const {lab, points: own} of graded) points.set(lab, own);
+  const asked = new Set([...runs.flatMap(({labs}) => labs), ...graded.map(({lab}) => lab)]);
+  return [...asked].sort((a, b) => a - b)
+    .map(lab => ({lab, pointsMost: worthOf(policy, {number: lab, points: points.get(lab) ?? 0})}))
+    .filter(({pointsMost}) => pointsMost > 0);
+}
+
+function gradedFiles(handIns: readonly HandIn[], lab: number): string {
+  // A run with a roster and one without it may have graded the same files.
+  return [...new Set(handIns.filter(({labs}) => labs.some(one => one.lab === lab))
+    .map(handIn => filesOf(handIn, lab)))].sort().join();
+}
+
+function hasHandIns({handIns}: Row): boolean {
+  return handIns.some(({grading}) => grading !== undefined);
+}
+
+/** Names in the folder of submissions, which shards share out. */
+export function handedIn(members: readonly Member[]): readonly string[] {
+  return members.filter(({handedInNothing}) => handedInNothing !== true).map(({name}) => name);
+}
+
+/** Whether any lab was last graded in another way than the newest run of that lab asked for. */
+function isByOthers({handIns}: Row, runs: readonly RunLine[]): boolean {
+  const labs = new Map(handIns.flatMap(({labs: graded, grading}) =>
+    graded.map(({lab}) => [lab, grading] as const)));
+  return [...labs].some(([lab, grading]) => {
+    const run = runs.findLast(one => one.labs.includes(lab));
+    return run !== undefined && grading !== undefined &&
+      (run.kitDigest !== grading.kitDigest || run.runDigest !== grading.runDigest);
+  });
+}
+
+// Earlier releases exported these names from here.
+export {newestOfEachLab} from '../journal/telling-runs';
+export {excusedIn} from '../journal/telling-runs';

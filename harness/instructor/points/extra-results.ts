@@ -1,0 +1,85 @@
+/**
+ * The answers of each row of a class, found by the names in the lists of an exam and a hunt.
+ *
+ * A line may name a submission, also one of an earlier download, or else a student by id, email or
+ * full name. A group has one row, so its members share what any of them has, except that a line
+ * called 'team1 / s17' is that member's alone.
+ * Promises: pure. A name that may be two students is nobody's, and `strangers` has it.
+ * Read next: settle.ts, which makes points of it; ../exams/extra-points.ts, which reads a file.
+ */
+import {EXTRAS} from './extras';
+import type {ExtraAnswers, ExtraKind} from './extras';
+import type {Student} from './grade';
+import type {Policy, ExtraLine} from './policy';
+import {isFullName, platformNameIn} from '../people/identity-keys';
+import {CERTAIN, StudentIndex} from '../people/student-index';
+import type {Named} from './student-rules';
+
+export type AnswersByKind = {readonly [kind in ExtraKind]?: ExtraAnswers};
+
+export class ExtraResults {
+  /** Names that fit nobody, or several students. */
+  readonly strangers: {[kind in ExtraKind]?: readonly string[]} = {};
+  private readonly answers = new Map<Named | Student, AnswersByKind>();
+
+  /** @param all everybody in the class: only they show whether a name is one student's. */
+  constructor(policy: Pick<Policy, ExtraKind>, all: readonly Named[]) {
+    for (const {kind} of EXTRAS) {
+      const lines = policy[kind]?.lines ?? [];
+      if (lines.length === 0) continue;
+      const index = new StudentIndex(all.flatMap(row =>
+        [{}, ...row.students].map(student => [row, student, row.names] as const)));
+      this.strangers[kind] = lines
+        .filter(line => !this.give(kind, line, findOwners(index, line.names)))
+        .map(({names}) => names[0] ?? '');
+    }
+  }
+
+  /** @param member adds the lines of this member of the row. */
+  of(row: Named | Student, member?: Student): AnswersByKind {
+    return {...this.answers.get(row), ...member === undefined ? {} : this.answers.get(member)};
+  }
+
+  hasOwnLine(member: Student): boolean {
+    return this.answers.has(member);
+  }
+
+  /** The best of several lines for one row counts. */
+  private give(
+    kind: ExtraKind, {right, questions}: ExtraLine, rows: readonly (Named | Student)[],
+  ): boolean {
+    for (const row of rows) {
+      const former = this.of(row)[kind];
+      if (former === undefined || former.right / former.questions < right / questions) {
+        this.answers.set(row, {...this.of(row), [kind]: {right, questions}});
+      }
+    }
+    return rows.length > 0;
+  }
+}
+
+function findOwners(
+  index: StudentIndex<Named>, names: readonly string[],
+): readonly (Named | Student)[] {
+  const member = names.flatMap(name => findMember(index, name) ?? [])[0];
+  if (member !== undefined) return [member];
+  return names.map(name => findRows(index, name)).find(rows => rows.length > 0) ?? [];
+}
+
+function findMember(index: StudentIndex<Named>, name: string): Student | undefined {
+  const [, word] = / \/ (.+)$/.exec(name) ?? [];
+  if (word === undefined) return undefined;
+  const members = findRows(index, word).flatMap(({students}) => students);
+  return new StudentIndex(members.map(member => [member, member]))
+    .findOne(word, [...CERTAIN, ['name']]);
+}
+
+function findRows(index: StudentIndex<Named>, name: string): readonly Named[] {
+  // Members of a group that has changed since have a row each.
+  const handedIn = index.find(name, [['submission']]);
+  if (handedIn.length > 0) return handedIn;
+  const word = platformNameIn(name)?.name ?? name;
+  const row =
+    index.findOne(word, [['id', 'account', 'number'], isFullName(word) ? ['joined name'] : []]);
+  return row === undefined ? [] : [row];
+}

@@ -1,0 +1,53 @@
+/**
+ * The grade of what was found of one submission, with no earlier grades.
+ *
+ * Read next: settle.ts; class-grades.ts, where earlier grades stand.
+ */
+import type {Lab} from '../../scenario/labs';
+import type {SubmissionFound} from '../grader/found';
+import {worthOfExtras} from './extras';
+import {roundPoints, studentsOf} from './grade';
+import type {Grade} from './grade';
+import type {Submission} from '../grader/intake/submission';
+import {digestOf, worthOf} from './policy';
+import type {Policy} from './policy';
+import {ExtraResults} from './extra-results';
+import {timeWithoutList} from '../journal/hand-in-times';
+import {settle} from './settle';
+import {StudentRules} from './student-rules';
+
+export interface AloneOptions {
+  /** Those that were to be graded. */
+  readonly labs: readonly Lab[];
+  readonly policy: Policy;
+}
+
+export function gradeAlone(
+  found: SubmissionFound,
+  submission: Submission,
+  {labs: asked, policy}: AloneOptions,
+): Grade {
+  const {name, student, students, submittedAt, submittedAtByLab, excused} = submission;
+  const {labs, labFiles, slips, ...rest} = found;
+  const named = {names: [name], students: studentsOf(submission)};
+  const sections = named.students.flatMap(({section}) => section ?? []);
+  const settled = settle({
+    entries: new StudentRules(policy, [named]).entriesFor(named), sectionsFor: () => sections,
+    answers: new ExtraResults(policy, [named]).of(named), typeErrors: found.typeErrors,
+    ...excused === undefined ? {} : {excused},
+    labs: labs.map(lab => {
+      const stated = submittedAtByLab?.[lab.lab] ?? submittedAt;
+      const time = stated === undefined
+        ? timeWithoutList([submission.isMarkedLate], [labFiles[lab.lab]]) : {submittedAt: stated};
+      return [{found: lab, ...time}];
+    }),
+  }, policy);
+  return {
+    schema: 1, ...rest, policy: digestOf(policy), submission: name,
+    ...student === undefined ? {} : {student}, ...students === undefined ? {} : {students},
+    slips: [...slips, ...labs.flatMap(lab => lab.slips ?? [])], ...settled,
+    pointsMost: labs.length > 0 && found.unfinished === undefined ? settled.pointsMost
+      : roundPoints(asked.reduce(
+        (sum, lab) => sum + worthOf(policy, lab), worthOfExtras([settled]))),
+  };
+}

@@ -1,0 +1,201 @@
+/**
+ * Which hand-in of each lab counts, and what lateness takes off.
+ *
+ * What was handed in for a lab when it was due counts. Something later counts instead only where
+ * the student has more points with it, lateness taken off. So a late hand-in never costs points.
+ * Promises: late days are used up in the order of labs, excused ones before free ones; of all
+ * choices the student gets the one with the most points, and of equal ones the one that leaves the
+ * most days. With `"spend": "best"` a lab may also leave free time to a later one.
+ * Read next: ./late-rule.ts; ./calendar.ts; docs/policy.md.
+ */
+import {roundPoints} from './grade';
+import type {LabGrade, Lateness} from './grade';
+import {lateRuleFrom} from './late-rule';
+import type {LateRule} from './late-rule';
+import {daysLate, hoursLate} from './calendar';
+import type {Policy} from './policy';
+import type {HandInTime} from '../journal/hand-in-times';
+
+/** A lab as it was handed in at one time. Without a time it is not late. */
+export interface HandedIn extends HandInTime {
+  readonly grade: LabGrade;
+}
+
+/** Time that costs nothing, in the unit of the course's rule. */
+interface TimeLeft {
+  readonly excused: number;
+  readonly free: number;
+}
+
+interface Choice {
+  readonly handedIn: HandedIn;
+  readonly late?: Lateness;
+}
+
+interface Chosen {
+  readonly choices: readonly Choice[];
+  readonly points: number;
+  readonly left: TimeLeft;
+}
+
+export interface LateDays {
+  /** One of each lab, in order. */
+  readonly counted: readonly HandedIn[];
+  readonly late: readonly Lateness[];
+  /** Days left that cost nothing; absent if the policy gives none. */
+  readonly daysLeft?: number;
+  /** This replaces `daysLeft` in a course that counts by the hour. */
+  readonly hoursLeft?: number;
+}
+
+/** @param labs in order, each with its hand-ins, the newest last. */
+export function countLateDays(
+  labs: readonly (readonly HandedIn[])[], policy: Policy, excusedDays: number,
+): LateDays {
+  const rule = lateRuleFrom(policy.late);
+  const given = {excused: excusedDays * rule.unitsPerDay, free: rule.free};
+  const {choices, left} = bestOf(labs.map(lab => worthChoosing(lab, policy)), given, policy);
+  return {
+    counted: choices.map(({handedIn}) => handedIn),
+    late: choices.flatMap(({late}) => late ?? []),
+    ...given.excused + given.free === 0 ? {}
+      : {[rule.unit === 'hour' ? 'hoursLeft' : 'daysLeft']: left.excused + left.free},
+  };
+}
+
+/** The newest that was in time, and whatever came too late. Without a due date: the newest. */
+function worthChoosing(lab: readonly HandedIn[], policy: Policy): readonly HandedIn[] {
+  const newestFirst = lab.toReversed();
+  const inTime = lastOf(newestFirst.filter(one => daysLateOf(one, policy) === 0));
+  // Where there is nothing to lose, the newest attempt tells its student most.
+  if (inTime === undefined || inTime.grade.points === 0) {
+    return newestFirst.filter(one => one === inTime || daysLateOf(one, policy) > 0);
+  }
+  return [inTime, ...newestFirst.filter(one =>
+    one.grade.points > inTime.grade.points && daysLateOf(one, policy) > 0)];
+}
+
+/** A hand-in without a time may have come before or after one with a time. The better counts. */
+function lastOf(newestFirst: readonly HandedIn[]): HandedIn | undefined {
+  const [last] = newestFirst;
+  if (last?.dated === undefined) return last;
+  const hasTime = ({submittedAt}: HandedIn): boolean => submittedAt !== undefined;
+  const rival = newestFirst.find(other => hasTime(other) !== hasTime(last)) ?? last;
+  return rival.grade.points > last.grade.points ? rival : last;
+}
+
+function daysLateOf({grade, submittedAt}: HandedIn, policy: Policy): number {
+  const dueAt = policy.labs[grade.lab]?.due;
+  if (dueAt === undefined || submittedAt === undefined) return 0;
+  const {late: {graceMinutes}, timeZone} = policy;
+  return daysLate(submittedAt, {dueAt, graceMinutes, timeZone});
+}
+
+function bestOf(
+  labs: readonly (readonly HandedIn[])[], given: TimeLeft, policy: Policy,
+): Chosen {
+  const rule = lateRuleFrom(policy.late);
+  const delays = new Map(labs.flat().map(one => [one, delayOf(one, policy, rule)]));
+  const known = new Map<string, Chosen>();
+  const from = (first: number, left: TimeLeft): Chosen => {
+    const lab = labs[first];
+    if (lab === undefined) return {choices: [], points: 0, left};
+    const key = `${first} ${left.excused} ${left.free}`;
+    let best = known.get(key);
+    if (best !== undefined) return best;
+    for (const handedIn of lab) {
+      for (const {late, ...after} of waysToPay(delays.get(handedIn), left, rule)) {
+        const rest = from(first + 1, after.left);
+        const points = roundPoints(handedIn.grade.points - (late?.points ?? 0) + rest.points);
+        const choice = {handedIn, ...late === undefined ? {} : {late}};
+        const chosen = {choices: [choice, ...rest.choices], points, left: rest.left};
+        if (best === undefined || isBetter(chosen, best)) best = chosen;
+      }
+    }
+    known.set(key, best!);
+    return best!;
+  };
+  return from(0, given);
+}
+
+function isBetter(one: Chosen, other: Chosen): boolean {
+  const daysOf = ({left}: Chosen): number => left.excused + left.free;
+  return one.points > other.points ||
+    one.points === other.points && daysOf(one) > daysOf(other);
+}
+
+/** A late hand-in, before free time and penalties are counted. */
+interface Delay {
+  readonly grade: LabGrade;
+  /** Days or hours, as the rule counts. */
+  readonly units: number;
+  readonly facts: Omit<Lateness, 'daysFree' | 'points'>;
+}
+
+interface Payment {
+  readonly late?: Lateness;
+  readonly left: TimeLeft;
+}
+
+function delayOf(handedIn: HandedIn, policy: Policy, {unit}: LateRule): Delay | undefined {
+  const {grade, submittedAt, isByFileTimes = false, isTimeUnknown} = handedIn;
+  const days = daysLateOf(handedIn, policy);
+  const dueAt = policy.labs[grade.lab]?.due;
+  if (days === 0 || dueAt === undefined || submittedAt === undefined) return undefined;
+  const {timeZone, late: {graceMinutes}} = policy;
+  return {
+    grade, units: unit === 'hour' ? hoursLate(submittedAt, {dueAt, graceMinutes}) : days,
+    facts: {
+      lab: grade.lab, submittedAt, dueAt, daysLate: days, ...isTimeUnknown ? {isTimeUnknown} : {},
+      ...isByFileTimes ? {isByFileTimes} : {}, ...timeZone === undefined ? {} : {timeZone},
+    },
+  };
+}
+
+/** Lists the ways in which free time may cover a delay. The one that spends the most is first. */
+function waysToPay(delay: Delay | undefined, left: TimeLeft, rule: LateRule): readonly Payment[] {
+  if (delay === undefined) return [{left}];
+  const {grade, units} = delay;
+  const unpaid = (cost: Cost): readonly Payment[] => [{late: lateness(delay, cost, rule), left}];
+  // Nobody spends a free day on a lab that has no points to save.
+  if (grade.points === 0) return unpaid({covered: 0, share: 0});
+  const excused = Math.min(left.excused, units);
+  const owed = units - excused;
+  // Excused days do not count towards the most there may be; days of one's own do.
+  if (owed > rule.most) return unpaid({covered: 0, share: 1, isOverLimit: true});
+  const usable = Math.min(left.free, owed);
+  if (rule.steps !== undefined && rule.shareAfter(owed - usable) === 1) {
+    return unpaid({covered: 0, share: 1});
+  }
+  const savesPoints = (free: number): boolean =>
+    free === 0 || rule.shareAfter(owed - free) < rule.shareAfter(owed - free + 1);
+  const amounts = rule.spend === 'in order' ? [usable]
+    : Array.from({length: usable + 1}, (_, fewer) => usable - fewer).filter(savesPoints);
+  return amounts.map(free => ({
+    late: lateness(delay, {covered: excused + free, share: rule.shareAfter(owed - free)}, rule),
+    left: {excused: left.excused - excused, free: left.free - free},
+  }));
+}
+
+interface Cost {
+  /** Days or hours that are excused or free. */
+  readonly covered: number;
+  readonly share: number;
+  readonly isOverLimit?: boolean;
+}
+
+function lateness(
+  {grade, units, facts}: Delay, {covered, share, isOverLimit = false}: Cost, rule: LateRule,
+): Lateness {
+  const {of, most, unitsPerDay} = rule;
+  const points = roundPoints(share * (of === 'earned' ? grade.points : grade.pointsMost));
+  const namesShare = share > 0 && !isOverLimit && (of === 'earned' || rule.steps !== undefined);
+  return {
+    ...facts, daysFree: Math.floor(covered / unitsPerDay),
+    points: share === 1 ? grade.points : Math.min(grade.points, points),
+    ...isOverLimit ? {daysMost: Math.floor(most / unitsPerDay)} : {},
+    ...rule.unit === 'day' ? {}
+      : {hours: {late: units, free: covered, ...isOverLimit ? {most} : {}}},
+    ...namesShare ? {penalty: {share, of}} : {},
+  };
+}

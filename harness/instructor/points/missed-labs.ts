@@ -1,0 +1,60 @@
+/**
+ * Finds the labs that a student of a course has missed: they were due, and nothing came.
+ *
+ * Promises: pure, because the time is that of the journal's newest run. A submission that a stopped
+ * run has not reached was handed in.
+ * Read next: row-grade.ts; course-folder/course-journal.ts, which records that a date has passed.
+ */
+import type {Policy} from './policy';
+import {ownDueDates} from './due-dates';
+import type {DueFor} from './due-dates';
+import type {HandIns} from '../journal/hand-ins';
+import type {RunLine} from '../journal/journal';
+import {ANONYMOUS} from '../people/people';
+import type {People} from '../people/people';
+import type {Person} from '../people/register';
+
+/** A submission that a run has listed, and not graded. */
+export interface Waiting {
+  readonly submission: string;
+  readonly lab: number;
+  readonly people: readonly Person[];
+  readonly act: string | undefined;
+}
+
+const MINUTE_MS = 60_000;
+
+/**
+ * The labs of which a course knows who has handed in nothing. Labs that only older kits have graded
+ * keep their old rules. A hand-in with a hidden name may be anybody's.
+ */
+export function findStrictLabs({runs, acts}: HandIns, {owners, listed}: People): readonly number[] {
+  if (!runs.some(({isClassList}) => isClassList)) return [];
+  const hidden = [...owners]
+    .filter(([{submission}, people]) => ANONYMOUS.test(submission) && !listed.has(people[0]!))
+    .flatMap(([{assignment}]) => assignment);
+  return acts.flatMap(act => (act.type === 'grade' && act.schema === 5 ? act.labs : []))
+    .filter(lab => !hidden.includes(lab));
+}
+
+export function findWaiting(
+  runs: readonly RunLine[], handIns: HandIns, {register, sightings}: People,
+): readonly Waiting[] {
+  return runs.flatMap(run => run.members.flatMap(member => {
+    if (member.handedInNothing === true) return [];
+    const graded = handIns.of(member.name)
+      .filter(({digest, at = ''}) => digest.startsWith(member.checksum ?? '') || at > run.at!)
+      .flatMap(({assignment}) => assignment);
+    return run.labs.filter(lab => !graded.includes(lab)).map(lab => ({
+      submission: member.name, lab, act: run.act,
+      people: register.peopleBehind(sightings.ofMember(member, run)),
+    }));
+  }));
+}
+
+/** The last moment at which a lab is in time. A lab without a due date has Infinity. */
+export function deadlineMs(lab: number, student: DueFor, policy: Policy): number {
+  const [own] = ownDueDates(student, policy, [lab]);
+  const dueAt = own?.dueAt ?? policy.labs[lab]?.due;
+  return dueAt === undefined ? Infinity : Date.parse(dueAt) + policy.late.graceMinutes * MINUTE_MS;
+}

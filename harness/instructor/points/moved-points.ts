@@ -1,0 +1,87 @@
+/**
+ * Who has more or fewer points than before though they handed in the same: the kit has changed,
+ * most often a test that was corrected, and people will ask by which.
+ *
+ * Promises: each lab is compared with the hand-in on which it was graded before this kit, whatever
+ * was handed in for other labs since. Both are settled by the policy of today, so no date or
+ * penalty is in the list. A run that was interrupted tells it whole.
+ * Read next: point-changes.ts, which compares.
+ */
+import {stringify} from 'csv-stringify/sync';
+import path from 'node:path';
+import {removeNow} from '../../system/remove-folder.js';
+import {plainCell} from '../reports/formats/plain-text';
+import {classGradesOf} from './class-grades';
+import type {ClassGrades} from './class-grades';
+import {HandIns} from '../journal/hand-ins';
+import type {RunLine} from '../journal/journal';
+import {pairGrades, reasonsForChange} from './point-changes';
+import {MOVED_POINTS, writeWhole} from '../reports/reports';
+import {inTime, runsWithMembers} from '../journal/telling-runs';
+
+/** Points of one lab of one submission. */
+export interface MovedPoints {
+  readonly submission: string;
+  readonly lab: number;
+  readonly before: number;
+  readonly now: number;
+  readonly because: readonly string[];
+}
+
+export {MOVED_POINTS};
+
+/**
+ * Returns undefined if this run has graded nobody's old files again: the moves were told before.
+ *
+ * @param file the journal, with what this run has added.
+ * @param runs those in it before this one.
+ * @param since ISO 8601: when this run began.
+ */
+export function movedPointsIn(
+  file: string, runs: readonly RunLine[], now: ClassGrades, since = '',
+): readonly MovedPoints[] | undefined {
+  const before = formerGrades(file, runs, now.run);
+  if (before === undefined) return [];
+  const comparable = pairGrades(before, now).flatMap(({before: was, after: grade}) => {
+    if (was === undefined || grade === undefined || grade.slips.length > 0) return [];
+    return grade.labs.flatMap(lab => {
+      const old = was.labs.find(one => one.lab === lab.lab);
+      // A student who handed in something else for this lab has other points for that reason.
+      const isSame = before.filesGraded(was, lab.lab) === now.filesGraded(grade, lab.lab);
+      return old !== undefined && isSame ? [{grade, old, lab}] : [];
+    });
+  });
+  const isNews = comparable.some(({grade, lab}) => now.rowOf(grade)!.handIns.some(
+    ({grading, labs}) => labs.some(one => one.lab === lab.lab) && grading!.at >= since));
+  if (!isNews) return undefined;
+  return comparable.filter(({old, lab}) => old.points !== lab.points).map(({grade, old, lab}) => ({
+    submission: grade.submission, lab: lab.lab, before: old.points, now: lab.points,
+    because: reasonsForChange(old, lab).map(({text}) => text),
+  }));
+}
+
+/** What stood before the present kit graded here; undefined if no other ever did. */
+function formerGrades(
+  file: string, runs: readonly RunLine[], run: RunLine,
+): ClassGrades | undefined {
+  const known = inTime(runs).filter(({isClassList}) => isClassList !== true);
+  const last = known.findLastIndex(({kitDigest}) => kitDigest !== run.kitDigest);
+  if (last === -1) return undefined;
+  const former = new HandIns();
+  const before = known[last + 1]?.at ?? run.at;
+  former.read(file, before === undefined ? {} : {before});
+  if (former.runs.length === 0) return undefined;
+  return classGradesOf(runsWithMembers(former.runs)
+    .map(one => ({...one, policy: run.policy, policyDigest: run.policyDigest})), former);
+}
+
+/** A list of an earlier run would be out of date. @throws CannotWrite */
+export function writeMovedPoints(outFolder: string, moved: readonly MovedPoints[]): void {
+  const file = path.join(outFolder, MOVED_POINTS);
+  if (moved.length === 0) return removeNow(file);
+  writeWhole(file, stringify([
+    ['submission', 'lab', 'points before', 'points now', 'tests'],
+    ...moved.map(({submission, lab, before, now, because}) =>
+      [plainCell(submission), lab, before, now, because.join('; ')]),
+  ]));
+}

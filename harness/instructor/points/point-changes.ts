@@ -1,0 +1,178 @@
+/**
+ * Compares two states of a class: whose points differ, and why.
+ *
+ * Promises: a student is found again by id, e-mail, name or submission, in this order, so a renamed
+ * row is no change. Every cell that a gradebook could get is compared.
+ * Read next: commands/moved-elsewhere.ts, compare.ts and moved-points.ts, which print this.
+ */
+import {gradedExtras} from './extras';
+import {roundPoints, settledPoints} from './grade';
+import type {Grade, LabGrade} from './grade';
+import type {StudentReference} from '../journal/acts';
+import type {ClassGrades} from './class-grades';
+import {certainKeysOf} from '../people/identity-keys';
+import type {Person} from '../people/register';
+import {StudentIndex} from '../people/student-index';
+import type {WordKind} from '../people/student-index';
+
+export interface StudentPoints {
+  readonly who: StudentReference;
+  /** 'Ada Lovelace (s17)'. */
+  readonly label: string;
+  /** Names of the student's submissions. */
+  readonly submissions: readonly string[];
+  /** Points by 'lab 1', 'quiz' or the name of a column. */
+  readonly cells: ReadonlyMap<string, number>;
+  readonly total: number | undefined;
+  readonly isHeld: boolean;
+  readonly grade: Grade;
+}
+
+/** One side is absent if the student has joined the class, or left it. */
+export interface StudentPair {
+  readonly before?: StudentPoints;
+  readonly after?: StudentPoints;
+}
+
+export interface PointChange {
+  readonly student: StudentPoints;
+  /** A key of `cells`, or 'total' if the cells do not explain the change of the total. */
+  readonly cell: string;
+  readonly before: number | undefined;
+  readonly after: number | undefined;
+}
+
+const PAIRING_WORDS =
+  [['id', 'id'], ['account', 'email'], ['number', 'canvasId'], ['name', 'name']] as const;
+
+export function pointsByStudent(classGrades: ClassGrades | undefined): readonly StudentPoints[] {
+  return classGrades?.grades.flatMap(grade => {
+    const {people = [], handIns = [], names = []} = classGrades.rowOf(grade) ?? {};
+    const submissions = [...new Set([...names, ...handIns.map(({submission}) => submission)])];
+    return people.map(person => ({
+      who: referenceTo(person, names), label: studentLabel(person, names), submissions,
+      cells: cellsIn(grade), total: settledPoints(grade), isHeld: grade.held !== undefined,
+      grade,
+    }));
+  }) ?? [];
+}
+
+/** @param names of the student's submissions, the newest first. */
+export function referenceTo({student}: Person, [name = '']: readonly string[]): StudentReference {
+  if (student === undefined) return {submission: name};
+  return {student, submission: certainKeysOf(student).length > 0 ? '' : name};
+}
+
+export function studentLabel(
+  {student = {}}: Pick<StudentReference, 'student'> | Person, [submission]: readonly string[],
+): string {
+  const word = student.id ?? student.email ?? (submission || student.canvasId) ?? '';
+  return student.name === undefined || student.name === word ? word : `${student.name} (${word})`;
+}
+
+function cellsIn(grade: Grade): ReadonlyMap<string, number> {
+  const labs = new Set([...grade.labs, ...grade.adjustments ?? []].map(({lab}) => lab));
+  return new Map([
+    ...[...labs].map(lab => [`lab ${lab}`, settledPoints(grade, lab) ?? 0] as const),
+    ...gradedExtras(grade).map(({kind, points}) => [kind, points] as const),
+  ]);
+}
+
+export function pairStudents(
+  before: readonly StudentPoints[], after: readonly StudentPoints[],
+): readonly StudentPair[] {
+  const unpaired = new Set(before);
+  const partners = new Map<StudentPoints, StudentPoints>();
+  const index = new StudentIndex(before.map(old => [old, old.who.student ?? {}, old.submissions]));
+  const hasId = ({who}: StudentPoints): boolean => who.student?.id !== undefined;
+  const pairBy = (kind: WordKind, listWords: (now: StudentPoints) => readonly string[]): void => {
+    for (const now of after.filter(student => !partners.has(student))) {
+      const isCertain = kind === 'id' || kind === 'account' || !hasId(now);
+      const found = listWords(now).flatMap(word => index.find(word, [[kind]]))
+        .find(old => unpaired.has(old) && (isCertain || !hasId(old)));
+      if (found !== undefined && unpaired.delete(found)) partners.set(now, found);
+    }
+  };
+  for (const [kind, field] of PAIRING_WORDS) pairBy(kind, ({who}) => [who.student?.[field] ?? '']);
+  pairBy('submission', ({submissions}) => submissions);
+  // A row that had only a name has not left the class if its submissions have found their student.
+  const current = new Set(after.flatMap(({submissions}) => submissions));
+  for (const old of unpaired) {
+    const isListed = (old.who.student?.id ?? old.who.student?.email) !== undefined;
+    if (!isListed && old.submissions.every(name => current.has(name))) unpaired.delete(old);
+  }
+  return [
+    ...after.map(one => (partners.has(one) ? {before: partners.get(one)!, after: one}
+      : {after: one})),
+    ...[...unpaired].map(one => ({before: one})),
+  ];
+}
+
+export function changesIn({before, after}: StudentPair): readonly PointChange[] {
+  const student = (after ?? before)!;
+  const cells = new Set([...before?.cells.keys() ?? [], ...after?.cells.keys() ?? []]);
+  const changes = [...cells]
+    .map(cell => ({student, cell, before: before?.cells.get(cell), after: after?.cells.get(cell)}))
+    .filter(change => change.before !== change.after);
+  const explained = changes.reduce((sum, one) => sum + (one.after ?? 0) - (one.before ?? 0), 0);
+  const rest = roundPoints((after?.total ?? 0) - (before?.total ?? 0) - explained);
+  return rest === 0 ? changes
+    : [...changes, {student, cell: 'total', before: before?.total, after: after?.total}];
+}
+
+interface GradePair {
+  readonly before: Grade | undefined;
+  readonly after: Grade | undefined;
+}
+
+/** A group has one pair, where `pairStudents` has one for each member. Sorted by name. */
+export function pairGrades(before: ClassGrades, after: ClassGrades): readonly GradePair[] {
+  const pairs = new Map<Grade, GradePair>();
+  for (const pair of pairStudents(pointsByStudent(before), pointsByStudent(after))) {
+    const {grade} = (pair.after ?? pair.before)!;
+    if (pairs.get(grade)?.before !== undefined) continue;
+    pairs.set(grade, {before: pair.before?.grade, after: pair.after?.grade});
+  }
+  return [...pairs].sort(([a], [b]) => (a.submission < b.submission ? -1 : 1))
+    .map(([, pair]) => pair);
+}
+
+interface LabReason {
+  /** 'vote-table-3 passes now', 'no longer capped'. */
+  readonly text: string;
+  /** Set for a test whose verdict has changed: the reason why it fails or failed, or ''. */
+  readonly failure?: string;
+}
+
+/** Empty if only the shares of the tests differ. */
+export function reasonsForChange(old: LabGrade, lab: LabGrade): readonly LabReason[] {
+  const ofLab = [...changedCap(old, lab), ...changedStandIns(old, lab)].map(text => ({text}));
+  const formerTests = new Map(old.scenarios.map(test => [test.name, test]));
+  const ofTests = lab.scenarios.flatMap(({name, verdict, reason}): readonly LabReason[] => {
+    const former = formerTests.get(name);
+    formerTests.delete(name);
+    const does = verdict === 'passed' ? 'passes' : 'fails';
+    if (former === undefined) return [{text: `${name} is new and ${does}`}];
+    if (former.verdict === verdict) return [];
+    return [{text: `${name} ${does} now`, failure: reason ?? former.reason ?? ''}];
+  });
+  const gone = [...formerTests.keys()].map(name => ({text: `${name} is gone`}));
+  return [...ofLab, ...ofTests, ...gone];
+}
+
+function changedCap(old: LabGrade, {lab, capped, safetyBroken = []}: LabGrade): readonly string[] {
+  if (capped === undefined) return old.capped === undefined ? [] : ['no longer capped'];
+  const parts = capped.parts?.map(({part}) => `${lab}${part}`).join(' and ');
+  const news = safetyBroken.filter(name => old.safetyBroken?.includes(name) !== true);
+  if (old.capped === undefined) {
+    return [`${parts === undefined ? 'capped' : `${parts} capped`} now, because it broke ` +
+      (news.length > 0 ? news : safetyBroken).join(', ')];
+  }
+  return parts !== undefined && old.capped.parts === undefined
+    ? [`the cap covers only ${parts} now`] : [];
+}
+
+function changedStandIns(old: LabGrade, lab: LabGrade): readonly string[] {
+  if (old.counted === lab.counted) return [];
+  return [lab.counted === 'own' ? 'stand-ins no longer count' : 'stand-ins count now'];
+}

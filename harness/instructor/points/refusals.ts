@@ -1,0 +1,27 @@
+/**
+ * Finds the labs in which a student's newest hand-in was refused.
+ *
+ * Promises: a hand-in for one lab neither causes nor ends a refusal in another. No points change.
+ * Read next: reports/lab-states.ts.
+ */
+import type {LabRefusal} from './grade';
+import type {HandIn} from '../journal/hand-ins';
+
+/** @param handIns one student's, in the order in which they were graded. */
+export function findRefusals(
+  handIns: readonly HandIn[], labs: readonly number[],
+): readonly LabRefusal[] {
+  return labs.flatMap(lab => {
+    const ofLab = handIns.filter(({assignment}) => assignment.includes(lab));
+    const newest = ofLab.findLast(handIn => !ofLab.some(other => isLater(other, handIn, lab)));
+    const reason = newest?.refused;
+    return reason === undefined ? [] : [{lab, reason}];
+  });
+}
+
+/** Returns false unless both times are known. */
+function isLater(handIn: HandIn, other: HandIn, lab: number): boolean {
+  const statedMs = ({stated}: HandIn): number =>
+    Date.parse(stated.submittedAtByLab?.[lab] ?? stated.submittedAt ?? '');
+  return statedMs(handIn) > statedMs(other);
+}

@@ -1,0 +1,222 @@
+/**
+ * The grade of one row of a class, from all that was ever handed in for it.
+ *
+ * Promises: a refusal and an error of the grader change no grade that stands, and both are said.
+ * Read next: journal/versions.ts, for what was handed in when; settle.ts, for points.
+ */
+import {definedFields} from '../../host/json';
+import type {LabFound} from '../grader/found';
+import {roundPoints} from './grade';
+import type {Grade} from './grade';
+import type {StudentPolicy} from './policy';
+import type {CommonValues} from '../journal/common-values';
+import type {DueFor} from './due-dates';
+import {handedInMs} from '../journal/hand-in-order';
+import type {Grading, HandIn} from '../journal/hand-ins';
+import type {RunLine} from '../journal/journal';
+import {lineAt} from '../journal/journal-lines';
+import type {Place} from '../journal/journal-lines';
+import {deadlineMs} from './missed-labs';
+import type {Waiting} from './missed-labs';
+import type {Row} from '../people/people';
+import type {ExtraResults} from './extra-results';
+import type {PersonalActs} from './personal-acts';
+import {findRefusals} from './refusals';
+import {sectionsIn} from '../people/sections';
+import {settle} from './settle';
+import type {Settled, Unsettled} from './settle';
+import type {StudentRules} from './student-rules';
+import {versionsOf} from '../journal/versions';
+import type {Version} from '../journal/versions';
+
+/** A lab, and what it is worth in the course. */
+export interface ClassLab {
+  readonly lab: number;
+  readonly pointsMost: number;
+}
+
+/** What is the same for all rows. */
+export interface Class {
+  readonly run: RunLine;
+  readonly labs: readonly ClassLab[];
+  /** By the name of a submission, the labs from which the newest roster excuses its student. */
+  readonly excused: ReadonlyMap<string, readonly number[]>;
+  /** The rules of the run's policy for single students. */
+  readonly rules: StudentRules;
+  readonly extras: ExtraResults;
+  readonly acts: PersonalActs;
+  /** The labs that were handed in under each submission's name, by anybody. */
+  readonly labsByName: ReadonlyMap<string, readonly number[]>;
+  readonly waiting: readonly Waiting[];
+  /** The time of the newest run. */
+  readonly nowMs: number;
+  readonly isCourse: boolean;
+  /** Only these labs can be overdue. */
+  readonly strictLabs: readonly number[];
+  withdrawnLabs(row: Row): readonly number[];
+}
+
+/** Of a row with hand-ins, without long texts and pictures, and sharing what others have, too. */
+export function gradeOf(row: Row, of: Class, common: CommonValues): Grade {
+  const grade = gradeWith(row, versionsOf(row.handIns), of);
+  return {
+    ...grade, labs: grade.labs.map(lab => ({
+      ...lab, scenarios: lab.scenarios.map(one =>
+        (one.verdict === 'failed' ? one : common.shareNamed(one))),
+    })),
+  };
+}
+
+/** The same with them, read from the journals. */
+export function wholeGradeOf(row: Row, of: Class): Grade {
+  const known = new Map<Place, readonly LabFound[]>();
+  const whole = ({found, grading: {place}}: Version): LabFound => {
+    const labs = known.get(place) ?? labsAt(place);
+    known.set(place, labs);
+    return {...found, ...labs.find(({lab}) => lab === found.lab), points: found.points};
+  };
+  const versions = versionsOf(row.handIns).map(lab =>
+    lab.map(version => ({...version, found: whole(version)})));
+  return gradeWith(row, versions, of);
+}
+
+function labsAt(place: Place): readonly LabFound[] {
+  const line = lineAt(place);
+  return line.kind === 'found' ? line.found.labs : [];
+}
+
+/** Of somebody on the roster who never handed in anything. */
+export function gradeOfNobody(row: Row, of: Class): Grade {
+  return {
+    ...aboutRow(row, of), kit: of.run.kit, digest: '', handedInNothing: true,
+    sandbox: {tier: 1, name: 'nothing was run', isSecure: true},
+    files: [], passedOver: [], typeErrors: [], slips: [], ...settledFor(row, {labs: []}, of),
+  };
+}
+
+function gradeWith(
+  row: Row, labs: readonly (readonly Version[])[], of: Class,
+): Grade {
+  const newest = row.handIns.at(-1);
+  const withoutTypeErrors = settledFor(row, {labs}, of);
+  const {kit, sandbox, digest, files, passedOver, typeErrors, times, ...about} =
+    lastThatCounts(labs, withoutTypeErrors) ?? describedBy(row.handIns);
+  const {renamedFiles, unclearFiles, fileOrigins, release} = about;
+  const settled =
+    typeErrors.length === 0 ? withoutTypeErrors : settledFor(row, {labs, typeErrors}, of);
+  const why = newest?.refused;
+  return {
+    ...aboutRow(row, of), kit, sandbox, digest,
+    ...why === undefined ? {} : settled.labs.length > 0 ? {newestRefused: why} : {refused: why},
+    files, passedOver, typeErrors,
+    ...definedFields({release, renamedFiles, unclearFiles, fileOrigins}),
+    slips: [...new Set([
+      ...newest?.grading?.slips ?? [], ...labs.flatMap(lab => lab.at(-1)?.found.slips ?? []),
+    ])],
+    ...settled, ...definedFields({times}),
+  };
+}
+
+function aboutRow(
+  {name, students, maybeAlso}: Row, {run}: Class,
+): Pick<Grade, 'schema' | 'policy' | 'submission' | 'student' | 'students' | 'maybeAlso'> {
+  const [student, ...others] = students;
+  return {
+    schema: 1, policy: run.policyDigest, submission: name,
+    ...definedFields({student}), ...others.length === 0 ? {} : {students},
+    ...maybeAlso.length === 0 ? {} : {maybeAlso},
+  };
+}
+
+/** The grading of the last hand-in that counts in a lab; undefined before schema 5. */
+function lastThatCounts(
+  labs: readonly (readonly Version[])[], settled: Settled,
+): Grading | undefined {
+  const versions = labs.flat();
+  if (versions.every(({dated}) => dated === undefined)) return undefined;
+  const last = versions
+    .filter(({found}) =>
+      settled.labs.some(({lab, checksum}) => lab === found.lab && checksum === found.checksum))
+    .sort((a, b) => handedInMs(a) - handedInMs(b)).at(-1)?.grading;
+  // Some labs of the same files may have been graded again, by a newer kit.
+  return versions.map(({grading}) => grading).filter(({digest}) => digest === last?.digest)
+    .sort((a, b) => a.at.localeCompare(b.at)).at(-1);
+}
+
+/** The newest grading of the last hand-in that was neither refused nor ended by the grader. */
+function describedBy(handIns: readonly HandIn[]): Grading {
+  const gradings = handIns.flatMap(({grading}) => grading ?? []);
+  const good = gradings.filter(({digest}) => digest !== '');
+  const newest = handIns.at(-1)?.digest;
+  return good.findLast(({digest}) => digest === newest) ?? good.at(-1) ?? gradings.at(-1)!;
+}
+
+/** The policy's entries for a row. Extensions are looked up for each lab by itself. */
+function entriesFor(row: Row, {labs, rules, acts, labsByName}: Class): readonly StudentPolicy[] {
+  const team = row.team ?? row;
+  const extensions = labs.flatMap(({lab}) => {
+    const names = new Set([
+      ...row.handIns.filter(({asked}) => asked.includes(lab)).map(({submission}) => submission),
+      ...row.names.filter(name => labsByName.get(name)?.includes(lab) !== true),
+    ]);
+    const students = acts.partnersIn(row, lab).flatMap(({student}) => student ?? []);
+    return [
+      ...rules.extensionsFor({names: [...names], students}, lab), ...acts.extensionsFor(row, lab),
+    ];
+  });
+  return [...rules.entriesFor(team).map(({labs: _extensions, ...entry}) => entry), ...extensions];
+}
+
+function dueFor(row: Row, of: Class): DueFor {
+  return {entries: entriesFor(row, of), sectionsFor: lab => sectionsIn(row.team ?? row, lab)};
+}
+
+/** The moment after which each of these labs is overdue for a row. */
+export function deadlinesMs(row: Row, labs: readonly number[], of: Class): readonly number[] {
+  return labs.map(lab =>
+    (of.strictLabs.includes(lab) ? deadlineMs(lab, dueFor(row, of), of.run.policy) : Infinity));
+}
+
+function isHandedIn(row: Row, lab: number, {waiting}: Class): boolean {
+  return row.handIns.some(({assignment}) => assignment.includes(lab)) ||
+    waiting.some(entry => entry.lab === lab && entry.people.some(who => row.people.includes(who)));
+}
+
+type LabStandings =
+  Pick<Grade, 'notGraded' | 'missed' | 'overdue' | 'pending' | 'refusals' | 'withdrawn'>;
+
+function settledFor(
+  row: Row, {labs, typeErrors = []}: Partial<Unsettled> & Pick<Unsettled, 'labs'>, of: Class,
+): Settled & LabStandings {
+  const {run: {policy}, labs: ofClass, excused, extras, acts} = of;
+  const settled = settle({
+    ...dueFor(row, of), typeErrors, isCourse: of.isCourse,
+    excused: row.names.map(name => excused.get(name)).find(one => one !== undefined) ?? [],
+    labs: labs.filter(([first]) => ofClass.some(({lab}) => lab === first?.found.lab)),
+    answers: extras.of(row.team ?? row, row.students[0]), adjustments: acts.adjustmentsFor(row),
+  }, policy);
+  const missing = ofClass.filter(({lab}) =>
+    settled.excused?.includes(lab) !== true && settled.labs.every(one => one.lab !== lab));
+  const notGraded = missing.map(({lab}) => lab);
+  const deadlines = deadlinesMs(row, notGraded, of);
+  const overdue = missing.filter((_, n) => deadlines[n]! < of.nowMs);
+  const missed = overdue.map(({lab}) => lab)
+    .filter(lab => row.maybeAlso.length === 0 && !isHandedIn(row, lab, of));
+  const refusals = findRefusals(row.handIns, ofClass.map(({lab}) => lab))
+    .filter(({lab}) => !settled.excused?.includes(lab));
+  const pending = notGraded
+    .filter(lab => isHandedIn(row, lab, of) && refusals.every(refusal => refusal.lab !== lab));
+  const withdrawn = of.withdrawnLabs(row);
+  // Where nothing was graded, only the class says what there was to earn.
+  const unearned = settled.labs.length === 0 ? missing : overdue;
+  return {
+    ...settled, ...notGraded.length === 0 ? {} : {notGraded},
+    ...missed.length === 0 ? {} : {missed},
+    ...overdue.length === 0 ? {} : {overdue: overdue.map(({lab}) => lab)},
+    ...pending.length === 0 ? {} : {pending},
+    ...refusals.length === 0 ? {} : {refusals},
+    ...withdrawn.length === 0 ? {} : {withdrawn},
+    pointsMost:
+      roundPoints(unearned.reduce((sum, lab) => sum + lab.pointsMost, settled.pointsMost)),
+  };
+}

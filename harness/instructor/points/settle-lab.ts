@@ -1,0 +1,188 @@
+/**
+ * What a lab earned: its scenarios counted up by the policy, in the run that came to more.
+ *
+ * Promises: pure; points are rounded once, when they are what they count. A lab that broke a rule
+ * which protects data earns no more than the policy lets it, and its scenarios then share that. In
+ * a lab with parts, all of this holds for each part by itself.
+ * Read next: ./shares.ts, for what a scenario is worth; settle.ts.
+ */
+import {definedFields} from '../../host/json';
+import {scorePart} from '../../scenario/points';
+import type {Told} from '../grader/engine/finding';
+import type {FormerLab, LabFound, RunFound, ScenarioFound} from '../grader/found';
+import {exactPoints, roundPoints} from './grade';
+import type {Capped, LabGrade, ScenarioGrade} from './grade';
+import {revealOf, visibilityOf, worthOf} from './policy';
+import type {Policy} from './policy';
+import {inSafetyOrder} from './safety';
+import {sharesOf} from './shares';
+
+/** One run of some scenarios, counted up. */
+interface Counted {
+  /** In the order of the scenarios. */
+  readonly runs: readonly RunFound[];
+  /** What the scenarios that passed are worth. */
+  readonly shares: number;
+  /** The same, but from schema 1 as it was counted then. */
+  readonly points: number;
+  readonly broke: readonly string[];
+  /** What is left of the points where safety broke. */
+  readonly earned: number;
+}
+
+/** @param points if they are known, and not to be counted up. */
+type Count = (runs: readonly RunFound[], points?: number) => Counted;
+
+interface BothRuns {
+  readonly own: Counted;
+  /** Undefined where nothing was to be won, and where the policy wants no stand-ins. */
+  readonly standIns: Counted | undefined;
+}
+
+/** A part of a lab, or the whole of a lab that has none. */
+interface Part {
+  readonly letter: string;
+  readonly scenarios: readonly ScenarioFound[];
+  readonly worth: number;
+}
+
+interface SettledPart extends Part, BothRuns {
+  readonly better: Counted;
+}
+
+type ShareOf = (scenario: ScenarioFound) => number;
+
+export function labGrade(found: LabFound, policy: Policy): LabGrade {
+  const worth = worthOf(policy, {number: found.lab, points: found.points});
+  const shareOf = sharesOf(found, worth, policy);
+  const parts = splitIntoParts(found, worth, shareOf)
+    .map(part => settlePart(part, found, {policy, shareOf}));
+  const earnedIn = (run: (part: SettledPart) => Counted): number =>
+    roundPoints(parts.reduce((sum, part) => sum + run(part).earned, 0));
+  const isOwn = parts.every(({own, better}) => better === own);
+  const broke = inSafetyOrder(parts.flatMap(({better}) => better.broke));
+  const capped = capOver(parts, found);
+  const grades = new Map(parts.flatMap(({scenarios, better: {runs, shares, earned}}) => {
+    // Schema 1 kept the sum in whole cents.
+    const factor = Math.abs(earned - shares) < 0.01 ? 1 : earned / shares;
+    return scenarios.map((scenario, n) => [scenario, scenarioGrade(scenario, runs[n]!, {
+      lab: found.lab, policy, pointsMost: shareOf(scenario), factor,
+    })] as const);
+  }));
+  return {
+    lab: found.lab, name: found.name, title: found.title,
+    points: earnedIn(({better}) => better), pointsMost: worth,
+    counted: isOwn ? 'own' : 'stand-ins',
+    ...definedFields({checksum: found.checksum, pastedCode: found.pastedCode}),
+    ownPoints: earnedIn(({own}) => own),
+    standInPoints: parts.every(({standIns}) => standIns === undefined)
+      ? null : earnedIn(({own, standIns}) => standIns ?? own),
+    scenarios: found.scenarios.map(scenario => grades.get(scenario)!),
+    ...broke.length === 0 ? {} : {safetyBroken: broke},
+    ...found.fixFirst === undefined || !isOwn ? {} : {fixFirst: found.fixFirst},
+    ...definedFields({capped}),
+  };
+}
+
+function splitIntoParts(
+  {scenarios, isByPart}: LabFound, worth: number, shareOf: ShareOf,
+): readonly Part[] {
+  if (isByPart !== true) return [{letter: '', scenarios, worth}];
+  return [...new Set(scenarios.map(({part}) => part))].map(letter => {
+    const ofPart = scenarios.filter(({part}) => part === letter);
+    return {
+      letter: letter ?? '', scenarios: ofPart,
+      worth: ofPart.reduce((sum, scenario) => sum + shareOf(scenario), 0),
+    };
+  });
+}
+
+function settlePart(
+  part: Part, found: LabFound,
+  {policy, shareOf}: {readonly policy: Policy; readonly shareOf: ShareOf},
+): SettledPart {
+  const {scenarios, worth} = part;
+  const cap = policy.safety?.labAtMost;
+  const count: Count = (runs, known) => {
+    const tests = runs.map(({verdict, broke = []}, n) =>
+      ({verdict, points: shareOf(scenarios[n]!), canLoseData: broke.length > 0}));
+    const {passed, uncapped, earned} = scorePart(tests, {cap, worth, uncapped: known});
+    const broke = runs.flatMap(run => run.broke ?? []);
+    return {runs, shares: passed, points: uncapped, broke, earned};
+  };
+  const both = found.former === undefined
+    ? bothRuns({...found, scenarios}, count) : formerRuns(found, found.former, {count, worth});
+  const {own} = both;
+  const standIns = policy.standIns === false ? undefined : both.standIns;
+  const better = standIns === undefined || standIns.earned <= own.earned ? own : standIns;
+  return {...part, own, standIns, better};
+}
+
+/** Undefined if no cap has taken anything. */
+function capOver(parts: readonly SettledPart[], {isByPart}: LabFound): Capped | undefined {
+  const pointsIn = (some: readonly SettledPart[]): Pick<Capped, 'points' | 'atMost'> => ({
+    points: roundPoints(some.reduce((sum, {better}) => sum + better.points, 0)),
+    atMost: roundPoints(some.reduce((sum, {better}) => sum + better.earned, 0)),
+  });
+  const capped = parts.filter(({better}) => better.earned < better.points);
+  if (capped.length === 0) return undefined;
+  return {
+    ...pointsIn(parts),
+    ...isByPart === true
+      ? {parts: capped.map(part => ({part: part.letter, ...pointsIn([part])}))} : {},
+  };
+}
+
+function bothRuns({scenarios, standIns}: LabFound, count: Count): BothRuns {
+  return {
+    own: count(scenarios),
+    standIns: standIns === 'judged' ? count(scenarios.map(withStandIns)) : undefined,
+  };
+}
+
+/** What failed in both runs failed for a reason that the student's own run may tell. */
+function withStandIns(own: ScenarioFound): RunFound {
+  const {stoodIn} = own;
+  if (stoodIn === undefined) return own;
+  if (own.verdict !== 'failed' || stoodIn.verdict !== 'failed') return stoodIn;
+  const {verdict, seedsRun, seedsPassed, broke} = stoodIn;
+  const {broke: _onOwn, ...told} = toldBy(own);
+  return {verdict, seedsRun, seedsPassed, ...told, ...definedFields({broke})};
+}
+
+/** Schema 1 kept the points of both runs, and the scenarios of the one that counted. */
+function formerRuns(
+  {scenarios}: LabFound, former: FormerLab,
+  {count, worth}: {readonly count: Count; readonly worth: number},
+): BothRuns {
+  const {ownPoints, standInPoints, pointsMost} = former;
+  const known = (points: number): Counted =>
+    count(scenarios, pointsMost === 0 ? points : points * worth / pointsMost);
+  return {
+    own: known(ownPoints), standIns: standInPoints === null ? undefined : known(standInPoints),
+  };
+}
+
+function scenarioGrade(
+  {name, part, section, group, title, isHidden}: ScenarioFound, run: RunFound,
+  {lab, policy, pointsMost, factor}: {
+    readonly lab: number; readonly policy: Policy; readonly pointsMost: number;
+    /** Of the points, what the lab may keep. */
+    readonly factor: number;
+  },
+): ScenarioGrade {
+  const {verdict, seedsRun, seedsPassed} = run;
+  return {
+    name, ...definedFields({part}), section, group, title, isHidden,
+    points: verdict === 'passed' ? exactPoints(pointsMost * factor) : 0,
+    pointsMost: exactPoints(pointsMost), verdict, seedsRun, seedsPassed, ...toldBy(run),
+    reveal: revealOf(policy, lab, name, isHidden),
+    visibility: visibilityOf(policy, lab, name, isHidden),
+  };
+}
+
+function toldBy(
+  {seedFailed, cause, broke, rule, form, reason, token, text, picture}: RunFound,
+): Told {
+  return definedFields({seedFailed, cause, broke, rule, form, reason, token, text, picture});
+}

@@ -1,0 +1,145 @@
+/**
+ * From what was found to what counts: points by the course's worth of each lab, the hand-in that
+ * counts, late days, type errors, an instructor's word.
+ *
+ * Promises: a pure function of what was found, when it was handed in, and the policy. Nothing that
+ * is settled is kept, so a policy may change at any time without a regrade.
+ * Read next: settle-lab.ts, late-days.ts; docs/policy.md, which says the same to instructors.
+ */
+import {definedFields} from '../../host/json';
+import {EXTRAS, gradedExtras} from './extras';
+import type {ExtraGrades, ExtraKind} from './extras';
+import type {LabFound} from '../grader/found';
+import {pointsByHand, roundPoints, sumOf} from './grade';
+import type {Grade, LabGrade} from './grade';
+import type {Policy, StudentPolicy} from './policy';
+import type {Adjustment} from '../journal/acts';
+import {ownDueDates, withDueDates} from './due-dates';
+import type {AnswersByKind} from './extra-results';
+import {inOrderOfTime} from '../journal/hand-in-order';
+import {withMoment} from '../journal/hand-in-times';
+import {countLateDays} from './late-days';
+import type {HandedIn} from './late-days';
+import {labGrade} from './settle-lab';
+
+/** What one hand-in of a lab came to. */
+export interface LabHandIn extends Omit<HandedIn, 'grade'> {
+  readonly found: LabFound;
+}
+
+export interface Unsettled {
+  /** The policy's entries for the students who handed this in: student-rules.ts finds them. */
+  readonly entries: readonly StudentPolicy[];
+  /** Tutor groups that they were in when a lab was handed in, and are in now. */
+  sectionsFor(lab: number): readonly string[];
+  /** By lab, in order; its hand-ins, the newest last. */
+  readonly labs: readonly (readonly LabHandIn[])[];
+  readonly typeErrors: readonly string[];
+  readonly isCourse?: boolean;
+  /** Numbers of labs from which the roster excuses the student; the policy may name others. */
+  readonly excused?: readonly number[];
+  /** The student's lines in the lists of an exam and a hunt. */
+  readonly answers?: AnswersByKind;
+  /** Points by hand, the oldest first. */
+  readonly adjustments?: readonly Adjustment[];
+}
+
+export type Settled = Pick<Grade,
+  'labs' | 'excused' | 'points' | 'pointsMost' | ExtraKind | 'typePenalty' | 'late' | 'daysLeft' |
+  'hoursLeft' | 'ownDueDates' | 'held' | 'override' | 'total' | 'columns' | 'adjustments'>;
+
+export function settle(unsettled: Unsettled, policy: Policy): Settled {
+  const {entries, sectionsFor, labs, typeErrors, excused: byRoster = [], answers = {}} = unsettled;
+  const {excused: byPolicy = [], excusedDays = 0, override, held} = together(entries);
+  const excused = [...new Set([...byRoster, ...byPolicy])].sort((a, b) => a - b);
+  const own = ownDueDates({entries, sectionsFor}, policy,
+    labs.flatMap(([first]) => first?.found.lab ?? []).filter(lab => !excused.includes(lab)));
+  const graded = labs.map(handIns => inOrderOfTime(handIns.map(({found, ...when}) =>
+    ({...withMoment(when, found.lab, {policy, own}), grade: labGrade(found, policy)})),
+  unsettled));
+  const {counted, late, ...timeLeft} = countLateDays(
+    graded.filter(([first]) => first !== undefined && !excused.includes(first.grade.lab)),
+    withDueDates(policy, own), excusedDays);
+  const settled = counted.map(one => withHistory(one, graded));
+  const extras = {
+    ...settleExtras(answers, policy), ...settleByHand(unsettled.adjustments ?? [], excused, policy),
+  };
+  const parts = [...settled, ...gradedExtras(extras)];
+  const points = roundPoints(sumOf(parts, 'points'));
+  const {each, most} = policy.typeErrors;
+  const typePenalty = roundPoints(Math.min(typeErrors.length * each, most));
+  const lost = sumOf(late, 'points') + typePenalty;
+  return {
+    labs: settled, ...excused.length === 0 ? {} : {excused},
+    points, pointsMost: roundPoints(sumOf(parts, 'pointsMost')),
+    ...extras, typePenalty, late,
+    ...timeLeft,
+    ...own.length === 0 ? {} : {ownDueDates: own}, ...definedFields({held, override}),
+    total: override?.points ??
+      Math.max(0, roundPoints(points - lost + pointsByHand({labs: settled, late, ...extras}))),
+  };
+}
+
+/** A column counts for a student once they have points in it. */
+function settleByHand(
+  all: readonly Adjustment[], excused: readonly number[], policy: Policy,
+): Pick<Grade, 'columns' | 'adjustments'> {
+  const adjustments = all.flatMap(({lab, points, reason}) =>
+    (lab === undefined || excused.includes(lab) || policy.labs[lab]?.points === 0
+      ? [] : [{lab, points, reason}]));
+  const columns = Object.entries(policy.columns ?? {}).flatMap(([name, column]) => {
+    const own = all.filter(one => one.column === name);
+    return own.length === 0 ? [] : [{
+      name, title: column.title ?? name, pointsMost: column.points,
+      points: Math.max(0, roundPoints(sumOf(own, 'points'))),
+      reason: own.map(({reason}) => reason).filter(reason => reason !== '').join('; '),
+    }];
+  });
+  return {
+    ...adjustments.length === 0 ? {} : {adjustments}, ...columns.length === 0 ? {} : {columns},
+  };
+}
+
+/** An extra counts once somebody is in its list: then it has taken place. */
+function settleExtras(answersByKind: AnswersByKind, policy: Policy): ExtraGrades {
+  return Object.fromEntries(EXTRAS.flatMap(({kind}) => {
+    const {points: pointsMost = 0, lines = []} = policy[kind] ?? {};
+    if (lines.length === 0) return [];
+    const answers = answersByKind[kind];
+    return [[kind, answers === undefined ? {points: 0, pointsMost} : {
+      points: roundPoints(pointsMost * answers.right / answers.questions), pointsMost, answers,
+    }]];
+  }));
+}
+
+/** Several entries for one grade: the more generous counts. The override is the first one's. */
+function together(entries: readonly StudentPolicy[]): StudentPolicy {
+  const override = entries.find(one => one.override !== undefined)?.override;
+  const held = entries.find(one => one.held !== undefined)?.held;
+  return {
+    excused: entries.flatMap(one => one.excused ?? []),
+    excusedDays: Math.max(0, ...entries.map(one => one.excusedDays ?? 0)),
+    ...definedFields({override, held}),
+  };
+}
+
+/** Says what the lab's other hand-ins came to, if there are any. */
+function withHistory(
+  counted: HandedIn, labs: readonly (readonly HandedIn[])[],
+): LabGrade {
+  const all = labs.find(handIns => handIns.includes(counted)) ?? [];
+  if (all.length < 2) return counted.grade;
+  const inOrder = all.toSorted((a, b) => msOf(a) - msOf(b));
+  return {
+    ...counted.grade,
+    handIns: inOrder.map(one => ({
+      ...one.submittedAt === undefined || one.isTimeUnknown ? {} : {submittedAt: one.submittedAt},
+      points: one.grade.points, isCounted: one === counted,
+    })),
+  };
+}
+
+/** What has no time stands where it stood. */
+function msOf({submittedAt}: HandedIn): number {
+  return submittedAt === undefined ? 0 : Date.parse(submittedAt);
+}

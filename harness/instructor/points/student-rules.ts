@@ -1,0 +1,95 @@
+/**
+ * The rules that a policy has for one row of a class: extensions, excused days, a held grade.
+ *
+ * An entry of `students` names a submission, or else one student by id, email or login. A group has
+ * one grade, so an entry for one member is for the whole group.
+ * Promises: pure. Of several dates for one lab the latest counts. A name that may be two students
+ * is nobody's, and `unclearNames` tells it.
+ * Read next: due-dates.ts; settle.ts, which asks; docs/policy.md, "Due dates and late days".
+ */
+import type {Student} from './grade';
+import type {Policy, StudentPolicy} from './policy';
+
+/** A student or a group who handed something in, as far as a policy can name them. */
+export interface Named {
+  /** Names of submissions, the newest first. */
+  readonly names: readonly string[];
+  readonly students: readonly Student[];
+}
+
+export class StudentRules {
+  private readonly keysOfSubmissions: ReadonlySet<string>;
+  private readonly peopleByKey = new Map<string, Student[]>();
+
+  /** @param all everybody in the class: only they show whether a name is one student's. */
+  constructor(private readonly policy: Policy, all: readonly Named[]) {
+    this.keysOfSubmissions = new Set(all.flatMap(({names}) => names));
+    for (const student of all.flatMap(({students}) => students)) {
+      for (const key of keysOf(student)) {
+        this.peopleByKey.set(key, [...this.peopleByKey.get(key) ?? [], student]);
+      }
+    }
+  }
+
+  /** The entry of the submission first, then those of its students. */
+  entriesFor({names, students}: Named): readonly StudentPolicy[] {
+    const own = names.find(name => Object.hasOwn(this.policy.students, name));
+    const keys = new Set(students.flatMap(keysOf));
+    const ofStudents = Object.keys(this.policy.students)
+      .filter(name => keys.has(keyOf(name)) && this.isOneStudent(name));
+    return [...own === undefined ? [] : [own], ...ofStudents]
+      .flatMap(name => this.policy.students[name] ?? []);
+  }
+
+  /**
+   * The extensions of one lab. A submission's name only reaches the students who used it for that
+   * lab, and a student's own entry reaches their partners in it.
+   */
+  extensionsFor({names, students}: Named, lab: number): readonly StudentPolicy[] {
+    return [
+      ...names.flatMap(name => this.entriesFor({names: [name], students: []})),
+      ...this.entriesFor({names: [], students}),
+    ].flatMap(({labs = {}}) => (labs[lab] === undefined ? [] : [{labs: {[lab]: labs[lab]}}]));
+  }
+
+  /** Names in the policy that fit several students, and so change nothing. */
+  get unclearNames(): readonly string[] {
+    return Object.keys(this.policy.students).filter(name =>
+      !this.keysOfSubmissions.has(name) && this.peopleByKey.has(keyOf(name)) &&
+      !this.isOneStudent(name));
+  }
+
+  /** Names in the policy that fit no submission and no student. */
+  get unknownNames(): readonly string[] {
+    return Object.keys(this.policy.students).filter(name =>
+      !this.keysOfSubmissions.has(name) && !this.peopleByKey.has(keyOf(name)));
+  }
+
+  /** Names in the policy that are one member's of a group. */
+  namesOfMembers(all: readonly Named[]): readonly string[] {
+    const members = new Set(all.filter(({students}) => students.length > 1)
+      .flatMap(({students}) => students.flatMap(keysOf)));
+    return Object.keys(this.policy.students)
+      .filter(name => members.has(keyOf(name)) && this.isOneStudent(name));
+  }
+
+  private isOneStudent(name: string): boolean {
+    const [first, ...others] = this.peopleByKey.get(keyOf(name)) ?? [];
+    return first !== undefined && !this.keysOfSubmissions.has(name) &&
+      others.every(other => other === first || (first.id !== undefined && other.id !== undefined
+        ? isSame(first.id, other.id) : isSame(first.email, other.email)));
+  }
+}
+
+function keysOf({id, email, logins = []}: Student): readonly string[] {
+  return [id, email, ...logins].flatMap(one => (one === undefined ? [] : [keyOf(one)]));
+}
+
+/** Addresses are the same in upper and lower case. */
+function keyOf(text: string): string {
+  return text.trim().normalize('NFC').toLowerCase();
+}
+
+function isSame(one: string | undefined, other: string | undefined): boolean {
+  return one !== undefined && other !== undefined && keyOf(one) === keyOf(other);
+}

@@ -1,0 +1,205 @@
+/**
+ * Canvas: fills points into the gradebook that the instructor exported, to be imported again.
+ *
+ * Canvas makes a new assignment of a title it does not know and a new student of a row it cannot
+ * place, so nothing is written but cells of columns and rows that Canvas itself has written.
+ * Promises: an excused student (EX) stays excused; a student
+ * whose submission was refused, or who has none, keeps what they have; whoever could not be placed
+ * is told.
+ * Read next: upload.ts; moodle.ts.
+ */
+import type {Grade} from '../../points/grade';
+import type {Table} from '../../people/lists/table';
+import {titleKey} from '../../people/lists/titles';
+import {readGradebook} from './gradebook-table';
+import {
+  isTotal, listed, matchStudents, membersOf, mostOf, surePoints, tellDoubts, tellExcused, tellKept,
+  tellUnmatched, whyUncounted,
+} from './match-students';
+import type {Matched, RowsOfDownload, StudentRow} from './match-students';
+import {isNameWithin} from './name-keys';
+import {UnusableFile} from './report-maker';
+import type {CanvasColumn, CanvasGradebook, ReportContext, ReportMaker} from './report-maker';
+import {numberInCell, partInWords, Upload} from './upload';
+
+const WHAT = 'the Canvas gradebook';
+const FORM = {what: WHAT, titles: ['ID', 'Section']};
+const ID_TITLES = ['SIS User ID', 'SIS Login ID', 'Integration ID', 'ID'];
+const IDENTITY_TITLES =
+  ['Student', 'LastName', 'FirstName', ...ID_TITLES, 'Root Account', 'Section'];
+const ASSIGNMENT = /^(.*)\((\d+)\)$/s;
+const TEST_STUDENT = /^(?:Student, Test|Test Student)$/;
+
+export const canvas: ReportMaker = {
+  name: 'canvas',
+  write: (grades, context) => (context.canvas === undefined
+    ? new Map() : new Map([['canvas.csv', filledIn(grades, context.canvas, context)]])),
+};
+
+/** To be asked before a class is graded, not after. @throws UnusableFile */
+export function checkCanvas({text, columns}: CanvasGradebook): void {
+  const table = readGradebook(text, FORM);
+  studentsIn(table);
+  const positions = columns.map(column => columnNamed(table, column));
+  const twice = columns.find((_, n) => positions.indexOf(positions[n]!) < n);
+  if (twice === undefined) return;
+  throw new UnusableFile(`the column "${twice.title}" is named twice, the second time for ` +
+    partInWords(twice));
+}
+
+function filledIn(
+  grades: readonly Grade[], {text, columns, isForTerm}: CanvasGradebook, context: ReportContext,
+): Buffer {
+  const {tell} = context;
+  const table = readGradebook(text, FORM);
+  const upload = new Upload(table, 'canvas.csv', context);
+  for (const note of table.notes) tell(note);
+  const students = studentsIn(table);
+  const matched = matchStudents(grades, students, rowsOfDownload(students));
+  for (const column of columns) {
+    const position = columnNamed(table, column);
+    const why = whyUncounted(grades, column);
+    if (why !== undefined) {
+      tell(`canvas.csv: ${why}`);
+      continue;
+    }
+    const excused: string[] = [];
+    const unassigned: string[] = [];
+    for (const student of students) {
+      const grade = matched.grades.get(student.row);
+      const points = grade && surePoints(grade, column);
+      if (points === undefined) continue;
+      const mark = table.cell(student.row, position).toUpperCase();
+      if (mark === 'EX') excused.push(grade!.submission);
+      else if (mark === 'N/A') unassigned.push(student.shown);
+      else upload.fill(student, {column: position, part: column}, String(points));
+    }
+    upload.warnOf(`Canvas would skip the points, because "${column.title}" is not assigned to`,
+      unassigned);
+    if (isTotal(column)) {
+      tellExcused(matched, 'canvas.csv', tell);
+      tellDoubts([...matched.grades.values()], 'canvas.csv', tell);
+    }
+    if (excused.length > 0) tell(`canvas.csv: left excused (EX): ${listed(excused)}`);
+    const most = mostOf(grades, column);
+    const possible = table.cell(possibleRow(table), position);
+    // Canvas takes what it is given; that 8 of 10 became 8 of 100 is seen too late.
+    if (most === 0 && isForTerm) continue;
+    if (possible !== '' && numberInCell(possible) !== most) {
+      upload.warn(`"${column.title}" is out of ${possible} in Canvas, and the points are out of ` +
+        String(most));
+    }
+  }
+  tellLoneMembers(matched, students, tell);
+  tellKept(matched, 'canvas.csv', tell);
+  const withoutGrade = matched.withoutGrade.filter(({shown}) => !TEST_STUDENT.test(shown));
+  tellUnmatched({...matched, withoutGrade}, 'canvas.csv', tell);
+  return upload.write(students, IDENTITY_TITLES);
+}
+
+/** Canvas names a group's download by the group, with the number of one member. */
+function tellLoneMembers(
+  {grades}: Matched, rows: readonly StudentRow[], tell: ReportContext['tell'],
+): void {
+  const groups = rows.flatMap(({row, shown, number}) => {
+    const {submission = '', students} = grades.get(row) ?? {};
+    const [, name, owner] = /^(.+)_(\d+)$/.exec(submission) ?? [];
+    const isGroup = owner === number && students === undefined && !isNameWithin(shown, name ?? '');
+    return isGroup ? [`${submission} (${shown})`] : [];
+  });
+  if (groups.length === 0) return;
+  tell(`canvas.csv: ${listed(groups)}: these look like groups, and Canvas names only one member. ` +
+    'For the others to get points, give a roster (--roster) with a line for each member: file, ' +
+    'email');
+}
+
+/** Canvas's number of a student is what the column ID holds, and no other column. */
+function rowsOfDownload(rows: readonly StudentRow[]): RowsOfDownload {
+  return grade => {
+    const own = membersOf(grade).flatMap(student => student?.canvasId ?? []);
+    const numbers = own.length > 0 ? own : [canvasIdIn(grade.submission)];
+    return numbers.flatMap(number => {
+      const found = rows.filter(row => row.number === number);
+      return found.length === 1 ? found : [];
+    });
+  };
+}
+
+/** Of a single file's name: 'lovelaceada_1234_56_x' or 'lovelaceada_LATE_1234_56_x'. */
+function canvasIdIn(submission: string): string | undefined {
+  return /^.*?_(?:LATE_)?(\d+)_\d+_/.exec(submission)?.[1];
+}
+
+/** What students' rows say; other rows are Canvas's own. */
+function studentsIn(table: Table): readonly StudentRow[] {
+  const name = table.columnOf('Student');
+  const [last, first] = [table.columnOf('LastName'), table.columnOf('FirstName')];
+  const number = table.columnOf('ID');
+  const ids = ID_TITLES.map(title => table.columnOf(title));
+  if ((name < 0 && last < 0) || number < 0 || table.columnOf('Section') < 0) {
+    throw new UnusableFile(`${WHAT} must have the columns Student, ID and Section, as Canvas ` +
+      'exports it');
+  }
+  return table.rows.map((_, row) => row).filter(row => !isCanvasOwn(table, row)).map(row => {
+    const shown = name >= 0
+      ? table.cell(row, name) : `${table.cell(row, last)}, ${table.cell(row, first)}`;
+    const [id = '', login = '', integration = '', canvasId = ''] =
+      ids.map(column => table.cell(row, column).trim());
+    const student = {name: shown, id, logins: [login, integration], canvasId};
+    return {row, shown, student, number: canvasId};
+  });
+}
+
+/** Points possible, what is muted or posted by hand, and empty rows. */
+function isCanvasOwn(table: Table, row: number): boolean {
+  return row === possibleRow(table) ||
+    table.rows[row]!.cells.every(cell => /^\s*(?:Muted|Manual Posting.*)?\s*$/i.test(cell));
+}
+
+export interface Assignment {
+  readonly column: number;
+  /** 'Lab 1 (901)'. */
+  readonly title: string;
+  readonly name: string;
+  readonly number: string;
+  readonly pointsPossible: number;
+}
+
+export function assignmentsIn(table: Table): readonly Assignment[] {
+  return table.header.flatMap((title, column) => {
+    const [, name = '', number] = ASSIGNMENT.exec(title.normalize('NFKC')) ?? [];
+    const pointsPossible = numberInCell(table.cell(possibleRow(table), column));
+    return number === undefined ? [] : [{column, title, name, number, pointsPossible}];
+  });
+}
+
+/** @param title may also be an assignment's number. */
+export function columnsCalled(table: Table, title: string): readonly number[] {
+  const wanted = title.normalize('NFC').trim();
+  const numbered = assignmentsIn(table).filter(({number}) => number === wanted);
+  const columns = (isIt: (cell: string) => boolean): readonly number[] =>
+    table.header.flatMap((cell, column) => (isIt(cell) ? [column] : []));
+  const same = [...columns(cell => cell === wanted), ...numbered.map(({column}) => column)];
+  return same.length > 0 ? same : columns(cell => titleKey(cell) === titleKey(wanted));
+}
+
+/** @throws UnusableFile */
+function columnNamed(table: Table, {title}: CanvasColumn): number {
+  const found = columnsCalled(table, title);
+  const [column] = found;
+  if (column === undefined || found.length > 1) {
+    const assignments = assignmentsIn(table).map(assignment => assignment.title);
+    throw new UnusableFile(`${WHAT} has ${found.length > 1 ? 'more than one' : 'no'} column ` +
+      `"${title}"; it has ${listed(assignments)}`);
+  }
+  if (/read\s+only/.test(table.cell(possibleRow(table), column))) {
+    throw new UnusableFile(`Canvas does not take grades in the column "${title}": it is read only`);
+  }
+  return column;
+}
+
+/** Where Canvas says what each assignment is out of; -1 if it does not. */
+function possibleRow(table: Table): number {
+  const name = Math.max(0, table.columnOf('Student', 'LastName'));
+  return table.rows.findIndex(({cells}) => (cells[name] ?? '').includes('Points Possible'));
+}

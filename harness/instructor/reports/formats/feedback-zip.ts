@@ -1,0 +1,173 @@
+/**
+ * feedback.zip: the students' pages, named so that Canvas or Moodle gives each to its student.
+ *
+ * Moodle finds a student by the name of a folder in its own download. Canvas finds one by the whole
+ * name of a file that the student handed in. It then shows the answer under that file's name, so
+ * the answer is a file of the same kind: an archive with the page, or a TypeScript comment.
+ * Promises: the same grades and names give the same bytes. Whoever gets no page is told.
+ * Read next: ../html/html-report.ts, for pages; ../../grader/intake/downloads.ts, for the names.
+ */
+import zlib from 'node:zlib';
+import type {Grade} from '../../points/grade';
+import {feedbackOf, releasedOf} from '../feedback';
+import {studentPage} from '../html/html-report';
+import {groupText, groupsOf} from './groups';
+import {listed} from './match-students';
+import type {ReportContext, ReportMaker} from './report-maker';
+import {wholeOf} from './report-maker';
+import {summaryOf} from './summary';
+
+const PAGE = 'feedback.html';
+/** A fixed date, so that every build is the same; a zip knows local times only. */
+const MTIME = '2026-01-01T00:00:00';
+const MOODLE = /^.+_assignsubmission_[a-z]+/s;
+/** Moodle writes 'Default group_assignsubmission_file' for students without a group. */
+const UNNUMBERED = /(?<!_\d+)_assignsubmission_/;
+/** 'lovelaceada_1234_5678_log.zip', also with LATE, or with 'anon' and letters for a name. */
+const CANVAS = /^(?:.+_\d+|(?:LATE_)?anon_[A-Za-z0-9]+)_\d+_.+$/s;
+
+interface Answer {
+  readonly name: string;
+  readonly content: Uint8Array;
+}
+
+/** Makes an answer to a file of one kind, by the ending of its name. */
+type Answering = (grade: Grade, kit: string) => Uint8Array;
+
+/** In the order in which the files of one student are answered. */
+const KINDS: readonly (readonly [RegExp, Answering])[] = [
+  [/\.zip$/i, zippedPage],
+  [/\.(?:tar\.gz|tgz)$/i, (grade, kit) => zlib.gzipSync(tarOf(PAGE, pageBytes(grade, kit)))],
+  [/\.tar$/i, (grade, kit) => tarOf(PAGE, pageBytes(grade, kit))],
+  [/\.ts$/i, grade => Buffer.from(commentWith(grade))],
+  [/\.ts(?![a-z0-9])|\.(?:txt|md|js)$/i, grade => Buffer.from(commentWith(grade))],
+  // Programs that open these archives go by the content, so they also open a zip.
+  [/\.(?:rar|7z)$/i, zippedPage],
+];
+
+export function isPlatformUpload(name: string): boolean {
+  return MOODLE.test(name) || CANVAS.test(name);
+}
+
+/** Most runs write no zip, so they do not load the package. */
+function fflate(): typeof import('fflate') {
+  return require('fflate') as typeof import('fflate');
+}
+
+function zippedPage(grade: Grade, kit: string): Uint8Array {
+  return fflate().zipSync({[PAGE]: pageBytes(grade, kit)}, {mtime: MTIME});
+}
+
+export const feedbackZip: ReportMaker = {
+  name: 'feedback',
+  write: (all, context) => {
+    const grades = releasedOf(all).filter(grade => grade.handedInNothing !== true);
+    const zip = new GrowingZip();
+    const without = grades.filter(grade => {
+      const answer = answerTo(grade, context);
+      if (answer !== undefined) zip.add(answer);
+      return answer === undefined;
+    });
+    const namesOf = ({submission}: Grade): readonly string[] =>
+      context.uploads?.get(submission) ?? [];
+    const tell = (why: string, some: readonly Grade[]): void => {
+      if (some.length === 0) return;
+      context.tell(`feedback.zip: ${why}: ${listed(some.map(({submission}) => submission))}`);
+    };
+    const odd = without.filter(grade => namesOf(grade).some(name => CANVAS.test(name)));
+    tell('no page for these, because Canvas would show it as a file of their kind, such as a ' +
+      'PDF. Send them their page in feedback/', odd);
+    tell('Moodle drops the page of a folder without a number. Send these their page in feedback/',
+      grades.filter(grade => namesOf(grade).some(name => UNNUMBERED.test(name))));
+    if (without.length === grades.length) {
+      if (grades.length > odd.length) {
+        context.tell('feedback.zip: not written, because nothing that was graded is named as in ' +
+          'a download of Canvas or Moodle. grades.csv has the name of each student\'s page');
+      }
+      return new Map();
+    }
+    tell('no page for these, because nothing of theirs is in this download',
+      without.filter(grade => !odd.includes(grade)));
+    return new Map([['feedback.zip', zip.end()]]);
+  },
+};
+
+/**
+ * Only names of the last download count. Those of another assignment may have the
+ * number that somebody else has in this one.
+ */
+function answerTo(grade: Grade, context: ReportContext): Answer | undefined {
+  const names = context.uploads?.get(grade.submission) ?? [];
+  const folders = names.flatMap(name => MOODLE.exec(name)?.[0] ?? []);
+  const folder = folders.find(name => name.endsWith('_file')) ?? folders[0];
+  if (folder !== undefined) {
+    const content = pageBytes(wholeOf(grade, context), context.kit);
+    return {name: `${folder}/${PAGE}`, content};
+  }
+  const files = names.filter(name => CANVAS.test(name));
+  for (const [ending, answering] of KINDS) {
+    const name = files.find(file => ending.test(file));
+    if (name !== undefined) {
+      return {name, content: answering(wholeOf(grade, context), context.kit)};
+    }
+  }
+  return undefined;
+}
+
+function pageBytes(grade: Grade, kit: string): Uint8Array {
+  return Buffer.from(studentPage(grade, kit));
+}
+
+/** The page in words, as a comment that no text in it can end. */
+function commentWith(grade: Grade): string {
+  const seen = feedbackOf(grade);
+  const text = [
+    summaryOf(seen, {showsTotal: true}),
+    ...seen.labs.flatMap(groupsOf).filter(({hasPassed}) => !hasPassed)
+      .map(group => `${group.name}: ${group.points} of ${group.pointsMost}\n${groupText(group)}`),
+  ].join('\n\n');
+  return `/*\n${text.replaceAll('*/', '* /')}\n*/\n`;
+}
+
+/** Compresses each file when it is added, so that only one page is in memory. */
+class GrowingZip {
+  private readonly chunks: Uint8Array[] = [];
+  private readonly zip = new (fflate().Zip)((error, chunk) => {
+    if (error !== null) throw error;
+    this.chunks.push(chunk);
+  });
+
+  add({name, content}: Answer): void {
+    const entry = new (fflate().ZipDeflate)(name, {level: 6});
+    entry.mtime = MTIME;
+    this.zip.add(entry);
+    entry.push(content, true);
+  }
+
+  end(): Buffer {
+    this.zip.end();
+    return Buffer.concat(this.chunks);
+  }
+}
+
+const TAR_BLOCK = 512;
+const TAR_SECONDS = Date.UTC(2026, 0, 1) / 1000;
+
+/** An archive of one file, in the format that all programs for tarballs read. */
+function tarOf(name: string, content: Uint8Array): Uint8Array {
+  const header = Buffer.alloc(TAR_BLOCK);
+  const write = (text: string, at: number): unknown => header.write(text, at, 'latin1');
+  const octal = (value: number, digits: number): string => value.toString(8).padStart(digits, '0');
+  write(name, 0);
+  write(octal(0o644, 7), 100);
+  write(octal(0, 7), 108);
+  write(octal(0, 7), 116);
+  write(octal(content.length, 11), 124);
+  write(octal(TAR_SECONDS, 11), 136);
+  write(' '.repeat(8), 148);
+  write('0', 156);
+  write('ustar\u000000', 257);
+  write(`${octal(header.reduce((sum, byte) => sum + byte, 0), 6)}\0 `, 148);
+  const padding = (TAR_BLOCK - content.length % TAR_BLOCK) % TAR_BLOCK;
+  return Buffer.concat([header, content, Buffer.alloc(padding + 2 * TAR_BLOCK)]);
+}

@@ -1,0 +1,124 @@
+/**
+ * grades.csv: one row a student, for a spreadsheet: a group has one for each of its members.
+ *
+ * Promises: no cell is a formula, whatever a submission is called or did; numbers have a point and
+ * no unit; the columns are the same for every row, and lab columns stand in the labs' order.
+ * A grade that is held back has neither points nor texts, because the file may feed a mail merge.
+ * Read next: canvas.ts, moodle.ts, for gradebooks.
+ */
+import {stringify} from 'csv-stringify/sync';
+import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
+import {earnedPoints, pointsByHand, roundPoints, settledPoints, sumOf} from '../../points/grade';
+import type {Grade, LabGrade, Student} from '../../points/grade';
+import {fileNamesOf} from '../html/file-names';
+import {refusalSentences} from '../lab-states';
+import {adjustmentsInWords, labsInWords, unsafeLabs} from '../remarks';
+import {membersOf} from './match-students';
+import {plainCell} from './plain-text';
+import type {ReportMaker} from './report-maker';
+
+interface Line {
+  readonly student: Student | undefined;
+  readonly page: string;
+}
+
+type Column = readonly [
+  title: string, cell: (grade: Grade, line: Line) => string | number | undefined, 'even if held'?,
+];
+
+export const gradesCsv: ReportMaker = {
+  name: 'csv',
+  write: grades => new Map([['grades.csv', csvOf(grades)]]),
+};
+
+/** Scripts read columns by their position, so a new one goes to the very end of this table. */
+function columnsFor(grades: readonly Grade[]): readonly Column[] {
+  const labs = labsOf(grades);
+  const isAdjusted = grades.some(({adjustments}) => adjustments !== undefined);
+  return [
+    ...WHO,
+    ...labs.map(({lab, name, pointsMost}): Column => [`lab ${lab} ${name} (of ${pointsMost})`,
+      grade => earnedPoints(grade, lab)]),
+    ...RESULT,
+    ...extrasOfClass(grades).flatMap(({kind, countTitles}): readonly Column[] => [
+      [kind, grade => grade[kind]?.points],
+      [`${kind} most`, grade => grade[kind]?.pointsMost],
+      [`${kind} ${countTitles[0]}`, grade => grade[kind]?.answers?.right],
+      [`${kind} ${countTitles[1]}`, grade => grade[kind]?.answers?.questions],
+    ]),
+    ...columnsOfClass(grades).map(({name, pointsMost}): Column =>
+      [`${name} (of ${pointsMost})`, grade => columnPoints(grade, name)]),
+    ...isAdjusted ? BY_HAND : [],
+    ...labs.map(({lab}): Column => [`final lab ${lab}`, grade => settledPoints(grade, lab)]),
+    ...grades.some(({refusals}) => refusals !== undefined) ? [REFUSALS] : [],
+  ];
+}
+
+const WHO: readonly Column[] = [
+  ['submission', grade => grade.submission, 'even if held'],
+  ['student id', (_, {student}) => student?.id, 'even if held'],
+  ['student name', (_, {student}) => student?.name, 'even if held'],
+  ['student email', (_, {student}) => student?.email, 'even if held'],
+];
+
+const RESULT: readonly Column[] = [
+  ['points', grade => grade.points],
+  ['points most', grade => grade.pointsMost],
+  ['type penalty', grade => grade.typePenalty],
+  ['late penalty', grade => roundPoints(sumOf(grade.late, 'points'))],
+  ['override', grade => grade.override?.points],
+  ['total', grade => grade.total],
+  ['scenarios passed', grade => countVerdicts(grade, 'passed')],
+  ['scenarios failed', grade => countVerdicts(grade, 'failed')],
+  ['not written', grade => countVerdicts(grade, 'not written')],
+  ['refused', grade => grade.refused],
+  ['note', grade => grade.override?.why],
+  ['grader slips', grade => grade.slips.length],
+  ['sandbox tier', grade => grade.sandbox.tier, 'even if held'],
+  ['digest', grade => hash(grade.digest), 'even if held'],
+  ['policy', grade => hash(grade.policy), 'even if held'],
+  ['kit', grade => grade.kit, 'even if held'],
+  ['safety broken', grade => labsInWords(unsafeLabs(grade))],
+  ['never graded', grade => labsInWords(grade.notGraded)],
+  ['excused', grade => labsInWords(grade.excused)],
+  ['handed in', grade => (grade.handedInNothing === true ? 'nothing' : 'yes'), 'even if held'],
+  ['newest refused', grade => grade.newestRefused],
+  ['tutor group', (_, {student}) => student?.section, 'even if held'],
+  ['feedback page', (_, {page}) => page],
+  ['held back', grade => (grade.held === undefined ? '' : 'yes'), 'even if held'],
+];
+
+const BY_HAND: readonly Column[] = [
+  ['by hand', pointsByHand],
+  ['reasons', grade => adjustmentsInWords(grade).join(' ')],
+];
+
+const REFUSALS: Column = ['refusals', grade => refusalSentences(grade).join(' ')];
+
+function csvOf(grades: readonly Grade[]): string {
+  const columns = columnsFor(grades);
+  const pages = fileNamesOf(grades.map(({submission}) => submission));
+  const rows = grades.flatMap((grade, n) => membersOf(grade).map(student =>
+    columns.map(([, cell, evenIfHeld]) => {
+      if (grade.held !== undefined && evenIfHeld === undefined) return '';
+      return cell(grade, {student, page: `${pages[n]}.html`}) ?? '';
+    })));
+  return stringify([columns.map(([title]) => title), ...rows]
+    .map(row => row.map(cell => (typeof cell === 'string' ? plainCell(cell) : cell))));
+}
+
+/** Every lab that somebody was graded on. */
+export function labsOf(grades: readonly Grade[]): readonly LabGrade[] {
+  const labs = new Map<number, LabGrade>();
+  for (const lab of grades.flatMap(grade => grade.labs)) labs.set(lab.lab, lab);
+  return [...labs.values()].sort((a, b) => a.lab - b.lab);
+}
+
+function countVerdicts({labs}: Grade, verdict: string): number {
+  return labs.flatMap(lab => lab.scenarios).filter(scenario => scenario.verdict === verdict).length;
+}
+
+/** With its name in front, since a spreadsheet takes 12345e678901 for a number. */
+function hash(digits: string): string {
+  return digits === '' ? '' : `sha256:${digits.slice(0, 12)}`;
+}

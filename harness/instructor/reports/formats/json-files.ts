@@ -1,0 +1,27 @@
+/**
+ * One JSON file a submission: the whole grade, as grade/reports/formats/result.schema.json
+ * describes it.
+ *
+ * Promises: what is parsed back equals the grade; the file itself holds no control character and no
+ * lone surrogate as such, only their escapes.
+ * Read next: grade/reports/formats/result.schema.json.
+ */
+import type {Grade} from '../../points/grade';
+import {fileNames} from './plain-text';
+import {makerInTurn, wholeOf} from './report-maker';
+
+export const jsonFiles = makerInTurn('json', function* write(grades, context) {
+  const names = fileNames(grades.map(({submission}) => submission));
+  for (const grade of grades) {
+    yield [`${names.get(grade.submission)}.json`, jsonOf(wholeOf(grade, context))];
+  }
+});
+
+const UNSEEN = /[\x7f-\x9f\u2028\u2029\u202a-\u202e\u2066-\u2069]/g;
+
+/** Control characters are escaped beyond what JSON asks for, so that a terminal may show a file. */
+export function jsonOf(value: Grade | object): string {
+  const escaped = JSON.stringify(value, null, 2).replace(UNSEEN,
+    character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return `${escaped}\n`;
+}

@@ -1,0 +1,223 @@
+/**
+ * Finds the rows of a gradebook that a submission belongs to: one a student, so several a group.
+ *
+ * Promises: never guesses. The surest key that both sides have decides. A key that two rows share,
+ * or a row that two submissions claim, decides nothing. Who has no row, and whose row got nothing,
+ * is told.
+ * Read next: ../../people/student-index.ts; canvas.ts, moodle.ts.
+ */
+import {counted} from '../../../world/text-layout';
+import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
+import {gradebookPoints} from '../../points/grade';
+import type {Grade, Student} from '../../points/grade';
+import {StudentIndex} from '../../people/student-index';
+import type {WordKind} from '../../people/student-index';
+import {haveNoNameInCommon, plainKey} from './name-keys';
+import {oneLine} from './plain-text';
+import type {GradePart} from './report-maker';
+
+/** What is known of a submission's students, graded or not. */
+export type HandedIn = Pick<Grade,
+  'submission' | 'student' | 'students' | 'handedInNothing' | 'adjustments' | 'columns' | 'missed'>;
+
+/** What a row says of its student. */
+export interface StudentRow {
+  readonly row: number;
+  /** As people write it, for messages. */
+  readonly shown: string;
+  readonly student: Student;
+  /** The platform's own number of this student. */
+  readonly number: string;
+}
+
+/** The rows that a platform means by what it calls a download; none if it is no download of its. */
+export type RowsOfDownload = (grade: HandedIn) => readonly StudentRow[];
+
+export interface Matched<One extends HandedIn = Grade> {
+  /** By row. */
+  readonly grades: ReadonlyMap<number, One>;
+  /** Submissions, or members of a group, as a person is told of them. */
+  readonly unmatched: readonly string[];
+  readonly withoutGrade: readonly StudentRow[];
+}
+
+export function matchStudents<One extends HandedIn>(
+  grades: readonly One[], rows: readonly StudentRow[], rowsOfDownload: RowsOfDownload,
+): Matched<One> {
+  const findRow = rowSearch(grades, rows);
+  const wanted = new Map<number, One[]>();
+  const unmatched: string[] = [];
+  const isIdle = ({handedInNothing, adjustments, columns}: One): boolean =>
+    handedInNothing === true && (adjustments ?? columns) === undefined;
+  for (const grade of grades.filter(grade => !isIdle(grade))) {
+    const found = new Set(rowsOfDownload(grade));
+    // The platform's own word on a single student needs no second.
+    const isSure = found.size > 0 && grade.students === undefined;
+    for (const student of isSure ? [] : membersOf(grade)) {
+      const row = findRow(grade, student);
+      if (row !== undefined) found.add(row);
+      else unmatched.push(shownMember(grade, student));
+    }
+    for (const {row} of found) wanted.set(row, [...wanted.get(row) ?? [], grade]);
+  }
+  const matched = new Map<number, One>();
+  for (const [row, claims] of wanted) {
+    if (claims.length === 1) matched.set(row, claims[0]!);
+    else unmatched.push(...claims.map(({submission}) => submission));
+  }
+  // A 0 for missing work goes only into a row that no submission may belong to.
+  for (const grade of grades.filter(grade => isIdle(grade) && grade.missed !== undefined)) {
+    const found = findRow(grade, grade.student);
+    if (found !== undefined && !wanted.has(found.row)) matched.set(found.row, grade);
+  }
+  return {
+    grades: matched, unmatched: [...new Set(unmatched)],
+    withoutGrade: rows.filter(({row}) => !matched.has(row)),
+  };
+}
+
+/**
+ * The points of a grade for a gradebook. It keeps its total where further submissions may be the
+ * same student's: the total would be too low.
+ */
+export function surePoints(grade: Grade, {lab, extra, column}: GradePart): number | undefined {
+  if (column !== undefined) {
+    return grade.held === undefined ? columnPoints(grade, column) : undefined;
+  }
+  if (extra !== undefined) {
+    const {points, answers} = grade[extra] ?? {};
+    // Missing answers are 0 points only if no other submission may have them.
+    const isSure = answers !== undefined || grade.maybeAlso === undefined;
+    return isSure && gradebookPoints(grade) !== undefined ? points : undefined;
+  }
+  return lab === undefined && grade.maybeAlso !== undefined
+    ? undefined : gradebookPoints(grade, lab);
+}
+
+/** Says how to find out whose submissions these are. */
+export function tellDoubts(
+  grades: readonly Grade[], where: string, tell: (line: string) => void,
+): void {
+  const unsure = [...new Set(grades)].filter(({maybeAlso}) => maybeAlso !== undefined);
+  if (unsure.length === 0) return;
+  tell(`${where}: no total for ${listed(unsure.map(({submission}) => submission))}, because a ` +
+    'name alone does not tell which submissions are theirs: name them in the roster');
+}
+
+function shownMember({submission, students}: HandedIn, student: Student | undefined): string {
+  const name = student?.name ?? student?.email ?? student?.id;
+  return students === undefined || name === undefined ? submission : `${submission} (${name})`;
+}
+
+/** A number alone decides nothing if the names contradict it. */
+type RowById = (word: string, name: string) => StudentRow | undefined;
+
+const ID_KINDS: readonly WordKind[] = ['id', 'account', 'number'];
+
+/**
+ * Returns a search for the row of a member of a grade. One student's number at the university may
+ * be another's on the platform, so all numbers are looked up in the column that knows most of them.
+ */
+function rowSearch(
+  grades: readonly HandedIn[], rows: readonly StudentRow[],
+): (grade: HandedIn, student: Student | undefined) => StudentRow | undefined {
+  const index = new StudentIndex(rows.map(row => [row, row.student, [row.number]]));
+  const byId = (words: readonly string[], kinds: readonly WordKind[]): RowById => {
+    const numbers = words.filter(isNumber);
+    const counts = kinds.map(kind => numbers.filter(word => index.findOne(word, [[kind]])).length);
+    const numberKinds = kinds.filter((_, n) => counts[n] === Math.max(1, ...counts));
+    return (word, name) => {
+      if (!isNumber(word)) return index.findOne(word, [kinds]);
+      const row = index.findOne(word, [numberKinds]);
+      return haveNoNameInCommon(row?.student.name ?? '', name) ? undefined : row;
+    };
+  };
+  const ofStudent = byId(grades.flatMap(membersOf).map(student => student?.id ?? ''), ID_KINDS);
+  const ofSubmission = byId(grades.map(({submission}) => submission), [...ID_KINDS, 'submission']);
+  return (grade, {id = '', email = '', name = ''} = {}) => {
+    const row = ofStudent(email, name) ?? ofStudent(id, name) ?? index.findOne(name, [['name']]);
+    if (row !== undefined || membersOf(grade).length > 1) return row;
+    return ofSubmission(grade.submission, name) ?? index.findOne(grade.submission, [['name']]);
+  };
+}
+
+function isNumber(word: string): boolean {
+  return /^\d+$/.test(plainKey(word));
+}
+
+/** Everybody who gets this grade; of a submission that names nobody, one unknown student. */
+export function membersOf({student, students}: HandedIn): readonly (Student | undefined)[] {
+  return students ?? [student];
+}
+
+const TOLD_MOST = 20;
+
+/** Lines for the instructor: nobody is left out silently. */
+export function tellUnmatched(
+  {unmatched, withoutGrade}: Matched, where: string, tell: (line: string) => void,
+): void {
+  if (unmatched.length > 0) {
+    tell(`${where}: no row, or more than one, for ${counted(unmatched.length, 'submission')}: ` +
+      listed(unmatched));
+  }
+  if (withoutGrade.length > 0) {
+    tell(`${where}: no submission for ${counted(withoutGrade.length, 'student')}: ` +
+      listed(withoutGrade.map(({shown}) => shown)));
+  }
+}
+
+/** A refusal takes no points away, and neither does an error of the grader or a grade held back. */
+export function tellKept({grades}: Matched, where: string, tell: (line: string) => void): void {
+  const all = [...new Set(grades.values())];
+  tellHeld(all, where, tell);
+  const kept = all.filter(grade =>
+    grade.held === undefined && gradebookPoints(grade) === undefined);
+  if (kept.length === 0) return;
+  tell(`${where}: left unchanged, because nothing was graded: ` + listed(kept.map(grade =>
+    `${grade.submission}${grade.refused === undefined ? '' : ' (refused)'}`)));
+}
+
+export function tellHeld(
+  grades: readonly Grade[], where: string, tell: (line: string) => void,
+): void {
+  const held = grades.filter(grade => grade.held !== undefined);
+  if (held.length === 0) return;
+  tell(`${where}: left unchanged, because the grade is held back: ` +
+    listed(held.map(({submission}) => submission)));
+}
+
+export function isTotal({lab, extra, column}: GradePart): boolean {
+  return (lab ?? extra ?? column) === undefined;
+}
+
+/** @returns undefined unless the part is an exam or a hunt that counts for nobody. */
+export function whyUncounted(grades: readonly Grade[], {extra}: GradePart): string | undefined {
+  return extra === undefined || extrasOfClass(grades).some(({kind}) => kind === extra) ? undefined
+    : `no points for the ${extra} are filled in, because the policy counts none`;
+}
+
+/** The maximum of a part for a student who was graded in everything; 0 if nobody was. */
+export function mostOf(grades: readonly Grade[], {lab, extra, column}: GradePart): number {
+  if (column !== undefined) {
+    return columnsOfClass(grades).find(({name}) => name === column)?.pointsMost ?? 0;
+  }
+  if (extra !== undefined) {
+    return extrasOfClass(grades).find(({kind}) => kind === extra)?.pointsMost ?? 0;
+  }
+  return grades.reduce((most, grade) => Math.max(most, lab === undefined
+    ? grade.pointsMost : grade.labs.find(one => one.lab === lab)?.pointsMost ?? 0), 0);
+}
+
+/** A gradebook's total is out of the same points for everybody, and theirs is out of fewer. */
+export function tellExcused({grades}: Matched, where: string, tell: (line: string) => void): void {
+  const excused = new Set([...grades.values()]
+    .filter(one => one.excused !== undefined && one.held === undefined));
+  if (excused.size === 0) return;
+  tell(`${where}: excused from a lab, so the total is out of fewer points: ` +
+    listed([...excused].map(({submission, pointsMost}) => `${submission} (${pointsMost})`)));
+}
+
+export function listed(names: readonly string[]): string {
+  const shown = names.slice(0, TOLD_MOST).map(name => oneLine(name, 60)).join('; ');
+  return names.length > TOLD_MOST ? `${shown}; and ${names.length - TOLD_MOST} more` : shown;
+}

@@ -1,0 +1,61 @@
+/**
+ * The students of a worksheet that Moodle exported, and what Moodle calls their downloads.
+ *
+ * Promises: the number in a download's name is a participant's or a group's, and is only taken for
+ * what the worksheet itself says it is.
+ * Read next: moodle.ts, which fills in grades; moodle-times.ts.
+ */
+import type {Table} from '../../people/lists/table';
+import type {StudentRow} from './match-students';
+import {isSameName, nameKey} from './name-keys';
+
+export const WORKSHEET = {what: 'the Moodle worksheet', titles: ['Identifier', 'Grade']};
+
+export interface MoodleRow extends StudentRow {
+  /** The group that hands in together, if the assignment has groups. */
+  readonly group: string;
+}
+
+/** The identifier is 'Participant 1234'. */
+export function moodleRows(table: Table): readonly MoodleRow[] {
+  const [identifier, name] = [table.columnOf('Identifier'), table.columnOf('Full name')];
+  const ids = ['Email address', 'ID number', 'Username'].map(title => table.columnOf(title));
+  const group = table.columnOf('Group');
+  return table.rows.map((_, row) => {
+    const participant = table.cell(row, identifier);
+    const shown = name < 0 ? participant : table.cell(row, name);
+    const [email = '', id = '', login = ''] = ids.map(column => table.cell(row, column));
+    return {
+      row, shown, student: {name: table.cell(row, name), email, id, logins: [login, participant]},
+      number: /\d+$/.exec(participant)?.[0] ?? '', group: table.cell(row, group),
+    };
+  });
+}
+
+/**
+ * Moodle names a download 'Ada Lovelace_501_assignsubmission_file', and 'Participant_501_…' if
+ * names are hidden; but a group's 'Team 3_501_…', with the number of the group, or
+ * 'Default group_…'.
+ */
+export function rowsOfDownload(
+  rows: readonly MoodleRow[], submission: string,
+): readonly MoodleRow[] {
+  const [, name, number] = /^(.+?)(?:_(\d+))?_assignsubmission_/.exec(`${submission}_`) ?? [];
+  if (name === undefined) return [];
+  if (rows.some(({group}) => group !== '')) {
+    const members = rows.filter(({group}) => folderKeys(group).includes(nameKey(name)));
+    // Moodle gives 'Tue 10:00' and 'Tue 1000' the same folder name, so it tells nothing.
+    return new Set(members.map(({group}) => nameKey(group))).size === 1 ? members : [];
+  }
+  // With another name this number is a group's, and nobody has told its members.
+  const found = rows.filter(row => row.number === number && (name === 'Participant' ||
+    row.student.name === '' || isSameName(row.shown, name)));
+  return found.length === 1 ? found : [];
+}
+
+/** Moodle escapes a group's name for HTML, and then drops what no file name may hold. */
+function folderKeys(group: string): readonly string[] {
+  const escaped = group.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+  const spellings = [group, escaped, escaped.replaceAll('"', '&quot;').replaceAll('\'', '&#039;')];
+  return [group, ...spellings.map(one => one.replace(/[&<>"`|':\\/]/g, ''))].map(nameKey);
+}

@@ -1,0 +1,63 @@
+/**
+ * When submissions were handed in, as a worksheet says that Moodle exported.
+ *
+ * Promises: a row's time is for the submission that gets the row's points; a time that is known
+ * already stays; a worksheet whose times cannot be read is told, and still takes grades.
+ * Read next: ../../people/lists/moments.ts; moodle-rows.ts.
+ */
+import type {Submission} from '../../grader/intake/submission';
+import type {CourseClock} from '../../points/course-clock';
+import {ListMistake} from '../../people/lists/list-mistake';
+import {readMoments} from '../../people/lists/moments';
+import type {Moments} from '../../people/lists/moments';
+import type {Table} from '../../people/lists/table';
+import {readGradebook} from './gradebook-table';
+import {matchStudents} from './match-students';
+import {moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
+import type {MoodleWorksheet} from './report-maker';
+
+const TITLE = 'Last modified (submission)';
+
+export interface Timed {
+  readonly submissions: readonly Submission[];
+  /** What an instructor should know of the times, a line each. */
+  readonly notes: readonly string[];
+}
+
+/** @param clock by which Moodle's times are told: it writes them without an offset. */
+export function withMoodleTimes(
+  submissions: readonly Submission[], {text}: MoodleWorksheet, clock: CourseClock | undefined,
+): Timed {
+  const table = readGradebook(text, WORKSHEET);
+  try {
+    const {moments, isByClock, serials} = momentsIn(table, clock);
+    const rows = moodleRows(table);
+    const {grades: handedIn} = matchStudents(
+      submissions.map(submission => ({...submission, submission: submission.name})), rows,
+      ({submission}) => rowsOfDownload(rows, submission));
+    const times = new Map([...handedIn].filter(([row]) => moments[row] !== '')
+      .map(([row, {name}]) => [name, moments[row]!]));
+    return {
+      submissions: submissions.map(submission => {
+        const submittedAt = submission.submittedAt ?? times.get(submission.name);
+        return submittedAt === undefined ? submission : {...submission, submittedAt};
+      }),
+      notes: [
+        ...isByClock ? [`${WORKSHEET.what}: its times are those of ${clock?.name}`] : [],
+        ...serials === undefined ? [] : [`${WORKSHEET.what}: ${serials}`],
+      ],
+    };
+  } catch (error) {
+    if (!(error instanceof ListMistake)) throw error;
+    return {submissions, notes: [`Times of hand-ins are not taken from ${error.message}`]};
+  }
+}
+
+/** A dash stands where nothing was handed in. */
+function momentsIn(table: Table, clock: CourseClock | undefined): Moments {
+  const column = table.columnOf(TITLE);
+  return readMoments(table.rows.map(({line}, row) => ({
+    place: `${WORKSHEET.what}, line ${line}: ${TITLE}`,
+    text: table.cell(row, column).replace(/^-$/, ''),
+  })), clock);
+}

@@ -1,0 +1,108 @@
+/**
+ * What a format is to a run: grades in, files out.
+ *
+ * Promises: a maker is a pure function of grades and context, so that the end of a run and a merge
+ * of shards write the same bytes. It opens no file and knows no clock.
+ * Read next: formats.ts, the list of them; docs/formats.md.
+ */
+import type {GradedTexts} from '../../../submission/checksum';
+import type {ExtraKind} from '../../points/extras';
+import type {Grade} from '../../points/grade';
+import type {Policy} from '../../points/policy';
+import type {AskedAbout} from '../../exams/ask-submission';
+import type {ClassGrades} from '../../points/class-grades';
+
+export interface ReportContext {
+  readonly policy: Policy;
+  /** The kit's version. */
+  readonly kit: string;
+  /** The gradebook to fill in, if the instructor named one. */
+  readonly canvas?: CanvasGradebook;
+  /** The worksheet to fill in, if the instructor named one. */
+  readonly moodle?: MoodleWorksheet;
+  /** Names of files or folders in the folder that was graded, by submission. */
+  readonly uploads?: ReadonlyMap<string, readonly string[]>;
+  /** Questions to ask in person, by submission, if the instructor wants them. */
+  readonly questions?: ReadonlyMap<string, AskedAbout>;
+  readonly course?: ReportedCourse | undefined;
+  /** Sentences on what needs a look in the course as a whole. */
+  readonly matters?: readonly string[] | undefined;
+  /** The labs of the newest grading. */
+  readonly latestLabs?: readonly number[];
+  /** These students have no row yet, and are only counted. */
+  readonly unreached?: readonly Grade[] | undefined;
+  /** A grade with its long texts and pictures, if the grades given are without them. */
+  whole?(grade: Grade): Grade;
+  /** Told what an instructor should know of the report, a line each: students without a row. */
+  tell(line: string): void;
+  /** Gets the lines that must be read before an upload. The default is `tell`. */
+  warn?(line: string): void;
+  readonly memory?: GivenMarks;
+}
+
+/** The marks that earlier gradebooks of these results had. */
+export interface GivenMarks {
+  hasGiven(mark: string): boolean;
+  noteGiven(mark: string): void;
+}
+
+export interface ReportedCourse {
+  readonly name: string;
+  findMatters(grades: ClassGrades): readonly string[];
+  /** The kept files of a hand-in. */
+  readFiles(checksum: string): GradedTexts | undefined;
+}
+
+export interface ReportMaker {
+  /** As `--format` names it: 'canvas'. */
+  readonly name: string;
+  /** Path below the folder of results, with '/', to what it holds. Empty if there is no need. */
+  write(grades: readonly Grade[], context: ReportContext): ReadonlyMap<string, string | Buffer>;
+  /** The same, one file at a time: for makers whose files of a large class fill the memory. */
+  files?: WriteInTurn;
+}
+
+type WriteInTurn = (
+  grades: readonly Grade[], context: ReportContext,
+) => Iterable<readonly [string, string | Buffer]>;
+
+export function makerInTurn(name: string, files: WriteInTurn): ReportMaker {
+  return {name, files, write: (grades, context) => new Map(files(grades, context))};
+}
+
+export function wholeOf(grade: Grade, {whole}: Pick<ReportContext, 'whole'>): Grade {
+  return whole?.(grade) ?? grade;
+}
+
+/** A gradebook as Canvas exports it, and which of its columns take which points. */
+export interface CanvasGradebook {
+  /** Bytes are given back as they were, in whatever encoding; text is UTF-8. */
+  readonly text: string | Uint8Array;
+  readonly columns: readonly CanvasColumn[];
+  /** True if `columns` also names labs that are still to be graded. */
+  readonly isForTerm?: boolean;
+}
+
+/** The points that a gradebook takes: those of a lab, of an exam or a hunt, or else the total. */
+export interface GradePart {
+  readonly lab?: number;
+  readonly extra?: ExtraKind;
+  /** The name of one of the course's own columns. */
+  readonly column?: string;
+}
+
+export interface CanvasColumn extends GradePart {
+  /** Its title in the header, 'Raft (12345)', or the number alone. */
+  readonly title: string;
+}
+
+/** Moodle's offline grading worksheet. */
+export interface MoodleWorksheet extends GradePart {
+  /** As a gradebook's. */
+  readonly text: string | Uint8Array;
+}
+
+/** An instructor's file is not what it should be. One line says why; wrong use, not a bug. */
+export class UnusableFile extends Error {
+  override readonly name = 'UnusableFile';
+}

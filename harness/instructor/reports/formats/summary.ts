@@ -1,0 +1,109 @@
+/**
+ * What a student reads first of a grade: points by lab, and whatever is not a test.
+ *
+ * Promises: plain text of bounded length; tells every point that was given or taken off, and why.
+ * Read next: groups.ts.
+ */
+import {alignColumns, counted} from '../../../world/text-layout';
+import {gradedExtras} from '../../points/extras';
+import type {Grade, LabGrade, Lateness} from '../../points/grade';
+import {datesInWords, daysInWords} from '../../points/lateness';
+import {
+  adjustmentsInWords, checksumLines, findWorstProblem, remarksOn, suspectLabel, unfinishedLines,
+} from '../remarks';
+import {oneLine} from './plain-text';
+
+const LISTED_MOST = 20;
+
+export interface SummaryOptions {
+  /** False while some verdicts are hidden: points would tell them. */
+  readonly showsTotal: boolean;
+}
+
+export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
+  const {refused, typeErrors, passedOver, slips, override} = grade;
+  if (refused !== undefined) {
+    return withOverride(grade, showsTotal, [
+      `Nothing was graded: ${oneLine(refused)}.`,
+      ...adjustmentsInWords(grade).map(line => oneLine(line)),
+    ]);
+  }
+  return withOverride(grade, showsTotal, [
+    ...unfinishedLines(grade).flatMap(line => [oneLine(line), '']),
+    ...showsTotal ? pointsByLab(grade) : ['Points are shown later, because some tests are not ' +
+      'shown yet.'],
+    ...whereToBegin(grade),
+    ...override === undefined ? penalties(grade) : [],
+    ...showsTotal ? remarks(grade) : [],
+    ...listed(`TypeScript finds ${counted(typeErrors.length, 'error')}:`, typeErrors),
+    ...listed('Files that are not part of the skeleton, and were not used:', passedOver),
+    ...listed('Errors of the grader itself (tell your instructor; they should cost you no points):',
+      slips),
+    '', `Graded by Flotilla ${oneLine(grade.kit)}: ${counted(grade.files.length, 'file')}.`,
+    ...checksumLines(grade),
+  ]);
+}
+
+function withOverride(
+  {override}: Grade, showsTotal: boolean, lines: readonly string[],
+): string {
+  if (override === undefined || !showsTotal) return lines.join('\n');
+  const {points, why} = override;
+  return [`Your instructor has set ${points} points: ${oneLine(why)}`, '', ...lines].join('\n');
+}
+
+function pointsByLab(grade: Grade): readonly string[] {
+  const rows = [...grade.labs.map(lab => [
+    `Lab ${lab.lab}`, oneLine(lab.title, 60), `${lab.points} of ${lab.pointsMost}`, countedRun(lab),
+  ]), ...gradedExtras(grade).map(({heading, title, points, pointsMost, result}) =>
+    [heading, title.toLowerCase(), `${points} of ${pointsMost}`, result])];
+  return [
+    `${grade.total} of ${grade.pointsMost} points`, '',
+    ...alignColumns(rows, ['left', 'left', 'right', 'left']),
+  ];
+}
+
+/** Speaks only of tests that are shown by now. */
+function whereToBegin(grade: Grade): readonly string[] {
+  const worst = findWorstProblem(grade, ({visibility}) => visibility === 'visible');
+  if (worst === undefined) return [];
+  const {lab, details, suspect} = worst;
+  const lines = ['', oneLine(`Begin with lab ${lab.lab}${details}`)];
+  if (suspect === undefined) return lines;
+  const others = (suspect.otherPlaces ?? []).map(place => `Or else: ${oneLine(place)}.`);
+  return [...lines, `${suspectLabel(suspect)}: ${oneLine(suspect.place)}.`, ...others];
+}
+
+/** One broken lab costs one lab: says so where it helped. */
+function countedRun({counted: run, ownPoints, standInPoints}: LabGrade): string {
+  return run === 'own' || standInPoints === null
+    ? '' : `with stand-ins for earlier labs (with your own: ${ownPoints})`;
+}
+
+function penalties({late, typePenalty, typeErrors}: Grade): readonly string[] {
+  const lines = [
+    ...late.map(lateLine),
+    ...typePenalty === 0
+      ? [] : [`${counted(typeErrors.length, 'type error')}: ${typePenalty} points off`],
+  ];
+  return lines.length === 0 ? [] : ['', ...lines];
+}
+
+function remarks(grade: Grade): readonly string[] {
+  const lines = remarksOn(grade).map(line => oneLine(line));
+  return lines.length === 0 ? [] : ['', ...lines];
+}
+
+export function lateLine(late: Lateness): string {
+  return oneLine(`Lab ${late.lab}: ${daysInWords(late)}; ${late.points} points off ` +
+    `(${datesInWords(late)})`);
+}
+
+function listed(heading: string, lines: readonly string[]): readonly string[] {
+  if (lines.length === 0) return [];
+  const more = lines.length - LISTED_MOST;
+  return [
+    '', heading, ...lines.slice(0, LISTED_MOST).map(line => `  ${oneLine(line)}`),
+    ...more > 0 ? [`  … and ${more} more`] : [],
+  ];
+}

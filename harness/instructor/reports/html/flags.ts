@@ -1,0 +1,62 @@
+/**
+ * What an instructor must look at before anybody sees a score.
+ *
+ * Read next: class-page.ts.
+ */
+import type {Grade} from '../../points/grade';
+import {describeRefusals} from '../lab-states';
+import {pastedPlaces} from '../pasted-code';
+import {countOf} from './markup';
+
+export type FlagKind = 'refused' | 'files' | 'grader' | 'unconfirmed' | 'pasted' | 'sandbox';
+
+export interface Flag {
+  readonly kind: FlagKind;
+  readonly text: string;
+  /** The labs that it concerns, in words. */
+  readonly place?: string;
+}
+
+/** A mark and a word for each, the most urgent first. */
+export const FLAG_WORDS: Readonly<Record<FlagKind, Readonly<Record<'mark' | 'word', string>>>> = {
+  refused: {mark: '⊘', word: 'refused'},
+  files: {mark: '?', word: 'which file counts'},
+  grader: {mark: '⚙', word: 'error of the grader'},
+  unconfirmed: {mark: '≠', word: 'not confirmed'},
+  pasted: {mark: '≡', word: 'pasted from the kit'},
+  sandbox: {mark: '⚠', word: 'weak sandbox'},
+};
+
+/** Returns a text such as 'weak sandbox' or 'refused in lab 3'. */
+export function flagTitle({kind, place}: Omit<Flag, 'text'>): string {
+  const {word} = FLAG_WORDS[kind];
+  return place === undefined ? word : `${word} in ${place}`;
+}
+
+export function flagsOf(grade: Grade): readonly Flag[] {
+  const flags: Flag[] = [];
+  const all = grade.labs.flatMap(lab => lab.scenarios.map(scenario => ({lab, scenario})));
+  const withCause = (cause: string): string[] => all.filter(one => one.scenario.cause === cause)
+    .map(({lab, scenario}) => `lab ${lab.lab}, ${scenario.title}`);
+  for (const {place, reason} of describeRefusals(grade)) {
+    flags.push({kind: 'refused', text: reason, place});
+  }
+  const {unclearFiles = []} = grade;
+  if (unclearFiles.length > 0) flags.push({kind: 'files', text: unclearFiles.join('; ')});
+  const errors = grade.slips.length > 0 ? grade.slips : withCause('grader');
+  if (errors.length > 0) flags.push({kind: 'grader', text: errors.join('; ')});
+  const unconfirmed = withCause('unconfirmed');
+  if (unconfirmed.length > 0) {
+    const where = unconfirmed.slice(0, 3).join('; ');
+    const more = unconfirmed.length > 3 ? ` and ${unconfirmed.length - 3} more` : '';
+    flags.push({kind: 'unconfirmed', text: 'a server behaved differently in a process of its own '
+      + `in ${countOf(unconfirmed.length, 'scenario')}: ${where}${more}`});
+  }
+  const pasted = pastedPlaces(grade);
+  if (pasted !== '') flags.push({kind: 'pasted', text: `compiled or given code in ${pasted}`});
+  if (!grade.sandbox.isSecure) {
+    const {tier, name} = grade.sandbox;
+    flags.push({kind: 'sandbox', text: `its code was not fully shut in: tier ${tier}, ${name}`});
+  }
+  return flags;
+}

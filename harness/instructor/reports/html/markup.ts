@@ -1,0 +1,13 @@
+/**
+ * What pages of grades are made of: the kit's markup, and points as people write them.
+ *
+ * Read next: page.ts; report/markup.ts.
+ */
+import {roundPoints} from '../../points/grade';
+
+export * from '../../../report/markup';
+
+/** Points without useless noughts: 7, 7.5, 0.25. */
+export function pointsText(points: number): string {
+  return String(roundPoints(points)).replace('-', '−');
+}

@@ -1,0 +1,181 @@
+/**
+ * What a grade says beside its points, in words for its student and its instructor.
+ *
+ * Promises: plain sentences, one fact each, none where there is nothing to say. They may quote why
+ * a submission was refused, so they are text and never markup.
+ * Read next: formats/summary.ts and html/submission-page.ts, which tell them.
+ */
+import {groupIntoProblems} from '../../report/problems';
+import {checksumOf} from '../../submission/checksum';
+import {counted} from '../../world/text-layout';
+import {gradedExtras} from '../points/extras';
+import type {
+  Capped, FunctionToFix, Grade, LabGrade, OwnDueDate, ScenarioGrade,
+} from '../points/grade';
+import {gradedSymptom} from './graded-problems';
+import {freeTime, momentInWords} from '../points/lateness';
+import {inSafetyOrder} from '../points/safety';
+import {refusalSentences} from './lab-states';
+
+/** Numbers of labs whose tests saw a rule broken that protects data. */
+export function unsafeLabs({labs}: Grade): readonly number[] {
+  return labs.filter(({safetyBroken}) => safetyBroken !== undefined).map(({lab}) => lab);
+}
+
+/** 'lab 5, lab 7'; '' for none. */
+export function labsInWords(labs: readonly number[] = []): string {
+  return labs.map(lab => `lab ${lab}`).join(', ');
+}
+
+interface WorstProblem {
+  readonly lab: LabGrade;
+  /** The text after "Begin with lab 4": its harm and its claim, as far as they may be told. */
+  readonly details: string;
+  /** Absent if the grader has named no function for this problem. */
+  readonly suspect?: FunctionToFix;
+}
+
+/**
+ * The problem that feedback begins with. Public tests come first, because students can run them.
+ *
+ * @param seen the tests that may be spoken of.
+ */
+export function findWorstProblem(
+  {labs}: Pick<Grade, 'labs'>, seen: (test: ScenarioGrade) => boolean = () => true,
+): WorstProblem | undefined {
+  const all = labs.flatMap(lab => lab.scenarios
+    .filter(test => test.verdict === 'failed' && test.cause !== 'grader' && seen(test))
+    .map(test => ({lab, test, isExplained: lab.fixFirst?.scenarios.includes(test.name) === true})));
+  // A mistake in an older hand-in may have been repaired since.
+  const newest = all.filter(({lab}) => lab.checksum === all.at(-1)?.lab.checksum);
+  const inPublic = newest.filter(({test}) => !test.isHidden);
+  const explainedFirst = (inPublic.length > 0 ? inPublic : newest)
+    .toSorted((a, b) => Number(b.isExplained) - Number(a.isExplained));
+  const [worst] = groupIntoProblems(explainedFirst, ({lab, test}) => gradedSymptom(lab.lab, test));
+  if (worst === undefined) return undefined;
+  const {lab, test, isExplained} = worst.failures[0];
+  const harm = worst.harm === 'data' ? ', which can lose data or give wrong answers' : '';
+  const mayTell = test.reveal !== 'nothing' && test.reason !== undefined;
+  const details = mayTell ? `${harm}: ${test.reason}` : '.';
+  return isExplained ? {lab, details, suspect: lab.fixFirst!} : {lab, details};
+}
+
+/** The words before a function's place, which tell how sure the kit is. */
+export function suspectLabel({isUnsure}: FunctionToFix): string {
+  return isUnsure === true ? 'The most likely suspect' : 'Fix first';
+}
+
+/** The points that these failed tests cost, with the safety cap. */
+export function costOfTests(
+  lab: Pick<LabGrade, 'capped'>, tests: readonly ScenarioGrade[],
+): number {
+  return tests.reduce((sum, {pointsMost}) => sum + pointsMost, shareOfCap(lab, tests));
+}
+
+/** The mistakes that broke safety in a lab, or in one of its parts, share its cap equally. */
+export function shareOfCap(
+  {capped}: Pick<LabGrade, 'capped'>, tests: readonly ScenarioGrade[], all = [tests],
+): number {
+  if (capped === undefined) return 0;
+  let share = 0;
+  for (const cap of capped.parts ?? [{...capped, part: undefined}]) {
+    const unsafe = all.filter(own => own.some(({broke, part = ''}) =>
+      broke !== undefined && part === (cap.part ?? part)));
+    if (unsafe.includes(tests)) share += (cap.points - cap.atMost) / unsafe.length;
+  }
+  return share;
+}
+
+export function remarksOn(grade: Grade): readonly string[] {
+  const {labs, handedInNothing} = grade;
+  const {unit, left} = freeTime(grade);
+  const {missed = [], excused = [], ownDueDates = [], withdrawn = []} = grade;
+  const {renamedFiles = [], unclearFiles = [], fileOrigins = []} = grade;
+  return [
+    ...handedInNothing === true && withdrawn.length === 0 ? ['Nothing was handed in.'] : [],
+    ...withdrawn.map(lab => `The staff withdrew a hand-in for lab ${lab}.`),
+    ...refusalSentences(grade),
+    ...unclearFiles.map(text => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`),
+    ...[...renamedFiles, ...fileOrigins].map(text => `${text}.`),
+    ...grade.release === undefined ? [] : [`Written in release ${grade.release} of the labs.`],
+    ...labs.flatMap(capInWords),
+    ...ownDueDates.map(dueDateInWords),
+    ...adjustmentsInWords(grade),
+    ...excused.length === 0 ? [] : [`Excused, and not counted: ${labsInWords(excused)}.`],
+    ...missed.length === 0 ? [] : [`Not handed in, and so 0 points: ${labsInWords(missed)}.`],
+    ...remarksOnUngraded(grade),
+    ...gradedExtras(grade).filter(({answers}) => answers === undefined)
+      .map(one => `${one.heading}: 0 of ${one.pointsMost} points, because ${one.whyNothing}.`),
+    ...left === undefined || labs.length === 0 ? [] : [
+      `${counted(left, unit)} left that cost nothing.`,
+    ],
+  ];
+}
+
+/** Says how the labs count that have no grade and were not missed. */
+function remarksOnUngraded(grade: Grade): readonly string[] {
+  const {labs, notGraded = [], overdue = [], missed = []} = grade;
+  if (labs.length === 0) return [];
+  const ungraded = notGraded.filter(lab => !missed.includes(lab));
+  const inMaximum = labsInWords(ungraded.filter(lab => overdue.includes(lab)));
+  const leftOut = labsInWords(ungraded.filter(lab => !overdue.includes(lab)));
+  const remarks: string[] = [];
+  if (inMaximum !== '') remarks.push(`No points yet, but due and so in the maximum: ${inMaximum}.`);
+  if (leftOut !== '') remarks.push(`Never graded, and not in the total: ${leftOut}.`);
+  return remarks;
+}
+
+/** Says which labs a stopped grading lacks, and why. */
+export function unfinishedLines({unfinished, slips}: Grade): readonly string[] {
+  if (unfinished === undefined) return [];
+  const {labs, loop, seconds} = unfinished;
+  if (seconds === undefined && slips.length > 0) {
+    return [`The grader failed before it had finished ${labsInWords(labs)}. That is not your ` +
+      'fault: tell your instructor. All finished labs count.'];
+  }
+  const stopped = seconds === undefined ? 'was stopped' : `reached its limit of ${seconds} seconds`;
+  return [
+    `Grading ${stopped} before it had finished ${labsInWords(labs)}. All finished labs count.`,
+    loop === undefined
+      ? 'If your tests are slow at home too, speed up your code. Otherwise tell your instructor.'
+      : `Your code has an endless loop in ${loop}. Fix it, and hand in again.`,
+  ];
+}
+
+/** Names the checksum of the graded files, and that of each lab which counts from other files. */
+export function checksumLines({digest, labs}: Pick<Grade, 'digest' | 'labs'>): readonly string[] {
+  if (digest === '') return [];
+  const newest = checksumOf(digest);
+  const others = new Set(labs.map(({checksum = newest}) => checksum).filter(one => one !== newest));
+  return [
+    `Checksum ${newest}: npx flotilla hand-in prints the same for the same files.`,
+    ...[...others].map(other => `The hand-in with checksum ${other} counts for ${
+      labsInWords(labs.filter(({checksum}) => checksum === other).map(({lab}) => lab))}.`),
+  ];
+}
+
+export function adjustmentsInWords({adjustments = []}: Grade): readonly string[] {
+  return adjustments.map(({lab, points, reason}) =>
+    `Lab ${lab}: ${signed(points)} from the instructor (${reason}).`);
+}
+
+export function signed(points: number): string {
+  return points > 0 ? `+${points}` : String(points);
+}
+
+/** Also where nothing was late: the date of the class would mislead its reader. */
+function dueDateInWords({lab, dueAt, because}: OwnDueDate): string {
+  return `Lab ${lab} was due ${momentInWords(dueAt)}: ` +
+    (because === 'extension' ? 'an extension.' : 'the date of the tutor group.');
+}
+
+/** The rule that broke is left out where its test may not tell. */
+function capInWords({lab, capped, safetyBroken = [], scenarios}: LabGrade): readonly string[] {
+  if (capped === undefined) return [];
+  const sentence = (name: string, {points, atMost}: Capped, broken: readonly string[]): string =>
+    `Lab ${name} earns at most ${atMost} points, because its tests saw this broken: ` +
+    `${broken.join(', ') || 'a safety property'}. Otherwise it would have ${points}.`;
+  return capped.parts?.map(cap => sentence(`${lab}${cap.part}`, cap, inSafetyOrder(
+    scenarios.flatMap(({part = '', broke = []}) => (part === cap.part ? broke : [])),
+  ))) ?? [sentence(String(lab), capped, safetyBroken)];
+}

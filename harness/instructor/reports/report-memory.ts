@@ -1,0 +1,38 @@
+/**
+ * The marks that the reports have put into gradebooks so far.
+ *
+ * Promises: no grade depends on them. Without them there are more warnings about gradebooks.
+ * Read next: reports.ts; ./formats/upload.ts.
+ */
+import crypto from 'node:crypto';
+import path from 'node:path';
+import {readCacheFile, writeCacheFile} from '../../system/cache-file.js';
+import type {GivenMarks} from './formats/report-maker';
+
+export const MEMORY_FILE = 'memory.bin';
+
+export class ReportMemory implements GivenMarks {
+  private readonly marks: Set<string>;
+  private readonly file: string;
+
+  constructor(outFolder: string) {
+    this.file = path.join(outFolder, MEMORY_FILE);
+    this.marks = new Set(JSON.parse(String(readCacheFile(this.file) ?? '[]')) as string[]);
+  }
+
+  hasGiven(mark: string): boolean {
+    return this.marks.has(markDigest(mark));
+  }
+
+  noteGiven(mark: string): void {
+    this.marks.add(markDigest(mark));
+  }
+
+  save(): void {
+    if (this.marks.size > 0) writeCacheFile(this.file, JSON.stringify([...this.marks]));
+  }
+}
+
+function markDigest(mark: string): string {
+  return crypto.createHash('sha256').update(mark).digest('base64').slice(0, 8);
+}

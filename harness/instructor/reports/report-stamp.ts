@@ -1,0 +1,41 @@
+/**
+ * Records which state of a course's journal its reports show.
+ *
+ * Promises: the stamp depends on no file's time, and on no order of lines. Git ignores it, as it
+ * ignores the reports.
+ * Read next: reports.ts, which writes it last.
+ */
+import crypto from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import type {ClassGrades} from '../points/class-grades';
+
+export const STAMP_FILE = '.reported.json';
+
+export function stampText(grades: ClassGrades): string {
+  const handIns = [...grades.people.owners.keys()]
+    .map(({submission, at, grading}) => `${submission} ${at} ${grading?.at}`);
+  const facts = new Set([grades.run.at, ...grades.acts.map(({id}) => id), ...handIns]);
+  const digest = crypto.hash('sha256', JSON.stringify([...facts].sort()));
+  return JSON.stringify({digest, forgets: listForgets(grades)});
+}
+
+export function areReportsBehind(folder: string, grades: ClassGrades | undefined): boolean {
+  return grades !== undefined && readStamp(folder) !== stampText(grades);
+}
+
+/** True if somebody was forgotten since the reports were written, perhaps in another clone. */
+export function hasUnreportedForget(folder: string, grades: ClassGrades): boolean {
+  const stamp = readStamp(folder);
+  return listForgets(grades).some(id => !stamp.includes(id));
+}
+
+function listForgets({acts}: ClassGrades): readonly string[] {
+  return acts.filter(act => act.type === 'forget' && act.marks !== undefined)
+    .map(({id}) => id).sort();
+}
+
+function readStamp(folder: string): string {
+  const file = path.join(folder, STAMP_FILE);
+  return fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : '';
+}

@@ -1,0 +1,187 @@
+/**
+ * Everything people read of a class, written from its grades.
+ *
+ * Promises: a file is written whole or not at all; the same grades give the same files, whether
+ * they come from one run or from shards that were merged; no report of an earlier run is left to be
+ * taken for one of this, and no grade is lost by that. One file is in memory at a time.
+ * Read next: ./formats/report-maker.ts; points/class-grades.ts, which says what the grades are.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {rename} from '../../system/held-files.js';
+import {removeFolder, removeNow} from '../../system/remove-folder.js';
+import type {Grade} from '../points/grade';
+import {FORMATS} from './formats/formats';
+import type {ReportContext, ReportMaker} from './formats/report-maker';
+import {htmlReport} from './html/html-report';
+import {VERDICTS} from '../grader/verdicts/store';
+import type {ClassGrades} from '../points/class-grades';
+import {CannotWrite} from '../journal/journal';
+import {uploadsByGrade} from './last-download';
+import {MEMORY_FILE, ReportMemory} from './report-memory';
+import {hasUnreportedForget, STAMP_FILE, stampText} from './report-stamp';
+import {SAMPLE_NAMES} from '../journal/sample-runs';
+import {SpentMemory} from './spent-memory';
+
+/** By the name that `--format` takes. */
+export const REPORT_MAKERS: readonly ReportMaker[] = [...FORMATS, htmlReport];
+
+/** Written whether asked for or not. */
+export const ALWAYS: ReadonlySet<string> = new Set(['json', 'csv', 'html']);
+
+/** Where a person begins to read. */
+export const REPORT_PAGE = 'report/index.html';
+
+/** What only reports are written to: whatever else is there is of an earlier run. */
+export const REPORTS = [
+  'grades.csv', 'canvas.csv', 'moodle.csv', 'moodle-worksheet.csv', 'junit.xml', 'similarity.csv',
+  'feedback.zip', 'junit', 'gradescope', 'report', 'feedback', MEMORY_FILE,
+];
+
+/** The folder for grades of an earlier run that this one has none instead of. */
+export const FORMER = 'former';
+
+/** Beside the other results. */
+export const MOVED_POINTS = 'moved-points.csv';
+
+export interface ReportOptions {
+  readonly outFolder: string;
+  readonly makers: readonly ReportMaker[];
+  readonly context: Omit<ReportContext, 'policy' | 'kit' | 'whole' | 'uploads'>;
+}
+
+export interface Written {
+  /** How many files each report came to, in the order of makers. */
+  readonly counts: ReadonlyMap<string, number>;
+  /** Submissions of which an earlier report was there, and which have none now. */
+  readonly setAside: readonly string[];
+}
+
+/** @throws CannotWrite */
+export function writeReports(
+  classGrades: ClassGrades, {outFolder, makers, context}: ReportOptions,
+): Written {
+  const {run, grades, whole, namesOf, acts} = classGrades;
+  const memory = new ReportMemory(outFolder);
+  const around = {
+    ...context, memory, uploads: uploadsByGrade(classGrades), whole,
+    policy: run.policy, kit: run.kit, matters: context.course?.findMatters(classGrades),
+    unreached: classGrades.unreached,
+    latestLabs: acts.findLast(act => act.type === 'grade')?.labs ?? run.labs,
+  };
+  const names = new Set<string>();
+  const counts = new Map<string, number>();
+  const spent = new SpentMemory();
+  for (const maker of makers) {
+    const before = names.size;
+    for (const [name, content] of (maker.files ?? maker.write)(grades, around)) {
+      writeWhole(path.join(outFolder, name), content);
+      names.add(name);
+      spent.add(content.length);
+    }
+    counts.set(maker.name, names.size - before);
+  }
+  const formerNames = new Set(grades.flatMap(grade => namesOf(grade)));
+  let setAside = tidied(outFolder, names, formerNames);
+  memory.save();
+  if (context.course !== undefined) {
+    if (hasUnreportedForget(outFolder, classGrades)) {
+      removeTraces(outFolder);
+      setAside = [];
+    }
+    writeWhole(path.join(outFolder, STAMP_FILE), stampText(classGrades));
+  }
+  return {counts, setAside};
+}
+
+/** Removes all reports. The grades' own files go to the folder of former ones. */
+export function clearReports(outFolder: string): void {
+  tidied(outFolder, new Set(), new Set());
+}
+
+/** Removes the files that outlast the reports, and may tell of a forgotten student. */
+export function removeTraces(outFolder: string): void {
+  for (const name of [FORMER, VERDICTS, MOVED_POINTS]) removeNow(path.join(outFolder, name));
+}
+
+/** @param formerNames of submissions whose students have a report under their newest name. */
+function tidied(
+  outFolder: string, names: ReadonlySet<string>, formerNames: ReadonlySet<string>,
+): readonly string[] {
+  try {
+    removeOutdated(outFolder, names);
+    return setFormerAside(outFolder, names).filter(name => !formerNames.has(name));
+  } catch (error) {
+    throw new CannotWrite(`cannot tidy up ${outFolder}`, error);
+  }
+}
+
+/** What an earlier run was asked for would be out of date: nobody may upload that by mistake. */
+function removeOutdated(outFolder: string, names: ReadonlySet<string>): void {
+  for (const report of REPORTS) {
+    const place = path.join(outFolder, report);
+    if (!names.has(report) && ![...names].some(name => name.startsWith(`${report}/`))) {
+      removeNow(place);
+    } else if (isFolder(place)) {
+      for (const file of filesBelow(outFolder, report)) {
+        if (!names.has(file)) removeNow(path.join(outFolder, file));
+      }
+    }
+  }
+}
+
+/** A link to one is somebody's own. */
+function isFolder(place: string): boolean {
+  return fs.lstatSync(place, {throwIfNoEntry: false})?.isDirectory() === true;
+}
+
+function filesBelow(outFolder: string, folder: string): readonly string[] {
+  return fs.readdirSync(path.join(outFolder, folder), {withFileTypes: true}).flatMap(entry => {
+    const name = `${folder}/${entry.name}`;
+    return entry.isDirectory() ? filesBelow(outFolder, name) : [name];
+  });
+}
+
+/**
+ * Of those who have left the class, above all.
+ *
+ * A grade may be all that is left of a submission, so it is moved, not removed. What is no grade
+ * stays where it is: an instructor may keep other files in the folder.
+ */
+function setFormerAside(outFolder: string, names: ReadonlySet<string>): readonly string[] {
+  return fs.readdirSync(outFolder).sort().flatMap(file => {
+    if (!file.endsWith('.json') || names.has(file)) return [];
+    const submission = submissionIn(path.join(outFolder, file));
+    if (submission === undefined) return [];
+    if (SAMPLE_NAMES.has(submission)) {
+      removeNow(path.join(outFolder, file));
+      return [];
+    }
+    fs.mkdirSync(path.join(outFolder, FORMER), {recursive: true});
+    rename(path.join(outFolder, file), path.join(outFolder, FORMER, file));
+    return [submission];
+  });
+}
+
+/** Whose grade a file holds, if it holds one. */
+export function submissionIn(file: string): string | undefined {
+  try {
+    const {schema, submission, labs} = JSON.parse(fs.readFileSync(file, 'utf8')) as Partial<Grade>;
+    return schema === 1 && Array.isArray(labs) ? submission : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Beside and renamed: whoever reads never sees half a file. */
+export function writeWhole(file: string, content: string | Buffer): void {
+  const beside = `${file}.part`;
+  try {
+    fs.mkdirSync(path.dirname(file), {recursive: true});
+    fs.writeFileSync(beside, content);
+    rename(beside, file);
+  } catch (error) {
+    removeFolder(beside);
+    throw new CannotWrite(`cannot write ${file}`, error);
+  }
+}
