@@ -118,7 +118,8 @@ function practiceLinks(lecture: SiteLecture, units: readonly LinkedUnit[]): read
     links.push(html`<a class="button" href="../${address}">${label}</a>`);
   };
   add('play.html', lecture.protocol === RAFT ? 'Try it yourself' : 'Try it yourself, with Raft');
-  if (lecture.rule !== undefined) add(`play.html#break-${lecture.rule}`, 'See what breaks');
+  const {modelRule} = lecture;
+  if (modelRule !== undefined) add(`play.html#break-${modelRule}`, 'See what breaks');
   const unit = units.find(({id}) => id === lecture.unit);
   if (unit !== undefined) add(`labs.html#${unit.address}`, `Build it in lab ${unit.id}`);
   return links;

@@ -19,9 +19,9 @@ export function asTest(game: Game, {labName}: {readonly labName: string}): strin
   const isUsual = story.scenario === undefined;
   const expected = isUsual ? servers
     .flatMap(({row, isUp}) => isUp ? usual.stories.expectationsOf(row) : []) : [];
-  const words = isUsual ? `import {lab, scenario, section} from '../../scenario';`
-    : `import {lab, section} from '../../scenario';\n` +
-      `import {scenario} from '../../protocols${labName}';`;
+  const words = isUsual ? `import {lab, scenario, section} from '../../harness/scenario';`
+    : `import {lab, section} from '../../harness/scenario';\n` +
+      `import {scenario} from '../../harness/protocols/${labName}';`;
   return `// Save it in skeleton/tests/ under a name like mine.spec.ts. npm test -- mine runs it.
 ${words}
 

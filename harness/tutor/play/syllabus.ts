@@ -15,7 +15,7 @@ export interface SyllabusEntry {
   /** Students build the lecture's subject in this lab or part: '5', '7a'. */
   readonly unit: string;
   /** The lecture explains this rule of the model. */
-  readonly rule?: string;
+  readonly modelRule?: string;
 }
 
 export interface Chapter {
@@ -35,7 +35,7 @@ export const SYLLABUS: readonly Chapter[] = [{
       'orders, and survive two crashes. Every word is explained on the way.',
     cover: {view: 'ring', caption: 'So S2 refuses'},
     unit: '1',
-    rule: 'up-to-date',
+    modelRule: 'up-to-date',
   }],
 }, {
   heading: 'Copying a log',
@@ -57,14 +57,14 @@ export const SYLLABUS: readonly Chapter[] = [{
     summary: 'One follower is missing entries, and the other has the wrong ones.',
     cover: {view: 'grid', caption: 'S1 becomes leader'},
     unit: '3',
-    rule: 'previous-entry',
+    modelRule: 'previous-entry',
   }, {
     name: 'figure-8-commit',
     title: 'When a majority is not enough',
     summary: 'An entry is on three of five servers, and still gets overwritten.',
     cover: {view: 'grid', caption: 'S3 gets "a"'},
     unit: '4',
-    rule: 'current-term',
+    modelRule: 'current-term',
   }],
 }, {
   heading: 'Electing a leader',
@@ -74,21 +74,21 @@ export const SYLLABUS: readonly Chapter[] = [{
     summary: 'Three candidates get one vote each, and random timeouts break the tie.',
     cover: {view: 'ring', caption: 'S3 times out'},
     unit: '5',
-    rule: 'vote-once',
+    modelRule: 'vote-once',
   }, {
     name: 'two-orders',
     title: 'A race for one vote',
     summary: 'Swap two events, and a different server becomes leader.',
     cover: {view: 'ring', caption: 'S1 and S2 both ask'},
     unit: '0',
-    rule: 'vote-once',
+    modelRule: 'vote-once',
   }, {
     name: 'figure-7',
     title: 'Figure 7: seven different logs',
     summary: 'A new leader finds every kind of damage, and repairs one follower after another.',
     cover: {view: 'grid', caption: 'Four votes of seven'},
     unit: '5',
-    rule: 'up-to-date',
+    modelRule: 'up-to-date',
   }, {
     name: 'figure-8',
     title: 'Figure 8: one entry, two endings',
@@ -96,7 +96,7 @@ export const SYLLABUS: readonly Chapter[] = [{
       ' what survives.',
     cover: {view: 'grid', caption: 'S3 loses'},
     unit: '5',
-    rule: 'current-term',
+    modelRule: 'current-term',
   }],
 }, {
   heading: 'Timeouts and broken links',
@@ -127,7 +127,7 @@ export const SYLLABUS: readonly Chapter[] = [{
     summary: 'All servers crash at once, and restart with nothing but their disks.',
     cover: {view: 'ring', caption: 'The power fails'},
     unit: '7a',
-    rule: 'remember-vote',
+    modelRule: 'remember-vote',
   }, {
     name: 'install-snapshot',
     title: 'Catching up from a snapshot',
@@ -146,7 +146,7 @@ export const SYLLABUS: readonly Chapter[] = [{
     summary: 'Follow a request from the client to the disks and back.',
     cover: {view: 'grid', caption: 'S2 writes the entry'},
     unit: '7d',
-    rule: 'majority',
+    modelRule: 'majority',
   }],
 }, {
   heading: 'Beyond Raft',

@@ -76,6 +76,7 @@ export function writeFormerPaths(kit: string): string {
   };
   const table = fs.readFileSync(path.join(root, 'harness/host/former-paths.json'), 'utf8');
   for (const [former, today] of Object.entries(JSON.parse(table) as Record<string, string>)) {
+    if (today.endsWith('.json')) continue;
     if (!fs.existsSync(path.join(root, today))) {
       write(former, today);
       continue;

@@ -111,7 +111,7 @@ describe('a site', () => {
     }), []);
     expect(pages).to.deep.equal({
       'HANDOUT.md': '<p><a href="#docs/a.md:the-end">a</a> b c</p>\n',
-      'docs/a.md': '<h2 id="page-the-end">The end</h2>\n',
+      'docs/a.md': '<h1 id="page-the-end">The end</h1>\n',
     });
   });
 

@@ -69,14 +69,16 @@ describe('the digest of verdicts', () => {
   it('covers no command, no list of students and no report or picture', () => {
     const folders = [
       ...[
-        'commands', 'exams', 'journal', 'people', 'points/settle.ts', 'reports', 'similarity',
-        'grader/grade-class.ts', 'grader/intake/platforms', 'handout/hunt',
+        'commands', 'exams', 'journal', 'people', 'reports', 'similarity',
+        'grader/intake/platforms', 'handout/hunt',
       ].map(folder => `instructor/${folder}`),
       'cli', 'runner',
       'picture', 'progress', 'report', 'site',
     ].map(folder => `harness/${folder}`);
     expect(verdictFiles().filter(file => folders.some(folder => liesIn(file, folder))))
       .to.deep.equal([]);
+    expect(verdictFiles().filter(file => /instructor\/(grader|points)\/[^/]+$/.test(file)))
+      .to.have.members(['policy', 'safety'].map(name => `harness/instructor/points/${name}.ts`));
   });
 
   it('counts the harms of the rule table, and none of its advice', () => {

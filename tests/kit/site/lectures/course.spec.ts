@@ -30,11 +30,11 @@ describe('the course of lectures', () => {
   it('names only captions, labs and rules that exist', () => {
     const units = unitsOf(allLabs(), readKitFile).map(unit => unit.id);
     const rules = MODEL_RULES.map(rule => rule.name);
-    for (const {name, cover, unit, rule} of ENTRIES) {
+    for (const {name, cover, unit, modelRule} of ENTRIES) {
       const captions = readRecording(name).runs[0]!.stops.map(stop => stop.remark);
       expect(captions.join('\n'), name).to.include(cover.caption);
       expect(unit, name).to.be.oneOf(units);
-      expect(rule, name).to.be.oneOf([undefined, ...rules]);
+      expect(modelRule, name).to.be.oneOf([undefined, ...rules]);
     }
   });
 
