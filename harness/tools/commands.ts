@@ -40,7 +40,7 @@ export function addMakersCommands(program: Command): void {
     .action(lazily(() =>
       require('./versions/versions') as typeof import('./versions/versions'), 'versionsCommand'));
   program.command('screenshot')
-    .description('remake the README\'s moving picture from two runs of the warm-up')
+    .description('remake the README\'s moving picture from a run of the model')
     .option('--out <file>', 'an .svg, or a .png for a still (default: docs/demo.svg)')
     .option('--browser <program>', 'for a .png: Chromium or Chrome', '/usr/bin/chromium')
     .action(lazily(() =>
