@@ -74,9 +74,10 @@ describe('the parts', () => {
     const ownNames = ownLabs().flatMap(({name, elective}) => [name, elective]);
     const words = [
       ...parts.filter(({name}) => !ownNames.includes(name)).map(({name}) => `\`${name}\``),
-      ...listSubfolders('harness').map(folder => `\`${folder}/\``),
+      ...listSubfolders('harness').map(folder => `\`${folder.replace('harness/', '')}/\``),
     ];
-    expect(words.filter(word => !page.includes(word))).to.deep.equal([]);
+    const table = page.slice(page.indexOf('| part |')).split('\n\n')[0]!;
+    expect(words.filter(word => !table.includes(word))).to.deep.equal([]);
   });
 
   it('decide which files of tests/kit/ the package has', () => {
