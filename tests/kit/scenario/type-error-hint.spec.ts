@@ -25,6 +25,8 @@ const TYPE_ERRORS = [
   ['a === None', 'null'],
   ['self.a', '"this"'],
   ['len(a)', 'length'],
+  ['new Set().length', 'size'],
+  ['declare const s: import("#raft").RaftServer; s.currentTerm', 'server.state'],
   ['print(a)', 'console.log'],
   ['min(1, 2)', 'Math.min'],
   ['a.append(1)', 'push'],
