@@ -13,7 +13,11 @@ import {labWord, readLabWord} from '../stories/lab-words';
 export {kitVersion};
 
 /** For each earlier version, the labs in which a seed may mean another run today. */
-const CHANGED_LABS = new Map<string, readonly number[]>([['0.1.0', [12]], ['0.2.0', [12]]]);
+const CHANGED_LABS = new Map<string, readonly number[]>([
+  ['0.1.0', [12]],
+  ['0.2.0', [12]],
+  ['0.3.0', []],
+]);
 
 export interface Token {
   readonly lab: number;

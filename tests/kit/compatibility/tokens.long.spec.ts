@@ -19,6 +19,7 @@ const VERSIONS = [
   {release: '25e3bf6', archive: 'class', folder: 'submissions/ada-complete'},
   {release: '94adf01a', archive: 'reference', folder: ''},
   {release: 'tokens-0.3.0', archive: 'reference', folder: ''},
+  {release: 'tokens-0.4.0', archive: 'reference', folder: ''},
 ];
 
 const labOf = ({token}: KeptRun): number => readToken(token)!.lab;
