@@ -6,7 +6,7 @@
 import type {NotWrittenYet} from '../scenario/outcome';
 import {addPoints, roundPoints, scorePart} from '../scenario/points';
 import {filesChangedSince} from './records';
-import type {DigestsByFile, TestRecord, UnitRecord} from './records';
+import type {DigestsByFile, RunNumber, TestRecord, UnitRecord} from './records';
 import {isFinale, testsOfStep} from './units';
 import type {Step, Unit} from './units';
 
@@ -20,8 +20,8 @@ export interface Tally {
 
 export interface Standing extends Tally {
   readonly unit: Unit;
-  /** The order of its last run, or 0. */
-  readonly order: number;
+  /** The number of its last run, or 0 if it has never run. */
+  readonly order: RunNumber;
   readonly points: number;
   readonly pointsMax: number;
   /** True if the course's cap has taken points. */
@@ -84,9 +84,9 @@ export function nextOf(standings: readonly Standing[]): Next | undefined {
   let standing = nextUnit(standings);
   if (standing === undefined) return undefined;
   standing = missingBase(standing, standings) ?? standing;
-  const {unit, steps, order} = standing;
+  const {unit, steps, order: lastRunNumber} = standing;
   let step = steps.find(({passed, total}) => passed < total)?.step;
-  if (order === 0) step = unit.steps.find(({greps}) => greps.length > 0);
+  if (lastRunNumber === 0) step = unit.steps.find(({greps}) => greps.length > 0);
   const command = `npx flotilla test ${unit.word}${step ? ` --step ${step.number}` : ''}`;
   return {standing, step, paperSteps: paperStepsBefore(standing, step), command};
 }
@@ -101,31 +101,79 @@ function paperStepsBefore({steps}: Standing, step: Step | undefined): readonly S
 
 /** The student stays with the last run's unit until it passes as a whole, and then goes forward. */
 function nextUnit(all: readonly Standing[]): Standing | undefined {
-  const isOpen = ({state}: Standing): boolean => state !== 'done';
-  const isStale = ({changedFiles}: Standing): boolean => changedFiles.length > 0;
-  const lastOrder = Math.max(...all.map(({order}) => order));
-  const lastRun = all.filter(({order}) => order === lastOrder);
-  // A first run of all labs is no choice to skip the warm-up.
-  const isWarmingUp = all[0]?.unit.kind === 'warm-up' && isOpen(all[0]) &&
-    all.slice(1).every(({state}) => state === 'waiting');
-  if (isWarmingUp && lastRun[0]!.unit.lab !== lastRun.at(-1)!.unit.lab) return all[0];
-  const current = lastRun.find(isOpen) ?? lastRun.find(isStale);
-  if (current) return current;
-
+  const lastRunNumber = Math.max(...all.map(standing => standing.order));
+  const lastRun = all.filter(standing => standing.order === lastRunNumber);
   const last = lastRun.at(-1)!;
-  const hasCore = all.some(({unit}) => unit.kind === 'core');
-  const position = all.indexOf(last);
-  const wanted = [...all.slice(position), ...all.slice(0, position)].filter(({unit, state}) => {
-    if (unit.kind !== 'elective') return unit.kind === 'core';
-    return !hasCore || state !== 'waiting' || unit.lab === last.unit.lab;
-  });
+
+  // A first run of all labs is no choice to skip the warm-up.
+  if (isWarmingUp(all) && lastRun[0]!.unit.lab !== last.unit.lab) return all[0];
+
+  const unfinished = lastRun.find(isOpen);
+  if (unfinished) return unfinished;
+
+  // A unit that has passed must pass again after an edit.
+  const edited = lastRun.find(isStale);
+  if (edited) return edited;
+
+  return unitAfter(last, all);
+}
+
+/** Chooses the unit that follows a finished one. The first rule that finds a unit decides. */
+function unitAfter(finished: Standing, all: readonly Standing[]): Standing | undefined {
+  const wanted = listWantedUnits(finished, all);
   const open = wanted.filter(isOpen);
-  const begunLater = all.slice(position)
+
+  // The other parts of the same lab come first.
+  const otherPart = open.find(({unit}) => unit.lab === finished.unit.lab);
+  if (otherPart) return otherPart;
+
+  // A student who went back to fix an earlier lab returns to the lab that they left last.
+  const [interrupted] = all.slice(all.indexOf(finished))
     .filter(({unit, state}) => unit.kind === 'core' && state === 'begun')
     .sort((a, b) => b.order - a.order);
-  return open.find(({unit}) => unit.lab === last.unit.lab) ?? begunLater[0] ??
-    open.find(({unit}) => unit.kind === 'core') ?? open[0] ?? wanted.find(isStale) ??
-    all.filter(isOpen).find(({unit}) => isFinale(unit));
+  if (interrupted) return interrupted;
+
+  // Core labs come before electives.
+  const core = open.find(({unit}) => unit.kind === 'core');
+  if (core) return core;
+
+  const [elective] = open;
+  if (elective) return elective;
+
+  // All wanted units have passed, but an edit may have broken one since.
+  const edited = wanted.find(isStale);
+  if (edited) return edited;
+
+  // The finale is offered even if the student has not begun it.
+  return all.filter(isOpen).find(({unit}) => isFinale(unit));
+}
+
+/** Lists the core units and the chosen electives. The list begins at `start`, and wraps around. */
+function listWantedUnits(start: Standing, all: readonly Standing[]): readonly Standing[] {
+  const hasCore = all.some(({unit}) => unit.kind === 'core');
+  const position = all.indexOf(start);
+  const rotated = [...all.slice(position), ...all.slice(0, position)];
+  return rotated.filter(({unit, state}) => {
+    if (unit.kind === 'warm-up') return false;
+    if (unit.kind === 'core') return true;
+    // A copy without core labs was made for its electives.
+    if (!hasCore) return true;
+    // A student chooses an elective by beginning it.
+    return state !== 'waiting' || unit.lab === start.unit.lab;
+  });
+}
+
+function isWarmingUp([first, ...labs]: readonly Standing[]): boolean {
+  if (first?.unit.kind !== 'warm-up') return false;
+  return isOpen(first) && labs.every(({state}) => state === 'waiting');
+}
+
+function isOpen({state}: Standing): boolean {
+  return state !== 'done';
+}
+
+function isStale({changedFiles}: Standing): boolean {
+  return changedFiles.length > 0;
 }
 
 /** Finds the unfinished lab whose function a unit waits for, if that is another lab. */

@@ -26,7 +26,7 @@ import type {TestRun} from './test-run';
 interface Finished {
   readonly results: readonly ScenarioResult[];
   readonly typeErrors: readonly TypeError[];
-  readonly order: number;
+  readonly runNumber: number;
 }
 
 export class RunProgress {
@@ -62,8 +62,9 @@ export class RunProgress {
     results: readonly ScenarioResult[], typeErrors: readonly TypeError[], look: Look,
   ): readonly string[] {
     const {store, run: {subject, options}} = this;
-    const order = 1 + Math.max(0, ...[...store.load().records.values()].map(({order}) => order));
-    const finished = {results, typeErrors, order};
+    const records = [...store.load().records.values()];
+    const runNumber = 1 + Math.max(0, ...records.map(record => record.order));
+    const finished = {results, typeErrors, runNumber};
     const saved = this.newRecords(finished).map(([unit, record]) => store.save(unit, record));
     const lines = saved.includes(false) ? ['This run could not be saved in build/progress/.'] : [];
     if (subject.name === 'reference' && subject.program === undefined) {
@@ -72,7 +73,7 @@ export class RunProgress {
       for (const [unit, record] of this.newRecords(finished)) store.records.set(unit, record);
     }
     const standings = store.standings();
-    const ran = standings.filter(standing => standing.order === order);
+    const ran = standings.filter(standing => standing.order === runNumber);
     const next = store.next(standings);
     if (ran.length === 0 || ran.length > 1 && subject.name === 'reference') return lines;
     // A failure's report has its own advice, and little room.
@@ -91,7 +92,8 @@ export class RunProgress {
     });
   }
 
-  private newRecord(unit: Unit, {results, typeErrors, order}: Finished): StoredRecord | undefined {
+  private newRecord(unit: Unit, finished: Finished): StoredRecord | undefined {
+    const {results, typeErrors, runNumber} = finished;
     const {subject: {program}, seeds} = this.run;
     const definitions = registry.homeScenariosOf(unit);
     const counted = results.filter(({lab, name, verdict, seedsRun, shown}) => {
@@ -116,7 +118,8 @@ export class RunProgress {
     const hasTypeErrors = Object.keys(files)
       .some(name => typeErrors.some(({file}) => file.endsWith(`/${name}`)));
     const judged = counted.map(result => ({...result, canLoseData: canLoseData(result)}));
-    const record = withRun(before, {tests, results: judged, files, order, hasTypeErrors});
+    const record =
+      withRun(before, {tests, results: judged, files, order: runNumber, hasTypeErrors});
     return {...record, program};
   }
 }

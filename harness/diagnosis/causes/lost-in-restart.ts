@@ -1,6 +1,9 @@
 /**
  * Finds out whether a value that a restart lost was never saved, or was saved and not read.
  *
+ * Students design their own records, so a search for a value is a guess. Each finding takes the
+ * cautious side: "never saved" needs a loose search to fail, and "not read" an exact match.
+ *
  * Paper: Figure 2, "Persistent state on all servers".
  * Promises: records may have any form. It says nothing about records that it cannot read.
  * Read next: turns.ts.
@@ -19,18 +22,22 @@ const RECORD_LENGTH_MAX = 70;
 /** A word this long may be encoded or compressed data, in which any value can hide. */
 export const ENCODED = /[\w+/=]{24}/;
 const ANSWER = 'persistence.answer';
+/** Fields such as `from` and `lastIncludedIndex` hold a place in the log, and never a term. */
+const LOG_POSITION_FIELD = /from|index/i;
 
+/** A term, a vote or an entry that must survive a restart. */
 interface OwedValue {
   /** 'currentTerm 3'. */
   readonly name: string;
   /** The server got the value in this turn. */
   readonly turn: Turn;
   readonly isLost: boolean;
-  isIn(record: string): boolean;
-  /** False only if the record cannot hold the value, whatever its form. */
-  mayBeIn(record: string): boolean;
-  /** Whether the record has the value that came back instead. */
-  isReplacedIn?(record: string): boolean;
+  /** True if the record has the value unchanged: {"term":3} for term 3. */
+  matchesExactly(record: string): boolean;
+  /** True if the record has the value's text anywhere: "3:S2" or {"term":13} for term 3. */
+  matchesLoosely(record: string): boolean;
+  /** True if the record has the value that the server came back with instead. */
+  matchesRestoredValue?(record: string): boolean;
 }
 
 export function lostInRestart({turns, views}: FailedCluster): Origin | undefined {
@@ -55,12 +62,14 @@ export function lostInRestart({turns, views}: FailedCluster): Origin | undefined
   return firstFound(lost, value => notRead(value, disk));
 }
 
-function notSaved({name, turn, mayBeIn}: OwedValue, disk: readonly string[]): Origin | undefined {
-  if (disk.some(record => mayBeIn(record) || ENCODED.test(record))) return undefined;
+function notSaved(value: OwedValue, disk: readonly string[]): Origin | undefined {
+  const {name, turn, matchesLoosely} = value;
+  if (disk.some(matchesLoosely)) return undefined;
+  if (disk.some(record => ENCODED.test(record))) return undefined;
   const got = `${turn.box} got ${name} at t=${turn.atMs}ms.`;
   const steps = [turn.sequence];
   const wasWritten = turn.input.kind === 'boot' ||
-    turn.effects.some(effect => effect.kind === 'append' && mayBeIn(effect.record));
+    turn.effects.some(effect => effect.kind === 'append' && matchesLoosely(effect.record));
   if (wasWritten) {
     return {
       text: `${got} Its record was never synced, or a rewrite dropped it.`,
@@ -75,9 +84,11 @@ function notSaved({name, turn, mayBeIn}: OwedValue, disk: readonly string[]): Or
 }
 
 function notRead(value: OwedValue, disk: readonly string[]): Origin | undefined {
-  const {name, turn, isIn} = value;
-  const record = disk.findLast(stored => isIn(stored) || value.isReplacedIn?.(stored));
-  if (record === undefined || !isIn(record)) return undefined;
+  const {name, turn, matchesExactly, matchesRestoredValue} = value;
+  const record = disk.findLast(stored => matchesExactly(stored) || matchesRestoredValue?.(stored));
+  if (record === undefined) return undefined;
+  // If a newer record has the wrong value, restore was right to take it.
+  if (!matchesExactly(record)) return undefined;
   return {
     text: `The disk of ${turn.box} had ${name}, in ${cut(record, RECORD_LENGTH_MAX)}, but ` +
       'restore did not put it back.',
@@ -98,21 +109,32 @@ function owedFields(turns: readonly Turn[], {state}: ServerView): readonly OwedV
     if (typeof value === 'number' && value < state.currentTerm) break;
     values.push({
       name: `${field} ${String(value)}`, turn, isLost: true,
-      isIn: record => plainValues(JSON.parse(record)).includes(value),
-      isReplacedIn: record => plainValues(JSON.parse(record)).includes(state[field]),
-      mayBeIn: record =>
-        value === null || plainValues(JSON.parse(record)).join().includes(String(value)),
+      matchesExactly: record => possibleTermsAndVotes(record).includes(value),
+      matchesRestoredValue: record => possibleTermsAndVotes(record).includes(state[field]),
+      matchesLoosely: record => {
+        // A record can say "no vote" by leaving the field out.
+        if (value === null) return true;
+        return possibleTermsAndVotes(record).join().includes(String(value));
+      },
     });
   }
   return values;
 }
 
-/** Entries, snapshots and indexes have numbers that could be taken for currentTerm. */
-function plainValues(value: unknown): readonly unknown[] {
+/** Returns [3, 'S2'] for {"term":3,"vote":"S2","from":5,"entries":[{"term":2,"command":"x"}]}. */
+function possibleTermsAndVotes(record: string): readonly unknown[] {
+  return valuesOutsideLog(JSON.parse(record));
+}
+
+/** Entries, snapshots and indexes are skipped, because their numbers could be taken for a term. */
+function valuesOutsideLog(value: unknown): readonly unknown[] {
   if (typeof value !== 'object' || value === null) return [value];
-  if ('command' in value || 'data' in value && !('votedFor' in value)) return [];
-  return Object.entries(value).filter(([key]) => !/from|index/i.test(key))
-    .flatMap(([, inner]) => plainValues(inner));
+  const isEntry = 'command' in value;
+  const isOnlySnapshot = 'data' in value && !('votedFor' in value);
+  if (isEntry || isOnlySnapshot) return [];
+  return Object.entries(value)
+    .filter(([field]) => !LOG_POSITION_FIELD.test(field))
+    .flatMap(([, inner]) => valuesOutsideLog(inner));
 }
 
 function owedEntries(turns: readonly Turn[], {log}: ServerView): readonly OwedValue[] {
@@ -121,14 +143,16 @@ function owedEntries(turns: readonly Turn[], {log}: ServerView): readonly OwedVa
     const {from = Infinity, entries = []} =
       reported(turn, 'log') as {from?: number; entries?: LogEntry[]};
     const covered = Number(reported(turn, 'fields')['lastIncludedIndex'] ?? 0);
+    // An entry is no longer owed once a snapshot covers it, or another entry replaces it.
     values = values.filter(({index}) => covered < index && index < from);
     for (const [offset, entry] of entries.entries()) {
       const index = from + offset;
       values.push({
         index, turn, name: `entry ${index}/${entry.term}`,
         isLost: log[index - 1]?.term !== entry.term,
-        isIn: record => record.includes(JSON.stringify(entry)),
-        mayBeIn: record => unescaped(record).includes(unescaped(JSON.stringify(entry.command))),
+        matchesExactly: record => record.includes(JSON.stringify(entry)),
+        matchesLoosely: record =>
+          unescaped(record).includes(unescaped(JSON.stringify(entry.command))),
       });
     }
   }
