@@ -11,7 +11,7 @@ export const part: Part = {
   layers: [
     // Hunts plant the mistakes of these tables, and instructors add their own mutants to them.
     ['tests/kit/mutants'],
-    // Users' editors and programs find two schemas there.
+    // Users' editors and programs find two JSON schemas at this path.
     ['harness/grade'],
     ['harness/instructor/handout'],
     ['exams', 'grader', 'journal', 'people', 'points', 'reports']

@@ -106,8 +106,12 @@ class FilePlayer {
       viewer.show(this.cursorsOfStop().target);
       return Promise.resolve(false);
     }
-    if (isAtEdge) viewer.shown += by;
-    this.stop = !isAtEdge ? this.stop + by : by > 0 ? 0 : this.stops.length - 1;
+    if (isAtEdge) {
+      viewer.shown += by;
+      this.stop = by > 0 ? 0 : this.stops.length - 1;
+    } else {
+      this.stop += by;
+    }
     const {previous, target} = this.cursorsOfStop();
     viewer.show(by < 0 || isAtEdge ? target : previous);
     return viewer.glideToStop(target);
@@ -134,8 +138,9 @@ class FilePlayer {
   jumpTo(isEnd) {
     const {timeline, state: {cursor}} = this.viewer;
     const atMs = this.stops?.at(isEnd ? -1 : 0).atMs;
-    this.viewer.show(atMs !== undefined ? cursorAtTime(timeline, atMs)
-      : isEnd ? cursor : cursorAtEvent(timeline, timeline.firstEvent));
+    if (atMs !== undefined) this.viewer.show(cursorAtTime(timeline, atMs));
+    else if (isEnd) this.viewer.show(cursor);
+    else this.viewer.show(cursorAtEvent(timeline, timeline.firstEvent));
     this.findStop();
   }
 
@@ -185,7 +190,8 @@ async function copy(button) {
   getSelection().selectAllChildren(code);
   const isCopied = await navigator.clipboard?.writeText(code.textContent)
     .then(() => true, () => false);
-  const label = button.dataset.label ??= button.textContent;
+  button.dataset.label ??= button.textContent;
+  const {label} = button.dataset;
   button.textContent = isCopied ? 'Copied' : 'Press Ctrl-C';
   button.onblur = () => button.replaceChildren(label);
 }

@@ -192,6 +192,7 @@ export function captionLines(remark: string, markUp = (text: string): Content =>
 
 /** Keeps a browser from translating names and values, because the views show them unchanged. */
 export function protectNames(text: string): Content {
+  // The pattern captures its match, so every second piece is a name or a value.
   return text.split(NAME_OR_VALUE).map((piece, n) =>
     n % 2 === 0 ? piece : html`<span translate="no">${piece}</span>`);
 }

@@ -61,7 +61,7 @@ function kindOf(lab: Lab, course: Course): Unit['kind'] {
   return isCore ? 'core' : 'elective';
 }
 
-/** A step is a section of the page whose heading begins with a number. */
+/** A step is a section of the page whose heading begins like '2. ' or 'Step 2: '. */
 export function stepTextsIn(
   page: string,
 ): readonly (Pick<Step, 'number' | 'title'> & {readonly text: string})[] {

@@ -125,7 +125,8 @@ class StepRanking {
     this.offer(turn.start, DECIDING - DIRECT);
     this.offerLatest(resultLines(turn), DECIDING, 0);
     const reply = replyLine(turn);
-    const isAnswer = turn.sender?.turn.sender?.turn.box === turn.box && this.witnesses.has(turn);
+    const requester = turn.sender?.turn.sender?.turn.box;
+    const isAnswer = requester === turn.box && this.witnesses.has(turn);
     if (reply !== undefined && !isAnswer) {
       this.offer(withRemark(reply, this.fateOf(reply)), DECIDING);
     }

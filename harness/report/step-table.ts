@@ -15,6 +15,9 @@ const MARK = '▶';
 /** A huge message must not push all else out of the report. */
 const STEP_LINES_MAX = 4;
 const TEXT_WIDTH_MIN = 20;
+/** The margin holds the mark and a space. */
+const MARGIN_WIDTH = 2;
+const COLUMN_GAP = 2;
 
 /** Returns the words that explain the mark in a heading, or '' if no step has it. */
 export function markLegend(steps: readonly ShownStep[], parts: FailureParts): string {
@@ -32,8 +35,9 @@ export function stepTable(steps: readonly ShownStep[], width: number, look: Look
   const ellipsis = tidy('…', look);
   const cells = steps.map(({step, who}) => [`t=${step.atMs}ms`, tidy(who, look)]);
   const heads = alignColumns(cells, ['right']);
-  const headWidth = Math.max(...heads.map(({length}) => length)) + 2;
-  const textWidth = Math.max(TEXT_WIDTH_MIN, width - headWidth - 2);
+  const headWidth = Math.max(...heads.map(({length}) => length)) + COLUMN_GAP;
+  const lineWidth = width - MARGIN_WIDTH;
+  const textWidth = Math.max(TEXT_WIDTH_MIN, lineWidth - headWidth);
   return steps.flatMap(({kind, brief, aside, isDeciding, isWhole}, position) => {
     const text = tidy(aside === '' ? brief : `${brief}    ${aside}`, look);
     const pieces = isWhole ? wrap(text, textWidth) : [text];
@@ -42,7 +46,7 @@ export function stepTable(steps: readonly ShownStep[], width: number, look: Look
     return pieces.map((piece, row) => {
       const head = row === 0 ? heads[position]! : '';
       const margin = row === 0 && isDeciding ? tidy(MARK, look) : ' ';
-      const line = cutAtWord((head.padEnd(headWidth) + piece).trimEnd(), width - 2, ellipsis);
+      const line = cutAtWord((head.padEnd(headWidth) + piece).trimEnd(), lineWidth, ellipsis);
       return `${margin} ${kind === 'act' || isDeciding ? paintFor(look).bold(line) : line}`;
     });
   });

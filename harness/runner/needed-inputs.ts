@@ -32,11 +32,12 @@ export async function withNeededInputs(
   const token = failure && readToken(failure.token);
   if (failure === undefined || token === undefined) return outcome;
   const {kind, code, claim} = failure.parts;
-  if (kind !== 'safety' && kind !== 'contract' || code !== undefined) return outcome;
+  if (kind !== 'safety' && kind !== 'contract') return outcome;
+  if (code !== undefined) return outcome;
   const budget = new RerunBudget(EXPERIMENT_EVENTS_MAX, whole);
-  if (isCostly(outcome) || outcome.hasLongLife || !budget.allows(2 * outcome.events)) {
-    return outcome;
-  }
+  if (isCostly(outcome) || outcome.hasLongLife) return outcome;
+  // The budget must cover a control run and at least one experiment.
+  if (!budget.allows(2 * outcome.events)) return outcome;
   const arrivals = arrivalsToTest(failure).slice(0, EXPERIMENTS_MAX);
   if (arrivals.length === 0) return outcome;
 
@@ -45,8 +46,10 @@ export async function withNeededInputs(
   const repeat = async (lost?: Step): Promise<Outcome> => {
     const worlds: World[] = [];
     const prepare = (world: World): void => {
-      if (lost !== undefined && worlds.length === failingWorld) loseArrival(world, lost);
-      if (worlds.length === failingWorld) stopAfter(world, failure.atMs);
+      if (worlds.length === failingWorld) {
+        if (lost !== undefined) loseArrival(world, lost);
+        stopAfter(world, failure.atMs);
+      }
       worlds.push(world);
     };
     const run = await runSeed(definition,

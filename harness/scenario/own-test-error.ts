@@ -9,6 +9,7 @@ import type {FailureParts} from '../world/lab-failure';
 import type {ScenarioDefinition} from './definition';
 import {registry} from './registry';
 
+/** This captures 'my.spec.ts:12' in the line '    at body (/kit/skeleton/my.spec.ts:12:5)'. */
 const TEST_FRAME = /^\s+at .*?([^\\/]+\.(?:spec|test)\.[jt]s:\d+):\d+\)?$/;
 
 /** Undefined unless the scenario is a student's own. */

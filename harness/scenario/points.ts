@@ -41,7 +41,9 @@ export function addPoints(items: readonly {readonly points: number}[]): number {
 
 /** Rounds to two decimals. Half a cent goes up, even if a sum of shares ends a hair below it. */
 export function roundPoints(points: number): number {
-  return Math.round(Math.round(points * 1e6) / 1e4) / 100;
+  const millionths = Math.round(points * 1e6);
+  const hundredths = Math.round(millionths / 1e4);
+  return hundredths / 100;
 }
 
 /** A course may scale a lab's points, and set those of single tests. */

@@ -291,7 +291,9 @@ export class StoryPlayer {
   /** Messages that have neither arrived nor been lost, oldest first. */
   get underWay(): readonly SentMessage[] {
     const {sent} = this;
-    while (this.settled < sent.length && !this.isUnderWay(sent[this.settled]!)) this.settled++;
+    while (this.settled < sent.length && !this.isUnderWay(sent[this.settled]!)) {
+      this.settled++;
+    }
     return sent.slice(this.settled).filter(message => this.isUnderWay(message));
   }
 

@@ -38,6 +38,7 @@ const WRITES_BEFORE_CRASH = [1, 1, 1, 2, 2, 3];
 export function drawCamps({cluster, chance}: SharedScene): Camps {
   const leader = cluster.leader();
   const order = chance.shuffle(cluster.servers);
+  // The leader moves to the end.
   order.sort((a, b) => Number(a === leader) - Number(b === leader));
   const [winner, loser, dissenter, ...voters] = order;
   return {winner: winner!, loser: loser!, dissenter: dissenter!, voters};

@@ -78,7 +78,9 @@ function chooseHandIn(
   if (handIns.length === 0) throw new WrongUse(`${label} has no hand-in for lab ${lab}`);
   const checksums = handIns.map(({digest}) => (digest === '' ? 'refused' : checksumOf(digest)));
   const counted = grade?.labs.find(graded => graded.lab === lab)?.checksum;
-  const chosen = handIns[checksums.lastIndexOf(asked ?? counted ?? checksums.at(-1)!)];
+  // If no hand-in counts, the default is the newest one.
+  const defaultChecksum = counted ?? checksums.at(-1)!;
+  const chosen = handIns[checksums.lastIndexOf(asked ?? defaultChecksum)];
   if (chosen !== undefined) return chosen;
   throw new WrongUse(`name one of the hand-ins of ${label} for lab ${lab}: ` +
     [...new Set(checksums)].join(', '));

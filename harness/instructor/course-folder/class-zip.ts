@@ -28,7 +28,10 @@ export async function unzipClass(
     const parts = partsOfName(name);
     if (parts[0] === '__MACOSX' || parts.length === 0) return;
     const isLink = kind === 'a link';
-    if (isLink || parts.includes('..') || name.includes('\0')) return void skipped.push(name);
+    if (isLink || parts.includes('..') || name.includes('\0')) {
+      skipped.push(name);
+      return;
+    }
     const place = unpackedPath(folder, name);
     try {
       fs.mkdirSync(name.endsWith('/') ? place : path.dirname(place), {recursive: true});

@@ -22,6 +22,7 @@ export function* filteredLines(
       const kept = filterText(text, filter);
       if (kept === undefined) continue;
       const hash = lineHash(kept);
+      // The first journal keeps even its repeated lines.
       if (file === journals[0] || !known.has(hash)) yield `${kept}\n`;
       known.add(hash);
     }

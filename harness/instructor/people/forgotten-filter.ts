@@ -26,6 +26,7 @@ import type {WhoIsWho} from './who-is-who';
 /** A submission, or a line of a list. */
 type Named = Pick<Member, 'name' | 'platformName' | 'student' | 'students' | 'accounts'>;
 
+/** A word is a whole e-mail address, or a run of letters and digits: 'kim@uni.example', 's17'. */
 const WORD = /[\p{L}\p{N}.+_-]+@[\p{L}\p{N}.-]*[\p{L}\p{N}]|[\p{L}\p{N}]+/gu;
 const NAME_WORDS_MAX = 4;
 
@@ -153,8 +154,12 @@ export class MarkedStudent implements SoughtStudent {
           tombstone.has(member.platformName?.name, 'name');
         if (isUndecided) continue;
         const isForgotten = isRecognized ?? this.isOwnLine(member);
-        (isForgotten ? this.claimed : this.ofOthers).add(member.name);
-        if (!isForgotten) others.push([student, withLogins({...member, student})]);
+        if (isForgotten) {
+          this.claimed.add(member.name);
+          continue;
+        }
+        this.ofOthers.add(member.name);
+        others.push([student, withLogins({...member, student})]);
       }
     }
     this.claimed.delete('');
@@ -174,9 +179,10 @@ export class MarkedStudent implements SoughtStudent {
 
   /** A command may also name somebody by a part of their name. */
   isMeantBy(word: string): boolean {
-    const fitsOther = this.isOthersName(word) || this.ofOthers.has(word) ||
-      this.others.find(word, [['part of name']]).length > 0;
-    return this.isCalled(word) || this.tombstone.has(word, 'typed') && !fitsOther;
+    if (this.isCalled(word)) return true;
+    if (this.isOthersName(word) || this.ofOthers.has(word)) return false;
+    if (this.others.find(word, [['part of name']]).length > 0) return false;
+    return this.tombstone.has(word, 'typed');
   }
 
   isMentionedIn(text: string): boolean {
@@ -204,12 +210,18 @@ export class MarkedStudent implements SoughtStudent {
       [name, uploader].some(word => this.is(studentBy(platformName), word));
     const isNamed = isUploader || this.isCalled(name);
     const isShared = this.tombstone.has(name, 'shared') || partners !== undefined;
-    const wasStated = remaining.length < stated.length;
-    const isUnclaimed = stated.length === 0 && !this.ofOthers.has(name);
-    if (remaining.length === 0 && !isShared && (wasStated || isUnclaimed && isNamed)) {
-      return undefined;
+
+    if (!isShared) {
+      // An item that lists no students is judged by its name.
+      const isUnclaimed = stated.length === 0 && !this.ofOthers.has(name);
+      if (isUnclaimed && isNamed) return undefined;
+      // The item does not list the student.
+      if (remaining.length === stated.length) return item;
+      // The item lists nobody else.
+      if (remaining.length === 0) return undefined;
     }
-    if (!isShared && !wasStated) return item;
+
+    // The rest of the group keeps the item.
     const {student: _first, students: _all, ...rest} = item;
     const students = remaining.length > 0 ? remaining : partners ?? [];
     const kept = {
@@ -217,7 +229,8 @@ export class MarkedStudent implements SoughtStudent {
       ...students.length > 0 && {student: students[0]},
       ...students.length > 1 && {students},
     };
-    if (!isShared && !isUploader && !this.tombstone.hasAccount(name)) return kept as Item;
+    const nameRevealsStudent = isShared || isUploader || this.tombstone.hasAccount(name);
+    if (!nameRevealsStudent) return kept as Item;
     const {platformName: _telling, ...anonymous} = kept;
     return {...anonymous, name: this.tombstone.aliasFor(name)} as Item;
   }

@@ -18,6 +18,8 @@ export type MarkKind =
   'id' | 'email' | 'canvas' | 'login' | 'name' | 'mailbox' | 'submission' | 'shared' | 'typed';
 export type Marks = Readonly<Partial<Record<MarkKind, readonly string[]>>>;
 
+const HASH_LENGTH = 16;
+/** This matches the names that `aliasFor` makes: 'submission-3fa90c'. */
 export const ALIAS = /^submission-[\da-f]{6}$/;
 
 export class Tombstone {
@@ -50,7 +52,8 @@ export class Tombstone {
       ['id', id], ['canvas', canvasId], ['email', email], ['name', isFullName(name) ? name : ''],
     ] as const;
     for (const [kind, word] of facts) {
-      if (word && this.marks[kind]?.length) return this.has(word, kind);
+      const hashes = this.marks[kind] ?? [];
+      if (word && hashes.length > 0) return this.has(word, kind);
     }
     return undefined;
   }
@@ -62,6 +65,6 @@ export class Tombstone {
 
   private hash(kind: string, word: string): string {
     const key = kind === 'name' || kind === 'mailbox' ? fullNameKey(word) : plainKey(word);
-    return crypto.hash('sha256', `${this.id} ${kind} ${key}`).slice(0, 16);
+    return crypto.hash('sha256', `${this.id} ${kind} ${key}`).slice(0, HASH_LENGTH);
   }
 }

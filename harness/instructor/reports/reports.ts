@@ -41,7 +41,7 @@ export const REPORTS = [
 /** The folder for grades of an earlier run that this one has none instead of. */
 export const FORMER = 'former';
 
-/** Beside the other results. */
+/** This file is written into the results folder. */
 export const MOVED_POINTS = 'moved-points.csv';
 
 export interface ReportOptions {

@@ -52,7 +52,8 @@ function unsavedVote(seen: string, vote: HandledInput): Symptom {
 }
 
 function winInNewTerm(win: HandledInput): Symptom | undefined {
-  if (!(shownTerm(win.previous) < shownTerm(win))) return undefined;
+  const entersTerm = shownTerm(win.previous) < shownTerm(win);
+  if (!entersTerm) return undefined;
   return {
     hint: `${win.server} entered term ${shownTerm(win)} and became its leader in one step, ` +
       'before anybody could vote for it in that term. Why did both happen together?',

@@ -44,7 +44,8 @@ export function followEntry(
     }
     if (handled.input.kind === 'boot') indexesByServer.delete(server);
     for (const effect of handled.effects) {
-      const log = effect.kind === 'changed' && effect.log !== null && fieldsOf(effect.log);
+      if (effect.kind !== 'changed' || effect.log === null) continue;
+      const log = fieldsOf(effect.log);
       if (!isShownLog(log)) continue;
       if (log.from <= (indexesByServer.get(server) ?? 0)) indexesByServer.delete(server);
       const offset = log.entries.findIndex(entry => isShownAs(command, entry.command));

@@ -32,6 +32,7 @@ export class EntrySymptoms {
   ) {
     this.holdsByInput = followEntry(inputs, applied);
     this.name = `entry ${applied.index}`;
+    // A server may apply later than it commits, so look for the input that raised commitIndex.
     this.commit = searchBack(applying, ({previous}) => {
       const before = previous?.state['commitIndex'];
       return typeof before !== 'number' || before < applied.index;
@@ -66,12 +67,12 @@ export class EntrySymptoms {
     const majority = Math.floor(servers.length / 2) + 1;
     if (holders.length >= majority) return undefined;
     const win = searchBack(commit, isElectionWin);
-    const ofOthers = past.filter(({server, sequence, sender}) =>
+    const answersWithoutEntry = past.filter(({server, sequence, sender}) =>
       server === commit.server && sequence > (win?.sequence ?? 0) &&
       sender !== undefined && !holders.includes(sender.server));
     const seen = `${commit.server} committed ${name} when at most ${holders.length} of ` +
       `${servers.length} servers had it, and a majority is ${majority}.`;
-    const {hint, inputs} = this.wrongAnswer(ofOthers) ?? {
+    const {hint, inputs} = this.wrongAnswer(answersWithoutEntry) ?? {
       hint: 'How many copies does it wait for, and whose does it count?',
       inputs: [commit.input.kind === 'call' ? commit : answer],
     };
@@ -112,7 +113,8 @@ export class EntrySymptoms {
     const newest = ownApplies.find(applied => applied.index === index);
     if (this.answer === undefined || newest === undefined) return undefined;
     const term = shownTerm(findStartCall(inputs, newest));
-    if (!(term < shownTerm(commit))) return undefined;
+    const isOfEarlierTerm = term < shownTerm(commit);
+    if (!isOfEarlierTerm) return undefined;
     return {
       hint: `${commit.server} led term ${shownTerm(commit)}, and committed up to an entry of ` +
         `term ${term}. Does a leader count copies only for entries of its own term (Figure 8)?`,
@@ -167,9 +169,10 @@ export class EntrySymptoms {
   private leftover(applying: HandledInput, applied: ApplyEffect): Symptom | undefined {
     const term = shownTerm(findStartCall(this.inputs, applied));
     const isOld = term < shownTerm(this.commit);
+    if (!isOld) return undefined;
     // The last input was interrupted, so a leader that it deposed has not shown that yet.
     const isDeposed = shownTerm(applying.sender) > shownTerm(applying);
-    if (!isOld || applying.state['isLeader'] === true && !isDeposed) return undefined;
+    if (applying.state['isLeader'] === true && !isDeposed) return undefined;
     return {
       hint: `${applying.server} applied an entry that was left over from term ${term}. Does a ` +
         'follower replace every conflicting entry, and commit only entries that it has checked?',

@@ -22,8 +22,7 @@ const FINDERS: {readonly [rule in RuleId]?: SymptomFinder} = {
   'applies-what-reached-a-majority': findEarlyApply,
   'applies-what-a-majority-synced': findEarlyApply,
   'leader-has-what-was-applied': findLostEntry,
-  'all-apply-the-same': (inputs, servers, parts) =>
-    parts.form === 'skipped' && findBadRestart(inputs) || findLostEntry(inputs, servers, parts),
+  'all-apply-the-same': findWrongApply,
   'restores-what-was-handed-over': findBadRestart,
 };
 
@@ -49,6 +48,16 @@ function findEarlyApply(
   return entry.missingSync(behind) ?? entry.earlyCommit(behind);
 }
 
+function findWrongApply(
+  inputs: readonly HandledInput[], servers: readonly string[], parts: FailureParts,
+): Symptom | undefined {
+  if (parts.form === 'skipped') {
+    const badRestart = findBadRestart(inputs);
+    if (badRestart !== undefined) return badRestart;
+  }
+  return findLostEntry(inputs, servers, parts);
+}
+
 function findLostEntry(
   inputs: readonly HandledInput[], servers: readonly string[], {logIndex, facts}: FailureParts,
 ): Symptom | undefined {
@@ -56,8 +65,12 @@ function findLostEntry(
     const applied = appliesDuring(handled).find(({index}) => index === logIndex);
     if (applied === undefined) continue;
     const entry = new EntrySymptoms(inputs, servers, applied, handled);
-    return entry.earlyCommit() ?? entry.commitOfEarlierTerm() ?? entry.droppedEntry() ??
-      entry.voteForLeaderWithoutEntry() ?? entry.leftoverApplied();
+    // The symptoms follow an entry's life, because an early mistake also causes the later ones.
+    return entry.earlyCommit() ??
+      entry.commitOfEarlierTerm() ??
+      entry.droppedEntry() ??
+      entry.voteForLeaderWithoutEntry() ??
+      entry.leftoverApplied();
   }
   return undefined;
 }
@@ -65,10 +78,14 @@ function findLostEntry(
 /** The symptom is a crash during a save, after which the service is rebuilt wrongly. */
 function findBadRestart(inputs: readonly HandledInput[]): Symptom | undefined {
   const last = inputs.at(-1);
-  const boot = searchBack(last, handled =>
-    handled.input.kind === 'boot' || handled !== last && appliesDuring(handled).length > 0);
-  const saving = boot?.previous;
-  if (boot?.input.kind !== 'boot' || saving?.endsInCrash !== true) return undefined;
+  const boot = searchBack(last, handled => {
+    if (handled.input.kind === 'boot') return true;
+    // An earlier apply ends the search, because the service still worked after the restart.
+    return handled !== last && appliesDuring(handled).length > 0;
+  });
+  if (boot?.input.kind !== 'boot') return undefined;
+  const saving = boot.previous;
+  if (saving?.endsInCrash !== true) return undefined;
   const lastKind = saving.effects.at(-1)?.kind;
   if (lastKind !== 'append' && lastKind !== 'sync' && lastKind !== 'rewrite') return undefined;
   return {

@@ -22,7 +22,7 @@ interface PartOptions {
 
 /** A part is a folder, an archive, or all single files together. */
 export interface Part {
-  /** An archive's name; '' for what lies open. */
+  /** The archive's name, or '' for a folder and for single files. */
   readonly archive: string;
   /** These names are passed over if there is no code in it. */
   readonly shown: readonly string[];
@@ -92,12 +92,12 @@ export async function takeParts(parts: readonly Part[], options: PartOptions): P
       refused.push({...part, refusal: error});
     }
   }
-  if (taken.length === 0) throw whyNone(refused);
-  return parts.length === 1 ? taken[0]!.taken : together(taken, refused);
+  if (taken.length === 0) throw chooseRefusal(refused);
+  return parts.length === 1 ? taken[0]!.taken : mergeParts(taken, refused);
 }
 
 /** An archive that cannot be read is worse news than a file that is none of the labs'. */
-function whyNone(refused: readonly RefusedPart[]): Refused {
+function chooseRefusal(refused: readonly RefusedPart[]): Refused {
   const archives = refused.filter(({archive}) => archive !== '');
   const worst = archives.find(({refusal}) => !(refusal instanceof NoCode)) ?? archives[0];
   if (worst === undefined) return refused[0]?.refusal ?? new NoCode('it is empty');
@@ -105,19 +105,19 @@ function whyNone(refused: readonly RefusedPart[]): Refused {
   return archives.length === 1 ? refusal : new Refused(`${archive}: ${refusal.message}`);
 }
 
-function together(taken: readonly TakenPart[], refused: readonly RefusedPart[]): Taken {
+function mergeParts(taken: readonly TakenPart[], refused: readonly RefusedPart[]): Taken {
   const texts = new Map<string, Buffer>();
   const writtenAt = new Map<string, string>();
-  const from = new Map<string, TakenPart>();
+  const partsByFile = new Map<string, TakenPart>();
   const passedOver = refused.flatMap(({shown, refusal}) =>
     shown.map(name => (refusal instanceof NoCode ? name : `${name} (${refusal.message})`)));
   for (const part of taken) {
     const {archive, taken: {texts: own, writtenAt: times, passedOver: left}} = part;
     passedOver.push(...left.map(name => (archive === '' ? name : `${archive}/${name}`)));
     for (const [name, text] of own) {
-      const former = from.get(name);
+      const former = partsByFile.get(name);
       if (former === undefined) {
-        from.set(name, part);
+        partsByFile.set(name, part);
         texts.set(name, text);
         if (times.has(name)) writtenAt.set(name, times.get(name)!);
       } else if (!text.equals(texts.get(name)!)) {
@@ -143,9 +143,10 @@ function unreadArchives(refused: readonly RefusedPart[]): readonly string[] {
 
 /** @throws Refused if nothing says which of the two counts. */
 function passedOverFor(counted: TakenPart, {archive}: Part, name: string): string {
-  if (counted.archive === '' && archive !== '') {
-    return `${archive}/${name} (the ${name} beside it counts)`;
+  if (counted.archive !== '') {
+    throw new Refused(`${counted.archive} and ${archive} hold different versions of ${name}: ` +
+      'hand in one of them');
   }
-  throw new Refused(counted.archive === '' ? `${name} is in it twice`
-    : `${counted.archive} and ${archive} hold different versions of ${name}: hand in one of them`);
+  if (archive === '') throw new Refused(`${name} is in it twice`);
+  return `${archive}/${name} (the ${name} beside it counts)`;
 }

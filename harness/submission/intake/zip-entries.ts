@@ -102,8 +102,13 @@ function describeEntry(entry: Entry): ZipEntry {
 /** The library would use this machine's time zone, and every machine must read the same time. */
 function readDosTime(packed: number): Date {
   const bits = (first: number, count: number): number => (packed >>> first) % 2 ** count;
-  const day = [1980 + bits(25, 7), bits(21, 4) - 1, bits(16, 5)] as const;
-  return new Date(Date.UTC(...day, bits(11, 5), bits(5, 6), 2 * bits(0, 5)));
+  const year = 1980 + bits(25, 7);
+  const month = bits(21, 4);
+  const day = bits(16, 5);
+  const hour = bits(11, 5);
+  const minute = bits(5, 6);
+  const second = 2 * bits(0, 5);
+  return new Date(Date.UTC(year, month - 1, day, hour, minute, second));
 }
 
 /** Only a zip that was made on Unix can hold links and devices. */

@@ -13,6 +13,7 @@ import {isOfFiles, Refused, refusalFrom, UNREADABLE} from './refused';
 import {zipEntries} from './zip-entries';
 import type {ZipBytes, ZipEntry} from './zip-entries';
 
+/** This matches 'C:log.ts', '/log.ts' and 'a/../log.ts'. */
 const LEADS_OUT = /^(?:[a-z]:|\/)|(?:^|\/)\.\.(?:\/|$)/i;
 
 export class Zip implements FileTree {

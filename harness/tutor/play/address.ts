@@ -1,5 +1,5 @@
 /**
- * A state as a few letters: whoever has the same code gets to the same state by them.
+ * Packs a story into an address, which leads anyone with the same code to the same state.
  *
  * An address is `state-v2-`, the deflated story in base64url, and a checksum. The first version had
  * only `state-` and the story. No deflated text begins with 'v2', so the two cannot be confused.
@@ -14,7 +14,7 @@ import type {AnyAct, Story} from '../../stories/story';
 const START = 'state-';
 const VERSION = 'v2-';
 const CHECKSUM_LENGTH = 8;
-/** Of text. Nobody plays for so long, and few letters can stand for a lot. */
+/** A story's text is limited, because a short address can inflate to a huge one. */
 const TEXT_MOST = 1_000_000;
 const DURATION_MS_MAX = 3_600_000;
 /** Deflate expands by about 1,000 at most, so one piece cannot go far beyond the limit. */

@@ -64,6 +64,7 @@ function readUnwritten(name: string): string | undefined {
   const labFile = allLabs().flatMap(({files}) => files).find(({file}) => file === name);
   if (labFile === undefined || !isKitFile(`skeleton/${name}`)) return undefined;
   const text = readKitFile(`skeleton/${name}`);
+  // The pattern captures the name in todo(5, 'becomeLeader').
   const calls = text.matchAll(/\btodo\(\s*\d+,\s*['"](.+?)['"]/g);
   const unwritten = Array.from(calls, call => call[1]);
   return labFile.functions.every(asked => unwritten.includes(asked)) ? text : undefined;

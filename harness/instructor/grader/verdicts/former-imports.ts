@@ -16,6 +16,9 @@ const FORMER_EXPORTS = 'harness/host/former-exports.json';
 
 export const FORMER_TABLES: readonly KitPath[] = [FORMER_PATHS, FORMER_EXPORTS];
 
+/** This captures the names and the path of `{a, b} from './file'`, or a quoted path alone. */
+const QUOTED_PATH = /(?:\{([\w$\s,]*)\}\s*from\s*)?['"]([\w./-]+)['"]/g;
+
 /** Each moved name has its place of today: 'path' or 'path#newName'. */
 type RowsByPath = Readonly<Record<KitPath, {readonly moved?: Readonly<Record<string, string>>}>>;
 
@@ -54,7 +57,7 @@ function homesOfMovedNames(place: KitPath, specifier: string, text: string): rea
 
 /** A module that is loaded whole may be asked for any word of the text. */
 function wordsThatMayBeImported(specifier: string, text: string): readonly string[] {
-  const imports = [...text.matchAll(/(?:\{([\w$\s,]*)\}\s*from\s*)?['"]([\w./-]+)['"]/g)];
+  const imports = [...text.matchAll(QUOTED_PATH)];
   return imports
     .filter(([, , source]) => source === specifier)
     .flatMap(([, names = text]) => names.match(/[\w$]+/g) ?? []);

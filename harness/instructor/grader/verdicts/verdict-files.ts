@@ -18,7 +18,7 @@ import type {Lab} from '../../../scenario/labs';
 import {computedOnce} from '../../../system/computed-once';
 import {FORMER_TABLES, filesOfFormerImport} from './former-imports';
 
-/** Editors and file managers leave the hidden files and backups. */
+/** This matches pages, editors' backups and hidden files: 'README.md', 'log.ts~', 'a/.DS_Store'. */
 const PAGE_OR_LITTER = /\.md$|~$|[\\/]\.[^\\/]*$/;
 const GO_TEST_FILE = /^harness\/.*(_test\.go$|\/testdata\/)/;
 
@@ -93,8 +93,11 @@ export function electiveDigest({name, elective, isFromScratch}: Lab): string {
     const part = allParts().find(candidate => candidate.name === name);
     const needed = part === undefined ? [] : neededParts(part);
     const owners = [name, ...needed.map(other => other.name)];
-    const files = verdictFiles().filter(file => (liesIn(file, GO_LABS.kitFolder)
-      ? isFromScratch : owners.includes(owningElective(file) ?? '')));
+    const files = verdictFiles().filter(file => {
+      if (liesIn(file, GO_LABS.kitFolder)) return isFromScratch;
+      const owner = owningElective(file);
+      return owner !== undefined && owners.includes(owner);
+    });
     digest = digestKitFiles(files);
     digestsByElective.set(name, digest);
   }

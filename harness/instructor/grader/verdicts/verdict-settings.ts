@@ -19,6 +19,7 @@ const FIELDS_BY_FILE: Readonly<Record<KitPath, readonly string[]>> = {
   'tsconfig.json': ['extends', 'compilerOptions'],
   'tsconfig.reference.json': ['extends', 'compilerOptions'],
 };
+/** This finds '@zip.js/zip.js' in '@zip.js/zip.js/index.js', and nothing in './log' or '#raft'. */
 const PACKAGE_NAME = /^(@[^/]+\/)?\w[^/]*/;
 
 interface Manifest {

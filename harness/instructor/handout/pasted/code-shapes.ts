@@ -3,18 +3,23 @@
  *
  * Keywords, operators, commas and the fields of other objects count. Other names and all strings
  * are alike. Comments, parentheses, braces and semicolons are dropped.
+ * For example, `if (entry.term > max) fail('late');` has the shape `if _ term > _ _ "`.
+ * ../token-windows.ts keeps names, strings and comments, because it looks for exact copies.
  * Promises: any text is read in linear time, and without loading a compiler.
  * Read next: find-pasted.ts.
  */
 
 const WINDOW_TOKENS = 20;
 
-/** The end of a comment or a string is optional, so that no text is scanned twice. */
-const TOKEN = new RegExp([
-  /\/\/.*|\/\*[^]*?(?:\*\/|$)/u,
-  /"(?:[^"\\\n]|\\.){0,500}"?|'(?:[^'\\\n]|\\.){0,500}'?|`[^`]*`?/u,
-  /#?[\p{L}\p{N}_$]+|\.{3}|=>|[=!]==?|&&|\|\||\S|\n/u,
-].map(({source}) => source).join('|'), 'gu');
+// The end of a comment or a string is optional, so that no text is scanned twice.
+const COMMENT = /\/\/.*|\/\*[^]*?(?:\*\/|$)/u;
+const STRING = /"(?:[^"\\\n]|\\.){0,500}"?|'(?:[^'\\\n]|\\.){0,500}'?|`[^`]*`?/u;
+const NAME_OR_NUMBER = /#?[\p{L}\p{N}_$]+/u;
+const LONG_OPERATOR = /\.{3}|=>|[=!]==?|&&|\|\|/u;
+const OTHER_CHARACTER = /\S|\n/u;
+const TOKEN_KINDS = [COMMENT, STRING, NAME_OR_NUMBER, LONG_OPERATOR, OTHER_CHARACTER];
+const TOKEN = new RegExp(TOKEN_KINDS.map(({source}) => source).join('|'), 'gu');
+/** This matches a comment, a line break, and each of `(){};.` by itself. */
 const DROPPED = /^([(){};.\n]$|\/[/*])/;
 const NAME = /^#?[\p{L}_$]/u;
 const KEYWORDS = new Set([
