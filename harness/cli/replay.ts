@@ -8,6 +8,8 @@
 import {Watchdog} from '../host/watchdog';
 import {findLab} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
+import {shellWord} from '../system/shell-option';
+import {WrongUse} from '../system/wrong-use';
 import {refuseAbsentLabs} from './absent-labs';
 import {leave} from './leave';
 import {hostFor} from '../runner/lab-run';
@@ -17,7 +19,12 @@ import {withProgramFor} from './options';
 
 export async function replayCommand(text: string, options: ReplayOptions): Promise<void> {
   const replay = readReplay(text);
-  const {token} = replay;
+  const {token, story} = replay;
+  const namesModel = story?.rulesOff !== undefined;
+  if (namesModel && options.subject === undefined) {
+    throw new WrongUse('this story is for the model. To replay it on your code, add ' +
+      `--subject skeleton. To see it on the model: npx flotilla play ${shellWord(text)}`);
+  }
   refuseAbsentLabs([String(token.lab)]);
   const lab = findLab(String(token.lab));
   const subject = withProgramFor([lab], findSubject(options.subject), options.program);
