@@ -18,6 +18,9 @@ const ELECTIVE_HOMES = ['harness/guests', 'harness/protocols', 'harness/runtime'
 /** An instructor's own part or elective may need a part by its former name. */
 const NAMES_BY_FORMER_NAME = new Map([['course', 'labs'], ['cluster', 'runtime']]);
 
+/** The tutor was declared here. An update by zip keeps the file if a formatter has changed it. */
+const FORMER_DECLARATION = 'harness/hunt/part.ts';
+
 interface LabModule {
   readonly lab: {readonly number: number; readonly name: string; readonly elective?: string};
   readonly part?: ElectivePart;
@@ -43,6 +46,7 @@ function readDeclaration(file: KitPath): Part {
 function declaredParts(): readonly Part[] {
   return listSubfolders('harness').flatMap(folder => [folder, ...listSubfolders(folder)])
     .map(folder => `${folder}/part.ts`).filter(isKitFile)
+    .filter(file => file !== FORMER_DECLARATION)
     .map(readDeclaration);
 }
 
