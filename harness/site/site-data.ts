@@ -42,8 +42,6 @@ export interface SiteUnit extends Unit {
   /** Their types are checked: those of its lab, and of the labs that it needs. */
   readonly checkedFiles: readonly string[];
   readonly weights: LabWeights;
-  /** The first lecture that its page names. */
-  readonly lecture: string | undefined;
 }
 
 /** The page needs only this piece for its first screen. */

@@ -60,7 +60,6 @@ function toSiteUnit(unit: Unit, copy: SiteCopy): SiteUnit {
     ...unit,
     address,
     name: /^# (.+)/m.exec(page)?.[1] ?? unit.heading,
-    lecture: /npx flotilla play ([\w-]+)/.exec(page)?.[1],
     files: [...files, ...part?.goesOnIn ?? []],
     checkedFiles: withNeeded([lab]).flatMap(needed => needed.files.map(({file}) => file)),
     weights: {share, scenarios},

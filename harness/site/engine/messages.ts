@@ -7,7 +7,6 @@
  */
 import type {ShownRun} from '../../picture/packed-run';
 import type {UnitRecord} from '../../progress/records';
-import type {Standing} from '../../progress/standing';
 import type {TypeErrorLine} from '../../report/report-ending';
 import type {NotWrittenYet, ScenarioResult, Verdict} from '../../scenario/outcome';
 import type {ConsoleAnswer} from './console/console-messages';
@@ -37,7 +36,6 @@ export type Task =
   | TestTask
   /** As `flotilla run`. The worker is of no use afterwards. */
   | {readonly kind: 'run'; readonly name: string}
-  | {readonly kind: 'status'}
   /** Reads a zip as the grader would. */
   | {readonly kind: 'unpack'; readonly zip: Uint8Array}
   /** As `flotilla replay`. It takes a token, or a story in traces/ that a report has named. */
@@ -90,7 +88,6 @@ export interface Done {
   readonly hasPassed: boolean;
   /** The page stores these records of the units that ran, and sends all with each request. */
   readonly records?: RecordsByUnit;
-  readonly standings?: readonly Standing[];
 }
 
 export type Answer =

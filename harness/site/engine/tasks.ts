@@ -11,7 +11,6 @@ import {runsOfGame} from '../../tutor/play/game-runs';
 import {lectureFor, openGame} from '../../tutor/play/lecture-game';
 import {LECTURES, lectureTitle} from '../../tutor/play/lectures';
 import type {LiveOptions} from '../../tutor/play/live-run';
-import {nextLines, overviewLines} from '../../progress/progress-lines';
 import type {DrawnRun} from '../../report/output';
 import type {ExplainedProblems} from '../../report/problem-lines';
 import {verdictKey} from '../../report/since-last-run';
@@ -79,7 +78,6 @@ export async function runTask(request: WorkerRequest, signal: AbortSignal): Prom
       case 'lines': return await sendLines(request, code);
       case 'lecture': return await playLecture(request.name, code);
       case 'unpack': return await unpack(request.zip);
-      case 'status': return status(store.load());
     }
   } finally {
     await code.host.close();
@@ -123,7 +121,6 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
     kind: 'done',
     hasPassed: !hasFailed && waiting.size < tests.length && !task.typeErrors?.length,
     records: Object.fromEntries(records.map(([unit, record]) => [unit.id, record])),
-    standings: progress.store.standings(),
   };
 }
 
@@ -248,13 +245,4 @@ async function unpack(zip: Uint8Array): Promise<Done> {
   const files = Object.fromEntries([...texts].map(([name, text]) => [name, text.toString()]));
   output.send({kind: 'unpacked', files, remarks});
   return {kind: 'done', hasPassed: true};
-}
-
-function status(store: ProgressStore): Done {
-  const standings = store.standings();
-  const look = output.look({});
-  const next = store.next(standings);
-  const lines = [...overviewLines(standings, look, next), '', ...nextLines(standings, look, next)];
-  output.print(`${lines.join('\n')}\n`);
-  return {kind: 'done', hasPassed: true, standings};
 }

@@ -266,8 +266,11 @@ function testOtherTasks(shared: Shared): void {
   it('knows the progress from stored records', async () => {
     const {done} = await shared.worker.ask({kind: 'test', lab: 'warm-up'}, REFERENCE);
     await shared.worker.restart();
-    const {text} = await shared.worker.ask({kind: 'status'}, REFERENCE, {records: done!.records});
-    expect(text).to.match(/done +Warm-up/);
+    const firstStep = {kind: 'test', lab: 'warm-up', step: 1} as const;
+    const later = await shared.worker.ask(firstStep, REFERENCE, {records: done!.records});
+    const recorded = later.done!.records!['warm-up']!.tests;
+    expect(recorded.length).to.be.above(later.tests.length);
+    expect(recorded.filter(test => test.verdict !== 'passed')).to.deep.equal([]);
   });
 }
 
