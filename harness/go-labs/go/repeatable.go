@@ -1,6 +1,7 @@
 package main
 
 // This file has the rewrites that keep prints and addresses from changing what a seed does.
+// examples_test.go runs the examples in its comments.
 
 import (
 	"go/ast"
@@ -49,7 +50,10 @@ func (r *rewriter) closeWrapper(node ast.Node) {
 	}
 }
 
-// markPrints turns `DPrintf("%v", x)` into `BeginPrint(); DPrintf("%v", x); EndPrint()`.
+// markPrints hides a print from the scheduler.
+//
+//	before: DPrintf("%v", x)
+//	after:  sim.BeginPrint(); DPrintf("%v", x); sim.EndPrint()
 func (r *rewriter) markPrints(statements []ast.Stmt) {
 	for _, statement := range statements {
 		expression, isExpression := statement.(*ast.ExprStmt)
@@ -86,7 +90,10 @@ func (r *rewriter) markAssignedKey(target ast.Expr) {
 	}
 }
 
-// markKey turns `clerks[ck] = x` into `clerks[Key(ck)] = x`, if the key may hold an address.
+// markKey lets the package sim number a key that may hold an address.
+//
+//	before: clerks[ck] = x
+//	after:  clerks[sim.Key(ck)] = x
 func (r *rewriter) markKey(key ast.Expr) {
 	if literal, isLiteral := key.(*ast.CompositeLit); isLiteral && literal.Type == nil {
 		// A literal without its type cannot be an argument.
@@ -119,15 +126,19 @@ func mayHoldAddress(key types.Type) bool {
 	return false
 }
 
+// formatVerb matches %p, %-8.2f and %%.
 var formatVerb = regexp.MustCompile(`%[^a-zA-Z%]*[a-zA-Z%]`)
 
-// markAddresses turns `Sprintf("%p", ck)` into `Sprintf("%s", Address(ck))`.
-// Some solutions use that text as a client's ID.
+// markAddresses makes %p the same in every run, because some solutions use it as a client's ID.
+//
+//	before: _ = Sprintf("%d %p", x, ck)
+//	after:  _ = Sprintf("%d %s", x, sim.Address(ck))
 func (r *rewriter) markAddresses(call *ast.CallExpr) {
 	signature, isFunction := r.info.TypeOf(call.Fun).(*types.Signature)
 	if !r.isForTests || !isFunction || !signature.Variadic() || call.Ellipsis.IsValid() {
 		return
 	}
+	// The format is the last parameter before the values.
 	position := signature.Params().Len() - 2
 	if position < 0 || position >= len(call.Args) {
 		return
@@ -141,6 +152,7 @@ func (r *rewriter) markAddresses(call *ast.CallExpr) {
 		if verb != "%%" {
 			position++
 		}
+		// After %*d or %[2]d, verbs and arguments no longer pair up.
 		if strings.ContainsAny(verb, "*[") || position >= len(call.Args) {
 			return
 		}

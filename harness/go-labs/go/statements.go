@@ -1,5 +1,8 @@
 package main
 
+// This file has the rewrites of goroutines, channels and loops. examples_test.go runs the examples
+// in its comments. The real output says _sim for sim, and never adds a line.
+
 import (
 	"fmt"
 	"go/ast"
@@ -48,24 +51,20 @@ func (r *rewriter) isFunctionValue(function ast.Expr) bool {
 func (r *rewriter) rewriteGoWithClosure(statement *ast.GoStmt) {
 	call := statement.Call
 	var arguments []string
-	done := statement.Pos()
+	rewrittenUntil := statement.Pos()
 	separator := "{ "
 	for _, argument := range call.Args {
-		value := r.info.Types[argument]
-		if value.Value != nil || value.IsNil() || !r.isFunctionValue(argument) {
+		if r.takesTypeFromCall(argument) {
 			arguments = append(arguments, r.cutOut(argument))
 			continue
 		}
-		first := len(arguments)
-		count := 1
-		if results, isTuple := value.Type.(*types.Tuple); isTuple {
-			count = results.Len()
+		var variables []string
+		for n := range r.valueCount(argument) {
+			variables = append(variables, fmt.Sprint("_", len(arguments)+n))
 		}
-		for range count {
-			arguments = append(arguments, fmt.Sprint("_", len(arguments)))
-		}
-		r.replace(done, argument.Pos(), separator+strings.Join(arguments[first:], ", ")+" := ")
-		done = argument.End()
+		arguments = append(arguments, variables...)
+		r.replace(rewrittenUntil, argument.Pos(), separator+strings.Join(variables, ", ")+" := ")
+		rewrittenUntil = argument.End()
 		separator = "; "
 	}
 	list := strings.Join(arguments, ", ")
@@ -73,13 +72,37 @@ func (r *rewriter) rewriteGoWithClosure(statement *ast.GoStmt) {
 		list += "..."
 	}
 	start := fmt.Sprintf("Go(func() { %s(%s) })() }", r.cutOut(call.Fun), list)
-	r.replace(done, call.End(), separator+r.sim(start))
+	r.replace(rewrittenUntil, call.End(), separator+r.sim(start))
 }
 
-// rewriteSelect lets the scheduler choose the case.
+// takesTypeFromCall is true for a constant, nil and a generic function.
+func (r *rewriter) takesTypeFromCall(argument ast.Expr) bool {
+	value := r.info.Types[argument]
+	isConstant := value.Value != nil
+	return isConstant || value.IsNil() || !r.isFunctionValue(argument)
+}
+
+// valueCount is 1, except for a call that has several results.
+func (r *rewriter) valueCount(argument ast.Expr) int {
+	if results, isTuple := r.info.TypeOf(argument).(*types.Tuple); isTuple {
+		return results.Len()
+	}
+	return 1
+}
+
+// rewriteSelect lets the scheduler choose the case. Go evaluates the channels of all cases in order.
+// So BeginSelect opens a list, each case adds itself, and EndSelect makes one of them ready.
 //
-//	before: select { case ...: }
-//	after:  select { case <-sim.BeginSelect(): ...; case ...: ; case <-sim.EndSelect(false): ... }
+//	before: select { case <-ch: f(1); default: f(2) }
+//	after:  select {
+//	        case <-sim.BeginSelect(): select {};
+//	        case <-sim.ReceiveCase(ch): f(1);
+//	        default: f(2);
+//	        case <-sim.EndSelect(true): select {}
+//	        }
+//
+// The added cases get nil channels, so they are never taken. Their bodies block forever, because
+// Go would otherwise ask for a return after a select that ends a function.
 func (r *rewriter) rewriteSelect(statement *ast.SelectStmt) {
 	hasDefault := false
 	for _, clause := range statement.Body.List {
@@ -94,7 +117,6 @@ func (r *rewriter) rewriteSelect(statement *ast.SelectStmt) {
 			hasDefault = true
 		}
 	}
-	// The added cases are never taken. With their bodies, the select may still end a function.
 	begin := r.sim("BeginSelect()")
 	end := r.sim(fmt.Sprintf("EndSelect(%t)", hasDefault))
 	r.insert(statement.Body.Lbrace+1, "case <-"+begin+": select {};")
@@ -106,8 +128,12 @@ func (r *rewriter) rewriteSelect(statement *ast.SelectStmt) {
 //	before: ch <- x
 //	after:  sim.Send(ch)(x)
 //
-//	before: case ch <- x:
-//	after:  case <-sim.SendCase(ch)(x):
+//	before: select { case ch <- x: }
+//	after:  select {
+//	        case <-sim.BeginSelect(): select {};
+//	        case <-sim.SendCase(ch)(x): ;
+//	        case <-sim.EndSelect(false): select {}
+//	        }
 func (r *rewriter) rewriteSend(send *ast.SendStmt) {
 	if r.isSelectCase[send] {
 		r.wrap(send, "<-"+r.sim("SendCase("), ")")
@@ -122,8 +148,7 @@ func (r *rewriter) rewriteSend(send *ast.SendStmt) {
 //	before: <-ch
 //	after:  <-sim.Receive(ch)
 //
-//	before: case x := <-ch:
-//	after:  case x := <-sim.ReceiveCase(ch):
+// In a select, it writes ReceiveCase instead. See rewriteSelect.
 func (r *rewriter) rewriteReceive(operation *ast.UnaryExpr) {
 	if r.isSelectCase[operation] {
 		r.wrap(operation.X, r.sim("ReceiveCase("), ")")
@@ -134,11 +159,11 @@ func (r *rewriter) rewriteReceive(operation *ast.UnaryExpr) {
 
 // countTurns lets the scheduler notice a loop that polls or never ends.
 //
-//	before: for !done { ... }
-//	after:  for !done { sim.Spin(); ... }
+//	before: for !done { f(x) }
+//	after:  for !done { sim.Spin(); f(x) }
 //
-//	before: for i := 0; i < n; i++ { ... }
-//	after:  for i := 0; i < n; i++ { sim.Turn(); ... }
+//	before: for i := 0; i < n; i++ { f(x) }
+//	after:  for i := 0; i < n; i++ { sim.Turn(); f(x) }
 func (r *rewriter) countTurns(loop *ast.ForStmt) {
 	if loop.Post == nil {
 		r.insert(loop.Body.Lbrace+1, r.sim("Spin();"))
@@ -149,8 +174,8 @@ func (r *rewriter) countTurns(loop *ast.ForStmt) {
 
 // countJumps treats a goto that leads back as a loop.
 //
-//	before: goto again
-//	after:  sim.Spin(); goto again
+//	before: again: f(x); goto again
+//	after:  again: f(x); sim.Spin(); goto again
 func (r *rewriter) countJumps(jump *ast.BranchStmt) {
 	if jump.Tok == token.GOTO && r.info.Uses[jump.Label].Pos() < jump.Pos() {
 		r.insert(jump.Pos(), r.sim("Spin();"))
@@ -159,11 +184,14 @@ func (r *rewriter) countJumps(jump *ast.BranchStmt) {
 
 // rewriteRange visits a map in a seeded order, and reads a simulated channel.
 //
-//	before: for k, v := range m {
-//	after:  for _next, k, v := sim.RangeMap(m); _next(&k, &v); {
+//	before: for k, v := range m { f(k + v) }
+//	after:  for _next, k, v := sim.RangeMap(m); _next(&k, &v); { f(k + v) }
 //
-//	before: for x := range ch {
-//	after:  for _next, x, _ := sim.RangeChannel(ch); _next(&x, nil); {
+//	before: for x := range ch { f(x) }
+//	after:  for _next, x, _ := sim.RangeChannel(ch); _next(&x, nil); { f(x) }
+//
+//	before: for x = range m { f(x) }
+//	after:  for _next, _, _ := sim.RangeMap(m); _next(&x, nil); { f(x) }
 func (r *rewriter) rewriteRange(loop *ast.RangeStmt) {
 	var iterator string
 	switch r.shapeOf(loop.X).(type) {
