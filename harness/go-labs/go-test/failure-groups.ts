@@ -10,6 +10,8 @@ import type {GoTestRun} from './test-program';
 
 /** The rest of a message tends to hold keys and values, which differ by seed. */
 const TELLING_WORDS = 4;
+/** A value is in brackets or quotes, or is a word with a digit: [1 2], "x", S3. */
+const VALUE = /\(.*?\)|\[.*?\]|\{.*?\}|".*?"|\S*\d\S*/g;
 const SEEDS_SHOWN = 8;
 const MESSAGE_WIDTH = 200;
 
@@ -20,7 +22,7 @@ export interface AskedTests {
 }
 
 export function failureReason({kind, place, message = ''}: GoTestRun): string {
-  const withoutValues = message.replace(/\(.*?\)|\[.*?\]|\{.*?\}|".*?"|\S*\d\S*/g, ' ');
+  const withoutValues = message.replace(VALUE, ' ');
   const words = withoutValues.match(/\p{L}+/gu) ?? [];
   return [kind, place, ...words.slice(0, TELLING_WORDS)].join(' ');
 }

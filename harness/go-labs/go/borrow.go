@@ -38,6 +38,7 @@ func (l *loader) borrow(files, spare []*sourceFile, wanted nameSet) (parts []*so
 		needs.noteUses(file, file.tree)
 	}
 	for needs.grow(spare) {
+		// A borrowed declaration may need further ones.
 	}
 	for _, file := range spare {
 		if text, isNeeded := needs.cutDown(file); isNeeded {
@@ -55,7 +56,8 @@ func outerNames(file *sourceFile, root ast.Node) (names []string) {
 	}
 	ast.Inspect(root, func(node ast.Node) bool {
 		if name, isName := node.(*ast.Ident); isName {
-			if isUnresolved[name] || name.Obj != nil && name.Obj == file.tree.Scope.Lookup(name.Name) {
+			isTopLevel := name.Obj != nil && name.Obj == file.tree.Scope.Lookup(name.Name)
+			if isUnresolved[name] || isTopLevel {
 				names = append(names, name.Name)
 			}
 		}

@@ -19,7 +19,8 @@ const deadlockDetector = "github.com/sasha-s/go-deadlock"
 var (
 	constraintLine = regexp.MustCompile(`(?m)^//(go:build| \+build) .*`)
 	embedLine      = regexp.MustCompile(`(?m)^\s*//go:embed (.*)`)
-	embedPattern   = regexp.MustCompile("\"[^\"]*\"|`[^`]*`|\\S+")
+	// embedPattern matches one word of that line, which may be in quotes.
+	embedPattern = regexp.MustCompile("\"[^\"]*\"|`[^`]*`|\\S+")
 )
 
 // loadForeign loads a package that is neither the solution's nor a stand-in of the labs.
@@ -46,10 +47,7 @@ func (l *loader) loadForeign(spec *ast.ImportSpec) *types.Package {
 			imports[importedPath(inner)] = l.loadForeign(inner)
 		}
 	}
-	config := types.Config{Importer: imports}
-	loaded, err := config.Check(importPath, l.positions, trees, l.info)
-	check(err)
-	l.recordInitOrder(loaded, trees)
+	loaded := l.typeCheck(importPath, trees, types.Config{Importer: imports})
 	l.packagesByName[importPath] = loaded
 	l.work.require(provider)
 	for _, file := range files {
@@ -68,7 +66,8 @@ func (l *loader) findProvider(spec *ast.ImportSpec) requirement {
 		return provider
 	}
 	host, _, _ := strings.Cut(importPath, "/")
-	if strings.Index(host, ".") <= 0 || strings.HasPrefix(importPath, l.module.name+"/") {
+	hasDomain := strings.Index(host, ".") > 0
+	if !hasDomain || strings.HasPrefix(importPath, l.module.name+"/") {
 		l.refuseAt(spec.Pos(), "there is no package "+spec.Path.Value)
 	}
 	const advice = `no go.mod requires the package %q: run "go get %[1]s" in %s`

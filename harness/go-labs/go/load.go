@@ -115,11 +115,16 @@ func (l *loader) load(name string) *types.Package {
 		}
 	}
 	config := types.Config{Importer: imports, GoVersion: l.module.language()}
-	loaded, err := config.Check(path.Join("solution", name), l.positions, trees, l.info)
-	check(err)
-	l.recordInitOrder(loaded, trees)
+	loaded := l.typeCheck(path.Join("solution", name), trees, config)
 	l.packagesByName[name] = loaded
 	return loaded
+}
+
+func (l *loader) typeCheck(packagePath string, trees []*ast.File, config types.Config) *types.Package {
+	checked, err := config.Check(packagePath, l.positions, trees, l.info)
+	check(err)
+	l.recordInitOrder(checked, trees)
+	return checked
 }
 
 func importedPath(spec *ast.ImportSpec) string {
@@ -206,9 +211,7 @@ func belongsToTester(file *sourceFile) bool {
 			return true
 		}
 	}
-	return slices.ContainsFunc(file.tree.Imports, func(spec *ast.ImportSpec) bool {
-		return importedPath(spec) == "testing"
-	})
+	return importsTesting(file)
 }
 
 func hasPersister(file *sourceFile) bool {

@@ -145,7 +145,7 @@ func (w workspace) write(name, text string) {
 
 func (w workspace) copyKit() {
 	check(fs.WalkDir(kitFiles, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() && !strings.HasSuffix(name, "_test.go") {
+		if err == nil && !entry.IsDir() && !isTestFile(name) {
 			w.write(name, kitFile(name))
 		}
 		return err

@@ -68,8 +68,11 @@ func (l *loader) startedPrograms() (names []string) {
 			return true
 		})
 	}
+	if !startsPrograms {
+		return nil
+	}
 	return slices.DeleteFunc(names, func(name string) bool {
-		return !startsPrograms || !l.module.has(path.Join(programsFolder, name+".go"))
+		return !l.module.has(path.Join(programsFolder, name+".go"))
 	})
 }
 
@@ -83,13 +86,9 @@ func (l *loader) buildProgram(name string, original *sourceFile) (packagePath st
 		imports[importedPath(spec)] = l.loadImport(spec, programsFolder)
 	}
 	packagePath = path.Join("solution", programsFolder, name)
-	trees := []*ast.File{file.tree}
 	config := types.Config{Importer: imports, GoVersion: l.module.language()}
-	loaded, err := config.Check(packagePath, l.positions, trees, l.info)
-	check(err)
-	l.recordInitOrder(loaded, trees)
-	text := strings.TrimPrefix(rewrite(l, file), "\uFEFF")
-	l.work.write(packagePath+"/main.go", "//line solution/"+file.name+":1\n"+text)
+	loaded := l.typeCheck(packagePath, []*ast.File{file.tree}, config)
+	l.work.write(packagePath+"/main.go", withOriginalName("solution/"+file.name, rewrite(l, file)))
 	registration := fmt.Sprintf(programRegistration, name, appendInImportOrder(nil, loaded))
 	l.work.write(packagePath+"/registration.go", registration)
 	return packagePath

@@ -12,7 +12,11 @@ import (
 var (
 	capitalLetter = regexp.MustCompile(`[A-Z]`)
 	digits        = regexp.MustCompile(`\d+`)
-	vendoredLine  = regexp.MustCompile(`(?m)^# (\S+) (v\S+)(?:.*\n## .*\bgo (1\.\d+))?`)
+	// vendoredLine finds a module's path, version and language in vendor/modules.txt:
+	//
+	//	# example.com/logger v1.2.0
+	//	## explicit; go 1.21
+	vendoredLine = regexp.MustCompile(`(?m)^# (\S+) (v\S+)(?:.*\n## .*\bgo (1\.\d+))?`)
 )
 
 // A release is one version of a module. A folder that replaces a module has no version.
@@ -104,6 +108,7 @@ func (r *requirements) locate(wanted release) string {
 	if source.Version == "" {
 		return filepath.Join(r.own.root, source.Path)
 	}
+	// Go's cache writes Azure as !azure.
 	escaped := capitalLetter.ReplaceAllString(source.Path+"@"+source.Version, "!$0")
 	return filepath.Join(r.cache, strings.ToLower(escaped))
 }

@@ -204,10 +204,7 @@ func (r *rewriter) rewriteMember(selector *ast.SelectorExpr) {
 		return
 	}
 	member := r.info.Uses[selector.Sel]
-	importPath := member.Pkg().Path()
-	standIn := r.standInFolder(importPath)
-	isReplaced := hasStandIn(importPath) &&
-		r.loadCompiled("flotilla/"+standIn).Scope().Lookup(member.Name()) != nil
+	standIn, isReplaced := r.findStandIn(member)
 	if !isReplaced {
 		r.guardUnsupported(selector)
 		return
@@ -229,13 +226,23 @@ func (r *rewriter) rewriteDotImported(name *ast.Ident) {
 	if member.Parent() != member.Pkg().Scope() || !hasStandIn(member.Pkg().Path()) {
 		return
 	}
-	standIn := r.standInFolder(member.Pkg().Path())
-	if r.loadCompiled("flotilla/"+standIn).Scope().Lookup(name.Name) != nil {
+	if standIn, isReplaced := r.findStandIn(member); isReplaced {
 		r.replace(name.Pos(), name.End(), r.qualifier(standIn)+name.Name)
 		addOnce(&r.declarations, anyUse("", member.Pkg()))
 	} else if function, isFunction := member.(*types.Func); isFunction && !isSupportedFunction(function) {
 		r.refuseAt(name.Pos(), function.FullName()+" is not supported")
 	}
+}
+
+// findStandIn returns the kit's package that replaces a member of a standard one.
+func (r *rewriter) findStandIn(member types.Object) (folder string, exists bool) {
+	importPath := member.Pkg().Path()
+	if !hasStandIn(importPath) {
+		return "", false
+	}
+	folder = r.standInFolder(importPath)
+	replacement := r.loadCompiled("flotilla/" + folder).Scope().Lookup(member.Name())
+	return folder, replacement != nil
 }
 
 // anyUse returns a declaration that uses a package and does nothing.

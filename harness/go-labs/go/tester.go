@@ -39,7 +39,7 @@ func (l *loader) peek(folder string) (files []*sourceFile) {
 
 func (l *loader) testerFiles(folder string) []*sourceFile {
 	return slices.DeleteFunc(l.peek(folder), func(file *sourceFile) bool {
-		return !strings.HasSuffix(file.name, "_test.go") && !belongsToTester(file)
+		return !isTestFile(file.name) && !belongsToTester(file)
 	})
 }
 

@@ -11,16 +11,20 @@ import (
 // paceClient finds a test's loop that runs until it is told to stop. Such a client does as much
 // as the computer allows, so the test cannot expect any number of turns.
 //
-//	for atomic.LoadInt32(&done) == 0 { ... }
-//	for atomic.LoadInt32(&done) == 0 { PaceClient(); ... }
+//	before: for !done.Load() { ... }
+//	after:  for !done.Load() { sim.PaceClient(); ... }
 func (r *rewriter) paceClient(loop *ast.ForStmt) {
-	if !r.isForTests || !importsTesting(r.file) {
-		return
-	}
-	isEndless := loop.Cond == nil || r.info.Types[loop.Cond].Value != nil
-	if isEndless && beginsWithPoll(loop.Body) || !isEndless && r.readsAtomic(loop.Cond) {
+	if r.isForTests && importsTesting(r.file) && r.runsUntilStopped(loop) {
 		r.insert(loop.Body.Lbrace+1, r.sim("PaceClient();"))
 	}
+}
+
+func (r *rewriter) runsUntilStopped(loop *ast.ForStmt) bool {
+	isEndless := loop.Cond == nil || r.info.Types[loop.Cond].Value != nil
+	if isEndless {
+		return beginsWithPoll(loop.Body)
+	}
+	return r.readsAtomic(loop.Cond)
 }
 
 func importsTesting(file *sourceFile) bool {
@@ -54,8 +58,8 @@ func beginsWithPoll(body *ast.BlockStmt) bool {
 
 // explainFailNow gets the message of a tester's own Fatalf, which only prints it, into the result.
 //
-//	func fatalf(format string, args ...any) { ...; t.FailNow() }
-//	func fatalf(format string, args ...any) { ...; t.FailNowBecause(format, args...) }
+//	before: func fatalf(format string, args ...any) { ...; t.FailNow() }
+//	after:  func fatalf(format string, args ...any) { ...; t.FailNowBecause(format, args...) }
 func (r *rewriter) explainFailNow(declaration *ast.FuncDecl) {
 	signature := r.info.Defs[declaration.Name].Type().(*types.Signature)
 	parameters := signature.Params()

@@ -31,6 +31,7 @@ func main() {
 }
 `
 
+// testName matches Test, TestAgree and Test3A, but not Tester.
 var testName = regexp.MustCompile(`^Test($|\P{Ll})`)
 
 // testStandIns take the place of the stand-ins that are made for lab 12's trace.
@@ -95,10 +96,16 @@ func (l *loader) originalRoot() string {
 func (w workspace) writeTestable(name, text string) {
 	if isTestFile(name) {
 		original := strings.Replace(name, "/"+externalTests+"/", "/", 1)
-		text = "//line " + original + ":1\n" + strings.TrimPrefix(text, "\uFEFF")
+		text = withOriginalName(original, text)
 		name = strings.TrimSuffix(name, ".go") + "_.go"
 	}
 	w.write(name, text)
+}
+
+// withOriginalName sets the file's name in stacks. Go allows a byte order mark only at the start.
+func withOriginalName(name, text string) string {
+	const byteOrderMark = "\uFEFF"
+	return "//line " + name + ":1\n" + strings.TrimPrefix(text, byteOrderMark)
 }
 
 func isTestFile(name string) bool {
@@ -117,7 +124,10 @@ func (l *loader) readWithTests(name string) (files []*sourceFile) {
 	check(err)
 	for _, entry := range entries {
 		base := entry.Name()
-		if path.Ext(base) != ".go" || isTestFile(base) && source != l.module.raftPackage {
+		if path.Ext(base) != ".go" {
+			continue
+		}
+		if isTestFile(base) && source != l.module.raftPackage {
 			continue
 		}
 		if isBuilt, err := gobuild.Default.MatchFile(folder, base); !isBuilt && err == nil {

@@ -17,7 +17,7 @@ var isCollected = map[string]bool{}
 // Warnf takes the place of fmt.Printf in labgob. It adds the solution's line.
 func Warnf(format string, values ...any) (int, error) {
 	warning := strings.TrimSpace(fmt.Sprintf(format, values...))
-	if places := withoutLabgob(sim.Callers()); len(places) > 0 {
+	if places := withoutLabgob(sim.Frames()); len(places) > 0 {
 		warning += ", in " + places[0]
 	}
 	collect(warning)

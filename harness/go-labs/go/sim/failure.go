@@ -127,11 +127,6 @@ func (m *Machine) failIn(g *Goroutine, text string) {
 	m.run(g)
 }
 
-// Callers lists the solution's places on the running goroutine's stack, the innermost first.
-func Callers() []string {
-	return currentFrames()
-}
-
 // currentFrames lists the frames of the module "solution", which the builder makes.
 func currentFrames() []string {
 	callers := make([]uintptr, 32)

@@ -61,7 +61,10 @@ func (m *Machine) ExplainStuckMutex(suspect *Goroutine) *Failure {
 	canGoOn := hasAlarm || len(m.runnable) > 0
 	for _, g := range candidates {
 		lock := g.wantedLock
-		if lock == nil || len(lock.holders) == 0 || canGoOn && m.Now-lock.takenTime < longWait {
+		if lock == nil || len(lock.holders) == 0 {
+			continue
+		}
+		if canGoOn && m.Now-lock.takenTime < longWait {
 			continue
 		}
 		chain := g.blockers()

@@ -38,6 +38,11 @@ const (
 	pollingSteps      = 50
 	pollingRest       = time.Millisecond
 
+	// A goroutine is no longer held back after so many steps without a wait.
+	lateStepsMax = busySteps / 10
+	// A shuffled schedule switches goroutines at one in so many yields, on average.
+	yieldsPerSwitch = 8
+
 	// A loop that holds a mutex or has a counter rests after turnsPerRest turns.
 	turnsPerRest  = 1 << 20
 	pacedTurnsMax = 500 * turnsPerRest
@@ -199,13 +204,14 @@ func (m *Machine) rest(duration time.Duration) {
 
 func (m *Machine) yieldPaced() {
 	g := m.running
-	if g.printDepth > 0 {
+	if g.printDepth > 0 || g.isBusy {
 		return
 	}
-	isEligible := g.lockCount == 0 && !g.IsPunctual && g.steps < busySteps/10 && !g.isBusy
-	if isEligible && m.Random.Float64() < m.pace.Lateness {
+	mayBeLate := g.lockCount == 0 && !g.IsPunctual && g.steps < lateStepsMax
+	maySwitch := m.pace.IsShuffled && len(m.runnable) > 0
+	if mayBeLate && m.Random.Float64() < m.pace.Lateness {
 		m.rest(m.randomTime(m.pace.LateMax))
-	} else if m.pace.IsShuffled && len(m.runnable) > 0 && !g.isBusy && m.Random.IntN(8) == 0 {
+	} else if maySwitch && m.Random.IntN(yieldsPerSwitch) == 0 {
 		g.Wake()
 		pause()
 	}

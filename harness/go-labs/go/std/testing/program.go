@@ -18,7 +18,7 @@ import (
 // timeLimit is the default timeout of go test.
 const timeLimit = 10 * time.Minute
 
-// measuringTest matches the labs' tests of speed, counts and sizes.
+// measuringTest matches the labs' tests of speed, counts and sizes. They get a calm schedule.
 var measuringTest = regexp.MustCompile(
 	`(Speed|Counts?|Bytes|Size|Mem|Benchmark|Challenge1Delete)($|\P{Ll})`)
 
@@ -127,7 +127,6 @@ func (m *M) simulate() {
 	schedule := sim.ScheduleForSeed(options.seed)
 	if measuringTest.MatchString(options.test) {
 		schedule = sim.Schedule{}
-		outcome.Note = "This test measures speed, counts or sizes, so it ran on a calm schedule."
 	}
 	machine := sim.NewPacedMachine(options.seed, schedule)
 	machine.Activate()

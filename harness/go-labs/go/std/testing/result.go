@@ -14,7 +14,6 @@ type result struct {
 	Message string  `json:"message"`
 	Place   string  `json:"place"`
 	Seconds float64 `json:"seconds"`
-	Note    string  `json:"note,omitempty"`
 }
 
 // outcome stays a skip if TestMain never runs the test.

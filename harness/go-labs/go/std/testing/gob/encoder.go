@@ -100,7 +100,10 @@ func isPlainStruct(encoded reflect.Type) bool {
 	for n := range encoded.NumField() {
 		field := encoded.Field(n).Type
 		isScalar := field.Kind() <= reflect.Complex128 || field.Kind() == reflect.String
-		if !isScalar && field != reflect.TypeFor[[]byte]() || reflect.PointerTo(field).NumMethod() > 0 {
+		if !isScalar && field != reflect.TypeFor[[]byte]() {
+			return false
+		}
+		if reflect.PointerTo(field).NumMethod() > 0 {
 			return false
 		}
 	}

@@ -81,7 +81,9 @@ func exit(text string) {
 }
 
 func (l *Logger) write(text string) string {
-	_ = l.Output(3, text)
+	// The stack has Output, write, a method such as Print, and then the caller.
+	const callerDepth = 3
+	_ = l.Output(callerDepth, text)
 	return text
 }
 
