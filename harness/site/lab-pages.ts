@@ -13,7 +13,7 @@ import {constant, html} from '../report/markup';
 import {decodeSavedText} from '../system/saved-text';
 import type {SiteUnit, Texts} from './site-data';
 
-/** A page puts into such brackets whatever the site does by itself. */
+/** The site leaves out remarks of the form '(at a terminal, …)'. */
 const FOR_TERMINALS = /\s\(at\s+a\s+terminal,[^()]*\)/gi;
 
 /** Renders the units' pages, the handout, and all pages that these lead to. */

@@ -12,7 +12,7 @@ import {readKitFile} from '../parts/kit-files';
 
 const PACKAGE_FOLDER = /^.*\/node_modules\/(@[^/]+\/)?[^/]+/;
 const NOTICE = /^(licen[cs]e|copying|notice|thirdpartynotice)/i;
-/** A bundler writes such a comment before each file that it has inlined. */
+/** A bundler names each file that it has inlined: '// node_modules/loupe/lib/array.js'. */
 const INLINED_PACKAGE = /^\s*\/\/(?:#region)? \S*node_modules\/((?:@[\w.-]+\/)?[\w.-]+)\/\S+$/gm;
 const COPIES_FILE = 'harness/site/inlined-licences.json';
 

@@ -4,20 +4,18 @@
  * Promises: the policy lets a page load nothing but the site's own scripts.
  * Read next: page/frame.css; site-files.ts.
  */
-import crypto from 'node:crypto';
 import {readKitFile} from '../parts/kit-files';
 import {DAY_COLOURS, NIGHT_COLOURS} from '../picture/view-style';
 import {constant, html, NOTHING} from '../report/markup';
 import type {Markup} from '../report/markup';
 import {RELAY_SCRIPT} from './site-data';
 import type {StartOptions} from './site-data';
-import {startScript} from './start-script';
+import {scriptHashSource, startScript} from './start-script';
 
 export const PAGE_FOLDER = 'harness/site/page';
 
 const LABELS_BY_SECTION = {play: 'Play', lectures: 'Lectures', labs: 'Labs'} as const;
 const BOAT = 'M13 2v14h8zM11 6l-7 10h7zM2 18l3 4h14l3-4z';
-const RELAY_HASH = crypto.createHash('sha256').update(RELAY_SCRIPT).digest('base64');
 const POLICY = [
   "default-src 'none'",
   'worker-src blob:',
@@ -56,7 +54,7 @@ export function framePage(site: SiteIdentity, page: PageContent): string {
   // The workers inherit this policy, and they must evaluate the student's code.
   // In WebKit, they load it from blobs.
   const policy =
-    `${POLICY}; script-src ${start.sources} 'unsafe-eval' blob: 'sha256-${RELAY_HASH}'`;
+    `${POLICY}; script-src ${start.sources} 'unsafe-eval' blob: ${scriptHashSource(RELAY_SCRIPT)}`;
   return String(html`<!doctype html>
 <html lang="en">
 <head>

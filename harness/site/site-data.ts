@@ -9,6 +9,7 @@ import type {Recording} from '../tutor/play/recordings';
 import type {Unit} from '../progress/units';
 import type {LabWeights} from '../scenario/points';
 import type {GradedNames} from '../submission/names-and-sizes';
+import type {Additions} from './engine/messages';
 
 export type Texts = Readonly<Record<string, string>>;
 
@@ -66,17 +67,13 @@ export interface Library {
   readonly sources: Texts;
 }
 
-export interface Pieces {
+export interface Pieces extends Required<Additions> {
   readonly start: StartData;
   readonly library: Library;
   readonly recordings: readonly Recording[];
   readonly demonstrations: readonly Demonstration[];
   readonly compiler: string;
   readonly engine: string;
-  readonly transpiler: string;
-  readonly labs: string;
-  readonly nodeModules: string;
-  readonly mocha: string;
   /** The worker of the front page's model. */
   readonly live: string;
   readonly types: {readonly script: string; readonly files: Texts};

@@ -21,9 +21,14 @@ const bundleStart = computedOnce((): string => {
 /** The page's policy must allow the returned `sources`. */
 export function startScript(options: StartOptions): {tag: Markup; sources: string} {
   const script = bundleStart();
-  const hash = crypto.createHash('sha256').update(script).digest('base64');
   return {
     tag: html`<script data-options="${JSON.stringify(options)}">${constant(script)}</script>`,
-    sources: `'self' 'sha256-${hash}'`,
+    sources: `'self' ${scriptHashSource(script)}`,
   };
+}
+
+/** A content security policy allows an inline script by this source. */
+export function scriptHashSource(script: string): string {
+  const hash = crypto.createHash('sha256').update(script).digest('base64');
+  return `'sha256-${hash}'`;
 }

@@ -10,7 +10,8 @@ const FOLDS_AND_BLOCKS = /<details>.*?<\/details>|```.*?```/gs;
 const FILE = /`skeleton\/([\w/.-]+\.ts)`/g;
 /** A method may be named with its class. */
 const NAME = /`(?:[A-Z]\w*\.)?(\w+)`/g;
-const INSTRUCTION = /`skeleton\/|^(Then w|W)rite /;
+/** An instruction names a file of the skeleton, or begins with 'Write' or 'Then write'. */
+const INSTRUCTION = /`skeleton\/|^(Write|Then write) /;
 
 /** Gives one mention for each paragraph that tells the student to write something. */
 export function findMentionsByStep(page: string): Readonly<Record<number, readonly Mention[]>> {

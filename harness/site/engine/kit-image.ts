@@ -10,6 +10,7 @@ import type {Transpiler} from './bundle-typescript';
 
 /** The copy's folder, as the worker knows it. */
 export const ROOT = '/kit';
+export const SKELETON_FOLDER = `${ROOT}/skeleton/`;
 
 export interface ImageFiles {
   readonly textsByFile: Record<string, string>;

@@ -9,10 +9,10 @@ import type {Safety} from '../../tutor/play/safety';
 import type {Additions, StudentFiles} from './messages';
 
 export type LiveCommand =
-  /** Begins a new run, or goes to the end of the run that an address holds. */
+  /** Goes to the end of the run that an address holds. */
   | {readonly kind: 'open'; readonly address: string}
   | {readonly kind: 'begin'; readonly seed: number; readonly rulesOff: readonly string[]}
-  /** Shows a time. Behind the end of the run, the cluster runs on to it. */
+  /** Shows a time. After the end of the run, the cluster runs on to it. */
   | {readonly kind: 'show'; readonly atMs: number}
   /** Shows the next or the previous time at which something happens. */
   | {readonly kind: 'step'; readonly direction: 1 | -1}
@@ -33,7 +33,7 @@ export interface LiveFrame {
   readonly safety: Safety;
   /** Counts the writes that were submitted up to `atMs`. */
   readonly submittedWrites: number;
-  /** Why the command did nothing, or why the run cannot go on. */
+  /** Says why the command did nothing, or why the run cannot go on. */
   readonly remark?: string;
   /** True if the run cannot go on from here. */
   readonly hasEnded: boolean;

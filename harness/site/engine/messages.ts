@@ -111,6 +111,10 @@ export type Answer =
 
 export type WorkerAnswer = Answer & {readonly id: number};
 
+export function isLastAnswer({kind}: Answer): boolean {
+  return kind === 'done' || kind === 'refused' || kind === 'overtaken';
+}
+
 /** Loops are counted, but only the page can stop endless work inside a built-in function. */
 export const SILENCE_MS_MAX = 30_000;
 

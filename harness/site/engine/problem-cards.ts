@@ -88,6 +88,7 @@ function readPlaces(texts: readonly string[]): readonly CodePlace[] {
   for (const text of texts) {
     const [, fullName, file, line] = PLACE.exec(text) ?? [];
     if (file === undefined) continue;
+    // 'async Election.onVote' becomes 'onVote'.
     const name = fullName?.split(/[. ]/).at(-1) ?? `line ${line}`;
     const place = {name, file, line: Number(line)};
     if (!places.some(known => isSameFunction(known, place))) places.push(place);

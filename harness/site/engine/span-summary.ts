@@ -17,13 +17,13 @@ const JOINED_TEXTS: Partial<Record<Span['look'], string>> = {
 
 export class SpanSummary {
   private spans: readonly Span[] = [];
-  private taken = 0;
+  private takenCount = 0;
 
   /** @param all the recorder's list, which only grows. */
   update(all: readonly Span[]): readonly Span[] {
-    if (this.taken === all.length) return this.spans;
-    this.spans = joinNeighbours([...this.spans, ...all.slice(this.taken)], TOUCHING_MS);
-    this.taken = all.length;
+    if (this.takenCount === all.length) return this.spans;
+    this.spans = joinNeighbours([...this.spans, ...all.slice(this.takenCount)], TOUCHING_MS);
+    this.takenCount = all.length;
     const lastMs = all.at(-1)?.fromMs ?? 0;
     for (let gapMs = 2; this.spans.length > SPANS_MAX && gapMs <= lastMs; gapMs *= 2) {
       this.spans = joinNeighbours(this.spans, gapMs);

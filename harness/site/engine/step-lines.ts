@@ -75,7 +75,8 @@ function collectSteps(
   const recordedSteps = events.map((): RecordedStep => ({statements: []}));
   const fieldsByBox = new Map<string, Fields>();
   for (const step of trace.steps) {
-    const recorded = recordedSteps[events.indexOf(recorder.eventOfStep(step.sequence))];
+    const event = recorder.eventOfStep(step.sequence);
+    const recorded = recordedSteps[events.indexOf(event)];
     if (step.kind === 'crash') fieldsByBox.delete(step.box);
     if (step.kind === 'input') recorded?.statements.push(...log.ranIn(step.input));
     if (step.kind !== 'effect' || step.effect.kind !== 'changed') continue;
@@ -97,12 +98,13 @@ function listLines(step: RecordedStep): readonly RanLine[] {
   for (const [{line, lastLine, hasCallback, inside}, logged] of lastTurns) {
     const place = `${logged.file}:${line}`;
     const earlier = linesByPlace.get(place)?.changes ?? [];
+    const changes = changesByWriter.get(logged) ?? describeWrite(logged);
     linesByPlace.set(place, {
       line,
       file: logged.file,
       name: inside.name,
       lastLine: hasCallback ? line : lastLine,
-      changes: [...earlier, ...changesByWriter.get(logged) ?? describeWrite(logged)],
+      changes: [...earlier, ...changes],
     });
   }
   return [...linesByPlace.values()];
@@ -145,6 +147,7 @@ function isRecord(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** Names lose their quotes: "S1" becomes S1. */
 function stateText(value: unknown): string {
   return valueText(value).replace(/"([A-Za-z]\w*)"/g, '$1');
 }

@@ -17,6 +17,7 @@ export interface KeptFrames {
   readonly findColumn: (line: number, column: number) => number;
 }
 
+/** `return f()` becomes `return [(f())][0]`, which has work left after the call. */
 const BEFORE = '[(';
 const AFTER = ')][0]';
 const MAY_END_IN_CALL = /^(Call|Chain|Conditional|Logical|Sequence|TaggedTemplate)Expression$/;

@@ -201,10 +201,14 @@ async function replay(text: string, code: LiveOptions): Promise<Done> {
 
 async function draw(text: string, code: LiveOptions): Promise<Done> {
   const drawn = output.runsByPath.get(text) ?? await repeatRun(text, code);
-  const missing = drawn.result.shown.notWritten?.functionName;
-  if (missing !== undefined) throw new WrongUse(`${missing}() is not written yet`);
+  refuseUnwritten(drawn.result);
   sendPicture(drawn);
   return {kind: 'done', hasPassed: drawn.result.verdict === 'passed'};
+}
+
+function refuseUnwritten(result: ScenarioResult | undefined): void {
+  const missing = result?.shown.notWritten?.functionName;
+  if (missing !== undefined) throw new WrongUse(`${missing}() is not written yet`);
 }
 
 async function repeatRun(text: string, {subject, host}: LiveOptions): Promise<DrawnRun> {
@@ -229,8 +233,7 @@ async function playLecture(name: string, code: LiveOptions): Promise<Done> {
   let claim: string | undefined;
   for (const end of new Set([game.ahead.at(-1) ?? game.here, ...game.endings])) {
     const {ended, broken} = await game.preview(end);
-    const missing = ended?.shown.notWritten?.functionName;
-    if (missing !== undefined) throw new WrongUse(`${missing}() is not written yet`);
+    refuseUnwritten(ended);
     claim ??= (ended ?? broken?.result)?.shown.failure?.parts.claim;
   }
   const runs = await runsOfGame(game);

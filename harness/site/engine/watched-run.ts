@@ -57,7 +57,8 @@ export class WatchedRun {
     if (notWritten !== undefined) return `Lab ${notWritten.lab}'s ${notWrittenYet(notWritten)}.`;
     if (failure !== undefined) return failure.parts.claim;
     if (this.endMs >= LIVE_MS_MAX || this.live.playedActs.length >= ACTS_MAX) return FULL;
-    return sentBytes > SENT_BYTES_MAX || trace.length > STEPS_MAX ? FULL : undefined;
+    if (sentBytes > SENT_BYTES_MAX || trace.length > STEPS_MAX) return FULL;
+    return undefined;
   }
 
   /** Plays the acts, as far as the run can go. */

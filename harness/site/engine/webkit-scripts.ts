@@ -45,6 +45,7 @@ export function restorePlaces(stack: string): string {
     const [address = '', scriptLine, column] = groups;
     const script = scriptsByAddress.get(address);
     if (script === undefined) return place;
+    // The script's first line only assigns the result.
     const line = Number(scriptLine) - 1;
     return `${encodeURI(script.file)}:${line}:${script.findColumn(line, Number(column))}`;
   });

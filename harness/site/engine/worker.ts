@@ -7,7 +7,7 @@ import {path} from '../../host/surroundings';
 import {findSubject} from '../../scenario/subject';
 import {addOwnScenarios} from './console/run-file';
 import {findHang} from './hang-finder';
-import {ROOT, image} from './kit-image';
+import {SKELETON_FOLDER, image} from './kit-image';
 import type {OwnCodeRequest} from './live-messages';
 import {serveCluster} from './live-service';
 import type {StudentFiles, WorkerAnswer, WorkerRequest} from './messages';
@@ -16,8 +16,6 @@ import {takeAdditions} from './worker-additions';
 import {scope} from './worker-loop';
 import {output} from './worker-output';
 import {textsByFile} from './worker-surroundings';
-
-const SKELETON = `${ROOT}/skeleton/`;
 
 /** The first request is the one that runs. */
 const controllersByRequest = new Map<WorkerRequest, AbortController>();
@@ -59,14 +57,14 @@ async function answerAll(): Promise<void> {
 
 export function useFiles(files: StudentFiles): void {
   for (const file of textsByFile.keys()) {
-    if (!file.startsWith(SKELETON)) continue;
+    if (!file.startsWith(SKELETON_FOLDER)) continue;
     const shipped = image.textsByFile[file];
     if (shipped === undefined) textsByFile.delete(file);
     else textsByFile.set(file, shipped);
   }
   for (const [name, text] of Object.entries(files)) {
-    const file = path.join(SKELETON, name);
-    if (!file.startsWith(SKELETON)) throw new Error(`"${name}" is not in skeleton/`);
+    const file = path.join(SKELETON_FOLDER, name);
+    if (!file.startsWith(SKELETON_FOLDER)) throw new Error(`"${name}" is not in skeleton/`);
     // A student's own scenarios could change the kit, so only the Console's workers get them.
     if (!file.endsWith('.spec.ts')) textsByFile.set(file, text);
   }

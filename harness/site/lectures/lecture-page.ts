@@ -35,6 +35,8 @@ interface LectureContext {
 
 /** These are positions in SPEEDS. A newcomer gets more time to read. */
 const READING_SPEEDS = {newcomer: 2, usual: 3};
+/** The strip of time has this width until the script has measured the page. */
+const STRIP_WIDTH_PX = 1312;
 
 const lectureScript =
   computedOnce(() => bundleForBrowser(path.join(__dirname, 'lecture-script.js')));
@@ -90,7 +92,7 @@ function lecturePlayer({name, runs}: SiteLecture): Markup {
   <p id="bad-address" role="alert" hidden>This lecture has no such step. Here is its start.</p>
   <div class="caption"><div id="caption" role="status">${caption}</div></div>
   ${gameBoard(showing)}
-  ${timePanel(showing, 1312, transport)}
+  ${timePanel(showing, STRIP_WIDTH_PX, transport)}
   ${packedElement(packRuns(runs).packed, {cursor, startsRunning: !isIntroduction})}
 </div>`;
 }

@@ -50,7 +50,7 @@ export class BackgroundTests {
       if (this.hasVerdict && !this.page.runner.isBusy) reportFailure(this.testAll(timer));
     }), PAUSE_MS);
     this.timer = timer;
-    this.runner.stop('');
+    this.runner.stop();
   }
 
   private async testAll(timer: number): Promise<void> {
@@ -66,7 +66,7 @@ export class BackgroundTests {
       this.triedUnits.add(unit);
       progress.save(done?.records ?? {});
     }
-    if (timer === this.timer) this.runner.stop('');
+    if (timer === this.timer) this.runner.stop();
   }
 
   private run(task: Task): Promise<Done | undefined> {

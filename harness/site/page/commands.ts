@@ -6,7 +6,7 @@
 import type {Actions, TestScope} from './linked-text';
 
 export interface SiteCommand {
-  /** The label stands in a sentence, where the command stood. */
+  /** The label replaces the command in its sentence. */
   readonly label: string;
   run(): void;
 }
@@ -17,6 +17,11 @@ interface CommandWords {
 }
 
 type CommandReader = (words: CommandWords, actions: Actions) => SiteCommand | undefined;
+
+/** The lone dashes of 'npm test -- election' belong to npm. */
+const NPM_TEST = /^npm test( --(?= ))?/;
+/** An option has lost its dashes by now: 'verbose', 'step 2' or 'grep "a vote"'. */
+const NAME_AND_VALUE = /^(\w+) ?"?([^"]*)/;
 
 const READERS_BY_VERB = new Map<string, CommandReader>([
   ['status', (_words, actions) => ({label: 'The map', run: () => actions.showProgress()})],
@@ -31,10 +36,10 @@ const READERS_BY_VERB = new Map<string, CommandReader>([
 export function findSiteCommand(command: string, actions: Actions): SiteCommand | undefined {
   const seeds = /^--seeds (\d{1,4})$/.exec(command)?.[1];
   if (seeds !== undefined) {
-    return {label: `${seeds} seeds`, run: () => actions.test(undefined, {seeds: upTo(seeds)})};
+    return {label: `${seeds} seeds`, run: () => actions.test(undefined, {seeds: seedsUpTo(seeds)})};
   }
-  const [words = '', ...options] =
-    command.replace(/^npm test( --(?= ))?/, 'npx flotilla test').split(' --');
+  const spelledOut = command.replace(NPM_TEST, 'npx flotilla test');
+  const [words = '', ...options] = spelledOut.split(' --');
   const [, program, verb = 'status', word] = words.split(' ');
   if (program !== 'flotilla') return undefined;
   return READERS_BY_VERB.get(verb)?.({word, options}, actions);
@@ -75,17 +80,18 @@ function readTest({word, options}: CommandWords, actions: Actions): SiteCommand 
 function readScope(options: readonly string[]): TestScope | undefined {
   let scope: TestScope = {};
   for (const option of options) {
-    const [, name, value = ''] = /^(\w+) ?"?([^"]*)/.exec(option) ?? [];
+    const [, name, value = ''] = NAME_AND_VALUE.exec(option) ?? [];
+    const isSeedCount = /^\d{1,4}$/.test(value);
     if (name === 'grep') scope = {...scope, grep: value};
     else if (name === 'id') scope = {...scope, testId: value};
     else if (name === 'step') scope = {...scope, step: Number(value)};
-    else if (name === 'seeds' && /^\d{1,4}$/.test(value)) scope = {...scope, seeds: upTo(value)};
+    else if (name === 'seeds' && isSeedCount) scope = {...scope, seeds: seedsUpTo(value)};
     else if (name === 'verbose') scope = {...scope, isVerbose: true};
     else if (name !== 'watch') return undefined;
   }
   return scope;
 }
 
-function upTo(count: string): readonly number[] {
+function seedsUpTo(count: string): readonly number[] {
   return Array.from({length: Number(count)}, (_, n) => n + 1);
 }

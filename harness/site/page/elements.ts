@@ -1,7 +1,7 @@
 /**
  * Makes the page's elements. A string always becomes text, never HTML.
  *
- * Read next: index.html, which has the elements with ids.
+ * Read next: labs.html and front/body.html, which have the elements with ids.
  */
 
 export type Child = Node | string;
@@ -44,6 +44,9 @@ export function closeDialog(): void {
 }
 
 export function showNotice(text: string): void {
-  const notice = byId('notice');
-  notice.replaceChildren(text, button('OK', () => notice.replaceChildren()));
+  byId('notice').replaceChildren(text, button('OK', clearNotice));
+}
+
+export function clearNotice(): void {
+  byId('notice').replaceChildren();
 }

@@ -3,11 +3,10 @@
  *
  * Read next: ../../submission/zip-format.ts, which the command line uses too.
  */
-import {sha256} from '@noble/hashes/sha2.js';
-import {bytesToHex, utf8ToBytes} from '@noble/hashes/utils.js';
+import {utf8ToBytes} from '@noble/hashes/utils.js';
 import {weighArchive} from '../../submission/intake/file-tree';
 import {whyNameIsUngraded, whyRefused} from '../../submission/names-and-sizes';
-import {addToHash, checksumOf, zipHandIn} from '../../submission/zip-format';
+import {checksumOf, zipHandIn} from '../../submission/zip-format';
 import {counted} from '../../world/text-layout';
 import type {Answer, WorkerRequest} from '../engine/messages';
 import type {StartData, Texts} from '../site-data';
@@ -15,7 +14,7 @@ import {button, makeTag, paragraph, reportFailure, showDialog} from './elements'
 import {loadEngine} from './engine-pieces';
 import type {SavedWork} from './saved-work';
 import {SealedWorker} from './sealed-worker';
-import {BACKUP_BYTES_MAX, unzipBackup, zipBackup} from './versions/backup-zip';
+import {BACKUP_BYTES_MAX, digestEntries, unzipBackup, zipBackup} from './versions/backup-zip';
 
 export function downloadHandIn(work: SavedWork, site: StartData): void {
   const texts = encodeTexts(work.texts);
@@ -27,9 +26,7 @@ export function downloadHandIn(work: SavedWork, site: StartData): void {
     return showDialog('No zip was made', paragraph(`The grader would refuse it: ${refusal}.`),
       button('Download all my work', () => downloadBackup(work)));
   }
-  const hash = sha256.create();
-  addToHash(hash, texts);
-  const checksum = checksumOf(bytesToHex(hash.digest()));
+  const checksum = checksumOf(digestEntries(texts));
   const files = new Map([...texts].map(([name, bytes]) =>
     [name, {bytes, modifiedMs: work.modifiedMs(name)}]));
   const zip = zipHandIn(files, encodeTexts(site.releaseNotes), {checksum, kit: site.kit});

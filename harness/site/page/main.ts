@@ -109,7 +109,7 @@ class LabsPage implements Actions {
   }
 
   canPlay(name: string): boolean {
-    return /-s\d+-/.test(name) || site.lectures.some(lecture => lecture.name === name);
+    return /-s\d+-/.test(name) || this.lectureTitle(name) !== undefined;
   }
 
   /** @param name a lecture, a token, or a picture's file that a report names. */

@@ -76,8 +76,11 @@ export class ProgressPanel {
     const record = this.storage.read<SiteRecord>(RECORD + unit.id);
     if (record === undefined) return true;
     const now = this.digestFiles(record);
-    return record.tests.some(({needsNode, order}) =>
-      !needsNode && (order === undefined || filesChangedSince(record, order, now).length > 0));
+    return record.tests.some(({needsNode, order}) => {
+      if (needsNode) return false;
+      const hasNeverRun = order === undefined;
+      return hasNeverRun || filesChangedSince(record, order, now).length > 0;
+    });
   }
 
   /** A unit depends on other files than in its last run only if one of those has changed. */

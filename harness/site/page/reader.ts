@@ -16,6 +16,9 @@ import type {Screen} from './steps/screens';
 const COMMAND = /^np[mx] /;
 /** The site runs these tests by itself. */
 const STEP_COMMAND = /^npx flotilla test \S+ --step \d+$/;
+const UNLINKED_CODE = 'code:not(a *, summary *)';
+/** This is 'RaftLog.' in 'RaftLog.append'. */
+const CLASS_PREFIX = /^[A-Z]\w*\./;
 const CITES_PAPER = /Figures?\s\d|§/;
 const PAPER = 'https://raft.github.io/raft.pdf';
 
@@ -44,12 +47,12 @@ export class Reader {
   /** @param jumpsByName lead to the functions of the step. */
   showScreen({title, body}: LoadedPage, jumpsByName: ReadonlyMap<string, () => void>): void {
     const forTerminal = new Set<Element>();
-    for (const code of body.querySelectorAll('code:not(a *, summary *)')) {
+    for (const code of body.querySelectorAll(UNLINKED_CODE)) {
       const text = code.textContent.trim();
       const whole = code.closest('pre') ?? code;
       const item = code.closest('ul > li');
       const command = findSiteCommand(text, this.actions);
-      const jump = jumpsByName.get(text.replace(/^[A-Z]\w*\./, ''));
+      const jump = jumpsByName.get(text.replace(CLASS_PREFIX, ''));
       if (STEP_COMMAND.test(text) && whole !== code) whole.remove();
       else if (command) whole.replaceWith(button(command.label, command.run, 'link command'));
       else if (jump) code.replaceChildren(button(text, jump, 'link'));
@@ -63,7 +66,7 @@ export class Reader {
 
   /** Such a page is the manual of the downloaded kit, so its commands stay as they are. */
   showOtherPage({title, body}: LoadedPage, from: Screen): void {
-    const codes = [...body.querySelectorAll('code:not(a *, summary *)')];
+    const codes = [...body.querySelectorAll(UNLINKED_CODE)];
     const others = codes.filter(code => !COMMAND.test(code.textContent));
     for (const code of others) code.replaceChildren(...linkText(code.textContent, this.actions));
     if (others.length < codes.length) {
@@ -81,7 +84,7 @@ function show({title, body}: LoadedPage): void {
   byId('reading').scrollTop = 0;
 }
 
-/** Puts the items of a list that only a terminal can run behind that list. */
+/** Moves the items that need a terminal into a fold after their list. */
 function foldAway(items: readonly Element[]): void {
   const list = items.at(-1)?.parentElement;
   list?.after(makeTag('details', {}, makeTag('summary', {}, 'More, on your own computer'),

@@ -4,12 +4,11 @@
  * Promises: every task ends with `done`, `refused` or `overtaken`, whatever the code does.
  * Read next: ../engine/messages.ts; tests-panel.ts.
  */
-import {SILENCE_MS_MAX} from '../engine/messages';
+import {SILENCE_MS_MAX, isLastAnswer} from '../engine/messages';
 import type {Answer, Task, WorkerAnswer, WorkerRequest} from '../engine/messages';
 import {EngineWorker} from './engine-worker';
 import {tryStorage} from './site-storage';
 
-const LAST_ANSWERS = ['done', 'refused', 'overtaken'];
 const BUSY = 'flotilla-busy';
 const TICK_MS = 1000;
 const TOO_LONG = 'Your code took too long, so it was stopped. Look for a call that may never ' +
@@ -55,7 +54,8 @@ export class TestRunner {
     this.send(request);
   }
 
-  stop(reason: string): void {
+  /** Ends the worker, and refuses each open task with this reason. */
+  stop(reason = ''): void {
     this.endWorker();
     for (const id of [...this.tasksById.keys()]) this.receive({id, kind: 'refused', reason});
   }
@@ -73,7 +73,7 @@ export class TestRunner {
     const task = this.tasksById.get(answer.id);
     if (task === undefined) return;
     this.silentMs = 0;
-    if (LAST_ANSWERS.includes(answer.kind)) this.tasksById.delete(answer.id);
+    if (isLastAnswer(answer)) this.tasksById.delete(answer.id);
     if (this.tasksById.size === 0) markBusy(false);
     for (const observer of this.observers) observer(task.request, answer);
     task.listen(answer);

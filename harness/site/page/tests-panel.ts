@@ -17,6 +17,7 @@ import type {RunView} from './problems/run-view';
 import {noteCard, passedCard, typeErrorCard, unwrittenCard} from './problems/status-cards';
 import type {ProgressPanel} from './progress-panel';
 import {showVerdict, sumUpVerdicts, TerminalView} from './report-view';
+import {labelLink} from './steps/screens';
 import type {Screen} from './steps/screens';
 import type {StepTests} from './steps/step-tests';
 import type {TestRunner} from './test-runner';
@@ -176,7 +177,7 @@ export class TestsPanel {
   private wayOn(): HTMLElement {
     const {unit, navigation: {next}} = this.page;
     if (next === undefined) return button('Hand in', () => this.page.handIn(), 'primary');
-    const title = next.unit === unit ? next.title : next.unit.name;
+    const title = labelLink(next, unit);
     return makeTag('a', {href: `#${next.address}`, className: 'button primary'}, `Next: ${title}`);
   }
 }

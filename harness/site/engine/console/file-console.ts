@@ -14,8 +14,12 @@ const FIRST_WRITES_MAX = 1000;
 const FIRST_CHARACTERS_MAX = 100_000;
 const LAST_CHARACTERS_MAX = 2000;
 const FLOOD = '\n… This is too much to show. The last lines follow when the run ends.\n';
+const MENTIONS_SCRIPT = /\/kit\/|blob:/;
+/** The properties of an error begin on the line of its last frame: 'at f (log.ts:3:7) {'. */
+const BRACE_AFTER_FRAME = /(:\d+\)?) \{$/gm;
+/** This matches a line of a stack that is not in a student's file. */
 const FOREIGN_FRAME = /\n +at (?!.*\/kit\/skeleton\/).*/g;
-/** The column of a frame is that of the compiled code. The second form is the compiler's. */
+/** A stack writes 'log.ts:3:7', with the compiled code's column. `tsc` writes 'log.ts(3,7)'. */
 const PLACE_WITH_COLUMN = /\.ts(?::(\d+):\d+|\((\d+),\d+\))/g;
 const AS_IN_NODE = {depth: 2, breakLength: 80};
 const INDENT = '  ';
@@ -29,7 +33,8 @@ export class FileConsole {
   private readonly startsMsByLabel = new Map<string, number>();
 
   readonly write = (text: string): void => {
-    const shown = this.writesLeft-- > 0 ? text.slice(0, this.charactersLeft) : '';
+    const shown = this.writesLeft > 0 ? text.slice(0, this.charactersLeft) : '';
+    this.writesLeft--;
     this.charactersLeft -= shown.length;
     if (shown !== '') output.print(shown);
     if (shown === text) return;
@@ -81,10 +86,11 @@ export class FileConsole {
 /** A stack keeps only the student's lines, in a form that the page turns into links. */
 export function showValues(...values: readonly unknown[]): string {
   const text = formatValues(AS_IN_NODE, ...values);
-  if (!/\/kit\/|blob:/.test(text)) return text;
-  // The properties of an error begin on the line of its last frame.
-  const mapped = scripts.mapStack(text.replace(/(:\d+\)?) \{$/gm, '$1\n{'));
-  return mapped.replace(FOREIGN_FRAME, '').replaceAll(`${ROOT}/`, '')
+  if (!MENTIONS_SCRIPT.test(text)) return text;
+  const mapped = scripts.mapStack(text.replace(BRACE_AFTER_FRAME, '$1\n{'));
+  return mapped
+    .replace(FOREIGN_FRAME, '')
+    .replaceAll(`${ROOT}/`, '')
     .replace(PLACE_WITH_COLUMN, '.ts:$1$2');
 }
 

@@ -12,10 +12,9 @@ import {WORK, instrument, withMovedColumns} from '../../../host/instrumenter/ins
 import {fileSystem, path, scripts} from '../../../host/surroundings';
 import {FINISHED, GIVEN_MODULES} from '../../../protocols/given-files';
 import * as scenarioLanguage from '../../../scenario';
-import {ROOT} from '../kit-image';
+import {ROOT, SKELETON_FOLDER} from '../kit-image';
 import type {BusyLimit} from './busy-limit';
 
-export const SKELETON_FOLDER = `${ROOT}/skeleton/`;
 const SOLUTION = '#solution/';
 const SCENARIO_LANGUAGE = /^flotilla\/scenario$|\/harness\/scenario(\/index)?$/;
 /** The inner function lets a file declare a `process` of its own. */
@@ -58,7 +57,8 @@ export class FileLoader {
     if (name === 'mocha') return globalThis;
     const file = listCandidates(name, importer).find(fileSystem.isFile);
     if (file !== undefined) return this.load(file);
-    const reason = /^[.#]/.test(name) ? '' : '. A browser has only the modules in HANDOUT.md';
+    const isPackage = !/^[.#]/.test(name);
+    const reason = isPackage ? '. A browser has only the modules in HANDOUT.md' : '';
     throw new Error(`Cannot find module '${name}'${reason}`);
   }
 }

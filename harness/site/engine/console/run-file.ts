@@ -6,7 +6,7 @@
  */
 import {Buffer, kitModules} from '../../../host/surroundings';
 import {isTestSource} from '../../../system/source-names';
-import {image} from '../kit-image';
+import {SKELETON_FOLDER, image} from '../kit-image';
 import type {Done, StudentFiles} from '../messages';
 import {eventLoop} from '../worker-loop';
 import {output} from '../worker-output';
@@ -14,10 +14,12 @@ import {textsByFile} from '../worker-surroundings';
 import {BusyLimit} from './busy-limit';
 import type {OwnTestResult} from './console-messages';
 import {FileConsole, showValues} from './file-console';
-import {FileLoader, SKELETON_FOLDER} from './file-loader';
+import {FileLoader} from './file-loader';
 import {RealTimers} from './real-timers';
 
 const SIGN_OF_LIFE_MS = 1000;
+/** Chai writes a large value as '{ a: 1, …(2) }', '{ Object (a, b) }' or '[ Array(9) ]'. */
+const SHORTENED_VALUE = /…|Object \(|Array\(/;
 const NEVER_FINISHES = 'This test never finishes: it waits for a promise that never settles, or ' +
   'it does not call done().';
 
@@ -117,7 +119,7 @@ function describeTestError(error: Error & {actual?: unknown; expected?: unknown}
   const {message, name, stack, actual, expected} = error;
   const frames = showValues(stack ?? '').match(/^ +at .*skeleton\/.*/gm) ?? [];
   const lines = [`${name}: ${message}`, ...frames];
-  if (typeof actual === 'string' && /…|Object \(|Array\(/.test(message)) {
+  if (typeof actual === 'string' && SHORTENED_VALUE.test(message)) {
     lines.push(`Expected: ${String(expected)}`, `Actual: ${actual}`);
   }
   return lines.join('\n');

@@ -25,7 +25,7 @@ console.log('Hello', {term: 1});
 `;
 const SCRATCH_IS_KEPT = 'Your earlier scratch file is kept as a version. Press Saved to see it.';
 const SCENARIOS = 'tests/mine.spec.ts';
-const IS_SCENARIO = /^tests\/[^/]+\.spec\.ts$/;
+const SCENARIO_FILE = /^tests\/[^/]+\.spec\.ts$/;
 const LABELLED_COUNT_MAX = 99;
 
 interface Page extends Actions {
@@ -62,7 +62,7 @@ export class ConsolePanel {
     if (name === SCRATCH) this.createFile(SCRATCH, SCRATCH_TEXT);
     if (!Object.hasOwn(this.page.work.texts, name)) return this.say(`You have no file ${name}.`);
     reportFailure(this.page.editor.open(SKELETON + name));
-    if (IS_SCENARIO.test(name)) this.runScenarios({});
+    if (SCENARIO_FILE.test(name)) this.runScenarios({});
     else this.start(name, {kind: 'run', name});
   }
 
@@ -77,7 +77,7 @@ export class ConsolePanel {
 
   /** As `flotilla test mine`. */
   runScenarios(scope: TestScope): void {
-    if (Object.keys(this.page.work.texts).some(name => IS_SCENARIO.test(name))) {
+    if (Object.keys(this.page.work.texts).some(name => SCENARIO_FILE.test(name))) {
       return this.start('Your tests', {...scope, kind: 'test', lab: 'mine'});
     }
     this.createFile(SCENARIOS, '');
@@ -88,7 +88,7 @@ export class ConsolePanel {
   /** No test of a lab runs such a file, so the key for "Run" belongs to the Console. */
   get ownsOpenFile(): boolean {
     const {name = ''} = this.page.editor;
-    return name === SCRATCH || IS_SCENARIO.test(name);
+    return name === SCRATCH || SCENARIO_FILE.test(name);
   }
 
   runOpenFile(): void {
@@ -150,7 +150,7 @@ export class ConsolePanel {
 
   private endRun(): void {
     this.current = undefined;
-    this.runner.stop('');
+    this.runner.stop();
     this.stopButton.disabled = true;
   }
 
@@ -164,7 +164,8 @@ export class ConsolePanel {
 
   /** The last run's lines stay until the next run has some, or has ended without any. */
   private takePrints(task: Task, answer: Answer | undefined): void {
-    if (task.kind !== 'test' || answer?.kind !== 'prints' && answer?.kind !== 'done') return;
+    if (task.kind !== 'test') return;
+    if (answer?.kind !== 'prints' && answer?.kind !== 'done') return;
     if (task !== this.printingTask) this.prints.clear();
     this.printingTask = task;
     if (answer.kind === 'prints') this.prints.add(answer.prints);

@@ -17,7 +17,7 @@ const CLASSES_BY_STATE = {passed: 'right', failed: 'wrong', skipped: 'origin'} a
 
 export class ConsoleRun {
   readonly element: HTMLElement;
-  private readonly text = makeTag('pre', {translate: false});
+  private readonly text = makeTag('pre', {});
   private readonly prints: PrintsView;
   private readonly countsByState = {passed: 0, failed: 0, skipped: 0};
   private picture: Picture | undefined;

@@ -49,6 +49,6 @@ export class PrintsView {
     ];
     const gap = omittedCount > 0 ? `… ${counted(omittedCount, 'more line')} …\n` : '';
     const lines = [...first.flatMap(render), gap, ...last.flatMap(render)];
-    return makeTag('pre', {translate: false}, ...lines);
+    return makeTag('pre', {}, ...lines);
   }
 }

@@ -20,13 +20,13 @@ export interface ClusterLink {
 }
 
 export async function connectToModel(): Promise<ClusterLink> {
-  return new WorkerLink([await loadPiece('live')]).connect();
+  return new WorkerLink(await loadPiece('live')).connect();
 }
 
 export async function connectToOwnCode(): Promise<ClusterLink> {
   const files = readEditedTexts(new SiteStorage());
   const {engine, additions} = await loadEngine(['transpiler', 'labs', ...chooseLibraries(files)]);
-  return new WorkerLink([engine], {kind: 'cluster', files, ...additions}).connect();
+  return new WorkerLink(engine, {kind: 'cluster', files, ...additions}).connect();
 }
 
 class WorkerLink implements ClusterLink {
@@ -38,9 +38,7 @@ class WorkerLink implements ClusterLink {
   private hasHung = false;
   private isEnded = false;
 
-  constructor(
-    private readonly scripts: readonly string[], private readonly ownCode?: OwnCodeRequest,
-  ) {}
+  constructor(private readonly script: string, private readonly ownCode?: OwnCodeRequest) {}
 
   async connect(): Promise<ClusterLink> {
     const reply = await this.startWorker(this.ownCode);
@@ -64,7 +62,7 @@ class WorkerLink implements ClusterLink {
   private startWorker(request: OwnCodeRequest | undefined): Promise<Reply> {
     // The model never hangs, however slow the machine is.
     const silenceMsMax = request === undefined ? Infinity : SILENCE_MS_MAX;
-    this.worker = new ClusterWorker(this.scripts, silenceMsMax);
+    this.worker = new ClusterWorker(this.script, silenceMsMax);
     return this.worker.ask(request);
   }
 

@@ -23,10 +23,10 @@ export class ClusterWorker {
   private silentMs = 0;
   private place: string | undefined;
   private listener: ((reply: Reply) => void) | undefined;
-  private lastWord: Stop | undefined;
+  private finalReply: Stop | undefined;
 
-  constructor(scripts: readonly string[], private readonly silenceMsMax: number) {
-    this.worker = new SealedWorker(scripts, {
+  constructor(script: string, private readonly silenceMsMax: number) {
+    this.worker = new SealedWorker([script], {
       onAnswer: answer => this.receive(answer),
       onError: message => this.end(`The cluster has stopped: ${message}`),
     });
@@ -34,7 +34,7 @@ export class ClusterWorker {
 
   /** Without a request, it waits for the worker's first answer. */
   ask(request?: LiveCommand | OwnCodeRequest): Promise<Reply> {
-    if (this.lastWord !== undefined) return Promise.resolve(this.lastWord);
+    if (this.finalReply !== undefined) return Promise.resolve(this.finalReply);
     if (request !== undefined) this.worker.post(request);
     return new Promise(resolve => { this.listener = resolve; });
   }
@@ -61,7 +61,7 @@ export class ClusterWorker {
   }
 
   private stop(stop: Stop): void {
-    this.lastWord = stop;
+    this.finalReply = stop;
     clearInterval(this.ticker);
     this.worker.end();
     this.receive(stop);

@@ -6,7 +6,9 @@
  * Read next: body.html; transport.ts; ring-menu.ts; board.ts.
  */
 import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
-import {byId, makeTag, paragraph, reportFailure, showDialog, showNotice} from '../elements';
+import {
+  byId, clearNotice, makeTag, paragraph, reportFailure, showDialog, showNotice,
+} from '../elements';
 import {loadPiece} from '../pieces';
 import {Board} from './board';
 import {connectToModel, connectToOwnCode} from './cluster-link';
@@ -101,13 +103,13 @@ class FrontPage implements Stage, TouchedCluster, RuleListeners {
   }
 
   private makePlayer(link: ClusterLink): LivePlayer {
-    let harms = 0;
+    let harmCount = 0;
     return new LivePlayer(link, {
       onFrame: ({remark, hasEnded, safety}) => {
         byId('cluster').classList.remove('busy');
         // The logs soon agree again, and the damage could no longer be seen.
-        if (safety.harm.length > harms) this.transport.pause();
-        harms = safety.harm.length;
+        if (safety.harm.length > harmCount) this.transport.pause();
+        harmCount = safety.harm.length;
         this.transport.redraw();
         if (remark === undefined) return;
         if (hasEnded) showNotice(remark);
@@ -146,8 +148,9 @@ class FrontPage implements Stage, TouchedCluster, RuleListeners {
   }
 
   private async startOver(): Promise<void> {
-    byId('notice').replaceChildren();
-    await this.live.begin(++this.seed, this.rules.rulesOff);
+    clearNotice();
+    this.seed++;
+    await this.live.begin(this.seed, this.rules.rulesOff);
     this.showLive();
   }
 
@@ -166,7 +169,7 @@ class FrontPage implements Stage, TouchedCluster, RuleListeners {
   }
 
   private async toggleOwnCode(): Promise<void> {
-    byId('notice').replaceChildren();
+    clearNotice();
     if (this.ownCode !== undefined) {
       this.endOwnCode();
       this.say('The model is running again.');

@@ -1,7 +1,7 @@
 /**
  * The menus of a server, a link and a message. They offer the acts that are possible now.
  *
- * Read next: ring-menu.ts, which shows it; ../../../stories/hand-acts.ts, which reads the lines.
+ * Read next: ring-menu.ts, which shows them; ../../../stories/hand-acts.ts, which reads the lines.
  */
 import {cutLinksAt, messagesAt, stateAt} from '../../../picture/frame';
 import type {MessageInFlight} from '../../../picture/frame';
@@ -98,7 +98,8 @@ function healLine([from, to]: Link): string {
 }
 
 function dropItem({flight, position}: MessageInFlight): MenuItem {
-  const kind = flight.look === 'answer' ? 'answer' : flight.meaning.replace(/ \(.*/, '');
+  const withoutBrackets = flight.meaning.replace(/ \(.*/, '');
+  const kind = flight.look === 'answer' ? 'answer' : withoutBrackets;
   return {label: `Drop the ${kind} for ${flight.to}`, command: {kind: 'drop', flight: position}};
 }
 

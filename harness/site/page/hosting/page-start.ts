@@ -18,8 +18,12 @@ const {toTop = '', scripts = [], openOn} =
 function correctAddress(): void {
   const address = new URL(location.href);
   const isIndex = openOn !== undefined;
-  if (!isIndex) address.pathname = address.pathname.replace(/(\.html)?\/$/, '.html');
-  else if (!/(\/|\/index|\.html?)$/i.test(address.pathname)) address.pathname += '/';
+  if (isIndex) {
+    const endsInSlashOrFile = /(\/|\/index|\.html?)$/i.test(address.pathname);
+    if (!endsInSlashOrFile) address.pathname += '/';
+  } else {
+    address.pathname = address.pathname.replace(/(\.html)?\/$/, '.html');
+  }
   if (address.href !== location.href) history.replaceState(history.state, '', address);
 }
 

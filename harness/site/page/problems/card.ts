@@ -19,7 +19,7 @@ export interface Card {
   readonly buttons: readonly HTMLElement[];
   /** These follow the buttons, and may need scrolling. */
   readonly details?: readonly Child[];
-  /** These stand beside the card if it has no picture, and else below it. */
+  /** These appear beside the card, or below it if it has a picture. */
   readonly evidence?: readonly Child[];
 }
 
@@ -43,11 +43,14 @@ export function placeButton(
 export function placeLinks(
   places: readonly CodePlace[], actions: Pick<CardActions, 'goTo'>, rivals = places,
 ): readonly Child[] {
-  return places.flatMap(place => {
+  const links: Child[] = [];
+  for (const place of places) {
     const isAmbiguous = rivals.some(rival => rival !== place && rival.name === place.name);
     const name = isAmbiguous ? `${place.name} (${place.file.split('/').at(-1)})` : place.name;
-    return [', ', placeButton({...place, name}, actions, 'link')];
-  }).slice(1);
+    if (links.length > 0) links.push(', ');
+    links.push(placeButton({...place, name}, actions, 'link'));
+  }
+  return links;
 }
 
 export function labLink({address, name}: SiteUnit): HTMLElement {

@@ -11,6 +11,7 @@ import {listEvents} from '../../../picture/listed-events';
 import {showsCluster} from '../../../picture/timeline';
 import {eventAddress} from '../../engine/event-address';
 import type {EventAddress} from '../../engine/event-address';
+import {isLastAnswer} from '../../engine/messages';
 import type {Picture} from '../../engine/messages';
 import type {CodePlace} from '../../engine/problem-cards';
 import type {RanLine} from '../../engine/step-lines';
@@ -113,7 +114,8 @@ export class RunView {
 
   /** Moves to a step, and marks its lines. The picture in `source` is there already. */
   private explore(run: OpenRun | undefined, step = run?.step ?? 0, source?: Slot): void {
-    if (run === undefined || run !== this.cardRun && run !== this.listedRun) return;
+    if (run === undefined) return;
+    if (run !== this.cardRun && run !== this.listedRun) return;
     const hasMoved = step !== run.step;
     run.step = step;
     if (run !== this.listedRun) this.showSteps(run);
@@ -166,8 +168,8 @@ export class RunView {
     this.mount('steps-picture', run);
     byId('steps-large').hidden = byId('steps-picture').hidden;
     byId('steps-text').hidden = run === undefined;
-    const title = run && (run.picture.claim ?? `Passes: ${run.picture.title}`);
-    byId('steps-title').replaceChildren(...prose(title ?? textIfNone));
+    const title = run === undefined ? textIfNone : describeOutcome(run.picture);
+    byId('steps-title').replaceChildren(...prose(title));
     if (run === undefined) return this.list.show([]);
     const {timeline} = run.picture.runs[0]!;
     const {events, firstEvent} = timeline;
@@ -182,18 +184,17 @@ export class RunView {
       this.page.runner.start({kind: 'lines', token, steps}, answer => {
         if (answer.kind === 'lines') run.linesByStep = answer.linesByStep;
         if (answer.kind === 'overtaken') delete run.lineSearch;
-        if (['done', 'refused', 'overtaken'].includes(answer.kind)) resolve();
+        if (isLastAnswer(answer)) resolve();
       });
     });
     await run.lineSearch;
   }
 
   private markStep(run: OpenRun): void {
-    const {picture, steps, step, linesByStep, isOutdated} = run;
+    const {steps, step} = run;
     const address = steps[step];
     if (run !== this.listedRun || address === undefined) return;
-    const isKnown = !isOutdated && address.atMs !== picture.cutAtMs;
-    const lines = isKnown ? linesByStep?.[step] ?? [] : [];
+    const lines = listCurrentLines(run);
     this.list.select(step, lines);
     // A step of a single object has many calls, and a line shows the last of them.
     const subject = isDrawable(run) ? address.box : 'last time';
@@ -203,7 +204,7 @@ export class RunView {
   private showText(): void {
     const token = this.listedRun?.picture.token;
     if (token === undefined) return;
-    const block = makeTag('pre', {id: 'replay-text', translate: false}, 'Running it again…');
+    const block = makeTag('pre', {id: 'replay-text'}, 'Running it again…');
     const view = new TerminalView(block, this.page);
     showDialog('Every step as text', block);
     this.page.runner.start({kind: 'replay', token}, answer => {
@@ -217,6 +218,17 @@ function openRun(picture: Picture): OpenRun {
   const {timeline} = picture.runs[0]!;
   const steps = listEvents(timeline).map(number => eventAddress(timeline, number));
   return {picture, steps, step: steps.length - 1};
+}
+
+function listCurrentLines(run: OpenRun): readonly RanLine[] {
+  if (run.isOutdated) return [];
+  // The picture may lack events of its first instant, so an address there may name another event.
+  if (run.steps[run.step]?.atMs === run.picture.cutAtMs) return [];
+  return run.linesByStep?.[run.step] ?? [];
+}
+
+function describeOutcome({claim, title}: Picture): string {
+  return claim ?? `Passes: ${title}`;
 }
 
 /** A test of a single object, as in lab 1, would be drawn as one empty circle. */

@@ -19,7 +19,6 @@ export function noteCard(heading: string, text: string, ...buttons: readonly HTM
 
 export function passedCard(tests: readonly TestVerdict[], wayOn: HTMLElement): Card {
   const passed = tests.filter(test => test.verdict === 'passed').length;
-  const heading = ['The test passes.', 'Both tests pass.'][passed - 1];
   const body: HTMLElement[] = [];
   if (passed < tests.length) {
     const others = counted(tests.length - passed, 'other test');
@@ -30,13 +29,20 @@ export function passedCard(tests: readonly TestVerdict[], wayOn: HTMLElement): C
     label: 'Result',
     tone: 'passed',
     buttons: [wayOn],
-    heading: [heading ?? `All ${passed} tests pass.`],
+    heading: [describePassed(passed)],
   };
+}
+
+function describePassed(count: number): string {
+  if (count === 1) return 'The test passes.';
+  if (count === 2) return 'Both tests pass.';
+  return `All ${count} tests pass.`;
 }
 
 /** @param waiting has an item for each test that waits. The earliest lab's function is named. */
 export function unwrittenCard(waiting: readonly NotWrittenYet[], actions: CardActions): Card {
   const {lab, functionName, file, line} = waiting.toSorted((a, b) => a.lab - b.lab)[0]!;
+  // The skeleton marks tests that are still to be written with todo(lab, 'describe').
   const isTests = functionName === 'describe';
   const name = isTests ? 'your tests' : functionName;
   const owners = actions.progress.units.filter(unit =>

@@ -23,6 +23,14 @@ function withoutScript(event: RunEvent): RunEvent {
   return {...event, box: '', cause: 'the test makes its calls to your code'};
 }
 
+function listLinkedPlaces(lines: readonly RanLine[]): readonly RanLine[] {
+  const linesByFunction = groupedBy(lines, ({file, name}) => `${file} ${name}`);
+  const mainLines = [...linesByFunction.values()].map(group => mainLine(group)!);
+  return mainLines
+    .filter((line, position) => position === 0 || line.changes.length > 0)
+    .filter(line => line.name !== '');
+}
+
 export class StepList {
   private readonly list = byId('step-rows');
   private readonly effects = makeTag('div', {className: 'effects'});
@@ -48,9 +56,7 @@ export class StepList {
       row.tabIndex = row === current ? 0 : -1;
     }
     this.effects.replaceChildren(...this.events[step]!.details.map(text => untranslated(text)));
-    const functions = [...groupedBy(lines, ({file, name}) => `${file} ${name}`).values()];
-    const places = functions.map(own => mainLine(own)!)
-      .filter(({name, changes}, n) => name !== '' && (n === 0 || changes.length > 0));
+    const places = listLinkedPlaces(lines);
     if (places.length > 0) {
       this.effects.append(paragraph('Your code: ', ...placeLinks(places, this.actions)));
     }

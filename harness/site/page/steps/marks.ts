@@ -5,7 +5,7 @@
  */
 import type {Standing} from '../../../progress/standing';
 import {makeTag} from '../elements';
-import {ENDING} from './screens';
+import {ENDING, hasOwnTests} from './screens';
 import type {Screen} from './screens';
 
 export const MARKS = {
@@ -25,13 +25,14 @@ export function drawMark(name: MarkName): HTMLElement {
 }
 
 /** A screen without tests counts as done once a later step of its lab is. */
-export function markScreen({name, step}: Screen, standing: Standing): MarkName {
-  const position = standing.steps.findIndex(tally => tally.step.number === step?.number);
-  if (name !== ENDING && !step?.greps.length) {
-    const later = [...standing.steps.slice(position + 1), standing];
-    return later.some(tally => tally.state === 'done') ? 'done' : 'waiting';
+export function markScreen(screen: Screen, standing: Standing): MarkName {
+  if (screen.name === ENDING) {
+    const isStale = standing.state === 'done' && standing.changedFiles.length > 0;
+    return isStale ? 'stale' : standing.state;
   }
-  const {state} = standing.steps[position] ?? standing;
-  const isStale = standing.state === 'done' && standing.changedFiles.length > 0;
-  return isStale && name === ENDING ? 'stale' : state;
+  // The overview gets -1, so all steps come after it.
+  const position = standing.steps.findIndex(tally => tally.step.number === screen.step?.number);
+  if (hasOwnTests(screen)) return standing.steps[position]?.state ?? standing.state;
+  const later = [...standing.steps.slice(position + 1), standing];
+  return later.some(tally => tally.state === 'done') ? 'done' : 'waiting';
 }

@@ -89,13 +89,14 @@ export class Navigation {
     byId('step-tests').hidden = true;
     if (named === undefined) this.reader.showOtherPage(loaded, this.current);
     else this.showText(loaded.body, anchor);
-    const heading = byId('page').querySelector(`:not(div)#${CSS.escape(`page-${anchor}`)}`);
+    // A step's own heading has become its title, and a div has taken over the id.
+    const heading = byId('page').querySelector(`:not(div)${headingSelector(anchor)}`);
     heading?.scrollIntoView();
   }
 
   private showText(wholePage: HTMLElement, anchor: string | undefined): void {
     const partsByScreen = splitPage(wholePage, this.screensOf(this.current.unit));
-    const heading = `#${CSS.escape(`page-${anchor}`)}`;
+    const heading = headingSelector(anchor);
     for (const [screen, part] of partsByScreen) {
       const isMeant = part.matches(`${heading}, :has(${heading})`);
       if (isMeant && screen !== this.current) this.enter(screen);
@@ -169,6 +170,11 @@ export class Navigation {
   private screensOf(unit: SiteUnit): readonly Screen[] {
     return this.screens.filter(screen => screen.unit === unit);
   }
+}
+
+function headingSelector(anchor: string | undefined): string {
+  const id = `page-${anchor}`;
+  return `#${CSS.escape(id)}`;
 }
 
 function readAddress(): {readonly place: string; readonly anchor: string | undefined} {

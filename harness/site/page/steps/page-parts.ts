@@ -37,6 +37,7 @@ export function splitPage(
   return partsByScreen;
 }
 
+/** A step's heading begins like 'Step 3: ' or '3. '. */
 function isHeadingOf({step}: Screen, element: Element): boolean {
   if (step === undefined || !element.matches('h2, h3, h4')) return false;
   return new RegExp(`^(Step )?${step.number}[.:] `).test(element.textContent);

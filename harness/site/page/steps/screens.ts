@@ -31,6 +31,11 @@ export function listScreens(units: readonly SiteUnit[]): readonly Screen[] {
   });
 }
 
+/** A link into another lab names that lab, and not its screen. */
+export function labelLink(target: Screen, from: SiteUnit): string {
+  return target.unit === from ? target.title : target.unit.name;
+}
+
 export function hasOwnTests({name, step}: Screen): boolean {
   return step === undefined ? name === ENDING : step.greps.length > 0;
 }

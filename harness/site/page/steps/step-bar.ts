@@ -6,7 +6,7 @@
 import type {Standing} from '../../../progress/standing';
 import {byId, makeTag} from '../elements';
 import {MARKS, markScreen} from './marks';
-import {hasOwnTests} from './screens';
+import {hasOwnTests, labelLink} from './screens';
 import type {Screen} from './screens';
 
 export function drawStepBar(current: Screen, all: readonly Screen[], standing: Standing): void {
@@ -30,11 +30,9 @@ export function drawStepBar(current: Screen, all: readonly Screen[], standing: S
     });
   }
 
-  const describe = (screen: Screen): string =>
-    (screen.unit === unit ? screen.title : screen.unit.name);
   const position = all.indexOf(current);
-  pointLink('previous-step', all[position - 1], screen => `← ${describe(screen)}`);
-  pointLink('next-step', all[position + 1], screen => `${describe(screen)} →`);
+  pointLink('previous-step', all[position - 1], screen => `← ${labelLink(screen, unit)}`);
+  pointLink('next-step', all[position + 1], screen => `${labelLink(screen, unit)} →`);
   const mayGoOn = !hasOwnTests(current) || markScreen(current, standing) === 'done';
   byId('next-step').classList.toggle('primary', mayGoOn);
 }

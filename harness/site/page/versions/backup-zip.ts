@@ -71,7 +71,7 @@ function readEntries(zip: Uint8Array): Map<string, Uint8Array> {
   }
 }
 
-function digestEntries(entries: ReadonlyMap<string, Uint8Array>): string {
+export function digestEntries(entries: ReadonlyMap<string, Uint8Array>): string {
   const hash = sha256.create();
   addToHash(hash, entries);
   return bytesToHex(hash.digest());

@@ -177,6 +177,7 @@ function compareImportance(first: string, second: string): number {
   return rankKey(first) - rankKey(second) || second.localeCompare(first, 'en');
 }
 
+/** A lower rank gets its room first. */
 function rankKey(key: string): number {
   if (key.startsWith(FILE)) return 0;
   if (!isVersionKey(key)) return 1;

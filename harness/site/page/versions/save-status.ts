@@ -25,6 +25,7 @@ export function keepWorkSaved(work: SavedWork, storage: MirroredStorage): void {
   }
   setInterval(() => storage.save(), CHECK_EVERY_MS);
   addEventListener('storage', ({key}) => {
+    // An event without a key means that another tab has cleared the storage.
     if (key === null) return storage.save();
     // Two tabs with a full storage would answer each other's saves forever.
     storage.catchUp();

@@ -69,11 +69,15 @@ export class VersionStore {
   keepStep(title: string, edited: Texts, labFiles: readonly string[]): void {
     const steps = this.list().filter(({kind}) => kind === 'step');
     const ofThisStep = steps.filter(version => version.title === title);
+    // The list ends with the step's first version, which stays.
     const outdated = ofThisStep.slice(0, -1);
-    const isChanged = (name: string): boolean =>
-      steps.find(({texts}) => name in texts)?.texts[name] !== edited[name];
-    const names = Object.keys(edited).filter(name =>
-      labFiles.includes(name) || isChanged(name) || outdated.some(({texts}) => name in texts));
+    const isChanged = (name: string): boolean => {
+      const newest = steps.find(({texts}) => name in texts);
+      return newest?.texts[name] !== edited[name];
+    };
+    const wouldBeLost = (name: string): boolean => outdated.some(({texts}) => name in texts);
+    const names = Object.keys(edited)
+      .filter(name => labFiles.includes(name) || isChanged(name) || wouldBeLost(name));
     if (names.length === 0) return;
     if (ofThisStep.length > 0 && !names.some(isChanged)) return;
     const texts = Object.fromEntries(names.map(name => [name, edited[name]!]));
@@ -91,7 +95,9 @@ export class VersionStore {
   }
 
   private add({kind, title, atMs, texts}: Version): void {
-    const id = `${atMs}-${Math.random().toString(36).slice(2, 8)}`;
+    // Two tabs may add a version in the same millisecond.
+    const suffix = Math.random().toString(36).slice(2, 8);
+    const id = `${atMs}-${suffix}`;
     this.storage.write(VERSION + id, {kind, title, atMs, texts});
   }
 
