@@ -80,10 +80,12 @@ export interface ExamClass {
   /** The folder of submissions, as the instructor named it. */
   readonly named: string;
   readonly submissions: readonly Submission[];
+  /** A course finds the secret of its exam by itself. */
+  readonly isCourse?: boolean;
 }
 
 export async function makeSheets(
-  {named, submissions: handedIn}: ExamClass, out: string, options: ExamOptions,
+  {named, submissions: handedIn, isCourse}: ExamClass, out: string, options: ExamOptions,
 ): Promise<void> {
   checkPointsFolder('quiz', out);
   const kept = readKeptExam(out);
@@ -120,6 +122,8 @@ export async function makeSheets(
   }
   const list = writeExam(out, exam, keptSheets.length);
   print(nextSteps(exam, {out, list, keptCount: keptSheets.length}));
+  const howToRepeat = isCourse ? 'repeat this command.' : optionsToRepeat(exam);
+  print(`The same sheets again, or one more for a late student: ${howToRepeat}`);
   await leave(0);
 }
 
@@ -139,9 +143,7 @@ interface WrittenExam {
   readonly keptCount: number;
 }
 
-function nextSteps(
-  {sheets, secret, count, labs}: Exam, {out, list, keptCount}: WrittenExam,
-): string {
+function nextSteps({sheets}: Exam, {out, list, keptCount}: WrittenExam): string {
   const late = keptCount === 0 ? [] : sheets.slice(keptCount);
   return [
     '',
@@ -150,10 +152,14 @@ function nextSteps(
     `Right answers, for you alone: ${out}/${KEY_PAGE}, ${KEY_FILE} and ${EXAM_FILE}.`,
     `Write the letters into ${out}/${list}, or put the files that the pages save beside it. Then:`,
     `  npx flotilla quiz ${shellOption('--answers', out)} ${shellOption('--out', out)}`,
-    `The same sheets again, or one more for a late student: ${shellOption('--secret', secret)}${
-      count === QUESTIONS ? '' : ` --questions ${count}`}${
-      labs ? ` --labs ${labs.join()}` : ''}`,
   ].join('\n');
+}
+
+function optionsToRepeat({secret, count, labs}: Exam): string {
+  const options = [shellOption('--secret', secret)];
+  if (count !== QUESTIONS) options.push(`--questions ${count}`);
+  if (labs) options.push(`--labs ${labs.join()}`);
+  return options.join(' ');
 }
 
 /** Letters that somebody has typed are not written over. @throws WrongUse */
