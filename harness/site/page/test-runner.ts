@@ -65,7 +65,8 @@ export class TestRunner {
       onAnswer: answer => this.receive(answer),
       onError: message => this.stop(`The tests have stopped: ${message}`),
     });
-    markBusy(true);
+    // A reload does not repeat the console's runs, and they must not clear the tests' mark.
+    if (!request.isOfConsole) markBusy(true);
     this.worker.post(request);
   }
 
@@ -74,7 +75,7 @@ export class TestRunner {
     if (task === undefined) return;
     this.silentMs = 0;
     if (isLastAnswer(answer)) this.tasksById.delete(answer.id);
-    if (this.tasksById.size === 0) markBusy(false);
+    if (this.tasksById.size === 0 && !task.request.isOfConsole) markBusy(false);
     for (const observer of this.observers) observer(task.request, answer);
     task.listen(answer);
   }

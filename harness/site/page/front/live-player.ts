@@ -49,7 +49,7 @@ export class LivePlayer implements Player {
   }
 
   get hasEnded(): boolean {
-    return this.frame?.hasEnded === true;
+    return this.frame?.hasEnded === true && this.wantedMs >= this.frame.atMs;
   }
 
   /** With reduced motion nothing runs by itself, so the run then opens after its election. */
