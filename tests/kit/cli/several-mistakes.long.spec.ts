@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import {root} from '../../../harness/host/register.js';
+import {itAtFullSize} from '../full-size';
 import {allMutants} from '../mutants/lay-over';
 import {copyOf, edit, flotilla, program} from './run-flotilla';
 
@@ -31,7 +32,7 @@ describe('a draft with several mistakes', () => {
     expect(other.stdout).to.include(`\n  ${claim}`).and.match(/\n0 passed, 1 failed\n$/);
   });
 
-  it('begins with the earlier lab, if a later one has failed on it', () => {
+  itAtFullSize('begins with the earlier lab, if a later one has failed on it', () => {
     const draft = draftWith('R9-counts-old-terms');
     edit(draft.path, 'log.ts', 'this.entries.length = position;', 'throw new Error(\'a slip\');');
     const {out} = flotilla(['test', '1', '4', '--grep', 'Figure', '--subject', draft.path]);

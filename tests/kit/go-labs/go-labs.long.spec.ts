@@ -78,14 +78,16 @@ describe('the Go labs', () => {
     }
   });
 
-  it('move the clock between two readings', async () => {
+  itAtFullSize('move the clock between two readings', async () => {
     const text = editedSolution([['\trf.load()',
       'if time.Now().UnixMicro() >= time.Now().UnixMicro() { panic("same time") }; rf.load()']]);
     expect((await failureOf(text, 'one-vote'))?.parts.claim).to.equal(undefined);
   });
 
   const all = [...GOROUTINE_MUTANTS, ...FURTHER_MUTANTS];
-  for (const {name, edits, test, says, at} of casesToTest({usual: GOROUTINE_MUTANTS, full: all})) {
+  // The sample has a race and a deadlock. The next test has a panic.
+  const usual = GOROUTINE_MUTANTS.slice(0, 2);
+  for (const {name, edits, test, says, at} of casesToTest({usual, full: all})) {
     it(`fail a solution that ${name}`, async () => {
       const text = editedSolution(edits);
       const failure = await failureOf(text, test);

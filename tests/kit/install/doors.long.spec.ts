@@ -10,6 +10,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
 import {root} from '../../../harness/host/register.js';
+import {casesToTest} from '../full-size';
 import {typeErrorsIn} from '../compatibility/type-errors';
 import {projectWithKit} from './project-with-kit';
 import type {Project} from './project-with-kit';
@@ -71,7 +72,7 @@ describe('what docs/imports.md says', () => {
     expect(run('main.mjs')).to.equal(said);
   });
 
-  for (const resolution of RESOLUTIONS) {
+  for (const resolution of casesToTest({usual: RESOLUTIONS.slice(0, 2), full: RESOLUTIONS})) {
     it(`has types for "moduleResolution": "${resolution.moduleResolution}"`, () => {
       const {compilerOptions} = JSON.parse(blockOf('json')) as {compilerOptions: object};
       write('tsconfig.json', JSON.stringify({

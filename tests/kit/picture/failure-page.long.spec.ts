@@ -8,7 +8,7 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {tracePicture} from '../../../harness/report/trace-picture';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {casesToTest} from '../full-size';
+import {casesToTest, itAtFullSize} from '../full-size';
 import {
   isThere, launch, skipWithoutBrowser, violationsOf, visit,
 } from '../grade/reports/html/browser';
@@ -25,8 +25,8 @@ const SHOWN: Readonly<Record<FailingLab, readonly RegExp[]>> = {
   '9': [/What each acceptor has promised/, /1:tea/], '11': [/Who holds which shard/, /serves/],
 };
 
-/** The page of lab 6 has all the views that the page of lab 5 has. */
-const LABS = casesToTest({usual: FAILING_LABS.filter(lab => lab !== '5'), full: FAILING_LABS});
+/** Lab 6 has Raft's views, and lab 9 brings a view of its own. */
+const LABS = casesToTest<FailingLab>({usual: ['6', '9'], full: FAILING_LABS});
 
 describe('the page of a failure', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-failure-'));
@@ -116,7 +116,7 @@ describe('the page of a failure', () => {
     expect(incidents).to.deep.equal([]);
   });
 
-  it('opens 100,000 steps within a second of the browser\'s time, from under 5 MB', async () => {
+  itAtFullSize('opens 100,000 steps in a second of browser time, from under 5 MB', async () => {
     const file = path.join(folder, 'long.html');
     fs.writeFileSync(file, tracePicture(longFailure(100_000)));
     expect(fs.statSync(file).size).to.be.below(5_000_000);

@@ -9,7 +9,8 @@ import {casesToTest} from '../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
 import {LAPTOP, PHONE, clippedTexts} from './screens';
 
-const NAMES = casesToTest({usual: ['split-vote', 'moving-shard'], full: [...LECTURES.keys()]});
+/** ../site/lectures/pages.long.spec.ts steps through a lecture on Raft in every run. */
+const NAMES = casesToTest({usual: ['moving-shard'], full: [...LECTURES.keys()]});
 
 describe('a recorded lecture', () => {
   let browser: Browser;

@@ -7,6 +7,7 @@ import {openCode} from '../../../harness/tutor/quiz/quiz-code';
 import type {OpenCode} from '../../../harness/tutor/quiz/quiz-code';
 import {QuizServer} from '../../../harness/tutor/quiz/quiz-server';
 import {findSubject} from '../../../harness/scenario/subject';
+import {casesToTest} from '../full-size';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
 import {LAPTOP, PHONE, clippedOnScreens} from '../picture/screens';
 
@@ -29,7 +30,7 @@ describe('the page of a quiz', function () {
     await code?.close();
   });
 
-  for (const javaScriptEnabled of [true, false]) {
+  for (const javaScriptEnabled of casesToTest({usual: [true], full: [true, false]})) {
     const how = javaScriptEnabled ? 'with' : 'without';
     it(`asks, answers and counts ${how} its script`, async () => {
       const server = new QuizServer({title: 'Lab 5 · election', questions}, code.code);

@@ -7,6 +7,7 @@ import {pathToFileURL} from 'node:url';
 import type {Browser, Page} from 'playwright-core';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {KIT_ZIP} from '../../../harness/site/kit-page';
+import {casesToTest, itAtFullSize} from '../full-size';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
 import {builtSite} from './built-site';
 import {SiteHost} from './site-visit';
@@ -50,7 +51,9 @@ describe('the site\'s frame', () => {
 });
 
 function testForwarding(shared: Shared): void {
-  for (const [address, [arrival, heading]] of Object.entries(ARRIVALS_BY_ADDRESS)) {
+  const all = Object.entries(ARRIVALS_BY_ADDRESS);
+  const usual = all.filter(([address]) => /mail|HANDOUT/.test(address));
+  for (const [address, [arrival, heading]] of casesToTest({usual, full: all})) {
     it(`${address} to the labs, and Back still leaves the site`, async () => {
       const {page} = shared;
       await page.goto('about:blank');
@@ -62,7 +65,7 @@ function testForwarding(shared: Shared): void {
     });
   }
 
-  it('a hash that is typed later, but not the cluster\'s own', async () => {
+  itAtFullSize('a hash that is typed later, but not the cluster\'s own', async () => {
     const {page} = shared;
     await shared.visit('index.html#state-1');
     await shared.visit('index.html#break-1');
@@ -97,7 +100,7 @@ function testKit(shared: Shared): void {
     expect(await violationsOf(page)).to.deep.equal([]);
   });
 
-  it('from the disk too', async () => {
+  itAtFullSize('from the disk too', async () => {
     const {page} = shared;
     await page.goto(pathToFileURL(path.join(shared.folder, 'play.html')).href);
     const zip = await getKit();

@@ -5,7 +5,7 @@ import {pathToFileURL} from 'node:url';
 import type {Browser, BrowserContextOptions, Page} from 'playwright-core';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {MODEL_RULES} from '../../../harness/tutor/play/model/rules';
-import {casesToTest} from '../full-size';
+import {casesToTest, itAtFullSize} from '../full-size';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
 import {builtSite} from './built-site';
 import {SiteHost} from './site-visit';
@@ -125,7 +125,7 @@ describe('the front page', () => {
 });
 
 function testActs(shared: Shared) {
-  it('by mouse, and goes on differently from an earlier moment', async () => {
+  itAtFullSize('by mouse, and goes on differently from an earlier moment', async () => {
     const visitor = await shared.arrive();
     const {page} = visitor;
     expect(await page.innerText('#run'), 'reduced motion').to.equal('Play');

@@ -6,7 +6,7 @@ import http from 'node:http';
 import type {AddressInfo} from 'node:net';
 import path from 'node:path';
 import type {Browser, BrowserContext} from 'playwright-core';
-import {casesToTest, itAtFullSize, kindsToTest} from '../full-size';
+import {casesToTest, itAtFullSize} from '../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
 import {builtSite} from './built-site';
 import {Student} from './site-visit';
@@ -143,7 +143,9 @@ function testReleases(host: Host): void {
 function testDamage(host: Host): void {
   const cases = ['start', 'page', 'library', 'front', 'live']
     .flatMap(script => Object.keys(DAMAGES).map(damage => ({script, damage})));
-  for (const {script, damage} of kindsToTest(cases, kind => kind.damage)) {
+  // A script either fails to load, or loads and does not run to its end.
+  const usual = [{script: 'start', damage: 'missing'}, {script: 'start', damage: 'cut short'}];
+  for (const {script, damage} of casesToTest({usual, full: cases})) {
     it(`if ${script}.js is ${damage}`, async () => {
       host.rewrite = (text, file) =>
         file === `scripts/${script}.js` ? DAMAGES[damage]!(text, file) : text;

@@ -8,14 +8,19 @@ import type {BrowserContext, Page} from 'playwright-core';
 
 const WITHHELD =
   /^\/light.*(compiler|engine|labs\.js|transpiler|types)|^\/zips.*(compiler|transpiler|types)/;
+const DELAYED = /^\/untyped\/.*(compiler|types)/;
 const TYPES_BY_EXTENSION: Readonly<Record<string, string>> =
   {'.js': 'text/javascript', '.zip': 'application/zip'};
 
-/** Any first folder serves the site. Under `light…/` and `zips/` it lacks costly scripts. */
+/**
+ * Any first folder serves the site. Under `light…/` and `zips/` it lacks costly scripts.
+ * Under `untyped/` the tests run, but the request for the costly type checker gets no answer.
+ */
 export class SiteHost {
   readonly requests: {readonly url: string; readonly bytes: number}[] = [];
   rewrite = (text: string): string => text;
   private readonly server = http.createServer(({url = ''}, response) => {
+    if (DELAYED.test(url)) return;
     const file = path.join(this.folder, /^\/[^/]*\/([^?]*)/.exec(url)?.[1] || 'index.html');
     const isThere = fs.existsSync(file) && !WITHHELD.test(url);
     const content = isThere ? this.read(file) : '';

@@ -112,7 +112,7 @@ function testOpening(shared: Shared) {
     await student.sees('#page', 'Back to Lab 5');
   });
 
-  it('the cluster for a shared link, although its first page is the labs', async () => {
+  itAtFullSize('the cluster for a shared link, although its first page is the labs', async () => {
     await shared.context.route('**/scripts/front.js*', route => route.abort());
     const {page} = await visitLight('light/#state-1');
     expect(page.url()).to.equal(`${shared.host.address}/light/play.html#state-1`);
@@ -188,7 +188,7 @@ function testTrouble(shared: Shared) {
       .to.deep.equal(strToU8('// mine'));
   });
 
-  it('says that the storage is full, and saves all when there is room', async () => {
+  itAtFullSize('says that the storage is full, and saves all when there is room', async () => {
     const student = await visitLight();
     await student.page.evaluate(`for (let size = 1 << 23; size > 0; size >>= 1) {
       try { localStorage.setItem(size, 'x'.repeat(size)); } catch {}
@@ -204,7 +204,7 @@ function testTrouble(shared: Shared) {
     expect(await student.code()).to.equal('// mine');
   });
 
-  it('does not run again the code that has ended the tab', async () => {
+  itAtFullSize('does not run again the code that has ended the tab', async () => {
     await shared.context.addInitScript('sessionStorage.setItem("flotilla-busy", true)');
     expect(await (await visitLight()).verdict()).to.equal('Paused');
   });
@@ -298,7 +298,7 @@ function testAnyCode(shared: Shared) {
     await shared.student.page.click('#output-tab');
   });
 
-  it('and stops an endless loop at its line', async () => {
+  itAtFullSize('and stops an endless loop at its line', async () => {
     const {student} = shared;
     await student.paste(withLine('while (candidate) server.role = "follower";'));
     expect(await student.report()).to.include('does not end');

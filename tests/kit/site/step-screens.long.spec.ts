@@ -43,7 +43,7 @@ describe('a step on the site', () => {
   });
 
   it('ticks its tests as the student types, and nothing jumps', async () => {
-    const student = await shared.visit('whole/labs.html');
+    const student = await shared.visit('untyped/labs.html');
     const {page} = student;
     const fixed = ['#page', '#editor', '#problem', '#next-step', '#result-tabs'];
     const before = await measure(page, ...fixed);
@@ -66,7 +66,7 @@ function testAddresses(shared: Shared) {
   it('and leads on to the next, with buttons in place of commands', async () => {
     const student = await shared.visit('light/labs.html');
     const {page} = student;
-    const last = bySize({usual: '#lab-2/start', full: '#lab-7d/end'});
+    const last = bySize({usual: '#lab-1/2', full: '#lab-7d/end'});
     for (let address = ''; address !== last;) {
       const codes = await page.locator('#page code:visible').allInnerTexts();
       const commands = codes.filter(code => /^np[mx] /.test(code) && !FOR_TERMINALS.test(code));

@@ -1,6 +1,7 @@
 /** The site works in WebKit. With FULL_SIZE=1, engine/worker.long.spec.ts runs all labs there. */
 import {expect} from 'chai';
 import {readKitFile} from '../../../harness/parts/kit-files';
+import {bySize, itAtFullSize} from '../full-size';
 import {skipBecause} from '../skip';
 import {eventually} from '../waiting';
 import {builtSite} from './built-site';
@@ -46,7 +47,8 @@ describe('the site in WebKit', () => {
   });
 
   it('names the line of a mistake in the warm-up, and passes the fix', async () => {
-    await page.goto(`${host.address}/site/labs.html`);
+    const folder = bySize({usual: 'untyped', full: 'whole'});
+    await page.goto(`${host.address}/${folder}/labs.html`);
     expect(await readVerdict(page)).to.include('failed');
 
     const lines = SOLUTION.split('\n');
@@ -61,7 +63,7 @@ describe('the site in WebKit', () => {
     expect(await readVerdict(page)).to.match(/^\d+ passed$/);
   });
 
-  it('elects a leader on the front page', async () => {
+  itAtFullSize('elects a leader on the front page', async () => {
     await page.goto(`${host.address}/site/play.html`);
     await waitForText(page, '#ring', /leader/i);
     expect(await page.evaluate('document.getElementById("notice").textContent')).to.equal('');

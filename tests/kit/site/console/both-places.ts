@@ -17,8 +17,12 @@ export class BothPlaces {
   private host!: SiteHost;
   private folder = '';
 
-  /** Adds its hooks to the suite that is being defined. */
-  constructor() {
+  /**
+   * Adds its hooks to the suite that is being defined.
+   *
+   * @param hostFolder tells `SiteHost` whether to serve the type checker.
+   */
+  constructor(private readonly hostFolder: 'whole' | 'untyped' = 'whole') {
     const start = async (): Promise<void> => {
       this.host = await new SiteHost(await builtSite()).start();
       this.browser = await launch({servedBy: '127.0.0.1'});
@@ -43,14 +47,14 @@ export class BothPlaces {
   async visit(screen: string, files: Texts, options: BrowserContextOptions = {}): Promise<Student> {
     for (const context of this.browser.contexts()) await context.close();
     const localStorage = Object.entries(files).map(([name, text]) => ({
-      name: `flotilla:/site/:file/${name}`,
+      name: `flotilla:/${this.hostFolder}/:file/${name}`,
       value: JSON.stringify({text, modifiedMs: 1, revision: 1}),
     }));
     const origin = this.host.address;
     const storageState = {cookies: [], origins: [{origin, localStorage}]};
     const context =
       await this.browser.newContext({storageState, reducedMotion: 'reduce', ...options});
-    return Student.visit(context, `${origin}/site/labs.html#${screen}`);
+    return Student.visit(context, `${origin}/${this.hostFolder}/labs.html#${screen}`);
   }
 
   command(words: readonly string[], files: Texts): Promise<Ran> {

@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import path from 'node:path';
 import {readKitFile} from '../../../../harness/parts/kit-files';
-import {itAtFullSize} from '../../full-size';
+import {bySize, itAtFullSize} from '../../full-size';
 import {violationsOf} from '../../grade/reports/html/browser';
 import {REFERENCE} from '../engine/worker-page';
 import type {Student} from '../site-visit';
@@ -76,7 +76,7 @@ describe('my log', () => {
 });`;
 
 describe('the site\'s Console', () => {
-  const places = new BothPlaces();
+  const places = new BothPlaces(bySize({usual: 'untyped', full: 'whole'}));
   describe('runs a file', () => testFiles(places));
   describe('beside the labs', () => testLabs(places));
 });

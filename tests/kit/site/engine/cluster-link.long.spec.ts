@@ -97,12 +97,13 @@ function testOwnCode(currentPage: () => Page): void {
   });
 
   const faults = [
-    {name: 'a throw', code: 'throw new Error("oh");', test: it},
-    {name: 'an endless loop', code: 'for (;;) {}', test: itAtFullSize},
-    {name: 'a hang', code: '/^(a+)+\\1b/.test("a".repeat(99));', test: itAtFullSize},
+    {name: 'a throw', code: 'throw new Error("oh");'},
+    {name: 'an endless loop', code: 'for (;;) {}'},
+    {name: 'a hang', code: '/^(a+)+\\1b/.test("a".repeat(99));'},
   ];
-  for (const {name, code, test} of faults) {
-    test(`ends the run at the line of ${name}, and can still show the past`, async () => {
+  // ../front-page.long.spec.ts runs a student's code that throws in every run.
+  for (const {name, code} of faults) {
+    itAtFullSize(`ends the run at the line of ${name}, and can still show the past`, async () => {
       const election = readKitFile('reference/election.ts')
         .replace(BECOME_CANDIDATE, head => `${head}\nif (server.self === 'S4') ${code}`);
       const line = election.split('\n').findIndex(text => text.includes(code)) + 1;

@@ -5,7 +5,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {toKitPath} from '../../../../harness/parts/kit-files';
-import {findLab} from '../../../../harness/scenario/labs';
+import {scenariosOf} from '../../../../harness/runner/own-scenarios';
+import {findAllNamed, findLab} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
 import {bundleWorker, usesNodeGlobal} from '../../../../harness/site/engine/bundle-worker';
 import type {StudentFiles} from '../../../../harness/site/engine/messages';
@@ -17,7 +18,7 @@ import {skipBecause} from '../../skip';
 import {hasFirefox, launchFirefox} from './firefox';
 import type {PlainBrowser} from './firefox';
 import {digestRuns} from './run-digests';
-import type {RunDigest} from './run-digests';
+import type {DigestOrder, RunDigest} from './run-digests';
 import {hasWebKit, launchWebKit, NEEDS_WEBKIT} from './webkit';
 import {REFERENCE, WorkerPage, buildWorker} from './worker-page';
 import type {BuiltWorker} from './worker-page';
@@ -25,6 +26,8 @@ import type {BuiltWorker} from './worker-page';
 const LABS = ['warm-up', '1', '2', '3', '4', '5', '6', '7a', '7b', '7c', '7d'];
 /** These labs' tests provoke errors, whose frames are then in the trace. */
 const LABS_WITH_ERRORS = ['1', '2', '7b'];
+/** The usual run compares one in so many of each lab's tests. */
+const TEST_STRIDE = 12;
 const SUBJECT = {name: 'skeleton', folder: path.join(root, 'reference')};
 const ONE_ELECTION = {kind: 'test', lab: 'warm-up', testId: 'two-leaders'} as const;
 const VOTE = 'warm-up/vote.ts';
@@ -115,7 +118,7 @@ function testBundle(shared: Shared): void {
     }
   });
 
-  it('fakes no module of Node.js', async () => {
+  itAtFullSize('fakes no module of Node.js', async () => {
     const names = ['node:buffer', 'node:crypto', 'node:fs', 'node:path', 'node:util', 'node:vm'];
     const entry = path.join(shared.built.copy, 'harness/host/uses-modules.ts');
     fs.writeFileSync(entry, names.map(name => `import '${name}';`).join('\n'));
@@ -123,6 +126,12 @@ function testBundle(shared: Shared): void {
     const {errors = []} = refusal as {errors?: {text: string}[]};
     expect(errors.map(({text}) => /"(.*)"/.exec(text)?.[1])).to.have.members(names);
   });
+}
+
+function sampleTestNames(lab: string): readonly string[] {
+  return scenariosOf([], {named: findAllNamed([lab]), subject: SUBJECT})
+    .filter((_, position) => position % TEST_STRIDE === 0)
+    .map(test => test.name);
 }
 
 function testRuns(shared: Shared, browserName: string): void {
@@ -134,7 +143,10 @@ function testRuns(shared: Shared, browserName: string): void {
 
   for (const lab of LABS) {
     it(`for the reference in ${lab}`, async () => {
-      const order = {lab, seedCount: bySize({usual: 1, full: 3})};
+      const order = bySize<DigestOrder>({
+        usual: {lab, seedCount: 1, names: sampleTestNames(lab)},
+        full: {lab, seedCount: 3},
+      });
       const expected = await digestRuns(order, SUBJECT);
       expect([...new Set(expected.map(({verdict}) => verdict))]).to.deep.equal(['passed']);
       const found = ofKit(await shared.worker.digests(order, REFERENCE));
@@ -143,7 +155,7 @@ function testRuns(shared: Shared, browserName: string): void {
     });
   }
 
-  for (const lab of ['1', '2', '3', '4', '5', '6', '7']) {
+  for (const lab of casesToTest({usual: ['1', '5'], full: ['1', '2', '3', '4', '5', '6', '7']})) {
     it(`for mutants of lab ${lab}`, async () => {
       const names = registry.scenariosOf(findLab(lab))
         .filter(test => !test.options.needsNode).map(test => test.name);
@@ -295,7 +307,9 @@ function testWarmUpAlone(shared: Shared): void {
   }
 }
 
-async function expectSameReport(shared: Shared, lab: string, files: StudentFiles): Promise<string> {
+async function expectSameReport(
+  shared: Shared, choice: {readonly lab: string; readonly grep?: string}, files: StudentFiles,
+): Promise<string> {
   const {built: {copy}, worker} = shared;
   for (const [name, text] of Object.entries(files)) {
     const file = path.join(copy, 'skeleton', name);
@@ -303,17 +317,19 @@ async function expectSameReport(shared: Shared, lab: string, files: StudentFiles
   }
   removeFolder(path.join(copy, 'build'));
   const env = {...process.env, CI: '', NO_COLOR: '', FORCE_COLOR: ''};
-  const {stdout} = spawnSync(
-    process.execPath, ['harness/cli/flotilla.js', 'test', lab], {cwd: copy, env, encoding: 'utf8'});
+  const words = ['harness/cli/flotilla.js', 'test', choice.lab];
+  if (choice.grep !== undefined) words.push('--grep', choice.grep);
+  const {stdout} = spawnSync(process.execPath, words, {cwd: copy, env, encoding: 'utf8'});
   await worker.restart();
-  const {text} = await worker.ask({kind: 'test', lab}, files);
+  const {text} = await worker.ask({kind: 'test', ...choice}, files);
   expect(text.replace(/Took .*/, '')).to.equal(stdout.replace(/Took .*/, ''));
   return text;
 }
 
 function testReports(shared: Shared): void {
   it('with a short run that replays, and the function to fix', async () => {
-    const text = await expectSameReport(shared, '5', forgetfulVoter());
+    const choice = bySize({usual: {lab: '5', grep: 'random'}, full: {lab: '5'}});
+    const text = await expectSameReport(shared, choice, forgetfulVoter());
     expect(text).to.include('Fix first: handleRequestVote');
     const [token] = /traces\/\S+\.story/.exec(text)!;
     const {done} = await shared.worker.ask({kind: 'replay', token}, forgetfulVoter());
@@ -321,6 +337,6 @@ function testReports(shared: Shared): void {
   });
 
   itAtFullSize('for a lab that passes', async () => {
-    await expectSameReport(shared, '1', REFERENCE);
+    await expectSameReport(shared, {lab: '1'}, REFERENCE);
   });
 }

@@ -11,7 +11,7 @@ import {registry} from '../../../../harness/scenario/registry';
 import {resultOf} from '../../../../harness/scenario/results';
 import {describeProblems} from '../../../../harness/site/engine/problem-cards';
 import type {ProblemCard} from '../../../../harness/site/engine/problem-cards';
-import {bySize} from '../../full-size';
+import {bySize, casesToTest} from '../../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../../grade/reports/html/browser';
 import {allMutants, compileAll, layOver} from '../../mutants/lay-over';
 import {builtSite} from '../built-site';
@@ -73,7 +73,7 @@ describe('a failure\'s card at 1366×768', () => {
     host?.close();
   });
 
-  for (const lab of [1, 2, 3, 4, 5, 6, 7]) {
+  for (const lab of casesToTest({usual: [1, 5], full: [1, 2, 3, 4, 5, 6, 7]})) {
     it(`needs no scrolling and no shell for mutants of lab ${lab}`, async () => {
       for (const card of await findMutantCards(lab)) {
         const hidden = await page.evaluate(`findHiddenParts(${JSON.stringify(card)})`);

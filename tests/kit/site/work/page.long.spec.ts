@@ -74,7 +74,7 @@ function testSurvival(visit: Visit): void {
 
 function testKeeping(visit: Visit): void {
   it('when a step passes', async () => {
-    const student = await visit('whole/labs.html#warm-up/1');
+    const student = await visit('untyped/labs.html#warm-up/1');
     await student.paste(FIXED_VOTE);
     await student.press('Saved · 1 version');
     await student.sees('.version', 'Warm-up, step 1 passed');
