@@ -18,18 +18,17 @@ import {progress} from '../system/progress';
 
 /** Files that take longest, by the list at the end of a whole run. */
 export const LONGEST: readonly string[] = [
-  'go-labs/go-labs', 'site/engine/worker', 'site/site', 'compatibility/copied-tests',
-  'freedoms/field-order', 'diagnosis/values',
-  'diagnosis/repair', 'house/lint', 'mutants/mutants', 'install/installed-kit', 'alternatives/kv',
-  'alternatives/alternatives', 'handout/handout-command', 'runtime/supervision',
-  'grade/engine/one-score', 'alternatives/electives', 'attacks/attacks', 'quiz/exam',
-  'course-folder/first-term', 'picture/failure-page', 'mutants/slowest', 'play/page',
-  'grade/reports/formats/gradescope-autograder', 'mutants/slips', 'grade/reports/html/browser',
-  'grade/run/command', 'compatibility/results', 'runtime/cluster-check', 'grade/run/one-submission',
-  'grade/samples', 'cli/subject-elsewhere', 'grade/run/interrupted',
-  'search/mistakes', 'grade/run/large-class', 'protocols/shards/groups-check', 'report/short-runs',
-  'install/own-lab', 'cli/test-command', 'mutants/made/made', 'mutants/made/named-first',
-  'mutants/without-points', 'runtime/large-state',
+  'go-labs/go-labs', 'site/site', 'attacks/attacks', 'mutants/mutants', 'install/installed-kit',
+  'house/lint', 'site/engine/worker', 'site/front-page', 'course-folder/first-term',
+  'diagnosis/repair', 'handout/handout-command', 'alternatives/alternatives', 'runtime/supervision',
+  'install/own-lab', 'alternatives/kv', 'grade/run/command', 'grade/run/one-submission',
+  'play/page', 'compatibility/copied-tests', 'grade/reports/html/browser',
+  'grade/reports/formats/gradescope-autograder', 'runtime/large-state', 'runtime/cluster-check',
+  'course-folder/any-course', 'protocols/own-raft/grader-machine', 'compatibility/results',
+  'compatibility/student-files', 'mutants/slowest', 'grade/run/large-class', 'site/step-screens',
+  'site/problems/cards', 'grade/samples', 'cli/subject-elsewhere', 'cli/test-command',
+  'diagnosis/values', 'grade/engine/one-score', 'grade/run/interrupted',
+  'protocols/shards/groups-check', 'quiz/exam',
 ];
 
 /** At the end no core shall wait for a long one. */
