@@ -14,7 +14,7 @@ import {root} from '../../../harness/host/register.js';
 import {folderOf} from '../../../harness/scenario/labs';
 import {filesBelow} from './archive';
 import {RELEASES, labsOf} from './fixtures';
-import {wholeKitWithTests} from './kit-with-tests';
+import {replaceTests, wholeKitWithTests} from './kit-with-tests';
 import {IS_FULL_SIZE, oneOfEachKind} from '../full-size';
 
 const MOCHA = path.join(root, 'node_modules/mocha/bin/mocha.js');
@@ -29,14 +29,23 @@ interface Report {
   readonly failures: readonly {readonly fullTitle: string; readonly err: {message?: string}}[];
 }
 
-for (const release of RELEASES) {
-  describe(`tests copied from ${release}`, () => {
-    let kit = '';
+describe('copied tests', () => {
+  /** The releases take turns in one kit, because bytecode is cached by a file's path. */
+  let kit = '';
+  before(async () => { kit = fs.realpathSync(await wholeKitWithTests(RELEASES[0]!)); });
+  after(() => fs.rmSync(kit, {recursive: true, force: true}));
+
+  for (const release of RELEASES) describeRelease(release, () => kit);
+});
+
+function describeRelease(release: string, sharedKit: () => string): void {
+  describe(`of ${release}`, () => {
     let specs: readonly string[] = [];
     let sample: readonly string[] = [];
     let report: Report;
     before(async () => {
-      kit = fs.realpathSync(await wholeKitWithTests(release));
+      const kit = sharedKit();
+      await replaceTests(release, kit);
       for (const file of ['.mocharc.json', SAMPLE_HOOK]) {
         fs.cpSync(path.join(root, file), path.join(kit, file));
       }
@@ -46,7 +55,6 @@ for (const release of RELEASES) {
       fs.writeFileSync(path.join(kit, 'sample.json'), JSON.stringify(sample));
       report = await run(kit, specs.map(file => path.join(kit, 'tests', file)));
     });
-    after(() => fs.rmSync(kit, {recursive: true, force: true}));
 
     it('pass on the reference', () => {
       expect(report.failures.map(({fullTitle, err}) => `${fullTitle}: ${err.message}`))

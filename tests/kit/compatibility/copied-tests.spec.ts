@@ -10,43 +10,68 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {filesBelow} from './archive';
 import {RELEASES} from './fixtures';
-import {addMutants, kitWithTests, writeFormerPaths} from './kit-with-tests';
+import {
+  addMutants, kitCopy, replaceTests, useTodaysHelpers, writeFormerPaths,
+} from './kit-with-tests';
 import {typeErrorsIn} from './type-errors';
 
-for (const release of RELEASES) {
-  describe(`tests copied from ${release}`, () => {
-    it('fit today\'s harness, with their own helpers and mutants', async () => {
-      expectNoErrors(await typeErrorsOf(release, {beside: false}));
-    });
+const LAYOUTS = [
+  {beside: false, helpers: 'their own helpers and mutants'},
+  {beside: true, helpers: 'today\'s helpers beside them'},
+];
 
-    it('fit today\'s harness and today\'s helpers beside them', async () => {
-      expectNoErrors(await typeErrorsOf(release, {beside: true}));
-    });
+/** All copies lie beside one harness, so that the checker reads it only once. */
+const COPIES = RELEASES.flatMap(release => LAYOUTS.map(layout => (
+  {...layout, release, folder: `tests-${release}-${layout.beside ? 'beside' : 'alone'}`})));
+
+describe('copied tests', () => {
+  let kit = '';
+  let errors: readonly string[] = [];
+  before(async () => {
+    kit = kitCopy('all');
+    for (const copy of COPIES) await addCopy(kit, copy);
+    writeConfig(kit);
+    errors = typeErrorsIn(kit);
   });
-}
+  after(() => fs.rmSync(kit, {recursive: true, force: true}));
+
+  for (const {release, helpers, folder} of COPIES) {
+    it(`of ${release} fit today's harness, with ${helpers}`, () => {
+      expect(filesBelow(path.join(kit, folder))).to.have.length.above(100);
+      expectNoErrors(errors.filter(error => error.includes(folder)));
+    });
+  }
+
+  it('cause no error outside their folders', () => {
+    expectNoErrors(errors.filter(error => !COPIES.some(({folder}) => error.includes(folder))));
+  });
+});
 
 /** Mocha shows no difference between very long lists. */
 function expectNoErrors(errors: readonly string[]): void {
   expect(errors.slice(0, 20), `${errors.length} type errors`).to.deep.equal([]);
 }
 
-async function typeErrorsOf(
-  release: string, layout: {readonly beside: boolean},
-): Promise<readonly string[]> {
-  const folder = await kitWithTests(release, layout);
-  try {
-    expect(filesBelow(path.join(folder, 'tests'))).to.have.length.above(100);
-    if (!layout.beside) await addMutants(release, folder);
-    fs.writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify({
-      extends: path.join(root, 'tsconfig.reference.json'),
-      compilerOptions: {
-        rootDir: root, rootDirs: [folder, writeFormerPaths(folder)],
-        typeRoots: [path.join(root, 'node_modules/@types')],
-      },
-      include: ['tests/**/*.ts'], exclude: ['tests/*/variants'],
-    }));
-    return typeErrorsIn(folder);
-  } finally {
-    fs.rmSync(folder, {recursive: true, force: true});
+async function addCopy(kit: string, {release, beside, folder}: typeof COPIES[0]): Promise<void> {
+  await replaceTests(release, kit);
+  if (beside) useTodaysHelpers(path.join(kit, 'tests'));
+  else await addMutants(release, kit);
+  fs.renameSync(path.join(kit, 'tests'), path.join(kit, folder));
+}
+
+function writeConfig(kit: string): void {
+  const former = writeFormerPaths(kit);
+  for (const {folder} of COPIES) {
+    fs.cpSync(path.join(former, 'tests'), path.join(former, folder), {recursive: true});
   }
+  fs.writeFileSync(path.join(kit, 'tsconfig.json'), JSON.stringify({
+    extends: path.join(root, 'tsconfig.reference.json'),
+    compilerOptions: {
+      rootDir: root,
+      rootDirs: [kit, former],
+      typeRoots: [path.join(root, 'node_modules/@types')],
+    },
+    include: ['tests-*/**/*.ts'],
+    exclude: ['tests-*/*/variants'],
+  }));
 }

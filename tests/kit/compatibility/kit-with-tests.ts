@@ -23,14 +23,11 @@ export function kitCopy(release: string): string {
   return folder;
 }
 
-/** @param beside whether the helpers beside the specs are today's, too. */
-export async function kitWithTests(
-  release: string, {beside}: {readonly beside: boolean},
-): Promise<string> {
-  const folder = kitCopy(release);
-  await unpack(fixture(release, 'tests.tar.br'), path.join(folder, 'tests'));
-  if (beside) useTodaysHelpers(path.join(folder, 'tests'));
-  return folder;
+/** Gives a copy of the kit the tests of a release, in place of any that it has. */
+export async function replaceTests(release: string, kit: string): Promise<void> {
+  const tests = path.join(kit, 'tests');
+  fs.rmSync(tests, {recursive: true, force: true});
+  await unpack(fixture(release, 'tests.tar.br'), tests);
 }
 
 /** Puts the mutants of a release beside today's helpers for them, and returns their folder. */
@@ -57,7 +54,7 @@ export async function wholeKitWithTests(release: string): Promise<string> {
   }
   const packages = path.join(root, 'node_modules');
   fs.symlinkSync(fs.realpathSync(packages), path.join(folder, 'node_modules'), 'junction');
-  await unpack(fixture(release, 'tests.tar.br'), path.join(folder, 'tests'));
+  await replaceTests(release, folder);
   return folder;
 }
 
@@ -89,7 +86,7 @@ export function writeFormerPaths(kit: string): string {
   return folder;
 }
 
-function useTodaysHelpers(tests: string): void {
+export function useTodaysHelpers(tests: string): void {
   for (const file of filesBelow(tests)) {
     if (!file.endsWith('.spec.ts')) fs.rmSync(path.join(tests, file));
   }
