@@ -22,8 +22,10 @@ import {registry} from '../../../harness/scenario/registry';
 import {TrialRuns} from '../../../harness/diagnosis/trials/trial-runs';
 import {RerunBudget} from '../../../harness/scenario/rerun-budget';
 import {findReference} from '../../../harness/scenario/subject';
+import {casesToTest, itAtFullSize} from '../full-size';
 import {lineOf} from '../host/broken-subject';
 import {fixFirstFor} from '../mutants/made/named-first';
+import {labsToInstrument} from './instrumented-labs';
 
 const SNAPSHOTS = 'global-snapshots/snapshots.ts';
 
@@ -39,6 +41,9 @@ const MISTAKES: readonly (readonly [
   ['a missing await', '7d', 'driver.ts', 'await write();', 'write();'],
 ];
 
+/** These labs run quickly. Their mistakes are in a function, a class and asynchronous code. */
+const USUAL_MISTAKES = MISTAKES.filter(([, lab]) => ['1', '3', '7d'].includes(lab));
+
 const pathOf = (file: string) => path.join(root, 'reference', file);
 const changed = (text: string, right: string, wrong: string) => {
   expect(text.split(right), right).to.have.lengthOf(2);
@@ -50,7 +55,8 @@ describe('a trial edit', () => {
   before(() => { watchdog = Watchdog.start()!; });
   after(() => watchdog.stop());
 
-  for (const [mistake, lab, file, right, wrong] of MISTAKES) {
+  const mistakes = casesToTest({usual: USUAL_MISTAKES, full: MISTAKES});
+  for (const [mistake, lab, file, right, wrong] of mistakes) {
     const textOf = (): string => changed(fs.readFileSync(pathOf(file), 'utf8'), right, wrong);
     it(`leads to the line with ${mistake}, and keeps the edit to itself`, async () => {
       const {named} = await fixFirstFor({file, text: textOf()}, lab, watchdog);
@@ -61,7 +67,7 @@ describe('a trial edit', () => {
     });
   }
 
-  it('is no repair if it switches off the snapshots that the test is about', async () => {
+  itAtFullSize('is no repair if it switches off the snapshots under test', async () => {
     const file = 'kv-store.ts';
     const text = changed(fs.readFileSync(pathOf(file), 'utf8'), '[...this.sessions]', '[]');
     const {named} = await fixFirstFor({file, text}, '7c', watchdog);
@@ -78,7 +84,7 @@ describe('a trial edit', () => {
     expect(named).to.include({isUnsure: true, remark: undefined});
   });
 
-  it('is no repair if its messages use up a test\'s events before the failure', async () => {
+  itAtFullSize('is no repair if its messages use up the events before the failure', async () => {
     const file = 'timing.ts';
     const text = changed(fs.readFileSync(pathOf(file), 'utf8'),
       ' + Math.floor(Math.random() * (electionTimeoutMs + 1))', '');
@@ -154,8 +160,8 @@ describe('a trial edit', () => {
     expect(edits).to.be.above(500);
   });
 
-  it('relies on probes that leave correct code correct, in each lab', async () => {
-    for (const lab of ['0', '1', '2', '3', '6', '7a', '7b', '7c', '7d', '8', '9', '10', '11']) {
+  for (const lab of labsToInstrument()) {
+    it(`relies on probes that leave correct code correct, in lab ${lab}`, async () => {
       const named = findNamed(lab);
       const tests = registry.scenariosNamed(named)
         .filter(one => isTableOrStory(one) && testsCode(one))
@@ -172,8 +178,8 @@ describe('a trial edit', () => {
         }
         await runs.close();
       }
-    }
-  });
+    });
+  }
 
   it('finds no idle variable or mixed unit in any correct solution', () => {
     const folders = ['reference', 'tests/kit/alternatives', 'tests/kit/mutants/made/fixtures'];

@@ -14,6 +14,8 @@ import {findReference, modulesOf} from '../../../harness/scenario/subject';
 import {kitVersion} from '../../../harness/scenario/token';
 import {recordRun} from '../../../harness/diagnosis/values/recorded-run';
 import {flotilla} from '../cli/run-flotilla';
+import {itAtFullSize} from '../full-size';
+import {labsToInstrument} from './instrumented-labs';
 import {readsWith} from './other-designs';
 
 function valuesOf(id: string, right: string, wrong: string): string {
@@ -34,7 +36,7 @@ describe('the values in a report', () => {
     expect(text).to.match(/All calls: npx flotilla replay .* --values reads\.entriesApplied /);
   });
 
-  it('begin with the line that wrote a field', () => {
+  itAtFullSize('begin with the line that wrote a field', () => {
     const text = valuesOf('old-answers-count', 'this.answered.clear();', '');
 
     expect(text).to.match(/part of tally on S\d.* this\.confirmed = this\.round;.* read on S\d/);
@@ -79,7 +81,7 @@ describe('a recorded run', () => {
   const host = new InProcessHost();
   after(() => host.close());
 
-  for (const lab of ['0', '1', '2', '3', '6', '7a', '7b', '7c', '7d', '8', '9', '10', '11']) {
+  for (const lab of labsToInstrument()) {
     it(`has the outcome of the plain run in lab ${lab}`, async () => {
       const [named, subject] = [findNamed(lab), findReference()!];
       const sources = Object.values(modulesOf(subject, named.lab.number))

@@ -2,7 +2,8 @@
  * A solution passes in whatever order it writes the fields of its objects.
  *
  * Each variant reverses every second object literal of the reference, so that two places which
- * build the same value disagree. FULL_SIZE=1 also runs the long tests and the hidden ones.
+ * build the same value disagree. The usual run takes the first table or story of each group.
+ * FULL_SIZE=1 runs every test, the hidden ones too.
  * Read next: harness/world/same-json.ts.
  */
 import {expect} from 'chai';
@@ -17,7 +18,7 @@ import {allLabs} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
 import {findReference} from '../../../harness/scenario/subject';
-import {IS_FULL_SIZE} from '../full-size';
+import {IS_FULL_SIZE, oneOfEachKind} from '../full-size';
 import {layOver} from '../mutants/made/made-run';
 
 const EVENTS_MAX = 400;
@@ -60,7 +61,7 @@ for (const [parity, half] of ['odd', 'even'].entries()) {
           ? [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)]
           : registry.scenariosOf(lab).filter(one => isTableOrStory(one) && testsCode(one));
         const claims: string[] = [];
-        for (const test of tests) {
+        for (const test of oneOfEachKind(tests, ({section, group}) => `${section} ${group}`)) {
           const run = {subject, host, seed: test.seeds[0]!, skipsLongLife: true};
           const outcome = IS_FULL_SIZE ? (await resultOf(test, {subject, host})).shown
             : await runIfShort(test, run, EVENTS_MAX);

@@ -1,8 +1,10 @@
 /**
  * Every mutant is caught, by the scenarios it names, and for the right reason.
  *
- * The usual run tries some of each mutant's scenarios (usual-catchers.ts), and FULL_SIZE=1 all.
- * UPDATE_GOLDENS=1 writes the golden texts and docs/rules.md anew; read them before committing.
+ * The usual run takes the first mutant that breaks each rule, and those with a golden text.
+ * It tries some of their scenarios (usual-catchers.ts). FULL_SIZE=1 tries everything.
+ * UPDATE_GOLDENS=1 runs every mutant, and writes that sample, the golden texts and docs/rules.md
+ * anew. Read them before committing.
  * Read next: mutant.ts.
  */
 import {expect} from 'chai';
@@ -12,13 +14,13 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Watchdog} from '../../../harness/host/watchdog';
 import {PLAIN} from '../../../harness/report/look';
 import {renderFailure} from '../../../harness/report/render-failure';
-import {allLabs} from '../../../harness/scenario/labs';
+import {allLabs, findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {ruleOf} from '../../../harness/world/broken-rule';
 import type {FailureParts} from '../../../harness/world/lab-failure';
-import {bySize, itAtFullSize} from '../full-size';
+import {bySize, casesToTest, itAtFullSize} from '../full-size';
 import {RULES_PAGE, rulesPage} from '../house/rules-page';
 import {allMutants, compileAll, layOver} from './lay-over';
 import type {Mutant} from './mutant';
@@ -26,13 +28,27 @@ import {OwnTexts} from './own-texts';
 import {chooseUsualCatchers} from './usual-catchers';
 
 const goldens = path.join(__dirname, 'golden');
+const SAMPLE_FILE = path.join(__dirname, 'first-of-each-rule.json');
+const IS_UPDATING = process.env['UPDATE_GOLDENS'] === '1';
+
+function nameOf({lab, id}: Mutant): string {
+  return `${lab} ${id}`;
+}
+
+function mutantsToTest(): readonly Mutant[] {
+  const full = allMutants();
+  if (IS_UPDATING) return full;
+  const names = JSON.parse(fs.readFileSync(SAMPLE_FILE, 'utf8')) as readonly string[];
+  const usual = full.filter(mutant => mutant.golden === true || names.includes(nameOf(mutant)));
+  return casesToTest({usual, full});
+}
 
 describe('mutants', () => {
   const watchdog = Watchdog.start();
   const host = new InProcessHost({watchdog});
-  const mutants = allMutants();
-  const usualCatchers = chooseUsualCatchers(mutants);
-  const seen: Seen = {examples: new Map(), rules: new Set(), mutants: new Set()};
+  const mutants = mutantsToTest();
+  const usualCatchers = chooseUsualCatchers(allMutants());
+  const seen: Seen = {examples: new Map(), quoted: new Set(), rules: new Set(), mutants: new Set()};
   let texts: OwnTexts;
   before(() => { texts = new OwnTexts(); });
   before(() => compileAll(mutants));
@@ -57,7 +73,10 @@ describe('mutants', () => {
             expectExplained(mutant, parts, texts);
             const rule = ruleOf(parts);
             seen.rules.add(rule);
-            if (usual.includes(name) && !seen.examples.has(rule)) seen.examples.set(rule, parts);
+            if (usual.includes(name) && !seen.examples.has(rule)) {
+              seen.examples.set(rule, parts);
+              seen.quoted.add(nameOf(mutant));
+            }
             if (isGolden) expectGolden(mutant, result);
           }
         });
@@ -71,6 +90,8 @@ describe('mutants', () => {
 interface Seen {
   /** The first failure of each rule in the usual run, by the rule's id. */
   readonly examples: Map<string, FailureParts>;
+  /** The names of the mutants that those failures come from. */
+  readonly quoted: Set<string>;
   readonly rules: Set<string>;
   readonly mutants: Set<Mutant>;
 }
@@ -79,18 +100,30 @@ interface Seen {
 function describeTogether(mutants: readonly Mutant[], seen: Seen): void {
   describe('together', () => {
     it('have names of their own in their lab, and so have their golden texts', () => {
-      const names = mutants.map(({lab, id}) => `${lab} ${id}`);
+      const names = allMutants().map(nameOf);
       expect(new Set(names).size).to.equal(names.length);
       const golden = mutants.filter(mutant => mutant.golden === true).map(({id}) => id);
       expect(golden.length).to.be.at.least(10);
       expect(new Set(golden).size).to.equal(golden.length);
     });
 
+    it('all fit the reference, and name scenarios that exist', () => {
+      for (const mutant of allMutants()) {
+        expect(() => layOver(mutant)).to.not.throw();
+        for (const name of mutant.caughtBy) {
+          expect(registry.find(findLab(String(mutant.lab)), name).lab).to.equal(mutant.lab);
+        }
+      }
+    });
+
     it('show what docs/rules.md says', function () {
       // With --grep some are left out.
       if (seen.mutants.size < mutants.length) this.skip();
       const page = rulesPage(seen.examples);
-      if (process.env['UPDATE_GOLDENS'] === '1') fs.writeFileSync(RULES_PAGE, page);
+      if (IS_UPDATING) {
+        fs.writeFileSync(RULES_PAGE, page);
+        fs.writeFileSync(SAMPLE_FILE, `${JSON.stringify([...seen.quoted], null, 2)}\n`);
+      }
       expect(page).to.equal(fs.readFileSync(RULES_PAGE, 'utf8'));
     });
 
@@ -115,7 +148,7 @@ function expectExplained(mutant: Mutant, parts: FailureParts, texts: OwnTexts): 
 function expectGolden(mutant: Mutant, result: ScenarioResult): void {
   const file = path.join(goldens, `${mutant.id}.txt`);
   const text = `${renderFailure(result, {...PLAIN, plain: false}).join('\n')}\n`;
-  if (process.env['UPDATE_GOLDENS'] === '1') {
+  if (IS_UPDATING) {
     fs.mkdirSync(goldens, {recursive: true});
     fs.writeFileSync(file, text);
   }

@@ -1,8 +1,8 @@
 /**
- * Chooses the scenarios that each mutant meets in the usual run of the tests.
+ * Chooses the scenarios that each mutant meets without FULL_SIZE=1.
  *
- * Promises: every mutant meets its first catcher, and every scenario that some mutant names is seen
- * to fail. FULL_SIZE=1 runs the other catchers too.
+ * Promises: a mutant meets its first catcher, and every scenario that some mutant names is chosen
+ * for one. FULL_SIZE=1 runs the other catchers too.
  * Read next: mutants.long.spec.ts.
  */
 import type {Mutant} from './mutant';

@@ -3,8 +3,8 @@
  * one that the author of the mistake would name.
  *
  * Some of them are golden files, with the failure as it is told first. UPDATE_GOLDENS=1 writes them
- * anew; read them as somebody who has to find the mistake tonight. The usual run takes those, and
- * one mistake in each other function. FULL_SIZE=1 takes all.
+ * anew; read them as somebody who has to find the mistake tonight. The usual run takes the first
+ * of those in each lab. FULL_SIZE=1 takes all.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
@@ -166,9 +166,7 @@ const CALMED: readonly Told[] = [
 ];
 
 function isUsual(told: Told): boolean {
-  const alike = TOLD.filter(({inside}) => inside === told.inside);
-  return told.golden === true ||
-    told === alike[0] && !alike.some(({golden}) => golden === true);
+  return told === [...TOLD, ...CALMED].find(({lab, golden}) => lab === told.lab && golden === true);
 }
 
 describe('short runs', () => {

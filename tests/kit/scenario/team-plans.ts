@@ -1,17 +1,17 @@
 /**
  * Plans which team of correct variants runs which scenarios.
  *
- * A team runs in each lab, or part of a lab, whose files it replaces. There it runs the first seed
- * of every quick scenario. The teams share the rest: the further cases and the slow scenarios.
- * Promises: each scenario is run whole by one team. With FULL_SIZE=1 every team runs every
- * scenario whole, in later labs too.
+ * A team runs in each lab, or part of a lab, whose files it replaces. There it runs the first quick
+ * scenario of each spec file, on one seed.
+ * Promises: each quick scenario is run whole by one team, and so is the first slow one of each
+ * section. With FULL_SIZE=1 every team runs every scenario whole, in later labs too.
  * Read next: team-tests.ts, which runs the plans.
  */
 import {isRandom} from '../../../harness/scenario/definition';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import type {Lab, LabPart} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
-import {IS_FULL_SIZE} from '../full-size';
+import {IS_FULL_SIZE, oneOfEachKind} from '../full-size';
 import {alternativesRunBy, freedomsRunBy, packIntoTeams} from '../alternatives/teams';
 import type {Team} from '../alternatives/teams';
 
@@ -33,10 +33,10 @@ export interface PlannedScenario {
 /** The searches, and the workloads of the Go labs 4A and 4B. */
 const SLOW_GROUPS = /^every schedule|at work|^snapshots of the store/;
 
-/**
- * These scenarios take a seventh of a second or more. Lab 6's `speed` and `burst` do too, but every
- * team runs them, because designs differ most in what these two measure.
- */
+/** Every team runs these scenarios, because designs differ most in what they measure. */
+const COMMON_NAMES_BY_LAB: Readonly<Record<number, readonly string[]>> = {6: ['speed', 'burst']};
+
+/** These scenarios take a seventh of a second or more. */
 const SLOW_NAMES_BY_LAB: Readonly<Record<number, readonly string[]>> = {
   0: ['every-state-9'],
   1: ['awkward-copies', 'long-request', 'own-tests'],
@@ -66,9 +66,16 @@ export function planTeams(lab: Lab, {isFull = false} = {}): readonly TeamPlan[] 
 export function planScenarios(
   {lab, part, position, teamCount}: TeamPlan,
 ): readonly PlannedScenario[] {
-  return [...registry.scenariosOf(lab, part), ...registry.hiddenScenariosOf(lab, part)]
+  const all = [...registry.scenariosOf(lab, part), ...registry.hiddenScenariosOf(lab, part)];
+  const quick = all.filter(definition => !isSlow(definition));
+  const slow = oneOfEachKind(all.filter(isSlow), ({section}) => section);
+  const forEveryTeam = [
+    ...oneOfEachKind(quick, definition => registry.fileOf(definition) ?? ''),
+    ...quick.filter(({name}) => COMMON_NAMES_BY_LAB[lab.number]?.includes(name) === true),
+  ];
+  return [...quick, ...slow]
     .map((definition, n) => ({definition, isWhole: IS_FULL_SIZE || n % teamCount === position}))
-    .filter(({definition, isWhole}) => isWhole || !isSlow(definition));
+    .filter(({definition, isWhole}) => isWhole || forEveryTeam.includes(definition));
 }
 
 function isSlow(definition: ScenarioDefinition): boolean {

@@ -11,6 +11,7 @@ import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {root} from '../../../../harness/host/register.js';
 import {findLab} from '../../../../harness/scenario/labs';
 import {copyFolder} from '../../../../harness/system/copy-folder';
+import {bySize} from '../../full-size';
 import {allMutants, layOver} from '../../mutants/lay-over';
 import {suiteGrader} from './suite-grader';
 
@@ -51,9 +52,10 @@ describe('one submission, one score', () => {
     const folder = submissionWith('L-no-term-at-0', IN_EARLIER_FILE);
     const only = [...OF_1_AND_3, ...OF_7];
     const together = await gradeLabs(folder, ['1', '3', '7'], only);
-    const oneByOne: LabGrade[] = [];
-    for (const lab of ['1', '3', '7']) oneByOne.push(...await gradeLabs(folder, [lab], only));
-    expect(oneByOne).to.deep.equal(together);
+    for (const number of bySize({usual: [3], full: [1, 3, 7]})) {
+      const alone = await gradeLabs(folder, [String(number)], only);
+      expect(alone).to.deep.equal(together.filter(({lab}) => lab === number));
+    }
     expect(together.map(lostTests)).to.deep.equal([['append'], [], [OF_7B]]);
     expect(together.map(({counted}) => counted)).to.deep.equal(['own', 'stand-ins', 'stand-ins']);
   });

@@ -7,6 +7,7 @@ import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {skipBecause} from '../../skip';
+import {shortGrading} from './short-grading';
 
 const SCRIPT = path.join(root, 'docs/examples/parallel.sh');
 
@@ -31,7 +32,7 @@ describe('the example for GNU parallel', () => {
     const {status, stderr} = spawnSync('bash', [SCRIPT, 'Lab 1', 'my results', '--lab', '1',
       '--policy=my policy.json', '--roster', 'my roster.csv', '--plain'], {
       cwd: folder, encoding: 'utf8',
-      env: {...process.env, PARTS: 'my parts', SHARDS: '2', JOBS: '1'},
+      env: {...process.env, ...shortGrading('append'), PARTS: 'my parts', SHARDS: '2', JOBS: '1'},
     });
     expect([status, stderr]).to.deep.equal([0, '']);
     return ['ann', 'bob'].map(name => {

@@ -8,7 +8,7 @@
  */
 import {expect} from 'chai';
 import {Watchdog} from '../../../../harness/host/watchdog';
-import {itAtFullSize} from '../../full-size';
+import {itAtFullSize, kindsToTest} from '../../full-size';
 import {Baseline} from '../baselines/baseline';
 import type {CaseResult} from '../baselines/baseline';
 import {expectBaseline} from '../baselines/expect-baseline';
@@ -70,7 +70,7 @@ describe('the function to fix first', () => {
       () => checkGroup(group, watchdog));
   }
 
-  for (const [solution, lab, mistake] of EXAMPLES) {
+  for (const [solution, lab, mistake] of kindsToTest(EXAMPLES, ([, name]) => name)) {
     it(`has the mistake: ${mistake} (${solution})`, async () => {
       const mutants = drawMutants([solution, lab, 0, Infinity])
         .filter(mutant => nameOf(mutant).includes(mistake));
@@ -88,7 +88,7 @@ describe('the function to fix first', () => {
     expect(isPlaceOf(mutant, named!.otherPlaces![0]!)).to.equal(true);
   });
 
-  it('is also found from the tests of a single step of the page.', async () => {
+  itAtFullSize('is also found from the tests of a single step of the page.', async () => {
     const [found] = await nameFirst(['unseen', '6', 1, 1], watchdog, fixFirstInStep);
     expect(found).to.include({isNamed: true, rank: 0});
   });

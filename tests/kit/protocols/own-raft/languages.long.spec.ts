@@ -10,7 +10,7 @@ import {resultOf} from '../../../../harness/scenario/results';
 import {findSubject} from '../../../../harness/scenario/subject';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {TARGETS} from '../../../12-own-raft/target-table';
-import {bySize, oneOfEachKind} from '../../full-size';
+import {bySize, itAtFullSize, oneOfEachKind} from '../../full-size';
 import {layOver} from '../../mutants/lay-over';
 import {WrappedRun, correctServers, harmfulMutants} from '../../mutants/wrapped/wrapped-run';
 import {
@@ -77,7 +77,7 @@ describe('lab 12', () => {
     expect(claimsOf(await resultsOn(starter, scenariosNamed('calm')))[0]).to.include('No leader');
   });
 
-  it('gives etcd\'s library full points, with and without PreVote', async function () {
+  itAtFullSize('gives etcd full points, also with PreVote', async function (this: Mocha.Context) {
     needs(this, 'go', 'version');
     if (!fs.existsSync(path.join(DEBIAN_GO, 'src/go.etcd.io/etcd/raft'))) {
       this.test!.title += ' (there is no golang-etcd-server-dev here)';

@@ -7,7 +7,7 @@
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {compileAhead} from '../../../../harness/host/register.js';
-import {casesToTest, itAtFullSize} from '../../full-size';
+import {casesToTest, itAtFullSize, oneOfEachKind} from '../../full-size';
 import {Baseline} from '../../mutants/baselines/baseline';
 import type {CaseResult} from '../../mutants/baselines/baseline';
 import {expectBaseline} from '../../mutants/baselines/expect-baseline';
@@ -29,9 +29,9 @@ describe('the bugs that lab 12 finds', () => {
   const host = new InProcessHost();
   after(() => host.close());
 
-  const usual = COMMON_BUGS.filter(({design, mistake}) =>
+  const searched = COMMON_BUGS.filter(({design, mistake}) =>
     design === 'empty-entry' && SEARCHED.test(mistake));
-  const bugs = casesToTest({usual, full: COMMON_BUGS});
+  const bugs = casesToTest({usual: oneOfEachKind(searched, ({part}) => part), full: COMMON_BUGS});
   before(() => compile(bugs));
 
   for (const {design, part, mistake, text} of bugs) {
