@@ -15,6 +15,7 @@ import {certainKeysOf} from './identity-keys';
 import type {RunLine} from '../journal/journal';
 import {Register} from './register';
 import type {Person} from './register';
+import {ListedSections} from './listed-sections';
 import {Sightings} from './sightings';
 import type {OwnedPart} from './sightings';
 import {classListsIn, inTime} from '../journal/telling-runs';
@@ -33,6 +34,8 @@ export interface Row {
   readonly maybeAlso: readonly string[];
   /** The group's row, if this member has a row apart because of points of their own. */
   readonly team?: Row;
+  /** The tutor groups that a course's class list gave the students when each hand-in came. */
+  readonly sectionsByHandIn?: ReadonlyMap<HandIn, readonly string[]>;
 }
 
 interface Seen {
@@ -64,8 +67,12 @@ export class People {
   constructor(telling: readonly RunLine[], handIns: HandIns) {
     this.sightings = new Sightings(handIns);
     this.register = new Register(this.sightings.lists);
-    const classLists = classListsIn(handIns.runs).map(run => run.members.flatMap(member =>
-      this.register.peopleBehind(this.sightings.ofMember(member, run))));
+    const sections = new ListedSections();
+    const classLists = classListsIn(handIns.runs).map(run => run.members.flatMap(member => {
+      const people = this.register.peopleBehind(this.sightings.ofMember(member, run));
+      for (const person of people) sections.add(person, member, run);
+      return people;
+    }));
     this.listed = new Set(classLists.at(-1));
     this.removed = new Set(classLists.flat().filter(person => !this.listed.has(person)));
     this.seeAll(telling, handIns);
@@ -74,7 +81,9 @@ export class People {
         this.withdraw(person, act);
       }
     }
-    this.rows = this.makeRows(inTime(handIns.runs).flatMap(({at}) => at ?? []));
+    const rows = this.makeRows(inTime(handIns.runs).flatMap(({at}) => at ?? []));
+    this.rows = rows.map(row =>
+      ({...row, sectionsByHandIn: sections.byHandIn(row.people, row.handIns)}));
   }
 
   /** Finds the students whom an act names. */

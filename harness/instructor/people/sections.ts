@@ -1,8 +1,8 @@
 /**
- * The tutor groups of a row's students, as rosters named them over a term.
+ * The tutor groups of a row's students, as rosters and class lists named them over a term.
  *
  * Promises: pure. Whoever changes the tutor group keeps the former one for labs that were handed in
- * before, so that a new roster makes no earlier hand-in late.
+ * before, so that a new list makes no earlier hand-in late.
  * Read next: points/due-dates.ts, which asks; people.ts, for rows.
  */
 import {SECTIONS, isSameStudent} from './lists/roster';
@@ -10,11 +10,13 @@ import type {Row} from './people';
 
 /** Groups at the time when the lab was asked for, and the present ones. */
 export function sectionsIn(
-  {students, handIns}: Pick<Row, 'students' | 'handIns'>, lab: number,
+  {students, handIns, sectionsByHandIn}: Pick<Row, 'students' | 'handIns' | 'sectionsByHandIn'>,
+  lab: number,
 ): readonly string[] {
-  const then = handIns.filter(({asked}) => asked.includes(lab))
-    .flatMap(({stated}) => stated.students ?? [])
+  const labHandIns = handIns.filter(({asked}) => asked.includes(lab));
+  const then = labHandIns.flatMap(({stated}) => stated.students ?? [])
     .filter(one => students.some(student => isSameStudent(student, one)));
-  return [...new Set([...students, ...then].flatMap(({section}) =>
-    section?.split(SECTIONS) ?? []))];
+  const named = [...students, ...then].flatMap(({section}) => section?.split(SECTIONS) ?? []);
+  const listed = labHandIns.flatMap(handIn => sectionsByHandIn?.get(handIn) ?? []);
+  return [...new Set([...named, ...listed])];
 }
