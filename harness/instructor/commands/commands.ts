@@ -63,7 +63,7 @@ function addHunts(program: Command): void {
 
 function addLearnCommand(program: Command): void {
   program.command('learn').helpGroup('For students:')
-    .description('make a copy with all labs and no solutions, to learn without a course')
+    .description('make a private copy with all labs and hunts, to learn without a course')
     .argument('<folder>', 'a new folder outside the kit, such as ../my-raft')
     .option('--no-install', 'do not run npm ci in the copy')
     .action(lazily(() => require('./learn') as typeof import('./learn'), 'learnCommand'));

@@ -1,5 +1,5 @@
 /**
- * `flotilla learn`: a copy without solutions for someone who has no course.
+ * `flotilla learn`: a private copy for someone who has no course.
  *
  * Promises: the copy has every lab and the hunts. An existing copy is never changed.
  * Read next: handout.ts, which makes copies for a class and updates them.
@@ -29,7 +29,8 @@ export async function learnCommand(
     throw new WrongUse(`"${folder}" is already a copy of the kit. Name a new folder, or update ` +
       `this one: npx flotilla handout --out ${typed}`);
   }
-  print('Making a copy with all labs and no solutions.');
+  print('Making a copy with all labs.');
+  print('Its bug hunts contain compiled solutions, so keep it to yourself.');
   const labs = allLabs().map(({number}) => number).join();
   const choice = {...choose(labs), hasHunts: true, isSelfStudy: true};
   const release = nextRelease(choice, undefined);
