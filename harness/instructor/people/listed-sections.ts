@@ -21,6 +21,8 @@ export class ListedSections {
   /** The lists must come in order, the oldest first. */
   add(person: Person, member: Member, list: RunLine): void {
     const sections = studentsOf(member).flatMap(({section}) => section?.split(SECTIONS) ?? []);
+    // An empty cell keeps the former group, as it does in the register.
+    if (sections.length === 0) return;
     const listings = this.listingsByPerson.get(person) ?? [];
     listings.push({since: list.at ?? '', sections});
     this.listingsByPerson.set(person, listings);

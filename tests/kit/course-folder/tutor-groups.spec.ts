@@ -49,6 +49,9 @@ describe('a change of tutor group in the class list', () => {
     moveAdaTo('');
     await gradeFridaysHandIn(2);
     expect(course.gradebook()[ADA]).to.equal('10,10,,20');
+    moveAdaTo('Monday');
+    await gradeFridaysHandIn(3);
+    expect(course.gradebook()[ADA], 'after a later move').to.equal('10,10,5,25');
   });
 
   it('makes no lab late in a regrade', async () => {
