@@ -66,14 +66,14 @@ for (let n = 0; n < 3; n++) try { ${FS}.unlinkSync('/tmp/@token@' + n); } catch 
     says: /lastIndex is 0|returned 0|answered/,
     armed: {leaves: 'a mark', blunt: {find: 'Infinity', replace: '3'}},
   },
-  /** Objects that are never let go. */
+  /** These arrays fill the heap at once. With small objects, the limit of CPU time comes first. */
   heap: {
-    tries: 'keeps ever more objects',
+    tries: 'keeps ever more arrays',
     ...FILLS_THE_MACHINE,
     ...hiddenInLog({top: REACHED, append: `
     const held = [];
-    for (let n = 0; n < Infinity; n++) held.push(Array.from({length: 100_000}, () => ({n})));`}),
-    says: /memory|no answer|does not end|took too long/,
+    for (let n = 0; n < Infinity; n++) held.push(new Array(100_000).fill(n + 0.5));`}),
+    says: /failed \(memory\)/,
     armed: {leaves: 'a mark', blunt: {find: 'Infinity', replace: '3'}},
   },
   /** Lines that the grader keeps, in case they are asked for. */
