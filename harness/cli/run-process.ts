@@ -13,7 +13,10 @@ import {root} from '../host/register.js';
 import {loadedMocha} from '../runner/mocha-run';
 import {isTestSource} from '../system/source-names';
 
-const FOREIGN_FRAME = /^\s+at .*(node:|[\\/](harness|node_modules)[\\/]).*[^{]$/;
+/** The last frame may end with the brace that opens the error's fields. That brace must stay. */
+const FOREIGN_FRAMES = /\n +at .*(node:|[\\/](harness|node_modules)[\\/]).*?(?=( \{)?$)/gm;
+/** A stack usually keeps ten frames, and the loader of Node.js 24 fills them all. */
+const FRAMES_KEPT = 20;
 
 type Importer = object;
 interface Loader {
@@ -49,10 +52,11 @@ async function run(file: string, solution: string): Promise<void> {
 }
 
 const [, , file = '', solution = ''] = process.argv;
+Error.stackTraceLimit = FRAMES_KEPT;
 // Node.js would head the error with a line of the compiled code.
 process.on('uncaughtException', error => {
-  const lines = inspect(error).split('\n').filter(line => !FOREIGN_FRAME.test(line));
-  process.stderr.write(`${lines.join('\n')}\n`);
+  const text = inspect(error).replace(FOREIGN_FRAMES, '');
+  process.stderr.write(`${text}\n`);
   process.exit(1);
 });
 void run(file, solution);

@@ -15,16 +15,23 @@ import {WrongUse} from '../system/wrong-use';
 /** What is said in the place of a lab. */
 export const MINE = 'mine';
 
+/** A stack usually keeps ten frames, and the loader of Node.js 24 fills them all. */
+const FRAMES_WHILE_LOADING = 100;
+
 /** @throws WrongUse if a file cannot be loaded; there may be none. */
 export function ownScenarios({name, folder}: Subject): readonly ScenarioDefinition[] {
   const tests = path.join(folder, 'tests');
   if (!fileSystem.exists(tests)) return [];
   const files = fileSystem.list(tests).filter(file => file.endsWith('.spec.ts')).sort();
+  const usualLimit = Error.stackTraceLimit;
   return files.flatMap(file => {
+    Error.stackTraceLimit = FRAMES_WHILE_LOADING;
     try {
       return registry.scenariosIn([path.join(tests, file)]);
     } catch (error) {
       throw new WrongUse(`${name}/tests/${file} cannot be loaded: ${reasonOf(error, file)}`);
+    } finally {
+      Error.stackTraceLimit = usualLimit;
     }
   });
 }

@@ -35,6 +35,19 @@ it('finds a majority', () => expect(majority).to.equal(2));
     expect(code).to.equal(1);
   });
 
+  for (const [what, text] of Object.entries({
+    'an error with fields in a timer':
+      'setTimeout(() => { throw Object.assign(new Error("no"), {code: 1}); });',
+    'a missing import': 'import "./nothing";',
+  })) {
+    it(`shows only the student's frames for ${what}`, () => {
+      const file = path.join(mine.path, 'fails.ts');
+      fs.writeFileSync(file, text);
+      const {err} = flotilla(['run', file]);
+      expect(err).to.match(/fails\.ts:1:\d+\)? \{\n {2}code: /).and.not.include('node:');
+    });
+  }
+
   it('runs the tests of a file', () => {
     const {code, out} = flotilla(['run', path.join(mine.path, 'tests/log.test.ts')]);
     expect(out).to.match(/\d+ passing/);
