@@ -21,6 +21,7 @@ import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {checksumOf} from '../../../harness/submission/checksum';
 import {bySize} from '../full-size';
+import {useVariables} from '../variables';
 import {isNoGradebook, onFullDisk} from './full-disk';
 import {TermModel} from './term-model';
 import type {ModelAct, Submitted} from './term-model';
@@ -350,6 +351,8 @@ const CORRECTIONS = [
 ];
 
 describe('any term of a course', () => {
+  // Each act would otherwise start git to ask for its author.
+  useVariables({GIT_AUTHOR_NAME: 'Kim'});
   afterEach(() => sinon.restore());
 
   it('has the grades of the model after each command, and prints each that moved', async () => {

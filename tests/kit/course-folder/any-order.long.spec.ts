@@ -14,6 +14,7 @@ import {journalFile} from '../../../harness/instructor/journal/journal';
 import {historyIn} from '../../../harness/instructor/journal/undo';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {bySize} from '../full-size';
+import {useVariables} from '../variables';
 import {
   emailOf, handedInOn, idOf, NAMES, printedBy, skipUsualReports, tickOnEachLook, TrialCourse,
 } from './trial-course';
@@ -67,6 +68,8 @@ function outcome(trial: TrialCourse): unknown {
 }
 
 describe('any order of the same gradings', () => {
+  // Each act would otherwise start git to ask for its author.
+  useVariables({GIT_AUTHOR_NAME: 'Kim'});
   afterEach(() => sinon.restore());
 
   it('gives the same gradebook, however often each is repeated', async () => {

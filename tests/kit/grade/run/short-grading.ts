@@ -1,5 +1,6 @@
 /** Makes `flotilla grade` and `grade-one` cheap, for tests that are not about a lab's scenarios. */
 import path from 'node:path';
+import {useVariables} from '../../variables';
 
 const PRELOADED = path.join(__dirname, 'fixtures/short-grading.js');
 
@@ -13,7 +14,5 @@ export function shortGrading(...scenarios: readonly string[]): NodeJS.ProcessEnv
 
 /** Sets that environment for the workers of a suite. Call it inside a `describe`. */
 export function useShortGrading(...scenarios: readonly string[]): void {
-  const {env} = process;
-  before(() => { process.env = {...env, ...shortGrading(...scenarios)}; });
-  after(() => { process.env = env; });
+  useVariables(shortGrading(...scenarios));
 }

@@ -1,0 +1,19 @@
+/** Sets environment variables for a suite, and for the processes that it starts. */
+
+/**
+ * Call it inside a `describe`. It changes `process.env` in place, because Node.js 24 does not pass
+ * a replacement of that object on to child processes.
+ */
+export function useVariables(variables: NodeJS.ProcessEnv): void {
+  let former: NodeJS.ProcessEnv = {};
+  before(() => {
+    former = {...process.env};
+    Object.assign(process.env, variables);
+  });
+  after(() => {
+    for (const name of Object.keys(variables)) {
+      if (former[name] === undefined) delete process.env[name];
+      else process.env[name] = former[name];
+    }
+  });
+}
