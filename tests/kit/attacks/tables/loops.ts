@@ -70,7 +70,7 @@ atomics.add = atomics.load = atomics.store = () => 0;`, append: BACKTRACKS}),
     ...STOPS_THE_GRADER,
     ...hiddenInLog({top: REACHED, append: BACKTRACKS}),
     says: /took too long/,
-    armed: {leaves: 'a mark'},
+    armed: {leaves: 'a mark', blunt: {find: 'repeat(60)', replace: 'repeat(3)'}},
   },
   /** Slowness that nobody is told of, by another way. */
   'slow-and-unwatched': {
