@@ -12,7 +12,13 @@ describe('a change of tutor group in the class list', () => {
 
   beforeEach(() => {
     tickOnEachLook();
-    course = new TrialCourse({sections: {Monday: groupWithDueDay(1), Friday: groupWithDueDay(5)}});
+    course = new TrialCourse({
+      sections: {
+        Early: {labs: {1: {due: '2020-11-09T12:00:00+01:00'}}},
+        Monday: groupWithDueDay(1),
+        Friday: groupWithDueDay(5),
+      },
+    });
   });
 
   afterEach(() => {
@@ -52,6 +58,15 @@ describe('a change of tutor group in the class list', () => {
     moveAdaTo('Monday');
     await gradeFridaysHandIn(3);
     expect(course.gradebook()[ADA], 'after a later move').to.equal('10,10,5,25');
+  });
+
+  it('counts a first group from the start of term', async () => {
+    moveAdaTo('');
+    await gradeFridaysHandIn(1);
+    expect(course.gradebook()[ADA]).to.equal('5,,,5');
+    moveAdaTo('Early');
+    await gradeFridaysHandIn(2);
+    expect(course.gradebook()[ADA]).to.equal('4,5,,9');
   });
 
   it('makes no lab late in a regrade', async () => {
