@@ -33,6 +33,8 @@ const PATIENCE_MS = 60 * 60_000;
 const TRIES = 2;
 /** Of what a worker said last, when it died. */
 const LAST_WORDS = 2_000;
+/** Node.js prints these lines after a fatal error. They would push out the one with the cause. */
+const NATIVE_FRAMES = /^ *\d+: (0x)?[\da-f]{6,} .*\r?\n/gim;
 /** For its sandbox; whatever is then left is swept by the next grader. */
 const LEAVING_MS = 5_000;
 /** Processes that were killed may write for a moment longer. */
@@ -154,7 +156,8 @@ class Worker {
     });
     this.child.on('error', () => undefined);
     this.child.stderr?.setEncoding('utf8').on('data', (text: string) => {
-      this.lastWords = (this.lastWords + text).slice(-LAST_WORDS);
+      const words = (this.lastWords + text).replace(NATIVE_FRAMES, '');
+      this.lastWords = words.slice(-LAST_WORDS);
     });
   }
 
