@@ -24,7 +24,7 @@ jobs:
         include:
           # The versions of Node.js differ in the same way everywhere, so one system tries them.
           - {system: ubuntu-latest, node: '20.19'}
-          - {system: ubuntu-latest, node: '22'}
+          - {system: ubuntu-latest, node: '22.12'}
           - {system: ubuntu-latest, node: '26'}
     steps:
       - uses: actions/checkout@v7

@@ -1,3 +1,4 @@
 /** Types of node-version.js. */
 export function whyTooOld(version: string): string | undefined;
 export function refuseOldNode(): void;
+export function hideRequireWarning(): void;

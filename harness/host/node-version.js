@@ -27,4 +27,14 @@ function refuseOldNode() {
   process.exit(2);
 }
 
-module.exports = {refuseOldNode, whyTooOld};
+/** Node.js 22.12 and 23.0 to 23.4 warn when require() loads an ES module. Other warnings stay. */
+function hideRequireWarning() {
+  if (!/^v(22\.12|23\.[0-4])\./.test(process.version)) return;
+  const emitWarning = process.emitWarning;
+  process.emitWarning = (warning, ...details) => {
+    if (String(warning).includes('Support for loading ES Module in require()')) return;
+    emitWarning.call(process, warning, ...details);
+  };
+}
+
+module.exports = {hideRequireWarning, refuseOldNode, whyTooOld};

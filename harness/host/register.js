@@ -11,6 +11,7 @@
  */
 'use strict';
 require('./node-version.js').refuseOldNode();
+require('./node-version.js').hideRequireWarning();
 
 const crypto = require('node:crypto');
 const fs = require('node:fs');

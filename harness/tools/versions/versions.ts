@@ -27,8 +27,8 @@ import type {Size} from './versions-sizes';
 import {windowsKit} from './versions-wine';
 import {WrongUse} from '../../system/wrong-use';
 
-/** The oldest that works, and the newest of each line that people have. */
-export const NODE_LINES: readonly string[] = ['20.19', '22', '24', '26'];
+/** The oldest that work of lines 20 and 22, and the newest of each later line. */
+export const NODE_LINES: readonly string[] = ['20.19', '22.12', '24', '26'];
 
 /** A program that the kit runs on or is installed with, and the outcomes of its checks. */
 interface Row {

@@ -52,6 +52,16 @@ describe('the version of Node.js', () => {
     }
   });
 
+  it('loses only its warning about require() if it is 22.12', () => {
+    const {stderr} = spawnSync(process.execPath, ['-e', `
+      Object.defineProperty(process, 'version', {value: 'v22.12.0'});
+      require('./harness/host/register.js');
+      process.emitWarning('Support for loading ES Module in require() is an experimental feature');
+      process.emitWarning('too many listeners', 'LeakWarning');`,
+    ], {cwd: root, encoding: 'utf8'});
+    expect(stderr).to.include('LeakWarning: too many listeners').and.not.include('ES Module');
+  });
+
   it('is judged by files that Node.js 12 can read', () => {
     for (const file of [...PROGRAMS, ...FIRST_READ]) {
       expect(() => parse(read(file), {ecmaVersion: OLD_SYNTAX, allowHashBang: true}), file)
