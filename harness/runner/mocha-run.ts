@@ -15,6 +15,17 @@ export async function loadedMocha(
   const {Mocha: Runner} = require('mocha') as {Mocha: typeof import('mocha')};
   const mocha = new Runner({timeout: HANGS_AFTER_MS, ...options});
   for (const file of files) mocha.addFile(file);
-  await mocha.loadFilesAsync();
+  if (files.every(file => file.endsWith('.ts'))) requireFiles(mocha);
+  else await mocha.loadFilesAsync();
   return mocha;
+}
+
+/**
+ * Mocha's other loader retries a failed file with import(). Node.js 24 then runs it again, and
+ * advises `"type": "module"`, which would break the kit.
+ */
+function requireFiles(mocha: Mocha): void {
+  mocha['loadFiles']();
+  // The run must not load them again. Mocha's types leave out this public method.
+  (mocha as Mocha & {lazyLoadFiles(isLazy: boolean): void}).lazyLoadFiles(true);
 }

@@ -48,6 +48,21 @@ it('finds a majority', () => expect(majority).to.equal(2));
     });
   }
 
+  for (const [what, line] of Object.entries({
+    'imports what is not there': 'import "chia";',
+    throws: 'throw new Error("no");',
+  })) {
+    it(`loads a test file only once if it ${what}, and prints no warning`, () => {
+      const file = path.join(mine.path, 'tests/fails.test.ts');
+      fs.writeFileSync(path.join(mine.path, 'package.json'), '{}');
+      fs.writeFileSync(file, `console.log('loaded');\n${line}\nexport {};`);
+      const {code, out, err} = flotilla(['run', file]);
+      fs.rmSync(path.join(mine.path, 'package.json'));
+      expect([code, out]).to.deep.equal([1, 'loaded\n']);
+      expect(err).to.include('fails.test.ts:2').and.not.include('Warning');
+    });
+  }
+
   it('runs the tests of a file', () => {
     const {code, out} = flotilla(['run', path.join(mine.path, 'tests/log.test.ts')]);
     expect(out).to.match(/\d+ passing/);
