@@ -12,6 +12,9 @@ import {toKitPath} from '../parts/kit-files';
 import type {PlainTest} from '../report/plain-test';
 import {loadedMocha} from './mocha-run';
 
+/** A larger process takes no further file, because it is slow to start other programs. */
+const MEMORY_BYTES_MAX = 700 * 2 ** 20;
+
 /** What crosses: an error is not plain data. */
 export interface SentTest extends Omit<PlainTest, 'error'> {
   readonly error?: {
@@ -32,7 +35,8 @@ async function run(file: string): Promise<void> {
   });
   // A run that stays goes on listening for rejections, and each passes them on to all others.
   mocha.dispose();
-  process.send?.({over: true, isSpent: await followsPromises()});
+  const isLarge = process.memoryUsage.rss() > MEMORY_BYTES_MAX;
+  process.send?.({over: true, isSpent: isLarge || await followsPromises()});
 }
 
 /** Mocha's listener would pass an unhandled rejection on to itself for ever. */

@@ -84,6 +84,14 @@ describe('tests beside', () => {
     expect(longestFiles(new Map([['quick', 19]]))).to.deep.equal([]);
   });
 
+  it('leave a process that has grown large', async () => {
+    const beside = onBusyMachine(['large', 'large']);
+    await beside.work();
+    const titles: string[] = [];
+    for await (const tests of beside.all()) titles.push(...tests.map(({title}) => title));
+    expect(titles).to.deep.equal(['grows', 'grows']);
+  });
+
   it('leave a process in which somebody follows every promise', async () => {
     const names = ['follows-promises', 'fresh'];
     const beside = onBusyMachine(names);
