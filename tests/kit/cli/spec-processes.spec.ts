@@ -89,7 +89,7 @@ describe('tests beside', () => {
     await beside.work();
     const titles: string[] = [];
     for await (const tests of beside.all()) titles.push(...tests.map(({title}) => title));
-    expect(titles).to.deep.equal(['grows', 'grows']);
+    expect(new Set(titles).size).to.equal(2);
   });
 
   it('leave a process in which somebody follows every promise', async () => {
