@@ -100,7 +100,7 @@ describe('a run over a class', function suite() {
     const standing = await run();
     delete process.env['NODE_OPTIONS'];
     expect(gradeOf(standing, 'heap')?.slips[0]).to.match(/process that graded it ended .*heap/s);
-    expect(gradeOf(standing, 'heap')?.slips[0]).to.not.include('v8::internal');
+    expect(gradeOf(standing, 'heap')?.slips[0], 'native frames').to.not.match(/v8::internal|: 0x/);
   });
 
   it('gives up on a worker that does not answer', async () => {
