@@ -31,7 +31,7 @@ export function addLabCommands(program: Command): void {
   addStatus(program);
   program.command('replay')
     .description('repeat a failed run, and print every step')
-    .argument('<token>', 'a token such as 5-random-five-s7-v0.4.0, or a .story file')
+    .argument('<token>', 'a token such as 5-random-five-s7-v0.5.0, or a .story file')
     .option('--subject <subject>', SUBJECT)
     .option('--program <command>', PROGRAM)
     .option('--values <function>', 'print each call of this function with its values instead')

@@ -17,6 +17,7 @@ const CHANGED_LABS = new Map<string, readonly number[]>([
   ['0.1.0', [12]],
   ['0.2.0', [12]],
   ['0.3.0', []],
+  ['0.4.0', []],
 ]);
 
 export interface Token {
