@@ -22,7 +22,7 @@ const {isOfOwnLab} = require('./tests/kit/shipped-labs.ts');
 const {plugin} = require('./tests/kit/house/lint/plugin.ts');
 const {TRACKED_GLOBALS} = require('./tests/kit/house/lint/real-time.ts');
 
-/** Calls that do something else on Windows. Each has an owner in harness/system/. */
+/** Calls that do something else on another system. Each has an owner in harness/system/. */
 const BY_SYSTEM = [
   ...['rm', 'rmSync', 'rmdir'].map(property => ({
     object: 'fs', property,
@@ -36,6 +36,10 @@ const BY_SYSTEM = [
     object: 'fs', property,
     message: 'Use system/held-files.js: Windows moves no file that another program reads.',
   })),
+  {
+    object: 'os', property: 'tmpdir',
+    message: 'Use system/temporary-folder.ts: on macOS this path leads through a link.',
+  },
   {
     object: 'process', property: 'kill',
     message: 'Use system/process-group.ts or kill-tree.ts: Windows has no groups and no signals.',

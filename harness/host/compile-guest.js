@@ -28,6 +28,8 @@ function compiled(file, text) {
   try {
     return {code: withoutFolder(made.get(file) ?? compileText(text, file))};
   } catch (error) {
+    // A compiler that lacks one of its own files says nothing about the submission.
+    if (error.code === 'MODULE_NOT_FOUND') throw error;
     return {error: String(error.message).slice(0, 4_000)};
   }
 }
@@ -36,5 +38,6 @@ const [,, program] = process.argv;
 const files = JSON.parse(fs.readFileSync(0, 'utf8'));
 const texts = new Map(files.map(file => [file, fs.readFileSync(file, 'utf8')]));
 const made = program === undefined ? new Map()
+  // eslint-disable-next-line no-restricted-properties -- This is the sandbox's own /tmp.
   : compileNatively(texts, {program, parent: os.tmpdir(), withinMs: 5_000});
 for (const [file, text] of texts) fs.writeSync(1, `${JSON.stringify(compiled(file, text))}\n`);

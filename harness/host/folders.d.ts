@@ -12,3 +12,5 @@ export const userFolder: string;
  * is not installed has the folder where it would be.
  */
 export function packageFolder(name: string, from?: string): string;
+/** A folder's path without links, as Node.js names the modules in it. It need not exist yet. */
+export function realFolder(named: string): string;

@@ -18,8 +18,8 @@ const TYPES = ['@types/node', '@types/mocha', '@types/chai', '@types/sinon'];
 
 const isInstalled = /[\\/]node_modules[\\/]/.test(root);
 /** Compiled files. */
-const cacheFolder = process.env.FLOTILLA_CACHE ||
-  (isInstalled ? privateFolder() : path.join(root, 'node_modules/.cache/flotilla'));
+const cacheFolder = realFolder(process.env.FLOTILLA_CACHE ||
+  (isInstalled ? privateFolder() : path.join(root, 'node_modules/.cache/flotilla')));
 /** Files that the kit makes for itself and can make again. */
 const buildFolder = path.join(isInstalled ? cacheFolder : root, 'build');
 /** Traces, coverage and other files for the person who runs the kit. */
@@ -39,6 +39,7 @@ function packageFolder(name, from = root) {
 /** Everybody can make folders in /tmp, and cached files are run: the folder must be this user's. */
 function privateFolder() {
   const user = process.getuid?.() ?? 'user';
+  // eslint-disable-next-line no-restricted-properties -- No TypeScript can be loaded yet.
   const folder = path.join(os.tmpdir(), `flotilla-cache-${user}`);
   fs.mkdirSync(folder, {recursive: true, mode: 0o700});
   const found = fs.lstatSync(folder);
@@ -46,4 +47,12 @@ function privateFolder() {
   return isOurs ? folder : fs.mkdtempSync(`${folder}-`);
 }
 
-module.exports = {buildFolder, cacheFolder, packageFolder, TYPES, userFolder};
+/** A folder's path without links, as Node.js names the modules in it. It need not exist yet. */
+function realFolder(named) {
+  const folder = path.resolve(named);
+  if (fs.existsSync(folder)) return fs.realpathSync(folder);
+  const parent = path.dirname(folder);
+  return parent === folder ? folder : path.join(realFolder(parent), path.basename(folder));
+}
+
+module.exports = {buildFolder, cacheFolder, packageFolder, realFolder, TYPES, userFolder};

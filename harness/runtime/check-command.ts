@@ -6,7 +6,6 @@
  * Read next: runtime/check/cluster-check.ts.
  */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {ClusterCheck} from './check/cluster-check';
 import type {CheckOptions, CheckResult} from './check/cluster-check';
@@ -14,6 +13,7 @@ import {ClusterRefused} from './cluster';
 import {optimizeLittle} from '../host/inline-little';
 import type {Subject} from '../scenario/subject';
 import {removeNow} from '../system/remove-folder.js';
+import {makeTemporaryFolder} from '../system/temporary-folder';
 import {grouped, wrap} from '../world/text-layout';
 import {EXIT} from '../cli/exit-codes';
 import {Interrupts} from '../cli/interrupts';
@@ -52,7 +52,7 @@ export async function checkCluster(
   optimizeLittle();
   const {subject, seed} = chosen;
   const print = (text: string): unknown => process.stdout.write(`${text}\n`);
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-check-'));
+  const folder = makeTemporaryFolder('flotilla-check-');
   const interrupts = new Interrupts(() => undefined).listen();
   const interrupted = interrupts.first.then(() => 'interrupted' as const);
   try {

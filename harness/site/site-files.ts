@@ -5,8 +5,6 @@
  * Read next: site-data.ts; site-pages.ts.
  */
 import {build} from 'esbuild';
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {isForInstructors} from '../instructor/handout/copied-code';
 import type {CopyFiles} from '../instructor/handout/copy-files';
@@ -17,6 +15,7 @@ import {liesIn, toKitPath} from '../parts/kit-files';
 import {recordDemonstrations} from '../tutor/play/model/demonstrations';
 import {allRecordings} from '../tutor/play/recordings';
 import {removeFolder} from '../system/remove-folder.js';
+import {makeTemporaryFolder} from '../system/temporary-folder';
 import {bundleCompiler} from './engine/bundle-typescript';
 import {bundlePlan, bundleWorker} from './engine/bundle-worker';
 import type {WorkerScripts} from './engine/messages';
@@ -108,7 +107,7 @@ function packLargeScripts(scriptsByFile: Map<string, string>): void {
 }
 
 async function bundleCopy(files: CopyFiles): Promise<WorkerScripts & Pick<Pieces, 'live'>> {
-  const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-site-')));
+  const folder = makeTemporaryFolder('flotilla-site-');
   try {
     writeFiles(files, folder);
     const labs = await bundleWorker(folder);

@@ -3,8 +3,6 @@
  *
  * Read next: exam.ts, which makes the sheets; course-folder/exam-students.ts.
  */
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {openCourse} from '../course-folder/course';
 import type {CourseOption} from '../course-folder/course';
@@ -15,6 +13,7 @@ import {readKeptExam} from '../exams/kept-exam';
 import {classGradesInFolder} from '../points/class-grades';
 import {whoIsWho} from '../people/who-is-who';
 import {removeFolder} from '../../system/remove-folder.js';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {fittingPattern, ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
 import {makeSheets, unlisted} from './exam';
 import type {ExamOptions} from './exam';
@@ -28,7 +27,7 @@ export async function courseExamCommand(
 ): Promise<void> {
   const course = openCourse(options);
   const {members} = course.classList();
-  const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-download-'));
+  const scratch = makeTemporaryFolder('flotilla-download-');
   process.once('exit', () => removeFolder(scratch));
   const {fileNames = course.policy.fileNames} = options;
   const {folder, alone, notes} =

@@ -8,7 +8,6 @@
  * Read next: grade-one-setup.ts; reports/formats/formats.ts.
  */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import type {Grade} from '../points/grade';
 import type {OneReport} from '../reports/formats/formats';
@@ -22,6 +21,7 @@ import {timed} from '../grader/timed';
 import {tryLanguages} from '../grader/sandbox/language-trial';
 import {rename} from '../../system/held-files.js';
 import {removeFolder} from '../../system/remove-folder.js';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
 import {EXIT} from '../../cli/exit-codes';
 import {setUpOne} from './grade-one-setup';
@@ -33,7 +33,7 @@ export async function gradeOneCommand(named: string, options: GradeOneOptions): 
   for (const note of setup.notes) print(note);
   // Left alone, Node would answer this one by opening its inspector to anybody on the machine.
   process.on('SIGUSR1', () => undefined);
-  const workFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-one-'));
+  const workFolder = makeTemporaryFolder('flotilla-one-');
   const progress = new Progress(setup);
   let code: number = EXIT.passed;
   try {

@@ -4,8 +4,6 @@
  * Promises: all doubts are in one message, so that --anyway overrules none unseen.
  * Read next: download-doubts.ts.
  */
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import readline from 'node:readline/promises';
 import {tasksOf} from '../grader/engine/tasks';
@@ -15,6 +13,7 @@ import {sandboxLines, sandboxReport} from '../grader/sandbox-tier';
 import {root} from '../../host/register.js';
 import {listCourseTests} from '../../scenario/course-tests';
 import {removeFolder} from '../../system/remove-folder.js';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
 import {escapeControls} from '../../world/text-layout';
 
@@ -57,7 +56,7 @@ export async function doubtsAboutOwnTests(run: Run): Promise<readonly string[]> 
   const tasks = run.labs.flatMap(lab => tasksOf(lab, policy))
     .filter(({definition}) => definition.courseFile !== undefined);
   if (tasks.length === 0) return [];
-  const outFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-reference-'));
+  const outFolder = makeTemporaryFolder('flotilla-reference-');
   try {
     const {grades} = await gradeClass([{name: 'reference', path: path.join(root, 'reference')}], {
       policy: {...policy, students: {}}, outFolder, jobs: 1, sandbox: {...sandbox, require: false},

@@ -6,6 +6,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {realFolder} from '../../host/folders.js';
 import {readJson} from '../points/json-text';
 import type {Policy} from '../points/policy';
 import {COURSE_FILE, readPolicy} from '../points/policy-file';
@@ -64,7 +65,7 @@ export interface CourseOption {
 }
 
 export function coursePaths(named: string): CoursePaths {
-  const folder = path.resolve(named);
+  const folder = realFolder(named);
   return {
     folder, file: path.join(folder, COURSE_FILE), studentsFile: path.join(folder, 'students.csv'),
     testsFolder: path.join(folder, 'tests'), studentKitFolder: path.join(folder, 'student-kit'),

@@ -4,7 +4,6 @@
  * Read next: class-zip.ts; grader/intake/class-folder.ts, which finds the submissions.
  */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {downloadsIn} from '../grader/intake/downloads';
 import {isArchive, stemOf} from '../grader/intake/open-file-tree';
@@ -13,6 +12,7 @@ import type {CourseClock} from '../points/course-clock';
 import {nameList} from '../people/name-list';
 import {allLabs} from '../../scenario/labs';
 import {removeFolder} from '../../system/remove-folder.js';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
 import {unzipClass, visitZip} from './class-zip';
 
@@ -36,7 +36,7 @@ const NOBODYS_NAME = /^(?:hand-in|skeleton)(?:[ -]?\(?\d+\)?)?$/i;
 export async function withScratchFolder<Result>(
   use: (scratch: string) => Promise<Result>,
 ): Promise<Result> {
-  const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-download-'));
+  const scratch = makeTemporaryFolder('flotilla-download-');
   const clean = (): boolean => removeFolder(scratch);
   process.once('exit', clean);
   try {

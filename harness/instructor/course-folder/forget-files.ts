@@ -8,7 +8,6 @@
  */
 import {Zip, ZipDeflate} from 'fflate';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {downloadsIn} from '../grader/intake/downloads';
 import {readJson} from '../points/json-text';
@@ -25,6 +24,7 @@ import {universalTimeField} from '../../submission/zip-format';
 import {allLabs} from '../../scenario/labs';
 import {removeFolder, removeNow} from '../../system/remove-folder.js';
 import {decodeSavedText} from '../../system/saved-text';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
 import {readStudentTable, studentsInTable} from './class-list';
 import {unpackedPath, unzipClass, visitZip} from './class-zip';
@@ -187,7 +187,7 @@ async function forgetInZip(file: string, forgetting: Forgetting): Promise<boolea
   const {student} = forgetting;
   const parts = (await namesInZip(file)).flatMap(name => name.split('/'));
   if (!parts.some(part => isNamedAfter(part, student) || student.isMentionedIn(part))) return false;
-  const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-download-'));
+  const scratch = makeTemporaryFolder('flotilla-download-');
   try {
     await unzipClass(file, scratch);
     if (forgetBelow(scratch, forgetting).length === 0) return false;

@@ -9,10 +9,10 @@
 import {fork} from 'node:child_process';
 import type {ChildProcess} from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {IN_GROUP, endGroup} from '../../system/process-group';
 import {removeFolder} from '../../system/remove-folder.js';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import type {VerdictCounts} from './verdicts/known-verdicts';
 import type {LastAnswer, WorkerAnswer, WorkerOrders, WorkerTask} from './worker-messages';
 
@@ -50,7 +50,7 @@ export class WorkerPool {
   private started = 0;
 
   constructor(private readonly options: PoolOptions) {
-    this.workFolder = fs.mkdtempSync(path.join(os.tmpdir(), `flotilla-grade-${process.pid}-`));
+    this.workFolder = makeTemporaryFolder(`flotilla-grade-${process.pid}-`);
     // Users of the sandbox pass through to their own folder, and see no other's.
     fs.chmodSync(this.workFolder, 0o711);
   }

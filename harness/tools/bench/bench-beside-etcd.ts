@@ -5,12 +5,10 @@
  * had the same disk and the same neighbours. Clients of both cost about the same (bench-load.ts).
  * Read next: etcd-cluster.ts; bench-growth.ts.
  */
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import {print} from '../../cli/leave';
 import {freePorts} from '../../runtime/free-ports';
 import {removeFolder} from '../../system/remove-folder.js';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {counted} from '../../world/text-layout';
 import {LoadClients} from './bench-load';
 import type {LoadOp, LoadOptions} from './bench-load';
@@ -33,7 +31,7 @@ export async function besideEtcd(port: number): Promise<void> {
     print('', 'Beside etcd: not measured, since there is no etcd on this machine ' +
       '(Debian: apt install etcd-server)');
   } else {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-etcd-'));
+    const folder = makeTemporaryFolder('flotilla-bench-etcd-');
     const etcd = new EtcdCluster(folder, await freePorts(6));
     try {
       const etcdPort = await etcd.start();

@@ -7,7 +7,6 @@
  * Read next: bench-load.ts, the clients; bench-beside-etcd.ts; bench-growth.ts.
  */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {print} from '../../cli/leave';
 import {root} from '../../host/register.js';
@@ -15,6 +14,7 @@ import {Cluster} from '../../runtime/cluster';
 import {freePorts} from '../../runtime/free-ports';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
+import {makeTemporaryFolder, temporaryFolder} from '../../system/temporary-folder';
 import {counted, grouped} from '../../world/text-layout';
 import {besideEtcd} from './bench-beside-etcd';
 import {growth} from './bench-growth';
@@ -65,7 +65,7 @@ async function under(servers: number): Promise<void> {
 
 /** What a driver costs that syncs after each input, instead of once for all that have come. */
 async function withoutGroupCommit(): Promise<void> {
-  const subject = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-'));
+  const subject = makeTemporaryFolder('flotilla-bench-');
   copyFolder(path.join(root, 'reference'), subject);
   const file = path.join(subject, 'driver.ts');
   const text = fs.readFileSync(file, 'utf8');
@@ -165,7 +165,7 @@ async function withCluster(
   options: {readonly servers: number; readonly subject?: string},
   work: (cluster: Cluster) => Promise<void>,
 ): Promise<void> {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-'));
+  const folder = makeTemporaryFolder('flotilla-bench-');
   const port = await freePorts(2 * options.servers);
   const cluster = new Cluster({
     subject: 'reference', ...options, data: path.join(folder, 'data'), port,
@@ -187,7 +187,7 @@ function portOf(cluster: Cluster): number {
 
 /** The measure of all writes: what the disk takes for one batch, with nobody else at it. */
 function syncMs(): number {
-  const file = path.join(os.tmpdir(), `flotilla-bench-${process.pid}`);
+  const file = path.join(temporaryFolder(), `flotilla-bench-${process.pid}`);
   const fd = fs.openSync(file, 'w');
   const bytes = Buffer.alloc(CLIENTS * 350);
   const times = Array.from({length: 200}, () => {

@@ -8,7 +8,6 @@
  */
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {alternativesOf} from '../../../tests/kit/alternatives/all-alternatives';
 import {print} from '../../cli/leave';
@@ -17,6 +16,7 @@ import {isAsked} from '../../tutor/quiz/question-sources';
 import {allLabs} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {busySeconds} from './bench-grade';
 import {variedText} from './varied-text';
 
@@ -24,7 +24,7 @@ const UNFINISHED_EVERY = 10;
 
 export function benchExam(size: number): void {
   print('', `An exam for a class of ${size}`);
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-exam-'));
+  const folder = makeTemporaryFolder('flotilla-bench-exam-');
   try {
     makeVariedClass(path.join(folder, 'class'), size);
     const began = performance.now();

@@ -11,7 +11,6 @@
  */
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {allAttacks} from '../../../tests/kit/attacks/trial';
 import {allMutants, layOver} from '../../../tests/kit/mutants/lay-over';
@@ -21,6 +20,7 @@ import {allLabs} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
 import {writeFilesInto} from '../../system/write-files';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
 
 const JOBS = 2;
@@ -36,7 +36,7 @@ const TICK_SECONDS = 0.01;
 
 export function benchGrade(size: number): void {
   print('', `Grading a class of ${size}, ${JOBS} jobs, confirmed, in the best sandbox there is`);
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-grade-'));
+  const folder = makeTemporaryFolder('flotilla-bench-grade-');
   try {
     const submissions = path.join(folder, 'submissions');
     makeClass(submissions, size);

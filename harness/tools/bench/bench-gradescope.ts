@@ -10,7 +10,6 @@ import {unzipSync} from 'fflate';
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {print} from '../../cli/leave';
 import {DEFAULT_POLICY} from '../../instructor/points/policy';
@@ -21,6 +20,7 @@ import {coreLabs} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
 import {writeFilesInto} from '../../system/write-files';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {LimitedGroup} from './limited-group';
 
 const LIMITS = {memoryMb: 768, cpus: 0.5};
@@ -41,7 +41,7 @@ export async function benchGradescope(): Promise<void> {
     print(`  not measured, because no control group can be made: ${(error as Error).message}`);
     return;
   }
-  const top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-gradescope-'));
+  const top = makeTemporaryFolder('flotilla-bench-gradescope-');
   try {
     layOutContainer(top);
     const figures = await runWithin(group, top);

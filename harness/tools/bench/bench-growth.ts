@@ -7,7 +7,6 @@
  * Read next: runtime/storage/filed-snapshots.ts.
  */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {print} from '../../cli/leave';
 import {Cluster} from '../../runtime/cluster';
@@ -17,6 +16,7 @@ import {KeySet} from '../../runtime/redis/key-set';
 import {RecordFile} from '../../runtime/storage/record-file';
 import {SnapshotFiles} from '../../runtime/storage/snapshot-files';
 import {removeFolder} from '../../system/remove-folder.js';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {LoadClients} from './bench-load';
 import {sendPipeline} from './bench-pipeline';
 import {EtcdClient, etcdSetAll} from './etcd-client';
@@ -32,7 +32,7 @@ const FILLING = {writes: 10, valueBytes: 20_000};
 
 export async function growth(): Promise<void> {
   print('', 'With a million keys of 100 bytes');
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-growth-'));
+  const folder = makeTemporaryFolder('flotilla-bench-growth-');
   try {
     const data = path.join(folder, 'data');
     await fill(data);

@@ -9,13 +9,13 @@
 import {spawn, spawnSync} from 'node:child_process';
 import type {ChildProcess} from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {print} from '../../cli/leave';
 import {root} from '../../host/register.js';
 import {coreLabs, folderOf} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {WrongUse} from '../../system/wrong-use';
 import {median} from './median';
 
@@ -25,7 +25,7 @@ const RUN_END = 'Waiting for a save';
 export async function benchLabs(runs: number): Promise<void> {
   print('', 'An edited file of the reference to the verdict of its lab, types checked',
     row('', ['a new process', '--watch', 'its first news']));
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-'));
+  const folder = makeTemporaryFolder('flotilla-bench-');
   copyFolder(path.join(root, 'reference'), folder);
   for (const lab of coreLabs()) {
     const file = path.join(folder, lab.files[0]!.file);

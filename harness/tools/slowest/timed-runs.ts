@@ -6,7 +6,6 @@
  * Read next: process-cost.ts.
  */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {labsUsedBy} from '../../instructor/grader/engine/stand-ins';
 import {userFolder} from '../../host/folders.js';
@@ -15,6 +14,7 @@ import {PASSED_LABS_FOLDER} from '../../scenario/diagnosis';
 import type {Lab} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {measureFlotilla} from './process-cost';
 import type {Candidate} from './screen';
 
@@ -28,7 +28,7 @@ export interface Timed {
 export const REFERENCE: Candidate = {id: 'the reference', overlay: {}};
 
 export class TimedRuns {
-  private readonly folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-slowest-'));
+  private readonly folder = makeTemporaryFolder('flotilla-slowest-');
   private readonly gradedReferences = new Map<Lab, Timed>();
 
   /** Each run is timed as a first one, which knows of no earlier lab that has passed. */

@@ -11,6 +11,7 @@ import path from 'node:path';
 import {whyTooOld} from '../../host/node-version.js';
 import {alignColumns} from '../../world/text-layout';
 import {removeFolder} from '../../system/remove-folder.js';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {EXIT} from '../../cli/exit-codes';
 import {leave, print} from '../../cli/leave';
 import {NotToBeHad} from './package-download';
@@ -48,7 +49,7 @@ export async function versionsCommand(
   const size = quick ? QUICK : PLAIN;
   const isWhole = named.length === 0;
   const lines = isWhole ? NODE_LINES : [...new Set(named.map(lineNamed))];
-  const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-versions-'));
+  const scratch = makeTemporaryFolder('flotilla-versions-');
   process.once('exit', () => removeFolder(scratch));
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     process.once(signal, () => void leave(EXIT.interrupted));

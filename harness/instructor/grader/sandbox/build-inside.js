@@ -30,7 +30,8 @@ function withParents(folder, name) {
 
 const {words: [command, ...rest], files, cache, fillsCache} =
   JSON.parse(fs.readFileSync(0, 'utf8'));
-const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-build-'));
+// eslint-disable-next-line no-restricted-properties -- The sandbox has no harness/system/.
+const scratch = fs.mkdtempSync(path.join(fs.realpathSync(os.tmpdir()), 'flotilla-build-'));
 const work = path.join(scratch, 'work');
 fs.mkdirSync(work);
 for (const [name, text] of Object.entries(files)) fs.writeFileSync(withParents(work, name), text);

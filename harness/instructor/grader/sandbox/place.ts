@@ -16,6 +16,7 @@ import path from 'node:path';
 import {rename} from '../../../system/held-files.js';
 import {isRunning, markOfThisProcess} from '../../../system/process-mark';
 import {removeFolder, removeNow} from '../../../system/remove-folder.js';
+import {temporaryFolder} from '../../../system/temporary-folder';
 import {findTool} from './tools';
 
 /** Users of a place: one for each process that runs at the same time. */
@@ -226,9 +227,10 @@ function machine(): string {
 
 /** Others may not have made it before: in /tmp everybody may make folders. */
 function baseFolder(): string {
-  const parent = [os.tmpdir(), '/tmp', '/var/tmp']
-    .find(folder => !isRoot() || isOpenTo(folder)) ?? os.tmpdir();
-  const base = path.join(parent, `flotilla-${process.getuid?.() ?? 0}-${machine()}`);
+  const parent = [temporaryFolder(), '/tmp', '/var/tmp']
+    .find(folder => !isRoot() || isOpenTo(folder)) ?? temporaryFolder();
+  const base = path.join(
+    fs.realpathSync(parent), `flotilla-${process.getuid?.() ?? 0}-${machine()}`);
   fs.mkdirSync(base, {recursive: true, mode: 0o711});
   const {uid} = fs.lstatSync(base);
   if (!fs.lstatSync(base).isDirectory() || uid !== (process.getuid?.() ?? uid)) {
