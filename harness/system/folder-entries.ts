@@ -28,6 +28,11 @@ export function listFolder(folder: string): readonly FolderEntry[] {
   return entries;
 }
 
+/** All names that make a folder look used: links and pipes too, but no file of Finder's. */
+export function namesInUse(folder: string): readonly string[] {
+  return fs.readdirSync(folder).filter(name => !isSideFile(name));
+}
+
 /** Returns paths from `folder`. A link back to an outer folder is not followed. */
 export function listFilesDeep(folder: string, outer: readonly string[] = []): readonly string[] {
   if (leadsBack(folder, outer)) return [];

@@ -10,9 +10,13 @@ export const PROGRAM_ENDINGS: readonly string[] = [
   'lua', 'mjs', 'ml', 'mod', 'py', 'rb', 'rs', 'scala', 'swift', 'toml', 'zig',
 ];
 
-/** macOS leaves '._log.ts' beside a file, and Emacs leaves '.#log.ts'. */
+/** Finder and Windows Explorer write these into folders that somebody looks at. */
+export const FILE_MANAGER_FILES: readonly string[] = ['.DS_Store', 'Thumbs.db', 'desktop.ini'];
+
+/** This also covers the '._log.ts' that macOS leaves beside a file, and Emacs's '.#log.ts'. */
 export function isSideFile(file: string): boolean {
-  return /(?:^|[\\/])\.[_#][^\\/]*$/.test(file);
+  const name = file.split(/[\\/]/).at(-1) ?? '';
+  return /^\.[_#]/.test(name) || FILE_MANAGER_FILES.includes(name);
 }
 
 export function isTypeScriptSource(name: string): boolean {

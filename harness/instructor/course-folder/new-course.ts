@@ -8,6 +8,8 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import {isRecord} from '../../host/json';
+import {namesInUse} from '../../system/folder-entries';
+import {FILE_MANAGER_FILES} from '../../system/source-names';
 import {WrongUse} from '../../system/wrong-use';
 import {coursePaths} from './course';
 import type {CoursePaths} from './course';
@@ -36,8 +38,8 @@ export function writeNewCourse(named: string, settings: Loose): CoursePaths {
   });
   fs.writeFileSync(paths.studentsFile, 'id,name,email\n');
   writeJson(path.join(paths.folder, 'package.json'), PACKAGE);
-  fs.writeFileSync(path.join(paths.folder, '.gitignore'),
-    `/${LINK_FOLDER}/kit-paths.txt\n/student-kit/\n`);
+  const ignored = [`/${LINK_FOLDER}/kit-paths.txt`, '/student-kit/', ...FILE_MANAGER_FILES];
+  fs.writeFileSync(path.join(paths.folder, '.gitignore'), `${ignored.join('\n')}\n`);
   refreshKitLink(paths.folder);
   return paths;
 }
@@ -45,7 +47,7 @@ export function writeNewCourse(named: string, settings: Loose): CoursePaths {
 /** @throws WrongUse */
 export function refuseUsedFolder(named: string): void {
   if (!fs.existsSync(named)) return;
-  if (fs.statSync(named).isDirectory() && fs.readdirSync(named).every(name => name === '.git')) {
+  if (fs.statSync(named).isDirectory() && namesInUse(named).every(name => name === '.git')) {
     return;
   }
   throw new WrongUse(`"${named}" exists already: name a new or empty folder for the course`);

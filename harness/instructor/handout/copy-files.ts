@@ -29,6 +29,7 @@ import {withCommentsOf, withFullComments, withLinesIn} from './full-comments';
 import {huntedLab} from './hunt/hunted-builds';
 import {handoutPage, labPage, studentReadme} from './pages';
 import {studentLock, studentPackage} from './student-package';
+import {FILE_MANAGER_FILES} from '../../system/source-names';
 
 export type CopyFiles = ReadonlyMap<KitPath, Buffer>;
 
@@ -41,7 +42,7 @@ const AS_THEY_ARE = [
 /** What a student's commands make. npm installs no .gitignore, so an installed kit has none. */
 const IGNORED = [
   'node_modules/', 'build/', 'traces/', 'results/', 'coverage/', '.nyc_output/', 'cluster-data/',
-  'hand-in.zip', 'replaced/', '*.class', '__pycache__/', 'raft.exe',
+  'hand-in.zip', 'replaced/', '*.class', '__pycache__/', 'raft.exe', ...FILE_MANAGER_FILES,
 ];
 const PAGES = /^(HANDOUT|labs\/.*)\.md$/;
 const LAB_PAGE = /^labs\/.*\.md$/;

@@ -6,11 +6,13 @@
  * Read next: copy-zip.ts; proof.ts.
  */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
+import {realFolder} from '../../host/folders.js';
 import {root} from '../../host/register.js';
+import {namesInUse} from '../../system/folder-entries';
 import {rename} from '../../system/held-files.js';
-import {removeFolder} from '../../system/remove-folder.js';
+import {removeFolder, removeNow} from '../../system/remove-folder.js';
+import {makeTemporaryFolder} from '../../system/temporary-folder';
 import type {CopyFiles} from './copy-files';
 import {gitBytes, GitFailed, PlaceRefused, runGit} from './copy-git';
 import {EXECUTABLE, fileMode, zipOfCopy} from './copy-zip';
@@ -48,7 +50,7 @@ export function beginAt(out: string, {mayBeInKit = false} = {}): Building {
     const {code = ''} = error as NodeJS.ErrnoException;
     throw new PlaceRefused(`cannot write to "${parent}" (${code}): name a folder where you may`);
   }
-  const trial = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-handout-'));
+  const trial = makeTemporaryFolder('flotilla-handout-');
   const folder = path.join(work, 'copy');
   const clean = (): void => {
     for (const made of [work, trial]) removeFolder(made);
@@ -67,8 +69,9 @@ function moveIntoPlace(folder: string, place: string): void {
   rename(`${folder}.zip`, `${place}.zip`);
   try {
     // Only an empty folder is taken away.
-    if (fs.existsSync(place)) fs.rmdirSync(place);
-    rename(folder, place);
+    const target = realFolder(place);
+    if (fs.existsSync(target) && namesInUse(target).length === 0) removeNow(target);
+    rename(folder, target);
   } catch (error) {
     removeFolder(`${place}.zip`);
     throw error;
@@ -99,7 +102,7 @@ function refuseInsideKit(out: string): void {
 }
 
 function refuseTaken(out: string): void {
-  if (fs.existsSync(out) && (!fs.statSync(out).isDirectory() || fs.readdirSync(out).length > 0)) {
+  if (fs.existsSync(out) && (!fs.statSync(out).isDirectory() || namesInUse(out).length > 0)) {
     throw new PlaceRefused(`"${out}" is there already, and is not the git repository of a ` +
       'students\' copy: put a clone of that there, or name a new folder');
   }

@@ -9,6 +9,7 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import type {Configuration} from '../../guests/shards/messages';
+import {namesInUse} from '../../system/folder-entries';
 import {rename} from '../../system/held-files.js';
 import {syncFolder} from '../../system/sync-folder';
 import {counted} from '../../world/text-layout';
@@ -105,7 +106,7 @@ export function generationsIn(
 
 function expectEmpty(data: string): void {
   if (!fs.existsSync(data)) return;
-  const names = fs.readdirSync(data);
+  const names = namesInUse(data);
   if (names.includes(CLUSTER_FILE)) {
     throw new RecordFileError(`${data} holds a cluster without groups: give another folder with ` +
       '--data, or leave out --groups');

@@ -9,6 +9,7 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import type {ServerId} from '../../raft/messages';
+import {namesInUse} from '../../system/folder-entries';
 import {rename} from '../../system/held-files.js';
 import {syncFolder} from '../../system/sync-folder';
 import type {ClusterGeneration, GenerationParts} from './generation';
@@ -117,7 +118,7 @@ function makeCluster(data: string, servers: readonly ServerId[]): string {
     throw new RecordFileError(`${data} holds a cluster of groups: give another folder with ` +
       '--data, or say how many groups with --groups');
   }
-  const foreign = fs.readdirSync(data).filter(name => !/^(S\d+|lock.*|lost\+found)$/.test(name));
+  const foreign = namesInUse(data).filter(name => !/^(S\d+|lock.*|lost\+found)$/.test(name));
   if (foreign.length > 0) {
     throw new RecordFileError(`${data} holds no cluster, and is not empty (${foreign[0]}): ` +
       'give another folder with --data');
