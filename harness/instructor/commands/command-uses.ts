@@ -17,14 +17,17 @@ interface CommandUse {
 const USES: Readonly<Record<'quiz' | 'hunt', readonly CommandUse[]>> = {
   quiz: [
     {
-      selectedBy: 'exam', options: ['questions', 'secret', 'roster', 'fileNames', 'labs', 'out'],
-      takesLab: false,
+      selectedBy: 'exam', takesLab: false,
+      options: [
+        'questions', 'secret', 'roster', 'fileNames', 'labs', 'out', 'requireSandbox',
+        'sandboxAtMost',
+      ],
     },
     {selectedBy: 'answers', options: ['out'], takesLab: false},
     {options: ['subject', 'questions', 'seed', 'plain', 'port'], takesLab: true},
   ],
   hunt: [
-    {selectedBy: 'grade', options: ['fileNames', 'out'], takesLab: true},
+    {selectedBy: 'grade', options: ['fileNames', 'out', 'requireSandbox'], takesLab: true},
     {options: ['subject', 'plain', 'port'], takesLab: true},
   ],
 };

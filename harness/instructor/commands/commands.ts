@@ -9,6 +9,7 @@ import {collect} from '../../cli/options';
 import {addCourseFolderCommands, FILE_NAMES} from './course-folder-commands';
 import {addPlatformCommands} from './platform-commands';
 import {POLICY_PAGE} from './policy-page';
+import {addSandboxOptions} from './sandbox-options';
 import {leadHelpWithTerm} from './term-help';
 import {addNamed} from '../../cli/star-names';
 
@@ -39,9 +40,10 @@ export function addInstructorsCommands(program: Command): void {
 
 function addExam(program: Command): void {
   const quiz = program.commands.find(command => command.name() === 'quiz');
-  const questions = quiz?.options.find(({long}) => long === '--questions');
+  if (quiz === undefined) return;
+  const questions = quiz.options.find(({long}) => long === '--questions');
   if (questions !== undefined) questions.description += '; with --exam, 1 to 20 (default: 4)';
-  quiz?.optionsGroup('For exams:')
+  quiz.optionsGroup('For exams:')
     .option('--exam <folder>', 'make exam sheets for this folder (in a course: course exam)')
     .option('--roster <file>', 'with --exam: a CSV file with names, ids and groups')
     .option('--file-names <pattern>', `with --exam: ${FILE_NAMES}`)
@@ -50,6 +52,7 @@ function addExam(program: Command): void {
     .option('--answers <file>', 'score exam answers from a CSV file, or a folder of them')
     .option('--out <folder>', 'with --exam or --answers: the exam\'s folder (default: exam)')
     .action(lazily(() => require('./exam') as typeof import('./exam'), 'examCommand'));
+  addSandboxOptions(quiz, 'with --exam: ');
 }
 
 function addHunts(program: Command): void {
@@ -57,6 +60,7 @@ function addHunts(program: Command): void {
     ?.option('--grade <folder>', 'count the mistakes that each submission\'s stories catch')
     .option('--file-names <pattern>', `with --grade: ${FILE_NAMES}`)
     .option('--out <folder>', 'with --grade: the folder for the points (default: hunt)')
+    .option('--require-sandbox', 'with --grade: always met, because no code of a student runs')
     .action(lazily(() =>
       require('./hunt-in-kit') as typeof import('./hunt-in-kit'), 'huntInKitCommand'));
 }
@@ -108,9 +112,8 @@ function addGradeCommand(program: Command): void {
     .option('--past <folders...>', 'with --similarity: submissions of earlier classes')
     .option('--questions', 'add three questions to ask in person to each submission\'s page')
     .option('--shard <i/n>', 'grade part i of n; combine the parts with grade merge')
-    .option('--require-sandbox', 'grade only if a secure sandbox is available')
-    .option('--sandbox-at-most <tier>', 'use no better sandbox than this tier, 1 (best) to 4')
     .action(lazily(() => require('./grade') as typeof import('./grade'), 'gradeCommand'));
+  addSandboxOptions(grade);
   addReportingOptions(grade)
     .addHelpText('after', '\nWith npm: npm run grade -- submissions/ --out results/')
     .addHelpText('after', 'In a course folder, use: course grade');

@@ -18,9 +18,10 @@ import {fittingPattern, ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
 import {makeSheets, unlisted} from './exam';
 import type {ExamOptions} from './exam';
 import {forgottenIn} from './grade-setup';
+import type {SandboxFlags} from './sandbox-options';
 
-type CourseExamOptions =
-  CourseOption & Pick<ExamOptions, 'labs' | 'questions' | 'roster' | 'fileNames' | 'out'>;
+type CourseExamOptions = CourseOption & SandboxFlags &
+  Pick<ExamOptions, 'labs' | 'questions' | 'roster' | 'fileNames' | 'out' | 'yes'>;
 
 export async function courseExamCommand(
   download: string, options: CourseExamOptions,

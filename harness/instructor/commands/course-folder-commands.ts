@@ -7,6 +7,7 @@ import type {Command} from 'commander';
 import {lazily} from '../../cli/command-words';
 import {collect} from '../../cli/options';
 import {addNamed} from '../../cli/star-names';
+import {addSandboxOptions} from './sandbox-options';
 
 export const FILE_NAMES = 'another platform\'s file names: "{email}_{version}_{file}"';
 const STUDENT = 'an id, an e-mail, a login, a name, or a submission';
@@ -82,17 +83,19 @@ function addGradingCommands(course: Command): void {
 }
 
 function addRunOptions(command: Command): Command {
-  return command
+  return addSandboxQuestion(command)
     .option('--jobs <count>', 'submissions to grade at once (default: one per core)')
     .option('--anyway', 'grade even if the run seems to be a mistake')
-    .option('--yes', 'do not ask before code runs without a secure sandbox')
-    .option('--require-sandbox', 'grade only if a secure sandbox is available')
-    .option('--sandbox-at-most <tier>', 'use no better sandbox than this tier, 1 (best) to 4')
     .option('--plain', 'no colours or progress bar, ASCII only');
 }
 
+function addSandboxQuestion(command: Command): Command {
+  return addSandboxOptions(command)
+    .option('--yes', 'do not ask before code runs without a secure sandbox');
+}
+
 function addExamCommand(course: Command): void {
-  addCourseCommand(course, 'exam')
+  addSandboxQuestion(addCourseCommand(course, 'exam'))
     .description('make an exam sheet for each student, about their own code')
     .argument('<download>', 'a zip or a folder with the submissions')
     .option('--labs <labs>', 'ask about these labs only: 3-5, or log,election')

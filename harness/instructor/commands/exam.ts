@@ -29,11 +29,14 @@ import {leave, print} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
 import {checkPointsFolder} from './points-folder';
 import type {QuizOptions} from '../../tutor/quiz/quiz-command';
+import {checkSandbox} from './run-checks';
+import {sandboxAsked} from './sandbox-options';
+import type {SandboxFlags} from './sandbox-options';
 import {shellOption} from '../../system/shell-option';
 import {writeCount} from './write-count';
 import {WrongUse} from '../../system/wrong-use';
 
-export interface ExamOptions extends QuizOptions {
+export interface ExamOptions extends QuizOptions, SandboxFlags {
   readonly exam?: string;
   readonly answers?: string;
   readonly out?: string;
@@ -41,6 +44,8 @@ export interface ExamOptions extends QuizOptions {
   readonly roster?: string;
   readonly fileNames?: string;
   readonly labs?: string;
+  /** True if a course need not ask before code runs in a weak sandbox. */
+  readonly yes?: boolean;
 }
 
 /** As many fit on two sides. */
@@ -99,6 +104,7 @@ export async function makeSheets(
     throw new WrongUse(`${out} has an exam, whose key would be lost: name another folder with ` +
       `--out, or add students to it with the --secret that is in its ${EXAM_FILE}`);
   }
+  const sandbox = sandboxAsked(options);
   const secret = options.secret ?? crypto.randomBytes(9).toString('hex');
   const wanted = {secret, count, ...chosen, digestsBySubmission: await codeDigests(all)};
   if (kept !== undefined) refuseChangedSheets(kept, wanted);
@@ -106,9 +112,11 @@ export async function makeSheets(
   const submissions = all.filter(({name}) => !keptSheets.some(one => one.submission === name));
   print(`Subject: ${counted(handedIn.length, 'submission')} in ${named}`);
   if (kept !== undefined) print(`Exam ${kept.id} keeps ${counted(keptSheets.length, 'sheet')}.`);
+  await checkSandbox(sandbox, {mayAsk: isCourse === true && options.yes !== true});
   const {asked, sharing} = await askEachAnother(submissions, {
     // While one waits for the kit, another one runs.
     count, secret, kept: keptSheets, isBrief: true, jobs: os.availableParallelism() + 1, ...chosen,
+    sandbox,
     onAsked: ({submission, questions, why}) => print(
       `${submission}: ${counted(questions.length, 'question')}${
         why === undefined ? '' : `, since ${why}`}`),

@@ -13,15 +13,15 @@ const QUESTIONS = 3;
 
 /** Questions by submission. Nothing is asked about one that was refused. */
 export async function askForInterviews(
-  {submissions, run: {jobs, policy, only, sandbox}}: Setup, grades: readonly Grade[],
+  {submissions, run}: Setup, grades: readonly Grade[],
 ): Promise<ReadonlyMap<string, AskedAbout>> {
+  const {jobs, policy, only, sandbox = {require: false}} = run;
   const refused = new Set(grades.filter(grade => grade.refused !== undefined)
     .map(({submission}) => submission));
   const asked = submissions.filter(({name}) =>
     !refused.has(name) && only?.has(name) !== false);
   const all = await askClass(asked, {
-    count: QUESTIONS, secret: policy.hiddenSeeds.secret, jobs,
-    ...sandbox?.atMost === undefined ? {} : {atMost: sandbox.atMost},
+    count: QUESTIONS, secret: policy.hiddenSeeds.secret, jobs, sandbox,
   });
   return new Map(all.map(one => [one.submission, one]));
 }

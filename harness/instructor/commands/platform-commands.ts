@@ -6,9 +6,10 @@
 import type {Command} from 'commander';
 import {lazily} from '../../cli/command-words';
 import {collect} from '../../cli/options';
+import {addSandboxOptions} from './sandbox-options';
 
 export function addPlatformCommands(program: Command): void {
-  program.command('grade-one')
+  const gradeOne = program.command('grade-one')
     .description('grade one submission into one report, as Gradescope and GitHub need')
     .argument('<submission>', 'a folder, a zip or a tarball')
     .requiredOption('--format <name>', 'gradescope, classroom, junit or json')
@@ -20,11 +21,11 @@ export function addPlatformCommands(program: Command): void {
     .option('--seconds <count>', 'stop after this many seconds; finished labs still count')
     .option('--metadata <file>', 'Gradescope\'s submission_metadata.json, with student and dates')
     .option('--settings <file>', 'autograder.json of a Gradescope autograder')
-    .option('--require-sandbox', 'grade only if a secure sandbox is available')
     .addHelpText('after', '\nThe format classroom also writes the step output "result", if ' +
       'GITHUB_OUTPUT is set.')
     .action(lazily(() =>
       require('./grade-one') as typeof import('./grade-one'), 'gradeOneCommand'));
+  addSandboxOptions(gradeOne);
   program.command('gradescope')
     .description('build an autograder zip for Gradescope; it contains the solutions')
     .requiredOption('--out <file>', 'the zip to write')

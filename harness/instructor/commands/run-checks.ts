@@ -1,11 +1,13 @@
 /**
- * Checks a course's grading as a whole, before anything is recorded.
+ * Checks a run and its sandbox, before any code of a student runs or anything is recorded.
  *
  * Promises: all doubts are in one message, so that --anyway overrules none unseen.
  * Read next: download-doubts.ts.
  */
 import path from 'node:path';
 import readline from 'node:readline/promises';
+import {print} from '../../cli/leave';
+import type {SandboxOptions} from '../grader/engine/grade-submission';
 import {tasksOf} from '../grader/engine/tasks';
 import {gradeClass} from '../grader/grade-class';
 import type {ClassOptions} from '../grader/grade-class';
@@ -37,10 +39,24 @@ export async function checkRun(
     throw new WrongUse(`nothing was graded. ${all.join(' ')} If you mean it, add --anyway`);
   }
   warn(all);
+  // A run that asks nothing gets the warning when its grading starts.
   if (yes || run.sandbox?.require === true || !isAtTerminal()) return;
-  const sandbox = await sandboxReport({...run.sandbox, require: false});
-  if (sandbox.isSecure) return;
-  process.stdout.write(`${sandboxLines(sandbox).join('\n')}\n`);
+  await checkSandbox(run.sandbox, {mayAsk: true});
+}
+
+/**
+ * Warns of a weak sandbox, before any code of a student runs.
+ *
+ * @param mayAsk lets a person at a terminal stop the command.
+ * @throws NotSecure, WrongUse
+ */
+export async function checkSandbox(
+  options: SandboxOptions = {require: false}, {mayAsk = false} = {},
+): Promise<void> {
+  const report = await sandboxReport(options);
+  if (report.isSecure) return;
+  print(...sandboxLines(report));
+  if (!mayAsk || !isAtTerminal()) return;
   if (await isConfirmed('Run the students\' code?')) return;
   throw new WrongUse('nothing was graded. docs/grading.md says how to get a sandbox');
 }

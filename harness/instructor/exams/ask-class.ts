@@ -4,9 +4,10 @@
  * Read next: ask-submission.ts; ../grader/sandbox/kept-sandbox.ts.
  */
 import {optimizeLittle} from '../../host/inline-little';
+import type {SandboxOptions} from '../grader/engine/grade-submission';
 import type {Submission} from '../grader/intake/submission';
 import {KeptSandbox} from '../grader/sandbox/kept-sandbox';
-import {findSandbox} from '../grader/sandbox/sandbox';
+import {openSandbox} from '../grader/sandbox-tier';
 import {questionsAbout} from './ask-submission';
 import type {AskedAbout, WantedQuestions} from './ask-submission';
 import {MarkedClass} from './marked-class';
@@ -14,23 +15,22 @@ import {MarkedClass} from './marked-class';
 export interface ClassToAsk extends Omit<WantedQuestions, 'marked'> {
   /** Submissions at a time. */
   readonly jobs: number;
-  /** A lesser sandbox than could be had. */
-  readonly atMost?: 1 | 2 | 3 | 4;
+  readonly sandbox?: SandboxOptions;
   /** Told after each submission. */
   onAsked?(asked: AskedAbout): void;
 }
 
-/** In the order of the submissions. */
+/** Returns the questions in the order of the submissions. @throws NotSecure */
 export async function askClass(
-  submissions: readonly Submission[], {jobs, onAsked, atMost, ...wanted}: ClassToAsk,
+  submissions: readonly Submission[],
+  {jobs, onAsked, sandbox: sandboxOptions = {require: false}, ...wanted}: ClassToAsk,
 ): Promise<readonly AskedAbout[]> {
   optimizeLittle();
   const all: AskedAbout[] = [];
   const code = new MarkedClass(submissions);
   const waiting = [...submissions.entries()];
   await Promise.all(Array.from({length: Math.min(jobs, submissions.length)}, async (_, slot) => {
-    const kept = new KeptSandbox(() =>
-      findSandbox({slot, ...atMost === undefined ? {} : {atMost}}));
+    const kept = new KeptSandbox(() => openSandbox(sandboxOptions, slot));
     for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
       const [place, submission] = next;
       const asked = await kept.use(sandbox =>

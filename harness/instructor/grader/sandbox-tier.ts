@@ -1,25 +1,33 @@
 /**
- * How well student code will be shut in, known before anything is graded.
+ * Opens the sandbox that a command asked for, and words the warning about a weak one.
  *
  * Read next: ./sandbox/sandbox.ts.
  */
 import type {SandboxOptions} from './engine/grade-submission';
 import type {SandboxReport} from '../points/grade';
+import {WrongUse} from '../../system/wrong-use';
 import {findSandbox} from './sandbox/sandbox';
+import type {Sandbox} from './sandbox/sandbox';
 
-/** Less than a secure sandbox, and somebody asked for one. */
-export class NotSecure extends Error {
-  override readonly name = 'NotSecure';
+/** A secure sandbox was required, and this machine has none. */
+export class NotSecure extends WrongUse {}
+
+/** @param slot differs for sandboxes that are open at the same time. @throws NotSecure */
+export async function openSandbox({atMost, require}: SandboxOptions, slot = 0): Promise<Sandbox> {
+  const sandbox = await findSandbox({slot, ...atMost === undefined ? {} : {atMost}});
+  const {report} = sandbox;
+  if (!require || report.isSecure) return sandbox;
+  await sandbox.close();
+  throw new NotSecure(`--require-sandbox: the best here is tier ${report.tier}, ${report.name}, ` +
+    `which is not secure.${whyOf(report)}`);
 }
 
 /** @throws NotSecure */
-export async function sandboxReport({atMost, require}: SandboxOptions): Promise<SandboxReport> {
-  const sandbox = await findSandbox({slot: 0, ...atMost === undefined ? {} : {atMost}});
+export async function sandboxReport(options: SandboxOptions): Promise<SandboxReport> {
+  const sandbox = await openSandbox(options);
   const {report} = sandbox;
   await sandbox.close();
-  if (!require || report.isSecure) return report;
-  throw new NotSecure(`--require-sandbox: the best here is tier ${report.tier}, ${report.name}, ` +
-    `which is not secure.${whyOf(report)}`);
+  return report;
 }
 
 /** What a submission could do to a machine on which it is not shut in. */

@@ -13,10 +13,10 @@ import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 const ALLOWED = {
   quiz: [
-    'exam questions secret roster fileNames labs out', 'answers out',
+    'exam questions secret roster fileNames labs out requireSandbox sandboxAtMost', 'answers out',
     'subject questions seed plain', 'subject questions seed port',
   ],
-  hunt: ['grade fileNames out', 'subject plain', 'subject port'],
+  hunt: ['grade fileNames out requireSandbox', 'subject plain', 'subject port'],
 };
 
 function commandNamed(name: string): Command {

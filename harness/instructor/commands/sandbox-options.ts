@@ -1,0 +1,30 @@
+/**
+ * The sandbox options, which every command takes that runs students' code for staff.
+ *
+ * Read next: grader/sandbox-tier.ts, which enforces them; run-checks.ts, which warns.
+ */
+import type {Command} from 'commander';
+import {wholeNumber} from '../../cli/options';
+import type {SandboxOptions} from '../grader/engine/grade-submission';
+import type {SandboxReport} from '../points/grade';
+
+export interface SandboxFlags {
+  readonly requireSandbox?: boolean;
+  readonly sandboxAtMost?: string;
+}
+
+/** @param condition opens the help texts if only one use of the command runs code. */
+export function addSandboxOptions(command: Command, condition = ''): Command {
+  return command
+    .option('--require-sandbox', `${condition}run no code unless the sandbox is secure`)
+    .option('--sandbox-at-most <tier>',
+      `${condition}use no better sandbox than this tier, 1 (best) to 4`);
+}
+
+/** @throws WrongUse */
+export function sandboxAsked({requireSandbox, sandboxAtMost}: SandboxFlags): SandboxOptions {
+  const require = requireSandbox === true;
+  if (sandboxAtMost === undefined) return {require};
+  const atMost = wholeNumber(sandboxAtMost, '--sandbox-at-most', 1, 4) as SandboxReport['tier'];
+  return {require, atMost};
+}
