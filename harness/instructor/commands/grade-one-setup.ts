@@ -22,9 +22,11 @@ import {labsAsked, notesOnFreeTime, notesOnWorth, policyAsked} from './grade-opt
 import {wholeNumber} from '../../cli/options';
 import {naming, notesOnTimes, whoIsWho, withOwnNames} from '../people/who-is-who';
 import type {Sources, WhoIsWho} from '../people/who-is-who';
+import {sandboxAsked} from './sandbox-options';
+import type {SandboxFlags} from './sandbox-options';
 import {WrongUse} from '../../system/wrong-use';
 
-export interface GradeOneOptions {
+export interface GradeOneOptions extends SandboxFlags {
   readonly format: string;
   readonly out: string;
   readonly lab?: readonly string[];
@@ -36,7 +38,6 @@ export interface GradeOneOptions {
   /** An autograder's autograder.json, which says what else is left out here. */
   readonly settings?: string;
   readonly seconds?: string;
-  readonly requireSandbox?: boolean;
 }
 
 export interface OneSetup {
@@ -71,8 +72,8 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
   return {
     format, outFile: path.resolve(options.out), labs, submission, policy,
     sandbox: {
-      require: options.requireSandbox ?? settings?.requireSandbox ?? false,
       ...settings?.sandboxAtMost === undefined ? {} : {atMost: settings.sandboxAtMost},
+      ...sandboxAsked({requireSandbox: settings?.requireSandbox ?? false, ...options}),
     },
     ...seconds === undefined ? {} : {seconds},
     notes: [

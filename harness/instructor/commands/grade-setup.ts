@@ -39,6 +39,7 @@ import {
   namedAs, naming, notesOnCopies, notesOnStudents, notesOnTimes, whoIsWho, withOwnNames,
   withWorksheet,
 } from '../people/who-is-who';
+import {sandboxAsked} from './sandbox-options';
 import {WrongUse} from '../../system/wrong-use';
 
 const JOBS_MOST = 64;
@@ -184,7 +185,7 @@ export function workersAsked(
   return {
     jobs: options.jobs === undefined
       ? os.availableParallelism() : wholeNumber(options.jobs, '--jobs', 1, JOBS_MOST),
-    sandbox: {require: options.requireSandbox === true, ...tierAtMost(options.sandboxAtMost)},
+    sandbox: sandboxAsked(options),
     force: options.force === true,
   };
 }
@@ -215,9 +216,4 @@ function onlyThose(
   }
   throw new WrongUse(`no submission in the folder is called "${unknown}"; there are ` +
     nameList(names));
-}
-
-function tierAtMost(asked: string | undefined): {readonly atMost?: 1 | 2 | 3 | 4} {
-  if (asked === undefined) return {};
-  return {atMost: wholeNumber(asked, '--sandbox-at-most', 1, 4) as 1 | 2 | 3 | 4};
 }

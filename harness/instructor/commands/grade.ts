@@ -16,7 +16,6 @@ import {journalFile} from '../journal/journal';
 import {pointsByStudent} from '../points/point-changes';
 import {labsWorthPoints} from '../journal/run-line';
 import {RunningPage, watchedBy} from '../reports/running-page';
-import {NotSecure} from '../grader/sandbox-tier';
 import {counted} from '../../world/text-layout';
 import {FolderInUse} from '../../system/folder-lock';
 import {notesOnSuggestions} from './course-notes';
@@ -27,7 +26,7 @@ import type {Reporting} from './grade-reporting';
 import {forgottenIn, setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, movesSince} from './moved-elsewhere';
-import {doubtsAboutOwnTests, warn} from './run-checks';
+import {checkSandbox, doubtsAboutOwnTests, warn} from './run-checks';
 import {tidy} from '../../report/look';
 import {leave, print} from '../../cli/leave';
 import {nameList} from '../people/name-list';
@@ -131,6 +130,7 @@ export async function runGrading(setup: Grading): Promise<GradedClass> {
   try {
     const earlier = await earlierRounds(setup.submissions, setup.run);
     if (earlier.length > 0) {
+      await checkSandbox(setup.run.sandbox);
       print('Earlier attempts are graded first, because a later one is late or unreadable: ' +
         nameList([...earlier.at(-1)!.only]));
     }
@@ -153,7 +153,6 @@ export async function runGrading(setup: Grading): Promise<GradedClass> {
     if (error instanceof FolderInUse) {
       throw new WrongUse(`another run is writing to ${setup.outShown}/ (${error.message})`);
     }
-    if (error instanceof NotSecure) throw new WrongUse(error.message);
     throw error;
   }
 }

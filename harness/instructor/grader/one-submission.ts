@@ -8,7 +8,7 @@ import type {GradingOptions} from './engine/grade-submission';
 import type {SubmissionFound} from './found';
 import type {Grade, SandboxReport} from '../points/grade';
 import type {Submission} from './intake/submission';
-import {findSandbox} from './sandbox/sandbox';
+import {openSandbox} from './sandbox-tier';
 import type {SandboxOptions as FindingOptions} from './sandbox/sandbox';
 import {gradeAlone} from '../points/grade-alone';
 
@@ -21,8 +21,8 @@ export interface OneOptions extends GradingOptions, Pick<FindingOptions, 'slot'>
 
 /** In a sandbox that is found for it alone. */
 export async function gradeSubmission(submission: Submission, options: OneOptions): Promise<Grade> {
-  const {slot, sandbox: {atMost}, onSandbox, onGrade} = options;
-  const sandbox = await findSandbox({slot, ...atMost === undefined ? {} : {atMost}});
+  const {slot, onSandbox, onGrade} = options;
+  const sandbox = await openSandbox(options.sandbox, slot);
   try {
     onSandbox?.(sandbox.report);
     const gradeOf = (found: SubmissionFound): Grade => gradeAlone(found, submission, options);

@@ -1,0 +1,140 @@
+/**
+ * Every command that runs students' code for staff warns of a weak sandbox, and can refuse it.
+ *
+ * Read next: harness/instructor/commands/sandbox-options.ts.
+ */
+import {expect} from 'chai';
+import {Command} from 'commander';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {addLabCommands} from '../../../../harness/cli/lab-commands';
+import {root} from '../../../../harness/host/register.js';
+import {sandboxLines, sandboxReport} from '../../../../harness/instructor/grader/sandbox-tier';
+import {allParts} from '../../../../harness/parts/all-parts';
+import {listKitFiles, readKitFile} from '../../../../harness/parts/kit-files';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {flotilla} from '../../cli/run-flotilla';
+import type {Ran} from '../../cli/run-flotilla';
+import {commandNames, commandOfLine, programIn, takenFrom} from '../../compatibility/taken-lines';
+import {casesToTest, itAtFullSize} from '../../full-size';
+import {writeFiles} from '../../submission/drawn-skeleton';
+import {shortGrading} from './short-grading';
+
+interface CodeUse {
+  readonly line: string;
+  /** The first output that needs the student's code to have run. */
+  readonly result: RegExp;
+  /** The exit code without a secure sandbox, if it is not 2. */
+  readonly refusedWith?: number;
+}
+
+const POINTS = /ada:? +[\d.]+ of 8 points/;
+const QUESTION = /ada: 1 question/;
+
+/** The rows run in order, and the regrades need the grading before them. */
+const USES: readonly CodeUse[] = [
+  {line: 'grade class --lab 1', result: POINTS},
+  {line: 'grade class --lab 1 --questions --out asked', result: POINTS},
+  {
+    line: 'grade attempts --lab 1 --policy policy.json --file-names {name}_{time} --out late',
+    result: /Earlier attempts are graded first/,
+  },
+  // A platform needs a report in any case, so this is "no result".
+  {line: 'grade-one class/ada --lab 1 --format json --out a.json', result: POINTS, refusedWith: 3},
+  {line: 'quiz --exam class --labs 1 --questions 1', result: QUESTION},
+  // A dry run still lists the files, and says why the points are unknown.
+  {line: 'course grade 1 class --course raft --dry-run', result: POINTS, refusedWith: 0},
+  {line: 'course grade 1 class --course raft', result: POINTS},
+  {line: 'course regrade --course raft --student ada --dry-run', result: POINTS},
+  {line: 'course regrade --course raft --student ada', result: POINTS},
+  {line: 'course exam class --course raft --labs 1 --questions 1', result: QUESTION},
+];
+
+const SAMPLE = USES.filter(({line}) => /^(grade attempts|grade-one|course exam)/.test(line));
+
+/** These commands of staff start no code of a student. */
+const WITHOUT_CODE = [
+  'course', 'course adjust', 'course extend', 'course forget', 'course history', 'course merge',
+  'course new', 'course release', 'course report', 'course status', 'course undo',
+  'course withdraw', 'grade compact', 'grade forget', 'grade history', 'grade merge', 'grade undo',
+  'gradescope', 'handout', 'languages', 'learn', 'samples', 'similarity',
+];
+
+function staffCommands(): readonly string[] {
+  const students = new Command();
+  addLabCommands(students);
+  for (const part of allParts()) {
+    if (part.name !== 'labs' && part.name !== 'instructor') part.addCommands?.(students);
+  }
+  const others = commandNames(students);
+  return commandNames(programIn(root)).filter(name => !others.includes(name));
+}
+
+describe('commands that run students\' code for staff', () => {
+  let folder = '';
+  let warning: readonly string[] = [];
+  const run = (line: string): Ran => flotilla(line.split(' '), shortGrading('append'), folder);
+
+  before(async () => {
+    folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-weak-'));
+    const log = readKitFile('reference/log.ts');
+    writeFiles(folder, [
+      ['attempts/ada_2026-10-15-10-00/log.ts', log],
+      ['attempts/ada_2026-10-18-10-00/log.ts', `${log}// This came late.\n`],
+      ['policy.json', '{"labs": {"1": {"due": "2026-10-16T23:59:00Z"}}}'],
+    ]);
+    fs.cpSync(path.join(root, 'reference'), path.join(folder, 'class/ada'), {recursive: true});
+    expect(run('course new raft --zone UTC').code).to.equal(0);
+    warning = sandboxLines(await sandboxReport({require: false, atMost: 4}));
+  });
+  after(() => removeFolder(folder));
+
+  for (const {line, result, refusedWith = 2} of casesToTest({usual: SAMPLE, full: USES})) {
+    it(`refuse a weak sandbox if asked to, and otherwise warn first: ${line}`, () => {
+      const refused = run(`${line} --sandbox-at-most 4 --require-sandbox`);
+      const said = refused.out + refused.err;
+      expect(refused.code, said).to.equal(refusedWith);
+      expect(said).to.match(/--require-sandbox: the best here is tier 4, .*which is not secure/);
+      expect(said).to.not.match(result).and.not.match(/^ +at /m);
+
+      const {code, out, err} = run(`${line} --sandbox-at-most 4`);
+      expect([code, err]).to.deep.equal([0, '']);
+      expect(out).to.match(result);
+      const beforeResult = out.slice(0, out.search(result));
+      for (const sentence of warning) expect(beforeResult).to.include(sentence.trim());
+    });
+  }
+
+  it('all take both options of the sandbox', () => {
+    const program = programIn(root);
+    for (const {line} of USES) {
+      const {options} = takenFrom(program, `${line} --sandbox-at-most 4 --require-sandbox`);
+      expect(options, line).to.include({sandboxAtMost: '4', requireSandbox: true});
+    }
+  });
+
+  it('are all in the table, unless they are known to run no code', () => {
+    const names = staffCommands();
+    const tried = USES.map(({line}) => commandOfLine(line, names));
+    expect(names.filter(name => !tried.includes(name))).to.have.members(WITHOUT_CODE);
+  });
+
+  it('get their sandbox only where --require-sandbox is enforced', () => {
+    const finders = listKitFiles('harness')
+      .filter(file => !file.startsWith('harness/instructor/grader/sandbox/'))
+      .filter(file => /\bfindSandbox\(/.test(readKitFile(file)));
+    // A worker's engine compares its sandbox with the one that the run began with.
+    expect(finders).to.have.members(
+      ['harness/instructor/grader/sandbox-tier.ts', 'harness/instructor/grader/worker.ts']);
+  });
+
+  itAtFullSize('do not include the marking of hunts, which reads stories as text', () => {
+    const marker = path.join(folder, 'ran');
+    const code = `require('node:fs').writeFileSync(${JSON.stringify(marker)}, '');\n`;
+    writeFiles(folder, [['hunts/ada/commit.ts', code], ['hunts/ada/tests/hunt-4-1.ts', code]]);
+    const {out, err} = run('hunt commit --grade hunts --require-sandbox');
+    expect(out, err).to.include('hunt-4-1.ts holds no story');
+    expect(fs.existsSync(marker)).to.equal(false);
+  });
+});
