@@ -14,6 +14,8 @@ import {packageFor} from './box-packages';
 import {PARAMETERS} from './environment';
 import {cachedCounters} from './instrumenter/cached-counters';
 import {WORK, instrument, withMovedColumns} from './instrumenter/insertion';
+import {ORIGINAL, joinExports, originalName} from './joined-exports';
+import type {Evaluation} from './joined-exports';
 import {MARKS} from './reach';
 import type {Reach} from './reach';
 import {scan} from './source-scan';
@@ -40,6 +42,18 @@ type ModuleFunction = (
   exports: object, require: (name: string) => unknown, module: {exports: object},
   filename: string, dirname: string,
 ) => void;
+interface LoadedModule {
+  exports: object;
+  failure?: {readonly error: unknown};
+}
+
+/** An import of a student's file that this box replaces, or loads only on demand. */
+interface OriginalImport {
+  readonly name: string;
+  readonly original: string;
+  readonly replacement: string | undefined;
+}
+
 type Factory = (...environment: readonly unknown[]) => ModuleFunction;
 
 /** Said after "imports 'timers' — ". */
@@ -128,13 +142,13 @@ export class ModuleLoader {
 
   /** Evaluates a box's program and all it imports, and returns the program's exports. */
   load(spec: BoxSpec, {environment, clock, limit}: LoadingBox): object {
-    const loaded = new Map<string, {exports: object}>();
+    const loaded = new Map<string, LoadedModule>();
     const {sources} = this.tableOf(spec);
 
     const evaluate = (file: string): object => {
       const known = loaded.get(file) ?? sharedModules.get(file);
       if (known !== undefined) return known.exports;
-      const module = {exports: {}};
+      const module: LoadedModule = {exports: {}};
       loaded.set(file, module);
       const source = sources.get(file);
       const patched = this.patches.find(patch => patch.file === file);
@@ -145,12 +159,27 @@ export class ModuleLoader {
         const target = resolve(name, file, source, spec);
         if (target === SURROUNDINGS) return surroundings;
         if (typeof target === 'string') return evaluate(target);
+        if ('original' in target) return importOriginal(target, file);
         if ('package' in target) return packageFor(environment, target.package);
         return builtin(target.builtin, clock);
       };
       instantiate(module.exports, importFrom, module, file, path.dirname(file));
       if (stateless.has(file)) share(file, module);
       return module.exports;
+    };
+    const tryToEvaluate = (file: string): Evaluation => {
+      try {
+        evaluate(file);
+      } catch (error) {
+        loaded.get(file)!.failure = {error};
+      }
+      return loaded.get(file) ?? sharedModules.get(file)!;
+    };
+    const importOriginal = (target: OriginalImport, importer: string): object => {
+      const {name, original, replacement} = target;
+      const replaced = replacement === undefined ? {} : evaluate(replacement);
+      if (isImportedForEffects(name, importer)) tryToEvaluate(original);
+      return joinExports(replaced, () => tryToEvaluate(original));
     };
     return evaluate(spec.program);
   }
@@ -284,6 +313,11 @@ function importsOf(file: string): readonly string[] {
     .map(([, name = '']) => name);
 }
 
+/** The compiler turns `import '#solution/x'` into a `require` on a line of its own. */
+function isImportedForEffects(name: string, importer: string): boolean {
+  return scripts.compile(importer).includes(`\nrequire("${name}");`);
+}
+
 function place(file: string, line: number | null): string {
   return line === null ? file : `${file}:${line}`;
 }
@@ -291,8 +325,15 @@ function place(file: string, line: number | null): string {
 /** Where an import leads: a file, one of Node's modules, a package. @throws LoadRefused */
 function resolve(
   name: string, from: string, importer: ModuleSource | undefined, spec: BoxSpec,
-): string | {readonly builtin: string} | {readonly package: string} {
-  if (Object.hasOwn(spec.modules, name)) return spec.modules[name]!.file;
+): string | OriginalImport | {readonly builtin: string} | {readonly package: string} {
+  const isListed = Object.hasOwn(spec.modules, name) && !name.startsWith(ORIGINAL);
+  const listed = isListed ? spec.modules[name]!.file : undefined;
+  // The kit's programs are not in the table, and they never see an original.
+  if (importer !== undefined && name.startsWith('#solution/')) {
+    const original = spec.modules[originalName(name)]?.file;
+    if (original !== undefined && original !== listed) return {name, original, replacement: listed};
+  }
+  if (listed !== undefined) return listed;
   const isKit = from.startsWith(kitFolder + path.sep);
   if (name.startsWith('#solution/')) {
     throw isKit ? missingFile(name, spec) : missingImport(name, from, importer);

@@ -197,6 +197,12 @@ export function withNeeded(labs: readonly Lab[]): readonly Lab[] {
   return [warmUp, ...allLabs()].filter(({number}) => numbers.has(number));
 }
 
+/** Lists the labs whose files this one needs or may use, in order. */
+export function labsUsedBy({number}: Pick<Lab, 'number'>): readonly Lab[] {
+  const {labs, mayUse = []} = needsOf(number);
+  return allLabs().filter(lab => labs.includes(lab.number) || mayUse.includes(lab.number));
+}
+
 /** Files of labs that this copy of the kit was made without, with the numbers of their labs. */
 export function absentFiles(): ReadonlyMap<string, number> {
   const text = fileSystem.readText(path.join(root, 'package.json'));

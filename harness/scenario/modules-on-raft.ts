@@ -4,9 +4,10 @@
  * Read next: subject.ts; ../runtime/shards/group-kind.ts, for real servers.
  */
 import type {BoxSpec, ModuleSource} from '../host/box';
+import {originalName} from '../host/joined-exports';
 import {fileSystem, path, root} from '../host/surroundings';
 import {PLACEHOLDERS, RAFT_FILES} from '../protocols/given-files';
-import {modulesOf} from './subject';
+import {compiledSources, importName, modulesOf} from './subject';
 import type {Subject} from './subject';
 
 type Modules = BoxSpec['modules'];
@@ -31,9 +32,15 @@ export function modulesOnRaft(
   const own = modulesOf(subject, lab);
   const shownAs = `${PLACEHOLDERS}/${REPLACED}.ts`;
   const name = `#solution/${stateMachine}`;
+  const compiled = [...compiledSources(raft)].map(([file, source]) => [importName(file), source]);
+  const ofRaft: Modules = {...Object.fromEntries(compiled), ...modulesOf(raft, WHOLE_RAFT)};
+  const modules = {...ofRaft, ...own};
+  const service = `#solution/${REPLACED}`;
+  const original = modules[originalName(service)] ?? modules[service];
   return {
-    ...modulesOf(raft, WHOLE_RAFT), ...own,
-    [`#solution/${REPLACED}`]: {file: path.join(root, shownAs), shownAs},
+    ...modules,
+    ...original === undefined ? {} : {[originalName(service)]: original},
+    [service]: {file: path.join(root, shownAs), shownAs},
     // Servers that asked a clock would come to different memories.
     ...own[name] === undefined ? {}
       : {[name]: {...own[name], isStateMachine: true} satisfies ModuleSource},

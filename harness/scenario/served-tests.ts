@@ -9,7 +9,7 @@
  * (steadiness.ts), so that a guess is worth nothing. A process that dies gets a second try.
  * Read next: ../guests/student-tests/served/membrane.ts, how live objects are seen through a pipe.
  */
-import type {BoxInput, Effect, Fault, Host, ModuleSource} from '../host/box';
+import type {BoxInput, BoxSpec, Effect, Fault, Host, ModuleSource} from '../host/box';
 import type {ProcessHostOptions} from '../host/process-host';
 import {Chance} from '../world/chance';
 import {halvesOf} from '../world/broken-rule';
@@ -19,7 +19,7 @@ import {World} from '../world/world';
 import {FaultWatch, NotWrittenFault} from './fault-watch';
 import {Steadiness} from './steadiness';
 import type {Recording} from './steadiness';
-import {BOX, TESTS_SEED, expectTests, moduleOf, runIn} from './student-tests';
+import {BOX, TESTS_SEED, expectTests, importsOfTests, moduleOf, runIn} from './student-tests';
 import type {Implementation, StudentTestsOptions, StudentTestsRun} from './student-tests';
 import {PROGRAMS} from './subject';
 import type {Subject} from './subject';
@@ -63,7 +63,8 @@ export class ServedTests {
     const key = [tests, ...sources].map(({file}) => file).join('\n');
     let runs = this.found.get(key);
     if (runs === undefined) {
-      runs = new Series(tests, options, this.options).play();
+      runs = new Series({tests, imports: importsOfTests(subject, options)}, options, this.options)
+        .play();
       this.found.set(key, runs);
       // What went wrong with us may go well another time; tests that are not there stay away.
       runs.catch((error: unknown) => {
@@ -76,6 +77,11 @@ export class ServedTests {
   }
 }
 
+interface TestFiles {
+  readonly tests: ModuleSource;
+  readonly imports: BoxSpec['modules'];
+}
+
 /** One test file on all implementations. */
 class Series {
   private readonly steadiness = new Steadiness();
@@ -85,7 +91,7 @@ class Series {
   private isGuarded = false;
 
   constructor(
-    private readonly tests: ModuleSource, private readonly asked: StudentTestsOptions,
+    private readonly files: TestFiles, private readonly asked: StudentTestsOptions,
     private readonly options: ServedTestsOptions,
   ) {
     this.serving = options.newServingHost({
@@ -141,7 +147,8 @@ class Series {
         settings: {tests: moduleOf(this.asked), contract},
       });
       world.observe(new FaultWatch(() => world.nowMs));
-      const run = await runIn(world, this.tests, {options: this.asked});
+      const {tests: source, imports} = this.files;
+      const run = await runIn(world, source, {options: this.asked, modules: imports});
       return session.ended(run);
     } finally {
       session.close();

@@ -11,14 +11,15 @@ import {describeFrames} from '../guests/scripted/script';
 import type {Contract} from '../guests/student-tests/served/messages';
 import type {StudentTestResult} from '../guests/student-tests/test-collector';
 import {PROVIDED_NAMES, TEST_PACKAGES} from '../guests/student-tests/test-collector';
-import type {Host, ModuleSource} from '../host/box';
+import type {BoxSpec, Host, ModuleSource} from '../host/box';
 import {fileSystem, path, root} from '../host/surroundings';
 import {GIVEN_MODULES} from '../protocols/given-files';
 import {LabFailure} from '../world/lab-failure';
 import type {World} from '../world/world';
 import {NotWrittenFault} from './fault-watch';
+import {labNumbered} from './labs';
 import {BadResults, resultsIn} from './student-results';
-import {PROGRAMS, sourceOf} from './subject';
+import {PROGRAMS, sourceOf, withOriginals} from './subject';
 import type {Subject} from './subject';
 
 /** A test that waits for a timer gets this much virtual time. */
@@ -98,7 +99,8 @@ export class StudentTests {
   private runHere(tests: ModuleSource, options: StudentTestsOptions): Promise<StudentTestsRun> {
     const {implementation, contract} = options;
     const world = this.parts.freshWorld({tests: moduleOf(options), contract, here: HERE});
-    return runIn(world, tests, {options, modules: {[HERE]: implementation}});
+    const modules = {...importsOfTests(this.subject, options), [HERE]: implementation};
+    return runIn(world, tests, {options, modules});
   }
 }
 
@@ -116,6 +118,12 @@ export function expectTests(subject: Subject, options: StudentTestsOptions): Mod
   const tests = sourceOf(subject, options.file);
   if (!fileSystem.exists(tests.file)) throw notWritten(options, tests);
   return tests;
+}
+
+/** Lists the student's other files that the tests import. */
+export function importsOfTests(subject: Subject, options: StudentTestsOptions): BoxSpec['modules'] {
+  const served = {[`#solution/${options.module}`]: SERVED};
+  return withOriginals(served, subject, {roots: [options.file], lab: labNumbered(options.lab)});
 }
 
 /** Runs the tests in a world that nothing has happened in. @throws NotWrittenFault */

@@ -4,14 +4,18 @@
  * Promises: files of labs up to the one being run come from the subject; files of later labs are
  * placeholders, whatever the subject's folder holds. Further .ts files of the subject come along.
  * Files of labs that this copy was made without are the kit's, compiled, where a lab runs on them.
+ * If the subject imports its own exports from any other file, the table lists that file as an
+ * original (host/joined-exports.ts).
  * Read next: run.ts.
  */
 import type {BoxSpec, ModuleSource} from '../host/box';
+import {originalName} from '../host/joined-exports';
 import {fileSystem, path, root} from '../host/surroundings';
 import {FINISHED, GIVEN_MODULES, PLACEHOLDERS} from '../protocols/given-files';
 import {isTypeScriptSource} from '../system/source-names';
 import {absentFiles, allLabs, findLab, labNumbered, needsOf} from './labs';
 import type {Lab} from './labs';
+import {followImports} from './own-imports';
 
 export interface Subject {
   /** What a person calls it: 'skeleton', 'reference', or the folder's name. */
@@ -21,6 +25,10 @@ export interface Subject {
   readonly named?: string;
   /** Files that replace those of the folder: how a mutant is laid over the reference. */
   readonly overlay?: Readonly<Record<string, string>>;
+  /** The grader's correct files. The subject's files of the same names keep their own exports. */
+  readonly standIns?: Readonly<Record<string, string>>;
+  /** The grader's compiled files for labs that the course left out. A copy has its own. */
+  readonly compiled?: Readonly<Record<string, string>>;
   /** True for the builds of a hunt and for the model. Failures name no place in them. */
   readonly isUnreadable?: boolean;
   /** Lab 12: this program is the server, in place of the folder's TypeScript. */
@@ -106,7 +114,7 @@ export function modulesOf(subject: Subject, lab: number): Modules {
   let known = tables.get(subject);
   if (known === undefined) tables.set(subject, known = new Map());
   let modules = known.get(lab);
-  if (modules === undefined) known.set(lab, modules = withBothAccents(makeTable(subject, lab)));
+  if (modules === undefined) known.set(lab, modules = makeTable(subject, lab));
   return modules;
 }
 
@@ -121,34 +129,106 @@ export function modulesOfProcess(subject: Subject): Modules {
   return modulesOf(subject, findLab('runtime').number);
 }
 
-function makeTable(subject: Subject, lab: number): Modules {
-  const modules: Record<string, ModuleSource> = {...GIVEN_MODULES};
-  const found = labNumbered(lab);
-  if (found?.elective !== undefined) {
-    const given = found.isFromScratch === true ? contractModules([found])
-      : {...modules, ...trialTable(found.elective)};
-    return {...given, ...electiveTable(subject, found.elective)};
+function makeTable(subject: Subject, number: number): Modules {
+  const lab = labNumbered(number);
+  if (lab?.elective === undefined) {
+    const modules = {...GIVEN_MODULES, ...coreTable(subject, number)};
+    // A copy may lack this lab, and still run an elective on its files.
+    const others = otherFiles(number);
+    const roots = [...labFiles().keys()].filter(file => !file.includes('/') && !others.has(file));
+    const ownFiles = lab?.files.map(({file}) => file) ?? [];
+    return withOriginals(modules, subject, {roots: [...ownFiles, ...roots], lab});
   }
+  const given = lab.isFromScratch === true ? contractModules([lab])
+    : {...GIVEN_MODULES, ...trialTable(lab.elective)};
+  const modules = {...given, ...electiveTable(subject, lab.elective)};
+  return withOriginals(modules, subject, {roots: lab.files.map(({file}) => file), lab});
+}
+
+function coreTable(subject: Subject, lab: number): Modules {
+  const modules: Record<string, ModuleSource> = {};
   const others = otherFiles(lab);
-  const laidOver = Object.keys(subject.overlay ?? {});
+  const laidOver = Object.keys({...subject.overlay, ...subject.standIns});
   for (const file of new Set([...fileSystem.list(subject.folder), ...laidOver])) {
     if (!isModule(file) || others.has(file)) continue;
-    modules[`#solution/${file.slice(0, -3)}`] = moduleOf(subject, file);
+    const standIn = subject.standIns?.[file];
+    const source = moduleOf(subject, file);
+    modules[importName(file)] = standIn === undefined ? source : {...source, file: standIn};
   }
-  for (const [file] of absentFiles()) {
-    const name = `#solution/${file.slice(0, -3)}`;
-    const shownAs = `${FINISHED}/${file}`;
-    const finished = path.join(root, shownAs);
-    if (others.has(file) || Object.hasOwn(modules, name) || !fileSystem.exists(finished)) continue;
-    modules[name] = {file: finished, shownAs};
+  for (const [file, source] of compiledSources(subject, labNumbered(lab))) {
+    if (!others.has(file)) modules[importName(file)] ??= source;
   }
   for (const file of others) {
     const shownAs = `${PLACEHOLDERS}/${file}`;
     const placeholder = path.join(root, shownAs);
-    if (!fileSystem.exists(placeholder)) continue;
-    modules[`#solution/${file.slice(0, -3)}`] = {file: placeholder, shownAs};
+    if (fileSystem.exists(placeholder)) modules[importName(file)] = {file: placeholder, shownAs};
   }
   return modules;
+}
+
+/** Turns 'shards/lock.ts' into '#solution/shards/lock'. */
+export function importName(file: string): string {
+  return `#solution/${file.slice(0, -'.ts'.length)}`;
+}
+
+/**
+ * Returns the compiled files of labs that were left out, by their names.
+ *
+ * @param tested never gets its own files compiled. A lab from scratch gets none at all.
+ */
+export function compiledSources(subject: Subject, tested?: Lab): ReadonlyMap<string, ModuleSource> {
+  if (tested?.isFromScratch === true) return new Map();
+  const ofCopy = [...absentFiles().keys()]
+    .map(name => [name, path.join(root, FINISHED, name)] as const)
+    .filter(([, file]) => fileSystem.exists(file));
+  return new Map([...ofCopy, ...Object.entries(subject.compiled ?? {})]
+    .filter(([name]) => tested?.files.some(({file}) => file === name) !== true)
+    .map(([name, file]) => [name, {file, shownAs: `${FINISHED}/${name}`}]));
+}
+
+/**
+ * Adds the subject's files that the roots import, and that the table lacks or replaces.
+ *
+ * @param roots the files that the box's program loads: 'log.ts'.
+ */
+export function withOriginals(
+  modules: Modules, subject: Subject,
+  {roots, lab}: {readonly roots: readonly string[]; readonly lab: Lab | undefined},
+): Modules {
+  const sources = new Map(compiledSources(subject, lab));
+  for (const file of listGradedModules(subject)) sources.set(file, moduleOf(subject, file));
+  const listedFile = (file: string): string | undefined => modules[importName(file)]?.file;
+  const isOwn = (file: string): boolean => listedFile(file) === sources.get(file)?.file;
+  const isReplaced = (file: string): boolean => listedFile(file) !== undefined && !isOwn(file);
+  // The kit loads a student's tests under another name.
+  const isLoadedTest = (file: string): boolean => file.startsWith('tests/') && roots.includes(file);
+  const files = {
+    paths: [...sources.keys()], read: (file: string) => readImports(sources.get(file)!.file),
+  };
+  const reached = followImports(roots.filter(file => !isReplaced(file)), files, isReplaced);
+  const originals = [...reached].filter(file => !isOwn(file) && !isLoadedTest(file))
+    .map(file => [originalName(importName(file)), sources.get(file)!] as const);
+  return withBothAccents({...modules, ...Object.fromEntries(originals)});
+}
+
+/** Lists the files that a hand-in would have, so that an import works at home only if graded. */
+function listGradedModules({folder, overlay = {}}: Subject): readonly string[] {
+  const folders = ['', 'tests/', ...allLabs().flatMap(({elective}) => elective?.concat('/') ?? [])];
+  const saved = folders.flatMap(inner => {
+    const place = path.join(folder, inner);
+    if (!fileSystem.exists(place) || fileSystem.isFile(place)) return [];
+    return fileSystem.list(place).filter(isModule).map(name => inner + name);
+  });
+  return [...saved, ...Object.keys(overlay)];
+}
+
+/** A file in UTF-16 has a zero byte beside each letter. The loader reports an unreadable file. */
+function readImports(file: string): string {
+  try {
+    return fileSystem.readText(file).replaceAll('\0', '');
+  } catch {
+    return '';
+  }
 }
 
 /** An elective has its own files and no other lab's. */
@@ -204,9 +284,13 @@ export function sourceOf(subject: Subject, file: string): ModuleSource {
 
 /** Of all labs but this one and those that it needs. */
 function otherFiles(lab: number): ReadonlySet<string> {
+  const used = new Set([lab, ...needsOf(lab).labs]);
+  return new Set([...labFiles()].filter(([, number]) => !used.has(number)).map(([file]) => file));
+}
+
+/** Maps the files of all labs, also of absent ones, to the numbers of their labs. */
+function labFiles(): ReadonlyMap<string, number> {
   const present = allLabs().flatMap(({number, files}) =>
     files.map(({file}) => [file, number] as const));
-  const used = new Set([lab, ...needsOf(lab).labs]);
-  return new Set([...present, ...absentFiles()].filter(([, number]) => !used.has(number))
-    .map(([file]) => file));
+  return new Map([...present, ...absentFiles()]);
 }

@@ -108,7 +108,7 @@ export function describeFrames(
   return frames.map(({name, module, line}) => {
     const [, file = module] = module.split('/');
     // A box knows a file by its name alone; an elective's stands in a folder.
-    const source = modules[module] ??
+    const source = modules[`#original/${file}`] ?? modules[module] ??
       Object.entries(modules).find(([one]) => one.endsWith(`/${file}`))?.[1];
     const where = `${source?.shownAs ?? module}:${line}`;
     return name === '' ? where : `${name} (${where})`;

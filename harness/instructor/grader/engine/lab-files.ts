@@ -2,15 +2,19 @@
  * Which of a submission's files matter for a lab, so that nobody is late for a lab by what was
  * handed in for another.
  *
- * A lab's own files matter, and those files of the student's own making which they name. Files of
- * other labs do not: each lab is graded by itself, with earlier ones stood in where they fail.
+ * A lab's own files matter, and those files of the student's own making which they name. A file of
+ * another lab matters only if the lab imports a name from it that no stand-in or placeholder has.
  * Promises: a file that is taken in by a name which is only made up while code runs matters too.
  * Read next: ../../journal/hand-ins.ts.
  */
 import crypto from 'node:crypto';
 import path from 'node:path';
-import {allLabs, coreLabs} from '../../../scenario/labs';
+import {isKitFile} from '../../../parts/kit-files';
+import {PLACEHOLDERS} from '../../../protocols/given-files';
+import {allLabs, coreLabs, needsOf} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
+import {followImports} from '../../../scenario/own-imports';
+import type {OwnFiles} from '../../../scenario/own-imports';
 import {isProgramFile} from '../../../submission/file-rule';
 import type {LabFiles} from '../found';
 import {pathsImportedBy} from '../../../submission/intake/imported-names';
@@ -22,8 +26,6 @@ const OF_LABS: ReadonlySet<string> = new Set(LABS.flatMap(({files}) => files));
 const LAB_OF: ReadonlyMap<string, number> =
   new Map(coreLabs().flatMap(({number, files}) => files.map(({file}) => [file, number])));
 const QUOTED = /(['"`])([^'"`\n]+)\1/g;
-/** `require(name)`, or `import(...)` of anything but a plain text in quotes. */
-const COMPUTED = /\b(?:require|import)\s*\(\s*(?!(['"])[^'"\n]*\1\s*\))/;
 
 /** By the lab's number. */
 export function labFilesOf(
@@ -32,7 +34,7 @@ export function labFilesOf(
   return Object.fromEntries(LABS.map(({number, files}) => {
     const ofProgram = [...texts.keys()].filter(name => isProgramFile(name) &&
       files.some(file => path.posix.dirname(file) === path.posix.dirname(name)));
-    const names = [...reachedFrom(files.filter(file => texts.has(file)), texts), ...ofProgram];
+    const names = [...reachedFrom(importedBy({number, files}, texts), texts), ...ofProgram];
     const hash = crypto.createHash('sha256');
     for (const name of names) hash.update(`${name}\0`).update(texts.get(name) ?? '').update('\0');
     const newest = names.flatMap(name => writtenAt.get(name) ?? []).sort().at(-1);
@@ -62,6 +64,24 @@ export function firstLabWith(file: string): number {
   return LAB_OF.get(file) ?? (file.includes('/') ? Infinity : 0);
 }
 
+/** Presents the TypeScript of a submission for a search of its imports. */
+export function asOwnFiles(texts: ReadonlyMap<string, Buffer>): OwnFiles {
+  return {
+    paths: [...texts.keys()].filter(name => !isProgramFile(name)),
+    read: file => texts.get(file)!.toString('utf8'),
+  };
+}
+
+function importedBy(
+  {number, files}: typeof LABS[number], texts: ReadonlyMap<string, Buffer>,
+): readonly string[] {
+  const isOfCore = files.some(file => LAB_OF.has(file));
+  const isProvided = (file: string): boolean => needsOf(number).labs.includes(firstLabWith(file)) ||
+    isOfCore && isKitFile(`${PLACEHOLDERS}/${file}`);
+  return [...followImports(files, asOwnFiles(texts), isProvided)];
+}
+
+/** Adds the student's further files whose names are quoted, as in an import of types. */
 function reachedFrom(
   files: readonly string[], texts: ReadonlyMap<string, Buffer>,
 ): readonly string[] {
@@ -72,8 +92,7 @@ function reachedFrom(
     const text = texts.get(file)?.toString('utf8') ?? '';
     const named = new Set([...text.matchAll(QUOTED)].map(([, , quoted = '']) => stemOf(quoted)));
     for (const name of pathsImportedBy(file, Buffer.from(text))) named.add(stemOf(name));
-    const isComputed = COMPUTED.test(text);
-    for (const name of further) if (isComputed || named.has(stemOf(name))) reached.add(name);
+    for (const name of further) if (named.has(stemOf(name))) reached.add(name);
   }
   return [...reached].sort();
 }

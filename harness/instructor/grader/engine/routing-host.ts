@@ -13,6 +13,7 @@
 import path from 'node:path';
 import type {BatchEffects, BoxInput, BoxSpec, Effect, Host} from '../../../host/box';
 import {HostDied, givenTo} from '../../../host/box';
+import {isSolutionName} from '../../../host/joined-exports';
 import {root} from '../../../host/register.js';
 import {PLACEHOLDERS} from '../../../protocols/given-files';
 import {findReference} from '../../../scenario/subject';
@@ -117,7 +118,7 @@ export function isOfReference({modules}: BoxSpec): boolean {
   if (reference === undefined) return false;
   let count = 0;
   for (const [name, {file}] of Object.entries(modules)) {
-    if (!name.startsWith('#solution/') || isWithin(placeholders, file)) continue;
+    if (!isSolutionName(name) || isWithin(placeholders, file)) continue;
     // A path that leads out again is not the reference's.
     if (!isWithin(reference, file) || path.normalize(file) !== file) return false;
     count++;

@@ -6,16 +6,10 @@
  * Read next: grade-submission.ts; handout/sealed/sealed-build.ts, which builds the stand-ins.
  */
 import {protocolOf} from '../../../scenario/definition';
-import {allLabs, needsOf} from '../../../scenario/labs';
+import {labsUsedBy, needsOf} from '../../../scenario/labs';
 import type {Lab, LabPart} from '../../../scenario/labs';
 import type {Finding} from './finding';
 import {firstLabWith} from './lab-files';
-
-/** The labs whose files this one needs or may use, in order. */
-export function labsUsedBy({number}: Lab): readonly Lab[] {
-  const {labs, mayUse = []} = needsOf(number);
-  return allLabs().filter(lab => labs.includes(lab.number) || mayUse.includes(lab.number));
-}
 
 /** These labs and all that they use, directly or not, in order. */
 export function withUsedLabs(labs: readonly Lab[]): readonly Lab[] {
@@ -72,3 +66,6 @@ export function followsFailedPart(lab: Lab, findings: readonly Finding[]): boole
   const first = byPart.findIndex(some => some.some(blamesCode));
   return first !== -1 && byPart.slice(first + 1).flat().some(isToRepeat);
 }
+
+// Earlier releases exported this name from here.
+export {labsUsedBy};

@@ -4,14 +4,16 @@
  * That is what its boxes can import, the scenario with its spec file and its seeds, the kit, and
  * the machine's part: Node and the sandbox. Who handed the files in is no part of it.
  * Promises: whatever could have changed a verdict changes its name. Files of labs up to this one
- * count, needed or not, since their code has run in the same process; those of later labs have not.
+ * count, needed or not, since their code has run in the same process. Any other file counts if
+ * these import it.
  * Read next: known-verdicts.ts, which asks for verdicts by name; spec-digest.ts.
  */
 import crypto from 'node:crypto';
 import type {Languages} from '../../../programs/languages';
 import {needsOf} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
-import {firstLabWith, isInElective} from '../engine/lab-files';
+import {entryFiles, followImports} from '../../../scenario/own-imports';
+import {asOwnFiles, firstLabWith, isInElective} from '../engine/lab-files';
 import type {Task} from '../engine/tasks';
 import type {SandboxReport} from '../../points/grade';
 import {specDigest} from './spec-digest';
@@ -26,6 +28,8 @@ export interface Circumstances {
   readonly testsSeed: number;
   /** By the name within the skeleton. */
   readonly texts: ReadonlyMap<string, Buffer>;
+  /** The grader supplies these files, because the course left their labs out. */
+  readonly compiledFiles?: readonly string[];
   readonly deadlineMs?: number;
   /** The policy's, if it names any. */
   readonly languages?: Languages;
@@ -37,17 +41,18 @@ export interface Circumstances {
 export type Basis = 'own' | `stood in${string}`;
 
 /** Names the verdicts of a lab that are kept together. */
-export function placeName(
-  lab: Lab, basis: Basis, {rooms, tier, testsSeed, texts, deadlineMs, languages}: Circumstances,
-): string {
+export function placeName(lab: Lab, basis: Basis, circumstances: Circumstances): string {
+  const {rooms, tier, testsSeed, texts, compiledFiles = [], deadlineMs, languages} = circumstances;
   const hash = crypto.createHash('sha256').update(JSON.stringify([
     rooms, process.version, process.platform, process.arch, tier, testsSeed, deadlineMs ?? null,
     basis, lab.number, electiveDigest(lab), ...lab.isFromScratch === true ? [languages] : [],
+    ...compiledFiles,
   ]));
+  const imported = followImports(entryFiles(lab), asOwnFiles(texts));
   for (const name of [...texts.keys()].sort()) {
     const first = firstLabWith(name);
     const isSeen = isInElective(lab, name) || first <= lab.number ||
-      needsOf(lab.number).labs.includes(first);
+      needsOf(lab.number).labs.includes(first) || imported.has(name);
     if (!isSeen) continue;
     hash.update(`\0${name}\0`).update(crypto.hash('sha256', texts.get(name)!));
   }
