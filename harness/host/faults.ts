@@ -7,6 +7,7 @@
  */
 import type {BoxSpec, Fault, FaultKind, ModuleSource} from './box';
 import type {ContractError} from './guest';
+import {isSolutionName} from './joined-exports';
 import {LoadRefused} from './module-loader';
 import {isStackOverflow} from './stack-overflow';
 import {scripts} from './surroundings';
@@ -228,7 +229,7 @@ function frameOf(text: string, sources: ReadonlyMap<string, ModuleSource>): Fram
 function studentSources(spec: BoxSpec): ReadonlyMap<string, ModuleSource> {
   const sources = new Map<string, ModuleSource>();
   for (const [name, source] of Object.entries(spec.modules)) {
-    if (name.startsWith('#solution/')) sources.set(source.file, source);
+    if (isSolutionName(name)) sources.set(source.file, source);
   }
   return sources;
 }
