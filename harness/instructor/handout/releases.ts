@@ -11,6 +11,7 @@ import path from 'node:path';
 import {liesIn} from '../../parts/kit-files';
 import type {Course} from '../../scenario/course';
 import {CARRIED_TESTS} from '../../scenario/course-tests';
+import {labNumbered, labsUsedBy} from '../../scenario/labs';
 import {newestRelease, releaseNotesFile, RELEASES_FOLDER} from '../../scenario/release-notes';
 import {runUserGit} from '../../system/user-git';
 import {committedFiles, PlaceRefused, runGit} from './copy-git';
@@ -68,6 +69,15 @@ export function listReleases(folder: string, files = readOutline(folder)): reado
     releases.push({number: n + 1, kit, labs, newLabs});
   }
   return releases;
+}
+
+/** Lists the labs that some release left out, although one of its labs runs on them. */
+export function listCompiledLabs(folder: string): readonly number[] {
+  const compiled = listReleases(folder).flatMap(({labs}) => {
+    const used = labs.flatMap(number => labNumbered(number) ?? []).flatMap(labsUsedBy);
+    return used.map(({number}) => number).filter(number => !labs.includes(number));
+  });
+  return [...new Set(compiled)].sort((a, b) => a - b);
 }
 
 /** Returns undefined if the folder is no repository of a students' copy. @throws PlaceRefused */

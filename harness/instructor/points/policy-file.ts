@@ -21,6 +21,7 @@ import {CourseClock} from './course-clock';
 import {readGivenFile, UnreadableFile} from '../people/lists/given-file';
 import {JsonMistake, readJson, TooDeep} from './json-text';
 import {readExtraPoints} from '../exams/extra-points';
+import {listCompiledLabs} from '../handout/releases';
 import {lateRuleMistakes} from './late-rule';
 import {DEFAULT_POLICY} from './policy';
 import type {Policy, ExtraPolicy} from './policy';
@@ -66,7 +67,15 @@ export function readPolicy(file: string, labs: readonly Lab[]): Policy {
     if (extra === undefined) return policy;
     const {points, file: list = usualList} = extra;
     return {...policy, [kind]: withLines({points, file: list}, file)};
-  }, readRules(file, labs));
+  }, withCompiledLabs(readRules(file, labs), file));
+}
+
+/** A course may release a lab before one that it needs, although that one is worth points. */
+function withCompiledLabs(policy: Policy, file: string): Policy {
+  if (path.basename(file) !== COURSE_FILE) return policy;
+  const compiledLabs = listCompiledLabs(path.join(path.dirname(file), 'student-kit'))
+    .filter(number => policy.labs[number]?.points !== 0);
+  return compiledLabs.length === 0 ? policy : {...policy, compiledLabs};
 }
 
 /** @param policyFile the points are beside it. @throws ListMistake */

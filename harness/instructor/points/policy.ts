@@ -7,6 +7,7 @@
  */
 import crypto from 'node:crypto';
 import type {Languages} from '../../programs/languages';
+import {leftOutLabs} from './left-out-labs';
 
 /** What a failure tells a student: its whole text, its claim alone, or only that there is one. */
 export type Reveal = 'full' | 'claim' | 'nothing';
@@ -106,6 +107,8 @@ export interface Policy {
   readonly scenarioPoints?: Readonly<Record<string, number>>;
   /** Whether a lab may be judged with earlier labs stood in; yes if absent. */
   readonly standIns?: boolean;
+  /** Labs that a release of the course supplied as compiled files. No file states this field. */
+  readonly compiledLabs?: readonly number[];
   /** The share of its points that a lab or a part keeps at most, if it harms data. */
   readonly safety?: {readonly labAtMost?: number};
   /** The languages in which lab 12 may be written. Absent: those that have a starter. */
@@ -212,8 +215,10 @@ export function digestOf(policy: Policy): string {
  * penalties, overrides, what is revealed) is settled at every report, so it changes without a
  * regrade.
  */
-export function runDigestOf({seeds, hiddenSeeds, languages}: Policy): string {
-  return digestOfParts({seeds, hiddenSeeds, languages});
+export function runDigestOf(policy: Policy): string {
+  const {seeds, hiddenSeeds, languages} = policy;
+  const leftOut = leftOutLabs(policy);
+  return digestOfParts({seeds, hiddenSeeds, languages, ...leftOut.length === 0 ? {} : {leftOut}});
 }
 
 function digestOfParts(parts: object): string {
