@@ -5,6 +5,7 @@
  * stand-ins for the earlier labs and parts that fail too, and the better of the two counts: one
  * broken lab costs one lab. Earlier labs are run for that even if they are not graded, so a lab's
  * score does not depend on which others are. A lab that was not begun is not run again.
+ * Labs that the course left out are supplied as in the students' copy (compiled-labs.ts).
  * A grader with a time limit goes lab by lab, and reports each. After an endless loop it runs later
  * labs with stand-ins first, and on the student's own labs only the tests that failed there.
  * Promises: whatever a submission does, an answer comes back; what cannot be graded says why. What
@@ -16,11 +17,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {findPastedCode} from '../../handout/pasted/find-pasted';
 import type {PastedCode} from '../../handout/pasted/find-pasted';
-import {sealedBuild} from '../../handout/sealed/sealed-build';
 import {definedFields} from '../../../host/json';
 import {ProcessHost} from '../../../host/process-host';
 import type {NamedLanguage} from '../../../programs/languages';
-import {needsOf} from '../../../scenario/labs';
+import {labsUsedBy, needsOf} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
 import {ServedTests} from '../../../scenario/served-tests';
 import {kitBuild} from '../../../parts/build';
@@ -36,11 +36,12 @@ import type {Sandbox} from '../sandbox/sandbox';
 import type {Stage} from '../sandbox/stage';
 import {KnownVerdicts} from '../verdicts/known-verdicts';
 import type {Search, VerdictsOptions} from '../verdicts/known-verdicts';
+import {CompiledLabs, addBuilds} from './compiled-labs';
 import {safeFeedback} from './failure-feedback';
 import {postponedFinding} from './finding';
 import type {Finding} from './finding';
 import {KnownLoops, LOOPS_FOR_PROOF} from './known-loops';
-import {labFilesOf} from './lab-files';
+import {belongsToLab, labFilesOf} from './lab-files';
 import {isFull, labFound} from './lab-found';
 import type {LabFindings} from './lab-found';
 import {LimitWatch} from './limit-watch';
@@ -51,8 +52,7 @@ import type {functionToFixOn} from './suspected-function';
 import {runTasks} from './run-tasks';
 import type {Grounds} from './run-tasks';
 import {
-  failingFiles, findingsInPart, followsFailedPart, isToRepeat, labsUsedBy, partsInOrder,
-  withUsedLabs,
+  failingFiles, findingsInPart, followsFailedPart, isToRepeat, partsInOrder, withUsedLabs,
 } from './stand-ins';
 import {onFirstSeed, tasksOf, testsSeed} from './tasks';
 import type {Task} from './tasks';
@@ -112,12 +112,13 @@ class Grading {
   private readonly postponed = new Set<Lab>();
   private known: KnownVerdicts | undefined;
   private taken: Taken | undefined;
+  private compiledLabs!: CompiledLabs;
   private typeErrors: readonly string[] = [];
   private pastedCode: readonly PastedCode[] = [];
 
   constructor(
     private readonly submission: Submission,
-    private readonly options: GradingOptions,
+    private options: GradingOptions,
     private readonly sandbox: Sandbox,
   ) {}
 
@@ -147,6 +148,11 @@ class Grading {
   }
 
   private async run(folder: string, {texts}: Taken): Promise<void> {
+    const {labs, policy} = this.options;
+    this.compiledLabs = new CompiledLabs(policy, texts);
+    const isLeftOut = (lab: Lab): boolean => policy.labs[lab.number]?.points === 0 &&
+      ![...texts.keys()].some(name => belongsToLab(lab, name));
+    this.options = {...this.options, labs: labs.filter(lab => !isLeftOut(lab))};
     this.known = this.knownOf(texts);
     this.pastedCode = findPastedCode(texts);
     const fixFirst = await this.runOwn(folder, texts);
@@ -159,7 +165,8 @@ class Grading {
 
   /** The graded labs that may still win points, and the unfinished ones that these use. */
   private openLabs(): readonly Lab[] {
-    const isOpen = (lab: Lab): boolean => !this.finished.has(lab);
+    const isOpen = (lab: Lab): boolean => !this.finished.has(lab) &&
+      (this.options.labs.includes(lab) || !this.compiledLabs.covers(lab));
     return withUsedLabs(this.options.labs.filter(isOpen)).filter(isOpen);
   }
 
@@ -167,6 +174,7 @@ class Grading {
   private async runOwn(folder: string, texts: Taken['texts']): ReturnType<typeof functionToFixOn> {
     const {labs, onProgress} = this.options;
     const stage = await this.sandbox.open(folder);
+    const subject = this.compiledLabs.addTo(stage);
     const typesChecked = stage.typeErrors();
     // The checker needs much memory, and a container may have little.
     if (onProgress !== undefined) this.typeErrors = await typesChecked;
@@ -182,7 +190,7 @@ class Grading {
           const others = tasks.filter(({lab}) => this.languageOf(lab, texts) === undefined);
           if (others.length === 0) return ofPrograms;
           await compile();
-          const found = await this.findOn(stage, others, {subject: stage.subject, mayTell: true});
+          const found = await this.findOn(stage, others, {subject, mayTell: true});
           return [...found, ...ofPrograms];
         },
       }));
@@ -198,7 +206,7 @@ class Grading {
     const ofTypeScript = all.filter(({task}) => this.languageOf(task.lab, texts) === undefined);
     const fixFirst = await safeFeedback.functionToFix(
       stage, ofTypeScript.toSorted((a, b) => a.task.lab.number - b.task.lab.number),
-      {compile, typeErrors: this.typeErrors});
+      {compile, subject, typeErrors: this.typeErrors});
     await stage.close();
     return fixFirst;
   }
@@ -237,8 +245,8 @@ class Grading {
   }
 
   private noteOwn(lab: Lab, own: readonly Finding[]): void {
-    const mayFail = (used: Lab): boolean =>
-      !this.findingsByLab.has(used) || this.failingFilesIn(used).length > 0;
+    const mayFail = (used: Lab): boolean => !this.compiledLabs.covers(used) &&
+      (!this.findingsByLab.has(used) || this.failingFilesIn(used).length > 0);
     const mayWin = own.some(isToRepeat) && labsUsedBy(lab).some(mayFail) ||
       followsFailedPart(lab, own);
     if (!mayWin) this.note({lab, own});
@@ -259,7 +267,7 @@ class Grading {
     let standIns: readonly Finding[] | undefined;
     for (const part of partsInOrder(lab)) {
       const tasks = findingsInPart(own, part).filter(isToRepeat).map(({task}) => task);
-      const files = [...replaced].sort();
+      const files = [...replaced].filter(file => !this.compiledLabs.files.includes(file)).sort();
       if (tasks.length > 0 && files.length > 0) {
         standIns = withNewer(standIns ?? own, isUntouchedFrom(lab, texts) ? []
           : await this.findingsOf({
@@ -277,11 +285,12 @@ class Grading {
   private async runPostponed(lab: Lab, folder: string): Promise<void> {
     const {own, standIns = own} = this.findingsByLab.get(lab)!;
     const stage = await this.sandbox.open(folder);
+    const subject = this.compiledLabs.addTo(stage);
     await stage.compile();
     // In a lesser sandbox the code may have kept what it saw of the stand-ins.
     const found = await this.findOn(stage,
       standIns.filter(({verdict}) => verdict !== 'passed').map(({task}) => task),
-      {subject: stage.subject, mayTell: this.sandbox.report.isSecure});
+      {subject, mayTell: this.sandbox.report.isSecure});
     await stage.close();
     const better = found.filter(one => !isToRepeat(one));
     this.note({lab, own: withNewer(own, found), standIns: withNewer(standIns, better)});
@@ -309,6 +318,7 @@ class Grading {
     const {verdicts, policy, deadlineMs} = this.options;
     return verdicts === undefined ? undefined : new KnownVerdicts({
       tier: this.sandbox.report.tier, testsSeed: testsSeed(policy), texts,
+      compiledFiles: this.compiledLabs.files,
       ...definedFields({languages: policy.languages, deadlineMs}),
     }, verdicts);
   }
@@ -318,10 +328,8 @@ class Grading {
     files: readonly string[], tasks: readonly Task[], folder: string,
   ): Promise<readonly Finding[]> {
     const stage = await this.sandbox.open(folder);
-    const overlay = Object.fromEntries(files.map(file =>
-      [file, stage.add(file, sealedBuild(file)).file]));
+    const subject = {...this.compiledLabs.addTo(stage), standIns: addBuilds(stage, files)};
     await stage.compile();
-    const subject = {...stage.subject, overlay};
     const findings = await this.findOn(stage, tasks, {subject, mayTell: false});
     await stage.close();
     return findings;

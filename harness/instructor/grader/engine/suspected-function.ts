@@ -13,10 +13,12 @@ import {loadDiagnosis} from '../../../scenario/diagnosis';
 import type {Judged, TypeErrorPlace} from '../../../scenario/diagnosis';
 import {needsOf} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
+import type {Subject} from '../../../scenario/subject';
 import type {FunctionToFix} from '../../points/grade';
 import {gradedSymptom} from '../../reports/graded-problems';
 import type {Stage} from '../sandbox/stage';
 import type {Finding} from './finding';
+import {firstLabWith} from './lab-files';
 
 /** The grader's own process parses these files, and must not be kept busy by a huge one. */
 const COMPILED_BYTES_MAX = 300_000;
@@ -30,11 +32,12 @@ const COMPILED_BYTES_MAX = 300_000;
  */
 export async function functionToFixOn(
   stage: Stage, findings: readonly Finding[],
-  {compile, typeErrors}: {
+  {compile, typeErrors, subject = stage.subject}: {
+    readonly subject?: Subject;
     readonly compile: () => Promise<void>; readonly typeErrors: readonly string[];
   },
 ): Promise<{readonly lab: Lab; readonly found: FunctionToFix} | undefined> {
-  const failures = problemToExplain(findings)?.failures;
+  const failures = problemToExplain(findings, subject)?.failures;
   if (failures === undefined) return undefined;
   const {lab} = failures[0].task;
   const problem = failures.map(({task}) => task.definition);
@@ -42,7 +45,7 @@ export async function functionToFixOn(
   const host = stage.newHost({isWatched: true});
   try {
     const judged = findings.filter(({task}) => task.lab === lab && !task.isHidden).map(judgedAs);
-    const named = await loadDiagnosis().functionToFix(judged, stage.subject,
+    const named = await loadDiagnosis().functionToFix(judged, subject,
       {host, problem, readCompiled, typeErrors: typeErrors.flatMap(placeOfTypeError)});
     if (named === undefined) return undefined;
     const {place, otherPlaces, isUnsure} = named;
@@ -59,7 +62,9 @@ export async function functionToFixOn(
 }
 
 /** The worst problem whose mistake can only be in the files of its own lab or part. */
-function problemToExplain(findings: readonly Finding[]): Problem<Finding> | undefined {
+function problemToExplain(
+  findings: readonly Finding[], {compiled = {}}: Subject,
+): Problem<Finding> | undefined {
   const failures = findings.filter(({verdict, told, task: {isHidden, definition}}) => (
     verdict === 'failed' && !isHidden && told.cause !== 'grader' && testsCode(definition)
   ));
@@ -69,10 +74,12 @@ function problemToExplain(findings: readonly Finding[]): Problem<Finding> | unde
     ({task, told}) => gradedSymptom(task.lab.number, {...task.definition, ...told}));
   const harmfulTests = problems.filter(({harm}) => harm !== 'nothing')
     .map(problem => problem.failures[0].task.definition);
+  const compiledLabs = Object.keys(compiled).map(firstLabWith);
   return problems.find(problem => {
     const {lab, part = ''} = problem.failures[0].task.definition;
     const {labs} = needsOf(lab);
-    const areGraded = labs.every(number => findings.some(({task}) => task.lab.number === number));
+    const areGraded = labs.every(number => compiledLabs.includes(number) ||
+      findings.some(({task}) => task.lab.number === number));
     const hasEarlierCause = harmfulTests.some(test =>
       labs.includes(test.lab) || test.lab === lab && (test.part ?? '') < part);
     return areGraded && !hasEarlierCause;

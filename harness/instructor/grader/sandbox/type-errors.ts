@@ -8,6 +8,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {isKitFile, readKitFile} from '../../../parts/kit-files';
 import {
   asPattern, FORMER_OPTIONS, REFUSED_PROJECT, STUDENT_OPTIONS,
 } from '../../../scenario/type-check';
@@ -16,6 +17,8 @@ import {capture} from './captured';
 import {BUILD_DEADLINE_MS, CHECKED_LIMIT, CHECKER} from './limits';
 import type {Stage} from './stage';
 
+/** This folder of the project has the types of labs' files that were not handed in. */
+const MISSING = 'missing';
 const ERRORS_KEPT = 50;
 const ERROR_CHARACTERS = 300;
 const CONTROL = /[\u0000-\u001f\u007f-\u009f]+/g;
@@ -58,6 +61,7 @@ async function checkWith(stage: Stage, name: string, options: object): Promise<C
   fs.mkdirSync(folder, {recursive: true});
   const project = {outside: folder, inside: '/kit/project'};
   fs.writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify(projectOf(stage, options)));
+  declareMissingFiles(stage, path.join(folder, MISSING));
   const words = ['-p', stage.inside(project.outside, project.inside, ''), '--pretty', 'false'];
   const programFolder = {outside: checkerProgram, inside: '/tsc'};
   const {child, gone} = stage.start({
@@ -84,6 +88,17 @@ async function checkWith(stage: Stage, name: string, options: object): Promise<C
   return ending === undefined ? {errors} : {errors, ending};
 }
 
+/** A students' copy declares the files of labs that it lacks, so importing one is no error. */
+function declareMissingFiles({subject}: Stage, folder: string): void {
+  fs.mkdirSync(folder, {recursive: true});
+  for (const name of LAB_FILES) {
+    if (name.includes('/') || fs.existsSync(path.join(subject.folder, name))) continue;
+    if (isKitFile(`skeleton/${name}`)) {
+      fs.writeFileSync(path.join(folder, name), readKitFile(`skeleton/${name}`));
+    }
+  }
+}
+
 /** It ended without a word: a program that breaks down has a code that a sandbox has not. */
 function endingBy(code: number | null): string {
   return code === GO_BROKE_DOWN ? 'took more memory than it may'
@@ -94,6 +109,8 @@ function projectOf(stage: Stage, options: object): object {
   const {packages: {checker}} = stage.equipment;
   const ofKit = (name: string): string => stage.inside(checker, '/kit', name);
   const skeleton = stage.pathOf(path.join(stage.subject.folder, '*.ts'));
+  const project = path.join(stage.folder, 'project');
+  const missing = stage.inside(project, '/kit/project', `${MISSING}/*.ts`);
   const files = [...LAB_FILES].filter(name => !name.includes('/'))
     .map(name => path.join(stage.subject.folder, name)).filter(file => fs.existsSync(file))
     .map(file => stage.pathOf(file));
@@ -103,7 +120,7 @@ function projectOf(stage: Stage, options: object): object {
       ...options,
       // Windows has a root for each drive.
       rootDir: path.parse(skeleton).root, typeRoots: [ofKit('node_modules/@types')],
-      paths: {'#solution/*': [skeleton], '#raft': [ofKit('harness/raft/index.ts')]},
+      paths: {'#solution/*': [skeleton, missing], '#raft': [ofKit('harness/raft/index.ts')]},
     },
     // As at home, a file of the student's own is checked only if a lab's file imports it.
     ...files.length === 0 ? {include: [asPattern(skeleton)]} : {files, include: []},

@@ -253,6 +253,14 @@ describe('compiling in a sandbox', function compiling() {
     await stage.close();
   });
 
+  it('knows the types of a lab\'s file that was not handed in', async () => {
+    const stage = await shutIn.stageOf({'election.ts':
+      'import {observeTerm} from \'#solution/terms\';\nobserveTerm();'});
+    expect(await stage.typeErrors())
+      .to.deep.equal(['skeleton/election.ts:2 TS2554: Expected 2 arguments, but got 0.']);
+    await stage.close();
+  });
+
   it('keeps few and short type errors, whatever the code makes the checker say', async () => {
     const odd = '\u001b'.repeat(9) + 'x'.repeat(999);
     const lines = Array.from({length: 500}, (_, n) => `const a${n}: '${odd}' = 1;`);
