@@ -9,6 +9,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {userFolder} from '../host/folders.js';
 import {inlineLittle} from '../host/inline-little';
+import {root} from '../host/register.js';
 import {languageLine, versionWarnings} from '../programs/home-language';
 import {chooseLook, tidy} from '../report/look';
 import {countHomePoints} from '../runner/home-points';
@@ -21,6 +22,7 @@ import {rename} from '../system/held-files.js';
 import {WrongUse} from '../system/wrong-use';
 import {counted, wrap} from '../world/text-layout';
 import {refuseAbsentLabs} from './absent-labs';
+import {describeChangedGivenFiles} from './changed-given-files';
 import {EXIT} from './exit-codes';
 import {leave} from './leave';
 
@@ -56,7 +58,7 @@ export async function handInCommand(
   const shown = path.relative(process.cwd(), file);
   print(`Wrote ${shown} with ${counted(texts.size, 'file')}:`,
     ...wrap([...texts.keys()].join(', '), WIDTH).map(line => `  ${line}`),
-    ...warnings, ...languages, '', `Checksum ${checksum}`, '',
+    ...warnings, ...languages, ...describeChangedGivenFiles(root), '', `Checksum ${checksum}`, '',
     'Points on the public tests (the zip is ready, so you need not wait for them):');
   const typeErrors = await countHomePoints(texts, labs, lab =>
     print(`  ${pointsLine(lab)}`, ...lab.notRun?.split('\n').map(line => `    ${line}`) ?? []));

@@ -6,6 +6,7 @@
  * Read next: merge-release.ts.
  */
 import {deflateSync, inflateSync} from 'fflate';
+import {RECORD_FILE} from '../../cli/changed-given-files';
 import {gitId} from '../../cli/finish-update.js';
 import type {KitPath} from '../../parts/declaration';
 import {newestRelease} from '../../scenario/release-notes';
@@ -14,7 +15,7 @@ import {
   committedFiles, gitBytes, GitFailed, PlaceRefused, RELEASE_AUTHOR, runGit,
 } from './copy-git';
 
-export const RECORD_FILE = '.release.json';
+export {RECORD_FILE};
 
 interface ReleaseRecord {
   readonly schema: 1;

@@ -1,0 +1,81 @@
+/**
+ * Names the given files that a student has changed, because the grader uses its own versions.
+ *
+ * Each release lists the ids of its files in .release.json, so the check needs no git, and an
+ * update brings the new ids with it.
+ * Promises: line ends, added files, pages and editors' settings cause no warning.
+ * Read next: instructor/handout/release-record.ts, which writes the list.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {runUserGit} from '../system/user-git';
+import {gitId} from './finish-update.js';
+
+export const RECORD_FILE = '.release.json';
+
+/** These files can change the result of a test. */
+const AFFECTS_TESTS =
+  /^(?:(?:harness|tests|labs)\/|(?:ts|js)config.*\.json$|package\.json$|\.mocharc)/;
+const PAGE_OR_PICTURE = /\.(?:md|svg|png)$/;
+const NAMES_SHOWN = 10;
+
+/** Maps a file's path to git's id of its released text. */
+type Ids = ReadonlyMap<string, string>;
+
+/** Returns lines for the student. There are none in the kit, or in a copy without a record. */
+export function describeChangedGivenFiles(copy: string): readonly string[] {
+  const ids = readReleasedIds(copy);
+  const changed = [...ids.keys()].filter(file => !isAsReleased(copy, file, ids));
+  if (changed.length === 0) return [];
+  const shown = changed.slice(0, NAMES_SHOWN);
+  const others = changed.length - shown.length;
+  return [
+    'These given files have changed. The grader uses its own, so your points there may differ:',
+    ...shown.map(file => `  ${file}${fs.existsSync(path.join(copy, file)) ? '' : ' (deleted)'}`),
+    ...others === 0 ? [] : [`  and ${others} more`],
+    `Keep your own code in skeleton/. ${describeRestoring(copy, changed, ids)}`,
+  ];
+}
+
+function readReleasedIds(copy: string): Ids {
+  try {
+    const {ids, originals} = JSON.parse(fs.readFileSync(path.join(copy, RECORD_FILE), 'utf8')) as
+      Record<'ids' | 'originals', Record<string, string>>;
+    // The record keeps the original of a file if the instructor has edited it in the copy.
+    return new Map(Object.entries(ids).filter(([file]) =>
+      AFFECTS_TESTS.test(file) && !PAGE_OR_PICTURE.test(file) && !Object.hasOwn(originals, file)));
+  } catch {
+    // A missing or damaged record must not keep anybody from testing or handing in.
+    return new Map();
+  }
+}
+
+function isAsReleased(copy: string, file: string, ids: Ids): boolean {
+  let text: string;
+  try {
+    text = fs.readFileSync(path.join(copy, file), 'latin1').replaceAll('\r\n', '\n');
+  } catch {
+    return false;
+  }
+  if (gitId(text) === ids.get(file)) return true;
+  // Students may turn the trial edits on again.
+  const withLessGuidance = text.replace('"guidance": "full"', '"guidance": "less"');
+  return file === 'package.json' && gitId(withLessGuidance) === ids.get(file);
+}
+
+function describeRestoring(copy: string, changed: readonly string[], ids: Ids): string {
+  const commit = findReleaseCommit(copy, changed, ids);
+  if (commit === undefined) {
+    return 'To restore these files, copy them from the course\'s zip or repository.';
+  }
+  const places = changed.length <= NAMES_SHOWN ? changed : changed.map(file => file.split('/')[0]);
+  return `To restore these files: git checkout ${commit} -- ${[...new Set(places)].join(' ')}`;
+}
+
+/** HEAD will not do, because the student may have committed the change. */
+function findReleaseCommit(copy: string, files: readonly string[], ids: Ids): string | undefined {
+  const commit = runUserGit(copy, ['log', '-1', '--format=%h', '--', RECORD_FILE]).output?.trim();
+  if (!commit) return undefined;
+  const listing = runUserGit(copy, ['ls-tree', '-r', '-z', commit]).output ?? '';
+  return files.every(file => listing.includes(`${ids.get(file)}\t${file}\0`)) ? commit : undefined;
+}
