@@ -81,12 +81,12 @@ function withSlashes(name: string): string {
 
 function describeEntry(entry: Entry): ZipEntry {
   const name = withSlashes(entry.filename);
-  const isWallTime = !entry.extraFieldExtendedTimestamp && !entry.extraFieldNTFS;
+  const exactTime = readExactTime(entry);
   return {
     name,
-    isWallTime,
+    isWallTime: exactTime === undefined,
     bytes: entry.uncompressedSize,
-    modifiedAt: isWallTime ? readDosTime(Number(entry.rawLastModDate)) : entry.lastModDate,
+    modifiedAt: exactTime ?? readDosTime(Number(entry.rawLastModDate)),
     kind: entryKind(entry),
     async unpack(write) {
       const sink = new WritableStream<Uint8Array>({write: chunk => void write(chunk)});
@@ -97,6 +97,18 @@ function describeEntry(entry: Entry): ZipEntry {
       }
     },
   };
+}
+
+/** A field may be present without a time, or hold a zero in place of one. */
+function readExactTime(entry: Entry): Date | undefined {
+  const fields = [
+    entry.extraFieldNTFS,
+    entry.extraFieldExtendedTimestamp,
+    entry.extraFieldUnixType1,
+    entry.extraFieldPkwareUnix,
+  ];
+  const times = fields.flatMap(field => field?.lastModDate ?? []);
+  return times.find(time => time.getTime() > 0);
 }
 
 /** The library would use this machine's time zone, and every machine must read the same time. */
