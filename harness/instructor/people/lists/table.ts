@@ -97,22 +97,40 @@ export class Table {
     this.changes.set(this.rows[row] as RawRow, undefined);
   }
 
-  /** @param columns leaves out all others. */
-  write(columns?: ReadonlySet<number>): Buffer {
+  /** The whole file, with the changes. */
+  write(): Buffer {
     const {units} = this.text;
-    const cut = columns === undefined ? [] : [this.titleRow!, ...this.rows as RawRow[]];
-    for (const row of cut) {
-      if (!this.changes.has(row)) this.changes.set(row, new Map());
-    }
     let written = '';
     let end = 0;
     for (const [row, changes] of [...this.changes].sort(([a], [b]) => a.start - b.start)) {
       written += units.slice(end, row.start);
-      end = row.start + row.raw.length;
-      if (changes !== undefined) written += changed(row.raw, changes, this.delimiter, columns);
-      else if (row.raw.endsWith('\r') && units[end] === '\n') end++;
+      end = row.start + row.raw.length + this.lineFeedAfter(row).length;
+      if (changes !== undefined) written += this.rowText(row);
     }
     return this.text.write(written + units.slice(end));
+  }
+
+  /**
+   * Only these columns of the header and the rows. A platform takes the first line of an upload for
+   * its header, so a title and a `sep=` line are left out, and so are empty rows.
+   */
+  writeColumns(columns: ReadonlySet<number>): Buffer {
+    const rows = [this.titleRow!, ...this.rows as RawRow[]];
+    const isRemoved = (row: RawRow): boolean =>
+      this.changes.has(row) && this.changes.get(row) === undefined;
+    const lines = rows.filter(row => !isRemoved(row)).map(row => this.rowText(row, columns));
+    return this.text.write(lines.join(''));
+  }
+
+  private rowText(row: RawRow, columns?: ReadonlySet<number>): string {
+    const changes = this.changes.get(row) ?? new Map<number, string>();
+    return changed(row.raw, changes, this.delimiter, columns) + this.lineFeedAfter(row);
+  }
+
+  /** A row's raw text lacks the second half of a Windows line end. */
+  private lineFeedAfter({start, raw}: RawRow): string {
+    const isCut = raw.endsWith('\r') && this.text.units[start + raw.length] === '\n';
+    return isCut ? '\n' : '';
   }
 }
 

@@ -66,7 +66,7 @@ export class Upload {
     for (const student of students) {
       if (!filled.has(student)) table.remove(student.row);
     }
-    return table.write(
+    return table.writeColumns(
       new Set([...titles.map(title => table.columnOf(title)), ...partsByColumn.keys()]));
   }
 }

@@ -119,7 +119,7 @@ describe('Canvas gradebooks', () => {
   });
 
   it('keep separator, line ends, byte order mark and short rows', () => {
-    const odd = '\ufeffStudent;ID;Section;Raft (901)\r\n\r\nPoints Possible;;;3\r\n' +
+    const odd = '\ufeffStudent;ID;Section;Raft (901)\r\nPoints Possible;;;3\r\n' +
       '"Ada;\n Love";11;Mon;"0,5"\r\nBob;12;Tue';
     expect(fill([of('11'), of('12')], odd).text).to.equal(
       odd.replace('"0,5"', '2').replace('12;Tue', '12;Tue;2'));
