@@ -19,11 +19,23 @@ export interface Definition {
 }
 
 const file = path.join(root, 'harness/grade/reports/formats/result.schema.json');
-export const schema = JSON.parse(fs.readFileSync(file, 'utf8')) as Definition;
-const validate = new Ajv({allErrors: true, strict: true, allowUnionTypes: true}).compile(schema);
+const text = fs.readFileSync(file, 'utf8');
+export const schema = JSON.parse(text) as Definition;
+
+/** The published schema allows any field. The kit itself writes only those that it describes. */
+const closedSchema = JSON.parse(text, (_key, value: Definition | null) =>
+  (value?.properties === undefined ? value : {...value, additionalProperties: false})) as object;
+
+/** Returns a function that lists the schema's complaints about a value. */
+export function validatorFor(definition: object): (value: unknown) => readonly string[] {
+  const ajv = new Ajv({allErrors: true, strict: true, allowUnionTypes: true});
+  const validate = ajv.compile(definition);
+  return value => {
+    validate(value);
+    return (validate.errors ?? []).map(({instancePath, message, params}) =>
+      `${instancePath} ${message} ${JSON.stringify(params)}`);
+  };
+}
 
 /** None for a grade. */
-export function problemsOf(value: unknown): readonly string[] {
-  validate(value);
-  return (validate.errors ?? []).map(({instancePath, message}) => `${instancePath} ${message}`);
-}
+export const problemsOf = validatorFor(closedSchema);

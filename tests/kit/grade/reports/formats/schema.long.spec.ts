@@ -10,7 +10,7 @@ import {root} from '../../../../../harness/host/register.js';
 import {allLabs} from '../../../../../harness/scenario/labs';
 import {context, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario, WHOLE}
   from './example-grades';
-import {problemsOf, schema} from './grade-schema';
+import {problemsOf, schema, validatorFor} from './grade-schema';
 import {interfacesOf} from './type-fields';
 
 function changed(changes: Readonly<Record<string, unknown>>): unknown {
@@ -31,7 +31,6 @@ describe('the schema of a grade', () => {
         fields.map(field => field.name).sort());
       expect([...definition.required ?? []].sort()).to.deep.equal(
         fields.filter(field => !field.isOptional).map(field => field.name).sort());
-      expect(definition.additionalProperties).to.equal(false);
     });
 
     it(`allows the same words as ${name}`, () => {
@@ -55,6 +54,16 @@ describe('the schema of a grade', () => {
     });
   }
 
+  it('accepts a field that a newer kit adds, at every level', () => {
+    const hasFixedFields = (key: string, value: unknown): value is object =>
+      typeof value === 'object' && value !== null && !Array.isArray(value) && key !== 'known';
+    const newer: unknown = JSON.parse(JSON.stringify(WHOLE), (key, value: unknown) =>
+      (hasFixedFields(key, value) ? {...value, added: 'later'} : value));
+    expect(problemsOf(newer)).to.have.length.above(5);
+    expect(validatorFor(schema)(newer)).to.deep.equal([]);
+    expect(JSON.stringify(schema)).to.not.match(/"(?:additional|unevaluated)Properties":false/);
+  });
+
   it('accepts every lab there is, also the elective 0', () => {
     for (const {number} of allLabs()) {
       const late = [{...WHOLE.late[0]!, lab: number}];
@@ -77,14 +86,14 @@ describe('the schema of a grade', () => {
   }
 
   const wrong: Readonly<Record<string, unknown>> = {
-    'a further field': changed({score: 3}),
+    'a field that it does not describe': changed({score: 3}),
     'another version': changed({schema: 2}),
     'points below 0': changed({total: -1}),
     'points as text': changed({points: '12'}),
     'a tier there is not': changed({sandbox: {...PLAIN.sandbox, tier: 5}}),
     'a digest cut short': changed({digest: 'abc'}),
     'a verdict there is not': grade([lab([scenario({verdict: 'skipped' as 'passed'})])]),
-    'a further field of a scenario': grade([lab([{...scenario(), line: 3} as never])]),
+    'such a field in a scenario': grade([lab([{...scenario(), line: 3} as never])]),
     'a date without a time': changed({late: [{...WHOLE.late[0], dueAt: '2026-11-03'}]}),
     'nothing': {},
   };
