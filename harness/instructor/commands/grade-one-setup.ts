@@ -5,6 +5,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {definedFields} from '../../host/json';
 import type {SandboxOptions} from '../grader/engine/grade-submission';
 import {submissionAt} from '../grader/intake/class-folder';
 import type {Submission} from '../grader/intake/submission';
@@ -67,8 +68,8 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
   const {submission, notes} = withFacts(submissionNamed(named), facts, {
     policy: asked, roster: options.roster, name: options.name,
   });
-  const policy = withDueDate(
-    withOwnNames(asked, [submission]), labs.map(({number}) => number), facts);
+  const policy = withDueDate(withOwnNames(asked, [submission]), labs.map(({number}) => number),
+    {...facts, name: submission.name});
   return {
     format, outFile: path.resolve(options.out), labs, submission, policy,
     sandbox: {
@@ -85,15 +86,15 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
 
 /** As `grade` would know it in its folder; but what is said of this one alone counts more. */
 function withFacts(
-  alone: Submission, {name, student, submittedAt}: SubmissionFacts,
+  alone: Submission, {name, student, students, submittedAt}: SubmissionFacts,
   {name: called, ...sources}: Omit<Sources, 'folder'> & {readonly name: string | undefined},
 ): Pick<WhoIsWho, 'notes'> & {readonly submission: Submission} {
   const {submissions: [known = alone], unknown, notes} =
     whoIsWho([alone], {...sources, folder: path.dirname(alone.path)});
   return {
     submission: {
-      ...known, name: called ?? name ?? known.name, ...student === undefined ? {} : {student},
-      ...submittedAt === undefined ? {} : {submittedAt},
+      ...known, name: called ?? name ?? known.name,
+      ...definedFields({student, students, submittedAt}),
     },
     notes: [...notes, ...naming('Handed in, but not in the roster', unknown)],
   };

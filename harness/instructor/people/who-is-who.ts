@@ -46,8 +46,9 @@ export function whoIsWho(
 ): WhoIsWho {
   const notes: string[] = [];
   const clock = CourseClock.of(policy);
-  const {submissions: known, notes: ofTimes} = withAttemptTimes(
-    withPlatformExport(submissions, folder, line => notes.push(line)), clock);
+  const hasLateRule = lateRuleInWords(policy.late).length > 0;
+  const exported = withPlatformExport(submissions, folder, line => notes.push(line), {hasLateRule});
+  const {submissions: known, notes: ofTimes} = withAttemptTimes(exported, clock);
   notes.push(...ofTimes);
   if (roster === undefined) {
     return {submissions: known, unknown: [], absent: [], elsewhere: [], notes};

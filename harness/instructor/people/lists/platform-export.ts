@@ -12,6 +12,7 @@ import path from 'node:path';
 import {isRecord} from '../../../host/json';
 import type {Student} from '../../points/grade';
 import type {Submission} from '../../grader/intake/submission';
+import {oneLine} from '../../reports/formats/plain-text';
 import {studentFrom} from './roster';
 
 type About = Pick<Submission, 'student' | 'students' | 'submittedAt'>;
@@ -21,12 +22,14 @@ const EXPORT = 'submission_metadata.yml';
 const BYTES_MOST = 256 * 1024 * 1024;
 /** Members of a group. */
 const STUDENTS_MOST = 100;
+const NOTE_LENGTH_MAX = 400;
 /** What Gradescope writes between submissions now and then. Aliases reach beyond it. */
 const DOCUMENT_MARK = /^(?:\.\.\.|---)[ \t]*\r?$/gm;
 
 /** @param tell told a line for whatever is missing in the export. */
 export function withPlatformExport(
   submissions: readonly Submission[], folder: string, tell: Tell = () => undefined,
+  {hasLateRule = false} = {},
 ): readonly Submission[] {
   const file = path.join(folder, EXPORT);
   const found = fs.existsSync(file) ? read(file, tell) : undefined;
@@ -43,9 +46,36 @@ export function withPlatformExport(
   if (missing.length > 0) {
     tell(`${EXPORT} names submissions that are not in the folder: ${missing.join(', ')}`);
   }
+  if (hasLateRule) {
+    for (const line of notesOnExtensions(submissions, found)) tell(line);
+  }
   return submissions.map(submission => ({
     ...submission, ...aboutOf(found[path.basename(submission.path)]),
   }));
+}
+
+/**
+ * An export has no due dates, but it has the results of the kit's autograder. Student code may have
+ * written those, so an extension in them is shown and never granted.
+ */
+function notesOnExtensions(
+  submissions: readonly Submission[], entries: Readonly<Record<string, unknown>>,
+): readonly string[] {
+  const lines = submissions.flatMap(submission => {
+    const entry = entries[path.basename(submission.path)];
+    const extensions = textOf(valueAt(entry, [':results', 'extra_data', 'extensions']));
+    if (extensions === undefined) return [];
+    const {student = {}} = aboutOf(entry);
+    return oneLine(`${student.email ?? submission.name}: ${extensions}`, NOTE_LENGTH_MAX);
+  });
+  const advice = 'Gradescope\'s export has no due dates. An extension given there counts here ' +
+    'only if you repeat it, with course extend or in the policy';
+  if (lines.length === 0) return [advice];
+  return [`${advice}. The autograder saw these:`, ...lines.map(line => `  ${line}`)];
+}
+
+function valueAt(value: unknown, keys: readonly string[]): unknown {
+  return keys.reduce((inner, key) => (isRecord(inner) ? inner[key] : undefined), value);
 }
 
 function read(file: string, tell: Tell): Readonly<Record<string, unknown>> | undefined {

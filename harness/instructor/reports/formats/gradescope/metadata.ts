@@ -7,6 +7,7 @@
  * Read next: ../../../commands/grade-one.ts.
  */
 import type {Student} from '../../../points/grade';
+import {dueDatesIn} from '../../../points/policy';
 import type {Policy} from '../../../points/policy';
 import {oneLine} from '../plain-text';
 
@@ -14,13 +15,22 @@ export interface SubmissionFacts {
   /** The email if one student handed it in; policies name students by it. */
   readonly name?: string;
   readonly student?: Student;
+  /** All members, if a group handed it in. */
+  readonly students?: readonly Student[];
   readonly submittedAt?: string;
+  /** The student's own date, or else the assignment's. A group has the latest of its members. */
   readonly dueAt?: string;
+  /** Present if `dueAt` comes from an extension or from the student's section. */
+  readonly ownDate?: {readonly assignmentDueAt: string | undefined};
   /** What could not be made out, a line each. */
   readonly trouble: readonly string[];
 }
 
 type Loose = Readonly<Record<string, unknown>>;
+
+const NO_TIME = 'submission_metadata.json does not say when it was handed in';
+const ONLY_LATE_DATE = 'The extension on Gradescope moves only the late due date, so lateness ' +
+  'still counts from the usual due date';
 
 export function readMetadata(text: string): SubmissionFacts {
   let parsed: unknown;
@@ -32,7 +42,10 @@ export function readMetadata(text: string): SubmissionFacts {
   const metadata = loose(parsed);
   const users = (Array.isArray(metadata['users']) ? metadata['users'] : []).map(loose);
   const submittedAt = dateIn(metadata['created_at']);
-  const dueAt = dueDate(loose(metadata['assignment']), users);
+  const assignment = loose(metadata['assignment']);
+  const dueAt = latestDate('due_date', assignment, users);
+  const assignmentDueAt = dateIn(assignment['due_date']);
+  const hasOwnDate = dueAt !== assignmentDueAt;
   const student = studentFrom(users);
   const id = said(metadata['id']);
   const name = users.length === 1 && student.email !== undefined
@@ -40,18 +53,58 @@ export function readMetadata(text: string): SubmissionFacts {
   return {
     ...name === undefined ? {} : {name}, ...users.length === 0 ? {} : {student},
     ...submittedAt === undefined ? {} : {submittedAt}, ...dueAt === undefined ? {} : {dueAt},
-    trouble: submittedAt === undefined
-      ? ['submission_metadata.json does not say when it was handed in'] : [],
+    ...users.length < 2 ? {} : {students: users.map(user => studentFrom([user]))},
+    ...hasOwnDate ? {ownDate: {assignmentDueAt}} : {},
+    trouble: [
+      ...submittedAt === undefined ? [NO_TIME] : [],
+      ...!hasOwnDate && hasOwnLateDate(assignment, users) ? [ONLY_LATE_DATE] : [],
+    ],
   };
 }
 
-/** The policy's dates count; a lab that has none there is due when the assignment is. */
+/**
+ * Adds Gradescope's dates to the policy. A lab without a date there is due when Gradescope says.
+ * Otherwise the student's own date is an extension, so it never makes a lab due earlier.
+ */
 export function withDueDate(
-  policy: Policy, labs: readonly number[], {dueAt}: SubmissionFacts,
+  policy: Policy, labs: readonly number[], facts: SubmissionFacts,
 ): Policy {
+  const {dueAt, name} = facts;
   if (dueAt === undefined) return policy;
-  const dated = labs.map(lab => [lab, {due: dueAt, ...policy.labs[lab]}]);
-  return {...policy, labs: {...policy.labs, ...Object.fromEntries(dated)}};
+  const datedLabs = labs.map(lab => [lab, {due: dueAt, ...policy.labs[lab]}]);
+  const dated = {...policy, labs: {...policy.labs, ...Object.fromEntries(datedLabs)}};
+  const extensions = extendedDates(policy, labs, facts);
+  if (name === undefined || extensions.size === 0) return dated;
+
+  const entry = policy.students[name] ?? {};
+  const ownLabs = {...entry.labs};
+  for (const [lab, extendedMs] of extensions) {
+    const grantedMs = Date.parse(ownLabs[lab]?.due ?? '');
+    if (grantedMs >= extendedMs) continue;
+    ownLabs[lab] = {...ownLabs[lab], due: new Date(extendedMs).toISOString()};
+  }
+  return {...dated, students: {...policy.students, [name]: {...entry, labs: ownLabs}}};
+}
+
+/**
+ * An assignment may cover labs with different dates. The last lab gets the student's own date. An
+ * earlier one moves only by the length of the extension, so that two days do not forgive a month.
+ */
+function extendedDates(
+  policy: Policy, labs: readonly number[], {dueAt, ownDate}: SubmissionFacts,
+): ReadonlyMap<number, number> {
+  const extendedMsByLab = new Map<number, number>();
+  if (dueAt === undefined || ownDate === undefined) return extendedMsByLab;
+  const ownMs = Date.parse(dueAt);
+  const extraMs = ownMs - Date.parse(ownDate.assignmentDueAt ?? dueAt);
+  const usualMs = (lab: number): number => Date.parse(policy.labs[lab]?.due ?? dueAt);
+  const lastMs = Math.max(...labs.map(usualMs));
+  for (const lab of labs) {
+    if (dueDatesIn(policy, lab).length === 0) continue;
+    const isLast = usualMs(lab) === lastMs;
+    extendedMsByLab.set(lab, isLast ? ownMs : Math.min(ownMs, usualMs(lab) + extraMs));
+  }
+  return extendedMsByLab;
 }
 
 /** Of a group, all names; its number is the first one's. */
@@ -66,11 +119,17 @@ function studentFrom(users: readonly Loose[]): Student {
   };
 }
 
-/** A student's own date, if they have an extension, else everybody's; of a group the latest. */
-function dueDate(assignment: Loose, users: readonly Loose[]): string | undefined {
-  const own = users.map(user => dateIn(loose(user['assignment'])['due_date']))
-    .filter(date => date !== undefined).sort((a, b) => Date.parse(a) - Date.parse(b)).at(-1);
-  return own ?? dateIn(assignment['due_date']);
+/** A student without a date of their own has the assignment's. */
+function latestDate(
+  field: 'due_date' | 'late_due_date', assignment: Loose, users: readonly Loose[],
+): string | undefined {
+  const usual = dateIn(assignment[field]);
+  const dates = users.flatMap(user => dateIn(loose(user['assignment'])[field]) ?? usual ?? []);
+  return dates.sort((a, b) => Date.parse(a) - Date.parse(b)).at(-1) ?? usual;
+}
+
+function hasOwnLateDate(assignment: Loose, users: readonly Loose[]): boolean {
+  return latestDate('late_due_date', assignment, users) !== dateIn(assignment['late_due_date']);
 }
 
 function loose(value: unknown): Loose {

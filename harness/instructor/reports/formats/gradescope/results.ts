@@ -49,7 +49,9 @@ const ALL_MOST = 600_000;
 export function gradescopeResults(feedback: Grade): GradescopeResults {
   const showsTotal = feedback.labs.every(lab =>
     lab.scenarios.every(({visibility}) => visibility === 'visible'));
-  const {times, kit, policy, digest, sandbox, unfinished} = feedback;
+  const {times, kit, policy, digest, sandbox, unfinished, ownDueDates = []} = feedback;
+  const extensions = ownDueDates.filter(({because}) => because === 'extension')
+    .map(({lab, dueAt}) => `lab ${lab} until ${dueAt}`).join(', ');
   return {
     score: feedback.total,
     ...times === undefined ? {} : {execution_time: Math.round(times.wallSeconds * 100) / 100},
@@ -64,6 +66,7 @@ export function gradescopeResults(feedback: Grade): GradescopeResults {
       kit, policy, digest, sandboxTier: sandbox.tier, isSecure: sandbox.isSecure,
       points: feedback.points, pointsMost: feedback.pointsMost, slips: feedback.slips.length,
       ...unfinished === undefined ? {} : {unfinishedLabs: unfinished.labs.join(' ')},
+      ...extensions === '' ? {} : {extensions},
     },
   };
 }
