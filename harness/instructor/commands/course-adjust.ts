@@ -22,7 +22,7 @@ import {naming} from '../people/who-is-who';
 import {UnknownLab} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
 import {actInWords} from './act-words';
-import {notesOnExcess} from './course-notes';
+import {notesOnExcess, notesOnUnknownTimes} from './course-notes';
 import {CourseChange} from './course-reports';
 import {wholeLab} from './grade-options';
 import {recordOnce} from './unfinished-acts';
@@ -187,8 +187,13 @@ export function extendDueDate(course: CourseFolder, request: ExtendRequest): voi
   recordOnce(change.journal.file, {
     request: ['extend', label, lab, extension],
     record: id => change.record({...act, id}),
-    finish: () =>
-      change.finish(change.record(), `${actInWords(act)}.`, student => student.label === label),
+    finish: () => {
+      const grades = change.record();
+      const own = pointsByStudent(grades).find(student => student.label === label)?.grade;
+      const notes = notesOnUnknownTimes(grades, time => time.grade === own && time.lab === lab);
+      for (const note of notes) change.say(note);
+      change.finish(grades, `${actInWords(act)}.`, student => student.label === label);
+    },
   });
 }
 

@@ -21,7 +21,7 @@ import {allLabs} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
-import {notesOnClass, notesOnDoubledBonus} from './course-notes';
+import {notesOnClass, notesOnDoubledBonus, notesOnUnknownTimes} from './course-notes';
 import {notesOnOffsets} from './grade-options';
 import {notesOnPoints} from './grade-report';
 import {unreleasedChanges} from './unreleased';
@@ -45,9 +45,7 @@ export function courseMatters(course: CourseFolder, grades: ClassGrades): readon
       conflictedCopies(journal).map(file => path.basename(file))),
     ...notesOnRelease(course), ...notesOnOutdated(findOutdated(grades, today), grades),
     ...naming('Due, and not graded yet', overdue.map(({number}) => `lab ${number}`)),
-    ...naming('Canvas marks these late but gives no time, so the least lateness was assumed ' +
-      '(give the times with --roster or --at)',
-    namesWith(({late}) => late.some(({isTimeUnknown}) => isTimeUnknown))),
+    ...notesOnUnknownTimes(grades),
     ...notesOnOffsets(policy), ...course.classList().notes, ...notesOnClass(grades),
     ...notesOnDoubledBonus(grades), ...notesOnPoints(grades),
     ...naming('Held back', namesWith(({held}) => held !== undefined)),

@@ -8,6 +8,8 @@ import {worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
 import {nameList} from '../people/name-list';
 import {studentLabel} from '../points/point-changes';
+import {findUnknownTimes} from '../points/unknown-times';
+import type {UnknownTime} from '../points/unknown-times';
 import {naming, notesOnStudents} from '../people/who-is-who';
 import {findLab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
@@ -32,6 +34,17 @@ export function notesOnClass(grades: ClassGrades, names?: ReadonlySet<string>): 
     ...notesOnStudents(grades.run.policy,
       grades.grades.map(grade => ({names: grades.namesOf(grade), students: studentsOf(grade)}))),
   ];
+}
+
+/** @param isMeant chooses the hand-ins. By default all are listed. */
+export function notesOnUnknownTimes(
+  grades: ClassGrades, isMeant: (unknown: UnknownTime) => boolean = () => true,
+): readonly string[] {
+  const byGuess = groupedBy(findUnknownTimes(grades).filter(isMeant), ({hasExtension}) =>
+    (hasExtension ? 'their extension was assumed to cover it' : 'the least lateness was assumed'));
+  return [...byGuess].flatMap(([guess, handIns]) => naming(
+    `Canvas marks these late but gives no time, so ${guess} (give the times with --roster or --at)`,
+    handIns.map(({grade, lab}) => `${grade.submission} (lab ${lab})`)));
 }
 
 /** More than a lab's points may be a bonus, or an adjustment that was entered twice. */

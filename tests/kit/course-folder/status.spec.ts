@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
 import type {ClassOptions} from '../../../harness/instructor/grader/grade-class';
-import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {gradeCourse, reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {regradeCourse} from '../../../harness/instructor/commands/course-regrade';
 import {courseHistory, statusLines} from '../../../harness/instructor/commands/course-status';
@@ -97,6 +97,41 @@ describe('the status of a course', () => {
     expect(await adjust()).to.include('Finish the grading before you upload');
     expect(await regrade()).to.include('Upload');
     expect(status()).to.include('Nothing needs a look');
+  });
+
+  const EXTENSIONS: Readonly<Record<string, () => Promise<string>>> = {
+    'course extend': async () => {
+      const said = await printedBy(() =>
+        extendDueDate(trial.open(), {student: 'ada', lab: '1', time: '1h'}));
+      expect(said).to.include('gives no time');
+      return said;
+    },
+    'course.json': () => {
+      trial.edit({students: {s100: {labs: {1: {extraDays: 1}}}}});
+      return printedBy(() => reportCourse(trial.open()));
+    },
+  };
+
+  for (const [source, extend] of Object.entries(EXTENSIONS)) {
+    it(`lists unknown lateness until its time is given, despite ${source}`, async () => {
+      const listed = /gives no time, so their extension.*: lovelaceada_4100 \(lab 1\)/;
+      trial.write('canvas/lovelaceada_LATE_4100_1_log.ts', '// 8');
+      await grade('1', 'canvas');
+      await extend();
+      expect(status()).to.match(listed);
+      expect(classPage()).to.match(listed);
+
+      await trial.grade(1, 'canvas', {at: '2020-11-19 12:00'});
+      expect(status()).to.not.include('gives no time');
+    });
+  }
+
+  it('lists a late resubmission without a time, even if the earlier hand-in counts', async () => {
+    trial.write('first/lovelaceada_4100_1_log.ts', '// 8');
+    trial.write('second/lovelaceada_LATE_4100_2_log.ts', '// 7');
+    await grade('1', 'first');
+    await grade('1', 'second');
+    expect(status()).to.match(/the least lateness was assumed.*: lovelaceada_4100/);
   });
 
   const MATTERS: readonly [string, string, () => unknown][] = [
