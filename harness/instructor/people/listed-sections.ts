@@ -1,44 +1,60 @@
 /**
- * Remembers each student's tutor groups in every version of a course's class list.
+ * Remembers each student's tutor groups in every roster and every version of a course's class list.
  *
  * Read next: sections.ts, which chooses the groups that count for a lab.
  */
 import type {HandIn} from '../journal/hand-ins';
-import type {Member, RunLine} from '../journal/journal';
-import {studentsOf} from '../points/grade';
+import type {Member, PeopleLine, RunLine} from '../journal/journal';
+import {NO_SECTION} from '../points/due-dates';
+import type {Student} from '../points/grade';
 import {SECTIONS} from './lists/roster';
 import type {Person} from './register';
 
 interface Listing {
   /** The journal recorded the list at this time, in ISO 8601. */
   readonly since: string;
+  readonly isClassList: boolean;
+  /** A roster was given for these labs. A class list has none. */
+  readonly labs: readonly number[];
   readonly sections: readonly string[];
+}
+
+export function listedSections(student: Student | undefined): readonly string[] {
+  return student?.section?.split(SECTIONS) ?? [];
 }
 
 export class ListedSections {
   private readonly listingsByPerson = new Map<Person, Listing[]>();
 
   /** The lists must come in order, the oldest first. */
-  add(person: Person, member: Member, list: RunLine): void {
-    const sections = studentsOf(member).flatMap(({section}) => section?.split(SECTIONS) ?? []);
+  add(person: Person, member: Member, list: RunLine | PeopleLine): void {
+    const sections = listedSections(member.student);
     // An empty cell keeps the former group, as it does in the register.
     if (sections.length === 0) return;
+    const isClassList = list.kind === 'run' && list.isClassList === true;
+    const labs = (list.kind === 'run' ? list.labs : member.labs) ?? [];
     const listings = this.listingsByPerson.get(person) ?? [];
-    listings.push({since: list.at ?? '', sections});
+    listings.push({since: list.at ?? '', isClassList, labs, sections});
     this.listingsByPerson.set(person, listings);
   }
 
-  byHandIn(
-    people: readonly Person[], handIns: readonly HandIn[],
-  ): ReadonlyMap<HandIn, readonly string[]> {
-    return new Map(handIns.map(handIn => {
-      const sections = people.flatMap(person => this.sectionsAt(person, handIn.at ?? ''));
-      return [handIn, sections];
-    }));
+  /** The groups that the owners of a hand-in had when it was graded, and those they have now. */
+  ofHandIn(handIn: HandIn, owners: readonly Person[]): readonly string[] {
+    return owners.flatMap(person =>
+      [...this.sectionsThen(person, handIn), ...listedSections(person.student)]);
   }
 
-  private sectionsAt(person: Person, time: string): readonly string[] {
+  private sectionsThen(person: Person, {at = '', asked, isOldFormat}: HandIn): readonly string[] {
+    // Before schema 4, a roster counted for the whole term.
+    if (isOldFormat && !this.isInClassList(person)) return [];
     const listings = this.listingsByPerson.get(person) ?? [];
-    return listings.findLast(({since}) => since <= time)?.sections ?? [];
+    const earlier = listings.filter(({since}) => since <= at);
+    const listing = earlier.findLast(({isClassList}) => isClassList) ?? earlier.at(-1) ??
+      listings.find(({labs}) => labs.some(lab => asked.includes(lab)));
+    return listing?.sections ?? [NO_SECTION];
+  }
+
+  private isInClassList(person: Person): boolean {
+    return this.listingsByPerson.get(person)?.some(({isClassList}) => isClassList) === true;
   }
 }

@@ -7,12 +7,13 @@
  * several submissions that a student has in one folder the newest comes last.
  * Read next: register.ts; points/class-grades.ts.
  */
+import {studentsOf} from '../points/grade';
 import type {Student} from '../points/grade';
 import type {StudentReference, Withdrawal} from '../journal/acts';
 import {inOrder} from '../journal/hand-in-order';
 import type {HandIn, HandIns} from '../journal/hand-ins';
 import {certainKeysOf} from './identity-keys';
-import type {RunLine} from '../journal/journal';
+import type {Member, PeopleLine, RunLine} from '../journal/journal';
 import {Register} from './register';
 import type {Person} from './register';
 import {ListedSections} from './listed-sections';
@@ -34,7 +35,7 @@ export interface Row {
   readonly maybeAlso: readonly string[];
   /** The group's row, if this member has a row apart because of points of their own. */
   readonly team?: Row;
-  /** The tutor groups that a course's class list gave the students when each hand-in came. */
+  /** The tutor groups that count for each hand-in. */
   readonly sectionsByHandIn?: ReadonlyMap<HandIn, readonly string[]>;
 }
 
@@ -67,12 +68,8 @@ export class People {
   constructor(telling: readonly RunLine[], handIns: HandIns) {
     this.sightings = new Sightings(handIns);
     this.register = new Register(this.sightings.lists);
-    const sections = new ListedSections();
-    const classLists = classListsIn(handIns.runs).map(run => run.members.flatMap(member => {
-      const people = this.register.peopleBehind(this.sightings.ofMember(member, run));
-      for (const person of people) sections.add(person, member, run);
-      return people;
-    }));
+    const classLists = classListsIn(handIns.runs)
+      .map(run => run.members.flatMap(member => this.behind(member, run)));
     this.listed = new Set(classLists.at(-1));
     this.removed = new Set(classLists.flat().filter(person => !this.listed.has(person)));
     this.seeAll(telling, handIns);
@@ -82,8 +79,17 @@ export class People {
       }
     }
     const rows = this.makeRows(inTime(handIns.runs).flatMap(({at}) => at ?? []));
-    this.rows = rows.map(row =>
-      ({...row, sectionsByHandIn: sections.byHandIn(row.people, row.handIns)}));
+    const sections = this.readSections(handIns);
+    this.rows = rows.map(row => {
+      const byHandIn = row.handIns.map(handIn =>
+        [handIn, sections.ofHandIn(handIn, this.ownersOf(handIn))] as const);
+      return {...row, sectionsByHandIn: new Map(byHandIn)};
+    });
+  }
+
+  /** Finds the students of a line in a run or a list. */
+  behind(member: Member, list: RunLine | PeopleLine): readonly Person[] {
+    return this.register.peopleBehind(this.sightings.ofMember(member, list));
   }
 
   /** Finds the students whom an act names. */
@@ -116,6 +122,22 @@ export class People {
     return [...new Set(entries.map(({lab}) => lab))].sort((a, b) => a - b);
   }
 
+  private readSections({runs, lists}: HandIns): ListedSections {
+    const sections = new ListedSections();
+    const rosters = [...runs.filter(run => run.isClassList !== true), ...lists];
+    for (const list of inTime([...classListsIn(runs), ...rosters])) {
+      for (const member of list.members) {
+        for (const student of studentsOf(member).filter(({section}) => section !== undefined)) {
+          const sighting = {submission: member.name, students: [student], isAbsent: true};
+          for (const person of this.register.peopleBehind(sighting)) {
+            sections.add(person, {...member, student}, list);
+          }
+        }
+      }
+    }
+    return sections;
+  }
+
   private original(handIn: HandIn): HandIn {
     return this.originals.get(handIn) ?? handIn;
   }
@@ -142,9 +164,7 @@ export class People {
     for (const {member, run} of newest.values()) {
       const isAbsent = member.handedInNothing === true && run.schema >= 4;
       if (handedIn.has(member.name) && !isAbsent) continue;
-      for (const person of this.register.peopleBehind(this.sightings.ofMember(member, run))) {
-        this.see(person, member.name);
-      }
+      for (const person of this.behind(member, run)) this.see(person, member.name);
     }
     const byName = new Map<string, HandIn[]>();
     for (const {handIn, sighting} of withoutRevealed(this.sightings.parts)) {

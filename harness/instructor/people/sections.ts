@@ -1,11 +1,12 @@
 /**
  * The tutor groups of a row's students, as rosters and class lists named them over a term.
  *
- * Promises: pure. Whoever changes the tutor group keeps the former one for labs that were handed in
- * before, so that a new list makes no earlier hand-in late.
+ * Promises: pure. A student keeps their former group for labs that were graded before a change, so
+ * a new list makes no earlier hand-in late. That also holds if they had no group.
  * Read next: points/due-dates.ts, which asks; people.ts, for rows.
  */
-import {SECTIONS, isSameStudent} from './lists/roster';
+import {listedSections} from './listed-sections';
+import {isSameStudent} from './lists/roster';
 import type {Row} from './people';
 
 /** Groups at the time when the lab was asked for, and the present ones. */
@@ -16,7 +17,7 @@ export function sectionsIn(
   const labHandIns = handIns.filter(({asked}) => asked.includes(lab));
   const then = labHandIns.flatMap(({stated}) => stated.students ?? [])
     .filter(one => students.some(student => isSameStudent(student, one)));
-  const named = [...students, ...then].flatMap(({section}) => section?.split(SECTIONS) ?? []);
+  const named = [...students, ...then].flatMap(listedSections);
   const listed = labHandIns.flatMap(handIn => sectionsByHandIn?.get(handIn) ?? []);
   return [...new Set([...named, ...listed])];
 }

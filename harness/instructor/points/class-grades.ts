@@ -9,6 +9,10 @@
  */
 import path from 'node:path';
 import {allLabs} from '../../scenario/labs';
+import {listedSections} from '../people/listed-sections';
+import {NO_SECTION} from './due-dates';
+import type {DueFor} from './due-dates';
+import {studentsOf} from './grade';
 import type {Grade} from './grade';
 import {worthByDefault, worthOf} from './policy';
 import type {Policy} from './policy';
@@ -23,7 +27,7 @@ import {People, splitRow} from '../people/people';
 import type {Row} from '../people/people';
 import {PersonalActs} from './personal-acts';
 import {ExtraResults} from './extra-results';
-import {deadlinesMs, gradeOf, gradeOfNobody, wholeGradeOf} from './row-grade';
+import {deadlinesMs, dueFor, gradeOf, gradeOfNobody, wholeGradeOf} from './row-grade';
 import type {Class, ClassLab} from './row-grade';
 import {shareOf} from '../grader/shards';
 import {StudentRules} from './student-rules';
@@ -131,6 +135,36 @@ export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): Class
     },
     filesGraded: ({submission}, lab) => gradedFiles(known.get(submission)?.handIns ?? [], lab),
     namesOf: ({submission}) => rowOf.get(submission)?.names ?? [],
+  };
+}
+
+/**
+ * Returns a search for the tutor groups and extensions of a submission that a run is about to
+ * grade. It finds nothing unless the journal knows all of the submission's students.
+ */
+export function knownDueDates(
+  known: HandIns, run: RunLine,
+): (submission: Member) => DueFor | undefined {
+  if (known.runs.length === 0) return () => undefined;
+  const runs = [...runsWithMembers(known.runs), run];
+  const people = new People(runs, known);
+  const of = classOf(runs, {handIns: known, people, teams: people.rows});
+  return submission => {
+    const owners = people.behind(submission, run);
+    const rows = people.rows.filter(row => row.people.some(person => owners.includes(person)));
+    const stated = studentsOf(submission);
+    if (rows.length === 0 || owners.length < stated.length) return undefined;
+    const dates = rows.map(row => dueFor(row, of));
+    return {
+      entries: dates.flatMap(({entries}) => entries),
+      sectionsFor: lab => {
+        const ofRoster = stated.flatMap(listedSections);
+        return dates.flatMap(({sectionsFor}) => {
+          const sections = [...ofRoster, ...sectionsFor(lab)];
+          return sections.length === 0 ? NO_SECTION : sections;
+        });
+      },
+    };
   };
 }
 

@@ -12,6 +12,9 @@ import {daysLater, hoursLater} from './calendar';
 import {dueDatesIn} from './policy';
 import type {Policy, StudentPolicy} from './policy';
 
+/** A student without a tutor group has the dates of the class. */
+export const NO_SECTION = '';
+
 export interface DueFor {
   readonly entries: readonly StudentPolicy[];
   sectionsFor(lab: number): readonly string[];

@@ -5,6 +5,9 @@
  */
 import type {Lab} from '../../scenario/labs';
 import type {SubmissionFound} from '../grader/found';
+import {listedSections} from '../people/listed-sections';
+import {NO_SECTION} from './due-dates';
+import type {DueFor} from './due-dates';
 import {worthOfExtras} from './extras';
 import {roundPoints, studentsOf} from './grade';
 import type {Grade} from './grade';
@@ -20,19 +23,23 @@ export interface AloneOptions {
   /** Those that were to be graded. */
   readonly labs: readonly Lab[];
   readonly policy: Policy;
+  /** The tutor groups and extensions that a journal has for its students. */
+  readonly dueFor?: DueFor | undefined;
 }
 
 export function gradeAlone(
   found: SubmissionFound,
   submission: Submission,
-  {labs: asked, policy}: AloneOptions,
+  {labs: asked, policy, dueFor}: AloneOptions,
 ): Grade {
   const {name, student, students, submittedAt, submittedAtByLab, excused} = submission;
   const {labs, labFiles, slips, ...rest} = found;
   const named = {names: [name], students: studentsOf(submission)};
-  const sections = named.students.flatMap(({section}) => section ?? []);
+  const sections = named.students.flatMap(member =>
+    (member.section === undefined ? NO_SECTION : listedSections(member)));
   const settled = settle({
     entries: new StudentRules(policy, [named]).entriesFor(named), sectionsFor: () => sections,
+    ...dueFor,
     answers: new ExtraResults(policy, [named]).of(named), typeErrors: found.typeErrors,
     ...excused === undefined ? {} : {excused},
     labs: labs.map(lab => {

@@ -167,7 +167,7 @@ function entriesFor(row: Row, {labs, rules, acts, labsByName}: Class): readonly 
   return [...rules.entriesFor(team).map(({labs: _extensions, ...entry}) => entry), ...extensions];
 }
 
-function dueFor(row: Row, of: Class): DueFor {
+export function dueFor(row: Row, of: Class): DueFor {
   return {entries: entriesFor(row, of), sectionsFor: lab => sectionsIn(row.team ?? row, lab)};
 }
 
