@@ -11,6 +11,7 @@ import path from 'node:path';
 import {definedFields} from '../../host/json';
 import type {Lab} from '../../scenario/labs';
 import {checksumOf} from '../../submission/checksum';
+import {computedOnce} from '../../system/computed-once';
 import type {SandboxOptions} from './engine/grade-submission';
 import type {SubmissionFound} from './found';
 import {studentsOf} from '../points/grade';
@@ -24,7 +25,7 @@ import {tryLanguages} from './sandbox/language-trial';
 import type {Trial} from './sandbox/language-trial';
 import {VERDICTS} from './verdicts/store';
 import type {ActLine} from '../journal/acts';
-import {classGradesIn} from '../points/class-grades';
+import {classGradesIn, knownDueDates} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {gradeAlone} from '../points/grade-alone';
 import {HandIns} from '../journal/hand-ins';
@@ -234,6 +235,8 @@ interface Means {
 }
 
 class ClassRun {
+  private readonly dueDates = computedOnce(() => knownDueDates(this.means.known, this.means.run));
+
   constructor(private readonly means: Means, private readonly options: ClassOptions) {}
 
   async grade(
@@ -301,7 +304,11 @@ class ClassRun {
       : {found: this.notGraded(answer.why), key: 'slipped'};
     journal.append(
       {kind: 'found', schema: 5, ...about, labs, key, runDigest, kitDigest: digest, found});
-    watcher?.onGraded?.(gradeAlone(found, submission, this.options));
+    watcher?.onGraded?.(this.gradeSoFar(found, submission));
+  }
+
+  private gradeSoFar(found: SubmissionFound, submission: Submission): Grade {
+    return gradeAlone(found, submission, {...this.options, dueFor: this.dueDates()(submission)});
   }
 
   /** The line says of the hand-in what the journal says already. Only the verdicts are new. */
@@ -321,7 +328,7 @@ class ClassRun {
       });
     }
     const alone = {...stated, name: submission, path: ''};
-    this.options.watcher?.onGraded?.(gradeAlone(found, alone, this.options));
+    this.options.watcher?.onGraded?.(this.gradeSoFar(found, alone));
   }
 
   /** A student may hand in again what was graded before, and a roster may be corrected. */
