@@ -5,20 +5,28 @@
  */
 import {leave} from '../../cli/leave';
 import {readStudentTable, studentsInTable} from '../course-folder/class-list';
+import type {ListedLine} from '../course-folder/class-list';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
+import type {Student} from '../points/grade';
 import {momentInWords} from '../points/lateness';
 import {CourseClock} from '../points/course-clock';
 import {readMoments} from '../people/lists/moments';
+import {
+  areSimilarIds, EQUAL_IDS_ADVICE, isNumericId, isRoundedId,
+} from '../people/lists/saved-ids';
 import {dueDatesIn, worthOf} from '../points/policy';
 import type {Extension, Policy} from '../points/policy';
 import {newAct} from '../journal/acts';
 import type {ActLine, AdjustEntry} from '../journal/acts';
 import {findStudent} from '../people/find-student';
 import type {FoundStudent} from '../people/find-student';
+import {mayHaveSameName} from '../people/id-history';
 import type {People} from '../people/people';
-import {pointsByStudent} from '../points/point-changes';
+import type {Person} from '../people/register';
+import {pointsByStudent, studentLabel} from '../points/point-changes';
 import {naming} from '../people/who-is-who';
+import {plainKey} from '../reports/formats/name-keys';
 import {UnknownLab} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
 import {actInWords} from './act-words';
@@ -129,12 +137,12 @@ function linesInList(
   const lines = studentsInTable(table).flatMap(({student, accounts}, row) => {
     const text = table.cell(row, points);
     if (text === '') return [];
-    const [{id, email, name = ''}, {line}] = [student, table.rows[row]!];
+    const {line} = table.rows[row]!;
     // Spreadsheets drop a plus sign.
     const signed = 'lab' in target && /^\d/.test(text) ? `+${text}` : text;
     try {
       return [{
-        ...findInClass(people, id ?? email ?? accounts[0] ?? name),
+        ...findListed(people, {student, accounts}),
         points: pointsFrom({points: signed, reason: table.cell(row, reason)}, target),
       }];
     } catch (error) {
@@ -145,6 +153,28 @@ function linesInList(
   if (twice !== undefined) throw new WrongUse(`${file} has two lines for ${twice.label}`);
   if (lines.length > 0) return lines;
   throw new WrongUse(`${file} has no points: it needs the columns id, points and reason`);
+}
+
+/** @throws WrongUse */
+function findListed(people: People, {student, accounts}: ListedLine): FoundStudent {
+  const words = [student.id, student.email, accounts[0], student.name]
+    .filter(word => word !== undefined);
+  const word = words.find(candidate => !isRoundedId(candidate)) ?? words[0] ?? '';
+  const found = findInClass(people, word);
+  if (!isNumericId(word) || fitsLine(found.person, student)) return found;
+  // A spreadsheet may have turned the id into that of another student.
+  const other = [...people.listed].find(person =>
+    fitsLine(person, student) && areSimilarIds(person.student?.id ?? '', word));
+  if (other === undefined) return found;
+  throw new WrongUse(`"${word}" is the id of ${found.label}, but the rest of the line fits ` +
+    `${studentLabel(other, [])}. ${EQUAL_IDS_ADVICE}`);
+}
+
+function fitsLine({student = {}}: Person, line: Student): boolean {
+  if (line.email === undefined || student.email === undefined) {
+    return mayHaveSameName(student, line);
+  }
+  return plainKey(line.email) === plainKey(student.email);
 }
 
 export function findInClass(people: People, word: string): FoundStudent {

@@ -6,6 +6,7 @@
 import {settledPoints, studentsOf} from '../points/grade';
 import {worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
+import {namedStudents} from '../journal/acts';
 import {nameList} from '../people/name-list';
 import {studentLabel} from '../points/point-changes';
 import {findUnknownTimes} from '../points/unknown-times';
@@ -15,12 +16,15 @@ import {findLab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 
 const IF_WRONG = 'if one is wrong, grade again with --roster';
+const RESTORED_IDS =
+  'A spreadsheet seems to have changed ids in students.csv, so the earlier ones still count';
 
 /** @param names of the submissions that a run has just graded. */
 export function notesOnClass(grades: ClassGrades, names?: ReadonlySet<string>): readonly string[] {
   const {listed, removed, everybody} = grades.people;
   const graded = [...everybody].filter(([, own]) => own.some(name => names?.has(name) !== false));
-  const owners = new Set([...grades.people.owners.values()].flat());
+  const withActs = grades.acts.flatMap(namedStudents).flatMap(who => grades.people.find(who));
+  const owners = new Set([...[...grades.people.owners.values()].flat(), ...withActs]);
   const labels = (isMeant: (person: typeof graded[number][0]) => boolean): readonly string[] =>
     graded.filter(([person]) => owners.has(person) && isMeant(person))
       .map(([person, own]) => studentLabel(person, own));
@@ -31,8 +35,11 @@ export function notesOnClass(grades: ClassGrades, names?: ReadonlySet<string>): 
         .map(line => `${line}. Add them there, or name their students with --roster`),
     ...naming('Taken off students.csv, and so in no report', labels(person => removed.has(person))),
     ...names === undefined ? [] : notesOnSuggestions(grades, names),
+    ...naming(RESTORED_IDS,
+      grades.people.restoredIds.map(({listed: saved, id}) => `${id} (now ${saved})`)),
     ...notesOnStudents(grades.run.policy,
-      grades.grades.map(grade => ({names: grades.namesOf(grade), students: studentsOf(grade)}))),
+      grades.grades.map(grade => ({names: grades.namesOf(grade), students: studentsOf(grade)})),
+      grades.people.currentIds),
   ];
 }
 

@@ -10,6 +10,7 @@ import type {SandboxOptions} from '../grader/engine/grade-submission';
 import {submissionAt} from '../grader/intake/class-folder';
 import type {Submission} from '../grader/intake/submission';
 import type {Policy} from '../points/policy';
+import {PolicyNames} from '../points/policy-names';
 import {ONE_FORMATS} from '../reports/formats/formats';
 import type {OneFormat} from '../reports/formats/formats';
 import {readGivenFile} from '../people/lists/given-file';
@@ -21,7 +22,7 @@ import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {labsAsked, notesOnFreeTime, notesOnWorth, policyAsked} from './grade-options';
 import {wholeNumber} from '../../cli/options';
-import {naming, notesOnTimes, whoIsWho, withOwnNames} from '../people/who-is-who';
+import {namedAs, naming, notesOnTimes, whoIsWho, withOwnNames} from '../people/who-is-who';
 import type {Sources, WhoIsWho} from '../people/who-is-who';
 import {sandboxAsked} from './sandbox-options';
 import type {SandboxFlags} from './sandbox-options';
@@ -65,11 +66,15 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
     ? settings.policy : policyAsked(options.policy);
   const seconds = secondsFrom(options.seconds, settings);
   const format = formatNamed(options.format);
-  const {submission, notes} = withFacts(submissionNamed(named), facts, {
+  const {submission, classmates, notes} = withFacts(submissionNamed(named), facts, {
     policy: asked, roster: options.roster, name: options.name,
   });
-  const policy = withDueDate(withOwnNames(asked, [submission]), labs.map(({number}) => number),
-    {...facts, name: submission.name});
+  // Only a roster shows that a similar id in the policy is not another student's.
+  const wholeClass = options.roster === undefined ? [] : [submission, ...classmates];
+  const policyNames = new PolicyNames(wholeClass.map(namedAs));
+  const renamed = policyNames.rename(withOwnNames(asked, [submission]));
+  const policy =
+    withDueDate(renamed, labs.map(({number}) => number), {...facts, name: submission.name});
   return {
     format, outFile: path.resolve(options.out), labs, submission, policy,
     sandbox: {
@@ -88,14 +93,15 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
 function withFacts(
   alone: Submission, {name, student, students, submittedAt}: SubmissionFacts,
   {name: called, ...sources}: Omit<Sources, 'folder'> & {readonly name: string | undefined},
-): Pick<WhoIsWho, 'notes'> & {readonly submission: Submission} {
-  const {submissions: [known = alone], unknown, notes} =
+): {submission: Submission; classmates: WhoIsWho['absent']; notes: readonly string[]} {
+  const {submissions: [known = alone], absent, unknown, notes} =
     whoIsWho([alone], {...sources, folder: path.dirname(alone.path)});
   return {
     submission: {
       ...known, name: called ?? name ?? known.name,
       ...definedFields({student, students, submittedAt}),
     },
+    classmates: absent,
     notes: [...notes, ...naming('Handed in, but not in the roster', unknown)],
   };
 }

@@ -10,10 +10,12 @@ import type {Student} from '../points/grade';
 import {readGivenFile} from '../people/lists/given-file';
 import {ListMistake} from '../people/lists/list-mistake';
 import {SECTIONS} from '../people/lists/roster';
+import {canvasNumber, EQUAL_IDS_ADVICE, isNumericId} from '../people/lists/saved-ids';
 import {Table} from '../people/lists/table';
-import {ROSTER_TITLES, rosterColumn} from '../people/lists/titles';
+import {ROSTER_TITLES, rosterColumn, titleKey} from '../people/lists/titles';
 import {haveNoNameInCommon, plainKey} from '../reports/formats/name-keys';
 import {notesOnSharedAddresses} from '../people/contradictions';
+import {mayHaveSameName} from '../people/id-history';
 import {isAddress, PLACEHOLDER} from '../people/identity-keys';
 import type {Member} from '../journal/journal';
 
@@ -33,10 +35,15 @@ export interface ListedLine {
   readonly accounts: readonly string[];
 }
 
+/** A list may have no other column than one of these. */
+const LOGIN_TITLES = ['SIS Login ID', 'login', 'username'];
 const ACCOUNT_TITLES = [
-  'SIS Login ID', 'login', 'username', 'user name', 'account', 'github', 'github username',
-  'Anmeldename', ...ROSTER_TITLES.file,
+  ...LOGIN_TITLES, 'account', 'github', 'github username', 'Anmeldename', ...ROSTER_TITLES.file,
+  'login id', 'user id', 'NetID', 'Integration ID', 'Benutzername', 'Nutzername', 'Nutzernamen',
+  'former id',
 ];
+/** Such a title may be that of the ids: 'Campus ID', 'personId', 'Kennnummer'. */
+const ID_LIKE_TITLE = /(?:[\s_-][iI][dD]|[a-z]I[dD]|[nN]um[bm]er)$/;
 
 /** @throws ListMistake */
 export function readStudentsFile(file: string): ClassList {
@@ -46,6 +53,8 @@ export function readStudentsFile(file: string): ClassList {
     throw new ListMistake(`${what}: it needs a column "id", "email" or "name"; it has ` +
       `${table.header.join(', ') || 'no columns'}`);
   }
+  const {id: idColumn, canvasId, accounts: accountColumns} = namingColumns(table);
+  table.refuseRoundedIds(what, [idColumn, canvasId, ...accountColumns]);
   const members = new Map<string, Member & {readonly line: number}>();
   const isCanvas = isFromCanvas(table);
   studentsInTable(table).forEach(({student, accounts}, row) => {
@@ -55,7 +64,9 @@ export function readStudentsFile(file: string): ClassList {
     const key = student.canvasId ?? plainKey(name);
     const known = members.get(key);
     if (known?.student !== undefined && areTwoStudents(known.student, student)) {
-      throw new ListMistake(`${what}:${line}: "${name}" is another student on line ${known.line}`);
+      const advice = isNumericId(name) ? `. ${EQUAL_IDS_ADVICE}` : '';
+      throw new ListMistake(
+        `${what}:${line}: "${name}" is another student on line ${known.line}${advice}`);
     }
     members.set(key, {
       line, name, student: withSections(known?.student, student), handedInNothing: true,
@@ -65,9 +76,39 @@ export function readStudentsFile(file: string): ClassList {
   const students = [...members.values()].flatMap(({student}) => student ?? []);
   return {
     members: [...members.values()].map(({line: _line, ...member}) => member),
-    notes: [...table.notes, ...notesOnSharedAddresses(students)], isFromCanvas: isCanvas,
-    table,
+    notes: [...table.notes, ...notesOnUnknownIds(table, what), ...notesOnSharedAddresses(students)],
+    isFromCanvas: isCanvas, table,
   };
+}
+
+function notesOnUnknownIds(table: Table, what: string): readonly string[] {
+  const {id, canvasId, accounts} = namingColumns(table);
+  if (id >= 0 || canvasId >= 0) return [];
+  const title = table.header.find((text, column) =>
+    ID_LIKE_TITLE.test(text) && !/phone|github/i.test(text) && !accounts.includes(column));
+  if (title === undefined) return [];
+  return [`${what}: the column "${title}" is not used. If it has the students' ids, call it "id"`];
+}
+
+interface NamingColumns {
+  /** A column that the list lacks is -1. */
+  readonly id: number;
+  readonly canvasId: number;
+  readonly accounts: readonly number[];
+}
+
+/** Some exports have several kinds of id. The first is the id, and the others count as logins. */
+function namingColumns(table: Table): NamingColumns {
+  // GitHub Classroom calls the course's own id of a student 'identifier'.
+  const ofClassroom = table.columnOf('github username') >= 0 ? ['identifier'] : [];
+  const accounts = [...ACCOUNT_TITLES, ...ofClassroom].map(title => table.columnOf(title))
+    .filter(column => column >= 0);
+  if (isFromCanvas(table)) {
+    return {id: table.columnOf('SIS User ID'), canvasId: table.columnOf('ID'), accounts};
+  }
+  const [id = -1, ...otherIds] = [...table.header.keys()]
+    .filter(column => rosterColumn(table.header[column]!)?.column === 'id');
+  return {id, canvasId: -1, accounts: [...accounts, ...otherIds]};
 }
 
 /** Reads any CSV file whose rows are students. @throws ListMistake */
@@ -78,7 +119,9 @@ export function readStudentTable(file: string): Table {
 }
 
 function isStudentTitle(title: string): boolean {
-  return ['id', 'email', 'name', 'lastName', 'file'].includes(rosterColumn(title)?.column ?? '');
+  const column = rosterColumn(title)?.column ?? '';
+  return ['id', 'email', 'name', 'lastName', 'file'].includes(column) ||
+    LOGIN_TITLES.some(login => titleKey(login) === titleKey(title));
 }
 
 function isFromCanvas(table: Table): boolean {
@@ -95,18 +138,21 @@ function isCanvasOwn({canvasId, name}: Student): boolean {
 
 /** Returns a line for each row of the table. */
 export function studentsInTable(table: Table): readonly ListedLine[] {
+  const filled = (text: string): string => (PLACEHOLDER.test(text) ? '' : text.normalize('NFC'));
   const column = (...titles: readonly string[]): readonly string[] => {
     const index = table.columnOf(...titles);
-    return table.rows.map((_, row) => table.cell(row, index).normalize('NFC'))
-      .map(text => (PLACEHOLDER.test(text) ? '' : text));
+    return table.rows.map((_, row) => filled(table.cell(row, index)));
   };
+  const idColumn = (index: number): readonly string[] =>
+    table.rows.map((_, row) => filled(table.idCell(row, index)));
   const isCanvas = isFromCanvas(table);
-  const accountColumns = ACCOUNT_TITLES.filter(title => table.columnOf(title) >= 0)
-    .map(title => column(title));
+  const naming = namingColumns(table);
+  const accountColumns = naming.accounts.map(idColumn);
   const nameParts = [column(...ROSTER_TITLES.firstName), column(...ROSTER_TITLES.lastName)];
   const [names, emails] = [column(...ROSTER_TITLES.name), column(...ROSTER_TITLES.email)];
-  const ids = isCanvas ? column('SIS User ID') : column(...ROSTER_TITLES.id);
-  const [sections, canvasIds] = [column(...ROSTER_TITLES.section), isCanvas ? column('ID') : []];
+  const ids = idColumn(naming.id);
+  const canvasIds = idColumn(naming.canvasId).map(canvasNumber);
+  const sections = column(...ROSTER_TITLES.section);
   return table.rows.map((_, row) => {
     const accounts = [...new Set(accountColumns.flatMap(cells => cells[row] || []))];
     const name = names[row] || nameParts.flatMap(cells => cells[row] || []).join(' ');
@@ -122,7 +168,10 @@ export function studentsInTable(table: Table): readonly ListedLine[] {
 
 function areTwoStudents(one: Student, other: Student): boolean {
   const addresses = new Set([one.email, other.email].flatMap(email => email ?? []).map(plainKey));
-  return addresses.size > 1 || haveNoNameInCommon(one.name ?? '', other.name ?? '');
+  // A spreadsheet makes 7 of 007, and siblings have a name in common.
+  const haveOtherNames = isNumericId(one.id ?? '') ? !mayHaveSameName(one, other)
+    : haveNoNameInCommon(one.name ?? '', other.name ?? '');
+  return addresses.size > 1 || haveOtherNames;
 }
 
 function withSections(known: Student | undefined, student: Student): Student {

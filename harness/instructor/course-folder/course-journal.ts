@@ -21,6 +21,7 @@ import {classListsIn, inTime, policyThatStands} from '../journal/telling-runs';
 import {kitBuild} from '../../parts/build';
 import {computedOnce} from '../../system/computed-once';
 import type {CourseFolder} from './course';
+import {refuseUnclearIdEdits} from './id-edits';
 import {notesOnConflictedFiles, reuniteJournal, setUpGit} from './sharing';
 
 interface JournalState {
@@ -47,13 +48,11 @@ export class CourseJournal {
     return this.read().grades();
   }
 
-  /** The grades by today's files. Nothing is written. */
+  /** The grades by today's files. Nothing is written. @throws WrongUse */
   currentGrades(): ClassGrades {
     const edits = changedFiles(this.course, this.read());
     if (edits.length === 0) return this.recordedGrades()!;
-    const {handIns} = readJournal(this.file, '');
-    handIns.runs.push(...edits);
-    return wholeClassGrades(handIns);
+    return this.gradesAfter(edits);
   }
 
   /** Records the files if they have changed, and then the act. @throws CannotWrite, FolderInUse */
@@ -62,7 +61,9 @@ export class CourseJournal {
     try {
       this.notes.push(...setUpGit(this.course.resultsFolder), ...reuniteJournal(this.file));
       const state = this.read();
-      const lines = [...changedFiles(this.course, state), ...act === undefined ? [] : [act]];
+      const edits = changedFiles(this.course, state);
+      if (changesClassList(edits, state)) this.gradesAfter(edits);
+      const lines = [...edits, ...act === undefined ? [] : [act]];
       if (lines.length === 0) return;
       const journal = new Journal(this.file, state.wholeBytes);
       try {
@@ -95,6 +96,15 @@ export class CourseJournal {
       if (isBefore && line.kind === 'run' && line.isClassList === true) lists.push(line);
     });
     return lists.length > 0 && !isRecorded(withoutForgotten(this.course, this.read()), lists);
+  }
+
+  /** @throws WrongUse if the new class list leaves in doubt who is who. */
+  private gradesAfter(edits: readonly RunLine[]): ClassGrades {
+    const {handIns} = readJournal(this.file, '');
+    handIns.runs.push(...edits);
+    const grades = wholeClassGrades(handIns);
+    if (changesClassList(edits, this.read())) refuseUnclearIdEdits(this.recordedGrades()!, grades);
+    return grades;
   }
 
   private read(): JournalState {
@@ -133,6 +143,12 @@ function isRecorded(course: CourseFolder, runs: readonly RunLine[]): boolean {
   return policyThatStands(runs)?.policyDigest === digestOf(course.policy) &&
     list?.mergedFrom === undefined &&
     JSON.stringify(list?.members) === JSON.stringify(course.classList().members);
+}
+
+function changesClassList(edits: readonly RunLine[], {handIns}: JournalState): boolean {
+  const recorded = classListsIn(handIns.runs).at(-1);
+  return recorded !== undefined &&
+    edits.some(({members}) => JSON.stringify(members) !== JSON.stringify(recorded.members));
 }
 
 /** The line also records the time, so it is due again when somebody has missed a date. */

@@ -8,6 +8,7 @@
 import type {ExtraLine} from '../points/policy';
 import {readGivenFile} from '../people/lists/given-file';
 import {ListMistake} from '../people/lists/list-mistake';
+import {isRoundedId, roundedIdMessage} from '../people/lists/saved-ids';
 import {Table} from '../people/lists/table';
 import type {Row} from '../people/lists/table';
 import {rosterColumn} from '../people/lists/titles';
@@ -96,6 +97,7 @@ function lineFrom(row: Row, columns: Columns, file: string): ExtraLine | undefin
     throw new ListMistake(`${file}:${line}: ${why}`);
   };
   if (names.length === 0) return fail('nobody is named here');
+  if (names.every(isRoundedId)) return fail(roundedIdMessage(names[0]!));
   const [count, of] = [right, questions].map(text =>
     (COUNT.test(text) ? Number(text.replace(',', '.')) : undefined));
   if (of === undefined || of <= 0) {

@@ -103,6 +103,14 @@ export function newAct(details: ActDetails): ActLine {
   return {kind: 'act', schema, id: newActId(), at: new Date().toISOString(), ...details};
 }
 
+/** The students whose points or dates an act changes. */
+export function namedStudents(act: ActLine): readonly StudentReference[] {
+  if (act.type === 'extend') return [act.who];
+  if (act.type === 'forget') return act.kept.map(({who}) => who);
+  const entries = act.type === 'adjust' || act.type === 'withdraw' ? act.entries : [];
+  return entries.map(({who}) => who);
+}
+
 export function newActId(): string {
   return crypto.randomBytes(ID_BYTES).toString('hex');
 }

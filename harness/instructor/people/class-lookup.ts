@@ -7,6 +7,7 @@
  */
 import type {Student} from '../points/grade';
 import type {Member} from '../journal/journal';
+import {plainKey} from '../reports/formats/name-keys';
 import {CERTAIN, StudentIndex} from './student-index';
 
 export interface ClassMatch {
@@ -30,7 +31,7 @@ export function findInClassLists(
   lists: readonly StudentIndex<Student>[], submission: string,
 ): ClassMatch | undefined {
   for (const list of lists) {
-    for (const words of [[submission], ...SEPARATORS.map(one => submission.split(one))]) {
+    for (const words of wordsInName(submission)) {
       const students = words.map(word => list.findOne(word, CERTAIN));
       if (students.every(student => student !== undefined)) {
         return {students: [...new Set(students)], isSuggested: false};
@@ -40,4 +41,34 @@ export function findInClassLists(
     if (students.length > 0) return students.length > 1 ? undefined : {students, isSuggested: true};
   }
   return undefined;
+}
+
+/**
+ * Finds the students of a submission such as 0041001, if the class list has only ever had 41001.
+ *
+ * @param submissionKeys the names of all submissions. A student who has one under their id as it is
+ * listed does not get this one.
+ */
+export function findBySimilarId(
+  lists: readonly StudentIndex<Student>[], submission: string, submissionKeys: ReadonlySet<string>,
+): ClassMatch | undefined {
+  for (const list of lists) {
+    const findOwner = (word: string): Student | undefined => {
+      const similar = list.findSimilar(word);
+      const isSure = similar.length === 1 && !submissionKeys.has(plainKey(similar[0]!.id ?? ''));
+      return list.findOne(word, CERTAIN) ?? (isSure ? similar[0] : undefined);
+    };
+    for (const words of wordsInName(submission)) {
+      const students = words.map(findOwner);
+      if (students.every(student => student !== undefined)) {
+        return {students: [...new Set(students)], isSuggested: true};
+      }
+    }
+  }
+  return undefined;
+}
+
+/** Lists the ways to read a name: as one student's, and as a group's. */
+function wordsInName(submission: string): readonly (readonly string[])[] {
+  return [[submission], ...SEPARATORS.map(separator => submission.split(separator))];
 }

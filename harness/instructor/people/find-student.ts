@@ -7,6 +7,7 @@
  */
 import {WrongUse} from '../../system/wrong-use';
 import type {StudentReference} from '../journal/acts';
+import {isRoundedId, roundedIdMessage} from './lists/saved-ids';
 import {nameList} from './name-list';
 import type {People} from './people';
 import {referenceTo, studentLabel} from '../points/point-changes';
@@ -28,13 +29,15 @@ export function findStudent(people: People | undefined, word: string): FoundStud
   const everybody = [...people?.everybody ?? []];
   const index = new StudentIndex(everybody.map(([person, names]) =>
     [{person, names}, person.student ?? {}, names]));
-  const found = index.find(word, TYPED_WORDS).map(({person, names}) =>
+  const exact = index.find(word, TYPED_WORDS);
+  const found = (exact.length > 0 ? exact : index.findSimilar(word)).map(({person, names}) =>
     ({person, who: referenceTo(person, names), label: studentLabel(person, names)}));
   if (found.length === 1) return found[0]!;
   if (found.length > 1) {
     throw new WrongUse(`"${word}" fits several students: ${nameList(found.map(one => one.label))}` +
       '. Name one by id or e-mail');
   }
+  if (isRoundedId(word)) throw new WrongUse(roundedIdMessage(word));
   throw new WrongUse(`no student is called "${word}": give an id, an e-mail, a login, a name, or ` +
     'the name of a submission');
 }

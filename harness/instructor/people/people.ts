@@ -55,6 +55,8 @@ export class People {
   readonly removed: ReadonlySet<Person>;
   /** Students on the newest class list. */
   readonly listed: ReadonlySet<Person>;
+  /** Ids that count in place of those that a spreadsheet has put into the newest class list. */
+  readonly restoredIds: readonly {readonly listed: string; readonly id: string}[];
   /** The owners of each hand-in, in the order of time. */
   readonly owners = new Map<HandIn, readonly Person[]>();
   readonly sightings: Sightings;
@@ -67,10 +69,11 @@ export class People {
   /** @param telling runs that say who is in the class. */
   constructor(telling: readonly RunLine[], handIns: HandIns) {
     this.sightings = new Sightings(handIns);
-    this.register = new Register(this.sightings.lists);
+    this.register = new Register(this.sightings.lists, this.sightings.ids);
     const classLists = classListsIn(handIns.runs)
       .map(run => run.members.flatMap(member => this.behind(member, run)));
     this.listed = new Set(classLists.at(-1));
+    this.restoredIds = this.findRestoredIds(classListsIn(handIns.runs).at(-1)?.members ?? []);
     this.removed = new Set(classLists.flat().filter(person => !this.listed.has(person)));
     this.seeAll(telling, handIns);
     for (const act of handIns.acts.filter(line => line.type === 'withdraw')) {
@@ -108,6 +111,12 @@ export class People {
     return new Map([...this.seen].map(([person, {names}]) => [person, [...names].reverse()]));
   }
 
+  /** Maps every id that a student has had, in lower case, to the one that they have now. */
+  get currentIds(): ReadonlyMap<string, string> {
+    return new Map([...this.seen.keys()].flatMap(person =>
+      person.ids.map(id => [id, person.student?.id ?? id] as const)));
+  }
+
   /** Unlike `owners`, this also knows the hand-ins of rows. */
   ownersOf(handIn: HandIn): readonly Person[] {
     return this.owners.get(this.original(handIn)) ?? [];
@@ -120,6 +129,14 @@ export class People {
   withdrawnLabs({people}: Row): readonly number[] {
     const entries = this.withdrawn.filter(({person}) => people.includes(person));
     return [...new Set(entries.map(({lab}) => lab))].sort((a, b) => a - b);
+  }
+
+  private findRestoredIds(members: readonly Member[]): People['restoredIds'] {
+    return members.flatMap(({student = {}}) => {
+      const listed = student.id;
+      const {id} = this.sightings.ids.withCurrentId(student);
+      return listed === undefined || id === undefined || id === listed ? [] : {listed, id};
+    });
   }
 
   private readSections({runs, lists}: HandIns): ListedSections {

@@ -8,7 +8,8 @@
  * Read next: sightings.ts, which says what is looked up here; people.ts.
  */
 import type {Student} from '../points/grade';
-import {haveNoNameInCommon, isSameName} from '../reports/formats/name-keys';
+import {haveNoNameInCommon, isSameName, plainKey} from '../reports/formats/name-keys';
+import {IdHistory} from './id-history';
 import {certainKeysOf, fullNameKey, isFullName} from './identity-keys';
 import type {Sighting, SightingList} from './sightings';
 
@@ -28,6 +29,11 @@ export class Person {
   /** Submissions that only a name has given to this person. */
   readonly matchedByName = new Set<string>();
 
+  /** All ids that were this student's and are nobody else's, in lower case. */
+  get ids(): readonly string[] {
+    return [...this.keys].filter(key => key.startsWith('id ')).map(key => key.slice('id '.length));
+  }
+
   absorb(other: Person): void {
     if (other.student !== undefined) this.student = {...other.student, ...this.student};
     for (const key of other.keys) this.keys.add(key);
@@ -41,15 +47,18 @@ export class Person {
 export class Register {
   private readonly byKey = new Map<string, Person>();
   private readonly sharedAddresses: ReadonlySet<string>;
+  /** A student keeps a former id as a key, unless another student has it now. */
+  private readonly formerIdKeys = new Map<string, Person>();
 
   /** @param lists the newest first: where two contradict each other, the newer one counts. */
-  constructor(lists: readonly SightingList[]) {
+  constructor(lists: readonly SightingList[], private readonly ids = new IdHistory([])) {
     this.sharedAddresses = new Set(lists.flatMap(({sightings}) =>
-      sharedAddressKeys(sightings.flatMap(({students}) => students))));
+      sharedAddressKeys(sightings.flatMap(sighting => this.studentsIn(sighting)))));
     for (const list of lists) {
       for (const sighting of list.sightings) this.note(sighting, list);
     }
     this.joinByNames();
+    for (const [key, person] of this.formerIdKeys) this.give(key, this.today(person));
   }
 
   /** The people behind one submission: several if it is a group's. */
@@ -59,8 +68,12 @@ export class Register {
     return [...new Set(found)].filter(one => one !== undefined);
   }
 
+  private studentsIn({students}: Sighting): readonly Student[] {
+    return students.map(student => this.ids.withCurrentId(student));
+  }
+
   private keysOf(sighting: Sighting): readonly Keys[] {
-    return keysOfEach(sighting).map(keys =>
+    return keysOfEach({...sighting, students: this.studentsIn(sighting)}).map(keys =>
       ({...keys, certain: keys.certain.filter(key => !this.sharedAddresses.has(key))}));
   }
 
@@ -70,9 +83,13 @@ export class Register {
   }
 
   private note(sighting: Sighting, list: SightingList): void {
-    for (const keys of this.keysOf(sighting)) {
+    for (const [index, keys] of this.keysOf(sighting).entries()) {
       const {student, certain, byName} = keys;
       const person = this.ownerOf(keys, list);
+      const listedId = sighting.students[index]?.id;
+      if (listedId !== undefined && listedId !== student?.id) {
+        this.formerIdKeys.set(`id ${plainKey(listedId)}`, person);
+      }
       if (student !== undefined) person.student = {...student, ...person.student};
       for (const key of [...certain, ...byName]) this.give(key, person);
       const names = [student?.name ?? ''].filter(isFullName);

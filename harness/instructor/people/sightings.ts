@@ -11,7 +11,9 @@ import {groupedBy} from '../../system/grouped-by';
 import {studentsOf} from '../points/grade';
 import type {Student} from '../points/grade';
 import type {PlatformName} from '../grader/intake/submission';
-import {findInClassLists, indexClassList, withLogins} from './class-lookup';
+import {plainKey} from '../reports/formats/name-keys';
+import {findBySimilarId, findInClassLists, indexClassList, withLogins} from './class-lookup';
+import {IdHistory} from './id-history';
 import type {HandIn, HandIns} from '../journal/hand-ins';
 import {accountKey, isForOneAssignment, platformNameIn, studentBy} from './identity-keys';
 import type {Member, PeopleLine, RunLine} from '../journal/journal';
@@ -71,6 +73,8 @@ export class Sightings {
   readonly lists: readonly SightingList[];
   /** In the order of time. */
   readonly parts: readonly OwnedPart[];
+  readonly ids: IdHistory;
+  private readonly submissionKeys: ReadonlySet<string>;
   private readonly claimsByName: ReadonlyMap<string, readonly Mention[]>;
   private readonly oldClaims: OldClaims;
   private readonly classLists: readonly StudentIndex<Student>[];
@@ -81,6 +85,14 @@ export class Sightings {
     this.classLists = classLists.map(({members}) => indexClassList(members)).reverse();
     this.courseBeganAt = classLists[0]?.at;
     const told = inTime([...runs.filter(run => run.isClassList !== true), ...lists]);
+    this.ids = new IdHistory([
+      ...classLists.map(({members}) => ({students: members.map(withLogins), isClassList: true}))
+        .reverse(),
+      ...told.map(({members}) => ({students: members.flatMap(studentsOf), isClassList: false}))
+        .reverse(),
+      ...all.map(({stated}) => ({students: stated.students ?? [], isClassList: false})).reverse(),
+    ]);
+    this.submissionKeys = new Set(all.map(({submission}) => plainKey(submission)));
     const claims = [
       ...all.map(handInMention),
       ...told.flatMap(line => line.members.map(member => memberMention(member, line))),
@@ -134,8 +146,12 @@ export class Sightings {
       (covers(claim) ? corrects(claim, mention) : namesOtherDownload(claim, mention)));
     const own = mention.isOld ? this.oldClaims.ownersOf(mention)
       : mention.students.length > 0 ? mention : undefined;
-    return overruling ?? own ?? claims.findLast(covers) ??
-      findInClassLists(this.classLists, mention.submission) ?? this.carriedOver(mention, claims);
+    const owners = overruling ?? own ?? claims.findLast(covers) ??
+      findInClassLists(this.classLists, mention.submission);
+    if (owners !== undefined) return owners;
+    if (claims.length > 0) return this.carriedOver(mention, claims);
+    return findBySimilarId(this.classLists, mention.submission, this.submissionKeys) ??
+      {students: []};
   }
 
   /** Plain `grade` has always taken the last roster for a run without one. */

@@ -11,6 +11,7 @@ import {stemOf} from '../grader/intake/open-file-tree';
 import {nameKey, plainKey} from '../reports/formats/name-keys';
 import {oneLine} from '../reports/formats/plain-text';
 import {fullNameKey, isAddress, isFullName} from './identity-keys';
+import {SimilarIds} from './lists/saved-ids';
 
 type Words = (student: Student, submissions: readonly string[]) => readonly (string | undefined)[];
 
@@ -41,6 +42,7 @@ type IndexEntry<Item> = readonly [Item, Student, submissions?: readonly string[]
 
 export class StudentIndex<Item> {
   private readonly itemsByKind = new Map<WordKind, ReadonlyMap<string, readonly Item[]>>();
+  private similarIds: SimilarIds<Item> | undefined;
 
   /** @param entries an item may have several, as a group has one per member. */
   constructor(private readonly entries: readonly IndexEntry<Item>[]) {}
@@ -57,6 +59,15 @@ export class StudentIndex<Item> {
   findOne(word: string, ranks: Ranks): Item | undefined {
     const found = this.find(word, ranks);
     return found.length === 1 ? found[0] : undefined;
+  }
+
+  /** Compares a word with ids, logins and submissions, as if a spreadsheet had saved them. */
+  findSimilar(word: string): readonly Item[] {
+    this.similarIds ??= new SimilarIds(this.entries.flatMap(([item, student, submissions = []]) => {
+      const {id = '', logins = []} = student;
+      return [id, ...logins, ...submissions].map(own => [own, item] as const);
+    }));
+    return this.similarIds.find(word);
   }
 
   private itemsByKey(kind: WordKind): ReadonlyMap<string, readonly Item[]> {

@@ -9,6 +9,7 @@ import type {Student} from '../points/grade';
 import {stemOf} from '../grader/intake/open-file-tree';
 import {plainKey} from '../reports/formats/name-keys';
 import {fullNameKey, isFullName} from './identity-keys';
+import {usualSpellings} from './lists/saved-ids';
 
 /**
  * A 'submission' was the student's alone. A 'shared' one named them, and has an alias now.
@@ -48,6 +49,7 @@ export class Tombstone {
   /** The surest fact that both sides have decides. Returns undefined if they have none. */
   recognizes({id, email, canvasId, name = ''}: Student): boolean | undefined {
     if (this.has(email, 'email') && this.has(name, 'name')) return true;
+    if (this.has(name, 'name') && this.hasSimilarId(id)) return true;
     const facts = [
       ['id', id], ['canvas', canvasId], ['email', email], ['name', isFullName(name) ? name : ''],
     ] as const;
@@ -61,6 +63,11 @@ export class Tombstone {
   /** The new name of a shared submission. It is the same in every copy of the course. */
   aliasFor(submission: string): string {
     return `submission-${this.hash('alias', submission).slice(0, 6)}`;
+  }
+
+  /** Hashes cannot be compared loosely, so this tries the forms that the id may have had. */
+  private hasSimilarId(id: string | undefined): boolean {
+    return id !== undefined && usualSpellings(id).some(spelling => this.has(spelling, 'id'));
   }
 
   private hash(kind: string, word: string): string {

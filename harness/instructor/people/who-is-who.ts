@@ -25,9 +25,11 @@ import {withMoodleTimes} from '../reports/formats/moodle-times';
 import type {Timed} from '../reports/formats/moodle-times';
 import type {MoodleWorksheet} from '../reports/formats/report-maker';
 import {idleExtensions, isSameSection} from '../points/due-dates';
+import {PolicyNames} from '../points/policy-names';
 import {StudentRules} from '../points/student-rules';
 import type {Named} from '../points/student-rules';
 import type {Lab} from '../../scenario/labs';
+import {listedSections} from './listed-sections';
 import {nameList} from './name-list';
 
 export interface WhoIsWho extends Pick<Listed, 'submissions' | 'unknown' | 'absent' | 'elsewhere'> {
@@ -143,13 +145,18 @@ export function namedAs(submission: Pick<Submission, 'name' | 'student' | 'stude
 }
 
 /** A name that nobody has changes nobody's points, and nobody would see it. */
-export function notesOnStudents(policy: Policy, all: readonly Named[]): readonly string[] {
-  const rules = new StudentRules(policy, all);
-  const known = all.flatMap(({students}) => students.flatMap(({section}) => section ?? []));
+export function notesOnStudents(
+  policy: Policy, all: readonly Named[], currentIds?: ReadonlyMap<string, string>,
+): readonly string[] {
+  const names = new PolicyNames(all, currentIds);
+  const rules = new StudentRules(names.rename(policy), all);
+  const known = all.flatMap(({students}) => students.flatMap(listedSections));
   const strangers = Object.keys(policy.sections ?? {})
     .filter(section => !known.some(one => isSameSection(one, section)));
   return [
     ...naming('In the policy\'s students, but nothing was handed in', rules.unknownNames),
+    ...naming('In the policy\'s students, an id that the class spells differently was read',
+      names.guesses(policy)),
     ...naming('In the policy\'s students, but it may be several students, so it changes nothing',
       rules.unclearNames),
     ...naming('In the policy\'s students, a member of a group: it counts for the whole group',

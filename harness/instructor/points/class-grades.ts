@@ -26,6 +26,7 @@ import type {Waiting} from './missed-labs';
 import {People, splitRow} from '../people/people';
 import type {Row} from '../people/people';
 import {PersonalActs} from './personal-acts';
+import {PolicyNames} from './policy-names';
 import {ExtraResults} from './extra-results';
 import {deadlinesMs, dueFor, gradeOf, gradeOfNobody, wholeGradeOf} from './row-grade';
 import type {Class, ClassLab} from './row-grade';
@@ -172,10 +173,11 @@ function classOf(runs: readonly RunLine[], {handIns, people, teams}: {
   readonly handIns: HandIns; readonly people: People; readonly teams: readonly Row[];
 }): Class {
   const run = runs.at(-1)!;
+  const policy = new PolicyNames(teams, people.currentIds).rename(run.policy);
   return {
     run, labs: labsOf(runs, handIns, run.policy),
     excused: excusedByStudent([...runs, ...handIns.lists], teams),
-    rules: new StudentRules(run.policy, teams), extras: new ExtraResults(run.policy, teams),
+    rules: new StudentRules(policy, teams), extras: new ExtraResults(policy, teams),
     acts: new PersonalActs(handIns.acts, people), waiting: findWaiting(runs, handIns, people),
     isCourse: runs.some(({isClassList}) => isClassList),
     nowMs: Date.parse(run.at ?? ''), strictLabs: findStrictLabs(handIns, people),

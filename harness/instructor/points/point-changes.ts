@@ -10,15 +10,18 @@ import {roundPoints, settledPoints} from './grade';
 import type {Grade, LabGrade} from './grade';
 import type {StudentReference} from '../journal/acts';
 import type {ClassGrades} from './class-grades';
+import {mayHaveSameName} from '../people/id-history';
 import {certainKeysOf} from '../people/identity-keys';
 import type {Person} from '../people/register';
-import {StudentIndex} from '../people/student-index';
+import {CERTAIN, StudentIndex} from '../people/student-index';
 import type {WordKind} from '../people/student-index';
 
 export interface StudentPoints {
   readonly who: StudentReference;
   /** 'Ada Lovelace (s17)'. */
   readonly label: string;
+  /** All ids that the student has had. */
+  readonly ids?: readonly string[];
   /** Names of the student's submissions. */
   readonly submissions: readonly string[];
   /** Points by 'lab 1', 'quiz' or the name of a column. */
@@ -52,7 +55,7 @@ export function pointsByStudent(classGrades: ClassGrades | undefined): readonly 
     return people.map(person => ({
       who: referenceTo(person, names), label: studentLabel(person, names), submissions,
       cells: cellsIn(grade), total: settledPoints(grade), isHeld: grade.held !== undefined,
-      grade,
+      grade, ids: person.ids,
     }));
   }) ?? [];
 }
@@ -93,6 +96,9 @@ export function pairStudents(
       if (found !== undefined && unpaired.delete(found)) partners.set(now, found);
     }
   };
+  for (const [now, old] of pairCorrectedIds(index, after)) {
+    if (unpaired.delete(old)) partners.set(now, old);
+  }
   for (const [kind, field] of PAIRING_WORDS) pairBy(kind, ({who}) => [who.student?.[field] ?? '']);
   pairBy('submission', ({submissions}) => submissions);
   // A row that had only a name has not left the class if its submissions have found their student.
@@ -106,6 +112,32 @@ export function pairStudents(
       : {after: one})),
     ...[...unpaired].map(one => ({before: one})),
   ];
+}
+
+/** Pairs the students whose id was corrected. Another student may have got their former id. */
+function pairCorrectedIds(
+  before: StudentIndex<StudentPoints>, after: readonly StudentPoints[],
+): ReadonlyMap<StudentPoints, StudentPoints> {
+  const findBefore = ({who}: StudentPoints, words: readonly string[]): readonly StudentPoints[] =>
+    words.flatMap(word => before.find(word, CERTAIN))
+      .filter(old => mayHaveSameName(old.who.student ?? {}, who.student ?? {}));
+  const withSameId = new Map(after.map(now => {
+    const {id = '', logins = []} = now.who.student ?? {};
+    const found = findBefore(now, [id]);
+    const added = logins.filter(login => !found[0]?.who.student?.logins?.includes(login));
+    const namesFormerId = added.some(login => login !== id && before.findOne(login, [['id']]));
+    return [now, namesFormerId ? [] : found];
+  }));
+  const unchanged = new Set([...withSameId.values()].flat());
+  const pairs = new Map<StudentPoints, StudentPoints>();
+  for (const now of after) {
+    if (withSameId.get(now)!.length > 0) continue;
+    const {email = '', logins = []} = now.who.student ?? {};
+    const old = findBefore(now, [email, ...logins, ...now.ids ?? []])
+      .find(candidate => !unchanged.has(candidate));
+    if (old !== undefined) pairs.set(now, old);
+  }
+  return pairs;
 }
 
 export function changesIn({before, after}: StudentPair): readonly PointChange[] {

@@ -35,8 +35,9 @@ export class StudentRules {
   entriesFor({names, students}: Named): readonly StudentPolicy[] {
     const own = names.find(name => Object.hasOwn(this.policy.students, name));
     const keys = new Set(students.flatMap(keysOf));
-    const ofStudents = Object.keys(this.policy.students)
-      .filter(name => keys.has(keyOf(name)) && this.isOneStudent(name));
+    // In a course, each member's id is also one of the row's names.
+    const ofStudents = Object.keys(this.policy.students).filter(name => name !== own &&
+      keys.has(keyOf(name)) && (names.includes(name) || this.isOneStudent(name)));
     return [...own === undefined ? [] : [own], ...ofStudents]
       .flatMap(name => this.policy.students[name] ?? []);
   }

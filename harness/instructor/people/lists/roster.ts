@@ -18,10 +18,13 @@ import {callNames} from '../../grader/intake/class-folder';
 import {stemOf} from '../../grader/intake/open-file-tree';
 import type {Submission} from '../../grader/intake/submission';
 import type {CourseClock} from '../../points/course-clock';
+import {groupedBy} from '../../../system/grouped-by';
+import {mayHaveSameName} from '../id-history';
 import {readGivenFile} from './given-file';
 import {ListMistake} from './list-mistake';
 import {readMoments} from './moments';
 import type {Moments} from './moments';
+import {EQUAL_IDS_ADVICE, isNumericId, SimilarIds} from './saved-ids';
 import {Table} from './table';
 import {rosterColumn} from './titles';
 import type {RosterColumn, RosterTitle} from './titles';
@@ -53,6 +56,8 @@ interface Line {
 /** Between the sections of one student. */
 export const SECTIONS = '; ';
 
+const ID_COLUMNS: readonly RosterColumn[] = ['id', 'file'];
+
 const NOBODY = 'there is neither a file nor an id, an email or a name';
 
 /** @param clock by which times without an offset are told. @throws ListMistake */
@@ -67,10 +72,12 @@ export function withRoster(
   const entryOf = new Map(submissions.map(submission => [submission,
     callNames(submission).flatMap(name => entries.get(name) ?? [])[0]]));
   const used = new Set([...entryOf.values()]);
+  const findRespelled = respelledEntries([...entries.values()], submissions, roster);
   const listed = submissions.map(submission => {
     // A list that names an archive is good for the folder that the same student hands in later.
     const entry = entryOf.get(submission) ?? [...entries.values()].find(one => !used.has(one) &&
-      (stemOf(one.name) === submission.name || hasSameKey(one.student, submission.student)));
+      (stemOf(one.name) === submission.name || hasSameKey(one.student, submission.student))) ??
+      findRespelled(submission, used);
     if (entry === undefined) {
       unknown.push(submission.name);
       return submission;
@@ -92,6 +99,30 @@ export function withRoster(
     absent: without.filter(entry => !isHere(entry)).map(about),
     elsewhere: without.filter(isHere).map(about),
     notes: [...table.notes, ...notes, ...notesOnSeveral(roster, listed)],
+  };
+}
+
+/**
+ * Returns a search for the line of a submission whose name or id a spreadsheet has changed.
+ *
+ * @throws ListMistake if two names have become one, which would make a group of two students.
+ */
+function respelledEntries(
+  entries: readonly Entry[], submissions: readonly Submission[], roster: string,
+): (submission: Submission, used: ReadonlySet<Entry | undefined>) => Entry | undefined {
+  const byName = new SimilarIds(entries.map(entry => [entry.name, entry]));
+  const byId = new SimilarIds(entries.map(entry => [entry.student?.id ?? '', entry]));
+  const exactIds = new Set(submissions.flatMap(({student}) => student?.id ?? []));
+  return ({name, student = {}}, used) => {
+    const merged = byName.find(name).find(entry => used.has(entry) && entry.students !== undefined);
+    if (merged !== undefined) {
+      throw new ListMistake(`${roster}: its lines for "${merged.name}" may be meant for both ` +
+        `that submission and "${name}". ${EQUAL_IDS_ADVICE}`);
+    }
+    const found = new Set([...byName.find(name), ...byId.find(student.id ?? '')]);
+    const free = [...found].filter(entry => !used.has(entry) &&
+      !exactIds.has(entry.student?.id ?? '') && mayHaveSameName(entry.student ?? {}, student));
+    return free.length === 1 ? free[0] : undefined;
   };
 }
 
@@ -172,6 +203,9 @@ class Roster {
       throw new ListMistake(`${this.file}: it needs a column "file" or "submission"; it has ` +
         `${this.table.header.filter(title => title !== '').join(', ') || 'no columns'}`);
     }
+    const idColumns = this.columns.filter(({column}) => ID_COLUMNS.includes(column));
+    this.table.refuseRoundedIds(this.file, idColumns.map(({at}) => at));
+    this.refuseSharedIds();
     const times = this.columns.filter(({column}) => column === 'submittedAt')
       .map(column => ({...column, ...this.momentsIn(column)}));
     const lines = new Map<string, Line[]>();
@@ -206,7 +240,25 @@ class Roster {
 
   private cell(row: number, column: RosterColumn): string {
     const at = this.columns.find(one => one.column === column)?.at;
-    return at === undefined ? '' : this.table.cell(row, at);
+    if (at === undefined) return '';
+    if (column === 'id') return this.table.idCell(row, at);
+    return this.table.cell(row, at);
+  }
+
+  /** Only an e-mail can tell two students apart once a spreadsheet has made their ids equal. */
+  private refuseSharedIds(): void {
+    const lines = this.table.rows.map(({line}, row) =>
+      ({line, file: this.cell(row, 'file'), student: this.studentIn(row).student ?? {}}));
+    const numbered = lines.filter(({student}) => isNumericId(student.id ?? ''));
+    for (const [id, [first, ...others]] of groupedBy(numbered, ({student}) => student.id)) {
+      const other = others.find(({file, student}) => {
+        const isToldApart = file !== first!.file && student.email && first!.student.email;
+        return !isToldApart && !mayHaveSameName(first!.student, student);
+      });
+      if (other === undefined) continue;
+      this.fail(other.line,
+        `"${id}" is another student on line ${first!.line}. ${EQUAL_IDS_ADVICE}`);
+    }
   }
 
   private studentIn(row: number): Pick<Submission, 'student'> {

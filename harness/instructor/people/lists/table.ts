@@ -10,6 +10,7 @@
 import {parse} from 'csv-parse/sync';
 import {ListMistake} from './list-mistake';
 import {ListText} from './list-text';
+import {isRoundedId, plainId, roundedIdMessage} from './saved-ids';
 import {titleKey} from './titles';
 
 export interface ListForm {
@@ -54,6 +55,7 @@ export class Table {
   readonly header: readonly string[];
   private readonly changes = new Map<RawRow, Map<number, string> | undefined>();
   private readonly headerKeys: readonly string[];
+  private readonly isFromBrightspace: boolean;
 
   private constructor(
     private readonly text: ListText, private readonly delimiter: string,
@@ -65,6 +67,7 @@ export class Table {
   ) {
     this.header = titleRow?.cells ?? [];
     this.headerKeys = this.header.map(titleKey);
+    this.isFromBrightspace = this.columnOf('OrgDefinedId', 'End-of-Line Indicator') >= 0;
   }
 
   /** @throws ListMistake */
@@ -84,6 +87,21 @@ export class Table {
 
   cell(row: number, column: number): string {
     return this.rows[row]?.cells[column] ?? '';
+  }
+
+  /** A cell that holds an id or a login, without the marks of spreadsheets and of Brightspace. */
+  idCell(row: number, column: number): string {
+    const id = plainId(this.cell(row, column));
+    return this.isFromBrightspace ? plainId(id.replace(/^#/, '')) : id;
+  }
+
+  /** @throws ListMistake if a spreadsheet has rounded an id in one of these columns. */
+  refuseRoundedIds(what: string, columns: readonly number[]): void {
+    for (const [row, {line}] of this.rows.entries()) {
+      const rounded = columns.map(column => this.idCell(row, column)).find(isRoundedId);
+      if (rounded === undefined) continue;
+      throw new ListMistake(`${what}:${line}: ${roundedIdMessage(rounded)}`);
+    }
   }
 
   set(row: number, column: number, value: string): void {

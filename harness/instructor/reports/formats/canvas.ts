@@ -10,6 +10,7 @@
  */
 import type {Grade} from '../../points/grade';
 import type {Table} from '../../people/lists/table';
+import {areSimilarIds, canvasNumber, lessChangedId} from '../../people/lists/saved-ids';
 import {titleKey} from '../../people/lists/titles';
 import {readGradebook} from './gradebook-table';
 import {
@@ -56,6 +57,7 @@ function filledIn(
   for (const note of table.notes) tell(note);
   const students = studentsIn(table);
   const matched = matchStudents(grades, students, rowsOfDownload(students));
+  repairIds(table, students, matched);
   for (const column of columns) {
     const position = columnNamed(table, column);
     const why = whyUncounted(grades, column);
@@ -95,6 +97,23 @@ function filledIn(
   const withoutGrade = matched.withoutGrade.filter(({shown}) => !TEST_STUDENT.test(shown));
   tellUnmatched({...matched, withoutGrade}, 'canvas.csv', tell);
   return upload.write(students, IDENTITY_TITLES);
+}
+
+/** Canvas places a row by its ids, so they go back without the changes of a spreadsheet. */
+function repairIds(table: Table, rows: readonly StudentRow[], {grades}: Matched): void {
+  const repair = (row: number, title: string, id: string): void => {
+    const column = table.columnOf(title);
+    const isChanged = column >= 0 && id !== table.cell(row, column);
+    if (isChanged && /^\w+$/.test(id)) table.set(row, column, id);
+  };
+  for (const {row, number, student: {id: saved = ''}} of rows) {
+    const grade = grades.get(row);
+    if (grade === undefined) continue;
+    const ids = membersOf(grade).flatMap(member => member?.id ?? []);
+    const original = ids.find(id => areSimilarIds(id, saved)) ?? saved;
+    repair(row, 'ID', number);
+    repair(row, 'SIS User ID', lessChangedId(saved, original));
+  }
 }
 
 /** Canvas names a group's download by the group, with the number of one member. */
@@ -140,11 +159,12 @@ function studentsIn(table: Table): readonly StudentRow[] {
     throw new UnusableFile(`${WHAT} must have the columns Student, ID and Section, as Canvas ` +
       'exports it');
   }
+  table.refuseRoundedIds(WHAT, [number]);
   return table.rows.map((_, row) => row).filter(row => !isCanvasOwn(table, row)).map(row => {
     const shown = name >= 0
       ? table.cell(row, name) : `${table.cell(row, last)}, ${table.cell(row, first)}`;
-    const [id = '', login = '', integration = '', canvasId = ''] =
-      ids.map(column => table.cell(row, column).trim());
+    const [id = '', login = '', integration = ''] = ids.map(column => table.idCell(row, column));
+    const canvasId = canvasNumber(table.cell(row, number));
     const student = {name: shown, id, logins: [login, integration], canvasId};
     return {row, shown, student, number: canvasId};
   });

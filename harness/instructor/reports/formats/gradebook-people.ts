@@ -8,6 +8,7 @@
  */
 import type {Student} from '../../points/grade';
 import type {Submission} from '../../grader/intake/submission';
+import {canvasNumber, isRoundedId} from '../../people/lists/saved-ids';
 import {readGradebook} from './gradebook-table';
 import {moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
 import type {CanvasGradebook, MoodleWorksheet} from './report-maker';
@@ -43,7 +44,8 @@ function onWorksheet(
     .map(title => table.columnOf(title)) as [number, number, number];
   const rows = moodleRows(table);
   const studentIn = (row: number): Student => known({
-    id: table.cell(row, id), name: table.cell(row, name), email: table.cell(row, email),
+    id: wholeId(table.idCell(row, id)), name: table.cell(row, name),
+    email: table.cell(row, email),
   });
   const found = submissions.flatMap(submission => {
     const students = rowsOfDownload(rows, submission.name).map(({row}) => studentIn(row))
@@ -63,7 +65,7 @@ function inCanvas({text}: CanvasGradebook): readonly ListedStudent[] {
   const [name, number, login] = ['Student', 'ID', 'SIS Login ID']
     .map(title => table.columnOf(title)) as [number, number, number];
   return table.rows.flatMap((_, row) => {
-    const canvasId = table.cell(row, number).trim();
+    const canvasId = canvasNumber(table.cell(row, number));
     if (!/^\d+$/.test(canvasId)) return [];
     const address = table.cell(row, login);
     const student = known({
@@ -72,6 +74,11 @@ function inCanvas({text}: CanvasGradebook): readonly ListedStudent[] {
     });
     return [{name: '', student, handedInNothing: true as const}];
   });
+}
+
+/** A rounded id is the same for many students. Moodle places a row by its participant anyway. */
+function wholeId(id: string): string {
+  return isRoundedId(id) ? '' : id;
 }
 
 function known(facts: Readonly<Record<string, string>>): Student {

@@ -10,6 +10,7 @@ import {counted} from '../../../world/text-layout';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {gradebookPoints} from '../../points/grade';
 import type {Grade, Student} from '../../points/grade';
+import {SimilarIds} from '../../people/lists/saved-ids';
 import {StudentIndex} from '../../people/student-index';
 import type {WordKind} from '../../people/student-index';
 import {haveNoNameInCommon, plainKey} from './name-keys';
@@ -134,10 +135,25 @@ function rowSearch(
   };
   const ofStudent = byId(grades.flatMap(membersOf).map(student => student?.id ?? ''), ID_KINDS);
   const ofSubmission = byId(grades.map(({submission}) => submission), [...ID_KINDS, 'submission']);
+  const bySimilarId = similarIdSearch(grades, rows);
   return (grade, {id = '', email = '', name = ''} = {}) => {
     const row = ofStudent(email, name) ?? ofStudent(id, name) ?? index.findOne(name, [['name']]);
-    if (row !== undefined || membersOf(grade).length > 1) return row;
-    return ofSubmission(grade.submission, name) ?? index.findOne(grade.submission, [['name']]);
+    if (row !== undefined || membersOf(grade).length > 1) return row ?? bySimilarId(id, name);
+    return ofSubmission(grade.submission, name) ?? index.findOne(grade.submission, [['name']]) ??
+      bySimilarId(id, name) ?? bySimilarId(grade.submission, name);
+  };
+}
+
+/** A spreadsheet may have changed the id on either side. An id that fits as it is keeps its row. */
+function similarIdSearch(grades: readonly HandedIn[], rows: readonly StudentRow[]): RowById {
+  const exactWords = new Set(grades.flatMap(grade =>
+    [grade.submission, ...membersOf(grade).map(student => student?.id)]));
+  const freeRows = new SimilarIds(rows.filter(({student}) => !exactWords.has(student.id ?? ''))
+    .map(row => [row.student.id ?? '', row]));
+  return (word, name) => {
+    const found = freeRows.find(word)
+      .filter(({student}) => !haveNoNameInCommon(student.name ?? '', name));
+    return found.length === 1 ? found[0] : undefined;
   };
 }
 

@@ -24,7 +24,7 @@ export function moodleRows(table: Table): readonly MoodleRow[] {
   return table.rows.map((_, row) => {
     const participant = table.cell(row, identifier);
     const shown = name < 0 ? participant : table.cell(row, name);
-    const [email = '', id = '', login = ''] = ids.map(column => table.cell(row, column));
+    const [email = '', id = '', login = ''] = ids.map(column => table.idCell(row, column));
     return {
       row, shown, student: {name: table.cell(row, name), email, id, logins: [login, participant]},
       number: /\d+$/.exec(participant)?.[0] ?? '', group: table.cell(row, group),

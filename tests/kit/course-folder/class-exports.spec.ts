@@ -1,0 +1,102 @@
+/** Each platform's export serves as a class list, with all the ids and logins in it. */
+import {expect} from 'chai';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {findStudent} from '../../../harness/instructor/people/find-student';
+import {printedBy, TrialCourse} from './trial-course';
+
+interface Export {
+  readonly lines: readonly string[];
+  /** The id that the reports show. */
+  readonly id: string | undefined;
+  /** Other words that name the student. */
+  readonly words: readonly string[];
+}
+
+const BRIGHTSPACE = [
+  'OrgDefinedId,Username,Last Name,First Name,Email,End-of-Line Indicator',
+  '#0041001,#aroe,Roe,Ann,ann@uni.example,#',
+];
+
+const EXPORTS: Readonly<Record<string, Export>> = {
+  'Brightspace\'s grades': {lines: BRIGHTSPACE, id: '0041001', words: ['aroe', '#aroe']},
+  'Brightspace\'s grades by login': {
+    lines: ['Username,Lab 1 Points Grade,End-of-Line Indicator', '#aroe,,#'],
+    id: undefined, words: ['aroe'],
+  },
+  'Brightspace\'s class list': {
+    lines: ['Name,UserName,Org Defined ID,Email,Role', '"Roe, Ann",aroe,0041001,,Student'],
+    id: '0041001', words: ['aroe'],
+  },
+  'Blackboard\'s grade center': {
+    lines: ['Last Name\tFirst Name\tUsername\tStudent ID', 'Roe\tAnn\taroe\t0041001'],
+    id: '0041001', words: ['aroe'],
+  },
+  'Canvas\'s gradebook': {
+    lines: [
+      'Student,ID,SIS User ID,SIS Login ID,Integration ID,Section',
+      '"Roe, Ann",4101,0041001,aroe,int-7,A',
+    ],
+    id: '0041001', words: ['aroe', '4101', 'int-7'],
+  },
+  'Canvas\'s class roster': {
+    lines: ['Student Name,Student ID,Student SIS ID,Email', 'Ann Roe,4101,u41001,ann@uni.example'],
+    id: '4101', words: ['u41001'],
+  },
+  'Canvas\'s groups': {
+    lines: ['name,canvas_user_id,user_id,login_id,group_name', '"Roe, Ann",4101,u41001,aroe,Owls'],
+    id: undefined, words: ['u41001', 'aroe'],
+  },
+  'Moodle\'s participants': {
+    lines: ['First name,Last name,Username,ID number,Groups', 'Ann,Roe,aroe,0041001,A'],
+    id: '0041001', words: ['aroe'],
+  },
+  'Moodle\'s participants in German': {
+    lines: ['Vorname;Nachname;Anmeldename;ID-Nummer', 'Ann;Roe;aroe;0041001'],
+    id: '0041001', words: ['aroe'],
+  },
+  'Gradescope\'s roster': {
+    lines: ['First Name,Last Name,SID,Email,Role', 'Ann,Roe,0041001,ann@uni.example,Student'],
+    id: '0041001', words: ['ann@uni.example'],
+  },
+  'GitHub Classroom\'s roster': {
+    lines: ['identifier,github_username,github_id,name', '0041001,annroe,99001,Ann Roe'],
+    id: undefined, words: ['0041001', 'annroe'],
+  },
+};
+
+describe('a platform\'s export as the class list', () => {
+  let trial: TrialCourse;
+  beforeEach(() => {
+    trial = new TrialCourse({gradebook: {}});
+  });
+  afterEach(() => trial.remove());
+
+  const listClass = (lines: readonly string[]): string =>
+    trial.write('course/students.csv', lines.join('\r\n'));
+
+  for (const [name, {lines, id, words}] of Object.entries(EXPORTS)) {
+    it(`keeps the ids and logins of ${name}`, () => {
+      listClass(lines);
+      const {people, grades} = currentGrades(trial.open());
+      expect(grades.map(({student}) => student?.id)).to.deep.equal([id]);
+      for (const word of [id ?? [], words].flat()) {
+        expect(people.listed.has(findStudent(people, word).person), word).to.equal(true);
+      }
+    });
+  }
+
+  it('says so if a column looks like the ids, and has an unknown title', () => {
+    listClass(['Name,Campus ID,Phone number', 'Ann Roe,0041001,555']);
+    expect(trial.open().classList().notes.join()).to.include('the column "Campus ID" is not used');
+  });
+
+  it('keeps the points that a course gave while it ignored Brightspace\'s ids', async () => {
+    listClass(['Username,Last Name,First Name', '#aroe,Roe,Ann']);
+    await printedBy(() =>
+      adjustPoints(trial.open(), {student: '#aroe', part: '1', points: '+2', reason: 'oral'}));
+    listClass(BRIGHTSPACE);
+    expect(currentGrades(trial.open()).grades.map(({student, total}) => [student?.id, total]))
+      .to.deep.equal([['0041001', 2]]);
+  });
+});
