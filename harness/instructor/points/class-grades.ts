@@ -145,7 +145,7 @@ export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): Class
  */
 export function knownDueDates(
   known: HandIns, run: RunLine,
-): (submission: Member) => DueFor | undefined {
+): (submission: Omit<Member, 'uploads'>) => DueFor | undefined {
   if (known.runs.length === 0) return () => undefined;
   const runs = [...runsWithMembers(known.runs), run];
   const people = new People(runs, known);
