@@ -21,6 +21,7 @@ import {ALWAYS, REPORT_MAKERS, writeReports} from '../../../harness/instructor/r
 import {root} from '../../../harness/host/register.js';
 import {coreLabs} from '../../../harness/scenario/labs';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {releasedResultSchemas} from '../compatibility/result-schemas';
 import {itAtFullSize} from '../full-size';
 import {problemsOf} from './reports/formats/grade-schema';
 
@@ -47,6 +48,7 @@ async function graded(submissions: readonly Submission[], options: Run): Promise
 }
 
 describe('the bundled class', () => {
+  const problemsForReleases = releasedResultSchemas();
   let out = '';
   const grades = new Map<string, Grade>();
 
@@ -99,6 +101,7 @@ describe('the bundled class', () => {
     for (const name of grades.keys()) {
       const text = fs.readFileSync(path.join(out, `${name}.json`), 'utf8');
       expect(problemsOf(JSON.parse(text)), name).to.deep.equal([]);
+      expect(problemsForReleases(JSON.parse(text)), name).to.deep.equal([]);
     }
   });
 
