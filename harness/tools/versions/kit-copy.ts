@@ -13,9 +13,10 @@ import {copyFolder} from '../../system/copy-folder';
 
 /** Copies all that git does not ignore. */
 export function copyKit(to: string): void {
-  const ignored = fs.readFileSync(path.join(root, '.gitignore'), 'utf8').split('\n')
-    .map(line => line.replace(/\/$/, ''));
-  copyFolder(root, to, file => !['.git', ...ignored].includes(path.basename(file)));
+  const lines = fs.readFileSync(path.join(root, '.gitignore'), 'utf8').split('\n');
+  const ignored = new Set(['.git', ...lines.map(line => line.replace(/\/$/, ''))]);
+  copyFolder(root, to, file =>
+    !ignored.has(path.basename(file)) && !ignored.has(`/${path.relative(root, file)}`));
 }
 
 /**
