@@ -11,11 +11,9 @@ import {gradeTable} from '../reports/grade-table';
 import {pastedCodeLines} from '../reports/pasted-code';
 import type {ClassGrades} from '../points/class-grades';
 import {compare} from '../points/compare';
-import {journalsIn} from '../journal/journal';
 import {MOVED_POINTS, writeMovedPoints} from '../points/moved-points';
 import type {MovedPoints} from '../points/moved-points';
 import {FORMER, REPORT_PAGE, writeReports} from '../reports/reports';
-import type {Shard} from '../grader/shards';
 import {paintFor, tidy} from '../../report/look';
 import {counted} from '../../world/text-layout';
 import {allLabs} from '../../scenario/labs';
@@ -56,7 +54,7 @@ export function report(
   for (const line of remarksOnClass({...classGrades, ...left})) say(line);
   for (const line of pastedCodeLines(shown)) say(line);
   if (classGrades.run.shard === undefined) writeAll(classGrades, reporting, say);
-  else say(howToMerge(reporting, classGrades.run.shard));
+  else say(howToMerge(reporting));
   if (former !== undefined) {
     print('\nCompared with before:');
     for (const line of compare(former, classGrades)) say(`  ${line}`);
@@ -117,12 +115,10 @@ function writeAll(
   tell(`In ${outShown}/: ${said.join(', ')}`);
 }
 
-/** Shards on one disk may share a folder; the folders of others only an instructor knows. */
-function howToMerge({outFolder, outShown}: Reporting, {count}: Shard): string {
-  const own = journalsIn(outFolder).filter(file => file.endsWith(`-of-${count}.jsonl`));
-  const folders = own.length === count ? outShown : `${outShown} OTHERS`;
-  return 'Reports are made of all shards, when the last is done: ' +
-    `npm run grade -- merge ${folders} --out results`;
+/** A shard cannot know whether the others write to its folder, because they may start later. */
+function howToMerge({outShown}: Reporting): string {
+  return 'When all shards are done, merge them. Also name the folders of any that wrote ' +
+    `elsewhere: npm run grade -- merge ${outShown} --out results`;
 }
 
 export function remarksOnClass(classGrades: ClassGrades): readonly string[] {

@@ -142,8 +142,8 @@ describe('the command grade', function suite() {
     // Known verdicts save the shards from running any code.
     fs.cpSync(at('out/verdicts'), at('parts/verdicts'), {recursive: true});
     const firstShard = grade('parts', '--shard', '1/2');
-    expect(firstShard.out).to.match(
-      /last is done: npm run grade -- merge \S*parts OTHERS --out results$/m);
+    const howToMerge = /wrote elsewhere: npm run grade -- merge \S*parts --out results$/m;
+    expect(firstShard.out).to.match(howToMerge);
     expect(firstShard.out).to.match(OPEN_SEEDS).and.not.match(/^Open /m);
     expect(filesIn('parts')).to.deep.equal(['journal-1-of-2.jsonl', 'verdicts']);
     const half = flotilla(['grade', 'merge', at('parts'), '--out', at('half')]);
@@ -151,8 +151,7 @@ describe('the command grade', function suite() {
       .and.match(/^Not graded yet: \w+, \w+$/m);
     expect(half.code).to.equal(1);
     const secondShard = grade('parts', '--shard', '2/2');
-    expect(secondShard.out)
-      .to.match(/last is done: npm run grade -- merge \S*parts --out results$/m);
+    expect(secondShard.out).to.match(howToMerge);
     const whole = flotilla(['grade', 'merge', at('parts'), '--out', at('half')]);
     expect(whole.out).to.match(/^Merged: 4 submissions of 4$/m).and.match(OPEN_SEEDS)
       .and.not.match(/Missing/);
