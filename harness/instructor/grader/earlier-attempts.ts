@@ -6,11 +6,12 @@
  * Read next: points/late-days.ts, which chooses; ./intake/downloads.ts, which finds attempts.
  */
 import type {Lab} from '../../scenario/labs';
-import {Refused, take} from './intake/submission';
+import {isPushed, Refused, take} from './intake/submission';
 import type {Attempt, Submission} from './intake/submission';
 import {daysLate} from '../points/calendar';
 import {dueDatesIn} from '../points/policy';
 import type {Policy} from '../points/policy';
+import {pushedVersions, readPushes} from './push-history';
 
 /** A class as it was before some students handed in again. */
 export interface EarlierRound {
@@ -55,13 +56,30 @@ async function countingBeforeLast(
 ): Promise<readonly Attempt[]> {
   const {attempts = []} = submission;
   const dueDates = labs.flatMap(({number}) => dueDatesIn(policy, number));
-  const {late: {graceMinutes}, timeZone} = policy;
-  const isInTime = ({submittedAt}: Attempt): boolean => submittedAt === undefined ||
-    dueDates.every(dueAt => daysLate(submittedAt, {dueAt, graceMinutes, timeZone}) === 0);
+  const isInTime = ({submittedAt}: Attempt): boolean =>
+    submittedAt === undefined || isBeforeDueDates(submittedAt, dueDates, policy);
   let first = Math.max(0, attempts.findLastIndex(isInTime));
   // An attempt that cannot be read replaces none.
   while (first > 0 && !await canBeRead({...submission, ...attempts[first]})) first--;
-  return attempts.slice(first, -1);
+  const counting = attempts.slice(first, -1);
+  return isPushed(submission) ? pushesThatChange(labs, submission, counting) : counting;
+}
+
+/** The grace period counts as before. */
+export function isBeforeDueDates(
+  submittedAt: string, dueDates: readonly string[], {late: {graceMinutes}, timeZone}: Policy,
+): boolean {
+  return dueDates.every(dueAt => daysLate(submittedAt, {dueAt, graceMinutes, timeZone}) === 0);
+}
+
+/** Most pushes after a lab's due date are work on later labs, and need no grading. */
+async function pushesThatChange(
+  labs: readonly Lab[], repository: Submission, attempts: readonly Attempt[],
+): Promise<readonly Attempt[]> {
+  const pushes = await readPushes({...repository, attempts});
+  const versions = labs.flatMap(({number}) => pushedVersions(pushes, number));
+  const changing = new Set(versions.map(({first}) => first.submission.path));
+  return attempts.filter(attempt => changing.has(attempt.path));
 }
 
 async function canBeRead(submission: Submission): Promise<boolean> {

@@ -5,12 +5,11 @@
  */
 import {findIn} from './engine/grade-submission';
 import type {GradingOptions} from './engine/grade-submission';
-import type {SubmissionFound} from './found';
 import type {Grade, SandboxReport} from '../points/grade';
 import type {Submission} from './intake/submission';
 import {openSandbox} from './sandbox-tier';
 import type {SandboxOptions as FindingOptions} from './sandbox/sandbox';
-import {gradeAlone} from '../points/grade-alone';
+import {gradeReplacedPushes} from './replaced-pushes';
 
 export interface OneOptions extends GradingOptions, Pick<FindingOptions, 'slot'> {
   /** Told before anything of the submission runs. */
@@ -25,8 +24,13 @@ export async function gradeSubmission(submission: Submission, options: OneOption
   const sandbox = await openSandbox(options.sandbox, slot);
   try {
     onSandbox?.(sandbox.report);
-    const gradeOf = (found: SubmissionFound): Grade => gradeAlone(found, submission, options);
-    return gradeOf(await findIn(sandbox, submission, onGrade === undefined ? options
+    const {submission: newest, gradeOf} =
+      await gradeReplacedPushes(submission, options, async (replaced, lab) => {
+        const found = await findIn(sandbox, replaced, {...options, labs: [lab]});
+        await sandbox.clear();
+        return found;
+      });
+    return gradeOf(await findIn(sandbox, newest, onGrade === undefined ? options
       : {...options, onProgress: found => onGrade(gradeOf(found))}));
   } finally {
     await sandbox.close();

@@ -4,7 +4,7 @@
  * Read next: settle.ts; class-grades.ts, where earlier grades stand.
  */
 import type {Lab} from '../../scenario/labs';
-import type {SubmissionFound} from '../grader/found';
+import type {LabFound, SubmissionFound} from '../grader/found';
 import {listedSections} from '../people/listed-sections';
 import {NO_SECTION} from './due-dates';
 import type {DueFor} from './due-dates';
@@ -17,6 +17,7 @@ import type {Policy} from './policy';
 import {ExtraResults} from './extra-results';
 import {timeWithoutList} from '../journal/hand-in-times';
 import {settle} from './settle';
+import type {LabHandIn} from './settle';
 import {StudentRules} from './student-rules';
 
 export interface AloneOptions {
@@ -25,12 +26,14 @@ export interface AloneOptions {
   readonly policy: Policy;
   /** The tutor groups and extensions that a journal has for its students. */
   readonly dueFor?: DueFor | undefined;
+  /** Gives all hand-ins of a lab, the newest last, where the submission has a history. */
+  readonly handInsOf?: (lab: LabFound) => readonly LabHandIn[] | undefined;
 }
 
 export function gradeAlone(
   found: SubmissionFound,
   submission: Submission,
-  {labs: asked, policy, dueFor}: AloneOptions,
+  {labs: asked, policy, dueFor, handInsOf}: AloneOptions,
 ): Grade {
   const {name, student, students, submittedAt, submittedAtByLab, excused} = submission;
   const {labs, labFiles, slips, ...rest} = found;
@@ -46,7 +49,7 @@ export function gradeAlone(
       const stated = submittedAtByLab?.[lab.lab] ?? submittedAt;
       const time = stated === undefined
         ? timeWithoutList([submission.isMarkedLate], [labFiles[lab.lab]]) : {submittedAt: stated};
-      return [{found: lab, ...time}];
+      return handInsOf?.(lab) ?? [{found: lab, ...time}];
     }),
   }, policy);
   return {

@@ -11,6 +11,7 @@ import path from 'node:path';
 import {downloadsIn, namesOf} from './downloads';
 import {isArchive, stemOf} from './open-file-tree';
 import {labelsIn} from './platforms/labels';
+import {isPushed} from './submission';
 import type {Submission} from './submission';
 
 /** By name. Where two would share one, archives keep their ending. */
@@ -45,8 +46,8 @@ export function submissionAt(place: string): Submission {
   const [download] = downloadsIn(path.dirname(place), own);
   if (download !== undefined) return {...download, ...alone};
   const {downloads: [only, ...further], others} = sorted(place);
-  return only?.uploads === undefined || further.length + others.length > 0
-    ? alone : {...alone, uploads: only.uploads};
+  if (only?.uploads === undefined || further.length + others.length > 0) return alone;
+  return isPushed(only) ? only : {...alone, uploads: only.uploads};
 }
 
 /** What an instructor may call it: by its own name, or by that of a file of its. */

@@ -16,6 +16,7 @@ import {BRIGHTSPACE} from './platforms/brightspace';
 import {CANVAS} from './platforms/canvas';
 import {MOODLE_DOWNLOAD} from './platforms/moodle';
 import {platformOfPattern} from './platforms/name-pattern';
+import {PUSHES} from './platforms/pushes';
 import type {Platform, PlatformEntry} from './platforms/platform';
 import type {Attempt, Submission} from './submission';
 import type {Upload} from './uploads';
@@ -28,7 +29,7 @@ export interface Download extends Submission {
 
 /** Canvas is the last, because its names say the least. */
 const PLATFORMS: readonly Platform[] =
-  [MOODLE_DOWNLOAD, BLACKBOARD_DOWNLOAD, BRIGHTSPACE, CANVAS];
+  [PUSHES, MOODLE_DOWNLOAD, BLACKBOARD_DOWNLOAD, BRIGHTSPACE, CANVAS];
 
 /** @param pattern describes the names of a platform that the kit does not know. */
 export function downloadsIn(

@@ -68,10 +68,16 @@ export interface Submission {
   readonly excused?: readonly number[];
 }
 
+/** The attempts of a repository are pushes. Each has all files, and a time in UTC. */
+export function isPushed({platformName, attemptAt}: Submission): boolean {
+  return platformName?.platform === 'clones' && attemptAt !== undefined;
+}
+
 /** Reads what counts of a submission, with the attempts before `path`. @throws Refused */
-export async function take({path: place, uploads, attempts = []}: Submission): Promise<Taken> {
+export async function take(submission: Submission): Promise<Taken> {
+  const {path: place, uploads, attempts = []} = submission;
   const count = attempts.findIndex(attempt => attempt.path === place) + 1;
-  if (count > 1) return takeAttempts(attempts.slice(0, count));
+  if (count > 1 && !isPushed(submission)) return takeAttempts(attempts.slice(0, count));
   return uploads === undefined ? takeTree(openFileTree(place)) : takeUploads(uploads);
 }
 

@@ -1,10 +1,12 @@
 /**
  * When attempts were handed in, by the times in the names that Blackboard and Brightspace write.
  *
- * Those names have no offset, so the course's clock says which moment is meant.
+ * Those names have no offset, so the course's clock says which moment is meant. The times of pushes
+ * are in UTC, and need no clock.
  * Promises: without a course's clock no moment is guessed.
  * Read next: points/course-clock.ts; ../../grader/intake/downloads.ts, which finds the attempts.
  */
+import {isPushed} from '../../grader/intake/submission';
 import type {Submission} from '../../grader/intake/submission';
 import type {CourseClock} from '../../points/course-clock';
 
@@ -17,20 +19,25 @@ export interface AttemptTimes {
 export function withAttemptTimes(
   submissions: readonly Submission[], clock: CourseClock | undefined,
 ): AttemptTimes {
-  if (clock === undefined || submissions.every(({attemptAt}) => attemptAt === undefined)) {
-    return {submissions, notes: []};
-  }
-  const momentOf = (attemptAt: string): {readonly submittedAt: string} =>
-    ({submittedAt: clock.momentAt(Date.parse(`${attemptAt}Z`))});
+  const dated = submissions.map(submission => {
+    if (isPushed(submission)) return withMoments(submission, pushedAt => pushedAt);
+    if (clock === undefined) return submission;
+    return withMoments(submission, attemptAt => clock.momentAt(Date.parse(`${attemptAt}Z`)));
+  });
+  const hasLocalTimes =
+    submissions.some(submission => submission.attemptAt !== undefined && !isPushed(submission));
+  if (clock === undefined || !hasLocalTimes) return {submissions: dated, notes: []};
+  const note = `Times in the names of this download are those of ${clock.name}`;
+  return {submissions: dated, notes: [note]};
+}
+
+function withMoments(submission: Submission, momentOf: (attemptAt: string) => string): Submission {
+  const {attemptAt, attempts} = submission;
+  if (attemptAt === undefined) return submission;
+  const dated = {...submission, submittedAt: momentOf(attemptAt)};
+  if (attempts === undefined) return dated;
   return {
-    submissions: submissions.map(submission => {
-      const {attemptAt, attempts} = submission;
-      return attemptAt === undefined ? submission : {
-        ...submission, ...momentOf(attemptAt), ...attempts === undefined ? {} : {
-          attempts: attempts.map(one => ({...one, ...momentOf(one.attemptAt)})),
-        },
-      };
-    }),
-    notes: [`Times in the names of this download are those of ${clock.name}`],
+    ...dated,
+    attempts: attempts.map(attempt => ({...attempt, submittedAt: momentOf(attempt.attemptAt)})),
   };
 }

@@ -23,6 +23,7 @@ export interface PlatformEntry {
   readonly file: string;
   /**
    * The platform's clock when this attempt was handed in, without an offset: '2026-11-03T21:04:00'.
+   * A push has a time in UTC, which ends with 'Z'.
    * Absent where a download holds one attempt of each student.
    */
   readonly attemptAt?: string;

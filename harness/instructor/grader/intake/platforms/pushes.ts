@@ -1,0 +1,29 @@
+/**
+ * Pushes to git repositories: 'raft-ada_pushed_2026-11-03T21-04-00Z.tgz', one archive per push.
+ *
+ * docs/examples/github-pushes.sh writes these. The time is the server's, in UTC.
+ * Promises: a repository has the same name and account here as in a folder of clones.
+ * Read next: platform.ts; ../../push-history.ts.
+ */
+import {sharedStart} from './platform';
+import type {Platform} from './platform';
+
+const PUSH = /^(.+)_pushed_(\d{4}-\d\d-\d\d)T(\d\d)-(\d\d)-(\d\d)Z\.tgz$/s;
+
+export const PUSHES: Platform = {
+  title: 'github-pushes.sh', example: 'raft-ada_pushed_2026-11-03T21-04-00Z.tgz',
+  alike: /_pushed_\d/, isDistinct: true,
+  read(entries) {
+    const pushes = entries.flatMap(entry => {
+      const [, owner, day, hour, minute, second] = PUSH.exec(entry.name) ?? [];
+      const attemptAt = `${day}T${hour}:${minute}:${second}Z`;
+      if (owner === undefined || !entry.isFile() || Number.isNaN(Date.parse(attemptAt))) return [];
+      return [{entry, owner, submission: owner, file: entry.name, attemptAt}];
+    });
+    const repositories = [...new Set(pushes.map(({owner}) => owner))];
+    const prefix = repositories.length > 1 ? sharedStart(repositories, '-') : '';
+    return pushes.map(push => ({
+      ...push, platformName: {platform: 'clones' as const, name: push.owner.slice(prefix.length)},
+    }));
+  },
+};
