@@ -6,7 +6,7 @@
 import type {Command} from 'commander';
 import {lazily} from '../../cli/command-words';
 import {collect} from '../../cli/options';
-import {addCourseFolderCommands, FILE_NAMES} from './course-folder-commands';
+import {addCourseFolderCommands, FILE_NAMES, REQUIRE_TIMES} from './course-folder-commands';
 import {addPlatformCommands} from './platform-commands';
 import {POLICY_PAGE} from './policy-page';
 import {addSandboxOptions} from './sandbox-options';
@@ -102,6 +102,7 @@ function addGradeCommand(program: Command): void {
     .option('--policy <file>', `points and dates, see ${POLICY_PAGE} (default: as in the last run)`)
     .option('--roster <file>', 'the class as CSV: file, id, name, email, section, submitted_at, ' +
       'excused')
+    .option('--require-times', REQUIRE_TIMES)
     .option('--file-names <pattern>', FILE_NAMES)
     .option('--only <name>', 'grade only this submission; can be repeated', collect)
     .option('--lab <lab>', 'grade only this lab; can be repeated', collect)

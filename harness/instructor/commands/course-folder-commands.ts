@@ -10,6 +10,7 @@ import {addNamed} from '../../cli/star-names';
 import {addSandboxOptions} from './sandbox-options';
 
 export const FILE_NAMES = 'another platform\'s file names: "{email}_{version}_{file}"';
+export const REQUIRE_TIMES = 'stop if the dates of files would decide who loses points for lateness';
 const STUDENT = 'an id, an e-mail, a login, a name, or a submission';
 
 export function addCourseFolderCommands(program: Command): void {
@@ -57,6 +58,7 @@ function addGradingCommands(course: Command): void {
     .option('--roster <file>', 'groups and times of this download, as CSV: file, id, submitted_at')
     .option('--at <time>', 'when this was handed in, such as "2026-11-30 18:05"')
     .option('--moodle <file>', 'fill in this grading worksheet, and take the times from it')
+    .option('--require-times', REQUIRE_TIMES)
     .option('--file-names <pattern>', FILE_NAMES)
     .option('--only <name>', 'grade only this submission; can be repeated', collect)
     .option('--dry-run', 'only show who would get which points, and on which files')

@@ -39,6 +39,7 @@ import {
   namedAs, naming, notesOnCopies, notesOnStudents, notesOnTimes, whoIsWho, withOwnNames,
   withWorksheet,
 } from '../people/who-is-who';
+import {refuseFileTimes} from './required-times';
 import {sandboxAsked} from './sandbox-options';
 import {WrongUse} from '../../system/wrong-use';
 
@@ -56,6 +57,7 @@ export interface GradeOptions extends ReportingOptions {
   readonly fileNames?: string;
   readonly requireSandbox?: boolean;
   readonly sandboxAtMost?: string;
+  readonly requireTimes?: boolean;
   readonly similarity?: boolean;
   /** Questions to ask in person, on the instructor's pages. */
   readonly questions?: boolean;
@@ -111,6 +113,7 @@ export function setUp(
   const {submissions: known, absent, elsewhere} = download;
   const policy = withOwnNames(filter.filterPolicy(asked), known);
   const {submissions, notes: ofTimes} = withTimes(known, {reporting, policy, course});
+  if (options.requireTimes === true) refuseFileTimes(submissions, labs, policy);
   const listed = filter.filterList(inGradebooks);
   refuseContradictions(known, listed, 'the gradebook');
   refuseContradictions(known, course?.classList ?? [], 'students.csv');

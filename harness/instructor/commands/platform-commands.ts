@@ -11,7 +11,7 @@ import {addSandboxOptions} from './sandbox-options';
 export function addPlatformCommands(program: Command): void {
   const gradeOne = program.command('grade-one')
     .description('grade one submission into one report, as Gradescope and GitHub need')
-    .argument('<submission>', 'a folder, a zip or a tarball')
+    .argument('<submission>', 'a folder, a zip, a tarball, or a folder with one student\'s pushes')
     .requiredOption('--format <name>', 'gradescope, classroom, junit or json')
     .requiredOption('--out <file>', 'the report to write')
     .option('--lab <lab>', 'grade only this lab; can be repeated', collect)
@@ -42,4 +42,10 @@ export function addPlatformCommands(program: Command): void {
     .option('--packages', 'only list their packages, for apt-get install')
     .action(lazily(() =>
       require('./languages') as typeof import('./languages'), 'languagesCommand'));
+  program.command('hand-in-times')
+    .description('print a roster that says when each lab\'s files in a clone were first pushed')
+    .argument('<clones>', 'a folder with a clone per student')
+    .argument('<pushes>', 'the folder that docs/examples/github-pushes.sh wrote')
+    .action(lazily(() =>
+      require('./hand-in-times') as typeof import('./hand-in-times'), 'handInTimesCommand'));
 }

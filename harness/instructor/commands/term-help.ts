@@ -24,6 +24,7 @@ const FLAGS_BY_TERM_COMMAND: ReadonlyMap<string, readonly string[]> = new Map([
 /** The program's help only names these. */
 const RARE_COMMANDS = [
   'grade', 'handout', 'samples', 'similarity', 'grade-one', 'gradescope', 'languages',
+  'hand-in-times',
 ];
 
 const TERM_HEADING = 'To run a term (docs/first-term.md):';

@@ -70,22 +70,27 @@ export function withWorksheet(
     ? {submissions, notes: []} : withMoodleTimes(submissions, worksheet, clock);
 }
 
-/**
- * Copying or unpacking a class may change such times, so this is said before anybody is graded.
- * Nobody is late for a lab that they are excused from.
- */
-export function notesOnTimes(
+/** Finds those that no list dates for a lab with a due date. An excused lab needs no time. */
+export function submissionsWithoutTime(
   submissions: readonly Submission[], labs: readonly Lab[], policy: Policy,
-): readonly string[] {
+): readonly Submission[] {
   const due = labs.filter(({number}) => dueDatesIn(policy, number).length > 0);
   const rules = new StudentRules(policy, submissions.map(namedAs));
-  const timeless = submissions.filter(submission => {
+  return submissions.filter(submission => {
     const {excused, submittedAt, submittedAtByLab = {}} = submission;
     const free = [...excused ?? [],
       ...rules.entriesFor(namedAs(submission)).flatMap(entry => entry.excused ?? [])];
     return submittedAt === undefined && due.some(({number}) =>
       submittedAtByLab[number] === undefined && !free.includes(number));
   });
+}
+
+/** Copying or unpacking a class may change such times, so this is said before anybody is graded. */
+export function notesOnTimes(
+  submissions: readonly Submission[], labs: readonly Lab[], policy: Policy,
+): readonly string[] {
+  const due = labs.filter(({number}) => dueDatesIn(policy, number).length > 0);
+  const timeless = submissionsWithoutTime(submissions, labs, policy);
   const marked = (mark: boolean | undefined): readonly string[] =>
     timeless.filter(({isMarkedLate}) => isMarkedLate === mark).map(({name}) => name);
   // Without a late rule the kit takes nothing off, so the mark and the time make no difference.

@@ -58,7 +58,7 @@ const WITHOUT_CODE = [
   'course', 'course adjust', 'course extend', 'course forget', 'course history', 'course merge',
   'course new', 'course release', 'course report', 'course status', 'course undo',
   'course withdraw', 'grade compact', 'grade forget', 'grade history', 'grade merge', 'grade undo',
-  'gradescope', 'handout', 'languages', 'learn', 'samples', 'similarity',
+  'gradescope', 'hand-in-times', 'handout', 'languages', 'learn', 'samples', 'similarity',
 ];
 
 function staffCommands(): readonly string[] {

@@ -1,0 +1,29 @@
+/**
+ * `--require-times`: stops a run in which the dates of files could cost points.
+ *
+ * A student can set those dates, and a checkout or a copy changes them.
+ * Read next: people/who-is-who.ts; docs/policy.md, "Hand-in times".
+ */
+import type {Lab} from '../../scenario/labs';
+import {WrongUse} from '../../system/wrong-use';
+import type {Submission} from '../grader/intake/submission';
+import {nameList} from '../people/name-list';
+import {submissionsWithoutTime} from '../people/who-is-who';
+import {lateRuleInWords} from '../points/late-rule';
+import {worthOf} from '../points/policy';
+import type {Policy} from '../points/policy';
+
+/** @throws WrongUse */
+export function refuseFileTimes(
+  submissions: readonly Submission[], labs: readonly Lab[], policy: Policy,
+): void {
+  if (lateRuleInWords(policy.late).length === 0) return;
+  const graded = labs.filter(lab => worthOf(policy, lab) > 0);
+  // Canvas gives no time, but its own mark decides who is late.
+  const undated = submissionsWithoutTime(submissions, graded, policy)
+    .filter(({isMarkedLate}) => isMarkedLate === undefined);
+  if (undated.length === 0) return;
+  throw new WrongUse('--require-times: nothing was graded, because only the dates of their files ' +
+    `say when these were handed in: ${nameList(undated.map(({name}) => name))}. Give the times ` +
+    'with --roster (submitted_at) or --moodle');
+}
