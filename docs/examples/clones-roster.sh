@@ -1,39 +1,37 @@
 #!/usr/bin/env bash
-# Writes a roster for a folder of clones, one a student: when the files of each lab last changed.
+# Writes a roster for a folder of clones: when GitHub first received the files of each lab.
 #
 #   docs/examples/clones-roster.sh submissions/ > roster.csv
 #   npm run grade -- submissions/ --roster roster.csv --policy policy.json
 #
-# For clones that you made: a .git folder that somebody handed in can run programs of theirs.
-# The times are those of commits, which a student can set. README.md in classroom/ says more.
+# Students can set the dates of commits, so these are never used. A clone that is not from GitHub
+# gets no times. A clone has only the newest files: to count a punctual push that a late one has
+# replaced, grade the folder of github-pushes.sh instead. classroom/README.md says more.
 set -euo pipefail
-
-clones="${1:?name the folder with the clones}"
-labs="$(cd "$(dirname "$0")/../../labs" && pwd)"
-
-header='file'
-for lab in "$labs"/[0-9]*/; do
-  name="$(basename "$lab")"
-  header="$header,submitted_at_${name%%-*}"
-done
-echo "$header"
+if [ $# != 1 ] || [ ! -d "$1" ]; then
+  echo 'usage: clones-roster.sh FOLDER-OF-CLONES > roster.csv' >&2
+  exit 2
+fi
+clones=$1
+examples=$(cd "$(dirname "$0")" && pwd)
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+mkdir "$work/pushes"
 
 for clone in "$clones"/*/; do
-  [ -e "$clone/.git" ] || { echo "no clone: $clone" >&2; continue; }
-  # Nobody has pushed to it yet.
-  git -C "$clone" rev-parse --quiet --verify HEAD > /dev/null ||
-    { echo "no commit: $clone" >&2; continue; }
-  name="$(basename "$clone")"
-  row="\"${name//\"/\"\"}\""
-  for lab in "$labs"/[0-9]*/; do
-    files=()
-    # Windows and macOS take Log.ts for log.ts.
-    while read -r file; do files+=(":(glob,icase)**/$file"); done \
-      < <(sed -n "s/.*file: '\([^']*\)'.*/\1/p" "$lab/lab.ts")
-    # An elective's folder may hold helpers, or a program in another language.
-    folder="$(sed -n "s/.*elective: '\([^']*\)'.*/\1/p" "$lab/lab.ts")"
-    if [ -n "$folder" ]; then files+=(":(glob,icase)**/skeleton/$folder/**"); fi
-    row="$row,$(git -C "$clone" log -1 --format=%cI -- "${files[@]}")"
+  name=$(basename "$clone")
+  address=$(git config --file "$clone/.git/config" remote.origin.url) || address=
+  repository=${address##*"${GH_HOST:-github.com}"[:/]}
+  if [ "$repository" = "$address" ]; then
+    echo "$name is no clone from GitHub" >&2
+    continue
+  fi
+  repository=${repository%/}
+  repository=${repository%.git}
+  bash "$examples/github-pushes.sh" "$work/new" "$repository" > /dev/null
+  # The folder of a clone may have another name than its repository.
+  for archive in "$work"/new/*.tgz; do
+    if [ -e "$archive" ]; then mv "$archive" "$work/pushes/${name}_pushed_${archive##*_}"; fi
   done
-  echo "$row"
 done
+node "$examples/../../harness/cli/flotilla.js" hand-in-times "$clones" "$work/pushes"

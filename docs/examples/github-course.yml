@@ -2,26 +2,34 @@
 # that holds the kit, the course folder (here raft26/) and the download. course.json has the secret of
 # the hidden seeds, so students must never see that repository.
 #
-# Each part leaves its journal and the hand-ins as an artifact. Bring them into your own course folder,
-# which has the rest of the term:
+# Commit the platform's zip as it is. Pack a folder first, because git leaves out clones, empty
+# folders and whatever a student's .gitignore names:
 #
-#   gh workflow run github-course.yml -f labs=1 -f download=raft26/downloads/lab1.zip
+#   tar -czf raft26/downloads/lab1.tgz --exclude node_modules -C ../lab1 .
+#
+# Commit the whole course with `git add -A`, push, and start the workflow. Each part leaves its
+# journal and the hand-ins as an artifact. Bring them into your own course folder, which has the rest
+# of the term. RUN is the number that `gh run watch` shows:
+#
+#   gh workflow run github-course.yml -f labs=1 -f download=raft26/downloads/lab1.tgz -f roster=lab1.csv
 #   gh run watch
-#   gh run download --pattern 'part-*' --dir parts-lab1
-#   npx flotilla course merge parts-lab1/*
+#   gh run download RUN --pattern 'part-*' --dir ../parts-lab1
+#   npx flotilla course merge --course raft26 ../parts-lab1/*
 name: Grade a lab of the course
 on:
   workflow_dispatch:
     inputs:
       labs: {description: 'The labs to grade, such as 1 or 3-4', required: true}
-      download: {description: 'The zip or the folder with the submissions', required: true}
+      download: {description: 'The zip, tgz or folder with the submissions', required: true}
+      roster: {description: 'A roster with the hand-in times, if the download has none'}
+      moodle: {description: 'The grading worksheet of Moodle, which has the hand-in times'}
 permissions:
   contents: read
 env:
   COURSE: raft26
 jobs:
   grade:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 330
     strategy:
       # One part that fails must not stop the others. The merge names the one that is missing.
@@ -41,13 +49,36 @@ jobs:
           xargs -r sudo apt-get install -y
       # AppArmor forbids user namespaces, which bwrap needs. Older images lack the setting.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || true
-      # It runs as root, so that each submission gets users of its own.
-      - env:
-          LABS: ${{ inputs.labs }}
+      - name: Unpack the download
+        id: download
+        env:
           DOWNLOAD: ${{ inputs.download }}
-        run: >-
-          sudo "$(command -v node)" harness/cli/flotilla.js course grade "$LABS" "$DOWNLOAD"
-          --course "$COURSE" --shard ${{ matrix.shard }}/${{ matrix.count }} --require-sandbox
+        run: |
+          unpacked=$RUNNER_TEMP/download
+          if [[ "$DOWNLOAD" == *.tgz ]]; then
+            mkdir "$unpacked"
+            tar -xzf "$DOWNLOAD" -C "$unpacked"
+          elif git ls-files --stage -- "$DOWNLOAD" | grep -Eq '^160000|/\.gitignore"?$'; then
+            echo "::error::$DOWNLOAD has a clone or a .gitignore, so git left files out: pack it"
+            exit 2
+          else
+            unpacked=$DOWNLOAD
+          fi
+          echo "path=$unpacked" >> "$GITHUB_OUTPUT"
+      # It runs as root, so that each submission gets users of its own.
+      - name: Grade
+        env:
+          LABS: ${{ inputs.labs }}
+          DOWNLOAD: ${{ steps.download.outputs.path }}
+          ROSTER: ${{ inputs.roster }}
+          MOODLE: ${{ inputs.moodle }}
+          SHARD: ${{ matrix.shard }}/${{ matrix.count }}
+        run: |
+          options=(--require-sandbox --require-times)
+          if [ -n "$ROSTER" ]; then options+=(--roster "$ROSTER"); fi
+          if [ -n "$MOODLE" ]; then options+=(--moodle "$MOODLE"); fi
+          sudo "$(command -v node)" harness/cli/flotilla.js course grade "$LABS" "$DOWNLOAD" \
+            --course "$COURSE" --shard "$SHARD" "${options[@]}"
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:

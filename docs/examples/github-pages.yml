@@ -19,7 +19,7 @@ env:
   OPTIONS: --labs 1-7
 jobs:
   publish:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     environment:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}
@@ -28,9 +28,11 @@ jobs:
       - uses: actions/setup-node@v7
         with: {node-version: 24, cache: npm}
       - run: npm ci
-      - run: node harness/cli/flotilla.js site "$RUNNER_TEMP/site" $OPTIONS
-      - uses: actions/upload-pages-artifact@v4
+      - run: |
+          read -ra options <<< "$OPTIONS"
+          node harness/cli/flotilla.js site "$RUNNER_TEMP/site" "${options[@]}"
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: ${{ runner.temp }}/site
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

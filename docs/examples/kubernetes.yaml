@@ -6,10 +6,12 @@
 #     grep -Eq 'Complete|Failed'; do sleep 30; done
 #
 # A Job runs once, so the first line removes the one of last time. Parts grade only what is new.
-# The image holds the kit with its packages installed (npm ci) in /kit. The volume holds the course
-# folder raft26/ and the download. For pods on several machines it needs the access mode ReadWriteMany.
-# The lab and the download go into `command` below. When the Job is over, merge on any machine that
-# sees the volume; this names parts that failed:
+# The Dockerfile beside this file builds the image. The volume holds the course folder raft26/ and the
+# download. For pods on several machines it needs the access mode ReadWriteMany.
+#
+# The lab and the download go into `command` below. With a late rule, add --roster or --moodle, unless
+# the download has the hand-in times. When the Job is over, merge on any machine that sees the volume.
+# This names parts that failed:
 #
 #   npx flotilla course merge --course /volume/raft26
 #
@@ -32,10 +34,10 @@ spec:
       restartPolicy: Never
       containers:
         - name: grade
-          image: registry.example.org/flotilla-kit:latest
+          image: registry.example.org/flotilla-kit:1
           workingDir: /kit
           command: [node, harness/cli/flotilla.js, course, grade, "1", /volume/lab1.zip,
-                    --course, /volume/raft26, --jobs, "2", --require-sandbox]
+                    --course, /volume/raft26, --jobs, "2", --require-sandbox, --require-times]
           env:
             # The same as completions above: Kubernetes sets JOB_COMPLETION_INDEX, but not this.
             - name: JOB_COMPLETIONS

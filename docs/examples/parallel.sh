@@ -4,7 +4,8 @@
 #   docs/examples/parallel.sh submissions/ results/ --lab 1 --policy policy.json --roster roster.csv
 #
 # What follows the two folders are options of `grade`. Start it again whenever something has changed:
-# every part looks at its students, and grades only what is new.
+# every part looks at its students, and grades only what is new. With a late rule, the download or
+# a roster must have the hand-in times.
 #
 # With --sshloginfile <file>, or --sshlogin <machine>, the parts go to other machines. These need
 # Node.js, rsync, the kit and the submissions, at the same paths as here. Journals come back.
@@ -50,7 +51,8 @@ fi
 failed=0
 parallel --quote --jobs "${JOBS:-4}" --line-buffer --tag ${machines[@]+"${machines[@]}"} \
   node "$kit/harness/cli/flotilla.js" grade "$submissions" --out "$parts" \
-  --shard "{}/$count" --jobs 1 ${grade[@]+"${grade[@]}"} ::: $(seq "$count") || failed=1
+  --shard "{}/$count" --jobs 1 --require-times ${grade[@]+"${grade[@]}"} \
+  ::: $(seq "$count") || failed=1
 node "$kit/harness/cli/flotilla.js" grade merge "$parts" --out "$results" \
   ${merge[@]+"${merge[@]}"} || exit
 [ "$failed" = 0 ] || echo 'Not every part came to its end: see above, and start this again' >&2

@@ -79,23 +79,15 @@ jobs:
           path: kit
           persist-credentials: false
 
-      - name: Take the submission
-        id: submission
-        uses: actions/checkout@v7
-        with:
-          repository: ${{ env.ORGANIZATION }}/${{ matrix.repository }}
-          token: ${{ secrets.CLASSROOM_READ }}
-          path: submission
-          persist-credentials: false
-
-      - name: Ask when it was handed in
-        # Dates of commits are the student's word; the time of the last push is GitHub's.
+      - name: Download the pushes
+        id: pushes
+        # Students can set the dates of commits, so each lab is dated by the push that brought it.
         env:
           GH_TOKEN: ${{ secrets.CLASSROOM_READ }}
           REPOSITORY: ${{ matrix.repository }}
         run: |
-          gh api "repos/$ORGANIZATION/$REPOSITORY" \
-            --jq '{created_at: .pushed_at, users: []}' > metadata.json
+          newest="$(bash kit/docs/examples/github-pushes.sh pushes "$ORGANIZATION/$REPOSITORY")"
+          echo "commit=${newest##* }" >> "$GITHUB_OUTPUT"
 
       - uses: actions/setup-node@v7
         with:
@@ -122,36 +114,38 @@ jobs:
         env:
           REPOSITORY: ${{ matrix.repository }}
         run: |
+          options=(--require-sandbox --seconds 900)
+          if [ -f kit/policy.json ]; then options+=(--policy kit/policy.json); fi
           sudo env "PATH=$PATH" "GITHUB_OUTPUT=$GITHUB_OUTPUT" \
-            node kit/harness/cli/flotilla.js grade-one submission \
-            --format classroom --out result.json --name "$REPOSITORY" --metadata metadata.json \
-            --require-sandbox --seconds 900
+            node kit/harness/cli/flotilla.js grade-one pushes \
+            --format classroom --out result.json --name "$REPOSITORY" "${options[@]}"
 
-      - name: Report
+      - name: Show the result
         if: always() && steps.flotilla.outputs.result != ''
-        continue-on-error: true
-        uses: classroom-resources/autograding-grading-reporter@v1
-        env:
-          FLOTILLA_RESULTS: ${{ steps.flotilla.outputs.result }}
-        with:
-          runners: flotilla
+        run: jq --raw-output '.tests[] | .name, .message, .test_code | select(. != "")' result.json
 
       - name: Tell the student
-        # A line beside the graded commit: its points, and the version that graded it.
+        # The status names the version that graded the commit. Without that, the next run tries again.
         if: always() && steps.flotilla.outputs.result != ''
         env:
           GH_TOKEN: ${{ secrets.CLASSROOM_STATUS }}
           REPOSITORY: ${{ matrix.repository }}
-          COMMIT: ${{ steps.submission.outputs.commit }}
+          COMMIT: ${{ steps.pushes.outputs.commit }}
+          OUTCOME: ${{ steps.flotilla.outcome }}
         run: |
           points="$(jq '[.tests[].score] | add // 0 | . * 100 | round / 100' result.json)"
           most="$(jq '.max_score' result.json)"
-          state="$(jq --raw-output \
-            'if .status == "error" then "error" elif .status == "pass" then "success" else "failure" end' \
-            result.json)"
+          state="$(jq --raw-output '{pass: "success", fail: "failure"}[.status] // "error"' result.json)"
+          if [ "$most" != 0 ]; then
+            description="$points of $most points (kit ${GITHUB_SHA:0:7})"
+          elif [ "$OUTCOME" = success ]; then
+            state=pending
+            description="Your grade is not released yet (kit ${GITHUB_SHA:0:7})"
+          else
+            description='The grader failed, and will try again. This is not your fault'
+          fi
           gh api --silent "repos/$ORGANIZATION/$REPOSITORY/statuses/$COMMIT" \
-            -f state="$state" -f context='Flotilla' \
-            -f description="$points of $most points (kit ${GITHUB_SHA:0:7})"
+            -f state="$state" -f context='Flotilla' -f description="$description"
 
       - name: Keep the result
         if: always()

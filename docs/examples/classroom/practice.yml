@@ -11,9 +11,9 @@ permissions:
   contents: read
 
 jobs:
-  run-autograding-tests:
+  practice:
     runs-on: ubuntu-24.04
-    if: github.actor != 'github-classroom[bot]'
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
         with:
@@ -22,25 +22,5 @@ jobs:
         with:
           node-version: 24
       - run: npm ci --ignore-scripts --no-audit --no-fund
-
-      - id: log
-        uses: classroom-resources/autograding-command-grader@v1
-        with:
-          test-name: 'Lab 1: the log'
-          command: npx flotilla test log --plain
-          timeout: 5
-          max-score: 8
-      - id: network
-        uses: classroom-resources/autograding-command-grader@v1
-        with:
-          test-name: 'Lab 2: the network'
-          command: npx flotilla test network --plain
-          timeout: 5
-          max-score: 7
-
-      - uses: classroom-resources/autograding-grading-reporter@v1
-        env:
-          LOG_RESULTS: ${{ steps.log.outputs.result }}
-          NETWORK_RESULTS: ${{ steps.network.outputs.result }}
-        with:
-          runners: log,network
+      # This tests every lab that is released, so it fails until all of them are written.
+      - run: npm test -- --plain

@@ -45,7 +45,7 @@ function shellText({file, text}: Excerpt): string {
   if (/\.ya?ml$/.test(file)) {
     const comments = text.match(/^#.*/gm) ?? [];
     lines = [...comments, ...textsIn(YAML.parse(text))];
-  } else if (!file.endsWith('.sh')) {
+  } else if (!/(\.sh|\/Dockerfile)$/.test(file)) {
     throw new Error(`no test can read ${file}`);
   }
   return lines.join('\n')

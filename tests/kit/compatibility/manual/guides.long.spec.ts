@@ -33,6 +33,9 @@ const USES_BY_SCRIPT: Readonly<Record<string, string>> = {
     node harness/cli/flotilla.js grade submissions --lab 1 --roster roster.csv --out results`,
 };
 
+/** This script needs GitHub, so ../../grade/recipes/ runs it against a mock. */
+const NEEDS_GITHUB = 'docs/examples/github-pushes.sh';
+
 function solutionZip(): Buffer {
   const files = LAB_FILES.map(file => [file, Buffer.from(readKitFile(`reference/${file}`))]);
   return Buffer.from(zipSync(Object.fromEntries(files), {mtime: '2026-10-14T12:00'}));
@@ -84,6 +87,7 @@ describe('the guides of each manual', () => {
       this.skip();
     }
     const files = await manualFiles();
-    await tryEach(files.filter(({file}) => file.endsWith('.sh')), gradeWithScript);
+    const scripts = files.filter(({file}) => file.endsWith('.sh') && file !== NEEDS_GITHUB);
+    await tryEach(scripts, gradeWithScript);
   });
 });
