@@ -10,7 +10,7 @@ import {addNamed} from '../../cli/star-names';
 import {addSandboxOptions} from './sandbox-options';
 
 export const FILE_NAMES = 'another platform\'s file names: "{email}_{version}_{file}"';
-export const REQUIRE_TIMES = 'stop if the dates of files would decide who loses points for lateness';
+export const REQUIRE_TIMES = 'stop if the dates of files would decide who is charged for lateness';
 const STUDENT = 'an id, an e-mail, a login, a name, or a submission';
 
 export function addCourseFolderCommands(program: Command): void {

@@ -133,13 +133,17 @@ export function setUp(
       ...isSample && options.lab === undefined
         ? {isGradedOn: isSampleGradedOn, hasOneSeed: from.policyFile === undefined} : {},
       ...options.roster === undefined ? {} : {missing: [...absent, ...elsewhere]},
-      ...options.verdicts === undefined || options.dryRun === true
-        ? {} : {verdictsFolder: makeWritableFolder(options.verdicts, 'keep verdicts in')},
+      ...verdictsAsked(options),
       ...shard === undefined ? {} : {shard},
       ...only === undefined ? {} : {only: withAliases(only, filter)},
     },
     notes: said.map(line => tidy(line, reporting.look)),
   };
+}
+
+function verdictsAsked({verdicts, dryRun}: GradeOptions): Pick<ClassOptions, 'verdictsFolder'> {
+  if (verdicts === undefined || dryRun === true) return {};
+  return {verdictsFolder: makeWritableFolder(verdicts, 'keep verdicts in')};
 }
 
 function withAliases(names: ReadonlySet<string>, filter: ForgottenFilter): ReadonlySet<string> {

@@ -5,7 +5,6 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {parse} from 'yaml';
 import {root} from '../../../../harness/host/register.js';
-import type {Grade} from '../../../../harness/instructor/points/grade';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {itAtFullSize} from '../../full-size';
 import {skipBecause} from '../../skip';
@@ -42,8 +41,7 @@ describe('the examples for clusters', () => {
   }
 
   function expectOnlyBenCharged(results: string): void {
-    const grades = STUDENTS.map(name =>
-      JSON.parse(fs.readFileSync(staff!.at(`${results}/${name}.json`), 'utf8')) as Grade);
+    const grades = STUDENTS.map(name => staff!.readGrade(results, name));
     expect(grades.flatMap(({labs}) => labs).filter(({points}) => points > 0)).to.have.lengthOf(6);
     expect(grades.map(({late}) => late.map(({lab, daysLate}) => [lab, daysLate])))
       .to.deep.equal([[], [[1, 2]], []]);
@@ -55,7 +53,7 @@ describe('the examples for clusters', () => {
     staff.type(`npx flotilla course new ${folder} --zone UTC --policy policy.json`);
   }
 
-  itAtFullSize('grade on a real Slurm, with and without a course', function slurm() {
+  itAtFullSize('grade on a real Slurm, also in a course', function (this: Mocha.Context) {
     skipWithout(this, 'jq', 'ip', 'sbatch', 'slurmctld', 'slurmd', 'munged');
     if (process.getuid?.() !== 0 || spawnSync('unshare', ['--net', 'true']).status !== 0) {
       skipBecause(this, 'needs root and a network namespace');
@@ -80,7 +78,7 @@ describe('the examples for clusters', () => {
     expectOnlyBenCharged('results');
   });
 
-  itAtFullSize('grade by the command of the Job, on the files of its image', async function job() {
+  itAtFullSize('grade by the Job\'s command and image', async function (this: Mocha.Context) {
     await skipUnlessLikeRunner(this);
     startCourse('../volume/raft26');
     const {spec} = parse(readKitFile('docs/examples/kubernetes.yaml')) as KubernetesJob;

@@ -3,7 +3,6 @@ import {expect} from 'chai';
 import {zipSync} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {Grade} from '../../../../harness/instructor/points/grade';
 import {bySize, itAtFullSize} from '../../full-size';
 import {writeFiles} from '../../submission/drawn-skeleton';
 import {runGit, solved, TERM_POLICY} from './mock-github';
@@ -79,7 +78,7 @@ describe('the workflows for a committed download', () => {
 
   function expectOnlyTheLateLabCharged(results: string): void {
     const lateDays = ['ada', 'build'].map(name => {
-      const grade = JSON.parse(fs.readFileSync(staff.at(`${results}/${name}.json`), 'utf8')) as Grade;
+      const grade = staff.readGrade(results, name);
       expect(grade.labs.map(({lab, points}) => [lab, points > 0]), name)
         .to.deep.equal([[1, true], [2, true]]);
       return grade.late.map(({lab, daysLate}) => ({lab, daysLate}));

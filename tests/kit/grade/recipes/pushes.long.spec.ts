@@ -74,7 +74,9 @@ describe('the pushes to GitHub', () => {
     github.push('raft-ada', lab2, {at: october(27), isForced: true});
     github.push('raft-ada', {'skeleton/bytes.ts': 'export const fixed = 1;'}, {at: october(31)});
     const names = ['Ada "A", 2', 'elsewhere'];
-    for (const name of names) runGit(folder, 'clone', github.addressOf('raft-ada'), `clones/${name}`);
+    for (const name of names) {
+      runGit(folder, 'clone', github.addressOf('raft-ada'), `clones/${name}`);
+    }
     const address = 'git@github.com:my-course/raft-ada.git';
     runGit(at(`clones/${names[0]}`), 'remote', 'set-url', 'origin', address);
 

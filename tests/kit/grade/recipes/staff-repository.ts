@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {sandboxReport} from '../../../../harness/instructor/grader/sandbox-tier';
+import type {Grade} from '../../../../harness/instructor/points/grade';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
 import {copyKit} from '../../../../harness/tools/versions/kit-copy';
@@ -44,6 +45,10 @@ export class StaffRepository {
 
   write(file: string, text: string | Buffer): void {
     writeFiles(this.folder, [[file, text]]);
+  }
+
+  readGrade(results: string, name: string): Grade {
+    return JSON.parse(fs.readFileSync(this.at(`${results}/${name}.json`), 'utf8')) as Grade;
   }
 
   commit(): void {

@@ -147,7 +147,7 @@ function valueOf(expression: string, context: Context): string {
 }
 
 function fill(text: string, context: Context): string {
-  return text.replace(/\$\{\{ (.*?) \}\}/g, (_, expression: string) => valueOf(expression, context));
+  return text.replace(/\$\{\{ (.*?) \}\}/g, (_, inside: string) => valueOf(inside, context));
 }
 
 function filledIn(values: object | undefined, context: Context): Values {

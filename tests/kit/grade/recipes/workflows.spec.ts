@@ -78,7 +78,7 @@ describe('the kit\'s .gitignore', () => {
   });
 
   it('lets a course or a download have files with the same names', () => {
-    const files = ['raft26', 'submissions/ada'].flatMap(top => outputs.map(file => `${top}/${file}`));
+    const files = outputs.flatMap(file => [`raft26/${file}`, `submissions/ada/${file}`]);
     expect(ignoredAmong(files)).to.deep.equal([]);
   });
 });
