@@ -19,7 +19,7 @@ export interface CommandLine extends Excerpt {
 const CALL = /(?:\b(?:npm|npx|node) |(?<=^|`)flotilla )(?:(?! [|&>]| :::)[^`\n])*/gm;
 const PROGRAM_PATH = /(?:node |"\$\(command -v node\)" )"?\S*harness\/cli\/flotilla\.js"?/g;
 /** A script passes further options on in these. */
-const FURTHER_OPTIONS = / (\$\{\w+\[@\]\S*|"\$\{?@\S*|\$\{?\w*OPTIONS\S*)/g;
+const FURTHER_OPTIONS = / ("?\$\{\w+\[@\]\S*|"\$\{?@\S*|\$\{?\w*OPTIONS\S*)/g;
 const NPM_COMMANDS = ['ci', 'install', 'pack'];
 
 export const commandLines = computedOnce(async (): Promise<readonly CommandLine[]> => {
