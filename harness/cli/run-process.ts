@@ -9,6 +9,7 @@ import fs from 'node:fs';
 import {createRequire} from 'node:module';
 import path from 'node:path';
 import {inspect} from 'node:util';
+import {supplyNewerBuiltIns} from '../host/newer-built-ins';
 import {root} from '../host/register.js';
 import {loadedMocha} from '../runner/mocha-run';
 import {isTestSource} from '../system/source-names';
@@ -43,6 +44,7 @@ function leadImportsTo(solution: string): void {
 
 async function run(file: string, solution: string): Promise<void> {
   leadImportsTo(solution);
+  supplyNewerBuiltIns();
   if (!isTestSource(file)) {
     require(file);
     return;

@@ -4,6 +4,7 @@
  * Read next: module-loader.ts.
  */
 import {kitModules} from './surroundings';
+import {guardModule} from './version-gaps';
 
 const ALLOWED = new Set(['events', 'assert', 'assert/strict', 'util', 'buffer', 'timers/promises']);
 
@@ -20,7 +21,10 @@ export function isAllowedBuiltin(name: string): boolean {
 /** @param name without 'node:'. */
 export function builtin(name: string, clock: Clock): unknown {
   if (name === 'timers/promises') return timersPromises(clock);
-  if (kitModules.ofNode !== undefined) return kitModules.ofNode(name);
+  if (kitModules.ofNode !== undefined) {
+    guardModule(name);
+    return kitModules.ofNode(name);
+  }
   if (!isAllowedBuiltin(name)) throw new Error('this test cannot run in a browser');
   return kitModules.load(`node:${name}`);
 }

@@ -9,7 +9,9 @@
  */
 import {xoroshiro128plus} from 'pure-rand/generator/xoroshiro128plus';
 import type {BoxClock} from './box-clock';
+import {NEWER_GLOBALS} from './newer-built-ins';
 import {Buffer, formatValues} from './surroundings';
+import {guardedRegExp} from './version-gaps';
 
 /** `performance.now()` of a program that has just been loaded. */
 const LOADED_AFTER_MS = 40.25;
@@ -29,18 +31,18 @@ export interface EnvironmentOwner {
 const OWN_NAMES = [
   'setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'clearImmediate',
   'queueMicrotask', 'Date', 'performance', 'Math', 'crypto', 'console', 'structuredClone',
-  'TextEncoder', 'TextDecoder', 'Buffer', 'globalThis', 'global',
+  'TextEncoder', 'TextDecoder', 'Buffer', 'RegExp', 'globalThis', 'global',
 ] as const;
 
 const LANGUAGE = new Set([
   'Object', 'Function', 'Array', 'Number', 'parseFloat', 'parseInt', 'Infinity', 'NaN', 'undefined',
-  'Boolean', 'String', 'Symbol', 'Promise', 'RegExp', 'Error', 'AggregateError', 'EvalError',
+  'Boolean', 'String', 'Symbol', 'Promise', 'Error', 'AggregateError', 'EvalError',
   'RangeError', 'ReferenceError', 'SyntaxError', 'TypeError', 'URIError', 'JSON',
   'ArrayBuffer', 'Uint8Array', 'Int8Array', 'Uint16Array', 'Int16Array', 'Uint32Array',
   'Int32Array', 'Float32Array', 'Float64Array', 'Uint8ClampedArray', 'BigUint64Array',
   'BigInt64Array', 'DataView', 'Map', 'BigInt', 'Set', 'WeakMap', 'WeakSet', 'Proxy', 'Reflect',
   'decodeURI', 'decodeURIComponent', 'encodeURI', 'encodeURIComponent', 'escape', 'unescape',
-  'Iterator',
+  ...NEWER_GLOBALS,
 ]);
 
 /** Globals of Node 20 that are absent in a box, also where another version would lack them. */
@@ -118,9 +120,15 @@ function absent(name: string): unknown {
 
 const ABSENT_VALUES: readonly unknown[] = [...ABSENT].map(absent);
 
+/** A newer global may get its polyfill later, so it is read when it is used. */
+function languageField(name: string): PropertyDescriptor {
+  const read = (): unknown => Reflect.get(globalThis, name);
+  return NEWER_GLOBALS.includes(name) ? {get: read} : {value: read()};
+}
+
 /** What `globalThis.x` finds when the box itself has no x. */
 const languageGlobals: object = Object.freeze(Object.defineProperties({}, Object.fromEntries([
-  ...[...LANGUAGE].map(name => [name, {value: Reflect.get(globalThis, name) as unknown}] as const),
+  ...[...LANGUAGE].map(name => [name, languageField(name)] as const),
   ...[...ABSENT, 'eval'].map(name => [name, {get: () => refuse(name)}] as const),
 ])));
 
@@ -189,6 +197,7 @@ function ownGlobals(owner: EnvironmentOwner): Record<string, unknown> {
     Math: boxMath(owner),
     crypto: {randomUUID: () => randomUuid(owner)},
     console: boxConsole(owner),
+    RegExp: guardedRegExp(),
     structuredClone, TextEncoder, TextDecoder, Buffer,
   };
 }

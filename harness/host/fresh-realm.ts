@@ -13,6 +13,7 @@ import fs from 'node:fs';
 import Module from 'node:module';
 import path from 'node:path';
 import vm from 'node:vm';
+import {NEWER_GLOBALS} from './newer-built-ins';
 import {compile} from './register.js';
 
 type Exports = Readonly<Record<string, unknown>>;
@@ -30,6 +31,10 @@ type ModuleFunction = (
 /** Files that know the whole process: what compiles, and the one listener to its rejections. */
 const SHARED = /^(register|rejections|folders)$/;
 const REALM = 'realm';
+/** Polyfills change the built-ins of the realm that they run in. */
+const POLYFILL_PACKAGE = 'core-js/';
+/** Each realm gets its own polyfills, and core-js keeps its state in a global. */
+const NOT_COPIED: readonly unknown[] = [...NEWER_GLOBALS, '__core-js_shared__'];
 
 /** Names of what Node.js adds to the language, and a box has. */
 const OF_NODE =
@@ -60,7 +65,8 @@ export class FreshRealm {
   private import(name: string, from: string): Exports {
     const require = Module.createRequire(from);
     const stem = path.basename(name).replace(/\.[jt]s$/, '');
-    if (!name.startsWith('.') || SHARED.test(stem)) return require(name) as Exports;
+    const isOfRealm = name.startsWith('.') || name.startsWith(POLYFILL_PACKAGE);
+    if (!isOfRealm || SHARED.test(stem)) return require(name) as Exports;
     const file = require.resolve(name);
     let module = this.modules.get(file);
     if (module === undefined) {
@@ -90,7 +96,7 @@ export class FreshRealm {
 function newGlobal(): vm.Context {
   const made = vm.createContext(vm.constants.DONT_CONTEXTIFY);
   for (const name of Reflect.ownKeys(globalThis)) {
-    if (Object.hasOwn(made, name)) continue;
+    if (Object.hasOwn(made, name) || NOT_COPIED.includes(name)) continue;
     Object.defineProperty(made, name, Reflect.getOwnPropertyDescriptor(globalThis, name)!);
   }
   return made;

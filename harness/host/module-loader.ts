@@ -16,12 +16,14 @@ import {cachedCounters} from './instrumenter/cached-counters';
 import {WORK, instrument, withMovedColumns} from './instrumenter/insertion';
 import {ORIGINAL, joinExports, originalName} from './joined-exports';
 import type {Evaluation} from './joined-exports';
+import {supplyNewerBuiltIns, supplyNewerJson} from './newer-built-ins';
 import {MARKS} from './reach';
 import type {Reach} from './reach';
-import {scan} from './source-scan';
+import {scan, withoutSourceMap} from './source-scan';
 import {environmentWithoutChance} from './state-machine';
 import {fileSystem, path, root, scripts} from './surroundings';
 import * as surroundings from './surroundings';
+import {guardGlobals, guardPatterns} from './version-gaps';
 import type {WorkLimit} from './work-limit';
 
 /** A file cannot be loaded into a box: a forbidden construct, a syntax error, or no such file. */
@@ -138,7 +140,10 @@ export class ModuleLoader {
   private readonly tables = new WeakMap<BoxSpec['modules'], Table>();
 
   /** @param reach notes what runs of students' files. */
-  constructor(private readonly reach?: Reach) {}
+  constructor(private readonly reach?: Reach) {
+    supplyNewerBuiltIns();
+    guardGlobals();
+  }
 
   /** Evaluates a box's program and all it imports, and returns the program's exports. */
   load(spec: BoxSpec, {environment, clock, limit}: LoadingBox): object {
@@ -241,6 +246,7 @@ export class ModuleLoader {
     const {file, shownAs} = source;
     refuseForbidden(file, source);
     const code = scripts.compileToRun(file);
+    supplyNewerJson(withoutSourceMap(code));
     // A real server's state has no limit, and a debugger must stop only in the student's code.
     const counters = isRealTime === true || scripts.isDebugged() ? [] : cachedCounters(file, code);
     scripts.mapStacksBy(file, () => withMovedColumns(code, counters));
@@ -279,7 +285,8 @@ function compileFactory(file: string, code: string, {countsCopies = true} = {}):
   const head = `(function(${PARAMETERS.join(',')},${MARKS},${WORK}){` +
     (countsClones ? COUNTED_CLONE : '') +
     'return function(exports,require,module,__filename,__dirname){"use strict";';
-  return scripts.evaluate(`${head}${code}\n}})`, file, -head.length) as Factory;
+  const text = `${head}${code}\n}})`;
+  return guardPatterns(() => scripts.evaluate(text, file, -head.length) as Factory);
 }
 
 function refuseForbidden(file: string, source: ModuleSource): void {

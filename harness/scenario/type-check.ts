@@ -37,9 +37,17 @@ export interface TypeError {
 export const REFUSED_PROJECT = /^error TS(?:5\d{3}|6059): .*/m;
 
 /** The kit's own code is stricter. Students may write `nextIndex[s] - 1` or `timer = undefined`. */
-export const STUDENT_OPTIONS = {noUncheckedIndexedAccess: false, exactOptionalPropertyTypes: false};
+export const STUDENT_OPTIONS = {
+  noUncheckedIndexedAccess: false, exactOptionalPropertyTypes: false,
+  // Boxes have these built-ins on every version of Node.js (host/newer-built-ins.ts).
+  lib: [
+    'es2025', 'esnext.array', 'esnext.collection', 'esnext.disposable', 'esnext.error',
+    'esnext.typedarrays',
+  ],
+};
 /** Earlier releases used these. They accept some code that the others refuse, so both are tried. */
-export const FORMER_OPTIONS = {noUncheckedIndexedAccess: true, exactOptionalPropertyTypes: true};
+export const FORMER_OPTIONS =
+  {noUncheckedIndexedAccess: true, exactOptionalPropertyTypes: true, lib: ['es2023']};
 
 const LOOKS_BINARY = 'TS1490';
 

@@ -19,10 +19,12 @@ import {findPastedCode} from '../../handout/pasted/find-pasted';
 import type {PastedCode} from '../../handout/pasted/find-pasted';
 import {definedFields} from '../../../host/json';
 import {ProcessHost} from '../../../host/process-host';
+import type {ProcessHostOptions} from '../../../host/process-host';
 import type {NamedLanguage} from '../../../programs/languages';
 import {labsUsedBy, needsOf} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
 import {ServedTests} from '../../../scenario/served-tests';
+import type {AskingHost} from '../../../scenario/served-tests';
 import {kitBuild} from '../../../parts/build';
 import {checksumOf} from '../../../submission/checksum';
 import {removeFolder} from '../../../system/remove-folder.js';
@@ -40,11 +42,12 @@ import {CompiledLabs, addBuilds} from './compiled-labs';
 import {safeFeedback} from './failure-feedback';
 import {postponedFinding} from './finding';
 import type {Finding} from './finding';
+import {GapWatch} from './gap-watch';
 import {KnownLoops, LOOPS_FOR_PROOF} from './known-loops';
 import {belongsToLab, labFilesOf} from './lab-files';
 import {isFull, labFound} from './lab-found';
 import type {LabFindings} from './lab-found';
-import {LimitWatch} from './limit-watch';
+import {LimitWatch, watchHost} from './limit-watch';
 import {ProcessBudget} from './process-budget';
 import type {Patience} from './process-budget';
 import {findOnProgram, languageOfLab} from './program-findings';
@@ -92,7 +95,10 @@ const CONFIRMING: Patience = {silencesMost: 2, minutesMost: 5};
 /** What keeps silent was waited for before, without stand-ins. */
 const STANDING_IN: Patience = {silencesMost: 3, minutesMost: 10};
 
-/** @param sandbox in which nothing of another submission is; this one's is still there after. */
+/**
+ * @param sandbox in which nothing of another submission is; this one's is still there after.
+ * @throws NeedsOtherNode
+ */
 export function findIn(
   sandbox: Sandbox, submission: Submission, options: GradingOptions,
 ): Promise<SubmissionFound> {
@@ -105,6 +111,7 @@ class Grading {
     standIns: {running: new ProcessBudget(STANDING_IN), confirming: new ProcessBudget(CONFIRMING)},
   };
   private readonly loops = new KnownLoops(() => this.tellProgress());
+  private readonly gaps = new GapWatch();
   private readonly findingsByLab = new Map<Lab, LabFindings>();
   /** These labs have had their last run. */
   private readonly finished = new Set<Lab>();
@@ -343,6 +350,7 @@ class Grading {
     const findings = await runTasks(tasks, {...this.groundsOn(stage), budget, loops, ...on});
     // What a broken sandbox did is no verdict, and nothing to be kept.
     await this.sandbox.expectSound();
+    this.gaps.expectNone();
     return stage.isCompiledByLimit
       ? findings.map(finding => ({...finding, isByLimit: true})) : findings;
   }
@@ -351,11 +359,13 @@ class Grading {
     const {deadlineMs, policy} = this.options;
     const asWell = deadlineMs === undefined ? {} : {deadlineMs};
     const limits = {boxes: new LimitWatch(), tests: new LimitWatch()};
+    const newHost = (asked?: ProcessHostOptions): AskingHost =>
+      watchHost(stage.newHost({...asWell, ...asked}), this.gaps);
     return {
-      limits, newHost: asked => limits.boxes.over(stage.newHost({...asWell, ...asked})),
+      limits, newHost: asked => limits.boxes.over(newHost(asked)),
       servedTests: new ServedTests({
         newTestsHost: asked => {
-          const host = stage.newHost({...asWell, ...asked});
+          const host = newHost(asked);
           // A run that ends early without a guard is run again.
           return asked.isUnguarded === true ? host : limits.tests.over(host);
         },

@@ -5,7 +5,7 @@
  * none of these.
  */
 import {HostDied} from '../../../host/box';
-import type {BatchEffects, BoxInput, Host} from '../../../host/box';
+import type {BatchEffects, BoxInput, Effect, Host} from '../../../host/box';
 import {isTimeout} from '../../../scenario/loops';
 import type {AskingHost} from '../../../scenario/served-tests';
 
@@ -17,14 +17,29 @@ export class LimitWatch {
 
   /** The same host, watched. */
   over(host: MaybeAsking): AskingHost {
-    return new WatchedHost(host, () => { this.count++; });
+    return watchHost(host, {
+      noteEffects: effects => {
+        if (isTimeout(effects.at(-1))) this.count++;
+      },
+      noteDeath: () => { this.count++; },
+    });
   }
+}
+
+interface HostWatcher {
+  /** Gets the effects of each input. */
+  noteEffects(effects: readonly Effect[]): void;
+  noteDeath?(): void;
+}
+
+export function watchHost(host: MaybeAsking, watcher: HostWatcher): AskingHost {
+  return new WatchedHost(host, watcher);
 }
 
 class WatchedHost implements AskingHost {
   readonly name: AskingHost['name'];
 
-  constructor(private readonly host: MaybeAsking, private readonly note: () => void) {
+  constructor(private readonly host: MaybeAsking, private readonly watcher: HostWatcher) {
     this.name = host.name;
   }
 
@@ -35,10 +50,10 @@ class WatchedHost implements AskingHost {
   async step(batch: readonly BoxInput[], expected?: BatchEffects): Promise<BatchEffects> {
     try {
       const effects = await this.host.step(batch, expected);
-      if (effects.some(of => isTimeout(of.at(-1)))) this.note();
+      for (const ofInput of effects) this.watcher.noteEffects(ofInput);
       return effects;
     } catch (error) {
-      if (error instanceof HostDied) this.note();
+      if (error instanceof HostDied) this.watcher.noteDeath?.();
       throw error;
     }
   }

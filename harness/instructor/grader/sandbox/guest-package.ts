@@ -11,6 +11,7 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import {packageFolder, TYPES} from '../../../host/folders.js';
+import {POLYFILL_FILES} from '../../../host/newer-built-ins';
 import {compile, root} from '../../../host/register.js';
 import {withLoadedFiles} from '../../../parts/imports';
 import {isScript, listKitFiles} from '../../../parts/kit-files';
@@ -37,7 +38,7 @@ export function isInGuestPackage(file: string): boolean {
 }
 
 /** Of all three packages. */
-export const PACKAGES_USED = [...PACKAGES, 'sinon', 'typescript', 'ts-node', ...TYPES];
+export const PACKAGES_USED = [...PACKAGES, 'core-js', 'sinon', 'typescript', 'ts-node', ...TYPES];
 
 /** Where files are mounted into a package. */
 const MOUNT_POINTS = ['skeleton', 'given', 'project'];
@@ -90,7 +91,23 @@ function makeGuestPackage(target: string): void {
   for (const name of SINON) {
     copy(name, path.join(target, 'node_modules/sinon'), packageFolder('sinon'));
   }
+  for (const name of listPolyfillFiles()) {
+    copy(name, path.join(target, 'node_modules/core-js'), packageFolder('core-js'));
+  }
   finish(target);
+}
+
+/** Lists the files of core-js that a box can load. The whole package has thousands. */
+function listPolyfillFiles(): readonly string[] {
+  const names = new Set(POLYFILL_FILES.map(name => `${name.replace('core-js/', '')}.js`));
+  // Iterating over a set also visits the items that are added meanwhile.
+  for (const name of names) {
+    const text = fs.readFileSync(path.join(packageFolder('core-js'), name), 'utf8');
+    for (const [, required] of text.matchAll(/\brequire\('(\.[^']+)'\)/g)) {
+      names.add(path.posix.join(name, '..', `${required}.js`));
+    }
+  }
+  return ['package.json', ...names];
 }
 
 /** The compiler alone. */

@@ -9,7 +9,7 @@ set -euo pipefail
 
 root="${AUTOGRADER_ROOT:-/autograder}"
 node_home="${FLOTILLA_NODE_HOME:-/opt/flotilla-node}"
-node_version='24.23.0'
+node_version='24.24.0'
 node_site="${FLOTILLA_NODE_SITE:-https://nodejs.org/dist/v$node_version}"
 
 if [ "${FLOTILLA_APT:-yes}" = yes ] && command -v apt-get > /dev/null; then

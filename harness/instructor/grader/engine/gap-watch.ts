@@ -1,0 +1,42 @@
+/**
+ * Withholds the grade of a submission that ran into a feature which this Node.js lacks.
+ *
+ * Promises: a box is believed only about a feature that is really missing here. So the version that
+ * the message names grades the submission, with every failure that it deserves.
+ * Read next: host/version-gaps.ts, which stops such a box.
+ */
+import type {Effect} from '../../../host/box';
+import {VERSION_GAPS, describeGap} from '../../../host/version-gaps';
+import type {VersionGap} from '../../../host/version-gaps';
+import {WrongUse} from '../../../system/wrong-use';
+
+const ADVICE = 'Grade it with the newest Node.js';
+
+/** Other submissions can still be graded. */
+export class NeedsOtherNode extends WrongUse {
+  constructor({feature, nodeVersion}: VersionGap) {
+    super(`the submission uses ${feature}, which Node.js ${process.versions.node} lacks. ` +
+      `${ADVICE} ${nodeVersion}`);
+  }
+}
+
+/** Says whether the reason why a submission has no grade is a `NeedsOtherNode`. */
+export function asksForOtherNode(slip: string): boolean {
+  return slip.includes(ADVICE);
+}
+
+export class GapWatch {
+  private gap: VersionGap | undefined;
+
+  noteEffects(effects: readonly Effect[]): void {
+    // A box that stops may still disarm its timer.
+    const fault = effects.at(-1)?.kind === 'arm' ? effects.at(-2) : effects.at(-1);
+    if (fault?.kind !== 'fault') return;
+    this.gap ??= VERSION_GAPS.find(gap => describeGap(gap) === fault.text && gap.isLacking());
+  }
+
+  /** @throws NeedsOtherNode */
+  expectNone(): void {
+    if (this.gap !== undefined) throw new NeedsOtherNode(this.gap);
+  }
+}
