@@ -15,6 +15,7 @@ import {oneLine, withoutCommands} from '../reports/formats/plain-text';
 import {pastedCodeLines} from '../reports/pasted-code';
 import {unfinishedLines} from '../reports/remarks';
 import {CannotWrite} from '../journal/journal';
+import {NeedsOtherNode} from '../grader/engine/gap-watch';
 import {gradeSubmission} from '../grader/one-submission';
 import {sandboxLines} from '../grader/sandbox-tier';
 import {timed} from '../grader/timed';
@@ -41,7 +42,7 @@ export async function gradeOneCommand(named: string, options: GradeOneOptions): 
     write(setup.format.write(grade), setup.outFile);
     tell(grade);
   } catch (error) {
-    code = EXIT.noResult;
+    code = error instanceof NeedsOtherNode ? EXIT.wrongUse : EXIT.noResult;
     const {stack, message} = error as Error;
     const grade = progress.stoppedBy(error as Error);
     write(grade === undefined ? setup.format.writeFailure(message) : setup.format.write(grade),

@@ -4,7 +4,9 @@
  * Read next: reports/reports.ts.
  */
 import path from 'node:path';
+import {EXIT} from '../../cli/exit-codes';
 import {print} from '../../cli/leave';
+import {asksForOtherNode} from '../grader/engine/gap-watch';
 import type {Grade} from '../points/grade';
 import {hasOpenSeeds} from '../points/policy';
 import {gradeTable} from '../reports/grade-table';
@@ -33,7 +35,7 @@ export interface ReportOn {
   readonly only?: ReadonlySet<string>;
 }
 
-/** The exit code: 1 if the grader itself failed on somebody. */
+/** The exit code: 1 if the grader failed on somebody, 2 if somebody needs another Node.js. */
 export function report(
   classGrades: ClassGrades, reporting: Reporting, {only}: ReportOn = {},
 ): number {
@@ -59,6 +61,7 @@ export function report(
     print('\nCompared with before:');
     for (const line of compare(former, classGrades)) say(`  ${line}`);
   }
+  if (notGraded.some(({slips}) => slips.some(asksForOtherNode))) return EXIT.wrongUse;
   return notGraded.length > 0 ? 1 : 0;
 }
 

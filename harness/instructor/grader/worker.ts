@@ -14,6 +14,7 @@ import {allLabs} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
 import {endOwnGroup} from '../../system/process-group';
 import {removeFolder} from '../../system/remove-folder.js';
+import {NeedsOtherNode} from './engine/gap-watch';
 import {findIn} from './engine/grade-submission';
 import {labFilesOf} from './engine/lab-files';
 import {Refused, takenOrRefused} from './intake/submission';
@@ -87,6 +88,7 @@ async function answer(started: Started, task: WorkerTask): Promise<WorkerAnswer>
   try {
     return await grade(started, task);
   } catch (error) {
+    if (error instanceof NeedsOtherNode) return {kind: 'failed', why: error.message};
     const {code, stack, message} = error as NodeJS.ErrnoException;
     const kind = NO_ROOM.has(code ?? '') ? 'no room' : 'failed';
     return {kind, why: kind === 'failed' ? stack ?? message : message};
