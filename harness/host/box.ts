@@ -114,7 +114,9 @@ export type FaultKind =
   /** The file does not compile. */
   | 'syntax'
   /** A file that is needed is not there. */
-  | 'missing';
+  | 'missing'
+  /** One of the kit's own files or packages cannot be read. */
+  | 'kit';
 
 export interface Fault {
   readonly kind: 'fault';

@@ -10,7 +10,7 @@ import type {Effect, Fault, FaultKind} from './box';
 const FAULTS: ReadonlySet<string> = new Set<FaultKind>([
   'throw', 'rejection', 'import', 'chance', 'contract', 'loop', 'storm', 'timers', 'flood',
   'work', 'slow',
-  'not written', 'syntax', 'missing',
+  'not written', 'syntax', 'missing', 'kit',
 ]);
 const TEXT_LIMIT = 16 * 1024 * 1024;
 /** A printed line, and what is told of a fault; a box cuts them long before. */

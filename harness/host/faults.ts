@@ -8,6 +8,7 @@
 import type {BoxSpec, Fault, FaultKind, ModuleSource} from './box';
 import type {ContractError} from './guest';
 import {isSolutionName} from './joined-exports';
+import {KitDamaged} from './kit-damage';
 import {LoadRefused} from './module-loader';
 import {isStackOverflow} from './stack-overflow';
 import {scripts} from './surroundings';
@@ -53,6 +54,7 @@ function faultOfAny(
   thrown: unknown, spec: BoxSpec, locate: (module: string, name: string) => number | null,
   rejected: boolean,
 ): Fault {
+  if (thrown instanceof KitDamaged) return fault('kit', shorten(thrown.message), []);
   if (thrown instanceof LoadRefused) {
     const {message, file, line, module} = thrown;
     return {

@@ -17,6 +17,7 @@ import {WORK, instrument, withMovedColumns} from './instrumenter/insertion';
 import {ORIGINAL, joinExports, originalName} from './joined-exports';
 import type {Evaluation} from './joined-exports';
 import {supplyNewerBuiltIns, supplyNewerJson} from './newer-built-ins';
+import {readFromKit} from './kit-damage';
 import {MARKS} from './reach';
 import type {Reach} from './reach';
 import {scan, withoutSourceMap} from './source-scan';
@@ -236,7 +237,7 @@ export class ModuleLoader {
     if (factory !== undefined) return factory;
     const source = this.tableOf(spec).sources.get(file);
     const isStudents = source !== undefined && !file.startsWith(kitFolder + path.sep);
-    const code = isStudents ? this.studentCode(source, spec) : scripts.compileToRun(file);
+    const code = isStudents ? this.studentCode(source, spec) : givenCode(file);
     factory = recentFactory(file, code);
     this.factories.set(file, factory);
     return factory;
@@ -252,6 +253,13 @@ export class ModuleLoader {
     scripts.mapStacksBy(file, () => withMovedColumns(code, counters));
     return instrument(code, [...counters, ...this.reach?.marksFor(shownAs, code) ?? []]);
   }
+}
+
+/** A program outside the kit's folders belongs to somebody who uses the kit as a library. */
+function givenCode(file: string): string {
+  const compile = (): string => scripts.compileToRun(file);
+  const isOfKit = [kitFolder, testsFolder].some(folder => file.startsWith(folder + path.sep));
+  return isOfKit ? readFromKit(path.relative(root, file), compile) : compile();
 }
 
 /** Freezes the exports, because a student's code can reach them and must leave nothing there. */

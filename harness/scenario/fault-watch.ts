@@ -11,6 +11,7 @@ import {LabFailure} from '../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
 import type {Observer} from '../world/observer';
 import {counted, cut} from '../world/text-layout';
+import {partsOfKitError} from './kit-error';
 import {isLoop} from './loops';
 import type {NotWrittenYet} from './outcome';
 import {OBJECT} from './scripted-object';
@@ -24,7 +25,7 @@ export class NotWrittenFault extends Error {
   }
 }
 
-type Told = Exclude<FaultKind, 'not written'>;
+type Told = Exclude<FaultKind, 'not written' | 'kit'>;
 
 /** The rule of a file in which no code can run. */
 export const UNREADABLE: RuleId = 'files-can-be-read';
@@ -178,6 +179,7 @@ export class FaultWatch implements Observer {
   effect(box: BoxId, effect: Effect, input: Input): void {
     if (effect.kind !== 'fault') return;
     if (effect.fault === 'not written') throw new NotWrittenFault(missingOf(effect));
+    if (effect.fault === 'kit') throw new LabFailure(partsOfKitError(effect.text));
     const {hint} = ruleOf(box, effect.fault);
     throw new LabFailure({
       kind: 'contract', cause: 'fault', rule: idOf(effect, effect.fault),
