@@ -14,6 +14,7 @@ import {checkOut, findCommit} from './checkout';
 import {makeResults} from './class';
 import {makeClassWithRoster} from './class-with-roster';
 import {writeCommands} from './commands';
+import {makeCourseOfZeros} from './course-of-zeros';
 import {makeCourseWithDownloads} from './course-with-downloads';
 import {makeDataFolders} from './data-folder';
 import {writeExports} from './exports';
@@ -68,6 +69,10 @@ const MAKERS = {
   course: async (release: Release, {work}: Places) => {
     await makeCourseWithDownloads(release, path.join(work, 'course'));
     return ['course'];
+  },
+  zeros: async (release: Release, {work}: Places) => {
+    await makeCourseOfZeros(release, work);
+    return ['zeros'];
   },
   raft: async (release: Release, {work}: Places) => {
     declareRaft(release, {work: path.join(work, 'declared'), target: path.join(work, 'raft')});
