@@ -98,6 +98,13 @@ export function explain(error: unknown, help: string): number {
     process.stderr.write(`flotilla: ${error.message}${advice}\n`);
     return EXIT.wrongUse;
   }
+  // Like CannotWrite, this error is known by its name.
+  if (error instanceof Error && error.name === 'ControlFailed') {
+    const usual = '. Run npm ci in the kit and try again. If that does not help, report this line.';
+    const line = `nobody was graded, because ${error.message}${advice || usual}`;
+    process.stderr.write(`flotilla: ${line}\n`);
+    return EXIT.failed;
+  }
   if (isDiskRefusal(error)) {
     const usual = '. All that was written before is kept. Make room, or give this user access, ' +
       'and start again.';

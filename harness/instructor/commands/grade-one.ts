@@ -16,6 +16,7 @@ import {pastedCodeLines} from '../reports/pasted-code';
 import {unfinishedLines} from '../reports/remarks';
 import {CannotWrite} from '../journal/journal';
 import {NeedsOtherNode} from '../grader/engine/gap-watch';
+import {ControlFailed} from '../grader/control-result';
 import {gradeSubmission} from '../grader/one-submission';
 import {sandboxLines} from '../grader/sandbox-tier';
 import {timed} from '../grader/timed';
@@ -48,8 +49,8 @@ export async function gradeOneCommand(named: string, options: GradeOneOptions): 
     write(grade === undefined ? setup.format.writeFailure(message) : setup.format.write(grade),
       setup.outFile);
     if (grade !== undefined) tell(grade);
-    print(error instanceof OutOfTime || error instanceof WrongUse ? `Stopped: ${message}`
-      : `The grader failed: ${stack ?? message}`);
+    const isExpected = [OutOfTime, WrongUse, ControlFailed].some(kind => error instanceof kind);
+    print(isExpected ? `Stopped: ${message}` : `The grader failed: ${stack ?? message}`);
   } finally {
     removeFolder(workFolder);
   }
@@ -76,7 +77,7 @@ class Progress {
   stoppedBy(error: Error): Grade | undefined {
     this.isStopped = true;
     const {grade, setup: {seconds = 0}} = this;
-    if (grade === undefined) return undefined;
+    if (grade === undefined || error instanceof ControlFailed) return undefined;
     if (!(error instanceof OutOfTime)) return {...grade, slips: [...grade.slips, error.message]};
     const {unfinished} = grade;
     return unfinished === undefined ? grade : {...grade, unfinished: {...unfinished, seconds}};
@@ -87,7 +88,7 @@ async function gradedIn(workFolder: string, setup: OneSetup, progress: Progress)
   const {submission, labs, policy, sandbox, seconds} = setup;
   await tryLanguages(setup);
   return timed(() => gradeSubmission(submission, {
-    labs, policy, workFolder, slot: 0, sandbox,
+    labs, policy, workFolder, slot: 0, sandbox, needsControl: true,
     onSandbox: report => sandboxLines(report).forEach(print),
     ...seconds === undefined ? {} : {onGrade: grade => progress.note(grade)},
   }));

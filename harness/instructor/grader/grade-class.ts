@@ -9,6 +9,7 @@
 import crypto from 'node:crypto';
 import path from 'node:path';
 import {definedFields} from '../../host/json';
+import {kitBuild} from '../../parts/build';
 import type {Lab} from '../../scenario/labs';
 import {checksumOf} from '../../submission/checksum';
 import {computedOnce} from '../../system/computed-once';
@@ -33,7 +34,8 @@ import type {HandIn} from '../journal/hand-ins';
 import {CannotWrite, Journal, journalFile, lockResults} from '../journal/journal';
 import type {Member, RunLine, SeenLine, Stated} from '../journal/journal';
 import {keepFiles} from '../journal/kept-files';
-import {verdictRoomsDigest} from './kit-digest';
+import {controlClass} from './class-control';
+import {kitDigest, verdictRoomsDigest} from './kit-digest';
 import {isNews, keysDone} from './known';
 import type {PolicyFrom} from '../journal/last-policy';
 import {longestFirst} from './longest-first';
@@ -47,7 +49,7 @@ import {sandboxReport} from './sandbox-tier';
 import type {Shard} from './shards';
 import {shareOf} from './shards';
 import {inTime, policyThatStands} from '../journal/telling-runs';
-import type {LastAnswer, WorkerTask} from './worker-messages';
+import type {LastAnswer, WorkerOrders, WorkerTask} from './worker-messages';
 import {WorkerPool} from './worker-pool';
 
 export interface ClassOptions extends PolicyFrom, Pick<Trial, 'releasedVersions'> {
@@ -102,6 +104,8 @@ type Pool = Pick<WorkerPool, 'prepare' | 'run' | 'stop'>;
 
 /** Told what happens, as it happens. */
 export interface RunWatcher {
+  /** The grader begins to check itself. */
+  onControl?(): void;
   /** Once, before anything is graded. */
   onStart?(start: RunStart): void;
   onGraded?(grade: Grade): void;
@@ -132,7 +136,7 @@ export class Stopped extends Error {
   override readonly name = 'Stopped';
 }
 
-/** @throws Stopped, CannotWrite, FolderInUse, NotSecure, WrongUse */
+/** @throws Stopped, ControlFailed, CannotWrite, FolderInUse, NotSecure, WrongUse */
 export async function gradeClass(
   submissions: readonly Submission[], options: ClassOptions,
 ): Promise<GradedClass> {
@@ -162,6 +166,12 @@ async function gradeWith(
     const known = new HandIns();
     const {wholeBytes, damaged} = known.read(file);
     if (options.isSample !== true) known.dropSamples();
+    const orders = workerOrders(options, {...sandbox, expected: report.tier});
+    const tasks = await workerTasks(chosenOf(submissions, options), options, {known, report});
+    if (options.grader === undefined && pool instanceof WorkerPool) {
+      const onStart = (): void => options.watcher?.onControl?.();
+      await untilStopped(pool, options, () => controlClass(pool, orders, {tasks, onStart}));
+    }
     const former = inTime(known.runs);
     const checksums = await keepSubmissions(chosenOf(submissions, options), options);
     const line = runLineOf(options.regrades === undefined ? submissions : [], options, former);
@@ -173,8 +183,8 @@ async function gradeWith(
       else if (options.act !== undefined) journal.prepare(run);
       const list = listOf(options.listed, run.labs, known);
       if (list !== undefined) journal.append(list);
-      await new ClassRun({run, journal, report, sandbox, known, pool}, options).grade(
-        chosenOf(submissions, options), damaged);
+      await new ClassRun({run, journal, report, orders, known, pool}, options)
+        .grade(tasks, damaged);
     } finally {
       journal.close();
     }
@@ -224,11 +234,63 @@ function chosenOf(
   return submissions.filter(({name}) => mine.has(name) && (only === undefined || only.has(name)));
 }
 
+function workerOrders(options: ClassOptions, sandbox: SandboxOptions): WorkerOrders {
+  const {force, scenarios, hasOneSeed = false} = options;
+  const {outFolder, verdictsFolder = path.join(outFolder, VERDICTS)} = options;
+  return {
+    labs: labsWorthPoints(options), policy: policyForWorkers(options), kit: kitBuild(),
+    kitDigest: options.kitDigest ?? kitDigest(), hasOneSeed, sandbox,
+    verdicts: {
+      folder: verdictsFolder, rooms: verdictRoomsDigest(), force: force === true,
+      ...sandbox.expected === 4 ? {seal: crypto.randomUUID()} : {},
+    },
+    ...definedFields({only: scenarios}),
+  };
+}
+
+async function workerTasks(
+  submissions: readonly Submission[], options: ClassOptions,
+  {known, report}: Pick<Means, 'known' | 'report'>,
+): Promise<readonly WorkerTask[]> {
+  const labs = labsWorthPoints(options);
+  const standIns = options.policy.standIns !== false;
+  const ordered =
+    await longestFirst(submissions, options.labs.filter(({number}) => labs.includes(number)));
+  return ordered.map(({submission, sharedLabs}) => {
+    const regrade = options.regrades?.get(submission);
+    const own = regrade?.labs ?? labsOfSubmission(submission.name, options);
+    return {
+      kind: 'grade', submission, labs: own, sharedLabs, tier: report.tier,
+      keysDone: options.force === true || regrade !== undefined
+        ? [] : keysDone(known.of(submission.name), {labs: own, standIns}),
+    };
+  });
+}
+
+/** Work that the signal has cut short may fail in any way, and that is no error. @throws Stopped */
+async function untilStopped(
+  pool: Pool, {signal, watcher}: ClassOptions, work: () => Promise<void>,
+): Promise<void> {
+  const stop = (): void => pool.stop();
+  signal?.addEventListener('abort', stop);
+  if (signal?.aborted === true) stop();
+  try {
+    await work();
+  } catch (error) {
+    if (signal?.aborted !== true) throw error;
+  } finally {
+    signal?.removeEventListener('abort', stop);
+  }
+  if (signal?.aborted !== true) return;
+  watcher?.onStopped?.();
+  throw new Stopped('stopped');
+}
+
 interface Means {
   readonly run: RunLine;
   readonly journal: Journal;
   readonly report: SandboxReport;
-  readonly sandbox: SandboxOptions;
+  readonly orders: WorkerOrders;
   /** What was handed in and graded before this run. */
   readonly known: HandIns;
   readonly pool: Pool;
@@ -239,48 +301,15 @@ class ClassRun {
 
   constructor(private readonly means: Means, private readonly options: ClassOptions) {}
 
-  async grade(
-    submissions: readonly Submission[], damaged: readonly number[],
-  ): Promise<void> {
-    const {policy, watcher, signal, force, scenarios, hasOneSeed = false} = this.options;
-    const {run: {labs, kit, kitDigest: digest}, report, sandbox, known, pool} = this.means;
-    const {outFolder, verdictsFolder = path.join(outFolder, VERDICTS)} = this.options;
-    const standIns = policy.standIns !== false;
+  async grade(tasks: readonly WorkerTask[], damaged: readonly number[]): Promise<void> {
+    const {policy, watcher} = this.options;
+    const {report, orders, known, pool} = this.means;
     watcher?.onStart?.({
-      count: submissions.length, sandbox: report, damaged,
+      count: tasks.length, sandbox: report, damaged,
       isPolicyGone: isPolicyGone(policyThatStands(known.runs), policy),
     });
-    const ordered = await longestFirst(submissions,
-      this.options.labs.filter(({number}) => labs.includes(number)));
-    const tasks = ordered.map(({submission, sharedLabs}) => {
-      const regrade = this.options.regrades?.get(submission);
-      const own = regrade?.labs ?? labsOfSubmission(submission.name, this.options);
-      return {
-        kind: 'grade' as const, submission, labs: own, sharedLabs, tier: report.tier,
-        keysDone: force === true || regrade !== undefined
-          ? [] : keysDone(known.of(submission.name), {labs: own, standIns}),
-      };
-    });
-    const orders = {
-      labs, policy: policyForWorkers(this.options), kit, kitDigest: digest, hasOneSeed,
-      sandbox: {...sandbox, expected: report.tier},
-      verdicts: {
-        folder: verdictsFolder, rooms: verdictRoomsDigest(), force: force === true,
-        ...report.tier === 4 ? {seal: crypto.randomUUID()} : {},
-      },
-      ...definedFields({only: scenarios}),
-    };
-    const stop = (): void => pool.stop();
-    signal?.addEventListener('abort', stop);
-    if (signal?.aborted === true) stop();
-    try {
-      await pool.run(tasks, orders, (task, answer) => this.note(task, answer));
-    } finally {
-      signal?.removeEventListener('abort', stop);
-    }
-    if (signal?.aborted !== true) return;
-    watcher?.onStopped?.();
-    throw new Stopped('stopped');
+    await untilStopped(pool, this.options,
+      () => pool.run(tasks, orders, (task, answer) => this.note(task, answer)));
   }
 
   private note(task: WorkerTask, answer: LastAnswer): void {
@@ -313,7 +342,7 @@ class ClassRun {
 
   /** The line says of the hand-in what the journal says already. Only the verdicts are new. */
   private noteRegrade(handIn: HandIn, answer: LastAnswer): void {
-    const {run: {runDigest, kitDigest}, journal, known} = this.means;
+    const {run: {runDigest, kitDigest: digestOfKit}, journal, known} = this.means;
     const {submission, at, stated, digest, labFiles, assignment, actIds} = handIn;
     const isGraded = answer.kind === 'graded' && answer.found.digest === digest;
     let found = this.notGraded(answer.kind === 'failed' ? answer.why : 'its files have changed');
@@ -324,7 +353,8 @@ class ClassRun {
       found = {...answer.found, ...intake} as SubmissionFound;
       journal.append({
         kind: 'found', schema: 5, at: at!, regradedAt: new Date().toISOString(), origin: actIds,
-        submission, stated, labs: assignment, key: answer.key, runDigest, kitDigest, found,
+        submission, stated, labs: assignment, key: answer.key, runDigest,
+        kitDigest: digestOfKit, found,
       });
     }
     const alone = {...stated, name: submission, path: ''};

@@ -3,6 +3,7 @@
  *
  * Read next: worker.ts; worker-pool.ts.
  */
+import type {Control} from './control-result';
 import type {SandboxOptions} from './engine/grade-submission';
 import type {LabFiles, SubmissionFound} from './found';
 import type {Grade} from '../points/grade';
@@ -51,6 +52,15 @@ export interface WorkerTask {
   readonly foundBefore?: VerdictCounts;
 }
 
+export interface ControlTask {
+  readonly kind: 'control';
+  readonly control: Control;
+}
+
+export type ControlAnswer =
+  | {readonly kind: 'controlled'; readonly problem?: string | undefined}
+  | Trouble;
+
 export type WorkerAnswer =
   | LastAnswer
   /** Others are finding what it needs, and it is to be given out again. */
@@ -61,6 +71,9 @@ export type LastAnswer =
   /** It was graded before. */
   | {readonly kind: 'known'; readonly digest: string; readonly refused?: string;
       readonly labFiles: Readonly<Record<string, LabFiles>>}
+  | Trouble;
+
+export type Trouble =
   /** The grader itself failed. */
   | {readonly kind: 'failed'; readonly why: string}
   /** There is no room to work in: no submission's fault, and no other would fare better. */

@@ -14,7 +14,9 @@ import {IN_GROUP, endGroup} from '../../system/process-group';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import type {VerdictCounts} from './verdicts/known-verdicts';
-import type {LastAnswer, WorkerAnswer, WorkerOrders, WorkerTask} from './worker-messages';
+import type {
+  ControlAnswer, ControlTask, LastAnswer, Trouble, WorkerAnswer, WorkerOrders, WorkerTask,
+} from './worker-messages';
 
 export interface PoolOptions {
   readonly jobs: number;
@@ -65,6 +67,22 @@ export class WorkerPool {
     for (let slot = 0; slot < slots; slot++) this.startAt(slot, labs);
   }
 
+  /** Runs the controls side by side, as far as workers were prepared. */
+  async control(
+    tasks: readonly ControlTask[], orders: WorkerOrders,
+  ): Promise<readonly ControlAnswer[]> {
+    const waiting = [...tasks];
+    const answers = new Map<ControlTask, ControlAnswer>();
+    const serve = async (slot: number): Promise<void> => {
+      for (let task = waiting.shift(); task !== undefined; task = waiting.shift()) {
+        answers.set(task, await this.tryTo<ControlAnswer>(task, slot, orders));
+      }
+    };
+    const slots = Math.max(1, this.workers.size);
+    await Promise.all(Array.from({length: slots}, (_, slot) => serve(slot)));
+    return tasks.map(task => answers.get(task)!);
+  }
+
   /**
    * Gives out the tasks in their order; answers come as they are ready. What needs the same as
    * others that are under way may be put off to the end, once.
@@ -78,7 +96,7 @@ export class WorkerPool {
     const serve = async (slot: number): Promise<void> => {
       for (let task = waiting.shift(); task !== undefined; task = waiting.shift()) {
         const foundBefore = putOff.get(task);
-        const answer = await this.tryTo({
+        const answer = await this.tryTo<WorkerAnswer>({
           ...task, ...foundBefore === undefined ? {mayPutOff: true} : {foundBefore},
         }, slot, orders);
         if (this.isStopped) return;
@@ -104,15 +122,15 @@ export class WorkerPool {
     removeFolder(this.workFolder, {patienceMs: PARTING_MS});
   }
 
-  private async tryTo(
-    task: WorkerTask, slot: number, orders: WorkerOrders,
-  ): Promise<WorkerAnswer> {
-    let answer: WorkerAnswer = {kind: 'failed', why: ''};
+  private async tryTo<Answer extends WorkerAnswer | ControlAnswer>(
+    task: WorkerTask | ControlTask, slot: number, orders: WorkerOrders,
+  ): Promise<Answer | Trouble> {
+    let answer: Answer | Trouble = {kind: 'failed', why: ''};
     for (let tries = 0; tries < TRIES && !this.isStopped; tries++) {
       const known = this.workers.get(slot);
       const worker = known?.isAlive === true ? known : this.startAt(slot);
       worker.begin(orders, slot);
-      answer = await worker.ask(task, this.options.patienceMs ?? PATIENCE_MS);
+      answer = await worker.ask<Answer>(task, this.options.patienceMs ?? PATIENCE_MS);
       if (answer.kind !== 'failed') break;
       // Whatever went wrong, the next one starts with nothing of it.
       worker.kill();
@@ -182,9 +200,9 @@ class Worker {
     this.child.send(message, () => undefined);
   }
 
-  ask(task: WorkerTask, patienceMs: number): Promise<WorkerAnswer> {
+  ask<Answer>(task: WorkerTask | ControlTask, patienceMs: number): Promise<Answer | Trouble> {
     return new Promise(resolve => {
-      const settle = (answer: WorkerAnswer): void => {
+      const settle = (answer: Answer | Trouble): void => {
         clearTimeout(timer);
         this.child.off('message', settle).off('exit', died).off('error', failed);
         resolve(answer);

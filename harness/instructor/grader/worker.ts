@@ -15,7 +15,8 @@ import {registry} from '../../scenario/registry';
 import {endOwnGroup} from '../../system/process-group';
 import {removeFolder} from '../../system/remove-folder.js';
 import {NeedsOtherNode} from './engine/gap-watch';
-import {findIn} from './engine/grade-submission';
+import {findWithControl, runControl} from './control';
+import {ControlFailed} from './control-result';
 import {labFilesOf} from './engine/lab-files';
 import {Refused, takenOrRefused} from './intake/submission';
 import {runDigestOf} from '../points/policy';
@@ -26,7 +27,9 @@ import type {Sandbox} from './sandbox/sandbox';
 import {PutOff} from './verdicts/known-verdicts';
 import {digestOfBytes, keyOf} from './known';
 import {timed} from './timed';
-import type {WorkerAnswer, WorkerStart, WorkerTask} from './worker-messages';
+import type {
+  ControlAnswer, ControlTask, WorkerAnswer, WorkerStart, WorkerTask,
+} from './worker-messages';
 
 /** Errors that say the machine is full, not that a submission is bad. */
 const NO_ROOM = new Set(['ENOSPC', 'EDQUOT', 'EROFS', 'EMFILE']);
@@ -43,7 +46,7 @@ interface Started extends WorkerStart {
 function serve(): void {
   optimizeLittle();
   let started: Started | undefined;
-  process.on('message', (message: WorkerStart | WorkerTask) => {
+  process.on('message', (message: WorkerStart | WorkerTask | ControlTask) => {
     if (message.kind === 'start') {
       let known = message.tierTried;
       started = {...message, sandbox: new KeptSandbox(() => {
@@ -84,15 +87,27 @@ async function findFor(
   return sandbox;
 }
 
-async function answer(started: Started, task: WorkerTask): Promise<WorkerAnswer> {
+async function answer(
+  started: Started, task: WorkerTask | ControlTask,
+): Promise<WorkerAnswer | ControlAnswer> {
   try {
-    return await grade(started, task);
+    return await (task.kind === 'control' ? control(started, task) : grade(started, task));
   } catch (error) {
-    if (error instanceof NeedsOtherNode) return {kind: 'failed', why: error.message};
+    const isExplained = error instanceof NeedsOtherNode || error instanceof ControlFailed;
+    if (isExplained) return {kind: 'failed', why: error.message};
     const {code, stack, message} = error as NodeJS.ErrnoException;
     const kind = NO_ROOM.has(code ?? '') ? 'no room' : 'failed';
     return {kind, why: kind === 'failed' ? stack ?? message : message};
   }
+}
+
+async function control(
+  {orders, sandbox: kept}: Started, task: ControlTask,
+): Promise<ControlAnswer> {
+  const labs = allLabs().filter(({number}) => orders.labs.includes(number));
+  const options = {...orders, labs, workFolder: WORK_FOLDER};
+  const problem = await kept.use(sandbox => runControl(sandbox, task.control, options));
+  return {kind: 'controlled', problem};
 }
 
 async function grade(
@@ -114,7 +129,7 @@ async function grade(
     ...verdicts === undefined ? {} : {verdicts: {...verdicts, mayPutOff, foundBefore, sharedLabs}},
   };
   const found = await kept.use(sandbox =>
-    timed(() => findIn(sandbox, submission, options)).catch(putOff));
+    timed(() => findWithControl(sandbox, submission, options)).catch(putOff));
   if (found instanceof PutOff) return {kind: 'put off', found: found.found};
   if (found.slips.length > 0 || found.labs.some(lab => lab.slips !== undefined)) await kept.close();
   const key = keyOf(digestOfBytes(found), {...by, tier: found.sandbox.tier});

@@ -72,6 +72,7 @@ export class RunningPage implements RunWatcher {
 /** Several watchers of one run. */
 export function watchedBy(...watchers: readonly RunWatcher[]): RunWatcher {
   return {
+    onControl: () => watchers.forEach(one => one.onControl?.()),
     onStart: start => watchers.forEach(one => one.onStart?.(start)),
     onGraded: grade => watchers.forEach(one => one.onGraded?.(grade)),
     onKnown: name => watchers.forEach(one => one.onKnown?.(name)),

@@ -125,13 +125,18 @@ export class Sandbox {
     return stage;
   }
 
+  /** True if one of this submission's programs has failed before it said anything. */
+  get hadSilentEnd(): boolean {
+    return [...this.stages].some(stage => stage.hadSilentEnd);
+  }
+
   /**
    * A program that ended without a word may never have begun, if what shuts it in is broken.
    *
    * @throws Error if it is: then nothing that was seen here says anything about the submission.
    */
   async expectSound(): Promise<void> {
-    if (![...this.stages].some(stage => stage.hadSilentEnd)) return;
+    if (!this.hadSilentEnd) return;
     const {confinement, place, node} = this.equipment;
     if (await isAvailable(confinement, place, node)) return;
     throw new Error(`the sandbox of tier ${this.report.tier} has stopped working: grade again`);

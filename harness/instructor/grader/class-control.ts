@@ -1,0 +1,48 @@
+/**
+ * Runs the control in a class's workers, before the run records anything.
+ *
+ * Promises: a run that starts no student's code has no control.
+ * Read next: control.ts; grade-class.ts.
+ */
+import {CannotWrite} from '../journal/journal';
+import {runDigestOf} from '../points/policy';
+import {ControlFailed, CONTROLS} from './control-result';
+import {Refused, takenOrRefused} from './intake/submission';
+import {keyOf} from './known';
+import type {WorkerOrders, WorkerTask} from './worker-messages';
+import type {WorkerPool} from './worker-pool';
+
+/** One command may grade several times: earlier attempts, the download, and outdated hand-ins. */
+const controlledLabs = new Set<string>();
+
+/** @throws ControlFailed, CannotWrite */
+export async function controlClass(
+  pool: WorkerPool, orders: WorkerOrders,
+  {tasks, onStart}: {readonly tasks: readonly WorkerTask[]; readonly onStart: () => void},
+): Promise<void> {
+  const labKeys = orders.labs.map(lab => `lab ${lab} on tier ${orders.sandbox.expected}`);
+  if (labKeys.every(key => controlledLabs.has(key))) return;
+  if (!await startsCode(tasks, orders)) return;
+  onStart();
+  const controls = CONTROLS.map(control => ({kind: 'control' as const, control}));
+  for (const answer of await pool.control(controls, orders)) {
+    if (answer.kind === 'no room') {
+      throw new CannotWrite('cannot unpack submissions', new Error(answer.why));
+    }
+    const problem = answer.kind === 'failed' ? answer.why : answer.problem;
+    if (problem !== undefined) throw new ControlFailed(problem);
+  }
+  for (const key of labKeys) controlledLabs.add(key);
+}
+
+async function startsCode(
+  tasks: readonly WorkerTask[], {kitDigest, policy}: WorkerOrders,
+): Promise<boolean> {
+  const runDigest = runDigestOf(policy);
+  for (const {submission, keysDone, tier} of tasks) {
+    const taken = await takenOrRefused(submission);
+    if (taken instanceof Refused) continue;
+    if (!keysDone.includes(keyOf(taken.digest, {kitDigest, runDigest, tier}))) return true;
+  }
+  return false;
+}

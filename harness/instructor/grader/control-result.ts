@@ -1,0 +1,22 @@
+/**
+ * The two controls, and the error with which a failed one stops the grader.
+ *
+ * Read next: control.ts, which runs them.
+ */
+import {cut, escapeControls} from '../../world/text-layout';
+
+export const CONTROLS = ['reference', 'skeleton'] as const;
+export type Control = typeof CONTROLS[number];
+
+const PROBLEM_LENGTH_MAX = 300;
+
+/** The grader gave a wrong result for code that it knows. */
+export class ControlFailed extends Error {
+  override readonly name = 'ControlFailed';
+
+  constructor(problem: string) {
+    const [firstLine = ''] = problem.split('\n');
+    super('the grader does not work on this machine: ' +
+      cut(escapeControls(firstLine), PROBLEM_LENGTH_MAX));
+  }
+}

@@ -1,0 +1,49 @@
+/**
+ * Chooses the tests of the control: a short one for each kind of program that a lab's boxes run.
+ *
+ * Read next: control.ts, which runs them.
+ */
+import {allLabs} from '../../scenario/labs';
+import type {Lab} from '../../scenario/labs';
+import type {ScenarioDefinition} from '../../scenario/definition';
+import {registry} from '../../scenario/registry';
+
+/** The hidden tests among these also start the process in which the reference's servers run. */
+const NAMES_BY_LAB: Readonly<Record<string, readonly string[]>> = {
+  states: ['first-road'],
+  log: ['empty', 'own-tests'],
+  network: ['asynchronous'],
+  replication: ['receiver-1', 'own-network', 'extremes', 'figure7-reference-leads'],
+  commit: ['majority-1', 'extremes', 'reference-leads'],
+  election: ['up-to-date-1', 'turns'],
+  timing: ['timer-1', 'extremes', 'reference-leads'],
+  kv: [
+    'restored-1', 'extreme-disk', 'discard-1', 'operations-1', 'extreme-sessions',
+    'another-client', 'transport-arrives', 'connections-forgotten', 'driver-order',
+    'whole-servers',
+  ],
+  'global-snapshots': ['place-1'],
+  paxos: ['prepare-1', 'mixed'],
+  mapreduce: ['same-partition', 'one-worker'],
+  shards: ['next', 'placed-1', 'own-shards', 'extremes', 'leaders-crash'],
+  'own-raft': ['initial-election'],
+};
+
+/**
+ * An instructor's own lab gets its first test that has points. The skeleton may pass that one, so
+ * lab 1 joins such labs to show that the grader can also fail a submission.
+ */
+export function controlTests(labs: readonly Lab[]): readonly ScenarioDefinition[] {
+  const hasListedLab = labs.some(({name}) => Object.hasOwn(NAMES_BY_LAB, name));
+  const added = hasListedLab ? [] : allLabs().filter(({name}) => name === 'log');
+  return [...added, ...labs].flatMap(controlTestsOfLab);
+}
+
+/** A course's own tests are left out, because `--anyway` may grade with one that is wrong. */
+function controlTestsOfLab(lab: Lab): readonly ScenarioDefinition[] {
+  const tests = [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)]
+    .filter(({courseFile}) => courseFile === undefined);
+  const listed = tests.filter(({name}) => NAMES_BY_LAB[lab.name]?.includes(name));
+  if (listed.length > 0) return listed;
+  return tests.filter(({points}) => points > 0).slice(0, 1);
+}

@@ -1,0 +1,136 @@
+/**
+ * The control: the grader grades two submissions whose results are known, before any student's.
+ *
+ * The reference must pass a few short tests, and the untouched skeleton must not. Both go through
+ * the same intake, compiler, sandbox and loader as a student's files.
+ * Promises: no verdict comes from the cache, and none goes into it.
+ * Read next: control-tests.ts; class-control.ts and one-submission.ts, which ask for the control.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {definedFields} from '../../host/json';
+import {root} from '../../host/register.js';
+import type {ScenarioDefinition} from '../../scenario/definition';
+import {allLabs} from '../../scenario/labs';
+import type {Lab} from '../../scenario/labs';
+import {listFilesDeep} from '../../system/folder-entries';
+import {removeFolder} from '../../system/remove-folder.js';
+import {writeFilesInto} from '../../system/write-files';
+import {DEFAULT_POLICY} from '../points/policy';
+import type {Policy} from '../points/policy';
+import {ControlFailed, CONTROLS} from './control-result';
+import type {Control} from './control-result';
+import {controlTests} from './control-tests';
+import {findIn} from './engine/grade-submission';
+import type {GradingOptions} from './engine/grade-submission';
+import {belongsToLab} from './engine/lab-files';
+import {withUsedLabs} from './engine/stand-ins';
+import {isAsGiven} from './engine/untouched';
+import type {ScenarioFound, SubmissionFound} from './found';
+import type {Submission} from './intake/submission';
+import type {Sandbox} from './sandbox/sandbox';
+
+interface ControlOptions extends Pick<GradingOptions, 'labs' | 'workFolder' | 'sandbox' | 'kit'> {
+  /** A grader that reports its progress has little memory, so its control saves memory too. */
+  readonly onProgress?: unknown;
+}
+
+const POLICY: Policy = {
+  ...DEFAULT_POLICY, seeds: 1, standIns: false,
+  hiddenSeeds: {...DEFAULT_POLICY.hiddenSeeds, count: 0},
+};
+/** A failure with one of these causes shows that the student's code has started and answered. */
+const CAUSES_IN_CODE: ReadonlySet<string> = new Set(['rule', 'fault']);
+
+/** Returns what is wrong with the result, or undefined if it is as expected. */
+export async function runControl(
+  sandbox: Sandbox, control: Control, options: ControlOptions,
+): Promise<string | undefined> {
+  const tests = controlTests(options.labs);
+  if (tests.length === 0) return undefined;
+  const labs = allLabs().filter(({number}) => tests.some(({lab}) => lab === number));
+  const folder = fs.mkdtempSync(path.join(options.workFolder, 'control-'));
+  try {
+    writeFilesInto(folder, controlFiles(control, labs));
+    const found = await findIn(sandbox, {name: control, path: folder}, {
+      labs, policy: POLICY, only: tests.map(({name}) => name),
+      workFolder: options.workFolder, sandbox: options.sandbox,
+      ...definedFields({kit: options.kit}),
+      ...options.onProgress === undefined ? {} : {onProgress: () => undefined},
+    });
+    return control === 'reference' ? judgeReference(found, tests) : judgeSkeleton(found, tests);
+  } finally {
+    removeFolder(folder);
+  }
+}
+
+/** Runs both controls, one after the other. @throws ControlFailed */
+export async function expectControls(sandbox: Sandbox, options: ControlOptions): Promise<void> {
+  for (const control of CONTROLS) {
+    const problem = await runControl(sandbox, control, options);
+    if (problem !== undefined) throw new ControlFailed(problem);
+    await sandbox.clear();
+  }
+}
+
+/**
+ * Grades a submission. If one of its processes has died, the sandbox may have broken since the run
+ * began, so the reference runs again.
+ *
+ * @throws ControlFailed
+ */
+export async function findWithControl(
+  sandbox: Sandbox, submission: Submission, options: GradingOptions,
+): Promise<SubmissionFound> {
+  const found = await findIn(sandbox, submission, options);
+  const runs = found.labs.flatMap(({scenarios}) => scenarios)
+    .flatMap(scenario => [scenario, scenario.stoodIn ?? scenario]);
+  const hasDied = runs.some(({cause}) => cause !== undefined && !CAUSES_IN_CODE.has(cause));
+  if (!hasDied && !sandbox.hadSilentEnd) return found;
+  await sandbox.clear();
+  const problem = await runControl(sandbox, 'reference', options);
+  if (problem !== undefined) throw new ControlFailed(problem);
+  return found;
+}
+
+/** Files of other labs are left out, because compiling them would only take time. */
+function controlFiles(control: Control, labs: readonly Lab[]): ReadonlyMap<string, Buffer> {
+  const used = withUsedLabs(labs);
+  const files = new Map<string, Buffer>();
+  for (const file of listFilesDeep(path.join(root, control))) {
+    const name = file.replaceAll(path.sep, '/');
+    const owner = allLabs().find(lab => belongsToLab(lab, name));
+    if (!name.endsWith('.ts') || owner !== undefined && !used.includes(owner)) continue;
+    const text = fs.readFileSync(path.join(root, control, file));
+    // An instructor may have solved a lab in the kit's own skeleton.
+    const isSolved = control === 'skeleton' && owner !== undefined && !isAsGiven(name, text);
+    files.set(name, isSolved ? Buffer.from('export {};\n') : text);
+  }
+  return files;
+}
+
+function judgeReference(
+  found: SubmissionFound, tests: readonly ScenarioDefinition[],
+): string | undefined {
+  if (found.refused !== undefined) return `the kit's own solution is refused (${found.refused})`;
+  for (const test of tests) {
+    const {verdict, reason = 'it did not run'} = resultOfTest(found, test) ?? {};
+    if (verdict === 'passed') continue;
+    return `the kit's own solution fails the test ${test.lab}-${test.name} (${reason})`;
+  }
+  const [typeError] = found.typeErrors;
+  return typeError && `the kit's own solution gets a type error (${typeError})`;
+}
+
+function judgeSkeleton(
+  found: SubmissionFound, tests: readonly ScenarioDefinition[],
+): string | undefined {
+  if (found.refused !== undefined) return `the untouched skeleton is refused (${found.refused})`;
+  const passesAll = tests.every(test => resultOfTest(found, test)?.verdict === 'passed');
+  return passesAll ? 'the untouched skeleton passes tests that it should fail' : undefined;
+}
+
+function resultOfTest(found: SubmissionFound, test: ScenarioDefinition): ScenarioFound | undefined {
+  return found.labs.find(({lab}) => lab === test.lab)?.scenarios
+    .find(({name}) => name === test.name);
+}

@@ -1,0 +1,88 @@
+/** A grader whose sandbox is broken gives nobody a grade. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {readKitFile} from '../../../../harness/parts/kit-files';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
+import {writeFilesInto} from '../../../../harness/system/write-files';
+import {flotilla} from '../../cli/run-flotilla';
+import type {Ran} from '../../cli/run-flotilla';
+
+const PRELOADED = path.join(__dirname, 'fixtures/broken-sandbox.js');
+const NODE_OPTIONS = `--require ${JSON.stringify(PRELOADED)}`;
+const NO_PROGRAM = 'the servers\' program is missing';
+const FAILS = 'the kit\'s own solution fails the test 1-empty';
+const PROBLEMS_BY_BREAK = {
+  [NO_PROGRAM]: `${FAILS} (The servers' process gave no answer`,
+  'the compiler is missing': `${FAILS} (The object cannot load skeleton/log.ts: the compiler`,
+  'a path is spelt in two ways': `${FAILS} (The object imports '../../host/guest'`,
+  'the reference runs in place of the submission': 'the untouched skeleton passes',
+  'the type checker finds no declarations': 'the kit\'s own solution gets a type error',
+};
+
+describe('the grader\'s control', () => {
+  let folder = '';
+  const at = (name: string): string => path.join(folder, name);
+  const run = (words: string, variables: NodeJS.ProcessEnv = {}): Ran =>
+    flotilla(words.split(' '), {...variables, NODE_OPTIONS}, folder);
+  const GRADE = 'grade class --lab 1 --jobs 1 --out results --plain';
+
+  beforeEach(() => {
+    folder = makeTemporaryFolder('flotilla-control-');
+    writeFilesInto(folder, [
+      ['class/s1/log.ts', readKitFile('reference/log.ts')],
+      ['class.csv', 'id,name,email\ns1,Ada Lovelace,\n'],
+    ]);
+  });
+  afterEach(() => removeFolder(folder));
+
+  function expectStopped({code, out, err}: Ran, problem: string): void {
+    expect(err.trim().split('\n')).to.have.length(1);
+    expect(err).to.include(
+      `nobody was graded, because the grader does not work on this machine: ${problem}`);
+    expect(out).not.to.include('points');
+    expect(code).to.equal(1);
+  }
+
+  for (const [BREAK, problem] of Object.entries(PROBLEMS_BY_BREAK)) {
+    it(`stops grade before it writes anything if ${BREAK}`, () => {
+      expectStopped(run(GRADE, {BREAK}), problem);
+      expect(fs.readdirSync(at('results'))).to.deep.equal([]);
+    });
+  }
+
+  it('stops a course before it records an act or keeps a file', () => {
+    run('course new course --zone UTC --students class.csv');
+    expectStopped(run('course grade 1 class --course course', {BREAK: NO_PROGRAM}), FAILS);
+    expect(run('course history --course course').out).not.to.include('lab 1');
+    expect(fs.existsSync(at('course/hand-ins'))).to.equal(false);
+    expect(fs.existsSync(at('course/results/grades.csv'))).to.equal(false);
+  });
+
+  it('makes grade-one report an error of the grader, and no test', () => {
+    const {code, out} =
+      run('grade-one class/s1 --lab 1 --format gradescope --out one.json', {BREAK: NO_PROGRAM});
+    expect(out).to.include(`Stopped: the grader does not work on this machine: ${FAILS}`);
+    expect(code).to.equal(3);
+    const report = JSON.parse(fs.readFileSync(at('one.json'), 'utf8')) as Record<string, unknown>;
+    expect(report['tests']).to.deep.equal([]);
+    expect(report['output']).to.include('not your fault');
+  });
+
+  it('notices a sandbox that breaks during the run, and leaves the grade to the next', () => {
+    const broken = run(GRADE, {BREAK: NO_PROGRAM, BREAK_FROM: 's1'});
+    expect(broken.out).to.include('not graded: the grader does not work on this machine');
+    expect(broken.code).to.equal(1);
+    expect(run(GRADE).out).to.include('s1  5.6 of 8 points');
+
+    // A run that starts no student's code has no control.
+    const repeated = run(GRADE, {BREAK: NO_PROGRAM});
+    expect(repeated.out).to.include('graded before, unchanged');
+    expect(repeated.code).to.equal(0);
+
+    // The verdicts are cached by now, but those of the control never are.
+    writeFilesInto(folder, [['class/s2/log.ts', readKitFile('reference/log.ts')]]);
+    expectStopped(run(GRADE, {BREAK: NO_PROGRAM}), FAILS);
+  });
+});
