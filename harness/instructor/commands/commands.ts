@@ -98,7 +98,7 @@ function addGradeCommand(program: Command): void {
   const grade = program.command('grade').enablePositionalOptions()
     .description('grade a folder of submissions (default: the sample class)')
     .argument('[folder]', 'a folder with one folder, zip or tarball per submission')
-    .option('--jobs <count>', 'submissions to grade at once (default: one per core)')
+    .option('--jobs <count>', 'submissions to grade at once (default: by cores and memory)')
     .option('--policy <file>', `points and dates, see ${POLICY_PAGE} (default: as in the last run)`)
     .option('--roster <file>', 'the class as CSV: file, id, name, email, section, submitted_at, ' +
       'excused')

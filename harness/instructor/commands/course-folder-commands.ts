@@ -86,7 +86,7 @@ function addGradingCommands(course: Command): void {
 
 function addRunOptions(command: Command): Command {
   return addSandboxQuestion(command)
-    .option('--jobs <count>', 'submissions to grade at once (default: one per core)')
+    .option('--jobs <count>', 'submissions to grade at once (default: by cores and memory)')
     .option('--anyway', 'grade even if the run seems to be a mistake')
     .option('--plain', 'no colours or progress bar, ASCII only');
 }

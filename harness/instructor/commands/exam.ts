@@ -5,12 +5,13 @@
  */
 import crypto from 'node:crypto';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
+import {defaultJobs} from '../grader/default-jobs';
 import type {Submission} from '../grader/intake/submission';
 import {ListMistake} from '../people/lists/list-mistake';
 import {DEFAULT_POLICY} from '../points/policy';
 import {readAnswers} from '../exams/answer-lists';
+import {controlExam} from '../exams/exam-control';
 import {examWithSheets, writeExam} from '../exams/exam';
 import {ANSWERS_FILE, EXAM_FILE, KEY_FILE, KEY_PAGE} from '../exams/exam-files';
 import {examineesAmong} from '../exams/examinees';
@@ -113,9 +114,10 @@ export async function makeSheets(
   print(`Subject: ${counted(handedIn.length, 'submission')} in ${named}`);
   if (kept !== undefined) print(`Exam ${kept.id} keeps ${counted(keptSheets.length, 'sheet')}.`);
   await checkSandbox(sandbox, {mayAsk: isCourse === true && options.yes !== true});
+  if (submissions.length > 0) await controlExam(sandbox);
   const {asked, sharing} = await askEachAnother(submissions, {
     // While one waits for the kit, another one runs.
-    count, secret, kept: keptSheets, isBrief: true, jobs: os.availableParallelism() + 1, ...chosen,
+    count, secret, kept: keptSheets, isBrief: true, jobs: defaultJobs() + 1, ...chosen,
     sandbox,
     onAsked: ({submission, questions, why}) => print(
       `${submission}: ${counted(questions.length, 'question')}${
