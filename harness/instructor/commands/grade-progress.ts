@@ -4,7 +4,7 @@
  * Read next: grade.ts.
  */
 import {print} from '../../cli/leave';
-import type {Grade} from '../points/grade';
+import type {Grade, SandboxReport} from '../points/grade';
 import type {RunStart, RunWatcher} from '../grader/grade-class';
 import {sandboxLines} from '../grader/sandbox-tier';
 import {tidy} from '../../report/look';
@@ -12,6 +12,16 @@ import type {Look} from '../../report/look';
 import {progress} from '../../system/progress';
 
 const BAR_WIDTH = 24;
+
+export interface ProgressWords {
+  sandbox(report: SandboxReport): readonly string[];
+  grade(grade: Grade): string;
+}
+
+const USUAL_WORDS: ProgressWords = {
+  sandbox: sandboxLines,
+  grade: grade => `${grade.total} of ${grade.pointsMost} points${knownIn(grade)}`,
+};
 
 export class GradeProgress implements RunWatcher {
   private count = 0;
@@ -21,17 +31,24 @@ export class GradeProgress implements RunWatcher {
   private startedAt = 0;
 
   /** @param isWatched whether a person's terminal takes what is printed. */
-  constructor(private readonly look: Look, private readonly isWatched: boolean) {}
+  constructor(
+    private readonly look: Look, private readonly isWatched: boolean,
+    private readonly words = USUAL_WORDS,
+  ) {}
 
   /** Submissions that are done, now or before. */
   get done(): number {
     return this.known + this.graded;
   }
 
+  onControl(): void {
+    progress.show('Checking the grader on the kit\'s own solution');
+  }
+
   onStart({count, sandbox, damaged, isPolicyGone}: RunStart): void {
     this.count = count;
     this.startedAt = Date.now();
-    print(...sandboxLines(sandbox));
+    print(...this.words.sandbox(sandbox));
     if (damaged.length > 0) {
       print(`Lines ${damaged.join(', ')} of the journal cannot be read and are ignored.`);
     }
@@ -53,8 +70,8 @@ export class GradeProgress implements RunWatcher {
     const trouble = troubleOf(grade);
     if (trouble !== undefined) this.failed++;
     if (!this.isWatched || trouble !== undefined) {
-      print(`  ${this.position()}  ${tidy(grade.submission, this.look)}  ` + tidy(
-        trouble ?? `${grade.total} of ${grade.pointsMost} points${knownIn(grade)}`, this.look));
+      print(`  ${this.position()}  ${tidy(grade.submission, this.look)}  ` +
+        tidy(trouble ?? this.words.grade(grade), this.look));
     }
     this.draw();
   }

@@ -33,11 +33,13 @@ const [MOVED_TOLD, TESTS_TOLD] = [12, 3];
 export interface ReportOn {
   /** Whose rows are shown, if not everybody's. */
   readonly only?: ReadonlySet<string>;
+  /** Replaces the table that has a column for each lab. */
+  readonly table?: typeof gradeTable;
 }
 
 /** The exit code: 1 if the grader failed on somebody, 2 if somebody needs another Node.js. */
 export function report(
-  classGrades: ClassGrades, reporting: Reporting, {only}: ReportOn = {},
+  classGrades: ClassGrades, reporting: Reporting, {only, table = gradeTable}: ReportOn = {},
 ): number {
   const {look, former} = reporting;
   const say = (line: string): void => print(tidy(line, look));
@@ -45,7 +47,7 @@ export function report(
   const shown = grades.filter(grade => only === undefined ||
     classGrades.rowOf(grade)?.handIns.some(({submission}) => only.has(submission)));
   print('');
-  for (const line of gradeTable(shown, labsIn(classGrades))) say(line);
+  for (const line of table(shown, labsIn(classGrades))) say(line);
   if (shown.length < grades.length) {
     print(`and ${counted(grades.length - shown.length, 'other')}, not graded in this run`);
   }
@@ -93,11 +95,12 @@ export function sayWhatIsNext(
     print(paintFor(look).dim(OPEN_SEEDS));
   }
   if (run.shard !== undefined || grades.length === 0) return;
-  print(`Open ${openable(path.join(outFolder, REPORT_PAGE))}`);
+  print(`Open ${classPagePath(outFolder)}`);
 }
 
 /** npm runs a script in the folder of its package.json, wherever it was called. */
-function openable(file: string): string {
+export function classPagePath(outFolder: string): string {
+  const file = path.join(outFolder, REPORT_PAGE);
   const here = process.env['INIT_CWD'] ?? process.cwd();
   const way = path.relative(here, file);
   return way.startsWith('..') ? file : way;

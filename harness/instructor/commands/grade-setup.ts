@@ -5,13 +5,13 @@
  * Read next: grade.ts.
  */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {studentsOf} from '../points/grade';
+import {defaultJobs, JOBS_MAX} from '../grader/default-jobs';
 import {isCalled} from '../grader/intake/class-folder';
 import type {Submission} from '../grader/intake/submission';
 import {
-  isSampleGradedOn, isSamplesFolder, SAMPLE_LABS, samplesFolder,
+  isSampleGradedOn, isSamplesFolder, SAMPLE_LABS, SAMPLE_POLICY, samplesFolder,
 } from '../grader/make-samples';
 import {studentsListedIn} from '../reports/formats/gradebook-people';
 import {newAct} from '../journal/acts';
@@ -31,6 +31,7 @@ import {parseShard, shardFrom} from '../grader/shards';
 import {tidy} from '../../report/look';
 import {fittingPattern, notesOnFolder, submissionsNamed} from './class-named';
 import {labsAsked, notesOnOffsets, notesOnWorth, policyHere} from './grade-options';
+import type {PolicyHere} from './grade-options';
 import {makeWritableFolder, setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {nameList} from '../people/name-list';
@@ -42,8 +43,6 @@ import {
 import {refuseFileTimes} from './required-times';
 import {sandboxAsked} from './sandbox-options';
 import {WrongUse} from '../../system/wrong-use';
-
-const JOBS_MOST = 64;
 
 export interface GradeOptions extends ReportingOptions {
   readonly jobs?: string;
@@ -96,8 +95,7 @@ export function setUp(
   const isSample = named === undefined || isSamplesFolder(path.resolve(named));
   const folder = isSample ? samplesFolder() : path.resolve(named);
   const options = isSample ? besideRealClass(given) : given;
-  const {policy: asked, notes: ofPolicy, ...from} =
-    policyHere(options.policy, path.resolve(options.out));
+  const {policy: asked, notes: ofPolicy, ...from} = choosePolicy(options, {isSample});
   const {fileNames = fittingPattern(folder, asked.fileNames)} = given;
   const listing = listFolder(named, folder, {course, pattern: fileNames});
   const all = whoIsWho(listing.submissions, {folder, roster: options.roster, policy: asked});
@@ -146,6 +144,13 @@ function verdictsAsked({verdicts, dryRun}: GradeOptions): Pick<ClassOptions, 've
   return {verdictsFolder: makeWritableFolder(verdicts, 'keep verdicts in')};
 }
 
+function choosePolicy(
+  {policy, out}: GradeOptions, {isSample}: Pick<Setup, 'isSample'>,
+): PolicyHere {
+  const here = policyHere(policy, path.resolve(out));
+  return isSample && here.policyFile === undefined ? {policy: SAMPLE_POLICY, notes: []} : here;
+}
+
 function withAliases(names: ReadonlySet<string>, filter: ForgottenFilter): ReadonlySet<string> {
   const named = [...names].map(name => ({name}));
   return new Set(filter.filterList(named).map(({name}) => name));
@@ -191,7 +196,7 @@ export function workersAsked(
 ): Pick<ClassOptions, 'jobs' | 'sandbox' | 'force'> {
   return {
     jobs: options.jobs === undefined
-      ? os.availableParallelism() : wholeNumber(options.jobs, '--jobs', 1, JOBS_MOST),
+      ? defaultJobs() : wholeNumber(options.jobs, '--jobs', 1, JOBS_MAX),
     sandbox: sandboxAsked(options),
     force: options.force === true,
   };

@@ -21,12 +21,15 @@ import {FolderInUse} from '../../system/folder-lock';
 import {notesOnSuggestions} from './course-notes';
 import {tellDryRun} from './grade-dry-run';
 import {GradeProgress} from './grade-progress';
-import {report, reportMoved, sayWhatIsNext} from './grade-report';
+import type {ProgressWords} from './grade-progress';
+import {classPagePath, report, reportMoved, sayWhatIsNext} from './grade-report';
 import type {Reporting} from './grade-reporting';
 import {forgottenIn, setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, movesSince} from './moved-elsewhere';
 import {checkSandbox, doubtsAboutOwnTests, warn} from './run-checks';
+import {TOUR_PROGRESS, tourEnding, tourIntroduction, tourTable} from './sample-tour';
+import {definedFields} from '../../host/json';
 import {tidy} from '../../report/look';
 import {leave, print} from '../../cli/leave';
 import {nameList} from '../people/name-list';
@@ -47,36 +50,40 @@ export async function gradeCommand(
 
 async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void> {
   checkComparison(options, setup);
-  print(`Subject: ${counted(setup.submissions.length, 'submission')} in ${setup.folderShown}`);
+  const {submissions, folderShown, run: {only, shard, hasOneSeed}} = setup;
+  const isTour = hasOneSeed === true && shard === undefined && options.dryRun !== true;
+  if (isTour) print(...tourIntroduction(submissions.length, folderShown));
+  else print(`Subject: ${counted(submissions.length, 'submission')} in ${folderShown}`);
   for (const note of setup.notes) print(note);
-  if (setup.run.hasOneSeed === true) {
-    print('To save time, each test runs once here. A real class gets all seeds and all checks.');
-  }
   if (options.dryRun === true) {
     await tellDryRun(setup);
     await leave(0);
   }
   warn(await doubtsAboutOwnTests(setup.run));
-  const before = setup.run.shard !== undefined ? []
+  const before = shard !== undefined ? []
     : pointsByStudent(classGradesInFolder(setup.outFolder, {withSamples: setup.isSample}));
-  const classGrades = await runGrading(setup);
-  const {only} = setup.run;
+  const classGrades = await runGrading(setup, isTour ? TOUR_PROGRESS : undefined);
   const code = report(
     classGrades, options.questions === true ? await withQuestions(setup, classGrades) : setup,
-    only === undefined ? {} : {only});
-  if (setup.run.shard === undefined) reportMoved(classGrades.moved, setup);
-  if (setup.run.shard === undefined) {
-    const names = gradedNames(setup);
-    const {lines, verdict} =
-      movesSince(before, classGrades, {scope: gradedScope(labsWorthPoints(setup.run), names)});
-    const said = [...notesOnSuggestions(classGrades, names), ...lines];
-    for (const line of [...said, ...before.length === 0 ? [] : [verdict]]) {
-      print(tidy(line, setup.look));
-    }
-  }
+    definedFields({only, table: isTour ? tourTable : undefined}));
+  if (shard === undefined) reportMoved(classGrades.moved, setup);
+  if (shard === undefined && !isTour) tellMoves(before, classGrades, setup);
   await compareCode(options, setup);
-  sayWhatIsNext(classGrades, setup, {isInEarnest: !setup.isSample});
+  if (isTour) print(...tourEnding(classPagePath(setup.outFolder)));
+  else sayWhatIsNext(classGrades, setup, {isInEarnest: !setup.isSample});
   await leave(code);
+}
+
+function tellMoves(
+  before: ReturnType<typeof pointsByStudent>, classGrades: GradedClass, setup: Setup,
+): void {
+  const names = gradedNames(setup);
+  const {lines, verdict} =
+    movesSince(before, classGrades, {scope: gradedScope(labsWorthPoints(setup.run), names)});
+  const said = [...notesOnSuggestions(classGrades, names), ...lines];
+  for (const line of [...said, ...before.length === 0 ? [] : [verdict]]) {
+    print(tidy(line, setup.look));
+  }
 }
 
 /** The names of the submissions that a run looks at. */
@@ -117,7 +124,7 @@ function comparing(): typeof import('./similarity') {
 export type Grading = Pick<Setup, 'submissions' | 'run' | keyof Reporting>;
 
 /** Ends the process when the run was stopped or could not write. */
-export async function runGrading(setup: Grading): Promise<GradedClass> {
+export async function runGrading(setup: Grading, words?: ProgressWords): Promise<GradedClass> {
   const stopper = new AbortController();
   const caught = {signal: undefined as NodeJS.Signals | undefined};
   for (const signal of SIGNALS) {
@@ -126,7 +133,7 @@ export async function runGrading(setup: Grading): Promise<GradedClass> {
       stopper.abort();
     });
   }
-  const progress = new GradeProgress(setup.look, setup.isWatched);
+  const progress = new GradeProgress(setup.look, setup.isWatched, words);
   try {
     const earlier = await earlierRounds(setup.submissions, setup.run);
     if (earlier.length > 0) {

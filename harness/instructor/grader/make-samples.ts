@@ -12,6 +12,8 @@ import {listFilesDeep} from '../../system/folder-entries';
 import {isFolder, rename} from '../../system/held-files.js';
 import {removeFolder, removeNow} from '../../system/remove-folder.js';
 import {writeFilesInto} from '../../system/write-files';
+import {DEFAULT_POLICY, NEW_COURSE_CAP} from '../points/policy';
+import type {Policy} from '../points/policy';
 
 /** What its student did to a file: `find` stands in it once, and becomes `replace`. */
 interface Edit {
@@ -26,6 +28,8 @@ interface Sample {
   readonly from: 'reference' | 'skeleton';
   /** Files that stay the skeleton's. */
   readonly unwritten?: readonly string[];
+  /** One sentence for a reader who does not know Raft yet. */
+  readonly mistake?: string;
   readonly edits?: readonly Edit[];
   readonly zip?: true;
 }
@@ -38,6 +42,9 @@ function beyondLab(last: number): readonly string[] {
 
 /** The labs that somebody in the class has begun, as `--lab` names them. */
 export const SAMPLE_LABS: readonly string[] = ['1', '2', '3', '4', '5', '6', '7'];
+
+/** The samples get the safety cap of a new course, unless a policy is named. */
+export const SAMPLE_POLICY: Policy = {...DEFAULT_POLICY, safety: {labAtMost: NEW_COURSE_CAP}};
 
 const LAST_LAB_DUE = 4;
 const FINISHED_SAMPLE = 'ines-all-labs';
@@ -53,6 +60,7 @@ const SAMPLES: readonly Sample[] = [
   {name: 'ben-untouched', from: 'skeleton'},
   {
     name: 'cleo-drops-zeros', from: 'reference', unwritten: beyondLab(3),
+    mistake: 'Followers drop commands such as 0 or an empty text.',
     edits: [{
       file: 'replication.ts',
       find: 'state.log.appendEntries(prevLogIndex, prevLogTerm, entries)',
@@ -62,6 +70,7 @@ const SAMPLES: readonly Sample[] = [
   },
   {
     name: 'dara-endless-loop', from: 'reference', unwritten: beyondLab(2),
+    mistake: 'A loop never ends when a message is too long.',
     edits: [{
       file: 'framing.ts', find: '    const used = Math.min(this.bytesToSkip, chunk.length);\n',
       replace: '    while (this.bytesToSkip > chunk.length) continue;\n' +
@@ -70,6 +79,7 @@ const SAMPLES: readonly Sample[] = [
   },
   {
     name: 'eli-throws', from: 'reference', unwritten: [...beyondLab(3), 'tests/log.test.ts'],
+    mistake: 'The log throws an error where it should answer no.',
     edits: [{
       file: 'log.ts',
       find: '    if (prevLogIndex >= this.lastIncludedIndex && ',
@@ -80,6 +90,7 @@ const SAMPLES: readonly Sample[] = [
   },
   {
     name: 'finn-does-not-compile', from: 'reference', unwritten: beyondLab(3),
+    mistake: 'One bracket too many, so a file does not compile.',
     edits: [{
       file: 'terms.ts', find: 'export function becomeFollower(',
       replace: 'export function becomeFollower((',
@@ -88,6 +99,7 @@ const SAMPLES: readonly Sample[] = [
   {name: 'gita-log-only', from: 'skeleton', zip: true},
   {
     name: 'hugo-commits-by-counting', from: 'reference', unwritten: beyondLab(4),
+    mistake: 'The leader commits old entries too early (Figure 8).',
     edits: [{
       file: 'commit.ts',
       find: 'index > state.commitIndex && state.log.termAt(index) === state.currentTerm',
@@ -96,6 +108,11 @@ const SAMPLES: readonly Sample[] = [
   },
   {name: FINISHED_SAMPLE, from: 'reference'},
 ];
+
+/** Describes the mistake that was planted in a sample, if it has one. */
+export function plantedMistake(name: string): readonly string[] {
+  return SAMPLES.flatMap(sample => (sample.name === name ? sample.mistake ?? [] : []));
+}
 
 /** A date that is the same in every build. */
 const ZIP_DATE = '2026-01-01T00:00:00Z';

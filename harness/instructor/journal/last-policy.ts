@@ -17,6 +17,7 @@ import {HandIns} from './hand-ins';
 import {Journal, journalsIn, lockResults} from './journal';
 import type {RunLine} from './journal';
 import {readLines} from './journal-lines';
+import {isSampleRun} from './sample-runs';
 import {inTime, policyThatStands} from './telling-runs';
 import type {PolicyLine} from './telling-runs';
 
@@ -80,7 +81,9 @@ function lastLineIn(folder: string): PolicyLine | undefined {
   if (!fs.existsSync(folder) || !fs.statSync(folder).isDirectory()) return undefined;
   const handIns = new HandIns();
   for (const file of journalsIn(folder)) handIns.read(file);
-  return policyThatStands(handIns.runs);
+  // The samples' own policy must not pass on to a real class.
+  return policyThatStands(
+    handIns.runs.filter(run => !isSampleRun(run) || run.policyFile !== undefined));
 }
 
 /** What an earlier merge into a folder was given, if that was after the newest run. */

@@ -123,7 +123,7 @@ function needsALook({entries, common, matters}: ClassView): Content {
 a hostile one could have meddled with its score</li>`);
   if (items.length + forAll.length + matters.length === 0) {
     return html`<p><span class="good" aria-hidden="true">✔</span> Nothing needs a look: none was
-refused, the grader made no error, every verdict was confirmed in a full sandbox.</p>`;
+refused, the grader made no error, and the sandbox was secure.</p>`;
   }
   return html`<section class="flags" aria-labelledby="look"><h2 id="look">Needs a look</h2>
 <ul>${matters.map(matter => html`<li>${brief(matter, 1000)}</li>`)}

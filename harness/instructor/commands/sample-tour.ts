@@ -1,0 +1,105 @@
+/**
+ * The words of `npm start`: it grades the sample class for somebody who has never seen the kit.
+ *
+ * Promises: all points and findings come from the grades. Only each planted mistake is described
+ * in advance, beside its edit. No line is longer than 100 columns.
+ * Read next: grade.ts; grader/make-samples.ts.
+ */
+import {plantedMistake} from '../grader/make-samples';
+import type {Grade, LabGrade, SandboxReport} from '../points/grade';
+import {NEW_COURSE_CAP} from '../points/policy';
+import {alignColumns, wrap} from '../../world/text-layout';
+import {troubleOf} from './grade-progress';
+import type {ProgressWords} from './grade-progress';
+
+const WIDTH = 100;
+/** This matches 'log.ts:101' in 'appendEntries (skeleton/log.ts:101)'. */
+const PLACE = /[\w.-]+\.ts:\d+/;
+
+export function tourIntroduction(count: number, folder: string): readonly string[] {
+  return [
+    `Grading a sample class of ${count} students, whose files are in ${folder}.`,
+    'Labs 1 to 4 are due, and one student has done all seven.',
+    'To save time, each test runs only once. A real class gets more seeds and further checks.',
+  ].flatMap(text => wrap(text, WIDTH));
+}
+
+export const TOUR_PROGRESS: ProgressWords = {
+  sandbox: ({isSecure}: SandboxReport) => isSecure ? ['Their code runs in a secure sandbox.'] : [
+    'This machine has no secure sandbox. The samples are harmless, but read docs/grading.md before',
+    'you grade real students here.',
+  ],
+  grade: grade => `${pointsInWords(grade)} points`,
+};
+
+export function tourTable(grades: readonly Grade[]): readonly string[] {
+  const heads = alignColumns(
+    [['student', 'points'], ...grades.map(grade => [grade.submission, pointsInWords(grade)])],
+    ['left', 'right']);
+  const indent = heads[0]!.length + 2;
+  const textsByRow = [['mistake, and what the grader found'], ...grades.map(findingsInWords)];
+  const rows = textsByRow.flatMap((texts, row) => texts.flatMap(text => wrap(text, WIDTH - indent))
+    .map((line, n) => (n === 0 ? heads[row]! : '').padEnd(indent) + line));
+  const hasCap = grades.some(({labs}) => labs.some(({capped}) => capped !== undefined));
+  const share = Math.round(100 * NEW_COURSE_CAP);
+  const cap = `As in a new course, a lab that can lose data earns at most ${share} % of its worth.`;
+  return hasCap ? [...rows, '', cap] : rows;
+}
+
+export function tourEnding(page: string): readonly string[] {
+  return [
+    '',
+    'Open this page to see the class, each student\'s code, and the runs that failed:',
+    `  ${page}`,
+    '',
+    'Try next:',
+    ...alignColumns([
+      ['  npm test -- election', 'run one lab\'s tests on the kit\'s own solution'],
+      ['  npx flotilla learn ../my-raft', 'get your own copy of the labs, without solutions'],
+      ['  docs/first-term.md', 'read how to set up a course and grade a real class'],
+    ]),
+  ];
+}
+
+function pointsInWords({total, pointsMost}: Grade): string {
+  return `${total} of ${pointsMost}`;
+}
+
+function findingsInWords(grade: Grade): readonly string[] {
+  const trouble = troubleOf(grade);
+  if (trouble !== undefined) return [trouble];
+  const unwritten = grade.labs.filter(lab => lab.points === 0 && !hasFailures(lab));
+  const written = grade.labs.filter(lab => !unwritten.includes(lab));
+  const isPerfect = grade.total === grade.pointsMost;
+  return [
+    ...plantedMistake(grade.submission),
+    ...isPerfect ? [`${labRange(written)}: every test passes.`] : [],
+    ...written.flatMap(labInWords),
+    ...unwritten.length === 0 ? [] : [`${labRange(unwritten)}: not written yet.`],
+  ];
+}
+
+function labInWords(lab: LabGrade): readonly string[] {
+  const {points, pointsMost, counted, safetyBroken, fixFirst, scenarios} = lab;
+  const score = `Lab ${lab.lab}: ${points} of ${pointsMost}`;
+  if (counted === 'stand-ins') return [`${score}, because a mistake costs only its own lab.`];
+  if (points === pointsMost) return [];
+  if (!hasFailures(lab)) return [`${score}, because a part is not written yet.`];
+  const reason = scenarios.find(({verdict}) => verdict === 'failed')?.reason;
+  const [place] = PLACE.exec(fixFirst?.place ?? reason ?? '') ?? [];
+  const harm = safetyBroken === undefined ? '' : ', can lose data';
+  return [`${score}${harm}.${place === undefined ? '' : ` See ${place}.`}`];
+}
+
+function hasFailures({scenarios}: LabGrade): boolean {
+  return scenarios.some(({verdict}) => verdict === 'failed');
+}
+
+function labRange(labs: readonly LabGrade[]): string {
+  const numbers = labs.map(({lab}) => lab);
+  const [first, last] = [Math.min(...numbers), Math.max(...numbers)];
+  if (first === last) return `Lab ${first}`;
+  const isRange = numbers.length > 2 && numbers.length === last - first + 1;
+  if (isRange) return `Labs ${first} to ${last}`;
+  return `Labs ${numbers.slice(0, -1).join(', ')} and ${last}`;
+}

@@ -1,0 +1,60 @@
+/** The output of `npm start`, on a few scenarios of each lab. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {makeSamples} from '../../../harness/instructor/grader/make-samples';
+import {lastPolicyIn} from '../../../harness/instructor/journal/last-policy';
+import type {Grade} from '../../../harness/instructor/points/grade';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';
+import {flotilla} from '../cli/run-flotilla';
+import type {Ran} from '../cli/run-flotilla';
+import {shortGrading} from './run/short-grading';
+
+const SCENARIOS = ['append', 'check-6', 'receiver-1', 'json', 'own-term-1'];
+
+describe('npm start', () => {
+  let folder = '';
+  let started: Ran;
+  const read = (name: string): string => fs.readFileSync(path.join(folder, name), 'utf8');
+
+  before(() => {
+    folder = makeTemporaryFolder('flotilla-tour-');
+    const variables = {...shortGrading(...SCENARIOS), INIT_CWD: folder};
+    started = flotilla(['grade', '--out', 'results', '--plain'], variables, folder);
+    expect(started.code, started.err).to.equal(0);
+  });
+  after(() => removeFolder(folder));
+
+  it('fits 100 columns, and uses none of the grader\'s own words', () => {
+    expect(started.out.split('\n').filter(line => line.length > 100)).to.deep.equal([]);
+    expect(started.out).not.to.match(/\b(tier|stand-ins?|verdicts?|subject|digest)\b/i);
+  });
+
+  it('shows each student\'s points out of the labs that were graded', () => {
+    const names = new Set([...makeSamples().keys()].map(file => file.split(/[/.]/)[0]));
+    expect(names.size).to.equal(9);
+    for (const name of names) {
+      const {total, pointsMost} = JSON.parse(read(`results/${name}.json`)) as Grade;
+      expect(started.out).to.match(new RegExp(`^${name} +${total} of ${pointsMost}  \\w`, 'm'));
+    }
+  });
+
+  it('describes a mistake, and adds what the grader found', () => {
+    expect(started.out).to.match(
+      /^cleo-drops-zeros .* Followers drop .*\n +Lab 3: [\d.]+ of 15, can lose data\./m);
+    expect(started.out).to.match(/^ +Lab 3: 0 of 15\. See terms\.ts:\d+\.$/m);
+    expect(started.out).to.match(/^ben-untouched +0 of 40 {2}Labs 1 to 4: not written yet\.$/m);
+  });
+
+  it('grades with the cap of a new course, which no real class inherits', () => {
+    expect(read('results/journal.jsonl')).to.include('"safety":{"labAtMost":0.7}');
+    expect(lastPolicyIn(path.join(folder, 'results'))).to.equal(undefined);
+  });
+
+  it('ends with the page to open, which claims no confirming', () => {
+    const page = path.join('results', 'report', 'index.html');
+    expect(started.out).to.include(`  ${page}\n\nTry next:`);
+    expect(read(page)).not.to.include('was confirmed');
+  });
+});
