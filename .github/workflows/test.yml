@@ -1,5 +1,5 @@
 # Runs the quick tests on each system and with each version of Node.js that the README promises,
-# and checks types and style. weekly.yml runs all other tests.
+# and checks types and style. macOS and Windows also grade. weekly.yml runs all other tests.
 name: Test
 
 on:
@@ -14,7 +14,7 @@ jobs:
   test:
     name: Node.js ${{ matrix.node }} on ${{ matrix.system }}
     runs-on: ${{ matrix.system }}
-    timeout-minutes: 30
+    timeout-minutes: 45
     strategy:
       # One system that fails must not hide how the others do.
       fail-fast: false
@@ -33,6 +33,12 @@ jobs:
         with: {node-version: '${{ matrix.node }}', cache: npm}
       - run: npm ci
       - run: npm test
+      - name: Grade the samples, and check their points
+        if: runner.os != 'Linux'
+        shell: bash
+        run: |
+          npm start
+          npx mocha tests/kit/grade/samples.long.spec.ts
 
   check:
     name: Types and style

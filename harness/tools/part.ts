@@ -20,7 +20,10 @@ export const part: Part = {
   needs: ['instructor', 'runtime'],
   addCommands: program => (require('./commands') as typeof import('./commands'))
     .addMakersCommands(program),
-  tests: ['tests/kit/compatibility', 'tests/kit/house', 'tests/kit/install', 'tests/kit/mutants'],
+  tests: [
+    'tests/kit/compatibility', 'tests/kit/house', 'tests/kit/install', 'tests/kit/mutants',
+    'tests/kit/surroundings',
+  ],
   nondeterministic: {
     'harness/tools': 'The tools measure real time, and wait for real servers.',
   },

@@ -1,0 +1,72 @@
+/** The kit's main job gives the same results in all surroundings of the table. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {sandboxReport} from '../../../harness/instructor/grader/sandbox-tier';
+import {isRoot} from '../../../harness/instructor/grader/sandbox/place';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';
+import {casesToTest} from '../full-size';
+import {Machine, shareTools} from './machine';
+import type {Tools} from './machine';
+import {doMainJob, LAB} from './main-job';
+import type {JobResults} from './main-job';
+import {combine, MACHINES, PLAIN, SURROUNDINGS} from './table';
+import type {SurroundingsName} from './table';
+
+const ALL_NAMES = Object.keys(SURROUNDINGS) as SurroundingsName[];
+
+describe('the main job', () => {
+  let folder = '';
+  let tools: Tools;
+  let plain: JobResults;
+  /** Only root with bubblewrap can have every tier. Others get the next one that they can have. */
+  let hasAllTiers = false;
+
+  function doJobIn(names: readonly SurroundingsName[]): JobResults {
+    const top = fs.mkdtempSync(path.join(folder, 'machine-'));
+    fs.chmodSync(top, 0o755);
+    const surroundings = combine(names);
+    const {results, tier} = doMainJob(new Machine(top, surroundings, tools));
+    if (hasAllTiers && surroundings.tier !== undefined) expect(tier).to.equal(surroundings.tier);
+    removeFolder(top);
+    return results;
+  }
+
+  before(async () => {
+    hasAllTiers = isRoot() && (await sandboxReport({require: false})).tier === 1;
+    folder = makeTemporaryFolder('flotilla-surroundings-');
+    fs.chmodSync(folder, 0o755);
+    tools = shareTools(folder);
+    plain = doJobIn([PLAIN]);
+  });
+  after(() => removeFolder(folder));
+
+  it('finds the mistake and the late day in plain surroundings', () => {
+    const {release, testReport, handInReport, grade} = plain;
+    expect(release).to.include.keys(`student-kit/skeleton/${LAB.mistake.file}`);
+    expect(testReport.find(line => line.startsWith('Fix first'))).to.include(LAB.mistake.file);
+    expect(handInReport.join('\n')).to.include(grade.labs[0]?.checksum);
+    expect(grade.labs[0]?.points).to.be.above(LAB.points / 3).and.below(LAB.points);
+    expect(grade.late.map(({points}) => points)).to.deep.equal([LAB.points / 10]);
+    expect([...grade.slips, ...grade.typeErrors]).to.deep.equal([]);
+  });
+
+  it('meets every row of the table in the usual run', () => {
+    expect([...new Set([PLAIN, ...Object.values(MACHINES).flat()])]).to.have.members(ALL_NAMES);
+  });
+
+  const machines = Object.entries(MACHINES);
+  const rows = ALL_NAMES.filter(name => name !== PLAIN).map(name => [name, [name]] as const);
+  const cases = casesToTest<readonly [string, readonly SurroundingsName[]]>(
+    {usual: machines, full: [...machines, ...rows]});
+  for (const [title, names] of cases) {
+    it(`gives the same results with ${title}`, () => {
+      const results = doJobIn(names);
+      // Mocha shows no difference between large values, so each part is compared alone.
+      for (const part of ['release', 'testReport', 'handInReport', 'grade'] as const) {
+        expect(results[part], part).to.deep.equal(plain[part]);
+      }
+    });
+  }
+});
