@@ -13,6 +13,7 @@ import {root} from '../../host/register.js';
 import {switchedFiles} from '../../tutor/quiz/own-code';
 import type {SwitchedFiles} from '../../tutor/quiz/own-code';
 import {allLabs, needsOf} from '../../scenario/labs';
+import {followImports} from '../../scenario/own-imports';
 import {compileNatively} from '../../system/native-compiler.js';
 import type {MarkingOrder} from './marking-thread';
 
@@ -64,8 +65,10 @@ function withSwitchesIn({texts, lab, objects}: MarkingOrder): SwitchedCode {
   const numbers = [...needsOf(lab).labs, lab];
   const others = new Set(allLabs().filter(({number}) => !numbers.includes(number))
     .flatMap(({files}) => files.map(({file}) => file)));
-  const own = new Map([...texts].filter(([name]) =>
-    /^[^/]+(?<!\.d)\.ts$/.test(name) && !others.has(name)));
+  const ofLab = [...texts.keys()]
+    .filter(name => /^[^/]+(?<!\.d)\.ts$/.test(name) && !others.has(name));
+  const needed = followImports(ofLab, {paths: [...texts.keys()], read: name => texts.get(name)!});
+  const own = new Map([...texts].filter(([name]) => needed.has(name)));
   const loaded = filesLoaded(texts, objects);
   const {lines, functions, isTooDeep, texts: switched} =
     switchedFiles(lab, 'skeleton', name => loaded.has(name) ? texts.get(name) : undefined);
@@ -91,9 +94,9 @@ function compiledNatively(
   }
   const compiled = new Map<number, Map<string, string>>();
   for (const [place, code] of compileNatively(sources, {isBrief: true})) {
-    const [n = '', name = ''] = place.split('/');
+    const [n = '', ...parts] = place.split('/');
     const known = compiled.get(Number(n)) ?? new Map<string, string>();
-    compiled.set(Number(n), known.set(nameOfCode(name), code));
+    compiled.set(Number(n), known.set(nameOfCode(parts.join('/')), code));
   }
   return compiled;
 }

@@ -7,6 +7,7 @@ import type {BoxSpec} from '../../../harness/host/box';
 import {faultOf} from '../../../harness/host/faults';
 import {ModuleLoader} from '../../../harness/host/module-loader';
 import {compileAhead, root} from '../../../harness/host/register.js';
+import {markCodes} from '../../../harness/instructor/exams/marked-code';
 import {labFilesOf} from '../../../harness/instructor/grader/engine/lab-files';
 import {placeName} from '../../../harness/instructor/grader/verdicts/names';
 import {realEnvironment} from '../../../harness/runtime/real-environment';
@@ -190,6 +191,14 @@ describe('a student\'s own export', () => {
     const subject = subjectWith(situation, textsFor(situation, FORMS['names']!.files));
     const modules = modulesOnRaft(subject, {lab: 11, stateMachine: 'shards/shard-server'});
     expect(load(modules, situation.importer)).to.deep.equal([1, 2, 3, 4]);
+  });
+
+  it('is compiled for an exam, wherever its file lies', () => {
+    for (const exporter of ['timing.ts', 'shards/lock.ts']) {
+      const texts = textsFor({...PLACEHOLDER, exporter}, FORMS['names']!.files);
+      const [marked] = markCodes([{texts: new Map(Object.entries(texts)), lab: 3, objects: []}]);
+      expect([...marked!.files.keys()]).to.include(exporter.replace('.ts', '.js'));
+    }
   });
 
   it('is refused at home if its folder is not handed in', () => {

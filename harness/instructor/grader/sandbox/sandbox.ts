@@ -15,6 +15,7 @@ import path from 'node:path';
 import {packageFolder} from '../../../host/folders.js';
 import {copyFolder} from '../../../system/copy-folder';
 import {nativeCompiler} from '../../../system/native-compiler.js';
+import {writeFilesInto} from '../../../system/write-files';
 import type {SandboxReport} from '../../points/grade';
 import type {CompiledBefore} from './compile';
 import {CONFINEMENTS} from './confinement';
@@ -111,7 +112,7 @@ export class Sandbox {
   openCompiled(texts: ReadonlyMap<string, string>): Stage {
     const made = this.makeFolder();
     fs.mkdirSync(path.join(made, 'skeleton'));
-    for (const [name, text] of texts) fs.writeFileSync(path.join(made, 'skeleton', name), text);
+    writeFilesInto(path.join(made, 'skeleton'), texts);
     return this.openIn(made);
   }
 
