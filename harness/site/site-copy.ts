@@ -13,6 +13,7 @@ import {choose} from '../instructor/handout/choice';
 import type {Choice} from '../instructor/handout/choice';
 import type {CopyFiles} from '../instructor/handout/copy-files';
 import {zipOf} from '../instructor/handout/copy-zip';
+import {RECORD_FILE, releaseRecord} from '../instructor/handout/release-record';
 import {nextRelease} from '../instructor/handout/next-release';
 import {NotProved, proveContents} from '../instructor/handout/proof';
 import {listReleases, pathInCopy, readCopyRecord} from '../instructor/handout/releases';
@@ -49,7 +50,10 @@ export function findSiteCopy(options: SiteOptions): SiteCopy {
 
 /** Returns the zip that visitors download. */
 export function zipSiteCopy(copy: SiteCopy): Buffer {
-  return copy.releasedZip ?? zipOf(copy.files, FOLDER_IN_ZIP);
+  if (copy.releasedZip !== undefined) return copy.releasedZip;
+  // A test run needs the record to notice changes of the given files.
+  const record = [RECORD_FILE, releaseRecord(copy.files, new Set())] as const;
+  return zipOf(new Map([record, ...copy.files]), FOLDER_IN_ZIP);
 }
 
 function chooseCopy(options: SiteOptions): SiteCopy {

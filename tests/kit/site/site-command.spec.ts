@@ -1,5 +1,6 @@
 /** `flotilla site` refuses bad input, writes only its own files, and links only what it has. */
 import {expect} from 'chai';
+import {unzipSync} from 'fflate';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -10,7 +11,7 @@ import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {renderPages} from '../../../harness/site/lab-pages';
 import {describeSolutions} from '../../../harness/site/site-command';
-import {findSiteCopy} from '../../../harness/site/site-copy';
+import {findSiteCopy, zipSiteCopy} from '../../../harness/site/site-copy';
 import {refuseInstructorsCode} from '../../../harness/site/site-files';
 import {checkSiteFolder, writeSite} from '../../../harness/site/site-folder';
 import {runFlotilla} from '../../../harness/system/run-command';
@@ -82,6 +83,13 @@ describe('a site', () => {
     expect(describeSolutions({...choose('1-5'), hasHunts: true}).join()).to.include('(hunts)');
     expect(describeSolutions(choose('1-5', ['1']))).to.deep.equal(
       ['It has the solutions of the unlocked labs: 1.']);
+  });
+
+  it('offers a zip that knows its given files, also without a release', () => {
+    const files = copyOf({'tsconfig.json': '{}'});
+    const zip = zipSiteCopy({title: '', choice: choose('1'), files, isReleased: false});
+    expect(Object.keys(unzipSync(zip)).map(name => path.posix.basename(name)))
+      .to.have.members(['tsconfig.json', '.release.json']);
   });
 
   it('has the same zip in every time zone', () => {
