@@ -112,6 +112,16 @@ describe('a copy from npm run handout', () => {
         'flotilla: there is no lab "raft"; the labs are 1-log',
       ]);
   });
+
+  it('names a changed given file in a test run and in a hand-in', () => {
+    const clone = at('edited');
+    git(parent, 'clone', '--quiet', '--config', 'core.autocrlf=true', at('one', 'kit'), clone);
+    linkPackages(clone);
+    fs.appendFileSync(path.join(clone, 'harness/raft/index.ts'), 'export const MINE = 1;\n');
+    for (const words of [['test', 'warm-up'], ['hand-in', 'network']]) {
+      expect(inCopy(clone, words).out).to.match(/differ:\n {2}harness\/raft\/index\.ts\nKeep /);
+    }
+  });
 });
 
 describe('npm run handout', () => {
