@@ -38,6 +38,7 @@ describe('the container for editors elsewhere', () => {
 interface Step {
   readonly uses?: string;
   readonly run?: string;
+  readonly if?: string;
 }
 
 interface Workflow {
@@ -62,9 +63,15 @@ describe('the workflow that tests the kit', () => {
   });
 
   it('runs the README\'s commands, and may only read', () => {
-    const commands = test.steps.flatMap(({run}) => run ?? []);
+    const everywhere = test.steps.filter(step => step.if === undefined);
+    const commands = everywhere.flatMap(({run}) => run ?? []);
     expect(textOf('README.md')).to.include(`\n${commands.join(' && ')}\n`);
     expect(permissions).to.deep.equal({contents: 'read'});
+  });
+
+  it('grades the samples on macOS and Windows, and checks their points', () => {
+    const step = test.steps.find(({if: condition}) => condition === 'runner.os != \'Linux\'');
+    expect(step?.run).to.equal('npm start\nnpx mocha tests/kit/grade/samples.long.spec.ts\n');
   });
 
   it('checks types and style', () => {
