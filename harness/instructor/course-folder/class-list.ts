@@ -56,6 +56,7 @@ export function readStudentsFile(file: string): ClassList {
   const {id: idColumn, canvasId, accounts: accountColumns} = namingColumns(table);
   table.refuseRoundedIds(what, [idColumn, canvasId, ...accountColumns]);
   const members = new Map<string, Member & {readonly line: number}>();
+  const firstById = new Map<string, {readonly student: Student; readonly line: number}>();
   const isCanvas = isFromCanvas(table);
   studentsInTable(table).forEach(({student, accounts}, row) => {
     const {line} = table.rows[row]!;
@@ -63,10 +64,14 @@ export function readStudentsFile(file: string): ClassList {
     if (name === undefined || isCanvas && isCanvasOwn(student)) return;
     const key = student.canvasId ?? plainKey(name);
     const known = members.get(key);
-    if (known?.student !== undefined && areTwoStudents(known.student, student)) {
+    if (!firstById.has(name)) firstById.set(name, {student, line});
+    // Canvas's own numbers keep two lines apart, even if their ids have become equal.
+    const rivals = [known, isNumericId(name) ? firstById.get(name) : undefined];
+    const rival = rivals.find(other => other?.student && areTwoStudents(other.student, student));
+    if (rival !== undefined) {
       const advice = isNumericId(name) ? `. ${EQUAL_IDS_ADVICE}` : '';
       throw new ListMistake(
-        `${what}:${line}: "${name}" is another student on line ${known.line}${advice}`);
+        `${what}:${line}: "${name}" is another student on line ${rival.line}${advice}`);
     }
     members.set(key, {
       line, name, student: withSections(known?.student, student), handedInNothing: true,
@@ -162,6 +167,10 @@ export function studentsInTable(table: Table): readonly ListedLine[] {
       canvasId: canvasIds[row],
     };
     const known = Object.entries(facts).filter(([, value]) => value);
+    // Only an id can be followed through a spreadsheet's changes, so a lone number serves as one.
+    const [login = ''] = accounts;
+    const isLoneNumber = known.every(([fact]) => fact === 'section') && isNumericId(login);
+    if (isLoneNumber) known.unshift(['id', login]);
     return {student: Object.fromEntries(known), accounts};
   });
 }

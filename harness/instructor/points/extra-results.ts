@@ -12,6 +12,7 @@ import type {ExtraAnswers, ExtraKind} from './extras';
 import type {Student} from './grade';
 import type {Policy, ExtraLine} from './policy';
 import {isFullName, platformNameIn} from '../people/identity-keys';
+import {areSimilarIds} from '../people/lists/saved-ids';
 import {CERTAIN, StudentIndex} from '../people/student-index';
 import type {Named} from './student-rules';
 
@@ -63,7 +64,13 @@ function findOwners(
 ): readonly (Named | Student)[] {
   const member = names.flatMap(name => findMember(index, name) ?? [])[0];
   if (member !== undefined) return [member];
-  return names.map(name => findRows(index, name)).find(rows => rows.length > 0) ?? [];
+  const [first, ...others] = names.map(name => ({name, rows: findRows(index, name)}))
+    .filter(({rows}) => rows.length > 0);
+  if (first === undefined) return [];
+  // A spreadsheet may have turned the id into another student's. The rest of the line tells.
+  const hasSimilarId = (row: Named): boolean => !first.rows.includes(row) &&
+    row.students.some(({id = ''}) => areSimilarIds(id, first.name));
+  return (others.find(({rows}) => rows.every(hasSimilarId)) ?? first).rows;
 }
 
 function findMember(index: StudentIndex<Named>, name: string): Student | undefined {

@@ -11,6 +11,9 @@ import {EXTRAS} from './extras';
 import type {Policy} from './policy';
 import type {Named} from './student-rules';
 
+/** A list of points names one member of a group as 'team1 / s17'. */
+const MEMBER_OF_GROUP = /^(.+) \/ (.+)$/;
+
 export class PolicyNames {
   private readonly studentWords: ReadonlySet<string>;
   private readonly submissions: ReadonlySet<string>;
@@ -69,6 +72,11 @@ export class PolicyNames {
   }
 
   private find(name: string): string | undefined {
+    const [, group, member] = MEMBER_OF_GROUP.exec(name) ?? [];
+    if (member !== undefined) {
+      const newMember = this.find(member);
+      return newMember === undefined ? undefined : `${group} / ${newMember}`;
+    }
     const key = plainKey(name);
     if (this.studentWords.has(key)) return undefined;
     if (this.currentIds.has(key)) return this.currentIds.get(key);

@@ -104,6 +104,16 @@ describe('an edit of the ids in the class list', () => {
       .to.deep.equal([[5, 'talk to Ben']]);
   });
 
+  it('keeps the quiz points that a member of a group has under the former id', async () => {
+    listClass(['login'], ['s1', 's2']);
+    trial.handIn('lab1/aroe+bpoe', 5);
+    trial.write('course/quiz.csv', 'submission,right,questions\naroe+bpoe / s1,1,1\n');
+    trial.edit({quiz: {points: 4, file: 'quiz.csv'}});
+    await trial.grade(1, 'lab1');
+    listClass(['login'], ['s8', 's9']);
+    expect(totalsBy('login')).to.deep.equal({aroe: 9, bpoe: 5});
+  });
+
   it('gives a namesake nothing, and lists the student whose points are left', async () => {
     trial.write('course/students.csv', 'id,name\ns1,Kim Lee\ns2,Ben Poe\n');
     await printedBy(() =>

@@ -107,6 +107,20 @@ describe('an id that a spreadsheet has changed', () => {
     expect(statusLines(trial.open()).join('\n')).to.match(/spreadsheet.*: 0041001 \(now 41001\)/);
   });
 
+  it('keeps everything in a class list that has only logins', async () => {
+    save('course/students.csv', ['Username'], ['0041001']);
+    await giveEverything('0041001');
+    save('course/students.csv', ['Username'], ['41001']);
+    expect(currentGrades(trial.open()).grades.map(({total}) => total)).to.deep.equal([17]);
+  });
+
+  it('gives way to the class list if that names it as a former id', async () => {
+    listClass('0041001');
+    await giveEverything('0041001');
+    save('course/students.csv', ['id', 'former id'], ['41001', '0041001']);
+    expect(totals()).to.deep.equal([['41001', 17]]);
+  });
+
   it('brings no forgotten student back', async () => {
     save('course/students.csv', ['id', 'name'], ['0041001', 'Ann Roe'], ['0041002', 'Ben Poe']);
     await adjustByList(['id', 'points'], ['0041001', '3']);
@@ -156,17 +170,40 @@ describe('an id that a spreadsheet has changed', () => {
         expect(totals()).to.deep.equal([[long, 6]]);
       });
 
+      it('gets the quiz points of its own line, if that has the name', async () => {
+        save('course/quiz.csv', ['id', 'name', 'right', 'questions'],
+          [short, 'Ann Roe', '2', '2'], [short, 'Ben Roe', '1', '2']);
+        trial.edit({quiz: {points: 4, file: 'quiz.csv'}});
+        expect(totals()).to.have.deep.members([[long, 9], [short, 10]]);
+      });
+
+      it('stays another student in a worksheet that makes them equal', async () => {
+        listClass();
+        trial.handIn('lab2/Cem Li_501_assignsubmission_file', 3);
+        trial.handIn('lab2/Dai Li_502_assignsubmission_file', 4);
+        const moodle = save('sheet.csv',
+          ['Identifier', 'Full name', 'Email address', 'ID number', 'Grade'],
+          ['Participant 501', 'Cem Li', 'cem@uni.example', `9${short}`, ''],
+          ['Participant 502', 'Dai Li', 'dai@uni.example', `9${short}`, '']);
+        await trial.grade(2, 'lab2', {moodle});
+        expect(totals()).to.deep.equal([[undefined, 3], [undefined, 4]]);
+      });
+
       it('stops a class list, a roster and a list of points that make them equal', async () => {
         const stops = /^WrongUse: .*If a spreadsheet has dropped zeros or digits/;
         const both = [[short, 'Ann Roe'], [short, 'Ben Roe']];
-        for (const titles of [['id', 'name', 'file'], ['file', 'name', 'other']]) {
-          const roster = save('roster.csv', titles, ...both.map((cells, n) => [...cells, `f${n}`]));
+        for (const titles of [['id', 'name', 'file', 'email'], ['file', 'name']]) {
+          const roster = save('roster.csv', titles,
+            ...both.map((cells, n) => [...cells, `f${n}`, `roe${n}@uni.example`]));
           expect(await failureOf(trial.grade(1, 'lab1', {roster})), titles[0]).to.match(stops);
         }
         expect(await failureOf(adjustByList(['id', 'name', 'points'], [short, 'Ann Roe', '1'])))
           .to.match(stops);
         save('course/students.csv', ['id', 'name'], ...both);
         expect(await failureOf(report())).to.match(stops);
+        save('course/students.csv', ['SIS User ID', 'Student', 'ID', 'Section'],
+          ...both.map((cells, n) => [...cells, `410${n}`, 'A']));
+        expect(await failureOf(report()), 'Canvas').to.match(stops);
       });
     });
   }

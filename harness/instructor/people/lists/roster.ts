@@ -19,6 +19,7 @@ import {stemOf} from '../../grader/intake/open-file-tree';
 import type {Submission} from '../../grader/intake/submission';
 import type {CourseClock} from '../../points/course-clock';
 import {groupedBy} from '../../../system/grouped-by';
+import {haveNoNameInCommon} from '../../reports/formats/name-keys';
 import {mayHaveSameName} from '../id-history';
 import {readGivenFile} from './given-file';
 import {ListMistake} from './list-mistake';
@@ -245,14 +246,15 @@ class Roster {
     return this.table.cell(row, at);
   }
 
-  /** Only an e-mail can tell two students apart once a spreadsheet has made their ids equal. */
+  /** Two students with one id stay apart only if they have other names, e-mails and files. */
   private refuseSharedIds(): void {
     const lines = this.table.rows.map(({line}, row) =>
       ({line, file: this.cell(row, 'file'), student: this.studentIn(row).student ?? {}}));
     const numbered = lines.filter(({student}) => isNumericId(student.id ?? ''));
     for (const [id, [first, ...others]] of groupedBy(numbered, ({student}) => student.id)) {
       const other = others.find(({file, student}) => {
-        const isToldApart = file !== first!.file && student.email && first!.student.email;
+        const isToldApart = file !== first!.file && student.email && first!.student.email &&
+          haveNoNameInCommon(student.name ?? '', first!.student.name ?? '');
         return !isToldApart && !mayHaveSameName(first!.student, student);
       });
       if (other === undefined) continue;

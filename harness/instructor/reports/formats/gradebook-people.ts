@@ -6,6 +6,7 @@
  * Promises: a row is only taken for a download's that the platform itself has named so.
  * Read next: ../../people/register.ts; moodle-rows.ts.
  */
+import {groupedBy} from '../../../system/grouped-by';
 import type {Student} from '../../points/grade';
 import type {Submission} from '../../grader/intake/submission';
 import {canvasNumber, isRoundedId} from '../../people/lists/saved-ids';
@@ -43,9 +44,12 @@ function onWorksheet(
   const [name, email, id] = ['Full name', 'Email address', 'ID number']
     .map(title => table.columnOf(title)) as [number, number, number];
   const rows = moodleRows(table);
+  const rowsById = groupedBy(rows, ({row}) => table.idCell(row, id));
+  // A spreadsheet may have rounded the ids, or made two of them equal.
+  const usableId = (text: string): string =>
+    (isRoundedId(text) || rowsById.get(text)!.length > 1 ? '' : text);
   const studentIn = (row: number): Student => known({
-    id: wholeId(table.idCell(row, id)), name: table.cell(row, name),
-    email: table.cell(row, email),
+    id: usableId(table.idCell(row, id)), name: table.cell(row, name), email: table.cell(row, email),
   });
   const found = submissions.flatMap(submission => {
     const students = rowsOfDownload(rows, submission.name).map(({row}) => studentIn(row))
@@ -74,11 +78,6 @@ function inCanvas({text}: CanvasGradebook): readonly ListedStudent[] {
     });
     return [{name: '', student, handedInNothing: true as const}];
   });
-}
-
-/** A rounded id is the same for many students. Moodle places a row by its participant anyway. */
-function wholeId(id: string): string {
-  return isRoundedId(id) ? '' : id;
 }
 
 function known(facts: Readonly<Record<string, string>>): Student {
