@@ -21,7 +21,7 @@ import {classListsIn, inTime, policyThatStands} from '../journal/telling-runs';
 import {kitBuild} from '../../parts/build';
 import {computedOnce} from '../../system/computed-once';
 import type {CourseFolder} from './course';
-import {refuseUnclearIdEdits} from './id-edits';
+import {refuseMergedIds, refuseUnclearIdEdits} from './id-edits';
 import {notesOnConflictedFiles, reuniteJournal, setUpGit} from './sharing';
 
 interface JournalState {
@@ -103,7 +103,11 @@ export class CourseJournal {
     const {handIns} = readJournal(this.file, '');
     handIns.runs.push(...edits);
     const grades = wholeClassGrades(handIns);
-    if (changesClassList(edits, this.read())) refuseUnclearIdEdits(this.recordedGrades()!, grades);
+    if (changesClassList(edits, this.read())) {
+      const before = this.recordedGrades()!;
+      refuseMergedIds(before, this.course.classList());
+      refuseUnclearIdEdits(before, grades);
+    }
     return grades;
   }
 

@@ -9,11 +9,14 @@ import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
 import {namedStudents} from '../journal/acts';
 import {accountKeys} from '../people/id-history';
+import {EQUAL_IDS_ADVICE, SimilarIds} from '../people/lists/saved-ids';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import {EXTRAS} from '../points/extras';
 import {referenceTo, studentLabel} from '../points/point-changes';
 import {nameKey, plainKey} from '../reports/formats/name-keys';
+import {studentsInTable} from './class-list';
+import type {ClassList} from './class-list';
 
 /** @throws WrongUse */
 export function refuseUnclearIdEdits(before: ClassGrades, after: ClassGrades): void {
@@ -44,6 +47,26 @@ export function refuseUnclearIdEdits(before: ClassGrades, after: ClassGrades): v
       `${studentLabel(person, names)}, who has work, points or dates in the course. If that is ` +
       `one student, write ${formerId} into a column "former id". If not, leave the new line out ` +
       'for one run of course report');
+  }
+}
+
+/**
+ * A student may have several lines. In a list without names, only the former list shows that two
+ * lines with one id were two students.
+ *
+ * @throws WrongUse
+ */
+export function refuseMergedIds(before: ClassGrades, {table}: ClassList): void {
+  const ids = studentsInTable(table).flatMap(({student}) => student.id ?? []);
+  const linesById = groupedBy(ids, id => id);
+  const formerIds = [...before.people.listed].flatMap(({student}) => student?.id ?? []);
+  const similar = new SimilarIds(formerIds.map(id => [id, id]));
+  for (const [id, lines] of linesById) {
+    const alike = lines.length < 2 ? [] : similar.find(id);
+    const gone = alike.find(other => !linesById.has(other));
+    if (gone === undefined || alike.length < 2) continue;
+    throw new WrongUse(
+      `students.csv has the id ${id} on several lines, and no longer ${gone}. ${EQUAL_IDS_ADVICE}`);
   }
 }
 

@@ -204,6 +204,8 @@ describe('an id that a spreadsheet has changed', () => {
         save('course/students.csv', ['SIS User ID', 'Student', 'ID', 'Section'],
           ...both.map((cells, n) => [...cells, `410${n}`, 'A']));
         expect(await failureOf(report()), 'Canvas').to.match(stops);
+        listClass(short, short);
+        expect(await failureOf(report()), 'without names').to.match(stops);
       });
     });
   }
