@@ -86,7 +86,7 @@ describe('the workflows for a committed download', () => {
     expect(lateDays).to.deep.equal([[], [{lab: 1, daysLate: 2}]]);
   }
 
-  it('grade a term of a course, whose journal and hand-ins are committed', () => {
+  itAtFullSize('grade a term of a course, whose journal and hand-ins are committed', () => {
     staff.type('npx flotilla course new raft26 --zone UTC --policy policy.json');
     staff.write('raft26/students.csv', 'id,name\nada,Ada Lovelace\nbuild,Bo Uild\n');
     gradeTerm('github-course.yml', 'raft26/downloads');
@@ -134,6 +134,6 @@ describe('the workflows for a committed download', () => {
     const {failures, artifacts} = staff.runnerFor(workflow).run();
     expect(failures).to.deep.equal([]);
     const published = fs.readdirSync(path.join(artifacts, 'github-pages'));
-    expect(published).to.include('index.html').and.include('student-kit.zip');
+    expect(published).to.include('index.html').and.include('flotilla-kit.zip');
   });
 });
