@@ -16,6 +16,7 @@ import {worthOf} from '../points/policy';
 import {labStatesInWords} from '../reports/lab-states';
 import {newAct} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
+import {controlAhead} from '../grader/grade-class';
 import type {GradedClass} from '../grader/grade-class';
 import {journalFile, lockResults} from '../journal/journal';
 import {copyKeptFiles, keptFolderBeside, readNamedChecksums} from '../journal/kept-files';
@@ -69,7 +70,7 @@ export async function courseGradeCommand(
 ): Promise<void> {
   const course = openCourse(options);
   await leave(await adviseOnFailure(journalFile(course.resultsFolder),
-    () => gradeCourse(course, {...options, labs, download})));
+    () => gradeCourse(course, {...options, labs, download, controlAhead})));
 }
 
 /** Returns the exit code. @param grade is replaced in tests. */
@@ -94,6 +95,9 @@ export function gradeCourse(
       const {grades} = await grade(setup);
       change.say('This shard is done. When all are: npx flotilla course merge');
       return grades.some(({slips}) => slips.length > 0) ? 1 : 0;
+    }
+    if (change.journal.hasUnrecordedEdits()) {
+      await request.controlAhead?.(setup.run, setup.submissions);
     }
     const {grades, run, moved} = await gradeAndUpdate(course, setup, {change, grade});
     const code = report(grades, setup, {only: gradedNames(setup)});

@@ -14,6 +14,7 @@ import {newAct} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
 import {compare} from '../points/compare';
 import {findStudent} from '../people/find-student';
+import {controlAhead} from '../grader/grade-class';
 import type {ClassOptions, GradedClass, Regrade} from '../grader/grade-class';
 import {journalFile} from '../journal/journal';
 import {keptFolderBeside} from '../journal/kept-files';
@@ -55,7 +56,7 @@ export async function courseRegradeCommand(
 ): Promise<void> {
   const course = openCourse(options);
   await leave(await adviseOnFailure(journalFile(course.resultsFolder),
-    () => regradeCourse(course, {...options, labs})));
+    () => regradeCourse(course, {...options, labs, controlAhead})));
 }
 
 /** Returns the exit code: 1 if a hand-in is still outdated. @param grade is replaced in tests. */
@@ -82,7 +83,10 @@ export function regradeCourse(
     const choose = (grades: ClassGrades): readonly Outdated[] =>
       (student === undefined ? findOutdated(grades, run) : findOwnHandIns(grades, student, run));
     const toRun = labsToRun(choose(before), labs);
-    if (toRun.length > 0) await checkRun({...run, labs: toRun}, request);
+    if (toRun.length > 0) {
+      await checkRun({...run, labs: toRun}, request);
+      if (change.journal.hasUnrecordedEdits()) await request.controlAhead?.({...run, labs: toRun});
+    }
     const graded = await gradeOutdated(choose(change.record()), {change, run, grade});
     const grades = change.record();
     const outdated = findOutdated(grades, isDryRun ? {...run, labs: allLabs()} : run);

@@ -10,7 +10,7 @@ import {print} from '../../cli/leave';
 import type {SandboxOptions} from '../grader/engine/grade-submission';
 import {tasksOf} from '../grader/engine/tasks';
 import {gradeClass} from '../grader/grade-class';
-import type {ClassOptions} from '../grader/grade-class';
+import type {ClassOptions, controlAhead} from '../grader/grade-class';
 import {sandboxLines, sandboxReport} from '../grader/sandbox-tier';
 import {root} from '../../host/register.js';
 import {listCourseTests} from '../../scenario/course-tests';
@@ -23,6 +23,11 @@ export interface CheckOptions {
   readonly anyway?: boolean;
   /** True if code may run without a sandbox, unasked. */
   readonly yes?: boolean;
+  /**
+   * Runs the control before a course's edited files are recorded. Without it, the control runs only
+   * when the grading starts.
+   */
+  readonly controlAhead?: typeof controlAhead;
 }
 
 /** A test that throws blames the kit, but these tests are the course's. */

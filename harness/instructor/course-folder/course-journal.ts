@@ -55,6 +55,11 @@ export class CourseJournal {
     return this.gradesAfter(edits);
   }
 
+  /** True if `record` would add course.json or students.csv to the journal. */
+  hasUnrecordedEdits(): boolean {
+    return changedFiles(this.course, this.read()).length > 0;
+  }
+
   /** Records the files if they have changed, and then the act. @throws CannotWrite, FolderInUse */
   record(act?: ActLine): void {
     const unlock = lockResults(this.file);

@@ -15,15 +15,20 @@ import type {WorkerPool} from './worker-pool';
 /** One command may grade several times: earlier attempts, the download, and outdated hand-ins. */
 const controlledLabs = new Set<string>();
 
+interface ComingRun {
+  /** Undefined if the run is sure to start a student's code. */
+  readonly tasks: readonly WorkerTask[] | undefined;
+  readonly onStart?: () => void;
+}
+
 /** @throws ControlFailed, CannotWrite */
 export async function controlClass(
-  pool: WorkerPool, orders: WorkerOrders,
-  {tasks, onStart}: {readonly tasks: readonly WorkerTask[]; readonly onStart: () => void},
+  pool: WorkerPool, orders: WorkerOrders, {tasks, onStart}: ComingRun,
 ): Promise<void> {
   const labKeys = orders.labs.map(lab => `lab ${lab} on tier ${orders.sandbox.expected}`);
   if (labKeys.every(key => controlledLabs.has(key))) return;
-  if (!await startsCode(tasks, orders)) return;
-  onStart();
+  if (tasks !== undefined && !await startsCode(tasks, orders)) return;
+  onStart?.();
   const controls = CONTROLS.map(control => ({kind: 'control' as const, control}));
   for (const answer of await pool.control(controls, orders)) {
     if (answer.kind === 'no room') {

@@ -153,6 +153,29 @@ export async function gradeClass(
   }
 }
 
+/**
+ * Runs only the control, for a command that records something before it grades.
+ *
+ * @param submissions may show that no control is needed. Without them it always runs.
+ * @throws ControlFailed, CannotWrite, NotSecure
+ */
+export async function controlAhead(
+  options: ClassOptions, submissions?: readonly Submission[],
+): Promise<void> {
+  const {sandbox = {require: false}} = options;
+  const report = await sandboxReport(sandbox);
+  const known = new HandIns();
+  known.read(journalFile(options.outFolder));
+  const tasks =
+    submissions && await workerTasks(chosenOf(submissions, options), options, {known, report});
+  const pool = new WorkerPool({jobs: 1});
+  try {
+    await controlClass(pool, workerOrders(options, {...sandbox, expected: report.tier}), {tasks});
+  } finally {
+    pool.stop();
+  }
+}
+
 async function gradeWith(
   pool: Pool, submissions: readonly Submission[], options: ClassOptions,
 ): Promise<GradedClass> {

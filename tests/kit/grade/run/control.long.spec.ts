@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {readKitFile} from '../../../../harness/parts/kit-files';
+import {listFilesDeep} from '../../../../harness/system/folder-entries';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
 import {writeFilesInto} from '../../../../harness/system/write-files';
@@ -52,12 +53,11 @@ describe('the grader\'s control', () => {
     });
   }
 
-  it('stops a course before it records an act or keeps a file', () => {
+  it('stops a course before it records anything, even its class list', () => {
     run('course new course --zone UTC --students class.csv');
+    const files = listFilesDeep(at('course'));
     expectStopped(run('course grade 1 class --course course', {BREAK: NO_PROGRAM}), FAILS);
-    expect(run('course history --course course').out).not.to.include('lab 1');
-    expect(fs.existsSync(at('course/hand-ins'))).to.equal(false);
-    expect(fs.existsSync(at('course/results/grades.csv'))).to.equal(false);
+    expect(listFilesDeep(at('course'))).to.deep.equal(files);
   });
 
   it('makes grade-one report an error of the grader, and no test', () => {
