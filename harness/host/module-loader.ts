@@ -24,7 +24,7 @@ import {scan, withoutSourceMap} from './source-scan';
 import {environmentWithoutChance} from './state-machine';
 import {fileSystem, path, root, scripts} from './surroundings';
 import * as surroundings from './surroundings';
-import {guardGlobals, guardPatterns} from './version-gaps';
+import {guardGlobals, guardPatterns, guardStringPatterns} from './version-gaps';
 import type {WorkLimit} from './work-limit';
 
 /** A file cannot be loaded into a box: a forbidden construct, a syntax error, or no such file. */
@@ -247,7 +247,9 @@ export class ModuleLoader {
     const {file, shownAs} = source;
     refuseForbidden(file, source);
     const code = scripts.compileToRun(file);
-    supplyNewerJson(withoutSourceMap(code));
+    const bareCode = withoutSourceMap(code);
+    supplyNewerJson(bareCode);
+    guardStringPatterns(bareCode);
     // A real server's state has no limit, and a debugger must stop only in the student's code.
     const counters = isRealTime === true || scripts.isDebugged() ? [] : cachedCounters(file, code);
     scripts.mapStacksBy(file, () => withMovedColumns(code, counters));

@@ -67,7 +67,7 @@ const NEWER_PATTERNS = [
   },
 ];
 
-/** These functions take the places of missing ones. */
+/** These functions take the places of missing or incomplete ones. */
 const guards = new WeakSet<object>();
 
 const PATTERN_GAPS = NEWER_PATTERNS.map(({syntax, nodeVersion, sample, usedBy}) => ({
@@ -125,6 +125,20 @@ const regExpOfBoxes = !PATTERN_GAPS.some(gap => gap.isLacking()) ? RegExp : new 
 /** Returns the real `RegExp` if that knows all syntax. An export of it would be frozen. */
 export function guardedRegExp(): RegExpConstructor {
   return regExpOfBoxes;
+}
+
+/** Guards the methods that compile a string as a pattern, if this code may call one that way. */
+export function guardStringPatterns(code: string): void {
+  if (regExpOfBoxes === RegExp || kitModules.ofNode === undefined) return;
+  for (const [, name = ''] of code.matchAll(/\.(match|matchAll|search)\((?!\/)/g)) {
+    const real = Reflect.get(String.prototype, name) as (pattern: unknown) => unknown;
+    if (guards.has(real)) continue;
+    function guard(this: string, pattern: unknown): unknown {
+      return guardPatterns(() => real.call(this, pattern));
+    }
+    guards.add(guard);
+    Reflect.set(String.prototype, name, guard);
+  }
 }
 
 function functionGap(owner: string, name: string): VersionGap {

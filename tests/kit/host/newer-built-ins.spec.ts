@@ -107,6 +107,13 @@ describe('a feature that depends on the version of Node.js', () => {
     }
   });
 
+  it('does the same for a string that is used as a pattern', async () => {
+    for (const method of ['match', 'matchAll', 'search']) {
+      await expectRunOrWithheld('a modifier', `'a'.${method}('(?i:a)')`);
+    }
+    expect(await outcomeOf('return "ab".search("b");')).to.equal(1);
+  });
+
   it('withholds nothing from code that only names it, and then fails', async () => {
     const names = 'void [util.diff, buffer.isLatin1, util.log, "(?i:a)"]; if (false) util.diff();';
     expect(await outcomeOf(`${names} throw new Error('util.diff is not a function');`))
