@@ -48,6 +48,6 @@ export async function courseExamCommand(
     (path.relative(process.cwd(), path.join(course.folder, 'exam')) || '.');
   // A second run can only add sheets, so it may take the exam's secret without being asked.
   const secret = readKeptExam(out)?.secret;
-  const examinees = {named: download, submissions, isCourse: true};
+  const examinees = {named: download, submissions, isCourse: true, policy: course.policy};
   await makeSheets(examinees, out, {...options, ...secret === undefined ? {} : {secret}});
 }

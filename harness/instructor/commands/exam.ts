@@ -10,6 +10,7 @@ import {defaultJobs} from '../grader/default-jobs';
 import type {Submission} from '../grader/intake/submission';
 import {ListMistake} from '../people/lists/list-mistake';
 import {DEFAULT_POLICY} from '../points/policy';
+import type {Policy} from '../points/policy';
 import {readAnswers} from '../exams/answer-lists';
 import {controlExam} from '../exams/exam-control';
 import {examWithSheets, writeExam} from '../exams/exam';
@@ -88,10 +89,11 @@ export interface ExamClass {
   readonly submissions: readonly Submission[];
   /** A course finds the secret of its exam by itself. */
   readonly isCourse?: boolean;
+  readonly policy?: Policy;
 }
 
 export async function makeSheets(
-  {named, submissions: handedIn, isCourse}: ExamClass, out: string, options: ExamOptions,
+  {named, submissions: handedIn, isCourse, policy}: ExamClass, out: string, options: ExamOptions,
 ): Promise<void> {
   checkPointsFolder('quiz', out);
   const kept = readKeptExam(out);
@@ -118,7 +120,7 @@ export async function makeSheets(
   const {asked, sharing} = await askEachAnother(submissions, {
     // While one waits for the kit, another one runs.
     count, secret, kept: keptSheets, isBrief: true, jobs: defaultJobs() + 1, ...chosen,
-    sandbox,
+    sandbox, policy,
     onAsked: ({submission, questions, why}) => print(
       `${submission}: ${counted(questions.length, 'question')}${
         why === undefined ? '' : `, since ${why}`}`),

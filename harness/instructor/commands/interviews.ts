@@ -21,7 +21,7 @@ export async function askForInterviews(
   const asked = submissions.filter(({name}) =>
     !refused.has(name) && only?.has(name) !== false);
   const all = await askClass(asked, {
-    count: QUESTIONS, secret: policy.hiddenSeeds.secret, jobs, sandbox,
+    count: QUESTIONS, secret: policy.hiddenSeeds.secret, jobs, sandbox, policy,
   });
   return new Map(all.map(one => [one.submission, one]));
 }

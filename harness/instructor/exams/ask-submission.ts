@@ -9,14 +9,20 @@ import crypto from 'node:crypto';
 import {HostDied} from '../../host/box';
 import {usesNode} from '../../host/fresh-realm';
 import type {ProcessHost} from '../../host/process-host';
+import {labNumbered} from '../../scenario/labs';
+import type {Subject} from '../../scenario/subject';
 import {makeQuestions, whyNoQuestions} from '../../tutor/quiz/make-questions';
 import type {Runs, Wanted} from '../../tutor/quiz/make-questions';
 import type {Question} from '../../tutor/quiz/question';
 import type {WatchedCode} from '../../tutor/quiz/what-happens';
+import {CompiledLabs} from '../grader/engine/compiled-labs';
 import {Refused} from '../grader/intake/submission';
 import type {Submission} from '../grader/intake/submission';
+import {compileAdded} from '../grader/sandbox/compile';
 import type {Sandbox} from '../grader/sandbox/sandbox';
 import type {Stage} from '../grader/sandbox/stage';
+import {DEFAULT_POLICY} from '../points/policy';
+import type {Policy} from '../points/policy';
 import type {MarkedCode} from './marked-code';
 import {ASKED_LABS} from './marked-class';
 
@@ -26,6 +32,8 @@ export interface WantedQuestions extends Pick<Wanted, 'isTaken' | 'isBrief'> {
   readonly labs?: readonly number[];
   /** Decides which questions are drawn, together with the submission's name. */
   readonly secret: string;
+  /** It says which labs the course has left out. Their compiled files are supplied. */
+  readonly policy?: Policy | undefined;
   /** The submission's code, with a switch at each line. @throws Refused */
   marked(): Promise<MarkedCode>;
 }
@@ -37,13 +45,19 @@ export interface AskedAbout {
   readonly why?: string;
 }
 
+interface StagedCode {
+  readonly stage: Stage;
+  readonly subject: Subject;
+}
+
 type WantedOfLabs = Omit<Wanted, 'lab'> & Pick<WantedQuestions, 'labs'>;
 
 /** Wall-clock time for one answer of a process without a watchdog. */
 const UNGUARDED_MS = 5_000;
 
 export async function questionsAbout(
-  submission: Submission, sandbox: Sandbox, {secret, marked, ...asked}: WantedQuestions,
+  submission: Submission, sandbox: Sandbox,
+  {secret, marked, policy = DEFAULT_POLICY, ...asked}: WantedQuestions,
 ): Promise<AskedAbout> {
   const {name} = submission;
   const digest = crypto.createHash('sha256').update(JSON.stringify([secret, name])).digest();
@@ -51,7 +65,12 @@ export async function questionsAbout(
   try {
     const code = await marked();
     const stage = sandbox.openCompiled(code.files);
-    return {submission: name, ...await askedFrom(stage, code, wanted)};
+    const compiledLabs = new CompiledLabs(policy, code.files);
+    const subject = compiledLabs.addTo(stage);
+    compileAdded(stage);
+    const labs = (wanted.labs ?? ASKED_LABS).filter(lab => !compiledLabs.covers(labNumbered(lab)!));
+    if (labs.length === 0) return {submission: name, questions: [], why: 'these labs are left out'};
+    return {submission: name, ...await askedFrom({stage, subject}, code, {...wanted, labs})};
   } catch (error) {
     if (!(error instanceof Refused)) throw error;
     return {submission: name, questions: [], why: error.message};
@@ -63,10 +82,10 @@ export async function questionsAbout(
  * everything is asked again with one, which ends that input alone.
  */
 async function askedFrom(
-  stage: Stage, marked: MarkedCode, wanted: WantedOfLabs,
+  staged: StagedCode, marked: MarkedCode, wanted: WantedOfLabs,
 ): Promise<Omit<AskedAbout, 'submission'>> {
   for (const isUnguarded of [true, false]) {
-    const runs = new TwoRuns(stage, marked, isUnguarded);
+    const runs = new TwoRuns(staged, marked, isUnguarded);
     try {
       return await askedOn(runs, wanted);
     } catch (error) {
@@ -114,10 +133,10 @@ class TwoRuns implements Runs {
   private second: ProcessHost | undefined;
 
   constructor(
-    private readonly stage: Stage, {lines, functions, files}: MarkedCode,
+    private readonly staged: StagedCode, {lines, functions, files}: MarkedCode,
     private readonly isUnguarded: boolean,
   ) {
-    const {subject} = stage;
+    const {subject} = staged;
     this.own = {subject, lines, functions};
     this.usesNode = [...files].some(([name, code]) =>
       name.endsWith('.js') && usesNode(code));
@@ -127,7 +146,7 @@ class TwoRuns implements Runs {
 
   /** It starts when it is needed: code that does not run has no questions. */
   get again(): WatchedCode {
-    const {subject} = this.stage;
+    const {subject} = this.staged;
     return {subject, host: this.usesNode ? this.second ??= this.newHost() : this.first.afresh};
   }
 
@@ -137,7 +156,7 @@ class TwoRuns implements Runs {
 
   private newHost(): ProcessHost {
     const {isUnguarded} = this;
-    return this.stage.newHost({
+    return this.staged.stage.newHost({
       isWatched: true, isUnguarded,
       ...isUnguarded ? {deadlineMs: UNGUARDED_MS} : {},
     });

@@ -35,8 +35,13 @@ export interface Compiled {
  */
 export type CompiledBefore = Map<string, Compiled>;
 
-export async function compileStage(stage: Stage, known: CompiledBefore): Promise<void> {
+/** Compiles the files that the kit has added to a stage. */
+export function compileAdded(stage: Stage): void {
   for (const file of filesIn(path.join(stage.folder, 'given'))) keep(file, compileOurs(file));
+}
+
+export async function compileStage(stage: Stage, known: CompiledBefore): Promise<void> {
+  compileAdded(stage);
   const files = filesIn(stage.subject.folder);
   const keys = new Map(files.map(file => [file, keyOf(file, stage)]));
   const learn = (file: string, compiled: Compiled): void => {
