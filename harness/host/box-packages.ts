@@ -8,7 +8,6 @@
  * Read next: module-loader.ts; guests/student-tests/test-collector.ts, for the names it replaces.
  */
 import {PARAMETERS} from './environment';
-import {readFromKit} from './kit-damage';
 import {fileSystem, kitModules, path, root, scripts} from './surroundings';
 
 /** One file with all that sinon needs. */
@@ -22,7 +21,7 @@ const compiled = new Map<string, MakeSinon>();
 
 /** What a box with this environment gets for an import of the package. */
 export function packageFor(environment: readonly unknown[], name: string): unknown {
-  if (name !== 'sinon') return readFromKit(name, () => kitModules.load(name));
+  if (name !== 'sinon') return kitModules.load(name);
   let sinon = sinons.get(environment);
   if (sinon === undefined) sinons.set(environment, sinon = makeSinon(environment));
   return sinon;
@@ -33,7 +32,7 @@ function makeSinon(environment: readonly unknown[]): object {
   const values = PARAMETERS.map(name =>
     /^global(This)?$/.test(name) ? globals : Reflect.get(globals, name) as unknown);
   const module = {exports: {}};
-  readFromKit(SINON, compiledSinon)(...values, module, module.exports, noModule);
+  compiledSinon()(...values, module, module.exports, noModule);
   return module.exports;
 }
 

@@ -115,7 +115,7 @@ export type FaultKind =
   | 'syntax'
   /** A file that is needed is not there. */
   | 'missing'
-  /** One of the kit's own files or packages cannot be read. */
+  /** One of the kit's own files cannot be read. Another process is not believed about that. */
   | 'kit';
 
 export interface Fault {
@@ -227,6 +227,15 @@ export class HostDied extends Error {
   constructor(message: string, override readonly cause: DeathCause = 'process') {
     super(message);
   }
+}
+
+/**
+ * A box cannot read one of the kit's own files or packages.
+ *
+ * A fault is the kit's only by this class, because any code can give an error a name.
+ */
+export class KitDamaged extends Error {
+  override readonly name = 'KitDamaged';
 }
 
 /** A program in another language was ended. The message has the form "did this — the rule". */

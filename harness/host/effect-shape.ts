@@ -5,12 +5,13 @@
  * where text belongs) gets past this file. Says nothing about whether the behaviour is right.
  * Read next: box.ts.
  */
+import {KitDamaged} from './box';
 import type {Effect, Fault, FaultKind} from './box';
 
 const FAULTS: ReadonlySet<string> = new Set<FaultKind>([
   'throw', 'rejection', 'import', 'chance', 'contract', 'loop', 'storm', 'timers', 'flood',
   'work', 'slow',
-  'not written', 'syntax', 'missing', 'kit',
+  'not written', 'syntax', 'missing',
 ]);
 const TEXT_LIMIT = 16 * 1024 * 1024;
 /** A printed line, and what is told of a fault; a box cuts them long before. */
@@ -129,10 +130,12 @@ function checkArm(fields: Fields): Effect {
 
 function checkFault(fields: Fields): Fault {
   const fault = text(fields, 'fault');
+  const said = text(fields, 'text', FAULT_LIMIT);
+  if (fault === 'kit' && said.startsWith('cannot load ')) throw new KitDamaged(said);
   if (!FAULTS.has(fault)) throw new Error('no such fault');
   const todo = fields['todo'] as Fields | undefined;
   return {
-    kind: 'fault', fault: fault as FaultKind, text: text(fields, 'text', FAULT_LIMIT),
+    kind: 'fault', fault: fault as FaultKind, text: said,
     file: fields['file'] === null ? null : text(fields, 'file', FAULT_LIMIT),
     line: fields['line'] === null ? null : count(fields, 'line'),
     stack: frames(fields),

@@ -5,10 +5,10 @@
  * only. Frames of the kit and of Node are left out. Nothing that is thrown can make this throw.
  * Read next: box-runner.ts.
  */
+import {KitDamaged} from './box';
 import type {BoxSpec, Fault, FaultKind, ModuleSource} from './box';
 import type {ContractError} from './guest';
 import {isSolutionName} from './joined-exports';
-import {KitDamaged} from './kit-damage';
 import {LoadRefused} from './module-loader';
 import {isStackOverflow} from './stack-overflow';
 import {scripts} from './surroundings';

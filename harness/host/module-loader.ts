@@ -7,6 +7,7 @@
  * refused, naming the file and the line.
  * Read next: box-runner.ts.
  */
+import {KitDamaged} from './box';
 import type {BoxSpec, ModuleSource} from './box';
 import {builtin, isAllowedBuiltin} from './box-builtins';
 import type {BoxClock} from './box-clock';
@@ -17,10 +18,10 @@ import {WORK, instrument, withMovedColumns} from './instrumenter/insertion';
 import {ORIGINAL, joinExports, originalName} from './joined-exports';
 import type {Evaluation} from './joined-exports';
 import {supplyNewerBuiltIns, supplyNewerJson} from './newer-built-ins';
-import {readFromKit} from './kit-damage';
 import {MARKS} from './reach';
 import type {Reach} from './reach';
 import {scan, withoutSourceMap} from './source-scan';
+import {isStackOverflow} from './stack-overflow';
 import {environmentWithoutChance} from './state-machine';
 import {fileSystem, path, root, scripts} from './surroundings';
 import * as surroundings from './surroundings';
@@ -166,7 +167,7 @@ export class ModuleLoader {
         if (target === SURROUNDINGS) return surroundings;
         if (typeof target === 'string') return evaluate(target);
         if ('original' in target) return importOriginal(target, file);
-        if ('package' in target) return packageFor(environment, target.package);
+        if ('package' in target) return readFromKit(name, () => packageFor(environment, name));
         return builtin(target.builtin, clock);
       };
       instantiate(module.exports, importFrom, module, file, path.dirname(file));
@@ -262,6 +263,17 @@ function givenCode(file: string): string {
   const compile = (): string => scripts.compileToRun(file);
   const isOfKit = [kitFolder, testsFolder].some(folder => file.startsWith(folder + path.sep));
   return isOfKit ? readFromKit(path.relative(root, file), compile) : compile();
+}
+
+/** Only loading counts, because an error in running code may have its cause in a student's file. */
+function readFromKit<Result>(name: string, read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    if (isStackOverflow(error as Error)) throw error;
+    const [reason] = String((error as Error).message).split('\n');
+    throw new KitDamaged(`cannot load ${name.replaceAll('\\', '/')} (${reason})`);
+  }
 }
 
 /** Freezes the exports, because a student's code can reach them and must leave nothing there. */

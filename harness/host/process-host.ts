@@ -12,7 +12,7 @@ import {spawn} from 'node:child_process';
 import type {ChildProcessByStdio} from 'node:child_process';
 import path from 'node:path';
 import type {Duplex, Readable, Writable} from 'node:stream';
-import {HostDied} from './box';
+import {HostDied, KitDamaged} from './box';
 import type {BatchEffects, BoxInput, BoxSpec} from './box';
 import {UNGUARDED} from './cpu-meter';
 import {Deadline} from './deadline';
@@ -277,9 +277,7 @@ export class ProcessHost implements WatchedHost {
       effects = expected !== undefined && line === JSON.stringify(expected)
         ? expected : checkEffects(line, count);
     } catch (error) {
-      const {message} = error as Error;
-      const cause = error instanceof TooMuch ? 'output' : 'process';
-      this.die({said: `the servers' process sent what no box can send: ${message}`, cause});
+      this.die(deathByAnswer(error as Error));
       return;
     }
     this.asked = [];
@@ -349,6 +347,13 @@ export class ProcessHost implements WatchedHost {
     this.asked = [];
     this.queued = [];
   }
+}
+
+/** A student's process could blame the kit falsely, so the grader's control has to decide that. */
+function deathByAnswer(error: Error): Death {
+  if (error instanceof KitDamaged) return {said: `it ${error.message}`};
+  const cause = error instanceof TooMuch ? 'output' : 'process';
+  return {said: `the servers' process sent what no box can send: ${error.message}`, cause};
 }
 
 /** Only what Node needs; a submission learns nothing from the environment. */

@@ -40,9 +40,13 @@ export function controlTests(labs: readonly Lab[]): readonly ScenarioDefinition[
 }
 
 /** A course's own tests are left out, because `--anyway` may grade with one that is wrong. */
-function controlTestsOfLab(lab: Lab): readonly ScenarioDefinition[] {
-  const tests = [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)]
+export function testsOfKit(lab: Lab): readonly ScenarioDefinition[] {
+  return [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)]
     .filter(({courseFile}) => courseFile === undefined);
+}
+
+function controlTestsOfLab(lab: Lab): readonly ScenarioDefinition[] {
+  const tests = testsOfKit(lab);
   const listed = tests.filter(({name}) => NAMES_BY_LAB[lab.name]?.includes(name));
   if (listed.length > 0) return listed;
   return tests.filter(({points}) => points > 0).slice(0, 1);

@@ -11,7 +11,7 @@ import path from 'node:path';
 import {definedFields} from '../../host/json';
 import {root} from '../../host/register.js';
 import type {ScenarioDefinition} from '../../scenario/definition';
-import {allLabs} from '../../scenario/labs';
+import {allLabs, labNumbered} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {listFilesDeep} from '../../system/folder-entries';
 import {removeFolder} from '../../system/remove-folder.js';
@@ -20,33 +20,34 @@ import {DEFAULT_POLICY} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {ControlFailed, CONTROLS} from './control-result';
 import type {Control} from './control-result';
-import {controlTests} from './control-tests';
+import {controlTests, testsOfKit} from './control-tests';
 import {findIn} from './engine/grade-submission';
 import type {GradingOptions} from './engine/grade-submission';
 import {belongsToLab} from './engine/lab-files';
 import {withUsedLabs} from './engine/stand-ins';
 import {isAsGiven} from './engine/untouched';
-import type {ScenarioFound, SubmissionFound} from './found';
+import type {LabFound, RunFound, ScenarioFound, SubmissionFound} from './found';
 import type {Submission} from './intake/submission';
 import type {Sandbox} from './sandbox/sandbox';
 
 interface ControlOptions extends Pick<GradingOptions, 'labs' | 'workFolder' | 'sandbox' | 'kit'> {
   /** A grader that reports its progress has little memory, so its control saves memory too. */
   readonly onProgress?: unknown;
+  readonly furtherTests?: readonly ScenarioDefinition[];
 }
 
 const POLICY: Policy = {
   ...DEFAULT_POLICY, seeds: 1, standIns: false,
   hiddenSeeds: {...DEFAULT_POLICY.hiddenSeeds, count: 0},
 };
-/** A failure with one of these causes shows that the student's code has started and answered. */
-const CAUSES_IN_CODE: ReadonlySet<string> = new Set(['rule', 'fault']);
+/** All other causes of a failure mean that a process has died or has not repeated itself. */
+const PLAIN_CAUSES: ReadonlySet<string> = new Set(['rule', 'fault', 'grader']);
 
 /** Returns what is wrong with the result, or undefined if it is as expected. */
 export async function runControl(
   sandbox: Sandbox, control: Control, options: ControlOptions,
 ): Promise<string | undefined> {
-  const tests = controlTests(options.labs);
+  const tests = [...controlTests(options.labs), ...options.furtherTests ?? []];
   if (tests.length === 0) return undefined;
   const labs = allLabs().filter(({number}) => tests.some(({lab}) => lab === number));
   const folder = fs.mkdtempSync(path.join(options.workFolder, 'control-'));
@@ -75,7 +76,7 @@ export async function expectControls(sandbox: Sandbox, options: ControlOptions):
 
 /**
  * Grades a submission. If one of its processes has died, the sandbox may have broken since the run
- * began, so the reference runs again.
+ * began. The reference then runs the control again, and the test in which the process died.
  *
  * @throws ControlFailed
  */
@@ -83,14 +84,19 @@ export async function findWithControl(
   sandbox: Sandbox, submission: Submission, options: GradingOptions,
 ): Promise<SubmissionFound> {
   const found = await findIn(sandbox, submission, options);
-  const runs = found.labs.flatMap(({scenarios}) => scenarios)
-    .flatMap(scenario => [scenario, scenario.stoodIn ?? scenario]);
-  const hasDied = runs.some(({cause}) => cause !== undefined && !CAUSES_IN_CODE.has(cause));
-  if (!hasDied && !sandbox.hadSilentEnd) return found;
+  const deaths = found.labs.flatMap(firstDeath);
+  if (deaths.length === 0 && !sandbox.hadSilentEnd) return found;
   await sandbox.clear();
-  const problem = await runControl(sandbox, 'reference', options);
+  const problem = await runControl(sandbox, 'reference', {...options, furtherTests: deaths});
   if (problem !== undefined) throw new ControlFailed(problem);
   return found;
+}
+
+function firstDeath({lab, scenarios}: LabFound): readonly ScenarioDefinition[] {
+  const hasDied = ({cause}: RunFound): boolean => cause !== undefined && !PLAIN_CAUSES.has(cause);
+  const names = scenarios.filter(found => hasDied(found) || hasDied(found.stoodIn ?? found))
+    .map(({name}) => name);
+  return testsOfKit(labNumbered(lab)!).filter(({name}) => names.includes(name)).slice(0, 1);
 }
 
 /** Files of other labs are left out, because compiling them would only take time. */

@@ -38,15 +38,6 @@ describe('a fault in a box', () => {
     return failures;
   }
 
-  it('is the kit\'s if one of its files is gone', async () => {
-    const overlay = {'log.ts': path.join(root, 'harness/raft/gone.ts')};
-    for (const parts of await failuresOn({...findSubject('reference'), overlay})) {
-      expect(parts?.kind).to.equal('kit');
-      expect(parts?.claim).to.include(
-        'This is a bug in the lab kit, not in your Raft: cannot load harness/raft/gone.ts (ENOENT');
-    }
-  });
-
   for (const [title, subjectOf] of Object.entries(STUDENTS_FAULTS)) {
     it(`is the student's if ${title}`, async () => {
       for (const parts of await failuresOn(subjectOf())) {
@@ -54,4 +45,16 @@ describe('a fault in a box', () => {
       }
     });
   }
+
+  // This test is the last, because it ends the hosts' process.
+  it('is the kit\'s if one of its files is gone', async () => {
+    const overlay = {'log.ts': path.join(root, 'harness/raft/gone.ts')};
+    const [atHome, apart] = await failuresOn({...findSubject('reference'), overlay});
+    const problem = 'cannot load harness/raft/gone.ts (ENOENT';
+    expect(atHome?.kind).to.equal('kit');
+    expect(atHome?.claim).to.include(`This is a bug in the lab kit, not in your Raft: ${problem}`);
+    // Another process is not believed. Its death makes the grader run the control again.
+    expect(apart).to.include({kind: 'contract', cause: 'process'});
+    expect(apart?.claim).to.include(problem);
+  });
 });
