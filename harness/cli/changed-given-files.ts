@@ -8,7 +8,6 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {runUserGit} from '../system/user-git';
 import {gitId} from './finish-update.js';
 
 export const RECORD_FILE = '.release.json';
@@ -74,6 +73,7 @@ function describeRestoring(copy: string, changed: readonly string[], ids: Ids): 
 
 /** HEAD will not do, because the student may have committed the change. */
 function findReleaseCommit(copy: string, files: readonly string[], ids: Ids): string | undefined {
+  const {runUserGit} = require('../system/user-git') as typeof import('../system/user-git');
   const commit = runUserGit(copy, ['log', '-1', '--format=%h', '--', RECORD_FILE]).output?.trim();
   if (!commit) return undefined;
   const listing = runUserGit(copy, ['ls-tree', '-r', '-z', commit]).output ?? '';

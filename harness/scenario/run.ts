@@ -8,7 +8,6 @@
 import {HostDied} from '../host/box';
 import type {Host} from '../host/box';
 import {eventLoop} from '../host/surroundings';
-import {describeConditions} from '../world/describe-conditions';
 import {LabFailure, dropGuess} from '../world/lab-failure';
 import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
@@ -148,6 +147,8 @@ function failed(
   if (error instanceof NotWrittenFault) {
     return outcomeOf(run, rig, {verdict: 'not written', notWritten: error.missing});
   }
+  const {describeConditions} =
+    require('../world/describe-conditions') as typeof import('../world/describe-conditions');
   const {world: {trace, nowMs}, servers, conditions} = rig;
   const {lab, name, options} = definition;
   const {seed, subject, off = []} = run;

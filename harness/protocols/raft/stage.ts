@@ -18,8 +18,8 @@ import {TimedCluster} from './cluster/timed-cluster';
 import {GoalWatch} from './goals';
 import {boxNames, serviceOf, settingsWith} from './options';
 import type {RaftOptions, RaftVerbs} from './options';
-import {leadersOf} from './stories/other-ways';
-import {HarmWatch} from './stories/harm-watch';
+import {leadersOf} from './stories/could-win';
+import type {HarmWatch} from './stories/harm-watch';
 import {RaftActs} from './stories/own-acts';
 
 const soon = (): Promise<null> => Promise.resolve(null);
@@ -35,7 +35,7 @@ export function setRaftStage(ground: Ground, options: RaftOptions): Stage<RaftVe
   const {world, lab, specOf, isUnjudged = false} = ground;
   const isTimed = needsOf(lab).time === 'timers';
   const servers = boxNames('S', options.servers);
-  const harm = isUnjudged ? new HarmWatch() : undefined;
+  const harm = isUnjudged ? newHarmWatch() : undefined;
   const {watch, requests} = watchServers(ground, servers, options, harm);
   const cluster = new TimedCluster({
     world, watch, servers, isTimed, settings: settingsWith(options),
@@ -70,6 +70,12 @@ export function setRaftStage(ground: Ground, options: RaftOptions): Stage<RaftVe
     detailsOf: server => detailsOf(cluster.view(server)),
     whatAllDid: () => cluster.whatAllDid(),
   };
+}
+
+/** Only the report of a failure needs one. */
+function newHarmWatch(): HarmWatch {
+  const harm = require('./stories/harm-watch') as typeof import('./stories/harm-watch');
+  return new harm.HarmWatch();
 }
 
 function watchServers(

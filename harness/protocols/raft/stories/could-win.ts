@@ -4,6 +4,7 @@
  * Paper: §5.4.1.
  * Read next: own-acts.ts.
  */
+import {commits, elects} from '../../../scenario/labs';
 import type {ServerView} from '../cluster/server-view';
 import type {RaftAct} from './raft-acts';
 
@@ -22,4 +23,12 @@ export function canWin(views: readonly ServerView[], {server, term, votes}: Win)
 export function isUpToDate({log}: ServerView, {log: voters}: ServerView): boolean {
   const [own, other] = [log.at(-1)?.term ?? 0, voters.at(-1)?.term ?? 0];
   return own === other ? log.length >= voters.length : own > other;
+}
+
+/** How leaders come to be: by votes, or appointed: anybody, or who could have had the votes. */
+export type Leaders = 'elected' | 'anybody' | 'electable';
+
+export function leadersOf(number: number): Leaders {
+  if (elects({number})) return 'elected';
+  return commits({number}) ? 'electable' : 'anybody';
 }

@@ -5,7 +5,6 @@
  * same chance gives the same acts.
  * Read next: scenario/explored-lab.ts.
  */
-import {commits, elects} from '../../../scenario/labs';
 import {nameOfMessage} from '../../../stories/message-names';
 import type {StoryPlayer} from '../../../stories/play-story';
 import type {StoryAct} from '../../../stories/story';
@@ -13,20 +12,13 @@ import type {Chance} from '../../../world/chance';
 import type {Cluster} from '../cluster/cluster';
 import type {ServerView} from '../cluster/server-view';
 import {isUpToDate} from './could-win';
+import type {Leaders} from './could-win';
 import {storyActOf} from './raft-acts';
 
 /** How often the next act is a message that arrives, if one is under way. */
 const MESSAGES = 0.9;
 /** In acts: what has been under way for longer is lost. */
 const LOST_AFTER = 8;
-
-/** How leaders come to be: by votes, or appointed: anybody, or who could have had the votes. */
-export type Leaders = 'elected' | 'anybody' | 'electable';
-
-export function leadersOf(number: number): Leaders {
-  if (elects({number})) return 'elected';
-  return commits({number}) ? 'electable' : 'anybody';
-}
 
 export interface OtherWay {
   readonly chance: Chance;
@@ -74,3 +66,7 @@ function actOf(
   const votes = views.filter(view => view !== next && isUpToDate(next, view)).map(({id}) => id);
   return storyActOf({kind: 'win', server, term, votes});
 }
+
+// Earlier releases exported these names from here.
+export {leadersOf} from './could-win';
+export type {Leaders} from './could-win';

@@ -11,13 +11,10 @@ import type {World} from '../../../world/world';
 import type {Cluster} from '../cluster/cluster';
 import type {RaftWatch} from '../cluster/raft-watch';
 import type {ServerView} from '../cluster/server-view';
-import {Adversary} from './adversary';
 import {canWin, isUpToDate} from './could-win';
-import type {Win} from './could-win';
+import type {Leaders, Win} from './could-win';
 import type {HarmWatch} from './harm-watch';
 import type {LentTimers} from './lent-timers';
-import {goOn} from './other-ways';
-import type {Leaders} from './other-ways';
 import {raftActIn} from './raft-acts';
 
 export class RaftActs implements OwnActs {
@@ -52,6 +49,7 @@ export class RaftActs implements OwnActs {
   }
 
   goOn(player: StoryPlayer, chance: Chance, acts: number): Promise<void> {
+    const {goOn} = require('./other-ways') as typeof import('./other-ways');
     return goOn(player, this.cluster, {chance, acts, leaders: this.leaders});
   }
 
@@ -76,6 +74,7 @@ export class RaftActs implements OwnActs {
   async doHarm(player: StoryPlayer, way: number): Promise<boolean> {
     const {cluster, leaders, harmWatch: harm} = this;
     if (harm === undefined) return false;
+    const {Adversary} = require('./adversary') as typeof import('./adversary');
     const adversary = new Adversary({cluster, player, harm, leaders});
     const found = adversary.ways[way];
     this.did = adversary.did;
