@@ -126,7 +126,7 @@ describe('a feature that depends on the version of Node.js', () => {
     for (const gap of VERSION_GAPS.filter(one => !one.isLacking())) {
       const fault: Effect =
         {kind: 'fault', fault: 'import', text: describeGap(gap), file: null, line: null, stack: []};
-      watch.noteEffects([fault]);
+      watch.noteEffects([[fault]]);
     }
     expect(() => watch.expectNone()).not.to.throw();
   });

@@ -5,7 +5,7 @@
  * the message names grades the submission, with every failure that it deserves.
  * Read next: host/version-gaps.ts, which stops such a box.
  */
-import type {Effect} from '../../../host/box';
+import type {BatchEffects, Effect} from '../../../host/box';
 import {VERSION_GAPS, describeGap} from '../../../host/version-gaps';
 import type {VersionGap} from '../../../host/version-gaps';
 import {WrongUse} from '../../../system/wrong-use';
@@ -28,7 +28,11 @@ export function asksForOtherNode(slip: string): boolean {
 export class GapWatch {
   private gap: VersionGap | undefined;
 
-  noteEffects(effects: readonly Effect[]): void {
+  noteEffects(effects: BatchEffects): void {
+    for (const ofInput of effects) this.noteInput(ofInput);
+  }
+
+  private noteInput(effects: readonly Effect[]): void {
     // A box that stops may still disarm its timer.
     const fault = effects.at(-1)?.kind === 'arm' ? effects.at(-2) : effects.at(-1);
     if (fault?.kind !== 'fault') return;

@@ -5,7 +5,7 @@
  * none of these.
  */
 import {HostDied} from '../../../host/box';
-import type {BatchEffects, BoxInput, Effect, Host} from '../../../host/box';
+import type {BatchEffects, BoxInput, Host} from '../../../host/box';
 import {isTimeout} from '../../../scenario/loops';
 import type {AskingHost} from '../../../scenario/served-tests';
 
@@ -19,7 +19,7 @@ export class LimitWatch {
   over(host: MaybeAsking): AskingHost {
     return watchHost(host, {
       noteEffects: effects => {
-        if (isTimeout(effects.at(-1))) this.count++;
+        if (effects.some(ofInput => isTimeout(ofInput.at(-1)))) this.count++;
       },
       noteDeath: () => { this.count++; },
     });
@@ -27,8 +27,7 @@ export class LimitWatch {
 }
 
 interface HostWatcher {
-  /** Gets the effects of each input. */
-  noteEffects(effects: readonly Effect[]): void;
+  noteEffects(effects: BatchEffects): void;
   noteDeath?(): void;
 }
 
@@ -50,7 +49,7 @@ class WatchedHost implements AskingHost {
   async step(batch: readonly BoxInput[], expected?: BatchEffects): Promise<BatchEffects> {
     try {
       const effects = await this.host.step(batch, expected);
-      for (const ofInput of effects) this.watcher.noteEffects(ofInput);
+      this.watcher.noteEffects(effects);
       return effects;
     } catch (error) {
       if (error instanceof HostDied) this.watcher.noteDeath?.();
