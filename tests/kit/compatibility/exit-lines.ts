@@ -19,7 +19,7 @@ const WRONG_LINES = [
   'mutants nonsense', 'bench nonsense', 'status --subject nowhere', 'explore nonsense',
   'run nowhere', 'hand-in nonsense', 'unpack nowhere', 'update nowhere', 'play nonsense',
   'quiz nonsense', 'hunt nonsense', 'snapshot nowhere nowhere', 'mapreduce nowhere',
-  'go-test nowhere',
+  'go-test nowhere', 'hand-in-times nowhere nowhere',
   'go-labs nowhere', 'shards --port nonsense', 'shards move nonsense --port nonsense',
   'shards spread --port nonsense', 'learn class.csv', 'course', 'course release --course nowhere',
   'course grade 1 nowhere', 'course regrade --course nowhere', 'course merge nowhere',
