@@ -100,7 +100,7 @@ export function explain(error: unknown, help: string): number {
   }
   // Like CannotWrite, this error is known by its name.
   if (error instanceof Error && error.name === 'ControlFailed') {
-    const usual = '. Run npm ci in the kit and try again. If that does not help, report this line.';
+    const usual = '. Restore any damaged file of the kit (git status lists them), and run npm ci.';
     const line = `nobody was graded, because ${error.message}${advice || usual}`;
     process.stderr.write(`flotilla: ${line}\n`);
     return EXIT.failed;

@@ -11,8 +11,8 @@ import {registry} from '../../scenario/registry';
 /** The hidden tests among these also start the process in which the reference's servers run. */
 const NAMES_BY_LAB: Readonly<Record<string, readonly string[]>> = {
   states: ['first-road'],
-  log: ['empty', 'own-tests'],
-  network: ['asynchronous'],
+  log: ['empty', 'any-number', 'own-tests'],
+  network: ['any-scale'],
   replication: ['receiver-1', 'own-network', 'extremes', 'figure7-reference-leads'],
   commit: ['majority-1', 'extremes', 'reference-leads'],
   election: ['up-to-date-1', 'turns'],

@@ -26,7 +26,7 @@ import type {GradingOptions} from './engine/grade-submission';
 import {belongsToLab} from './engine/lab-files';
 import {withUsedLabs} from './engine/stand-ins';
 import {isAsGiven} from './engine/untouched';
-import type {LabFound, RunFound, ScenarioFound, SubmissionFound} from './found';
+import type {LabFound, ScenarioFound, SubmissionFound} from './found';
 import type {Submission} from './intake/submission';
 import type {Sandbox} from './sandbox/sandbox';
 
@@ -40,6 +40,8 @@ const POLICY: Policy = {
   ...DEFAULT_POLICY, seeds: 1, standIns: false,
   hiddenSeeds: {...DEFAULT_POLICY.hiddenSeeds, count: 0},
 };
+/** The reason for an error names its place: '… (skeleton/log.ts:12)'. */
+const STUDENTS_FILE = /\bskeleton\/\S/;
 /** All other causes of a failure mean that a process has died or has not repeated itself. */
 const PLAIN_CAUSES: ReadonlySet<string> = new Set(['rule', 'fault', 'grader']);
 
@@ -75,8 +77,8 @@ export async function expectControls(sandbox: Sandbox, options: ControlOptions):
 }
 
 /**
- * Grades a submission. If one of its processes has died, the sandbox may have broken since the run
- * began. The reference then runs the control again, and the test in which the process died.
+ * Grades a submission. If a failure may be the kit's, the reference runs the control again, and
+ * that test. The sandbox may have broken since the run began, or in a place that no control visits.
  *
  * @throws ControlFailed
  */
@@ -84,19 +86,23 @@ export async function findWithControl(
   sandbox: Sandbox, submission: Submission, options: GradingOptions,
 ): Promise<SubmissionFound> {
   const found = await findIn(sandbox, submission, options);
-  const deaths = found.labs.flatMap(firstDeath);
-  if (deaths.length === 0 && !sandbox.hadSilentEnd) return found;
+  const furtherTests = found.labs.flatMap(firstDoubtfulTest);
+  if (furtherTests.length === 0 && !sandbox.hadSilentEnd) return found;
   await sandbox.clear();
-  const problem = await runControl(sandbox, 'reference', {...options, furtherTests: deaths});
+  const problem = await runControl(sandbox, 'reference', {...options, furtherTests});
   if (problem !== undefined) throw new ControlFailed(problem);
   return found;
 }
 
-function firstDeath({lab, scenarios}: LabFound): readonly ScenarioDefinition[] {
-  const hasDied = ({cause}: RunFound): boolean => cause !== undefined && !PLAIN_CAUSES.has(cause);
-  const names = scenarios.filter(found => hasDied(found) || hasDied(found.stoodIn ?? found))
-    .map(({name}) => name);
+function firstDoubtfulTest({lab, scenarios}: LabFound): readonly ScenarioDefinition[] {
+  const names = scenarios.filter(isDoubtful).map(({name}) => name);
   return testsOfKit(labNumbered(lab)!).filter(({name}) => names.includes(name)).slice(0, 1);
+}
+
+/** A process has died, or an error has no place in the student's files. */
+function isDoubtful({cause, reason = '', stoodIn}: ScenarioFound): boolean {
+  if (cause === 'fault') return !STUDENTS_FILE.test(reason);
+  return [cause, stoodIn?.cause].some(some => some !== undefined && !PLAIN_CAUSES.has(some));
 }
 
 /** Files of other labs are left out, because compiling them would only take time. */

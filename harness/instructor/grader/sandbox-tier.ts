@@ -3,6 +3,7 @@
  *
  * Read next: ./sandbox/sandbox.ts.
  */
+import {ControlFailed} from './control-result';
 import type {SandboxOptions} from './engine/grade-submission';
 import type {SandboxReport} from '../points/grade';
 import {WrongUse} from '../../system/wrong-use';
@@ -14,7 +15,8 @@ export class NotSecure extends WrongUse {}
 
 /** @param slot differs for sandboxes that are open at the same time. @throws NotSecure */
 export async function openSandbox({atMost, require}: SandboxOptions, slot = 0): Promise<Sandbox> {
-  const sandbox = await findSandbox({slot, ...atMost === undefined ? {} : {atMost}});
+  const sandbox = await findSandbox({slot, ...atMost === undefined ? {} : {atMost}})
+    .catch(refuseDamagedKit);
   const {report} = sandbox;
   if (!require || report.isSecure) return sandbox;
   await sandbox.close();
@@ -56,4 +58,10 @@ export function sandboxLines(report: SandboxReport): readonly string[] {
 
 function whyOf({why}: SandboxReport): string {
   return why === undefined ? '' : ` No better one, because ${why}`;
+}
+
+/** The sandbox is built from the kit's files and packages, so a missing one shows here first. */
+function refuseDamagedKit(error: NodeJS.ErrnoException): never {
+  if (error.code !== 'ENOENT' && error.code !== 'MODULE_NOT_FOUND') throw error;
+  throw new ControlFailed(`its sandbox cannot be set up (${error.message})`);
 }

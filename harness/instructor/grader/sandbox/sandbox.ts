@@ -53,7 +53,7 @@ export async function findSandbox(
   const obstacles = new Set<string>();
   for (const tier of isRoot() ? TIERS_OF_ROOT : TIERS_OF_OTHERS) {
     if (tier < atMost) {
-      obstacles.add('no better one was asked for');
+      obstacles.add('--sandbox-at-most rules it out');
       continue;
     }
     const confinement = confinements[tier];

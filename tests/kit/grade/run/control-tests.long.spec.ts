@@ -4,6 +4,7 @@ import path from 'node:path';
 import type {Host} from '../../../../harness/host/box';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {controlTests} from '../../../../harness/instructor/grader/control-tests';
+import {hasCases} from '../../../../harness/scenario/definition';
 import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
 import {findLab} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
@@ -32,8 +33,9 @@ describe('the tests of the grader\'s control', () => {
     };
     const subject = findSubject(subjectName);
     for (const test of tests) {
-      const {outcome} = await runSeed(test, {subject, seed: test.seeds[0]!, host: watched});
-      verdicts.add(outcome.verdict);
+      for (const seed of hasCases(test) ? test.seeds : test.seeds.slice(0, 1)) {
+        verdicts.add((await runSeed(test, {subject, seed, host: watched})).outcome.verdict);
+      }
     }
     return {programs: [...programs], verdicts: [...verdicts]};
   }
@@ -46,7 +48,7 @@ describe('the tests of the grader\'s control', () => {
     });
   }
 
-  for (const lab of casesToTest({usual: [findLab('replication')], full: shippedLabs()})) {
+  for (const lab of casesToTest({usual: [findLab('log')], full: shippedLabs()})) {
     it(`start every program that a test of lab ${lab.number} starts`, async () => {
       const {programs} = await runAll(controlTests([lab]), 'reference');
       const allTests = [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)];
@@ -59,6 +61,6 @@ describe('the tests of the grader\'s control', () => {
     const ownLab = {...findLab('paxos'), name: 'my-paxos'};
     const first = registry.scenariosOf(findLab('paxos')).find(({points}) => points > 0);
     expect(controlTests([ownLab]).map(({name}) => name))
-      .to.deep.equal(['empty', 'own-tests', first?.name]);
+      .to.deep.equal(['empty', 'any-number', 'own-tests', first?.name]);
   });
 });

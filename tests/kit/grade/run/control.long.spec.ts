@@ -60,6 +60,17 @@ describe('the grader\'s control', () => {
     expect(listFilesDeep(at('course'))).to.deep.equal(files);
   });
 
+  it('stops in the same way if the sandbox cannot be built', () => {
+    expectStopped(
+      run(GRADE, {BREAK: 'a file for the sandbox is missing'}), 'its sandbox cannot be set up');
+  });
+
+  it('tries the reference on a test whose error has no place in the student\'s files', () => {
+    const {code, out} = run(GRADE, {BREAK: 'the program of one test is empty', BREAK_FROM: 's1'});
+    expect(out).to.match(/not graded: .* fails the test 1-any-number \(.*boot is not a function/);
+    expect(code).to.equal(1);
+  });
+
   it('makes grade-one report an error of the grader, and no test', () => {
     const {code, out} =
       run('grade-one class/s1 --lab 1 --format gradescope --out one.json', {BREAK: NO_PROGRAM});
