@@ -20,6 +20,8 @@ export interface HandInTime {
   readonly isWallTime?: true;
   /** True if a platform says that it was late, and nobody says when it came. */
   readonly isTimeUnknown?: true;
+  /** ISO 8601: when it was first graded. It cannot have come later than that. */
+  readonly gradedAt?: string | undefined;
   /** Absent if the order of the runs is the order of the hand-ins, as it was before schema 5. */
   readonly dated?: {
     /** Stands for the lab's files. */
@@ -56,9 +58,17 @@ export function withMoment<Time extends HandInTime>(
   if (clock !== undefined && submittedAt !== undefined) {
     return {...time, submittedAt: clock.momentAt(Date.parse(submittedAt))};
   }
-  const {dueAt = policy.labs[lab]?.due, because} = own.find(date => date.lab === lab) ?? {};
+  const ownDate = own.find(date => date.lab === lab);
+  const {dueAt = policy.labs[lab]?.due, because} = ownDate ?? {};
   // The platform may not know of an extension.
   if (!isTimeUnknown || dueAt === undefined || because === 'extension') return time;
+  if (cameBeforeOwnDate(time, ownDate)) return time;
   const firstLateMs = Date.parse(dueAt) + (policy.late.graceMinutes + 1) * MINUTE_MS;
   return {...time, submittedAt: new Date(firstLateMs).toISOString()};
+}
+
+/** A platform may mark a hand-in late by the class's date, before the student's own has come. */
+export function cameBeforeOwnDate({gradedAt}: HandInTime, ownDate?: OwnDueDate): boolean {
+  if (gradedAt === undefined || ownDate?.because !== 'tutor group') return false;
+  return Date.parse(gradedAt) <= Date.parse(ownDate.dueAt);
 }

@@ -111,9 +111,11 @@ function cameIn(
   if (own !== undefined) return {submittedAt: own, isByFileTimes: false};
   const stated = earliest(standing.flatMap(handIn => handIn.stated.submittedAt ?? []));
   if (stated !== undefined) return {submittedAt: stated, isByFileTimes: false};
-  return timeWithoutList(
-    handIns.filter(({asked}) => asked.includes(lab)).map(one => one.stated.isMarkedLate),
-    handIns.map(({labFiles}) => labFiles[lab]));
+  const graded = handIns.filter(({asked}) => asked.includes(lab));
+  const time = timeWithoutList(
+    graded.map(one => one.stated.isMarkedLate), handIns.map(({labFiles}) => labFiles[lab]));
+  if (time.isTimeUnknown !== true) return time;
+  return {...time, gradedAt: earliest(graded.flatMap(({at}) => at ?? []))};
 }
 
 /** Whether a newer list dates the very same hand-in again. A platform never corrects a roster. */

@@ -5,6 +5,7 @@
  * with one they count as in time.
  * Read next: journal/hand-in-times.ts, which guesses; commands/course-notes.ts, which lists them.
  */
+import {cameBeforeOwnDate} from '../journal/hand-in-times';
 import {versionsOf} from '../journal/versions';
 import type {ClassGrades} from './class-grades';
 import type {Grade} from './grade';
@@ -33,6 +34,9 @@ function labsWithUnknownTime(grade: Grade, classGrades: ClassGrades): readonly n
   return datedLabs.flatMap(({lab, checksum}) => {
     const ofLab = versions.filter(({found}) => found.lab === lab);
     const counted = ofLab.findLast(({found}) => found.checksum === checksum);
-    return counted?.isTimeUnknown || ofLab.at(-1)?.isTimeUnknown ? [lab] : [];
+    const ownDate = grade.ownDueDates?.find(date => date.lab === lab);
+    const isInDoubt = [counted, ofLab.at(-1)].some(version =>
+      version?.isTimeUnknown === true && !cameBeforeOwnDate(version, ownDate));
+    return isInDoubt ? [lab] : [];
   });
 }

@@ -9,6 +9,7 @@ import {gradeCourse, reportCourse} from '../../../harness/instructor/commands/co
 import {regradeCourse} from '../../../harness/instructor/commands/course-regrade';
 import {courseHistory, statusLines} from '../../../harness/instructor/commands/course-status';
 import type {Grading} from '../../../harness/instructor/commands/grade';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {textOf} from '../grade/reports/html/made-pages';
 import {dueOn, fakePool, printedBy, TrialCourse} from './trial-course';
 
@@ -123,6 +124,19 @@ describe('the status of a course', () => {
 
       await trial.grade(1, 'canvas', {at: '2020-11-19 12:00'});
       expect(status()).to.not.include('gives no time');
+    });
+  }
+
+  for (const [year, isLate] of [[2020, true], [2999, false]] as const) {
+    it(`weighs a LATE mark against a tutor group's date in ${year}`, async () => {
+      const list = trial.read('students.csv').replace(/(?<=ada@school\.example,)\w*/, 'Friday');
+      fs.writeFileSync(trial.open().studentsFile, list);
+      trial.edit({sections: {Friday: {labs: {1: {due: `${year}-11-20T12:00:00Z`}}}}});
+      trial.write('canvas/lovelaceada_LATE_4100_1_log.ts', '// 8');
+      await grade('1', 'canvas');
+      expect(currentGrades(trial.open()).grades.flatMap(({late}) => late))
+        .to.have.length(isLate ? 1 : 0);
+      expect(status().includes('gives no time')).to.equal(isLate);
     });
   }
 
