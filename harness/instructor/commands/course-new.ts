@@ -24,6 +24,7 @@ import {WALL_TIME} from '../points/policy-file';
 import {pointsByStudent} from '../points/point-changes';
 import {percent} from '../../scenario/course';
 import {copyFolder} from '../../system/copy-folder';
+import {shellWord} from '../../system/shell-option';
 import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
 import {dueDateFrom} from './course-adjust';
@@ -141,7 +142,7 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
       print(`A lab that can lose data earns at most ${percent(cap)} of its points: see ` +
         '"safety" in course.json.');
     }
-    print(`Next: cd ${folder}, then npx flotilla course release 1`);
+    print(`Next: cd ${shellWord(folder)}, then npx flotilla course release 1`);
     return;
   }
   if (policy.hiddenSeeds.secret === '') {

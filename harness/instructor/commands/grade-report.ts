@@ -35,11 +35,14 @@ export interface ReportOn {
   readonly only?: ReadonlySet<string>;
   /** Replaces the table that has a column for each lab. */
   readonly table?: typeof gradeTable;
+  /** False leaves out the line that counts the written files. */
+  readonly countsFiles?: boolean;
 }
 
 /** The exit code: 1 if the grader failed on somebody, 2 if somebody needs another Node.js. */
 export function report(
-  classGrades: ClassGrades, reporting: Reporting, {only, table = gradeTable}: ReportOn = {},
+  classGrades: ClassGrades, reporting: Reporting,
+  {only, table = gradeTable, countsFiles = true}: ReportOn = {},
 ): number {
   const {look, former} = reporting;
   const say = (line: string): void => print(tidy(line, look));
@@ -57,8 +60,12 @@ export function report(
   const left = reporting.files.course === undefined ? {} : {others: [], absent: []};
   for (const line of remarksOnClass({...classGrades, ...left})) say(line);
   for (const line of pastedCodeLines(shown)) say(line);
-  if (classGrades.run.shard === undefined) writeAll(classGrades, reporting, say);
-  else say(howToMerge(reporting));
+  if (classGrades.run.shard === undefined) {
+    const written = writeAll(classGrades, reporting, say);
+    if (countsFiles) say(written);
+  } else {
+    say(howToMerge(reporting));
+  }
   if (former !== undefined) {
     print('\nCompared with before:');
     for (const line of compare(former, classGrades)) say(`  ${line}`);
@@ -106,10 +113,11 @@ export function classPagePath(outFolder: string): string {
   return way.startsWith('..') ? file : way;
 }
 
+/** Returns a line that counts the files. */
 function writeAll(
   classGrades: ClassGrades, {outFolder, outShown, makers, files}: Reporting,
   tell: (line: string) => void,
-): void {
+): string {
   const context = {...files, tell};
   const {counts, setAside} = writeReports(classGrades, {outFolder, makers, context});
   if (setAside.length > 0) {
@@ -118,7 +126,7 @@ function writeAll(
   }
   const said = [...counts].filter(([, count]) => count > 0)
     .map(([name, count]) => `${name} (${counted(count, 'file')})`);
-  tell(`In ${outShown}/: ${said.join(', ')}`);
+  return `In ${outShown}/: ${said.join(', ')}`;
 }
 
 /** A shard cannot know whether the others write to its folder, because they may start later. */

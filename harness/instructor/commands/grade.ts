@@ -65,7 +65,7 @@ async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void>
   const classGrades = await runGrading(setup, isTour ? TOUR_PROGRESS : undefined);
   const code = report(
     classGrades, options.questions === true ? await withQuestions(setup, classGrades) : setup,
-    definedFields({only, table: isTour ? tourTable : undefined}));
+    {...definedFields({only}), ...isTour ? {table: tourTable, countsFiles: false} : {}});
   if (shard === undefined) reportMoved(classGrades.moved, setup);
   if (shard === undefined && !isTour) tellMoves(before, classGrades, setup);
   await compareCode(options, setup);

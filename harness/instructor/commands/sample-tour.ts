@@ -48,7 +48,6 @@ export function tourTable(grades: readonly Grade[]): readonly string[] {
 
 export function tourEnding(page: string): readonly string[] {
   return [
-    '',
     'Open this page to see the class, each student\'s code, and the runs that failed:',
     `  ${page}`,
     '',
@@ -86,9 +85,11 @@ function labInWords(lab: LabGrade): readonly string[] {
   if (points === pointsMost) return [];
   if (!hasFailures(lab)) return [`${score}, because a part is not written yet.`];
   const reason = scenarios.find(({verdict}) => verdict === 'failed')?.reason;
-  const [place] = PLACE.exec(fixFirst?.place ?? reason ?? '') ?? [];
+  const [place] = PLACE.exec(`${reason} ${fixFirst?.place}`) ?? [];
   const harm = safetyBroken === undefined ? '' : ', can lose data';
-  return [`${score}${harm}.${place === undefined ? '' : ` See ${place}.`}`];
+  const isPartial = scenarios.some(({verdict}) => verdict === 'not written');
+  const sentence = `${score}${harm}${isPartial ? ', and a part is not written' : ''}.`;
+  return [place === undefined ? sentence : `${sentence} See ${place}.`];
 }
 
 function hasFailures({scenarios}: LabGrade): boolean {
