@@ -4,10 +4,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type {Grade} from '../../../harness/instructor/points/grade';
 import {flotilla} from '../cli/run-flotilla';
+import {casesToTest} from '../full-size';
 import {unpacked} from './fixtures';
 
-for (const command of ['regrade', 'grade 1 ../download']) {
-  describe('a course in which f79e97c2 gave correct code 0 points', () => {
+const COMMANDS = {usual: ['regrade'], full: ['regrade', 'grade 1 ../download']};
+
+describe('a course in which f79e97c2 gave correct code 0 points', () => {
+  for (const command of casesToTest(COMMANDS)) {
     const fixture = unpacked('f79e97c2', 'zeros');
 
     it(`has the right points after course ${command}`, () => {
@@ -22,5 +25,5 @@ for (const command of ['regrade', 'grade 1 ../download']) {
       expect(out).to.match(/s1 +lab 1: 0 -> 5\.6/);
       expect([code, total()]).to.deep.equal([0, 5.6]);
     });
-  });
-}
+  }
+});

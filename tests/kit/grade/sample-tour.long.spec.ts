@@ -41,8 +41,10 @@ describe('npm start', () => {
   });
 
   it('describes a mistake, and adds what the grader found', () => {
-    expect(started.out).to.match(
-      /^cleo-drops-zeros .* Followers drop .*\n +Lab 3: [\d.]+ of 15, can lose data\./m);
+    const cleo = started.out.slice(
+      started.out.indexOf('\ncleo-drops-zeros'), started.out.indexOf('\ndara-endless-loop'));
+    expect(cleo).to.include('Followers drop commands');
+    expect(cleo).to.match(/Lab 3: [\d.]+ of 15, can lose data\./);
     expect(started.out).to.match(/^ +Lab 3: 0 of 15\. See terms\.ts:\d+\.$/m);
     expect(started.out).to.match(/^ben-untouched +0 of 40 {2}Labs 1 to 4: not written yet\.$/m);
   });

@@ -9,6 +9,7 @@ import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
 import {writeFilesInto} from '../../../../harness/system/write-files';
 import {flotilla} from '../../cli/run-flotilla';
 import type {Ran} from '../../cli/run-flotilla';
+import {casesToTest} from '../../full-size';
 
 const PRELOADED = path.join(__dirname, 'fixtures/broken-sandbox.js');
 const NODE_OPTIONS = `--require ${JSON.stringify(PRELOADED)}`;
@@ -46,7 +47,9 @@ describe('the grader\'s control', () => {
     expect(code).to.equal(1);
   }
 
-  for (const [BREAK, problem] of Object.entries(PROBLEMS_BY_BREAK)) {
+  // The course and grade-one below get the first break in the usual run too.
+  const breaks = Object.entries(PROBLEMS_BY_BREAK);
+  for (const [BREAK, problem] of casesToTest({usual: breaks.slice(1), full: breaks})) {
     it(`stops grade before it writes anything if ${BREAK}`, () => {
       expectStopped(run(GRADE, {BREAK}), problem);
       expect(fs.readdirSync(at('results'))).to.deep.equal([]);
