@@ -27,7 +27,7 @@ import {WorkLimit} from './work-limit';
 
 /**
  * Effects of one input; more is a flood, and the box is stopped. Answers to calls do not count:
- * there are no more of them than were asked for.
+ * there are no more of them than were asked for. Neither do prints, which must change no verdict.
  */
 const EFFECT_LIMIT = 20_000;
 /** Frames of an error's stack. */
@@ -38,9 +38,14 @@ const SETTLE_LIMIT = 1_000;
 const IDLE_RINGS_MAX = 1_000;
 /** Characters of one console line that are kept. */
 const LOG_LINE_LIMIT = 2_000;
+/** One input keeps this many of its first console lines, and this many of their characters. */
+const INPUT_LINES_MAX = 20_000;
+const INPUT_CHARACTERS_MAX = 2_000_000;
+/** Beyond a limit, an input keeps only this many of its last console lines. */
+const LAST_LINES_MAX = 30;
 /** Long work gets this multiple of the CPU limit, because one call may copy a very long log. */
 const LONG_WORK_PATIENCE = 4;
-/** Long work keeps this many console lines. A line for each entry would count as a flood. */
+/** Long work keeps this many of its first console lines, because it may print for each entry. */
 const LONG_WORK_LINES = 100;
 /**
  * `Date.now()` at the beginning of a simulated world: midnight, so that times of day show how long
@@ -79,7 +84,10 @@ export class BoxRunner implements LoadingBox {
   private dead = false;
   private lacksLine = false;
   private patience = 1;
-  private linesLeft = Infinity;
+  private longWorkLinesLeft = Infinity;
+  private printed = {lines: 0, characters: 0};
+  private lastLines: string[] = [];
+  private omittedLineCount = 0;
   private randomOf: (() => number) | undefined;
   private seed = 0;
   private readonly read: (text: WireText) => Json;
@@ -154,6 +162,7 @@ export class BoxRunner implements LoadingBox {
   finish(): readonly Effect[] {
     const {effects, idleRings} = this;
     if (this.options.skipsStacks === true) Error.stackTraceLimit = STACK_FRAMES;
+    this.endPrinting();
     this.stopIfTimersMultiply();
     const atMs = this.dead ? null : this.nextAtMs();
     if (atMs !== this.armedAtMs) {
@@ -203,6 +212,7 @@ export class BoxRunner implements LoadingBox {
 
   private stop(fault: Fault): void {
     if (this.dead) return;
+    this.endPrinting();
     this.dead = true;
     this.effects.push(fault);
   }
@@ -244,10 +254,37 @@ export class BoxRunner implements LoadingBox {
   }
 
   private log(line: string): void {
-    if (this.linesLeft-- <= 0) return;
+    if (this.dead) return;
+    const {printed, lastLines} = this;
+    printed.lines++;
+    printed.characters += Math.min(line.length, LOG_LINE_LIMIT);
+    const hasRoom = printed.lines <= INPUT_LINES_MAX && printed.characters <= INPUT_CHARACTERS_MAX;
+    if (hasRoom && this.longWorkLinesLeft-- > 0) return this.keepLine(line);
+    lastLines.push(line);
+    if (lastLines.length <= LAST_LINES_MAX) return;
+    lastLines.shift();
+    this.omittedLineCount++;
+  }
+
+  private keepLine(line: string): void {
     const clean = cleanStacks(line, this.spec);
-    const kept = clean.length > LOG_LINE_LIMIT ? `${clean.slice(0, LOG_LINE_LIMIT)}…` : clean;
-    this.emit({kind: 'log', line: kept});
+    const excess = clean.length - LOG_LINE_LIMIT;
+    const kept = excess <= 0 ? clean
+      : `${clean.slice(0, LOG_LINE_LIMIT)}… (${excess} more characters)`;
+    this.effects.push({kind: 'log', line: kept});
+  }
+
+  /** Adds the last lines of an input that has printed too much, and counts those before them. */
+  private endPrinting(): void {
+    if (this.printed.lines === 0) return;
+    if (this.omittedLineCount > 0) {
+      this.keepLine(`(${this.omittedLineCount} more lines of this step are not kept. ` +
+        'Print fewer lines to see them.)');
+    }
+    for (const line of this.lastLines) this.keepLine(line);
+    this.printed = {lines: 0, characters: 0};
+    this.lastLines = [];
+    this.omittedLineCount = 0;
   }
 
   private emit(effect: Effect): void {
@@ -323,7 +360,7 @@ export class BoxRunner implements LoadingBox {
   private beginLongWork(): void {
     this.patience = LONG_WORK_PATIENCE;
     this.limit.beginLongWork();
-    this.linesLeft = Math.min(this.linesLeft, LONG_WORK_LINES);
+    this.longWorkLinesLeft = Math.min(this.longWorkLinesLeft, LONG_WORK_LINES);
     this.progress();
   }
 

@@ -163,6 +163,27 @@ export type Effect =
   | {readonly kind: 'log'; readonly line: string}
   | Fault;
 
+/** The given half of a server writes these lines into the trace. */
+const GIVEN_LINE = /^(?:ignores a message of unknown type|the state machine threw at index \d+): /;
+
+/** Whether an effect is a line that the student's code has printed. */
+export function isPrint(effect: Effect): effect is Extract<Effect, {kind: 'log'}> {
+  return effect.kind === 'log' && !GIVEN_LINE.test(effect.line);
+}
+
+export interface Print {
+  /** The box that printed it, or 'the program'. */
+  readonly who: string;
+  /** The world's time. A search of schedules has none. */
+  readonly atMs: number | null;
+  readonly text: string;
+  /** True if the test has crashed the server at an earlier effect of the same input. */
+  readonly isAfterCrash?: true;
+}
+
+/** A program's error output has this name if no server can be named. */
+export const WHOLE_PROGRAM = 'the program';
+
 /** One input of one incarnation of one box. Keys are unique in a host, never reused. */
 export interface BoxInput {
   /** Which running box: a number that the world draws anew at every boot. */
@@ -210,6 +231,8 @@ export interface Host {
 /** A host for one run. */
 export interface CheckedRun {
   readonly host: Host;
+  /** The program wrote these lines to standard error before its first input. */
+  readonly startLines?: readonly string[];
   /** Throws if the run's boxes do not do the same when they get their inputs again. */
   check(): Promise<void>;
 }

@@ -20,6 +20,8 @@ const FAULT_LIMIT = 10_000;
 const FRAMES_LIMIT = 20;
 /** Of one input: what a box stops at, and what it says of stopping. */
 const EFFECTS_LIMIT = 20_100;
+/** Printed lines have a limit of their own, so that they cannot push an input over the other. */
+const PRINTS_LIMIT = 20_100;
 /** Records of a disk. */
 const TEXTS_LIMIT = 200_000;
 /** Indexes and lines: far beyond all that a run can count to. */
@@ -47,11 +49,16 @@ export function checkEffects(answer: string, inputs: number): Effect[][] {
   if (!Array.isArray(value) || value.length !== inputs) throw new Error('not one list an input');
   return value.map(list => {
     if (!Array.isArray(list)) throw new Error('effects are not a list');
-    if (list.length > EFFECTS_LIMIT) {
+    if (list.length > EFFECTS_LIMIT && hasTooManyEffects(list)) {
       throw new TooMuch(`more than ${EFFECTS_LIMIT} effects of one input`);
     }
     return list.map(checkEffect);
   });
+}
+
+function hasTooManyEffects(list: readonly unknown[]): boolean {
+  const prints = list.filter(effect => (effect as Fields | null)?.['kind'] === 'log');
+  return prints.length > PRINTS_LIMIT || list.length - prints.length > EFFECTS_LIMIT;
 }
 
 /** Before it is parsed, since parsing is what would take the memory. */

@@ -238,26 +238,51 @@ function randomUuid(owner: EnvironmentOwner): string {
   return 'xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx'.replace(/[xy]/g, digit);
 }
 
-/** What prints, prints; what measures or counts does nothing. */
+/** These methods print their arguments. */
 const PRINTING = [
-  'log', 'info', 'warn', 'error', 'debug', 'trace', 'dir', 'table', 'group',
+  'log', 'info', 'warn', 'error', 'debug', 'trace', 'dirxml', 'group', 'groupCollapsed',
 ] as const;
-const SILENT = Object.keys(console).filter(name => !(PRINTING as readonly string[]).includes(name));
+const CONSOLE_METHODS = Object.keys(console);
+const PRINTED_DEPTH = 4;
 const nothing = (): void => undefined;
 
+/** Every method that prints in Node.js prints here. Its timers read the box's clock. */
 function boxConsole(owner: EnvironmentOwner): object {
   const print = (...values: unknown[]): void => owner.log(show(values));
   const own: Record<string, unknown> = {};
-  for (const name of SILENT) own[name] = nothing;
+  for (const name of CONSOLE_METHODS) own[name] = nothing;
   for (const name of PRINTING) own[name] = print;
   own['assert'] = (holds: unknown, ...values: unknown[]): void => {
     if (!holds) print('Assertion failed', ...values);
   };
+  own['table'] = (rows: unknown): void => print(rows);
+  own['dir'] = (value: unknown, options?: {readonly depth?: number | null}): void => {
+    const {depth = PRINTED_DEPTH} = options ?? {};
+    owner.log(show(['%O', value], depth ?? Infinity));
+  };
+  addCountersAndTimers(own, owner);
   return own;
 }
 
-function show(values: readonly unknown[]): string {
-  return formatValues({depth: 4, breakLength: Infinity}, ...values);
+function addCountersAndTimers(own: Record<string, unknown>, owner: EnvironmentOwner): void {
+  const countsByLabel = new Map<string, number>();
+  const startsMsByLabel = new Map<string, number>();
+  own['count'] = (label = 'default'): void => {
+    const count = (countsByLabel.get(label) ?? 0) + 1;
+    countsByLabel.set(label, count);
+    owner.log(show(['%s: %d', label, count]));
+  };
+  own['countReset'] = (label = 'default'): void => void countsByLabel.delete(label);
+  own['time'] = (label = 'default'): void => void startsMsByLabel.set(label, owner.clock.nowMs);
+  own['timeLog'] = own['timeEnd'] = (label = 'default', ...values: unknown[]): void => {
+    const startMs = startsMsByLabel.get(label);
+    const took = startMs === undefined ? 'no such timer' : `${owner.clock.nowMs - startMs}ms`;
+    owner.log(show(['%s: %s', label, took, ...values]));
+  };
+}
+
+function show(values: readonly unknown[], depth = PRINTED_DEPTH): string {
+  return formatValues({depth, breakLength: Infinity}, ...values);
 }
 
 /** Uniform in [0, 1), from one seed: the `Math.random` of a box. */

@@ -8,8 +8,8 @@
  * check that throws stops the world for good.
  * Read next: inhabitants.ts, network.ts; protocols/raft/cluster/cluster.ts, which tests speak to.
  */
-import {HostDied} from '../host/box';
-import type {BatchEffects, BoxId, BoxSpec, Effect, Host, Input, WireText} from '../host/box';
+import {HostDied, ProgramDied, WHOLE_PROGRAM, isPrint} from '../host/box';
+import type {BatchEffects, BoxId, BoxSpec, Effect, Host, Input, Print, WireText} from '../host/box';
 import {toWire} from '../host/json';
 import {inMacrotask} from '../host/macrotask';
 import {Agenda, toBoxInput} from './agenda';
@@ -45,6 +45,8 @@ export interface WorldOptions extends NetworkOptions {
   readonly traceCapacity?: number;
   /** Inputs this world may take; more means that something multiplies without end. */
   readonly inputLimit?: number;
+  /** Gets every print, also those that a crash or a failure keeps out of the trace. */
+  readonly onPrint?: ((print: Print) => void) | undefined;
 }
 
 const INPUT_LIMIT = 2_000_000;
@@ -129,7 +131,10 @@ export class World {
     this.turnIfDue();
   }
 
-  /** Crashes a box right after the first effect that `when` says yes to; the rest never happens. */
+  /**
+   * Crashes a box right after the first effect that `when` says yes to; the rest never happens.
+   * `when` sees no prints, so a print does not move a crash.
+   */
   crashAfter(box: BoxId, when: (effect: Effect) => boolean): void {
     this.inhabitants.get(box).crashWhen = when;
   }
@@ -344,6 +349,9 @@ export class World {
   }
 
   private fail(error: unknown, reject: (error: unknown) => void): void {
+    for (const text of error instanceof ProgramDied ? error.errorLines : []) {
+      this.options.onPrint?.({who: WHOLE_PROGRAM, atMs: this.nowMs, text});
+    }
     this.broken ??= error instanceof HostDied ? hostFailure(error) : error as Error;
     reject(this.broken);
   }
@@ -354,16 +362,34 @@ export class World {
       const {event: {inhabitant, input}, running} = batch[n]!;
       // An earlier input of this batch may have crashed the box: then this one never happened.
       if (running !== inhabitant.running) continue;
+      const own = effects[n] ?? [];
       try {
-        this.absorbInput(inhabitant, input, effects[n] ?? []);
+        this.passPrints(inhabitant, own, this.absorbInput(inhabitant, input, own));
       } catch (error) {
-        this.interrupted = {box: inhabitant.spec.id, effects: effects[n] ?? []};
+        this.interrupted = {box: inhabitant.spec.id, effects: own};
+        // The boxes have run the whole batch already.
+        for (let rest = n; rest < batch.length; rest++) {
+          this.passPrints(batch[rest]!.event.inhabitant, effects[rest] ?? [], Infinity);
+        }
         throw error;
       }
     }
   }
 
-  private absorbInput(inhabitant: Inhabitant, input: Input, effects: readonly Effect[]): void {
+  /** @param takenCount the effects after these were cut off by a crash. */
+  private passPrints({spec}: Inhabitant, effects: readonly Effect[], takenCount: number): void {
+    const {onPrint} = this.options;
+    if (onPrint === undefined) return;
+    for (let position = 0; position < effects.length; position++) {
+      const effect = effects[position]!;
+      if (!isPrint(effect)) continue;
+      const print = {who: spec.id, atMs: this.nowMs, text: effect.line};
+      onPrint(position < takenCount ? print : {...print, isAfterCrash: true});
+    }
+  }
+
+  /** Returns how many of the effects happened. A crash may cut off the others. */
+  private absorbInput(inhabitant: Inhabitant, input: Input, effects: readonly Effect[]): number {
     const {trace, nowMs: atMs, inputLimit} = this;
     const {id} = inhabitant.spec;
     if (++this.work.inputs > inputLimit) throw tooManyInputs(inputLimit, atMs);
@@ -377,13 +403,14 @@ export class World {
       this.carryOut(inhabitant, effect);
       for (const observer of this.observersOf(effect.kind)) observer.effect!(id, effect, input);
       this.turnIfDue();
-      if (inhabitant.crashWhen?.(effect) === true) {
+      if (!isPrint(effect) && inhabitant.crashWhen?.(effect) === true) {
         this.crash(id);
-        return;
+        return position + 1;
       }
     }
     for (const observer of this.observers.by.inputDone) observer.inputDone(id, input);
     this.turnIfDue();
+    return effects.length;
   }
 
   private observersOf(kind: Effect['kind']): readonly Observer[] {

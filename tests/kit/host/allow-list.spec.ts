@@ -33,7 +33,7 @@ describe('a server', () => {
       const [votes, error, ...others] = boxes.printedBy('S1');
       expect(votes).to.equal("S1 has 2 votes { of: [ 'S1', 'S2' ] }");
       expect(error).to.equal('Error: seen\n    at run (skeleton/student.ts:4)');
-      expect(others.map(line => line.length)).to.deep.equal([5, 1, 19, 2_001]);
+      expect(others.map(line => line.length)).to.deep.equal([5, 1, 19, 2_024]);
     }
   });
 
