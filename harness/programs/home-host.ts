@@ -59,7 +59,7 @@ export class HomeHost implements Host {
   checkedRun(): CheckedRun {
     if (this.first.isDead && this.silences < SILENCES_MAX) this.first = this.start(1);
     const host = new RecordingHost(this);
-    return {host, check: () => this.expectSameAgain(host)};
+    return {host, startLines: this.first.startLines, check: () => this.expectSameAgain(host)};
   }
 
   newBox(): number {

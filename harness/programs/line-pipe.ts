@@ -34,7 +34,7 @@ const MB = 1024 * 1024;
 const LINE_MAX = 16 * MB;
 /** Characters of error output between two answers. */
 const ERROR_OUTPUT_MAX = 4 * MB;
-/** The first and the last so many lines between two answers are kept, each so long. */
+/** The first and the last so many lines are kept by default, each so long. */
 const ERROR_LINES_KEPT = 10;
 const ERROR_LINE_WIDTH = 500;
 /** A process that the program has started may keep the pipes open. */
@@ -89,15 +89,15 @@ export class LinePipe {
     });
   }
 
-  /** Takes the lines of error output that have come since the last call. */
-  takeErrorLines(): readonly string[] {
+  /** Takes the lines of error output since the last call, at most `endLines` from each end. */
+  takeErrorLines(endLines = ERROR_LINES_KEPT): readonly string[] {
     if (this.errorOutput === '') return [];
     const lines = this.errorOutput.split(/\r?\n/).filter(line => line.trim() !== '');
     this.errorOutput = '';
-    const leftOut = lines.length - 2 * ERROR_LINES_KEPT;
+    const leftOut = lines.length - 2 * endLines;
     const kept = leftOut <= 1 ? lines : [
-      ...lines.slice(0, ERROR_LINES_KEPT), `(${counted(leftOut, 'more line')})`,
-      ...lines.slice(-ERROR_LINES_KEPT),
+      ...lines.slice(0, endLines), `(${counted(leftOut, 'more line')})`,
+      ...lines.slice(-endLines),
     ];
     return kept.map(line => cut(line, ERROR_LINE_WIDTH));
   }

@@ -8,6 +8,7 @@
  */
 import {setImmediate as nextTurn} from 'node:timers/promises';
 import {StateChanges} from '../guests/state-changes';
+import {ProgramDied, isPrint} from '../host/box';
 import type {BatchEffects, BoxId, BoxInput, Effect, Host} from '../host/box';
 import {fieldsOf} from '../world/notation';
 import {cut} from '../world/text-layout';
@@ -18,6 +19,8 @@ import {BadAnswer, HELLO, checkGreeting, endLine, inputLine, readAnswer, readObj
 
 /** So many inputs go one by one, to see whether the program writes to standard error. */
 const INPUTS_TO_LISTEN = 300;
+/** One input keeps this many of its first lines of error output, and as many of its last. */
+const PRINTED_END_LINES = 500;
 
 interface Life {
   readonly self: BoxId;
@@ -28,6 +31,8 @@ export class ProgramHost implements Host {
   readonly name = 'process';
   /** Settles when the program has answered hello. @throws ProgramDied */
   readonly greeted: Promise<void>;
+  /** The program wrote these lines to standard error before it answered hello. */
+  startLines: readonly string[] = [];
   private readonly pipe: LinePipe;
   private readonly lives = new Map<number, Life>();
   private ended: number[] = [];
@@ -75,13 +80,21 @@ export class ProgramHost implements Host {
     this.chosenTiming = this.reading(() => checkGreeting(line));
     await nextTurn();
     // A banner belongs to no server.
-    this.pipe.takeErrorLines();
+    this.startLines = this.pipe.takeErrorLines();
   }
 
   /** Error output has a pipe of its own, so only this way tells which input wrote it. */
   private async oneByOne(batch: readonly BoxInput[]): Promise<BatchEffects> {
     const effects: (readonly Effect[])[] = [];
-    for (const item of batch) effects.push(...await this.give([item], {waitsForErrors: true}));
+    try {
+      for (const item of batch) effects.push(...await this.give([item], {waitsForErrors: true}));
+    } catch (error) {
+      if (!(error instanceof ProgramDied)) throw error;
+      // The effects of the batch are lost, so its earlier lines go with the last ones.
+      const earlier = effects.flat().filter(isPrint).map(({line}) => line);
+      if (earlier.length === 0) throw error;
+      throw new ProgramDied(error.message, error.cause, [...earlier, ...error.errorLines]);
+    }
     return effects;
   }
 
@@ -108,7 +121,8 @@ export class ProgramHost implements Host {
         readAnswer(answers[n]!, input, lives.get(box)?.changes ?? new StateChanges()));
     });
     for (const box of ended) lives.delete(box);
-    effects.at(-1)?.unshift(...pipe.takeErrorLines().map(line => ({kind: 'log', line} as const)));
+    const printed = pipe.takeErrorLines(PRINTED_END_LINES);
+    effects.at(-1)?.unshift(...printed.map(line => ({kind: 'log', line} as const)));
     return effects;
   }
 

@@ -11,9 +11,10 @@
 import {headingOf} from '../scenario/outcome';
 import type {LabName, ScenarioResult} from '../scenario/outcome';
 import {cutAtWord} from '../world/text-layout';
-import type {Look, Paint} from './look';
+import type {Paint} from './look';
 import {paintFor, tidy} from './look';
 import type {PlainTest} from './plain-test';
+import type {PrintOptions} from './print-lines';
 import type {NotRun, ReportEnd} from './report-ending';
 import {endingLines, unwrittenLines} from './report-ending';
 import {groupLines, labLine, partLines} from './run-summary';
@@ -26,7 +27,7 @@ const NEWS_LABELS = {
   'failed': 'A test fails', 'passed': 'Passes now', 'not written': 'Still waits',
 };
 
-export interface LabReportOptions extends Look {
+export interface LabReportOptions extends PrintOptions {
   /** Whether a run that fails is fitted to one screen. */
   readonly brief?: boolean;
   /** Whether each lab and each part of the kit get one line, even if all tests pass. */
@@ -42,8 +43,6 @@ export interface LabReportOptions extends Look {
   readonly labNames?: ReadonlyMap<number, string>;
   /** Where the picture of a failure was written, if it was. */
   readonly tracePathOf?: (result: ScenarioResult) => string | null;
-  /** The command that tells one failure. The default is its replay. */
-  readonly commandFor?: (result: ScenarioResult) => string | undefined;
   /** Lines that the command prints before and after the report. */
   readonly linesAround?: number;
 }
@@ -137,8 +136,19 @@ export class LabReport {
     if (hasLabLines) this.writeSummary([...this.heldLabLines, ...partLines(plainTests)]);
     else this.write(hasGroups ? this.heldGroupLines : this.heldTestLines);
     const linesUsed = this.linesWritten + (options.linesAround ?? 0);
-    this.write(
-      endingLines({results, plainTests, notRun: this.left, end, options, hasLabLines, linesUsed}));
+    // The prints of a single test take no room from its failure.
+    const prints = this.describePrints();
+    if (results.length === 1 && prints.length > 0) this.write(['', ...prints]);
+    const printNotes = results.length === 1 ? [] : prints;
+    this.write(endingLines({
+      results, plainTests, notRun: this.left, end, options, hasLabLines, linesUsed, printNotes,
+    }));
+  }
+
+  private describePrints(): readonly string[] {
+    if (this.results.every(({prints}) => prints === undefined)) return [];
+    const {printLines} = require('./print-lines') as typeof import('./print-lines');
+    return printLines(this.results, this.options);
   }
 
   private writeSummary(lines: readonly SummaryLine[]): void {

@@ -66,6 +66,8 @@ interface Ending {
   /** True if each lab has had one line with its points, in place of the lines of its tests. */
   readonly hasLabLines: boolean;
   readonly linesUsed: number;
+  /** In a run of several tests, this line says that some of them printed. */
+  readonly printNotes?: readonly string[];
 }
 
 export function endingLines(ending: Ending): string[] {
@@ -78,6 +80,7 @@ export function endingLines(ending: Ending): string[] {
     ...typeErrorLines(end.typeErrors ?? [], options, {isFitted}),
     ...notRunLines(ending.notRun).map(line => tidy(line, options)),
     ...remarkLines(ending),
+    ...ending.printNotes ?? [],
     ...sinceLastRun(results, end.before, options),
   ];
   const sum = sumLines(ending, {isFitted});

@@ -3,18 +3,20 @@
  *
  * Read next: cli/replay.ts; token-run.ts.
  */
+import {isPrint} from '../host/box';
 import type {Host} from '../host/box';
 import type {Guard} from '../host/watchdog';
 import {tidy} from '../report/look';
 import type {DrawnRun} from '../report/output';
 import {output} from '../report/output';
+import {printLines} from '../report/print-lines';
 import {renderFailure} from '../report/render-failure';
 import {renderTrace} from '../report/trace-columns';
 import {scenarioOf} from '../scenario/played-story';
 import {isRandom} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {resultOfRun} from '../scenario/results';
-import {runSeed} from '../scenario/run';
+import {runKeepingPrints} from '../scenario/run';
 import type {Subject} from '../scenario/subject';
 import {kitVersion, replaysExactly} from '../scenario/token';
 import type {Token} from '../scenario/token';
@@ -75,13 +77,18 @@ export async function printReplay(
   print(`Subject: ${options.program ?? subject.name}`,
     ...newsAbout(token, text, digestOf(subject, token.lab)));
 
-  const {outcome, trace} = await runSeed(definition, {
+  const {outcome, trace, prints} = await runKeepingPrints(definition, {
     subject, host, seed: token.seed, wholeTrace: true, ...sparedBy(token, definition),
   });
   // Tests of the student's own tests happen in no world: there are no steps to show.
   const steps = listCalls === undefined ? trace.steps.length === 0 ? [] : renderTrace(trace, look)
     : await listCalls({subject, seed: token.seed, watchdog, look, ...sparedBy(token, definition)});
   print('', ...steps.length === 0 ? [] : [steps.join('\n'), '']);
+  const shownSteps = listCalls === undefined ? trace.steps : [];
+  const shownPrints = shownSteps.filter(step => step.kind === 'effect' && isPrint(step.effect));
+  if (prints !== undefined && prints.count > shownPrints.length) {
+    print(...printLines([{...resultOfRun(definition, outcome), prints: [prints]}], look), '');
+  }
   const passedOver = story === undefined ? [] : passedOverLines(story.acts, trace);
   if (passedOver.length > 0) print(...passedOver.map(line => tidy(line, look)), '');
   if (outcome.verdict === 'passed') {

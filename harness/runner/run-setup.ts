@@ -33,7 +33,7 @@ export function setUpRun(run: TestRun, host: Host, watchdog: Guard | undefined):
   const traces = new TraceWriter({subject, host, all, budget: budget.share(TRACE_EVENTS_MAX)});
   const definitionsByResult = new Map<ScenarioResult, ScenarioDefinition>();
   const running: ResultOptions = {
-    subject, host, seeds, explain: false, budget,
+    subject, host, seeds, explain: false, budget, keepsPrints: true,
     onResult: async (definition, result) => {
       definitionsByResult.set(result, definition);
       output.showProgress(`${definitionsByResult.size} tests are done`);
@@ -55,7 +55,7 @@ function reportOptions(
     subject: subjectLine(run),
     labNames: new Map(allLabs().map(lab => [lab.number, lab.name])),
     tracePathOf: result => tests.traces.pathOf(result),
-    commandFor: result => commandForTest(result, run),
+    commandFor: result => commandForTest(result, run), testedSubject: run.subject,
     typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options), brief: !isVerbose,
     isSummary: isSummary(run), hasNews: true, signal, before: lastRun?.verdicts, linesAround,
     plain: options.plain === true, isSelection: isSelection(options),

@@ -11,12 +11,12 @@ import {registry} from '../scenario/registry';
 import {resultOf} from '../scenario/results';
 import type {SecondCoreOrder} from './second-core';
 
-async function runUntilFailure({subject, seeds, tests}: SecondCoreOrder): Promise<void> {
+async function runUntilFailure({tests, ...options}: SecondCoreOrder): Promise<void> {
   const host = new InProcessHost({watchdog: Watchdog.start()});
   for (const {lab, name} of tests) {
     const definition = registry.homeScenariosOf({lab: findLab(String(lab))})
       .find(test => test.name === name)!;
-    const result = await resultOf(definition, {subject, host, seeds, explain: false});
+    const result = await resultOf(definition, {...options, host, explain: false});
     if (result.verdict !== 'passed') return;
     await new Promise(sent => process.send?.(result, sent));
   }

@@ -22,7 +22,7 @@ const IDLE_CORES_MIN = {shortRun: 1.5, longRun: 0.3};
 /** Only lab 7, or several labs together, have more tests than this. */
 const SHORT_RUN_TESTS_MAX = 150;
 
-export interface SecondCoreOrder extends Pick<ResultOptions, 'subject' | 'seeds'> {
+export interface SecondCoreOrder extends Pick<ResultOptions, 'subject' | 'seeds' | 'keepsPrints'> {
   /** The tests, in the order in which to run them. */
   readonly tests: readonly Pick<ScenarioDefinition, 'lab' | 'name'>[];
 }
@@ -52,16 +52,17 @@ export class SecondCore {
   start(): Promise<void> {
     clearInterval(this.looking);
     const tests = [...this.waiting];
-    const {subject, seeds} = this.options;
+    const {subject, seeds, keepsPrints = false} = this.options;
     const child = fork(path.join(__dirname, 'second-core-process.js'), [], {
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'], serialization: 'advanced',
     });
     this.child = child;
     child.on('message', (result: ScenarioResult) => this.passedByTest.set(tests.shift()!, result));
     const names = tests.map(({lab, name}) => ({lab, name}));
+    const order: SecondCoreOrder = {subject, seeds, keepsPrints, tests: names};
     return new Promise(resolve => {
       child.on('error', () => resolve()).on('close', () => resolve());
-      if (child.connected) child.send({subject, seeds, tests: names} satisfies SecondCoreOrder);
+      if (child.connected) child.send(order);
     });
   }
 

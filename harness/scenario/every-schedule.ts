@@ -22,6 +22,7 @@ import {specsOf} from './mixed-cluster';
 import type {Outcome} from './outcome';
 import type {Searched, SearchedPart} from './protocol';
 import type {RunOptions} from './run';
+import {withPrintsPassed} from './search-prints';
 
 /** How far a test searches. */
 export interface ScheduleBounds {
@@ -64,7 +65,8 @@ export async function searchSchedules(
   const protocol = searchable(searched, options, specsOf(definition, run.subject).specOf);
   let acts: readonly AnyAct[] | undefined;
   const {goals, hidden, states: visited} = await explore({
-    protocol, host: run.host, statesMost: states, questionsMost: QUESTIONS_MOST,
+    protocol, statesMost: states, questionsMost: QUESTIONS_MOST,
+    host: run.onPrint === undefined ? run.host : withPrintsPassed(run.host, run.onPrint),
     isThorough: false, areAlike: options.reference === undefined,
     confirm: async steps => {
       const {failingStory} = require('./failing-story') as typeof import('./failing-story');

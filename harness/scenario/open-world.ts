@@ -25,9 +25,9 @@ export function conditionsOf({conditions = {}}: ScenarioOptions, seed: number): 
 export function openWorld(
   options: ScenarioOptions, run: RunOptions & {conditions: Conditions},
 ): World {
-  const {host, seed, conditions, sparing} = run;
+  const {host, seed, conditions, sparing, onPrint} = run;
   const world = new World({
-    host, seed, conditions, off: new Set(run.off ?? []), isResults,
+    host, seed, conditions, off: new Set(run.off ?? []), isResults, onPrint,
     ...sparing === undefined ? {} : {isSpared: () => sparing.isFaultSpared()},
     settings: toldAtBoot(options, seed), unsynced: options.unsynced ?? 'lost',
     traceCapacity: run.wholeTrace === true ? Infinity : 4_000,
@@ -38,7 +38,8 @@ export function openWorld(
 
 /** A world beside the scenario's own, for one run of a student's tests. */
 export function freshWorld(run: RunOptions, settings: object): World {
-  const world = new World({host: run.host, seed: run.seed, conditions: CALM, settings});
+  const {host, seed, onPrint} = run;
+  const world = new World({host, seed, conditions: CALM, settings, onPrint});
   run.prepare?.(world);
   world.observe(new FaultWatch(() => world.nowMs));
   return world;

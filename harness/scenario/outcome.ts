@@ -8,6 +8,7 @@
 import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
 import type {FoundSchedule} from './every-schedule';
+import type {RunPrints} from './print-log';
 import {isWarmUp, labHeading} from '../stories/lab-words';
 
 /** One row of the failure's table of servers. Missing values print as '-'. */
@@ -122,4 +123,6 @@ export interface ScenarioResult {
   readonly seedsPassed: number;
   /** The failing one if any failed, else the first. */
   readonly shown: Outcome;
+  /** The prints of each seed that printed, in order. Absent if none did, and in grading. */
+  readonly prints?: readonly RunPrints[];
 }

@@ -13,7 +13,7 @@ import type {ScenarioDefinition} from './definition';
 import {explainSafely} from './diagnosis';
 import {isCostly, wasEnded} from './loops';
 import type {Outcome, ScenarioResult} from './outcome';
-import {runSeed} from './run';
+import {runKeepingPrints, runSeed} from './run';
 import type {RunOptions, SeedRun} from './run';
 import type {Subject} from './subject';
 import {kitVersion, writeToken} from './token';
@@ -34,6 +34,8 @@ export interface ResultOptions {
   readonly together?: number;
   /** Limits the runs that explain a failure. */
   readonly budget?: RunOptions['budget'];
+  /** Whether a result holds the test's prints, for report/print-lines.ts. */
+  readonly keepsPrints?: boolean;
 }
 
 /** Runs a scenario on its seeds. */
@@ -55,8 +57,10 @@ export async function resultFrom(
   const shown = failing === undefined
     ? missedGoals(definition, options, runs) ?? remarked.outcome
     : await explained(definition, failing.outcome, options);
+  const prints = runs.flatMap(run => run.prints ?? []);
   return {
     ...describeScenario(definition),
+    ...prints.length === 0 ? {} : {prints},
     verdict: shown.verdict,
     seedsRun: runs.length,
     seedsPassed: shown.verdict === 'passed' ? passed : Math.min(passed, runs.length - 1),
@@ -108,13 +112,20 @@ async function runSeeds(
   const runs: SeedRun[] = [];
   for (let first = 0; first < seeds.length; first += together) {
     const group = seeds.slice(first, first + together);
-    const {subject, host} = options;
-    const ran = await Promise.all(group.map(seed => runSeed(definition, {subject, host, seed})));
+    const ran = await Promise.all(group.map(seed => runJudgedSeed(definition, seed, options)));
     // Only the first trace is read later, and kept ones make garbage collection slow.
     runs.push(...first === 0 ? ran : ran.map(run => ({...run, trace: run.trace.last(1)})));
     if (runs.some(run => run.outcome.verdict !== 'passed')) break;
   }
   return runs;
+}
+
+/** Only the runs that decide the verdict keep prints. Those that explain it would repeat them. */
+function runJudgedSeed(
+  definition: ScenarioDefinition, seed: number, {subject, host, keepsPrints}: ResultOptions,
+): Promise<SeedRun> {
+  const run = keepsPrints === true ? runKeepingPrints : runSeed;
+  return run(definition, {subject, host, seed});
 }
 
 /** Repeats a run in which heartbeats have pushed the steps that matter out of the trace. */
@@ -180,13 +191,12 @@ function mayBeByNeighbour(outcome: Outcome): boolean {
 async function untilGoalsAreReached(
   definition: ScenarioDefinition, ran: readonly SeedRun[], options: ResultOptions,
 ): Promise<readonly SeedRun[]> {
-  const {subject, host} = options;
   const runs = [...ran];
   const others = definition.seeds.filter(seed => ran.every(({outcome}) => outcome.seed !== seed));
   for (const seed of others) {
     if (runs.some(({outcome}) => outcome.verdict !== 'passed')) break;
     if (goalsMissed(definition, options, runs).length === 0) break;
-    runs.push(await runSeed(definition, {subject, host, seed}));
+    runs.push(await runJudgedSeed(definition, seed, options));
   }
   return runs;
 }

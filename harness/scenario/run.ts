@@ -5,8 +5,8 @@
  * written yet, and a bug of the kit are told apart, and only the first two are the student's.
  * Read next: rig.ts, where the world and all that is in it come from; language.ts.
  */
-import {HostDied} from '../host/box';
-import type {Host} from '../host/box';
+import {HostDied, WHOLE_PROGRAM} from '../host/box';
+import type {Host, Print} from '../host/box';
 import {eventLoop} from '../host/surroundings';
 import {LabFailure, dropGuess} from '../world/lab-failure';
 import type {FailureParts} from '../world/lab-failure';
@@ -21,6 +21,7 @@ import {NotWrittenFault} from './fault-watch';
 import {partsOfUnexpected, kitErrorOf} from './kit-error';
 import type {Outcome} from './outcome';
 import {PAST_SKIPPED, SkippedPast, playPast, toldWithPast, withPastOptions} from './past';
+import type {PrintLog, RunPrints} from './print-log';
 import {registry} from './registry';
 import type {RerunBudget} from './rerun-budget';
 import {Rig} from './rig';
@@ -53,6 +54,8 @@ export interface RunOptions {
   readonly skipsLongLife?: boolean;
   /** Pays for the run, if a report repeats it. */
   readonly budget?: RerunBudget | undefined;
+  /** Gets every print of the run, from all its worlds and searches. */
+  readonly onPrint?: ((print: Print) => void) | undefined;
 }
 
 /** An outcome, and which goals the run reached. */
@@ -62,6 +65,8 @@ export interface SeedRun {
   /** After how many effects a server could have crashed, if it was watched for that. */
   readonly crashPoints: number;
   readonly trace: Trace;
+  /** Only `runKeepingPrints` sets this, and only if there were prints. */
+  readonly prints?: RunPrints;
 }
 
 /** Runs one seed of a scenario. Never throws: what nobody meant is a failure of the kit's. */
@@ -76,9 +81,31 @@ export async function runSeed(definition: ScenarioDefinition, run: RunOptions): 
   }
 }
 
+/** Runs one seed, and adds what the code has printed. Grading never calls this. */
+export async function runKeepingPrints(
+  definition: ScenarioDefinition, run: RunOptions,
+): Promise<SeedRun> {
+  let log: PrintLog | undefined;
+  const onPrint = (print: Print): void => {
+    log ??= openPrintLog(run);
+    log.add(print);
+  };
+  const ran = await runSeed(definition, {...run, onPrint});
+  return log === undefined ? ran : {...ran, prints: log.finish()};
+}
+
+/** Most runs print nothing, and need not load this class. */
+function openPrintLog(run: RunOptions): PrintLog {
+  const loaded = require('./print-log') as typeof import('./print-log');
+  return new loaded.PrintLog(run);
+}
+
 async function runToEnd(definition: ScenarioDefinition, asked: RunOptions): Promise<SeedRun> {
   const checked = asked.host.checkedRun?.();
   const run = checked === undefined ? asked : {...asked, host: checked.host};
+  for (const text of checked?.startLines ?? []) {
+    run.onPrint?.({who: WHOLE_PROGRAM, atMs: 0, text});
+  }
   /** Those whose run is not over: if one fails, it is the last. */
   const rigs: Rig[] = [];
   const play = async (body: ScenarioDefinition['body']): Promise<Rig> => {
@@ -96,7 +123,7 @@ async function runToEnd(definition: ScenarioDefinition, asked: RunOptions): Prom
     rigs.pop();
   };
   const tryOut: ScheduleSearch['tryOut'] = async body =>
-    (await runSeed({...definition, body}, run)).outcome;
+    (await runSeed({...definition, body}, {...run, onPrint: undefined})).outcome;
   try {
     // Any other failure of a program that does not repeat could not be replayed.
     const rig = await failIfStuck(definition, play(definition.body)).finally(checked?.check);
