@@ -33,6 +33,8 @@ function leadImportsTo(solution: string): void {
     const [, name] = /^#solution\/(.+)$/.exec(request) ?? [];
     const file = path.join(solution, `${name}.ts`);
     if (name !== undefined && fs.existsSync(file)) return file;
+    // Another copy of mocha would know nothing of this run.
+    if (request === 'mocha') return resolve(request, kit);
     try {
       return resolve(request, importer, ...others);
     } catch (error) {

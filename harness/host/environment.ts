@@ -49,6 +49,7 @@ const LANGUAGE = new Set([
 const ABSENT = new Set([
   'process', 'fetch', 'WebSocket', 'Worker', 'WebAssembly', 'Atomics', 'SharedArrayBuffer',
   'describe', 'it', 'before', 'after', 'beforeEach', 'afterEach',
+  'context', 'specify', 'xdescribe', 'xit', 'xcontext', 'xspecify',
   ...globalNames(globalThis)
     .filter(name => !LANGUAGE.has(name) && !isOwn(name) && /^[A-Za-z]\w*$/.test(name))
     // `eval` may not be a parameter; the scan of the source refuses it (source-scan.ts).

@@ -60,6 +60,7 @@ interface OriginalImport {
 
 type Factory = (...environment: readonly unknown[]) => ModuleFunction;
 
+const FOR_TESTS = 'only your tests may import it';
 /** Said after "imports 'timers' — ". */
 const INSTEAD: Readonly<Record<string, string>> = {
   timers: 'use the global setTimeout',
@@ -71,8 +72,9 @@ const INSTEAD: Readonly<Record<string, string>> = {
   dgram: 'a server talks to others only by messages',
   process: 'a server has no process; its settings are in server.settings',
   worker_threads: 'a server has one thread',
-  mocha: 'describe, it and the other functions need no import',
   child_process: 'a server has one thread',
+  mocha: FOR_TESTS,
+  '#testing': FOR_TESTS,
 };
 
 /** A module's own `structuredClone` counts its work, if the module has counters. */

@@ -1,8 +1,8 @@
 /**
  * Students' own tests inside a box: `describe`, `it` and the hooks as in mocha, but without mocha.
  *
- * Promises: one result for each `it`, in the order of the file; a hook that throws fails the tests
- * it stands for. `.only` is taken as if it were not there: a score needs all tests.
+ * Promises: one result for each `it` that is not skipped, in the order of the file; a hook that
+ * throws fails its tests. `.only` is ignored, because a score needs all tests.
  * Does not: time anything out. Time in a box is virtual, and an endless loop is the host's affair.
  * Read next: student-tests-guest.ts, which loads the file.
  */
@@ -17,13 +17,15 @@ export interface StudentTestResult {
 }
 
 type Done = (error?: unknown) => void;
-type Body = (this: object, done?: Done) => unknown;
+type Body = (done?: Done) => unknown;
 type HookName = 'before' | 'beforeEach' | 'afterEach' | 'after';
 
 interface Suite {
   readonly title: string;
   readonly parts: (Suite | Test)[];
   readonly hooks: Record<HookName, Body[]>;
+  /** This is `this` in its hooks and tests. It inherits from the outer suite's. */
+  readonly context: object;
 }
 
 interface Test {
@@ -32,10 +34,13 @@ interface Test {
 }
 
 /** The names a test file may use beside those of any box. */
-export const TEST_NAMES = ['describe', 'it', 'before', 'beforeEach', 'afterEach', 'after'] as const;
+export const TEST_NAMES = [
+  'describe', 'it', 'before', 'beforeEach', 'afterEach', 'after',
+  'context', 'specify', 'xdescribe', 'xit', 'xcontext', 'xspecify',
+] as const;
 
 /** The packages it may import. */
-export const TEST_PACKAGES: readonly string[] = ['chai', 'sinon'];
+export const TEST_PACKAGES: readonly string[] = ['chai', 'mocha', 'sinon'];
 
 /** What sinon's clock takes the place of. */
 const CLOCK_NAMES = [
@@ -46,27 +51,48 @@ const CLOCK_NAMES = [
 /** All names that such a box defines, or defines anew, after its files have been loaded. */
 export const PROVIDED_NAMES = [...TEST_NAMES, ...CLOCK_NAMES, 'structuredClone'] as const;
 
-/** What mocha offers as `this`; limits of real time mean nothing here. */
-const CONTEXT = Object.freeze({
-  timeout: () => CONTEXT, slow: () => CONTEXT, retries: () => CONTEXT,
-});
+/** `this.skip()` throws this. */
+const SKIPPED = Symbol('skipped');
+
+/** Mocha's suites, tests and contexts have these. Limits of real time mean nothing here. */
+class Limits {
+  timeout(): this {
+    return this;
+  }
+
+  slow(): this {
+    return this;
+  }
+
+  retries(): this {
+    return this;
+  }
+}
+
+class Context extends Limits {
+  skip(): never {
+    throw SKIPPED;
+  }
+}
 
 export class TestCollector {
-  private readonly root = newSuite('');
+  private readonly root = newSuite('', new Context());
   private place = this.root;
 
   /** The functions behind TEST_NAMES. */
   globals(): Readonly<Record<(typeof TEST_NAMES)[number], unknown>> {
-    const describe = (title: string, body?: () => void): void => this.describe(title, body);
-    const it = (title: string, body?: Body): void => this.it(title, body);
-    const skip = (): void => undefined;
+    const addSuite = (title: string, body?: () => void): Limits => this.describe(title, body);
+    const addTest = (title: string, body?: Body): Limits => this.it(title, body);
+    const skip = (): Limits => new Limits();
+    const describe = Object.assign(addSuite, {only: addSuite, skip});
+    const it = Object.assign(addTest, {only: addTest, skip});
     const hook = (name: HookName) => (first: Body | string, second?: Body): void => {
       const body = typeof first === 'string' ? second : first;
-      if (body !== undefined) this.place.hooks[name].push(body);
+      if (body !== undefined) this.place.hooks[name].push(body.bind(this.place.context));
     };
     return {
-      describe: Object.assign(describe, {only: describe, skip}),
-      it: Object.assign(it, {only: it, skip}),
+      describe, it, context: describe, specify: it,
+      xdescribe: skip, xit: skip, xcontext: skip, xspecify: skip,
       before: hook('before'), beforeEach: hook('beforeEach'),
       afterEach: hook('afterEach'), after: hook('after'),
     };
@@ -79,21 +105,24 @@ export class TestCollector {
     return results;
   }
 
-  private describe(title: string, body: (() => void) | undefined): void {
+  private describe(title: string, body: (() => void) | undefined): Limits {
     const outer = this.place;
-    const suite = newSuite(title);
+    const suite = newSuite(title, outer.context);
+    const limits = new Limits();
     outer.parts.push(suite);
     this.place = suite;
     try {
-      body?.();
+      body?.call(limits);
     } finally {
       this.place = outer;
     }
+    return limits;
   }
 
   /** Without a body a test is only a plan. */
-  private it(title: string, body: Body | undefined): void {
-    if (body !== undefined) this.place.parts.push({title, body});
+  private it(title: string, body: Body | undefined): Limits {
+    if (body !== undefined) this.place.parts.push({title, body: body.bind(this.place.context)});
+    return new Limits();
   }
 }
 
@@ -115,44 +144,46 @@ async function runSuite(
     afterEach: [...hooks.afterEach, ...outer.afterEach],
   };
   const broken = await tried(hooks.before);
-  if (broken !== undefined) {
+  if (broken !== undefined && broken !== SKIPPED) {
     results.push({title: titled(titles, 'before'), passed: false, error: broken});
     return;
   }
-  for (const part of suite.parts) {
+  for (const part of broken === SKIPPED ? [] : suite.parts) {
     if ('parts' in part) await runSuite(part, around, results);
-    else results.push(await runTest(part, around));
+    else await runTest(part, around, results);
   }
   const late = await tried(hooks.after);
-  if (late !== undefined) {
+  if (late !== undefined && late !== SKIPPED) {
     results.push({title: titled(titles, 'after'), passed: false, error: late});
   }
 }
 
-async function runTest({title, body}: Test, around: Surroundings): Promise<StudentTestResult> {
-  const error = await tried([...around.beforeEach, body]);
+async function runTest(
+  test: Test, around: Surroundings, results: StudentTestResult[],
+): Promise<void> {
+  const ending = await tried([...around.beforeEach, test.body]);
   const late = await tried(around.afterEach);
-  const first = error ?? late;
-  const named = titled(around.titles, title);
-  return first === undefined
-    ? {title: named, passed: true} : {title: named, passed: false, error: first};
+  const error = [ending, late].find(thrown => typeof thrown === 'object');
+  const title = titled(around.titles, test.title);
+  if (error !== undefined) results.push({title, passed: false, error});
+  else if (ending !== SKIPPED) results.push({title, passed: true});
 }
 
 /** Runs functions until one throws, and says what it threw. */
-async function tried(bodies: readonly Body[]): Promise<Thrown | undefined> {
+async function tried(bodies: readonly Body[]): Promise<Thrown | typeof SKIPPED | undefined> {
   try {
     for (const body of bodies) await finished(body);
     return undefined;
   } catch (error) {
-    return thrownAs(error);
+    return error === SKIPPED ? SKIPPED : thrownAs(error);
   }
 }
 
 /** A body that takes `done` ends when it is called; any other with what it returns. */
 function finished(body: Body): unknown {
-  if (body.length === 0) return body.call(CONTEXT);
+  if (body.length === 0) return body();
   return new Promise<void>((resolve, reject) => {
-    body.call(CONTEXT, error => {
+    body(error => {
       if (error === undefined || error === null) resolve();
       else reject(error);
     });
@@ -163,6 +194,7 @@ function titled(titles: readonly string[], title: string): string {
   return [...titles, title].join(' › ');
 }
 
-function newSuite(title: string): Suite {
-  return {title, parts: [], hooks: {before: [], beforeEach: [], afterEach: [], after: []}};
+function newSuite(title: string, outerContext: object): Suite {
+  const hooks = {before: [], beforeEach: [], afterEach: [], after: []};
+  return {title, parts: [], hooks, context: Object.create(outerContext) as object};
 }
