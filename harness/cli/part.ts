@@ -28,7 +28,7 @@ export const part: Part = {
     ['harness/cli'],
   ],
   needs: ['simulator'],
-  pages: ['docs/glossary.md', 'docs/test-cluster.md', 'docs/typescript.md'],
+  pages: ['docs/glossary.md', 'docs/test-cluster.md', 'docs/typescript.md', 'docs/unit-tests.md'],
   addCommands: program => (require('./lab-commands') as typeof import('./lab-commands'))
     .addLabCommands(program),
   packages: ['@types/mocha', '@types/node', 'chai', 'fast-check', 'nyc', 'sinon'],
@@ -60,6 +60,7 @@ export const part: Part = {
     'harness/cli/watch-process.ts': 'It compares the times of saved files with the clock.',
     'harness/guests/first-call-guest.ts': 'It runs in a box, where time is virtual.',
     'harness/guests/runtime': 'These programs run in a box, where time is virtual.',
+    'harness/guests/testing/test-server.ts': 'It checks that the timers are fake.',
     'harness/guests/warm-up': 'It runs in a box, where time is virtual.',
     'harness/programs/line-pipe.ts': 'It waits for the last output of a program that has ended.',
     'harness/programs/program-host.ts': 'It yields to the event loop for error output.',

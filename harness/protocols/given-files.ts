@@ -8,10 +8,17 @@ import type {ModuleSource} from '../host/box';
 import {path, root} from '../host/surroundings';
 
 const TYPES = 'harness/raft/index.ts';
+const TESTING = 'harness/guests/testing/index.ts';
 
 /** Modules that every student's file may import. */
 export const GIVEN_MODULES: Readonly<Record<string, ModuleSource>> = {
   '#raft': {file: path.join(root, TYPES), shownAs: TYPES},
+};
+
+/** Modules that a student's own tests may import. */
+export const TEST_MODULES: Readonly<Record<string, ModuleSource>> = {
+  ...GIVEN_MODULES,
+  '#testing': {file: path.join(root, TESTING), shownAs: TESTING},
 };
 
 /** Files that do next to nothing, in the place of those of later labs. */

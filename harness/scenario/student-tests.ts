@@ -13,7 +13,7 @@ import type {StudentTestResult} from '../guests/student-tests/test-collector';
 import {PROVIDED_NAMES, TEST_PACKAGES} from '../guests/student-tests/test-collector';
 import type {BoxSpec, Host, ModuleSource} from '../host/box';
 import {fileSystem, path, root} from '../host/surroundings';
-import {GIVEN_MODULES} from '../protocols/given-files';
+import {TEST_MODULES} from '../protocols/given-files';
 import {LabFailure} from '../world/lab-failure';
 import type {World} from '../world/world';
 import {NotWrittenFault} from './fault-watch';
@@ -136,7 +136,7 @@ export async function runIn(world: World, tests: ModuleSource, {options, modules
   world.add({
     id: BOX, program: PROGRAMS.studentTests, packages: TEST_PACKAGES, provides: PROVIDED_NAMES,
     modules: {
-      ...GIVEN_MODULES, ...modules,
+      ...TEST_MODULES, ...modules,
       [`#solution/${options.module}`]: SERVED,
       [name]: tests,
     },

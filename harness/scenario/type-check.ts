@@ -15,7 +15,7 @@ import {root} from '../host/register.js';
 import {compilerEnvironment, typeCheckers} from '../system/native-compiler.js';
 import type {TypeChecker} from '../system/native-compiler.js';
 import {removeFolder} from '../system/remove-folder.js';
-import {ABSENT, GIVEN_MODULES} from '../protocols/given-files';
+import {ABSENT, TEST_MODULES} from '../protocols/given-files';
 import {contractModules} from './subject';
 import type {Subject} from './subject';
 
@@ -135,7 +135,7 @@ function writeProject(subject: Subject, options: object, onlyFiles?: readonly st
       typeRoots: [...new Set(TYPES.map(name => path.dirname(packageFolder(name))))],
       paths: {
         '#solution/*': [path.join(subject.folder, '*.ts'), path.join(root, ABSENT, '*.d.ts')],
-        ...Object.fromEntries(Object.entries({...GIVEN_MODULES, ...contractModules()})
+        ...Object.fromEntries(Object.entries({...TEST_MODULES, ...contractModules()})
           .map(([name, {file}]) => [name, [file]])),
       },
     },

@@ -14,7 +14,8 @@ import {listFilesDeep} from '../system/folder-entries';
 import {FORMER_OPTIONS_FILE} from './site-data';
 import type {Texts} from './site-data';
 
-const OF_COPY = /^(package\.json|tsconfig\.json|harness\/raft\/(index|absent\/.*)\.ts)$/;
+const OF_COPY =
+  /^(package\.json|tsconfig\.json|harness\/(raft\/(index|absent\/.*)|guests\/testing\/index)\.ts)$/;
 const DECLARATIONS = /^package\.json$|^(?!node_modules|ts\d).*\.d\.ts$/;
 const STANDARD_LIBRARY = /^lib\/lib\.(es|decorators).*\.d\.ts$/;
 

@@ -39,7 +39,7 @@ const DEEP_EQUAL_HINT =
   'Did you mean to.deep.equal? to.equal passes only if both sides are the very same object.';
 /** Rules that an import breaks. */
 const IMPORTS: readonly RuleId[] = ['imports-what-it-may', 'files-are-there'];
-const MAY_IMPORT = 'it may import chai, sinon, #raft and #solution/log';
+const MAY_IMPORT = 'it may import mocha, chai, sinon, #raft, #testing and #solution/log';
 
 /** Runs the tests on every correct log. @throws LabFailure if one is refused */
 export async function expectAccepted({studentTests}: Scene): Promise<void> {

@@ -16,6 +16,7 @@ import {PLACEHOLDERS} from '../../protocols/given-files';
 import {courseTestName} from '../../scenario/course-tests';
 import {folderOf, specFilesOf, warmUp} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
+import {contractModules} from '../../scenario/subject';
 import {listModelFiles} from './variants';
 
 export interface CopiedCode {
@@ -24,8 +25,7 @@ export interface CopiedCode {
   readonly packages: readonly string[];
 }
 
-/** Node.js starts at these. The kit finds declarations and placeholders by their places. */
-const ENTRY_POINTS = ['flotilla/command', '#raft'];
+/** The kit finds declarations and placeholders by their places. */
 const FOUND_BY_PLACE = new RegExp(`/part\\.ts$|^${PLACEHOLDERS}/.*\\.ts$`);
 /** Scenarios name the programs for boxes from this folder. */
 const PROGRAMS = 'harness/guests';
@@ -38,12 +38,18 @@ export function partsInCopy(labs: readonly Lab[]): readonly Part[] {
   return allParts().filter(part => [part, ...neededParts(part)].every(fits));
 }
 
+/** Lists the imports that begin with '#' and lead to the kit's own files. */
+export function givenImports(labs: readonly Lab[]): readonly string[] {
+  const hasGivenHalf = labs.some(({isFromScratch}) => isFromScratch !== true);
+  return ['#raft', ...hasGivenHalf ? ['#testing'] : [], ...Object.keys(contractModules(labs))];
+}
+
 /** @param further files of the kit that the course's own tests import. */
 export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = []): CopiedCode {
   const parts = partsInCopy(labs);
   const owned = new Set(parts.flatMap(ownedFiles).filter(file => !givesRaftAway(file, labs)));
   const files = new Set([
-    ...ENTRY_POINTS.flatMap(name => resolveImport(name, '') ?? []),
+    ...['flotilla/command', ...givenImports(labs)].flatMap(name => resolveImport(name, '') ?? []),
     ...[...owned].filter(file => FOUND_BY_PLACE.test(file)),
     ...labs.flatMap(lab => [...electivePrograms(lab), `labs/${folderOf(lab)}/lab.ts`]),
     ...electivePrograms(warmUp),

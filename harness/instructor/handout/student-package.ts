@@ -11,10 +11,9 @@ import {root} from '../../host/register.js';
 import {buildDigest, kitVersion} from '../../parts/build';
 import {folderOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
-import {contractModules} from '../../scenario/subject';
 import {absentFiles, absentLabs, filesOf, neededFiles, unlockedNames} from './choice';
 import type {Choice} from './choice';
-import {partsInCopy} from './copied-code';
+import {givenImports, partsInCopy} from './copied-code';
 import {kitLockText} from './kit-lock';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -58,8 +57,7 @@ export function studentPackage(choice: Choice, packages: readonly string[]): Jso
     imports: {
       ...absentImports(choice),
       '#solution/*': './skeleton/*.ts',
-      ...Object.fromEntries(['#raft', ...Object.keys(contractModules(choice.labs))]
-        .map(name => [name, imports[name]])),
+      ...Object.fromEntries(givenImports(choice.labs).map(name => [name, imports[name]])),
     },
     scripts: only(scripts, SCRIPTS.filter(name => name !== 'cluster' || hasCluster(choice))),
     dependencies: only(dependencies, packages),

@@ -147,25 +147,39 @@ export class Classes {
   }
 
   private raftService(): RaftService {
-    const {server, disk} = this;
-    const limit = this.context.settings['snapshotBytes'];
-    return {
-      self: server.self,
-      get leaderId(): ServerId | null { return server.state.leaderId; },
-      get snapshotBytes(): number | null {
-        // A server that catches up would take one after each piece, and only the last would count.
-        return typeof limit === 'number' && !server.isBehind ? limit : null;
-      },
-      get storedBytes(): number { return disk.bytes; },
-      submit: (command: Command) => {
-        const index = server.append(command);
-        return index === 0 ? null : {index, term: server.state.currentTerm};
-      },
-      read: () => this.read(),
-      takeSnapshot: (index: number, data: Json) => server.rules.takeSnapshot(index, data),
-      log: line => server.log(line),
-    };
+    const snapshotBytes = this.context.settings['snapshotBytes'];
+    const read = (): Promise<boolean> => this.read();
+    return createRaftService(this.server, {disk: this.disk, snapshotBytes, read});
   }
+}
+
+interface ServiceParts {
+  readonly disk: {readonly bytes: number};
+  /** Anything but a number switches snapshots off. */
+  readonly snapshotBytes: unknown;
+  readonly read: () => Promise<boolean>;
+}
+
+/** Makes the `raft` that your KvServer is given. */
+export function createRaftService(
+  server: GivenServer, {disk, snapshotBytes: limit, read}: ServiceParts,
+): RaftService {
+  return {
+    self: server.self,
+    get leaderId(): ServerId | null { return server.state.leaderId; },
+    get snapshotBytes(): number | null {
+      // A server that catches up would take one after each piece, and only the last would count.
+      return typeof limit === 'number' && !server.isBehind ? limit : null;
+    },
+    get storedBytes(): number { return disk.bytes; },
+    submit: (command: Command) => {
+      const index = server.append(command);
+      return index === 0 ? null : {index, term: server.state.currentTerm};
+    },
+    read,
+    takeSnapshot: (index: number, data: Json) => server.rules.takeSnapshot(index, data),
+    log: line => server.log(line),
+  };
 }
 
 /** Takes a message out of those that are still to be sent. Each server gets its own in order. */

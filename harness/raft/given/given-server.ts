@@ -24,6 +24,8 @@ export interface Waiting extends Outgoing {
   readonly culprit: Culprit;
 }
 
+type ServerContext = Pick<GuestContext, 'self' | 'servers' | 'settings' | 'log' | 'runWithLease'>;
+
 /** No timer of a reset is needed after this many election timeouts. The longest wait is two. */
 const TIMER_LEASE = 4;
 
@@ -50,7 +52,7 @@ export class GivenServer implements TimedServer {
   private timing: TimingRules | undefined;
   private reads: ReadRules | undefined;
 
-  constructor(private readonly context: GuestContext, solution: Solution) {
+  constructor(private readonly context: ServerContext, solution: Solution) {
     this.self = context.self;
     this.servers = context.servers;
     this.others = context.servers.filter(server => server !== context.self);
@@ -81,7 +83,7 @@ export class GivenServer implements TimedServer {
   }
 
   /** Your classes of lab 6 are made with this server, so they are known only afterwards. */
-  connect(timing: TimingRules, reads: ReadRules): void {
+  connect(timing: TimingRules | undefined, reads: ReadRules | undefined): void {
     this.timing = timing;
     this.reads = reads;
   }

@@ -10,7 +10,7 @@ import {PARAMETERS} from '../../../host/environment';
 import {cachedCounters} from '../../../host/instrumenter/cached-counters';
 import {WORK, instrument, withMovedColumns} from '../../../host/instrumenter/insertion';
 import {fileSystem, path, scripts} from '../../../host/surroundings';
-import {FINISHED, GIVEN_MODULES} from '../../../protocols/given-files';
+import {FINISHED, TEST_MODULES} from '../../../protocols/given-files';
 import * as scenarioLanguage from '../../../scenario';
 import {ROOT, SKELETON_FOLDER} from '../kit-image';
 import type {BusyLimit} from './busy-limit';
@@ -53,8 +53,6 @@ export class FileLoader {
     if (isAllowedBuiltin(plainName)) return builtin(plainName, globalThis);
     if (TEST_PACKAGES.includes(name)) return packageFor(this.environment, name);
     if (SCENARIO_LANGUAGE.test(name)) return scenarioLanguage;
-    // Mocha's functions are globals too.
-    if (name === 'mocha') return globalThis;
     const file = listCandidates(name, importer).find(fileSystem.isFile);
     if (file !== undefined) return this.load(file);
     const isPackage = !/^[.#]/.test(name);
@@ -72,7 +70,7 @@ function compileWithCounters(file: string): string {
 }
 
 function listCandidates(name: string, importer: string): readonly string[] {
-  if (Object.hasOwn(GIVEN_MODULES, name)) return [GIVEN_MODULES[name]!.file];
+  if (Object.hasOwn(TEST_MODULES, name)) return [TEST_MODULES[name]!.file];
   if (name.startsWith(SOLUTION)) {
     const file = `${name.slice(SOLUTION.length)}.ts`;
     return [path.join(SKELETON_FOLDER, file), path.join(ROOT, FINISHED, file)];

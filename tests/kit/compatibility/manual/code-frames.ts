@@ -109,6 +109,12 @@ export const CODE_FRAMES: readonly CodeFrame[] = [
     // The example reads a value that nobody wrote.
     prints: /Linearizability is broken/,
   },
+  {
+    fits: /^describe\(/m,
+    file: 'example.test.ts',
+    command: ['run', 'example.test.ts', '--subject', 'reference'],
+    prints: /\b[1-9] passing/,
+  },
   {fits: /reachableStates\(crossing\)/, command: RUN_ON_REFERENCE, prints: /\b130\b/},
   {
     fits: /sinon\.spy\(log/,

@@ -76,11 +76,14 @@ describe('students\' tests in a sandbox', function () {
     expect(resultOf(runs, AMONG)).to.deep.equal({isAccepted: true, found: MISTAKES});
   });
 
-  it('have sinon there', async () => {
+  it('have sinon, mocha and a test server there', async () => {
     const runs = await runIn(sandbox, `import sinon from 'sinon';\n${HEAD}
+import {it} from 'mocha';
+import {testServer} from '#testing';
 it('spies, and sets a clock', () => {
   const clock = sinon.useFakeTimers();
-  const log = new RaftLog();
+  const {log} = testServer().state;
+  expect(log).to.be.instanceOf(RaftLog);
   const append = sinon.spy(log, 'append');
   setTimeout(() => log.append({term: 1, command: 'a'}), 5);
   clock.tick(5);
