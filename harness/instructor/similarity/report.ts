@@ -23,6 +23,7 @@ import {documentFrom, hashesIn} from './document';
 import type {Document, Origin} from './document';
 import {regionsOf} from './regions';
 import type {Region} from './regions';
+import {listUnitExamples} from './unit-examples';
 
 export interface SimilarityFolders {
   /** A folder with a folder or an archive for each submission. */
@@ -117,11 +118,12 @@ class Reader {
   }
 }
 
-/** Includes the hashes that only the skeletons of earlier releases have. */
+/** Includes the pages' unit tests, and hashes that only the skeletons of earlier releases have. */
 export function givenHashes(): ReadonlySet<number> {
   const texts = [...textsBelow('skeleton'), ...textsBelow('harness/raft')].map(([, text]) => text);
+  const examples = listUnitExamples().map(({text}) => text);
   const former = require('./former-skeletons.json') as readonly number[];
-  return new Set([...hashesIn(texts), ...former]);
+  return new Set([...hashesIn([...texts, ...examples]), ...former]);
 }
 
 function textsBelow(folder: string): readonly (readonly [name: string, text: string])[] {

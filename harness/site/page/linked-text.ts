@@ -14,6 +14,7 @@ export type TestScope = Omit<TestTask, 'kind' | 'lab'>;
 export interface Actions {
   readonly console: {
     runFile(name: string): void;
+    runExample(name: string, code: string): void;
     runSnippet(code: string): void;
     runScenarios(scope: TestScope): void;
   };

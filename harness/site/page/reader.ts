@@ -7,6 +7,7 @@
  */
 import type {StartData} from '../site-data';
 import {findSiteCommand} from './commands';
+import type {SiteCommand} from './commands';
 import {button, byId, makeTag, paragraph} from './elements';
 import {linkText} from './linked-text';
 import type {Actions} from './linked-text';
@@ -16,6 +17,7 @@ import type {Screen} from './steps/screens';
 const COMMAND = /^np[mx] /;
 /** The site runs these tests by itself. */
 const STEP_COMMAND = /^npx flotilla test \S+ --step \d+$/;
+const RUN_COMMAND = /^npx flotilla run skeleton\/(\S+\.test\.ts)$/;
 const UNLINKED_CODE = 'code:not(a *, summary *)';
 /** This is 'RaftLog.' in 'RaftLog.append'. */
 const CLASS_PREFIX = /^[A-Z]\w*\./;
@@ -47,11 +49,12 @@ export class Reader {
   /** @param jumpsByName lead to the functions of the step. */
   showScreen({title, body}: LoadedPage, jumpsByName: ReadonlyMap<string, () => void>): void {
     const forTerminal = new Set<Element>();
+    const examplesByCode = this.findExamples(body);
     for (const code of body.querySelectorAll(UNLINKED_CODE)) {
       const text = code.textContent.trim();
       const whole = code.closest('pre') ?? code;
       const item = code.closest('ul > li');
-      const command = findSiteCommand(text, this.actions);
+      const command = examplesByCode.get(code) ?? findSiteCommand(text, this.actions);
       const jump = jumpsByName.get(text.replace(CLASS_PREFIX, ''));
       if (STEP_COMMAND.test(text) && whole !== code) whole.remove();
       else if (command) whole.replaceWith(button(command.label, command.run, 'link command'));
@@ -75,6 +78,19 @@ export class Reader {
     }
     body.prepend(paragraph(makeTag('a', {href: `#${from.address}`}, `Back to ${from.unit.name}`)));
     show({title, body});
+  }
+
+  /** A command that runs the code right above it also saves that code as the file. */
+  private findExamples(body: HTMLElement): ReadonlyMap<Element, SiteCommand> {
+    const examplesByCode = new Map<Element, SiteCommand>();
+    for (const code of body.querySelectorAll('pre + pre > code')) {
+      const name = RUN_COMMAND.exec(code.textContent.trim())?.[1];
+      const example = code.parentElement!.previousElementSibling!.textContent;
+      if (name === undefined) continue;
+      const run = (): void => this.actions.console.runExample(name, example);
+      examplesByCode.set(code, {label: `Save and run ${name}`, run});
+    }
+    return examplesByCode;
   }
 }
 

@@ -5,6 +5,7 @@
  * Read next: console-run.ts; test-prints.ts; ../../engine/console/run-file.ts.
  */
 import {legibleText} from '../../../report/markup';
+import {isTestSource} from '../../../system/source-names';
 import type {Answer, Task} from '../../engine/messages';
 import {SKELETON} from '../editor';
 import type {Editor} from '../editor';
@@ -66,6 +67,12 @@ export class ConsolePanel {
     else this.start(name, {kind: 'run', name});
   }
 
+  /** A page's example becomes the file, unless the student has that file already. */
+  runExample(name: string, code: string): void {
+    this.createFile(name, code);
+    this.runFile(name);
+  }
+
   /** The code becomes the scratch file. Its text so far is kept as a version. */
   runSnippet(code: string): void {
     const {work} = this.page;
@@ -88,7 +95,8 @@ export class ConsolePanel {
   /** No test of a lab runs such a file, so the key for "Run" belongs to the Console. */
   get ownsOpenFile(): boolean {
     const {name = ''} = this.page.editor;
-    return name === SCRATCH || SCENARIO_FILE.test(name);
+    const isAddedTest = isTestSource(name) && !Object.hasOwn(this.page.work.given, name);
+    return name === SCRATCH || isAddedTest;
   }
 
   runOpenFile(): void {

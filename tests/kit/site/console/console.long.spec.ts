@@ -1,9 +1,13 @@
 /** The Console tab runs a student's files as the command line does, and shows what they print. */
 import {expect} from 'chai';
 import path from 'node:path';
+import {listUnitExamples} from '../../../../harness/instructor/similarity/unit-examples';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {bySize, itAtFullSize} from '../../full-size';
 import {violationsOf} from '../../grade/reports/html/browser';
+import {
+  MOCHA_FORMS, MOCHA_FORMS_PASSED, MOCHA_FORMS_SKIPPED,
+} from '../../guests/testing/mocha-forms';
 import {REFERENCE} from '../engine/worker-page';
 import type {Student} from '../site-visit';
 import {BothPlaces} from './both-places';
@@ -78,6 +82,7 @@ describe('my log', () => {
 describe('the site\'s Console', () => {
   const places = new BothPlaces(bySize({usual: 'untyped', full: 'whole'}));
   describe('runs a file', () => testFiles(places));
+  describe('runs unit tests', () => testUnitTests(places));
   describe('beside the labs', () => testLabs(places));
 });
 
@@ -133,6 +138,31 @@ function testFiles(places: BothPlaces): void {
     expect(text).to.include('index 1\npassed my log appends').and.include('never finishes');
     expect(text).to.match(/expected 1 to equal 2\n.*skeleton\/tests\/log.test.ts:6/);
     expect(student.errors).to.deep.equal([]);
+  });
+}
+
+function testUnitTests(places: BothPlaces): void {
+  let student: Student;
+  before(async () => { student = await places.visit('lab-6/end', REFERENCE); });
+
+  it('from the button below a lab\'s example, which keeps an edited file', async () => {
+    await student.press('Save and run tests/timing.test.ts');
+    expect((await readRun(student)).status).to.equal('tests/timing.test.ts: 1 passed');
+    await student.sees('.cm-content', 'createTiming');
+    await student.paste('it("is mine", () => { throw new Error("edited"); });');
+    await student.press('Save and run tests/timing.test.ts');
+    expect((await readRun(student)).text).to.include('edited');
+  });
+
+  it('of all pages, and with every import from mocha', async () => {
+    const texts = [...listUnitExamples().map(({text}) => text), MOCHA_FORMS];
+    const files = Object.fromEntries(texts.map((text, n) => [`tests/${n}.test.ts`, text]));
+    const imports = texts.map((_, n) => `import './tests/${n}.test';`).join('\n');
+    student = await places.visit('warm-up', {...REFERENCE, ...files, 'all.test.ts': ''});
+    await startFile(student, 'all.test.ts', imports);
+    const {status, text} = await readRun(student);
+    const passed = texts.slice(0, -1).join('').match(/^ +it\(/gm)!.length + MOCHA_FORMS_PASSED;
+    expect(status, text).to.equal(`all.test.ts: ${passed} passed, ${MOCHA_FORMS_SKIPPED} skipped`);
   });
 }
 
