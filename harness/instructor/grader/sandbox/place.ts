@@ -5,7 +5,8 @@
  * Promises: no two places of a machine share a folder or a user id, whoever runs how many graders.
  * The folder belongs to the grader; what runs in the place may read what is there and change
  * nothing, and may not look into another place. A place whose grader was killed is swept by the
- * next grader that claims one: its processes first, then its files.
+ * next grader that claims one: its processes first, then its files. Graders with different
+ * temporary folders do not see each other's places, so root also locks a place's users in /run.
  * Read next: sandbox.ts.
  */
 import {spawnSync} from 'node:child_process';
@@ -13,7 +14,9 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {FolderInUse, lockFolder} from '../../../system/folder-lock';
 import {rename} from '../../../system/held-files.js';
+import {listProcFolder} from '../../../system/proc-files';
 import {isRunning, markOfThisProcess} from '../../../system/process-mark';
 import {removeFolder, removeNow} from '../../../system/remove-folder.js';
 import {temporaryFolder} from '../../../system/temporary-folder';
@@ -39,6 +42,7 @@ export class Place {
   /** @param shared a folder that is every place's of this machine, and stays. */
   constructor(
     readonly number: number, readonly folder: string, readonly shared: string,
+    private unlockUsers: () => void = () => undefined,
   ) {}
 
   /** The group of all its users, which no one else is in. */
@@ -90,6 +94,8 @@ export class Place {
   /** Gives the place up. */
   leave(): void {
     if (this.isHeld) removeFolder(this.folder);
+    this.unlockUsers();
+    this.unlockUsers = () => undefined;
   }
 }
 
@@ -123,15 +129,40 @@ export function claimPlace(wanted: number): Place {
 function tryClaim(base: string, number: number): Place | undefined {
   const folder = path.join(base, String(number));
   if (fs.existsSync(folder)) return undefined;
+  const unlockUsers = lockUsers(number);
+  if (unlockUsers === undefined) return undefined;
   const made = fs.mkdtempSync(path.join(base, 'new-'));
   fs.writeFileSync(path.join(made, OWNER), markOfThisProcess(), {mode: 0o600});
   if (isRoot()) fs.chownSync(made, 0, groupOf(number));
   fs.chmodSync(made, 0o750);
   try {
     rename(made, folder);
-    return new Place(number, folder, path.join(base, SHARED));
+    return new Place(number, folder, path.join(base, SHARED), unlockUsers);
   } catch {
     removeFolder(made);
+    unlockUsers();
+    return undefined;
+  }
+}
+
+/**
+ * Reserves a place's users on the whole machine, and ends what a killed grader has left of them.
+ * Returns the function that frees them, or undefined if they cannot be had.
+ */
+function lockUsers(number: number): (() => void) | undefined {
+  if (!isRoot()) return () => undefined;
+  let unlock: () => void;
+  try {
+    unlock = lockFolder(usersFolder(), String(number));
+  } catch (error) {
+    if (error instanceof FolderInUse) return undefined;
+    throw error;
+  }
+  try {
+    endAllOf(groupOf(number));
+    return unlock;
+  } catch {
+    unlock();
     return undefined;
   }
 }
@@ -160,10 +191,10 @@ export function sweepPlaces(): void {
       continue;
     }
     try {
-      if (isRoot() && /^\d+$/.test(name)) endAllOf(groupOf(Number(name)));
+      if (/^\d+$/.test(name)) lockUsers(Number(name))?.();
       removeNow(swept);
     } catch {
-      // Somebody else's place: a grader that has the tools will sweep it.
+      // A later grader will sweep it.
       rename(swept, folder);
     }
   }
@@ -193,7 +224,7 @@ export function endUser(user: number): void {
 
 /** Ends every process of a place's users. */
 function endAllOf(group: number): void {
-  for (const name of fs.readdirSync('/proc')) {
+  for (const name of listProcFolder()) {
     if (!/^\d+$/.test(name)) continue;
     const user = fs.statSync(`/proc/${name}`, {throwIfNoEntry: false})?.uid ?? 0;
     if (user > group && user < group + USERS) endUser(user);
@@ -225,12 +256,30 @@ function machine(): string {
     .slice(0, 8);
 }
 
-/** Others may not have made it before: in /tmp everybody may make folders. */
 function baseFolder(): string {
   const parent = [temporaryFolder(), '/tmp', '/var/tmp']
     .find(folder => !isRoot() || isOpenTo(folder)) ?? temporaryFolder();
-  const base = path.join(
-    fs.realpathSync(parent), `flotilla-${process.getuid?.() ?? 0}-${machine()}`);
+  return ownFolder(parent, `flotilla-${process.getuid?.() ?? 0}-${machine()}`);
+}
+
+/** The folder of the locks on users. It must not depend on TMPDIR. */
+function usersFolder(): string {
+  const parent = ['/run', '/tmp', '/var/tmp'].find(isWritable) ?? temporaryFolder();
+  return ownFolder(parent, `flotilla-users-${machine()}`);
+}
+
+function isWritable(folder: string): boolean {
+  try {
+    fs.accessSync(folder, fs.constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Others may not have made it before: in /tmp everybody may make folders. */
+function ownFolder(parent: string, name: string): string {
+  const base = path.join(fs.realpathSync(parent), name);
   fs.mkdirSync(base, {recursive: true, mode: 0o711});
   const {uid} = fs.lstatSync(base);
   if (!fs.lstatSync(base).isDirectory() || uid !== (process.getuid?.() ?? uid)) {
