@@ -23,7 +23,7 @@ const {cacheFolder} = require('./folders.js');
 const {addFormerExports} = require('./former-exports.js');
 const {findFormerPaths} = require('./former-paths.js');
 const {refuseMissingPackages} = require('./installed-packages.js');
-const {readCacheFile, writeCacheFile} = require('../system/cache-file.js');
+const {readCacheFile, useCacheEntry, writeCacheFile} = require('../system/cache-file.js');
 const {CodeCache} = require('../system/code-cache.js');
 
 refuseMissingPackages(['typescript', 'ts-node', '@cspotcode/source-map-support']);
@@ -46,9 +46,9 @@ function compileSource(file, source) {
   const known = outputs.get(file);
   if (known && known.source === source && known.code !== undefined) return known.code;
   const cached = cachedAs(source);
-  let nameless = String(readCacheFile(cached) || '') || compileAround(file, source);
+  let nameless = String(useCacheEntry(cached) || '') || compileAround(file, source);
   if (nameless === undefined) {
-    writeCacheFile(cached, nameless = withoutName(compileText(source, file)));
+    cacheWriter.add(cached, nameless = withoutName(compileText(source, file)));
   }
   const code = withName(nameless, file);
   outputs.set(file, {source, code});
@@ -124,7 +124,7 @@ function compileTogether(sources) {
   const made = new Map();
   for (const [file, code] of compileNatively(sources)) {
     made.set(file, withoutName(code));
-    writeCacheFile(cachedAs(sources.get(file)), made.get(file));
+    cacheWriter.add(cachedAs(sources.get(file)), made.get(file));
   }
   return made;
 }
@@ -146,13 +146,36 @@ function cacheFileFor(inputs) {
   return `${cacheFolder}${path.sep}${hash.digest('hex')}`;
 }
 
+/** Adds entries to the cache's folder. Only a process that has added one prunes the folder. */
+class CacheWriter {
+  constructor() {
+    this.hasAdded = false;
+  }
+
+  add(file, content) {
+    this.hasAdded = true;
+    writeCacheFile(file, content);
+  }
+
+  prune() {
+    if (!this.hasAdded) return;
+    try {
+      require('../system/cache-pruning.js').pruneCache(cacheFolder);
+    } catch {
+      // A cache that stays large costs only room. The exit code must stay as it is.
+    }
+  }
+}
+
+const cacheWriter = new CacheWriter();
+
 /** Returns the text for these inputs, and calls `make` only if no process has made it before. */
 function cachedOnDisk(inputs, make) {
   const file = cacheFileFor(inputs);
-  const cached = readCacheFile(file);
+  const cached = useCacheEntry(file);
   if (cached !== undefined) return cached.toString();
   const text = make();
-  writeCacheFile(file, text);
+  cacheWriter.add(file, text);
   return text;
 }
 
@@ -254,7 +277,8 @@ class StackMapper {
 const stackMapper = new StackMapper();
 
 function saveCodeCache() {
-  codeCache.save();
+  codeCache.save((file, content) => cacheWriter.add(file, content));
+  cacheWriter.prune();
 }
 
 if (!(Module._extensions['.ts'] || {}).flotilla) {

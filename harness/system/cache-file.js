@@ -12,6 +12,7 @@ const {isFolder, rename} = require('./held-files.js');
 const {removeFolder} = require('./remove-folder.js');
 
 const CHECKSUM_BYTES = 4;
+const MARK_EVERY_MS = 60_000;
 
 /** @param {string} file */
 function readCacheFile(file) {
@@ -22,6 +23,22 @@ function readCacheFile(file) {
   } catch {
     return undefined;
   }
+}
+
+/**
+ * Reads an entry of the compile cache, and marks it as used for cache-pruning.js.
+ * @param {string} file
+ */
+function useCacheEntry(file) {
+  const content = readCacheFile(file);
+  if (content === undefined) return undefined;
+  try {
+    const now = new Date();
+    if (now.getTime() - fs.statSync(file).mtimeMs > MARK_EVERY_MS) fs.utimesSync(file, now, now);
+  } catch {
+    // The cache may be read-only.
+  }
+  return content;
 }
 
 /**
@@ -73,4 +90,4 @@ function checksum(file, content) {
   return crc32(content, crc32(path.basename(file)));
 }
 
-module.exports = {readCacheFile, writeCacheFile, writeSharedFile};
+module.exports = {readCacheFile, useCacheEntry, writeCacheFile, writeSharedFile};

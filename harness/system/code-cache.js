@@ -11,7 +11,7 @@ const Module = require('node:module');
 const path = require('node:path');
 const {cachedDataVersionTag} = require('node:v8');
 const vm = require('node:vm');
-const {readCacheFile, writeCacheFile} = require('./cache-file.js');
+const {useCacheEntry, writeCacheFile} = require('./cache-file.js');
 
 const HEAD = '(function(exports,require,module,__filename,__dirname){';
 /** An entry begins with the number of bytes of its JavaScript. */
@@ -55,13 +55,13 @@ class CodeCache {
   }
 
   /** Writes the entries that were missing. Never throws. */
-  save() {
+  save(write = writeCacheFile) {
     try {
       for (const [entry, {code, script}] of this.#unsaved) {
         const text = Buffer.from(code);
         const length = Buffer.alloc(LENGTH_BYTES);
         length.writeUInt32LE(text.length);
-        writeCacheFile(entry, Buffer.concat([length, text, script.createCachedData()]));
+        write(entry, Buffer.concat([length, text, script.createCachedData()]));
       }
       this.#unsaved.clear();
     } catch {
@@ -94,7 +94,7 @@ class CodeCache {
  * @param {string} file
  */
 function readScript(entry, file) {
-  const bytes = readCacheFile(entry);
+  const bytes = useCacheEntry(entry);
   if (bytes === undefined) return undefined;
   const end = LENGTH_BYTES + bytes.readUInt32LE();
   const script = newScript(bytes.toString('utf8', LENGTH_BYTES, end), file, bytes.subarray(end));

@@ -31,6 +31,8 @@ export const part: Part = {
     // These only refuse to start.
     'harness/host/installed-packages.js': ['harness/host/register.js'],
     'harness/host/node-version.js': ['harness/host/register.js'],
+    // This one only deletes what can be made again.
+    'harness/system/cache-pruning.js': ['harness/host/register.js'],
   },
   nondeterministic: {
     'harness/host/cpu-meter.ts': 'It measures the CPU time of an input.',
@@ -40,6 +42,8 @@ export const part: Part = {
     'harness/host/process-guest.ts': YIELDS,
     'harness/host/process-host.ts': YIELDS,
     'harness/host/watchdog-worker.ts': 'It interrupts an input that takes too long.',
+    'harness/system/cache-file.js': 'It notes when an entry of the cache was used.',
+    'harness/system/cache-pruning.js': 'It pauses between two looks at the cache.',
     'harness/system/folder-watch.ts': 'It polls for saved files.',
     'harness/system/held-files.js': 'It waits for files that another program holds.',
     'harness/system/kill-tree.ts': 'It waits for processes to halt.',

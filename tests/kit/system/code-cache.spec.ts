@@ -47,7 +47,7 @@ describe('the cache of bytecode', () => {
 
   for (const [title, damage] of Object.entries(DAMAGES)) {
     it(`makes an entry again that ${title}, and so does the cache of JavaScript`, () => {
-      const files = filesBelow(cache());
+      const files = filesBelow(cache()).filter(file => path.basename(file) !== 'pruned');
       expect(files).to.have.length(2);
       files.forEach(damage);
       expect(start()).to.include(`${probe()}:4:28`);
