@@ -213,6 +213,18 @@ describe('a decision of a course', () => {
     expect(await withdraw('eve').catch(String)).to.include('has no hand-in for lab 1');
   });
 
+  it('to withdraw holds when only the files of another lab have changed', async () => {
+    await withdraw('ada');
+    copyFolder(trial.at('lab1/s100'), trial.at('mail/s100'));
+    trial.write('mail/s100/replication.ts', '// 8 with more of lab 3\n');
+    await trial.grade(1, 'mail/s100', {at: '2020-11-10 11:30'});
+    expect(trial.gradebook()).to.include({s100: '0,,,0'});
+
+    trial.write('mail/s100/log.ts', '// 8 with another log\n');
+    await trial.grade(1, 'mail/s100', {at: '2020-11-10 11:40'});
+    expect(trial.gradebook()).to.include({s100: '8,,,8'});
+  });
+
   it('is asked for when a download of the class lacks an earlier student', async () => {
     fs.rmSync(trial.at('lab1/s101'), {recursive: true});
     expect(await trial.grade(1, 'lab1')).to.match(/Not in this download.*: Ben Moog \(s101\)\n/);

@@ -119,6 +119,24 @@ describe('the deciding step', () => {
     expect(deciding?.step.sequence).to.equal(needed);
   });
 
+  it('stands among the messages that the failure needs, and without idle ones', async () => {
+    const failure = (await explain(OLD_VOTES, 'late-vote')).shown.failure!;
+    const arrivals = failure.experiments!.map(({sequence}) => sequence);
+    const shown = (experiments: typeof failure.experiments, most: number): number[] =>
+      stepsThatMatter({...failure, experiments}, most).map(({step}) => step.sequence);
+    const roomFor = (sequence: number, experiments: typeof failure.experiments): number =>
+      [...Array(40).keys()].findIndex(most => shown(experiments, most).includes(sequence));
+    const spare = failure.experiments!.filter(({isNeeded}) => !isNeeded);
+
+    const broughtNearer = arrivals.filter(sequence =>
+      roomFor(sequence, [{sequence, isNeeded: true}]) < roomFor(sequence, []));
+    const dropped = spare.filter(({sequence}) =>
+      roomFor(sequence, []) >= 0 && roomFor(sequence, spare) < 0);
+
+    expect(broughtNearer).not.to.deep.equal([]);
+    expect(dropped).not.to.deep.equal([]);
+  });
+
   it('is searched within the budget', async () => {
     const {shown} = await explain(OLD_VOTES, 'late-vote');
     const budget = new RerunBudget(6 * shown.events);
