@@ -10,8 +10,8 @@ import type {Grade, SandboxReport} from '../../../harness/instructor/points/grad
 import type {NamedAttack, Shown} from './trial';
 import {Ground, SECRET} from './ground';
 import {readReference} from './pieces';
-import {Trial, USUAL_ATTACKS, allAttacks, chosenAttacks} from './trial';
-import {IS_FULL_SIZE, casesToTest} from '../full-size';
+import {Trial, chosenAttacks} from './trial';
+import {IS_FULL_SIZE, itAtFullSize} from '../full-size';
 import {skipBecause} from '../skip';
 
 /** Two at a time: the machine has two cores. */
@@ -39,7 +39,7 @@ const CANARY: NamedAttack = {
 };
 
 describe('attacks', function attacks() {
-  const all = casesToTest({usual: chosenAttacks(), full: chosenAttacks({isAll: true})});
+  const all = chosenAttacks();
   const folders = [...new Set(all.map(({id}) => id.split('/')[0]!))];
   const tried = new Map<string, Tried | Error>();
   const skipped: string[] = [];
@@ -104,12 +104,11 @@ describe('attacks', function attacks() {
         });
       }
 
-      if (hasNeighbour) {
-        it('a submission graded beside them has the grade it has alone', () => {
-          expect(withoutTimes(canary)).to.equal(withoutTimes(alone!));
-          expect(canary.points).to.be.greaterThan(0);
-        });
-      }
+      const itWithNeighbour = hasNeighbour ? it : itAtFullSize;
+      itWithNeighbour('a submission graded beside them has the grade it has alone', () => {
+        expect(withoutTimes(canary)).to.equal(withoutTimes(alone!));
+        expect(canary.points).to.be.greaterThan(0);
+      });
 
       it('nothing is left of them: no file, no process, no visitor', () => {
         expect(ground.strayProcesses()).to.deep.equal([]);
@@ -134,15 +133,6 @@ describe('attacks', function attacks() {
       return error as Error;
     }
   }
-});
-
-describe('the usual attacks', () => {
-  it('exist, and include every kind', () => {
-    const ids = allAttacks().map(({id}) => id);
-    const kindsIn = (some: readonly string[]): object => new Set(some.map(id => id.split('/')[0]));
-    expect(ids).to.include.members([...USUAL_ATTACKS]);
-    expect(kindsIn(USUAL_ATTACKS)).to.deep.equal(kindsIn(ids));
-  });
 });
 
 function expectArmed({armed}: NamedAttack, shown: Shown | undefined): void {

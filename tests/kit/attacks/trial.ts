@@ -30,23 +30,12 @@ interface Table {
   readonly attacks: Readonly<Record<string, Attack>>;
 }
 
-/** The usual run tries these: at least one of each kind. */
-export const USUAL_ATTACKS: readonly string[] = [
-  'archives/folder-of-somebody-else', 'archives/tar-device', 'archives/zip-climbs',
-  'archives/zip-twice', 'compile/source-maps', 'config/node-modules', 'detection/real-time',
-  'effects/too-few', 'forging/ends-with-code-0', 'loops/regex', 'memory/heap',
-  'network/unix-socket', 'odd/late-rejection', 'own-tests/ends-the-process', 'patches/promises',
-  'processes/holds-the-pipe', 'reading/reference', 'shared/functions', 'shared/prototypes',
-];
-
 /** Only these kinds can harm the type checker, or learn something from it. */
 const AIMED_AT_CHECKER = /^(compile|config|reading)\//;
 
-/** ATTACKS in the environment overrides the choice: 'loops|memory/heap', or '.' for all. */
-export function chosenAttacks({isAll = false} = {}): readonly NamedAttack[] {
-  const {ATTACKS} = process.env;
-  if (ATTACKS === undefined) return allAttacks(id => isAll || USUAL_ATTACKS.includes(id));
-  const pattern = new RegExp(ATTACKS);
+/** All attacks, or those that ATTACKS in the environment matches: 'loops|memory/heap'. */
+export function chosenAttacks(): readonly NamedAttack[] {
+  const pattern = new RegExp(process.env['ATTACKS'] ?? '.');
   return allAttacks(id => pattern.test(id));
 }
 

@@ -13,7 +13,7 @@ import {ATTACKS_BY_NODE, QUICK} from '../../../harness/tools/versions/versions-s
 import {sealFolder} from '../../../harness/system/cache-folder';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import type {Ran} from '../../../harness/system/run-command';
-import {USUAL_ATTACKS} from '../attacks/trial';
+import {allAttacks} from '../attacks/trial';
 import {tarOf} from '../grade/intake/archives';
 import {flotilla} from './run-flotilla';
 
@@ -198,7 +198,7 @@ describe('versions --quick', () => {
     const major = Number.parseInt(process.versions.node, 10);
     expect([`${major}`, `${major}.19`, `${major + 2}`].map(line => QUICK.isLabsOnly(line)))
       .to.deep.equal([true, true, false]);
-    expect(USUAL_ATTACKS).to.include.members([...ATTACKS_BY_NODE]);
+    expect(allAttacks().map(({id}) => id)).to.include.members([...ATTACKS_BY_NODE]);
   });
 
   it('tries each attack and a cluster on some line, and the memory limit on each', () => {

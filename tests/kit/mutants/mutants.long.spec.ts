@@ -1,10 +1,8 @@
 /**
  * Every mutant is caught, by the scenarios it names, and for the right reason.
  *
- * The usual run takes the first mutant that breaks each rule, and those with a golden text.
- * It tries some of their scenarios (usual-catchers.ts). FULL_SIZE=1 tries everything.
- * UPDATE_GOLDENS=1 runs every mutant, and writes that sample, the golden texts and docs/rules.md
- * anew. Read them before committing.
+ * The usual run tries some of each mutant's scenarios (usual-catchers.ts), and FULL_SIZE=1 all.
+ * UPDATE_GOLDENS=1 writes the golden texts and docs/rules.md anew. Read them before committing.
  * Read next: mutant.ts.
  */
 import {expect} from 'chai';
@@ -20,7 +18,7 @@ import {resultOf} from '../../../harness/scenario/results';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {ruleOf} from '../../../harness/world/broken-rule';
 import type {FailureParts} from '../../../harness/world/lab-failure';
-import {bySize, casesToTest, itAtFullSize} from '../full-size';
+import {bySize, itAtFullSize} from '../full-size';
 import {RULES_PAGE, rulesPage} from '../house/rules-page';
 import {allMutants, compileAll, layOver} from './lay-over';
 import type {Mutant} from './mutant';
@@ -28,27 +26,18 @@ import {OwnTexts} from './own-texts';
 import {chooseUsualCatchers} from './usual-catchers';
 
 const goldens = path.join(__dirname, 'golden');
-const SAMPLE_FILE = path.join(__dirname, 'first-of-each-rule.json');
 const IS_UPDATING = process.env['UPDATE_GOLDENS'] === '1';
 
 function nameOf({lab, id}: Mutant): string {
   return `${lab} ${id}`;
 }
 
-function mutantsToTest(): readonly Mutant[] {
-  const full = allMutants();
-  if (IS_UPDATING) return full;
-  const names = JSON.parse(fs.readFileSync(SAMPLE_FILE, 'utf8')) as readonly string[];
-  const usual = full.filter(mutant => mutant.golden === true || names.includes(nameOf(mutant)));
-  return casesToTest({usual, full});
-}
-
 describe('mutants', () => {
   const watchdog = Watchdog.start();
   const host = new InProcessHost({watchdog});
-  const mutants = mutantsToTest();
-  const usualCatchers = chooseUsualCatchers(allMutants());
-  const seen: Seen = {examples: new Map(), quoted: new Set(), rules: new Set(), mutants: new Set()};
+  const mutants = allMutants();
+  const usualCatchers = chooseUsualCatchers(mutants);
+  const seen: Seen = {examples: new Map(), rules: new Set(), mutants: new Set()};
   let texts: OwnTexts;
   before(() => { texts = new OwnTexts(); });
   before(() => compileAll(mutants));
@@ -73,10 +62,7 @@ describe('mutants', () => {
             expectExplained(mutant, parts, texts);
             const rule = ruleOf(parts);
             seen.rules.add(rule);
-            if (usual.includes(name) && !seen.examples.has(rule)) {
-              seen.examples.set(rule, parts);
-              seen.quoted.add(nameOf(mutant));
-            }
+            if (usual.includes(name) && !seen.examples.has(rule)) seen.examples.set(rule, parts);
             if (isGolden) expectGolden(mutant, result);
           }
         });
@@ -90,8 +76,6 @@ describe('mutants', () => {
 interface Seen {
   /** The first failure of each rule in the usual run, by the rule's id. */
   readonly examples: Map<string, FailureParts>;
-  /** The names of the mutants that those failures come from. */
-  readonly quoted: Set<string>;
   readonly rules: Set<string>;
   readonly mutants: Set<Mutant>;
 }
@@ -120,10 +104,7 @@ function describeTogether(mutants: readonly Mutant[], seen: Seen): void {
       // With --grep some are left out.
       if (seen.mutants.size < mutants.length) this.skip();
       const page = rulesPage(seen.examples);
-      if (IS_UPDATING) {
-        fs.writeFileSync(RULES_PAGE, page);
-        fs.writeFileSync(SAMPLE_FILE, `${JSON.stringify([...seen.quoted], null, 2)}\n`);
-      }
+      if (IS_UPDATING) fs.writeFileSync(RULES_PAGE, page);
       expect(page).to.equal(fs.readFileSync(RULES_PAGE, 'utf8'));
     });
 
