@@ -23,13 +23,15 @@ export function itAtFullSize(title: string, body: Mocha.Func | Mocha.AsyncFunc):
   else showSkipped(title);
 }
 
-/** `bySize` for a loop that makes a test of each case. The cases left out show as skipped. */
+/** `bySize` for a loop that makes one test of each case. Each case left out shows as skipped. */
 export function casesToTest<T>(
   {usual, full}: {readonly usual: readonly T[]; readonly full: readonly T[]},
 ): readonly T[] {
   if (IS_FULL_SIZE) return full;
   const leftOut = full.length - usual.length;
-  if (leftOut > 0) showSkipped(`${leftOut} of ${full.length} cases`);
+  for (let number = 1; number <= leftOut; number++) {
+    showSkipped(`further case ${number} of ${leftOut}`);
+  }
   return usual;
 }
 
@@ -38,6 +40,25 @@ export function kindsToTest<T>(cases: readonly T[], kindOf: (value: T) => string
   return casesToTest({usual: oneOfEachKind(cases, kindOf), full: cases});
 }
 
+/** For cases with several tests each. All tests of a case that is left out show as skipped. */
+export function testCases<T>(
+  {usual, full}: {readonly usual: readonly T[]; readonly full: readonly T[]},
+  makeTests: (value: T) => void,
+): void {
+  for (const value of full) {
+    if (IS_FULL_SIZE || usual.includes(value)) {
+      makeTests(value);
+      continue;
+    }
+    const suite = describe.skip('at full size', () => makeTests(value)) as Mocha.Suite;
+    suite.eachTest(noteReason);
+  }
+}
+
 function showSkipped(title: string): void {
-  Object.assign(it(title), {skipReason: 'needs FULL_SIZE=1'});
+  noteReason(it(title));
+}
+
+function noteReason(test: Mocha.Test): void {
+  Object.assign(test, {skipReason: 'needs FULL_SIZE=1'});
 }

@@ -7,7 +7,7 @@ import {reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
-import {casesToTest} from '../full-size';
+import {testCases} from '../full-size';
 import {ID_CHANGES} from '../grade/lists/id-changes';
 import {handedInOn, printedBy, skipUsualReports, tickOnEachLook, TrialCourse} from './trial-course';
 
@@ -60,7 +60,7 @@ describe('an id that a spreadsheet has changed', () => {
   }
 
   const usual = ID_CHANGES.filter(([change]) => SAMPLE.includes(change));
-  for (const [change, id, saved] of casesToTest({usual, full: ID_CHANGES})) {
+  testCases({usual, full: ID_CHANGES}, ([change, id, saved]) => {
     describe(`by ${change}`, () => {
       it('keeps everything, and the original, if the class list is saved later', async () => {
         listClass(id);
@@ -98,7 +98,7 @@ describe('an id that a spreadsheet has changed', () => {
         expect(row).to.deep.equal(['Roe, Ann', '4101', id, 'A', '5']);
       });
     });
-  }
+  });
 
   it('is shown in the status while the class list has it', async () => {
     listClass('0041001');

@@ -10,17 +10,17 @@ import {resultOf} from '../../../harness/scenario/results';
 import {runSeed} from '../../../harness/scenario/run';
 import {SCALES} from '../../../harness/scenario/scale';
 import {findSubject} from '../../../harness/scenario/subject';
-import {casesToTest} from '../full-size';
+import {testCases} from '../full-size';
 
 /** Lab 4 is the first whose servers apply entries, and so report their terms. */
 const SAMPLED_LAB = 4;
 const EXTREME = /^extreme|^any-(?:number|scale)$/;
 
 describe('the reference in a process of its own', () => {
-  const labs = casesToTest({
+  const labs = {
     usual: allLabs().filter(({number}) => number === SAMPLED_LAB), full: allLabs(),
-  });
-  for (const lab of labs) {
+  };
+  testCases(labs, lab => {
     for (const definition of registry.scenariosOf(lab).filter(one => one.options.isVaried)) {
       it(`passes ${lab.number}-${definition.name} at every scale`, async () => {
         const host = new ProcessHost();
@@ -30,9 +30,9 @@ describe('the reference in a process of its own', () => {
         expect(runs.flatMap(({outcome}) => outcome.failure?.parts.claim ?? [])).to.deep.equal([]);
       });
     }
-  }
+  });
 
-  for (const lab of labs) {
+  testCases(labs, lab => {
     for (const definition of registry.scenariosOf(lab).filter(({name}) => EXTREME.test(name))) {
       it(`passes ${lab.number}-${definition.name} in its extreme cases`, async () => {
         const host = new ProcessHost();
@@ -41,5 +41,5 @@ describe('the reference in a process of its own', () => {
         expect(shown.failure?.parts.claim).to.equal(undefined);
       });
     }
-  }
+  });
 });

@@ -11,7 +11,7 @@ import {
 import {GapWatch, NeedsOtherNode} from '../../../harness/instructor/grader/engine/gap-watch';
 import {watchHost} from '../../../harness/instructor/grader/engine/limit-watch';
 import {Chance} from '../../../harness/world/chance';
-import {bySize, itAtFullSize} from '../full-size';
+import {casesToTest, itAtFullSize} from '../full-size';
 import {listBuiltIns} from './built-in-names';
 import {TRY_ALL, USES} from './fixtures/newer-built-ins';
 import {StudentBoxes} from './student-boxes';
@@ -45,7 +45,7 @@ describe('a newer built-in', () => {
     expect(here.filter(name => !known.has(name))).to.deep.equal([]);
   });
 
-  for (const seed of bySize({usual: [1, 2], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]})) {
+  for (const seed of casesToTest({usual: [1, 2], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]})) {
     it(`works in both realms of a new process, in the order of seed ${seed}`, async () => {
       const names = new Chance(seed, 'built-ins').shuffle(Object.keys(USES));
       const first = new ProcessHost();

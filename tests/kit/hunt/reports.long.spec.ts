@@ -17,7 +17,7 @@ import {allLabs, findLab, isSearched} from '../../../harness/scenario/labs';
 import {writeStory} from '../../../harness/stories/story';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {flotilla} from '../cli/run-flotilla';
-import {kindsToTest} from '../full-size';
+import {testCases} from '../full-size';
 
 describe('the report of a hunt', () => {
   const host = new InProcessHost();
@@ -36,7 +36,7 @@ describe('the report of a hunt', () => {
 
   for (const lab of allLabs().filter(isSearched)) {
     const mistakes = [...(PLANTED[lab.number] ?? []).entries()];
-    for (const [n, planted] of kindsToTest(mistakes, () => lab.name)) {
+    testCases({usual: mistakes.slice(0, 1), full: mistakes}, ([n, planted]) => {
       const story = {...beginningIn(lab), acts: readActs(planted.story, 3)};
       const newHunt = (): Hunt => new Hunt({lab, hunted: huntedLab(lab), host, folder}, n + 1);
 
@@ -60,7 +60,7 @@ describe('the report of a hunt', () => {
           expect(missingFiles(lines)).to.deep.equal([]);
         }
       });
-    }
+    });
   }
 
   it('names no file that does not exist when a server throws', async () => {

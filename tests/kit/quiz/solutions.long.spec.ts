@@ -19,7 +19,6 @@ import {alternativesOf} from '../alternatives/all-alternatives';
 import {bySize, casesToTest} from '../full-size';
 import {guessedShare} from './guessed-share';
 
-const OF_A_LAB = bySize({usual: 1, full: 2});
 const COUNT = bySize({usual: 2, full: 100});
 /** These labs ask about an object, about a story, and about servers with timers. */
 const SAMPLED_LABS = [1, 5, 6];
@@ -31,9 +30,10 @@ const TO_JUDGE = 40;
 describe('questions about different solutions', () => {
   const labs = allLabs().filter(isAsked);
   const sampled = labs.filter(({number}) => SAMPLED_LABS.includes(number));
-  const solutions = casesToTest({usual: sampled, full: labs}).flatMap(lab =>
-    [findSubject('reference'), ...alternativesOf(lab)].slice(-OF_A_LAB)
+  const lastSolutions = (some: typeof labs, countPerLab: number) => some.flatMap(lab =>
+    [findSubject('reference'), ...alternativesOf(lab)].slice(-countPerLab)
       .map(solution => ({lab: lab.number, solution})));
+  const solutions = casesToTest({usual: lastSolutions(sampled, 1), full: lastSolutions(labs, 2)});
   const asked: Question[] = [];
 
   for (const [n, {lab, solution}] of solutions.entries()) {

@@ -11,7 +11,7 @@ import {registry} from '../../../../harness/scenario/registry';
 import {bundleWorker, usesNodeGlobal} from '../../../../harness/site/engine/bundle-worker';
 import type {StudentFiles} from '../../../../harness/site/engine/messages';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
-import {bySize, casesToTest, itAtFullSize} from '../../full-size';
+import {bySize, casesToTest, itAtFullSize, testCases} from '../../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../../grade/reports/html/browser';
 import {allMutants, compileAll, layOver} from '../../mutants/lay-over';
 import {skipBecause} from '../../skip';
@@ -75,7 +75,7 @@ describe('the site\'s worker', () => {
 
   describe('as a bundle', () => testBundle(shared));
 
-  for (const name of casesToTest({usual: ['Chromium'], full: ['Chromium', 'Firefox', 'WebKit']})) {
+  testCases({usual: ['Chromium'], full: ['Chromium', 'Firefox', 'WebKit']}, name => {
     describe(`in ${name}`, () => {
       let browser: PlainBrowser | undefined;
       before(async function open() {
@@ -91,7 +91,7 @@ describe('the site\'s worker', () => {
       describe('needs no other lab for the warm-up', () => testWarmUpAlone(shared));
       describe('prints the terminal\'s report', () => testReports(shared));
     });
-  }
+  });
 });
 
 function launchOrSkip(name: string, context: Mocha.Context): Promise<PlainBrowser> {
