@@ -2,7 +2,7 @@
  * Commands of an earlier release end with the exit code they ended with.
  *
  * Each line runs once, and is compared with every release that recorded it.
- * Read next: exit-lines.ts; commands.spec.ts, for everything they take.
+ * Read next: exit-lines.ts; command-words.long.spec.ts, for everything they take.
  */
 import {expect} from 'chai';
 import {EXIT} from '../../../harness/cli/exit-codes';

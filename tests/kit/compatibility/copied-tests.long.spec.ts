@@ -3,7 +3,7 @@
  *
  * All files are loaded, but usually only the first scenario of some runs: of every file in the
  * oldest release that has its lab, and of each folder's first file in later ones.
- * Read next: copied-tests.spec.ts, which looks at what they import.
+ * Read next: copied-words.long.spec.ts, which looks at what they import.
  */
 import {expect} from 'chai';
 import {spawn} from 'node:child_process';

@@ -2,7 +2,7 @@
  * Lists the names that each file of a kit exports, without running any of them.
  *
  * For the entry points that docs/imports.md offers, it also lists the members of each name.
- * Read next: imports.spec.ts.
+ * Read next: imports.long.spec.ts.
  */
 import path from 'node:path';
 import ts from 'typescript';

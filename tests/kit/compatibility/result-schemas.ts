@@ -1,7 +1,7 @@
 /**
  * Checks today's results against the schema of each release, as a program would that has saved it.
  *
- * Read next: result-schemas.spec.ts; ../grade/samples.long.spec.ts, for results of real code.
+ * Read next: result-schemas.long.spec.ts; ../grade/samples.long.spec.ts, for results of real code.
  */
 import fs from 'node:fs';
 import path from 'node:path';

@@ -3,7 +3,7 @@
  *
  * Promises: a line for every option and every place for an argument, found in the definitions of a
  * release's own program.
- * Read next: commands.spec.ts.
+ * Read next: command-words.long.spec.ts.
  */
 import fs from 'node:fs';
 import {createRequire} from 'node:module';

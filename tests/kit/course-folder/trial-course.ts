@@ -174,7 +174,7 @@ export class TrialCourse {
   }
 
   grade(lab: number, download: string, more: Partial<GradeRequest> = {}): Promise<string> {
-    // These tests use one download for any lab. run-checks.spec.ts tries the checks.
+    // These tests use one download for any lab. run-checks.long.spec.ts tries the checks.
     const request = {labs: String(lab), download: this.at(download), anyway: true, ...more};
     return printedBy(() =>
       gradeCourse(this.open(), request, setup => gradeWithFake(setup, this.corrections)));

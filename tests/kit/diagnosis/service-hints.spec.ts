@@ -1,7 +1,7 @@
 /**
  * The failures of lab 7d choose their texts by what the run has shown.
  *
- * Read next: origins.spec.ts.
+ * Read next: origins.long.spec.ts.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';

@@ -1,7 +1,7 @@
 /**
  * The texts of a failure in labs 6, 7a and 7b agree with each other, and with what the run showed.
  *
- * Read next: origins.spec.ts.
+ * Read next: origins.long.spec.ts.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';

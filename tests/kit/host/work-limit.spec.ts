@@ -2,7 +2,7 @@
  * Counted limits let slow code finish, and the counters change nothing that a student can see.
  *
  * No host here has a watchdog, so no verdict can come from a clock.
- * Read next: endless-loops.spec.ts, for the code that is stopped.
+ * Read next: endless-loops.long.spec.ts, for the code that is stopped.
  */
 import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';

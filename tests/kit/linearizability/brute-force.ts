@@ -2,7 +2,7 @@
  * The definition of linearizability, tried out literally: every order of every choice.
  *
  * No memo, no parts, no short cuts, and a store of its own: slow, and easy to believe.
- * Read next: against-brute-force.spec.ts.
+ * Read next: against-brute-force.long.spec.ts.
  */
 import type {KvOutput} from '../../../harness/linearizability/kv-model';
 import type {KvOperation} from './hand-made';

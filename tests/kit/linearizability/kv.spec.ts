@@ -1,4 +1,4 @@
-/** Histories of the key/value store, by hand. Read next: against-brute-force.spec.ts. */
+/** Histories of the key/value store, by hand. Read next: against-brute-force.long.spec.ts. */
 import {expect} from 'chai';
 import {checkLinearizable} from '../../../harness/linearizability/check';
 import {kvModel} from '../../../harness/linearizability/kv-model';

@@ -3,7 +3,7 @@
  *
  * Most draws would contradict themselves; so most outputs are those that a store gives that is used
  * in the order of some instants within the operations.
- * Read next: against-brute-force.spec.ts.
+ * Read next: against-brute-force.long.spec.ts.
  */
 import fc from 'fast-check';
 import type {KvInput, KvOutput} from '../../../harness/linearizability/kv-model';

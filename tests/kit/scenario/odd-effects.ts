@@ -1,7 +1,7 @@
 /**
  * A host whose boxes say odd things now and then: what a process that was taken over may write.
  *
- * Read next: odd-effects.spec.ts.
+ * Read next: odd-effects.long.spec.ts.
  */
 import {HostDied} from '../../../harness/host/box';
 import type {BatchEffects, BoxInput, Effect, Host} from '../../../harness/host/box';

@@ -1,7 +1,7 @@
 /**
  * The moves and captions of "Show me what breaks", for each rule of the model.
  *
- * tests/kit/play/model/demonstrations.spec.ts finds these moves again in random worlds.
+ * tests/kit/play/model/demonstrations.long.spec.ts finds these moves again in random worlds.
  * Read next: demonstrations.ts, which plays them.
  */
 

@@ -1,7 +1,7 @@
 /**
  * Writes down what the commands of a release take, how some end, and what its npm scripts call.
  *
- * Read next: ../commands.spec.ts.
+ * Read next: ../command-words.long.spec.ts.
  */
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';

@@ -1,7 +1,7 @@
 /**
  * Makes the fixture of a students' copy: two tiny releases, written by the kit in a given folder.
  *
- * Read next: ../README.md, which says how to call it; ../copies.spec.ts, which reads it.
+ * Read next: ../README.md, which says how to call it; ../copies.long.spec.ts, which reads it.
  */
 import fs from 'node:fs';
 import path from 'node:path';

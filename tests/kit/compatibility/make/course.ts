@@ -4,7 +4,7 @@
  * Its journal has a grading, points by hand, an extension, and more points that were undone. Since
  * schema 5 it also has a resubmission, a regrade and a forgotten student, and hand-ins/ is there.
  * Schema 6 adds a withdrawal and a readmitted student.
- * Read next: ../README.md, which says how to call it; ../courses.spec.ts, which reads it.
+ * Read next: ../README.md, which says how to call it; ../courses.long.spec.ts, which reads it.
  */
 import fs from 'node:fs';
 import path from 'node:path';

@@ -1,7 +1,7 @@
 /**
  * Writes down the files of a release and the names that they export, and copies its schemas.
  *
- * Read next: ../imports.spec.ts; ../schemas.spec.ts.
+ * Read next: ../imports.long.spec.ts; ../schemas.spec.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';

@@ -1,7 +1,7 @@
 /**
  * Writes the declarations of `#raft`, as the files of a release's students know it.
  *
- * Read next: ../student-files.spec.ts.
+ * Read next: ../student-types.long.spec.ts.
  */
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';

@@ -1,7 +1,7 @@
 /**
  * The pages of made grades, and what a reader finds in one.
  *
- * Read next: html-report.spec.ts.
+ * Read next: html-report.long.spec.ts.
  */
 import type {Grade} from '../../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';

@@ -1,7 +1,7 @@
 /**
  * A class of thirty made by hand: every kind of verdict, and mistakes that students really make.
  *
- * Read next: html-report.spec.ts.
+ * Read next: html-report.long.spec.ts.
  */
 import type {
   Cause, Grade, LabGrade, Lateness, SandboxReport, ScenarioGrade,

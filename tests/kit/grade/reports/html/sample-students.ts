@@ -1,7 +1,7 @@
 /**
  * The thirty students of the sample class, and some who mean harm.
  *
- * Read next: html-report.spec.ts.
+ * Read next: html-report.long.spec.ts.
  */
 import type {Grade} from '../../../../../harness/instructor/points/grade';
 import {MISTAKES, SECURE, gradeFor} from './sample-class';

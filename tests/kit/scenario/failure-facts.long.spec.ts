@@ -1,7 +1,7 @@
 /**
  * The facts, the last steps and the hint of a failure fit what happened in its run.
  *
- * Read next: ../diagnosis/origins.spec.ts, for the cause.
+ * Read next: ../diagnosis/origins.long.spec.ts, for the cause.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
