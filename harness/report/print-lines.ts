@@ -27,6 +27,8 @@ export interface PrintOptions extends Look {
   readonly commandFor?: (result: ScenarioResult) => string | undefined;
   /** A replay must name this subject, unless it is the default. */
   readonly testedSubject?: Pick<Subject, 'named' | 'program'>;
+  /** A browser has no folder traces/. This sentence then says where the other prints are. */
+  readonly otherPrintsHint?: string;
 }
 
 /**
@@ -43,7 +45,7 @@ export function printLines(
 }
 
 /** Prefers the seed that the report is about, which is the failing one if any failed. */
-export function shownPrints({prints = [], shown}: ScenarioResult): RunPrints | undefined {
+function shownPrints({prints = [], shown}: ScenarioResult): RunPrints | undefined {
   return prints.find(({seed}) => seed === shown.seed) ?? prints[0];
 }
 
@@ -62,7 +64,7 @@ function noteLine(printing: readonly ScenarioResult[], options: PrintOptions): s
   return tidy(text, FILE_LOOK);
 }
 
-function testLines(result: ScenarioResult, look: Look): readonly string[] {
+function testLines(result: ScenarioResult, look: PrintOptions): readonly string[] {
   const run = shownPrints(result)!;
   const lines = runLines(run, look);
   const head = linesThatFit(lines);
@@ -77,7 +79,7 @@ function testLines(result: ScenarioResult, look: Look): readonly string[] {
   return [
     paintFor(look).bold(`Your code printed${seed}:`),
     ...[...head, ...gap, ...tail].map(line => `  ${line}`),
-    ...isWhole ? [] : [writeAllPrints(result)],
+    ...isWhole ? [] : [look.otherPrintsHint ?? writeAllPrints(result)],
   ];
 }
 
@@ -123,8 +125,7 @@ function runLines(run: RunPrints, look: Look): readonly string[] {
   }
   const describe = (print: Print): readonly string[] => {
     const origin = `${timeOf(print).padStart(timeWidth)}  ${print.who.padEnd(whoWidth)}  `;
-    const text = print.isAfterCrash === true ? AFTER_CRASH + print.text : print.text;
-    return text.split(/\r?\n/).map((line, position) => {
+    return printedText(print).split(/\r?\n/).map((line, position) => {
       const margin = position === 0 ? origin : ' '.repeat(origin.length);
       return tidy(margin + line, look).trimEnd();
     });
@@ -132,6 +133,10 @@ function runLines(run: RunPrints, look: Look): readonly string[] {
   const omittedCount = countOmitted(run);
   const gap = omittedCount === 0 ? [] : [gapLine(omittedCount, look)];
   return [...run.first.flatMap(describe), ...gap, ...run.last.flatMap(describe)];
+}
+
+export function printedText({text, isAfterCrash}: Print): string {
+  return isAfterCrash === true ? AFTER_CRASH + text : text;
 }
 
 function timeOf({atMs}: Print): string {

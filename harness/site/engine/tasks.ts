@@ -95,7 +95,8 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
   const waiting = new Set(tests);
   output.send({kind: 'plan', tests: tests.map(describeScenario)});
   const runOnce = runningOnce(tests.length, signal, async definition => {
-    const result = await code.host.sendPrints(() => resultOf(definition, setup.running));
+    const result = await code.host
+      .sendPrints(() => resultOf(definition, setup.running), tests.length);
     signal.throwIfAborted();
     waiting.delete(definition);
     output.send({kind: 'verdict', test: verdictOf(definition, result)});
@@ -106,7 +107,7 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
     if (!task.isUnreported) explained = await setup.shown.explain?.(look);
     return explained;
   };
-  const shown = {...setup.shown, explain};
+  const shown = {...setup.shown, explain, otherPrintsHint: 'The Console tab has more of them.'};
   const hasFailed = await reportScenarios(tests, runOnce, {options: setup.running, shown});
   keepVerdicts(lastRun, [...setup.definitionsByResult.keys()]);
   for (const definition of waiting) output.send({kind: 'verdict', test: verdictOf(definition)});

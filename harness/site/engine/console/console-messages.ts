@@ -6,8 +6,8 @@
 
 export interface PrintedLine {
   readonly server: string;
-  /** The time on the server's own clock. */
-  readonly atMs: number;
+  /** A search of schedules has no time. */
+  readonly atMs: number | null;
   readonly text: string;
 }
 
@@ -15,6 +15,8 @@ export interface PrintedLine {
 export interface TestPrints {
   readonly title: string;
   readonly hasFailed: boolean;
+  /** True if no other test ran, so that more lines are sent. */
+  readonly isAlone: boolean;
   readonly first: readonly PrintedLine[];
   readonly omittedCount: number;
   readonly last: readonly PrintedLine[];

@@ -42,12 +42,16 @@ export class PrintsView {
     this.hasFailure = false;
   }
 
-  private renderLines({first, omittedCount, last}: TestPrints): HTMLElement {
+  private renderLines({first, omittedCount, last, isAlone}: TestPrints): HTMLElement {
+    const timeOf = (atMs: number | null): string =>
+      (atMs === null ? 'search' : `${Math.round(atMs)} ms`);
     const render = ({server, atMs, text}: PrintedLine): readonly Child[] => [
-      makeTag('span', {className: 'origin'}, `${server} · ${Math.round(atMs)} ms  `),
+      makeTag('span', {className: 'origin'}, `${server} · ${timeOf(atMs)}  `),
       ...this.renderText(`${text}\n`),
     ];
-    const gap = omittedCount > 0 ? `… ${counted(omittedCount, 'more line')} …\n` : '';
+    const advice = isAlone ? 'print less' : 'run this test alone';
+    const gap = omittedCount === 0 ? ''
+      : `… ${counted(omittedCount, 'more line')} (to see them, ${advice}) …\n`;
     const lines = [...first.flatMap(render), gap, ...last.flatMap(render)];
     return makeTag('pre', {}, ...lines);
   }
