@@ -28,7 +28,10 @@ export const part: Part = {
     ['harness/cli'],
   ],
   needs: ['simulator'],
-  pages: ['docs/glossary.md', 'docs/test-cluster.md', 'docs/typescript.md', 'docs/unit-tests.md'],
+  pages: [
+    'docs/glossary.md', 'docs/prints.md', 'docs/test-cluster.md', 'docs/typescript.md',
+    'docs/unit-tests.md',
+  ],
   addCommands: program => (require('./lab-commands') as typeof import('./lab-commands'))
     .addLabCommands(program),
   packages: ['@types/mocha', '@types/node', 'chai', 'fast-check', 'nyc', 'sinon'],
