@@ -12,7 +12,7 @@ import {packageFolder, userFolder} from '../host/folders.js';
 import {root} from '../host/register.js';
 import {findNamed, usualLabs} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
-import {findSubject} from '../scenario/subject';
+import {findSubject, subjectFiles} from '../scenario/subject';
 import {refuseAbsentLabs} from './absent-labs';
 import {leave, print} from './leave';
 
@@ -23,7 +23,8 @@ export async function coverageCommand(
   refuseAbsentLabs(labsNamed);
   const named: readonly NamedLab[] = labsNamed.length === 0
     ? usualLabs().map(lab => ({lab})) : labsNamed.map(findNamed);
-  const files = named.flatMap(({lab, part}) => part?.files ?? lab.files.map(({file}) => file));
+  const files = subjectFiles(subject,
+    named.flatMap(({lab, part}) => part?.files ?? lab.files.map(({file}) => file)));
   const words = [
     path.join(packageFolder('nyc'), 'bin/nyc.js'), '--extension', '.ts', '--all',
     '--reporter', 'text', '--reporter', 'html', ...files.flatMap(file => ['--include', file]),

@@ -19,6 +19,8 @@ export interface ModuleSource {
   readonly shownAs: string;
   /** It must do the same on every server: a clock and chance are refused to it. */
   readonly isStateMachine?: boolean;
+  /** True for a file that the student has added to those of the skeleton. */
+  readonly isAdded?: true;
 }
 
 /** What to run in a box. The same spec boots the box again after a crash. */

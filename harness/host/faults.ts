@@ -7,6 +7,7 @@
  */
 import {KitDamaged} from './box';
 import type {BoxSpec, Fault, FaultKind, ModuleSource} from './box';
+import {definitionLine, sourcesOfModule} from './definition-line';
 import type {ContractError} from './guest';
 import {isSolutionName} from './joined-exports';
 import {LoadRefused} from './module-loader';
@@ -163,8 +164,10 @@ function culpritFault(
   locate: (module: string, name: string) => number | null,
 ): Fault {
   const culprit = error.culprit!;
-  const file = spec.modules[culprit.module]?.shownAs ?? null;
-  const line = locate(culprit.module, culprit.function);
+  const ownLine = locate(culprit.module, culprit.function);
+  const moved = ownLine === null ? findMovedFunction(culprit, spec) : undefined;
+  const file = moved?.shownAs ?? spec.modules[culprit.module]?.shownAs ?? null;
+  const line = moved?.line ?? ownLine;
   const at = file === null || line === null ? [] : [`${culprit.function} (${file}:${line})`];
   const {field} = culprit;
   const writer = `${culprit.module.replace('#solution/', '')}.${culprit.function}`;
@@ -173,6 +176,17 @@ function culpritFault(
     ...typeof field === 'string' ? {field, writer} : {},
     ...isOfJson(error) ? {isOfJson: true} : {},
   };
+}
+
+/** The student may have moved a function to an added file. */
+function findMovedFunction(
+  culprit: NonNullable<NamedError['culprit']>, {modules}: BoxSpec,
+): {readonly shownAs: string; readonly line: number} | undefined {
+  for (const {file, shownAs} of sourcesOfModule(culprit.module, modules).slice(1)) {
+    const line = definitionLine(file, culprit.function);
+    if (line !== null) return {shownAs, line};
+  }
+  return undefined;
 }
 
 function isOfJson({name, isOfJson: says}: NamedError): boolean {

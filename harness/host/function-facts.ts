@@ -65,7 +65,10 @@ export function variablesIn(pattern: AnyNode): readonly AnyNode[] {
 export function callsInNode(node: AnyNode): readonly string[] {
   return distinct(nodesIn(node).flatMap((one): readonly AnyNode[] => {
     if (one.type !== 'CallExpression') return isOwnMember(one) ? [one] : [];
-    return [one.callee, ...one.arguments.filter(({type}) => type === 'Identifier')];
+    // An imported function is called as `(0, helpers_1.majority)(…)`.
+    const callee = one.callee.type === 'SequenceExpression'
+      ? one.callee.expressions.at(-1)! : one.callee;
+    return [callee, ...one.arguments.filter(({type}) => type === 'Identifier')];
   }).map(mainName));
 }
 

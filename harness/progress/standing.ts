@@ -181,7 +181,10 @@ function missingBase({unit, waitsFor}: Standing, all: readonly Standing[]): Stan
   if (waitsFor === undefined) return undefined;
   return all.slice(0, all.findIndex(other => other.unit === unit)).find(other => {
     const {lab, part} = other.unit;
-    const hasFile = part?.files.some(file => waitsFor.file?.endsWith(`/${file}`)) ?? true;
+    const isWaitedFor = (file: string): boolean => waitsFor.file?.endsWith(`/${file}`) === true;
+    // An added file does not say which part it is for, so any part may be the one.
+    const isAdded = waitsFor.file !== null && !lab.files.some(({file}) => isWaitedFor(file));
+    const hasFile = isAdded || (part?.files.some(isWaitedFor) ?? true);
     return other.state !== 'done' && lab.number === waitsFor.lab && hasFile;
   });
 }

@@ -13,12 +13,10 @@ import {unitsOf} from '../progress/units';
 import type {Unit} from '../progress/units';
 import {copySettings, pointsInCourse} from '../scenario/course';
 import {absentFiles, allLabs, specFilesOf, warmUp} from '../scenario/labs';
-import {modulesOf} from '../scenario/subject';
+import {modulesOf, subjectFiles} from '../scenario/subject';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {isProgramSource} from '../system/source-names';
-
-const SOLUTION_IMPORT = /['"]#solution\/([^'"\n]+)['"]/g;
 
 /** Its points are those of the spec files, because a course may change its own. */
 export interface StoredRecord extends UnitRecord {
@@ -90,35 +88,20 @@ export class ProgressStore {
     labFiles.push(...absentFiles().keys());
     const ownFiles = lab.files.map(({file}) => file);
     const usedFiles = modules.filter(file => labFiles.includes(file));
-    let files = withAddedFiles([...ownFiles, ...usedFiles], labFiles, folder);
+    const testedFiles = [...ownFiles, ...usedFiles].filter(file => !laterFiles?.includes(file));
+    let files = subjectFiles(this.subject, testedFiles);
     if (program && fileSystem.exists(folder)) {
       files = fileSystem.list(folder).filter(isProgramSource);
     }
     const tests = [copySettings().build, ...specFilesOf({lab}).map(readText)];
     const digests: Record<string, string> = {[KIT_TESTS]: digest(tests.join())};
-    for (const file of new Set(files)) {
-      if (!laterFiles?.includes(file)) digests[file] = digest(readText(path.join(folder, file)));
-    }
+    for (const file of files) digests[file] = digest(readText(path.join(folder, file)));
     return digests;
   }
 
   private fileOf(unit: Unit): string {
     return path.join(this.folder, `${unit.id}.v1`);
   }
-}
-
-/** An added file counts only if it is imported, so an edit of scratch.ts outdates no verdict. */
-function withAddedFiles(
-  files: readonly string[], labFiles: readonly string[], folder: string,
-): readonly string[] {
-  const found = new Set(files);
-  // Iterating over a set also visits the items that are added meanwhile.
-  for (const file of found) {
-    for (const [, name] of readText(path.join(folder, file)).matchAll(SOLUTION_IMPORT)) {
-      if (!labFiles.includes(`${name}.ts`)) found.add(`${name}.ts`);
-    }
-  }
-  return [...found];
 }
 
 function digest(text: string): string {

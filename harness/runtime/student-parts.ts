@@ -61,7 +61,7 @@ function load<T>(modules: BoxSpec['modules'], name: string, log: (line: string) 
   try {
     return new ModuleLoader().load(spec, {environment: values, clock}) as T;
   } catch (error) {
-    const {text} = faultOf(error, spec, () => null);
-    throw new StudentFault(`${source.shownAs} ${text}`);
+    const {text, file} = faultOf(error, spec, () => null);
+    throw new StudentFault(`${file ?? source.shownAs} ${text}`);
   }
 }

@@ -4,6 +4,7 @@
  * Read next: subject.ts; ../runtime/shards/group-kind.ts, for real servers.
  */
 import type {BoxSpec, ModuleSource} from '../host/box';
+import {sourcesOfModule} from '../host/definition-line';
 import {originalName} from '../host/joined-exports';
 import {fileSystem, path, root} from '../host/surroundings';
 import {PLACEHOLDERS, RAFT_FILES} from '../protocols/given-files';
@@ -60,8 +61,10 @@ const UNWRITTEN = /\btodo\((\d+), '([\w.]+)'/;
 export function firstUnwritten(
   modules: Modules, isNeeded: (name: string) => boolean,
 ): string | undefined {
-  for (const [name, {file, shownAs}] of Object.entries(modules)) {
-    if (!name.startsWith('#solution/') || !isNeeded(name) || !fileSystem.exists(file)) continue;
+  const needed = Object.keys(modules)
+    .filter(name => name.startsWith('#solution/') && isNeeded(name));
+  for (const {file, shownAs} of needed.flatMap(name => sourcesOfModule(name, modules))) {
+    if (!fileSystem.exists(file)) continue;
     const [, , missing] = UNWRITTEN.exec(fileSystem.readText(file)) ?? [];
     if (missing !== undefined) return `${shownAs}: ${missing}() is not written yet`;
   }

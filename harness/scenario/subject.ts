@@ -12,8 +12,8 @@ import type {BoxSpec, ModuleSource} from '../host/box';
 import {originalName} from '../host/joined-exports';
 import {fileSystem, path, root} from '../host/surroundings';
 import {FINISHED, GIVEN_MODULES, PLACEHOLDERS} from '../protocols/given-files';
-import {isTypeScriptSource} from '../system/source-names';
-import {absentFiles, allLabs, findLab, labNumbered, needsOf} from './labs';
+import {isTypeScriptSource, withAddedFiles} from '../system/source-names';
+import {absentFiles, allLabs, findLab, labNumbered, needsOf, warmUp} from './labs';
 import type {Lab} from './labs';
 import {followImports} from './own-imports';
 
@@ -261,7 +261,17 @@ export function contractModules(labs: readonly Lab[] = allLabs()): Modules {
 }
 
 function moduleOf(subject: Subject, file: string): ModuleSource {
-  return {...sourceOf(subject, file), ...isStateMachine(file) ? {isStateMachine: true} : {}};
+  return {
+    ...sourceOf(subject, file),
+    ...isStateMachine(file) ? {isStateMachine: true} : {},
+    ...isGivenFile(file) ? {} : {isAdded: true},
+  };
+}
+
+/** Whether the skeleton has a file, or would have it with all labs. */
+function isGivenFile(name: string): boolean {
+  const isOfLab = [warmUp, ...allLabs()].some(({files}) => files.some(({file}) => file === name));
+  return isOfLab || absentFiles().has(name);
 }
 
 function isStateMachine(name: string): boolean {
@@ -280,6 +290,15 @@ export function sourceOf(subject: Subject, file: string): ModuleSource {
     file: subject.overlay?.[file] ?? path.join(subject.folder, file),
     shownAs: `${subject.name}/${file}`,
   };
+}
+
+/** Lists these files of labs with the added files that belong to them; see `withAddedFiles`. */
+export function subjectFiles(subject: Subject, files: readonly string[]): readonly string[] {
+  const read = (name: string): string | undefined => {
+    const {file} = sourceOf(subject, name);
+    return fileSystem.exists(file) ? readImports(file) : undefined;
+  };
+  return withAddedFiles(files, {isGiven: isGivenFile, read});
 }
 
 /** Of all labs but this one and those that it needs. */

@@ -5,7 +5,7 @@
  * Read next: world/lab-failure.ts, which defines the names.
  */
 import type {ModuleSource} from '../../host/box';
-import {definitionLine} from '../../host/definition-line';
+import {definitionLine, sourcesOfModule} from '../../host/definition-line';
 import {fileSystem} from '../../host/surroundings';
 import type {CodeName} from '../../world/lab-failure';
 
@@ -29,10 +29,13 @@ export function findPlaces(
     typeof codeName === 'string' ? codeName.split('.') : [codeName.module];
   const source = modules[`#solution/${module}`];
   if (source === undefined || source.shownAs.startsWith('harness/')) return [];
-  const found = typeof codeName === 'string'
-    ? [{name, line: definitionLine(source.file, name)}] : findUsers(source.file, codeName.uses);
-  return found.filter(({line}) => line !== null)
-    .map(user => `${user.name} (${source.shownAs}:${user.line})`);
+  const places = sourcesOfModule(`#solution/${module}`, modules).flatMap(({file, shownAs}) => {
+    const found = typeof codeName === 'string'
+      ? [{name, line: definitionLine(file, name)}] : findUsers(file, codeName.uses);
+    return found.filter(({line}) => line !== null)
+      .map(user => `${user.name} (${shownAs}:${user.line})`);
+  });
+  return typeof codeName === 'string' ? places.slice(0, 1) : places;
 }
 
 /** A constructor only stores settings, and a method's own name is no use of the word. */

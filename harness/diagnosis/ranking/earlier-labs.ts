@@ -14,7 +14,7 @@ import type {NamedLab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
 import {RerunBudget} from '../../scenario/rerun-budget';
 import type {RunOptions} from '../../scenario/run';
-import {modulesOf} from '../../scenario/subject';
+import {modulesOf, subjectFiles} from '../../scenario/subject';
 import type {Subject} from '../../scenario/subject';
 import {PassedLab} from './passed-labs';
 import {isTableOrStory, runIfShort} from '../../scenario/bounded-runs';
@@ -48,6 +48,14 @@ export function filesWorkedOn(named: NamedLab, subject: string): readonly string
   return [...filesAskedFor(named, subject), ...extended];
 }
 
+/** Adds the student's added files that belong to these. All are named as in failures. */
+export function withHelperFiles(files: readonly string[], subject: Subject): readonly string[] {
+  const prefix = `${subject.name}/`;
+  const names = files.filter(file => file.startsWith(prefix))
+    .map(file => file.slice(prefix.length));
+  return [...new Set([...files, ...subjectFiles(subject, names).map(name => prefix + name)])];
+}
+
 export async function earlierLabThatFails(
   failing: NamedLab, search: EarlierLabSearch,
 ): Promise<NamedLab | undefined> {
@@ -78,7 +86,7 @@ export async function earlierLabThatFails(
 function testsToTry(
   earlier: NamedLab, {subject, files, passed}: EarlierLabSearch,
 ): readonly ScenarioDefinition[] {
-  const ofLab = filesWorkedOn(earlier, subject.name);
+  const ofLab = withHelperFiles(filesWorkedOn(earlier, subject.name), subject);
   if (!ofLab.some(file => files.has(file))) return [];
   const testsIdleFile = ({options: {module, servers}}: ScenarioDefinition): boolean => {
     const file = `${subject.name}/${module}.ts`;

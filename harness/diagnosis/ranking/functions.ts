@@ -1,11 +1,12 @@
 /**
  * The functions of a student's files: their statements, and which others they call.
  *
- * Promises: calls are found by name within one file. That may find a call too many, which only
- * makes one more function a suspect.
+ * Promises: calls are found by name, within one file and the added files that it imports. That may
+ * find a call too many, which only makes one more function a suspect.
  * Read next: evidence.ts.
  */
 import type {WatchedStatement} from '../../host/reach';
+import {groupedBy} from '../../system/grouped-by';
 
 export interface SourceFunction {
   /** 'becomeLeader'; a method is named without its class. */
@@ -15,13 +16,18 @@ export interface SourceFunction {
   readonly line: number;
   /** The lines of its statements, and of both sides of each value that it tests. */
   readonly linesByMark: Map<number, number>;
-  /** The functions of the same file that it calls. */
+  /** The functions that it calls, in its own file and in added files. */
   readonly callees: SourceFunction[];
 }
 
-/** The functions come in the order of their files and lines. */
+/**
+ * The functions come in the order of their files and lines.
+ *
+ * @param withHelperFiles lists a file with the others in which it may have helpers.
+ */
 export function functionsOf(
   statements: readonly (WatchedStatement | undefined)[],
+  withHelperFiles: (file: string) => readonly string[] = file => [file],
 ): readonly SourceFunction[] {
   const functionsByPlace = new Map<string, SourceFunction>();
   const callsByFunction = new Map<SourceFunction, readonly string[]>();
@@ -37,9 +43,13 @@ export function functionsOf(
     functionsByPlace.get(place)!.linesByMark.set(mark, ownLine);
   }
   const all = [...functionsByPlace.values()];
-  for (const [caller, calls] of callsByFunction) {
-    const neighbours = all.filter(({file}) => file === caller.file);
-    caller.callees.push(...neighbours.filter(({name}) => calls.includes(name)));
+  for (const [callersFile, callers] of groupedBy(all, ({file}) => file)) {
+    const files = withHelperFiles(callersFile);
+    const neighbours = all.filter(({file}) => files.includes(file));
+    for (const caller of callers) {
+      const calls = callsByFunction.get(caller)!;
+      caller.callees.push(...neighbours.filter(({name}) => calls.includes(name)));
+    }
   }
   return all;
 }

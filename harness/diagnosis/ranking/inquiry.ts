@@ -18,7 +18,7 @@ import type {Subject} from '../../scenario/subject';
 import {findOddity} from '../code/oddities';
 import type {Oddity} from '../code/oddities';
 import {ParsedFile} from '../code/parsed-file';
-import {filesWorkedOn, labOf} from './earlier-labs';
+import {filesWorkedOn, labOf, withHelperFiles} from './earlier-labs';
 import type {Evidence, RanStatements, WatchedFailure} from './evidence';
 import {functionsOf} from './functions';
 import type {SourceFunction} from './functions';
@@ -72,9 +72,11 @@ export class Inquiry {
     if (failing.length === 0) return undefined;
     const otherFailing = await this.repeatFailures(this.otherFailures.filter(mayBeShort));
     const passing = await this.repeatPassed();
-    const ofLab = filesWorkedOn(this.lab, this.subject.name);
+    const {subject} = this;
+    const ofLab = withHelperFiles(filesWorkedOn(this.lab, subject.name), subject);
+    const functions = functionsOf(this.statements, file => this.helperFilesOf(file));
     return {
-      functions: functionsOf(this.statements).filter(({file}) => this.pathOf(file) !== undefined),
+      functions: functions.filter(({file}) => this.pathOf(file) !== undefined),
       failing, otherFailing, passing, typeErrors: this.search.typeErrors ?? [],
       isOfLab: file => ofLab.includes(file),
       oddityIn: suspect => this.oddityIn(suspect),
@@ -89,6 +91,12 @@ export class Inquiry {
       this.filesByName.set(shownAs, new ParsedFile(file, readCompiled(file)));
     }
     return this.filesByName.get(shownAs)!;
+  }
+
+  /** A box names the files that ran, so only a known one is read. */
+  private helperFilesOf(shownAs: string): readonly string[] {
+    if (this.pathOf(shownAs) === undefined) return [shownAs];
+    return withHelperFiles([shownAs], this.subject);
   }
 
   private pathOf(shownAs: string): string | undefined {

@@ -5,6 +5,8 @@
  * tab that had not seen it, is kept as a version.
  * Read next: versions/mirrored-storage.ts; versions/version-store.ts.
  */
+import {withAddedFiles} from '../../system/source-names';
+import type {Solution} from '../../system/source-names';
 import type {Texts} from '../site-data';
 import {DeletionWatch, isLargeLoss} from './versions/deletion-watch';
 import {FILE} from './versions/mirrored-storage';
@@ -56,6 +58,13 @@ export class SavedWork {
     return texts;
   }
 
+  /** Lists these files of a lab, and then the student's added files that belong to them. */
+  withAddedFiles(files: readonly string[]): readonly string[] {
+    const {texts, given} = this;
+    const solution: Solution = {isGiven: name => name in given, read: name => texts[name]};
+    return withAddedFiles(files, solution).filter(name => name in texts);
+  }
+
   get downloadedMs(): number | undefined {
     return this.storage.read(DOWNLOADED);
   }
@@ -101,7 +110,7 @@ export class SavedWork {
   }
 
   keepPassingStep(title: string, labFiles: readonly string[]): void {
-    this.versions.keepStep(title, this.withoutGiven(this.texts), labFiles);
+    this.versions.keepStep(title, this.withoutGiven(this.texts), this.withAddedFiles(labFiles));
   }
 
   deleteVersion(key: string): void {

@@ -31,11 +31,12 @@ export class TypeService {
   /** `isSyntax` is true only in the unit's own files, where the student may still be typing. */
   async findErrors(unit: SiteUnit): Promise<readonly CodeError[]> {
     const problems = await this.ask('verdict', unit.checkedFiles) ?? [];
+    const ownFiles = this.work.withAddedFiles(unit.files);
     return problems.map(({name, line, character, code, message, isSyntax}) => {
       const [text = '', ...more] = `TS${code}: ${message}`.split('\n');
       return {
         file: `skeleton/${name}`, line: line + 1, column: character + 1, text, more,
-        isSyntax: isSyntax && unit.files.includes(name),
+        isSyntax: isSyntax && ownFiles.includes(name),
         hint: typeErrorHint(text, this.work.texts[name] ?? '', line + 1),
       };
     });

@@ -11,16 +11,22 @@ import type {AskingCode} from './question';
 /** The file in 'skeleton/timing.ts:31'. */
 const FILE = /([^/]+):\d+$/;
 
-export function isInLab({place}: Pick<OwnLine, 'place'>, lab: number): boolean {
-  const name = FILE.exec(place)?.[1];
-  return allLabs()
-    .some(({number, files}) => number === lab && files.some(({file}) => file === name));
+type PlacedCode = Pick<OwnLine, 'place' | 'importers'>;
+
+export function isInLab(code: PlacedCode, lab: number): boolean {
+  const files = allLabs().filter(({number}) => number === lab).flatMap(one => one.files);
+  return belongsTo(code, files.map(({file}) => file));
+}
+
+/** The code of an added file belongs to the files that import it. */
+function belongsTo({place, importers}: PlacedCode, files: readonly string[]): boolean {
+  const owners = importers ?? [FILE.exec(place)?.[1] ?? ''];
+  return owners.some(owner => files.includes(owner));
 }
 
 /** Keeps only the lines and functions of these files to ask about. */
 export function onlyLinesOf(own: OwnCode, files: readonly string[]): OwnCode {
-  const isMeant = ({place}: Pick<OwnLine, 'place'>): boolean =>
-    files.includes(FILE.exec(place)?.[1] ?? '');
+  const isMeant = (code: PlacedCode): boolean => belongsTo(code, files);
   const functions = new Map([...own.functions].filter(([, one]) => isMeant(one)));
   return {...own, lines: own.lines.filter(isMeant), functions};
 }

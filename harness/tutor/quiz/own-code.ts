@@ -8,6 +8,8 @@ import fs from 'node:fs';
 import {allLabs, needsOf} from '../../scenario/labs';
 import {sourceOf} from '../../scenario/subject';
 import type {Subject} from '../../scenario/subject';
+import {LAB_FILES} from '../../submission/file-rule';
+import {withAddedFiles} from '../../system/source-names';
 import {withSwitches} from './own-lines';
 import type {OwnFunction, OwnLine, SwitchedFile} from './own-lines';
 
@@ -41,7 +43,7 @@ export function ownCode(
 }
 
 /**
- * @param lab The files are those of this lab and the ones before it.
+ * @param lab The files are those of this lab and the ones before it, with their added files.
  * @param subject the name of the student's folder, for people.
  */
 export function switchedFiles(
@@ -54,14 +56,17 @@ export function switchedFiles(
   let isTooDeep = false;
   const files = allLabs().filter(({number}) => numbers.includes(number))
     .flatMap(one => one.files.map(({file}) => file)).filter(file => !file.includes('/'));
-  for (const name of files) {
+  const solution = {isGiven: (file: string) => LAB_FILES.has(file), read: textOf};
+  for (const name of withAddedFiles(files, solution).filter(file => !file.includes('/'))) {
     const text = textOf(name);
     if (text === undefined) continue;
     const switched = switchedFile(text, `${subject}/${name}`, functions.size + 1);
     isTooDeep ||= switched === undefined;
     if (switched === undefined) continue;
-    lines.push(...switched.lines);
-    for (const [number, inside] of switched.functions) functions.set(number, inside);
+    const added = files.includes(name) ? {}
+      : {importers: files.filter(file => withAddedFiles([file], solution).includes(name))};
+    lines.push(...switched.lines.map(line => ({...line, ...added})));
+    for (const [number, inside] of switched.functions) functions.set(number, {...inside, ...added});
     texts[name] = switched.text;
   }
   return {lines, functions, texts, isTooDeep};

@@ -21,9 +21,11 @@ export interface OwnLine {
   /** The condition that it is a side of, and the other side of that; absent for a statement. */
   readonly within?: string;
   readonly otherSide?: string;
+  /** If the student has added its file, these files of labs import that: 'election.ts'. */
+  readonly importers?: readonly string[];
 }
 
-export interface OwnFunction {
+export interface OwnFunction extends Pick<OwnLine, 'importers'> {
   readonly name: string;
   /** Its first line: 'skeleton/election.ts:75'. */
   readonly place: string;

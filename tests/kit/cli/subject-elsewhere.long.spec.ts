@@ -23,6 +23,8 @@ lab(5, 'election', () => {
   });
 });
 `;
+const COVERAGE =
+  /^ added\.ts +\| +100 .*\n log\.ts +\| +([6-9]\d|100)\b[^]*^Line by line: coverage.index\.html$/m;
 const EVENTS = 'labs/8-global-snapshots';
 
 /** Output of each command. The first word is the command; `FOLDER` stands for the subject. */
@@ -36,7 +38,7 @@ const USES: readonly (readonly [words: string, says: RegExp])[] = [
   ['play 5-s1-stands-s1-v0.1.0 --plain', /^S1 +(follower|candidate) /m],
   ['quiz election --plain --questions 1 --seed 7', /^Question 1 of 1$/m],
   ['hunt commit --plain', /^S1 +follower /m],
-  ['coverage log', /^ log\.ts +\| +([6-9]\d|100)\b[^]*^Line by line: coverage.index\.html$/m],
+  ['coverage log', COVERAGE],
   ['run FOLDER/tests/log.test.ts', /\n +\d+ passing/],
   [`snapshot ${EVENTS}/three-servers.top ${EVENTS}/on-the-way.events`, /13 tokens/],
   ['mapreduce LICENSE --workers 1', /^software \d+$/m],
@@ -55,6 +57,9 @@ describe('code in a folder outside the kit', () => {
   let one: OneProcess;
   before(() => {
     fs.writeFileSync(ownTest, OWN_TEST);
+    // Each command also gets a file that the student has added.
+    fs.writeFileSync(path.join(mine.path, 'added.ts'), 'export const ADDED = 1;\n');
+    fs.appendFileSync(path.join(mine.path, 'log.ts'), 'export * from \'#solution/added\';\n');
     one = new OneProcess();
   });
   after(() => {

@@ -131,7 +131,7 @@ export class Navigation {
 
   private showFiles(unit: SiteUnit): void {
     const names = unit.files.filter(name => name in this.site.given);
-    this.page.editor.showFiles(names);
+    this.page.editor.showFiles(this.page.work.withAddedFiles(names));
     const {texts} = this.page.work;
     const wiped = names.find(name => texts[name]!.trim().length <= WIPED_LENGTH_MAX);
     if (wiped === undefined) return;

@@ -179,6 +179,19 @@ function testLabs(places: BothPlaces): void {
     expect(await violationsOf(student.page)).to.deep.equal([]);
   });
 
+  itAtFullSize('shows the prints of an added file, which has a tab beside its lab', async () => {
+    const vote = readKitFile('skeleton/warm-up/vote.ts');
+    const student = await places.visit('warm-up/1', {
+      'warm-up/vote.ts': `import '#solution/warm-up/tools';\n${vote}`,
+      'warm-up/tools.ts': 'console.log(\'from tools\');\nexport {};', 'unused.ts': '',
+    });
+    await student.verdict();
+    expect(await student.page.locator('#tabs button').allTextContents())
+      .to.deep.equal(['warm-up/vote.ts', 'warm-up/tools.ts']);
+    await student.page.click('#console-tab');
+    expect(await student.page.innerText('#console')).to.include('S1 · 0 ms  from tools');
+  });
+
   itAtFullSize('shows the lines of a student\'s own tests that pass', async () => {
     const tests = `${REFERENCE['tests/log.test.ts']}
       it('prints', () => { for (let n = 0; n < 150; n++) console.log('mine', n); });`;
