@@ -18,6 +18,9 @@ export const MINE = 'mine';
 /** A stack usually keeps ten frames, and the loader of Node.js 24 fills them all. */
 const FRAMES_WHILE_LOADING = 100;
 
+const CALLS_MOCHA = /^(describe|it)\(/m;
+const UNIT_TESTS = 'A unit test\'s name ends with .test.ts. Run it with npx flotilla run FILE';
+
 /** @throws WrongUse if a file cannot be loaded; there may be none. */
 export function ownScenarios({name, folder}: Subject): readonly ScenarioDefinition[] {
   const tests = path.join(folder, 'tests');
@@ -25,11 +28,15 @@ export function ownScenarios({name, folder}: Subject): readonly ScenarioDefiniti
   const files = fileSystem.list(tests).filter(file => file.endsWith('.spec.ts')).sort();
   const usualLimit = Error.stackTraceLimit;
   return files.flatMap(file => {
+    const place = path.join(tests, file);
     Error.stackTraceLimit = FRAMES_WHILE_LOADING;
     try {
-      return registry.scenariosIn([path.join(tests, file)]);
+      return registry.scenariosIn([place]);
     } catch (error) {
-      throw new WrongUse(`${name}/tests/${file} cannot be loaded: ${reasonOf(error, file)}`);
+      const reason = reasonOf(error, file);
+      const isUnitTest = fileSystem.isFile(place) && CALLS_MOCHA.test(fileSystem.readText(place));
+      const advice = isUnitTest ? `. ${UNIT_TESTS}` : '';
+      throw new WrongUse(`${name}/tests/${file} cannot be loaded: ${reason}${advice}`);
     } finally {
       Error.stackTraceLimit = usualLimit;
     }
@@ -54,7 +61,7 @@ export function labsOfOwn(words: readonly string[], subject: Subject): readonly 
   if (numbers.size > 0) return [...numbers].map(number => ({lab: findLab(String(number))}));
   throw new WrongUse(
     `there are no tests of your own: they stand in ${subject.name}/tests/, in files whose names ` +
-    'end with .spec.ts');
+    `end with .spec.ts. ${UNIT_TESTS}`);
 }
 
 /** What a run has: a student's own scenarios, or those of the labs that were named. */

@@ -92,6 +92,9 @@ describe('code in a folder outside the kit', () => {
     ['imports what is not there', 'import \'./nothing\';\n',
       /line 1: Cannot find module '.\/nothing'/],
     ['throws', '\nthrow new Error(\'no\');\n', /mine\.spec\.ts cannot be loaded: line 2: no\n/],
+    ['is a unit test', 'it(\'runs\');\n', /it is not defined\. A unit test's name ends with/],
+    ['is a unit test with imports', 'import {describe} from \'mocha\';\ndescribe(\'a\');\n',
+      /loaded: .* A unit test's name ends with/],
   ] as const) {
     it(`gets one line for a test of its own that ${what}`, () => {
       fs.writeFileSync(ownTest, text);
