@@ -8,6 +8,8 @@ import {root} from '../../../../harness/host/register.js';
 import {choose} from '../../../../harness/instructor/handout/choice';
 import {copyFiles} from '../../../../harness/instructor/handout/copy-files';
 import {writeFiles} from '../../../../harness/instructor/handout/write-copy';
+import {documentFrom} from '../../../../harness/instructor/similarity/document';
+import {givenHashes} from '../../../../harness/instructor/similarity/report';
 import {listUnitExamples} from '../../../../harness/instructor/similarity/unit-examples';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {unitsOf} from '../../../../harness/progress/units';
@@ -28,6 +30,8 @@ describe('the pages\' unit tests', () => {
   let mine: ReturnType<typeof copyOf>;
   before(() => {
     mine = copyOf('reference');
+    // A subject may lie in another copy of the kit, whose mocha is not the one that runs.
+    writeFiles(new Map([['node_modules/mocha/index.js', Buffer.of()]]), path.dirname(mine.path));
     const files = [...EXAMPLES, {name: FORMS, text: MOCHA_FORMS}];
     const imports = files.map(({name}) => `import './${name.replace(/\.ts$/, '')}';\n`);
     for (const {name, text} of [...files, {name: ALL, text: imports.join('')}]) {
@@ -47,6 +51,12 @@ describe('the pages\' unit tests', () => {
     expect(out, err).to.include(` ${TEST_COUNT + MOCHA_FORMS_PASSED} passing`)
       .and.include(` ${MOCHA_FORMS_SKIPPED} pending`);
     expect(code).to.equal(0);
+  });
+
+  it('count as given code in the similarity report', () => {
+    const texts = EXAMPLES.map(({name, text}) => [name, text] as const);
+    const {files} = documentFrom({name: 'ada', origin: 'class'}, texts, givenHashes());
+    expect(files.map(({name}) => name)).to.deep.equal([]);
   });
 
   it('have no type errors', async () => {
