@@ -64,23 +64,35 @@ function noteLine(printing: readonly ScenarioResult[], options: PrintOptions): s
   return tidy(text, FILE_LOOK);
 }
 
-function testLines(result: ScenarioResult, look: PrintOptions): readonly string[] {
+/** Shows all seeds if their prints are few, and otherwise one seed. */
+function testLines(result: ScenarioResult, options: PrintOptions): readonly string[] {
+  const runs = result.prints!;
+  const block = (run: RunPrints, lines: readonly string[]): readonly string[] => {
+    const seed = result.seedsRun > 1 ? ` with seed ${run.seed}` : '';
+    return [paintFor(options).bold(`Your code printed${seed}:`), ...lines.map(line => `  ${line}`)];
+  };
+  if (countPrints(runs) <= 2 * END_LINES_MAX) {
+    const lines = runs.map(run => runLines(run, options));
+    const isShort = splitEnds(lines.flat()).hiddenCount === 0;
+    if (isShort) return runs.flatMap((run, position) => block(run, lines[position]!));
+  }
   const run = shownPrints(result)!;
-  const lines = runLines(run, look);
-  const head = linesThatFit(lines);
-  const tail = linesThatFit(lines.slice(head.length).reverse()).reverse();
-  const hiddenCount = lines.length - head.length - tail.length;
+  const {head, hiddenCount, tail} = splitEnds(runLines(run, options));
   const omittedCount = countOmitted(run);
   // The line that counts the omitted prints is among the hidden ones.
   const gapCount = omittedCount === 0 ? hiddenCount : hiddenCount + omittedCount - 1;
-  const gap = hiddenCount === 0 ? [] : [gapLine(gapCount, look)];
-  const isWhole = hiddenCount === 0 && result.prints!.length === 1;
-  const seed = result.seedsRun > 1 ? ` with seed ${run.seed}` : '';
+  const gap = hiddenCount === 0 ? [] : [gapLine(gapCount, options)];
   return [
-    paintFor(look).bold(`Your code printed${seed}:`),
-    ...[...head, ...gap, ...tail].map(line => `  ${line}`),
-    ...isWhole ? [] : [look.otherPrintsHint ?? writeAllPrints(result)],
+    ...block(run, [...head, ...gap, ...tail]), options.otherPrintsHint ?? writeAllPrints(result),
   ];
+}
+
+function splitEnds(lines: readonly string[]): {
+  readonly head: readonly string[]; readonly hiddenCount: number; readonly tail: readonly string[];
+} {
+  const head = linesThatFit(lines);
+  const tail = linesThatFit(lines.slice(head.length).reverse()).reverse();
+  return {head, tail, hiddenCount: lines.length - head.length - tail.length};
 }
 
 function linesThatFit(lines: readonly string[]): string[] {
@@ -102,13 +114,17 @@ function writeAllPrints({lab, name, prints = []}: ScenarioResult): string {
   });
   const file = output.keepTrace(`${lab}-${name}-prints.txt`, blocks.join('\n'));
   if (file === null) return 'The other prints could not be written to traces/.';
-  const count = prints.reduce((sum, run) => sum + run.count, 0);
+  const count = countPrints(prints);
   const omittedCount = prints.reduce((sum, run) => sum + countOmitted(run), 0);
   const ofSeeds = prints.length === 1 ? '' : ` of ${prints.length} seeds`;
   if (omittedCount === 0) return `All prints${ofSeeds} are in ${file}`;
   const advice = prints.length === 1 ? 'print less' : 'choose one --seed';
   return `${grouped(count - omittedCount)} of the ${grouped(count)} prints${ofSeeds} are in ` +
     `${file} (to see the others, ${advice})`;
+}
+
+function countPrints(runs: readonly RunPrints[]): number {
+  return runs.reduce((sum, run) => sum + run.count, 0);
 }
 
 function countOmitted({count, first, last}: RunPrints): number {

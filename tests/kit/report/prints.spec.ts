@@ -136,14 +136,16 @@ function testCutInputs(): void {
   });
 }
 
+function printing(count: number): string {
+  return `for (let n = 1; n <= ${count}; n++) console.log(n);`;
+}
+
 function testFloods(): void {
-  const printing = (count: number): string => `for (let n = 1; n <= ${count}; n++) console.log(n);`;
   const run = (subject: ReturnType<PrintingCode['add']>): Promise<ScenarioResult> =>
     runPrinting(findTest('1', 'empty'), subject());
   const thousand = code.add({file: 'log.ts', code: printing(1000)});
   const tooMany = code.add({file: 'log.ts', code: printing(25_000)});
   const endless = code.add({file: 'log.ts', code: 'for (;;) console.log("again");'});
-  const inEverySeed = code.add({...VOTE, code: 'server.log("asked");'});
 
   it('shows both ends, counts the rest, and writes all to a file', async () => {
     const lines = printedBlock(await run(thousand)).trimEnd().split('\n');
@@ -170,19 +172,32 @@ function testFloods(): void {
     expect(printedBlock(result)).to.include('the object  again');
   });
 
-  it('shows one seed, and writes all seeds to the file', async () => {
-    const result = await runPrinting(findTest('5', 'random-three'), inEverySeed(), [4, 9]);
-
-    expect(printedBlock(result)).to.match(/^Your code printed with seed 4:[^]*prints of 2 seeds/);
-    expect(filesByName.get('5-random-three-prints.txt')).to.match(/^Seed 4\n[^]*\nSeed 9\n/);
-  });
-
   it('passes from a box in another process, beside the most effects', () => {
     const effects = [{kind: 'log', line: ''}, {kind: 'sync'}]
       .flatMap(effect => Array.from({length: 20_050}, () => effect));
     expect(checkEffects(JSON.stringify([effects]), 1)[0]).to.have.length(40_100);
     const prints = Array.from({length: 20_101}, () => effects[0]);
     expect(() => checkEffects(JSON.stringify([prints]), 1)).to.throw('more than');
+  });
+}
+
+function testSeeds(): void {
+  const inEverySeed = code.add({...VOTE, code: printing(31)});
+  const onceInEverySeed = code.add({file: 'election.ts', code: PEEK});
+
+  it('shows all seeds if they print little', async () => {
+    const result = await runPrinting(findTest('5', 'up-to-date-1'), onceInEverySeed(), [1, 2]);
+
+    expect(printedBlock(result))
+      .to.match(/^Your code printed with seed 1:\n.* peek\n[^]*with seed 2:\n.* peek\n/)
+      .and.not.include('traces/');
+  });
+
+  it('otherwise shows one seed, and writes all seeds to the file', async () => {
+    const result = await runPrinting(findTest('5', 'random-three'), inEverySeed(), [4, 9]);
+
+    expect(printedBlock(result)).to.match(/^Your code printed with seed 4:[^]*prints of 2 seeds/);
+    expect(filesByName.get('5-random-three-prints.txt')).to.match(/^Seed 4\n[^]*\nSeed 9\n/);
   });
 }
 
@@ -267,6 +282,7 @@ describe('prints', () => {
     testCutInputs();
   });
   describe('a flood of prints', testFloods);
+  describe('a test with several seeds', testSeeds);
   describe('a larger run', testLargerRuns);
   describe('a print', testNoOtherChange);
 });
