@@ -4,9 +4,15 @@
  * Promises: no test fails because a machine is slow. All have one limit, which only a test that
  * hangs reaches; a scenario has none, because virtual time and the watchdog end it.
  * `.mocharc.json` says the same to a mocha that is started by hand.
- * Read next: cli/test.ts, spec-process.ts.
+ * Read next: mocha-tests.ts, spec-process.ts.
  */
+import path from 'node:path';
+import {root} from '../host/register.js';
+
 const HANGS_AFTER_MS = 30 * 60_000;
+const KIT_TESTS = path.join(root, 'tests/kit', path.sep);
+/** These resources keep Node.js alive until somebody closes them. */
+const LASTING = /^(ProcessWrap|TCPServerWrap|FSEventWrap|Timeout)$/;
 
 /** Loads the files, so that titles are known before anything runs. */
 export async function loadedMocha(
@@ -15,9 +21,23 @@ export async function loadedMocha(
   const {Mocha: Runner} = require('mocha') as {Mocha: typeof import('mocha')};
   const mocha = new Runner({timeout: HANGS_AFTER_MS, ...options});
   for (const file of files) mocha.addFile(file);
+  refuseEarlyStarts(mocha.suite);
   if (files.every(file => file.endsWith('.ts'))) requireFiles(mocha);
   else await mocha.loadFilesAsync();
   return mocha;
+}
+
+/** Mocha runs no `after` of a suite that `--grep` leaves out, so it would never end. */
+function refuseEarlyStarts(suite: Mocha.Suite): void {
+  const count = (): number =>
+    process.getActiveResourcesInfo().filter(kind => LASTING.test(kind)).length;
+  let countBefore = 0;
+  suite.on('pre-require', () => { countBefore = count(); });
+  suite.on('post-require', (_context, file) => {
+    if (!file.startsWith(KIT_TESTS) || count() <= countBefore) return;
+    throw new Error(`${path.relative(root, file)} starts a process, a server or a timer while ` +
+      'it loads: start it in a `before` hook');
+  });
 }
 
 /**

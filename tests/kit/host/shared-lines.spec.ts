@@ -7,6 +7,7 @@ import type {Readable, Writable} from 'node:stream';
 import {ProcessHost} from '../../../harness/host/process-host';
 import {root} from '../../../harness/host/register.js';
 import {StudentBoxes} from './student-boxes';
+import {StartedOnUse} from './three-hosts';
 
 const TICKING = `
   export function tick(context) {
@@ -20,7 +21,7 @@ const GUEST = path.join(root, 'harness/host/process-guest.js');
 describe('worlds that share a process', () => {
   let lines = 0;
   let child: ChildProcessByStdio<Writable, Readable, null> | undefined;
-  const host = new ProcessHost({elsewhere: {
+  const host = new StartedOnUse('process', () => new ProcessHost({elsewhere: {
     start: (options, stdio) => {
       child = spawn(process.execPath, [GUEST, ...options], {stdio: [...stdio]}) as
         ChildProcessByStdio<Writable, Readable, null>;
@@ -35,7 +36,7 @@ describe('worlds that share a process', () => {
     kill: () => { child?.kill('SIGKILL'); },
     tookTooMuch: () => false,
     ended: () => Promise.resolve(),
-  }});
+  }}));
   after(() => host.close());
 
   /** The test of each world takes up after another number of ticks. */

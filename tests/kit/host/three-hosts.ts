@@ -4,18 +4,48 @@
  * Read next: one-trace.long.spec.ts.
  */
 import {createHash} from 'node:crypto';
-import type {Host} from '../../../harness/host/box';
+import type {BatchEffects, BoxInput, Host} from '../../../harness/host/box';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {ProcessHost} from '../../../harness/host/process-host';
 import {Watchdog} from '../../../harness/host/watchdog';
 import type {Trace} from '../../../harness/world/trace';
 
+/** Suites make their hosts while they load, and mocha runs no `after` of a suite that it skips. */
+export class StartedOnUse implements Host {
+  private host: Host | undefined;
+
+  constructor(readonly name: Host['name'], private readonly start: () => Host) {}
+
+  newBox(): number {
+    return this.started().newBox();
+  }
+
+  step(batch: readonly BoxInput[], expected?: BatchEffects): BatchEffects | Promise<BatchEffects> {
+    return this.started().step(batch, expected);
+  }
+
+  drop(box: number): void {
+    this.started().drop(box);
+  }
+
+  async close(): Promise<void> {
+    await this.host?.close();
+  }
+
+  private started(): Host {
+    return this.host ??= this.start();
+  }
+}
+
 export class Hosts {
-  private readonly watchdog = Watchdog.start();
+  private watchdog: Watchdog | undefined;
   private readonly made: Readonly<Record<string, Host>> = {
-    'in-process': new InProcessHost({watchdog: this.watchdog}),
-    'in-process, by hops': new InProcessHost({drain: 'hop'}),
-    process: new ProcessHost(),
+    'in-process': new StartedOnUse('in-process', () => {
+      this.watchdog = Watchdog.start();
+      return new InProcessHost({watchdog: this.watchdog});
+    }),
+    'in-process, by hops': new StartedOnUse('in-process', () => new InProcessHost({drain: 'hop'})),
+    process: new StartedOnUse('process', () => new ProcessHost()),
   };
 
   readonly inProcess = this.made['in-process']!;
