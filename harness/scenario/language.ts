@@ -77,7 +77,8 @@ export function scenario(
     seeds: seedsOf(options),
   };
   registry.add(definition);
-  if (registry.definesMochaTests) it(title, runForMocha(definition));
+  if (!registry.definesMochaTests || registry.mochaSession?.wants(definition) === false) return;
+  it(title, runForMocha(definition));
 }
 
 /** Nothing checks the types of a course's tests before they grade. @throws WrongUse */

@@ -11,13 +11,25 @@ import {courseTestName, courseTestsFolder} from './course-tests';
 import type {Place, ScenarioDefinition} from './definition';
 import {folderOf, hasHiddenTests, specFilesOf} from './labs';
 import type {Lab, LabPart, NamedLab} from './labs';
+import type {ScenarioResult} from './outcome';
 import type {ResultOptions} from './results';
+
+/** The runner's side of a run under mocha. */
+export interface MochaSession {
+  /** Whether a scenario becomes a mocha test. */
+  wants(definition: ScenarioDefinition): boolean;
+  /** Returns the same options for all scenarios of one run. */
+  start(): Promise<ResultOptions>;
+  /** Returns the text of a scenario that did not pass. */
+  explain(result: ScenarioResult): readonly string[];
+}
 
 export class Registry {
   /** Set while `lab` and `section` run their bodies. */
   place: Place | undefined;
   /** What mocha's tests run on; the command line sets it before mocha starts. */
   options: ResultOptions | undefined;
+  mochaSession: MochaSession | undefined;
   /** The file of the scenario that mocha is running, if a student wrote it. */
   ownMochaFile: string | undefined;
   private readonly definitions = new Map<string, ScenarioDefinition>();
