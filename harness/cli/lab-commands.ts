@@ -6,10 +6,21 @@
 import type {Command} from 'commander';
 import {HAS_REFERENCE, lazily, PROGRAM, SUBJECT} from './command-words';
 
+const TEST_WORDS = 'a number, name or file, such as 5, election or terms; a test file or folder' +
+  (HAS_REFERENCE ? '; a part of the kit, such as site' : '');
+
 export function addLabCommands(program: Command): void {
+  addTest(program);
+  addStatus(program);
+  addReplay(program);
+  addRun(program);
+  addHandIn(program);
+}
+
+function addTest(program: Command): void {
   const test = program.command('test')
     .description('run the tests of some labs (default: all except electives)')
-    .argument('[labs...]', 'a number, name or file, such as 5, election or terms')
+    .argument('[labs...]', TEST_WORDS)
     .option('--subject <subject>', SUBJECT)
     .option('--program <command>', PROGRAM)
     .option('--step <number>', 'run only the tests of this step of the lab\'s page')
@@ -22,13 +33,18 @@ export function addLabCommands(program: Command): void {
     .option('--verbose', 'show every test and every problem, with values')
     .option('--trace', 'write every test\'s full trace to traces/')
     .option('--plain', 'no colours, ASCII only')
+    .option('--reporter <name>', 'print with a reporter of mocha, such as dot, json or xunit')
+    .option('--reporter-option <key=value>', 'an option of that reporter, such as output=lab.xml',
+      (text: string, former: readonly string[] = []) => [...former, text])
     .addHelpText('after', '\nWith npm: npm test -- election --seed 7')
     .action(lazily(() => require('./test') as typeof import('./test'), 'testCommand'));
   if (HAS_REFERENCE) {
     test.option('--all', 'also run electives, hidden and long tests')
       .option('--rest', 'run only what --all adds');
   }
-  addStatus(program);
+}
+
+function addReplay(program: Command): void {
   program.command('replay')
     .description('repeat a failed run, and print every step')
     .argument('<token>', 'a token such as 5-random-five-s7-v0.5.0, or a .story file')
@@ -53,8 +69,6 @@ export function addLabCommands(program: Command): void {
       'labs 6 and 7: number of runs to repeat with a crash after each step (default: 3)')
     .option('--plain', 'no colours, ASCII only')
     .action(lazily(() => require('./explore') as typeof import('./explore'), 'exploreCommand'));
-  addRun(program);
-  addHandIn(program);
 }
 
 function addStatus(program: Command): void {

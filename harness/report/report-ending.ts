@@ -181,7 +181,7 @@ function leftOutLines(notRun: readonly NotRun[]): readonly string[] {
   });
 }
 
-function typeErrorLines(
+export function typeErrorLines(
   errors: readonly TypeErrorLine[], look: Look, {isFitted}: {readonly isFitted: boolean},
 ): string[] {
   if (errors.length === 0) return [];

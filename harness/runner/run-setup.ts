@@ -112,8 +112,8 @@ function isWholeLab({all, rest, trace, verbose, grep, seed, seeds}: TestOptions)
 }
 
 /** A run of everything prints a line per lab and part. Traces are named in the lines of tests. */
-function isSummary({words, options, judge}: TestRun): boolean {
+function isSummary({words, options, judge, specs}: TestRun): boolean {
   const {verbose, trace} = options;
-  const isOverview = words.length === 0 || judge !== undefined;
+  const isOverview = words.length === 0 || judge !== undefined || (specs?.kit.length ?? 0) > 1;
   return isOverview && verbose !== true && trace !== true && !isSelection(options);
 }

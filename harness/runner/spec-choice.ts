@@ -4,7 +4,7 @@
  * Without a lab's name the kit's own repository runs every public scenario of the core labs and the
  * kit's quick tests. Electives, tests that only grade, and those in files called `*.long.spec.ts`
  * run with `--all`, and where a title is looked for. `--rest` runs those alone.
- * Read next: cli/test.ts, which runs them; spec-processes.ts, for those of the kit.
+ * Read next: named-specs.ts; mocha-tests.ts, which runs them; spec-processes.ts, for those of the kit.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -18,7 +18,7 @@ import {defaultSubjectName} from '../scenario/subject';
 import {listFolder} from '../system/folder-entries';
 
 export interface ChosenSpecs {
-  /** Of labs: their scenarios make one report with points. */
+  /** The files of labs and of students. Their scenarios make one report with points. */
   readonly labs: readonly string[];
   /** Of the kit itself. */
   readonly kit: readonly string[];
@@ -50,11 +50,11 @@ export function isLong(file: string): boolean {
   return file.endsWith('.long.spec.ts');
 }
 
-/** What tests work on stands there, spec files of students and of earlier releases too. */
-const FIXTURES = 'fixtures';
+/** Files below these folders are no tests, whatever their names. */
+export const NOT_TEST_FOLDERS: readonly string[] = ['build', 'fixtures', 'node_modules'];
 
 /** The tests of the kit itself, in the kit's own repository. */
-function kitSpecs(): readonly string[] {
+export function kitSpecs(): readonly string[] {
   if (defaultSubjectName() !== 'reference') return [];
   const files = specsBelow(path.join(root, 'tests/kit'));
   const owners = files.map(testedPart);
@@ -68,13 +68,14 @@ export function testedPart(specFile: string): Part | undefined {
     (findOwner(file) ?? findOwner(file.replace(/^tests\/kit\//, 'harness/')))?.part;
 }
 
-function specsBelow(folder: string): readonly string[] {
+export function specsBelow(folder: string): readonly string[] {
   if (!fs.existsSync(folder)) return [];
   return listFolder(folder)
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
     .flatMap(entry => {
       const file = path.join(folder, entry.name);
-      if (!entry.isFile()) return entry.name === FIXTURES ? [] : specsBelow(file);
-      return entry.name.endsWith('.spec.ts') ? [file] : [];
+      if (entry.name.startsWith('.')) return [];
+      if (!entry.isFile()) return NOT_TEST_FOLDERS.includes(entry.name) ? [] : specsBelow(file);
+      return /\.(spec|test)\.ts$/.test(entry.name) ? [file] : [];
     });
 }

@@ -34,6 +34,16 @@ export function selectScenarios(
   return found;
 }
 
+/** Keeps the scenarios of these spec files, if any are given. */
+export function scenariosInFiles(
+  all: readonly ScenarioDefinition[], files: readonly string[] | undefined,
+): readonly ScenarioDefinition[] {
+  return all.filter(test => {
+    const file = registry.fileOf(test);
+    return files === undefined || file === undefined || files.includes(file);
+  });
+}
+
 /** Each row has a lab, a text that a release's page gave to --grep, and today's words. */
 const REWORDED: readonly (readonly [lab: number, former: string, current: string])[] = [
   [2, 'a message that finds nobody', 'a message to a server that is away'],

@@ -19,4 +19,7 @@ export interface TestOptions {
   /** Lists every test, and tells every problem in full. */
   readonly verbose?: boolean;
   readonly plain?: boolean;
+  /** One of mocha's reporters replaces the kit's report. */
+  readonly reporter?: string;
+  readonly reporterOption?: readonly string[];
 }

@@ -2,19 +2,15 @@
  * The run behind `flotilla test`: scenarios of labs, and in the kit's own repository its tests.
  *
  * Promises: labs that were named run without mocha if their files allow it.
- * Read next: run-setup.ts; lab-run.ts; mocha-run.ts; spec-processes.ts.
+ * Read next: run-setup.ts; lab-run.ts; mocha-tests.ts.
  */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import {root} from '../host/register.js';
 import {Watchdog} from '../host/watchdog';
-import type {ReporterOptions} from '../report/mocha-reporter';
 import type {Verdicts} from '../report/since-last-run';
+import type {ScenarioDefinition} from '../scenario/definition';
 import {specFilesOf, withNeeded} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
-import {registry} from '../scenario/registry';
-import type {ResultOptions} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
 import type {TypeError} from '../scenario/type-check';
 import {hostFor, runJudged, runScenarios, scenariosWithoutMocha} from './lab-run';
@@ -22,14 +18,18 @@ import type {Judge} from './lab-run';
 import {scenariosOf} from './own-scenarios';
 import type {RunProgress} from './run-progress';
 import {keepVerdicts, setUpRun} from './run-setup';
+import type {RunSetup} from './run-setup';
+import type {ChosenSpecs} from './spec-choice';
 import type {TestOptions} from './test-options';
-import {noSuchTitle, selectScenarios} from './test-list';
+import {scenariosInFiles, selectScenarios} from './test-list';
 import {WrongUse} from '../system/wrong-use';
 
 export interface TestRun {
   readonly named: readonly NamedLab[];
   /** What a person called them; none if everything is to run. */
   readonly words: readonly string[];
+  /** The files to run, if the words name more than labs. */
+  readonly specs?: ChosenSpecs | undefined;
   readonly subject: Subject;
   readonly seeds: readonly number[] | undefined;
   readonly options: TestOptions;
@@ -57,17 +57,17 @@ export interface LastRun {
 export async function runTests(run: TestRun): Promise<boolean> {
   const watchdog = Watchdog.start();
   const host = await hostFor(run.subject, watchdog);
-  const {definitionsByResult, running, shown} = setUpRun(run, host, watchdog);
+  const setup = setUpRun(run, host, watchdog);
   try {
     const gone = filesGone(run);
     if (gone.length > 0) {
       const {refuseMissingFile} = require('./missing-files') as typeof import('./missing-files');
       await refuseMissingFile(gone, run, host);
     }
-    return !(await (hasOnlyLabs(run) ? runLabs(run, running, shown) : undefined) ??
-      await runWithMocha(run, running, shown));
+    return !await runChosen(run, setup);
   } finally {
-    if (run.lastRun !== undefined) keepVerdicts(run.lastRun, [...definitionsByResult.keys()]);
+    const results = [...setup.definitionsByResult.keys()];
+    if (run.lastRun !== undefined) keepVerdicts(run.lastRun, results);
     await host.close();
     void watchdog?.stop();
   }
@@ -85,10 +85,23 @@ export function filesGone({named, subject}: Pick<TestRun, 'named' | 'subject'>):
     .filter(file => !fs.existsSync(path.join(subject.folder, file)));
 }
 
+/** Returns whether any test failed. */
+async function runChosen(run: TestRun, setup: RunSetup): Promise<boolean> {
+  const {running, shown} = setup;
+  const {options, specs} = run;
+  const isOfLabs = specs === undefined && hasOnlyLabs(run);
+  const needsSelection = (options.id ?? options.step) !== undefined;
+  const selected = isOfLabs || needsSelection ? await selectedScenarios(run) : undefined;
+  if (selected === undefined || !isOfLabs || options.reporter !== undefined) {
+    const {runWithMocha} = require('./mocha-tests') as typeof import('./mocha-tests');
+    return runWithMocha(run, {...setup, selected});
+  }
+  if (run.judge !== undefined) return runJudged(selected, run.judge, {options: running, shown});
+  return runScenarios(selected, running, shown);
+}
+
 /** Undefined if only mocha can run them. */
-async function runLabs(
-  run: TestRun, running: ResultOptions, shown: ReporterOptions,
-): Promise<boolean | undefined> {
+async function selectedScenarios(run: TestRun): Promise<readonly ScenarioDefinition[] | undefined> {
   const {words, options} = run;
   let scenarios = scenariosWithoutMocha(run);
   if (scenarios === undefined && (options.id ?? options.step) !== undefined) {
@@ -99,60 +112,6 @@ async function runLabs(
   }
   if (scenarios === undefined) return undefined;
   if (scenarios.length === 0) throw new WrongUse(`no tests are here for ${words.join(', ')}`);
-  const selected = selectScenarios(run.progress?.select(scenarios) ?? scenarios, options);
-  if (run.judge !== undefined) return runJudged(selected, run.judge, {options: running, shown});
-  return runScenarios(selected, running, shown);
-}
-
-async function runWithMocha(
-  {named, words, options}: TestRun, running: ResultOptions, shown: ReporterOptions,
-): Promise<boolean> {
-  // A named lab needs neither.
-  const {chooseSpecs} = require('./spec-choice') as typeof import('./spec-choice');
-  const {SpecProcesses} = require('./spec-processes') as typeof import('./spec-processes');
-  registry.options = running;
-  const isLong = options.all === true || options.rest === true;
-  const {labs, kit} = chooseSpecs(named, {
-    isWhole: words.length === 0, withLong: isLong || options.grep !== undefined,
-    withUsual: options.rest !== true,
-  });
-  if (labs.length === 0) throw new WrongUse(`no tests are here for ${words.join(', ')}`);
-  // A title is looked for among all, so all are loaded here.
-  const beside = new SpecProcesses(options.grep === undefined ? kit : []);
-  // Long tests wait for other processes half of their time.
-  const processes = os.availableParallelism() - (isLong ? 0 : 1);
-  const others = Array.from({length: processes}, () => beside.work());
-  const failed = await runMocha(options.grep === undefined ? labs : [...labs, ...kit], options, {
-    ...shown,
-    beside: () => {
-      void beside.work();
-      return beside.all();
-    },
-  });
-  await Promise.all(others);
-  return failed;
-}
-
-async function runMocha(
-  files: readonly string[], options: TestOptions, reporterOptions: ReporterOptions,
-): Promise<boolean> {
-  const {loadedMocha} = require('./mocha-run') as typeof import('./mocha-run');
-  // With `--watch`, an earlier run has loaded them for another mocha.
-  for (const file of files) delete require.cache[file];
-  const mocha = await loadedMocha(files, {
-    reporter: path.join(root, 'harness/report/mocha-cli-reporter.ts'), reporterOptions,
-    ...(options.grep === undefined ? {} : {fgrep: options.grep}),
-  });
-  const {grep} = options;
-  if (grep !== undefined && !titlesOf(mocha.suite).some(title => title.includes(grep))) {
-    throw noSuchTitle(grep);
-  }
-  return new Promise(resolve => {
-    mocha.run(failures => resolve(failures > 0));
-  });
-}
-
-/** Full titles, as mocha's own search sees them. */
-function titlesOf(suite: Mocha.Suite): readonly string[] {
-  return [...suite.tests.map(test => test.fullTitle()), ...suite.suites.flatMap(titlesOf)];
+  const inFiles = scenariosInFiles(scenarios, run.specs?.labs);
+  return selectScenarios(run.progress?.select(inFiles) ?? inFiles, options);
 }

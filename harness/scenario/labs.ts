@@ -224,6 +224,16 @@ export function findLab(named: string): Lab {
 
 /** The same for what may be a part. @throws UnknownLab */
 export function findNamed(named: string): NamedLab {
+  const found = lookUpNamed(named);
+  if (found === undefined) throw unknownLab(named);
+  return found;
+}
+
+export function isLabName(named: string): boolean {
+  return lookUpNamed(named) !== undefined;
+}
+
+function lookUpNamed(named: string): NamedLab | undefined {
   const labs = allLabs();
   const isFile = (file: string): boolean =>
     [named, `${named}.ts`].some(name => file === name || file.endsWith(`/${name}`));
@@ -236,12 +246,18 @@ export function findNamed(named: string): NamedLab {
     if (lab.files.some(({file}) => isFile(file))) return {lab};
   }
   if (/^warm-?up$/i.test(named) || isWarmUp(Number(named))) return {lab: warmUp};
+  return undefined;
+}
+
+/** Makes the error that lists the labs, and suggests the nearest name. */
+export function unknownLab(named: string): UnknownLab {
+  const labs = allLabs();
   const names = labs.flatMap(lab => [
     folderOf(lab), ...lab.parts?.map(({letter}) => `${lab.number}${letter}`) ?? [],
   ]);
   const meant = nearestName(named, [...labs.flatMap(namesOf), warmUp.name]);
   const guess = meant === undefined ? '; the' : `: did you mean ${meant}? The`;
-  throw new UnknownLab(`there is no lab "${named}"${guess} labs are ${names.join(', ')}`);
+  return new UnknownLab(`there is no lab "${named}"${guess} labs are ${names.join(', ')}`);
 }
 
 /** Finds a lab or part to hand out, hand in or grade. @throws UnknownLab */

@@ -1,0 +1,141 @@
+/**
+ * The runs of `flotilla test` that need mocha: the kit's own tests, files, and `--reporter`.
+ *
+ * Promises: with `--reporter`, only that reporter writes to stdout.
+ * Read next: mocha-run.ts; spec-choice.ts; spec-processes.ts.
+ */
+import os from 'node:os';
+import path from 'node:path';
+import {root} from '../host/register.js';
+import {explainForMocha, writePrints} from '../report/mocha-failure';
+import type {ReporterOptions} from '../report/mocha-reporter';
+import {output} from '../report/output';
+import {typeErrorLines} from '../report/report-ending';
+import type {ScenarioDefinition} from '../scenario/definition';
+import {registry} from '../scenario/registry';
+import {progress} from '../system/progress';
+import {WrongUse} from '../system/wrong-use';
+import {loadedMocha} from './mocha-run';
+import {MINE} from './own-scenarios';
+import type {RunSetup} from './run-setup';
+import {leadSolutionImports} from './solution-imports';
+import {chooseSpecs} from './spec-choice';
+import type {ChosenSpecs} from './spec-choice';
+import {SpecProcesses} from './spec-processes';
+import {noSuchTitle} from './test-list';
+import type {TestOptions} from './test-options';
+import type {TestRun} from './test-run';
+
+export interface MochaTests extends RunSetup {
+  /** The only scenarios to run. The default is all that the files have. */
+  readonly selected?: readonly ScenarioDefinition[] | undefined;
+}
+
+/** Returns whether any test failed. @throws WrongUse */
+export async function runWithMocha(run: TestRun, tests: MochaTests): Promise<boolean> {
+  const {words, options, subject} = run;
+  const {labs, kit} = specsOfRun(run, tests.selected);
+  if (labs.length + kit.length === 0) {
+    throw new WrongUse(`no tests are here for ${words.join(', ')}`);
+  }
+  if (run.specs !== undefined && labs.length > 0) leadSolutionImports(subject, labs);
+  openSession(tests, options);
+  if (options.reporter !== undefined) return runForReporter([...labs, ...kit], run, tests);
+  // A title is looked for among all, so all are loaded here.
+  const beside = new SpecProcesses(options.grep === undefined ? kit : []);
+  // Long tests wait for other processes half of their time.
+  const processes = os.availableParallelism() - (wantsLong(options) ? 0 : 1);
+  const others = Array.from({length: processes}, () => beside.work());
+  const reporterOptions: ReporterOptions = {
+    ...tests.shown,
+    beside: () => {
+      void beside.work();
+      return beside.all();
+    },
+  };
+  const failed = await runMocha(options.grep === undefined ? labs : [...labs, ...kit], options,
+    {reporter: path.join(root, 'harness/report/mocha-cli-reporter.ts'), reporterOptions});
+  await Promise.all(others);
+  return failed;
+}
+
+function wantsLong({all, rest}: TestOptions): boolean {
+  return all === true || rest === true;
+}
+
+function specsOfRun(
+  {named, words, options, specs}: TestRun, selected: MochaTests['selected'],
+): ChosenSpecs {
+  if (words.includes(MINE) && selected !== undefined) {
+    return {labs: [...new Set(selected.flatMap(test => registry.fileOf(test) ?? []))], kit: []};
+  }
+  return specs ?? chooseSpecs(named, {
+    isWhole: words.length === 0 && selected === undefined,
+    withLong: wantsLong(options) || options.grep !== undefined,
+    withUsual: options.rest !== true,
+  });
+}
+
+function openSession({running, shown, selected}: MochaTests, options: TestOptions): void {
+  const keyOf = ({lab, name}: ScenarioDefinition): string => `${lab}-${name}`;
+  const keys = selected && new Set(selected.map(keyOf));
+  const {plain} = output.look({plain: options.plain === true});
+  registry.options = running;
+  registry.mochaSession = {
+    wants: test => keys?.has(keyOf(test)) ?? true,
+    start: () => Promise.resolve(running),
+    explain: result =>
+      explainForMocha(result, {plain, tracePath: shown.tracePathOf?.(result) ?? undefined}),
+  };
+}
+
+/** Another reporter must see all tests, so they run in this process. */
+async function runForReporter(
+  files: readonly string[], {options, typesChecked}: TestRun, tests: MochaTests,
+): Promise<boolean> {
+  // The test's line may lie deep in a stack. Mocha's own command lifts this limit too.
+  Error.stackTraceLimit = Infinity;
+  const failed = await runMocha(files, options, {
+    reporter: options.reporter, reporterOptions: parseReporterOptions(options.reporterOption),
+    ...options.plain === true && {color: false},
+  });
+  progress.hide();
+  const look = {plain: options.plain === true, colour: false};
+  writePrints([...tests.definitionsByResult.keys()], {...tests.shown, ...look});
+  // This call records the student's progress.
+  await tests.shown.nextLines?.(look);
+  const lines = typeErrorLines(await typesChecked, look, {isFitted: false});
+  process.stderr.write(lines.map(line => `${line}\n`).join(''));
+  return failed;
+}
+
+/** The syntax is mocha's: 'output=report.xml,showRelativePaths'. */
+function parseReporterOptions(texts: readonly string[] = []): object {
+  return Object.fromEntries(texts.flatMap(text => text.split(/ *, */)).map(pair => {
+    const [key, ...value] = pair.split('=');
+    return [key, value.length === 0 ? true : value.join('=')];
+  }));
+}
+
+async function runMocha(
+  files: readonly string[], {grep, reporter}: TestOptions, settings: Mocha.MochaOptions,
+): Promise<boolean> {
+  // The selection, or an earlier run of `--watch`, has loaded them without this mocha.
+  for (const file of files) delete require.cache[file];
+  const mocha = await loadedMocha(files, {...settings, ...grep !== undefined && {fgrep: grep}})
+    .catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== 'ERR_MOCHA_INVALID_REPORTER' || reporter === undefined) throw error;
+      throw new WrongUse(`mocha has no reporter "${reporter}": see npx mocha --list-reporters`);
+    });
+  if (grep !== undefined && !titlesOf(mocha.suite).some(title => title.includes(grep))) {
+    throw noSuchTitle(grep);
+  }
+  return new Promise(resolve => {
+    mocha.run(failures => resolve(failures > 0));
+  });
+}
+
+/** Lists the full titles, as mocha's own search sees them. */
+function titlesOf(suite: Mocha.Suite): readonly string[] {
+  return [...suite.tests.map(test => test.fullTitle()), ...suite.suites.flatMap(titlesOf)];
+}
