@@ -29,8 +29,8 @@ export const part: Part = {
   ],
   needs: ['simulator'],
   pages: [
-    'docs/glossary.md', 'docs/prints.md', 'docs/test-cluster.md', 'docs/typescript.md',
-    'docs/unit-tests.md',
+    'docs/glossary.md', 'docs/mocha.md', 'docs/prints.md', 'docs/test-cluster.md',
+    'docs/typescript.md', 'docs/unit-tests.md',
   ],
   addCommands: program => (require('./lab-commands') as typeof import('./lab-commands'))
     .addLabCommands(program),

@@ -25,6 +25,7 @@ export interface CopiedCode {
   readonly packages: readonly string[];
 }
 
+const MOCHA_ENTRY_POINTS = ['harness/cli/mocha-config.ts', 'harness/cli/mocha-setup.ts'];
 /** The kit finds declarations and placeholders by their places. */
 const FOUND_BY_PLACE = new RegExp(`/part\\.ts$|^${PLACEHOLDERS}/.*\\.ts$`);
 /** Scenarios name the programs for boxes from this folder. */
@@ -50,6 +51,7 @@ export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = [
   const owned = new Set(parts.flatMap(ownedFiles).filter(file => !givesRaftAway(file, labs)));
   const files = new Set([
     ...['flotilla/command', ...givenImports(labs)].flatMap(name => resolveImport(name, '') ?? []),
+    ...MOCHA_ENTRY_POINTS,
     ...[...owned].filter(file => FOUND_BY_PLACE.test(file)),
     ...labs.flatMap(lab => [...electivePrograms(lab), `labs/${folderOf(lab)}/lab.ts`]),
     ...electivePrograms(warmUp),

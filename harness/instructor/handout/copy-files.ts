@@ -22,7 +22,8 @@ import {copiedCode} from './copied-code';
 import {withCoursePoints} from './course-pages';
 import {publicCourseTests} from './course-test-files';
 import {
-  EDITOR_SETTINGS, TEST_TYPE_SETTINGS, editorSettings, mochaSettings, typeSettings,
+  EDITOR_EXTENSIONS, EDITOR_SETTINGS, TEST_TYPE_SETTINGS, editorSettings, mochaSettings,
+  typeSettings,
 } from './editor-settings';
 import {compiledFile, declarationsOf, stillToWrite, unlockedFile} from './finished-files';
 import {withCommentsOf, withFullComments, withLinesIn} from './full-comments';
@@ -94,7 +95,8 @@ export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFile
   put('package-lock.json', inJson(studentLock(student)));
   put('tsconfig.json', inJson(typeSettings()));
   put('tests/tsconfig.json', inJson(TEST_TYPE_SETTINGS));
-  put('.mocharc.js', mochaSettings(copy.keys()));
+  put('.mocharc.js', mochaSettings());
+  put('.vscode/extensions.json', inJson(EDITOR_EXTENSIONS));
   return new Map([...copy].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 

@@ -30,7 +30,6 @@ export function editorSettings(files: Iterable<KitPath>): string {
     '  "search.exclude": {',
     patterns.map(pattern => `    "${pattern}": true`).join(',\n'),
     '  },',
-    '  "mochaExplorer.files": ["skeleton/tests/*.test.ts", "tests/*/*.spec.ts"],',
   ].join('\n'));
 }
 
@@ -48,14 +47,15 @@ export function typeSettings(): object {
   return {compilerOptions, include: ['skeleton'], exclude: ['tests/*/variants']};
 }
 
-/** This is a script because mocha would add a fixed `spec` to the files that a command names. */
-export function mochaSettings(files: Iterable<KitPath>): string {
-  const hasOwnTests = [...files].some(file => file.startsWith('skeleton/tests/'));
-  const spec = hasOwnTests ? 'skeleton/tests/*.test.ts' : 'tests/warm-up/*.spec.ts';
-  return `// Settings for npx mocha and test explorers. npm test explains failures better.
-module.exports = ${JSON.stringify(readJson('.mocharc.json'), null, 2)};
+/** A copy has one file of mocha's settings, because an explorer may list the tests for each. */
+export function mochaSettings(): string {
+  return `// Settings for npx mocha and test explorers.
+require('./harness/host/register.js');
+const {mochaConfig} = require('./harness/cli/mocha-config.ts');
 
-const namesTests = process.argv.slice(2).some(word => /\\.ts$|\\btests[\\\\/]/.test(word));
-if (!namesTests) module.exports.spec = '${spec}';
+module.exports = mochaConfig(${JSON.stringify(readJson('.mocharc.json'), null, 2)});
 `;
 }
+
+/** Mocha for VS Code cannot list scenarios, because it does not follow a spec file's imports. */
+export const EDITOR_EXTENSIONS = {recommendations: ['hbenl.vscode-mocha-test-adapter']};

@@ -27,6 +27,7 @@ interface KitPackage {
   readonly exports: Json;
   readonly imports: Json;
   readonly scripts: Names;
+  readonly nyc: Json;
   readonly dependencies: Names;
 }
 
@@ -41,7 +42,7 @@ interface LockedPackage extends Json {
 const SCRIPTS = ['test', 'replay', 'coverage', 'cluster'];
 
 export function studentPackage(choice: Choice, packages: readonly string[]): Json {
-  const {description, license, engines, bin, exports, imports, scripts, dependencies} =
+  const {description, license, engines, bin, exports, imports, scripts, nyc, dependencies} =
     readJson('package.json') as KitPackage & Json;
   return {
     name: 'flotilla', version: kitVersion(), description, license, private: true, engines,
@@ -60,6 +61,7 @@ export function studentPackage(choice: Choice, packages: readonly string[]): Jso
       ...Object.fromEntries(givenImports(choice.labs).map(name => [name, imports[name]])),
     },
     scripts: only(scripts, SCRIPTS.filter(name => name !== 'cluster' || hasCluster(choice))),
+    nyc,
     dependencies: only(dependencies, packages),
     // The script of core-js only prints a banner, and npm would ask about it.
     allowScripts: {'core-js': false},

@@ -19,7 +19,9 @@ import {tryEach} from './pages';
 import {OWN_LAB_PAGE, inlineCode, isAction} from './snippets';
 
 /** These belong to npm, GNU parallel and redis-cli. */
-const FOREIGN_FLAGS = ['--allow-git', '--sshloginfile', '--cluster'];
+const FOREIGN_FLAGS = [
+  '--allow-git', '--sshloginfile', '--cluster', '--bail', '--dry-run', '--parallel',
+];
 
 /** The names of the kit's own test files are not promised. These have another one today. */
 const RENAMED_SPECS: Readonly<Record<string, string>> = {

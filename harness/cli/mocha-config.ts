@@ -1,0 +1,125 @@
+/**
+ * The settings of `npx mocha` that depend on its command line. `.mocharc.js` calls this file.
+ *
+ * Promises: without a file or folder, mocha gets all labs and the student's own tests. A test
+ * explorer lists the same files. With one, it gets no others.
+ * Read next: mocha-flags.ts; mocha-setup.ts, which runs in mocha.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {root} from '../host/register.js';
+import {liesIn, toKitPath} from '../parts/kit-files';
+import {NOT_TEST_FOLDERS} from '../runner/spec-choice';
+import {CARRIED_TESTS} from '../scenario/course-tests';
+import {allLabs, folderOf, warmUp} from '../scenario/labs';
+import {findSubject} from '../scenario/subject';
+import {listFilesDeep} from '../system/folder-entries';
+import {isFolder} from '../system/held-files.js';
+import {PROGRAM_ENDINGS} from '../system/source-names';
+import {WrongUse} from '../system/wrong-use';
+import {endIfWrongUse, passOnRequest, readMochaFlags} from './mocha-flags';
+import type {MochaFlags} from './mocha-flags';
+import {seedsAsked} from './options';
+
+const NOT_TESTS = `**/{${NOT_TEST_FOLDERS.join(',')}}/**`;
+
+interface FixedSettings {
+  /** These paths start at the kit's folder. */
+  readonly require: readonly string[];
+}
+
+interface ParsedOptions extends Readonly<Record<string, unknown>> {
+  readonly _: readonly string[];
+  readonly file?: readonly string[];
+}
+
+/** Adds to the fixed settings. Wrong use ends the process, with one line and exit code 2. */
+export function mochaConfig(fixed: FixedSettings): object {
+  try {
+    return {
+      ...fixed,
+      require: fixed.require.map(file => path.join(root, file)),
+      ...settingsFor(parseCommandLine()),
+    };
+  } catch (error) {
+    return endIfWrongUse(error);
+  }
+}
+
+function parseCommandLine(): ParsedOptions {
+  const {loadOptions} = require('mocha/lib/cli/options.cjs') as {
+    loadOptions(words: readonly string[]): ParsedOptions;
+  };
+  return loadOptions([...process.argv.slice(2), '--no-config', '--no-package']);
+}
+
+function settingsFor(parsed: ParsedOptions): object {
+  const flags = readMochaFlags(parsed);
+  const named = [...parsed._, ...parsed.file ?? []];
+  const {folder} = findSubject(flags.subject);
+  seedsAsked(flags.seed, flags.seeds);
+  const [flag] = Object.keys(flags);
+  if (flag !== undefined && named.length > 0 && named.every(isKitTest)) {
+    throw new WrongUse(`--${flag} is for the labs' tests, and tests/kit has none`);
+  }
+  const isBare = named.length === 0;
+  const isWatching = parsed['watch'] === true;
+  const isParallel = parsed['parallel'] === true;
+  const tests = named.map(place => path.resolve(place));
+  passOnRequest({flags, isSingleRun: !isWatching && !isParallel, ...!isBare && {tests}});
+  return {
+    ...isBare && {spec: usualSpecs(folder, flags)},
+    ignore: named.filter(isExistingFolder).map(place => path.join(asPattern(place), NOT_TESTS)),
+    ...isWatching && {'watch-files': watchedFiles(folder, named, flags)},
+    // With --parallel, each run has new processes.
+    ...isWatching && !isParallel && {file: [path.join(__dirname, 'mocha-rerun.ts')]},
+  };
+}
+
+function usualSpecs(subjectFolder: string, {program, id, step}: MochaFlags): readonly string[] {
+  const labs = [warmUp, ...allLabs()].filter(lab => program === undefined || lab.isFromScratch);
+  const ofLabs = labs.map(folderOf)
+    .flatMap(name => [path.join(root, 'tests', name), path.join(root, CARRIED_TESTS, name)])
+    .filter(folder => hasFile(folder, /\.spec\.ts$/))
+    .map(folder => `${fromHere(folder)}/*.spec.ts`);
+  if ((program ?? id ?? step) !== undefined) return ofLabs;
+  if (!hasFile(subjectFolder, /\.(spec|test)\.ts$/)) return ofLabs;
+  return [...ofLabs, `${fromHere(subjectFolder)}/**/*.{spec,test}.ts`];
+}
+
+/** Mocha loads watched files again. The harness stays, unless its own tests are named. */
+function watchedFiles(
+  subjectFolder: string, named: readonly string[], {program}: MochaFlags,
+): readonly string[] {
+  const folders = [path.join(root, 'tests'), ...named.filter(isExistingFolder)];
+  if (named.some(isKitTest)) folders.push(path.join(root, 'harness'));
+  const endings = program === undefined ? 'ts' : `{ts,${PROGRAM_ENDINGS.join(',')}}`;
+  return [
+    `${fromHere(subjectFolder)}/**/*.${endings}`,
+    ...folders.map(folder => `${fromHere(folder)}/**/*.ts`),
+    ...named.filter(place => !isExistingFolder(place)),
+  ];
+}
+
+function isKitTest(place: string): boolean {
+  return liesIn(toKitPath(path.resolve(place)), 'tests/kit');
+}
+
+function isExistingFolder(place: string): boolean {
+  return fs.existsSync(place) && isFolder(place);
+}
+
+/** Mocha warns of a pattern that matches no file. */
+function hasFile(folder: string, name: RegExp): boolean {
+  return fs.existsSync(folder) && listFilesDeep(folder).some(file => name.test(file));
+}
+
+/** Test explorers expand only relative patterns. */
+function fromHere(folder: string): string {
+  return asPattern(path.relative('.', folder) || '.').replaceAll(path.sep, '/');
+}
+
+/** Mocha takes a backslash for a separator, so brackets escape the special characters. */
+function asPattern(place: string): string {
+  return place.replace(/[[\]()*?]/g, '[$&]');
+}

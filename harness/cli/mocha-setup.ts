@@ -1,0 +1,86 @@
+/**
+ * Prepares each process in which plain mocha runs tests. Mocha's settings require this file.
+ *
+ * Promises: the simulator is loaded only if a spec file declares a scenario.
+ * Read next: mocha-config.ts; runner/mocha-session.ts.
+ */
+import type {RootHookObject} from 'mocha';
+import {kitModules} from '../host/surroundings';
+import type {PlainMochaSession} from '../runner/mocha-session';
+import {leadSolutionImports} from '../runner/solution-imports';
+import {courseSpecFiles} from '../scenario/course-tests';
+import type {ScenarioDefinition} from '../scenario/definition';
+import {labNumbered} from '../scenario/labs';
+import type {ScenarioResult} from '../scenario/outcome';
+import {registry} from '../scenario/registry';
+import type {MochaSession} from '../scenario/registry';
+import type {ResultOptions} from '../scenario/results';
+import {findSubject} from '../scenario/subject';
+import {WrongUse} from '../system/wrong-use';
+import {choiceFrom, endIfWrongUse, passedRequest} from './mocha-flags';
+
+const OTHER_MOCHA = /[\\/]node_modules[\\/]mocha[\\/]lib[\\/]mocha\.js$/;
+
+const {flags, isSingleRun, tests} = passedRequest();
+const subject = findSubject(flags.subject);
+
+/** This class loads the session on demand, and ends mocha on wrong use. */
+class SessionOnDemand implements MochaSession {
+  wantedCount = 0;
+  private session: PlainMochaSession | undefined;
+
+  wants(test: ScenarioDefinition): boolean {
+    try {
+      if (flags.program !== undefined && labNumbered(test.lab)?.isFromScratch !== true) {
+        throw new WrongUse('only lab 12 runs a program: name tests/12-own-raft, or its files');
+      }
+      const isWanted = this.load().wants(test);
+      if (isWanted) this.wantedCount++;
+      return isWanted;
+    } catch (error) {
+      return endIfWrongUse(error);
+    }
+  }
+
+  start(): Promise<ResultOptions> {
+    return this.load().start().catch(endIfWrongUse);
+  }
+
+  explain(result: ScenarioResult): readonly string[] {
+    return this.load().explain(result);
+  }
+
+  async end(): Promise<void> {
+    await this.session?.end();
+  }
+
+  private load(): PlainMochaSession {
+    const loaded = require('../runner/mocha-session') as typeof import('../runner/mocha-session');
+    return this.session ??= new loaded.PlainMochaSession(choiceFrom(flags));
+  }
+}
+
+/** An editor may run its own, older mocha. Imports of `describe` and `it` must lead to that one. */
+function useRunningMocha(): void {
+  const running = Object.keys(require.cache).find(file => OTHER_MOCHA.test(file));
+  if (running !== undefined) kitModules.redirect(name => (name === 'mocha' ? running : undefined));
+}
+
+// Editors find a test's line in a stack. Mocha's own command lifts this limit too.
+Error.stackTraceLimit = Infinity;
+const session = new SessionOnDemand();
+registry.mochaSession = session;
+useRunningMocha();
+leadSolutionImports(subject, tests ?? [subject.folder]);
+// Listing a course's tests makes their imports resolve as in the kit.
+courseSpecFiles('');
+
+export const mochaHooks: RootHookObject = {afterAll: () => session.end()};
+
+/** Refuses an option that no test of the run would obey. Plain tests obey only --subject. */
+export function mochaGlobalSetup(): void {
+  const given = Object.entries(flags).filter(([name]) => name !== 'subject')
+    .map(([name, value]) => (value === true ? `--${name}` : `--${name}=${value}`));
+  if (!isSingleRun || given.length === 0 || session.wantedCount > 0) return;
+  endIfWrongUse(new WrongUse(`these files have no lab test for ${given.join(' ')}`));
+}

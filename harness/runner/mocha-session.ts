@@ -1,0 +1,88 @@
+/**
+ * The scenarios of a mocha that a person or an editor has started: their host, and their selection.
+ *
+ * Promises: nothing starts before the first scenario runs, and `end` stops it all. The next run
+ * of `--watch` reads the subject again.
+ * Read next: cli/mocha-setup.ts; scenario/mocha-bridge.ts.
+ */
+import {Watchdog} from '../host/watchdog';
+import {testsOfStep} from '../progress/units';
+import type {Unit} from '../progress/units';
+import {explainForMocha, writePrints} from '../report/mocha-failure';
+import {output} from '../report/output';
+import {fullTitleOf} from '../report/scenario-list';
+import type {ScenarioDefinition} from '../scenario/definition';
+import type {ScenarioResult} from '../scenario/outcome';
+import {RerunBudget} from '../scenario/rerun-budget';
+import type {ResultOptions} from '../scenario/results';
+import type {Subject} from '../scenario/subject';
+import {hostFor} from './lab-run';
+import {ProgressStore} from './progress-store';
+import type {TestOptions} from './test-options';
+import {TraceWriter} from './trace-writer';
+
+export interface MochaChoice extends Pick<TestOptions, 'id' | 'step' | 'trace'> {
+  readonly subject: Subject;
+  readonly seeds: readonly number[] | undefined;
+}
+
+interface Running {
+  readonly options: ResultOptions;
+  readonly results: readonly ScenarioResult[];
+  readonly traces: TraceWriter;
+  readonly watchdog: Watchdog | undefined;
+}
+
+export class PlainMochaSession {
+  private running: Running | undefined;
+  private units: readonly Unit[] | undefined;
+
+  constructor(private readonly choice: MochaChoice) {}
+
+  wants(test: ScenarioDefinition): boolean {
+    const {id, step, subject} = this.choice;
+    if (id !== undefined && test.name !== id) return false;
+    if (step === undefined) return true;
+    this.units ??= new ProgressStore(subject).units;
+    const unit = this.units.find(({lab, part}) =>
+      lab.number === test.lab && part?.letter === test.part);
+    if (unit === undefined) return false;
+    return testsOfStep(unit, Number(step), [{title: fullTitleOf(test)}]).length > 0;
+  }
+
+  /** @throws WrongUse if the subject's program does not start. */
+  async start(): Promise<ResultOptions> {
+    if (this.running !== undefined) return this.running.options;
+    const {seeds, trace} = this.choice;
+    // The list of a subject's files is kept for each such object.
+    const subject = {...this.choice.subject};
+    const watchdog = Watchdog.start();
+    const host = await hostFor(subject, watchdog);
+    const traces = new TraceWriter({subject, host, all: true});
+    const results: ScenarioResult[] = [];
+    const options: ResultOptions = {
+      subject, host, seeds, budget: new RerunBudget(), keepsPrints: true,
+      onResult: async (definition, result) => {
+        results.push(result);
+        if (trace === true) await traces.write(definition, result);
+      },
+    };
+    this.running = {options, results, traces, watchdog};
+    return options;
+  }
+
+  explain(result: ScenarioResult): readonly string[] {
+    const tracePath = this.running?.traces.pathOf(result) ?? undefined;
+    return explainForMocha(result, {plain: output.look({}).plain, tracePath});
+  }
+
+  async end(): Promise<void> {
+    const {running} = this;
+    this.running = undefined;
+    if (running === undefined) return;
+    const {results, options: {host, subject}, watchdog} = running;
+    writePrints(results, {plain: output.look({}).plain, testedSubject: subject});
+    await host.close();
+    await watchdog?.stop();
+  }
+}
