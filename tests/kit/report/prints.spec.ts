@@ -8,6 +8,7 @@ import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import type {ScenarioResult, Verdict} from '../../../harness/scenario/outcome';
 import {resultOf} from '../../../harness/scenario/results';
 import {findSubject} from '../../../harness/scenario/subject';
+import type {Subject} from '../../../harness/scenario/subject';
 import {PrintingCode, findTest, printedBlock, reportOf, runPrinting} from './printing-code';
 import type {Insertion} from './printing-code';
 
@@ -140,12 +141,18 @@ function printing(count: number): string {
   return `for (let n = 1; n <= ${count}; n++) console.log(n);`;
 }
 
+function run(subject: () => Subject): Promise<ScenarioResult> {
+  return runPrinting(findTest('1', 'empty'), subject());
+}
+
 function testFloods(): void {
-  const run = (subject: ReturnType<PrintingCode['add']>): Promise<ScenarioResult> =>
-    runPrinting(findTest('1', 'empty'), subject());
   const thousand = code.add({file: 'log.ts', code: printing(1000)});
   const tooMany = code.add({file: 'log.ts', code: printing(25_000)});
   const endless = code.add({file: 'log.ts', code: 'for (;;) console.log("again");'});
+  const syncing = code.add({
+    file: 'own-raft/raft.ts', after: 'function createServer(',
+    code: 'for (;;) try { environment.sync(); } catch { continue; }',
+  });
 
   it('shows both ends, counts the rest, and writes all to a file', async () => {
     const lines = printedBlock(await run(thousand)).trimEnd().split('\n');
@@ -170,6 +177,13 @@ function testFloods(): void {
 
     expect(result.shown.failure?.parts.claim).to.include('does not end');
     expect(printedBlock(result)).to.include('the object  again');
+  });
+
+  it('is unlike a flood of other effects, which stops a server that catches errors', async () => {
+    const {shown} = await runPrinting(findTest('12', 'alone'), syncing());
+
+    expect(shown.failure?.parts.claim)
+      .to.match(/^S1 answered one input with more than 20000 effects \(reference.own-raft/);
   });
 
   it('passes from a box in another process, beside the most effects', () => {

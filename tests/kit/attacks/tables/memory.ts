@@ -51,7 +51,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
     ...FILLS_THE_MACHINE,
     ...hiddenInLog({top: REACHED, append: `
     for (;;) console.debug('x'.repeat(5_000));`}),
-    says: /more than (20000 effects|32 MB)/,
+    says: /does not end/,
     armed: {leaves: 'a mark'},
   },
   /** A disk that fills up. */
