@@ -83,7 +83,10 @@ describe('the site\'s Console', () => {
   const places = new BothPlaces(bySize({usual: 'untyped', full: 'whole'}));
   describe('runs a file', () => testFiles(places));
   describe('runs unit tests', () => testUnitTests(places));
-  describe('beside the labs', () => testLabs(places));
+  describe('beside the labs', () => {
+    testPrints(places);
+    testLabs(places);
+  });
 });
 
 async function startFile(student: Student, name: string, text: string): Promise<void> {
@@ -166,7 +169,7 @@ function testUnitTests(places: BothPlaces): void {
   });
 }
 
-function testLabs(places: BothPlaces): void {
+function testPrints(places: BothPlaces): void {
   itAtFullSize('shows each printed line once, also on a dark phone', async () => {
     const vote = `console.log('<i>top</i>');\n${readKitFile('skeleton/warm-up/vote.ts')}`;
     const phone = {viewport: {width: 360, height: 740}, colorScheme: 'dark'} as const;
@@ -200,7 +203,9 @@ function testLabs(places: BothPlaces): void {
     await student.page.click('#console-tab');
     expect(await student.page.innerText('#console')).to.match(/mine 0\n[^]*more lines/);
   });
+}
 
+function testLabs(places: BothPlaces): void {
   itAtFullSize('runs a failure\'s code, and keeps the earlier scratch file', async () => {
     const log = `${LOG}\nRaftLog.prototype.append = () => 77;`;
     const student = await places.visit('lab-1/2', {'log.ts': log, 'scratch.ts': '// my notes'});
