@@ -4,7 +4,8 @@
  * Read next: reader-files.ts.
  */
 import {expect} from 'chai';
-import {itAtFullSize} from '../../full-size';
+import {IS_FULL_SIZE} from '../../full-size';
+import {useShortGrading} from '../../grade/run/short-grading';
 import {commandLines, flotillaWords, hasPlaceholder} from './command-lines';
 import type {CommandLine} from './command-lines';
 import {EditedKit} from './edited-kit';
@@ -33,6 +34,7 @@ const ADDED_WORDS: readonly (readonly [RegExp, string])[] = [
   [/^learn /, '--no-install'],
   [/^hand-in/, '--subject submissions/ada/skeleton'],
   [/^run /, '--subject reference'],
+  [/^course exam /, '--course ../course --out exam'],
   [/^course /, '--course ../course'],
 ];
 
@@ -64,7 +66,10 @@ function run(kit: EditedKit, line: CommandLine): void {
 }
 
 describe('the blocks of commands in each manual', () => {
-  itAtFullSize('run to their end', async () => {
+  // One test of each lab that the reader has solved shows that a command grades.
+  if (!IS_FULL_SIZE) useShortGrading('append', 'receiver-1');
+
+  it('run to their end', async () => {
     const lines = await commandLines();
     const kit = new EditedKit();
     try {

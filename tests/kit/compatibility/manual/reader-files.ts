@@ -1,6 +1,7 @@
 /** Writes the files that the manuals' command lines expect of their reader: a class of one. */
 import {zipSync} from 'fflate';
 import fs from 'node:fs';
+import {listUnitExamples} from '../../../../harness/instructor/similarity/unit-examples';
 import {copyFolder} from '../../../../harness/system/copy-folder';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import type {EditedKit} from './edited-kit';
@@ -32,8 +33,12 @@ export function writeReaderFiles(kit: EditedKit): void {
     zipped[`ada/skeleton/${file}`] = Buffer.from(text);
   }
   fs.writeFileSync(kit.at('download.zip'), zipSync(zipped));
+  for (const {name, text} of listUnitExamples()) {
+    if (name !== undefined) kit.write(`skeleton/${name}`, text);
+  }
   kit.write('skeleton/tests/log.test.ts', kit.read('reference/tests/log.test.ts'));
   kit.type('npx flotilla course new ../course --zone UTC --students roster.csv');
+  kit.type('npx flotilla course grade 3 download.zip --course ../course');
   kit.type('npm run grade -- submissions --policy policy.json --roster roster.csv --out parts');
 }
 
@@ -41,6 +46,6 @@ export function writeReaderFiles(kit: EditedKit): void {
 export function resetOutputs(kit: EditedKit, line: string): void {
   for (const output of OUTPUTS) removeFolder(kit.at(output));
   // A later line counts the answers to the last exam.
-  if (line.includes('--exam')) removeFolder(kit.at('exam'));
+  if (/^(quiz --|course )exam/.test(line)) removeFolder(kit.at('exam'));
   copyFolder(kit.at('parts'), kit.at('results'));
 }
