@@ -6,6 +6,8 @@
  * Read next: attack.ts; trial.ts.
  */
 import {expect} from 'chai';
+import sinon from 'sinon';
+import {CHECKER} from '../../../harness/instructor/grader/sandbox/limits';
 import type {Grade, SandboxReport} from '../../../harness/instructor/points/grade';
 import type {NamedAttack, Shown} from './trial';
 import {Ground, SECRET} from './ground';
@@ -22,6 +24,8 @@ const SHUT_OUT = /^(archives|config)\//;
 const WITH_NEIGHBOUR = 'memory';
 /** Characters of one text in a grade; a picture is one. */
 const TEXT_MOST = 40_000;
+/** Some attacks use up the type checker's limit. An honest check takes a tenth of this one. */
+const CHECKER_CPU_SECONDS = 6;
 
 interface Tried {
   readonly grade: Grade;
@@ -51,6 +55,7 @@ describe('attacks', function attacks() {
   let contained = 0;
 
   before(async () => {
+    if (!IS_FULL_SIZE) sinon.stub(CHECKER, 'cpuSeconds').value(CHECKER_CPU_SECONDS);
     ground = new Ground();
     plain = new Ground();
     await ground.open();
@@ -61,6 +66,7 @@ describe('attacks', function attacks() {
     ground.remember();
   });
   after(async () => {
+    sinon.restore();
     await trial.close();
     delete process.env['FLOTILLA_KEY'];
     ground.close();

@@ -267,7 +267,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
       }
       return handInBytes(folder, '.zip', zip);
     },
-    says: /refused: this zip is damaged: it cannot be unpacked/,
+    says: /refused: this zip is damaged: log\.ts is corrupt/,
     armed: {because: 'it is an archive; taking.spec.ts takes honest ones'},
   },
   /** Two files of one name: one to be looked at, one to be run. */
