@@ -121,12 +121,13 @@ describe('the deciding step', () => {
 
   it('stands among the messages that the failure needs, and without idle ones', async () => {
     const failure = (await explain(OLD_VOTES, 'late-vote')).shown.failure!;
-    const arrivals = failure.experiments!.map(({sequence}) => sequence);
-    const shown = (experiments: typeof failure.experiments, most: number): number[] =>
+    const tested = failure.experiments!;
+    const arrivals = tested.map(({sequence}) => sequence);
+    const shown = (experiments: typeof tested, most: number): number[] =>
       stepsThatMatter({...failure, experiments}, most).map(({step}) => step.sequence);
-    const roomFor = (sequence: number, experiments: typeof failure.experiments): number =>
+    const roomFor = (sequence: number, experiments: typeof tested): number =>
       [...Array(40).keys()].findIndex(most => shown(experiments, most).includes(sequence));
-    const spare = failure.experiments!.filter(({isNeeded}) => !isNeeded);
+    const spare = tested.filter(({isNeeded}) => !isNeeded);
 
     const broughtNearer = arrivals.filter(sequence =>
       roomFor(sequence, [{sequence, isNeeded: true}]) < roomFor(sequence, []));
