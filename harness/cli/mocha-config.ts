@@ -38,7 +38,7 @@ export function mochaConfig(fixed: FixedSettings): object {
   try {
     return {
       ...fixed,
-      require: fixed.require.map(file => path.join(root, file)),
+      require: fixed.require.map(relativeToHere),
       ...settingsFor(parseCommandLine()),
     };
   } catch (error) {
@@ -69,10 +69,10 @@ function settingsFor(parsed: ParsedOptions): object {
   passOnRequest({flags, isSingleRun: !isWatching && !isParallel, ...!isBare && {tests}});
   return {
     ...isBare && {spec: usualSpecs(folder, flags)},
-    ignore: named.filter(isExistingFolder).map(place => path.join(asPattern(place), NOT_TESTS)),
+    ignore: named.filter(isExistingFolder).map(place => path.join(escapeGlob(place), NOT_TESTS)),
     ...isWatching && {'watch-files': watchedFiles(folder, named, flags)},
     // With --parallel, each run has new processes.
-    ...isWatching && !isParallel && {file: [path.join(__dirname, 'mocha-rerun.ts')]},
+    ...isWatching && !isParallel && {file: [relativeToHere('harness/cli/mocha-rerun.ts')]},
   };
 }
 
@@ -81,10 +81,10 @@ function usualSpecs(subjectFolder: string, {program, id, step}: MochaFlags): rea
   const ofLabs = labs.map(folderOf)
     .flatMap(name => [path.join(root, 'tests', name), path.join(root, CARRIED_TESTS, name)])
     .filter(folder => hasFile(folder, /\.spec\.ts$/))
-    .map(folder => `${fromHere(folder)}/*.spec.ts`);
+    .map(folder => `${patternFor(folder)}/*.spec.ts`);
   if ((program ?? id ?? step) !== undefined) return ofLabs;
   if (!hasFile(subjectFolder, /\.(spec|test)\.ts$/)) return ofLabs;
-  return [...ofLabs, `${fromHere(subjectFolder)}/**/*.{spec,test}.ts`];
+  return [...ofLabs, `${patternFor(subjectFolder)}/**/*.{spec,test}.ts`];
 }
 
 /** Mocha loads watched files again. The harness stays, unless its own tests are named. */
@@ -93,10 +93,10 @@ function watchedFiles(
 ): readonly string[] {
   const folders = [path.join(root, 'tests'), ...named.filter(isExistingFolder)];
   if (named.some(isKitTest)) folders.push(path.join(root, 'harness'));
-  const endings = program === undefined ? 'ts' : `{ts,${PROGRAM_ENDINGS.join(',')}}`;
+  const endings = program === undefined ? ['ts'] : ['ts', ...PROGRAM_ENDINGS];
   return [
-    `${fromHere(subjectFolder)}/**/*.${endings}`,
-    ...folders.map(folder => `${fromHere(folder)}/**/*.ts`),
+    ...endings.map(ending => `${patternFor(subjectFolder)}/**/*.${ending}`),
+    ...folders.map(folder => `${patternFor(folder)}/**/*.ts`),
     ...named.filter(place => !isExistingFolder(place)),
   ];
 }
@@ -114,12 +114,17 @@ function hasFile(folder: string, name: RegExp): boolean {
   return fs.existsSync(folder) && listFilesDeep(folder).some(file => name.test(file));
 }
 
+/** Mocha splits most settings at commas, and a folder above the kit may have one in its name. */
+function relativeToHere(kitFile: string): string {
+  return path.relative('.', path.join(root, kitFile));
+}
+
 /** Test explorers expand only relative patterns. */
-function fromHere(folder: string): string {
-  return asPattern(path.relative('.', folder) || '.').replaceAll(path.sep, '/');
+function patternFor(folder: string): string {
+  return escapeGlob(path.relative('.', folder) || '.').replaceAll(path.sep, '/');
 }
 
 /** Mocha takes a backslash for a separator, so brackets escape the special characters. */
-function asPattern(place: string): string {
+function escapeGlob(place: string): string {
   return place.replace(/[[\]()*?]/g, '[$&]');
 }

@@ -125,7 +125,7 @@ async function runMocha(
   const mocha = await loadedMocha(files, {...settings, ...grep !== undefined && {fgrep: grep}})
     .catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'ERR_MOCHA_INVALID_REPORTER' || reporter === undefined) throw error;
-      throw new WrongUse(`mocha has no reporter "${reporter}": see npx mocha --list-reporters`);
+      throw new WrongUse(`mocha has no reporter "${reporter}": try spec, dot, tap, json or xunit`);
     });
   if (grep !== undefined && !titlesOf(mocha.suite).some(title => title.includes(grep))) {
     throw noSuchTitle(grep);

@@ -47,7 +47,8 @@ class Copy {
   folder = '';
 
   make(): void {
-    this.folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-mocha-')));
+    // Commas and parentheses mean something in mocha's settings.
+    this.folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla, mocha (1)')));
     writeFiles(copyFiles(choose('12')), this.folder);
     const packages = path.join(this.folder, 'node_modules');
     fs.symlinkSync(path.join(root, 'node_modules'), packages, 'junction');

@@ -15,7 +15,7 @@ const READ_SETTINGS = 'JSON.stringify(require("mocha/lib/cli/options.cjs").loadO
 
 /** @type {{_: string[], require: string[], timeout: number}} */
 const settings = JSON.parse(String(execFileSync(process.execPath, ['-p', READ_SETTINGS])));
-const plugins = settings.require.map(file => requireInCopy(file));
+const plugins = settings.require.map(file => requireInCopy(path.resolve(file)));
 const {Mocha} = requireInCopy('mocha');
 const {globSync} = requireInCopy('glob');
 

@@ -100,7 +100,8 @@ describe('the names in the command lines of each manual', () => {
       .filter(({file}) => file !== OWN_LAB_PAGE);
     const program = new OneProcess();
     await tryEach(selections, async ({text}) => {
-      const onReference = text.replace(/ --(subject|program) ("[^"]*"|\S+)/, '');
+      const onReference = text.replace(/ --(subject|program) ("[^"]*"|\S+)/, '')
+        .replace(/ --reporter(-option)? \S+/g, '');
       const {code, err} = await program.flotilla([...flotillaWords(onReference)!, '--list']);
       expect(code, `${err}A reworded title needs a row in runner/test-list.ts`).to.equal(0);
     }).finally(() => program.close());
