@@ -40,6 +40,17 @@ function standingsAfter(history: string, course?: Course) {
     .map(unit => standingOf(unit, records.get(unit.id), files));
 }
 
+describe('a todo in a file that the student has added', () => {
+  it('leads to the first open part of its lab', () => {
+    const waitsFor = {lab: 7, functionName: 'f', file: 'skeleton/helpers.ts', line: 1};
+    const tests = [{...TESTS[0]!, verdict: 'not written' as const, waitsFor}];
+    const record = {order: 1, tests, filesByOrder: {}};
+    const standings = unitsOf(LABS, () => PAGE)
+      .map(unit => standingOf(unit, unit.id === '7c' ? record : undefined, {}));
+    expect(nextOf(standings)?.standing.unit.id).to.equal('7a');
+  });
+});
+
 describe('the next command', () => {
   for (const [because, history, words] of [
     ['is the warm-up in a new copy', '', 'warm-up --step 2'],
