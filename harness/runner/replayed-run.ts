@@ -18,7 +18,7 @@ import type {ScenarioDefinition} from '../scenario/definition';
 import {resultOfRun} from '../scenario/results';
 import {runKeepingPrints} from '../scenario/run';
 import type {Subject} from '../scenario/subject';
-import {kitVersion, replaysExactly} from '../scenario/token';
+import {crashedAfterPrints, kitVersion, replaysExactly} from '../scenario/token';
 import type {Token} from '../scenario/token';
 import {passedOverLines} from '../stories/passed-over-acts';
 import type {AnyAct, Story} from '../stories/story';
@@ -96,13 +96,16 @@ export async function printReplay(
   } else if (outcome.notWritten !== undefined) {
     print(`${definition.title}: ${outcome.notWritten.functionName}() is not written yet`);
   } else {
+    // The same seed may be another run today, so only this token brings the failure back.
+    const isFormerRun = prints !== undefined && crashedAfterPrints(token);
+    const isWholeSeed = story === undefined && token.spared === undefined && !isFormerRun;
     const tested = await withNeededInputs(definition, outcome, {subject, host});
     const {failure} = tested;
-    const shown = failure === undefined || story === undefined && token.spared === undefined
+    const shown = failure === undefined || isWholeSeed
       ? tested : {...tested, failure: {...failure, token: text}};
     print(...renderFailure(resultOfRun(definition, shown), look));
     const {seed, off} = token;
-    const short = isRandom(definition) && token.spared === undefined
+    const short = isRandom(definition) && isWholeSeed
       ? await shrinkFailure(definition, {subject, host, seed, off, look}) : undefined;
     if (short !== undefined) print('', ...short.lines);
   }

@@ -10,18 +10,21 @@ import {registry} from '../scenario/registry';
 import type {RunOptions} from '../scenario/run';
 import {Sparing, kindsOff, readSpared} from '../scenario/sparing';
 import type {Subject} from '../scenario/subject';
+import {crashedAfterPrints} from '../scenario/token';
 import type {Token} from '../scenario/token';
 import {ownScenarios} from './own-scenarios';
 import {WrongUse} from '../system/wrong-use';
 
-/** What a token takes out of its world. */
+/** What a token takes out of its world, and how its version counted prints. */
 export function sparedBy(
-  {off, spared: code}: Token, definition: ScenarioDefinition,
-): Pick<RunOptions, 'off' | 'sparing'> {
-  if (code === undefined) return {off};
+  token: Token, definition: ScenarioDefinition,
+): Pick<RunOptions, 'off' | 'sparing' | 'crashesAfterPrints'> {
+  const {off, spared: code} = token;
+  const crashesAfterPrints = crashedAfterPrints(token);
+  if (code === undefined) return {off, crashesAfterPrints};
   const spared = readSpared(code);
   if (spared === undefined) throw new WrongUse(`"${code}" in the token is cut off or mistyped`);
-  return {off: kindsOff(definition, spared), sparing: new Sparing(spared)};
+  return {off: kindsOff(definition, spared), sparing: new Sparing(spared), crashesAfterPrints};
 }
 
 /** Of the labs, or a student's own. @throws WrongUse if there is none. */

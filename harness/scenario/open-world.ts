@@ -28,6 +28,7 @@ export function openWorld(
   const {host, seed, conditions, sparing, onPrint} = run;
   const world = new World({
     host, seed, conditions, off: new Set(run.off ?? []), isResults, onPrint,
+    crashesAfterPrints: run.crashesAfterPrints === true,
     ...sparing === undefined ? {} : {isSpared: () => sparing.isFaultSpared()},
     settings: toldAtBoot(options, seed), unsynced: options.unsynced ?? 'lost',
     traceCapacity: run.wholeTrace === true ? Infinity : 4_000,

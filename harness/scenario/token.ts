@@ -37,6 +37,11 @@ export function replaysExactly({version, lab}: Pick<Token, 'version' | 'lab'>): 
   return changedLabs !== undefined && !changedLabs.includes(lab);
 }
 
+/** Up to version 0.4.0 a print counted among the effects after which a server crashes. */
+export function crashedAfterPrints({version}: Pick<Token, 'version'>): boolean {
+  return /^0\.[1-4]\./.test(version);
+}
+
 export function writeToken({lab, name, seed, off, version, spared}: Token): string {
   const run = `${labWord(lab)}-${name}-s${seed}`;
   if (spared !== undefined) return `${run}-short1-${spared}-v${version}`;

@@ -47,6 +47,8 @@ export interface WorldOptions extends NetworkOptions {
   readonly inputLimit?: number;
   /** Gets every print, also those that a crash or a failure keeps out of the trace. */
   readonly onPrint?: ((print: Print) => void) | undefined;
+  /** Whether `crashAfter` sees prints too. */
+  readonly crashesAfterPrints?: boolean;
 }
 
 const INPUT_LIMIT = 2_000_000;
@@ -403,7 +405,8 @@ export class World {
       this.carryOut(inhabitant, effect);
       for (const observer of this.observersOf(effect.kind)) observer.effect!(id, effect, input);
       this.turnIfDue();
-      if (!isPrint(effect) && inhabitant.crashWhen?.(effect) === true) {
+      const mayCrash = !isPrint(effect) || this.options.crashesAfterPrints === true;
+      if (mayCrash && inhabitant.crashWhen?.(effect) === true) {
         this.crash(id);
         return position + 1;
       }

@@ -11,7 +11,7 @@ import type {RunOptions, SeedRun} from '../../scenario/run';
 import type {Step} from '../../world/trace';
 import type {LiveOptions} from './live-run';
 
-export type RunAsTold = Pick<RunOptions, 'seed' | 'off' | 'sparing'>;
+export type RunAsTold = Pick<RunOptions, 'seed' | 'off' | 'sparing' | 'crashesAfterPrints'>;
 
 export interface RunBefore {
   readonly definition: ScenarioDefinition;

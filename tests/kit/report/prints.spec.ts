@@ -4,9 +4,11 @@ import sinon from 'sinon';
 import {checkEffects} from '../../../harness/host/effect-shape';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {output} from '../../../harness/report/output';
+import {sparedBy} from '../../../harness/runner/token-run';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import type {ScenarioResult, Verdict} from '../../../harness/scenario/outcome';
 import {resultOf} from '../../../harness/scenario/results';
+import {runSeed} from '../../../harness/scenario/run';
 import {findSubject} from '../../../harness/scenario/subject';
 import type {Subject} from '../../../harness/scenario/subject';
 import {PrintingCode, findTest, printedBlock, reportOf, runPrinting} from './printing-code';
@@ -251,6 +253,21 @@ function testNoOtherChange(): void {
       const silent = await runPrinting(test, findSubject('reference'), [seed]);
       expect(costs(await runPrinting(test, everywhere(), [seed]))).to.deep.equal(costs(silent));
     }
+  });
+
+  it('moves it as it used to for the token of an earlier version', async () => {
+    const test = findTest('5', 'random-three');
+    const messagesWith = async (version: string): Promise<number> => {
+      const token = {lab: 5, name: test.name, seed: 2, off: [], version};
+      const host = new InProcessHost();
+      const {outcome} =
+        await runSeed(test, {subject: everywhere(), host, seed: 2, ...sparedBy(token, test)});
+      await host.close();
+      return outcome.messages;
+    };
+
+    // Version 0.4.0 printed the first number for this code.
+    expect([await messagesWith('0.4.0'), await messagesWith('0.5.0')]).to.deep.equal([86, 81]);
   });
 
   it('is in no result that did not ask for it, such as the grader\'s', async () => {
