@@ -5,6 +5,7 @@
  * Read next: mocha-config.ts; runner/mocha-session.ts.
  */
 import type {RootHookObject} from 'mocha';
+import {supplyNewerBuiltIns} from '../host/newer-built-ins';
 import {kitModules} from '../host/surroundings';
 import type {PlainMochaSession} from '../runner/mocha-session';
 import {leadSolutionImports} from '../runner/solution-imports';
@@ -71,6 +72,8 @@ Error.stackTraceLimit = Infinity;
 const session = new SessionOnDemand();
 registry.mochaSession = session;
 useRunningMocha();
+// A unit test runs the student's code outside a box, but it needs the same built-ins.
+supplyNewerBuiltIns();
 leadSolutionImports(subject, tests ?? [subject.folder]);
 // Listing a course's tests makes their imports resolve as in the kit.
 courseSpecFiles('');
