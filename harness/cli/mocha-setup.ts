@@ -9,6 +9,7 @@ import {supplyNewerBuiltIns} from '../host/newer-built-ins';
 import {kitModules} from '../host/surroundings';
 import type {PlainMochaSession} from '../runner/mocha-session';
 import {leadSolutionImports} from '../runner/solution-imports';
+import {limitUnitTests} from '../runner/unit-test-limits';
 import {courseSpecFiles} from '../scenario/course-tests';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {labNumbered} from '../scenario/labs';
@@ -74,11 +75,11 @@ registry.mochaSession = session;
 useRunningMocha();
 // A unit test runs the student's code outside a box, but it needs the same built-ins.
 supplyNewerBuiltIns();
-leadSolutionImports(subject, tests ?? [subject.folder]);
+const limitHooks = limitUnitTests(leadSolutionImports(subject, tests ?? [subject.folder]));
 // Listing a course's tests makes their imports resolve as in the kit.
 courseSpecFiles('');
 
-export const mochaHooks: RootHookObject = {afterAll: () => session.end()};
+export const mochaHooks: RootHookObject = {...limitHooks, afterAll: () => session.end()};
 
 /** Refuses an option that no test of the run would obey. Plain tests obey only --subject. */
 export function mochaGlobalSetup(): void {

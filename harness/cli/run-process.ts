@@ -12,6 +12,7 @@ import {inspect} from 'node:util';
 import {supplyNewerBuiltIns} from '../host/newer-built-ins';
 import {root} from '../host/register.js';
 import {loadedMocha} from '../runner/mocha-run';
+import {limitUnitTests} from '../runner/unit-test-limits';
 import {isTestSource} from '../system/source-names';
 
 /** The last frame may end with the brace that opens the error's fields. That brace must stay. */
@@ -51,7 +52,7 @@ async function run(file: string, solution: string): Promise<void> {
     require(file);
     return;
   }
-  const mocha = await loadedMocha([file], {});
+  const mocha = await loadedMocha([file], {rootHooks: limitUnitTests(solution)});
   mocha.run(failures => { process.exitCode = failures === 0 ? 0 : 1; });
 }
 

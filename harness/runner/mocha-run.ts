@@ -9,7 +9,7 @@
 import path from 'node:path';
 import {root} from '../host/register.js';
 
-const HANGS_AFTER_MS = 30 * 60_000;
+export const HANGS_AFTER_MS = 30 * 60_000;
 const KIT_TESTS = path.join(root, 'tests/kit', path.sep);
 /** These resources keep Node.js alive until somebody closes them. */
 const LASTING = /^(ProcessWrap|TCPServerWrap|FSEventWrap|Timeout)$/;

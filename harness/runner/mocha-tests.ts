@@ -25,6 +25,7 @@ import {SpecProcesses} from './spec-processes';
 import {noSuchTitle} from './test-list';
 import type {TestOptions} from './test-options';
 import type {TestRun} from './test-run';
+import {limitUnitTests} from './unit-test-limits';
 
 export interface MochaTests extends RunSetup {
   /** The only scenarios to run. The default is all that the files have. */
@@ -38,9 +39,13 @@ export async function runWithMocha(run: TestRun, tests: MochaTests): Promise<boo
   if (labs.length + kit.length === 0) {
     throw new WrongUse(`no tests are here for ${words.join(', ')}`);
   }
-  if (run.specs !== undefined && labs.length > 0) leadSolutionImports(subject, labs);
+  const mayHaveUnitTests = run.specs !== undefined && labs.length > 0;
+  const hooks = mayHaveUnitTests
+    ? {rootHooks: limitUnitTests(leadSolutionImports(subject, labs))} : {};
   openSession(tests, options);
-  if (options.reporter !== undefined) return runForReporter([...labs, ...kit], run, tests);
+  if (options.reporter !== undefined) {
+    return runForReporter([...labs, ...kit], run, {...tests, hooks});
+  }
   // A title is looked for among all, so all are loaded here.
   const beside = new SpecProcesses(options.grep === undefined ? kit : []);
   // Long tests wait for other processes half of their time.
@@ -54,7 +59,7 @@ export async function runWithMocha(run: TestRun, tests: MochaTests): Promise<boo
     },
   };
   const failed = await runMocha(options.grep === undefined ? labs : [...labs, ...kit], options,
-    {reporter: path.join(root, 'harness/report/mocha-cli-reporter.ts'), reporterOptions});
+    {...hooks, reporter: path.join(root, 'harness/report/mocha-cli-reporter.ts'), reporterOptions});
   await Promise.all(others);
   return failed;
 }
@@ -91,11 +96,13 @@ function openSession({running, shown, selected}: MochaTests, options: TestOption
 
 /** Another reporter must see all tests, so they run in this process. */
 async function runForReporter(
-  files: readonly string[], {options, typesChecked}: TestRun, tests: MochaTests,
+  files: readonly string[], {options, typesChecked}: TestRun,
+  tests: MochaTests & {readonly hooks: Mocha.MochaOptions},
 ): Promise<boolean> {
   // The test's line may lie deep in a stack. Mocha's own command lifts this limit too.
   Error.stackTraceLimit = Infinity;
   const failed = await runMocha(files, options, {
+    ...tests.hooks,
     reporter: options.reporter, reporterOptions: parseReporterOptions(options.reporterOption),
     ...options.plain === true && {color: false},
   });

@@ -96,7 +96,7 @@ export async function printReplay(
   } else if (outcome.notWritten !== undefined) {
     print(`${definition.title}: ${outcome.notWritten.functionName}() is not written yet`);
   } else {
-    // The same seed may be another run today, so only this token brings the failure back.
+    // Prints once moved crashes, so only the old token brings such a failure back.
     const isFormerRun = prints !== undefined && crashedAfterPrints(token);
     const isWholeSeed = story === undefined && token.spared === undefined && !isFormerRun;
     const tested = await withNeededInputs(definition, outcome, {subject, host});

@@ -25,6 +25,12 @@ const OWN_TEST = `import {expect} from 'chai';
 import {answer} from '#solution/warm-up/added';
 describe('mine', () => { it('answers', () => { expect(answer(true)).to.equal(42); }); });
 `;
+const LIMITED_TESTS = `import {answer} from '#solution/warm-up/added';
+it('loops', () => { answer(false); });
+it('still runs', function () {
+  console.log('the timeout is %d, and the answer %d', this.timeout(), answer(true));
+});
+`;
 const ADDED = `export function answer(isAsked: boolean): number {
   if (isAsked) return 42;
 
@@ -95,6 +101,7 @@ describe('in a copy with only lab 12', () => {
   describe('mocha finds', () => testFiles(copy));
   describe('mocha reports', () => testReports(copy));
   describe('mocha', () => testOptions(copy));
+  describe('a unit test', () => testUnitLimits(copy));
   describe('mocha --watch', () => testWatch(copy));
   describe('another tool', () => testOtherTools(copy));
 });
@@ -172,6 +179,28 @@ function testOptions(copy: Copy): void {
       const {status, stdout, stderr} = copy.node(MOCHA, 'tests/warm-up', option!);
       expect(stdout + stderr).to.match(/^flotilla: .*\n$/).and.include(reason);
       expect(status).to.equal(2);
+    });
+  }
+}
+
+function testUnitLimits(copy: Copy): void {
+  const file = 'skeleton/limits/limits.test.ts';
+  const commands = {
+    'mocha': [MOCHA],
+    'nyc': ['node_modules/nyc/bin/nyc.js', process.execPath, MOCHA],
+    'flotilla run': ['harness/cli/flotilla.js', 'run'],
+    'flotilla test': ['harness/cli/flotilla.js', 'test'],
+  };
+  before(() => copy.write(file, LIMITED_TESTS));
+  after(() => removeFolder(path.join(copy.folder, path.dirname(file))));
+
+  for (const [name, words] of Object.entries(commands)) {
+    it(`names the line of an endless loop, and has a short timeout, under ${name}`, () => {
+      copy.write('skeleton/warm-up/added.ts', ADDED.replace('return 0;', 'while (!isAsked);'));
+      const {stdout} = copy.node(...words, file);
+
+      expect(stdout).to.match(/does not end: .*\n +at answer \(\S*added\.ts:4:\d+\)/);
+      expect(stdout).to.include('the timeout is 10000, and the answer 42');
     });
   }
 }

@@ -1,0 +1,73 @@
+/**
+ * Ends a student's unit test that would hang. Such a test runs the solution outside a box.
+ *
+ * Promises: a loop that does not end fails its test, with the student's line, and the other tests
+ * still run. Stacks have the right lines under nyc too.
+ * Read next: host/work-limit.ts; cli/mocha-setup.ts, cli/run-process.ts and mocha-tests.ts.
+ */
+import Module from 'node:module';
+import path from 'node:path';
+import type {RootHookObject} from 'mocha';
+import {cachedCounters} from '../host/instrumenter/cached-counters';
+import {WORK, instrument, withMovedColumns} from '../host/instrumenter/insertion';
+import {isDebugged, mapStacksBy, root} from '../host/register.js';
+import {WorkLimit} from '../host/work-limit';
+import type {ExceededLimit} from '../host/work-limit';
+import {isTestSource} from '../system/source-names';
+import {HANGS_AFTER_MS} from './mocha-run';
+
+/** A test that waits longer has forgotten to call `done`, or to advance its fake clock. */
+const TIMEOUT_MS = 10_000;
+const HARNESS = path.join(root, 'harness', path.sep);
+
+interface Compiling {
+  _compile(code: string, file: string, ...others: readonly unknown[]): unknown;
+}
+
+const limit = new WorkLimit(throwEndless);
+const countedFolders = new Set<string>();
+
+/** Counts the work of the solution in this folder, and returns the hook that mocha needs. */
+export function limitUnitTests(folder: string): RootHookObject {
+  if (countedFolders.size === 0 && !isDebugged()) countWhenLoading();
+  countedFolders.add(folder + path.sep);
+  // A unit test makes its data itself, so it gets the limits of long work.
+  limit.beginLongWork();
+  limit.beginStep();
+  return {
+    beforeEach(this: Mocha.Context) {
+      limit.beginStep();
+      const test = this.currentTest!;
+      const hasKitsTimeout = test.timeout() === HANGS_AFTER_MS;
+      if (hasKitsTimeout && isStudents(test.file ?? '')) test.timeout(TIMEOUT_MS);
+    },
+  };
+}
+
+function isStudents(file: string): boolean {
+  return [...countedFolders].some(folder => file.startsWith(folder));
+}
+
+/** The counters go in last, after nyc's, as they do in a box. */
+function countWhenLoading(): void {
+  Object.defineProperty(globalThis, WORK, {value: limit, configurable: true});
+  const modules = Module.prototype as NodeJS.Module & Compiling;
+  const {_compile: compile} = modules;
+  modules._compile = function compileCounted(code, file, ...others) {
+    const isCounted = file.endsWith('.ts') && isStudents(file) && !isTestSource(file);
+    return compile.call(this, isCounted ? withCounters(code, file) : code, file, ...others);
+  };
+}
+
+function withCounters(code: string, file: string): string {
+  const counters = cachedCounters(file, code);
+  mapStacksBy(file, () => withMovedColumns(code, counters));
+  return instrument(code, counters);
+}
+
+function throwEndless({text}: ExceededLimit): never {
+  const error = new Error(`Your code does not end: ${text}`);
+  const lines = error.stack!.split('\n');
+  error.stack = lines.filter(line => !line.includes(HARNESS)).join('\n');
+  throw error;
+}
