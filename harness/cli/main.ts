@@ -100,7 +100,7 @@ export function explain(error: unknown, help: string): number {
   }
   // Like CannotWrite, this error is known by its name.
   if (error instanceof Error && error.name === 'ControlFailed') {
-    const usual = '. Restore any damaged file of the kit (git status lists them), and run npm ci.';
+    const usual = '. Restore any damaged file of the kit, or install it again, and run npm ci.';
     const line = `nobody was graded, because ${error.message}${advice || usual}`;
     process.stderr.write(`flotilla: ${line}\n`);
     return EXIT.failed;
