@@ -18,8 +18,8 @@ import {progress} from '../system/progress';
 
 /** Files that take longest, by the list at the end of a whole run. */
 export const LONGEST: readonly string[] = [
-  'go-labs/go-labs', 'site/site', 'attacks/attacks', 'mutants/mutants', 'install/installed-kit',
-  'surroundings/surroundings', 'grade/run/control',
+  'attacks/attacks', 'go-labs/go-labs', 'site/site', 'mutants/mutants', 'install/installed-kit',
+  'surroundings/surroundings', 'grade/run/control', 'compatibility/manual/command-runs',
   'house/lint', 'site/engine/worker', 'site/front-page', 'course-folder/first-term',
   'diagnosis/repair', 'handout/handout-command', 'alternatives/alternatives', 'runtime/supervision',
   'install/own-lab', 'alternatives/kv', 'grade/run/command', 'grade/run/one-submission',

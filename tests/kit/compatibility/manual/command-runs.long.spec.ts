@@ -4,12 +4,12 @@
  * Read next: reader-files.ts.
  */
 import {expect} from 'chai';
-import {IS_FULL_SIZE} from '../../full-size';
+import {IS_FULL_SIZE, itAtFullSize} from '../../full-size';
 import {useShortGrading} from '../../grade/run/short-grading';
 import {commandLines, flotillaWords, hasPlaceholder} from './command-lines';
 import type {CommandLine} from './command-lines';
 import {EditedKit} from './edited-kit';
-import {tryEach} from './pages';
+import {TODAY, tryEach} from './pages';
 import {resetOutputs, writeReaderFiles} from './reader-files';
 import {OWN_LAB_PAGE} from './snippets';
 
@@ -65,18 +65,23 @@ function run(kit: EditedKit, line: CommandLine): void {
   if (complaint !== undefined) expect(output).to.include(complaint);
 }
 
-describe('the blocks of commands in each manual', () => {
+async function runAll(isChosen: (line: CommandLine) => boolean): Promise<void> {
+  const lines = await commandLines();
+  const kit = new EditedKit();
+  try {
+    writeReaderFiles(kit);
+    await tryEach(lines.filter(isRun).filter(isChosen), line => run(kit, line));
+  } finally {
+    kit.remove();
+  }
+}
+
+describe('the blocks of commands', () => {
   // One test of each lab that the reader has solved shows that a command grades.
   if (!IS_FULL_SIZE) useShortGrading('append', 'receiver-1');
 
-  it('run to their end', async () => {
-    const lines = await commandLines();
-    const kit = new EditedKit();
-    try {
-      writeReaderFiles(kit);
-      await tryEach(lines.filter(isRun), line => run(kit, line));
-    } finally {
-      kit.remove();
-    }
-  });
+  it('run to their end in today\'s manual', () => runAll(({release}) => release === TODAY));
+
+  itAtFullSize('run to their end in the manuals of earlier releases', () =>
+    runAll(({release}) => release !== TODAY));
 });
