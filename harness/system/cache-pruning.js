@@ -11,7 +11,7 @@ const fs = require('node:fs');
 const path = require('node:path');
 const {writeCacheFile} = require('./cache-file.js');
 
-/** The kit and its tests use about half of this. */
+/** A student needs a fraction of this. The kit's tests fill it, with their many copies. */
 const LIMIT_BYTES = 100 * 2 ** 20;
 /** A full cache shrinks to this share of the limit, so that it has room for a while. */
 const SHARE_KEPT = 0.75;
