@@ -16,7 +16,7 @@ import {whatHappens} from '../../../harness/tutor/quiz/what-happens';
 import {allLabs} from '../../../harness/scenario/labs';
 import {findSubject} from '../../../harness/scenario/subject';
 import {alternativesOf} from '../alternatives/all-alternatives';
-import {bySize, casesToTest} from '../full-size';
+import {bySize, casesToTest, itAtFullSize} from '../full-size';
 import {guessedShare} from './guessed-share';
 
 const COUNT = bySize({usual: 2, full: 100});
@@ -24,8 +24,6 @@ const COUNT = bySize({usual: 2, full: 100});
 const SAMPLED_LABS = [1, 5, 6];
 const SPOILED_RUNS = 3;
 const A_QUIZ = 5;
-/** Fewer say nothing about guessing. */
-const TO_JUDGE = 40;
 
 describe('questions about different solutions', () => {
   const labs = allLabs().filter(isAsked);
@@ -93,17 +91,16 @@ describe('questions about different solutions', () => {
     expect(shareOf(asked.map(({right}) => String(right)))).to.be.below(0.6);
   });
 
-  if (COUNT >= TO_JUDGE) {
-    it('have right answers that look like the wrong ones', () => {
-      for (const [name, guess] of Object.entries(GUESSES)) {
-        expect(guessedShare(guess, asked), name).to.be.below(0.4);
-      }
-    });
+  // The usual run has too few questions to say anything about guessing.
+  itAtFullSize('have right answers that look like the wrong ones', () => {
+    for (const [name, guess] of Object.entries(GUESSES)) {
+      expect(guessedShare(guess, asked), name).to.be.below(0.4);
+    }
+  });
 
-    it('have no answer that is often right', () => {
-      const votes = asked.filter(({asks}) => asks.includes('Who votes'));
-      expect(votes).to.have.lengthOf.above(COUNT / 4);
-      expect(shareOf(votes.map(({choices, right}) => choices[right]!.text))).to.be.below(0.4);
-    });
-  }
+  itAtFullSize('have no answer that is often right', () => {
+    const votes = asked.filter(({asks}) => asks.includes('Who votes'));
+    expect(votes).to.have.lengthOf.above(COUNT / 4);
+    expect(shareOf(votes.map(({choices, right}) => choices[right]!.text))).to.be.below(0.4);
+  });
 });
