@@ -15,7 +15,7 @@ import type {Token} from '../scenario/token';
 import {ownScenarios} from './own-scenarios';
 import {WrongUse} from '../system/wrong-use';
 
-/** What a token takes out of its world, and how its version counted prints. */
+/** Returns the options that bring back a token's run, such as the faults that it spares. */
 export function sparedBy(
   token: Token, definition: ScenarioDefinition,
 ): Pick<RunOptions, 'off' | 'sparing' | 'crashesAfterPrints'> {
