@@ -35,6 +35,7 @@ export interface LabPart {
   /** In the lab's folder. */
   readonly handout: string;
   readonly testsByStep?: Lab['testsByStep'];
+  readonly functionsByStep?: Lab['functionsByStep'];
 }
 
 /** What a lab's tests run with besides its own files. */
@@ -79,6 +80,13 @@ export interface Lab {
    * test gets it. The step with '' gets the tests that no step names.
    */
   readonly testsByStep?: Readonly<Record<number, readonly string[]>>;
+  /**
+   * The functions, methods, classes and whole files that each step asks for first, in the page's
+   * order. The tests of earlier steps must not call them, so an edit there leaves those steps done.
+   */
+  readonly functionsByStep?: Readonly<Record<number, readonly string[]>>;
+  /** Later labs need only the steps up to this one. The others may stay open. */
+  readonly usableAfterStep?: number;
   /** In order; absent if the lab is one piece. */
   readonly parts?: readonly LabPart[];
   /** Sections and figures its tests may cite beside the paper's own: 'Go labs'. */

@@ -27,4 +27,10 @@ export const lab: Lab = {
   },
   sources: ['the crossing', 'the explorer'],
   needs: {labs: [], time: 'tests', records: 'kit'},
+  functionsByStep: {
+    2: ['nextState'],
+    4: ['reachableStates'],
+    5: ['shortestPath'],
+    6: ['deadlocks', 'pathToTrap'],
+  },
 };

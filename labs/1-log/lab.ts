@@ -23,4 +23,10 @@ export const lab: Lab = {
   },
   sources: [],
   needs: {labs: [], time: 'tests', records: 'kit'},
+  functionsByStep: {
+    2: ['lastIndex', 'append', 'lastTerm', 'termAt', 'entryAt', 'entriesFrom'],
+    3: ['appendEntries'],
+    6: ['tests/log.test.ts'],
+  },
+  usableAfterStep: 4,
 };

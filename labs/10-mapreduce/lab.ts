@@ -28,6 +28,11 @@ export const lab: Lab = {
   },
   sources: ['the worker', 'the coordinator', 'workers that fail'],
   needs: {labs: [], time: 'timers', records: 'kit'},
+  functionsByStep: {
+    2: ['partitionOf', 'runMap', 'runReduce'],
+    3: ['startJob', 'workerStarted', 'taskDone'],
+    4: ['onTick'],
+  },
 };
 
 const IN_A_BOX = 'It runs in a box, where the tests make time virtual.';

@@ -33,6 +33,13 @@ export const lab: Lab = {
   },
   sources: ['the lock', 'placement', 'groups', 'movers', 'clients'],
   needs: {labs: [], mayUse: [1, 3, 4, 5, 6, 7], time: 'timers', records: 'kit'},
+  functionsByStep: {
+    1: ['acquire', 'release'],
+    2: ['place'],
+    3: ['startGroup', 'handleCommand', 'freeze', 'install', 'drop'],
+    4: ['moveShard', 'changeTo'],
+    5: ['perform'],
+  },
 };
 
 const IN_A_BOX = 'It runs in a box, where time is virtual.';

@@ -28,4 +28,10 @@ export const lab: Lab = {
   },
   sources: ['the network', 'framing'],
   needs: {labs: [1], time: 'tests', records: 'kit'},
+  functionsByStep: {
+    2: ['createEndpoint', 'send', 'receive', 'setDelay'],
+    5: ['cutOff', 'partition', 'cutOneWay', 'heal'],
+    6: ['setLoss', 'setDuplication', 'setReordering', 'setDebugLog'],
+    7: ['encodeFrame', 'FrameDecoder'],
+  },
 };

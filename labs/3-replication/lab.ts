@@ -32,4 +32,10 @@ export const lab: Lab = {
   },
   sources: [],
   needs: {labs: [1, 2], time: 'tests', records: 'kit'},
+  functionsByStep: {
+    2: ['becomeFollower', 'observeTerm'],
+    3: ['handleAppendEntries'],
+    4: ['initializeLeader', 'appendEntriesFor'],
+    5: ['receiveAppendEntriesResults'],
+  },
 };

@@ -21,4 +21,8 @@ export const lab: Lab = {
   },
   sources: [],
   needs: {labs: [1, 2, 3], time: 'tests', records: 'kit'},
+  functionsByStep: {
+    2: ['takeCommitted', 'advanceCommitIndex'],
+    4: ['learnCommitIndex'],
+  },
 };

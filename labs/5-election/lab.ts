@@ -28,4 +28,9 @@ export const lab: Lab = {
   },
   sources: [],
   needs: {labs: [1, 2, 3, 4], time: 'tests', records: 'kit'},
+  functionsByStep: {
+    2: ['becomeCandidate', 'requestVoteFor'],
+    3: ['handleRequestVote'],
+    4: ['receiveRequestVoteResults', 'becomeLeader'],
+  },
 };

@@ -25,4 +25,12 @@ export const lab: Lab = {
   },
   sources: ['Go labs'],
   needs: {labs: [1, 2, 3, 4, 5], time: 'timers', records: 'kit'},
+  functionsByStep: {
+    2: ['electionTimerReset', 'start'],
+    3: [
+      'leadershipBegan', 'leadershipEnded', 'entriesAppended', 'resultsReceived',
+      'currentRound', 'roundAnswered', 'entriesApplied',
+    ],
+    5: ['read'],
+  },
 };

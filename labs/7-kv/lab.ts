@@ -40,6 +40,9 @@ export const lab: Lab = {
         4: ['3C', 'what it costs', 'Figure 8'],
         5: [''],
       },
+      functionsByStep: {
+        2: ['restore', 'answer'],
+      },
     },
     {
       letter: 'b', name: 'snapshots', title: 'Snapshots', points: 7,
@@ -55,6 +58,12 @@ export const lab: Lab = {
         ],
         6: [''],
       },
+      functionsByStep: {
+        2: ['discardThrough', 'resetTo'],
+        3: ['takeSnapshot'],
+        4: ['handleInstallSnapshot'],
+        5: ['installSnapshotFor', 'receiveInstallSnapshotResults'],
+      },
     },
     {
       letter: 'c', name: 'service', title: 'The service', points: 8,
@@ -67,6 +76,13 @@ export const lab: Lab = {
         6: ['a client alone', 'clients at work', 'finding the leader'],
         7: ['thousands of clients keep', 'leads again does a request', ''],
       },
+      functionsByStep: {
+        2: ['KvStore.read', 'outcomeOf', 'KvStore.apply'],
+        3: ['handleRequest', 'apply'],
+        5: ['leadershipEnded'],
+        6: ['KvClient'],
+        7: ['snapshot', 'restore'],
+      },
     },
     {
       letter: 'd', name: 'runtime', title: 'The runtime', points: 3,
@@ -77,6 +93,11 @@ export const lab: Lab = {
         4: ['stable storage', 'one input after'],
         5: ['many inputs'],
         6: [''],
+      },
+      functionsByStep: {
+        2: ['Transport.constructor', 'Transport'],
+        4: ['start', 'receive', 'call'],
+        6: ['stop'],
       },
     },
   ],

@@ -28,6 +28,10 @@ export const lab: Lab = {
   },
   sources: ['one snapshot', 'many snapshots'],
   needs: {labs: [], time: 'tests', records: 'kit'},
+  functionsByStep: {
+    2: ['startSnapshot', 'receiveMarker'],
+    3: ['receiveToken'],
+  },
 };
 
 export const part: ElectivePart = {

@@ -34,6 +34,13 @@ export const lab: Lab = {
   },
   sources: ['the acceptor', 'the proposer', 'the learner', 'crashes', 'progress', 'agreement'],
   needs: {labs: [], time: 'tests', records: 'kit'},
+  functionsByStep: {
+    2: ['handlePrepare', 'handleAccept'],
+    3: ['startBallot', 'receivePromised', 'receiveRefused', 'receiveAccepted'],
+    4: ['handleLearn'],
+    5: ['restore'],
+    6: ['retryAfterMs'],
+  },
 };
 
 export const part: ElectivePart = {

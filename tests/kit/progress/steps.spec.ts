@@ -20,7 +20,6 @@ import {alternativesOf} from '../alternatives/all-alternatives';
 import {itAtFullSize} from '../full-size';
 import {isShipped} from '../shipped-labs';
 import {stagedSolution} from './staged-solution';
-import {WRITTEN_BY_STEP} from './written-by-step';
 
 const SERVER_ALONE = `export function createServer() {
   let state = {term: 0, isLeader: false};
@@ -71,16 +70,17 @@ describe('the steps of a page', () => {
     return {...findSubject('reference'), overlay: {[file]: laid}};
   }
 
-  it('are listed in written-by-step.ts for every shipped lab', () => {
-    const shipped = units.filter(({lab}) => isShipped(lab));
-    expect(WRITTEN_BY_STEP).to.include.keys(shipped.map(({id}) => id));
+  it('have their functions listed in every shipped lab', () => {
+    const unlisted =
+      units.filter(({lab, part}) => isShipped(lab) && !(part ?? lab).functionsByStep);
+    expect(unlisted.map(({id}) => id)).to.eql([]);
   });
 
   for (const unit of units) {
-    const written = WRITTEN_BY_STEP[unit.id];
+    const written = (unit.part ?? unit.lab).functionsByStep;
     if (written === undefined) continue;
     const [step, names] = Object.entries(written)[0]!;
-    const first = names.split(' ')[0]!;
+    const first = names[0]!;
 
     it(`turn a test green with ${first}, the first function of lab ${unit.id}`, async () => {
       const text = readKitFile(unit.page).split(`### ${step}. `)[1]!;
@@ -104,7 +104,7 @@ describe('the steps of a page', () => {
       const soFar: string[] = [];
       const lastWritten = Number(Object.keys(written).at(-1));
       for (const {number} of unit.steps.filter(other => other.number < lastWritten)) {
-        soFar.push(...written[number]?.split(' ') ?? []);
+        soFar.push(...written[number] ?? []);
         const subject = stagedSolution(unit, soFar, folder);
         for (const test of testsOf(unit, number)) {
           const {verdict, shown: {notWritten}} = await run(test, subject);
