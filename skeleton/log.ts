@@ -15,9 +15,8 @@ import type {Json, Log, LogEntry} from '#raft';
 
 /*
  * Bad arguments: throw an error if an index is negative or not an integer, or if an entry's term is
- * below 1 or not an integer. The message must name the argument (`index`, `prevLogIndex` or
- * `term`). You can use any class of Error. An index past the end is not an error: there is just no
- * entry there yet.
+ * below 1 or not an integer. You can use any class of Error, with any message. An index past the
+ * end is not an error: there is just no entry there yet.
  */
 export class RaftLog implements Log {
   // Both stay 0 until lab 7 adds snapshots. The log's first entry is at lastIncludedIndex + 1.
@@ -69,7 +68,7 @@ export class RaftLog implements Log {
    * Adds one entry at the end and returns its index (§5.3). A leader calls this; it never changes
    * what is already there (Leader Append-Only, Figure 3).
    *
-   * If the entry's term is below lastTerm, throw an error that names `term`.
+   * If the entry's term is below lastTerm, throw an error.
    */
   append(entry: LogEntry): number {
     // TODO(lab 1): check the entry, keep a copy, return its index (§5.3).
@@ -84,8 +83,7 @@ export class RaftLog implements Log {
    * now; the log drops the other three, though this server has acknowledged them.
    *
    * An entry may be replaced by one of an earlier term (Figure 8), but terms must not decrease from
-   * prevLogTerm through the new entries. If they do, throw an error that names `term` before you
-   * change anything.
+   * prevLogTerm through the new entries. If they do, throw an error before you change anything.
    *
    * Lab 7: what a snapshot covers is committed, so all servers agree on it. If prevLogIndex is
    * below lastIncludedIndex, assume that the entries up to there match.

@@ -75,9 +75,8 @@ export interface NetworkEvent {
  * duplicated or held back, and every delay is 0 ms; even so a message arrives by way of `schedule`,
  * never while it is being sent.
  *
- * Every method throws a RangeError for a server that is not in `servers`, and names that server.
- * For an invalid probability or delay, the RangeError names the argument. A call that throws
- * changes nothing.
+ * Every method throws a RangeError for a server that is not in `servers`, and for an invalid
+ * probability or delay. You choose its message. A call that throws changes nothing.
  *
  * You may call `random` in any order, and as often as you like.
  */

@@ -1,6 +1,6 @@
 /**
- * Tables of arguments that no log can take: each is refused with an error that names it, and the
- * log stays as it was.
+ * Tables of arguments that no log can take: each is refused with an error, and the log stays as it
+ * was.
  *
  * Paper: Figure 2, "State": indexes and terms are whole numbers, and the first index is 1.
  */

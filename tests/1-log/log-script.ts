@@ -104,17 +104,17 @@ export class LogScript {
     });
   }
 
-  /** A call of any method that must be refused with an error naming an argument. */
-  refuses(method: string, given: readonly ScriptValue[], naming: string): this {
+  /** A call of any method that must throw an error, because of this argument. */
+  refuses(method: string, given: readonly ScriptValue[], argument: string): this {
     const call = `${method}(${given.map(shown).join(', ')})`;
     const code = callCode(method, given.map(shown));
     this.settle();
     this.changing(`a refused ${method}()`, [], 0, false);
     return this.step({
       operations: [called(method, given)],
-      code: refusedCode(code), shows: printRefusalCode(code, naming), isRefused: true,
+      code: refusedCode(code), shows: printRefusalCode(code), isRefused: true,
       judge: ([answer]) => {
-        const failure = badlyRefused(answer!, call, naming);
+        const failure = badlyRefused(answer!, call, argument);
         if (failure === undefined) return;
         if (!this.isChecked(failure.parts.rule!, failure.parts.form)) return;
         throw new LabFailure({...failure.parts, functions: [`log.${method}`]});

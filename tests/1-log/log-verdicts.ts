@@ -105,32 +105,33 @@ export function wrongAnswer({answer, before, prev, success}: {
   });
 }
 
-/** What is wrong with the refusal of a bad argument, if anything is. */
-export function badlyRefused(answer: Answer, call: string, naming: string): LabFailure | undefined {
-  const why = {
-    source: 'skeleton/log.ts, "How to read the contract"',
-    text: naming === 'term'
-      ? 'An entry with a bad term stays in the log and is sent on, and every later comparison ' +
-        'of terms goes wrong; an error that names the term shows it at once.'
-      : 'Accepting a bad index hides a mistake elsewhere. An error that names the argument ' +
-        'reveals it at once.',
-  };
+/** A bad argument must cause an Error, whose class and message are the student's choice. */
+export function badlyRefused(
+  answer: Answer, call: string, argument: string,
+): LabFailure | undefined {
+  const source = 'skeleton/log.ts, "Bad arguments"';
   if (!('threw' in answer)) {
+    const text = argument === 'term'
+      ? 'An entry with a bad term stays in the log and is sent on. Every later comparison of ' +
+        'terms then goes wrong.'
+      : 'Accepting a bad index hides a mistake elsewhere. An error reveals it at once.';
     return new LabFailure({
-      kind: 'contract', rule: 'log-refuses-bad-arguments', why,
-      found: 'took a bad argument', form: naming,
-      claim: `RaftLog accepted a bad argument — it must throw an error that names ${naming}.`,
+      kind: 'contract', rule: 'log-refuses-bad-arguments', why: {source, text},
+      found: 'took a bad argument', form: argument,
+      claim: `RaftLog accepted a bad argument — it must throw an error for this ${argument}.`,
       facts: [{who: 'the call', what: call}, {who: 'it answered', what: shownAnswer(answer)}],
     });
   }
   const {name, message} = answer.threw;
-  if (name !== 'not an Error' && new RegExp(`\\b${naming}\\b`).test(message)) return undefined;
+  if (name !== 'not an Error') return undefined;
+  // Stored results have this rule's id, from the time when it also judged the message.
   return new LabFailure({
-    kind: 'contract', rule: 'log-names-bad-arguments', why,
-    found: 'no name of a bad argument', form: naming,
-    claim: 'RaftLog refused a bad argument without naming it — the error message must contain ' +
-      `"${naming}".`,
-    facts: [{who: 'the call', what: call}, {who: 'the error', what: `${name}: ${message}`}],
+    kind: 'contract', rule: 'log-names-bad-arguments',
+    why: {source, text: 'Only an Error records the line that threw it.'},
+    found: 'no Error for a bad argument', form: argument,
+    claim: 'RaftLog threw a value that is not an Error — write throw new Error(…), with any ' +
+      'message.',
+    facts: [{who: 'the call', what: call}, {who: 'it threw', what: message}],
   });
 }
 

@@ -39,31 +39,30 @@ const exact: readonly ExactCase[] = [
 
 interface RefusalCase extends Row {
   readonly call: readonly [method: string, ...values: readonly ScriptValue[]];
-  readonly names: RegExp;
 }
 
 const NaN_: ScriptValue = {$special: 'NaN'};
 const refusals: readonly RefusalCase[] = [
-  {call: ['createEndpoint', 'S9'], names: /S9/, because: 'there is no S9 to put on the network'},
-  {call: ['send', 'S9', 'a'], names: /S9/, because: 'there is no S9 to send to'},
-  {call: ['cutOff', 'S9'], names: /S9/, because: 'there is no S9 to cut off'},
-  {call: ['cutOneWay', 'S1', 'S9'], names: /S9/, because: 'no link leads to S9'},
-  {call: ['cutOneWay', 'S9', 'S1'], names: /S9/, because: 'no link leads from S9'},
-  {call: ['partition', [['S1'], ['S2', 'S9']]], names: /S9/, because: 'no group has an S9'},
-  {call: ['setLoss', 1.5], names: /lossProbability/, because: 'no loss is above 1'},
-  {call: ['setLoss', NaN_], names: /lossProbability/, because: 'NaN is no probability'},
-  {call: ['setDuplication', -0.1], names: /duplicationProbability/, because: 'no chance below 0'},
-  {call: ['setDelay', {delayMsMin: -1, delayMsMax: 5}], names: /delayMsMin/,
+  {call: ['createEndpoint', 'S9'], because: 'there is no S9 to put on the network'},
+  {call: ['send', 'S9', 'a'], because: 'there is no S9 to send to'},
+  {call: ['cutOff', 'S9'], because: 'there is no S9 to cut off'},
+  {call: ['cutOneWay', 'S1', 'S9'], because: 'no link leads to S9'},
+  {call: ['cutOneWay', 'S9', 'S1'], because: 'no link leads from S9'},
+  {call: ['partition', [['S1'], ['S2', 'S9']]], because: 'no group has an S9'},
+  {call: ['setLoss', 1.5], because: 'no loss is above 1'},
+  {call: ['setLoss', NaN_], because: 'NaN is no probability'},
+  {call: ['setDuplication', -0.1], because: 'no chance below 0'},
+  {call: ['setDelay', {delayMsMin: -1, delayMsMax: 5}],
     because: 'nothing arrives before it was sent'},
-  {call: ['setDelay', {delayMsMin: 0, delayMsMax: 2.5}], names: /delayMsMax/,
+  {call: ['setDelay', {delayMsMin: 0, delayMsMax: 2.5}],
     because: 'a delay is in whole milliseconds'},
-  {call: ['setDelay', {delayMsMin: 6, delayMsMax: 5}], names: /delayMsMin|delayMsMax/,
+  {call: ['setDelay', {delayMsMin: 6, delayMsMax: 5}],
     because: 'a range does not end before it begins'},
   {call: ['setReordering', {reorderProbability: 2, delayMsMin: 1, delayMsMax: 2}],
-    names: /reorderProbability/, because: 'no reordering is above 1'},
+    because: 'no reordering is above 1'},
   {call: ['setReordering', {reorderProbability: 1, delayMsMin: 1, delayMsMax: NaN_}],
-    names: /delayMsMax/, because: 'NaN is no delay'},
-  {call: ['setDelay', {delayMsMin: 0.5, delayMsMax: 3}], names: /delayMsMin/,
+    because: 'NaN is no delay'},
+  {call: ['setDelay', {delayMsMin: 0.5, delayMsMax: 3}],
     because: 'a delay begins at a whole millisecond, too'},
 ];
 
@@ -103,11 +102,11 @@ lab(2, 'network', () => {
 
     table('a wrong argument is refused and changes nothing', {
       points: 0.2, module: 'network', name: 'refused',
-    }, refusals, async (scene, {call: [method, ...values], names}) => {
+    }, refusals, async (scene, {call: [method, ...values]}) => {
       const network = new NetworkScript(scene, {servers: 3});
       const all = 'S1 S2 S3';
 
-      await network.expectRefused(method, values, {names, rule: REFUSED});
+      await network.expectRefused(method, values, {rule: REFUSED});
 
       await network.expectReach({S1: all, S2: all, S3: all}, REFUSED_CHANGES_NOTHING);
     });

@@ -11,7 +11,7 @@ const CONTRACT = 'harness/raft/network-interface.ts';
 
 export const REFUSED: Rule = {
   id: 'network-refuses-bad-arguments',
-  rule: 'an invalid server, probability or delay must cause a RangeError that names it',
+  rule: 'an invalid server, probability or delay must cause a RangeError',
   why: 'Otherwise a mistyped name in a test would cut nothing, and the test would prove nothing.',
   source: CONTRACT,
 };

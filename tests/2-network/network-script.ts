@@ -200,23 +200,22 @@ export class NetworkScript extends NetworkVerbs {
     });
   }
 
-  /** Asks for something that the contract refuses, with an error that says what is wrong. */
+  /** Asks for something that the contract refuses. The error may have any message. */
   async expectRefused(
-    method: string, values: readonly ScriptValue[],
-    {names, rule}: {readonly names: RegExp; readonly rule: Rule},
+    method: string, values: readonly ScriptValue[], {rule}: {readonly rule: Rule},
   ): Promise<void> {
     const on = method === 'send' ? this.id('S1') : this.id('network');
     const told = `${method}(${values.map(written).join(', ')})`;
     const operation: Operation = {call: method, on, arguments: values, as: 'result'};
     const answer = await this.attempt({operation, told});
     const thrown = 'threw' in answer ? answer.threw : undefined;
-    if (thrown?.name === 'RangeError' && names.test(thrown.message)) return;
+    if (thrown?.name === 'RangeError') return;
     const found = thrown === undefined ? 'was accepted' : `threw ${thrown.name}: ${thrown.message}`;
     this.break(rule, {
       what: `The call ${told} ${found}`.replace(/\.$/, ''),
       facts: [
         {who: 'the call', what: `${told} ${found}`},
-        {who: 'expected', what: `a RangeError whose text has ${names.source.replace('|', ' or ')}`},
+        {who: 'expected', what: 'a RangeError'},
       ],
       ...(thrown === undefined ? {} : {thrown}),
     });

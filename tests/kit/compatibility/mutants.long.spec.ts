@@ -22,8 +22,10 @@ import {addMutants, kitCopy} from './kit-with-tests';
 
 /** These survive on purpose, because a later release corrected the verdict. */
 const SURVIVORS_BY_RELEASE: Readonly<Record<string, readonly string[]>> = {
-  // Students' tests may now import sinon.
-  '25e3bf6': ['1 L-T-imports'],
+  // Students' tests may now import sinon, and an error may have any message.
+  '25e3bf6': [
+    '1 L-T-imports', '1 L-nameless-error', '2 names-the-wrong-argument', '2 refuses-without-a-name',
+  ],
   // The mistake is harmless, so only lab 3 looks for it.
   '86a432e': ['5 late-refusal-unmatches'],
   // The page allows a candidate to ask again.
@@ -65,7 +67,7 @@ describe('the mutants', () => {
         const changed = mutants.filter(mutant => !tried.has(fingerprint(mutant)));
         for (const mutant of changed) tried.add(fingerprint(mutant));
         expect(await listSurvivors(changed, solution.folder, host))
-          .to.deep.equal(SURVIVORS_BY_RELEASE[release] ?? []);
+          .to.have.members(SURVIVORS_BY_RELEASE[release] ?? []);
       });
     });
   }

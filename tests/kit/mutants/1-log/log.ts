@@ -193,17 +193,7 @@ function checkWhole`],
        '    throw (`${argument} must be whole'],
     ],
     caughtBy: ['bad-index-1', 'bad-index-2', 'bad-index-4'],
-    says: /without naming it|not an Error/,
-  },
-  'L-nameless-error': {
-    mistake: 'refuses a bad number without saying which',
-    harms: 'nothing',
-    edits: [
-      ['${argument} must be whole and at least ${least}, but is ${value}',
-       'must be whole and at least ${least}, but is ${value}'],
-    ],
-    caughtBy: ['bad-term-1', 'bad-term-2', 'bad-term-5'],
-    says: /without naming it/,
+    says: /not an Error/,
   },
 
   // checkEntry

@@ -46,7 +46,7 @@ import 'fast-check';`],
     mistake: 'the student\'s tests demand an error of their own log',
     harms: 'nothing',
     edits: [
-      ['      expect(() => log.append({term: 2, command: \'late\'})).to.throw(/term/);',
+      ['      expect(() => log.append({term: 2, command: \'late\'})).to.throw();',
        '      expect(() => log.append({term: 2, command: \'late\'})).to.throw(TypeError);'],
     ],
     caughtBy: ['own-tests'],

@@ -341,19 +341,6 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
     says: /a link that is cut carries nothing, and every/,
   },
 
-  // requireServer
-  'refuses-without-a-name': {
-    mistake: 'refuses an unknown server without naming it',
-    harms: 'nothing',
-    edits: [
-      ['    throw new RangeError(`no server is called ${String(server)}; there are ' +
-        '${servers.join(\', \')}`);',
-       '    throw new RangeError(\'no such server\');'],
-    ],
-    caughtBy: ['refused-1', 'refused-3'],
-    says: /an invalid server, probability or delay must cause/,
-  },
-
   // requireProbability
   'takes-nan': {
     mistake: 'takes NaN for a probability',
@@ -364,17 +351,6 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
     ],
     caughtBy: ['refused-8'],
     says: /The call setLoss\(NaN\) was accepted/,
-  },
-  'names-the-wrong-argument': {
-    mistake: 'calls every probability lossProbability in its errors',
-    harms: 'nothing',
-    edits: [
-      ['  throw new RangeError(`${argument} must be from 0 to 1, but is ${String(probability)}`);',
-       `
-  throw new RangeError(\`lossProbability must be from 0 to 1, but is \${String(probability)}\`);`],
-    ],
-    caughtBy: ['refused-13', 'refused-9'],
-    says: /an invalid server, probability or delay must cause/,
   },
   'refuses-with-any-error': {
     mistake: 'refuses with an Error that is no RangeError',

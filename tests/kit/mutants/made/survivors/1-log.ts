@@ -23,10 +23,10 @@ export const groups: readonly Group[] = [
   },
   {
     file: 'log.ts', reason: 'allowed',
-    because: 'Only two arguments have to be looked at and named.',
+    because: 'Only indexes and the terms of entries have to be checked.',
     sentence: {
       file: 'skeleton/log.ts',
-      text: 'The message must name the argument (`index`, `prevLogIndex` or `term`)',
+      text: 'throw an error if an index is negative or not an integer',
     },
     survivors: {
       'RaftLog.appendEntries': [
