@@ -87,8 +87,13 @@ export function testsOfStep<Test extends {readonly title: string}>(
   return tests.filter(({title}) => stepOf(unit, title) === number);
 }
 
-/** The lab's table decides first, then the page's commands, and then the step for all others. */
+/**
+ * A direct test names its step. For the others the lab's table decides first, then the page's
+ * commands, and then the step for all others.
+ */
 function stepOf({lab, part, steps}: Unit, title: string): number | undefined {
+  const named = /direct tests of step (\d+) /.exec(title);
+  if (named !== null) return Number(named[1]);
   const isInTitle = (text: string): boolean => text !== '' && title.includes(text);
   const stated = (part ?? lab).testsByStep;
   const step = steps.findLast(({number}) => stated?.[number]?.some(isInTitle)) ??

@@ -1,8 +1,9 @@
 /**
  * Groups failures into problems, and puts the worst problem first.
  *
- * A problem is the failures of one lab that broke the same rule in the same form. Damage that a
- * run showed comes before a risk. Other ties keep the order of the tests.
+ * A problem is the failures of one lab that broke the same rule in the same form. A direct test's
+ * failure comes first, because it needs no guess and often causes the others. Damage that a run
+ * showed comes before a risk. Other ties keep the order of the tests.
  * Promises: it compares ids, and reads no sentence.
  * Read next: problem-lines.ts; scenario/protection.ts.
  */
@@ -28,6 +29,7 @@ export interface Symptom {
   readonly rule: string;
   readonly form: string;
   readonly harm: ProblemHarm;
+  readonly isDirect?: boolean;
 }
 
 export interface Problem<Failure = ScenarioResult> {
@@ -46,13 +48,17 @@ export function groupIntoProblems<Failure>(
   });
   const groups = groupsByRule.flatMap(group => {
     const groupsByForm = groupByKey(group, failure => symptomOf(failure).form);
-    return groupsByForm.length > FORMS_MAX ? [group] : groupsByForm;
+    const isDirect = symptomOf(group[0]).isDirect === true;
+    return groupsByForm.length > FORMS_MAX && !isDirect ? [group] : groupsByForm;
   });
-  return groups
+  const problems = groups
     .sort(([a], [b]) => failures.indexOf(a) - failures.indexOf(b))
     .sort(([a], [b]) => Number(showsDamage(symptomOf(b))) - Number(showsDamage(symptomOf(a))))
     .map(group => ({harm: symptomOf(group[0]).harm, failures: group}))
     .sort((a, b) => HARMS.indexOf(a.harm) - HARMS.indexOf(b.harm));
+  const direct = problems.filter(problem => symptomOf(problem.failures[0]).isDirect === true)
+    .sort((a, b) => failures.indexOf(a.failures[0]) - failures.indexOf(b.failures[0]));
+  return [...new Set([...direct, ...problems])];
 }
 
 /** The problems of a run. Results that did not fail are ignored. */
@@ -67,7 +73,7 @@ export function failureSymptom(lab: string, parts: FailureParts): Symptom {
   const harm = rankHarm(protectedBy(parts), {rule, hasStopped: parts.cause !== undefined});
   // An exception is known by its line, whichever call led there.
   const thrownAt = harm === 'crash' ? parts.stack?.[0] : undefined;
-  return {lab, rule, harm, form: thrownAt ?? formOf(parts)};
+  return {lab, rule, harm, form: thrownAt ?? formOf(parts), ...parts.isDirect && {isDirect: true}};
 }
 
 /** Code that throws or loops is worse than other ways to make no progress. */

@@ -71,11 +71,7 @@ function reportOptions(
         isSelection: isSelection(options), typeErrors: await typesChecked,
         recordsValues: options.verbose === true,
       };
-      // A graded test that fails explains more than a first call does.
-      const graded = [...tests.definitionsByResult].filter(([, test]) => !test.options.isUngraded);
-      const definitionsByResult = graded.some(([{verdict}]) => verdict === 'failed')
-        ? new Map(graded) : tests.definitionsByResult;
-      return explainProblems({...tests, definitionsByResult, search, look, isVerbose, signal});
+      return explainProblems({...tests, search, look, isVerbose, signal});
     },
   };
 }

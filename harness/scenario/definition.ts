@@ -23,7 +23,7 @@ import type {Variation} from './variation';
 
 export type AddedProgram = 'transport' | 'driver' | 'wholeServer' | 'silent' | 'longLife' |
   'manyReads' | 'manyConnections' | 'longLog' | 'manyMessages' | 'longServer' | 'manyClients' |
-  'manyShardClients' | 'firstCall';
+  'manyShardClients' | 'direct';
 
 /** All that the body of a scenario may use, whatever it is about. */
 export interface AnyScene extends Ground {
@@ -119,7 +119,7 @@ export interface ScenarioOptions extends UsualOptions {
   readonly isRepeated?: boolean;
   /** Of an elective: `npx flotilla explore` runs it, and its `everySchedule` goes further. */
   readonly isSearched?: boolean;
-  /** `firstCall` sets this. Only `flotilla test` and `replay` run such a test. */
+  /** `directTests` sets this. Only `flotilla test` and `replay` run such a test. */
   readonly isUngraded?: boolean;
   /** `table` sets this. Rows are short, so they run first. */
   readonly isRow?: boolean;

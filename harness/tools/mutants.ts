@@ -34,6 +34,10 @@ export interface MutantsOptions extends PointsOptions, SlowestOptions {
   readonly points?: boolean;
   /** Runs the mutants that a machine makes, not those written by hand. */
   readonly made?: boolean;
+  /** Runs generated mutants against the tests of their own steps. */
+  readonly steps?: boolean;
+  /** With `steps`: the folder of the solution to change, in place of the reference. */
+  readonly subject?: string;
   /** Runs only scenarios with this text in their group or title. */
   readonly grep?: string;
   /** Runs the permitted variants in place of the broken ones. */
@@ -45,6 +49,8 @@ export interface MutantsOptions extends PointsOptions, SlowestOptions {
 export async function mutantsCommand(
   labsNamed: readonly string[], options: MutantsOptions,
 ): Promise<void> {
+  if (options.steps === true) return stepsCommand(labsNamed, options);
+  if (options.subject !== undefined) throw new WrongUse('--subject needs --steps');
   const {slowest, screen, home, graded, json: _json, ...others} = options;
   if (slowest !== true) {
     if ((screen ?? home ?? graded) === undefined) return catchMutants(labsNamed, options);
@@ -55,6 +61,17 @@ export async function mutantsCommand(
   }
   const {slowestCommand} = require('./slowest/slowest') as typeof import('./slowest/slowest');
   return slowestCommand(labsNamed, options);
+}
+
+async function stepsCommand(
+  labsNamed: readonly string[], {steps: _steps, subject, sample, json, ...others}: MutantsOptions,
+): Promise<void> {
+  if (Object.keys(others).length > 0) {
+    throw new WrongUse('--steps goes only with --subject, --sample and --json');
+  }
+  const {runSteps} = require('../../tests/kit/mutants/steps/steps-command') as
+    typeof import('../../tests/kit/mutants/steps/steps-command');
+  return leave(await runSteps(labsNamed, {subject, sample, json, print}) ? 0 : 1);
 }
 
 async function catchMutants(

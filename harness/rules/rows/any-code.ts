@@ -7,6 +7,7 @@ import {userOf} from '../../world/lab-failure';
 import type {RuleRows} from '../row';
 
 export const CODE_RULES = {
+  'direct-test': {harm: 'progress'},
   'error-of-the-kit': {harm: 'nothing'},
   'events-come-to-an-end': {
     harm: 'progress',
@@ -23,7 +24,6 @@ export const CODE_RULES = {
     hint: 'What must change for that loop to end? Nothing else runs until your function has ' +
       'returned.',
   },
-  'first-call-works': {harm: 'progress'},
   'handles-its-rejections': {
     harm: 'progress',
     hint: 'Which promise is rejected there? If that error can happen in a correct run, where ' +

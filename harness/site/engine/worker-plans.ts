@@ -25,13 +25,13 @@ export interface WorkerPlan {
 export const LABS_WORKER: WorkerPlan = {
   entry: path.join(__dirname, 'worker.ts'),
   inBoxes: [
-    /^(harness\/(guests|raft)|tests\/[^/]+\/variants)\/.*(?<!\.d)\.ts$/,
+    /^(harness\/(guests|raft)|tests\/[^/]+\/(direct|variants))\/.*(?<!\.d)\.ts$/,
     /^harness\/host\/(guest|json|of-package|stack-overflow)\.ts$/,
     /^skeleton\/warm-up\/.*\.ts$/,
   ],
   loaded: [
     /^tests\/.*\.spec\.ts$/, /^labs\/[^/]+\/lab\.ts$/, /^harness\/diagnosis\/part\.ts/,
-    /^harness\/submission\/take-zip\.ts$/,
+    /^harness\/submission\/take-zip\.ts$/, /^tests\/[^/]+\/direct\/.*\.ts$/,
   ],
   read: [
     /^package\.json$/, /^skeleton\/.*\.ts$/, /^labs\/.*\.md$/, /^(harness|tests)\/.*\.story$/,

@@ -9,7 +9,7 @@ import type {TestOptions} from '../../../harness/runner/test-options';
 import {findAllNamed} from '../../../harness/scenario/labs';
 import {flotilla} from './run-flotilla';
 
-const LAB_FILE = 'tests/4-commit/00-first-function.spec.ts';
+const LAB_FILE = 'tests/4-commit/00-direct-tests.spec.ts';
 const KIT_FILE = 'tests/kit/host/json.spec.ts';
 
 function filesOf(words: readonly string[], options: TestOptions = {}): readonly string[] {

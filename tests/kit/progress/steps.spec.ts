@@ -16,7 +16,6 @@ import {resultOf} from '../../../harness/scenario/results';
 import {findSubject} from '../../../harness/scenario/subject';
 import type {Subject} from '../../../harness/scenario/subject';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {alternativesOf} from '../alternatives/all-alternatives';
 import {itAtFullSize} from '../full-size';
 import {isShipped} from '../shipped-labs';
 import {stagedSolution} from './staged-solution';
@@ -29,16 +28,16 @@ const SERVER_ALONE = `export function createServer() {
 
 /** Each row has a lab, a file, a function, a wrong first line for it, and the failure. */
 const MISTAKES = [
-  [1, 'log', 'lastIndex', 'return -1', 'In a new log, lastIndex must be 0, but is -1.'],
-  [1, 'log', 'append', 'return NaN', 'the result must be 1, but is NaN'],
-  [2, 'network', 'createEndpoint', 'return', 'must be "function", but is "undefined"'],
-  [3, 'terms', 'becomeFollower', 'term--', 'currentTerm must be 3, but is 2'],
-  [3, 'terms', 'observeTerm', 'return', 'role must be "follower", but is "candidate"'],
-  [4, 'commit', 'takeCommitted', 'return {index: 1}', 'lastApplied must be 1, but is 0'],
-  [5, 'election', 'becomeCandidate', 'return', 'role must be "candidate"'],
-  [6, 'timing', 'electionTimerReset', 'return', 'but is "not called"'],
-  [7, 'kv-store', 'read', 'return', 'must be null, but is undefined'],
-  [7, 'kv-store', 'apply', 'return 2', 'the second outcome must be 4, but is 2'],
+  [1, 'log', 'lastIndex', 'return -1', 'In a test of lastIndex, the result is -1 — it must be 0.'],
+  [1, 'log', 'append', 'return NaN', 'the result is NaN — it must be 1'],
+  [2, 'network', 'createEndpoint', 'return', 'is \'undefined\' — it must be \'function\''],
+  [3, 'terms', 'becomeFollower', 'term--', 'currentTerm is 2 — it must be 3'],
+  [3, 'terms', 'observeTerm', 'return', 'currentTerm is 2 — it must be 3'],
+  [4, 'commit', 'takeCommitted', 'return {index: 1}', 'lastApplied is 0 — it must be 1'],
+  [5, 'election', 'becomeCandidate', 'return', 'currentTerm is 2 — it must be 3'],
+  [6, 'timing', 'electionTimerReset', 'return', 'startElection is not called'],
+  [7, 'kv-store', 'read', 'return', 'is undefined — it must be null'],
+  [7, 'kv-store', 'apply', 'return 2', 'the result is 2 — it must be 4'],
 ] as const;
 
 const units = unitsOf(allLabs(), readKitFile).filter(({lab}) => !lab.isFromScratch);
@@ -130,12 +129,6 @@ describe('the steps of a page', () => {
       const {shown} = await run(findTest(), referenceWith(`${file}.ts`, text));
       expect(shown.failure?.parts.claim).to.include(claim);
       expect(registry.scenariosOf(lab)).to.not.include(findTest());
-    });
-
-    itAtFullSize(`accept the ${name} of other designs`, async () => {
-      for (const subject of alternativesOf(lab)) {
-        expect((await run(findTest(), subject)).verdict, subject.name).to.equal('passed');
-      }
     });
   }
 });

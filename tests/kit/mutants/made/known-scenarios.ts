@@ -19,6 +19,11 @@ export function scenariosOf(lab: number): readonly ScenarioDefinition[] {
   return [...registry.scenariosOf(found), ...registry.hiddenScenariosOf(found)];
 }
 
+export function withUngraded(lab: number): readonly ScenarioDefinition[] {
+  const found = findLab(String(lab));
+  return [...registry.homeScenariosOf({lab: found}), ...registry.hiddenScenariosOf(found)];
+}
+
 export function readKnownScenarios(): ScenarioNamesByLab {
   return JSON.parse(fs.readFileSync(knownFile, 'utf8')) as ScenarioNamesByLab;
 }

@@ -60,7 +60,7 @@ export async function runMade(
 }
 
 /** Files of the reference: all of a lab or part, or the one that is named. */
-function chosenFiles(named: readonly string[]): ((file: string) => boolean) | undefined {
+export function chosenFiles(named: readonly string[]): ((file: string) => boolean) | undefined {
   if (named.length === 0) return undefined;
   const chosen = new Set(named.flatMap(word => {
     const {lab, part} = findNamed(word);

@@ -32,16 +32,19 @@ export interface LabRun {
   /** Whether a mutant has been through the later labs before; none has if absent. */
   readonly isKnown?: (mutant: MadeMutant) => boolean;
   /** Names of the scenarios of the own lab to run. The default is all. */
-  readonly names?: readonly string[];
+  readonly names?: readonly string[] | undefined;
+  /** The solution that the mutants were made of, if it is not the reference. */
+  readonly folder?: string | undefined;
 }
 
 /** The fates of mutants of one lab, in their order. */
 export async function runMutants(
-  lab: number, mutants: readonly MadeMutant[], {trials, isKnown = () => false, names}: LabRun,
+  lab: number, mutants: readonly MadeMutant[], run: LabRun,
 ): Promise<readonly Fate[]> {
-  const own = await runAgainst([lab], mutants, {trials, names});
+  const {trials, isKnown = () => false, names, folder} = run;
+  const own = await runAgainst([lab], mutants, {trials, names, folder});
   const left = mutants.filter(mutant => !own.has(mutant) && !isKnown(mutant));
-  const later = await runAgainst(laterLabs(lab), left, {trials});
+  const later = await runAgainst(laterLabs(lab), left, {trials, folder});
   return mutants.map(mutant => ({
     mutant, caughtBy: own.get(mutant) ?? later.get(mutant),
     caughtIn: own.has(mutant) ? 'own lab' : later.has(mutant) ? 'later lab' : undefined,
@@ -54,9 +57,8 @@ function laterLabs(own: number): readonly number[] {
 }
 
 /** The mutants that are caught, each with the first scenario to do it. */
-async function runAgainst(
-  labs: readonly number[], mutants: readonly MadeMutant[],
-  {trials, names}: {readonly trials: Trials; readonly names?: readonly string[] | undefined},
+export async function runAgainst(
+  labs: readonly number[], mutants: readonly MadeMutant[], {trials, names, folder}: LabRun,
 ): Promise<ReadonlyMap<MadeMutant, string>> {
   if (labs.length === 0 || mutants.length === 0) return new Map();
   const files = [...byFile(mutants)];
@@ -64,20 +66,21 @@ async function runAgainst(
   const firsts = new Map<string, number>();
   let probes = 0;
   for (const [file, ofFile] of files) {
-    const text = fs.readFileSync(path.join(root, 'reference', file), 'utf8');
+    const text = fs.readFileSync(path.join(folder ?? path.join(root, 'reference'), file), 'utf8');
     probed[file] = layOver(file, withProbes(text, ofFile, probes));
     firsts.set(file, probes);
     probes += ofFile.length;
   }
   const scenarios = (await Promise.all([...labs].reverse().map(lab =>
-    trials.reach({lab, probed, probes, names})))).flat();
+    trials.reach({lab, probed, probes, names, folder})))).flat();
   const caught = await Promise.all(files.map(([file, ofFile]) =>
-    runFile(ofFile, {scenarios, trials, first: firsts.get(file)!})));
+    runFile(ofFile, {scenarios, trials, folder, first: firsts.get(file)!})));
   return new Map(caught.flatMap(ofFile => [...ofFile]));
 }
 
 async function runFile(
-  mutants: readonly MadeMutant[], {scenarios, trials, first}: {
+  mutants: readonly MadeMutant[], {scenarios, trials, folder, first}: {
+    readonly folder: string | undefined;
     readonly scenarios: readonly ReachingScenario[]; readonly trials: Trials;
     /** The number of the first mutant's probe. */
     readonly first: number;
@@ -94,7 +97,7 @@ async function runFile(
       .filter(({reached}) => reached === 'all' || reached.includes(first + n))
       .sort((a, b) => Number(a.isHidden) - Number(b.isHidden) || worth(b) - worth(a));
     const found = await trials.firstToCatch({
-      file: mutant.file, laidOver: laidOver[n]!,
+      folder, file: mutant.file, laidOver: laidOver[n]!,
       scenarios: tried.map(({lab, name}) => [lab, name] as const),
     });
     if (found === -1) continue;

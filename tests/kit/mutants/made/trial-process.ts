@@ -13,7 +13,7 @@ import {RepeatedLoop} from '../../../../harness/scenario/repeated-loop';
 import {resultOf, resultOfRun} from '../../../../harness/scenario/results';
 import {runSeed} from '../../../../harness/scenario/run';
 import {findSubject} from '../../../../harness/scenario/subject';
-import {scenariosOf} from './known-scenarios';
+import {scenariosOf, withUngraded} from './known-scenarios';
 import {noteProbes} from './probes';
 
 /** A scenario, as far as the other side knows it. */
@@ -28,15 +28,18 @@ export interface ReachingScenario {
 }
 
 export interface ReachQuestion {
+  /** Another solution than the reference. */
+  readonly folder?: string | undefined;
   readonly lab: number;
   /** Files of the reference with probes in them. */
   readonly probed: Readonly<Record<string, string>>;
   readonly probes: number;
-  /** Names of the scenarios to run. The default is all of the lab. */
+  /** Names of the scenarios to run. The default is all of the lab that are graded. */
   readonly names?: readonly string[] | undefined;
 }
 
 export interface TrialQuestion {
+  readonly folder?: string | undefined;
   /** Files of the reference, with those that take their place. */
   readonly file: string;
   readonly laidOver: string;
@@ -68,12 +71,12 @@ const host = new InProcessHost({watchdog});
 const reference = findSubject('reference');
 
 async function reachOf(
-  {lab, probed, probes, names}: ReachQuestion,
+  {lab, probed, probes, names, folder = reference.folder}: ReachQuestion,
 ): Promise<readonly ReachingScenario[]> {
-  const subject = {...reference, name: 'skeleton', overlay: probed};
+  const subject = {name: 'skeleton', folder, overlay: probed};
   const ran = noteProbes(probes);
   const found: ReachingScenario[] = [];
-  for (const definition of scenariosOf(lab)) {
+  for (const definition of names === undefined ? scenariosOf(lab) : withUngraded(lab)) {
     if (names?.includes(definition.name) === false) continue;
     ran.fill(0);
     const {verdict, shown, seedsRun} =
@@ -91,10 +94,11 @@ async function reachOf(
  * The first scenario that catches the mutant, as a position in the list; -1 if none does. One that
  * does not exist catches nothing.
  */
-async function firstToCatch({file, laidOver, scenarios}: TrialQuestion): Promise<number> {
-  const subject = {...reference, name: 'skeleton', overlay: {[file]: laidOver}};
+async function firstToCatch(question: TrialQuestion): Promise<number> {
+  const {file, laidOver, scenarios, folder = reference.folder} = question;
+  const subject = {name: 'skeleton', folder, overlay: {[file]: laidOver}};
   for (const [n, [lab, name]] of scenarios.entries()) {
-    const definition = scenariosOf(lab).find(one => one.name === name);
+    const definition = withUngraded(lab).find(one => one.name === name);
     if (definition === undefined) continue;
     const {verdict} = await resultOf(definition, {subject, host, explain: false});
     if (verdict !== 'passed') return n;

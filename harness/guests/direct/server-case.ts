@@ -1,0 +1,86 @@
+/**
+ * A case that calls one function with a Raft server, and checks all of the server's state.
+ *
+ * Paper: Figure 2, "State".
+ * Promises: a field that the case does not name must stay as it was. So must the election timer.
+ * Read next: direct-test.ts; ../testing/test-server.ts.
+ */
+import {logTerms} from '../testing/drawn-log';
+import type {TestServerOptions} from '../testing/server-options';
+import type {TestServer} from '../testing/test-server';
+import type {CaseRun} from './case-run';
+
+const FIELDS = [
+  'currentTerm', 'role', 'votedFor', 'leaderId', 'votesGranted', 'snapshot', 'log', 'commitIndex',
+  'lastApplied', 'matchIndex', 'nextIndex',
+] as const;
+
+type Field = (typeof FIELDS)[number];
+
+/** `log` is written as '1 1 2', and `votesGranted` as a sorted array. */
+export type ServerFields = Readonly<Partial<Record<Field, unknown>>>;
+
+export interface ServerCase {
+  readonly state: TestServerOptions;
+  /**
+   * Calls of the same file's functions that come first, each as a name and arguments. A design may
+   * keep notes of its own, so a state that it has to know must be reached this way.
+   */
+  readonly earlier?: readonly (readonly [name: string, ...values: unknown[]])[];
+  /** The arguments after the server. */
+  readonly arguments?: readonly unknown[];
+  /** The result is checked only if this key is there. */
+  readonly returns?: unknown;
+  /** New values. In `nextIndex` and `matchIndex`, a server that is left out may have any value. */
+  readonly changes?: ServerFields;
+  /** The default is false. */
+  readonly resetsTimer?: boolean | 'either';
+}
+
+export function runServerCase(run: CaseRun, calls: string, serverCase: ServerCase): void {
+  const [file = '', name = ''] = calls.split('.');
+  const server = run.server(serverCase.state);
+  const functions = run.load<Record<string, (...values: unknown[]) => unknown>>(file);
+  for (const [earlierName, ...values] of serverCase.earlier ?? []) {
+    run.call(functions, earlierName, server, ...structuredClone(values));
+  }
+  const before = readFields(server);
+  const resetsBefore = server.electionTimerResets;
+  // The function may keep or change its arguments, and several cases may share them.
+  const result = run.call(functions, name, server, ...structuredClone(serverCase.arguments ?? []));
+
+  if (result instanceof Promise) {
+    run.failInWords({name, actual: 'async', expected: 'a function without async'});
+  }
+  expectFields(run, server, {...before, ...serverCase.changes});
+  if ('returns' in serverCase) run.expect('result', result, serverCase.returns);
+  expectTimer(run, server.electionTimerResets > resetsBefore, serverCase.resetsTimer ?? false);
+}
+
+export function readFields({state}: TestServer): ServerFields {
+  const {votesGranted, nextIndex, matchIndex, snapshot} = state;
+  return {
+    ...state,
+    log: logTerms(state.log),
+    snapshot: snapshot && {...snapshot},
+    votesGranted: votesGranted instanceof Set ? [...votesGranted].sort() : votesGranted,
+    nextIndex: {...nextIndex},
+    matchIndex: {...matchIndex},
+  };
+}
+
+/** Checks the fields that `expected` names. */
+export function expectFields(run: CaseRun, server: TestServer, expected: ServerFields): void {
+  const actual = readFields(server);
+  for (const field of FIELDS) {
+    if (field in expected) run.expect(field, actual[field], expected[field]);
+  }
+}
+
+function expectTimer(run: CaseRun, wasReset: boolean, mustReset: boolean | 'either'): void {
+  if (mustReset === 'either' || wasReset === mustReset) return;
+  const describe = (isReset: boolean): string => (isReset ? 'reset' : 'left alone');
+  run.failInWords({
+    name: 'the election timer', actual: describe(wasReset), expected: describe(mustReset),
+  });
+}

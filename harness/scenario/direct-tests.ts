@@ -1,0 +1,105 @@
+/**
+ * Makes scenarios of direct tests. They earn no points, and are never graded.
+ *
+ * Promises: a case fails only in a box of its own. Cases share a box as long as they pass, because
+ * that is faster.
+ * Read next: guests/direct/direct-test.ts, the form of such a test.
+ */
+import type {CaseStory, Mismatch} from '../guests/direct/case-run';
+import type {DirectAnswer, DirectNews, DirectRequest} from '../guests/direct/direct-guest';
+import type {DirectTest} from '../guests/direct/direct-test';
+import {kitModules, path, root} from '../host/surroundings';
+import {LabFailure} from '../world/lab-failure';
+import type {Scene} from './definition';
+import {folderOf, labNumbered} from './labs';
+import {scenario, section} from './language';
+import {registry} from './registry';
+
+const BOX = 'your code';
+/** A case that takes longer waits for a promise that never settles. */
+const CASE_MS_MAX = 120_000;
+const NEVER_ENDS: Mismatch = {name: 'a promise', actual: 'still pending', expected: 'settled'};
+
+interface TestInFile {
+  readonly test: DirectTest;
+  readonly file: string;
+  readonly source: string;
+}
+
+/**
+ * States the tests of files in the lab's folder `direct/`, in the order of their steps. Call it
+ * inside `lab`.
+ *
+ * @param sourcesByName has the paper's section for each file, or a source that lab.ts names.
+ */
+export function directTests(sourcesByName: Readonly<Record<string, string>>): void {
+  const all = Object.entries(sourcesByName).flatMap(([name, source]) => loadTests(name, source));
+  all.sort((a, b) => a.test.step - b.test.step);
+  for (const group of new Set(all.map(({test}) => groupTitle(test)))) {
+    const members = all.filter(({test}) => groupTitle(test) === group);
+    section(members[0]!.source, group, () => {
+      for (const found of members) {
+        const options = {name: found.test.name, points: 0, isUngraded: true};
+        scenario(found.test.title, options, scene => runAllCases(scene, found));
+      }
+    });
+  }
+}
+
+function loadTests(name: string, source: string): readonly TestInFile[] {
+  const file = `${folderOf(labNumbered(registry.place!.lab)!)}/direct/${name}`;
+  const loaded = kitModules.load(path.join(root, 'tests', `${file}.ts`));
+  return (loaded as {tests: readonly DirectTest[]}).tests.map(test => ({test, file, source}));
+}
+
+/** progress/units.ts reads the step from this title. */
+function groupTitle({step, isFirst}: DirectTest): string {
+  return isFirst === true ? 'your first function' : `direct tests of step ${step}`;
+}
+
+async function runAllCases(scene: Scene, found: TestInFile): Promise<void> {
+  const news = {passedCase: -1};
+  while (news.passedCase < found.test.cases.length - 1) {
+    try {
+      await scene.again(fresh => runInBox(fresh, found, {news, tellsStory: false}));
+    } catch (error) {
+      if (!(error instanceof LabFailure)) throw error;
+      await scene.again(fresh => runInBox(fresh, found, {news, tellsStory: true}));
+    }
+  }
+}
+
+interface BoxRun {
+  /** The run begins after `passedCase`, and keeps this up to date. */
+  readonly news: {passedCase: number; story?: CaseStory};
+  readonly tellsStory: boolean;
+}
+
+async function runInBox(
+  {world, addBox}: Scene, found: TestInFile, {news, tellsStory}: BoxRun,
+): Promise<void> {
+  const {test: {name}, file} = found;
+  world.observe({
+    effectKinds: ['changed'],
+    effect: (_box, effect) => {
+      if (effect.kind === 'changed') Object.assign(news, JSON.parse(effect.fields) as DirectNews);
+    },
+  });
+  addBox('direct', BOX, [BOX]);
+  const request: DirectRequest = {file, name, firstCase: news.passedCase + 1, tellsStory};
+  let mismatch: Mismatch | undefined;
+  try {
+    const call = world.call(BOX, 'direct test', request);
+    const hasEnded = await world.run(CASE_MS_MAX, () => call.done);
+    mismatch = hasEnded ? (JSON.parse(call.value!) as DirectAnswer).mismatch : NEVER_ENDS;
+  } catch (error) {
+    if (!(error instanceof LabFailure)) throw error;
+    throw loadFailures().failureOfFault(error.parts, {...found, story: news.story});
+  }
+  if (mismatch === undefined) return;
+  throw loadFailures().failureOfMismatch(mismatch, {...found, story: news.story});
+}
+
+function loadFailures(): typeof import('./direct-failures') {
+  return require('./direct-failures') as typeof import('./direct-failures');
+}

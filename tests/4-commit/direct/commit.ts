@@ -1,0 +1,129 @@
+/**
+ * Direct tests of committing and applying.
+ *
+ * Paper: §5.3, §5.4.2.
+ */
+import {serverTest} from '../../../harness/guests/direct/direct-test';
+import type {ServerCase} from '../../../harness/guests/direct/server-case';
+
+const ADVANCES = 'commit.advanceCommitIndex';
+const LEARNS = 'commit.learnCommitIndex';
+const TAKES = 'commit.takeCommitted';
+
+const TWELVE_ENTRIES = '4 4 4 4 4 4 4 4 4 4 4 4';
+
+interface Count {
+  readonly log: string;
+  /** The matchIndex of S2, S3 and so on. */
+  readonly matches: readonly number[];
+  readonly before?: number;
+  readonly after: number;
+}
+
+/** S1 leads term 4. */
+function counting({log, matches, before = 0, after}: Count): ServerCase {
+  const matchIndex = Object.fromEntries(matches.map((match, n) => [`S${n + 2}`, match]));
+  const servers = matches.length + 1;
+  return {
+    state: {role: 'leader', servers, currentTerm: 4, log, matchIndex, commitIndex: before},
+    changes: {commitIndex: after},
+  };
+}
+
+function learning(
+  row: {before: number; leaderCommit: number; lastNewIndex: number; after: number},
+): ServerCase {
+  return {
+    state: {currentTerm: 4, leaderId: 'S2', log: '1 1 2 2 2 2', commitIndex: row.before},
+    arguments: [row.leaderCommit, row.lastNewIndex], changes: {commitIndex: row.after},
+  };
+}
+
+export const tests = [
+  serverTest({
+    step: 2, name: 'first-takecommitted', calls: TAKES, isFirst: true,
+    title: 'takeCommitted returns the first committed entry',
+  }, [{state: {log: '1', commitIndex: 1}, changes: {lastApplied: 1}, returns: {index: 1}}]),
+
+  serverTest({
+    step: 2, name: 'direct-takes-next', calls: TAKES,
+    title: 'takeCommitted returns the entry after lastApplied, and counts it as applied',
+    why: 'The state machine must get each committed entry once, in the order of the log.',
+  }, (['follower', 'candidate', 'leader'] as const).flatMap(role => [
+    {lastApplied: 0, index: 1, entry: {term: 2, command: '1/2'}},
+    {lastApplied: 2, index: 3, entry: {term: 5, command: '3/5'}},
+    {lastApplied: 3, index: 4, entry: {term: 5, command: '4/5'}},
+  ].map(({lastApplied, index, entry}) => ({
+    state: {role, currentTerm: 7, log: '2 2 5 5 6', commitIndex: 4, lastApplied},
+    changes: {lastApplied: index}, returns: {index, entry},
+  })))),
+
+  serverTest({
+    step: 2, name: 'direct-takes-nothing', calls: TAKES,
+    title: 'takeCommitted returns undefined once every committed entry is applied',
+    why: 'An entry after commitIndex may still be replaced, and applying it cannot be undone.',
+  }, [
+    {state: {}, returns: undefined},
+    {state: {log: '1 1'}, returns: undefined},
+    {state: {log: '3 3 3 3', commitIndex: 2, lastApplied: 2}, returns: undefined},
+    {state: {log: '1 1', commitIndex: 2, lastApplied: 2}, returns: undefined},
+  ]),
+
+  serverTest({
+    step: 2, name: 'direct-majority', calls: ADVANCES,
+    title: 'advanceCommitIndex commits as far as more than half of all servers have the log',
+    why: 'Any two majorities share a server, so every later leader has such an entry. The leader ' +
+      'counts too, although it is not in matchIndex.',
+  }, [
+    {log: '4 4 4', matches: [2, 1], after: 2},
+    {log: '4 4 4', matches: [0, 3], after: 3},
+    {log: '4 4 4', matches: [0, 0], after: 0},
+    {log: '4 4 4', matches: [1, 3, 0, 2], after: 2},
+    {log: '4 4 4', matches: [3, 1, 0], after: 1},
+    {log: '4 4 4', matches: [1], after: 1},
+    {log: '4 4 4', matches: [], after: 3},
+    {log: '4 4 4', matches: [2, 0], before: 2, after: 2},
+    {log: TWELVE_ENTRIES, matches: [9, 11], before: 5, after: 11},
+    {log: TWELVE_ENTRIES, matches: [10, 2, 9, 3, 11], before: 1, after: 9},
+  ].map(counting)),
+
+  serverTest({
+    step: 3, name: 'direct-earlier-terms', calls: ADVANCES,
+    title: 'advanceCommitIndex does not commit an entry of an earlier term by counting',
+    why: 'A later leader can still overwrite such an entry, although a majority has it (Figure 8).',
+  }, [
+    {log: '1 2 4', matches: [2, 2, 1, 1], before: 1, after: 1},
+    {log: '1 2 3', matches: [3, 3], after: 0},
+    {log: '1 2', matches: [], after: 0},
+  ].map(counting)),
+
+  serverTest({
+    step: 3, name: 'direct-own-term', calls: ADVANCES,
+    title: 'advanceCommitIndex commits earlier entries together with one of its own term',
+    why: 'A server that has this entry also has all the entries before it.',
+  }, [
+    {log: '1 2 4', matches: [3, 3, 1, 1], before: 1, after: 3},
+    {log: '1 2 2 4 4 4', matches: [5, 0], after: 5},
+  ].map(counting)),
+
+  serverTest({
+    step: 4, name: 'direct-learns', calls: LEARNS,
+    title: 'learnCommitIndex follows leaderCommit, but not past lastNewIndex',
+    why: 'Entries after lastNewIndex may be left over from another leader.',
+  }, [
+    {before: 0, leaderCommit: 3, lastNewIndex: 5, after: 3},
+    {before: 1, leaderCommit: 5, lastNewIndex: 3, after: 3},
+    {before: 2, leaderCommit: 9, lastNewIndex: 6, after: 6},
+    {before: 0, leaderCommit: 5, lastNewIndex: 0, after: 0},
+    {before: 0, leaderCommit: 0, lastNewIndex: 5, after: 0},
+  ].map(learning)),
+
+  serverTest({
+    step: 4, name: 'direct-never-lowers', calls: LEARNS,
+    title: 'learnCommitIndex never lowers commitIndex',
+    why: 'A committed entry stays committed, whatever a late or short request says.',
+  }, [
+    {before: 3, leaderCommit: 1, lastNewIndex: 5, after: 3},
+    {before: 3, leaderCommit: 5, lastNewIndex: 1, after: 3},
+  ].map(learning)),
+];

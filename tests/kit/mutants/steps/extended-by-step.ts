@@ -1,0 +1,32 @@
+/**
+ * The functions and classes that a page asks to extend, after an earlier step has begun them.
+ *
+ * Read next: own-steps.ts.
+ */
+export const EXTENDED_BY_STEP: Record<string, Record<number, string>> = {
+  '0': {3: 'nextState'},
+
+  '1': {4: 'appendEntries', 5: 'append termAt entryAt entriesFrom appendEntries'},
+
+  '2': {3: 'send receive', 4: 'send receive', 5: 'send receive', 6: 'send'},
+
+  '3': {6: 'handleAppendEntries receiveAppendEntriesResults'},
+  '4': {3: 'advanceCommitIndex'},
+  '5': {4: 'becomeCandidate'},
+
+  '6': {},
+
+  '7a': {},
+
+  '7b': {},
+
+  '7c': {},
+
+  '7d': {},
+
+  '8': {},
+
+  '9': {},
+
+  '10': {},
+};

@@ -1,0 +1,92 @@
+/** Direct tests accept every correct design, and need only the steps so far. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {InProcessHost} from '../../../harness/host/in-process-host';
+import {inMacrotask} from '../../../harness/host/macrotask';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {testsOfStep, unitsOf} from '../../../harness/progress/units';
+import type {Unit} from '../../../harness/progress/units';
+import {fullTitleOf} from '../../../harness/report/scenario-list';
+import type {ScenarioDefinition} from '../../../harness/scenario/definition';
+import {allLabs} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {resultOf} from '../../../harness/scenario/results';
+import {findSubject} from '../../../harness/scenario/subject';
+import type {Subject} from '../../../harness/scenario/subject';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {alternativesOf} from '../alternatives/all-alternatives';
+import {allFreedoms, groupsOf, layOver} from '../freedoms/lay-over';
+import {LAST_LAB_WITH_DIRECT_TESTS} from '../mutants/steps/own-steps';
+import {stagedSolution} from './staged-solution';
+
+const FIXTURES = path.join(__dirname, '../mutants/made/fixtures');
+
+const labs = allLabs().filter(({number}) => number <= LAST_LAB_WITH_DIRECT_TESTS);
+
+function directTestsOf(unit: Unit) {
+  return registry.homeScenariosOf(unit).filter(({options}) => options.isUngraded);
+}
+
+/** Lists the alternatives, freedoms and other people's solutions that differ in a unit's files. */
+function otherDesigns({lab, part}: Unit): readonly Subject[] {
+  const files = part ? [...part.files, ...part.goesOnIn ?? []] : lab.files.map(({file}) => file);
+  const freedoms = allFreedoms().filter(({forbiddenBy, edits}) =>
+    forbiddenBy === undefined && files.some(file => file in edits));
+  const fixtures = fs.readdirSync(FIXTURES).map(name => {
+    const own = fs.readdirSync(path.join(FIXTURES, name)).filter(file => file.endsWith('.ts'));
+    const overlay = Object.fromEntries(own.map(file => [file, path.join(FIXTURES, name, file)]));
+    return {...findSubject('reference'), name, overlay};
+  });
+  const groups = groupsOf(freedoms).map(group =>
+    ({...layOver(...group), name: group.map(({id}) => id).join('+')}));
+  return [...alternativesOf(lab), ...groups, ...fixtures]
+    .filter(({overlay = {}}) => files.some(file => file in overlay));
+}
+
+describe('direct tests', () => {
+  const host = new InProcessHost({});
+  let folder: string;
+  before(() => {
+    folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-direct-'));
+  });
+  after(async () => {
+    await host.close();
+    removeFolder(folder);
+  });
+
+  async function failures(tests: readonly ScenarioDefinition[], subject: Subject) {
+    const found: string[] = [];
+    for (const test of tests) {
+      await new Promise<void>(inMacrotask);
+      const {verdict, shown} = await resultOf(test, {subject, host, explain: false});
+      const reason = shown.failure?.parts.claim ?? shown.notWritten?.functionName;
+      if (verdict !== 'passed') found.push(`${subject.name}, ${test.name}: ${reason}`);
+    }
+    return found;
+  }
+
+  for (const unit of unitsOf(labs, readKitFile)) {
+    it(`of lab ${unit.id} accept other designs`, async () => {
+      const refused: string[] = [];
+      for (const subject of otherDesigns(unit)) {
+        refused.push(...await failures(directTestsOf(unit), subject));
+      }
+      expect(refused).to.eql([]);
+    });
+
+    it(`of lab ${unit.id} pass without the functions of later steps`, async () => {
+      const titled = directTestsOf(unit).map(test => ({test, title: fullTitleOf(test)}));
+      const soFar: string[] = [];
+      const early: string[] = [];
+      for (const {number} of unit.steps) {
+        soFar.push(...(unit.part ?? unit.lab).functionsByStep?.[number] ?? []);
+        const tests = testsOfStep(unit, number, titled).map(({test}) => test);
+        if (tests.length === 0) continue;
+        early.push(...await failures(tests, stagedSolution(unit, soFar, folder)));
+      }
+      expect(early).to.eql([]);
+    });
+  }
+});
