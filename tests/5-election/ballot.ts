@@ -8,7 +8,7 @@
 import type {Cluster} from '../../harness/protocols/raft/cluster/cluster';
 import {LabFailure, entriesOf} from '../../harness/scenario';
 import type {Because, Row, ScenarioOptions} from '../../harness/scenario';
-import type {RequestVoteArguments, ServerId} from '../../harness/raft/messages';
+import type {RequestVoteArguments, RequestVoteResults, ServerId} from '../../harness/raft/messages';
 import {patternOf} from '../../harness/world/broken-rule';
 
 export const VOTER = 'S1';
@@ -60,13 +60,14 @@ export async function expectBallot(
   const results = answers.find(message => message.type === 'RequestVoteResults');
   const isGranted = results?.type === 'RequestVoteResults' && results.voteGranted;
   if (isGranted !== row.granted) {
-    const did = results === undefined ? 'did not answer' : isGranted ? 'voted for' : 'refused';
+    const isTrueVote = isGranted && votedFor === CANDIDATE && results.term === before;
+    const did = isTrueVote ? 'repeated a later vote for' : describeAnswer(results);
     const must = row.granted ? 'must grant its vote' : 'must refuse';
     throw new LabFailure({
       kind: 'contract', rule: 'voter-answers-by-the-rules', form: patternOf(did), isOfRow: true,
       claim: `${VOTER} ${did} ${CANDIDATE} in term ${request.term} — it ${must}, because ` +
         `${reasonForVote(row)}.`,
-      facts, why, hint, ...otherCause(cluster, row, request.term),
+      facts, why, hint, ...isTrueVote ? REPEATED_VOTE : otherCause(cluster, row, request.term),
     });
   }
   const isLater = request.term > before;
@@ -78,6 +79,11 @@ export async function expectBallot(
   const kept = isLater ? null : row.votedFor ?? null;
   cluster.expectVotedFor(VOTER, row.granted ? CANDIDATE : kept, REMEMBERS);
   cluster.expectSame(VOTER, 'leaderId', cluster.view(VOTER).state.leaderId, null, NOT_A_LEADER);
+}
+
+function describeAnswer(results: RequestVoteResults | undefined): string {
+  if (results === undefined) return 'did not answer';
+  return results.voteGranted ? 'voted for' : 'refused';
 }
 
 /** The rule of Figure 2 that decides this ballot. A row's title is too short to say it. */
@@ -152,6 +158,14 @@ const ASKED_AGAIN = {
   },
   hint: `${CANDIDATE} has this vote already. Does your check of votedFor allow the same ` +
     'candidate to ask again?',
+};
+const REPEATED_VOTE = {
+  why: {
+    source: '§5.1, Figure 2 "RequestVote RPC"',
+    text: 'A server refuses or ignores every request of an earlier term. This answer does no ' +
+      'harm, because the candidate really has the vote of the later term.',
+  },
+  hint: 'Is voteGranted your decision about this request, or only a look at votedFor?',
 };
 const TELLS_TERM: Because = {
   source: '§5.1, Figure 2 "RequestVote RPC"',

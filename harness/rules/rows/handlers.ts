@@ -76,6 +76,9 @@ export const HANDLER_RULES = {
   'some-leader-stays': {harm: 'progress'},
   'voter-answers-by-the-rules': {
     harm: 'progress', functions: ['election.handleRequestVote'],
-    cases: [{form: /^voted for$/, harm: 'data', when: 'a vote is given that must be refused'}],
+    cases: [
+      {form: /^voted for$/, harm: 'data', when: 'a vote is given that must be refused'},
+      {form: /^repeated /, harm: 'nothing', when: 'a true vote of a later term is repeated'},
+    ],
   },
 } satisfies RuleRows;

@@ -20,16 +20,22 @@ export function answers(handling: Handling): RaftCheck {
   /** Whether the vote that is asked for was given before: then it may be given again, whatever the
    *  voter has been sent since, perhaps by this very candidate. */
   let isRepeated = false;
+  /** The term in which the sender already had this server's vote. */
+  let termOfVote: number | undefined;
   return {
     received({state}, from, message) {
       isRepeated = state.currentTerm === message.term && state.votedFor === from;
+      termOfVote = state.votedFor === from ? state.currentTerm : undefined;
     },
     sent(server, to, message, atMs) {
       const {now} = handling;
       if (now === null || now.from !== to) return;
       const request = now.message;
       if (message.type === 'RequestVoteResults' && request.type === 'RequestVote') {
-        if (message.voteGranted) expectVote(server, to, {...request, isRepeated}, atMs);
+        // These results are true and harmless, so only the table of votes refuses them.
+        const repeatsLaterVote = request.term < message.term && message.term === termOfVote;
+        if (!message.voteGranted || repeatsLaterVote) return;
+        expectVote(server, to, {...request, isRepeated}, atMs);
       } else if (message.type === 'AppendEntriesResults' && request.type === 'AppendEntries') {
         if (message.success) expectMatch(server, request, message, atMs);
       } else if (message.type === 'InstallSnapshotResults' && request.type === 'InstallSnapshot') {

@@ -194,6 +194,16 @@ export const mutants = mutantsOf(5, 'election.ts', {
     caughtBy: ['one-vote-7', 'one-vote-8', 'every-election'],
     says: /must refuse|but accepted RequestVote from term 1/,
   },
+  'repeats-a-true-vote': {
+    mistake: 'Answers a request of an earlier term with its true vote of the current term.',
+    harms: 'nothing',
+    edits: [[
+      '  return {term: state.currentTerm, voteGranted};',
+      '  return {term: state.currentTerm, voteGranted: state.votedFor === candidateId};',
+    ]],
+    caughtBy: ['one-vote-8'],
+    says: /repeated a later vote for S2 in term 2 — it must refuse/,
+  },
   'E30-timer-on-every-request': {
     mistake: 'Restarts its election timer on every RequestVote.',
     harms: 'progress',
