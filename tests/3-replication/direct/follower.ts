@@ -86,7 +86,7 @@ export const tests = [
   serverTest({
     step: 3, name: 'direct-stale-request', calls,
     title: 'handleAppendEntries changes nothing for a request of an earlier term',
-    why: 'Its sender has been replaced. A refusal carries currentTerm, so that the sender finds out.',
+    why: 'Its sender has been replaced. A refusal carries currentTerm, so that it finds out.',
   }, EVERY_ROLE.map(state => ({
     state, arguments: [request(2, '3/2', '2')],
     returns: oneOf({term: 3, success: false}, undefined),

@@ -52,8 +52,11 @@ export const tests = [
     why: 'A new leader knows nothing about the other logs. It guesses that they equal its own.',
   }, [
     {
-      state: {role: 'leader', currentTerm: 6, log: '1 1 2', nextIndex: {S2: 2}, matchIndex: {S3: 1}},
-      changes: {nextIndex: {S1: undefined, S2: 4, S3: 4}, matchIndex: {S1: undefined, S2: 0, S3: 0}},
+      state: {role: 'leader', log: '1 1 2', nextIndex: {S2: 2}, matchIndex: {S3: 1}},
+      changes: {
+        nextIndex: {S1: undefined, S2: 4, S3: 4},
+        matchIndex: {S1: undefined, S2: 0, S3: 0},
+      },
     },
     {
       state: {self: 'S2', servers: 4, role: 'leader', currentTerm: 3},

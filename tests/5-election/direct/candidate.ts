@@ -4,7 +4,6 @@
  * Paper: §5.2; Figure 2, "Candidates".
  */
 import {ANYTHING, serverTest} from '../../../harness/guests/direct/direct-test';
-import type {ServerCase} from '../../../harness/guests/direct/server-case';
 import {EVERY_ROLE, FOLLOWERS, newFollowerIn} from '../../../harness/guests/direct/sample-servers';
 
 const COUNTS = 'election.receiveRequestVoteResults';
@@ -19,7 +18,7 @@ function election(servers: number, voters: readonly string[]) {
   return {state: {servers, currentTerm: 3, log: '1 1 2'}, earlier: [STANDS, ...votes]};
 }
 
-function asLeader(servers: number): ServerCase['changes'] {
+function asLeader(servers: number) {
   const others = Array.from({length: servers - 1}, (_, n) => `S${n + 2}`);
   const forOthers = (index: number) => Object.fromEntries(others.map(name => [name, index]));
   return {

@@ -72,8 +72,8 @@ export const tests = [
   serverTest({
     step: 3, name: 'direct-votes-later', calls,
     title: 'handleRequestVote is free to vote again in a later term',
-    why: 'A vote holds for one term, so call observeTerm before you read votedFor. A candidate is ' +
-      'no leader yet, so leaderId is null.',
+    why: 'A vote holds for one term, so call observeTerm before you read votedFor. A candidate ' +
+      'is no leader yet, so leaderId is null.',
   }, EVERY_ROLE.map(state => ({
     state, arguments: [request(5, '3/2')], resetsTimer: true,
     changes: {...newFollowerIn(5), votedFor: 'S2'}, returns: {term: 5, voteGranted: true},
@@ -84,9 +84,6 @@ export const tests = [
     title: 'handleRequestVote changes nothing for a request of an earlier term',
     why: 'That election is over. A refusal carries currentTerm, so that the candidate finds out.',
   }, EVERY_ROLE.map(state => ({
-    state, arguments: [request(2, '9/1')], returns: oneOf({term: 3, voteGranted: false}, undefined),
-  })).concat({
-    state: {currentTerm: 3}, arguments: [request(2, '9/1')],
-    returns: oneOf({term: 3, voteGranted: false}, undefined),
-  })),
+    state, arguments: [request(2, '9/2')], returns: oneOf({term: 3, voteGranted: false}, undefined),
+  }))),
 ];

@@ -65,7 +65,8 @@ function isNamed(functionName: string, names: readonly string[]): boolean {
 function isUsed(node: ts.Node, name: string, words: ReadonlySet<string>): boolean {
   if (ts.isConstructorDeclaration(node)) return words.has('this');
   if (!ts.isVariableStatement(node)) return words.has(name.split('.').at(-1)!);
-  return node.declarationList.declarations.some(({name: variable}) => words.has(variable.getText()));
+  const {declarations} = node.declarationList;
+  return declarations.some(declaration => words.has(declaration.name.getText()));
 }
 
 function identifiersIn(top: ts.Node): ReadonlySet<string> {
