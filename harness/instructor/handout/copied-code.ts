@@ -57,6 +57,7 @@ export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = [
     ...electivePrograms(warmUp),
     ...[warmUp, ...labs].flatMap(lab => specFilesOf({lab}))
       .filter(file => courseTestName(file) === undefined).map(toKitPath),
+    ...[warmUp, ...labs].flatMap(directTestFiles),
     ...parts.flatMap(part => part.foreignSources ?? []).flatMap(listKitFiles),
     ...labs.flatMap(listModelFiles),
     ...further,
@@ -86,6 +87,11 @@ function givesRaftAway(file: KitPath, labs: readonly Lab[]): boolean {
 
 export function isForInstructors(file: KitPath): boolean {
   return KEPT_BACK.test(file) || (findOwner(file)?.part.audience ?? 'students') !== 'students';
+}
+
+/** A spec file names these without their folder and ending, so no search for names finds them. */
+function directTestFiles(lab: Lab): readonly KitPath[] {
+  return listKitFiles(`tests/${folderOf(lab)}/direct`).filter(isScript);
 }
 
 function electivePrograms({elective}: Lab): readonly KitPath[] {
