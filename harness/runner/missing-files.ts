@@ -7,11 +7,11 @@
  * Read next: test-run.ts.
  */
 import type {Host} from '../host/box';
-import {fullTitleOf} from '../report/scenario-list';
 import {specFilesOf} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
 import {resultOf} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
+import {filterByTitle} from './title-filter';
 import {scenariosWithoutMocha} from './lab-run';
 import {WrongUse} from '../system/wrong-use';
 
@@ -41,8 +41,8 @@ export async function refuseMissingFile(
 /** The file that the first scenario could not start without. */
 async function fileMissedFirst(asked: Asked, host: Host): Promise<string | undefined> {
   const {named, subject, options: {grep = ''}} = asked;
-  const first = scenariosWithoutMocha(asked)
-    ?.find(test => !test.options.isUngraded && fullTitleOf(test).includes(grep));
+  const first = filterByTitle(scenariosWithoutMocha(asked) ?? [], grep)
+    .find(test => !test.options.isUngraded);
   // Mocha may be the one to run them, and has to load them itself.
   for (const file of named.flatMap(specFilesOf)) delete require.cache[file];
   if (first === undefined) return undefined;

@@ -15,6 +15,7 @@ import type {ScenarioDefinition} from '../scenario/definition';
 import {registry} from '../scenario/registry';
 import {progress} from '../system/progress';
 import {WrongUse} from '../system/wrong-use';
+import {filterByTitle} from './title-filter';
 import {loadedMocha} from './mocha-run';
 import {MINE} from './own-scenarios';
 import type {RunSetup} from './run-setup';
@@ -129,17 +130,27 @@ async function runMocha(
 ): Promise<boolean> {
   // The selection, or an earlier run of `--watch`, has loaded them without this mocha.
   for (const file of files) delete require.cache[file];
-  const mocha = await loadedMocha(files, {...settings, ...grep !== undefined && {fgrep: grep}})
+  const mocha = await loadedMocha(files, settings)
     .catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'ERR_MOCHA_INVALID_REPORTER' || reporter === undefined) throw error;
       throw new WrongUse(`mocha has no reporter "${reporter}": try spec, dot, tap, json or xunit`);
     });
-  if (grep !== undefined && !titlesOf(mocha.suite).some(title => title.includes(grep))) {
-    throw noSuchTitle(grep);
+  if (grep !== undefined) {
+    const pattern = titlePattern(grep);
+    if (!titlesOf(mocha.suite).some(title => pattern.test(title))) throw noSuchTitle(grep);
+    mocha.grep(pattern);
   }
   return new Promise(resolve => {
     mocha.run(failures => resolve(failures > 0));
   });
+}
+
+/** Matches the text, and today's titles of the loaded scenarios that once had it in theirs. */
+function titlePattern(grep: string): RegExp {
+  const escape = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  const endings = filterByTitle(registry.loadedScenarios, grep)
+    .map(({group, title}) => `${escape(`${group} ${title}`)}$`);
+  return new RegExp([escape(grep), ...endings].join('|'));
 }
 
 /** Lists the full titles, as mocha's own search sees them. */

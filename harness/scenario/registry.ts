@@ -46,6 +46,10 @@ export class Registry {
     return !this.muted && typeof Reflect.get(globalThis, 'describe') === 'function';
   }
 
+  get loadedScenarios(): readonly ScenarioDefinition[] {
+    return [...this.definitions.values()];
+  }
+
   add(definition: ScenarioDefinition): void {
     if (definition.seeds.length === 0) {
       throw new WrongUse(`the test "${definition.title}" has no seed: give it at least one`);

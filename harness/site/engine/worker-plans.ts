@@ -35,7 +35,7 @@ export const LABS_WORKER: WorkerPlan = {
   ],
   read: [
     /^package\.json$/, /^skeleton\/.*\.ts$/, /^labs\/.*\.md$/, /^(harness|tests)\/.*\.story$/,
-    /^harness\/host\/instrumenter\//,
+    /^harness\/host\/instrumenter\//, /^harness\/runner\/former-titles\.json$/,
   ],
   atStart: [/^package\.json$/, /^(labs|harness\/(diagnosis|host|raft))\//, /\/warm-up\//],
   unusedPackages: [],

@@ -103,13 +103,16 @@ describe('the names in the command lines of each manual', () => {
       const onReference = text.replace(/ --(subject|program) ("[^"]*"|\S+)/, '')
         .replace(/ --reporter(-option)? \S+/g, '');
       const {code, err} = await program.flotilla([...flotillaWords(onReference)!, '--list']);
-      expect(code, `${err}A reworded title needs a row in runner/test-list.ts`).to.equal(0);
+      expect(code, `${err}Run make/former-titles.ts after rewording a title`).to.equal(0);
     }).finally(() => program.close());
   });
 
   it('run a test by its former title', () => {
-    const {out} = flotilla(['test', 'network', '--grep', 'a message that finds nobody']);
-    expect(out).to.include('a message to a server that is away is thrown away');
+    const words = ['test', 'network', '--grep', 'a message that finds nobody'];
+    for (const reporter of [[], ['--reporter', 'spec']]) {
+      const {out} = flotilla([...words, ...reporter]);
+      expect(out).to.include('a message to a server that is away is thrown away');
+    }
   });
 
   it('are lectures, or labs that can be played', async () => {
