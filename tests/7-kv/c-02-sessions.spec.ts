@@ -3,18 +3,18 @@
  *
  * Paper: §8; §7 for snapshots.
  */
-import {SCALES, lab, scenario, section} from '../../harness/scenario';
+import {SCALES, lab, scenario, section, table} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
 import {expectAtExtremes} from '../../harness/scenario/extremes';
 import {crashLater, letLead, untilCaughtUp} from './c-workload';
 import type {ServerId} from '../../harness/raft/messages';
 import {
   ANY_OUTCOME, CHANGED_NOTHING, EACH_ITS_OWN, EVERY_STORE, FALSY_OUTCOME, IN_THE_SNAPSHOT,
-  NEVER_FORGOTTEN, NO_SESSION, OLDER_SERIAL, ONCE, ONE_LOG, READ_ANEW,
+  NEVER_FORGOTTEN, OLDER_SERIAL, ONCE, ONE_LOG, READ_ANEW,
 } from './c-because';
-import {expectOutcome} from './c-operations';
 import {append, compareAndSet, get, remove, set} from './c-operations';
-import {PlayedClient} from './c-played-client';
+import {PlayedClient, appendWithoutSession} from './c-played-client';
+import {SMALL_SNAPSHOTS, installSmallSnapshot} from './c-small-snapshots';
 import {expectForgottenRequests, findTooManyLooks} from './long-life';
 import {CLIENT_IDS, serveCrowd} from './c-crowd';
 import {VERY_MANY_CLIENTS, VERY_MANY_OPERATIONS} from './c-extremes';
@@ -294,7 +294,7 @@ lab('7c', 'service', () => {
     });
 
     scenario('a session travels with a snapshot to a server that was away', {
-      ...THREE, points: 0.1, name: 'travels-with-a-snapshot',
+      ...THREE, points: 0.06, name: 'travels-with-a-snapshot',
       snapshotBytes: 1_000, mustReach: ['snapshot installed'],
     }, async scene => {
       const {cluster} = scene;
@@ -317,6 +317,11 @@ lab('7c', 'service', () => {
       await ann.expect(away, {serial: 4, operation: get('y')}, {outcome: 'a', because});
       await ann.expect(away, {serial: 5, operation: get('x')}, {outcome: null, because});
     });
+
+    table('a snapshot replaces all that a server had', {
+      ...THREE, points: 0.04, name: 'replaces-everything',
+      snapshotBytes: 1_000, mustReach: ['snapshot installed'],
+    }, SMALL_SNAPSHOTS, installSmallSnapshot);
 
     scenario('a restored snapshot stays as it was, whatever is applied next', {
       ...THREE, points: 0.05, name: 'restored-stays-as-it-was',
@@ -432,16 +437,4 @@ async function fill(
     if (untilSnapshotsOf?.every(hasSnapshot) === true) return;
     await filler.perform(server, {serial, operation: set('z', `${serial}`.padEnd(100, '.'))});
   }
-}
-
-/** As requests come from redis-cli: 'x' grows by one each time. */
-async function appendWithoutSession(
-  {world}: Scene, server: ServerId, length: number,
-): Promise<void> {
-  const operation = append('x', 'a');
-  const call = world.call(server, 'request', {session: null, operation});
-  await world.run(world.nowMs + 5_000, () => call.done);
-  const outcome = call.value === undefined ? null
-    : (JSON.parse(call.value) as {readonly outcome?: number}).outcome ?? null;
-  expectOutcome({who: 'redis-cli', operation, outcome, atMs: world.nowMs}, length, NO_SESSION);
 }

@@ -14,7 +14,8 @@ import {LabFailure} from '../../harness/scenario';
 import type {Because, Scene} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
 import {isSameJson} from '../../harness/world/same-json';
-import {expectOutcome, inWords} from './c-operations';
+import {NO_SESSION} from './c-because';
+import {append, expectOutcome, inWords} from './c-operations';
 
 /** What a server has answered, and when. */
 export interface Answer {
@@ -174,4 +175,16 @@ export class PlayedClient {
     }
     question.answers.push({from, answer, atMs: world.nowMs});
   }
+}
+
+/** As requests come from redis-cli: 'x' grows by one each time. */
+export async function appendWithoutSession(
+  {world}: Scene, server: ServerId, length: number,
+): Promise<void> {
+  const operation = append('x', 'a');
+  const call = world.call(server, 'request', {session: null, operation});
+  await world.run(world.nowMs + 5_000, () => call.done);
+  const outcome = call.value === undefined ? null
+    : (JSON.parse(call.value) as {readonly outcome?: number}).outcome ?? null;
+  expectOutcome({who: 'redis-cli', operation, outcome, atMs: world.nowMs}, length, NO_SESSION);
 }

@@ -1,4 +1,4 @@
-/** Mistakes in kv-server.ts about when a snapshot is due. */
+/** Mistakes in kv-server.ts about when a snapshot is due, and which ones it restores. */
 import {mutantsOf} from '../mutants-of';
 
 export const mutants = mutantsOf(7, 'kv-server.ts', {
@@ -48,5 +48,13 @@ export const mutants = mutantsOf(7, 'kv-server.ts', {
              '  private snapshotSize = 0;\n  private putOff: unknown;']],
     caughtBy: ['exact-snapshot'],
     says: /^Client redis-cli got \d+ as the outcome of append/,
+  },
+  'c-service-skips-a-snapshot-without-keys': {
+    mistake: 'Gives a snapshot to its store only if it has keys.',
+    harms: 'data',
+    edits: [['    this.store.restore(data);', `
+    if ((data as {values: Json[]}).values.length > 0) this.store.restore(data);`]],
+    caughtBy: ['replaces-everything-1', 'replaces-everything-3'],
+    says: /^Client eve got "old" as the outcome of get "x" — it must be null/,
   },
 });
