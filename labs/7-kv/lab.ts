@@ -78,7 +78,7 @@ export const lab: Lab = {
       },
       functionsByStep: {
         2: ['KvStore.read', 'outcomeOf', 'KvStore.apply'],
-        3: ['handleRequest', 'apply'],
+        3: ['handleRequest', 'KvServer.apply'],
         5: ['leadershipEnded'],
         6: ['KvClient'],
         7: ['snapshot', 'restore'],

@@ -37,8 +37,13 @@ export class CaseRun {
   private readonly calls: string[] = [];
   private readonly namesByValue = new Map<unknown, string>();
 
-  /** @param tell gets the story before each call, because the call may never return. */
-  constructor(private readonly tell?: (story: CaseStory) => void) {}
+  /**
+   * @param tell gets the story before each call, because the call may never return.
+   * @param beginLongWork raises the box's limit on one loop, for a case with very large data.
+   */
+  constructor(
+    private readonly tell?: (story: CaseStory) => void, readonly beginLongWork?: () => void,
+  ) {}
 
   /** Loads a student's file: 'terms', 'paxos/paxos'. */
   load<Exports>(file: string): Exports {
@@ -101,9 +106,20 @@ export class CaseRun {
 
   /** Lets virtual time pass. With 0, it lets promises settle. */
   async wait(ms: number): Promise<void> {
-    this.hasWaited = true;
     if (ms > 0) this.act(`${ms} ms pass`, () => undefined);
+    await this.settle(ms);
+  }
+
+  /** Gives a design time to finish the last call in a timer. A failure does not show this wait. */
+  async settle(ms: number): Promise<void> {
+    this.hasWaited = true;
     await new Promise(resolve => setTimeout(resolve, ms));
+  }
+
+  /** Returns a run for preparations that a failure does not show. They may wait. */
+  withoutStory(): CaseRun {
+    this.hasWaited = true;
+    return new CaseRun();
   }
 
   /**

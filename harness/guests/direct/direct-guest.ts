@@ -50,7 +50,8 @@ async function runCases(context: GuestContext, request: DirectRequest): Promise<
   const {cases} = tests.find(test => test.name === name)!;
   const report = (news: DirectNews): void => context.changed(news);
   for (let position = firstCase; position < cases.length; position++) {
-    const run = new CaseRun(tellsStory ? story => report({story}) : undefined);
+    const tell = tellsStory ? (story: CaseStory) => report({story}) : undefined;
+    const run = new CaseRun(tell, context.beginLongWork);
     await cases[position]!(run);
     report({passedCase: position});
     if (tellsStory || run.hasWaited) return;

@@ -20,7 +20,7 @@ export const EXTENDED_BY_STEP: Record<string, Record<number, string>> = {
 
   '7b': {},
 
-  '7c': {},
+  '7c': {5: 'KvServer.apply', 7: 'KvServer.apply'},
 
   '7d': {},
 

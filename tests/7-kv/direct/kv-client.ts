@@ -1,0 +1,186 @@
+/**
+ * Direct tests of the client, with servers that the test plays.
+ *
+ * Paper: §8.
+ * Read next: ../c-04-client.spec.ts, which follows a client for longer.
+ */
+import type {
+  KvAnswer, KvClientRules, KvClientSide, KvMessage, KvRequest, KvResults, ServerId,
+} from '#raft';
+import type {CaseRun} from '../../../harness/guests/direct/case-run';
+import {
+  ANYTHING, anyValueThat, between, directCase, directTest,
+} from '../../../harness/guests/direct/direct-test';
+import {append, compareAndSet, get, remove, set} from './kv-commands';
+
+const SERVERS = ['S1', 'S2', 'S3'];
+const TIMEOUT_MS = 200;
+/** A client with a ticker acts "at once" within this time. */
+const AT_ONCE_MS = 10;
+const PENDING = Symbol('pending');
+
+class TestedClient {
+  readonly sent: {readonly to: ServerId; readonly request: KvRequest}[] = [];
+  readonly client: KvClientRules;
+  private result: unknown = PENDING;
+
+  constructor(private readonly run: CaseRun) {
+    run.given(`a new client of S1, S2 and S3, whose requestTimeoutMs is ${TIMEOUT_MS}`);
+    const {KvClient} = run.load<{KvClient: new (side: KvClientSide) => KvClientRules}>('kv-client');
+    this.client = new KvClient({
+      self: 'C1', servers: [...SERVERS], requestTimeoutMs: TIMEOUT_MS, log: () => undefined,
+      send: (to, message: KvMessage) => {
+        this.sent.push({to, request: structuredClone(message) as KvRequest});
+      },
+    });
+  }
+
+  get last(): {readonly to: ServerId; readonly request: KvRequest} {
+    return this.sent.at(-1)!;
+  }
+
+  /** @param start calls the client. It is an append of 'a' to x by default. */
+  async begin(
+    start = (client: KvClientRules): unknown => this.run.call(client, 'append', 'x', 'a'),
+  ): Promise<void> {
+    const countBefore = this.sent.length;
+    this.result = PENDING;
+    void Promise.resolve(start(this.client)).then(result => {
+      this.result = result;
+    });
+    await this.run.settle(AT_ONCE_MS);
+    this.expectNewRequests(countBefore);
+  }
+
+  /** @param changes make the results those of another request. */
+  async answer(answer: KvAnswer, changes: Partial<KvRequest> = {}): Promise<void> {
+    const {to, request: {clientId, serial}} = this.last;
+    const results = {type: 'KvResults', clientId, serial, ...changes, ...answer} as KvResults;
+    this.run.call(this.client, 'receive', to, results);
+    await this.run.settle(AT_ONCE_MS);
+  }
+
+  expectNewRequests(countBefore: number): void {
+    const isSome = anyValueThat('at least 1', count => count !== 0);
+    this.run.expect('the number of new requests', this.sent.length - countBefore, isSome);
+  }
+
+  expectResolved(expected: unknown): void {
+    if (this.result === PENDING) {
+      this.run.failInWords({name: 'the promise', actual: 'still pending', expected: 'resolved'});
+    }
+    this.run.expect('the value of the promise', this.result, expected);
+  }
+
+  expectPending(): void {
+    if (this.result === PENDING) return;
+    this.run.failInWords({name: 'the promise', actual: 'resolved', expected: 'still pending'});
+  }
+}
+
+export const tests = [
+  directCase({
+    step: 6, name: 'direct-client-operations', calls: 'kv-client.KvClient',
+    title: 'KvClient sends each operation with the next serial, and resolves to its outcome',
+    why: 'A server takes a request with an old serial for a retry, and does not perform it.',
+  }, async run => {
+    const tested = new TestedClient(run);
+    const {client} = tested;
+    const steps = [
+      {operation: get('x'), outcome: '', start: () => run.call(client, 'get', 'x')},
+      {operation: remove('x'), outcome: false, start: () => run.call(client, 'delete', 'x')},
+      {operation: append('x', ''), outcome: 0, start: () => run.call(client, 'append', 'x', '')},
+      {
+        operation: compareAndSet('x', null, 'a'), outcome: true,
+        start: () => run.call(client, 'compareAndSet', 'x', null, 'a'),
+      },
+      {operation: set('x', 'a'), outcome: null, start: () => run.call(client, 'set', 'x', 'a')},
+    ];
+    for (const [position, {operation, outcome, start}] of steps.entries()) {
+      await tested.begin(start);
+      const {clientId} = tested.sent[0]!.request;
+      const expected = {type: 'KvRequest', clientId, serial: position + 1, operation};
+      run.expect('request', tested.last.request, expected);
+      tested.expectPending();
+      await tested.answer({ok: true, outcome});
+      tested.expectResolved(operation.op === 'set' ? ANYTHING : outcome);
+    }
+  }),
+
+  directTest({
+    step: 6, name: 'direct-client-ignores', calls: 'kv-client.receive',
+    title: 'KvClient.receive ignores results with another serial or another clientId',
+    why: 'Such results answer an operation that is over, or one from before a restart.',
+  }, [{serial: 1}, {clientId: 'an earlier life'}], async (run, changes) => {
+    const tested = new TestedClient(run);
+    await tested.begin();
+    await tested.answer({ok: true, outcome: 1});
+    await tested.begin();
+
+    await tested.answer({ok: true, outcome: 1}, changes);
+    tested.expectPending();
+    await tested.answer({ok: true, outcome: 2});
+    tested.expectResolved(2);
+  }),
+
+  directCase({
+    step: 6, name: 'direct-client-hint', calls: 'kv-client.receive',
+    title: 'KvClient.receive asks the named leader at once, and the client stays with it',
+    why: 'Otherwise every operation begins with a refusal or a pause.',
+  }, async run => {
+    const tested = new TestedClient(run);
+    await tested.begin();
+    for (const distance of [1, 2]) {
+      const first = tested.last;
+      const leader = SERVERS[(SERVERS.indexOf(first.to) + distance) % SERVERS.length]!;
+      const countBefore = tested.sent.length;
+      await tested.answer({ok: false, leaderHint: leader});
+      tested.expectPending();
+      tested.expectNewRequests(countBefore);
+      run.expect('the server that is asked', tested.last.to, leader);
+      run.expect('request', tested.last.request, first.request);
+
+      await tested.answer({ok: true, outcome: 1});
+      await tested.begin();
+      run.expect('the server that is asked', tested.last.to, leader);
+    }
+  }),
+
+  directCase({
+    step: 6, name: 'direct-client-timeout', calls: 'kv-client.KvClient',
+    title: 'KvClient sends the same request again if no results come, and stops when they do',
+    why: 'Requests and results get lost. With a new serial, a retry would be performed again.',
+  }, async run => {
+    const tested = new TestedClient(run);
+    await tested.begin();
+    const {request} = tested.last;
+    const countBefore = tested.sent.length;
+    await run.wait(3 * TIMEOUT_MS);
+    tested.expectNewRequests(countBefore);
+    run.expect('request', tested.last.request, request);
+
+    await tested.answer({ok: true, outcome: 1});
+    const countAtEnd = tested.sent.length;
+    await run.wait(3 * TIMEOUT_MS);
+    run.expect('the number of new requests', tested.sent.length - countAtEnd, 0);
+  }),
+
+  directCase({
+    step: 6, name: 'direct-client-pauses', calls: 'kv-client.receive',
+    title: 'KvClient.receive pauses if refusals name no leader, and then asks again',
+    why: 'An election is under way. A client that never pauses floods the servers.',
+  }, async run => {
+    const tested = new TestedClient(run);
+    await tested.begin();
+    run.act('for 2000 ms, every request is refused with leaderHint: null', () => undefined);
+    let refusedCount = 0;
+    for (let ms = 0; ms < 2_000; ms += 5) {
+      for (const {to, request: {clientId, serial}} of tested.sent.slice(refusedCount)) {
+        refusedCount++;
+        tested.client.receive(to, {clientId, serial, ok: false, leaderHint: null});
+      }
+      await run.settle(5);
+    }
+    run.expect('the number of requests', tested.sent.length, between(2, 200));
+  }),
+];
