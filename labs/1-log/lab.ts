@@ -15,10 +15,10 @@ export const lab: Lab = {
     {file: 'tests/log.test.ts', functions: ['describe']},
   ],
   testsByStep: {
-    2: ['a log that grows', 'first function'],
+    2: ['a log that grows', 'first function', 'two logs share'],
     3: ['consistency check'],
     4: ['conflicts', 'late and repeated', 'Figure 7', 'several entries at once'],
-    5: ['bad', 'objects', 'terms in a log', 'long logs', 'random histories'],
+    5: ['bad', 'objects', 'append refuses', 'long logs', 'random histories'],
     6: ['your own', ''],
   },
   sources: [],

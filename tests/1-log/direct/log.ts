@@ -3,14 +3,37 @@
  *
  * Paper: §5.3.
  */
-import type {Log} from '#raft';
+import type {Log, LogEntry} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import {directCase} from '../../../harness/guests/direct/direct-test';
 
+/** This many arguments are too many for one call. */
+const LONG_REQUEST_COUNT = 150_000;
+
 function newLog(run: CaseRun): Log {
   run.given('a new log');
+  return createLog(run);
+}
+
+function createLog(run: CaseRun): Log {
   const {RaftLog} = run.load<{RaftLog: new () => Log}>('log');
   return new RaftLog();
+}
+
+function logWithTerms(run: CaseRun, terms: readonly number[]): Log {
+  run.given(`a log with the terms ${terms.join(' ')}`);
+  const log = createLog(run);
+  for (const term of terms) log.append({term, command: 'x'});
+  return log;
+}
+
+/** Sends very many entries of term 2, which follow the entry 1/1. */
+function sendLongRequest(run: CaseRun, log: Log): void {
+  run.beginLongWork?.();
+  const entries = new Array<LogEntry>(LONG_REQUEST_COUNT).fill({term: 2, command: 0});
+  run.named(`${LONG_REQUEST_COUNT} entries of term 2`, entries);
+  run.expect('result', run.call(log, 'appendEntries', 1, 1, entries), true);
+  run.expect('lastIndex', log.lastIndex, LONG_REQUEST_COUNT + 1);
 }
 
 export const tests = [
@@ -28,4 +51,17 @@ export const tests = [
   }, run => {
     run.expect('result', run.call(newLog(run), 'append', {term: 1, command: 'x'}), 1);
   }),
+
+  directCase({
+    step: 3, name: 'direct-long-request', calls: 'log.appendEntries',
+    title: `appendEntries adds ${LONG_REQUEST_COUNT} entries at once`,
+    why: 'A follower that was away gets all its missing entries at once. push(...entries) fails ' +
+      'with that many, so use a loop.',
+  }, run => sendLongRequest(run, logWithTerms(run, [1]))),
+
+  directCase({
+    step: 4, name: 'direct-long-replacement', calls: 'log.appendEntries',
+    title: `appendEntries replaces a conflicting entry with ${LONG_REQUEST_COUNT} new ones`,
+    why: 'splice(start, count, ...entries) fails with that many entries, just as push does.',
+  }, run => sendLongRequest(run, logWithTerms(run, [1, 1]))),
 ];
