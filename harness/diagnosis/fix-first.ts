@@ -27,6 +27,7 @@ export async function findFixFirst(
   const passed = judged.filter(({verdict}) => verdict === 'passed');
   const earlier = await earlierLabThatFails(inquiry.lab, {
     subject, host: plainHost, budget, notesFolder, files: await inquiry.filesThatRan(),
+    ...await inquiry.describeFailure(),
     passed: new Set(passed.map(({definition}) => definition)),
     skipsLongLife: inquiry.problem.some(({hasLongLife}) => hasLongLife !== true),
   });

@@ -1,7 +1,7 @@
 /**
  * The units that a student works through: labs, or their parts. Their steps come from their pages.
  *
- * Promises: this folder is pure, so it runs in a browser too.
+ * Promises: this folder is pure, except for read-unit.ts, so it runs in the site's page too.
  * Read next: records.ts.
  */
 import type {Course} from '../scenario/course';
@@ -106,4 +106,17 @@ function stepOf({lab, part, steps}: Unit, title: string): number | undefined {
 /** Lab 12 follows the core labs, also where it earns no points. */
 export function isFinale({lab}: Unit): boolean {
   return lab.name === 'own-raft';
+}
+
+/** The tests of a page without steps form one step, which has this number. */
+export const NO_STEP = 0;
+
+/** @param title a test's full title. */
+export function findStepNumber(unit: Unit, title: string): number {
+  return stepOf(unit, title) ?? NO_STEP;
+}
+
+/** Later labs do not need such a step, so a student may leave it open. */
+export function canStayOpen({lab}: Unit, stepNumber: number): boolean {
+  return stepNumber > (lab.usableAfterStep ?? Infinity);
 }

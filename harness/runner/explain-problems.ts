@@ -6,16 +6,20 @@
  */
 import {InProcessHost} from '../host/in-process-host';
 import {Reach} from '../host/reach';
+import {readUnit} from '../progress/read-unit';
+import {canStayOpen, findStepNumber} from '../progress/units';
 import type {Look} from '../report/look';
 import {output} from '../report/output';
 import type {ExplainedProblems, ShortFailure} from '../report/problem-lines';
 import {findProblems} from '../report/problems';
 import type {Problem} from '../report/problems';
+import {fullTitleOf} from '../report/scenario-list';
 import {withBulkNoted} from '../scenario/bounded-runs';
 import {isRandom} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {PASSED_LABS_FOLDER, judgedAs, loadDiagnosis} from '../scenario/diagnosis';
 import type {FixFirst, FixFirstSearch} from '../scenario/diagnosis';
+import {labNumbered} from '../scenario/labs';
 import {endedInTimeout, isCostly} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import {explained} from '../scenario/results';
@@ -48,7 +52,7 @@ export interface FinishedRun {
 /** At least one test must have failed. */
 export async function explainProblems(run: FinishedRun): Promise<ExplainedProblems> {
   output.showProgress('Looking for the function to fix');
-  const found = findProblems([...run.definitionsByResult.keys()]);
+  const found = withOpenStepsLast(findProblems([...run.definitionsByResult.keys()]), run);
   const {first, fixFirst} = await chooseProblem(found[0]!, found, run);
   run.signal?.throwIfAborted();
   output.showProgress('Shortening the failures');
@@ -59,6 +63,20 @@ export async function explainProblems(run: FinishedRun): Promise<ExplainedProble
   const isSure = fixFirst?.kind === 'function' && fixFirst.isUnsure !== true;
   const short = await shrinkProblem(first, run, isSure ? fixFirst.place.split(' ')[0] : undefined);
   return {problems, fixFirst, short};
+}
+
+/** A step that may stay open must not push a later lab's problem out of the report. */
+function withOpenStepsLast(
+  problems: readonly Problem[], {definitionsByResult}: FinishedRun,
+): readonly Problem[] {
+  const lastLab = Math.max(...problems.map(({failures}) => failures[0].lab));
+  const canWait = ({failures}: Problem): boolean => failures.every(result => {
+    const lab = labNumbered(result.lab);
+    if (result.lab === lastLab || lab?.usableAfterStep === undefined) return false;
+    const unit = readUnit({lab});
+    return canStayOpen(unit, findStepNumber(unit, fullTitleOf(definitionsByResult.get(result)!)));
+  });
+  return [...problems.filter(problem => !canWait(problem)), ...problems.filter(canWait)];
 }
 
 /** A problem waits if it ran on an earlier lab that has a harmful problem in this run. */

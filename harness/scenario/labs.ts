@@ -129,6 +129,15 @@ export function allLabs(): readonly Lab[] {
   return present;
 }
 
+/** Lists the files of these labs and of those that they need, without the latter's own tests. */
+export function listUsedFiles(labs: readonly Lab[]): readonly string[] {
+  return withNeeded(labs).flatMap(lab => {
+    const files = lab.files.map(({file}) => file);
+    const isAsked = labs.some(({number}) => number === lab.number);
+    return isAsked ? files : files.filter(file => !file.startsWith('tests/'));
+  });
+}
+
 export function labNumbered(number: number): Lab | undefined {
   return isWarmUp(number) ? warmUp : allLabs().find(lab => lab.number === number);
 }

@@ -9,7 +9,7 @@ import {kitBuild} from '../parts/build';
 import {allRecordings} from '../tutor/play/recordings';
 import {unitsOf} from '../progress/units';
 import type {Unit} from '../progress/units';
-import {warmUp, withNeeded} from '../scenario/labs';
+import {listUsedFiles, warmUp} from '../scenario/labs';
 import {newestRelease, releaseNamedBy} from '../scenario/release-notes';
 import {GRADED_NAMES, gradedText, isInWarmUp, whyPassedOver} from '../submission/file-rule';
 import {WrongUse} from '../system/wrong-use';
@@ -61,7 +61,7 @@ function toSiteUnit(unit: Unit, copy: SiteCopy): SiteUnit {
     address,
     name: /^# (.+)/m.exec(page)?.[1] ?? unit.heading,
     files: [...files, ...part?.goesOnIn ?? []],
-    checkedFiles: withNeeded([lab]).flatMap(needed => needed.files.map(({file}) => file)),
+    checkedFiles: listUsedFiles([lab]),
     weights: {share, scenarios},
     mentionsByStep: findMentionsByStep(page),
   };

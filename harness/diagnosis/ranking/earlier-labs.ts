@@ -1,11 +1,11 @@
 /**
- * Finds an earlier lab, or an earlier part of the same lab, that fails too.
+ * Finds an earlier lab, or an earlier part of the same lab, that fails in what a failure used.
  *
  * Promises: only labs whose files ran in the failure are tried, and of these the tables and the
  * short stories. A test of one file alone is tried only if that file ran. A lab that has just been
  * run is not run again. Tests of a long life or of a huge input take as long as hundreds of
  * others, so they are tried only if nothing else has failed here.
- * Read next: ../fix-first.ts.
+ * Read next: used-steps.ts; ../fix-first.ts.
  */
 import {canRunHere, testsCode} from '../../scenario/definition';
 import type {ScenarioDefinition} from '../../scenario/definition';
@@ -17,15 +17,16 @@ import type {RunOptions} from '../../scenario/run';
 import {modulesOf, subjectFiles} from '../../scenario/subject';
 import type {Subject} from '../../scenario/subject';
 import {PassedLab} from './passed-labs';
+import {canExplain, makeStepFilter} from './used-steps';
+import type {LaterFailure} from './used-steps';
 import {isTableOrStory, runIfShort} from '../../scenario/bounded-runs';
 
-export interface EarlierLabSearch extends Pick<RunOptions, 'subject' | 'host' | 'budget'> {
+export interface EarlierLabSearch
+  extends Pick<RunOptions, 'subject' | 'host' | 'budget'>, LaterFailure {
   /** Files that ran in the failure, as failures name them. */
   readonly files: ReadonlySet<string>;
   /** These have passed in this run. */
   readonly passed: ReadonlySet<ScenarioDefinition>;
-  /** True if an ordinary test has failed, which no leak of memory can explain. */
-  readonly skipsLongLife?: boolean;
   /** The place for notes on labs that have passed. Without it, all are tried each time. */
   readonly notesFolder?: string | undefined;
 }
@@ -62,10 +63,11 @@ export async function earlierLabThatFails(
   const {host, budget = new RerunBudget(Infinity), skipsLongLife = false, notesFolder} = search;
   // These failures are never shown, so they need no places in the code.
   const subject = {...search.subject, isUnreadable: true};
+  const kindOfFailure = `${skipsLongLife} ${search.isHarmless}`;
   for (const earlier of labsBefore(failing)) {
     const tried = testsToTry(earlier, search);
     const note = notesFolder === undefined || tried.length === 0 ? undefined : new PassedLab(
-      notesFolder, [String(skipsLongLife), ...tried.map(({lab, name}) => `${lab} ${name}`)],
+      notesFolder, [kindOfFailure, ...tried.map(({lab, name}) => `${lab} ${name}`)],
       filesBehind(earlier, failing, search.subject));
     const known = note?.events;
     if (known !== undefined && budget.allows(known)) {
@@ -76,7 +78,8 @@ export async function earlierLabThatFails(
     for (const definition of tried) {
       if (!budget.allows()) return undefined;
       const run = {subject, host, budget, skipsLongLife, seed: definition.seeds[0]!};
-      if ((await runIfShort(definition, run))?.verdict === 'failed') return earlier;
+      const failure = (await runIfShort(definition, run))?.failure;
+      if (failure !== undefined && canExplain(failure.parts, search)) return earlier;
     }
     note?.remember(budget.spent - spentBefore);
   }
@@ -84,15 +87,17 @@ export async function earlierLabThatFails(
 }
 
 function testsToTry(
-  earlier: NamedLab, {subject, files, passed}: EarlierLabSearch,
+  earlier: NamedLab, search: EarlierLabSearch,
 ): readonly ScenarioDefinition[] {
+  const {subject, files, passed} = search;
   const ofLab = withHelperFiles(filesWorkedOn(earlier, subject.name), subject);
   if (!ofLab.some(file => files.has(file))) return [];
   const testsIdleFile = ({options: {module, servers}}: ScenarioDefinition): boolean => {
     const file = `${subject.name}/${module}.ts`;
     return servers === undefined && ofLab.includes(file) && !files.has(file);
   };
-  return registry.scenariosNamed(earlier).filter(canRunHere).filter(one =>
+  const isOfUsedStep = makeStepFilter(earlier, search);
+  return registry.scenariosNamed(earlier).filter(canRunHere).filter(isOfUsedStep).filter(one =>
     isTableOrStory(one) && testsCode(one) && !passed.has(one) && !testsIdleFile(one));
 }
 

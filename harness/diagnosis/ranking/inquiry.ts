@@ -13,6 +13,7 @@ import {judgedAs} from '../../scenario/diagnosis';
 import type {FixFirstSearch, Judged} from '../../scenario/diagnosis';
 import type {NamedLab} from '../../scenario/labs';
 import type {Outcome} from '../../scenario/outcome';
+import {protectedBy} from '../../scenario/protection';
 import {modulesOf} from '../../scenario/subject';
 import type {Subject} from '../../scenario/subject';
 import {findOddity} from '../code/oddities';
@@ -23,6 +24,7 @@ import type {Evidence, RanStatements, WatchedFailure} from './evidence';
 import {functionsOf} from './functions';
 import type {SourceFunction} from './functions';
 import {unselectedThatPass} from './unselected-tests';
+import type {LaterFailure} from './used-steps';
 
 export class Inquiry {
   readonly lab: NamedLab;
@@ -64,6 +66,12 @@ export class Inquiry {
   async filesThatRan(): Promise<ReadonlySet<string>> {
     await this.repeatProblem();
     return new Set(this.ranInTold?.map(mark => this.statements[mark]?.file ?? ''));
+  }
+
+  async describeFailure(): Promise<LaterFailure> {
+    const [told] = await this.repeatProblem();
+    const functions = new Set(this.ranInTold?.map(mark => this.statements[mark]?.inside ?? ''));
+    return {functions, isHarmless: told !== undefined && protectedBy(told.parts) === 'nothing'};
   }
 
   /** Undefined if the problem does not come back, so that what ran says nothing. */

@@ -1,5 +1,5 @@
 /**
- * Remembers the earlier labs that have passed with exactly these files.
+ * Remembers the earlier labs that explain no later failure with exactly these files.
  *
  * A student changes one file between two runs, and the tests of earlier labs take seconds.
  * Promises: a lost note costs only time. A note is charged as many events as its tests were, so the

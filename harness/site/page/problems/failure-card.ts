@@ -20,10 +20,9 @@ export function failureCard(problem: ProblemCard, actions: CardActions): Omit<Ca
     const source = makeTag('span', {className: 'quiet'}, ` (${why.source})`);
     body.push(makeTag('p', {className: 'why'}, ...prose(why.text), source));
   }
-  if (earlierLab === undefined) {
-    body.push(...labelledText('Cause', cause), ...labelledText('Hint', hint));
-  } else {
-    body.push(...labelledText('Hint', `Fix lab ${earlierLab.id} first, because it fails too.`));
+  body.push(...labelledText('Cause', cause), ...labelledText('Hint', hint));
+  if (earlierLab !== undefined) {
+    body.push(paragraph(`Fix lab ${earlierLab.id} first, because it fails too.`));
     buttons.push(labLink(earlierLab));
   }
   if (remark !== undefined) body.push(paragraph(...prose(remark)));
