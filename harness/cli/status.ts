@@ -25,7 +25,9 @@ export async function statusCommand(options: {subject?: string; plain?: boolean}
     const store = new ProgressStore(findSubject(options.subject)).load();
     const standings = store.standings();
     const next = store.next(standings);
+    const broken = store.brokenLines(standings, look);
     lines = [
+      ...broken.length > 0 ? [...broken, ''] : [],
       ...overviewLines(standings, look, next), '',
       ...[...store.warnings].map(warning => tidy(warning, look)),
       'npx flotilla --help lists all commands.', '',

@@ -33,16 +33,16 @@ export class WatchRoute {
     }
     const here = standings.find(({unit}) => unit.word === this.current?.words[0]);
     const edited = standings.filter(({unit}) => this.watchedIds.has(unit.id))
-      .find(({changedFiles}) => changedFiles.some(file => !here?.changedFiles.includes(file)));
+      .find(({editedFiles}) => editedFiles.some(file => !here?.editedFiles.includes(file)));
     return edited ? this.moveTo(store, edited.unit) : this.current;
   }
 
   /** Returns the run that follows at once, if there is one. */
   after(hasPassed: boolean, progress: RunProgress | undefined): WatchedRun | undefined {
     if (progress === undefined || !this.canMove()) return undefined;
-    const {store, filesByUnit} = progress;
+    const {store, codeByUnit} = progress;
     const {grep} = this.asked.options;
-    for (const {id, steps} of filesByUnit.keys()) {
+    for (const {id, steps} of codeByUnit.keys()) {
       this.watchedIds.add(id);
       const isOfPage = grep === undefined || steps.some(({greps}) => greps.includes(grep));
       if (isOfPage) this.isMoving ??= !hasPassed;

@@ -1,16 +1,22 @@
 /**
- * The text of `flotilla status`, and the lines that end a run with what comes next.
+ * The text of `flotilla status`, and a run's lines about broken steps and about what comes next.
  *
  * Read next: runner/progress-store.ts.
  */
 import {paintFor, tidy} from '../report/look';
 import type {Look} from '../report/look';
 import {alignColumns, wrap} from '../world/text-layout';
+import type {Next} from './next';
 import {sumPoints} from './standing';
-import type {Next, Standing} from './standing';
-import {isFinale} from './units';
+import type {Standing, Tally} from './standing';
+import {
+  describeBrokenStep, describeFailure, describeStepsLeftOpen, listSteps, stepSuffix,
+} from './step-words';
+import {NO_STEP, isFinale} from './units';
 
 const WIDTH = 100;
+/** So many other broken steps fit on one line. */
+const OTHERS_MAX = 4;
 const FINALE = 'The finale: write the whole server from an empty file, in your language.';
 
 /** Lists every unit. Those in progress, and the next one, also show their steps. */
@@ -34,22 +40,56 @@ export function overviewLines(
 function unitLines(standing: Standing, look: Look, hasSteps: boolean): readonly string[] {
   const {unit, state, points, pointsMax, changedFiles} = standing;
   const score = pointsMax > 0 ? `${points} of ${pointsMax} points` : '';
-  let row = `${state.padEnd(9)}${unit.heading.padEnd(26)}${score.padStart(20)}`;
+  let row = `${stateWord(standing).padEnd(9)}${unit.heading.padEnd(26)}${score.padStart(20)}`;
   const notes = unit.due === undefined ? [] : [`due ${unit.due}`];
   if (notes[0] && row.length + notes[0].length + 2 <= WIDTH) row += `  ${notes.pop()}`;
   if (standing.isCapped) notes.push('capped by your course, because this code can lose data');
   if (changedFiles.length > 0 && (hasSteps || state === 'done')) {
     notes.push(`changed since tests ran: ${changedFiles.join(', ')}`);
   }
-  const steps = standing.steps.map(({step, state: stepState, passed, total}) => [
-    total + step.greps.length > 0 ? stepState : '',
-    `${step.number}. ${step.title}`,
-    total > 0 ? `${passed} of ${total} pass` : '',
-  ]);
+  const steps = standing.steps.map(tally => {
+    const {step, passed, total} = tally;
+    const isBroken = standing.brokenSteps.some(({number}) => number === step.number);
+    const word = isBroken ? 'broken' : stateWord(tally);
+    return [
+      total + step.greps.length > 0 ? word : '',
+      `${step.number}. ${step.title}`,
+      total > 0 ? `${passed} of ${total} ${tally.isOutdated ? 'passed' : 'pass'}` : '',
+    ];
+  });
   const below = [...hasSteps ? alignColumns(steps) : [], ...fitted(notes, look, WIDTH - 9)];
   const paint = paintFor(look);
-  const colour = {done: paint.green, begun: paint.bold, waiting: String}[state];
-  return [colour(tidy(row.trimEnd(), look)), ...below.map(line => tidy(`         ${line}`, look))];
+  const colour = {done: paint.green, changed: paint.bold, begun: paint.bold, waiting: String};
+  const heading = colour[stateWord(standing)](tidy(row.trimEnd(), look));
+  return [heading, ...below.map(line => tidy(`         ${line}`, look))];
+}
+
+/** Tests that passed on other code than today's do not make anything done. */
+function stateWord({state, isOutdated}: Tally): Tally['state'] | 'changed' {
+  return state === 'done' && isOutdated ? 'changed' : state;
+}
+
+/** Tells of the first step that an edit has broken, and names the others. */
+export function brokenStepLines(
+  standings: readonly Standing[], look: Look, commandOptions: readonly string[],
+): readonly string[] {
+  const [first, ...others] =
+    standings.flatMap(({unit, brokenSteps}) => brokenSteps.map(step => ({unit, step})));
+  if (first === undefined) return [];
+  const {unit, step} = first;
+  const headline = fitted([describeBrokenStep(unit, step)], look);
+  const details = [describeFailure(step)];
+  if (others.length > 0) {
+    const places = others.map(other => `lab ${other.unit.id}${stepSuffix(other.step)}`);
+    details.push(`Also broken: ${places.slice(0, OTHERS_MAX).join('; ')}` +
+      `${places.length > OTHERS_MAX ? '; and more' : ''}.`);
+  }
+  const stepOption = step.number === NO_STEP ? [] : [`--step ${step.number}`];
+  return [
+    ...headline.map(line => paintFor(look).red(line)),
+    ...fitted(details, look, WIDTH - 2).map(line => `  ${line}`),
+    `  npx flotilla test ${[unit.word, ...stepOption, ...commandOptions].join(' ')}`,
+  ];
 }
 
 /** Names the next thing to do. The command stands alone on the last line. */
@@ -59,7 +99,10 @@ export function nextLines(
   if (next === undefined) {
     const left = all.filter(({unit, state}) => unit.kind === 'elective' && state !== 'done');
     const names = [...new Set(left.map(({unit}) => unit.lab.name))].join(', ');
-    return fitted([`You have finished the labs.${names && ` Still optional: ${names}.`}`], look);
+    const open = all.filter(({stepsLeftOpen}) => stepsLeftOpen.length > 0)
+      .map(({unit}) => `${unit.heading} still has open steps: npx flotilla test ${unit.word}`);
+    const finished = `You have finished the labs.${names && ` Still optional: ${names}.`}`;
+    return fitted([finished, ...open], look);
   }
   const {standing: {unit, state}, step, paperSteps} = next;
   const sentences = [`Next: ${placeOfNext({...next, step: paperSteps[0] ?? step})}`];
@@ -70,6 +113,11 @@ export function nextLines(
   const isLabUntouched = state === 'waiting' && unit.part === unit.lab.parts?.[0];
   if (isFinale(unit) && isLabUntouched) sentences.push(FINALE);
   sentences.push(`${taskOf(next)}:`);
+  // The reminder appears between two labs, and not after each step.
+  const lastRunNumber = Math.max(...all.map(({order}) => order));
+  const isNewUnit = next.standing.order < lastRunNumber || state === 'waiting';
+  const leftOpen = all.filter(({stepsLeftOpen}) => isNewUnit && stepsLeftOpen.length > 0);
+  sentences.unshift(...leftOpen.map(describeStepsLeftOpen));
   return [...fitted(sentences, look), `  ${paintFor(look).bold(next.command)}`];
 }
 
@@ -91,10 +139,8 @@ function taskOf({standing, step}: Next): string {
 export function standingLine({unit, state, steps, changedFiles}: Standing): string {
   if (state === 'waiting') return `${unit.heading}: its tests wait for your code.`;
   if (state === 'done' && changedFiles.length === 0) return `Done: ${unit.heading}`;
-  const done = steps.filter(tally => tally.state === 'done').map(({step}) => step.number);
-  if (done.length === 0) return `Begun: ${unit.heading}`;
-  if (done.length === 1) return `Step ${done[0]} is done.`;
-  return `Steps ${done.slice(0, -1).join(', ')} and ${done.at(-1)} are done.`;
+  const done = steps.filter(tally => stateWord(tally) === 'done').map(({step}) => step.number);
+  return done.length === 0 ? `Begun: ${unit.heading}` : `${listSteps(done)} done.`;
 }
 
 function fitted(texts: readonly string[], look: Look, width = WIDTH): readonly string[] {

@@ -1,5 +1,5 @@
 /**
- * The record of a unit's runs, as JSON: each test's last verdict, and the files that it ran on.
+ * The record of a unit's runs, as JSON: each test's last verdict, and the code that it ran on.
  *
  * Read next: standing.ts.
  */
@@ -30,6 +30,19 @@ export interface TestRecord {
   /** The number of the run that gave the verdict. */
   readonly order?: RunNumber;
   readonly waitsFor?: NotWrittenYet | undefined;
+  /** The first sentence of its failure. */
+  readonly claim?: string | undefined;
+  /** The digest of its step's code in that run; see runner/step-code.ts. */
+  readonly code?: string | undefined;
+  /** The events of all its seeds. Absent if they do not show how long it takes. */
+  readonly events?: number | undefined;
+}
+
+/** The site's page cannot parse code, so it reads here what the files meant to the last run. */
+export interface SeenCode {
+  readonly files: DigestsByFile;
+  /** The digests of its steps. There are none if a file could not be parsed. */
+  readonly codes: readonly string[];
 }
 
 export interface UnitRecord {
@@ -39,32 +52,61 @@ export interface UnitRecord {
   /** A run's files are kept as long as one of its verdicts is. */
   readonly filesByOrder: Readonly<Record<RunNumber, DigestsByFile>>;
   readonly hasTypeErrors?: boolean;
+  readonly lastSeen?: SeenCode | undefined;
+  /** These steps were done at some time before the last run. */
+  readonly passedSteps?: readonly number[] | undefined;
 }
 
 export interface UnitRun extends Omit<UnitRecord, 'filesByOrder'> {
   /** Tests without a result keep their verdicts. */
-  readonly results: readonly (ScenarioResult & Pick<TestRecord, 'canLoseData'>)[];
+  readonly results: readonly (ScenarioResult & Pick<TestRecord, 'canLoseData' | 'code'>)[];
   readonly files: DigestsByFile;
 }
 
 export function withRun(record: UnitRecord | undefined, run: UnitRun): UnitRecord {
-  const {order: runNumber, hasTypeErrors = false} = run;
+  const {order: runNumber, hasTypeErrors = false, lastSeen, passedSteps} = run;
   const tests = run.tests.map((test): TestRecord => {
     const result = run.results.find(({name}) => name === test.name);
     if (!result) return {...record?.tests.find(({name}) => name === test.name), ...test};
-    const {verdict, canLoseData, shown} = result;
+    const {verdict, canLoseData, code, seedsRun, shown} = result;
+    const hasHiddenCost = shown.hasLongLife === true || shown.searches !== undefined;
     return {
       ...test,
       order: runNumber,
       verdict,
+      code,
       waitsFor: shown.notWritten,
+      claim: shown.failure?.parts.claim,
+      events: hasHiddenCost ? undefined : shown.events * seedsRun,
       ...canLoseData && {canLoseData},
     };
   });
   const filesByRun = {...record?.filesByOrder, [runNumber]: run.files};
   const runsWithVerdicts = new Set(tests.map(test => test.order));
   const keptFiles = Object.entries(filesByRun).filter(([key]) => runsWithVerdicts.has(Number(key)));
-  return {order: runNumber, tests, hasTypeErrors, filesByOrder: Object.fromEntries(keptFiles)};
+  const filesByOrder = Object.fromEntries(keptFiles);
+  return {order: runNumber, tests, hasTypeErrors, filesByOrder, lastSeen, passedSteps};
+}
+
+/** A unit's steps may run again in a later unit's run, which leaves `order` as it is. */
+export function findNewestRun({order, filesByOrder}: UnitRecord): RunNumber {
+  return Math.max(order, ...Object.keys(filesByOrder).map(Number));
+}
+
+/** Lists the files that have changed since a test ran, unless its step's code is still the same. */
+export function listChangesForTest(
+  record: UnitRecord, {order, code}: TestRecord, now: DigestsByFile,
+): readonly string[] {
+  if (code !== undefined && findCodesOfFiles(record, now)?.includes(code)) return [];
+  return filesChangedSince(record, order, now);
+}
+
+/** Undefined if the record has not seen these files. */
+export function findCodesOfFiles(
+  {lastSeen}: UnitRecord, files: DigestsByFile,
+): readonly string[] | undefined {
+  if (lastSeen === undefined || listDifferences(lastSeen.files, files).length > 0) return undefined;
+  return lastSeen.codes;
 }
 
 /** Lists the files that were edited, added or removed since a run. An unknown run gives none. */
@@ -72,6 +114,9 @@ export function filesChangedSince(
   record: UnitRecord, runNumber: RunNumber | undefined, now: DigestsByFile,
 ): readonly string[] {
   if (runNumber === undefined) return [];
-  const then = record.filesByOrder[runNumber] ?? now;
+  return listDifferences(record.filesByOrder[runNumber] ?? now, now);
+}
+
+function listDifferences(then: DigestsByFile, now: DigestsByFile): readonly string[] {
   return Object.keys({...then, ...now}).filter(file => then[file] !== now[file]);
 }

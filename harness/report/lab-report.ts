@@ -105,6 +105,13 @@ export class LabReport {
     this.write([cutAtWord(text, WIDTH, this.clean('…'))]);
   }
 
+  /** Prints lines at once, ahead of the results that are held back. */
+  notice(lines: readonly string[] = []): void {
+    if (lines.length === 0) return;
+    this.start();
+    this.write(lines);
+  }
+
   /** One scenario was left out. */
   notRun(test: NotRun): void {
     this.begin(test);

@@ -5,18 +5,24 @@
  * Read next: progress/records.ts; run-progress.ts.
  */
 import {fileSystem, hexDigest, notes, path, root} from '../host/surroundings';
-import {DIGEST_LENGTH, KIT_TESTS} from '../progress/records';
+import {nextOf} from '../progress/next';
+import type {Next} from '../progress/next';
+import {brokenStepLines} from '../progress/progress-lines';
+import {DIGEST_LENGTH, KIT_TESTS, findCodesOfFiles} from '../progress/records';
 import type {DigestsByFile, UnitRecord} from '../progress/records';
-import {nextOf, standingOf} from '../progress/standing';
-import type {Next, Standing} from '../progress/standing';
+import {standingOf} from '../progress/standing';
+import type {Standing} from '../progress/standing';
 import {unitsOf} from '../progress/units';
 import type {Unit} from '../progress/units';
+import type {Look} from '../report/look';
 import {copySettings, pointsInCourse} from '../scenario/course';
 import {absentFiles, allLabs, specFilesOf, warmUp} from '../scenario/labs';
 import {modulesOf, subjectFiles} from '../scenario/subject';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {isProgramSource} from '../system/source-names';
+import {StepCode, digestProgramSteps} from './step-code';
+import type {CodesByStep} from './step-code';
 
 /** Its points are those of the spec files, because a course may change its own. */
 export interface StoredRecord extends UnitRecord {
@@ -29,10 +35,15 @@ export class ProgressStore {
   readonly records = new Map<Unit, StoredRecord>();
   readonly warnings = new Set<string>();
   readonly folder: string;
+  /** The records of these units have seen newer code than their files on disk. */
+  readonly unsavedUnits = new Set<Unit>();
+  readonly savedUnits = new Set<Unit>();
+  private readonly stepCode: StepCode;
 
   constructor(private readonly subject: Subject) {
     const place = path.relative(root, fileSystem.realPath(subject.folder));
     this.folder = path.join(notes.folderFor('progress'), digest(place));
+    this.stepCode = new StepCode(this.units, subject.folder);
   }
 
   load(): this {
@@ -50,26 +61,50 @@ export class ProgressStore {
   save(unit: Unit, record: StoredRecord): boolean {
     const text = JSON.stringify(record);
     this.records.set(unit, record);
+    this.unsavedUnits.delete(unit);
+    this.savedUnits.add(unit);
     notes.write(this.fileOf(unit), text);
     return notes.read(this.fileOf(unit)) === text;
   }
 
   standings(): readonly Standing[] {
-    return this.units.map(unit => {
-      const record = this.records.get(unit);
-      if (record === undefined) return standingOf(unit, undefined, {});
-      const tests = record.tests
-        .map(test => ({...test, points: pointsInCourse({...test, lab: unit.lab.number})}));
-      return standingOf(unit, {...record, tests}, this.digestFiles(unit, record.program));
-    });
+    return this.units.map(unit => this.standing(unit));
+  }
+
+  standing(unit: Unit): Standing {
+    let record = this.records.get(unit);
+    if (record === undefined) return standingOf(unit, undefined, {});
+    const files = this.digestFiles(unit, record.program);
+    if (findCodesOfFiles(record, files) === undefined) {
+      const codes = [...this.digestSteps(unit, files, record.program).values()].flat();
+      record = {...record, lastSeen: {files, codes}};
+      this.records.set(unit, record);
+      this.unsavedUnits.add(unit);
+    }
+    const tests = record.tests
+      .map(test => ({...test, points: pointsInCourse({...test, lab: unit.lab.number})}));
+    return standingOf(unit, {...record, tests}, files);
+  }
+
+  digestSteps(unit: Unit, files: DigestsByFile, program?: ServerProgram): CodesByStep {
+    return program ? digestProgramSteps(unit, files) : this.stepCode.digestSteps(unit, files);
   }
 
   /** The command names this subject, and the program that the lab ran last. */
   next(standings: readonly Standing[]): Next | undefined {
     const next = nextOf(standings);
     if (next === undefined) return undefined;
-    const options = subjectOptions(this.subject.named, this.programOf(next.standing.unit));
-    return {...next, command: [next.command, ...options].join(' ')};
+    return {...next, command: [next.command, ...this.commandOptions(next.standing.unit)].join(' ')};
+  }
+
+  commandOptions(unit: Unit): readonly string[] {
+    return subjectOptions(this.subject.named, this.programOf(unit));
+  }
+
+  /** Tells of the steps that were done, and fail now. */
+  brokenLines(standings: readonly Standing[], look: Look): readonly string[] {
+    const first = standings.find(({brokenSteps}) => brokenSteps.length > 0);
+    return first ? brokenStepLines(standings, look, this.commandOptions(first.unit)) : [];
   }
 
   programOf({lab}: Unit): string | undefined {

@@ -24,6 +24,7 @@ export async function reportScenarios(
   {options, shown}: {readonly options: ResultOptions; readonly shown: ConsoleReportOptions},
 ): Promise<boolean> {
   const report = openReport(shown);
+  report.notice(await shown.openingLines?.(report.options));
   const loops = new RepeatedLoop();
   // A CI job runs every test, because nobody waits for it.
   const isInCi = !['', 'false'].includes(variables()['CI'] ?? '');

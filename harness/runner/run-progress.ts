@@ -2,12 +2,14 @@
  * Connects a run to the student's progress: chooses a step's tests, and records the verdicts.
  *
  * Promises: files are digested before the run, so a save during it shows as a change.
- * Read next: progress-store.ts; cli/watch-route.ts.
+ * Read next: progress-store.ts; earlier-steps.ts; cli/watch-route.ts.
  */
 import {nextLines, placeOfNext, standingLine} from '../progress/progress-lines';
-import {withRun} from '../progress/records';
+import {findNewestRun, withRun} from '../progress/records';
 import type {DigestsByFile} from '../progress/records';
-import {testsOfStep} from '../progress/units';
+import {standingOf} from '../progress/standing';
+import type {Standing} from '../progress/standing';
+import {findStepNumber, testsOfStep} from '../progress/units';
 import type {Unit} from '../progress/units';
 import {tidy} from '../report/look';
 import type {Look} from '../report/look';
@@ -17,10 +19,13 @@ import {canRunHere} from '../scenario/definition';
 import {canLoseData} from '../scenario/home-score';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
+import type {Subject} from '../scenario/subject';
 import type {TypeError} from '../scenario/type-check';
 import {WrongUse} from '../system/wrong-use';
+import type {Recheck} from './earlier-steps';
 import {ProgressStore} from './progress-store';
 import type {StoredRecord} from './progress-store';
+import type {CodesByStep} from './step-code';
 import type {TestRun} from './test-run';
 
 interface Finished {
@@ -29,16 +34,26 @@ interface Finished {
   readonly runNumber: number;
 }
 
+interface TestedCode {
+  readonly files: DigestsByFile;
+  readonly codesByStep: CodesByStep;
+}
+
+interface UnitResults extends TestedCode, Omit<Finished, 'typeErrors'> {
+  readonly unit: Unit;
+}
+
 export class RunProgress {
   readonly store: ProgressStore;
-  readonly filesByUnit = new Map<Unit, DigestsByFile>();
+  readonly codeByUnit = new Map<Unit, TestedCode>();
+  private ranStandings: readonly Standing[] = [];
 
   constructor(private readonly run: Pick<TestRun, 'named' | 'subject' | 'seeds' | 'options'>) {
     this.store = new ProgressStore(run.subject);
     for (const unit of this.store.units) {
       const isNamed = run.named.some(({lab, part = unit.part, isHidden}) =>
         lab === unit.lab && part === unit.part && !isHidden);
-      if (isNamed) this.filesByUnit.set(unit, this.store.digestFiles(unit, run.subject.program));
+      if (isNamed) this.codeByUnit.set(unit, this.digestCode(unit));
     }
   }
 
@@ -46,7 +61,7 @@ export class RunProgress {
   select(all: readonly ScenarioDefinition[]): readonly ScenarioDefinition[] {
     const {step} = this.run.options;
     if (step === undefined) return all;
-    const [unit, other] = this.filesByUnit.keys();
+    const [unit, other] = this.codeByUnit.keys();
     if (!unit || other) throw new WrongUse('--step needs one lab or part, such as log or 7a');
     const titled = all.map(test => ({test, title: fullTitleOf(test)}));
     const found = testsOfStep(unit, Number(step), titled);
@@ -57,36 +72,117 @@ export class RunProgress {
       `Steps with tests: ${numbers.join(', ') || 'none'}`);
   }
 
+  /** Runs the earlier steps whose code has changed. Returns the lines about those that fail. */
+  async recheck(
+    look: Look, running: Pick<Recheck, 'host' | 'signal'>,
+  ): Promise<readonly string[]> {
+    const {store, run: {subject, options, seeds}} = this;
+    const [asked] = this.codeByUnit.keys();
+    const isPlainRun = (options.grep ?? options.id ?? seeds) === undefined;
+    if (asked === undefined || !isPlainRun || isReference(subject)) return [];
+    store.load();
+    const outdated = this.listEarlierSteps(asked).filter(standing => this.canRecheck(standing));
+    if (outdated.length > 0) {
+      const {recheckSteps} = require('./earlier-steps') as typeof import('./earlier-steps');
+      const codeByUnit = new Map(outdated.map(({unit}) => [unit, this.digestCode(unit)]));
+      const resultsByUnit = await recheckSteps(outdated, {...running, subject, asked});
+      const runNumber = this.nextRunNumber();
+      for (const [unit, results] of resultsByUnit) {
+        if (results.length === 0) continue;
+        const before = store.records.get(unit)!;
+        const {order, hasTypeErrors = false} = before;
+        const code = codeByUnit.get(unit)!;
+        const record = this.withResults(before, {unit, results, runNumber, ...code});
+        // The student still works on the unit that they asked for.
+        store.save(unit, {...record, order, hasTypeErrors});
+      }
+    }
+    this.saveSeenCode();
+    return this.tellBroken(this.listEarlierSteps(asked), look);
+  }
+
   /** Records the results, and returns the lines about what comes next. */
   finish(
     results: readonly ScenarioResult[], typeErrors: readonly TypeError[], look: Look,
   ): readonly string[] {
     const {store, run: {subject, options}} = this;
-    const records = [...store.load().records.values()];
-    const runNumber = 1 + Math.max(0, ...records.map(record => record.order));
+    store.load();
+    const runNumber = this.nextRunNumber();
     const finished = {results, typeErrors, runNumber};
     const saved = this.newRecords(finished).map(([unit, record]) => store.save(unit, record));
     const lines = saved.includes(false) ? ['This run could not be saved in build/progress/.'] : [];
-    if (subject.name === 'reference' && subject.program === undefined) {
+    if (isReference(subject)) {
       // The reference is no student's work, so its report ignores earlier runs.
       store.records.clear();
       for (const [unit, record] of this.newRecords(finished)) store.records.set(unit, record);
     }
     const standings = store.standings();
+    this.saveSeenCode();
     const ran = standings.filter(standing => standing.order === runNumber);
+    this.ranStandings = ran;
     const next = store.next(standings);
     if (ran.length === 0 || ran.length > 1 && subject.name === 'reference') return lines;
     // A failure's report has its own advice, and little room.
     if (results.some(({verdict}) => verdict === 'failed')) {
-      if (options.watch && next) lines.push(tidy(`You are at ${placeOfNext(next)}`, look));
+      const isBeyondNeeds = ran.some(({stepsLeftOpen}) => stepsLeftOpen.length > 0);
+      if (options.watch && next && !isBeyondNeeds) {
+        lines.push(tidy(`You are at ${placeOfNext(next)}`, look));
+      }
       return lines;
     }
     if (ran.length === 1) lines.push(tidy(standingLine(ran[0]!), look));
     return [...lines, ...nextLines(standings, look, next)];
   }
 
+  /** After a run of whole labs, this tells of their own steps that were done and fail now. */
+  brokenLines(look: Look): readonly string[] {
+    const {step, grep, id} = this.run.options;
+    return (step ?? grep ?? id) === undefined ? this.tellBroken(this.ranStandings, look) : [];
+  }
+
+  private tellBroken(standings: readonly Standing[], look: Look): readonly string[] {
+    const lines = this.store.brokenLines(standings, look);
+    return lines.length > 0 ? ['', ...lines] : [];
+  }
+
+  /** Returns the standings up to the asked unit, without the steps that are about to run. */
+  private listEarlierSteps(asked: Unit): readonly Standing[] {
+    const {store, run: {options: {step}}} = this;
+    const earlier = store.units.slice(0, store.units.indexOf(asked))
+      .filter(unit => unit.kind !== 'warm-up').map(unit => store.standing(unit));
+    if (step === undefined) return earlier;
+    const own = store.standing(asked);
+    return [...earlier, {
+      ...own,
+      outdatedTests: own.outdatedTests.filter(({stepNumber}) => stepNumber < Number(step)),
+      brokenSteps: own.brokenSteps.filter(({number}) => number < Number(step)),
+    }];
+  }
+
+  /** A syntax error has its own report, and the steps keep their verdicts until it is fixed. */
+  private canRecheck({unit, outdatedTests}: Standing): boolean {
+    if (outdatedTests.length === 0) return false;
+    const {lastSeen, program} = this.store.records.get(unit)!;
+    return lastSeen?.codes.length !== 0 && program?.command === this.run.subject.program?.command;
+  }
+
+  private digestCode(unit: Unit): TestedCode {
+    const {program} = this.run.subject;
+    const files = this.store.digestFiles(unit, program);
+    return {files, codesByStep: this.store.digestSteps(unit, files, program)};
+  }
+
+  private saveSeenCode(): void {
+    const {store} = this;
+    for (const unit of store.unsavedUnits) store.save(unit, store.records.get(unit)!);
+  }
+
+  private nextRunNumber(): number {
+    return 1 + Math.max(0, ...[...this.store.records.values()].map(findNewestRun));
+  }
+
   private newRecords(finished: Finished): readonly [Unit, StoredRecord][] {
-    return [...this.filesByUnit.keys()].flatMap(unit => {
+    return [...this.codeByUnit.keys()].flatMap(unit => {
       const record = this.newRecord(unit, finished);
       return record ? [[unit, record]] : [];
     });
@@ -110,16 +206,34 @@ export class RunProgress {
       before = undefined;
     }
     if (counted.length === 0) return undefined;
-    const files = this.filesByUnit.get(unit)!;
-    const tests = definitions.map(test => ({
+    const code = this.codeByUnit.get(unit)!;
+    const hasTypeErrors = Object.keys(code.files)
+      .some(name => typeErrors.some(({file}) => file.endsWith(`/${name}`)));
+    const record = this.withResults(before, {unit, results: counted, runNumber, ...code});
+    return {...record, hasTypeErrors};
+  }
+
+  private withResults(
+    before: StoredRecord | undefined, {unit, results, runNumber, files, codesByStep}: UnitResults,
+  ): StoredRecord {
+    const tests = registry.homeScenariosOf(unit).map(test => ({
       name: test.name, title: fullTitleOf(test), points: test.options.points,
       ...canRunHere(test) ? {} : {needsNode: true},
     }));
-    const hasTypeErrors = Object.keys(files)
-      .some(name => typeErrors.some(({file}) => file.endsWith(`/${name}`)));
-    const judged = counted.map(result => ({...result, canLoseData: canLoseData(result)}));
-    const record =
-      withRun(before, {tests, results: judged, files, order: runNumber, hasTypeErrors});
-    return {...record, program};
+    const judged = results.map(result => {
+      const {title} = tests.find(({name}) => name === result.name)!;
+      const code = codesByStep.get(findStepNumber(unit, title))?.[0];
+      return {...result, code, canLoseData: canLoseData(result)};
+    });
+    const record = withRun(before, {
+      tests, files, results: judged, order: runNumber,
+      lastSeen: {files, codes: [...codesByStep.values()].flat()},
+      passedSteps: standingOf(unit, before, files).passedSteps,
+    });
+    return {...record, program: this.run.subject.program};
   }
+}
+
+function isReference({name, program}: Subject): boolean {
+  return name === 'reference' && program === undefined;
 }

@@ -59,6 +59,8 @@ function reportOptions(
     typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options), brief: !isVerbose,
     isSummary: isSummary(run), hasNews: true, signal, before: lastRun?.verdicts, linesAround,
     plain: options.plain === true, isSelection: isSelection(options),
+    openingLines: async look => run.progress?.recheck(look, {host: tests.running.host, signal}),
+    brokenLines: look => run.progress?.brokenLines(look),
     nextLines: async look =>
       run.progress?.finish([...tests.definitionsByResult.keys()], await typesChecked, look),
     explain: async look => {

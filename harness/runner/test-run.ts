@@ -9,7 +9,7 @@ import path from 'node:path';
 import {Watchdog} from '../host/watchdog';
 import type {Verdicts} from '../report/since-last-run';
 import type {ScenarioDefinition} from '../scenario/definition';
-import {specFilesOf, withNeeded} from '../scenario/labs';
+import {listUsedFiles, specFilesOf} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
 import type {Subject} from '../scenario/subject';
 import type {TypeError} from '../scenario/type-check';
@@ -43,7 +43,7 @@ export interface TestRun {
   readonly linesAround?: number;
   /** Sees all results before anything is printed. */
   readonly judge?: Judge;
-  readonly progress?: Pick<RunProgress, 'select' | 'finish'>;
+  readonly progress?: Pick<RunProgress, 'select' | 'recheck' | 'finish' | 'brokenLines'>;
 }
 
 /** Verdicts that are kept from one run to the next, while somebody watches. */
@@ -81,7 +81,7 @@ function hasOnlyLabs({words, options: {watch, all, rest, id, step}}: TestRun): b
 /** Files of the labs asked for, and of those that they need, that the subject does not have. */
 export function filesGone({named, subject}: Pick<TestRun, 'named' | 'subject'>): readonly string[] {
   if (subject.program !== undefined) return [];
-  return withNeeded(named.map(({lab}) => lab)).flatMap(({files}) => files.map(({file}) => file))
+  return listUsedFiles(named.map(({lab}) => lab))
     .filter(file => !fs.existsSync(path.join(subject.folder, file)));
 }
 

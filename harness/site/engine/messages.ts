@@ -86,7 +86,7 @@ export interface Done {
   readonly kind: 'done';
   /** Whether all tests that can run in a browser have passed. */
   readonly hasPassed: boolean;
-  /** The page stores these records of the units that ran, and sends all with each request. */
+  /** The page stores the records that the run has changed, and sends all with each request. */
   readonly records?: RecordsByUnit;
 }
 

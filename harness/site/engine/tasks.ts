@@ -108,6 +108,8 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
     return explained;
   };
   const shown = {...setup.shown, explain, otherPrintsHint: 'The Console tab has more of them.'};
+  // The page tests each outdated lab in the background, so such a run has no others to repeat.
+  if (task.isUnreported) delete shown.openingLines;
   const hasFailed = await reportScenarios(tests, runOnce, {options: setup.running, shown});
   keepVerdicts(lastRun, [...setup.definitionsByResult.keys()]);
   for (const definition of waiting) output.send({kind: 'verdict', test: verdictOf(definition)});
@@ -117,7 +119,8 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
   const drawn = failure ?? await runToWatch(setup, lastRun.failedKey);
   if (drawn !== undefined) sendPicture(drawn);
 
-  const records = [...progress.store.records].filter(([unit]) => progress.filesByUnit.has(unit));
+  const {store} = progress;
+  const records = [...store.records].filter(([unit]) => store.savedUnits.has(unit));
   return {
     kind: 'done',
     hasPassed: !hasFailed && waiting.size < tests.length && !task.typeErrors?.length,

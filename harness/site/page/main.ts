@@ -26,6 +26,7 @@ import type {CourseState} from './steps/course-map';
 import {Navigation} from './steps/navigation';
 import {findUnit} from './steps/screens';
 import {drawStepBar} from './steps/step-bar';
+import {drawStepNotice} from './steps/step-notice';
 import {StepTests} from './steps/step-tests';
 import {TestRunner} from './test-runner';
 import {TestsPanel} from './tests-panel';
@@ -163,6 +164,7 @@ class LabsPage implements Actions {
     const {course} = this;
     byId('progress').textContent = describePoints(course.standings);
     drawStepBar(course.current, course.screens, this.progress.standing(this.unit));
+    drawStepNotice(course);
     const map = document.querySelector('dialog[open] #map:not(:focus-within)');
     map?.replaceWith(drawMap(course));
   }

@@ -5,9 +5,10 @@
  */
 import {sha1} from '@noble/hashes/legacy.js';
 import {bytesToHex, utf8ToBytes} from '@noble/hashes/utils.js';
-import {DIGEST_LENGTH, KIT_TESTS, filesChangedSince} from '../../progress/records';
+import {findOpenStep} from '../../progress/next';
+import {DIGEST_LENGTH, KIT_TESTS, findNewestRun, listChangesForTest} from '../../progress/records';
 import type {DigestsByFile, UnitRecord} from '../../progress/records';
-import {nextOf, standingOf} from '../../progress/standing';
+import {standingOf} from '../../progress/standing';
 import type {Standing} from '../../progress/standing';
 import {weighPoints} from '../../scenario/points';
 import type {RecordsByUnit} from '../engine/messages';
@@ -46,10 +47,18 @@ export class ProgressPanel {
 
   save(records: RecordsByUnit): void {
     for (const {id} of this.units) {
-      if (!Array.isArray(records[id]?.tests)) continue;
-      this.storage.write(RECORD + id, {...records[id], siteVersion: this.siteVersion});
+      const record = records[id];
+      if (record === undefined || !Array.isArray(record.tests)) continue;
+      this.storage.write(RECORD + id, {...record, siteVersion: this.findVersion(id, record)});
     }
     this.onChange();
+  }
+
+  /** A record without a new run still has the verdicts of the version that made it. */
+  private findVersion(id: string, record: UnitRecord): string | undefined {
+    const known = this.storage.read<SiteRecord>(RECORD + id);
+    const hasNewRun = !known?.filesByOrder || findNewestRun(known) !== findNewestRun(record);
+    return hasNewRun ? this.siteVersion : known.siteVersion;
   }
 
   standing(unit: SiteUnit): Standing {
@@ -65,7 +74,7 @@ export class ProgressPanel {
   }
 
   nextStep(unit: SiteUnit): number | undefined {
-    return nextOf([this.standing(unit)])?.step?.number;
+    return findOpenStep(this.standing(unit))?.number;
   }
 
   /** Says whether a run of all the unit's tests could change its standing. */
@@ -76,16 +85,16 @@ export class ProgressPanel {
     const record = this.storage.read<SiteRecord>(RECORD + unit.id);
     if (record === undefined) return true;
     const now = this.digestFiles(record);
-    return record.tests.some(({needsNode, order}) => {
-      if (needsNode) return false;
-      const hasNeverRun = order === undefined;
-      return hasNeverRun || filesChangedSince(record, order, now).length > 0;
+    return record.tests.some(test => {
+      if (test.needsNode) return false;
+      const hasNeverRun = test.order === undefined;
+      return hasNeverRun || listChangesForTest(record, test, now).length > 0;
     });
   }
 
   /** A unit depends on other files than in its last run only if one of those has changed. */
   private digestFiles(record: SiteRecord): DigestsByFile {
-    const digests = {...record.filesByOrder[record.order]};
+    const digests = {...record.lastSeen?.files ?? record.filesByOrder[record.order]};
     const {texts} = this.work;
     for (const name of Object.keys(digests)) {
       if (name !== KIT_TESTS) digests[name] = this.digest(name, texts[name] ?? '');

@@ -1,10 +1,11 @@
 /** The next command follows from the runs so far. */
 import {expect} from 'chai';
 import {readKitFile} from '../../../harness/parts/kit-files';
+import {nextOf} from '../../../harness/progress/next';
 import {nextLines, overviewLines} from '../../../harness/progress/progress-lines';
 import {withRun} from '../../../harness/progress/records';
 import type {UnitRecord} from '../../../harness/progress/records';
-import {nextOf, standingOf} from '../../../harness/progress/standing';
+import {standingOf} from '../../../harness/progress/standing';
 import {unitsOf} from '../../../harness/progress/units';
 import {PLAIN} from '../../../harness/report/look';
 import type {Course} from '../../../harness/scenario/course';
@@ -67,7 +68,10 @@ describe('the next command', () => {
     ['returns to the work after a look back', '1:++ 2:+- 5:+- 1:++', 'election --step 3'],
     ['leads to the lab that the tests wait for', '6:??', 'election --step 2'],
     ['stays in an elective with parts', '12a:++', '12b --step 2'],
-    ['returns from an elective', '1:++ 9:++', 'network --step 2'],
+    ['follows an elective\'s page to the next one', '1:++ 9:++', 'mapreduce --step 2'],
+    ['leads from the last elective to the finale', '11:++', '12a --step 2'],
+    ['returns from an elective to a lab in progress', '1:++ 2:+. 9:++', 'network --step 3'],
+    ['returns from the finale to the core labs', `1:++ ${FINALE}:++`, 'network --step 2'],
     ['checks changed labs at the end', `${CORE}:++ edit 7d:++`, 'log'],
   ] as const) {
     it(because, () => {

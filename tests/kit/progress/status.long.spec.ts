@@ -49,10 +49,10 @@ describe('a student\'s progress', () => {
       expect(await nextRuns()).to.match(/for your code.*write lastIndex/s).and.not.include('fail');
       save('log.ts', 'reference');
       expect(await nextRuns())
-        .to.match(/Step 2 is done.*on to log, step 3.*Done: Lab 1.*write createEndpoint/s);
+        .to.match(/Step 2 is done.*on to log, step 3.*5 and 6 are still open.*createEndpoint/s);
       save('tests/log.test.ts', 'skeleton');
       const groups = await nextRuns();
-      expect(groups).to.match(/✔ conflicts \(§5\.3\) +8 of 8 pass.*Next: Lab 1 · log, step 6/s);
+      expect(groups).to.match(/✔ conflicts \(§5\.3\) +8 of 8 pass.*Step 6 is still open/s);
     } finally {
       child.kill();
       await once(child, 'exit');
@@ -60,10 +60,10 @@ describe('a student\'s progress', () => {
   });
 
   it('shows steps, points and changed files', () => {
-    edit(mine.path, 'log.ts', 'export class', '\nexport class');
-    expect(run().out).to.match(/begun +Lab 1 · log +5 of 8 points\n.*\n +done +2\. /)
+    edit(mine.path, 'log.ts', 'lastIncludedTerm = 0', 'lastIncludedTerm = 1 - 1');
+    expect(run().out).to.match(/begun +Lab 1 · log +5 of 8 points\n.*\n +changed +2\. /)
       .and.include('changed since tests ran: log.ts\n')
-      .and.match(/\n {2}npx flotilla test log --step 6 --subject .+\n$/);
+      .and.match(/\n {2}npx flotilla test network --step 2 --subject .+\n$/);
   });
 
   it('names a damaged record', () => {

@@ -32,7 +32,11 @@ export function markScreen(screen: Screen, standing: Standing): MarkName {
   }
   // The overview gets -1, so all steps come after it.
   const position = standing.steps.findIndex(tally => tally.step.number === screen.step?.number);
-  if (hasOwnTests(screen)) return standing.steps[position]?.state ?? standing.state;
+  if (standing.brokenSteps.some(({number}) => number === screen.step?.number)) return 'failed';
+  if (hasOwnTests(screen)) {
+    const {state, isOutdated} = standing.steps[position] ?? standing;
+    return state === 'done' && isOutdated ? 'stale' : state;
+  }
   const later = [...standing.steps.slice(position + 1), standing];
   return later.some(tally => tally.state === 'done') ? 'done' : 'waiting';
 }

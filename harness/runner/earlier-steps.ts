@@ -1,0 +1,60 @@
+/**
+ * Runs the earlier steps again that had passed, and whose code has changed since.
+ *
+ * Promises: the asked lab's steps run in full, and so does an earlier lab whose own file was
+ * edited. Other labs run only their short tests. A test that is left out stays marked as changed.
+ * Read next: step-code.ts, which decides what has changed; run-progress.ts.
+ */
+import type {Standing} from '../progress/standing';
+import type {Unit} from '../progress/units';
+import {output} from '../report/output';
+import {SHORT_EVENTS} from '../scenario/bounded-runs';
+import {endedInLoop, endedInTimeout} from '../scenario/loops';
+import type {ScenarioResult} from '../scenario/outcome';
+import {registry} from '../scenario/registry';
+import {resultOf} from '../scenario/results';
+import type {ResultOptions} from '../scenario/results';
+import {subjectFiles} from '../scenario/subject';
+import type {Subject} from '../scenario/subject';
+import {listWorkFiles} from './step-code';
+
+export interface Recheck extends Pick<ResultOptions, 'subject' | 'host'> {
+  /** The first unit that the student asked for. */
+  readonly asked: Unit;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** @param standings have only the outdated tests that come before the asked ones. */
+export async function recheckSteps(
+  standings: readonly Standing[], recheck: Recheck,
+): Promise<ReadonlyMap<Unit, readonly ScenarioResult[]>> {
+  const {subject, host, asked, signal} = recheck;
+  const resultsByUnit = new Map<Unit, ScenarioResult[]>();
+  for (const standing of standings) {
+    const {unit, outdatedTests} = standing;
+    const results: ScenarioResult[] = [];
+    resultsByUnit.set(unit, results);
+    let runsLongTests = unit === asked || hasOwnEdit(standing, asked, subject);
+    for (const {name, verdict, events = Infinity} of outdatedTests) {
+      // A test that has failed always runs, so that its fix is noticed.
+      if (verdict === 'passed' && events > SHORT_EVENTS && !runsLongTests) continue;
+      const definition = registry.homeScenariosOf(unit).find(test => test.name === name);
+      if (definition === undefined) continue;
+      signal?.throwIfAborted();
+      output.showProgress(`Testing ${unit.heading} again, because its code has changed`);
+      const result = await resultOf(definition, {subject, host, explain: false, keepsPrints: true});
+      results.push(result);
+      // Each further test might wait for the same loop.
+      if (endedInLoop(result.shown) || endedInTimeout(result.shown)) return resultsByUnit;
+      if (result.verdict !== 'passed') runsLongTests = false;
+    }
+  }
+  return resultsByUnit;
+}
+
+/** A file that the asked unit works on changes with every save, so it does not count. */
+function hasOwnEdit({unit, changedFiles}: Standing, asked: Unit, subject: Subject): boolean {
+  const inWork = subjectFiles(subject, listWorkFiles(asked));
+  const own = subjectFiles(subject, listWorkFiles(unit));
+  return changedFiles.some(file => own.includes(file) && !inWork.includes(file));
+}

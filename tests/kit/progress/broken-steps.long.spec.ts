@@ -1,0 +1,75 @@
+/** A step is called done only on today's code, and a run tells first of what an edit has broken. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {ProgressStore} from '../../../harness/runner/progress-store';
+import {findSubject} from '../../../harness/scenario/subject';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {copyOf, edit, flotilla} from '../cli/run-flotilla';
+
+const STEPPING_DOWN = 'if (state.role !== \'follower\') becomeFollower(server, term);';
+const STEP_3_IS_BROKEN = /^(Subject.*\n\n)?Lab 3 · replication, step 3 passed before, but fails/;
+
+describe('a step that has passed', () => {
+  let mine: ReturnType<typeof copyOf>;
+  const run = (...words: string[]): string => flotilla([...words, '--subject', mine.path]).out;
+  const runStep = (step: number): string => run('test', 'replication', '--step', String(step));
+  const restore = (file: string, from = 'reference'): void =>
+    fs.writeFileSync(path.join(mine.path, file), readKitFile(`${from}/${file}`));
+  const openStore = (): ProgressStore => new ProgressStore(findSubject(mine.path)).load();
+  const listRunsOfStep3 = (): readonly unknown[] => {
+    const record = [...openStore().records].find(([{id}]) => id === '3')![1];
+    return record.tests.filter(({title}) => title.includes('answers by')).map(({order}) => order);
+  };
+  before(() => {
+    mine = copyOf('reference');
+    restore('tests/log.test.ts', 'skeleton');
+    runStep(2);
+    runStep(3);
+  });
+  after(() => {
+    removeFolder(openStore().folder);
+    mine.clean();
+  });
+
+  it('stays done without a run when a later function in its file changes', () => {
+    const runs = listRunsOfStep3();
+    edit(mine.path, 'replication.ts', 'leaderCommit: ', 'leaderCommit: 0 + ');
+
+    expect(runStep(4)).to.include('Steps 2, 3 and 4 are done.');
+    expect(listRunsOfStep3()).to.eql(runs).and.not.have.length(0);
+  });
+
+  it('is not done in status once its own code has changed', () => {
+    edit(mine.path, 'replication.ts', STEPPING_DOWN, '');
+    expect(run('status')).to.match(/ done +2\. .*\n +changed +3\. /);
+  });
+
+  it('is the first news of a later step, and of status, while it is broken', () => {
+    expect(runStep(4)).to.match(STEP_3_IS_BROKEN)
+      .and.match(/Steps 2 and 4 are done\.\nNext: Lab 3 · replication, step 3/);
+    expect(run('status')).to.match(STEP_3_IS_BROKEN).and.match(/ broken +3\. /);
+  });
+
+  it('comes before the problems in a run of the whole lab', () => {
+    expect(run('test', 'replication')).to.match(/step 3 passed before, but fails now.*Problem 1/s);
+  });
+
+  it('is done again after the fix', () => {
+    restore('replication.ts');
+    expect(runStep(4)).to.include('Steps 2, 3 and 4 are done.').and.not.include('fails now');
+  });
+
+  it('lets a student go on from a log that works, and keeps the last step open', () => {
+    const offer = /Lab 1 · log works, so you can go on\. Step 6 is still open\.\nNext: Lab [23]/;
+    expect(run('test', 'log')).to.match(offer);
+    expect(run('status')).to.match(offer).and.match(/waiting +6\. Your own tests/);
+  });
+
+  it('is tested again from a later lab, after an edit in its file', () => {
+    edit(mine.path, 'log.ts', '.at(-1)?.term', '.at(0)?.term');
+    expect(runStep(2)).to.match(/^Subject.*\n\nLab 1 · log, step 2 passed before, but fails now/)
+      .and.include('Next: Lab 1 · log, step 2');
+  });
+});
