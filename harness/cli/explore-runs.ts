@@ -10,6 +10,7 @@ import {Watchdog} from '../host/watchdog';
 import {tidy} from '../report/look';
 import type {Look} from '../report/look';
 import {notWrittenYet} from '../report/not-written';
+import {quoteOwnCode} from '../report/own-code';
 import {renderFailure} from '../report/render-failure';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {exploreRuns} from '../scenario/explored-runs';
@@ -59,8 +60,9 @@ async function failureOf(
   if (found === undefined) return [];
   const traces = new TraceWriter({subject, host, all: false});
   await traces.write(definition, found);
-  const tracePath = traces.pathOf(found);
-  return ['', ...renderFailure(found, {...look, ...tracePath === null ? {} : {tracePath}})];
+  const tracePath = traces.pathOf(found) ?? undefined;
+  const quote = quoteOwnCode(found.shown, subject);
+  return ['', ...renderFailure(found, {...look, tracePath, quote})];
 }
 
 /** Whether a search of any kind has found nothing, and was worth something. */

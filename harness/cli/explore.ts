@@ -13,7 +13,9 @@ import {tidy} from '../report/look';
 import type {Look} from '../report/look';
 import {notWrittenYet} from '../report/not-written';
 import {output} from '../report/output';
+import {quoteOwnCode} from '../report/own-code';
 import {renderFailure} from '../report/render-failure';
+import type {FailureOptions} from '../report/render-failure';
 import {LabSearch} from '../scenario/explored-lab';
 import type {ExploreLab, FoundStory} from '../scenario/explored-lab';
 import type {ScenarioDefinition} from '../scenario/definition';
@@ -96,7 +98,9 @@ async function exploreStates(
   print(...endInWords(explored, search).map(line => tidy(line, look)));
   if (found !== undefined) {
     print(...storyInWords(found.story).map(line => tidy(line, look)));
-    print(...await failureOf(found, look, new TraceWriter({subject, host, all: false})));
+    const quote = quoteOwnCode(found.result.shown, subject);
+    const traces = new TraceWriter({subject, host, all: false});
+    print(...await failureOf(found, {...look, quote}, traces));
   }
   await host.close();
   await leave(isPassed(explored) ? 0 : 1);
@@ -104,7 +108,7 @@ async function exploreStates(
 
 /** As any test's; what replays it is the story's file. */
 async function failureOf(
-  {story, definition, result}: FoundStory, look: Look, traces: TraceWriter,
+  {story, definition, result}: FoundStory, look: FailureOptions, traces: TraceWriter,
 ): Promise<readonly string[]> {
   const {failure} = result.shown;
   if (failure === undefined) return [];

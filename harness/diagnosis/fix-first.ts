@@ -58,7 +58,7 @@ async function conclude(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
   } as const;
   if (repair === undefined) return {...named, isUnsure: others.length > 0, remark: ranking.remark};
   return {
-    ...named, repaired: repair.repaired.map(({definition}) => definition),
+    ...named, line: repair.edit.line, repaired: repair.repaired.map(({definition}) => definition),
     remark: `Look near line ${repair.edit.line}. A small change there fixed this problem in a ` +
       'trial run.',
   };

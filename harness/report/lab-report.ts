@@ -11,6 +11,7 @@
 import {headingOf} from '../scenario/outcome';
 import type {LabName, ScenarioResult} from '../scenario/outcome';
 import {cutAtWord} from '../world/text-layout';
+import type {CodeReader} from './code-quote';
 import type {Paint} from './look';
 import {paintFor, tidy} from './look';
 import type {PlainTest} from './plain-test';
@@ -43,6 +44,8 @@ export interface LabReportOptions extends PrintOptions {
   readonly labNames?: ReadonlyMap<number, string>;
   /** Where the picture of a failure was written, if it was. */
   readonly tracePathOf?: (result: ScenarioResult) => string | null;
+  /** Reads the student's files. Without it, the report quotes no code. */
+  readonly readCode?: CodeReader;
   /** Lines that the command prints before and after the report. */
   readonly linesAround?: number;
 }

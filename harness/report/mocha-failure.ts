@@ -7,20 +7,27 @@
 import {labNumbered} from '../scenario/labs';
 import {handoutOf} from '../scenario/outcome';
 import type {NotWrittenYet, ScenarioResult} from '../scenario/outcome';
+import type {Subject} from '../scenario/subject';
 import {notWrittenYet} from './not-written';
+import {quoteOwnCode} from './own-code';
 import {printLines} from './print-lines';
 import type {PrintOptions} from './print-lines';
-import {renderFailure} from './render-failure';
+import {isFrameLine, renderFailure} from './render-failure';
 import type {FailureOptions} from './render-failure';
 
 export function explainForMocha(
-  result: ScenarioResult, options: Pick<FailureOptions, 'plain' | 'tracePath'>,
+  result: ScenarioResult, options: Pick<FailureOptions, 'plain' | 'tracePath'>, subject: Subject,
 ): readonly string[] {
   const todo = result.shown.notWritten;
   if (todo !== undefined) return [unwrittenLine(todo), `Read    ${pageFor(todo, result)}`];
-  const lines = renderFailure(result, {...options, colour: false});
-  // The error's own stack has these frames.
-  return lines.slice(0, lines.findLastIndex(line => !line.startsWith(' at ')) + 1);
+  const quote = quoteOwnCode(result.shown, subject);
+  const lines = renderFailure(result, {...options, quote, colour: false});
+  // The error's own stack has the frames, so only the heading of the quote stays.
+  return lines.flatMap((line, position) => {
+    if (!isFrameLine(line)) return line;
+    const next = lines[position + 1];
+    return next === undefined || isFrameLine(next) ? [] : `${line.replace(' at', 'In')}:`;
+  });
 }
 
 /** They go to stderr, because stdout belongs to the reporter. */

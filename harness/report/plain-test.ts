@@ -7,14 +7,18 @@
 import {isOfPackage} from '../host/of-package';
 import {path} from '../host/surroundings';
 import {LabFailure} from '../world/lab-failure';
+import {findQuote} from './code-quote';
+import type {CodeReader} from './code-quote';
 import type {Look} from './look';
 import {tidy} from './look';
-import {renderParts} from './render-failure';
+import {renderParts, withQuote} from './render-failure';
+import {paintQuote} from './report-quotes';
 import {wrap} from '../world/text-layout';
 
 const FRAMES_SHOWN = 5;
 const MESSAGE_LINES = 12;
 const WIDTH = 95;
+const STACK_FRAME = /^\s+at /;
 
 export interface PlainTest {
   /** The names of the suites around it, outermost first. */
@@ -29,15 +33,28 @@ export interface PlainTest {
 }
 
 /** The lines of a failed test, not indented. */
-export function renderError(error: unknown, look: Look): string[] {
-  if (error instanceof LabFailure) {
-    return [...renderParts(error.parts, look), ...projectFrames(error.stack ?? '', look)];
-  }
+export function renderError(error: unknown, look: Look, read?: CodeReader): string[] {
   if (!(error instanceof Error)) return [tidy(`thrown: ${String(error)}`, look)];
+  const stack = error.stack ?? '';
+  const quote = read && findQuote(projectFrames(stack, {...look, plain: false}), read);
+  const frames = withQuote(projectFrames(stack, look), quote, look);
+  if (error instanceof LabFailure) return [...renderParts(error.parts, look), ...frames];
   const message = error.message === '' ? error.name : error.message;
   const lines = message.split('\n').slice(0, MESSAGE_LINES)
     .flatMap(line => wrap(tidy(line, look), WIDTH));
-  return [...lines, ...difference(error, look), ...projectFrames(error.stack ?? '', look)];
+  return [...lines, ...difference(error, look), ...frames];
+}
+
+/** Mocha's own reporters print a stack as it is, so the quote goes below its frame. */
+export function stackWithQuote(stack: string, look: Look, read: CodeReader): string {
+  const lines = stack.split('\n');
+  for (const [position, line] of lines.entries()) {
+    const quote = STACK_FRAME.test(line) ? findQuote([line], read) : undefined;
+    if (quote === undefined) continue;
+    const rows = paintQuote(quote, look, {indent: 6, width: WIDTH});
+    return lines.toSpliced(position + 1, 0, ...rows).join('\n');
+  }
+  return stack;
 }
 
 /** The first line where two long texts differ: what a reader of a golden file looks for. */
@@ -68,7 +85,7 @@ function textOf(value: unknown): string {
 export function projectFrames(stack: string, look: Look): string[] {
   const root = `${path.resolve()}/`;
   return stack.split('\n')
-    .filter(line => /^\s+at /.test(line))
+    .filter(line => STACK_FRAME.test(line))
     .filter(line => !isOfPackage(line) && !/node:|[( ]<anonymous>|\(native\)/.test(line))
     .slice(0, FRAMES_SHOWN)
     .map(line => ` ${tidy(line.trim(), look).replace('file://', '').replace(root, '')}`);

@@ -1,5 +1,5 @@
 /**
- * The problems of a run as text: the first in full, each other in a line, and what to do next.
+ * The problems of a run as text: the first in full, the claim of each other, and what to do next.
  *
  * Promises: failures are called the same only if their rule is, or if one trial edit fixed them.
  * Read next: problems.ts; render-failure.ts; runner/explain-problems.ts.
@@ -8,24 +8,28 @@ import type {FixFirst, FunctionToFix} from '../scenario/diagnosis';
 import {handoutOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {replayCommandFor} from '../scenario/token';
-import {counted, cut, wrap} from '../world/text-layout';
+import {counted, wrap} from '../world/text-layout';
 import type {LabReportOptions} from './lab-report';
 import {paintFor, tidy} from './look';
 import type {Look} from './look';
 import type {Problem} from './problems';
 import {renderFailure} from './render-failure';
 import type {FailureOptions} from './render-failure';
+import {paintQuote} from './report-quotes';
+import type {QuotingLook} from './report-quotes';
 import {labLabel} from '../stories/lab-words';
 
 const WIDTH = 100;
-/** A long --subject makes a line longer, because a shorter claim would say nothing. */
-const CLAIM_WIDTH_MIN = 52;
+/** The list of other problems has the test's title in place of a longer claim. */
+const CLAIM_LINES_MAX = 3;
 /** Other problems are only counted if their lines would leave the first one fewer than these. */
 const TOLD_LINES_MIN = 22;
-/** That many others are listed even so, if the first problem can give up steps for them. */
-const OTHERS_MIN = 3;
+/** The others get this many lines even so, if the first problem can give up steps for them. */
+const OTHER_LINES_MIN = 7;
 const LABEL_WIDTH = 11;
 const LOSES_DATA = 'can lose data or give wrong answers';
+
+type ProblemOptions = LabReportOptions & QuotingLook;
 
 /** A failure of a random test, shrunk to a few steps. */
 export interface ShortFailure {
@@ -44,28 +48,25 @@ export interface ExplainedProblems {
 
 /** Exceeds `linesMax` only if the sentences of the first problem need more. */
 export function briefProblemLines(
-  explained: ExplainedProblems, options: LabReportOptions, linesMax: number,
+  explained: ExplainedProblems, options: ProblemOptions, linesMax: number,
 ): readonly string[] {
   const others = withoutRepaired(explained);
   const heading = problemHeading(explained.problems[0]!, 1, options);
   const room = linesMax - heading.length;
-  const othersBeside = (toldLength: number, listedMin: number): readonly string[] => {
-    const overflow = toldLength + otherProblemLines(others, Infinity, options).length - room;
-    const listed = Math.max(listedMin, others.problems.length - overflow);
-    return otherProblemLines(others, listed, options);
-  };
-  const reserved = othersBeside(TOLD_LINES_MIN, OTHERS_MIN).length;
+  const othersMax = Math.max(OTHER_LINES_MIN, room - TOLD_LINES_MIN);
+  const reserved = otherProblemLines(others, othersMax, options).length;
   const told = briefFailureLines(explained, options, room - reserved);
-  return [...heading, ...told, ...othersBeside(told.length, 1)];
+  return [...heading, ...told, ...otherProblemLines(others, room - told.length, options)];
 }
 
 export function allProblemLines(
-  {problems, short, fixFirst}: ExplainedProblems, options: LabReportOptions,
+  {problems, short, fixFirst}: ExplainedProblems, options: ProblemOptions,
 ): readonly string[] {
   return problems.flatMap((problem, position) => {
     const [told, ...others] = problem.failures;
+    const quote = options.quotes?.ofFailures.get(told);
     const lines = [
-      ...problemHeading(problem, position + 1, options), ...failureLines(told, options),
+      ...problemHeading(problem, position + 1, options), ...failureLines(told, {...options, quote}),
     ];
     if (others.length > 0) lines.push('', '  The same rule broke in:');
     for (const other of others) {
@@ -82,7 +83,7 @@ export function allProblemLines(
 
 /** The function or lab to fix, if it is known, and the page to read. */
 export function nextStepLines(
-  {problems, fixFirst}: ExplainedProblems, options: LabReportOptions,
+  {problems, fixFirst}: ExplainedProblems, options: ProblemOptions,
 ): readonly string[] {
   if (fixFirst?.kind === 'earlier lab') {
     const {lab, part} = fixFirst;
@@ -98,11 +99,12 @@ export function nextStepLines(
   ];
 }
 
-function suspectLines(found: FunctionToFix, look: Look): readonly string[] {
+function suspectLines(found: FunctionToFix, look: QuotingLook): readonly string[] {
   const {place, remark, otherPlaces = [], isUnsure = false} = found;
   const lines = isUnsure ? labelled('Suspects:', place, look)
     : labelled('Fix first:', `${place}.`, look);
   if (remark !== undefined) lines.push(...labelled('', remark, look));
+  lines.push(...paintQuote(look.quotes?.ofFixFirst, look, {indent: LABEL_WIDTH}));
   for (const [position, other] of otherPlaces.entries()) {
     lines.push(...labelled(position === 0 && !isUnsure ? 'Or else:' : '', other, look));
   }
@@ -124,10 +126,11 @@ function problemHeading({harm, failures}: Problem, number: number, look: Look): 
 
 /** A story cannot be cut, so the failure's own steps are shown if the story is too long. */
 function briefFailureLines(
-  {problems, short, fixFirst}: ExplainedProblems, options: LabReportOptions, linesMax: number,
+  {problems, short, fixFirst}: ExplainedProblems, options: ProblemOptions, linesMax: number,
 ): readonly string[] {
   const hasSuspect = fixFirst?.kind === 'function';
-  const brief = {...options, hasSuspect, linesAtMost: linesMax - 1};
+  const quote = options.quotes?.ofFailures.get(problems[0]!.failures[0]);
+  const brief = {...options, hasSuspect, quote, linesAtMost: linesMax - 1};
   if (short !== undefined) {
     const lines = failureLines(short.result, {...brief, ...short.options});
     if (lines.length <= linesMax) return lines;
@@ -160,24 +163,40 @@ interface OtherProblems {
   readonly repairedCount: number;
 }
 
+/** Lists as many problems as fit, and at least one. */
 function otherProblemLines(
-  {problems, repairedCount}: OtherProblems, listedMax: number, options: LabReportOptions,
+  {problems, repairedCount}: OtherProblems, linesMax: number, options: LabReportOptions,
 ): readonly string[] {
-  const lines: string[] = [];
+  const lines = [''];
   if (repairedCount > 0) {
     lines.push(`One trial edit fixed this problem and ${counted(repairedCount, 'other')}.`);
   }
-  const listed = problems.slice(0, listedMax);
-  if (listed.length > 0) lines.push(othersHeading(problems, listed.length));
-  const commands = listed.map(({failures}) => tidy(commandFor(failures[0], options), options));
-  const commandWidth = Math.max(...commands.map(command => command.length));
-  const width = Math.max(CLAIM_WIDTH_MIN, WIDTH - commandWidth - 4);
-  for (const [position, {harm, failures}] of listed.entries()) {
-    const claim = tidy(failures[0].shown.failure!.parts.claim, options);
-    const shortClaim = cut(claim, width, tidy('…', options)).padEnd(width);
-    lines.push(`${harm === 'data' ? '!' : ' '} ${shortClaim}  ${commands[position]}`);
+  if (problems.length === 0) return repairedCount > 0 ? lines : [];
+  const entries: (readonly string[])[] = [];
+  // The heading takes a line.
+  let room = linesMax - lines.length - 1;
+  for (const problem of problems) {
+    const entry = otherProblemEntry(problem, options);
+    room -= entry.length;
+    if (room < 0 && entries.length > 0) break;
+    entries.push(entry);
   }
-  return lines.length === 0 ? [] : ['', ...lines];
+  return [...lines, othersHeading(problems, entries.length), ...entries.flat()];
+}
+
+/** Writes the whole claim, and then the command, which is never broken. */
+function otherProblemEntry(
+  {harm, failures: [first]}: Problem, options: LabReportOptions,
+): readonly string[] {
+  const wrapped = (text: string): string[] => wrap(tidy(text, options), WIDTH - 4);
+  const claim = wrapped(first.shown.failure!.parts.claim);
+  const texts = claim.length <= CLAIM_LINES_MAX ? claim
+    : wrapped(`This test fails: ${first.title}.`);
+  const mark = harm === 'data' ? '! ' : '  ';
+  const lines = texts.map((text, position) => (position === 0 ? mark : '    ') + text);
+  const command = tidy(commandFor(first, options), options);
+  const joined = `${lines.at(-1)}  ${command}`;
+  return joined.length <= WIDTH ? lines.with(-1, joined) : [...lines, `    ${command}`];
 }
 
 function othersHeading(problems: readonly Problem[], listedCount: number): string {

@@ -2,7 +2,7 @@
  * A failure as text, always in the same order: what broke, the evidence, what to do next.
  *
  * The claim · both sides · why it matters · the cluster · the last steps · what the failure needs ·
- * the seed · its cause · a hint · replay, trace, read · the student's own frames.
+ * the seed · its cause · a hint · replay, trace, read · the student's own frames and code.
  * Promises: at most 38 lines of at most 95 characters, so that with its title it fits 40 lines of
  * 100; the same result gives the same text, byte for byte.
  * Read next: causal-steps.ts, server-table.ts.
@@ -16,8 +16,11 @@ import type {FailureReport, ScenarioResult, ServerRow} from '../scenario/outcome
 import {playCommandFor, replayCommandFor} from '../scenario/token';
 import type {Fact, FailureKind, FailureParts} from '../world/lab-failure';
 import {stepsThatMatter} from './causal-steps';
+import type {CodeQuote} from './code-quote';
 import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
+import {paintQuote} from './report-quotes';
+import type {QuoteLook} from './report-quotes';
 import {serverTable} from './server-table';
 import {markLegend, stepTable} from './step-table';
 import {counted, cut, wrap} from '../world/text-layout';
@@ -33,7 +36,11 @@ const LONG_STORIES = [12, 10];
 /** The tightest room has so many steps. There, a wrapped line takes the place of a step. */
 const STEPS_MIN = 3;
 
-export interface FailureOptions extends Look {
+export interface FailureOptions extends QuoteLook {
+  /** The student's code at the line that the failure names. */
+  readonly quote?: CodeQuote | undefined;
+  /** The grader adds its quote later, and needs this many lines for it. */
+  readonly linesKeptFree?: number;
   /** Asks for the brief form, in this many lines if its sentences allow that. */
   readonly linesAtMost?: number;
   /** Where the picture of the trace was written, if it was. */
@@ -94,17 +101,37 @@ export function renderFailure(result: ScenarioResult, options: FailureOptions): 
   const report = result.shown.failure;
   if (report === undefined) return [tidy(`${result.title}: nothing failed.`, options)];
   const writer = new FailureWriter(result, report, options);
-  const most = options.linesAtMost ?? LINES_AT_MOST;
+  const longest = LINES_AT_MOST - (options.linesKeptFree ?? 0);
+  const most = options.linesAtMost ?? longest;
   let lines: string[] = [];
   const rooms = [...options.linesAtMost === undefined ? ROOMS : BRIEF_ROOMS];
   if (report.parts.stateSteps !== undefined) {
     rooms.unshift(...LONG_STORIES.map(steps => ({...rooms[0]!, steps, isDense: true})));
   }
   for (const room of rooms) {
-    lines = writer.lines(room);
+    lines = withQuote(writer.lines(room), options.quote, options);
     if (lines.length <= most) break;
   }
-  return lines.slice(0, LINES_AT_MOST);
+  return lines.slice(0, longest);
+}
+
+/** Puts a quote below the frame that names its line, and adds that frame if there is none. */
+export function withQuote(
+  lines: readonly string[], quote: CodeQuote | undefined, look: QuoteLook,
+): string[] {
+  if (quote === undefined) return [...lines];
+  const place = tidy(`${quote.file}:${quote.line}`, look);
+  const rows = paintQuote(quote, look, {indent: 4, width: FAILURE_WIDTH});
+  const namesPlace = (line: string): boolean => line.includes(place) &&
+    !/^\d/.test(line.slice(line.indexOf(place) + place.length));
+  const position = lines.findIndex(line => isFrameLine(line) && namesPlace(line));
+  if (position !== -1) return lines.toSpliced(position + 1, 0, ...rows);
+  return [...lines, paintFor(look).dim(cut(` at ${place}`, FAILURE_WIDTH)), ...rows];
+}
+
+/** A frame may be dimmed. */
+export function isFrameLine(line: string): boolean {
+  return line.replace('\u001b[2m', '').startsWith(' at ');
 }
 
 /** The claim and the facts alone, for a failure that has no trace: a plain test of the kit. */

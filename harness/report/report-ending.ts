@@ -11,11 +11,12 @@ import {headingOf} from '../scenario/outcome';
 import type {LabName, ScenarioResult} from '../scenario/outcome';
 import {addPoints, roundPoints} from '../scenario/points';
 import {groupedBy} from '../system/grouped-by';
+import type {CodeQuote} from './code-quote';
 import type {LabReportOptions} from './lab-report';
-import type {Look} from './look';
 import {paintFor, tidy} from './look';
 import type {PlainTest} from './plain-test';
 import type {ExplainedProblems} from './problem-lines';
+import type {QuotingLook} from './report-quotes';
 import {sinceLastRun} from './since-last-run';
 import type {Verdicts} from './since-last-run';
 import {alignColumns, counted, cutAtWord, wrap} from '../world/text-layout';
@@ -34,6 +35,8 @@ export interface TypeErrorLine {
   /** Indented lines that give the cause. */
   readonly more?: readonly string[];
   readonly hint?: string | undefined;
+  /** The site's page keeps the code with the error, because the student goes on typing. */
+  readonly quote?: CodeQuote | undefined;
 }
 
 export interface ReportEnd {
@@ -62,7 +65,7 @@ interface Ending {
   readonly plainTests: readonly PlainTest[];
   readonly notRun: readonly NotRun[];
   readonly end: ReportEnd;
-  readonly options: LabReportOptions;
+  readonly options: LabReportOptions & QuotingLook;
   /** True if each lab has had one line with its points, in place of the lines of its tests. */
   readonly hasLabLines: boolean;
   readonly linesUsed: number;
@@ -71,34 +74,57 @@ interface Ending {
 }
 
 export function endingLines(ending: Ending): string[] {
-  const {results, end, options} = ending;
+  const {results, end, options, linesUsed} = ending;
   const hasProblems = results.some(({verdict}) => verdict === 'failed');
-  const isFitted = hasProblems && options.brief === true;
+  if (!hasProblems && (end.typeErrors ?? []).length === 0) return linesWithoutProblems(ending);
+
+  // A run without failures need not wait for these modules.
+  const {findProblems} = require('./problems') as typeof import('./problems');
+  const {quotingLooks} = require('./report-quotes') as typeof import('./report-quotes');
+  const explained = end.explained ?? {problems: findProblems(results)};
   const plainFailures = spaced(plainFailureBlocks(ending));
-  const notes = [
+  let lines: string[] = [];
+  for (const look of quotingLooks({...explained, typeErrors: end.typeErrors ?? []}, options)) {
+    const quoting = {...ending, options: {...options, ...look}};
+    if (!hasProblems) return linesWithoutProblems(quoting);
+    lines = linesWithProblems(quoting, explained);
+    if (options.brief !== true || linesUsed + lines.length <= REPORT_LINES_MAX) break;
+  }
+  return [...plainFailures, ...lines];
+}
+
+function linesWithoutProblems(ending: Ending): string[] {
+  const fitting = {isFitted: false};
+  return spaced([
+    ...plainFailureBlocks(ending), firstUnwrittenLab(ending), noteLines(ending, fitting),
+    ending.end.nextLines ?? [], sumLines(ending, fitting),
+  ]);
+}
+
+function linesWithProblems(ending: Ending, explained: ExplainedProblems): string[] {
+  const texts = require('./problem-lines') as typeof import('./problem-lines');
+  const {end, options} = ending;
+  const isFitted = options.brief === true;
+  const last = spaced([
+    [...noteLines(ending, {isFitted}), ...end.nextLines ?? []],
+    [...texts.nextStepLines(explained, options), ...sumLines(ending, {isFitted})],
+  ]);
+  const room = REPORT_LINES_MAX - ending.linesUsed - last.length;
+  const problems = isFitted ? texts.briefProblemLines(explained, options, room)
+    : texts.allProblemLines(explained, options);
+  return [...problems.map(line => line.trimEnd()), ...last];
+}
+
+function noteLines(ending: Ending, fitting: {readonly isFitted: boolean}): string[] {
+  const {results, end, options} = ending;
+  return [
     ...skippedLines(ending.plainTests).map(line => tidy(line, options)),
-    ...typeErrorLines(end.typeErrors ?? [], options, {isFitted}),
+    ...typeErrorLines(end.typeErrors ?? [], options, fitting),
     ...notRunLines(ending.notRun).map(line => tidy(line, options)),
     ...remarkLines(ending),
     ...ending.printNotes ?? [],
     ...sinceLastRun(results, end.before, options),
   ];
-  const sum = sumLines(ending, {isFitted});
-  const {nextLines = []} = end;
-  if (!hasProblems) {
-    return [...plainFailures, ...spaced([firstUnwrittenLab(ending), notes, nextLines, sum])];
-  }
-  notes.push(...nextLines);
-
-  // A run without failures need not wait for these modules.
-  const {findProblems} = require('./problems') as typeof import('./problems');
-  const texts = require('./problem-lines') as typeof import('./problem-lines');
-  const explained = end.explained ?? {problems: findProblems(results)};
-  const last = spaced([notes, [...texts.nextStepLines(explained, options), ...sum]]);
-  const room = REPORT_LINES_MAX - ending.linesUsed - last.length;
-  const problems = isFitted ? texts.briefProblemLines(explained, options, room)
-    : texts.allProblemLines(explained, options);
-  return [...plainFailures, ...problems.map(line => line.trimEnd()), ...last];
 }
 
 /** @param waiting results of one lab or part. */
@@ -135,7 +161,7 @@ function plainFailureBlocks({plainTests, options}: Ending): readonly (readonly s
     return [
       `  ${position + 1}) ${tidy(test.path.join(', '), options)}`,
       `       ${paintFor(options).bold(tidy(test.title, options))}:`,
-      ...renderError(test.error, options).map(line => `     ${line}`),
+      ...renderError(test.error, options, options.readCode).map(line => `     ${line}`),
     ];
   });
 }
@@ -182,16 +208,19 @@ function leftOutLines(notRun: readonly NotRun[]): readonly string[] {
 }
 
 export function typeErrorLines(
-  errors: readonly TypeErrorLine[], look: Look, {isFitted}: {readonly isFitted: boolean},
+  errors: readonly TypeErrorLine[], look: QuotingLook, {isFitted}: {readonly isFitted: boolean},
 ): string[] {
   if (errors.length === 0) return [];
   const shown = isFitted ? errors.slice(0, TYPE_ERRORS_MAX) : errors;
   const hidden = shown.length < errors.length ? `, ${errors.length - shown.length} not shown` : '';
   const heading = `${counted(errors.length, 'type error')} (the tests ran anyway)${hidden}:`;
   const lines = [paintFor(look).bold(heading)];
-  for (const {file, line, column, text, more = []} of shown) {
+  const {paintQuote} = require('./report-quotes') as typeof import('./report-quotes');
+  for (const error of shown) {
+    const {file, line, column, text, more = []} = error;
     lines.push(`  ${file}:${line}:${column}  ${tidy(text, look)}`);
     if (!isFitted) lines.push(...more.map(cause => `    ${tidy(cause, look)}`));
+    lines.push(...paintQuote(look.quotes?.ofTypeErrors.get(error), look, {indent: 4}));
   }
   for (const hint of new Set(shown.map(error => error.hint))) {
     if (hint) lines.push(tidy(`  Hint    ${hint} See docs/typescript.md.`, look));

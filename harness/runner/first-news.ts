@@ -1,19 +1,25 @@
 /**
  * Runs tests ahead of their turn, so that a failing test is named early.
  *
- * Promises: the order depends on no clock. Last time's failures come first, then the rows of
- * tables, then other tests of one world. It ends at the first failure.
+ * Promises: the order depends on no clock. Last time's failures come first, then direct tests,
+ * then the rows of tables, then other tests of one world. After a new failure it runs a few more,
+ * and names the one that would be problem 1 among them.
  * Read next: lab-run.ts, which reports all results in the order of their files.
  */
 import type {LabReport} from '../report/lab-report';
 import {verdictKey} from '../report/since-last-run';
 import type {Verdicts} from '../report/since-last-run';
 import type {ScenarioDefinition} from '../scenario/definition';
+import {isCostly} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 
+/** The first failure waits for this many events of other tests, which is a fraction of a second. */
+const FURTHER_EVENTS_MAX = 15_000;
+
+type Run = (definition: ScenarioDefinition) => Promise<ScenarioResult>;
+
 export async function tellFirstNews(
-  definitions: readonly ScenarioDefinition[],
-  run: (definition: ScenarioDefinition) => Promise<ScenarioResult>,
+  definitions: readonly ScenarioDefinition[], run: Run,
   {report, before}: {readonly report: LabReport; readonly before: Verdicts | undefined},
 ): Promise<void> {
   const rows = definitions.filter(({options}) => options.isRow);
@@ -21,9 +27,38 @@ export async function tellFirstNews(
     !options.isSearched && (seeds.length === 1 || options.pasts));
   const lastFailures = (['failed', 'not written'] as const).flatMap(verdict =>
     [...rows, ...short, ...definitions].filter(test => before?.get(verdictKey(test)) === verdict));
-  for (const definition of new Set([...lastFailures, ...rows, ...short])) {
+  const direct = short.filter(({options}) => options.isUngraded);
+  const early = [...new Set([...lastFailures, ...direct, ...rows, ...short])];
+  for (const [position, definition] of early.entries()) {
     const result = await run(definition);
-    if (result.verdict === 'failed' || definition === lastFailures[0]) report.news(result);
-    if (result.verdict === 'failed') return;
+    if (result.verdict !== 'failed') {
+      if (definition === lastFailures[0]) report.news(result);
+      continue;
+    }
+    // Last time's failure is named at once, because the student has just tried to fix it.
+    const further = lastFailures.includes(definition) ? [] : early.slice(position + 1);
+    const resultsByTest = new Map([[definition, result]]);
+    await runFurther(further, run, resultsByTest);
+    report.news(worstFailure(definitions.flatMap(test => resultsByTest.get(test) ?? [])));
+    return;
   }
+}
+
+/** Stops after a direct test's failure, which nothing outranks, and after a slow failure. */
+async function runFurther(
+  tests: readonly ScenarioDefinition[], run: Run,
+  resultsByTest: Map<ScenarioDefinition, ScenarioResult>,
+): Promise<void> {
+  let events = 0;
+  for (const test of tests) {
+    const {shown, seedsRun} = [...resultsByTest.values()].at(-1)!;
+    events += shown.events * seedsRun;
+    if (events > FURTHER_EVENTS_MAX || isCostly(shown) || shown.failure?.parts.isDirect) return;
+    resultsByTest.set(test, await run(test));
+  }
+}
+
+function worstFailure(results: readonly ScenarioResult[]): ScenarioResult {
+  const {findProblems} = require('../report/problems') as typeof import('../report/problems');
+  return findProblems(results)[0]!.failures[0];
 }

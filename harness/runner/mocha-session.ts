@@ -73,7 +73,7 @@ export class PlainMochaSession {
 
   explain(result: ScenarioResult): readonly string[] {
     const tracePath = this.running?.traces.pathOf(result) ?? undefined;
-    return explainForMocha(result, {plain: output.look({}).plain, tracePath});
+    return explainForMocha(result, {plain: output.look({}).plain, tracePath}, this.choice.subject);
   }
 
   async end(): Promise<void> {

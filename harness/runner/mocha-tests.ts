@@ -10,7 +10,9 @@ import {root} from '../host/register.js';
 import {explainForMocha, writePrints} from '../report/mocha-failure';
 import type {ReporterOptions} from '../report/mocha-reporter';
 import {output} from '../report/output';
+import {ownCodeReader} from '../report/own-code';
 import {typeErrorLines} from '../report/report-ending';
+import {chooseQuotes} from '../report/report-quotes';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {registry} from '../scenario/registry';
 import {progress} from '../system/progress';
@@ -90,8 +92,10 @@ function openSession({running, shown, selected}: MochaTests, options: TestOption
   registry.mochaSession = {
     wants: test => keys?.has(keyOf(test)) ?? true,
     start: () => Promise.resolve(running),
-    explain: result =>
-      explainForMocha(result, {plain, tracePath: shown.tracePathOf?.(result) ?? undefined}),
+    explain: result => {
+      const tracePath = shown.tracePathOf?.(result) ?? undefined;
+      return explainForMocha(result, {plain, tracePath}, running.subject);
+    },
   };
 }
 
@@ -112,7 +116,9 @@ async function runForReporter(
   writePrints([...tests.definitionsByResult.keys()], {...tests.shown, ...look});
   // This call records the student's progress.
   await tests.shown.nextLines?.(look);
-  const lines = typeErrorLines(await typesChecked, look, {isFitted: false});
+  const typeErrors = await typesChecked;
+  const quotes = chooseQuotes({failures: [], typeErrors}, ownCodeReader(tests.running.subject));
+  const lines = typeErrorLines(typeErrors, {...look, quotes}, {isFitted: false});
   process.stderr.write(lines.map(line => `${line}\n`).join(''));
   return failed;
 }

@@ -9,6 +9,7 @@ import type {Guard} from '../host/watchdog';
 import {tidy} from '../report/look';
 import type {DrawnRun} from '../report/output';
 import {output} from '../report/output';
+import {quoteOwnCode} from '../report/own-code';
 import {printLines} from '../report/print-lines';
 import {renderFailure} from '../report/render-failure';
 import {renderTrace} from '../report/trace-columns';
@@ -103,7 +104,8 @@ export async function printReplay(
     const {failure} = tested;
     const shown = failure === undefined || isWholeSeed
       ? tested : {...tested, failure: {...failure, token: text}};
-    print(...renderFailure(resultOfRun(definition, shown), look));
+    const quote = quoteOwnCode(shown, subject);
+    print(...renderFailure(resultOfRun(definition, shown), {...look, quote}));
     const {seed, off} = token;
     const short = isRandom(definition) && isWholeSeed
       ? await shrinkFailure(definition, {subject, host, seed, off, look}) : undefined;

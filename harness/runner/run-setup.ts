@@ -5,6 +5,7 @@
  */
 import type {Host} from '../host/box';
 import type {Guard} from '../host/watchdog';
+import type {CodeReader} from '../report/code-quote';
 import type {ReporterOptions} from '../report/mocha-reporter';
 import {output} from '../report/output';
 import {verdictsOf} from '../report/since-last-run';
@@ -14,7 +15,9 @@ import type {ScenarioDefinition} from '../scenario/definition';
 import type {ScenarioResult} from '../scenario/outcome';
 import {RerunBudget} from '../scenario/rerun-budget';
 import type {ResultOptions} from '../scenario/results';
+import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
+import {computedOnce} from '../system/computed-once';
 import type {FinishedRun} from './explain-problems';
 import {MINE} from './own-scenarios';
 import type {TestOptions} from './test-options';
@@ -56,6 +59,7 @@ function reportOptions(
     labNames: new Map(allLabs().map(lab => [lab.number, lab.name])),
     tracePathOf: result => tests.traces.pathOf(result),
     commandFor: result => commandForTest(result, run), testedSubject: run.subject,
+    readCode: readerOnDemand(run.subject),
     typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options), brief: !isVerbose,
     isSummary: isSummary(run), hasNews: true, signal, before: lastRun?.verdicts, linesAround,
     plain: options.plain === true, isSelection: isSelection(options),
@@ -76,6 +80,13 @@ function reportOptions(
       return explainProblems({...tests, search, look, isVerbose, signal});
     },
   };
+}
+
+/** A run that passes quotes nothing, and need not load the reader. */
+function readerOnDemand(subject: Subject): CodeReader {
+  const loadReader = computedOnce(() =>
+    (require('../report/own-code') as typeof import('../report/own-code')).ownCodeReader(subject));
+  return file => loadReader()(file);
 }
 
 /** The command that runs one test again. Undefined for a hidden test, which its replay tells. */

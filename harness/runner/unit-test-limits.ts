@@ -2,7 +2,7 @@
  * Ends a student's unit test that would hang. Such a test runs the solution outside a box.
  *
  * Promises: a loop that does not end fails its test, with the student's line, and the other tests
- * still run. Stacks have the right lines under nyc too.
+ * still run. Stacks have the right lines under nyc too, and quote the student's line.
  * Read next: host/work-limit.ts; cli/mocha-setup.ts, cli/run-process.ts and mocha-tests.ts.
  */
 import Module from 'node:module';
@@ -13,6 +13,7 @@ import {WORK, instrument, withMovedColumns} from '../host/instrumenter/insertion
 import {isDebugged, mapStacksBy, root} from '../host/register.js';
 import {WorkLimit} from '../host/work-limit';
 import type {ExceededLimit} from '../host/work-limit';
+import type {TestWithResult} from '../scenario/mocha-bridge';
 import {isTestSource} from '../system/source-names';
 import {HANGS_AFTER_MS} from './mocha-run';
 
@@ -27,7 +28,7 @@ interface Compiling {
 const limit = new WorkLimit(throwEndless);
 const countedFolders = new Set<string>();
 
-/** Counts the work of the solution in this folder, and returns the hook that mocha needs. */
+/** Counts the work of the solution in this folder, and returns the hooks that mocha needs. */
 export function limitUnitTests(folder: string): RootHookObject {
   if (countedFolders.size === 0 && !isDebugged()) countWhenLoading();
   countedFolders.add(folder + path.sep);
@@ -41,7 +42,22 @@ export function limitUnitTests(folder: string): RootHookObject {
       const hasKitsTimeout = test.timeout() === HANGS_AFTER_MS;
       if (hasKitsTimeout && isStudents(test.file ?? '')) test.timeout(TIMEOUT_MS);
     },
+    afterEach(this: Mocha.Context) {
+      const test: Mocha.Test & TestWithResult = this.currentTest!;
+      // A scenario's failure has its quote already.
+      if (test.err !== undefined && test.flotilla === undefined) addQuote(test.err, folder);
+    },
   };
+}
+
+/** Mocha prints the errors when all tests are over. */
+function addQuote(error: Error, folder: string): void {
+  const {ownCodeReader} = require('../report/own-code') as typeof import('../report/own-code');
+  const {stackWithQuote} = require('../report/plain-test') as typeof import('../report/plain-test');
+  const read = ownCodeReader({name: path.basename(folder), folder});
+  const look = {plain: false, colour: false};
+  // A test may throw an object that is frozen, or that has no stack.
+  Reflect.set(error, 'stack', stackWithQuote(String(error.stack ?? ''), look, read));
 }
 
 function isStudents(file: string): boolean {

@@ -85,6 +85,8 @@ export interface FunctionToFix {
   readonly isUnsure?: boolean;
   /** A sentence about a trial edit, or about something odd in that function. */
   readonly remark?: string | undefined;
+  /** The line that the remark names. It is in the file of `place`. */
+  readonly line?: number | undefined;
   /** Failed tests that one trial edit made pass. */
   readonly repaired?: readonly Pick<ScenarioDefinition, 'lab' | 'name'>[];
   /** Writes a call of the function in the told failure, line by line with its values. */

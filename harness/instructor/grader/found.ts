@@ -77,7 +77,7 @@ export interface LabFiles {
 export interface SubmissionFound extends Pick<Grade,
   'kit' | 'sandbox' | 'digest' | 'refused' | 'files' | 'passedOver' |
   'renamedFiles' | 'unclearFiles' | 'fileOrigins' | 'release' | 'typeErrors' | 'slips' |
-  'times' | 'unfinished'> {
+  'typeErrorQuote' | 'times' | 'unfinished'> {
   /** By number: every lab, whether it was graded or not. */
   readonly labFiles: Readonly<Record<string, LabFiles>>;
   /** Those that were graded. */

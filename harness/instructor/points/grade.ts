@@ -98,6 +98,8 @@ export interface LabGrade {
 export interface FunctionToFix {
   /** 'becomeLeader (skeleton/election.ts:120)'. */
   readonly place: string;
+  /** The student's code at that place, as numbered lines. */
+  readonly quote?: string;
   /** Places to look at if that function is right, the most likely first. */
   readonly otherPlaces?: readonly string[];
   /** True if `place` is only the most likely of several places. */
@@ -271,6 +273,8 @@ export interface Grade {
   /** They are in `total`, and not in `points`. */
   readonly adjustments?: readonly LabAdjustment[];
   readonly typeErrors: readonly string[];
+  /** The student's code around the first type error, as numbered lines. */
+  readonly typeErrorQuote?: string;
   /** What type errors cost. */
   readonly typePenalty: number;
   readonly late: readonly Lateness[];

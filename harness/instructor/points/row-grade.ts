@@ -101,7 +101,7 @@ function gradeWith(
   const withoutTypeErrors = settledFor(row, {labs}, of);
   const {kit, sandbox, digest, files, passedOver, typeErrors, times, ...about} =
     lastThatCounts(labs, withoutTypeErrors) ?? describedBy(row.handIns);
-  const {renamedFiles, unclearFiles, fileOrigins, release} = about;
+  const {renamedFiles, unclearFiles, fileOrigins, release, typeErrorQuote} = about;
   const settled =
     typeErrors.length === 0 ? withoutTypeErrors : settledFor(row, {labs, typeErrors}, of);
   const why = newest?.refused;
@@ -109,7 +109,7 @@ function gradeWith(
     ...aboutRow(row, of), kit, sandbox, digest,
     ...why === undefined ? {} : settled.labs.length > 0 ? {newestRefused: why} : {refused: why},
     files, passedOver, typeErrors,
-    ...definedFields({release, renamedFiles, unclearFiles, fileOrigins}),
+    ...definedFields({release, renamedFiles, unclearFiles, fileOrigins, typeErrorQuote}),
     slips: [...new Set([
       ...newest?.grading?.slips ?? [], ...labs.flatMap(lab => lab.at(-1)?.found.slips ?? []),
     ])],

@@ -4,13 +4,13 @@
  * Read next: ../grader/engine/failure-feedback.ts, which declares the interface.
  */
 import {failurePicture} from '../../report/failure-picture';
-import {PLAIN} from '../../report/look';
-import {renderFailure} from '../../report/render-failure';
 import type {FailureFeedback} from '../grader/engine/failure-feedback';
 import {functionToFixOn} from '../grader/engine/suspected-function';
+import {gradedFailureText, withQuotedCode} from './graded-quotes';
 
 export const failureFeedback: FailureFeedback = {
-  text: result => renderFailure(result, PLAIN).join('\n'),
+  text: gradedFailureText,
+  withQuotedCode,
   picture: failurePicture,
   functionToFix: functionToFixOn,
 };

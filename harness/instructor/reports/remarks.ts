@@ -17,6 +17,9 @@ import {freeTime, momentInWords} from '../points/lateness';
 import {inSafetyOrder} from '../points/safety';
 import {refusalSentences} from './lab-states';
 
+/** A stored claim has up to 1,000 characters. Feedback shows it whole, with a few words before. */
+export const CLAIM_LENGTH_MAX = 1_100;
+
 /** Numbers of labs whose tests saw a rule broken that protects data. */
 export function unsafeLabs({labs}: Grade): readonly number[] {
   return labs.filter(({safetyBroken}) => safetyBroken !== undefined).map(({lab}) => lab);

@@ -15,8 +15,9 @@ import {readEvents, readTopology, StoryMistake} from './story-file';
 import type {StoryFile} from './story-file';
 import {snapshotInWords} from './words';
 import {tidy} from '../../report/look';
-import type {Look} from '../../report/look';
+import {quoteOwnCode} from '../../report/own-code';
 import {renderFailure} from '../../report/render-failure';
+import type {FailureOptions} from '../../report/render-failure';
 import {renderTrace} from '../../report/trace-columns';
 import {resultOfRun} from '../../scenario/results';
 import {findSubject} from '../../scenario/subject';
@@ -50,14 +51,16 @@ export async function snapshotCommand(
   const lines = [
     `Subject: ${subject.name}`, '',
     ...options.trace === true ? [...renderTrace(played.trace, look), ''] : [],
-    ...told(played, look, again),
+    ...told(played, {...look, quote: quoteOwnCode(played.outcome, subject)}, again),
   ];
   print(...lines);
   await host.close();
   await leave(played.outcome.verdict === 'passed' ? 0 : 1);
 }
 
-function told({outcome, definition, snapshots}: Played, look: Look, again: string): string[] {
+function told(
+  {outcome, definition, snapshots}: Played, look: FailureOptions, again: string,
+): string[] {
   if (outcome.notWritten !== undefined) {
     const {functionName, file, line} = outcome.notWritten;
     return [`${functionName}() is not written yet: ${file}:${line}`];

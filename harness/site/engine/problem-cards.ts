@@ -5,9 +5,11 @@
  * Read next: report/problem-lines.ts, which prints the same data;
  * ../page/problems/failure-card.ts.
  */
+import type {CodeQuote, CodeReader} from '../../report/code-quote';
 import {withoutRepaired} from '../../report/problem-lines';
 import type {ExplainedProblems} from '../../report/problem-lines';
 import {claimSentences} from '../../report/render-failure';
+import {quoteFailure, quoteFixFirst} from '../../report/report-quotes';
 import type {FixFirst} from '../../scenario/diagnosis';
 import type {ScenarioResult} from '../../scenario/outcome';
 import type {Fact, FailureParts} from '../../world/lab-failure';
@@ -33,6 +35,8 @@ export interface ProblemCard {
   readonly facts: readonly Fact[];
   /** This code shows the failure without a test. */
   readonly snippet: string | undefined;
+  /** The student's code at the line that the failure names, or else at the line to fix. */
+  readonly quote?: CodeQuote | undefined;
   /** The most likely place comes first. */
   readonly places: readonly CodePlace[];
   readonly remark?: string | undefined;
@@ -41,14 +45,15 @@ export interface ProblemCard {
 }
 
 export function describeProblems(
-  explained: ExplainedProblems, {isVerbose = false} = {},
+  explained: ExplainedProblems, {isVerbose = false} = {}, read: CodeReader = () => undefined,
 ): readonly ProblemCard[] {
   const {problems, fixFirst} = explained;
   const others = isVerbose ? problems.slice(1) : withoutRepaired(explained).problems;
-  const first = describeFailure(toldResult(explained), problems[0]!.failures.length);
+  const first = describeFailure(toldResult(explained), problems[0]!.failures.length, read);
+  const quote = first.quote ?? quoteFixFirst(fixFirst, read);
   return [
-    withFixFirst(first, fixFirst),
-    ...others.map(({failures}) => describeFailure(failures[0], failures.length)),
+    withFixFirst({...first, quote}, fixFirst),
+    ...others.map(({failures}) => describeFailure(failures[0], failures.length, read)),
   ];
 }
 
@@ -57,7 +62,9 @@ export function toldResult({short, problems}: ExplainedProblems): ScenarioResult
   return short?.result ?? problems[0]!.failures[0];
 }
 
-function describeFailure({title, shown}: ScenarioResult, testCount: number): ProblemCard {
+function describeFailure(
+  {title, shown}: ScenarioResult, testCount: number, read: CodeReader,
+): ProblemCard {
   const {parts, token} = shown.failure!;
   const {why, hint, origin, code, facts = [], stack = [], places = []} = parts;
   return {
@@ -66,6 +73,7 @@ function describeFailure({title, shown}: ScenarioResult, testCount: number): Pro
     claim: claimSentences(parts).join(' '),
     cause: origin?.text,
     snippet: code?.join('\n') || undefined,
+    quote: quoteFailure(parts, read),
     places: readPlaces([...places, ...stack]),
   };
 }

@@ -114,7 +114,7 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
   keepVerdicts(lastRun, [...setup.definitionsByResult.keys()]);
   for (const definition of waiting) output.send({kind: 'verdict', test: verdictOf(definition)});
 
-  const failure = explained && sendProblems(explained, task);
+  const failure = explained && sendProblems(explained, task, setup);
   if (failure !== undefined) lastRun.failedKey = verdictKey(failure.result);
   const drawn = failure ?? await runToWatch(setup, lastRun.failedKey);
   if (drawn !== undefined) sendPicture(drawn);
@@ -129,8 +129,8 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
 }
 
 /** Returns the run of the first problem. */
-function sendProblems(explained: ExplainedProblems, task: TestTask): DrawnRun {
-  output.send({kind: 'problems', problems: describeProblems(explained, task)});
+function sendProblems(explained: ExplainedProblems, task: TestTask, {shown}: RunSetup): DrawnRun {
+  output.send({kind: 'problems', problems: describeProblems(explained, task, shown.readCode)});
   const result = toldResult(explained);
   const kept = [...output.runsByPath.values()].find(run => run.result === result);
   return kept ?? {result, trace: result.shown.failure!.trace};

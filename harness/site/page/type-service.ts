@@ -9,6 +9,7 @@ import type {CompletionContext, CompletionResult} from '@codemirror/autocomplete
 import {linter} from '@codemirror/lint';
 import type {Extension} from '@codemirror/state';
 import {hoverTooltip} from '@codemirror/view';
+import {codeReader, quotePlace} from '../../report/code-quote';
 import type {TypeErrorLine} from '../../report/report-ending';
 import {typeErrorHint} from '../../scenario/type-error-hint';
 import type {SiteUnit, Texts} from '../site-data';
@@ -34,8 +35,10 @@ export class TypeService {
     const ownFiles = this.work.withAddedFiles(unit.files);
     return problems.map(({name, line, character, code, message, isSyntax}) => {
       const [text = '', ...more] = `TS${code}: ${message}`.split('\n');
+      const place = {file: `skeleton/${name}`, line: line + 1, column: character + 1};
       return {
-        file: `skeleton/${name}`, line: line + 1, column: character + 1, text, more,
+        ...place, text, more,
+        quote: quotePlace(place, codeReader(() => this.work.texts[name])),
         isSyntax: isSyntax && ownFiles.includes(name),
         hint: typeErrorHint(text, this.work.texts[name] ?? '', line + 1),
       };

@@ -6,8 +6,10 @@ import {PLAIN} from '../../../harness/report/look';
 import {tellFirstNews} from '../../../harness/runner/first-news';
 import {runScenarios} from '../../../harness/runner/lab-run';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
-import type {ScenarioResult, Verdict} from '../../../harness/scenario/outcome';
+import type {Verdict} from '../../../harness/scenario/outcome';
 import {findSubject} from '../../../harness/scenario/subject';
+import type {RuleId} from '../../../harness/world/lab-failure';
+import {failed} from '../report/trace-builder';
 import {copyOf, edit, flotilla} from './run-flotilla';
 
 const TESTS = [
@@ -22,7 +24,9 @@ const TESTS = [
 
 type VerdictsByName = Readonly<Record<string, Verdict>>;
 
-async function newsOf(now: VerdictsByName, last?: VerdictsByName) {
+async function newsOf(
+  now: VerdictsByName, last?: VerdictsByName, rulesByName: Record<string, RuleId> = {},
+) {
   const ran: string[] = [];
   let text = '';
   const report = new LabReport({...PLAIN, hasNews: true, write: lines => { text += lines; }});
@@ -30,8 +34,10 @@ async function newsOf(now: VerdictsByName, last?: VerdictsByName) {
     new Map(Object.entries(last).map(([name, verdict]) => [`5 ${name}`, verdict]));
   await tellFirstNews(TESTS, ({name}) => {
     ran.push(name);
-    return Promise.resolve(
-      {title: name, verdict: now[name] ?? 'passed', shown: {}} as ScenarioResult);
+    const verdict = now[name] ?? 'passed';
+    const rule = rulesByName[name] ?? 'gets-there-in-time';
+    const result = failed({kind: 'contract', rule, claim: ''});
+    return Promise.resolve({...result, title: name, verdict});
   }, {report, before});
   return {ran, lines: text.split('\n').filter(line => line !== '')};
 }
@@ -41,9 +47,15 @@ describe('the first news of a run', () => {
     expect(await newsOf({random: 'failed'})).to.deep.equal({ran: ['row', 'story'], lines: []});
   });
 
-  it('ends at the first failure, and not at a function that is not written', async () => {
-    expect(await newsOf({row: 'failed', story: 'failed'}))
-      .to.deep.equal({ran: ['row'], lines: ['A test fails: row']});
+  it('names the short test that the report tells as problem 1', async () => {
+    const both = {row: 'failed', story: 'failed'} as const;
+    expect(await newsOf(both))
+      .to.deep.equal({ran: ['row', 'story'], lines: ['A test fails: story']});
+    expect((await newsOf(both, undefined, {row: 'one-leader'})).lines)
+      .to.deep.equal(['A test fails: row']);
+  });
+
+  it('names a failure, and not a function that is not written', async () => {
     expect((await newsOf({row: 'not written', story: 'failed'})).lines)
       .to.deep.equal(['A test fails: story']);
   });

@@ -22,13 +22,14 @@ describe('a draft with several mistakes', () => {
     const folder = `${draft.path} and yours`;
     fs.renameSync(draft.path, folder);
     const {out} = flotilla(['test', '5', '--seeds', '2', '--subject', folder]);
-    const [, claim, words] = /^[! ] (.{30}).* npx flotilla (test .*)$/m.exec(out) ?? [];
+    const [, claim, words] =
+      /other problem.*\n. (.{30})[^]*? npx flotilla (test .*)/.exec(out) ?? [];
     const other = spawnSync(`"${process.execPath}" "${program}" ${words}`,
       {shell: true, cwd: root, encoding: 'utf8'});
     draft.clean();
 
     expect(out.trimEnd().split('\n'), out).to.have.length.at.most(45);
-    expect(out).to.include('Problem 1 can lose data');
+    expect(out).to.include('can lose data');
     expect(other.stdout).to.include(`\n  ${claim}`).and.match(/\n0 passed, 1 failed\n$/);
   });
 

@@ -107,6 +107,15 @@ describe('a brief report', () => {
     expect(text).to.include('40 type errors').and.include('not written yet: function0, ');
   });
 
+  it('gives each other problem its whole claim, or else the title of its test', () => {
+    const words = (count: number): string => `S1 ${'has a word '.repeat(count)}— and an end.`;
+    const long = failure('long', {rule: 'survives-every-input', claim: words(15)});
+    const endless = failure('endless', {rule: 'match-index-rises', claim: words(50)});
+    const text = printed([UNSAFE, long, endless]).replace(/\s+/g, ' ');
+    expect(text).to.include(`${words(15).replace('—', '-')} test --id long`);
+    expect(text).to.include(`This test fails: ${endless.title}. test --id endless`);
+  });
+
   it('leaves out the servers that took no part', () => {
     const result = safetyStory();
     const report = result.shown.failure!;

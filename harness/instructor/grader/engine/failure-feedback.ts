@@ -7,13 +7,17 @@
  */
 import {loadService} from '../../../parts/all-parts';
 import type {ScenarioResult} from '../../../scenario/outcome';
+import type {GradedTexts} from '../../../submission/checksum';
 import {cut, escapeControls} from '../../../world/text-layout';
+import type {SubmissionFound} from '../found';
 import type {functionToFixOn} from './suspected-function';
 
 const ERROR_LENGTH_MAX = 1_000;
 
 export interface FailureFeedback {
   text(result: ScenarioResult): string;
+  /** @param texts the files that intake took. Nothing else is quoted. */
+  withQuotedCode(found: SubmissionFound, texts: GradedTexts): SubmissionFound;
   /** Returns null if the run has nothing to draw. */
   picture(result: ScenarioResult): string | null;
   readonly functionToFix: typeof functionToFixOn;
@@ -30,6 +34,14 @@ export const safeFeedback: FailureFeedback = {
     } catch (error) {
       const reason = cut(escapeControls(String(error)), ERROR_LENGTH_MAX);
       return `The steps of this run cannot be shown: ${reason}`;
+    }
+  },
+
+  withQuotedCode(found, texts) {
+    try {
+      return loadFeedback().withQuotedCode(found, texts);
+    } catch {
+      return found;
     }
   },
 

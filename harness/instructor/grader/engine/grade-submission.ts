@@ -387,7 +387,7 @@ class Grading {
     const findings = this.options.labs.flatMap(lab => this.findingsByLab.get(lab) ?? []);
     const counts = Object.entries(known?.counts ?? {})
       .filter(([number]) => this.options.labs.some(lab => String(lab.number) === number));
-    return {
+    return safeFeedback.withQuotedCode({
       kit: this.options.kit ?? kitBuild(), sandbox: this.sandbox.report, typeErrors,
       ...known === undefined ? {} : {known: Object.fromEntries(counts)}, slips: [],
       digest: taken?.digest ?? '', files: [...taken?.texts.keys() ?? []],
@@ -398,7 +398,7 @@ class Grading {
         checksum: checksumOf(taken?.digest ?? ''),
         ...pastedCode.length === 0 ? {} : {pastedCode},
       })),
-    };
+    }, taken?.texts ?? new Map());
   }
 }
 

@@ -11,6 +11,7 @@
 import {groupedBy} from '../../../system/grouped-by';
 import {sumOf} from '../../points/grade';
 import type {LabGrade, ScenarioGrade} from '../../points/grade';
+import {CLAIM_LENGTH_MAX} from '../remarks';
 import {oneLine, plainText} from './plain-text';
 
 export interface ScenarioGroup {
@@ -120,7 +121,7 @@ function scenarioLine(scenario: ScenarioGrade): string {
 
 /** A failure in one line. */
 export function reasonOf({reason, verdict}: ScenarioGrade): string {
-  return reason === undefined ? verdict : oneLine(reason);
+  return reason === undefined ? verdict : oneLine(reason, CLAIM_LENGTH_MAX);
 }
 
 function roundedText(points: number): string {

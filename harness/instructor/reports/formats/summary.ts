@@ -9,9 +9,10 @@ import {gradedExtras} from '../../points/extras';
 import type {Grade, LabGrade, Lateness} from '../../points/grade';
 import {datesInWords, daysInWords} from '../../points/lateness';
 import {
-  adjustmentsInWords, checksumLines, findWorstProblem, remarksOn, suspectLabel, unfinishedLines,
+  CLAIM_LENGTH_MAX, adjustmentsInWords, checksumLines, findWorstProblem, remarksOn, suspectLabel,
+  unfinishedLines,
 } from '../remarks';
-import {oneLine} from './plain-text';
+import {oneLine, plainText} from './plain-text';
 
 const LISTED_MOST = 20;
 
@@ -21,7 +22,7 @@ export interface SummaryOptions {
 }
 
 export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
-  const {refused, typeErrors, passedOver, slips, override} = grade;
+  const {refused, passedOver, slips, override} = grade;
   if (refused !== undefined) {
     return withOverride(grade, showsTotal, [
       `Nothing was graded: ${oneLine(refused)}.`,
@@ -35,7 +36,7 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
     ...whereToBegin(grade),
     ...override === undefined ? penalties(grade) : [],
     ...showsTotal ? remarks(grade) : [],
-    ...listed(`TypeScript finds ${counted(typeErrors.length, 'error')}:`, typeErrors),
+    ...typeErrorLines(grade),
     ...listed('Files that are not part of the skeleton, and were not used:', passedOver),
     ...listed('Errors of the grader itself (tell your instructor; they should cost you no points):',
       slips),
@@ -68,10 +69,21 @@ function whereToBegin(grade: Grade): readonly string[] {
   const worst = findWorstProblem(grade, ({visibility}) => visibility === 'visible');
   if (worst === undefined) return [];
   const {lab, details, suspect} = worst;
-  const lines = ['', oneLine(`Begin with lab ${lab.lab}${details}`)];
+  const lines = ['', oneLine(`Begin with lab ${lab.lab}${details}`, CLAIM_LENGTH_MAX)];
   if (suspect === undefined) return lines;
   const others = (suspect.otherPlaces ?? []).map(place => `Or else: ${oneLine(place)}.`);
-  return [...lines, `${suspectLabel(suspect)}: ${oneLine(suspect.place)}.`, ...others];
+  lines.push(`${suspectLabel(suspect)}: ${oneLine(suspect.place)}.`);
+  return [...lines, ...quoteLines(suspect.quote), ...others];
+}
+
+/** The quote belongs to the first error, which follows an empty line and the heading. */
+function typeErrorLines({typeErrors, typeErrorQuote}: Grade): readonly string[] {
+  const lines = listed(`TypeScript finds ${counted(typeErrors.length, 'error')}:`, typeErrors);
+  return lines.toSpliced(3, 0, ...quoteLines(typeErrorQuote));
+}
+
+function quoteLines(quote: string | undefined): readonly string[] {
+  return quote === undefined ? [] : plainText(quote).split('\n').map(line => `    ${line}`);
 }
 
 /** One broken lab costs one lab: says so where it helped. */

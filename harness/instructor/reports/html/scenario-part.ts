@@ -7,6 +7,7 @@
  */
 import {replayCommandFor} from '../../../scenario/token';
 import type {Cause, LabGrade, ScenarioGrade} from '../../points/grade';
+import {CLAIM_LENGTH_MAX} from '../remarks';
 import type {Content} from './markup';
 import {NOTHING, brief, briefLines, constant, countOf, html, joined, pointsText} from './markup';
 import {scrolling} from './page';
@@ -39,7 +40,7 @@ export function failedScenario(
   return html`<details class="failure"${open}>
 <summary><span class="bad"><span aria-hidden="true">✘</span> failed</span> ${heading}
 <span class="points quiet">${pointsText(points)} of ${pointsText(pointsMost)}</span>
-<span class="reason">${brief(reason ?? 'What failed is not shown.', 600)}</span>
+<span class="reason">${brief(reason ?? 'What failed is not shown.', CLAIM_LENGTH_MAX)}</span>
 </summary>
 <p class="meta">Lab ${lab.lab} · ${joined(about(scenario, reader), ' · ')}</p>
 ${text === undefined ? NOTHING

@@ -16,7 +16,7 @@ import {feedbackOf} from '../feedback';
 import type {ReportContext} from '../formats/report-maker';
 import {refusalSentences} from '../lab-states';
 import {
-  checksumLines, costOfTests, findWorstProblem, remarksOn, signed, suspectLabel,
+  CLAIM_LENGTH_MAX, checksumLines, costOfTests, findWorstProblem, remarksOn, signed, suspectLabel,
 } from '../remarks';
 import {handInsInWords} from './class-notes';
 import type {Entry} from './class-view';
@@ -28,7 +28,7 @@ import {FLAG_WORDS} from './flags';
 import {interviewPart} from './interview-part';
 import {labPart, verdictCounts} from './lab-part';
 import type {Content} from './markup';
-import {NOTHING, brief, countOf, html, pointsText} from './markup';
+import {NOTHING, brief, briefLines, countOf, html, pointsText} from './markup';
 import {notLoadedSection} from './not-loaded';
 import {gauge, page, scrolling} from './page';
 import {failedScenario} from './scenario-part';
@@ -38,6 +38,7 @@ export interface Reader {
   readonly link: Linker;
 }
 
+const QUOTE_MAX = {lines: 5, columns: 200};
 const TYPE_ERRORS_SHOWN = 100;
 const FILES_SHOWN = 500;
 const FIRST_LAB = 1;
@@ -105,12 +106,19 @@ function whereToBegin(grade: Grade, {link}: Reader): Content {
   if (worst === undefined) return NOTHING;
   const {lab, details, suspect} = worst;
   const problem = html`<p class="lead">Begin with <a href="#lab-${lab.lab}">lab ${lab.lab}</a>${
-    brief(details, 400)}</p>`;
+    brief(details, CLAIM_LENGTH_MAX)}</p>`;
   if (suspect === undefined) return problem;
   const linked = (text: string): Content => html`<code>${link(lab, brief(text, 200))}</code>`;
   const others = (suspect.otherPlaces ?? []).map(place => html` Or else: ${linked(place)}.`);
   return html`${problem}
-<p class="lead">${suspectLabel(suspect)}: ${linked(suspect.place)}.${others}</p>`;
+<p class="lead">${suspectLabel(suspect)}: ${linked(suspect.place)}.${others}</p>${
+  quotedCode(suspect.quote)}`;
+}
+
+function quotedCode(quote: string | undefined): Content {
+  if (quote === undefined) return NOTHING;
+  return html`<div class="text" role="group" tabindex="0" aria-label="Quoted code"><pre
+translate="no">${briefLines(quote, QUOTE_MAX)}</pre></div>`;
 }
 
 /** The other labs follow by the cost of their failures. */
@@ -237,12 +245,13 @@ function lateText(late: Lateness): Content {
 }
 
 function typeErrors(grade: Grade): Content {
-  const {typeErrors: errors} = grade;
+  const {typeErrors: errors, typeErrorQuote} = grade;
   if (errors.length === 0) return NOTHING;
   const more = errors.length - TYPE_ERRORS_SHOWN;
   return html`<section aria-labelledby="types"><h2 id="types">Type errors (${errors.length})</h2>
 <ul class="mono" translate="no">${
-  errors.slice(0, TYPE_ERRORS_SHOWN).map(one => html`<li>${brief(one, 400)}</li>`)}
+  errors.slice(0, TYPE_ERRORS_SHOWN).map((error, position) => html`<li>${brief(error, 400)}${
+    position === 0 ? quotedCode(typeErrorQuote) : NOTHING}</li>`)}
 ${more > 0 ? html`<li>and ${more} more</li>` : NOTHING}</ul></section>`;
 }
 

@@ -5,6 +5,9 @@
  * Read next: file-loader.ts; real-timers.ts; cli/run-process.ts.
  */
 import {Buffer, kitModules} from '../../../host/surroundings';
+import {ownCodeReader} from '../../../report/own-code';
+import {stackWithQuote} from '../../../report/plain-test';
+import {findSubject} from '../../../scenario/subject';
 import {isTestSource} from '../../../system/source-names';
 import {SKELETON_FOLDER, image} from '../kit-image';
 import type {Done, StudentFiles} from '../messages';
@@ -122,5 +125,6 @@ function describeTestError(error: Error & {actual?: unknown; expected?: unknown}
   if (typeof actual === 'string' && SHORTENED_VALUE.test(message)) {
     lines.push(`Expected: ${String(expected)}`, `Actual: ${actual}`);
   }
-  return lines.join('\n');
+  const read = ownCodeReader(findSubject('skeleton'));
+  return stackWithQuote(lines.join('\n'), output.look({}), read);
 }

@@ -1,7 +1,8 @@
 /**
  * Shows one card in the result's first tab.
  *
- * Promises: a long card gets smaller type, so that its hint and buttons need no scrolling.
+ * Promises: a long card gets smaller type, so that its hint and buttons need no scrolling. Its
+ * quoted line is in sight too, if smaller type is enough for that.
  * Read next: card.ts; problems.css.
  */
 import {byId, makeTag} from '../elements';
@@ -44,9 +45,12 @@ export class CardPane {
 
   fit(): void {
     const {element, buttons} = this;
-    for (const fit of FITS) {
+    const showsWith = (fit: string, part: HTMLElement): boolean => {
       element.dataset['fit'] = fit;
-      if (buttons.offsetTop + buttons.offsetHeight <= element.clientHeight) return;
-    }
+      return part.offsetTop + part.offsetHeight <= element.clientHeight;
+    };
+    const markedLine = element.querySelector<HTMLElement>('.details .quote mark');
+    if (markedLine !== null && FITS.slice(0, -1).some(fit => showsWith(fit, markedLine))) return;
+    FITS.some(fit => showsWith(fit, buttons));
   }
 }

@@ -3,12 +3,17 @@
  *
  * Read next: failure-card.ts; status-cards.ts; card-pane.ts, which shows a card.
  */
+import {quoteLines} from '../../../report/code-quote';
+import type {CodeQuote} from '../../../report/code-quote';
+import {legibleText} from '../../../report/markup';
 import type {CodePlace} from '../../engine/problem-cards';
 import type {SiteUnit} from '../../site-data';
 import {button, makeTag, paragraph} from '../elements';
 import type {Child} from '../elements';
 import type {Actions} from '../linked-text';
 import {prose, untranslated} from './prose';
+
+const QUOTE_WIDTH = 120;
 
 export interface Card {
   /** The card's tab gets this label. */
@@ -55,6 +60,15 @@ export function placeLinks(
 
 export function labLink({address, name}: SiteUnit): HTMLElement {
   return makeTag('a', {href: `#${address}`, className: 'button primary'}, `Go to ${name}`);
+}
+
+/** Shows a quote below its file's name. No quote gives no element. */
+export function quotedCode(quote: CodeQuote | undefined): readonly HTMLElement[] {
+  if (quote === undefined) return [];
+  const rows = quoteLines(quote, {width: QUOTE_WIDTH, plain: false})
+    .map(row => makeTag(row.startsWith('>') ? 'mark' : 'span', {}, legibleText(`${row}\n`)));
+  const file = makeTag('span', {className: 'quiet'}, legibleText(`${quote.file}\n`));
+  return [makeTag('pre', {className: 'quote', translate: false}, file, ...rows)];
 }
 
 /** Returns no paragraph if there is no text. */

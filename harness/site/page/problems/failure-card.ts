@@ -7,7 +7,7 @@ import {counted} from '../../../world/text-layout';
 import type {ProblemCard} from '../../engine/problem-cards';
 import {button, makeTag, paragraph} from '../elements';
 import type {Child} from '../elements';
-import {labelledText, labLink, placeButton, placeLinks} from './card';
+import {labelledText, labLink, placeButton, placeLinks, quotedCode} from './card';
 import type {Card, CardActions} from './card';
 import {prose, untranslated} from './prose';
 
@@ -49,7 +49,7 @@ function writeClaim(claim: string): readonly Child[] {
 
 function listDetails(problem: ProblemCard, actions: CardActions): readonly Child[] {
   const {testTitle, testCount, places: [, ...others]} = problem;
-  const details: Child[] = [];
+  const details: Child[] = [...quotedCode(problem.quote)];
   if (others.length > 0) {
     details.push(paragraph('Or look at ', ...placeLinks(others, actions, problem.places), '.'));
   }

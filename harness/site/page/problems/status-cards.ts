@@ -8,7 +8,7 @@ import type {NotWrittenYet} from '../../../scenario/outcome';
 import {counted} from '../../../world/text-layout';
 import type {TestVerdict} from '../../engine/messages';
 import {makeTag, paragraph} from '../elements';
-import {labelledText, labLink, placeButton} from './card';
+import {labelledText, labLink, placeButton, quotedCode} from './card';
 import type {Card, CardActions} from './card';
 import {prose, untranslated} from './prose';
 
@@ -80,12 +80,15 @@ export function typeErrorNote(error: TypeErrorLine, actions: CardActions): HTMLE
 }
 
 function compilerCard(label: string, error: TypeErrorLine, actions: CardActions): Card {
-  const {file, line, text, hint, more = []} = error;
+  const {file, line, text, hint, quote, more = []} = error;
   return {
     label,
     tone: 'open',
     heading: [`${label} in `, untranslated(placeName(error))],
-    body: [untranslated([text, ...more].join('\n'), 'pre'), ...labelledText('Hint', hint)],
+    body: [
+      untranslated([text, ...more].join('\n'), 'pre'), ...quotedCode(quote),
+      ...labelledText('Hint', hint),
+    ],
     buttons: [placeButton({name: `line ${line}`, file, line}, actions, 'primary')],
   };
 }

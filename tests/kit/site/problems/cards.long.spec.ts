@@ -152,6 +152,8 @@ function testEdits(shared: Shared): void {
   it('shows thrown markup as text, and goes to the line that threw', async () => {
     const {student, student: {page}} = shared;
     await student.paste(withLine('if (candidate) throw new Error("<b id=x>");'));
+    await student.sees('#card .quote mark', /^> \d+ \| if \(candidate\) throw .*<b id=x>/);
+    await expectInSight(student, '#card .quote mark');
     await student.sees('#card h2', '<b id=x>');
     await student.press('Go to onVoteForMe');
     expect(await page.innerText('.cm-activeLine')).to.include('throw');
@@ -177,6 +179,7 @@ function testEdits(shared: Shared): void {
     await student.sees('#card', /Type error.*Write null/);
     await student.paste(withLine(`${FIX} void server.votedFro;`));
     await student.sees('#card', /^Type error in vote.ts.*Did you mean 'votedFor'/);
+    await student.sees('#card .quote mark', /^> \d+ \| /);
   });
 }
 
