@@ -9,6 +9,7 @@ import fs from 'node:fs';
 import {createRequire} from 'node:module';
 import path from 'node:path';
 import {inspect} from 'node:util';
+import {refuseMisspelledImport} from '../host/import-advice';
 import {supplyNewerBuiltIns} from '../host/newer-built-ins';
 import {root} from '../host/register.js';
 import {loadedMocha} from '../runner/mocha-run';
@@ -34,6 +35,7 @@ function leadImportsTo(solution: string): void {
     const [, name] = /^#solution\/(.+)$/.exec(request) ?? [];
     const file = path.join(solution, `${name}.ts`);
     if (name !== undefined && fs.existsSync(file)) return file;
+    refuseMisspelledImport(request);
     // Another copy of mocha would know nothing of this run.
     if (request === 'mocha') return resolve(request, kit);
     try {

@@ -136,6 +136,8 @@ export interface Fault {
   readonly isKnownLoop?: boolean;
   /** For 'contract': whether a value is no plain JSON. */
   readonly isOfJson?: boolean;
+  /** True if the error was thrown while a student's file was being evaluated. */
+  readonly isOfLoading?: boolean;
   /** For 'contract': a spoiled field of the state, and its writer, 'commit.learnCommitIndex'. */
   readonly field?: string;
   readonly writer?: string;

@@ -25,6 +25,8 @@ interface NamedError extends Error {
   readonly functionName?: string;
   readonly culprit?: ContractError['culprit'];
   readonly isOfJson?: boolean;
+  /** The loader sets this if a student's file threw the error while it was being evaluated. */
+  readonly isOfLoading?: boolean;
 }
 
 const KIND_OF: ReadonlyMap<unknown, FaultKind> = new Map([
@@ -77,6 +79,7 @@ function faultOfAny(
   return {
     ...fault(kind, sentence(error, kind) + spreadIn(error, frames), frames), ...todo,
     ...isOfJson(error) ? {isOfJson: true} : {},
+    ...error.isOfLoading === true ? {isOfLoading: true} : {},
   };
 }
 

@@ -172,7 +172,12 @@ export class ModuleLoader {
         if ('package' in target) return readFromKit(name, () => packageFor(environment, name));
         return builtin(target.builtin, clock);
       };
-      instantiate(module.exports, importFrom, module, file, path.dirname(file));
+      try {
+        instantiate(module.exports, importFrom, module, file, path.dirname(file));
+      } catch (error) {
+        if (source && error instanceof Error) Reflect.set(error, 'isOfLoading', true);
+        throw error;
+      }
       if (stateless.has(file)) share(file, module);
       return module.exports;
     };
@@ -399,9 +404,8 @@ function fileBeside(importer: string, name: string): string {
 /** The kit calls a file's functions, and the file is not there. */
 function missingFile(name: string, spec: BoxSpec): LoadRefused {
   const file = `${name.replace('#solution/', '')}.ts`;
-  const beside = Object.values(spec.modules).map(({shownAs}) => shownAs)
-    .find(shownAs => !shownAs.startsWith('harness/'));
-  const shownAs = beside === undefined ? file : `${beside.split('/')[0]}/${file}`;
+  const beside = Object.values(spec.modules).find(({shownAs}) => !shownAs.startsWith('harness/'));
+  const shownAs = beside === undefined ? file : `${beside.shownAs.split('/')[0]}/${file}`;
   return new LoadRefused(
     'missing', `has no ${shownAs} — this lab calls its functions`, shownAs, null, name);
 }
@@ -426,12 +430,11 @@ function refusedImport(
     shownAs, lineOfImport(name, from), name);
 }
 
-/** @param importer 'skeleton/log.ts', or 'skeleton/states/explore.ts' of an elective. */
-function insteadOfImport(name: string, importer: string, given: string): string {
-  if (name.startsWith('.')) {
-    const folders = importer.split('/').slice(1, -1).map(folder => `${folder}/`).join('');
-    return `write '#solution/${folders}${path.basename(name).replace(/\.[jt]s$/, '')}' instead`;
-  }
+/** A test's report knows the student's folder, and may say more (scenario/broken-file.ts). */
+function insteadOfImport(name: string, shownAs: string, given: string): string {
+  const {adviseImport} = require('./import-advice') as typeof import('./import-advice');
+  const advice = adviseImport(name, {importer: shownAs.replace(/^[^/]*\//, '')});
+  if (advice !== undefined) return advice;
   const module = name.replace(/^node:/, '').split('/')[0] ?? '';
   return Object.hasOwn(INSTEAD, module) ? INSTEAD[module] as string
     : `a server may import ${given}, #solution/… and a few modules of Node.js, and nothing else`;

@@ -98,6 +98,7 @@ async function diagnose(
 ): Promise<FixFirst | undefined> {
   const {subject, host: plainHost, budget} = running;
   if (subject.program !== undefined) return undefined;
+  if (failures[0].shown.failure!.parts.namesItsMistake === true) return undefined;
   const outcomes = [...definitionsByResult.keys()].map(({shown}) => shown);
   // The search would wait for the clock again and again, and the failure names its line.
   if (outcomes.some(endedInTimeout)) return undefined;

@@ -7,6 +7,7 @@
  * Read next: test-run.ts.
  */
 import type {Host} from '../host/box';
+import {adviseOnMissingFile} from '../scenario/broken-file';
 import {specFilesOf} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
 import {resultOf} from '../scenario/results';
@@ -33,9 +34,12 @@ export async function refuseMissingFile(
   if (subject.named !== undefined && subject.named !== subject.name) return;
   const file = await fileMissedFirst(asked, host);
   if (file === undefined || !gone.includes(file)) return;
-  const shown = `${subject.name}/${file}`;
-  throw new WrongUse(`${shown} is missing, and these tests need it: get it back with ` +
-    `"git checkout HEAD -- ${shown}", or from the kit as you were given it`);
+  throw new WrongUse(missingFileLine(file, subject));
+}
+
+export function missingFileLine(file: string, subject: Subject): string {
+  const advice = adviseOnMissingFile(file, subject);
+  return `${subject.name}/${file} is missing, and these tests need it: ${advice}`;
 }
 
 /** The file that the first scenario could not start without. */

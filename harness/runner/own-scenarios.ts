@@ -21,22 +21,28 @@ const FRAMES_WHILE_LOADING = 100;
 const CALLS_MOCHA = /^(describe|it)\(/m;
 const UNIT_TESTS = 'A unit test\'s name ends with .test.ts. Run it with npx flotilla run FILE';
 
-/** @throws WrongUse if a file cannot be loaded; there may be none. */
-export function ownScenarios({name, folder}: Subject): readonly ScenarioDefinition[] {
+/** Lists the files by their paths within the subject: 'tests/mine.spec.ts'. */
+export function ownSpecFiles({folder}: Subject): readonly string[] {
   const tests = path.join(folder, 'tests');
   if (!fileSystem.exists(tests)) return [];
-  const files = fileSystem.list(tests).filter(file => file.endsWith('.spec.ts')).sort();
+  return fileSystem.list(tests).filter(file => file.endsWith('.spec.ts')).sort()
+    .map(file => `tests/${file}`);
+}
+
+/** @throws WrongUse if a file cannot be loaded; there may be none. */
+export function ownScenarios(subject: Subject): readonly ScenarioDefinition[] {
+  const {name, folder} = subject;
   const usualLimit = Error.stackTraceLimit;
-  return files.flatMap(file => {
-    const place = path.join(tests, file);
+  return ownSpecFiles(subject).flatMap(file => {
+    const place = path.join(folder, file);
     Error.stackTraceLimit = FRAMES_WHILE_LOADING;
     try {
       return registry.scenariosIn([place]);
     } catch (error) {
-      const reason = reasonOf(error, file);
+      const reason = reasonOf(error, path.basename(file));
       const isUnitTest = fileSystem.isFile(place) && CALLS_MOCHA.test(fileSystem.readText(place));
       const advice = isUnitTest ? `. ${UNIT_TESTS}` : '';
-      throw new WrongUse(`${name}/tests/${file} cannot be loaded: ${reason}${advice}`);
+      throw new WrongUse(`${name}/${file} cannot be loaded: ${reason}${advice}`);
     } finally {
       Error.stackTraceLimit = usualLimit;
     }

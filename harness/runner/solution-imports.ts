@@ -4,6 +4,7 @@
  * Otherwise package.json decides, and it names the skeleton, also where the reference is tested.
  * Read next: cli/mocha-setup.ts; mocha-tests.ts.
  */
+import {refuseMisspelledImport} from '../host/import-advice';
 import {fileSystem, kitModules, path, root} from '../host/surroundings';
 import type {Subject} from '../scenario/subject';
 
@@ -19,7 +20,9 @@ export function leadSolutionImports({folder, named}: Subject, tests: readonly st
     const [, name] = /^#solution\/(.+)$/.exec(request) ?? [];
     if (name === undefined) return undefined;
     const file = path.join(folder, `${name}.ts`);
-    return fileSystem.exists(file) ? fileSystem.realPath(file) : undefined;
+    if (fileSystem.exists(file)) return fileSystem.realPath(file);
+    refuseMisspelledImport(request);
+    return undefined;
   });
   return folder;
 }

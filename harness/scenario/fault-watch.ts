@@ -133,12 +133,16 @@ const UNFINISHED_CALL: Omit<Rule, 'id'> = {
     'in the innermost function below, or in one that calls it.',
 };
 
+const THROW_WHILE_LOADING: Omit<Rule, 'id'> = {
+  rule: 'no test can run',
+  why: 'This happened while the file was being loaded, before any of its functions was called.',
+  hint: 'Code outside of functions runs when its file is loaded. Does it use something that ' +
+    'does not exist yet, or belong inside a function?',
+};
+
 /** What is said otherwise of an object that is no server. */
 const OF_OBJECTS: Readonly<Partial<Record<Told, Omit<Rule, 'id'>>>> = {
-  throw: {
-    rule: 'no test can run',
-    why: 'This happened while the file was being loaded, before any of its functions was called.',
-  },
+  throw: THROW_WHILE_LOADING,
   loop: UNFINISHED_CALL,
   work: UNFINISHED_CALL,
   slow: {...UNFINISHED_CALL, why: WHY_TIMED, hint: HINT_TIMED},
@@ -160,7 +164,12 @@ const THROW_OF_CLIENT: Omit<Rule, 'id'> = {
 const WHY_NOT_THROW = 'A thrown error ends this server, and what it was doing is lost. If it ' +
   'restarts, the same input ends it again.';
 
-function ruleOf(box: BoxId, fault: Told): Omit<Rule, 'id'> {
+function threwWhileLoading({fault, isOfLoading}: Fault): boolean {
+  return isOfLoading === true && (fault === 'throw' || fault === 'rejection');
+}
+
+function ruleOf(box: BoxId, effect: Fault, fault: Told): Omit<Rule, 'id'> {
+  if (threwWhileLoading(effect)) return THROW_WHILE_LOADING;
   if (fault === 'throw' && CLIENT.test(box)) return THROW_OF_CLIENT;
   return box === OBJECT ? OF_OBJECTS[fault] ?? RULES[fault] : RULES[fault];
 }
@@ -180,7 +189,7 @@ export class FaultWatch implements Observer {
     if (effect.kind !== 'fault') return;
     if (effect.fault === 'not written') throw new NotWrittenFault(missingOf(effect));
     if (effect.fault === 'kit') throw new LabFailure(partsOfKitError(effect.text));
-    const {hint} = ruleOf(box, effect.fault);
+    const {hint} = ruleOf(box, effect, effect.fault);
     throw new LabFailure({
       kind: 'contract', cause: 'fault', rule: idOf(effect, effect.fault),
       // A loop is the same loop, whichever limit has stopped it.
@@ -195,12 +204,13 @@ export class FaultWatch implements Observer {
       },
       ...hint === undefined ? {} : {hint}, stack: effect.stack,
       ...spoiledState(effect, input),
+      ...threwWhileLoading(effect) ? {namesItsMistake: true} : {},
     });
   }
 
   private whyOf(box: BoxId, effect: Fault, kind: Told): string {
     if (effect.isOfJson === true) return WHY_JSON;
-    const rule = ruleOf(box, kind);
+    const rule = ruleOf(box, effect, kind);
     return rule === RULES.throw && this.section === null ? WHY_NOT_THROW : rule.why;
   }
 }
@@ -228,7 +238,7 @@ function claimOf(who: BoxId, fault: Fault, kind: Told): string {
   const said = fault.text.replace(/\.$/, '');
   const place = file === null || said.includes(file) ? ''
     : ` (${file}${line === null ? '' : `:${line}`})`;
-  const {rule} = ruleOf(who, kind);
+  const {rule} = ruleOf(who, fault, kind);
   switch (kind) {
     case 'import':
     case 'chance':

@@ -10,6 +10,7 @@ import type {FailureParts, RuleId} from '../world/lab-failure';
 import {Trace} from '../world/trace';
 import type {ScenarioDefinition} from './definition';
 import type {Outcome} from './outcome';
+import type {Subject} from './subject';
 import {kitVersion, writeToken} from './token';
 
 const FRAMES_TOLD = 5;
@@ -28,9 +29,11 @@ export function partsOfKitError(error: unknown): FailureParts {
 }
 
 /** An unexpected error is the kit's, unless it came from a student's own scenario. */
-export function partsOfUnexpected(definition: ScenarioDefinition, error: unknown): FailureParts {
+export function partsOfUnexpected(
+  definition: ScenarioDefinition, error: unknown, subject?: Subject,
+): FailureParts {
   const {partsOfOwnTestError} = require('./own-test-error') as typeof import('./own-test-error');
-  return partsOfOwnTestError(definition, error) ?? partsOfKitError(error);
+  return partsOfOwnTestError(definition, error, subject) ?? partsOfKitError(error);
 }
 
 /** Of a run of which nothing else can be told. */

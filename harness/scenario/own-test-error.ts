@@ -2,35 +2,52 @@
  * Reports an error in a scenario that a student wrote: a failed assertion, or a misused verb.
  *
  * Promises: an error in a test of the kit or of a course is never blamed on the student.
- * Read next: kit-error.ts, which reports those.
+ * Read next: kit-error.ts, which reports those; own-test-watch.ts.
  */
-import {path, root} from '../host/surroundings';
+import {fileSystem, path, root, scripts} from '../host/surroundings';
 import type {FailureParts} from '../world/lab-failure';
 import type {ScenarioDefinition} from './definition';
 import {registry} from './registry';
+import type {Subject} from './subject';
 
-/** This captures 'my.spec.ts:12' in the line '    at body (/kit/skeleton/my.spec.ts:12:5)'. */
-const TEST_FRAME = /^\s+at .*?([^\\/]+\.(?:spec|test)\.[jt]s:\d+):\d+\)?$/;
+/** This captures the file and the line in '    at body (/kit/skeleton/my.spec.ts:12:5)'. */
+const TEST_FRAME = /^\s+at (?:async )?(?:[^/\\]*? \()?(.*\.(?:spec|test)\.[jt]s):(\d+):\d+\)?$/;
 
 /** Undefined unless the scenario is a student's own. */
 export function partsOfOwnTestError(
-  definition: ScenarioDefinition, error: unknown,
+  definition: ScenarioDefinition, error: unknown, subject?: Subject,
 ): FailureParts | undefined {
   if (definition.courseFile !== undefined) return undefined;
   const file = registry.findOwnFile(definition);
-  const place = findOwnFrame(error) ?? (file && path.basename(file));
+  const place = findOwnPlace(error, subject) ?? (file && shownName(file, subject));
   if (place === undefined) return undefined;
   const [firstLine = ''] = String(error).split('\n');
+  const claim = `Your own test stopped with an error — ${firstLine.replace(/\.$/, '')}.`;
+  return partsOfOwnMistake(claim, place);
+}
+
+export function partsOfOwnMistake(claim: string, place: string | undefined): FailureParts {
   return {
-    kind: 'contract', rule: 'own-test-runs', form: place, stack: [place],
-    claim: `Your own test stopped with an error — ${firstLine.replace(/\.$/, '')}.`,
+    kind: 'contract', rule: 'own-test-runs', form: place ?? '', claim, namesItsMistake: true,
+    stack: place === undefined ? [] : [place],
   };
 }
 
-function findOwnFrame(error: unknown): string | undefined {
+/** Finds the line of a student's test in an error's stack: 'skeleton/tests/my.spec.ts:12'. */
+export function findOwnPlace(error: unknown, subject?: Subject): string | undefined {
   if (!(error instanceof Error)) return undefined;
   const kitTests = path.join(root, 'tests') + path.sep;
-  const frame = error.stack?.split('\n').find(line => TEST_FRAME.test(line));
+  const frame = scripts.mapStack(error.stack ?? '').split('\n').find(line => TEST_FRAME.test(line));
   if (frame === undefined || frame.includes(kitTests)) return undefined;
-  return TEST_FRAME.exec(frame)?.[1];
+  const [, file = '', line] = TEST_FRAME.exec(frame)!;
+  return `${shownName(file, subject)}:${line}`;
+}
+
+/** A file of the subject is named as in other failures, so that a report can quote it. */
+function shownName(file: string, subject: Subject | undefined): string {
+  if (subject === undefined) return path.basename(file);
+  const start = [subject.folder, fileSystem.realPath(subject.folder)]
+    .find(folder => file.startsWith(folder + path.sep));
+  if (start === undefined) return path.basename(file);
+  return subject.name + file.slice(start.length).replaceAll(path.sep, '/');
 }

@@ -51,6 +51,28 @@ export interface ServerDetails {
   readonly log?: readonly {readonly term: number; readonly command: string}[];
 }
 
+/** A call that a student's own scenario makes: `cluster.isolate('S1')`. */
+export interface TestCall {
+  readonly owner: string;
+  readonly verb: string;
+  readonly values: readonly unknown[];
+}
+
+/** A failure joins these as "Your own test <does> — <advice>." */
+export interface TestMistake {
+  readonly does: string;
+  readonly advice: string;
+}
+
+/** Tells the mistakes of a student's own scenario from those of the servers. */
+export interface TestJudge {
+  findWrongArgument(call: TestCall): TestMistake | undefined;
+  /** The call has failed, and no rule has broken. */
+  findImpossibleWish(call: TestCall): TestMistake | undefined;
+  /** Says whether correct servers would have done what this failed call waited for. */
+  isOwed(call: TestCall): boolean;
+}
+
 /** @typeParam Verbs what the body of a scenario is given beside what all are given. */
 export interface Stage<Verbs extends object> {
   readonly verbs: Verbs;
@@ -77,6 +99,8 @@ export interface Stage<Verbs extends object> {
   whatAllDid(): readonly Fact[];
   /** Finds where the trouble of a failure began. Absent: where its rule broke. */
   originOf?(parts: FailureParts): Origin | undefined;
+  /** Without a judge, only a broken rule counts against the servers in a student's own test. */
+  judgeOfTests?(): TestJudge;
   /** How many messages have asked for results so far. Absent: nobody counts them. */
   requests?(): number;
 }

@@ -21,10 +21,12 @@ import {checkMix, specsOf} from './mixed-cluster';
 import {conditionsOf, freshWorld, openWorld} from './open-world';
 import type {ServerRow} from './outcome';
 import type {Stage} from './protocol';
+import {registry} from './registry';
 import type {RunOptions} from './run';
 import {OBJECT, ScriptedObject} from './scripted-object';
 import {StudentTests, TESTS_SEED, runsKnownOn} from './student-tests';
 import {PROGRAMS, modulesOf} from './subject';
+import type {Subject} from './subject';
 import {Variation} from './variation';
 
 /** These programs play thousands of inputs in one call, and weigh the memory that is left. */
@@ -83,6 +85,16 @@ export class Rig {
   async boot(): Promise<void> {
     if (this.definition.options.module !== undefined) this.world.boot(OBJECT);
     await this.stage.boot();
+  }
+
+  /** Runs a scenario's body. A student's own is watched for its mistakes. */
+  playBody(body: ScenarioDefinition['body'], subject: Subject): Promise<void> {
+    const {definition, scene, stage} = this;
+    const isOwn = definition.courseFile === undefined && registry.findOwnFile(definition);
+    if (!isOwn) return body(scene);
+    const {OwnTestWatch} = require('./own-test-watch') as typeof import('./own-test-watch');
+    const owners = Object.keys(stage.verbs);
+    return new OwnTestWatch(scene, {subject, owners, judge: stage.judgeOfTests?.()}).play(body);
   }
 
   /** The checks that look at a run when it is over. @throws LabFailure */

@@ -13,6 +13,7 @@ import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
 import type {World} from '../world/world';
 import {hostFailure} from '../world/world-failures';
+import type {FailedCode} from './broken-file';
 import {protocolOf} from './definition';
 import type {ScenarioDefinition, Scene} from './definition';
 import {explainSafely} from './diagnosis';
@@ -115,7 +116,7 @@ async function runToEnd(definition: ScenarioDefinition, asked: RunOptions): Prom
     rigs.push(rig);
     await rig.boot();
     await playPast(definition, rig.scene);
-    await body(rig.scene);
+    await rig.playBody(body, run.subject);
     await rig.checkEnd();
     return rig;
   };
@@ -181,12 +182,9 @@ function failed(
   const {world: {trace, nowMs}, servers, conditions} = rig;
   const {lab, name, options} = definition;
   const {seed, subject, off = []} = run;
-  const parts = partsOf(definition, error, rig);
-  const failedRun = {parts, lab, atMs: nowMs, steps: trace.steps, servers};
-  const found = rig.withOrigin(protocolOf(options).advise?.(failedRun, options) ?? failedRun.parts);
-  const explanation =
-    explainSafely({...failedRun, parts: found, definition, subject, scene: rig.scene});
-  const told = toldWithPast(rig.scene.variation.toldIn({...explanation, ...found}), options, seed);
+  const failedRun = {definition, rig, subject};
+  const explained = explainParts(partsOf(error, failedRun), failedRun);
+  const told = toldWithPast(rig.scene.variation.toldIn(withTestPlace(explained)), options, seed);
   return outcomeOf(run, rig, {
     verdict: 'failed',
     failure: {
@@ -203,6 +201,39 @@ function failed(
   });
 }
 
+interface FailedRig {
+  readonly definition: ScenarioDefinition;
+  readonly rig: Rig;
+  readonly subject: Subject;
+}
+
+/** Adds the cause, the hint and the responsible code, unless the mistake is known without them. */
+function explainParts(thrown: FailureParts, {definition, rig, subject}: FailedRig): FailureParts {
+  const {world: {trace: {steps}, nowMs}, servers, scene} = rig;
+  const {lab, options} = definition;
+  const parts = explainBrokenFileSafely(thrown, {steps, subject, lab});
+  if (parts.namesItsMistake === true) return parts;
+  const failedRun = {parts, lab, atMs: nowMs, steps, servers};
+  const found = rig.withOrigin(protocolOf(options).advise?.(failedRun, options) ?? parts);
+  return {...explainSafely({...failedRun, parts: found, definition, subject, scene}), ...found};
+}
+
+/** A file that cannot be read must not turn a student's failure into one of the kit. */
+function explainBrokenFileSafely(parts: FailureParts, code: FailedCode): FailureParts {
+  const {explainBrokenFile} = require('./broken-file') as typeof import('./broken-file');
+  try {
+    return explainBrokenFile(parts, code) ?? parts;
+  } catch {
+    return parts;
+  }
+}
+
+/** The diagnosis takes a stack for the place of the mistake, so the test's line is added later. */
+function withTestPlace(parts: FailureParts): FailureParts {
+  const {stack = [], testPlace} = parts;
+  return testPlace === undefined ? parts : {...parts, stack: [...stack, testPlace]};
+}
+
 /** A cause was seen in the run, so its texts replace those that were written in advance. */
 function withTextsOfCause(parts: FailureParts): FailureParts {
   if (parts.origin === undefined) return parts;
@@ -217,10 +248,10 @@ export function withoutPlaces(parts: FailureParts): FailureParts {
 }
 
 /** A failure of progress without facts tells what each server was doing. */
-function partsOf(definition: ScenarioDefinition, error: unknown, rig: Rig): FailureParts {
+function partsOf(error: unknown, {definition, rig, subject}: FailedRig): FailureParts {
   // A search asks boxes outside of any world, which would have said this.
   if (error instanceof HostDied) return hostFailure(error).parts;
-  if (!(error instanceof LabFailure)) return partsOfUnexpected(definition, error);
+  if (!(error instanceof LabFailure)) return partsOfUnexpected(definition, error, subject);
   const {parts} = error;
   const isTold = parts.kind !== 'progress' || (parts.facts ?? []).length > 0;
   return isTold ? parts : {...parts, facts: rig.whatAllDid()};

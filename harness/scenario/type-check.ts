@@ -132,9 +132,13 @@ function writeProject(subject: Subject, options: object, onlyFiles?: readonly st
     compilerOptions: {
       ...options,
       rootDir: path.parse(root).root,
+      // A scenario imports '../../harness/scenario', also in a folder outside the kit.
+      ...onlyFiles?.some(file => file.endsWith('.spec.ts')) &&
+        {rootDirs: [path.dirname(subject.folder), root]},
       typeRoots: [...new Set(TYPES.map(name => path.dirname(packageFolder(name))))],
       paths: {
         '#solution/*': [path.join(subject.folder, '*.ts'), path.join(root, ABSENT, '*.d.ts')],
+        'flotilla/scenario': [path.join(root, 'harness/scenario/index.ts')],
         ...Object.fromEntries(Object.entries({...TEST_MODULES, ...contractModules()})
           .map(([name, {file}]) => [name, [file]])),
       },

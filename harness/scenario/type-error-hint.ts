@@ -3,6 +3,8 @@
  *
  * Read next: report/report-ending.ts, which prints them.
  */
+import {adviseImport} from '../host/import-advice';
+
 const SYNTAX = /^TS1\d{3}:/;
 const STRINGS_AND_COMMENTS = /(["'`])(?:\\.|(?!\1)[^\\])*\1|\/\/.*|\/\*.*?\*\//g;
 const STATE_FIELD = /'(currentTerm|votedFor|log|role|lastApplied|\w+Index)' .* type 'RaftServer'/;
@@ -30,6 +32,9 @@ const HINTS: readonly (readonly [error: RegExp, hint: string, code?: RegExp])[] 
 
 /** @param line counts from 1. */
 export function typeErrorHint(text: string, source: string, line: number): string | undefined {
+  const [, module = ''] = /Cannot find module '(#[^']+)'/.exec(text) ?? [];
+  const advice = adviseImport(module);
+  if (advice !== undefined) return `In the import, ${advice}.`;
   const code = (source.split('\n')[line - 1] ?? '').replace(STRINGS_AND_COMMENTS, '');
   return HINTS.find(([error, , pattern]) => error.test(text) && (pattern?.test(code) ?? true))?.[1];
 }

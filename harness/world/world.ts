@@ -76,7 +76,8 @@ export class World {
   private inThisInstant = 0;
   private isRunning = false;
   private takeover: {readonly atMs: number; readonly then: () => void} | undefined;
-  private broken: Error | undefined;
+  /** The error of the check or the fault that has ended the run. */
+  broken: Error | undefined;
   private turn: {readonly steps: number; then(): void} | undefined;
 
   constructor(private readonly options: WorldOptions) {

@@ -105,6 +105,11 @@ function setStage(ground: Ground, options: OwnRaftOptions): Stage<OwnRaftVerbs> 
       watch.rowOf(server, world.interrupted?.box === server ? world.interrupted.effects : [])),
     whatAllDid: () => cluster.whatAllDid(),
     requests: () => cluster.requests.count,
+    judgeOfTests() {
+      const {TestMistakes} =
+        require('../raft/cluster/test-mistakes') as typeof import('../raft/cluster/test-mistakes');
+      return new TestMistakes(cluster, world, true);
+    },
   };
 }
 

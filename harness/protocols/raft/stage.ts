@@ -6,8 +6,9 @@
 import {DEALT_VALUES} from '../../guests/awkward-values';
 import {needsOf} from '../../scenario/labs';
 import type {ServerRow} from '../../scenario/outcome';
-import type {Ground, ServerDetails, Stage} from '../../scenario/protocol';
+import type {Ground, ServerDetails, Stage, TestJudge} from '../../scenario/protocol';
 import {scaleFor} from '../../scenario/scale';
+import type {World} from '../../world/world';
 import {expectLogMatching} from './checks/log-matching';
 import {CallAnswers} from './cluster/call-answers';
 import {Clients} from './cluster/clients';
@@ -69,7 +70,14 @@ export function setRaftStage(ground: Ground, options: RaftOptions): Stage<RaftVe
     rows: () => watch.views.map(view => rowOf(view, cluster.playedByTest)),
     detailsOf: server => detailsOf(cluster.view(server)),
     whatAllDid: () => cluster.whatAllDid(),
+    judgeOfTests: () => judgeOfTests(cluster, world, isTimed),
   };
+}
+
+/** Only a student's own scenario needs one. */
+function judgeOfTests(cluster: TimedCluster, world: World, hasTimers: boolean): TestJudge {
+  const loaded = require('./cluster/test-mistakes') as typeof import('./cluster/test-mistakes');
+  return new loaded.TestMistakes(cluster, world, hasTimers);
 }
 
 /** Only the report of a failure needs one. */

@@ -91,7 +91,7 @@ describe('a fault', () => {
 
   it('names the file that is missing', async () => {
     await expectFailure(referenceBut('fault-missing', {'replication.ts': null}),
-      'S1 has no skeleton/replication.ts — this lab calls its functions.', 'its boot');
+      'The file skeleton/replication.ts is missing — these tests need it.', 'its boot');
   });
 
   const SYNTAX: readonly (readonly [what: string, file: string, says: string])[] = [

@@ -7,6 +7,7 @@ import {TEST_PACKAGES} from '../../../guests/student-tests/test-collector';
 import {builtin, isAllowedBuiltin} from '../../../host/box-builtins';
 import {packageFor} from '../../../host/box-packages';
 import {PARAMETERS} from '../../../host/environment';
+import {refuseMisspelledImport} from '../../../host/import-advice';
 import {cachedCounters} from '../../../host/instrumenter/cached-counters';
 import {WORK, instrument, withMovedColumns} from '../../../host/instrumenter/insertion';
 import {fileSystem, path, scripts} from '../../../host/surroundings';
@@ -55,6 +56,7 @@ export class FileLoader {
     if (SCENARIO_LANGUAGE.test(name)) return scenarioLanguage;
     const file = listCandidates(name, importer).find(fileSystem.isFile);
     if (file !== undefined) return this.load(file);
+    refuseMisspelledImport(name);
     const isPackage = !/^[.#]/.test(name);
     const reason = isPackage ? '. A browser has only the modules in HANDOUT.md' : '';
     throw new Error(`Cannot find module '${name}'${reason}`);
