@@ -10,12 +10,12 @@ import {DiskMeter} from './a-disk-meter';
 const NOTHING_NEW: Because = {
   source: 'Figure 2, "State"',
   text: 'A heartbeat changes neither currentTerm nor votedFor nor log[], so there is nothing to ' +
-    'save. If heartbeats wait for the disk, they come late, and some server stands for election.',
+    'save. If heartbeats wait for the disk, they come late, and a follower starts an election.',
 };
 const ONE_SYNC: Because = {
   source: 'Figure 2, "State"',
-  text: 'A sync makes everything safe that was appended before it, however many records that ' +
-    'is. It takes longer than a message to another server and back.',
+  text: 'One sync saves all records that were appended before it. A sync is slow: it takes ' +
+    'longer than a round trip to another server.',
 };
 
 lab('7a', 'persistence', () => {
@@ -52,7 +52,7 @@ lab('7a', 'persistence', () => {
       for (const server of cluster.servers) {
         meter.expectAtMost('syncs', server, {
           most: 33, what: '10 commands, one after the other', why: ONE_SYNC,
-          hint: 'How many syncs do the records of one input get?',
+          hint: 'How often does answer() call disk.sync for one input?',
         });
       }
     });
@@ -73,7 +73,7 @@ lab('7a', 'persistence', () => {
       await cluster.one('z', {servers: 3});
       meter.expectAtMost('syncs', behind, {
         most: 15, what: '32 entries that were sent together', why: ONE_SYNC,
-        hint: 'Is there a sync for each entry?',
+        hint: 'Does answer() sync after each entry? One sync after the last entry is enough.',
       });
     });
   });

@@ -26,6 +26,6 @@ export const APPLIES_AGAIN: Because = {
 
 export const STAYS: Because = {
   source: '§5.4.3; Figure 2, "State"',
-  text: 'A committed entry is on the disks of a majority. However often servers crash, some ' +
-    'server of every later majority has it.',
+  text: 'A committed entry is on the disks of a majority. So every later majority includes a ' +
+    'server that has it, however often servers crash.',
 };

@@ -58,7 +58,7 @@ export class DiskMeter {
     const {world, cluster} = this.scene;
     throw new LabFailure({
       kind: 'cost', rule: 'little-work-for-the-disk', form: patternOf(`${unit} ${what}`),
-      claim: `Too many ${unit}${unit === 'bytes' ? ' more on the disk' : ''} of ${server}: ` +
+      claim: `Too many ${unit}${unit === 'bytes' ? ' more on the disk' : ''} on ${server}: ` +
         `${found}, at most ${most} allowed for ${what}.`,
       facts: cluster.servers.map(who => ({
         who, atMs: world.nowMs,

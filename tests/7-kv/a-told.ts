@@ -123,8 +123,8 @@ function expectSame(
   if (found === known) return;
   const start = time === 'first' ? 'restarted' : 'restarted a second time';
   const isNew = log.length === 0 && known === 0;
-  const rule = isNew ? 'it had never been told anything, so it is in term 0'
-    : `after these messages it must be ${String(known)}`;
+  const rule = isNew ? 'a server with an empty disk must start in term 0'
+    : `it must be ${String(known)}, as it was before the crash`;
   const hasMore = known === 'null' || typeof known === 'number' && Number(found) > known;
   throw new LabFailure({
     kind: 'contract',
@@ -134,8 +134,8 @@ function expectSame(
     facts: factsOf(cluster.view(SELF), cluster.nowMs),
     why: {
       source: 'Figure 2, "State"',
-      text: 'currentTerm, votedFor and log[] are persistent state: a server that has crashed ' +
-        'goes on as if it had only been slow.',
+      text: 'currentTerm, votedFor and log[] are persistent state: after a restart, they must ' +
+        'have the values that they had before the crash.',
     },
     functions: ['persistence.restore', 'persistence.answer'],
   });
@@ -163,8 +163,8 @@ function volatileKept(view: ServerView, atMs: number): never {
   const {role, commitIndex} = view.state;
   throw new LabFailure({
     kind: 'contract', rule: 'restarts-as-a-follower', form: role,
-    claim: `${SELF} restarted as a ${role} with commitIndex ${commitIndex} — it begins as a ` +
-      'follower, and nothing was committed.',
+    claim: `${SELF} restarted as a ${role} with commitIndex ${commitIndex} — it must restart as ` +
+      'a follower with commitIndex 0.',
     facts: factsOf(view, atMs),
     why: {
       source: '§5.2; Figure 2, "State"',

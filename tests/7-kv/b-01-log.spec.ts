@@ -69,7 +69,7 @@ function pastsBefore(row: LogCase): readonly Past<Scene, LogCase>[] {
   const then = row.does.slice(1);
   return [
     {
-      told: 'the log had been cut twice',
+      told: 'discardThrough had been called twice',
       row: {...row, does: [discard(1), discard(4), ...then]},
     },
     {

@@ -18,8 +18,8 @@ import {giveLog, lead, placeOf, snapshotOf, WHEN_ASKED} from './b-scene';
 const REPLACED: Because = {
   source: '§5.3, §5.4.2, Figure 8',
   text: 'The leader of term 4 has replaced both entries of term 3 by one of term 2, and S3 has ' +
-    'confirmed it. An entry that comes back from the disk is in no other log, and later ones are ' +
-    'appended after it.',
+    'confirmed it. If a replaced entry comes back after a restart, the log of S3 differs from ' +
+    'the leader\'s.',
 };
 
 interface TakeCase extends Row {
@@ -99,7 +99,7 @@ lab('7b', 'snapshots', () => {
       }));
       await whileTaking(() => cluster.takeSnapshot('S3', 4));
       await expectSnapshot(scene, 'S3', {
-        index: 0, because: 'entry 4 was committed, and not given to the service yet',
+        index: 0, because: 'the service hands over index 4, which is committed but not applied yet',
       });
     });
 
@@ -111,7 +111,8 @@ lab('7b', 'snapshots', () => {
       for (const server of cluster.servers) {
         const {lastApplied} = cluster.view(server).state;
         await expectSnapshot(scene, server, {
-          index: lastApplied - lastApplied % 3, because: 'the service hands over every third state',
+          index: lastApplied - lastApplied % 3, because: 'the service hands over its state after ' +
+            'every third entry',
         });
       }
     });
@@ -139,7 +140,8 @@ lab('7b', 'snapshots', () => {
         text: 'S3 has a snapshot that ends with entry 4/3, and no entry after it. ' +
           `${granted
           ? 'The candidate is at least as up to date' : 'The candidate is less up to date'}: ` +
-          `${because}. lastIncludedIndex and lastIncludedTerm are the end of such a log.`,
+          `${because}. In such a log, lastIncludedIndex and lastIncludedTerm stand for the last ` +
+          'entry.',
       });
     });
   });

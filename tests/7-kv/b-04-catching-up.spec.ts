@@ -16,8 +16,8 @@ const GONE = {
 };
 const THERE = {
   source: '§7',
-  text: 'A snapshot is large, and a follower takes it only if it must: with the last entry of ' +
-    'the snapshot in its log, the entries after it are all that it needs.',
+  text: 'A snapshot is large, so a leader sends it only if it must. A follower that has the ' +
+    'snapshot\'s last entry needs only the entries after it.',
 };
 const COVERED = {
   why: {
@@ -143,7 +143,7 @@ lab('7b', 'snapshots', () => {
       await cluster.letLead('S4', {
         source: '§5.4.1, §7',
         text: 'S4 has a snapshot up to entry 4/3 and no entry after it: lastLogIndex is 4 and ' +
-          'lastLogTerm 3, and nobody has more.',
+          'lastLogTerm 3, and no other log is more up to date.',
       });
       const index = await cluster.one('x', {servers: 4});
       expectRestored(scene, 'S5', GONE);

@@ -19,9 +19,8 @@ const NO_NEWS: Because = {
 };
 const GOES_ON: Because = {
   source: '§7; Figure 2, "State"',
-  text: 'S3 has answered that the snapshot up to index 6 is there: it equals S1\'s log up to 6, ' +
-    'and what it needs next is entry 7. A leader that does not remember this sends the snapshot ' +
-    'again.',
+  text: 'S3 has confirmed the snapshot up to index 6. So it matches S1\'s log up to index 6, and ' +
+    'needs entry 7 next. A leader that does not remember this sends the snapshot again.',
 };
 const OLD_NEWS: Because = {
   source: '§5.3; Figure 2, "State"',
@@ -107,7 +106,7 @@ lab('7b', 'snapshots', () => {
       await cluster.release(RESULTS);
       cluster.expectSame('S1', 'matchIndex[S3]', cluster.view('S1').state.matchIndex['S3'], 0, {
         source: '§5.1; Figure 2, "Rules for Servers"',
-        text: 'S1 leads another term now, and cannot rely on what it knew about its followers in ' +
+        text: 'S1 leads a later term now, and cannot rely on what it knew about its followers in ' +
           'the earlier term. In between, another leader may have overwritten what they held.',
       });
     });
@@ -187,7 +186,7 @@ function expectNothingNoted({cluster}: Scene, server: ServerId): void {
   if (noted.length === 0) return;
   throw new LabFailure({
     kind: 'contract', rule: 'results-count-for-their-leader',
-    claim: `${server} noted matchIndex ${noted.map(([id, index]) => `${id}=${index}`).join(' ')} ` +
+    claim: `${server} set matchIndex ${noted.map(([id, index]) => `${id}=${index}`).join(' ')} ` +
       `as a ${role} — results count only for the leader of their term.`,
     facts: [
       {who: server, what: `led term ${currentTerm}, crashed, and restarted as a follower`},

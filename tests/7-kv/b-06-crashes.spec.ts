@@ -14,8 +14,8 @@ import {WHEN_ASKED} from './b-scene';
 
 const AGREE: Because = {
   source: '§7; Figure 3',
-  text: 'Whichever step was the last before the crash, the server restarts with the old state or ' +
-    'with the new one, and catches up from there.',
+  text: 'Wherever the crash happens, the server restarts with the old state or with the new one, ' +
+    'and catches up from there.',
 };
 
 /** More than a server does over one snapshot, so that the last cases crash it afterwards. */

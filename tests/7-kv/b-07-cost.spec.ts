@@ -13,8 +13,8 @@ import {expectForgetfulLog} from './long-life';
 
 const ONCE: Because = {
   source: '§7',
-  text: 'One InstallSnapshot is in flight, and is answered in time. Every further one carries ' +
-    'the whole state again, and tells the follower nothing.',
+  text: 'The follower answers the first InstallSnapshot in time, so one is enough. Each extra ' +
+    'one carries the whole state again, and tells the follower nothing new.',
 };
 const FOLLOWS: Because = {
   source: '§5.3, §7',
@@ -102,7 +102,8 @@ lab('7b', 'snapshots', () => {
       for (const server of ['S1', 'S3']) {
         meter.expectAtMost('syncs', server, {
           most: 0, what: '20 heartbeats after a snapshot', why: SAVED,
-          hint: 'Does answer() ask whether there is a snapshot, or whether it has changed?',
+          hint: 'Does answer() rewrite the disk whenever state.snapshot exists? It must do so ' +
+            'only if changes.snapshot is true.',
         });
       }
 

@@ -45,17 +45,17 @@ export async function expectSnapshot(
     kind: 'contract',
     rule: 'snapshot-up-to-the-right-index', isOfRow: true,
     form: index < state.lastIncludedIndex ? 'gap' : `${index > 0} ${wanted.index > 0}`,
-    claim: `${server} has ${named(index)}, but must have ${named(wanted.index)} — a server ` +
-      'keeps its newest snapshot, which covers only applied entries.',
+    claim: `${server} has ${named(index)}, but must have ${named(wanted.index)} — a new ` +
+      'snapshot counts only if it is newer than the old one and covers only applied entries.',
     facts: [{
       who: server, atMs: cluster.nowMs,
       what: `lastIncludedIndex ${state.lastIncludedIndex}, lastApplied ${state.lastApplied}, log ` +
         `up to index ${log.length}`,
-    }, {who: 'the test', what: wanted.because}],
+    }, {who: 'in this test', what: wanted.because}],
     why: {
       source: '§7, Figure 12',
-      text: 'A snapshot replaces applied entries. One that replaces fewer than the last snapshot ' +
-        'is useless, and one that replaces entries before they are applied loses them.',
+      text: 'A new snapshot is useful only if it covers more entries than the previous one. It ' +
+        'must not cover entries that are not applied yet, because they would be lost.',
     },
   });
 }
@@ -63,7 +63,8 @@ export async function expectSnapshot(
 /** Lets a check of a snapshot's contents lead to the function that took it. */
 export async function whileTaking(act: () => Promise<unknown>): Promise<void> {
   await explaining(['snapshot-is-the-state', 'snapshot-of-applied-entries'], () => ({
-    hint: 'Which number says what the service has been given: commitIndex, or lastApplied?',
+    hint: 'Does takeSnapshot compare its index with commitIndex or with lastApplied? The service ' +
+      'has only seen the entries up to lastApplied.',
     functions: ['compaction.takeSnapshot'],
   }), act);
 }

@@ -34,7 +34,7 @@ const AWKWARD_SNAPSHOTS: Trial = {
 };
 
 const LATE_INDEXES: Trial = {
-  program: 'longServer', name: ({lateNumber}) => `a server on its way to index ${lateNumber}`,
+  program: 'longServer', name: ({lateNumber}) => `a server with indexes near ${lateNumber}`,
   steps: ({lateNumber: late}) => [
     START, installSnapshot({index: late, term: late, data: 'late'}), appendBehind(late),
     ...learnAndTake(late + 3, {next: late + 1}),
@@ -77,7 +77,8 @@ function askForVote(
   late: number, {lastLogIndex, voteGranted}: {lastLogIndex: number; voteGranted: boolean},
 ): TrialStep {
   return {
-    call: 'handleRequestVote', did: `asked for a vote for a log that ends at ${lastLogIndex}`,
+    call: 'handleRequestVote', did: 'asked S1 to vote for a candidate whose lastLogIndex is ' +
+      `${lastLogIndex}`,
     given: {term: late + 4, candidateId: 'S2', lastLogIndex, lastLogTerm: late + 3},
     judge: wants({voteGranted}), losesData: !voteGranted, functions: ['election.handleRequestVote'],
   };
@@ -86,7 +87,7 @@ function askForVote(
 function takeSnapshot(index: number, data: Json): TrialStep {
   return {
     call: 'takeSnapshot', given: {index, data},
-    did: `handed over the state ${shortJson(data)} for index ${index}`,
+    did: `called takeSnapshot with index ${index} and data ${shortJson(data)}`,
     judge: wants({'snapshot.data': data, 'snapshot.lastIncludedIndex': index}), losesData: true,
     functions: ['compaction.takeSnapshot'],
   };
@@ -106,7 +107,7 @@ function installSnapshot({index, term, data}: Snapshot): TrialStep {
     given: {
       term, leaderId: 'S2', lastIncludedIndex: index, lastIncludedTerm: term, data,
     } satisfies InstallSnapshotArguments,
-    did: `sent S1 a snapshot up to ${index}/${term} with the state ${shortJson(data)}`,
+    did: `sent S1 a snapshot up to ${index}/${term} with data ${shortJson(data)}`,
     judge: wants({'snapshot.data': data, lastIndex: index, commitIndex: index}), losesData: true,
     functions: ['compaction.handleInstallSnapshot', 'log.resetTo'],
   };

@@ -109,8 +109,8 @@ async function allCrash(scene: Scene): Promise<void> {
     if (after > before) continue;
     throw new LabFailure({
       kind: 'contract', rule: 'indexes-survive-crashes-of-all',
-      claim: `A command was agreed on at index ${after} after all servers had crashed — before, ` +
-        `index ${before} was taken already.`,
+      claim: `A command was agreed on at index ${after} after all servers had crashed — new ` +
+        `entries must come after index ${before}, which was committed before the crash.`,
       why: {
         source: '§7; Figure 2, "State"',
         text: 'The snapshot and the log together hold everything that was ever agreed on. New ' +

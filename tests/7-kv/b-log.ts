@@ -25,6 +25,8 @@ const TERM_AT_ZERO = 'termAt(0)';
 interface Step {
   readonly operation: Operation;
   readonly code: readonly string[];
+  /** The call as a claim names it, if its code is hard to read. */
+  readonly description?: string;
   readonly answer?: boolean | number | 'refused';
 }
 
@@ -62,6 +64,8 @@ export function request(prev: string, drawn: string, answer: boolean): Step {
   return {
     ...step('appendEntries', [index, term, jsonOf(entries)]),
     code: requestCode(index, term, entries), answer,
+    description: `appendEntries with prevLogIndex ${index}, prevLogTerm ${term} and ` +
+      (drawn === '' ? 'no entries' : `the entries ${drawn}`),
   };
 }
 
@@ -136,7 +140,8 @@ interface About {
   readonly boundary: Fact | undefined;
 }
 
-function judgeStep({operation, code, answer: wanted}: Step, answer: Answer, about: About): void {
+function judgeStep(done: Step, answer: Answer, about: About): void {
+  const {operation, code, description, answer: wanted} = done;
   const said = code.map(line => line.trim()).join(' ').replace(/^log\.|;$/g, '');
   if (wanted === 'refused') {
     if ('threw' in answer) return;
@@ -160,7 +165,7 @@ function judgeStep({operation, code, answer: wanted}: Step, answer: Answer, abou
   if (wanted === undefined || ('value' in answer && answer.value === wanted)) return;
   throw failure(about, {
     rule: 'consistency-check-behind-a-snapshot',
-    claim: `RaftLog ${wanted ? 'refused' : 'accepted'} ${said} — it must ` +
+    claim: `RaftLog ${wanted ? 'refused' : 'accepted'} ${description ?? said} — it must ` +
       `${wanted ? 'accept' : 'refuse'} it`,
     got: answer, said,
     shows: [`const accepted = ${code[0]}`, ...code.slice(1), ...printCode('accepted', wanted)],

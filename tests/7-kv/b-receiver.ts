@@ -105,8 +105,8 @@ function complaintsOf(
     ];
     throw new LabFailure({
       kind: 'contract', rule, form: patternOf(what), isOfRow: true,
-      claim: `${FOLLOWER} ${observedText(what)} — ${sender} had sent it a snapshot that ends ` +
-        `with entry ${snapshot}.`,
+      claim: `${FOLLOWER} ${observedText(what)} — it had just received a snapshot up to entry ` +
+        `${snapshot} from ${sender}.`,
       facts, why, ...more,
     });
   };
@@ -146,9 +146,11 @@ function expectLog({cluster}: Scene, row: InstallCase, complain: Complain): void
   const {log} = cluster.view(FOLLOWER);
   const held = log[index - 1]?.term;
   if (held !== term) {
+    const wanted = `must have entry ${row.snapshot} now`;
+    const found = held === undefined ? `its log ends at index ${log.length}`
+      : `holds ${index}/${held}`;
     complain('has-the-last-included-entry',
-      `must have entry ${row.snapshot} now, and ${held === undefined
-      ? `its log ends at index ${log.length}` : `holds ${index}/${held}`}`, COVERED);
+      {text: `${wanted}, but ${found}`, storedAs: `${wanted}, and ${found}`}, COVERED);
   }
   const behind = drawLog(log.slice(index));
   if (behind === row.keeps) return;
@@ -204,10 +206,11 @@ function expectStateMachine({cluster}: Scene, row: InstallCase, complain: Compla
 function expectRestored(view: ServerView, path: string, complain: Complain): void {
   const {lastApplied} = view.state;
   if (hasApplied(view, lastApplied) || lastApplied === 0) return;
+  const gap = `lastApplied ${lastApplied}, but its state machine has not reached that index`;
   complain('last-applied-is-true',
-    `says lastApplied ${lastApplied}, but its state machine has not reached that index`, SKIPPED, {
+    {text: `has ${gap}`, storedAs: `says ${gap}`}, SKIPPED, {
       origin: {
-        text: `${path}. On the path for that case, handleInstallSnapshot moved lastApplied to ` +
+        text: `${path}. In that case, your handleInstallSnapshot moved lastApplied to ` +
           `${lastApplied}, but the state machine got no snapshot up to there.`,
         functions: ['compaction.handleInstallSnapshot'],
       },
@@ -276,7 +279,7 @@ export async function expectHeard(scene: Scene, row: SenderCase): Promise<void> 
       storedAs: `has leaderId ${leaderId}, and it must be S2`,
     }, FOLLOWS);
     if (!isTimerNew) complain('snapshot-resets-the-timer', {
-      text: 'did not reset its election timer, although it must',
+      text: 'did not reset its election timer',
       storedAs: 'let its election timer run, and must reset it',
     }, FOLLOWS);
     return;
@@ -292,8 +295,10 @@ export async function expectHeard(scene: Scene, row: SenderCase): Promise<void> 
 
 function expectRefusal(results: InstallSnapshotResults, term: number, complain: Complain): void {
   if (results.term !== term) {
-    complain('answers-a-replaced-leader-in-its-term',
-      `answered with term ${results.term}, and is in term ${term}`, REPLACED);
+    complain('answers-a-replaced-leader-in-its-term', {
+      text: `answered with term ${results.term}, but its currentTerm is ${term}`,
+      storedAs: `answered with term ${results.term}, and is in term ${term}`,
+    }, REPLACED);
   }
   if (results.lastIncludedIndex === 0) return;
   const refused = `refused a snapshot with lastIncludedIndex ${results.lastIncludedIndex}`;
@@ -312,9 +317,8 @@ const REFUSED: Because = {
 
 const FOLLOWS: Because = {
   source: '§5.2, §7; Figure 2, "Rules for Servers"',
-  text: 'Only the leader of a term sends snapshots in it. To the follower it is a message from ' +
-    'its leader like any other: a candidate of that term has lost, and a follower resets its ' +
-    'election timer.',
+  text: 'Only the leader of a term sends snapshots in it. So InstallSnapshot counts like ' +
+    'AppendEntries: the receiver becomes a follower of the sender, and resets its election timer.',
 };
 const REPLACED: Because = {
   source: '§5.1; Figure 13, step 1',

@@ -16,8 +16,8 @@ interface Script extends Row {
 
 const AS_AGREED: Because = {
   source: '§8',
-  text: 'Clients of every implementation rely on the same outcomes; kv-messages.ts says for each ' +
-    'operation what it is.',
+  text: 'Every client relies on the same outcomes. harness/raft/kv-messages.ts defines the ' +
+    'outcome of each operation.',
 };
 
 const SCRIPTS: readonly Script[] = [

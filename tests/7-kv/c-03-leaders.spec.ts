@@ -126,7 +126,9 @@ lab('7c', 'service', () => {
 
       cluster.heal();
       await cluster.runFor(500);
-      ann.expectNotDone(1, 'it leads no longer', IN_THE_PAST);
+      ann.expectNotDone(1, {
+        text: 'it is no longer the leader', storedAs: 'it leads no longer',
+      }, IN_THE_PAST);
     });
 
     scenario('late answers to one read say nothing about a later read', {
@@ -148,7 +150,10 @@ lab('7c', 'service', () => {
       await cluster.runFor(5);
       await cluster.release({to: first, type: 'AppendEntriesResults'});
       await cluster.runFor(100);
-      bob.expectNotDone(1, 'it was replaced before the request arrived', IN_THE_PAST);
+      bob.expectNotDone(1, {
+        text: 'another leader had taken over before the request arrived',
+        storedAs: 'it was replaced before the request arrived',
+      }, IN_THE_PAST);
     });
 
     scenario('a new leader reads what the last one had committed', {
@@ -249,8 +254,9 @@ function expectHints(
   for (const {from, answer, atMs} of serials.flatMap(serial => client.answers(serial))) {
     const hint = answer.ok ? undefined : answer.leaderHint;
     if (lonely === undefined ? hint === leader : hint === null || hint === leader) continue;
-    const must = lonely === undefined ? `it follows ${leader}, and must say so` :
-      `it leads nobody, and the last leader it knew was ${leader}`;
+    const must = lonely === undefined ? 'it is a follower, so it must refuse with leaderHint ' +
+      `"${leader}"` :
+      `it does not lead, so it must refuse with leaderHint null or "${leader}"`;
     throw new LabFailure({
       kind: 'contract', rule: 'refusals-name-the-leader',
       found: patternOf(`${client.name} ${JSON.stringify(answer)}`),

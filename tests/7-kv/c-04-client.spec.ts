@@ -187,7 +187,7 @@ lab('7c', 'service', () => {
         kind: 'contract', rule: 'late-answers-count',
         claim: 'C1 ignored an answer that came after it had asked another server — a late answer ' +
           'to the current operation still counts.',
-        facts: [{who: first.to, what: 'answered #1', atMs: scene.world.nowMs}],
+        facts: [{who: first.to, what: 'answered serial 1', atMs: scene.world.nowMs}],
         why: LATE_IS_GOOD,
       });
     });
@@ -281,7 +281,7 @@ lab('7c', 'service', () => {
         claim: `C1 asked ${then.to} first, though ${first.to} had answered its last operation — ` +
           'a client must start with the server that last answered.',
         facts: servers.heard.map(({client, to, request, atMs}) =>
-          ({who: client, what: `asked ${to}, #${request.serial}`, atMs})),
+          ({who: client, what: `asked ${to} with serial ${request.serial}`, atMs})),
         why: STAYS, hint: 'Which server does your client remember when an answer comes late?',
         functions: ['kv-client.receive'],
       });
@@ -339,7 +339,7 @@ function expectFollowed(
   if (to === leader && tookMs <= 10) return;
   throw new LabFailure({
     kind: 'contract', rule: 'client-follows-each-hint',
-    claim: `${client} did not follow the hint in operation ${n}: it asked ${to} after ` +
+    claim: `${client} did not follow leaderHint in operation ${n}: it asked ${to} after ` +
       `${tookMs}ms — a client must ask the named leader at once.`,
     facts: [
       {who: client, what: `was refused, and told that ${leader} leads`, atMs: refusedAtMs + 1},
@@ -352,12 +352,12 @@ function expectFollowed(
       'anything change that choice before the request is sent?'
       : n === 1 ? 'Does receive ask the server in leaderHint right away, or only after a ' +
         'pause? A pause is for refusals that name nobody, or that keep coming.'
-        : 'If your client counts hints, does the count begin at 0 again for each operation?',
+        : 'If your client counts refusals, does the count begin at 0 again for each operation?',
     functions: ['kv-client.receive'],
     ...n === 1 ? {} : {
       origin: {
-        text: `${client} followed such a hint at once in each earlier operation. It may have ` +
-          `kept something from those, instead of resetting it when operation ${n} began.`,
+        text: `${client} followed leaderHint at once in each earlier operation. Perhaps a ` +
+          `counter or a flag was not reset when operation ${n} began.`,
         functions: [userOf('kv-client', 'new Promise'), 'kv-client.set', 'kv-client.receive'],
       },
     },

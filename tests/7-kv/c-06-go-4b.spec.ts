@@ -103,9 +103,12 @@ lab('7c', 'service', () => {
       if (taken.count <= most) return;
       throw new LabFailure({
         kind: 'cost', rule: 'no-snapshot-each-time',
-        claim: `Too many snapshots: ${taken.count} while the disk had hardly grown, at most ` +
-          `${most} allowed for ${entries} entries.`,
-        facts: [{who: 'S1', what: `took ${taken.count} such snapshots`, atMs: cluster.nowMs}],
+        claim: `Too many snapshots: ${taken.count}, at most ${most} allowed for ${entries} small ` +
+          'entries.',
+        facts: [{
+          who: 'S1', atMs: cluster.nowMs,
+          what: `took ${taken.count} snapshots when its disk had hardly grown since the last one`,
+        }],
         why: NOT_EACH_TIME,
       });
     });

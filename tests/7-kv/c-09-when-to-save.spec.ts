@@ -45,8 +45,8 @@ lab('7c', 'service', () => {
       if (lastIncludedIndex === 0) return;
       throw new LabFailure({
         kind: 'cost', rule: 'no-snapshot-below-the-limit',
-        claim: `Too many snapshots: one up to index ${lastIncludedIndex}, at most 0 allowed ` +
-          'while the disk holds a tenth of snapshotBytes.',
+        claim: `S1 took a snapshot up to index ${lastIncludedIndex} — no snapshot is due while ` +
+          'storedBytes is far below snapshotBytes.',
         facts: [{
           who: 'S1', atMs: cluster.nowMs,
           what: `has ${world.storedBytes('S1')} bytes on its disk, and snapshotBytes is 100000`,

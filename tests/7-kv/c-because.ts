@@ -40,8 +40,9 @@ export const FALSY_OUTCOME: Because = {
 
 export const OLDER_SERIAL: Because = {
   source: '§8', functions: ['kv-store.apply', 'kv-store.outcomeOf'],
-  text: 'A new leader may not know a request yet when a late copy of it arrives, so the copy ' +
-    'gets into the log. The store must skip every serial up to the last one of that client.',
+  text: 'A late copy of a request may reach a new leader that has not applied the original yet. ' +
+    'The copy then gets into the log. The store must skip every serial up to the last one of ' +
+    'that client.',
 };
 
 export const EACH_ITS_OWN: Because = {
@@ -52,8 +53,8 @@ export const EACH_ITS_OWN: Because = {
 
 export const READ_ANEW: Because = {
   source: '§8',
-  text: 'A read with a new serial is a new read. It sees every write that was done before it was ' +
-    'asked for.',
+  text: 'A read with a new serial is a new read. It must see every write that finished before ' +
+    'the read began.',
 };
 
 export const NEVER_FORGOTTEN: Because = {
@@ -96,7 +97,8 @@ export const NOT_YET: Because = {
 export const ANOTHER_ENTRY: Because = {
   source: '§8, §5.3',
   text: 'A leader that was deposed may have its entries replaced by others. So the entry that is ' +
-    'committed at an index may be another one. Only index and term together name an entry.',
+    'committed at an index may belong to another request. Only the index and the term together ' +
+    'identify an entry.',
 };
 
 export const IN_THE_PAST: Because = {
@@ -107,8 +109,8 @@ export const IN_THE_PAST: Because = {
 
 export const LATEST: Because = {
   source: '§8',
-  text: 'A read sees every write that was answered before it was asked for, whoever leads now. A ' +
-    'new leader has all committed entries, but may not have applied them yet.',
+  text: 'A read must see every write that finished before the read began, even after a change of ' +
+    'leader. A new leader has all committed entries, but may not have applied them yet.',
 };
 
 export const NO_ENTRY: Because = {
@@ -146,7 +148,8 @@ export const LATE_IS_GOOD: Because = {
 export const FOLLOWS_HINTS: Because = {
   source: '§8',
   text: 'A server that refuses names the leader that it knows, so that a client need not try all ' +
-    'servers. The hint may be out of date; then the named server refuses too, or does not answer.',
+    'servers. That leaderHint may be out of date. Then the named server refuses too, or does not ' +
+    'answer.',
 };
 
 export const TIMES_OUT: Because = {
@@ -175,15 +178,15 @@ export const OWN_ID: Because = {
 
 export const SPEED: Because = {
   source: '§8, §5.3',
-  text: 'A leader sends a new entry at once, answers as soon as it is applied, and is asked ' +
-    'first by a client that knows it. An operation that waits for heartbeats or refusals is ten ' +
-    'times slower.',
+  text: 'A client asks the leader first. The leader sends the new entry at once, and answers as ' +
+    'soon as it is applied. An operation that waits for heartbeats or refusals is ten times ' +
+    'slower.',
 };
 
 export const ALL_ONCE: Because = {
   source: '§8',
-  text: 'Requests and results are lost here, so clients ask again and again. Each text is still ' +
-    'appended once, and those of one client in the order in which it asked.',
+  text: 'Requests and results are lost here, so clients ask again and again. Each text must ' +
+    'still be appended once, and each client\'s texts must stay in order.',
 };
 
 export const NOT_BEFORE_HEALED: Because = {

@@ -20,7 +20,7 @@ export function expectOnlyLeaderAsked(
         'operations.'
       : `C1 finished an operation without asking ${leader} — only ${leader} gives outcomes here.`,
     facts: asked.slice(0, 6).map(({client, to, request, atMs}) =>
-      ({who: client, what: `asked ${to}, #${request.serial}`, atMs})),
+      ({who: client, what: `asked ${to} with serial ${request.serial}`, atMs})),
     why: STAYS,
   });
 }

@@ -12,7 +12,8 @@ import type {KvAnswer, KvMessage, KvOperation, KvOutcome} from '../../harness/ra
 import type {ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Because, Scene} from '../../harness/scenario';
-import {patternOf} from '../../harness/world/broken-rule';
+import {observedText, patternOf} from '../../harness/world/broken-rule';
+import type {Observation} from '../../harness/world/broken-rule';
 import {isSameJson} from '../../harness/world/same-json';
 import {NO_SESSION} from './c-because';
 import {append, expectOutcome, inWords} from './c-operations';
@@ -134,7 +135,7 @@ export class PlayedClient {
   }
 
   /** @throws LabFailure 'contract' if a server has said that it was done. */
-  expectNotDone(serial: number, rule: string, because: Because): void {
+  expectNotDone(serial: number, rule: Observation, because: Because): void {
     const done = this.answers(serial).find(({answer}) => answer.ok);
     const operation = this.questions.get(serial)?.operation;
     if (done === undefined || operation === undefined) return;
@@ -142,8 +143,8 @@ export class PlayedClient {
     throw new LabFailure({
       kind: 'contract', rule: 'service-does-not-do', form: patternOf(rule),
       found: patternOf(`${this.name} ${inWords(operation)} ${JSON.stringify(answer)}`),
-      claim: `${from} answered ${this.name}'s ${inWords(operation)} with ` +
-        `${JSON.stringify(answer.ok ? answer.outcome : null)} — ${rule}.`,
+      claim: `${from} answered ${this.name}'s ${inWords(operation)} with the outcome ` +
+        `${JSON.stringify(answer.ok ? answer.outcome : null)} — ${observedText(rule)}.`,
       facts: [{who: from, what: `answered ${JSON.stringify(answer)}`, atMs}],
       why: because,
     });

@@ -57,7 +57,7 @@ export class PlayedServers {
     const found = find();
     if (found !== undefined) return found;
     const last = this.heard.slice(-5).map(({client, to: server, request, atMs}) =>
-      ({who: client, what: `asked ${server}, #${request.serial}`, atMs}));
+      ({who: client, what: `asked ${server} with serial ${request.serial}`, atMs}));
     throw new LabFailure({
       kind: 'progress', rule: 'client-asks-again', form: to === undefined ? 'anybody' : 'one',
       claim: `No request to ${to ?? 'any server'} within ${withinMs}ms of virtual time.`,

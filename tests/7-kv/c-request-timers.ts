@@ -44,8 +44,8 @@ export async function expectRetryAfterLateResults(scene: Scene): Promise<void> {
     claim: `No retry within ${withinMs}ms of virtual time: C1 stopped asking when results of its ` +
       'previous operation arrived.',
     facts: [
-      {who: 'C1', what: `asked ${to}, #${request.serial}, which never answers`, atMs},
-      {who: first.to, what: `answered #${first.request.serial} once more`, atMs},
+      {who: 'C1', what: `asked ${to} with serial ${request.serial}, and got no answer`, atMs},
+      {who: first.to, what: `answered serial ${first.request.serial} a second time`, atMs},
     ],
     hint: 'Does receive check the serial and the clientId before it stops the timer or changes ' +
       'anything else?',
@@ -67,7 +67,7 @@ export async function expectRetry(
   throw new LabFailure({
     ...NO_RETRY, form: leaderHint === null ? 'pause' : 'hint',
     claim: `No retry within ${PATIENCE_MS}ms of virtual time: ${client} asked ${to} after a ` +
-      `refusal, and is still waiting for it. Its requestTimeoutMs is ${TIMEOUT_MS}ms.`,
+      `refusal, and is still waiting for the answer. Its requestTimeoutMs is ${TIMEOUT_MS}ms.`,
     facts: [
       {who: first.to, what: refusal, atMs: first.atMs},
       {who: client, what: `asked ${to}, which never answers`, atMs},

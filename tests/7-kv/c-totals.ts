@@ -88,15 +88,15 @@ export function expectStoredAtMost(
   {snapshotBytes, stateBytes = 0}: {readonly snapshotBytes: number; readonly stateBytes?: number},
 ): void {
   const bytesMax = BOUND * (snapshotBytes + stateBytes);
-  const state = stateBytes === 0 ? '' : `, and a state of about ${stateBytes}`;
+  const state = stateBytes === 0 ? '' : ` and the state has about ${stateBytes} bytes`;
   for (const server of cluster.servers) {
     const bytes = world.storedBytes(server);
     if (bytes <= bytesMax) continue;
     const {lastIncludedIndex} = cluster.view(server).state;
     throw new LabFailure({
       kind: 'cost', rule: 'little-on-the-disk',
-      claim: `Too many bytes on the disk of ${server}: ${bytes}, at most ` +
-        `${bytesMax} allowed with a snapshot due at ${snapshotBytes} bytes${state}.`,
+      claim: `Too many bytes on the disk of ${server}: ${bytes}, at most ${bytesMax} allowed ` +
+        `when snapshotBytes is ${snapshotBytes}${state}.`,
       facts: [{
         who: server, atMs: cluster.nowMs,
         what: lastIncludedIndex === 0 ? 'has taken no snapshot'

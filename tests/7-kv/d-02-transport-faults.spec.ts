@@ -99,7 +99,11 @@ lab('7d', 'runtime', () => {
       // A pause may grow with each failure. Then the message is thrown away, and rightly.
       const opens = events.some(({kind, atMs}) => kind === 'attempt' && atMs === sentAtMs);
       await story.expectNo('S1', came.includes('since') || !opens ? undefined : {
-        rule: OPENS, what: 'S1 threw away the message for which it opened a connection to S2',
+        rule: OPENS,
+        what: {
+          text: 'S1 opened a connection to S2 for a message, but never sent that message',
+          storedAs: 'S1 threw away the message for which it opened a connection to S2',
+        },
         facts: [
           ...lastFacts('S1', events),
           {who: 'S2', what: `read ${words(came)}`, atMs: story.nowMs},
@@ -231,7 +235,11 @@ lab('7d', 'runtime', () => {
       const came = (await story.connections('S2')).flatMap(({bytes}) => messagesIn(bytes));
       await story.expectNo('S1', came.includes('since') ? undefined : {
         rule: WRITES_AGAIN,
-        what: 'S1 sent S2 nothing more', facts: [{who: 'S2', what: 'reads again', atMs: 100}],
+        what: {
+          text: 'S1 sent nothing more after S2 began to read again',
+          storedAs: 'S1 sent S2 nothing more',
+        },
+        facts: [{who: 'S2', what: 'reads again', atMs: 100}],
       });
     });
 

@@ -54,7 +54,7 @@ export function whyDeliveredLate(
   const closed = events.slice(0, events.indexOf(delivery)).find(({kind}) => kind === 'closed');
   return closed && {
     text: `close() was called at t=${closed.atMs}ms, before this delivery.`,
-    hint: `Does close() note that the transport has ended? ${CLOSED.hint}`,
+    hint: `Does close() record that the transport has ended? ${CLOSED.hint}`,
     functions: [userOf('transport', 'deliver'), 'transport.close'],
   };
 }

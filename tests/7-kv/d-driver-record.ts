@@ -267,7 +267,7 @@ export class DriverRecord {
     const append = appends[needed - (begun.get(synced.n) ?? 0) - 1];
     return append && {
       ...SYNC_TOO_OLD,
-      text: `It left when sync ${synced.n} resolved. That sync began at ` +
+      text: `That effect left when sync ${synced.n} resolved. That sync began at ` +
         `t=${before[start]?.atMs}ms, and the driver carried out ${effectWords(append)} only at ` +
         `t=${append.atMs}ms, while the sync was running.`,
     };

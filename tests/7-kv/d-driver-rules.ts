@@ -10,8 +10,8 @@ import type {Rule} from './d-rule';
 export const ONE_AT_A_TIME: Rule = {
   id: 'driver-takes-one-input-at-a-time',
   rule: 'the machine must get only one input at a time (rule 1)',
-  why: 'In the middle of a message a server has changed only half of its state. An input that ' +
-    'comes in between sees that half.',
+  why: 'While a server handles one input, its state is only partly updated. A second input must ' +
+    'not see that state.',
   hint: 'What happens if an input arrives while `await machine.step(…)` waits? If a flag says ' +
     'that work is under way, is it set before the first `await`, and cleared only after the last?',
 };
@@ -53,7 +53,7 @@ export const NONE_LOST: Rule = {
   rule: 'no input is lost (rule 1)',
   why: 'A network may lose messages, but a driver must not: a call that is lost is never answered.',
   hint: 'If a flag says that work is under way, is it cleared when the queue is empty? What ' +
-    'starts the work again if an input arrives when the last one has just ended?',
+    'wakes the driver if an input arrives just after it has finished the previous one?',
 };
 
 /** The places at which an input is lost. */
@@ -81,8 +81,8 @@ export const LOST_INPUT = {
 
 export const NONE_TAKEN: Rule = {
   ...NONE_LOST,
-  hint: 'Since its start, the machine has taken no input at all. Do receive() and call() ' +
-    'start the work if none is under way, and does that work pass each input to machine.step?',
+  hint: 'The machine has taken no input at all. Do receive() and call() wake an idle driver? ' +
+    'Does your loop then pass each input to machine.step?',
   functions: [userOf('driver', 'step'), 'driver.receive', 'driver.call'],
 };
 
@@ -134,7 +134,7 @@ export const WRONG_LEAVING = {
   afterFailed: {
     hint: 'parts.failed only reports the error. Does the code that calls it also stop the ' +
       'driver, so that neither the waiting effects nor those of later inputs leave? If it calls ' +
-      'stop(), does that note that the driver has ended?',
+      'stop(), does stop() record that the driver has ended?',
     functions: [userOf('driver', 'failed'), 'driver.stop'],
   },
 } as const satisfies Record<string, Omit<Origin, 'text'>>;
@@ -155,14 +155,14 @@ export const SAFE_FIRST: Rule = {
     'in the same term. Both could become leader. Persistent state must be on stable storage ' +
     'before a server answers.',
   source: 'Figure 2, "Persistent state"',
-  hint: 'Has a sync resolved that began after the last record on which this message or answer ' +
-    'depends?',
+  hint: 'Does your code call disk.sync after the last append, and wait for it to resolve before ' +
+    'this message or answer leaves?',
 };
 
 export const SYNC_NOT_BEGUN: Origin = {
   text: 'The machine had asked for a sync before that, and the driver had not begun it yet.',
-  hint: 'What does your code note when an effect asks for a sync? Do all later messages and ' +
-    'answers wait because of that note, even those of later inputs?',
+  hint: 'How does your code remember that an effect has asked for a sync? Do all later messages ' +
+    'and answers then wait, even those of later inputs?',
   // One function tells a sync from other effects. It often appends the records, too.
   functions: [userOf('driver', '"sync"'), userOf('driver', 'append'), userOf('driver', 'sync')],
 };
@@ -185,8 +185,8 @@ export const BOOT_IGNORED: Origin = {
 };
 
 export const NOT_SYNCED: Omit<Origin, 'text'> = {
-  hint: 'What does your code note when an effect asks for a sync? Does it call disk.sync after ' +
-    'the last input of a batch, even if no further input comes?',
+  hint: 'How does your code remember that an effect has asked for a sync? Does it call disk.sync ' +
+    'after the last input of a batch, even if no further input comes?',
   functions: [userOf('driver', 'sync'), userOf('driver', '"sync"')],
 };
 
@@ -197,9 +197,9 @@ export const BOOT_NOT_SYNCED: Omit<Origin, 'text'> = {
 };
 
 export const SYNC_TOO_OLD: Omit<Origin, 'text'> = {
-  hint: 'A sync saves only the records that were appended before it began. Does your loop await ' +
-    'the sync before it takes the next input, and each async helper on the way? If it goes on by ' +
-    'design, does it keep the later messages and answers for the next sync?',
+  hint: 'A sync saves only the records that were appended before it began. Is an `await` ' +
+    'missing, on disk.sync or on a helper that calls it? If your loop takes inputs during a sync ' +
+    'on purpose, do their messages and answers wait for the next sync?',
   functions: [userOf('driver', 'step'), userOf('driver', 'sync')],
 };
 
@@ -319,7 +319,7 @@ export const MISSED_ALARM = {
       'its timeout stay in place? If simpler tests of the timer fail too, fix those first.',
     functions: [userOf('driver', 'step'), userOf('driver', 'setTimeout')],
   },
-  otherClock: {hint: 'Is the delay the difference to parts.now(), and not to Date.now()?'},
+  otherClock: {hint: 'Do you compute the delay from parts.now(), and not from Date.now()?'},
   tooLong: {hint: 'That delay ends after the alarm is due. How does your code compute it?'},
   erased: {
     hint: 'That delay is right, and the last timer input itself set this alarm. Does your code ' +
@@ -328,7 +328,7 @@ export const MISSED_ALARM = {
   },
   fired: {
     hint: 'That delay is right. When the timeout fires, does your code find the alarm due on ' +
-      'parts.now(), and start the work for a timer input?',
+      'parts.now(), and wake the driver with a timer input?',
     functions: [userOf('driver', 'setTimeout'), userOf('driver', '"timer"')],
   },
 } as const;
@@ -362,14 +362,14 @@ export const RANG_TWICE: Omit<Origin, 'text'> = {
 export const STARTED: Rule = {
   id: 'driver-waits-for-its-start',
   rule: 'inputs that arrive before start() must wait for it',
-  why: 'start() receives the effects of the machine\'s boot. The effects of all inputs come ' +
-    'after them, or the order is wrong from the beginning.',
+  why: 'start() receives the effects that the machine returned when it booted. They must be ' +
+    'carried out before the effects of any input.',
   hint: 'Does a new driver count as idle? Then the first input wakes it before start().',
   functions: ['driver.constructor', 'driver.start'],
 };
 
 export const WOKEN_EARLY: Origin = {
-  text: 'That input started the work while the driver\'s fields still had their initial values.',
+  text: 'That input woke the driver while the driver\'s fields still had their initial values.',
   functions: ['driver.constructor', 'driver.receive', 'driver.call'],
 };
 

@@ -198,7 +198,7 @@ export class DriverStory {
       : `The driver called failed() ${told.length} times`;
     const second = told[1];
     const write = record.events.find(one => 'n' in one && one.n === this.begin.failsAt);
-    const hint = second !== undefined ? 'Does your code note that it has called failed()?'
+    const hint = second !== undefined ? 'Does your code remember that it has called failed()?'
       : write && `What handles a rejected promise of disk.${write.kind}? Does it reach ` +
         'parts.failed, even if it has just stopped the driver?';
     await this.expectNo({

@@ -103,11 +103,12 @@ export function explainRepeated(
   }
   return first?.kind !== 'synced' ? {
     ...WRONG_LEAVING.wronglyHeld,
-    text: `It first left at t=${events[positions[0]]?.atMs}ms, and again when sync ${second.n} ` +
-      'resolved.',
+    text: `That effect first left at t=${events[positions[0]]?.atMs}ms, and again when sync ` +
+      `${second.n} resolved.`,
   } : {
     ...WRONG_LEAVING.kept,
-    text: `It left when sync ${first.n} resolved, and again when sync ${second.n} resolved.`,
+    text: `That effect left when sync ${first.n} resolved, and again when sync ${second.n} ` +
+      'resolved.',
   };
 }
 
@@ -127,8 +128,8 @@ export function explainAfterStop(events: readonly DriverEvent[], n: number): Ori
   return method === undefined || stop?.kind !== 'stop' ? undefined : {
     text: `stop() was called at t=${stop.atMs}ms, while ${part}.${method} was running. The ` +
       'driver went on when that call resolved.',
-    hint: 'Does stop() note that the driver has ended? Does your code check that note after ' +
-      `${part}.${method} resolves, before anything leaves?`,
+    hint: `Does stop() set a flag? Does your code check that flag after ${part}.${method} ` +
+      'resolves, before anything leaves?',
     functions: [userOf('driver', method), userOf('driver', 'send'), 'driver.stop'],
   };
 }

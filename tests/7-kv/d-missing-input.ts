@@ -62,8 +62,8 @@ export function explainWaitingInput(
   const when = atMs === undefined ? 'from within parts.answer' : `at t=${atMs}ms`;
   return !wasBusy ? undefined : {
     ...LOST_INPUT.duringWork,
-    text: `"${given[position]}" arrived ${when}, while the driver was busy. The driver ended its ` +
-      `work at t=${end.atMs}ms without taking it.`,
+    text: `"${given[position]}" arrived ${when}, while the driver was busy. The driver went idle ` +
+      `at t=${end.atMs}ms without taking it.`,
   };
 }
 

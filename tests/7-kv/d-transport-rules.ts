@@ -20,7 +20,8 @@ export const ANY_PIECES: Rule = {
   rule: 'the same messages must come out, no matter how the bytes are split',
   why: 'A connection carries bytes. A chunk may hold half a message, or three and the beginning ' +
     'of a fourth.',
-  hint: 'How long does a FrameDecoder live, and is every frame that push() returns looked at?',
+  hint: 'Does each connection keep one FrameDecoder for all its chunks? Does your code handle ' +
+    'every frame that push() returns?',
 };
 
 export const COSTS_ITSELF: Rule = {
@@ -43,8 +44,8 @@ export const INTRODUCED: Rule = {
 
 export const HEARD_AFTER_REFUSAL: Rule = {
   ...INTRODUCED,
-  hint: 'S1 was right to close that connection. Does the refusal cover the frames that arrived ' +
-    'together with the wrong one, and no other connection?',
+  hint: 'S1 was right to close that connection. Does your code also drop the frames that arrived ' +
+    'in the same chunk as the bad introduction? Does it leave other connections alone?',
 };
 
 export const NOT_CLOSED: Rule = {
@@ -85,7 +86,8 @@ export const NO_INTRODUCTION: Omit<Origin, 'text'> = {
 export const ONE_WAY: Rule = {
   id: 'transport-speaks-one-way',
   rule: 'only the server that opened a connection may write to it',
-  why: 'The other end may run somebody else\'s code, which does not listen there.',
+  why: 'The other end may run somebody else\'s code, which never reads from a connection that it ' +
+    'has opened.',
   source: 'harness/raft/runtime-interfaces.ts',
   hint: 'Which connection does send() take, if the other server has opened one, too?',
 };
@@ -101,8 +103,8 @@ export const ONE_CONNECTION: Rule = {
 /** The states of the first connection when a second one is opened. */
 export const OPENED_AGAIN = {
   opening: {
-    hint: 'sockets.connect may take longer than reconnectMs. Do you note that an attempt is ' +
-      'under way before you wait for it, and does send() check that note?',
+    hint: 'sockets.connect may take longer than reconnectMs. Do you record that an attempt is ' +
+      'under way before you wait for it? Does send() check that?',
     functions: [userOf('transport', 'connect'), 'transport.send'],
   },
   open: {
@@ -126,7 +128,7 @@ export const PACED: Rule = {
 };
 
 export const NO_PAUSE: Omit<Origin, 'text'> = {
-  hint: 'Do you note the time of each attempt, and keep it when the attempt fails or the ' +
+  hint: 'Do you record the time of each attempt, and keep it when the attempt fails or the ' +
     'connection ends? Before the next one, do you compare the time since then, on the same ' +
     'clock, with reconnectMs?',
   functions: [userOf('transport', 'reconnectMs'), 'transport.send', userOf('transport', 'connect')],
@@ -135,9 +137,8 @@ export const NO_PAUSE: Omit<Origin, 'text'> = {
 export const REACHED_AGAIN: Rule = {
   id: 'transport-tries-again',
   rule: 'when the pause is over, the next message must trigger a new attempt',
-  why: 'A server that was restarted must hear from the others, or the cluster is one server ' +
-    'short forever.',
-  hint: 'What do you remember of a connection that failed or ended, and who clears it?',
+  why: 'A server that was restarted must hear from the others, or it never rejoins the cluster.',
+  hint: 'What do you remember of a connection that failed or ended, and which code clears it?',
 };
 
 /** The ways in which a server that is back is not reached, by how the last attempt went. */
@@ -179,7 +180,8 @@ export const OPENS: Rule = {
   rule: 'if there is no connection, the transport must open one and then send the message',
   why: 'A server that was away for a long time needs one message to catch up. If the message ' +
     'that opens the connection is always lost, the server waits until the next one.',
-  hint: 'Does the message that opens a connection wait for it, and is it written then?',
+  hint: 'When send() has to open a connection, does it keep the message, and write it once the ' +
+    'connection is open?',
 };
 
 /** The things that a new connection may carry in place of the message that opened it. */
@@ -191,7 +193,7 @@ export const NOT_WRITTEN = {
   },
   introduction: {
     hint: 'If you count the bytes that wait for a connection, does the count begin at 0 again ' +
-      'after a failed attempt? Does the message that opens a connection wait for it too?',
+      'after a failed attempt? Do you also keep the message that made send() open the connection?',
     functions: [userOf('transport', 'connect'), 'transport.send'],
   },
   oldMessages: {
@@ -231,7 +233,7 @@ export const BOUNDED: Rule = {
 
 export const WRITES_AGAIN: Rule = {
   ...BOUNDED,
-  rule: 'when the queue is short again, messages are written again',
+  rule: 'messages must be written again once bytesQueued is back within queuedBytesMax',
   hint: 'connection.bytesQueued falls when the other server reads. Does send() look at it each ' +
     'time, or at a count or a flag of your own?',
 };
@@ -241,7 +243,8 @@ export const SNAPSHOTS_TOO: Rule = {
   rule: 'a message may be longer than queuedBytesMax if little is queued before it',
   why: 'A snapshot is one long message. If it is always thrown away, a follower that needs it ' +
     'never catches up.',
-  hint: 'Is the length of the new message compared with the limit, or what is queued already?',
+  hint: 'Does send() count the new message against queuedBytesMax? Only the bytes that are ' +
+    'already queued count.',
 };
 
 export const SNAPSHOTS_TAKEN: Rule = {
@@ -286,7 +289,7 @@ export const LEFT_OPEN = {
     functions: [userOf('transport', 'connect'), userOf('transport', 'write'), 'transport.close'],
   },
   openedBySend: {
-    hint: 'Does close() note that the transport has ended, and does send() return at once then?',
+    hint: 'Does close() set a flag, and does send() return at once if it is set?',
     functions: ['transport.send', 'transport.close'],
   },
   reopened: {

@@ -165,7 +165,7 @@ export class TransportStory {
     if (due === undefined && got === undefined) return;
     const facts = [
       ...delivered.slice(Math.max(0, at - 2), at + 2).map(each => this.factOf(server, each)),
-      ...due === undefined ? [] : [{who: 'next due', what: deliveryWords(due)}],
+      ...due === undefined ? [] : [{who: 'expected next', what: deliveryWords(due)}],
     ];
     const origin = due && FAULTLESS.includes(rule)
       ? this.whyNotDelivered(this.describeSent(server, due), delivered, at)

@@ -116,7 +116,7 @@ export function findSplitStream(steps: readonly Step[], link: Link): Origin | un
     text: `${link.from} wrote to ${link.to} on ${length} connections, so their order is not ` +
       'guaranteed.',
     hint: 'Do you remember for each server that a connection is open or being opened, and does ' +
-      'the next send() find that note?',
+      'the next send() check that?',
     functions: ['transport.send', userOf('transport', 'connect')],
   };
 }

@@ -17,8 +17,8 @@ const DEADLINE_MS = 10_000;
 const WHY = 'While a majority is up and its servers can reach each other, every operation is ' +
   'done, however many servers have crashed and come back.';
 
-const HINT = 'Do the tests of the transport and of the driver all pass? If so: which server ' +
-  'hears whom, after the last crash?';
+const HINT = 'Do the tests of the transport and of the driver all pass? If so, do messages reach ' +
+  'every server again after the last crash?';
 
 export class WholeCluster {
   private readonly servers = ['S1', 'S2', 'S3'];

@@ -34,11 +34,15 @@ export async function expectOnWire(
   const frame = `frame ${at + 1}`;
   const what = came[at] === undefined ? `no ${frame}` : `${words(came[at])} in ${frame}`;
   const dueWords = due[at] === undefined ? '' : ` where ${words(due[at])} was expected`;
+  const stored = `${played} read ${what}${dueWords}`;
   await story.expectNo('S1', {
     rule: ON_THE_WIRE,
     origin: story.whyNotIntroduced('S1', played) ??
       (message === undefined ? undefined : story.whyNotWritten('S1', played, message)),
-    what: `${played} read ${what}${dueWords}`,
+    what: {
+      text: came[at] === undefined ? `${played} never got ${frame},${dueWords}` : stored,
+      storedAs: stored,
+    },
     facts: came.slice(Math.max(0, at - 2), at + 3)
       .map((message, offset) => ({
         who: `frame ${Math.max(0, at - 2) + offset + 1}`, what: words(message),
@@ -104,7 +108,8 @@ export async function expectBounded(
   if (queuedMost > bytesMax) {
     await story.expectNo('S1', {
       rule, what: `S1 had ${queuedMost} bytes queued for ${played}`,
-      facts: [{who: 'the limit', what: `${bytesMax} bytes, one message above queuedBytesMax`}],
+      facts: [{who: 'the limit', what: `${bytesMax} bytes, which is queuedBytesMax plus one ` +
+        'message'}],
     });
   }
   const strange = came.map(messagesIn).find(messages => (

@@ -34,8 +34,8 @@ export async function expectForgetfulLog(scene: Pick<Scene, 'world' | 'addBox'>)
     ],
     why: {
       source: '§7, Figure 12',
-      text: 'A log grows with every command of every client. Snapshots are there to bound it: a ' +
-        'server that only moves lastIncludedIndex eventually runs out of memory.',
+      text: 'A log grows with every command of every client. Snapshots are meant to keep it ' +
+        'short. A server that only moves lastIncludedIndex eventually runs out of memory.',
     },
     code: [],
     hint: 'discardThrough moves lastIncludedIndex. What still refers to the entries before it?',
@@ -102,7 +102,7 @@ export async function expectUntouchedState(scene: Pick<Scene, 'world' | 'addBox'
   throw new LabFailure({
     kind: 'cost', rule: 'service-leaves-other-keys-alone',
     claim: `Too many accesses to stored values: ${looks}, at most ${most} allowed for ${entries} ` +
-      `entries that leave ${keys} other keys as they are.`,
+      `writes to one key, in a store with ${keys} other keys.`,
     facts: [
       {who: 'the test', what: `stored ${keys} keys, and then set another one ${entries} times`},
       {who: 'the disk', what: 'held far less than snapshotBytes, so no snapshot was due'},
@@ -113,7 +113,7 @@ export async function expectUntouchedState(scene: Pick<Scene, 'world' | 'addBox'
         'gets slower with each key, and a cluster is as slow as its servers.',
     },
     code: [],
-    hint: 'What must a server know before it asks the store for its whole state?',
+    hint: 'Does apply call KvStore.snapshot, or measure the state, even when no snapshot is due?',
     functions: ['kv-server.apply', 'kv-store.apply'],
   });
 }
@@ -166,8 +166,8 @@ export async function expectFewSnapshots(scene: Pick<Scene, 'world' | 'addBox'>)
     ],
     why: {
       source: '§7',
-      text: 'A snapshot is written when the input is over, and only then does storedBytes drop. ' +
-        'A server that has thousands of entries to apply copies its whole state for each of them.',
+      text: 'storedBytes drops only when the kit writes the snapshot, and it may apply many ' +
+        'entries before that. A server that ignores this copies its whole state for each of them.',
     },
     code: [],
     hint: 'How does your server know that it has already handed over a snapshot that is not on ' +

@@ -66,13 +66,13 @@ function notSaved(value: OwedValue, disk: readonly string[]): Origin | undefined
   const {name, turn, matchesLoosely} = value;
   if (disk.some(matchesLoosely)) return undefined;
   if (disk.some(record => ENCODED.test(record))) return undefined;
-  const got = `${turn.box} got ${name} at t=${turn.atMs}ms.`;
+  const got = `${turn.box} had ${name} in memory at t=${turn.atMs}ms.`;
   const steps = [turn.sequence];
   const wasWritten = turn.input.kind === 'boot' ||
     turn.effects.some(effect => effect.kind === 'append' && matchesLoosely(effect.record));
   if (wasWritten) {
     return {
-      text: `${got} Its record was never synced, or a rewrite dropped it.`,
+      text: `${got} The record that held it was never synced, or a rewrite dropped it.`,
       functions: [userOf('persistence', 'rewrite'), ANSWER], steps,
     };
   }

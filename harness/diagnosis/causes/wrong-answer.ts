@@ -142,8 +142,9 @@ function wrongOutcome(
   }
   return {
     text, steps: [sequence], fitsAnyGuess: true,
-    hint: 'Does every entry reach the store, which performs each request only once? Are "", 0, ' +
-      'false and null values like any other? Does a get look at the store after raft.read()?',
+    hint: 'Does every entry reach the store? Does the store perform each request only once? Does ' +
+      'it treat "", 0, false and null like any other value? Does a get look at the store after ' +
+      'raft.read()?',
     functions: [
       'kv-store.apply', userOf('kv-store', 'op'),
       operation.op === 'get' ? 'kv-store.read' : 'kv-store.outcomeOf', ...applying,

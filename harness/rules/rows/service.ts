@@ -66,7 +66,7 @@ export const SERVICE_RULES = {
       {
         form: /^server/,
         hint: 'If a refusal has a leaderHint, does the client ask that server next, and at once? ' +
-          'Does every request note which server it went to?',
+          'Does the client remember which server each request went to?',
       },
       {
         form: /^operation/,
@@ -80,7 +80,7 @@ export const SERVICE_RULES = {
     harm: 'nothing',
     functions: ['kv-client.receive', userOf('kv-client', 'new Promise')],
     hint: 'After an answer, does the client remember which server gave it, and send the next ' +
-      'operation only to that server? Does the start of an operation leave that choice alone?',
+      'operation only to that server? Does anything reset that choice when a new operation starts?',
   },
   'client-stays-with-who-answered': {harm: 'nothing'},
   'each-request-times-out': {harm: 'progress'},
@@ -103,9 +103,9 @@ export const SERVICE_RULES = {
   },
   'no-snapshot-each-time': {
     harm: 'progress', functions: DECIDING_ON_SNAPSHOTS,
-    hint: 'If the state alone is larger than snapshotBytes, is a snapshot always due? Note the ' +
-      'size of the state when you call raft.takeSnapshot, and compare storedBytes with that, ' +
-      'too. If you do, is the size that you note JSON.stringify(data).length?',
+    hint: 'If the state alone is larger than snapshotBytes, is a snapshot always due? Remember ' +
+      'JSON.stringify(data).length when you call raft.takeSnapshot. Does the next snapshot wait ' +
+      'until storedBytes is twice that size?',
   },
   'one-outcome-of-one-request': {
     harm: 'data', isDamage: true,
@@ -137,8 +137,8 @@ export const SERVICE_RULES = {
   'own-client-id': {harm: 'data', functions: ['kv-client.constructor'], hint: OWN_ID},
   'quick-operations': {
     harm: 'nothing', functions: ['kv-client.receive', 'kv-server.apply'],
-    hint: 'Does the client start with the last leader, follow a hint at once, and stop its timer ' +
-      'when results arrive? Does the server answer in apply, without a timer?',
+    hint: 'Does the client start with the last leader, follow leaderHint at once, and stop its ' +
+      'timer when results arrive? Does the server answer in apply, without a timer?',
   },
   'refusals-name-the-leader': {
     harm: 'nothing',

@@ -14,8 +14,8 @@ const ANSWER = 'Does every path through handleInstallSnapshot return results, wi
   'and the lastIncludedIndex of the request?';
 const COMMAND_SURVIVES = 'Does restore give back each command exactly as it was saved, and at ' +
   'the same index?';
-const LOG_SURVIVES = 'Does answer() save all of changes.log, in every role, and can a crash ' +
-  'between two of its records lose older entries? Does restore put each entry at its index?';
+const LOG_SURVIVES = 'Does answer() save all of changes.log, in every role? Can a crash between ' +
+  'two of its records lose older entries? Does restore put each entry at its index?';
 const FOLLOW = 'Compare handleInstallSnapshot with your handleAppendEntries. Does it set the ' +
   'term, the role and leaderId, and reset the timer, before it looks at the snapshot?';
 const DISCARDING = ['log.discardThrough', 'log.resetTo'];
@@ -106,8 +106,8 @@ export const STORAGE_RULES = {
       },
       {
         form: /^(?:lastIndex|lastTerm|termAt|entryAt)/,
-        hint: 'Which entries does your array hold now? Does each function allow for ' +
-          'lastIncludedIndex when it converts between an index and a position?',
+        hint: 'Which entries does your array hold now? Does each function take lastIncludedIndex ' +
+          'into account when it converts between an index and a position?',
       },
     ],
   },
@@ -130,7 +130,7 @@ export const STORAGE_RULES = {
   'remembers-its-vote': {
     harm: 'data', isDamage: true, causes: ['restart'],
     hint: 'Are the term and the vote in one record, so that a crash cannot separate them? Does a ' +
-      'rewrite keep it? Does restore use the newest such record?',
+      'rewrite keep that record? Does restore use the newest such record?',
   },
   'remembers-what-it-synced': {
     harm: 'data', isDamage: true, causes: ['restart'],
@@ -172,8 +172,8 @@ export const STORAGE_RULES = {
   'snapshot-keeps-what-follows': {
     harm: 'data', functions: INSTALLING,
     hint: 'Does handleInstallSnapshot compare the term of the entry at lastIncludedIndex? If it ' +
-      'matches, use discardThrough. Otherwise use resetTo. What does handleInstallSnapshot do ' +
-      'with a snapshot that ends at or before commitIndex?',
+      'matches, use discardThrough. Otherwise use resetTo. And does it skip a snapshot that ends ' +
+      'at or before commitIndex?',
   },
   'snapshot-knows-its-last-term': {
     harm: 'data',
@@ -186,7 +186,7 @@ export const STORAGE_RULES = {
       },
       {
         situation: 'install',
-        hint: 'Does the log get the lastIncludedTerm of the request, and not its term? Does ' +
+        hint: 'Do you give the log request.lastIncludedTerm, and not request.term? Does ' +
           'handleInstallSnapshot compare the term of the entry at lastIncludedIndex? If it ' +
           'matches, use discardThrough. Otherwise use resetTo.',
       },

@@ -211,7 +211,10 @@ describe('owed after a restart', () => {
       kind: 'safety',
       claim: 'Persistence is broken: S2 acknowledged index 1 to S1, but restarted with a ' +
         'different command at index 1.',
-      facts: ['S2: held "x" at 1/1, t=0ms', 'S2: restarted with "1/1" there, t=40ms'],
+      facts: [
+        'S2: had the command "x" in entry 1/1, t=0ms',
+        'S2: restarted with the command "1/1" in that entry, t=40ms',
+      ],
       source: '§5.3; Figure 2, "State"',
     });
   });

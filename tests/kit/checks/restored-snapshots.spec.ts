@@ -24,8 +24,8 @@ describe('a restored snapshot', () => {
   it('is sent as it was restored', () => {
     expectFailure(() => sends(restored(), 4, {...SNAPSHOT, sessions: [['ann', 2]]}), {
       kind: 'contract',
-      claim: 'S1 has restored a snapshot for index 4, and sent S2 another one for that index — a ' +
-        'snapshot never changes.',
+      claim: 'S1 restored a snapshot for index 4, but later sent S2 different data for that ' +
+        'index — a snapshot never changes.',
       facts: [
         'S1: restored …a"]],"sessions":[["ann",1]]}, t=10ms',
         'S1: sent S2 …a"]],"sessions":[["ann",2]]}, t=20ms',

@@ -53,15 +53,15 @@ const ROWS: readonly Row[] = [
   [7, 'restored-2', 'persistence.ts', [
     '    if (vote) this.disk.append(this.vote());\n',
     '    if (vote) this.disk.append(this.vote());\n    if (vote) this.disk.rewrite([]);\n',
-  ], 'answer', /^S1 got currentTerm 3 at t=0ms\. Its record was never synced, or a rewrite/],
+  ], 'answer', /^S1 had currentTerm 3 in memory at t=0ms\. The record .* never synced/],
   [7, 'restored-2', 'persistence.ts', [
     '    if (vote) this.disk.append(this.vote());\n',
     '    if (vote) { this.disk.append(this.vote()); this.disk.sync(); this.disk.rewrite([]); }\n',
-  ], 'answer', /Its record was never synced, or a rewrite dropped it/],
+  ], 'answer', /was never synced, or a rewrite dropped it/],
   [7, 'restored-8', 'persistence.ts', ['    if (log !== undefined) t', ' if (!vote && log) t'],
-    'answer', /^S1 got entry 1\/1 at t=0ms\. No record on its disk has it/],
+    'answer', /^S1 had entry 1\/1 in memory at t=0ms\. No record on its disk has it/],
   [7, 'restored-10', 'persistence.ts', ['    if (log !== undefined) t', ' if (!vote && log) t'],
-    'answer', /^S1 got entry 1\/1 at t=0ms\. No record on its disk has it/],
+    'answer', /^S1 had entry 1\/1 in memory at t=0ms\. No record on its disk has it/],
   [7, 'restored-11', 'persistence.ts',
     ['entries.length = record.from - firstIndex', 'entries.splice(record.from)'],
     'restore', /^The disk of S1 had entry 2\/2, .* did not put it back/],
@@ -182,10 +182,10 @@ const ROWS: readonly Row[] = [
     'accept', /S1 had accepted an earlier connection from S2/],
   [7, 'install-9', 'compaction.ts',
     ['    state.snapshot = {lastIncludedIndex, lastIncludedTerm, data};\n', ''],
-    'handleInstallSnapshot', /^The log of S3 already had the snapshot's last entry, 4\/3\. On/],
+    'handleInstallSnapshot', /^The log of S3 already had the snapshot's last entry, 4\/3\. In/],
   [7, 'hints-again', 'kv-client.ts',
     ['{clientId} = this;\n    this.hintsFollowed = 0;', '{clientId} = this;'],
-    'perform', /^C1 followed such a hint at once in each earlier operation/],
+    'perform', /^C1 followed leaderHint at once in each earlier operation/],
   [6, 'burst', 'timing.ts', ['if (!this.isWaitingFor(follower))', 'if (follower)'],
     'entriesAppended', /^Of the last \d+ requests.* right after a new command/],
   [7, 'speed', 'kv-client.ts', ['++this.serial', '1'],
@@ -245,7 +245,7 @@ describe('the cause of a failure', () => {
       ],
     });
 
-    expect(origin?.text).to.match(/^S1 got entry 1\/1 at t=0ms\. No record on its disk/);
+    expect(origin?.text).to.match(/^S1 had entry 1\/1 in memory at t=0ms\. No record on its disk/);
   });
 
   it('is not a replaced alarm, if that alarm was not due yet', async () => {

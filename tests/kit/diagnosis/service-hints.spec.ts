@@ -38,7 +38,7 @@ const ROWS_BY_FILE: Readonly<Record<string, readonly Row[]>> = {
     ['driver-order', /unchanged\? Code/, ['append(effect.record)', 'append(effect)']],
     ['synced-first-8', /Does each rewrite/, ['rewrite(effect.records)', 'rewrite([])']],
     ['failing-disk-3', /promise of disk\.rewrite\?/, ['this.parts.failed(error);', '']],
-    ['failing-disk-1', /note that it has called/,
+    ['failing-disk-1', /remember that it has called/,
       ['this.stop();', 'this.stop(); this.parts.failed(error);']],
   ],
   'transport.ts': [

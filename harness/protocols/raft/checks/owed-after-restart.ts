@@ -136,8 +136,9 @@ function changed({id, log}: ServerView, owed: Owed, index: number, atMs: number)
   const [before, now] = [owed.entries, log].map(entries => entries[index - 1]!);
   return broken('Persistence',
     `${id} ${owed.because}, but restarted with a different command at index ${index}`, [
-      fact(id, `held ${show(before!.command)} at ${at(index, before!.term)}`, owed.atMs),
-      fact(id, `restarted with ${show(now!.command)} there`, atMs),
+      fact(id, `had the command ${show(before!.command)} in entry ` +
+        `${at(index, before!.term)}`, owed.atMs),
+      fact(id, `restarted with the command ${show(now!.command)} in that entry`, atMs),
     ], {
       rule: 'keeps-commands-over-a-restart', form: patternOf(owed.because),
       source: '§5.3; Figure 2, "State"',

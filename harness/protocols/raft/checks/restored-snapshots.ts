@@ -14,8 +14,8 @@ import type {Why} from './failures';
 const WHY: Why = {
   rule: 'snapshot-never-changes', source: '§7, Figure 12',
   text: 'A snapshot is the state right after the entry at its index. The server keeps the data ' +
-    'that it has restored, and sends it to followers. If later entries change it, a follower ' +
-    'believes that it has applied them already.',
+    'that it has restored, and sends it to followers. If later entries change that data, a ' +
+    'follower that installs it applies those entries twice.',
   functions: ['kv-store.restore', 'kv-store.apply'],
   hint: 'Does your store change an object that it was given in restore?',
 };
@@ -43,8 +43,8 @@ export function restoredSnapshots(): RaftCheck {
       const data = JSON.stringify(message.data);
       if (data === known.data) return;
       const place = firstDifference(known.data, data);
-      refuse(`${id} has restored a snapshot for index ${known.index}, and sent ${to} another one ` +
-        'for that index — a snapshot never changes.', [
+      refuse(`${id} restored a snapshot for index ${known.index}, but later sent ${to} different ` +
+        'data for that index — a snapshot never changes.', [
         fact(id, `restored ${around(known.data, place)}`, known.atMs),
         fact(id, `sent ${to} ${around(data, place)}`, atMs),
       ], WHY);

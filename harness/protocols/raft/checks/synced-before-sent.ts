@@ -47,8 +47,8 @@ function whereToLook(
 ): Pick<Why, 'functions' | 'hint'> {
   const functions = ['persistence.answer'];
   if (unappended.length > 0) {
-    const hint = `The change has not been written to a record when ${then}. Does answer() append ` +
-      'every kind of change before it sends, even if it has nothing to send?';
+    const hint = `When ${then}, no record holds the change yet. Does answer() append every kind ` +
+      'of change before it sends, even if it has nothing to send?';
     return {functions, hint};
   }
   if (pending.length === 0) return {functions};

@@ -95,7 +95,7 @@ async function handle(
   server.resetElectionTimer();`, '  state.leaderId = leaderId;'],
     ],
     caughtBy: ['sender-1', 'sender-2'],
-    says: /did not reset its election timer, although it must/,
+    says: /did not reset its election timer —/,
   },
   'b-no-leader-id': {
     mistake: 'Does not remember who sent the snapshot.',
@@ -115,7 +115,7 @@ async function handle(
   if (lastIncludedIndex > state.commitIndex) server.resetElectionTimer();`],
     ],
     caughtBy: ['sender-2'],
-    says: /did not reset its election timer, although it must/,
+    says: /did not reset its election timer —/,
   },
   'b-S7-later': {
     mistake: 'Answers at once and installs the snapshot a little later.',

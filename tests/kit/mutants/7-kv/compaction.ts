@@ -40,7 +40,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
     harms: 'nothing',
     edits: [['index <= state.log.lastIncludedIndex', 'index < state.log.lastIncludedIndex']],
     caughtBy: ['snapshot-written-once'],
-    says: /^Too many syncs of S1: 1, at most 0 allowed for a snapshot up to index 4/,
+    says: /^Too many syncs on S1: 1, at most 0 allowed for a snapshot up to index 4/,
   },
   'b-takes-what-is-only-committed': {
     mistake: 'Takes a snapshot of entries that the service was never given.',
@@ -250,11 +250,11 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
     says: /has confirmed nothing in this term/,
   },
   'b-follower-counts-results': {
-    mistake: 'Counts results of its term though it leads no longer.',
+    mistake: 'Counts results of its term though it is no longer the leader.',
     harms: 'nothing',
     edits: [['state.role !== \'leader\' || results.term', 'results.term']],
     caughtBy: ['results-after-restart'],
-    says: /^S1 noted matchIndex S3=4 as a follower/,
+    says: /^S1 set matchIndex S3=4 as a follower/,
   },
   'b-match-index-is-its-boundary': {
     mistake: 'Believes that a follower has the snapshot the leader has now.',

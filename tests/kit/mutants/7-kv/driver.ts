@@ -149,7 +149,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     edits: [['    await this.carryOut(await this.parts.machine.step(input));\n', '']],
     caughtBy: ['driver-order'],
     says: /^No call of machine\.step /,
-    hint: /^Since its start, the machine has taken no input at all/,
+    hint: /^The machine has taken no input at all/,
   },
 
   // carryOut
@@ -357,7 +357,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     edits: [['Math.ceil(atMs - this.parts.now())', 'Math.ceil(atMs - Date.now())']],
     caughtBy: ['alarm-10'],
     says: /^No timer input for the alarm due at t=30ms within/,
-    hint: /and not to Date\.now\(\)/,
+    hint: /and not from Date\.now\(\)/,
   },
   'd-rings-once-only': {
     mistake: 'sets no second alarm',
@@ -433,7 +433,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
       void this.sync();`]],
     caughtBy: ['one-at-a-time'],
     says: /^The driver sent "b" to S2 before its sync had resolved/,
-    hint: /await the sync before it takes the next input/,
+    hint: /Is an `await` missing, on disk\.sync/,
     golden: true,
   },
   'd-next-batch-during-the-sync': {
@@ -445,6 +445,6 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     }`]],
     caughtBy: ['during-a-sync'],
     says: /^The driver answered call 2 before its sync had resolved/,
-    hint: /await the sync before it takes the next input/,
+    hint: /Is an `await` missing, on disk\.sync/,
   },
 });

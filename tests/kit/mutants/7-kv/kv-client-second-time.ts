@@ -17,7 +17,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     harms: 'nothing',
     edits: [['      this.ask(leaderHint);', '      this.wake(() => this.ask(leaderHint), 20);']],
     caughtBy: ['hints-again'],
-    says: /^C1 did not follow the hint in operation 1/,
+    says: /^C1 did not follow leaderHint in operation 1/,
     hint: /right away, or only after a pause/,
   },
   'c-no-timer-after-a-hint': {
@@ -58,7 +58,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     const {clientId} = this;
     this.hintsFollowed = 0;`, '    const {clientId} = this;']],
     caughtBy: ['hints-again'],
-    says: /^C1 did not follow the hint in operation 4/,
+    says: /^C1 did not follow leaderHint in operation 4/,
     golden: true,
   },
   'c-forgets-who-answered-late': {

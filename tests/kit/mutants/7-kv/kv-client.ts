@@ -364,7 +364,7 @@ this.perform({
     ],
     caughtBy: ['follows-hints'],
     says: /C\d+ asked S\d — the refusal named S\d as leader\./,
-    hint: /Does every request note which server/,
+    hint: /Does the client remember which server/,
   },
   'c-runs-in-circles': {
     mistake: 'Follows hints for ever, without a rest.',

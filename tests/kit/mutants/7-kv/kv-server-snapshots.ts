@@ -22,7 +22,7 @@ export const mutants = mutantsOf(7, 'kv-server.ts', {
     harms: 'nothing',
     edits: [['Math.max(snapshotBytes, 2 * this.snapshotSize)', '(2 * this.snapshotSize)']],
     caughtBy: ['below-the-limit'],
-    says: /^Too many snapshots: one up to index \d+/,
+    says: /^S1 took a snapshot up to index \d+/,
   },
   'c-follower-skips-entries-after-a-snapshot': {
     mistake: 'Gives entries to the store only while it leads, or if somebody waits for them.',

@@ -94,7 +94,7 @@ respond({ok: true, outcome: null});
     this.waiters.set(place.index, {term: place.term, respond: () => undefined});`],
     ],
     caughtBy: ['not-before-a-majority'],
-    says: /S\d answered ann's set "x" = "a" with null — no majority has the entry/,
+    says: /S\d answered ann's set "x" = "a" with the outcome null — no majority has the entry/,
   },
 
   // apply
@@ -186,7 +186,7 @@ const isMine = command !== null && this.waiters.has(index);
       ['    this.refuseWaiters(() => true);', '    this.refuseWaiters(() => false);'],
     ],
     caughtBy: ['another-entry'],
-    says: /S\d answered ann's append "lost" to "ann" with 1 — its entry was/,
+    says: /S\d answered ann's append "lost" to "ann" with the outcome 1 — its entry was/,
   },
   'c-K20-never-a-snapshot': {
     mistake: 'Never takes a snapshot.',
@@ -197,9 +197,9 @@ const isMine = command !== null && this.waiters.has(index);
     ],
     caughtBy: ['snapshot-size', 'snapshot-rpc', 'as-it-was'],
     says: new RegExp(
-      'Too many bytes on the disk of S\\d: 9708, at most 8000 allowed with|' +
-      'Too many bytes on the disk of S\\d: 27667, at most 8000 allowed with|' +
-      'Too many bytes on the disk of S\\d: 9299, at most 8000 allowed with'),
+      'Too many bytes on the disk of S\\d: 9708, at most 8000 allowed when|' +
+      'Too many bytes on the disk of S\\d: 27667, at most 8000 allowed when|' +
+      'Too many bytes on the disk of S\\d: 9299, at most 8000 allowed when'),
     golden: true,
   },
 
@@ -229,8 +229,8 @@ const isMine = command !== null && this.waiters.has(index);
     edits: [['const isAllowed = await this.raft.read();', 'const isAllowed = true;']],
     caughtBy: ['names-the-leader', 'reads-the-past'],
     says: new RegExp(
-      'S\\d answered ann with \\{"ok":true,"outcome":null\\} — it follows S\\d, and|' +
-      'S\\d answered ann\'s get "x" with "old" — it is cut off, and cannot know'),
+      'S\\d answered ann with \\{"ok":true,"outcome":null\\} — it is a follower,|' +
+      'S\\d answered ann\'s get "x" with the outcome "old" — it is cut off, and cannot know'),
   },
   'c-K6-leader-reads-at-once': {
     mistake: 'Reads as long as it takes itself for the leader.',
@@ -241,7 +241,7 @@ const isMine = command !== null && this.waiters.has(index);
     ],
     caughtBy: ['reads-the-past', 'reads-what-was-committed', 'one-partition'],
     says: new RegExp(
-      'S\\d answered ann\'s get "x" with "old" — it is cut off, and cannot know|' +
+      'S\\d answered ann\'s get "x" with the outcome "old" — it is cut off, and cannot know|' +
       'Client ann got null as the outcome of get "x" — it must be "a"\\.|' +
       'C\\d+ got an answer from S\\d or S\\d — two of five servers are not'),
     golden: true,
@@ -258,8 +258,8 @@ const isMine = command !== null && this.waiters.has(index);
     ],
     caughtBy: ['names-the-leader', 'reads-the-past'],
     says: new RegExp(
-      'S\\d answered ann with \\{"ok":true,"outcome":null\\} — it follows S\\d, and|' +
-      'S\\d answered ann\'s get "x" with "old" — it leads no longer\\.'),
+      'S\\d answered ann with \\{"ok":true,"outcome":null\\} — it is a follower,|' +
+      'S\\d answered ann\'s get "x" with the outcome "old" — it is no longer the leader\\.'),
   },
   'c-reads-before-it-waits': {
     mistake: 'Reads first, and then waits until it may.',
@@ -287,8 +287,8 @@ const isMine = command !== null && this.waiters.has(index);
     ],
     caughtBy: ['names-the-leader', 'knows-no-leader'],
     says: new RegExp(
-      'S\\d answered ann with \\{"ok":true,"outcome":null\\} — it follows S\\d, and|' +
-      'S\\d answered ann with \\{"ok":true,"outcome":null\\} — it leads nobody, and'),
+      'S\\d answered ann with \\{"ok":true,"outcome":null\\} — it is a follower,|' +
+      'S\\d answered ann with \\{"ok":true,"outcome":null\\} — it does not lead,'),
   },
   'c-names-itself': {
     mistake: 'Names itself when it refuses.',
@@ -299,9 +299,8 @@ const isMine = command !== null && this.waiters.has(index);
     ],
     caughtBy: ['names-the-leader', 'knows-no-leader'],
     says: new RegExp(
-      'S\\d answered ann with \\{"ok":false,"leaderHint":"S\\d"\\} — it ' +
-      'follows S\\d,|' +
-      'S\\d answered ann with \\{"ok":false,"leaderHint":"S\\d"\\} — it leads nobody,'),
+      'S\\d answered ann with \\{"ok":false,"leaderHint":"S\\d"\\} — it is a follower,|' +
+      'S\\d answered ann with \\{"ok":false,"leaderHint":"S\\d"\\} — it does not lead,'),
   },
   'c-never-hints': {
     mistake: 'Knows who leads, and tells nobody.',
@@ -311,7 +310,7 @@ const isMine = command !== null && this.waiters.has(index);
        'leaderHint: leaderId === self ? leaderId : null'],
     ],
     caughtBy: ['names-the-leader'],
-    says: /S\d answered ann with \{"ok":false,"leaderHint":null\} — it follows S\d,/,
+    says: /S\d answered ann with \{"ok":false,"leaderHint":null\} — it is a follower,/,
   },
 
   // isSnapshotDue
@@ -337,7 +336,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
     if (snapshotBytes === null || storedBytes === this.storedAtSnapshot) return false;`],
     ],
     caughtBy: ['untouched-state'],
-    says: /Too many accesses to stored values: 80000, at most 4000 allowed for 200 entries/,
+    says: /Too many accesses to stored values: 80000, at most 4000 allowed for 200 writes/,
     golden: true,
   },
   'c-copies-at-each-entry': {
@@ -349,7 +348,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
     if (this.isSnapshotDue() && data !== null) this.saveSnapshot(index);`],
     ],
     caughtBy: ['untouched-state'],
-    says: /Too many accesses to stored values: 40000, at most 4000 allowed for 200 entries/,
+    says: /Too many accesses to stored values: 40000, at most 4000 allowed for 200 writes/,
   },
   'c-K20-always-a-snapshot': {
     mistake: 'Takes a snapshot after each entry.',
@@ -359,14 +358,14 @@ if (storedBytes === this.storedAtSnapshot) return false;
        'return storedBytes + this.snapshotSize > 0;'],
     ],
     caughtBy: ['large-state'],
-    says: /Too many snapshots: 41 while the disk had hardly grown/,
+    says: /Too many snapshots: 41, at most 20 allowed/,
   },
   'c-K20-snapshot-too-late': {
     mistake: 'Takes a snapshot at ten times the limit.',
     harms: 'nothing',
     edits: [['Math.max(snapshotBytes, 2', 'Math.max(10 * snapshotBytes, 2']],
     caughtBy: ['snapshot-size'],
-    says: /Too many bytes on the disk of S\d: 9708, at most 8000 allowed with/,
+    says: /Too many bytes on the disk of S\d: 9708, at most 8000 allowed when/,
   },
   'c-K20-snapshot-when-large': {
     mistake: 'Takes a snapshot after each entry once the state alone is above the limit.',
@@ -376,7 +375,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
        'Math.max(snapshotBytes, 0 * this.snapshotSize)'],
     ],
     caughtBy: ['large-state'],
-    says: /Too many snapshots: 41 while the disk had hardly grown/,
+    says: /Too many snapshots: 41, at most 20 allowed/,
   },
 
   // saveSnapshot
@@ -413,7 +412,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
         'export class KvServer implements Service {\n  private reading?: Promise<boolean>;'],
     ],
     caughtBy: ['read-beside-a-read'],
-    says: /^S\d answered bob's get "x" with "old" — it was replaced before the request arrived/,
+    says: /^S\d answered bob's get "x" with the outcome "old" — another leader had taken over/,
     golden: true,
   },
   'c-answers-by-client': {

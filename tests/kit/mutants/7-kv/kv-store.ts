@@ -325,7 +325,7 @@ sessions: [...this.sessions].filter(([, {outcome}]) => outcome !== false)};`],
 sessions: [...this.sessions].map(([id, last]) => [id, {...last}])};`],
     ],
     caughtBy: ['restored-stays-as-it-was'],
-    says: /S\d has restored a snapshot for index \d+, and sent S\d another one for that index/,
+    says: /S\d restored a snapshot for index \d+, but later sent S\d different data/,
     golden: true,
   },
   'c-K19-restore-does-nothing': {

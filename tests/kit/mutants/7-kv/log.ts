@@ -44,7 +44,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
        '    if (this.termAt(prevLogIndex) !== prevLogTerm) {'],
     ],
     caughtBy: ['behind-5', 'behind-6'],
-    says: /refused appendEntries\(.* — it must accept it/,
+    says: /refused appendEntries with .* — it must accept it/,
   },
   'b-below-is-unchecked-everywhere': {
     mistake: 'Compares no term at prevLogIndex once there is a snapshot.',
@@ -57,7 +57,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
     if (isChecked && this.termAt(prevLogIndex) !== prevLogTerm) {`],
     ],
     caughtBy: ['behind-10'],
-    says: /accepted appendEntries\(6, 4|Log Matching is broken/,
+    says: /accepted appendEntries with prevLogIndex 6, prevLogTerm 4|Log Matching is broken/,
   },
   'b-drops-all-of-such-a-request': {
     mistake: 'Takes nothing of a request that begins in the snapshot.',

@@ -21,7 +21,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
       ['    if (vote || log !== undefined) this.disk.sync();', '    this.disk.sync();'],
     ],
     caughtBy: ['heartbeats'],
-    says: /Too many syncs of S\d: 30, at most 0/,
+    says: /Too many syncs on S\d: 30, at most 0/,
   },
   'a-rewrites-in-two-steps': {
     mistake: 'Empties the disk, and then writes everything anew: a crash between the two loses ' +
@@ -220,7 +220,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
     });`],
     ],
     caughtBy: ['sync-together'],
-    says: /Too many syncs of S\d: \d+, at most 15/,
+    says: /Too many syncs on S\d: \d+, at most 15/,
   },
   'a-vote-or-log': {
     mistake: 'Saves the vote, or else the log, but never both of one input.',
@@ -289,7 +289,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
     harms: 'nothing',
     edits: [['    if (vote || log !== undefined) this.disk.sync();', '    this.disk.sync();']],
     caughtBy: ['heartbeats'],
-    says: /Too many syncs of S\d: 30, at most 0/,
+    says: /Too many syncs on S\d: 30, at most 0/,
   },
   'a-syncs-four-times': {
     mistake: 'Syncs four times where once is enough.',
@@ -299,7 +299,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
        '    if (vote || log !== undefined) for (let n = 0; n < 4; n++) this.disk.sync();'],
     ],
     caughtBy: ['sync-per-command', 'crash-over-vote'],
-    says: /Too many syncs of S\d: 40|Too many effects/,
+    says: /Too many syncs on S\d: 40|Too many effects/,
   },
   'a-syncs-log-only': {
     mistake: 'Syncs the log, but not a vote.',

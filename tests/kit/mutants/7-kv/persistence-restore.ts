@@ -219,7 +219,7 @@ export class Persistence implements PersistenceRules {`],
        '        state.votedFor = record.votedFor ?? state.votedFor;'],
     ],
     caughtBy: ['restored-7', 'told-6'],
-    says: /votedFor S2 — after these messages it must be null/,
+    says: /votedFor S2 — it must be null/,
   },
   'a-R25-log-not-restored': {
     mistake: 'Saves its log, and starts again with an empty one.',
@@ -259,7 +259,7 @@ export class Persistence implements PersistenceRules {`],
     if (this.disk.records.length > 0) state.currentTerm += 1;`],
     ],
     caughtBy: ['restored-2'],
-    says: /restarted with currentTerm 4 — after these messages it must be 3/,
+    says: /restarted with currentTerm 4 — it must be 3/,
   },
   'a-needs-a-record': {
     mistake: 'Reads the newest record first, and there is none when a server starts for the ' +

@@ -42,7 +42,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     this.waitingBytes = 0;
     sockets`, '    sockets']],
     caughtBy: ['long-away'],
-    says: /^S1 threw away the message for which it opened a connection/,
+    says: /^S1 opened a connection to S2 for a message, but never sent/,
     golden: true,
   },
   'd-sends-when-closed': {

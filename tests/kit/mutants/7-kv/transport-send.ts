@@ -44,7 +44,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   private isSlow = false;`],
     ],
     caughtBy: ['slow-reader'],
-    says: /^S1 sent S2 nothing more/,
+    says: /^S1 sent nothing more after S2 began to read/,
   },
   'd-no-long-messages': {
     mistake: 'throws away what is longer than the queue may be',
@@ -86,7 +86,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
 `, ''],
     ],
     caughtBy: ['transport-opening'],
-    says: /^S2 read no frame 2 where/,
+    says: /^S2 never got frame 2, where/,
   },
 
 });

@@ -57,7 +57,7 @@ export const mutants = [
       edits: [['return this.lastIncludedIndex + this.entries.length;',
         'return (this.lastIncludedIndex + this.entries.length) | 0;']],
       caughtBy: ['extreme-snapshots'],
-      says: /^A server on its way to index 2147483646 broke the contract: lastIndex/,
+      says: /^A server with indexes near 2147483646 broke the contract: lastIndex/,
     },
   }),
   ...mutantsOf(7, 'replication.ts', {
