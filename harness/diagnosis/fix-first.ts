@@ -1,22 +1,30 @@
 /**
  * Finds what to fix first for the problem that a report tells: an earlier lab, or a function.
  *
- * Promises: a function is named as the one to fix only if a trial edit of it removed the problem,
- * or if the ranking leaves no rival. Otherwise it is one of the suspects, or nothing is said.
- * Read next: ranking/inquiry.ts; ranking/ranking.ts; trials/repair-search.ts.
+ * Promises: a function is named as the one to fix only if it failed a direct test, if a trial edit
+ * of it fixed all failures, or if it threw and has no rival. Otherwise it is only a suspect.
+ * Read next: ranking/inquiry.ts; ranking/tested-function.ts; ranking/ranking.ts.
  */
 import {path} from '../host/surroundings';
+import {runUnselectedDirectTests} from '../runner/unselected-direct-tests';
+import {judgedAs} from '../scenario/diagnosis';
 import type {FixFirst, FixFirstSearch, FunctionToFix, Judged} from '../scenario/diagnosis';
 import type {Subject} from '../scenario/subject';
+import {subjectOptions} from '../scenario/token';
+import {labWord} from '../stories/lab-words';
 import {earlierLabThatFails} from './ranking/earlier-labs';
+import {withHelpers} from './ranking/evidence';
 import type {SourceFunction} from './ranking/functions';
 import {Inquiry} from './ranking/inquiry';
 import {rankSuspects} from './ranking/ranking';
+import {findTestedFunction, testsSameFunction} from './ranking/tested-function';
 import {listTestedFunctions} from './trials/avoidance';
-import {findRepair} from './trials/repair-search';
+import {findRepairs} from './trials/repair-search';
+import type {Repair} from './trials/repair-search';
 import {suspectValues} from './values/suspect-values';
 
 const PLACES_MAX = 3;
+const ONLY_A_GUESS = 'This is a guess. The mistake may also be in a function that ran before it.';
 
 export async function findFixFirst(
   judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
@@ -42,24 +50,80 @@ export async function functionToFix(
 }
 
 async function conclude(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
+  const unselected = await nameByUnselectedTest(inquiry);
+  if (unselected !== undefined) return unselected;
+  if (inquiry.problem[0]!.directFailure === undefined) return nameSuspects(inquiry);
+  return nameTestedFunction(inquiry);
+}
+
+async function nameTestedFunction(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
+  const tested = await findTestedFunction(inquiry);
+  if (tested === undefined) return undefined;
+  // A report gives the line without its file.
+  const editable = [...withHelpers([tested])].filter(({file}) => file === tested.file);
+  const required = inquiry.otherFailures
+    .filter(failure => testsSameFunction(failure, inquiry.problem[0]!));
+  return describeFunction(tested, await findRepairs(editable, inquiry, {required}), inquiry);
+}
+
+/** The report does not show this test, so the remark has its command. */
+async function nameByUnselectedTest(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
+  const {subject, search, problem, otherFailures, passed} = inquiry;
+  if (search.isSelection !== true) return undefined;
+  const selected = [...problem, ...otherFailures, ...passed];
+  const results = await runUnselectedDirectTests(problem[0]!.definition,
+    selected.map(({definition}) => definition), {subject, host: search.plainHost ?? search.host});
+  const added = results.map(({definition, result}) => judgedAs(definition, result.shown));
+  const failed = results.find(({result}) => result.shown.failure?.parts.isDirect === true);
+  if (failed === undefined) {
+    passed.push(...added.filter(({verdict}) => verdict === 'passed'));
+    return undefined;
+  }
+  const {definition, step} = failed;
+  const tested =
+    await findTestedFunction(Inquiry.open(added, subject, {...search, problem: [definition]})!);
+  if (tested === undefined) return undefined;
+  const command = [
+    `npx flotilla test ${labWord(definition.lab)} --id ${definition.name}`,
+    ...subjectOptions(subject.named),
+  ];
+  const named = await describeFunction(tested, [], inquiry);
+  return {...named, remark: `It fails a test of step ${step}: ${command.join(' ')}`};
+}
+
+async function nameSuspects(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
   const evidence = await inquiry.gatherEvidence();
   if (evidence === undefined) return undefined;
-  const ranking = rankSuspects(evidence);
-  const repair = await findRepair(ranking, inquiry, listTestedFunctions(evidence));
-  const first = repair?.suspect ?? ranking.leaders[0];
+  const {suspects, leaders, hasThrown} = rankSuspects(evidence);
+  // An edit that leaves other failures may only hide this one.
+  const repairs = await findRepairs(suspects, inquiry,
+    {required: inquiry.otherFailures, tested: listTestedFunctions(evidence)});
+  const repairable = new Set(repairs.map(({suspect}) => suspect));
+  const [first, ...others] = new Set([...repairable, ...leaders]);
   if (first === undefined) return undefined;
-  const rivals = repair === undefined ? ranking.leaders : ranking.leaders.slice(0, 1);
-  const others = rivals.filter(rival => rival !== first).slice(0, PLACES_MAX - 1);
+  const isUnsure = !hasThrown && repairable.size !== 1;
+  const rivals = isUnsure ? others : leaders.slice(0, 1).filter(leader => leader !== first);
+  const otherPlaces = rivals.slice(0, PLACES_MAX - 1).map(functionPlace);
+  const named = await describeFunction(first, repairs, inquiry);
+  if (otherPlaces.length > 0) return {...named, isUnsure, otherPlaces};
+  return isUnsure ? {...named, isUnsure, remark: ONLY_A_GUESS} : named;
+}
+
+async function describeFunction(
+  blamed: SourceFunction, repairs: readonly Repair[], inquiry: Inquiry,
+): Promise<FunctionToFix> {
+  const repair = repairs.length === 1 ? repairs[0] : undefined;
   const named = {
-    kind: 'function', place: functionPlace(first),
-    fullName: `${path.basename(first.file, '.ts')}.${first.name}`,
-    ...others.length > 0 && {otherPlaces: others.map(functionPlace)},
-    values: await suspectValues(first, repair?.edit, inquiry),
+    kind: 'function', place: functionPlace(blamed),
+    fullName: `${path.basename(blamed.file, '.ts')}.${blamed.name}`,
+    values: await suspectValues(repair?.suspect ?? blamed, repair?.edit, inquiry),
   } as const;
-  if (repair === undefined) return {...named, isUnsure: others.length > 0, remark: ranking.remark};
+  if (repair === undefined) return named;
+  const {suspect, edit: {line}, repaired} = repair;
+  const helper = suspect === blamed ? '' : `, in ${suspect.name}`;
   return {
-    ...named, line: repair.edit.line, repaired: repair.repaired.map(({definition}) => definition),
-    remark: `Look near line ${repair.edit.line}. A small change there fixed this problem in a ` +
+    ...named, line, repaired: repaired.map(({definition}) => definition),
+    remark: `Look near line ${line}${helper}. A small change there fixed this problem in a ` +
       'trial run.',
   };
 }

@@ -48,7 +48,7 @@ async function suspectIn(
 ): Promise<string | undefined> {
   const judged = judgedAs(scenarioOf(story, 'short'), outcome);
   const found = await functionToFix([judged], subject, {host});
-  return found?.isUnsure === true ? undefined : found?.place.split(' ')[0];
+  return found?.otherPlaces === undefined ? found?.place.split(' ')[0] : undefined;
 }
 
 async function functionsByAct(

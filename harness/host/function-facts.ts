@@ -2,14 +2,9 @@
  * Reads a function's syntax tree: the names that it uses and calls.
  *
  * Promises: it knows no types, so everything is matched by name.
- * Read next: instrumenter/statement-marks.ts; diagnosis/code/oddities.ts.
+ * Read next: instrumenter/statement-marks.ts; diagnosis/code/parsed-file.ts.
  */
 import type {AnyNode, Function as FunctionNode} from 'acorn';
-
-export const FILLING_METHODS = /^(?:set|add|push|unshift)$/;
-/** These members of a list, a set or a map put nothing into it. */
-export const READING_MEMBERS = new RegExp('^(?:length|size|get|has|includes|keys|values|entries|' +
-  'filter|some|every|find|map|forEach|slice|reduce|delete|clear|shift|pop)$');
 
 /** No tree is ever changed, and most nodes are visited dozens of times. */
 const childrenByNode = new WeakMap<AnyNode, readonly AnyNode[]>();
@@ -74,12 +69,6 @@ export function callsInNode(node: AnyNode): readonly string[] {
 
 export function isOwnMember(node: AnyNode): boolean {
   return node.type === 'MemberExpression' && node.object.type === 'ThisExpression';
-}
-
-export function isEmptyCollection(node: AnyNode): boolean {
-  return node.type === 'ArrayExpression' ? node.elements.length === 0
-    : node.type === 'NewExpression' && node.arguments.length === 0 &&
-      /^(?:Map|Set)$/.test(mainName(node.callee));
 }
 
 function distinct(names: readonly string[]): readonly string[] {

@@ -74,10 +74,16 @@ function reportOptions(
         require('./explain-problems') as typeof import('./explain-problems');
       const search = {
         watchdog: allowsTrialEdits() ? tests.watchdog : undefined,
-        isSelection: isSelection(options), typeErrors: await typesChecked,
-        recordsValues: options.verbose === true,
+        isSelection: isSelection(options), recordsValues: options.verbose === true,
       };
-      return explainProblems({...tests, search, look, isVerbose, signal});
+      const {withEarlierDirectTests} =
+        require('./unselected-direct-tests') as typeof import('./unselected-direct-tests');
+      // --id and --grep ask for particular tests, so their failure stays the one that is told.
+      const isWholeStep = options.step !== undefined && (options.id ?? options.grep) === undefined;
+      const definitionsByResult = isWholeStep
+        ? await withEarlierDirectTests(tests.definitionsByResult, tests.running)
+        : tests.definitionsByResult;
+      return explainProblems({...tests, definitionsByResult, search, look, isVerbose, signal});
     },
   };
 }

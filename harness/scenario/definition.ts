@@ -191,7 +191,8 @@ export function hasServers({options}: ScenarioDefinition): boolean {
 
 /** Tests of a student's own tests say nothing of the student's code. */
 export function testsCode({lab, options}: ScenarioDefinition): boolean {
-  const {servers, module, protocol} = options;
+  const {servers, module, protocol, isUngraded} = options;
+  if (isUngraded === true) return true;
   return (servers ?? module ?? protocol) !== undefined || needsOf(lab).time === 'timers';
 }
 

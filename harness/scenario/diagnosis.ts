@@ -20,7 +20,6 @@ import type {Outcome, Verdict} from './outcome';
 import type {RerunBudget} from './rerun-budget';
 import type {RunOptions} from './run';
 import type {Subject} from './subject';
-import type {TypeError} from './type-check';
 
 export const PASSED_LABS_FOLDER = notes.folderFor('passed-labs');
 
@@ -44,9 +43,9 @@ export interface Judged {
   readonly events?: number;
   readonly virtualMs?: number;
   readonly hasLongLife?: boolean;
+  /** Present if this is a direct test, and it failed. */
+  readonly directFailure?: FailureParts;
 }
-
-export type TypeErrorPlace = Pick<TypeError, 'file' | 'line' | 'text'>;
 
 export interface FixFirstSearch {
   readonly host: WatchedHost;
@@ -63,7 +62,6 @@ export interface FixFirstSearch {
   readonly notesFolder?: string;
   /** Asks for the suspects' values. Their code then runs in this process. */
   readonly recordsValues?: boolean;
-  readonly typeErrors?: readonly TypeErrorPlace[];
   /** Returns the JavaScript of a student's file. Absent: this process compiles it. */
   readonly readCompiled?: (file: string) => string;
 }
@@ -83,7 +81,7 @@ export interface FunctionToFix {
   readonly otherPlaces?: readonly string[];
   /** True if `place` is only a suspect. */
   readonly isUnsure?: boolean;
-  /** A sentence about a trial edit, or about something odd in that function. */
+  /** A sentence about the evidence, such as a trial edit. */
   readonly remark?: string | undefined;
   /** The line that the remark names. It is in the file of `place`. */
   readonly line?: number | undefined;
@@ -132,11 +130,12 @@ export const loadDiagnosis = computedOnce((): Diagnosis => {
 });
 
 export function judgedAs(definition: ScenarioDefinition, shown: Outcome): Judged {
+  const parts = shown.failure?.parts;
   // A malformed message counts as the end of its process, but nobody has waited for it.
-  const hasDied = wasEnded(shown) && shown.failure?.parts.rule !== 'known-shapes';
+  const hasDied = wasEnded(shown) && parts?.rule !== 'known-shapes';
   return {
     definition, verdict: shown.verdict, seed: shown.seed, events: shown.events,
-    virtualMs: shown.virtualMs,
+    virtualMs: shown.virtualMs, ...parts?.isDirect === true && {directFailure: parts},
     isEndless: hasDied || endedInLoop(shown), hasLongLife: shown.hasLongLife === true,
   };
 }

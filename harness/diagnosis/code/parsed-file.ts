@@ -2,7 +2,7 @@
  * A compiled file of a student's, as a syntax tree that can be edited.
  *
  * Promises: it knows no types, so variables are matched by name.
- * Read next: oddities.ts; ../trials/function-edits.ts.
+ * Read next: ../trials/function-edits.ts.
  */
 import type {AnyNode} from 'acorn';
 import {

@@ -1,14 +1,11 @@
 /**
- * Finds the clues against a function: the failures that name it, its coverage and its type errors.
+ * Finds the clues against a function: the failures that name it, and its coverage.
  *
- * Read next: ranking.ts, which counts them; ../code/oddities.ts, the fourth kind of clue.
+ * Read next: ranking.ts, which counts them.
  */
 import {holderOf, ranIn, withHelpers} from './evidence';
 import type {Evidence, WatchedFailure} from './evidence';
 import type {SourceFunction} from './functions';
-
-/** These errors say that a value may not fit. Others are about syntax or annotations. */
-const MISFIT = /^TS(?:2|18)\d{3}:/;
 
 export interface Blame {
   readonly failure: WatchedFailure;
@@ -47,18 +44,4 @@ export function ochiai(
     best = Math.max(best, failed / Math.sqrt(failures.length * (failed + passed)));
   }
   return best;
-}
-
-/** Finds a type error in a statement that all failures of the problem ran. */
-export function findMistypedLine(
-  suspect: SourceFunction, {functions, typeErrors, failing}: Evidence,
-): number | undefined {
-  for (const {file, line, text} of typeErrors) {
-    if (!MISFIT.test(text) || holderOf(`${file}:${line}`, functions) !== suspect) continue;
-    const start = Math.max(...[...suspect.linesByMark.values()].filter(own => own <= line));
-    for (const [mark, ownLine] of suspect.linesByMark) {
-      if (ownLine === start && failing.every(({ran}) => ran.has(mark))) return line;
-    }
-  }
-  return undefined;
 }

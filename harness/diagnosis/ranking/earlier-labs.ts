@@ -97,7 +97,7 @@ function testsToTry(
     return servers === undefined && ofLab.includes(file) && !files.has(file);
   };
   const isOfUsedStep = makeStepFilter(earlier, search);
-  return registry.scenariosNamed(earlier).filter(canRunHere).filter(isOfUsedStep).filter(one =>
+  return registry.homeScenariosOf(earlier).filter(canRunHere).filter(isOfUsedStep).filter(one =>
     isTableOrStory(one) && testsCode(one) && !passed.has(one) && !testsIdleFile(one));
 }
 

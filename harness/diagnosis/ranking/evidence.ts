@@ -4,9 +4,7 @@
  * Promises: it says nothing about how the reference is written.
  * Read next: ranking.ts, which draws the conclusion.
  */
-import type {TypeErrorPlace} from '../../scenario/diagnosis';
 import type {FailureParts} from '../../world/lab-failure';
-import type {Oddity} from '../code/oddities';
 import type {SourceFunction} from './functions';
 
 /** Numbers of the marks that a scenario has set; see host/reach.ts. */
@@ -26,10 +24,8 @@ export interface Evidence {
   /** The failures of other problems, which may or may not have the same mistake. */
   readonly otherFailing: readonly WatchedFailure[];
   readonly passing: readonly RanStatements[];
-  readonly typeErrors: readonly TypeErrorPlace[];
   /** Whether the lab that fails, or its part, asks for work in a file. */
   isOfLab(file: string): boolean;
-  oddityIn(suspect: SourceFunction): Oddity | undefined;
 }
 
 /** Finds the function that holds a frame: 'RaftLog.append (skeleton/log.ts:61)'. */

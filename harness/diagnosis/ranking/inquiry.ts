@@ -16,10 +16,9 @@ import type {Outcome} from '../../scenario/outcome';
 import {protectedBy} from '../../scenario/protection';
 import {modulesOf} from '../../scenario/subject';
 import type {Subject} from '../../scenario/subject';
-import {findOddity} from '../code/oddities';
-import type {Oddity} from '../code/oddities';
 import {ParsedFile} from '../code/parsed-file';
 import {filesWorkedOn, labOf, withHelperFiles} from './earlier-labs';
+import {ranIn} from './evidence';
 import type {Evidence, RanStatements, WatchedFailure} from './evidence';
 import {functionsOf} from './functions';
 import type {SourceFunction} from './functions';
@@ -35,7 +34,9 @@ export class Inquiry {
   private failing: readonly WatchedFailure[] | undefined;
   private statements: WhatRan['statements'] = [];
   private ranInTold: readonly number[] | undefined;
+  private filesOfLab: readonly string[] | undefined;
   private hasLooped = false;
+  private hasUnselected = false;
   private readonly filesByName = new Map<string, ParsedFile>();
 
   private constructor(
@@ -80,15 +81,37 @@ export class Inquiry {
     if (failing.length === 0) return undefined;
     const otherFailing = await this.repeatFailures(this.otherFailures.filter(mayBeShort));
     const passing = await this.repeatPassed();
-    const {subject} = this;
-    const ofLab = withHelperFiles(filesWorkedOn(this.lab, subject.name), subject);
+    const functions = await this.listFunctions();
+    return {functions, failing, otherFailing, passing, isOfLab: file => this.isOfLab(file)};
+  }
+
+  /** Lists the student's functions in the files that have been loaded. */
+  async listFunctions(): Promise<readonly SourceFunction[]> {
+    await this.repeatProblem();
     const functions = functionsOf(this.statements, file => this.helperFilesOf(file));
-    return {
-      functions: functions.filter(({file}) => this.pathOf(file) !== undefined),
-      failing, otherFailing, passing, typeErrors: this.search.typeErrors ?? [],
-      isOfLab: file => ofLab.includes(file),
-      oddityIn: suspect => this.oddityIn(suspect),
-    };
+    return functions.filter(({file}) => this.pathOf(file) !== undefined);
+  }
+
+  /** Whether a function ran in the told failure. */
+  hasRun(known: SourceFunction): boolean {
+    return ranIn(known, new Set(this.ranInTold));
+  }
+
+  /** Whether the lab that fails, or its part, asks for work in a file. */
+  isOfLab(file: string): boolean {
+    this.filesOfLab ??= withHelperFiles(filesWorkedOn(this.lab, this.subject.name), this.subject);
+    return this.filesOfLab.includes(file);
+  }
+
+  /** Adds the tests that were not selected to `passed`, if they pass. */
+  async addUnselected(): Promise<void> {
+    const {problem, subject, search: {host, plainHost = host, budget, isSelection}} = this;
+    if (isSelection !== true || this.hasUnselected) return;
+    this.hasUnselected = true;
+    const selected = [...problem, ...this.otherFailures, ...this.passed];
+    const outcomesByTest = await unselectedThatPass(problem[0]!.definition,
+      new Set(selected.map(({definition}) => definition)), {subject, host: plainHost, budget});
+    for (const [test, outcome] of outcomesByTest) this.passed.push(judgedAs(test, outcome));
   }
 
   /** @param shownAs a file of the subject, as failures name it. */
@@ -111,17 +134,6 @@ export class Inquiry {
     if (!shownAs.startsWith(`${this.subject.name}/`)) return undefined;
     const sources = Object.values(modulesOf(this.subject, this.lab.lab.number));
     return sources.find(source => source.shownAs === shownAs)?.file;
-  }
-
-  private oddityIn(suspect: SourceFunction): Oddity | undefined {
-    const mayBePlaceholder = this.search.isSelection === true && suspect.linesByMark.size === 1;
-    if (mayBePlaceholder) return undefined;
-    try {
-      return findOddity(suspect, this.parsed(suspect.file));
-    } catch {
-      // The grader refuses to read a huge file, and the other clues still hold.
-      return undefined;
-    }
   }
 
   private async repeatProblem(): Promise<readonly WatchedFailure[]> {
@@ -153,21 +165,13 @@ export class Inquiry {
   }
 
   private async repeatPassed(): Promise<readonly RanStatements[]> {
-    if (this.search.isSelection === true) await this.addUnselected();
+    await this.addUnselected();
     const passing: RanStatements[] = [];
     for (const test of this.passed.filter(mayBeShort)) {
       const run = await this.repeat(test, SHORT_EVENTS);
       if (run !== undefined) passing.push(new Set(run.ran));
     }
     return passing;
-  }
-
-  private async addUnselected(): Promise<void> {
-    const {problem, subject, search: {host, plainHost = host, budget}} = this;
-    const selected = [...problem, ...this.otherFailures, ...this.passed];
-    const outcomesByTest = await unselectedThatPass(problem[0]!.definition,
-      new Set(selected.map(({definition}) => definition)), {subject, host: plainHost, budget});
-    for (const [test, outcome] of outcomesByTest) this.passed.push(judgedAs(test, outcome));
   }
 
   /** Undefined if the run is too long. */

@@ -6,7 +6,7 @@
  * Read next: clues.ts; ../trials/repair-search.ts.
  */
 import {brokeInLastInput} from '../explain';
-import {blameIn, findMistypedLine, ochiai} from './clues';
+import {blameIn, ochiai} from './clues';
 import type {Blame} from './clues';
 import {holderOf, ranIn, withHelpers} from './evidence';
 import type {Evidence} from './evidence';
@@ -17,11 +17,11 @@ export interface Ranking {
   readonly suspects: readonly SourceFunction[];
   /** The first suspect and its close rivals. Empty if the evidence points nowhere. */
   readonly leaders: readonly SourceFunction[];
-  /** A sentence about the first suspect's code. */
-  readonly remark?: string | undefined;
+  /** True if the only leader threw, or did not end. */
+  readonly hasThrown: boolean;
 }
 
-const POINTS = {oddity: 10, otherOddity: 3, typeError: 4, ranLast: 2, ofLab: 2, coverage: 6};
+const POINTS = {ranLast: 2, ofLab: 2, coverage: 6};
 /** A function that is this many points behind the first is no rival. */
 const CLEAR_LEAD = 4;
 
@@ -31,7 +31,6 @@ interface Score {
   readonly ofProblem: number;
   /** The total adds points from all failures, because one mistake often causes several problems. */
   readonly total: number;
-  readonly remark: string | undefined;
 }
 
 export function rankSuspects(evidence: Evidence): Ranking {
@@ -44,19 +43,18 @@ export function rankSuspects(evidence: Evidence): Ranking {
   const contenders = seen.size === 0 ? scores : scores.filter(({suspect}) => seen.has(suspect));
   const suspects = [...new Set([...contenders, ...scores])].map(({suspect}) => suspect);
   const [best] = contenders;
-  if (best === undefined) return {suspects, leaders: []};
+  if (best === undefined) return {suspects, leaders: [], hasThrown: false};
   const leaders = contenders
     .filter(rival => best.total - rival.total < CLEAR_LEAD || rival.ofProblem > best.ofProblem);
   const isGuess = leaders.length > 1 && leaders[1]!.total === best.total &&
     !ofProblem[0]!.responsible.has(best.suspect);
-  if (isGuess) return {suspects, leaders: []};
+  if (isGuess) return {suspects, leaders: [], hasThrown: false};
   // An edit elsewhere may keep a test away from a fault that was seen, and leave it in the code.
   const stoppedIn = holderOf(evidence.failing[0]!.parts.stack?.[0] ?? '', evidence.functions);
-  const isNamedAndOdd = best.suspect === ofProblem[0]!.named[0] && best.remark !== undefined;
-  const isSettled = leaders.length === 1 && (best.suspect === stoppedIn || isNamedAndOdd);
+  const hasThrown = leaders.length === 1 && best.suspect === stoppedIn;
   return {
-    suspects: isSettled ? [best.suspect] : suspects,
-    leaders: leaders.map(({suspect}) => suspect), remark: best.remark,
+    suspects: hasThrown ? [best.suspect] : suspects,
+    leaders: leaders.map(({suspect}) => suspect), hasThrown,
   };
 }
 
@@ -91,25 +89,10 @@ function score(
   blames: {readonly ofProblem: readonly Blame[]; readonly ofRun: readonly Blame[]},
 ): Score {
   let points = pointsFromFailures(suspect, blames.ofProblem, evidence);
-  let remark: string | undefined;
   points += POINTS.ranLast * share(evidence.failing, ({ranLast}) => ranIn(suspect, ranLast));
-  const isOfLab = evidence.isOfLab(suspect.file);
-  if (isOfLab) points += POINTS.ofLab;
-  const mistypedLine = findMistypedLine(suspect, evidence);
-  if (mistypedLine !== undefined) {
-    points += POINTS.typeError;
-    remark = `Line ${mistypedLine} has a type error, and the failed tests ran it.`;
-  }
-  // Students' code has harmless oddities too, so one decides only where a failure points.
-  const isBlamed =
-    blames.ofProblem.some(({responsible}) => responsible.has(suspect) || responsible.size === 0);
-  const oddity = isOfLab && evidence.oddityIn(suspect);
-  if (oddity) {
-    points += isBlamed ? POINTS.oddity : POINTS.otherOddity;
-    remark = `Line ${oddity.line} ${oddity.text}.`;
-  }
+  if (evidence.isOfLab(suspect.file)) points += POINTS.ofLab;
   const total = points + pointsFromFailures(suspect, blames.ofRun, evidence);
-  return {suspect, ofProblem: points, total, remark};
+  return {suspect, ofProblem: points, total};
 }
 
 function pointsFromFailures(

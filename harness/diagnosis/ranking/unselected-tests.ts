@@ -22,7 +22,7 @@ export async function unselectedThatPass(
   firstFailure: ScenarioDefinition, selected: ReadonlySet<ScenarioDefinition>,
   {subject, host, budget: whole}: Pick<RunOptions, 'subject' | 'host' | 'budget'>,
 ): Promise<ReadonlyMap<ScenarioDefinition, Outcome>> {
-  const all = registry.scenariosNamed(labOf(firstFailure));
+  const all = registry.homeScenariosOf(labOf(firstFailure));
   const offset = (one: ScenarioDefinition): number => all.indexOf(one) - all.indexOf(firstFailure);
   const nearestFirst = all
     .filter(one => isTableOrStory(one) && testsCode(one) && !selected.has(one))

@@ -1,7 +1,8 @@
 /**
- * Lists the small edits that might repair a function: another operator, name or condition.
+ * Lists the small edits that might repair a function: another operator or name, or an `await`.
  *
  * Promises: edits come from the student's own code and from JavaScript, never from the reference.
+ * None switches code off or shifts a number, because that often makes up for a mistake elsewhere.
  * Read next: probes.ts, which knows the kind of each value; repair-search.ts.
  */
 import type {
@@ -13,8 +14,7 @@ import type {Kinds, Probes} from './probes';
 
 export interface Edit extends TextEdit {
   readonly line: number;
-  /** A rough edit switches code off or shifts a number, which may make up for another mistake. */
-  readonly kind: 'operator' | 'name' | 'rough';
+  readonly kind: 'operator' | 'name';
 }
 
 const OTHER_OPERATORS: Readonly<Record<string, readonly string[]>> = {
@@ -29,7 +29,7 @@ export function listEdits(top: AnyNode, file: ParsedFile, probes: Probes): reado
   for (const node of new Set(nodesIn(top, ({type}) => type !== 'ThrowStatement'))) {
     if (!probes.ranInAll(node)) continue;
     list.editSyntax(node);
-    list.editValue(node);
+    list.addAwait(node);
   }
   return list.edits;
 }
@@ -48,26 +48,15 @@ class EditList {
       case 'CallExpression': return this.editCall(node);
       case 'Identifier': return this.replaceVariable(node);
       case 'MemberExpression': return this.replaceField(node);
-      case 'ExpressionStatement': return this.addRough(node, ';');
-      case 'IfStatement': case 'ConditionalExpression':
-        this.addRough(node.test, `!(${this.file.source(node.test)})`);
-        return this.addRough(node.test, 'false');
       default:
     }
   }
 
-  editValue(node: AnyNode): void {
-    const kinds = this.probes.kindsOf(node);
-    const text = this.file.source(node);
-    const parent = this.file.parentOf(node).type;
-    // A whole sum is shifted instead of its operands, and a comparison gets another operator.
-    if (kinds.has('number') && parent !== 'BinaryExpression' && parent !== 'ExpressionStatement') {
-      this.addRough(node, `((${text}) + 1)`);
-      this.addRough(node, `((${text}) - 1)`);
-    }
+  addAwait(node: AnyNode): void {
+    const isPromise = this.probes.kindsOf(node).has('Promise');
     const mayAwait = this.file.pathTo(node).find(isFunction)?.async === true;
-    if (kinds.has('Promise') && mayAwait && parent !== 'AwaitExpression') {
-      this.add(node, `(await ${text})`);
+    if (isPromise && mayAwait && this.file.parentOf(node).type !== 'AwaitExpression') {
+      this.add(node, `(await ${this.file.source(node)})`);
     }
   }
 
@@ -78,9 +67,6 @@ class EditList {
     for (const operator of OTHER_OPERATORS[node.operator] ?? []) {
       if (operator !== '??' || !isTruthValue) this.add(node, `(${left} ${operator} ${right})`);
     }
-    if (node.type !== 'LogicalExpression') return;
-    this.addRough(node, left);
-    this.addRough(node, right);
   }
 
   private editCall({callee, arguments: given}: CallExpression): void {
@@ -118,10 +104,6 @@ class EditList {
       const mayFit = kind === ownKind || kind === undefined || ownKind === undefined;
       if (mayFit) this.add(property, name, 'name');
     }
-  }
-
-  private addRough(node: AnyNode, code: string): void {
-    this.add(node, code, 'rough');
   }
 
   private add(node: AnyNode, code: string, kind: Edit['kind'] = 'operator'): void {

@@ -1,5 +1,5 @@
 /**
- * Looks for a small edit of a suspect that removes the problem, and breaks no test that passed.
+ * Looks for small edits of the suspects that make the failed tests pass, and break no other test.
  *
  * A helper and its caller fail the same tests, so coverage cannot tell them apart. An edit can.
  * Promises: only the place is reported, never the edit. No file is changed.
@@ -10,7 +10,6 @@ import type {Judged} from '../../scenario/diagnosis';
 import {RerunBudget} from '../../scenario/rerun-budget';
 import type {SourceFunction} from '../ranking/functions';
 import type {Inquiry} from '../ranking/inquiry';
-import type {Ranking} from '../ranking/ranking';
 import {AvoidanceCheck} from './avoidance';
 import {listEdits} from './function-edits';
 import type {Edit} from './function-edits';
@@ -23,76 +22,77 @@ interface Candidate {
   readonly edit: Edit;
 }
 
-interface Repair extends Candidate {
+export interface Repair extends Candidate {
   /** The failures of other problems that pass with this edit too. */
   readonly repaired: readonly Judged[];
+}
+
+interface Demands {
+  /** The failures of other problems that an edit must fix too. */
+  readonly required: readonly Judged[];
+  /** The functions that must still run after an edit. */
+  readonly tested?: readonly SourceFunction[];
 }
 
 /** Compiling an edit and running it cold costs about as much as this many events. */
 const EVENTS_PER_EDIT = 100;
 const EVENTS_MAX = 80_000;
 const SUSPECTS_TRIED = 6;
-const PARTIAL_REPAIRS_TRIED = 2;
+/** A second line with a repair shows that one of the two only makes up for the other. */
+const REPAIRS_MAX = 2;
 
-/** @param tested the functions that must still run after an edit. */
-export async function findRepair(
-  ranking: Ranking, inquiry: Inquiry, tested: readonly SourceFunction[] = [],
-): Promise<Repair | undefined> {
+/** Returns repairs in different lines. Only a single one shows where the mistake is. */
+export async function findRepairs(
+  suspects: readonly SourceFunction[], inquiry: Inquiry, {required, tested = []}: Demands,
+): Promise<readonly Repair[]> {
   const {watchdog, budget: whole = new RerunBudget()} = inquiry.search;
-  if (watchdog === undefined) return undefined;
+  if (watchdog === undefined) return [];
+  await inquiry.addUnselected();
   const budget = whole.share(EVENTS_MAX);
   const runs = new TrialRuns(inquiry.subject, watchdog, budget);
   const tests = new TrialTests([...inquiry.problem, ...inquiry.passed], runs);
   const others = inquiry.otherFailures.filter(mayBeShort);
   const avoidance = new AvoidanceCheck(tested, inquiry.subject, watchdog, budget);
-  const removesProblem = async ({suspect, edit}: Candidate): Promise<boolean> => {
-    const edited = inquiry.parsed(suspect.file).edited(edit);
-    if (!await tests.removesProblem(edited)) return false;
-    return !await avoidance.avoids(tests.shortestFailure!, edited, suspect.file);
-  };
-  const partial: Candidate[] = [];
+  const repairs: Repair[] = [];
   try {
-    for await (const candidate of listCandidates(ranking, inquiry, tests)) {
-      if (!budget.allows() || runs.hasWaited) break;
+    for await (const {suspect, edit} of listCandidates(suspects, inquiry, tests)) {
+      if (!budget.allows() || runs.hasWaited || repairs.length === REPAIRS_MAX) break;
+      if (repairs.some(known => known.suspect === suspect && known.edit.line === edit.line)) {
+        continue;
+      }
       budget.charge(EVENTS_PER_EDIT);
-      if (!await removesProblem(candidate)) continue;
-      const repaired = await listRepaired(others, tests);
-      if (repaired === undefined) partial.push(candidate);
-      else if (await tests.breaksNothing()) return {...candidate, repaired};
+      const edited = inquiry.parsed(suspect.file).edited(edit);
+      if (!await tests.removesProblem(edited)) continue;
+      if (await avoidance.avoids(tests.shortestFailure!, edited, suspect.file)) continue;
+      const repaired = await listRepaired(others, required, tests);
+      if (repaired === undefined) continue;
+      if (await tests.breaksNothing()) repairs.push({suspect, edit, repaired});
     }
-    // An edit that leaves other failures may only hide this one, so the ranking must agree.
-    const trusted =
-      partial.filter(({suspect, edit}) => suspect === ranking.leaders[0] && edit.kind !== 'rough');
-    for (const candidate of trusted.slice(0, PARTIAL_REPAIRS_TRIED)) {
-      if (runs.hasWaited || !await removesProblem(candidate)) continue;
-      if (await tests.breaksNothing()) return {...candidate, repaired: []};
-    }
-    return undefined;
+    return repairs;
   } finally {
     await runs.close();
     await avoidance.close();
   }
 }
 
-/** Lists the failures that pass with the loaded edit. Undefined as soon as one still fails. */
+/** Lists the failures that pass with the loaded edit. Undefined if a required one still fails. */
 async function listRepaired(
-  failures: readonly Judged[], tests: TrialTests,
+  failures: readonly Judged[], required: readonly Judged[], tests: TrialTests,
 ): Promise<readonly Judged[] | undefined> {
   const repaired: Judged[] = [];
   for (const failure of failures) {
     const verdict = await tests.verdictOfOther(failure);
-    if (verdict === 'failed' || verdict === 'long') return undefined;
     if (verdict === 'passed') repaired.push(failure);
+    else if (verdict !== 'unclear' && required.includes(failure)) return undefined;
   }
   return repaired;
 }
 
-/** Operators come first, because they are few. Only the first suspect gets rough edits. */
+/** Operators come first, because they are few. */
 async function* listCandidates(
-  {suspects, leaders}: Ranking, inquiry: Inquiry, tests: TrialTests,
+  suspects: readonly SourceFunction[], inquiry: Inquiry, tests: TrialTests,
 ): AsyncGenerator<Candidate> {
   const names: Candidate[] = [];
-  const rough: Candidate[] = [];
   // Only the edited file has a trial's low limit, so a loop in another one would take long.
   const hasLoop = inquiry.problem.some(({isEndless}) => isEndless);
   for (const suspect of suspects.slice(0, SUSPECTS_TRIED)) {
@@ -105,10 +105,8 @@ async function* listCandidates(
     if (probes.failures === 0) break;
     for (const edit of listEdits(syntax, file, probes)) {
       if (edit.kind === 'operator') yield {suspect, edit};
-      else if (edit.kind === 'name') names.push({suspect, edit});
-      else if (suspect === leaders[0]) rough.push({suspect, edit});
+      else names.push({suspect, edit});
     }
   }
   yield* names;
-  yield* rough;
 }

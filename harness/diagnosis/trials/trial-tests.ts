@@ -107,7 +107,9 @@ export class TrialTests {
 }
 
 function trialOfFailure({definition, seed, isEndless, virtualMs, events = 0}: Judged): TrialTest {
-  const enoughEvents = Math.max(EVENTS_MIN, 2 * events);
+  // A direct test stops at its first failed case, and an edit must pass the later ones too.
+  const eventsMin = definition.options.isUngraded === true ? LONG_TEST_EVENTS_MAX : EVENTS_MIN;
+  const enoughEvents = Math.max(eventsMin, 2 * events);
   return {definition, seed, isEndless, failedAtMs: virtualMs, enoughEvents};
 }
 
@@ -124,16 +126,17 @@ function shortestFailures(all: readonly Judged[]): readonly Judged[] {
 }
 
 /**
- * Tests in the group of a failure come first, because they try the other side of its rule. Every
- * test has its turn before any table has a second one. A table stops at its first failed case, so
- * its later cases have not run yet, but a true repair passes them too.
+ * Direct tests come first. Tests in the group of a failure follow, because they try the other side
+ * of its rule. Every test has its turn before any table has a second one. A table stops at its
+ * first failed case, so its later cases have not run yet, but a true repair passes them too.
  */
 function otherSample(judged: readonly Judged[], failed: readonly Judged[]): readonly TrialTest[] {
   const groups = new Set(failed.map(({definition}) => definition.group));
   const turns = judged.flatMap(({definition, verdict, seed: shown, events = 0}) => {
     const cases = hasCases(definition) ? definition.seeds.filter(seed => seed !== shown) : [];
     const hasFailed = verdict === 'failed';
-    const distance = hasFailed ? 0 : groups.has(definition.group) ? 1 : 2;
+    let distance = groups.has(definition.group) ? 1 : 2;
+    if (hasFailed || definition.options.isUngraded === true) distance = 0;
     return (hasFailed ? cases : verdict === 'passed' ? [shown, ...cases] : []).map((seed, n) =>
       ({definition, seed, events, distance, turn: hasFailed && n < CASES_AT_ONCE ? 0 : n}));
   });

@@ -48,7 +48,7 @@ async function namedAfter(
 describe('the tests of later steps', () => {
   it('count as evidence only if they pass', async () => {
     const host = new InProcessHost();
-    const [first, ...later] = registry.scenariosNamed({lab: findLab('1')});
+    const [first, ...later] = registry.homeScenariosOf({lab: findLab('1')});
     const passedBy = async (id: string, edits: Record<string, [string, string][]>) => {
       const subject = {...layOver({id, change: id, edits}), isUnreadable: true};
       const skipped = new Set([first!, ...later.filter(({name}) => !/^bad-/.test(name))]);
@@ -56,7 +56,7 @@ describe('the tests of later steps', () => {
     };
     const whole = await passedBy('whole', {});
     const unchecked = await passedBy('no checks yet',
-      {'log.ts': [['checkEntries(entries, prevLogTerm);', 'throw new Error(\'not yet\');']]});
+      {'log.ts': [['checkEntries(entries, prevLogTerm);', '']]});
     await host.close();
 
     expect(whole).to.deep.equal(later.filter(({name}) => /^bad-/.test(name)));

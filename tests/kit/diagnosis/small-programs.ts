@@ -4,12 +4,10 @@
  * Read next: ranking.spec.ts.
  */
 import vm from 'node:vm';
-import {findOddity} from '../../../harness/diagnosis/code/oddities';
 import {ParsedFile} from '../../../harness/diagnosis/code/parsed-file';
 import {instrument} from '../../../harness/host/instrumenter/insertion';
 import {MARKS, Reach, checkWhatRan} from '../../../harness/host/reach';
 import type {Evidence} from '../../../harness/diagnosis/ranking/evidence';
-import type {TypeErrorPlace} from '../../../harness/scenario/diagnosis';
 import {functionsOf} from '../../../harness/diagnosis/ranking/functions';
 import type {FailureParts} from '../../../harness/world/lab-failure';
 
@@ -17,7 +15,6 @@ export interface FailureSetting {
   /** The lines of the functions that the failure holds responsible. */
   readonly named?: readonly number[];
   readonly parts?: Partial<FailureParts>;
-  readonly typeErrors?: readonly TypeErrorPlace[];
   readonly isOfEarlierLab?: boolean;
 }
 
@@ -31,7 +28,7 @@ function compiled(lines: readonly string[]): string {
 /** Runs `answer(1)` as a test that fails and `answer(0)` as one that passes. */
 export function evidenceAgainst(
   lines: readonly string[],
-  {named = [1], parts, typeErrors = [], isOfEarlierLab = false}: FailureSetting = {},
+  {named = [1], parts, isOfEarlierLab = false}: FailureSetting = {},
 ): Evidence {
   const reach = new Reach();
   const context = vm.createContext({[MARKS]: reach.marks, disk: {sync: () => undefined}});
@@ -47,8 +44,7 @@ export function evidenceAgainst(
   return {
     functions: functionsOf(failed!.statements), passing: [new Set(passed!.ran)], otherFailing: [],
     failing: [{ran, ranLast: ran, parts: {kind: 'contract', claim: '', responsible, ...parts}}],
-    isOfLab: () => !isOfEarlierLab, typeErrors,
-    oddityIn: suspect => findOddity(suspect, new ParsedFile('a.ts', code)),
+    isOfLab: () => !isOfEarlierLab,
   };
 }
 

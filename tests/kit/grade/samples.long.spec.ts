@@ -139,6 +139,7 @@ describe('the bundled class', () => {
   it('names the function to mend, where earlier labs are right', () => {
     expect(labOf('hugo-commits-by-counting', 4).fixFirst).to.deep.equal({
       place: 'advanceCommitIndex (skeleton/commit.ts:27)', scenarios: ['own-term-1'],
+      isUnsure: true,
     });
     expect(labOf('dara-endless-loop', 2).fixFirst?.place)
       .to.match(/^\w+ \(skeleton\/framing\.ts:\d+\)$/);

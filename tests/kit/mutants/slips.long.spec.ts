@@ -71,7 +71,7 @@ describe('a run of one step', () => {
       const {out} = flotilla(
         ['test', '6', '--grep', 'what entries cost', '--subject', copy.path], {CI: ''});
       expect(out).to.match(/^(?:Fix first|Suspects): +\w+ /m);
-      expect(out).to.not.include('which is never used');
+      expect(out).to.not.match(/^(?:Fix first|Suspects): +resultsReceived /m);
     } finally {
       copy.clean();
     }

@@ -213,7 +213,7 @@ class Grading {
     const ofTypeScript = all.filter(({task}) => this.languageOf(task.lab, texts) === undefined);
     const fixFirst = await safeFeedback.functionToFix(
       stage, ofTypeScript.toSorted((a, b) => a.task.lab.number - b.task.lab.number),
-      {compile, subject, typeErrors: this.typeErrors});
+      {compile, subject});
     await stage.close();
     return fixFirst;
   }

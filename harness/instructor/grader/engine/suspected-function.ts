@@ -10,7 +10,7 @@ import {groupIntoProblems} from '../../../report/problems';
 import type {Problem} from '../../../report/problems';
 import {testsCode} from '../../../scenario/definition';
 import {loadDiagnosis} from '../../../scenario/diagnosis';
-import type {Judged, TypeErrorPlace} from '../../../scenario/diagnosis';
+import type {Judged} from '../../../scenario/diagnosis';
 import {needsOf} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
 import type {Subject} from '../../../scenario/subject';
@@ -28,13 +28,12 @@ const COMPILED_BYTES_MAX = 300_000;
  *
  * @param findings of all labs that were graded, on the student's own files.
  * @param compile is called if something is to run.
- * @param typeErrors as the stage reports them: 'skeleton/log.ts:12 TS2532: …'.
  */
 export async function functionToFixOn(
   stage: Stage, findings: readonly Finding[],
-  {compile, typeErrors, subject = stage.subject}: {
+  {compile, subject = stage.subject}: {
     readonly subject?: Subject;
-    readonly compile: () => Promise<void>; readonly typeErrors: readonly string[];
+    readonly compile: () => Promise<void>;
   },
 ): Promise<{readonly lab: Lab; readonly found: FunctionToFix} | undefined> {
   const failures = problemToExplain(findings, subject)?.failures;
@@ -46,7 +45,7 @@ export async function functionToFixOn(
   try {
     const judged = findings.filter(({task}) => task.lab === lab && !task.isHidden).map(judgedAs);
     const named = await loadDiagnosis().functionToFix(judged, subject,
-      {host, problem, readCompiled, typeErrors: typeErrors.flatMap(placeOfTypeError)});
+      {host, problem, readCompiled});
     if (named === undefined) return undefined;
     const {place, otherPlaces, isUnsure} = named;
     const found = {
@@ -84,11 +83,6 @@ function problemToExplain(
       labs.includes(test.lab) || test.lab === lab && (test.part ?? '') < part);
     return areGraded && !hasEarlierCause;
   });
-}
-
-function placeOfTypeError(error: string): readonly TypeErrorPlace[] {
-  const [, file, line, text] = /^(\S+):(\d+) (.*)$/.exec(error) ?? [];
-  return file === undefined || text === undefined ? [] : [{file, line: Number(line), text}];
 }
 
 function wasEnded({told: {cause, rule}}: Finding): boolean {

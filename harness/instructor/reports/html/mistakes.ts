@@ -84,7 +84,7 @@ function mistakesInLab(grades: readonly Grade[], number: number): readonly Mista
       mistakes.set(symptom, mistake);
       mistake.positions.push(position);
       const {fixFirst} = lab;
-      if (fixFirst?.scenarios.includes(example.name) === true && fixFirst.isUnsure !== true) {
+      if (fixFirst?.scenarios.includes(example.name) === true && !fixFirst.otherPlaces) {
         mistake.suspects.push(fixFirst.place.split(' (')[0]!);
       }
       const lostToCap = shareOfCap(lab, tests, [...testsBySymptom.values()]);

@@ -23,7 +23,7 @@ async function placeAfter(rule: string): Promise<string | undefined> {
   const finding: Finding =
     {task, verdict: 'failed', seedsRun: 1, seedsPassed: 0, told: {cause: 'process', rule}};
   const named = await functionToFixOn(
-    stage as Stage, [finding], {compile: () => Promise.resolve(), typeErrors: []});
+    stage as Stage, [finding], {compile: () => Promise.resolve()});
   return named?.found.place;
 }
 

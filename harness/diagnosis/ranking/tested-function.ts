@@ -1,0 +1,39 @@
+/**
+ * Finds the function that failed a direct test.
+ *
+ * Read next: ../fix-first.ts; docs/direct-tests.md.
+ */
+import type {Judged} from '../../scenario/diagnosis';
+import {modulesOf} from '../../scenario/subject';
+import {findPlaces} from '../code/places';
+import {holderOf} from './evidence';
+import type {SourceFunction} from './functions';
+import type {Inquiry} from './inquiry';
+
+const PLACE = /^(\S+) \((.*):(\d+)\)$/;
+
+/**
+ * Returns the lab's innermost function on the stack, or else the one that the test calls. A
+ * function of an earlier lab does not count, because it throws when it gets a bad argument.
+ */
+export async function findTestedFunction(inquiry: Inquiry): Promise<SourceFunction | undefined> {
+  const {definition, directFailure} = inquiry.problem[0]!;
+  const {stack = [], functions: [calls] = []} = directFailure!;
+  const functions = await inquiry.listFunctions();
+  const thrower = stack.flatMap(frame => holderOf(frame, functions) ?? [])
+    .find(({file}) => inquiry.isOfLab(file));
+  if (thrower !== undefined || calls === undefined) return thrower;
+
+  const [place = ''] = findPlaces(calls, modulesOf(inquiry.subject, definition.lab));
+  const [, name, file, line] = PLACE.exec(place) ?? [];
+  if (name === undefined || file === undefined) return undefined;
+  const namesakes = functions.filter(known => known.name === name && known.file === file);
+  // Two classes may have methods of one name. A function without statements is not listed at all.
+  return namesakes.find(known => inquiry.hasRun(known)) ?? namesakes[0] ??
+    {name, file, line: Number(line), linesByMark: new Map(), callees: []};
+}
+
+export function testsSameFunction(failure: Judged, other: Judged): boolean {
+  const calls = failure.directFailure?.functions?.[0];
+  return calls !== undefined && calls === other.directFailure?.functions?.[0];
+}

@@ -1,0 +1,186 @@
+/**
+ * A function or a line is blamed only on evidence, and a direct test's failure is the best.
+ *
+ * Read next: harness/diagnosis/fix-first.ts.
+ */
+import {expect} from 'chai';
+import {findFixFirst, functionToFix} from '../../../harness/diagnosis/fix-first';
+import {InProcessHost} from '../../../harness/host/in-process-host';
+import {Reach} from '../../../harness/host/reach';
+import {Watchdog} from '../../../harness/host/watchdog';
+import {findProblems} from '../../../harness/report/problems';
+import {runUnselectedDirectTests} from '../../../harness/runner/unselected-direct-tests';
+import {isTableOrStory} from '../../../harness/scenario/bounded-runs';
+import type {ScenarioDefinition} from '../../../harness/scenario/definition';
+import {judgedAs} from '../../../harness/scenario/diagnosis';
+import type {FixFirst, FunctionToFix} from '../../../harness/scenario/diagnosis';
+import {findNamed} from '../../../harness/scenario/labs';
+import type {ScenarioResult} from '../../../harness/scenario/outcome';
+import {registry} from '../../../harness/scenario/registry';
+import {resultOf} from '../../../harness/scenario/results';
+import {copyOf, edit, flotilla} from '../cli/run-flotilla';
+import type {Freedom} from '../freedoms/freedom';
+import {layOver} from '../freedoms/lay-over';
+import {lineOf} from '../host/broken-subject';
+
+interface Draft {
+  readonly lab: string;
+  readonly edits: Freedom['edits'];
+  /** The default is the lab's direct tests. */
+  readonly selects?: (test: ScenarioDefinition) => boolean;
+  readonly isSelection?: boolean;
+}
+
+const KEEPS_LEADER = ['state.leaderId = null;', ''] as const;
+const COUNTS_HALF = ['size > server.servers', 'size >= server.servers'] as const;
+const NEVER_WINS = ['state.votesGranted.add(from);', ''] as const;
+
+function isDirect({options}: ScenarioDefinition): boolean {
+  return options.isUngraded === true;
+}
+
+async function diagnose(
+  {lab, edits, selects = isDirect, isSelection = false}: Draft, question: typeof findFixFirst,
+): Promise<FixFirst | undefined> {
+  const id = JSON.stringify(edits);
+  const subject = layOver({id, change: id, edits});
+  const watchdog = Watchdog.start();
+  const plainHost = new InProcessHost({watchdog});
+  const host = new InProcessHost({watchdog, reach: new Reach()});
+  try {
+    const testsByResult = new Map<ScenarioResult, ScenarioDefinition>();
+    for (const test of registry.homeScenariosOf(findNamed(lab)).filter(selects)) {
+      testsByResult.set(await resultOf(test, {subject, host: plainHost, explain: false}), test);
+    }
+    const [worst] = findProblems([...testsByResult.keys()]);
+    const problem = worst!.failures.map(result => testsByResult.get(result)!);
+    const judged = [...testsByResult].map(([{shown}, test]) => judgedAs(test, shown));
+    return await question(judged, subject, {host, plainHost, watchdog, problem, isSelection});
+  } finally {
+    await Promise.all([plainHost.close(), host.close(), watchdog?.stop()]);
+  }
+}
+
+async function blame(draft: Draft): Promise<FunctionToFix & {readonly name: string}> {
+  const found = await diagnose(draft, functionToFix) as FunctionToFix;
+  return {...found, name: found.place.split(' ')[0]!};
+}
+
+describe('the failure of a direct test', () => {
+  it('names its function, without a rival, even if that lacks a statement', async () => {
+    const found = await blame({lab: '5', edits: {'election.ts': [KEEPS_LEADER, COUNTS_HALF]}});
+
+    expect(found.name).to.equal('becomeCandidate');
+    expect(found).to.not.have.any.keys('isUnsure', 'otherPlaces', 'remark');
+  });
+
+  it('names a function that is empty', async () => {
+    const body = 'if (term > server.state.currentTerm) becomeFollower(server, term);';
+    const selects = ({name}: ScenarioDefinition): boolean => name === 'first-observeterm';
+
+    expect((await blame({lab: '3', selects, edits: {'terms.ts': [[body, '']]}})).name)
+      .to.equal('observeTerm');
+  });
+
+  it('names the helper that threw, but not the log that refused an argument', async () => {
+    const edits = {'commit.ts': [
+      ['state.log.entryAt(index)', 'entryOf(server, index)'],
+      ['export function advance', 'function entryOf(server: RaftServer, index: number) {\n' +
+        '  return server.state.log.entryAt(index / 7);\n}\n\nexport function advance'],
+    ]} as const;
+
+    expect((await blame({lab: '4', edits})).name).to.equal('entryOf');
+  });
+
+  it('gets a line from an edit, although another function is wrong too', async () => {
+    const right = 'lastLogIndex >= state';
+    const found = await blame(
+      {lab: '5', edits: {'election.ts': [[right, 'lastLogIndex > state'], COUNTS_HALF]}});
+
+    expect(found.name).to.equal('handleRequestVote');
+    expect(found.remark).to.include(`Look near line ${lineOf('election.ts', right)}.`);
+  });
+
+  it('gets no line if another test of its function still fails with the edit', async () => {
+    const unobserved = ['observeTerm(server, results.term);', ''] as const;
+    const found = await blame({lab: '5', edits: {'election.ts': [COUNTS_HALF, unobserved]}});
+
+    expect([found.name, found.remark]).to.deep.equal(['receiveRequestVoteResults', undefined]);
+  });
+
+  it('gets no line if edits of two lines make up for each other', async () => {
+    const edits = {'terms.ts': [[
+      'if (term > server.state.currentTerm) becomeFollower(server, term);',
+      'const gap = server.state.currentTerm - term;\n  if (gap === 0) return;\n' +
+        '  const isOld = gap > 0;\n  if (isOld !== false) becomeFollower(server, term);',
+    ]]} as const;
+    const found = await blame({lab: '3', edits});
+
+    expect([found.name, found.remark]).to.deep.equal(['observeTerm', undefined]);
+  });
+
+  const EARLIER_MISTAKES = [
+    ['3', 1, 'log.ts', 'if (index === 0) return 0;', 'return 7;'],
+    ['5', 3, 'terms.ts', 'state.nextIndex = {};', 'server.resetElectionTimer();'],
+  ] as const;
+  for (const [lab, earlier, file, right, wrong] of EARLIER_MISTAKES) {
+    it(`in lab ${lab} waits for its cause in ${file}`, async () => {
+      const found = await diagnose({lab, edits: {[file]: [[right, wrong]]}}, findFixFirst);
+
+      expect(found).to.have.nested.property('lab.number', earlier);
+    });
+  }
+});
+
+describe('a direct test that was not selected', () => {
+  it('names the function, if it belongs to the same step or an earlier one', async () => {
+    const found = await blame({
+      lab: '5', isSelection: true, edits: {'election.ts': [KEEPS_LEADER, NEVER_WINS]},
+      selects: ({name}) => name === 'figure-8-d',
+    });
+
+    expect([found.name, found.remark]).to.deep.equal(
+      ['becomeCandidate', 'It fails a test of step 2: npx flotilla test 5 --id direct-stands']);
+  });
+
+  it('does not run if it belongs to a later step', async () => {
+    const failed = registry.find(findNamed('5').lab, 'up-to-date-1');
+    const host = new InProcessHost();
+    const results = await runUnselectedDirectTests(failed, [], {subject: layOver(), host});
+    await host.close();
+
+    expect([...new Set(results.map(({step}) => step))]).to.deep.equal([2, 3]);
+  });
+
+  it('is problem 1 in a run of a later step', () => {
+    const copy = copyOf('reference');
+    edit(copy.path, 'election.ts', ...KEEPS_LEADER);
+    edit(copy.path, 'election.ts', ...COUNTS_HALF);
+    const {out} = flotilla(['test', '5', '--step', '4', '--subject', copy.path]);
+    copy.clean();
+
+    expect(out).to.match(/^Problem 1 .*\n.* becomeCandidate .* \(a test of step 2\):$/m);
+    expect(out).to.include('\nFix first: becomeCandidate ');
+  });
+});
+
+describe('a failure without a direct test', () => {
+  it('only suspects a handler, because another function may have left a wrong state', async () => {
+    const found = await blame({
+      lab: '9', edits: {'paxos/paxos.ts': [['{ballot, promises: {}, value', '{ballot, value']]},
+      selects: test => !isDirect(test) && isTableOrStory(test) && !test.options.isSearched,
+    });
+
+    expect(found).to.include({name: 'receivePromised', isUnsure: true});
+  });
+
+  it('gets no line for a correct check that an edit could switch off', async () => {
+    const edits = {'warm-up/vote.ts': [[
+      'export function onTimeout(server: Server): void {\n  server.sendToOthers(\'VoteForMe\');',
+      'export function onTimeout(server: Server): void {\n  campaign(server);',
+    ]]} as const;
+    const found = await blame({lab: 'warm-up', edits, selects: () => true});
+
+    expect(found.remark ?? '').to.not.include('Look near');
+  });
+});
