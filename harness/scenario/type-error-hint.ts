@@ -1,5 +1,5 @@
 /**
- * Hints for type errors that come from writing Python.
+ * Hints for type errors that come from writing Python or Java, or from a missing check.
  *
  * Read next: report/report-ending.ts, which prints them.
  */
@@ -8,6 +8,8 @@ import {adviseImport} from '../host/import-advice';
 const SYNTAX = /^TS1\d{3}:/;
 const STRINGS_AND_COMMENTS = /(["'`])(?:\\.|(?!\1)[^\\])*\1|\/\/.*|\/\*.*?\*\//g;
 const STATE_FIELD = /'(currentTerm|votedFor|log|role|lastApplied|\w+Index)' .* type 'RaftServer'/;
+const MAY_BE_UNDEFINED = /possibly 'undefined'|\| undefined' is not assignable/;
+const RESULTS_FIELD = /'(\w+Index|conflictTerm)' does not exist on type 'AppendEntriesResults'/;
 
 const HINTS: readonly (readonly [error: RegExp, hint: string, code?: RegExp])[] = [
   [SYNTAX, 'A comment starts with //.', /(^|\s)# /],
@@ -27,6 +29,10 @@ const HINTS: readonly (readonly [error: RegExp, hint: string, code?: RegExp])[] 
   [/name '(min|max)'/, 'Write Math.min(…) and Math.max(…).'],
   [/'append' does not exist on type '.*\[\]'/, 'Write array.push(…).'],
   [/(on|of) type 'never'/, 'Does an empty array lack a type? Write names: string[] = [].'],
+  [/name '(int|long|float|double|Integer)'/, 'Write number, for whole numbers too.'],
+  [/name '(bool|str)'/, 'Write boolean for "bool", and string for "str".'],
+  [MAY_BE_UNDEFINED, 'Check that value for undefined. If it cannot be, write ! after it.'],
+  [RESULTS_FIELD, 'Check results.success first: a success and a refusal have different fields.'],
   [/type 'string'/i, '"in" loops over keys. Use "of" for values.', /\bfor *\(\w+ \w+ in /],
 ];
 

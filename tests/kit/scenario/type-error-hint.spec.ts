@@ -1,4 +1,4 @@
-/** Python in a TypeScript file gets a hint, from the real checker's errors. */
+/** Python in a TypeScript file, or a missing check, gets a hint, from the real checker's errors. */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -32,6 +32,12 @@ const TYPE_ERRORS = [
   ['a.append(1)', 'push'],
   ['class A { b = []; c = this.b[0].term; }', 'string[]'],
   ['for (const x in a) a.push(x);', '"of"'],
+  ['function f(index: int) {}', 'Write number'],
+  ['let isDone: bool;', 'boolean'],
+  ['const n: number = a.at(0);', 'write !'],
+  ['Math.max(new Map<string, number>().get("S2"));', 'write !'],
+  ['declare const s: import("#raft").RaftServer; s.state.log.entryAt(1).term', 'write !'],
+  ['declare const r: import("#raft").AppendEntriesResults; r.matchIndex', 'results.success'],
   ['a.push("x");'],
   ['new Set().append(1);'],
 ];
