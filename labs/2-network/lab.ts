@@ -20,9 +20,9 @@ export const lab: Lab = {
     4: ['that changes its', 'two receivers'],
     5: ['cut and heal', 'partitions', 'any number of messages', 'does not heal'],
     6: [
-      'controls', 'rates', 'time and chance', 'healing changes links',
-      'awkward messages are copied, also', 'the two copies of a', 'the debug log and the',
-      'a delay that the caller', 'a reordering that the caller',
+      'controls', 'rates', 'time and randomness', 'healing changes links',
+      'unusual messages are copied', 'the two copies of a', 'the debug log and the',
+      'setDelay copies', 'setReordering copies',
     ],
     7: [''],
   },

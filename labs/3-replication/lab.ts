@@ -22,11 +22,11 @@ export const lab: Lab = {
   ],
   testsByStep: {
     2: ['first function'],
-    3: ['answers by the rules', 'the rules of terms', 'election timer'],
-    4: ['a request begins', 'a new leader begins'],
+    3: ['a follower handles', 'the rules of terms', 'election timer'],
+    4: ['from nextIndex on', 'a new leader sets'],
     5: [
-      'results say', 'Figure 7', 'rules of terms: a leader st', 'rules of terms: results',
-      'at nextIndex: a follower',
+      'a leader updates', 'Figure 7', 'rules of terms: a leader st', 'rules of terms: results',
+      'nextIndex on: a follower',
     ],
     6: [''],
   },

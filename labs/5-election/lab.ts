@@ -22,7 +22,7 @@ export const lab: Lab = {
   testsByStep: {
     2: ['stands in a new term', 'first function'],
     3: ['a vote goes only', 'a server votes once', 'Figure 7'],
-    4: ['once a majority', 'two candidates', 'first election was not won'],
+    4: ['once a majority', 'two candidates', 'did not win its previous'],
     5: [''],
     6: ['random', 'Figure 8', 'every schedule'],
   },

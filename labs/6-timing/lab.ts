@@ -15,10 +15,10 @@ export const lab: Lab = {
     {file: 'reads.ts', functions: ['Reads']},
   ],
   testsByStep: {
-    2: ['timer restarts', 'first function', 'a new time', 'are spread', 'after T to 2T'],
+    2: ['the right events reset', 'first function', 'a new time', 'are spread', 'after T to 2T'],
     3: [
       '3B', 'staying the leader', 'what standing and leading cost', '3A',
-      'a restarted server waits from', 'a leader that learns of',
+      'a restarted server waits from', 'steps down waits',
     ],
     4: ['what entries cost'],
     5: [''],

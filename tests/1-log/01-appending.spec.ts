@@ -10,7 +10,7 @@ const options = {points: 0.1, module: 'log'};
 
 lab(1, 'log', () => {
   section('Figure 2', 'a log that grows', () => {
-    scenario('an empty log ends at index 0, in term 0', {
+    scenario('an empty log has lastIndex 0 and lastTerm 0', {
       ...options, name: 'empty',
     }, async ({object}) => {
       await new LogScript(object).holds('').run();
@@ -23,7 +23,7 @@ lab(1, 'log', () => {
       await new LogScript(object).start('1 1 2 5').holds('1 1 2 5').run();
     });
 
-    scenario('commands of every kind come back as they were', {
+    scenario('commands of every kind are returned unchanged', {
       ...options, name: 'commands', cases: 2,
     }, async ({object, seed}) => {
       const commands = seed === 2 ? AWKWARD_VALUES : [

@@ -23,29 +23,29 @@ interface Request {
 
 const checks: Request[] = [
   {log: '',          prev: '0/0', entries: '1',     after: '1',
-    because: 'nothing comes before the first entry'},
+    because: 'prevLogIndex 0 always matches'},
   {log: '',          prev: '0/0', entries: '',      after: '',
-    because: 'a heartbeat fits an empty log'},
+    because: 'an empty log accepts a heartbeat with prevLogIndex 0'},
   {log: '1 1',       prev: '2/1', entries: '1',     after: '1 1 1',
     because: 'the log has the entry before the new ones, in the right term'},
   {log: '1 1',       prev: '2/1', entries: '',      after: '1 1',
-    because: 'a heartbeat that fits changes nothing'},
+    because: 'a heartbeat that matches changes nothing'},
   {log: '1 1',       prev: '2/1', entries: '2 3',   after: '1 1 2 3',
-    because: 'the terms of new entries may rise'},
+    because: 'the terms of new entries may increase'},
   {log: '',          prev: '1/1', entries: '1',     after: 'refused',
-    because: 'an empty log has no entry 1'},
+    because: 'an empty log refuses prevLogIndex 1'},
   {log: '1 1',       prev: '3/1', entries: '1',     after: 'refused',
-    because: 'the log has no entry right after its end'},
+    because: 'prevLogIndex is one past the end of the log'},
   {log: '1 1',       prev: '9/1', entries: '1 1',   after: 'refused',
-    because: 'entries far after the end would leave a hole'},
+    because: 'prevLogIndex is far past the end of the log'},
   {log: '1 1',       prev: '9/1', entries: '',      after: 'refused',
-    because: 'a heartbeat is checked like any other'},
+    because: 'a heartbeat is checked like any other request'},
   {log: '1 1 2',     prev: '3/3', entries: '3',     after: 'refused',
-    because: 'the entry before the new ones is of an earlier term'},
+    because: 'the entry at prevLogIndex has an earlier term'},
   {log: '1 1 4 4',   prev: '3/3', entries: '3',     after: 'refused',
-    because: 'the entry before the new ones is of a later term'},
+    because: 'the entry at prevLogIndex has a later term'},
   {log: '1 1 2',     prev: '3/3', entries: '',      after: 'refused',
-    because: 'a heartbeat that names the wrong term is refused'},
+    because: 'a heartbeat with the wrong prevLogTerm is refused'},
 ];
 
 const conflicts: Request[] = [
@@ -60,11 +60,11 @@ const conflicts: Request[] = [
   {log: '1 2 2 2',   prev: '1/1', entries: '2 2 3', after: '1 2 2 3',
     because: 'only the last new entry conflicts'},
   {log: '1 2 4',     prev: '1/1', entries: '3',     after: '1 3',
-    because: 'entries of terms 2 and 4 give way to term 3 (Figure 8)'},
+    because: 'an entry of term 3 replaces entries of terms 2 and 4 (Figure 8)'},
   {log: '1 1 5 5',   prev: '2/1', entries: '2 2 2', after: '1 1 2 2 2',
-    because: 'an entry gives way to one of an earlier term'},
+    because: 'a new entry wins even if its term is earlier'},
   {log: '1 1',       prev: '1/1', entries: '4294967297', after: '1 4294967297',
-    because: 'terms can differ only beyond 32 bits'},
+    because: 'a term may be too large for 32 bits'},
 ];
 
 const late: Request[] = [
@@ -77,7 +77,7 @@ const late: Request[] = [
   {log: '1 1 2 2 3', prev: '2/1', entries: '',      after: '1 1 2 2 3',
     because: 'a heartbeat says nothing about the entries after prevLogIndex'},
   {log: '1 1 2 2 3', prev: '0/0', entries: '',      after: '1 1 2 2 3',
-    because: 'a heartbeat may name the beginning of the log'},
+    because: 'a heartbeat with prevLogIndex 0 removes nothing'},
   {log: '1 1 2',     prev: '1/1', entries: '1 2 2', after: '1 1 2 2',
     because: 'the request overlaps the end of the log and goes beyond it'},
 ];
@@ -86,20 +86,20 @@ const late: Request[] = [
 const figure6Leader = '1 1 1 2 3 3 3 3';
 const figure6 = [
   {follower: '1 1 1 2 3',       because: 'the first follower lacks three entries'},
-  {follower: '1 1 1 2 3 3 3 3', because: 'the second one lacks nothing'},
-  {follower: '1 1',             because: 'the third one lacks six entries'},
-  {follower: '1 1 1 2 3 3 3',   because: 'the fourth one lacks the last entry'},
+  {follower: '1 1 1 2 3 3 3 3', because: 'the second follower is up to date'},
+  {follower: '1 1',             because: 'the third follower lacks six entries'},
+  {follower: '1 1 1 2 3 3 3',   because: 'the fourth follower lacks the last entry'},
 ];
 
 /** The leader at the top of Figure 7, with the first entry of its own term. */
 const figure7Leader = '1 1 1 4 4 5 5 6 6 6 8';
 const figure7 = [
-  {follower: '1 1 1 4 4 5 5 6 6',         fits: 9,  because: 'follower a lacks an entry'},
-  {follower: '1 1 1 4',                   fits: 4,  because: 'follower b lacks many'},
-  {follower: '1 1 1 4 4 5 5 6 6 6 6',     fits: 10, because: 'follower c has one too many'},
-  {follower: '1 1 1 4 4 5 5 6 6 6 7 7',   fits: 10, because: 'follower d has two of term 7'},
-  {follower: '1 1 1 4 4 4 4',             fits: 5,  because: 'follower e has wrong ones of term 4'},
-  {follower: '1 1 1 2 2 2 3 3 3 3 3',     fits: 3,  because: 'follower f missed three terms'},
+  {follower: '1 1 1 4 4 5 5 6 6',         fits: 9,  because: '(a) lacks an entry'},
+  {follower: '1 1 1 4',                   fits: 4,  because: '(b) lacks many entries'},
+  {follower: '1 1 1 4 4 5 5 6 6 6 6',     fits: 10, because: '(c) has an extra entry'},
+  {follower: '1 1 1 4 4 5 5 6 6 6 7 7',   fits: 10, because: '(d) has two extra entries'},
+  {follower: '1 1 1 4 4 4 4',             fits: 5,  because: '(e) has two wrong entries'},
+  {follower: '1 1 1 2 2 2 3 3 3 3 3',     fits: 3,  because: '(f) has eight wrong entries'},
 ];
 
 lab(1, 'log', () => {
@@ -141,7 +141,7 @@ lab(1, 'log', () => {
   });
 
   section('Figure 6', 'several entries at once', () => {
-    table('one AppendEntries brings the rest of the log', {
+    table('one AppendEntries adds all missing entries', {
       points: 0.2, name: 'figure6', module: 'log',
     }, figure6, async ({object}, {follower}) => {
       const count = termsOf(follower).length;

@@ -14,7 +14,7 @@ const entry = {term: 1, command: {put: {key: 'k', values: [1, 2]}}};
 const other = {term: 2, command: ['a', {b: 'c'}]};
 
 lab(1, 'log', () => {
-  section('§5.3', 'objects that came in', () => {
+  section('§5.3', 'objects that are passed in', () => {
     scenario('the caller cannot change an entry that was appended', {
       ...options, name: 'entry-in',
     }, async ({object}) => {
@@ -35,7 +35,7 @@ lab(1, 'log', () => {
         .run();
     });
 
-    scenario('awkward commands are copied in and out, also if they are frozen in part', {
+    scenario('unusual commands are copied in and out, even if they are partly frozen', {
       ...options, points: 0.05, name: 'awkward-copies',
     }, async ({object}) => {
       for (const command of DEALT_VALUES) {
@@ -69,7 +69,7 @@ lab(1, 'log', () => {
     });
   });
 
-  section('§5.3', 'objects that are handed out', () => {
+  section('§5.3', 'objects that are returned', () => {
     scenario('changing an entry from entryAt does not change the log', {
       ...options, name: 'entry-out',
     }, async ({object}) => {

@@ -16,11 +16,11 @@ interface BadIndex {
 }
 
 const indexes: BadIndex[] = [
-  {index: -1, because: 'no index is below 0'},
-  {index: 1.5, because: 'an index is a whole number'},
-  {index: {$special: 'NaN'}, because: 'NaN is no index'},
-  {index: {$special: 'Infinity'}, because: 'an index is finite'},
-  {index: '1', because: 'a string is no number, although + and < accept it'},
+  {index: -1, because: 'the index is negative'},
+  {index: 1.5, because: 'the index is 1.5'},
+  {index: {$special: 'NaN'}, because: 'the index is NaN'},
+  {index: {$special: 'Infinity'}, because: 'the index is Infinity'},
+  {index: '1', because: 'the index is a string'},
 ];
 
 interface BadEntries {
@@ -37,29 +37,29 @@ const after2 = (...entries: ScriptValue[]): readonly ScriptValue[] => [2, 1, ent
 const NAN: ScriptValue = {$special: 'NaN'};
 
 const terms: BadEntries[] = [
-  {method: 'append', given: [entry(0)], log: '', because: 'the first term is 1, not 0'},
-  {method: 'append', given: [entry(4.5)], because: 'no election has half a term'},
-  {method: 'append', given: [entry(NAN)], because: 'NaN is no term: no comparison with it holds'},
-  {method: 'append', given: [entry('4')], because: 'a string is no term'},
-  {method: 'appendEntries', given: after2(entry(-1)), because: 'no term is below 0'},
-  {method: 'appendEntries', given: after2(entry(NAN)), because: 'NaN is no term to send either'},
+  {method: 'append', given: [entry(0)], log: '', because: 'append gets term 0'},
+  {method: 'append', given: [entry(4.5)], because: 'append gets term 4.5'},
+  {method: 'append', given: [entry(NAN)], because: 'append gets NaN as the term'},
+  {method: 'append', given: [entry('4')], because: 'append gets a string as the term'},
+  {method: 'appendEntries', given: after2(entry(-1)), because: 'appendEntries gets term -1'},
+  {method: 'appendEntries', given: after2(entry(NAN)), because: 'appendEntries gets NaN as a term'},
   {
     method: 'appendEntries', given: after2(entry(5), entry('5')),
-    because: 'the second entry is bad, and the first is not kept',
+    because: 'the second entry is bad, so the first must not be stored either',
   },
   {
     method: 'appendEntries', given: after2(entry(5), entry(4)),
-    because: 'terms may not fall from one new entry to the next',
+    because: 'the term decreases from one new entry to the next',
   },
   {
     method: 'appendEntries', given: [4, 4, [entry(3)]],
-    because: 'terms may not fall from prevLogTerm to the first entry',
+    because: 'the first new entry has a term below prevLogTerm',
   },
 ];
 
 lab(1, 'log', () => {
   section('Figure 2', 'bad indexes', () => {
-    table('a bad index is refused', {
+    table('a bad index causes an error', {
       points: 0.25, name: 'bad-index', module: 'log',
     }, indexes, async ({object}, {index}) => {
       await new LogScript(object).start(LOG)
@@ -72,7 +72,7 @@ lab(1, 'log', () => {
   });
 
   section('§5.3', 'bad terms', () => {
-    table('an entry with a bad term is refused', {
+    table('an entry with a bad term causes an error', {
       points: 0.35, name: 'bad-term', module: 'log',
     }, terms, async ({object}, {method, given, log = LOG}) => {
       await new LogScript(object).start(log).refuses(method, given, 'term').holds(log).run();

@@ -12,7 +12,7 @@ const HISTORIES = 6;
 
 lab(1, 'log', () => {
   section('Figure 3', 'random histories', () => {
-    scenario('after random requests a log holds what the rules say', {
+    scenario('a log has the right entries after random requests', {
       points: 0.8, name: 'histories', module: 'log',
       // The first three catch every known mistake: in the 5th, checks that are left out show.
       seeds: seedsUpTo(20, {first: [5]}),

@@ -15,7 +15,7 @@ interface BrokenLog {
 const broken: BrokenLog[] = [
   {
     name: 'cuts-always',
-    because: 'a request cuts what follows its entries, conflict or not',
+    because: 'a request removes the entries after its last one, even without a conflict',
     hint: 'What if an old, short request arrives after a longer one?',
   },
   {
@@ -48,22 +48,22 @@ const broken: BrokenLog[] = [
     hint: 'Can a caller still change an object inside a command that it has appended?',
   },
   {
-    name: 'lends-entries', because: 'it returns its own entries instead of copies',
+    name: 'lends-entries', because: 'the log returns its own entries instead of copies',
     hint: 'What happens to the log if the caller of entryAt changes the entry that it got?',
   },
   {
     name: 'later-term-wins',
-    because: 'in a conflict it keeps its own entries if they are of a later term',
+    because: 'in a conflict the log keeps its own entries if they have a later term',
     hint: 'Which term wins a conflict (Figure 8)?',
   },
   {
     name: 'half-done',
-    because: 'it stores the first entries of a request that it refuses because of a later one',
+    because: 'the log throws for a bad entry, but has already stored the entries before it',
     hint: 'What does the log hold after it has refused a request because of its second entry?',
   },
   {
     name: 'lets-terms-fall',
-    because: 'append accepts an entry whose term is earlier than that of the last one',
+    because: 'append accepts an entry with a term below lastTerm',
     hint: 'Which terms may follow an entry of term 3?',
   },
 ];

@@ -14,7 +14,7 @@ import {
 
 lab(2, 'network', () => {
   section('§2', 'sending and receiving', () => {
-    scenario('a message arrives once, and not while it is being sent', {
+    scenario('a message arrives once, and only after send has returned', {
       points: 0.2, module: 'network', name: 'asynchronous',
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});
@@ -36,7 +36,7 @@ lab(2, 'network', () => {
       await network.expectReach({S1: all, S2: all, S3: all, S4: all, S5: all}, ARRIVES);
     });
 
-    scenario('any JSON is a message, also null, false, 0 and the empty text', {
+    scenario('any JSON value is a message, even null, false, 0 and the empty string', {
       points: 0.1, module: 'network', name: 'any-json', cases: 2,
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});
@@ -49,7 +49,7 @@ lab(2, 'network', () => {
       await network.expectReceived('S2', {from: 'S1', messages}, ANY_JSON);
     });
 
-    scenario('messages that take the same time arrive in the order sent', {
+    scenario('messages with the same delay arrive in the order sent', {
       points: 0.1, module: 'network', name: 'in-order',
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});
@@ -114,7 +114,7 @@ lab(2, 'network', () => {
       await network.expectReceived('S2', {from: 'S1', messages: ['on its way']}, STILL_COMES);
     });
 
-    scenario('a restarted server loses waiting messages, and gets those on their way', {
+    scenario('a restart loses the messages that have arrived, but not those still on their way', {
       points: 0.15, module: 'network', name: 'restart',
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});

@@ -29,7 +29,7 @@ lab(2, 'network', () => {
       await network.expectReceived('S2', {from: 'S1', messages: [BALLOT]}, SENT_AS_IT_WAS);
     });
 
-    scenario('awkward messages are copied, also if they are frozen in part', {
+    scenario('unusual messages are copied, even if they are partly frozen', {
       points: 0.05, module: 'network', name: 'awkward-copies',
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});
@@ -103,7 +103,7 @@ lab(2, 'network', () => {
       await network.expectReceived('S2', {from: 'S1', messages: [BALLOT]}, OWN_COPY);
     });
 
-    scenario('a delay that the caller changes afterwards stays as it was set', {
+    scenario('setDelay copies its argument, so the caller may change it later', {
       points: 0.05, module: 'network', name: 'settings-copied',
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});
@@ -117,7 +117,7 @@ lab(2, 'network', () => {
       await network.expectArrivals('S2', {withinMs: 20, atMs: [10]}, SETTINGS_COPIED);
     });
 
-    scenario('a reordering that the caller changes afterwards stays as it was set', {
+    scenario('setReordering copies its argument, so the caller may change it later', {
       points: 0.05, module: 'network', name: 'reordering-copied',
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});

@@ -42,14 +42,14 @@ const alone = {S1: 'S1', S2: 'S2', S3: 'S3', S4: 'S4'};
 const all = 'S1 S2 S3 S4';
 const partitions: readonly PartitionCase[] = [
   {groups: 'S1 S2 | S3 S4', reach: {S1: 'S1 S2', S2: 'S1 S2', S3: 'S3 S4', S4: 'S3 S4'},
-    because: 'each group keeps its own links'},
+    because: 'servers in the same group still reach each other'},
   {groups: 'S1 | S2 S3 S4', reach: {S1: 'S1', S2: 'S2 S3 S4', S3: 'S2 S3 S4', S4: 'S2 S3 S4'},
-    because: 'a group of one is alone'},
+    because: 'a server that is alone in its group reaches only itself'},
   {groups: 'S2 S4', reach: {...alone, S2: 'S2 S4', S4: 'S2 S4'},
-    because: 'each server that is in no group is alone'},
+    because: 'a server that is in no group reaches only itself'},
   {groups: 'S1 S2 S3 S4', reach: {S1: all, S2: all, S3: all, S4: all},
-    because: 'one group of all cuts nothing'},
-  {groups: '', reach: alone, because: 'no group at all leaves everybody alone'},
+    because: 'nothing is cut if all servers are in one group'},
+  {groups: '', reach: alone, because: 'without groups, each server reaches only itself'},
 ];
 
 interface CutCase extends Row {
@@ -61,13 +61,18 @@ interface CutCase extends Row {
 }
 
 const cuts: readonly CutCase[] = [
-  {sent: 'cut', between: 'cut', due: 'cut', arrives: false, because: 'cut the whole time'},
-  {sent: 'cut', between: 'cut', due: 'whole', arrives: false, because: 'cut when it is sent'},
+  {sent: 'cut', between: 'cut', due: 'cut', arrives: false,
+    because: 'the link is cut the whole time'},
+  {sent: 'cut', between: 'cut', due: 'whole', arrives: false,
+    because: 'the link is cut when the message is sent'},
   {sent: 'cut', between: 'whole', due: 'whole', arrives: false,
-    because: 'no message waits for a link to heal'},
-  {sent: 'whole', between: 'cut', due: 'cut', arrives: false, because: 'cut when it is due'},
-  {sent: 'cut', between: 'whole', due: 'cut', arrives: false, because: 'cut at both moments'},
-  {sent: 'whole', between: 'cut', due: 'whole', arrives: true, because: 'whole at both moments'},
+    because: 'the link heals right after the message is sent'},
+  {sent: 'whole', between: 'cut', due: 'cut', arrives: false,
+    because: 'the link is cut when the message is due'},
+  {sent: 'cut', between: 'whole', due: 'cut', arrives: false,
+    because: 'the link is cut at both moments, but works in between'},
+  {sent: 'whole', between: 'cut', due: 'whole', arrives: true,
+    because: 'a cut between these two moments does no harm'},
 ];
 
 lab(2, 'network', () => {
@@ -86,7 +91,7 @@ lab(2, 'network', () => {
   });
 
   section('§2', 'a message on a link that is cut and healed', () => {
-    table('a message needs its link when it is sent and when it is due', {
+    table('a message is dropped if its link is cut when it is sent or due', {
       points: 0.25, module: 'network', name: 'cut-when',
     }, cuts, async (scene, {sent, between, due, arrives}) => {
       const network = new NetworkScript(scene, {servers: 2});

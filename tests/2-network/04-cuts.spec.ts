@@ -21,7 +21,7 @@ lab(2, 'network', () => {
       await network.expectReach({S1: 'S1 S2 S3', S2: 'S1 S2 S3', S3: 'S1 S2 S3'}, HEALED);
     });
 
-    scenario('a one-way cut cuts one way', {
+    scenario('a one-way cut leaves the other direction working', {
       points: 0.2, module: 'network', name: 'one-way',
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 3});

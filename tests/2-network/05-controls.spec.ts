@@ -20,21 +20,22 @@ interface ExactCase extends Row {
 }
 
 const exact: readonly ExactCase[] = [
-  {set: network => network.setLoss(0), atMs: [0], because: 'a loss of 0 loses nothing'},
-  {set: network => network.setLoss(1), atMs: [], because: 'a loss of 1 loses everything'},
+  {set: network => network.setLoss(0), atMs: [0], because: 'setLoss(0) loses nothing'},
+  {set: network => network.setLoss(1), atMs: [], because: 'setLoss(1) loses everything'},
   {set: network => network.setDuplication(0), atMs: [0],
-    because: 'a duplication of 0 doubles nothing'},
+    because: 'setDuplication(0) duplicates nothing'},
   {set: network => network.setDuplication(1), atMs: [0, 0],
-    because: 'a duplication of 1 doubles everything, once'},
-  {set: network => network.setDelay(7), atMs: [7], because: 'a delay from 7 to 7ms is 7ms'},
+    because: 'setDuplication(1) delivers every message twice'},
+  {set: network => network.setDelay(7), atMs: [7],
+    because: 'the delay is 7ms if min and max are both 7'},
   {set: network => {
     network.setDelay(7);
     network.setReordering({reorderProbability: 0, delayMsMin: 5, delayMsMax: 5});
-  }, atMs: [7], because: 'a reordering of 0 holds nothing back'},
+  }, atMs: [7], because: 'reorderProbability 0 holds nothing back'},
   {set: network => {
     network.setDelay(7);
     network.setReordering({reorderProbability: 1, delayMsMin: 5, delayMsMax: 5});
-  }, atMs: [12], because: 'a reordering of 1 holds everything back, on top of its delay'},
+  }, atMs: [12], because: 'reorderProbability 1 adds an extra delay to every message'},
 ];
 
 interface RefusalCase extends Row {
@@ -43,27 +44,27 @@ interface RefusalCase extends Row {
 
 const NaN_: ScriptValue = {$special: 'NaN'};
 const refusals: readonly RefusalCase[] = [
-  {call: ['createEndpoint', 'S9'], because: 'there is no S9 to put on the network'},
-  {call: ['send', 'S9', 'a'], because: 'there is no S9 to send to'},
-  {call: ['cutOff', 'S9'], because: 'there is no S9 to cut off'},
-  {call: ['cutOneWay', 'S1', 'S9'], because: 'no link leads to S9'},
-  {call: ['cutOneWay', 'S9', 'S1'], because: 'no link leads from S9'},
-  {call: ['partition', [['S1'], ['S2', 'S9']]], because: 'no group has an S9'},
-  {call: ['setLoss', 1.5], because: 'no loss is above 1'},
-  {call: ['setLoss', NaN_], because: 'NaN is no probability'},
-  {call: ['setDuplication', -0.1], because: 'no chance below 0'},
+  {call: ['createEndpoint', 'S9'], because: 'createEndpoint gets an unknown server'},
+  {call: ['send', 'S9', 'a'], because: 'send gets an unknown server'},
+  {call: ['cutOff', 'S9'], because: 'cutOff gets an unknown server'},
+  {call: ['cutOneWay', 'S1', 'S9'], because: 'cutOneWay gets an unknown receiver'},
+  {call: ['cutOneWay', 'S9', 'S1'], because: 'cutOneWay gets an unknown sender'},
+  {call: ['partition', [['S1'], ['S2', 'S9']]], because: 'partition gets an unknown server'},
+  {call: ['setLoss', 1.5], because: 'setLoss gets a probability above 1'},
+  {call: ['setLoss', NaN_], because: 'setLoss gets NaN'},
+  {call: ['setDuplication', -0.1], because: 'setDuplication gets a negative probability'},
   {call: ['setDelay', {delayMsMin: -1, delayMsMax: 5}],
-    because: 'nothing arrives before it was sent'},
+    because: 'setDelay gets a negative delay'},
   {call: ['setDelay', {delayMsMin: 0, delayMsMax: 2.5}],
-    because: 'a delay is in whole milliseconds'},
+    because: 'delayMsMax is not a whole number'},
   {call: ['setDelay', {delayMsMin: 6, delayMsMax: 5}],
-    because: 'a range does not end before it begins'},
+    because: 'delayMsMin is above delayMsMax'},
   {call: ['setReordering', {reorderProbability: 2, delayMsMin: 1, delayMsMax: 2}],
-    because: 'no reordering is above 1'},
+    because: 'reorderProbability is above 1'},
   {call: ['setReordering', {reorderProbability: 1, delayMsMin: 1, delayMsMax: NaN_}],
-    because: 'NaN is no delay'},
+    because: 'setReordering gets NaN as a delay'},
   {call: ['setDelay', {delayMsMin: 0.5, delayMsMax: 3}],
-    because: 'a delay begins at a whole millisecond, too'},
+    because: 'delayMsMin is not a whole number'},
 ];
 
 interface EventCase extends Row {
@@ -84,12 +85,12 @@ const events: readonly EventCase[] = [
   {set: network => network.cutOneWay('S2', 'S1'), meanwhile: network => network.cutOff('S2'),
     events: ['sent', 'cut'], because: 'its link is cut when it is due'},
   {set: network => network.setDuplication(1),
-    events: ['sent', 'duplicated', 'delivered', 'delivered'], because: 'it is doubled'},
+    events: ['sent', 'duplicated', 'delivered', 'delivered'], because: 'it is duplicated'},
 ];
 
 lab(2, 'network', () => {
   section('§2', 'controls', () => {
-    table('settings at their limits leave nothing to chance', {
+    table('extreme settings always give the same result', {
       points: 0.2, module: 'network', name: 'exact',
     }, exact, async (scene, {set, atMs}) => {
       for (const [n, fixedRandom] of EXTREMES.entries()) {

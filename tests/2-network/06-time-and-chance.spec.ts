@@ -21,7 +21,7 @@ async function wildRun(network: NetworkScript): Promise<readonly Arrival[]> {
 }
 
 lab(2, 'network', () => {
-  section('the network', 'time and chance', () => {
+  section('the network', 'time and randomness', () => {
     scenario('the network waits with schedule() only, and sets no timer', {
       points: 0.15, module: 'network', name: 'no-timer',
     }, async scene => {
@@ -34,7 +34,7 @@ lab(2, 'network', () => {
       await network.expectNoTimer(NO_TIMER);
     });
 
-    scenario('the same random numbers give the same run, and others another run', {
+    scenario('the same random numbers give the same run, and different ones do not', {
       points: 0.2, module: 'network', name: 'repeatable',
     }, async scene => {
       const start = {servers: 2, seed: scene.seed};

@@ -24,13 +24,13 @@ interface MessageCase extends Row {
 }
 
 const messages: readonly MessageCase[] = [
-  {value: {term: 1}, because: 'an object'},
+  {value: {term: 1}, because: 'the message is an object'},
   {value: null, because: 'null is a message, too'},
-  {value: 'ä', because: 'one character, two bytes'},
-  {value: '🚀', because: 'one sign, four bytes'},
-  {value: 'x'.repeat(300), because: 'a length of two bytes'},
-  {value: 'x'.repeat(70_000), because: 'a length of three bytes'},
-  {value: 'x'.repeat(630_000), because: 'a message as large as a snapshot'},
+  {value: 'ä', because: 'the character ä takes two bytes'},
+  {value: '🚀', because: 'an emoji takes four bytes'},
+  {value: 'x'.repeat(300), because: 'the length is above 255'},
+  {value: 'x'.repeat(70_000), because: 'the length is above 65,535'},
+  {value: 'x'.repeat(630_000), because: 'the message has 630,000 characters'},
 ];
 
 interface StreamCase extends Row {
@@ -47,40 +47,47 @@ const streams: readonly StreamCase[] = [
   {parts: [message(null), message(false), message(0), message('')],
     because: 'null, false, 0 and "" are messages',
     hint: 'How does your code tell "no message" from `false`, `0` or `\'\'`?'},
-  {parts: [message('ä🚀'), message('x'.repeat(300))], because: 'the length counts bytes'},
-  {parts: [beginning(message('a'), 6)], because: 'half a frame is no frame yet',
+  {parts: [message('ä🚀'), message('x'.repeat(300))],
+    because: 'the length counts bytes, not characters'},
+  {parts: [beginning(message('a'), 6)], because: 'an incomplete frame is not returned yet',
     hint: 'Does your code treat the end of a chunk as the end of a frame?'},
-  {parts: [broken(''), message('next')], because: 'the empty frame is no JSON',
+  {parts: [broken(''), message('next')], because: 'an empty frame is not valid JSON',
     hint: 'When is a frame of 0 bytes complete, and what happens to the rest of the chunk?'},
-  {parts: [broken('{"term":'), message('next')], because: 'half an object is no JSON',
+  {parts: [broken('{"term":'), message('next')], because: 'half an object is not valid JSON',
     hint: 'What happens to the rest of the chunk when JSON.parse throws?'},
-  {parts: [broken([0x22, 0xff, 0x22]), message('next')], because: 'a byte that is no UTF-8',
+  {parts: [broken([0x22, 0xff, 0x22]), message('next')],
+    because: 'a frame has a byte that is not valid UTF-8',
     hint: 'What does a text decoder do with bytes that are not valid UTF-8, unless told to be ' +
       'strict?'},
-  {parts: [message('x'.repeat(70_000)), message('next')], because: 'the limit itself is allowed',
+  {parts: [message('x'.repeat(70_000)), message('next')],
+    because: 'a frame exactly at the size limit is allowed',
     hint: 'Is the length compared with > or with >=, and without its own four bytes?'},
-  {parts: [oversize(FRAME_BYTES_MAX + 1), message('next')], because: 'one byte above the limit',
+  {parts: [oversize(FRAME_BYTES_MAX + 1), message('next')],
+    because: 'a frame one byte above the limit is oversize',
     hint: 'How many bytes are skipped, and what happens to the rest of the chunk?'},
-  {parts: [message('a'), announced(2 ** 32 - 1)], because: 'a length of 4 GiB is not below zero',
+  {parts: [message('a'), announced(2 ** 32 - 1)],
+    because: 'a length of almost 4 GiB must not be read as a negative number',
     hint: 'Is the length read as unsigned, and checked before any memory is allocated?'},
-  {parts: [broken([0x31, 0xc3]), message('next')], because: 'a frame ends in half a character',
+  {parts: [broken([0x31, 0xc3]), message('next')],
+    because: 'a frame ends in the middle of a character',
     hint: 'Does your text decoder keep bytes of one frame for the next?'},
   {parts: [message('x'.repeat(630_000))], limit: 1_000_000, because: 'a chunk can be very large',
     hint: 'What does push(...bytes) do with very many bytes?'},
 ];
 
 const splits: readonly StreamCase[] = [
-  {parts: [message({term: 1})], because: 'in the length, in the body'},
+  {parts: [message({term: 1})], because: 'inside the length or the body'},
   {parts: [message('ä🚀')], because: 'in the middle of a character'},
-  {parts: [message('x'.repeat(258))], because: 'in a length of two bytes'},
+  {parts: [message('x'.repeat(258))], because: 'inside a length above 255'},
   {parts: [message('a'), message('b')], because: 'between two frames'},
-  {parts: [broken(''), broken('{'), message('next')], because: 'around frames that are no JSON'},
+  {parts: [broken(''), broken('{'), message('next')],
+    because: 'around frames that are not valid JSON'},
 ];
 
 /** Its limit is low, so that a frame above it can be cut everywhere. */
 const oversizeSplits: readonly StreamCase[] = [
-  {parts: [message('a'), oversize(9), message('next')], because: 'between other frames'},
-  {parts: [oversize(9), oversize(40), message('next')], because: 'two of them back to back'},
+  {parts: [message('a'), oversize(9), message('next')], because: 'it is between two valid frames'},
+  {parts: [oversize(9), oversize(40), message('next')], because: 'another one follows it'},
 ];
 
 lab(2, 'network', () => {
@@ -93,7 +100,7 @@ lab(2, 'network', () => {
   });
 
   section('framing', 'decoding', () => {
-    table('a stream in one chunk gives its frames', {
+    table('the decoder reads all frames in one chunk', {
       points: 0.4, module: 'framing', name: 'chunk',
     }, streams, async (scene, {parts, hint, limit = FRAME_BYTES_MAX}) => {
       const stream = streamOf(parts);
@@ -101,7 +108,7 @@ lab(2, 'network', () => {
         .expectFrames(stream, [inOneChunk(stream)], hinting(DECODED, hint));
     });
 
-    table('a stream in any pieces gives the same frames', {
+    table('the frames are the same wherever the stream is split', {
       points: 0.45, module: 'framing', name: 'split',
     }, splits, async (scene, {parts}) => {
       const stream = streamOf(parts);
@@ -109,7 +116,7 @@ lab(2, 'network', () => {
         .expectFrames(stream, [...inTwoEverywhere(stream), byteByByte(stream)], ANY_CHUNKS);
     });
 
-    table('an oversize frame in any pieces does not harm the frames around it', {
+    table('an oversize frame is skipped, wherever the stream is split', {
       points: 0.2, module: 'framing', name: 'oversize-split',
     }, oversizeSplits, async (scene, {parts}) => {
       const stream = streamOf(parts);

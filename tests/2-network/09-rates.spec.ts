@@ -13,7 +13,7 @@ const A_QUARTER = boundsOf({among: MESSAGES, probability: 0.25});
 
 lab(2, 'network', () => {
   section('§2', 'rates', () => {
-    scenario('a loss of 0.25 loses about a quarter of the messages, independently', {
+    scenario('setLoss(0.25) loses about a quarter of the messages, at random', {
       points: 0.1, module: 'network', name: 'loss-rate', seeds: seedsUpTo(2),
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});
@@ -36,7 +36,7 @@ lab(2, 'network', () => {
       }, EACH_ON_ITS_OWN);
     });
 
-    scenario('a duplication of 0.25 doubles about a quarter of the messages', {
+    scenario('setDuplication(0.25) duplicates about a quarter of the messages', {
       points: 0.1, module: 'network', name: 'duplication-rate', seeds: seedsUpTo(2),
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});
@@ -51,7 +51,7 @@ lab(2, 'network', () => {
       }, RATE);
     });
 
-    scenario('delays are whole milliseconds, each from min to max equally likely', {
+    scenario('every whole number from min to max is equally likely as a delay', {
       points: 0.1, module: 'network', name: 'delay-range', seeds: seedsUpTo(2),
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});
@@ -97,7 +97,7 @@ lab(2, 'network', () => {
       }, OWN_DELAY);
     });
 
-    scenario('a reordering of 0.25 holds back about a quarter of the messages', {
+    scenario('reorderProbability 0.25 holds back about a quarter of the messages', {
       points: 0.1, module: 'network', name: 'reordering-rate', seeds: seedsUpTo(2),
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});

@@ -14,7 +14,7 @@ const ANY_CONTENT = hinting(DECODED, 'Does your code treat some character or fie
 
 lab(2, 'network', () => {
   section('§2', 'random worlds', () => {
-    scenario('each copy of a message arrives or is lost, once, and none is invented', {
+    scenario('each copy of a message arrives once or is dropped, and nothing else arrives', {
       points: 0.1, module: 'network', name: 'random-network', seeds: seedsUpTo(20),
       faults: ['loss', 'duplication', 'reordering', 'delay', 'cut', 'restart'],
       mustReach: ['duplicated', 'delivered', 'lost', 'cut'],
@@ -28,13 +28,13 @@ lab(2, 'network', () => {
   });
 
   section('framing', 'random worlds', () => {
-    scenario('any messages come back as they were sent, in any chunks', {
+    scenario('random messages are decoded unchanged, however the stream is split', {
       points: 0.1, module: 'framing', name: 'random-streams', seeds: seedsUpTo(10),
     }, async scene => {
       await new RandomStreams(scene).expectRoundTrip({tries: 5});
     });
 
-    scenario('awkward messages come back, and so do very many and very long ones', {
+    scenario('unusual messages are decoded unchanged, even very many or very long ones', {
       points: 0.05, module: 'framing', name: 'varied-streams',
     }, async scene => {
       const streams = new RandomStreams(scene);

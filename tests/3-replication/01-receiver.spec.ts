@@ -14,77 +14,79 @@ import type {HintCase, ReceiverCase} from './receiver';
 
 const requests: ReceiverCase[] = [
   {log: '', request: {term: 1, prev: '0/0', entries: '1'}, answer: 'success 1', then: '1',
-    because: 'nothing stands before the first entry'},
+    because: 'it accepts entries with prevLogIndex 0'},
   {log: '', request: {term: 1, prev: '0/0'}, answer: 'success 0', then: '',
-    because: 'a heartbeat before the first entry matches every log'},
+    because: 'it accepts a heartbeat with prevLogIndex 0'},
   {log: '1 1', request: {term: 2, prev: '2/1', entries: '2 2'}, answer: 'success 4',
-    then: '1 1 2 2', because: 'the entry before the new ones matches'},
+    then: '1 1 2 2', because: 'it accepts if its entry at prevLogIndex matches'},
   {log: '1', request: {term: 5, prev: '1/1', entries: '1 3 5'}, answer: 'success 4',
     then: '1 1 3 5', because: 'each entry keeps the term in which it was created'},
   {log: '1', request: {term: 1, prev: '2/1', entries: '1'}, answer: 'refused', then: '1',
-    because: 'its log ends before prevLogIndex, and a log has no holes'},
+    because: 'it refuses if its log ends before prevLogIndex'},
   {log: '1 1', request: {term: 2, prev: '2/2', entries: '2'}, answer: 'refused', then: '1 1',
-    because: 'its entry at prevLogIndex is of an earlier term'},
+    because: 'it refuses if its entry at prevLogIndex has an earlier term'},
   {log: '1 3', request: {term: 4, prev: '2/2', entries: '4'}, answer: 'refused', then: '1 3',
-    because: 'its entry at prevLogIndex is of a later term'},
+    because: 'it refuses if its entry at prevLogIndex has a later term'},
   {log: '1 1 2 2', request: {term: 3, prev: '2/1', entries: '3'}, answer: 'success 3',
     then: '1 1 3', because: 'a conflicting entry is removed, with all that follow it'},
   {log: '1 1 2 2 2', request: {term: 3, prev: '1/1', entries: '1 2 3'}, answer: 'success 4',
     then: '1 1 2 3', because: 'the conflict may lie in the middle of the new entries'},
   {log: '1 3', currentTerm: 4, request: {term: 4, prev: '1/1', entries: '2'},
     answer: 'success 2', then: '1 2',
-    because: 'an entry of an earlier term may take its place (Figure 8, d)'},
+    because: 'an entry may be replaced by one with an earlier term (Figure 8, d)'},
   {log: '1 1 2', request: {term: 2, prev: '1/1', entries: '1'}, answer: 'success 2',
-    then: '1 1 2', because: 'an old, shorter request confirms no more than it carries'},
+    then: '1 1 2', because: 'for an old, short request, matchIndex is that request\'s last index'},
   {log: '1 1', request: {term: 1, prev: '0/0', entries: '1 1'}, answer: 'success 2',
     then: '1 1', because: 'a request that arrives twice changes nothing the second time'},
   {log: '1 1', request: {term: 2, prev: '0/0', entries: '1 1 2'}, answer: 'success 3',
     then: '1 1 2', because: 'the entries that are already there stay, and the new ones follow'},
   {log: '1 1 2 2', request: {term: 3, prev: '2/1'}, answer: 'success 2', then: '1 1 2 2',
-    because: 'a heartbeat removes nothing and confirms prevLogIndex alone'},
+    because: 'a heartbeat removes nothing, and matchIndex is its prevLogIndex'},
   {log: '1 1 2', request: {term: 3, prev: '3/3'}, answer: 'refused', then: '1 1 2',
-    because: 'a heartbeat makes the consistency check: another term'},
+    because: 'it refuses a heartbeat with the wrong prevLogTerm'},
   {log: '1 1', request: {term: 1, prev: '3/1'}, answer: 'refused', then: '1 1',
-    because: 'a heartbeat makes the consistency check: no entry'},
+    because: 'it refuses a heartbeat if it has no entry at prevLogIndex'},
   {log: '1 1', currentTerm: 3, request: {term: 2, prev: '1/1', entries: '2'}, answer: 'stale',
-    then: '1 1', because: 'its sender is a leader of an earlier term'},
+    then: '1 1', because: 'it does not accept a request from an earlier term'},
   {log: '1 1 2', currentTerm: 3, request: {term: 2, prev: '3/2', entries: '2'},
     answer: 'stale', then: '1 1 2',
-    because: 'a leader of an earlier term is refused even if its entries fit'},
+    because: 'an earlier term is not accepted even if the logs match'},
 ];
 
 const hints: HintCase[] = [
-  {log: '', prev: '3/1', hint: {conflictIndex: 1}, because: 'its log is empty'},
-  {log: '1 1 1', prev: '6/2', hint: {conflictIndex: 4}, because: 'its log ends at index 3'},
-  {log: '1 1 1', prev: '4/2', hint: {conflictIndex: 4}, because: 'its log ends right before'},
+  {log: '', prev: '3/1', hint: {conflictIndex: 1}, because: 'the follower\'s log is empty'},
+  {log: '1 1 1', prev: '6/2', hint: {conflictIndex: 4},
+    because: 'the follower\'s log ends at index 3'},
+  {log: '1 1 1', prev: '4/2', hint: {conflictIndex: 4},
+    because: 'the log ends just before prevLogIndex'},
   {log: '1 1 2 2 2', prev: '5/3', hint: {conflictTerm: 2, conflictIndex: 3},
-    because: 'its term 2 begins at index 3'},
+    because: 'the conflicting term begins at index 3'},
   {log: '1 2 2 3 3', prev: '3/4', hint: {conflictTerm: 2, conflictIndex: 2},
-    because: 'the term that counts is the one at prevLogIndex'},
+    because: 'conflictTerm is the term at prevLogIndex, not lastTerm'},
   {log: '1 2 3', prev: '3/4', hint: {conflictTerm: 3, conflictIndex: 3},
-    because: 'its term 3 is a single entry'},
+    because: 'the conflicting term has only one entry'},
   {log: '2 2 2', prev: '3/3', hint: {conflictTerm: 2, conflictIndex: 1},
-    because: 'its term 2 begins with the log'},
+    because: 'the conflicting term begins at index 1'},
   {log: '1 1 1 1 4', prev: '5/2', hint: {conflictTerm: 4, conflictIndex: 5},
-    because: 'its term 4 begins at index 5, which is above any term'},
+    because: 'the conflicting term is later than prevLogTerm'},
 ];
 
 const heard: HeardCase[] = [
   {log: '1 2', request: {term: 2, prev: '2/2'}, restarts: true,
-    because: 'the leader of its term sent a heartbeat'},
+    because: 'the current leader sent a heartbeat'},
   {log: '1 2', request: {term: 2, prev: '2/2', entries: '2'}, restarts: true, sender: 'same term',
-    because: 'the leader of its term sent entries'},
+    because: 'the current leader sent entries'},
   {log: '1 2', request: {term: 2, prev: '3/2'}, restarts: true,
-    because: 'it refuses the heartbeat, but its leader sent it'},
+    because: 'even a heartbeat that it refuses comes from its leader'},
   {log: '1 2', request: {term: 3, prev: '2/2'}, restarts: true, sender: 'later term',
-    because: 'the leader of a later term is its leader now'},
+    because: 'the sender leads a later term'},
   {log: '1 2', request: {term: 1, prev: '1/1'}, restarts: false,
-    because: 'its sender led an earlier term'},
+    because: 'the request is from an earlier term'},
 ];
 
 lab(3, 'replication', () => {
   section('Figure 2', 'the receiver of AppendEntries', () => {
-    table('a follower answers by the rules', {
+    table('a follower handles AppendEntries', {
       name: 'receiver', points: 1.2, servers: 3, pastsBefore: receiverPasts,
       about: ['sends-its-current-term'],
     }, requests, async (scene, row) => {
@@ -93,7 +95,7 @@ lab(3, 'replication', () => {
   });
 
   section('§5.2', 'hearing from the leader', () => {
-    table('the leader of its term restarts a follower\'s election timer', {
+    table('only the current leader resets a follower\'s election timer', {
       name: 'heard', points: 0.2, servers: 3, pastsBefore: heardPasts,
       about: ['sends-its-current-term'],
     }, heard, async (scene, row) => {
@@ -102,8 +104,8 @@ lab(3, 'replication', () => {
     }, ({log}) => ({S2: {log, currentTerm: 2}}));
   });
 
-  section('§5.3', 'hints in a refusal', () => {
-    table('the hint in a refusal is true', {
+  section('§5.3', 'conflict fields in a refusal', () => {
+    table('a refusal\'s conflictTerm and conflictIndex are correct', {
       name: 'hint-given', points: 0.35, servers: 3, pastsBefore: hintPasts,
     }, hints, async (scene, row) => {
       const request = {term: row.term ?? 5, prev: row.prev};

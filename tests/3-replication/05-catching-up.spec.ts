@@ -22,7 +22,7 @@ const REPAIRS = noneOneAll({shared: 3, wrong: 130, missing: 130});
 
 lab(3, 'replication', () => {
   section('§5.3', 'catching up', () => {
-    scenario('a new leader begins with a guess for each other server', {
+    scenario('a new leader sets nextIndex and matchIndex for each other server', {
       points: 0.15, servers: 5, name: 'new-leader', initial: {S3: {log: '1 1 2'}},
     }, async ({cluster}) => {
       cluster.hold({});
@@ -40,7 +40,7 @@ lab(3, 'replication', () => {
       expectMatchIndex(cluster, 'S1', {S2: 1, S3: 1});
     });
 
-    scenario('commands of every kind of JSON arrive as they were', {
+    scenario('any JSON value arrives unchanged as a command', {
       points: 0.15, servers: 3, name: 'json', cases: 2,
     }, async ({cluster, seed}) => {
       const commands = seed === 1 ? EVERY_KIND : AWKWARD_VALUES;
@@ -85,7 +85,7 @@ lab(3, 'replication', () => {
       cluster.expectSameLogs('S1', ['S2']);
     });
 
-    scenario('a refusal is made and used in a log of tens of thousands of entries', {
+    scenario('refusals also work in a log with tens of thousands of entries', {
       points: 0.02, name: 'extremes',
     }, scene => expectAtExtremes(scene, VERY_LONG_TERM));
 
@@ -138,7 +138,7 @@ lab(3, 'replication', () => {
   });
 
   section('§5.3', 'changes of leader', () => {
-    scenario('a new leader replaces what an old one left behind', {
+    scenario('a new leader overwrites conflicting entries from an old leader', {
       points: 0.3, servers: 5, name: 'left-behind',
     }, async ({cluster}) => {
       await cluster.appoint('S1', {term: 1});
@@ -175,7 +175,7 @@ lab(3, 'replication', () => {
     });
 
     // S2 holds two entries of S1 when S3 takes them away; S1 then leads once more.
-    scenario('a server that leads again forgets the matchIndex of its first time', {
+    scenario('a server that becomes leader again forgets its old matchIndex', {
       points: 0.3, servers: 5, name: 'leads-again',
       about: ['next-index-beyond-match-index'],
     }, async ({cluster}) => {

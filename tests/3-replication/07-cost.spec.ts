@@ -36,7 +36,7 @@ const FAST: Because = {
 
 lab(3, 'replication', () => {
   section('§5.3', 'what it costs', () => {
-    scenario('a command crosses to each follower about once', {
+    scenario('a command is sent to each follower about once', {
       points: 0.3, servers: 3, name: 'bytes',
     }, async ({cluster}) => {
       await cluster.appoint('S1', {term: 1});
@@ -71,7 +71,7 @@ lab(3, 'replication', () => {
       });
     });
 
-    scenario('a follower that is away costs the others nothing', {
+    scenario('the entries that one follower missed are not sent again to the others', {
       points: 0.2, servers: 5, name: 'away',
     }, async ({cluster}) => {
       await cluster.appoint('S1', {term: 1});
@@ -96,7 +96,7 @@ lab(3, 'replication', () => {
   });
 
   section('end of §5.3', 'the fast way back', () => {
-    table('with hints, few rounds repair a log', {
+    table('with conflictIndex, a few requests repair a log', {
       name: 'backup', points: 0.6, servers: 2,
     }, backups, async ({cluster}, row) => {
       const traffic = new Traffic(cluster);

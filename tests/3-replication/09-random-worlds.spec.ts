@@ -78,7 +78,7 @@ lab(3, 'replication', () => {
       cluster.expectSameLogs('S1', cluster.others('S1'));
     });
 
-    scenario('after many leaders every log becomes equal to the last one\'s', {
+    scenario('after many changes of leader, every log becomes equal to the last leader\'s', {
       points: 0.6, servers: 5, name: 'many-leaders', seeds: seedsUpTo(20), conditions: CRUEL,
       faults: ['loss', 'duplication', 'reordering', 'delay', 'crash'],
       mustReach: ['refused AppendEntries', 'entry overwritten', 'old leader deposed', 'restart'],
@@ -87,7 +87,7 @@ lab(3, 'replication', () => {
       await lastLeader(scene, 7);
     });
 
-    scenario('logs become equal with awkward commands, long logs and late terms too', {
+    scenario('logs become equal even with unusual commands, long logs and high terms', {
       points: 0.15, servers: 3, name: 'varied', seeds: seedsUpTo(3), conditions: CRUEL,
       faults: ['loss', 'duplication', 'reordering', 'delay', 'crash'], isVaried: true,
     }, async scene => {

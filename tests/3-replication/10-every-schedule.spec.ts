@@ -7,7 +7,7 @@ import {lab, scenario, section} from '../../harness/scenario';
 
 lab(3, 'replication', () => {
   section('Figure 3', 'every schedule', () => {
-    scenario('no order of messages spoils a log', {
+    scenario('the logs stay correct in every order of messages', {
       name: 'every-log', points: 2.5, servers: 3,
       initial: {S1: {log: '1 1 2'}, S2: {log: '1 1 1'}, S3: {log: '1'}},
       mustReach: ['leader whose log all others have'],

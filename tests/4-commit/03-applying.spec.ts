@@ -35,7 +35,7 @@ lab(4, 'commit', () => {
       cluster.expectCommands('S1', ['x = 1', 'x = 2', 'x = 3']);
     });
 
-    scenario('null and other awkward values are commands like any other', {
+    scenario('null and other unusual values are commands like any other', {
       points: 0.08, servers: 3, name: 'null-command', cases: 2,
     }, async ({cluster, seed}) => {
       const commands = seed === 1 ? ['x = 1', null, 'x = 2'] : AWKWARD_VALUES;
@@ -48,7 +48,7 @@ lab(4, 'commit', () => {
       expectAllApplied(cluster, 'S1');
     });
 
-    scenario('followers learn of a commit by the next message', {
+    scenario('followers learn of a commit from the next AppendEntries', {
       points: 0.2, servers: 3, name: 'next-message',
     }, async ({cluster}) => {
       await cluster.appoint('S1', {term: 1});
@@ -91,7 +91,7 @@ lab(4, 'commit', () => {
       points: 0.02, name: 'extremes',
     }, scene => expectAtExtremes(scene, VERY_MANY_COMMITS));
 
-    scenario('a server alone is a majority of one', {
+    scenario('in a cluster of one, the leader alone is a majority', {
       points: 0.2, servers: 1, name: 'alone',
     }, async ({cluster}) => {
       await cluster.appoint('S1', {term: 1});
@@ -119,7 +119,7 @@ lab(4, 'commit', () => {
       expectAllApplied(cluster, 'S1');
     });
 
-    scenario('without a majority nothing is committed, and with one all of it', {
+    scenario('nothing is committed without a majority, and everything once it is back', {
       points: 0.2, servers: 5, name: 'no-majority',
     }, async ({cluster}) => {
       await cluster.appoint('S1', {term: 1});
@@ -158,7 +158,7 @@ lab(4, 'commit', () => {
   });
 
   section('§5.3', 'state machines that fail', () => {
-    scenario('a state machine that throws is given the next entry, and none twice', {
+    scenario('if a state machine throws, it gets the next entry, and no entry twice', {
       points: 0.2, servers: 3, name: 'throws',
     }, async ({cluster}) => {
       await cluster.appoint('S1', {term: 1});

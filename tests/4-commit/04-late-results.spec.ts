@@ -52,14 +52,14 @@ lab(4, 'commit', () => {
     });
   });
 
-  section('§5.4.2', 'results from another time', () => {
+  section('§5.4.2', 'results from an earlier term', () => {
     /*
      *      term 1   term 2   term 3            S2's results of term 1 arrive in term 3: by then
      *  S1  1 1      2        2 3               index 2 is another entry. With S1 and S4 they
      *  S2  1 1      2        2                 would be three of five.
      *  S4                    2 3
      */
-    scenario('what a server held in an earlier leadership does not count', {
+    scenario('a server that becomes leader again does not count results from its earlier term', {
       points: 0.3, servers: 5, name: 'earlier-leadership',
     }, async scene => {
       const {cluster} = scene;

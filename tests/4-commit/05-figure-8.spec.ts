@@ -53,7 +53,7 @@ lab(4, 'commit', () => {
      *  S4  1      1      1        1 3
      *  S5  1      1 3 L  crash    1 3 L
      */
-    scenario('term 4 does not commit an entry of term 2 by counting', {
+    scenario('the leader of term 4 does not commit an entry of term 2 by counting replicas', {
       points: 0.6, servers: 5, name: 'figure-8-d',
     }, async scene => {
       const {cluster} = scene;
@@ -75,7 +75,7 @@ lab(4, 'commit', () => {
       expectAllApplied(cluster, 'S5');
     });
 
-    scenario('an entry of term 4 commits the one of term 2 with it', {
+    scenario('committing an entry of term 4 also commits the entry of term 2 before it', {
       points: 0.5, servers: 5, name: 'figure-8-e',
     }, async scene => {
       const {cluster} = scene;
@@ -100,7 +100,7 @@ lab(4, 'commit', () => {
       expectAllApplied(cluster, 'S3');
     });
 
-    scenario('after all crashed, the new leader\'s own entry commits the rest', {
+    scenario('after all servers crash, the new leader\'s first entry commits the earlier ones', {
       points: 0.3, servers: 3, name: 'all-crashed',
     }, async scene => {
       const {cluster} = scene;

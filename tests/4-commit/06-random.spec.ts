@@ -37,7 +37,7 @@ lab(4, 'commit', () => {
       mustReach: ['entry committed', 'earlier-term entry committed', 'old leader deposed'],
     }, liveThroughIt);
 
-    scenario('servers apply the same with awkward commands, long logs and late terms too', {
+    scenario('servers agree even with unusual commands, long logs and high terms', {
       points: 0.1, servers: 3, name: 'varied', conditions: CRUEL,
       // Seed 1 has the longest log and is slow. The story much-to-apply has a log as long.
       seeds: [2, 3],

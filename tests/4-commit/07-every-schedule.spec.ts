@@ -8,7 +8,7 @@ import {expectAllApplied} from './expectations';
 
 lab(4, 'commit', () => {
   section('Figure 3', 'every schedule', () => {
-    scenario('no order of messages commits what can still be lost', {
+    scenario('no order of messages commits an entry that can still be lost', {
       name: 'every-commit', points: 2, servers: 3,
       initial: {S1: {log: '1'}, S3: {log: '1'}}, mustReach: ['committed entry'],
     }, async ({cluster, everySchedule}) => {

@@ -35,25 +35,35 @@ lab(5, 'election', () => {
         {voter: '',          candidate: '',          because: 'both logs are empty'},
         {voter: '1 1 2',     candidate: '1 1 2',     because: 'the logs are equal'},
         {voter: '',          candidate: '1',         because: 'the voter has no entries'},
-        {voter: '1 1 2',     candidate: '1 1 2 2',   because: 'longer, same last term'},
-        {voter: '1 1 2',     candidate: '1 1 3',     because: 'its last term is later'},
-        {voter: '1 1 1 1 1', candidate: '1 1 2',     because: 'shorter, but later'},
-        {voter: '1', currentTerm: 6, candidate: '1', because: 'entries count, not terms since'},
+        {voter: '1 1 2',     candidate: '1 1 2 2',
+          because: 'the candidate\'s log is longer, with the same last term'},
+        {voter: '1 1 2',     candidate: '1 1 3',
+          because: 'the candidate\'s last term is later'},
+        {voter: '1 1 1 1 1', candidate: '1 1 2',
+          because: 'the candidate\'s log is shorter, but its last term is later'},
+        {voter: '1', currentTerm: 6, candidate: '1',
+          because: 'the last entry\'s term counts, not currentTerm'},
       ]),
       ...refused([
         {voter: '1',         candidate: '',          because: 'the candidate has no entries'},
-        {voter: '1 1 2 2',   candidate: '1 1 2',     because: 'shorter, same last term'},
-        {voter: '1 1 3',     candidate: '1 1 2',     because: 'its last term is earlier'},
-        {voter: '1 1 2',     candidate: '1 1 1 1 1', because: 'longer, but earlier'},
+        {voter: '1 1 2 2',   candidate: '1 1 2',
+          because: 'the candidate\'s log is shorter, with the same last term'},
+        {voter: '1 1 3',     candidate: '1 1 2',
+          because: 'the candidate\'s last term is earlier'},
+        {voter: '1 1 2',     candidate: '1 1 1 1 1',
+          because: 'the candidate\'s log is longer, but its last term is earlier'},
       ]),
       ...refused([
         {voter: '1 1 2', candidate: '10000000/1',
-          because: 'far longer, but its last term is earlier'},
-        {voter: '1 10',  candidate: '1 9',        because: 'its last term is 9, and not 10'},
+          because: 'the candidate\'s log is far longer, but its last term is earlier'},
+        {voter: '1 10',  candidate: '1 9',
+          because: 'the candidate\'s last term is 9, and the voter\'s is 10'},
       ]),
       ...granted([
-        {voter: '1 1 2', candidate: '10000000/2', because: 'far longer, same last term'},
-        {voter: '1 9',   candidate: '1 10',       because: 'its last term is 10, and not 9'},
+        {voter: '1 1 2', candidate: '10000000/2',
+          because: 'the candidate\'s log is far longer, with the same last term'},
+        {voter: '1 9',   candidate: '1 10',
+          because: 'the candidate\'s last term is 10, and the voter\'s is 9'},
       ]),
     ];
 
@@ -66,13 +76,13 @@ lab(5, 'election', () => {
     const leader = {candidate: '1 1 1 4 4 5 5 6 6 6', currentTerm: 7, term: 8};
     const ballots = [
       ...granted([
-        {...leader, voter: '1 1 1 4 4 5 5 6 6',       because: '(a) lacks its last entry'},
+        {...leader, voter: '1 1 1 4 4 5 5 6 6',       because: '(a) lacks one entry'},
         {...leader, voter: '1 1 1 4',                 because: '(b) lacks six entries'},
         {...leader, voter: '1 1 1 4 4 4 4',           because: '(e) ends in term 4'},
         {...leader, voter: '1 1 1 2 2 2 3 3 3 3 3',   because: '(f) is longer, but ends in term 3'},
       ]),
       ...refused([
-        {...leader, voter: '1 1 1 4 4 5 5 6 6 6 6',   because: '(c) has one entry of term 6 more'},
+        {...leader, voter: '1 1 1 4 4 5 5 6 6 6 6',   because: '(c) has an extra entry of term 6'},
         {...leader, voter: '1 1 1 4 4 5 5 6 6 6 7 7', because: '(d) has entries of term 7'},
       ]),
     ];
@@ -82,26 +92,29 @@ lab(5, 'election', () => {
     }, ballots, ({cluster}, ballot) => expectBallot(cluster, ballot, UP_TO_DATE), voterOf);
   });
 
-  section('§5.2', 'one vote a term', () => {
+  section('§5.2', 'one vote per term', () => {
     const in3 = {voter: '1 2', candidate: '1 2', currentTerm: 3};
     const old = {voter: '1 2', candidate: '1', currentTerm: 3};
     const ballots = [
       ...granted([
         {...in3, term: 3,                 because: 'it has not voted in this term'},
-        {...in3, term: 3, votedFor: 'S2', because: 'it voted for this one, and is asked again'},
-        {...in3, term: 4, votedFor: 'S3', because: 'a new term is a new vote'},
-        {...in3, term: 9, votedFor: 'S1', because: 'a candidate has a new vote in a new term'},
+        {...in3, term: 3, votedFor: 'S2', because: 'the candidate that it voted for asks again'},
+        {...in3, term: 4, votedFor: 'S3', because: 'it may vote again in a new term'},
+        {...in3, term: 9, votedFor: 'S1', because: 'it voted for itself, but in an earlier term'},
       ]),
       ...refused([
-        {...in3, term: 3, votedFor: 'S3', because: 'it has voted for another'},
+        {...in3, term: 3, votedFor: 'S3', because: 'it has voted for another candidate'},
         {...in3, term: 3, votedFor: 'S1', because: 'it has voted for itself'},
-        {...in3, term: 2,                 because: 'the request is of an earlier term'},
-        {...in3, term: 2, votedFor: 'S2', because: 'the request is of a term before that vote'},
-        {...old, term: 4, votedFor: 'S3', because: 'a new term, but an old log'},
-        {...old, term: 3,                 because: 'it has not voted, but the log is old'},
+        {...in3, term: 2,                 because: 'the request is from an earlier term'},
+        {...in3, term: 2, votedFor: 'S2',
+          because: 'the candidate that it voted for asks in an earlier term'},
+        {...old, term: 4, votedFor: 'S3',
+          because: 'the term is new, but the candidate\'s log is behind'},
+        {...old, term: 3,
+          because: 'it has not voted, but the candidate\'s log is behind'},
       ]),
       ...granted([
-        {...in3, term: 5_000, votedFor: 'S3', because: 'a term counts, however far ahead it is'},
+        {...in3, term: 5_000, votedFor: 'S3', because: 'the request is thousands of terms ahead'},
       ]),
     ];
 

@@ -14,16 +14,18 @@ import {candidacyPasts, countPasts, rivalPasts} from './pasts';
 lab(5, 'election', () => {
   section('§5.2', 'standing for election', () => {
     const candidacies: Candidacy[] = [
-      {log: '', currentTerm: 0, because: 'nobody has ever led'},
-      {log: '1 1 2', currentTerm: 2, because: 'it has entries, and says where they end'},
-      {log: '1', currentTerm: 7, because: 'its last entry is much older than its term'},
-      {log: '1', currentTerm: 3, votedFor: 'S2', because: 'it voted for another in the last term'},
+      {log: '', currentTerm: 0, because: 'this is the very first election'},
+      {log: '1 1 2', currentTerm: 2, because: 'its requests describe its last entry'},
+      {log: '1', currentTerm: 7, because: 'its last entry is from a much earlier term'},
+      {log: '1', currentTerm: 3, votedFor: 'S2',
+        because: 'it voted for another server in the previous term'},
       {log: '1', currentTerm: 3, as: 'follower', because: 'it had a leader until now'},
-      {log: '1', currentTerm: 3, as: 'candidate', because: 'its first election was not won'},
-      {log: '1', currentTerm: 3, as: 'candidate', servers: 2, because: 'there are two servers'},
+      {log: '1', currentTerm: 3, as: 'candidate', because: 'it did not win its previous election'},
+      {log: '1', currentTerm: 3, as: 'candidate', servers: 2,
+        because: 'the cluster has two servers'},
     ];
 
-    table('a candidate stands in a new term, with one vote', {
+    table('a candidate stands in a new term, with only its own vote', {
       points: 0.4, servers: 5, name: 'candidate', pastsBefore: candidacyPasts,
     }, candidacies, ({cluster}, row) => expectCandidacy(cluster, row), candidateOf);
 
@@ -34,7 +36,7 @@ lab(5, 'election', () => {
         because: 'the vote of S2 was for an earlier election'},
     ];
 
-    table('a candidate that asks again asks those whose votes it lacks', {
+    table('a candidate can ask again for each missing vote', {
       points: 0.1, servers: 5, name: 'ask-again',
     }, again, expectAskedAgain, () => ({S1: {log: '1 2', currentTerm: 3}}));
   });
@@ -44,31 +46,32 @@ lab(5, 'election', () => {
     const counts = [
       ...leads([
         {servers: 1, results: '',              because: 'its own vote is a majority of one'},
-        {servers: 2, results: 'S2',            because: 'two votes of two'},
-        {servers: 3, results: 'S2',            because: 'two votes of three'},
-        {servers: 4, results: 'S2 S4',         because: 'three votes of four'},
-        {servers: 5, results: 'S2 S4',         because: 'three votes of five'},
-        {servers: 7, results: 'S2 S4 S7',      because: 'four votes of seven'},
-        {servers: 3, results: '!S2 S3',        because: 'it won after a refusal'},
-        {servers: 5, results: '!S2 !S3 S4 S5', because: 'three votes of five, whatever others say'},
-        {servers: 3, results: '!S2@3 S3',      because: 'an earlier refusal says nothing'},
-        {servers: 3, results: 'S2 !S3',        because: 'a refusal of its own term deposes nobody'},
+        {servers: 2, results: 'S2',            because: 'it has 2 of 2 votes'},
+        {servers: 3, results: 'S2',            because: 'it has 2 of 3 votes'},
+        {servers: 4, results: 'S2 S4',         because: 'it has 3 of 4 votes'},
+        {servers: 5, results: 'S2 S4',         because: 'it has 3 of 5 votes'},
+        {servers: 7, results: 'S2 S4 S7',      because: 'it has 4 of 7 votes'},
+        {servers: 3, results: '!S2 S3',        because: 'it can still win after a refusal'},
+        {servers: 5, results: '!S2 !S3 S4 S5', because: '3 of 5 votes win despite two refusals'},
+        {servers: 3, results: '!S2@3 S3',
+          because: 'a refusal from an earlier term is ignored'},
+        {servers: 3, results: 'S2 !S3',        because: 'it stays leader after a late refusal'},
       ]),
       ...stands([
-        {servers: 2, results: '',              because: 'one vote of two is not a majority'},
-        {servers: 4, results: 'S2',            because: 'half of four is not a majority'},
-        {servers: 5, results: 'S2',            because: 'two votes of five'},
-        {servers: 6, results: 'S2 S4',         because: 'half of six is not a majority'},
-        {servers: 5, results: 'S2 S2 S2',      because: 'a voter counts once, however often heard'},
-        {servers: 3, results: '!S2',           because: 'a refusal is neither a vote nor a defeat'},
+        {servers: 2, results: '',              because: '1 of 2 votes is not a majority'},
+        {servers: 4, results: 'S2',            because: '2 of 4 votes are not a majority'},
+        {servers: 5, results: 'S2',            because: '2 of 5 votes are not a majority'},
+        {servers: 6, results: 'S2 S4',         because: '3 of 6 votes are not a majority'},
+        {servers: 5, results: 'S2 S2 S2',      because: 'a duplicated vote counts only once'},
+        {servers: 3, results: '!S2',           because: 'it stays a candidate after a refusal'},
         {servers: 5, results: '!S2 !S3 S4',    because: 'refusals are not votes'},
-        {servers: 3, results: 'S2@3 S3@3',     because: 'the votes are of an earlier election'},
-        {servers: 5, results: 'S2 S3@3',       because: 'one of the two votes is too old'},
+        {servers: 3, results: 'S2@3 S3@3',     because: 'votes from an earlier term do not count'},
+        {servers: 5, results: 'S2 S3@3',       because: 'one of two votes is from an earlier term'},
       ]),
       ...follows([
-        {servers: 3, results: '!S2@9',         because: 'a refusal of a later term ends it'},
-        {servers: 5, results: '!S2@9 S3 S4',   because: 'the votes came after it left their term'},
-        {servers: 3, results: 'S2 !S3@9',      because: 'a later term deposes a leader too'},
+        {servers: 3, results: '!S2@9',         because: 'a later term makes it a follower'},
+        {servers: 5, results: '!S2@9 S3 S4',   because: 'votes do not count after it steps down'},
+        {servers: 3, results: 'S2 !S3@9',      because: 'a later term ends its leadership too'},
       ]),
     ];
 
@@ -81,15 +84,15 @@ lab(5, 'election', () => {
 
   section('§5.2', 'two candidates in one term', () => {
     const rows: SameTerm[] = [
-      {as: 'candidate', log: '1 1', because: 'a candidate has voted for itself'},
-      {as: 'candidate', log: '1 1 2', because: 'a candidate refuses even a better log'},
-      {as: 'leader', log: '1 1', because: 'a leader has won with its own vote'},
-      {as: 'leader', log: '1 1 2', because: 'a leader refuses even a better log'},
-      {as: 'candidate', log: '1 1', earlier: true, because: 'the rival is a term behind'},
-      {as: 'leader', log: '1 1 2', earlier: true, because: 'the rival is a term behind a leader'},
+      {as: 'candidate', log: '1 1', because: 'a candidate refuses an equal log'},
+      {as: 'candidate', log: '1 1 2', because: 'a candidate refuses even a newer log'},
+      {as: 'leader', log: '1 1', because: 'a leader refuses an equal log'},
+      {as: 'leader', log: '1 1 2', because: 'a leader refuses even a newer log'},
+      {as: 'candidate', log: '1 1', earlier: true, because: 'a candidate gets an old request'},
+      {as: 'leader', log: '1 1 2', earlier: true, because: 'a leader gets an old request'},
     ];
 
-    table('a rival of the same or an earlier term changes nothing', {
+    table('a candidate or leader does not vote in its own or an earlier term', {
       points: 0.5, servers: 3, name: 'rival', pastsBefore: rivalPasts,
     }, rows, ({cluster}, row) => expectSameTermRole(cluster, row), () => ({
       S1: {log: '1 1', currentTerm: 3},

@@ -25,7 +25,7 @@ lab(5, 'election', () => {
       }
     });
 
-    scenario('a server that is alone leads at once, and commits', {
+    scenario('in a cluster of one, a candidate leads at once, and commits', {
       points: 0.25, servers: 1, name: 'alone',
     }, async ({cluster}) => {
       await cluster.elect('S1');
@@ -34,7 +34,7 @@ lab(5, 'election', () => {
       cluster.expectCommitIndex('S1', 1);
     });
 
-    scenario('a server that leads again forgets what it knew of the others', {
+    scenario('a server that becomes leader again resets nextIndex and matchIndex', {
       points: 0.25, servers: 3, name: 'fresh',
       about: ['never-goes-back'],
     }, async ({cluster}) => {
@@ -54,7 +54,7 @@ lab(5, 'election', () => {
       cluster.expectSame('S1', 'votesGranted', votesGranted, [], FRESH);
     });
 
-    scenario('a vote that arrives after the victory changes nothing', {
+    scenario('a vote that arrives after the election is won changes nothing', {
       points: 0.25, servers: 5, name: 'late-vote',
       about: ['match-index-rises'],
     }, async ({cluster}) => {
@@ -186,7 +186,7 @@ lab(5, 'election', () => {
       cluster.expectApplied('S1', ['x = 1']);
     });
 
-    scenario('a candidate that is terms behind disturbs nobody, and catches up', {
+    scenario('a candidate that is several terms behind changes nothing, and catches up', {
       points: 0.25, servers: 3, name: 'behind',
     }, async ({cluster}) => {
       cluster.isolate('S1');
@@ -205,7 +205,7 @@ lab(5, 'election', () => {
       await cluster.elect('S1');
     });
 
-    scenario('a server with an old log deposes the leader, but cannot win', {
+    scenario('a server whose log is behind makes the leader step down, but cannot win', {
       points: 0.25, servers: 3, name: 'old-log',
     }, async ({cluster}) => {
       await cluster.elect('S1');
@@ -229,7 +229,7 @@ lab(5, 'election', () => {
       cluster.expectSameLogs('S2', cluster.servers);
     });
 
-    scenario('a request for a vote that comes a term late changes nothing', {
+    scenario('a RequestVote from an earlier term changes nothing', {
       points: 0.25, servers: 3, name: 'late-request',
     }, async ({cluster}) => {
       cluster.hold({from: 'S3', type: 'RequestVote'});
@@ -246,7 +246,7 @@ lab(5, 'election', () => {
     });
   });
 
-  section('§5.2', 'a majority of all, not of those within reach', () => {
+  section('§5.2', 'a majority of all servers, reachable or not', () => {
     scenario('neither half of a divided cluster of four has a leader', {
       points: 0.25, servers: 4, name: 'halves',
     }, async ({cluster}) => {
@@ -261,7 +261,7 @@ lab(5, 'election', () => {
       await cluster.elect('S3');
     });
 
-    scenario('three of five elect a leader, the other two do not', {
+    scenario('three of five servers elect a leader, and the other two do not', {
       points: 0.25, servers: 5, name: 'three-of-five',
     }, async ({cluster}) => {
       expectMajorities(cluster);

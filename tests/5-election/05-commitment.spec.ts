@@ -29,7 +29,7 @@ lab(5, 'election', () => {
       cluster.expectApplied('S3', ['x = 1', 'x = 2'], COMPLETE);
     });
 
-    scenario('a new leader keeps what is not committed in its log, and commits it with its own', {
+    scenario('a new leader keeps uncommitted entries, and commits them with its first entry', {
       points: 0.25, servers: 3, name: 'keeps',
     }, async ({cluster}) => {
       await cluster.elect('S1');
@@ -71,7 +71,7 @@ lab(5, 'election', () => {
       cluster.expectRole('S1', 'leader');
     });
 
-    scenario('a candidate that crashed returns as a follower, with its vote given', {
+    scenario('a candidate that crashed returns as a follower, and remembers its vote', {
       points: 0.25, servers: 3, name: 'candidate-crash',
     }, async ({cluster}) => {
       cluster.hold({to: 'S1', type: 'RequestVoteResults'});

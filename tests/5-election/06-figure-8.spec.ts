@@ -50,7 +50,7 @@ async function untilC(cluster: Cluster): Promise<void> {
 }
 
 lab(5, 'election', () => {
-  section('Figure 8', 'all of it', () => {
+  section('Figure 8', 'elections and commits together', () => {
     scenario('(d) an entry of an earlier term is on a majority, and is overwritten', {
       ...FIGURE_8, name: 'figure-8-d',
     }, async ({cluster}) => {
@@ -73,7 +73,7 @@ lab(5, 'election', () => {
       for (const server of cluster.servers) cluster.expectCommitIndex(server, 3);
     });
 
-    scenario('(e) once an entry of its own term is on a majority, all before it is committed', {
+    scenario('(e) an entry of the leader\'s term on a majority commits all entries before it', {
       ...FIGURE_8, name: 'figure-8-e',
     }, async ({cluster}) => {
       await untilC(cluster);

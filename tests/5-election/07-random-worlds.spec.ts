@@ -18,7 +18,7 @@ const CRUEL = {
 
 lab(5, 'election', () => {
   section('Figure 3', 'random worlds', () => {
-    scenario('three servers end with one leader and one log, whatever failed before', {
+    scenario('after random faults, three servers end with one leader and equal logs', {
       ...CRUEL, points: 0.75, servers: 3, name: 'random-three',
       mustReach: [
         'leader elected', 're-election', 'split vote', 'old leader deposed', 'restart',
@@ -29,7 +29,7 @@ lab(5, 'election', () => {
       await calmPhase(scene);
     });
 
-    scenario('five servers end with one leader and one log, whatever failed before', {
+    scenario('after random faults, five servers end with one leader and equal logs', {
       ...CRUEL, points: 0.6, servers: 5, name: 'random-five',
       mustReach: [
         're-election', 'split vote', 'old leader deposed', 'entry overwritten', 'entry committed',
@@ -40,7 +40,7 @@ lab(5, 'election', () => {
       await calmPhase(scene);
     });
 
-    scenario('one leader comes out with awkward commands, long logs and late terms too', {
+    scenario('one leader is elected even with unusual commands, long logs and high terms', {
       ...CRUEL, points: 0.15, servers: 3, name: 'varied', isVaried: true,
       // Seed 1 has the longest log and is slow. The table of votes has long logs too.
       seeds: [2, 3],

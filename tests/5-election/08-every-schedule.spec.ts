@@ -7,7 +7,7 @@ import {lab, scenario, section} from '../../harness/scenario';
 
 lab(5, 'election', () => {
   section('Figure 3', 'every schedule', () => {
-    scenario('no order of messages gives a term two leaders', {
+    scenario('no order of messages elects two leaders in one term', {
       name: 'every-election', points: 3.5, servers: 4, mustReach: ['leader of a later term'],
     }, async ({cluster, everySchedule}) => {
       await everySchedule({elections: 2, commands: 0, crashes: 0, states: 160});

@@ -17,29 +17,31 @@ lab(6, 'timing', () => {
     const rules = [
       ...afresh([
         {message: heartbeat(3, '1 1'),     because: 'the leader of its term sends a heartbeat'},
-        {message: heartbeat(3, '1 1 3 3'), because: 'it lacks entries, but its leader sent this'},
-        {message: heartbeat(3, '1 2'),     because: 'its log differs, but its leader sent this'},
-        {message: heartbeat(5, '1 1'),     because: 'the leader of a later term sends one'},
+        {message: heartbeat(3, '1 1 3 3'), because: 'its leader\'s heartbeat is ahead of its log'},
+        {message: heartbeat(3, '1 2'),
+          because: 'its leader\'s heartbeat conflicts with its log'},
+        {message: heartbeat(5, '1 1'),     because: 'a leader of a later term sends a heartbeat'},
         {message: requestVote(3, '1 1'),   because: 'it grants a vote'},
         {message: requestVote(4, '1 1'),   because: 'it grants a vote in a later term'},
       ]),
       ...runsOn([
-        {message: requestVote(4, '1'),     because: 'the log is old, so it refuses'},
-        {message: requestVote(3, '1 1'), votedFor: 'S3', because: 'it has voted, so it refuses'},
-        {message: requestVote(2, '1 1'),   because: 'the request is of an earlier term'},
-        {message: heartbeat(2, '1 1'),     because: 'that leader was replaced: its term is over'},
-        {message: vote(3),                 because: 'a vote arrives that it did not ask for'},
-        {message: noVote(4),               because: 'a late refusal tells it of a later term'},
-        {message: success(3),              because: 'late results arrive from when it led'},
-        {message: refusal(4),              because: 'late results tell it of a later term'},
+        {message: requestVote(4, '1'),     because: 'it refuses a candidate whose log is behind'},
+        {message: requestVote(3, '1 1'), votedFor: 'S3',
+          because: 'it has voted, so it refuses a vote'},
+        {message: requestVote(2, '1 1'),   because: 'a RequestVote is from an earlier term'},
+        {message: heartbeat(2, '1 1'),     because: 'a heartbeat is from an earlier term'},
+        {message: vote(3),                 because: 'it gets a vote that it did not ask for'},
+        {message: noVote(4),               because: 'a late refusal carries a later term'},
+        {message: success(3),              because: 'results arrive from its time as leader'},
+        {message: refusal(4),              because: 'late results carry a later term'},
       ]),
     ];
 
-    table('the election timer restarts exactly when it must', {
+    table('only the right events reset a server\'s election timer', {
       points: 1.5, servers: 3, name: 'timer', pastsBefore: timerPasts,
     }, rules, expectRule, ({votedFor = null}) => ({S1: {log: '1 1', currentTerm: 3, votedFor}}));
 
-    scenario('a follower stands in time after the last heartbeat, whenever that came', {
+    scenario('a follower stands for election within 2T of the last heartbeat', {
       points: 0.1, servers: 3, name: 'last-heartbeat',
     }, async ({cluster}) => {
       cluster.crash('S2', 'S3');

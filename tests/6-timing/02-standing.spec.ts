@@ -24,7 +24,7 @@ lab(6, 'timing', () => {
       }
     });
 
-    scenario('a candidate that nobody answers stands again after a new time from T to 2T', {
+    scenario('a candidate that nobody answers stands again after a new timeout of T to 2T', {
       points: 0.3, servers: 5, name: 'drawn-anew',
     }, async ({cluster}) => {
       cluster.isolate(...cluster.servers);
@@ -61,7 +61,7 @@ lab(6, 'timing', () => {
       expectDrawn(cluster, {candidacies, server: leader, fromMs, since: 'it restarted'});
     });
 
-    scenario('a leader that learns of a later term waits, and stands again', {
+    scenario('a leader that steps down waits for a timeout, and stands again', {
       points: 0.3, servers: 3, name: 'deposed',
     }, async ({cluster}) => {
       cluster.crash('S2', 'S3');

@@ -13,7 +13,7 @@ lab(6, 'timing', () => {
   goLabs3A();
 
   section('§5.2', 'staying the leader', () => {
-    scenario('in a calm network no election begins within 100 heartbeats', {
+    scenario('in a network without faults, no election begins during 100 heartbeats', {
       points: 0.2, servers: 5, name: 'calm',
     }, async ({cluster}) => {
       const leader = await cluster.checkOneLeader();
@@ -25,7 +25,7 @@ lab(6, 'timing', () => {
       cluster.expectRole(leader, 'leader', STAYS);
     });
 
-    scenario('a new leader tells everybody at once', {
+    scenario('a new leader sends a heartbeat to every server at once', {
       points: 0.2, servers: 5, name: 'at-once',
     }, async ({cluster}) => {
       for (let round = 0; round < 3; round++) {
@@ -74,7 +74,7 @@ lab(6, 'timing', () => {
       await cluster.one('it is back', {servers: 3});
     });
 
-    scenario('a server that was cut off for long comes back, and there is one leader', {
+    scenario('there is one leader again after a server returns from a long partition', {
       points: 0.2, servers: 5, name: 'returns',
     }, async ({cluster}) => {
       const leader = await cluster.checkOneLeader();
@@ -92,7 +92,7 @@ lab(6, 'timing', () => {
     });
 
     // S1 leads, S5 is away; S2 alone still hears S1:   S1 — S2 — S3, S2 — S4, S3 — S4
-    scenario('a majority that can talk makes progress, whoever of it still hears the old leader', {
+    scenario('a majority makes progress, even if one of its servers still hears the old leader', {
       points: 0.2, servers: 5, name: 'one-still-hears',
     }, async ({cluster}) => {
       const old = await cluster.checkOneLeader();

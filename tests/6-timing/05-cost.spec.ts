@@ -43,7 +43,7 @@ lab(6, 'timing', () => {
       });
     });
 
-    scenario('a leader that leads for the third time costs what it did the first time', {
+    scenario('a server sends no more in its third term as leader than in its first', {
       points: 0.2, servers: 3, name: 'leads-again',
     }, async scene => {
       const {cluster} = scene;
@@ -71,7 +71,7 @@ lab(6, 'timing', () => {
       }
     });
 
-    scenario('a candidate that nobody answers repeats its requests, but not all the time', {
+    scenario('a candidate that nobody answers does not repeat its requests too often', {
       points: 0.15, servers: 3, name: 'lone-candidate',
     }, async scene => {
       const {cluster} = scene;
@@ -88,7 +88,7 @@ lab(6, 'timing', () => {
       });
     });
 
-    scenario('a timer that restarts does not go on for ever', {
+    scenario('resetting the election timer leaves no old timer running', {
       points: 0.05, servers: 3, name: 'no-old-tickers',
     }, expectOneTimer);
   });
@@ -111,7 +111,7 @@ lab(6, 'timing', () => {
       });
     });
 
-    scenario('commands that arrive during a request are sent when its answer comes', {
+    scenario('commands that arrive while a follower is busy are sent when it answers', {
       points: 0.3, servers: 3, name: 'gathered', pasts: [ALL_HAVE_LED], ...FAR_APART,
     }, async ({cluster}) => {
       await cluster.one('first', {servers: 3});
@@ -133,7 +133,7 @@ lab(6, 'timing', () => {
       }
     });
 
-    scenario('a thousand commands at one moment cross to each follower about once', {
+    scenario('a thousand commands at one moment are sent to each follower about once', {
       points: 0.3, servers: 3, name: 'burst',
     }, async scene => {
       const {cluster} = scene;
@@ -165,7 +165,7 @@ lab(6, 'timing', () => {
       });
     });
 
-    scenario('commands that keep coming cross to each follower about once', {
+    scenario('commands that keep coming are sent to each follower about once', {
       points: 0.1, servers: 3, name: 'steady-commands', ...FAR_APART,
     }, async scene => {
       const {cluster} = scene;
@@ -277,7 +277,7 @@ lab(6, 'timing', () => {
       }
     });
 
-    scenario('a follower that answers everything 7 s late costs little and delays no other', {
+    scenario('a follower that answers 7 s late gets few repeats, and delays nobody else', {
       points: 0.3, servers: 5, name: 'late-follower',
     }, async scene => {
       const {cluster} = scene;

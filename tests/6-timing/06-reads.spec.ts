@@ -14,7 +14,7 @@ import {expectAllowed, expectRefused, readAt} from './reads';
 
 lab(6, 'timing', () => {
   section('§8', 'reads', () => {
-    scenario('a read at the leader sees every write before it', {
+    scenario('a read at the leader sees every earlier write', {
       points: 0.17, servers: 3, name: 'read', pasts: [READS_ARE_OPEN],
     }, async ({cluster}) => {
       for (let n = 0; n < 10; n++) {
@@ -78,18 +78,18 @@ lab(6, 'timing', () => {
     });
 
     // A leader that keeps answered reads would need minutes for the second part.
-    scenario('reads that were answered are forgotten, and their rounds confirm no later read', {
+    scenario('answered reads are forgotten, and a later read needs a new round', {
       points: 0.05, name: 'read-forgotten', needsNode: true,
     }, async scene => {
       await expectForgottenReads(scene);
       await expectAtExtremes(scene, READS_IN_TURN);
     });
 
-    scenario('a read whose entries are not applied yet waits, also if another is allowed', {
+    scenario('a read waits until its entries are applied, even if another read is answered', {
       points: 0.05, name: 'read-waits-on',
     }, expectWaitingRead);
 
-    scenario('thousands of reads that wait together are all allowed', {
+    scenario('thousands of reads that wait together are all answered', {
       points: 0.03, name: 'extremes',
     }, scene => expectAtExtremes(scene, READS_AT_ONCE));
 

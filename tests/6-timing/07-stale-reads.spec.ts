@@ -113,7 +113,7 @@ lab(6, 'timing', () => {
 
     // The followers take turns, so the leader always knows three different rounds. If it counts
     // from 1, they include 9 and 10, and later 99 and 100.
-    scenario('a cut-off leader allows no read, also when its round gains a digit', {
+    scenario('reads still work when the round number goes from 9 to 10, and from 99 to 100', {
       points: 0.1, servers: 3, name: 'read-round-10',
     }, async ({cluster}) => {
       await cluster.one('x', {servers: 3});
@@ -133,7 +133,7 @@ lab(6, 'timing', () => {
       }
     });
 
-    scenario('a server that leads again confirms no read with results of its first time', {
+    scenario('results from a leader\'s earlier term do not confirm a read', {
       points: 0.2, servers: 3, name: 'read-leads-again',
     }, async scene => {
       const {cluster} = scene;
@@ -189,7 +189,7 @@ lab(6, 'timing', () => {
       }
     });
 
-    scenario('three servers of seven confirm no read', {
+    scenario('three of seven servers are too few to confirm a read', {
       points: 0.05, servers: 7, name: 'read-three-of-seven',
     }, async ({cluster}) => {
       await cluster.one('x', {servers: 7});
@@ -205,7 +205,7 @@ lab(6, 'timing', () => {
     });
   });
 
-  section('§8', 'stale clocks', () => {
+  section('§8', 'a paused leader', () => {
     scenario('a leader that was paused and replaced refuses the reads that waited for it', {
       points: 0.2, servers: 3, name: 'read-paused',
     }, async ({cluster}) => {

@@ -75,7 +75,7 @@ lab(6, 'timing', () => {
   });
 
   section('§5.6', 'clocks', () => {
-    scenario('clocks that are a tenth too fast or too slow cost no elections', {
+    scenario('clocks that run 10% too fast or too slow cause no elections', {
       points: 0.2, servers: 5, name: 'drift',
     }, async ({cluster}) => {
       const leader = await cluster.checkOneLeader();

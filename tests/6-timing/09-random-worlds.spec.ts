@@ -24,7 +24,7 @@ const CRUEL = {
 
 lab(6, 'timing', () => {
   section('Figure 3', 'random worlds', () => {
-    scenario('three servers survive everything, and agree again when it is over', {
+    scenario('three servers agree again after random faults of every kind', {
       ...CRUEL, points: 0.25, servers: 3, name: 'random-three',
       mustReach: [
         'leader elected', 're-election', 'restart', 'refused AppendEntries',
@@ -36,7 +36,7 @@ lab(6, 'timing', () => {
       await livelyPhase(scene);
     });
 
-    scenario('five servers survive everything, and agree again when it is over', {
+    scenario('five servers agree again after random faults of every kind', {
       ...CRUEL, points: 0.25, servers: 5, name: 'random-five',
       mustReach: [
         'leader elected', 're-election', 'restart', 'refused AppendEntries',
@@ -48,7 +48,7 @@ lab(6, 'timing', () => {
       await livelyPhase(scene);
     });
 
-    scenario('servers agree with awkward commands, long logs and long absences too', {
+    scenario('servers agree even with unusual commands, long logs and long outages', {
       ...CRUEL, points: 0.1, servers: 3, name: 'varied', seeds: seedsUpTo(3), isVaried: true,
       mustReach: ['re-election', 'restart'],
     }, async scene => {
@@ -59,7 +59,7 @@ lab(6, 'timing', () => {
       await goOnWithoutMinority(scene);
     });
 
-    scenario('three servers agree in the end, whichever message waits and whoever crashes', {
+    scenario('three servers agree in the end, despite any delayed message or crash', {
       points: 0.2, servers: 3, name: 'explored-timing', isRepeated: true,
       seeds: seedsOf([1, 0], [2, 50], [3, 90], [4, 0], [5, 150], [6, 20], [7, 0], [8, 200]),
       faults: DRAWN_FAULTS,

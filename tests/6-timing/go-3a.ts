@@ -11,7 +11,7 @@ import {electionPause, shortPause} from './pauses';
 
 export const goLabs3A = sharedScenarios(scenario => {
   section('Go labs', '3A', () => {
-    scenario('InitialElection: a leader is elected, and stays', {
+    scenario('InitialElection: a leader is elected, and stays leader', {
       points: 0.4, servers: 3, name: 'initial-election',
     }, async ({cluster}) => {
       await cluster.checkOneLeader();
@@ -49,7 +49,7 @@ export const goLabs3A = sharedScenarios(scenario => {
       await cluster.checkOneLeader();
     });
 
-    scenario('ManyElections: four of seven always find a leader', {
+    scenario('ManyElections: any four of seven servers elect a leader', {
       points: 0.3, servers: 7, name: 'many-elections',
     }, async ({cluster, chance}) => {
       await cluster.checkOneLeader();

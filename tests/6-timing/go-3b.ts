@@ -25,7 +25,7 @@ export const goLabs3B = sharedScenarios(scenario => {
       }
     });
 
-    scenario('RPCBytes: each command crosses to each follower about once', {
+    scenario('RPCBytes: each command is sent to each follower about once', {
       points: 0.25, servers: 3, name: 'rpc-bytes',
     }, async scene => {
       const {cluster} = scene;
@@ -43,7 +43,7 @@ export const goLabs3B = sharedScenarios(scenario => {
       });
     });
 
-    scenario('FollowerFailure: agreement without one follower, and none without both', {
+    scenario('FollowerFailure: commands are committed with one follower down, but not two', {
       points: 0.25, servers: 3, name: 'follower-failure',
     }, async ({cluster}) => {
       await cluster.one(101, {servers: 3, retry: false});
@@ -63,7 +63,7 @@ export const goLabs3B = sharedScenarios(scenario => {
       expectNotApplied(cluster, 104);
     });
 
-    scenario('LeaderFailure: agreement after one leader is gone, and none after two are', {
+    scenario('LeaderFailure: commands are committed after one leader fails, but not two', {
       points: 0.25, servers: 3, name: 'leader-failure',
     }, async ({cluster}) => {
       await cluster.one(101, {servers: 3, retry: false});
@@ -98,7 +98,7 @@ export const goLabs3B = sharedScenarios(scenario => {
       await cluster.one(107, {servers: 3});
     });
 
-    scenario('FailNoAgree: no agreement while three of five followers are away', {
+    scenario('FailNoAgree: nothing is committed while three of five servers are away', {
       points: 0.25, servers: 5, name: 'fail-no-agree',
     }, async ({cluster}) => {
       const agreed = await cluster.one(10, {servers: 5, retry: false});
@@ -122,7 +122,7 @@ export const goLabs3B = sharedScenarios(scenario => {
       await agreeTogether(cluster, {count: 5});
     });
 
-    scenario('Rejoin: a leader that was cut off gives up what it could not commit', {
+    scenario('Rejoin: a leader that was cut off discards its uncommitted entries', {
       points: 0.25, servers: 3, name: 'rejoin',
     }, async ({cluster}) => {
       await cluster.one(101, {servers: 3});
@@ -163,7 +163,7 @@ export const goLabs3B = sharedScenarios(scenario => {
       await cluster.one('last', {servers: 5});
     });
 
-    scenario('Count: requests are few, for an election, for ten commands, and for none', {
+    scenario('Count: an election, ten commands and an idle second each take few requests', {
       points: 0.25, servers: 3, name: 'count',
     }, async scene => {
       const {cluster} = scene;

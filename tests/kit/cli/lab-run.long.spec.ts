@@ -47,7 +47,7 @@ describe('a lab in a kit that somebody has changed', () => {
       const {stdout, status} = test('--verbose');
       expect(stdout).to.include('✔ has a test that passes')
         .and.include('✘ has a test that fails').and.include('✔ a scenario beside them')
-        .and.include('✔ an empty log ends at index 0, in term 0');
+        .and.include('✔ an empty log has lastIndex 0 and lastTerm 0');
       expect(stdout).to.match(/\n\d+ passed, 1 failed\n$/);
       expect(status).to.equal(1);
     });

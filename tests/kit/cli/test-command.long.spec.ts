@@ -55,7 +55,7 @@ describe('npm test -- <lab>', () => {
 
   it('takes a lab by number, name, folder and file', async () => {
     const names = ['4', 'commit', '4-commit', 'commit.ts'];
-    expect(labsIn(await one.flotilla(['test', ...names, '--grep', 'nothing is of term'])))
+    expect(labsIn(await one.flotilla(['test', ...names, '--grep', 'none is from this term'])))
       .to.deep.equal(['Lab 4 · commit']);
   });
 
@@ -66,11 +66,11 @@ describe('npm test -- <lab>', () => {
     expect(out).to.equal([
       'Lab 4 · commit · 1.68 points', '',
       '  §5.4.2  which terms a leader counts · 0.28 points',
-      `    0.14  ${ownTerm}: term 2 on a majority in term 4, Figure 8 (c)`,
-      `    0.14  ${ownTerm}: term 4 on a majority as well, Figure 8 (e)`, '',
+      `    0.14  ${ownTerm}: in term 4, a majority has an entry of term 2, Figure 8 (c)`,
+      `    0.14  ${ownTerm}: a majority also has an entry of term 4, Figure 8 (e)`, '',
       '  Figure 8  entries of earlier terms · 1.4 points',
       '    0.6  term 4 does not commit an entry of term 2 by counting',
-      '    0.5  an entry of term 4 commits the one of term 2 with it',
+      '    0.5  committing an entry of term 4 also commits the entry of term 2 before it',
       '    0.3  after all crashed, the new leader\'s own entry commits the rest', '',
       '5 tests, 1.68 points', '',
     ].join('\n'));

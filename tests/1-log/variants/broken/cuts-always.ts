@@ -1,5 +1,5 @@
 /**
- * Broken: a request cuts what follows its entries, conflict or not.
+ * Broken: a request removes the entries after its last one, even without a conflict.
  *
  * Read next: ../answers.ts.
  */

@@ -33,7 +33,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   if (term < state.currentTerm) return`],
     ],
     caughtBy: ['heard-5'],
-    says: /reset its election timer — it must not, because its sender led an earlier term/,
+    says: /reset its election timer — it must not, because the request is from an earlier term/,
   },
   'stale-leader-remembered': {
     mistake: 'takes a leader of an earlier term for its leader',
