@@ -70,7 +70,7 @@ export function appendEntriesFor(server: RaftServer, follower: ServerId): Append
  * holds 5 entries, the last two from an old leader; S1 sends a heartbeat with prevLogIndex 3; S3
  * answers with its own lastIndex, 5, and S1 counts two entries it never sent as replicated.
  *
- * If the log refuses, the results carry the request's prevLogIndex. They also carry a hint, so that
+ * If the log refuses, the results carry the request's prevLogIndex. With the conflict fields,
  * the leader need not back up entry by entry (end of §5.3). conflictTerm is the term of this
  * server's entry at prevLogIndex, and conflictIndex is the first index of that term in this log. If
  * the log ends before prevLogIndex, there is no conflictTerm, and conflictIndex is lastIndex + 1.
@@ -111,10 +111,10 @@ export function handleAppendEntries(
  *
  * A refusal says that the entry at results.prevLogIndex does not match. If appendEntriesFor would
  * name another entry now, nextIndex has moved since, and the refusal answers an older request:
- * ignore it. Otherwise nextIndex moves back as far as the hint allows (end of §5.3):
+ * ignore it. Otherwise nextIndex moves back as far as these fields allow (end of §5.3):
  * - If the leader has entries of conflictTerm before prevLogIndex, move to just after the last one.
  * - If it has none, or the refusal carries no conflictTerm, move to conflictIndex.
- * - If the refusal carries no hint at all, which is allowed, move back by one.
+ * - If the refusal carries neither field, which is allowed, move back by one.
  * Always move back by at least one, but never below matchIndex + 1.
  *
  * There is no need to send anything: if this changed what is known of the follower, and entries

@@ -21,8 +21,8 @@ import type {TracedFailure} from './deciding-step';
 import type {StepLine} from './describe-step';
 import {neverArrived} from './message-flights';
 import {
-  TraceTurns, effectsOf, hasChanged, hasNews, isByTest, lastOfMany, replacesState, resultLines,
-  timeOf, withRemark,
+  TraceTurns, effectsOf, hasChanged, hasNews, isByTest, replacesState, resultLines, timeOf,
+  withRemark,
 } from './trace-turns';
 import type {Turn} from './trace-turns';
 
@@ -229,7 +229,7 @@ class StepRanking {
       const last = group.at(-1)!;
       const {type} = contentOf(last);
       const receivers = [...new Set(group.map(({boxes}) => boxes[1]))].sort();
-      const count = group.length > 1 ? `${lastOfMany(group)} to ${receivers.join(' ')}` : '';
+      const count = group.length > 1 ? `${group.length} like this to ${receivers.join(', ')}` : '';
       const remarks = [count, this.fateOf(last)].filter(remark => remark !== '');
       this.offer(withRemark(last, remarks.join(', ')), seenTypes.has(type) ? BACKGROUND : DIRECT);
       seenTypes.add(type);

@@ -265,7 +265,7 @@ class FailureWriter {
       replayCommandFor(report.token, report.subject, report.program);
     const showsPlay = report.servers.length > 0 && !this.isBrief;
     return [
-      ...this.label('Needs', needsText(report.needs)),
+      ...this.label('Trigger', needsText(report.needs)),
       ...this.label('Seed', this.isBrief ? '' : seedText(result, report)),
       ...this.label('Cause', report.parts.origin?.text ?? ''),
       ...this.label('Hint', report.parts.hint ?? ''),
@@ -350,10 +350,10 @@ function isChronicle(facts: readonly Fact[]): boolean {
   return facts.every(({atMs}, n) => atMs !== undefined && atMs >= (facts[n - 1]?.atMs ?? 0));
 }
 
-function needsText(needs: readonly string[]): string {
+export function needsText(needs: readonly string[]): string {
   if (needs.length === 0) return '';
-  if (needs.length === 1) return `${needs[0]}: without it, this seed passes`;
-  return `${needs.join(', ')}: without any one of them, this seed passes`;
+  const names = needs.map(name => `"${name}"`).join(' or ');
+  return `This seed passes if the test turns off ${names}.`;
 }
 
 function seedText(result: ScenarioResult, report: FailureReport): string {

@@ -22,6 +22,7 @@ import {playCommandFor, replayCommandFor} from '../scenario/token';
 import type {Trace} from '../world/trace';
 import {brief, html} from './markup';
 import type {Content, Markup} from './markup';
+import {needsText} from './render-failure';
 import {namesOf, valueOf} from './server-table';
 
 const TEXT_MAX = 2_000;
@@ -114,7 +115,7 @@ ${said('Code', [...stack, ...places].join(', '))}
 ${code === undefined ? '' : html`<pre
 translate="no">${code.join('\n').slice(0, 10 * TEXT_MAX)}</pre>`}
 ${needs.length === 0 ? ''
-  : said('Needs', `${needs.join(', ')}: without any one of them, this seed passes.`)}
+  : said('Trigger', needsText(needs))}
 ${said('Conditions', conditions ?? '')}
 ${servers.length === 0 ? '' : html`<p><b>The cluster</b> at ${timeText(atMs)}</p>${
     serverRowsTable(servers)}`}</div>`);

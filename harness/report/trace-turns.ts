@@ -136,8 +136,8 @@ export function resultLines(turn: Turn): StepLine[] {
   return lines;
 }
 
-export function lastOfMany({length}: readonly StepLine[]): string {
-  return length > 1 ? `last of ${length}` : '';
+function lastOfMany({length}: readonly StepLine[]): string {
+  return length > 1 ? `and ${length - 1} before it` : '';
 }
 
 export function timeOf(turn: Turn): number {

@@ -42,7 +42,7 @@ interface Rule {
 
 const UNFINISHED_INPUT: Rule = {
   id: 'finishes-each-input',
-  rule: 'a server must finish each input',
+  rule: 'every call must return',
   why: 'While it runs, this server hears nothing: no heartbeat, no vote, no client. The loop ' +
     'is in the innermost function below, or in one that calls it.',
 };
@@ -54,9 +54,9 @@ const HINT_TIMED = 'Which built-in function has so much to do there, or is calle
 const RULES: Readonly<Record<Told, Rule>> = {
   throw: {
     id: 'survives-every-input',
-    rule: 'a server must survive every input',
-    why: 'Servers fail by stopping (§2). A thrown error stops this server at the first input ' +
-      'that causes it. A cluster stops working once a majority of its servers has stopped.',
+    rule: 'a server must not throw, whatever it receives',
+    why: 'An error that nobody catches crashes the server. The same bug will crash the other ' +
+      'servers too, and a cluster stops working once a majority is down.',
   },
   rejection: {
     id: 'handles-its-rejections',
@@ -80,8 +80,9 @@ const RULES: Readonly<Record<Told, Rule>> = {
   contract: {
     id: 'keeps-the-contract',
     rule: 'messages, records and results are plain JSON of the agreed shape',
-    why: 'Other code relies on this contract. Without this check, the mistake would cause a ' +
-      'failure later and somewhere else, where it is harder to find.',
+    why: 'The contract says what your functions may return and store, and other code relies on ' +
+      'it. Without this check, the mistake would cause a failure later, where it is harder to ' +
+      'find.',
   },
   stuck: {
     ...UNFINISHED_INPUT,
@@ -106,9 +107,9 @@ const RULES: Readonly<Record<Told, Rule>> = {
   },
   flood: {
     id: 'few-effects-of-an-input',
-    rule: 'a server must finish each input',
-    why: 'Each message, record and printed line is an effect. This many effects from one input ' +
-      'point to a loop that does not end, or that sends everything to all servers again and again.',
+    rule: 'every call must return',
+    why: 'Your code did this far too often in a single call. That points to a loop that does not ' +
+      'end, or that sends everything to all servers again and again.',
   },
   syntax: {
     id: UNREADABLE,
@@ -196,7 +197,10 @@ export class FaultWatch implements Observer {
       form: isLoop(effect) ? '' : patternOf(halvesOf(effect.text)[0]) +
         (input.kind === 'boot' && input.incarnation > 0 ? ' at a restart' : ''),
       claim: claimOf(box, effect, effect.fault),
-      facts: [{who: box, what: describeWork(input, effect), atMs: this.now()}, ...diskFacts(input)],
+      facts: [
+        {who: shownName(box), what: describeWork(input, effect), atMs: this.now()},
+        ...diskFacts(input),
+      ],
       ...isAfterWait(input, effect) ? {isOfLastInput: false} : {},
       why: {
         source: (box === OBJECT ? null : this.section) ?? effect.file ?? 'HANDOUT.md',
@@ -232,9 +236,14 @@ function idOf({module}: Fault, kind: Told): RuleId {
   return kind === 'import' && module !== undefined ? BAD_IMPORT : RULES[kind].id;
 }
 
+function shownName(box: BoxId): string {
+  return box === OBJECT ? 'your code' : box;
+}
+
 function claimOf(who: BoxId, fault: Fault, kind: Told): string {
   const {file, line} = fault;
-  const box = `${who.charAt(0).toUpperCase()}${who.slice(1)}`;
+  const shown = shownName(who);
+  const box = `${shown.charAt(0).toUpperCase()}${shown.slice(1)}`;
   const said = fault.text.replace(/\.$/, '');
   const place = file === null || said.includes(file) ? ''
     : ` (${file}${line === null ? '' : `:${line}`})`;
@@ -279,9 +288,17 @@ function isAfterWait(input: Input, {fault}: Fault): boolean {
 
 function describeWork(input: Input, fault: Fault): string {
   if (isAfterWait(input, fault)) return 'had been waiting for a promise or a timeout';
+  if (input.kind === 'call') return describeCall(input.method);
   if (input.kind !== 'boot') return `was handling ${nameOf(input)}`;
   return input.incarnation === 0 ? 'was starting'
     : `was restarting, with ${counted(input.disk.length, 'record')} on its disk`;
+}
+
+/** Students do not know the kit's own methods `run` and `appoint`. */
+function describeCall(method: string): string {
+  if (method === 'run') return 'was being run by the test';
+  if (method === 'appoint') return 'was being made the leader by the test';
+  return `was running ${method}()`;
 }
 
 /** The last records that a restarting server found on its disk. */
@@ -291,11 +308,10 @@ function diskFacts(input: Input): readonly Fact[] {
     ({who: 'disk', what: `record ${n + 1}: ${cut(record, RECORD_LENGTH_MAX)}`}));
 }
 
-/** 'AppendEntries from S1', 'the call submit'. */
-function nameOf(input: Exclude<Input, {kind: 'boot'}>): string {
+/** 'AppendEntries from S1', 'a timer'. */
+function nameOf(input: Exclude<Input, {kind: 'boot' | 'call'}>): string {
   switch (input.kind) {
     case 'timer': return 'a timer';
-    case 'call': return `the call ${input.method}`;
     case 'receive': {
       const message = JSON.parse(input.message) as {readonly type?: unknown} | null;
       const type = message?.type;

@@ -56,7 +56,7 @@ export class Variation {
     return {
       hint: 'If the plain tests pass: which limit, timeout or comparison in your code works only ' +
         'for small numbers, short waits or ordinary values?',
-      ...parts, facts: [...parts.facts ?? [], {who: 'world', what}],
+      ...parts, facts: [...parts.facts ?? [], {who: 'this run', what}],
     };
   }
 

@@ -81,7 +81,7 @@ export class Trace {
   waitsFor(what: string, atMs: number): () => void {
     const sequence = this.count - 0.5;
     return () => {
-      const text = `waits in vain for: ${what}`;
+      const text = `times out waiting for: ${what}`;
       const next = this.kept.findIndex(step => step.sequence > sequence);
       this.kept.splice(next === -1 ? this.kept.length : next, 0, {
         sequence, atMs, kind: 'act', text, act: {kind: 'wait', what},

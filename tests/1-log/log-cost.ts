@@ -28,7 +28,7 @@ export async function expectQuick(
       claim: `RaftLog is too slow for ${questions.length} calls on a log of ${entries.length} ` +
         'entries — lastIndex, lastTerm and termAt must be as quick in a long log as in a short ' +
         'one.',
-      facts: [{who: 'it took', what: 'as much work as thousands of copies of the log'}],
+      facts: [{who: 'they took', what: 'as long as copying the whole log thousands of times'}],
       why: {
         source: 'skeleton/log.ts, promise 4',
         text: 'A server reads its log several times per message, and the tests send hundreds of ' +

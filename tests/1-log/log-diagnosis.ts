@@ -34,7 +34,7 @@ export function diagnose(wrong: Wrong): LabFailure {
     rule: 'log-holds-what-it-must',
     found: patternOf(`holds ${draw(wrong.held)} after ${wrong.change.call}`),
     form: patternOf(draw(wrong.wanted)),
-    claim: `RaftLog holds ${draw(wrong.held)} after ${wrong.change.call} — it must hold ` +
+    claim: `RaftLog has the terms ${draw(wrong.held)} after ${wrong.change.call} — it must have ` +
       `${draw(wrong.wanted)}.`,
     why: LOG_MATCHING,
   };
@@ -50,8 +50,8 @@ const LOG_MATCHING = {
 };
 const ONLY_CONFLICTS_CUT = {
   source: '§5.3; Figure 2, "AppendEntries RPC", step 3',
-  text: 'Requests may arrive late or twice. An old, short request says nothing about the entries ' +
-    'after its own: they may be on a majority by now, and committed.',
+  text: 'Requests may arrive late or twice. An old, short request says nothing about later ' +
+    'entries, which may be committed by now.',
 };
 
 function addedField({change, held, wanted}: Wrong): Verdict | undefined {
@@ -62,8 +62,8 @@ function addedField({change, held, wanted}: Wrong): Verdict | undefined {
       `${change.call} — an entry has a term and a command, and nothing else.`,
     why: {
       source: 'Figure 2, "State"',
-      text: 'Entries are sent to other servers as the log hands them out. An entry needs no ' +
-        'index, because that is its place in the log.',
+      text: 'Entries are sent to other servers as the log returns them. An entry needs no index, ' +
+        'because that is its place in the log.',
     },
   };
 }
@@ -89,7 +89,7 @@ function changedByRefusal({change}: Wrong): Verdict | undefined {
   if (change.success !== false) return undefined;
   return {
     rule: 'refusal-changes-nothing', form: patternOf(change.call),
-    claim: `RaftLog changed in ${change.call} — a refused call must not change the log.`,
+    claim: `RaftLog changed during ${change.call} — a refused call must not change the log.`,
     why: {
       source: 'Figure 2, "AppendEntries RPC", step 2',
       text: 'The caller goes on as if a refused call had never been made, so the log must not ' +
@@ -233,10 +233,10 @@ function factsOf({held, wanted, change}: Wrong): readonly Fact[] {
       return `${told(entries[at])} at index ${at + 1}`;
     };
   return [
-    {who: change.fromOutside === true ? 'after' : 'the call', what: change.call},
+    {who: change.fromOutside === true ? 'the change' : 'the call', what: change.call},
     ...before,
-    {who: 'it holds', what: what(held)},
-    {who: 'must hold', what: what(wanted)},
+    {who: 'after', what: what(held)},
+    {who: 'expected', what: what(wanted)},
   ];
 }
 

@@ -79,7 +79,8 @@ function judgeQuestions(questions: readonly Question[], answers: readonly Answer
     throw wrongValue({
       rule: 'answers-follow-from-entries',
       form: said === 'termAt(0)' ? said : patternOf(`${said} ${shownAnswer(answer)}`),
-      claim: `RaftLog returned ${shownAnswer(answer)} for ${said} — this contradicts its entries.`,
+      claim: `RaftLog returned ${shownAnswer(answer)} for ${said} — this does not agree with the ` +
+        'entries that it holds.',
       got: answer, wanted: right, who: said, code: printCode(`log.${said}`, right),
     });
   });
@@ -120,9 +121,9 @@ function methodsDiffer(
   const isList = 'value' in answer && Array.isArray(answer.value);
   const facts: Fact[] = [
     {who: method, what: isList ? draw(read) : shownAnswer(answer)},
-    {who: other, what: `${draw(entries)}, as it must be`},
-    {who: 'first wrong', what: `index ${position + 1}: ${detail(read[position])}, where ` +
-      `${detail(entries[position])} belongs`},
+    {who: other, what: `${draw(entries)}, which is correct`},
+    {who: 'difference', what: `index ${position + 1}: ${detail(read[position])} instead of ` +
+      `${detail(entries[position])}`},
   ];
   return new LabFailure({
     kind: 'contract', rule: 'methods-of-the-log-agree', form: patternOf(method), facts,

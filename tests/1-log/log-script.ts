@@ -192,7 +192,7 @@ export class LogScript {
         if ('value' in answer! && isSame(answer.value, value)) return;
         throw wrongValue({
           rule: 'returned-arrays-are-the-callers', form: '',
-          claim: 'RaftLog changed an array that it had handed out — an array that was returned ' +
+          claim: 'RaftLog changed an array that it had returned — an array that was returned ' +
             'belongs to the caller.',
           got: answer!, wanted: value, who: name,
         });

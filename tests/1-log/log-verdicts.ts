@@ -59,12 +59,12 @@ export function wrongValue({rule, form, claim, got, wanted, who, code}: {
     kind: 'contract', rule, form, claim, ...(code === undefined ? {} : {code}),
     facts: [
       {who: cut(who, 40), what: shownAnswer(got)},
-      {who: 'the answer is', what: wanted === undefined ? 'undefined' : cut(codeOf(wanted))},
+      {who: 'expected', what: wanted === undefined ? 'undefined' : cut(codeOf(wanted))},
     ],
     why: {
       source: 'Figure 2, "State"',
-      text: 'All rules of Raft are written in terms of these answers: the last index and its ' +
-        'term, the term at an index, the entries from an index on.',
+      text: 'Every rule of Raft reads the log through these methods, so one wrong value misleads ' +
+        'them all.',
     },
   });
 }
@@ -76,20 +76,21 @@ export function wrongAnswer({answer, before, prev, success}: {
 }): LabFailure {
   const isBoolean = 'value' in answer && typeof answer.value === 'boolean';
   const {index, term} = positionOf(prev);
-  const here = index === 0 ? 'the beginning' : before[index - 1] === undefined
-    ? 'no entry' : `an entry of term ${before[index - 1]!.term}`;
+  const here = index > before.length ? 'no entry' : `an entry of term ${before[index - 1]?.term}`;
+  const atPrev = index === 0 ? 'this means the start of the log, and always matches'
+    : `the log has ${here} there`;
   const facts = [
     {who: 'the log', what: draw(before)},
-    {who: 'prevLogIndex', what: `${index}: the log has ${here} there`},
+    {who: 'prevLogIndex', what: `${index}: ${atPrev}`},
     {who: 'prevLogTerm', what: String(term)},
-    {who: 'it answered', what: shownAnswer(answer)},
+    {who: 'it returned', what: shownAnswer(answer)},
   ];
   const rule = success
     ? 'it must accept, because its entry at prevLogIndex matches'
     : here === 'no entry' ? 'it must refuse, because its log ends before prevLogIndex'
       : 'it must refuse, because its entry at prevLogIndex has a different term';
   const claim = isBoolean
-    ? `RaftLog ${success ? 'refused' : 'accepted'} an AppendEntries after ${prev} — ${rule}.`
+    ? `RaftLog ${success ? 'refused' : 'accepted'} an AppendEntries with prev=${prev} — ${rule}.`
     : `RaftLog returned ${shownAnswer(answer)} for an AppendEntries — it must return true or ` +
       'false.';
   return new LabFailure({
@@ -99,8 +100,8 @@ export function wrongAnswer({answer, before, prev, success}: {
     claim, facts,
     why: {
       source: '§5.3; Figure 2, "AppendEntries RPC", step 2',
-      text: 'The consistency check is the induction step behind Log Matching: if the entry ' +
-        'before the new ones is the leader\'s, all entries before it are too.',
+      text: 'If the entry at prevLogIndex matches the leader\'s, all earlier entries match too ' +
+        '(Log Matching). That is true only if every log makes this check before it adds entries.',
     },
   });
 }
@@ -112,14 +113,14 @@ export function badlyRefused(
   const source = 'skeleton/log.ts, "Bad arguments"';
   if (!('threw' in answer)) {
     const text = argument === 'term'
-      ? 'An entry with a bad term stays in the log and is sent on. Every later comparison of ' +
-        'terms then goes wrong.'
+      ? 'An entry with a bad term stays in the log and is sent to other servers. Every later ' +
+        'comparison of terms then goes wrong.'
       : 'Accepting a bad index hides a mistake elsewhere. An error reveals it at once.';
     return new LabFailure({
       kind: 'contract', rule: 'log-refuses-bad-arguments', why: {source, text},
       found: 'took a bad argument', form: argument,
       claim: `RaftLog accepted a bad argument — it must throw an error for this ${argument}.`,
-      facts: [{who: 'the call', what: call}, {who: 'it answered', what: shownAnswer(answer)}],
+      facts: [{who: 'the call', what: call}, {who: 'it returned', what: shownAnswer(answer)}],
     });
   }
   const {name, message} = answer.threw;

@@ -97,7 +97,7 @@ export async function expectFound(
     facts: [
       {who: 'its mistake', what: mistake},
       {who: 'the log', what: placeOf('broken', name)},
-      {who: 'your tests', what: `${passed.length}, and all pass on it`},
+      {who: 'your tests', what: `${passed.length} ran, and all of them pass on this log`},
     ],
     why: {
       source: 'labs/1-log/README.md, step 6',
@@ -166,9 +166,9 @@ function refusedCorrect(name: string, failed: FailedTest, count: number): LabFai
     ],
     why: {
       source: 'labs/1-log/README.md, step 6',
-      text: 'There are many ways to write a log. Your tests may require only what the contract ' +
-        'promises, and nothing that is special to your own log. A test counts only if it passes ' +
-        'on every correct log.',
+      text: 'There are many ways to write a log. Your tests may require only what the comments ' +
+        'in log.ts promise, and nothing that is special to your own log. A test counts only if ' +
+        'it passes on every correct log.',
     },
     ...(isFrozen ? {hint: 'May a log return frozen objects? Reflect.set(entry, \'term\', 9) ' +
       'tries to change one without throwing.'} : {}),

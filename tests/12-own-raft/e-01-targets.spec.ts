@@ -11,7 +11,7 @@ import {TARGETS} from './target-table';
 lab('12e', 'own-targets', () => {
   section('targets', 'messages, bytes and time', () => {
     for (const target of TARGETS) {
-      scenario(`few ${target.unit} for ${target.because}`, {
+      scenario(`at most ${target.most} ${target.unit} for ${target.because}`, {
         ...TARGET_OPTIONS, points: 0.4, name: `target-${target.name}`, about: ['meets-the-target'],
       }, scene => expectTarget(scene, target));
     }

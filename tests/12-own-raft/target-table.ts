@@ -35,11 +35,11 @@ export const TARGETS: readonly Target[] = [
     unit: 'bytes', measure: traffic('bytes', everyMillisecond), reference: 28_410, most: 80_000,
     hint: 'Does a new command send entries again that are still on their way?',
   }, {
-    name: 'commit', because: 'committing a command, on average', unit: 'milliseconds',
+    name: 'commit', because: 'the average commit', unit: 'milliseconds',
     measure: timeToCommit, reference: 10, most: 20,
     hint: 'Does a new command wait for the next heartbeat?',
   }, {
-    name: 'commit-under-load', because: 'committing under load, beside a slow follower',
+    name: 'commit-under-load', because: 'a commit under load, with one slow follower',
     unit: 'milliseconds', measure: timeToCommitUnderLoad, reference: 15, most: 30,
     hint: 'Does the leader commit whatever a majority holds, without waiting for the rest?',
   }, {

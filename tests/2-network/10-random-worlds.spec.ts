@@ -9,8 +9,9 @@ import {RandomNetwork} from './random-network';
 import {RandomStreams} from './random-streams';
 import {hinting} from './rules';
 
-const ANY_CONTENT = hinting(DECODED, 'Does your code treat some character or field specially? ' +
-  'A valid message may contain any, even U+FFFD, which lenient decoders use for broken bytes.');
+const ANY_CONTENT = hinting(DECODED, 'Does your code treat some character or field specially? A ' +
+  'valid message may contain any character, even U+FFFD, which lenient decoders use for broken ' +
+  'bytes.');
 
 lab(2, 'network', () => {
   section('§2', 'random worlds', () => {

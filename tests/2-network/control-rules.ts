@@ -111,7 +111,8 @@ export const RATE: Rule = {
   id: 'network-draws-for-each-message',
   rule: 'each message needs its own random draw',
   why: 'Tests choose rates at which a cluster still makes progress. With twice the loss, or with ' +
-    'long bursts of loss, it may make none. The bounds here are seven standard deviations wide.',
+    'long bursts of loss, it may make none. The expected range is so wide that correct code ' +
+    'practically never misses it.',
   hints: {
     more: 'How many random numbers do you draw for one message, and how do you compare them with ' +
       'the probability?',
@@ -131,7 +132,8 @@ export const EACH_ON_ITS_OWN: Rule = {
 export const UNIFORM: Rule = {
   id: 'network-delays-are-uniform',
   rule: 'every delay from min to max, inclusive, must be equally likely',
-  why: 'Timeouts are chosen for the whole range, and they tend to fail at its extremes.',
+  why: 'Bugs with timeouts often show only with the shortest or the longest delay, so tests need ' +
+    'both.',
   source: CONTRACT,
   hints: {
     more: 'How many whole numbers are there from min to max?',
@@ -142,7 +144,8 @@ export const UNIFORM: Rule = {
 export const OWN_DELAY: Rule = {
   id: 'network-copies-have-own-delays',
   rule: 'each copy of a duplicated message has a delay of its own',
-  why: 'A copy that arrives much later meets a server whose state has changed since.',
+  why: 'A copy that arrives much later finds the server in a different state. Raft must cope ' +
+    'with that.',
   source: CONTRACT,
   hints: {fewer: 'Is the delay drawn once for the message, or once for each copy?'},
 };

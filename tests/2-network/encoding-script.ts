@@ -44,7 +44,7 @@ export class EncodingScript extends RecordedScript {
       what: `The frame of ${shown(value)} ${fault.words}`,
       facts: [
         {who: 'the frame', what: frame === undefined ? 'no Uint8Array' : hexWords(frame)},
-        {who: 'one that is right', what: hexWords(message(value).bytes)},
+        {who: 'expected', what: hexWords(message(value).bytes)},
       ],
       hint: fault.hint,
     });

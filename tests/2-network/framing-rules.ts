@@ -43,7 +43,7 @@ export const DECODED: Rule = {
 export const COSTS_NO_OTHER: Rule = {
   id: 'frames-cost-no-others',
   rule: 'only the oversize frame may be lost, no matter how the stream is split',
-  why: 'One bad message may come from a bug or a stranger. The messages after it are still valid.',
+  why: 'One bad message may come from a bug or an attacker. The messages after it are still valid.',
   source: SOURCE,
   hints: {
     fewer: 'How many bytes of a chunk belong to the oversize frame, and what becomes of the rest?',

@@ -53,10 +53,13 @@ export class FramingScript extends RecordedScript {
     const found = framesIn(await this.ask(pushing(decoder, chunk)));
     if (isDeepStrictEqual(found, awaited)) return;
     this.break(rule, {
-      what: `FrameDecoder.push gave ${framesWords(found)}`,
+      what: {
+        text: `FrameDecoder.push returned ${framesWords(found)}`,
+        storedAs: `FrameDecoder.push gave ${framesWords(found)}`,
+      },
       facts: [
-        {who: 'this chunk', what: `gave ${framesWords(found)}`},
-        {who: 'expected', what: `it gives ${framesWords(awaited)}`},
+        {who: 'this chunk', what: `returned ${framesWords(found)}`},
+        {who: 'expected', what: `${framesWords(awaited)}`},
       ],
       hint: rule.hints?.[symptomOf(found.map(frameWords), awaited.map(frameWords))],
       ...formOfDifference(found, awaited),
@@ -87,11 +90,12 @@ export class FramingScript extends RecordedScript {
     const found = pushes.flat();
     if (isDeepStrictEqual(found, stream.frames)) return;
     const chunks = cutting.length === 1 ? 'in one chunk' : `cut into ${cuttingWords(cutting)}`;
+    const result = `${framesWords(found)} for ${stream.bytes.length} bytes ${chunks}`;
     this.break(rule, {
-      what: `FrameDecoder gave ${framesWords(found)} for ${stream.bytes.length} bytes ${chunks}`,
+      what: {text: `FrameDecoder returned ${result}`, storedAs: `FrameDecoder gave ${result}`},
       facts: [
         ...pushFacts(cutInto(stream, cutting), pushes),
-        {who: 'in all', what: framesWords(found)},
+        {who: 'in total', what: framesWords(found)},
         {who: 'expected', what: framesWords(stream.frames)},
       ],
       hint: rule.hints?.[symptomOf(found.map(frameWords), stream.frames.map(frameWords))],
@@ -115,8 +119,8 @@ export class FramingScript extends RecordedScript {
         ? `FrameDecoder gave ${framesWords(told)} for bytes that it skips`
         : `FrameDecoder holds ${held} bytes in the middle of an oversize frame`,
       facts: [
-        {who: decoder, what: `gave ${framesWords(told)} and holds ${held} bytes`},
-        {who: 'expected', what: `gives no frame and holds at most ${bytesAtMost} bytes`},
+        {who: decoder, what: `returned ${framesWords(told)} and holds ${held} bytes`},
+        {who: 'expected', what: `no frame, and at most ${bytesAtMost} bytes held`},
       ],
       hint: rule.hints?.other,
     });

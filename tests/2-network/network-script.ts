@@ -58,9 +58,10 @@ export class NetworkScript extends NetworkVerbs {
     if (first === undefined) return;
     const words = (list: string): string => list === '' ? 'nobody' : list.replaceAll(' ', ', ');
     const symptom = symptomOf(reached.get(first)!, awaited[first]!.split(' ').filter(Boolean));
+    const outcome = `${first} reached ${words(reached.get(first)!.join(' '))}, but must reach ` +
+      words(awaited[first]!);
     this.break(rule, {
-      what: `${first} reached ${words(reached.get(first)!.join(' '))}, but must reach ` +
-        words(awaited[first]!),
+      what: {text: `Messages from ${outcome}`, storedAs: outcome},
       facts: wrong.flatMap(from => [
         {who: from, what: `reached ${words(reached.get(from)!.join(' '))}`},
         {who: 'expected', what: `${from} reaches ${words(awaited[from]!)}`},
@@ -75,7 +76,10 @@ export class NetworkScript extends NetworkVerbs {
     const found = 'value' in answer ? answer.value : answer;
     if (isDeepStrictEqual(found, awaited)) return;
     this.break(rule, {
-      what: `A ${name} became ${shown(found)}`,
+      what: {
+        text: `The test's object "${name}" changed to ${shown(found)}`,
+        storedAs: `A ${name} became ${shown(found)}`,
+      },
       facts: [
         {who: name, what: `is ${shown(found)}`},
         {who: 'expected', what: `it stays ${shown(awaited)}`},
@@ -141,10 +145,13 @@ export class NetworkScript extends NetworkVerbs {
   ): Promise<void> {
     const found = (await this.arrivals(server, awaited.withinMs)).map(({afterMs}) => afterMs);
     if (isDeepStrictEqual(found, awaited.atMs)) return;
-    const words = (list: readonly number[]): string =>
-      list.length === 0 ? 'nothing' : `a message after ${list.map(ms => `${ms}ms`).join(', ')}`;
+    const words = (list: readonly number[], count = counted(list.length, 'message')): string =>
+      list.length === 0 ? 'nothing' : `${count} after ${list.map(ms => `${ms}ms`).join(', ')}`;
     this.break(rule, {
-      what: `${server} received ${words(found)}`,
+      what: {
+        text: `${server} received ${words(found)}`,
+        storedAs: `${server} received ${words(found, 'a message')}`,
+      },
       facts: [
         {who: server, what: `received ${words(found)}`},
         {who: 'expected', what: `${server} receives ${words(awaited.atMs)}`},
@@ -178,9 +185,9 @@ export class NetworkScript extends NetworkVerbs {
     this.break(rule, {
       what: `S2 received ${words(first[at])} in one run, and ${words(second[at])} in the other`,
       facts: [
-        {who: 'run 1', what: `${counted(first.length, 'message')}; number ${at + 1} is ` +
+        {who: 'run 1', what: `${counted(first.length, 'message')}; at position ${at + 1} came ` +
           `${words(first[at])}`},
-        {who: 'run 2', what: `${counted(second.length, 'message')}; number ${at + 1} is ` +
+        {who: 'run 2', what: `${counted(second.length, 'message')}; at position ${at + 1} came ` +
           `${words(second[at])}`},
       ],
       hint: rule.hints?.other,

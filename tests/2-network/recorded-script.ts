@@ -36,10 +36,10 @@ export interface BrokenRule {
 }
 
 const MAY_NOT_THROW: Rule = {
-  id: 'network-throws-nothing', rule: 'nothing in this step may throw',
+  id: 'network-throws-nothing', rule: 'this is valid, so it must not throw',
   source: 'harness/raft/network-interface.ts',
-  why: 'The contract lists the calls that are refused with an error, and this is not one of ' +
-    'them. A server that throws here has crashed.',
+  why: 'The specification lists the calls that must throw, and this is not one of them. An ' +
+    'unexpected error crashes the server.',
 };
 
 const PLAIN: Rule = {
@@ -127,8 +127,9 @@ export class RecordedScript {
     const endless = isOfKit && 'drain' in operation;
     const missing = isOfKit && 'set' in operation && told !== '';
     const what = missing ? 'found nothing to change' : `threw ${thrown.name}: ${thrown.message}`;
+    const outcome = `step "${told}" ${what.replace(/\.$/, '')}`;
     this.break(MAY_NOT_THROW, {
-      what: `The step "${told}" ${what.replace(/\.$/, '')}`, facts: [], thrown,
+      what: {text: `The test's ${outcome}`, storedAs: `The ${outcome}`}, facts: [], thrown,
       hint: endless ? ENDLESS : missing ? MISSING : undefined,
     });
   }

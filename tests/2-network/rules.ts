@@ -34,15 +34,15 @@ export const NO_QUEUE = 'Raft sends important messages again. A network that kee
 export const ASYNCHRONOUS: Rule = {
   id: 'network-is-asynchronous',
   rule: 'a message must arrive through options.schedule, never while send() is running',
-  why: 'On a real network no answer arrives before send() has returned. Code that is called back ' +
-    'in the middle of its own work breaks in ways that are hard to find.',
+  why: 'On a real network no answer arrives before send() has returned. If one did, the sender ' +
+    'would have to handle it in the middle of its own work.',
   hints: {more: 'Does a message with a delay of 0ms go through options.schedule, too?'},
 };
 
 export const ARRIVES: Rule = {
   id: 'network-delivers-once',
   rule: 'without faults, every message must arrive exactly once',
-  why: 'Loss and duplication are faults that a test switches on. Before it does, there are none.',
+  why: 'A new network loses and duplicates nothing, until a test switches these faults on.',
   hints: {
     fewer: 'Does send() call schedule, and does the callback put the message where receive() ' +
       'finds it?',
@@ -53,7 +53,7 @@ export const ARRIVES: Rule = {
 export const ANY_JSON: Rule = {
   id: 'network-takes-any-json',
   rule: 'any JSON value is a valid message',
-  why: 'A vote of false and a term of 0 are answers, too.',
+  why: 'Values such as false and 0 carry information too, so the network must deliver them.',
   source: 'harness/raft/messages.ts',
   hints: {fewer: 'How does your code tell "no message" from `false`, `0` or `\'\'`?'},
 };
@@ -61,7 +61,8 @@ export const ANY_JSON: Rule = {
 export const IN_ORDER: Rule = {
   id: 'network-keeps-the-order',
   rule: 'messages with the same link and delay must arrive in the order sent',
-  why: 'Reordering is a fault that a test switches on; a later test counts what overtakes what.',
+  why: 'A new network keeps messages in order, until a test switches on reordering or random ' +
+    'delays.',
   hints: {order: 'At which end of the list do you add a message, and from which end does ' +
     'receive() take one?'},
 };
@@ -83,7 +84,7 @@ export const STILL_COMES: Rule = {
 
 export const FRESH_ENDPOINT: Rule = {
   id: 'network-restart-begins-afresh',
-  rule: 'messages that waited at a server are lost when it restarts',
+  rule: 'a restart must lose the messages that had arrived but were not yet received',
   why: 'Messages that a server has received but not handled are in its memory, and a crash loses ' +
     'them.',
   hints: {more: 'Does the new endpoint start with the messages of the old one?'},
@@ -141,11 +142,11 @@ export const SETTINGS_COPIED: Rule = {
 
 export const CUT: Rule = {
   id: 'network-cuts-links',
-  rule: 'a link that is cut carries nothing, and every other link must still work',
+  rule: 'a cut link must drop all messages, and every other link must still work',
   why: 'A partition that leaks, or cuts too much, does not test what it claims to.',
   hints: {
-    more: 'Does every place that a message passes look up the cut by (from, to)?',
-    fewer: 'Which links were cut besides those that were asked for?',
+    more: 'Does each check of a link use the sender and the receiver, in that order?',
+    fewer: 'Does your code cut more links than the call asked for?',
   },
 };
 

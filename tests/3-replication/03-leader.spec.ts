@@ -69,7 +69,7 @@ const results: ResultsCase[] = [
     nextIndex: 4, because: 'a refusal from an earlier term is ignored'},
 ];
 
-/** Followers of Figure 7 refuse; nextIndex may take any way that is no slower than the hint. */
+/** Followers of Figure 7 refuse; nextIndex must move back at least as far as they allow. */
 const hinted: ResultsCase[] = [
   {log: FIGURE_7, term: 8, results: refusal(10, {conflictIndex: 8}), matchIndex: 0,
     nextIndex: [6, 8], because: 'the follower\'s log ends at index 7'},

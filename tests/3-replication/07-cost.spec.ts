@@ -104,7 +104,7 @@ lab(3, 'replication', () => {
       await cluster.deliver();
 
       cluster.expectSameLogs('S1', ['S2']);
-      // Without hints a leader can only back up entry by entry, which is slow but not wrong.
+      // Without conflictIndex a leader backs up entry by entry, which is slow but not wrong.
       const {hinted, plain} = traffic.refusals;
       const most = hinted === 0 && plain > 0 ? termsOf(row.leader).length + 2 : row.rounds;
       traffic.expectAtMost('requests', {

@@ -23,8 +23,8 @@ const LEADERS = [
 const REASONS = {...WHY, hasResetTimer: HEARS_ITS_LEADER};
 const EFFECTS = ['currentTerm', 'role', 'hasResetTimer', 'votedFor', 'leaderId'] as const;
 const BY_REQUEST = {
-  hint: 'A follower\'s plain heartbeat has this effect. Which early return or condition in ' +
-    'handleAppendEntries skips it here?',
+  hint: 'Your code gets this right when a follower receives a plain heartbeat. Which early ' +
+    'return or condition in handleAppendEntries skips that code here?',
   functions: ['replication.handleAppendEntries'],
 };
 /** Even a plain heartbeat goes wrong, so the rule decides which function is responsible. */

@@ -41,8 +41,8 @@ export async function expectHeard(cluster: Cluster, row: HeardCase): Promise<voi
     kind: 'contract',
     rule, form: restarted ? 'too often' : 'too seldom', isOfRow: true,
     claim: restarted
-      ? `${FOLLOWER} reset its election timer — it must not, because ${row.because}.`
-      : `${FOLLOWER} did not reset its election timer — it must, because ${row.because}.`,
+      ? `${FOLLOWER} reset its election timer — it must not reset it, because ${row.because}.`
+      : `${FOLLOWER} did not reset its election timer — it must reset it, because ${row.because}.`,
     facts: [
       {who: FOLLOWER, what: `follower in term ${row.currentTerm ?? 2}`},
       {who: LEADER, what: `sent ${inWords(request, LEADER)}`, atMs: cluster.nowMs},

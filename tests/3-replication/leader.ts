@@ -53,8 +53,9 @@ const WHY_MATCH: Rule = {
 };
 const WHY_NEXT: Rule = {
   rule: 'next-index-by-refusals', source: '§5.3',
-  text: 'nextIndex is where the next AppendEntries begins. A refusal moves it back, as far as ' +
-    'the hint allows, until the logs agree, but never to an entry that has matched before.',
+  text: 'nextIndex is where the next AppendEntries begins. Each refusal moves it back until the ' +
+    'logs agree, and conflictIndex lets it skip entries. It never goes back to an entry that has ' +
+    'already matched.',
 };
 const WHY_SENDER: Why = {
   source: 'Figure 2, AppendEntries RPC, arguments',
@@ -154,7 +155,7 @@ export function expectRequest(
         `${String(cluster.view(LEADER).state.nextIndex[FOLLOWER])}`},
       {who: LEADER, what: found === undefined ? 'sent nothing' : `sent ${inWords(found, LEADER)}`,
         atMs: cluster.nowMs},
-      {who: 'needed', what: inWords(wanted, LEADER)},
+      {who: 'expected', what: inWords(wanted, LEADER)},
     ],
     why: WHY_SENDER,
     ...hintOnRequest(cluster, row, found),
@@ -216,8 +217,8 @@ function complain(
     claim: `${LEADER} ${what} — it must be ${wanted}.`, why,
     ...isUnknown ? {functions: ['replication.initializeLeader']} : {},
     facts: [
-      {who: LEADER, what: `leads term ${term} with ${logOf(cluster)}, ` +
-        `and began with ${showLog(row.log)}`},
+      {who: LEADER, what: `leads term ${term} with ${logOf(cluster)}; it became leader with ` +
+        `${showLog(row.log)}`},
       ...before,
       {who: FOLLOWER, what: `${before.length === 0 ? '' : 'then '}sent ${told(row.results)}`},
       {who: LEADER, what: `has matchIndex ${String(matchIndex[FOLLOWER])}, nextIndex ` +
@@ -246,9 +247,9 @@ function hintOnNext(
     return 'Does a late refusal say anything about entries that have matched since?';
   }
   if (answer.term !== termOf(row) || answer.prevLogIndex === stood - 1) return undefined;
-  return `The refusal names prevLogIndex ${answer.prevLogIndex}, and nextIndex was ${stood}. A ` +
-    'request sent now would name nextIndex − 1: does the refusal answer that request, or an ' +
-    'earlier one?';
+  return `The refusal has prevLogIndex ${answer.prevLogIndex}, and nextIndex was ${stood}. The ` +
+    'latest request has prevLogIndex = nextIndex − 1. Does this refusal answer that request, or ' +
+    'an older one?';
 }
 
 function logOf(cluster: Cluster): string {

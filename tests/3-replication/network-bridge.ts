@@ -117,7 +117,8 @@ export class NetworkBridge {
   private fail(what: Observation): never {
     throw new LabFailure({
       kind: 'contract', rule: 'own-network-carries-raft', form: patternOf(what),
-      claim: `RaftNetwork ${observedText(what)} — here it carries the messages of your own Raft.`,
+      claim: `RaftNetwork ${observedText(what)} — this test sends Raft's messages through your ` +
+        'network from lab 2.',
       why: {
         source: '§2',
         text: 'Raft tolerates a network that loses, delays and repeats messages, but not one ' +

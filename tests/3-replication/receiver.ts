@@ -142,16 +142,18 @@ function expectVerdict(row: ReceiverCase, {request, results}: Exchange, complain
   }
   if (results.success && row.answer === 'refused') {
     if (!isHeartbeat) complain('refuses-entries-without-a-match',
-      `accepted entries after ${row.request.prev}`, MUST_REFUSE);
+      withPrev('accepted entries', row), MUST_REFUSE);
     complain('refuses-heartbeats-without-a-match',
-      `accepted a heartbeat after ${row.request.prev}`, MUST_REFUSE,
+      withPrev('accepted a heartbeat', row), MUST_REFUSE,
       'Does a request without entries pass the same check as any other (§5.3)?');
   }
   if (!results.success && row.answer.startsWith('success')) {
     const {prev} = row.request;
     const what = isHeartbeat ? 'a heartbeat' : 'entries';
-    if (prev !== '0/0') complain('accepts-what-matches',
-      `refused ${what} after ${prev}, which it has`, MUST_ACCEPT);
+    if (prev !== '0/0') complain('accepts-what-matches', {
+      text: `refused ${what} with prev=${prev}, although it has that entry`,
+      storedAs: `refused ${what} after ${prev}, which it has`,
+    }, MUST_ACCEPT);
     complain('accepts-from-the-beginning',
       `refused ${what} from the very beginning (${prev})`, MUST_ACCEPT,
       'What does the check say when prevLogIndex is 0?');
@@ -159,6 +161,10 @@ function expectVerdict(row: ReceiverCase, {request, results}: Exchange, complain
 }
 
 /** Its term, and what it says it answers. */
+function withPrev(did: string, {request: {prev}}: ReceiverCase): Observation {
+  return {text: `${did} with prev=${prev}`, storedAs: `${did} after ${prev}`};
+}
+
 function expectFields(row: ReceiverCase, {request, results}: Exchange, complain: Complain): void {
   if (results === undefined) return;
   const term = Math.max(request.term, row.currentTerm ?? termsOf(row.log).at(-1) ?? 0);
@@ -200,8 +206,7 @@ export function expectHint(cluster: Cluster, row: HintCase, exchange: Exchange):
   if (results === undefined || results.success) {
     throw new LabFailure({
       kind: 'contract', rule: 'hints-only-with-a-refusal', isOfRow: true,
-      claim: `${FOLLOWER} did not refuse entries after ${row.prev} — ` +
-        `${MUST_REFUSE.demand}.`,
+      claim: `${FOLLOWER} did not refuse a request with prev=${row.prev} — ${MUST_REFUSE.demand}.`,
       facts: factsOf(cluster, row, exchange), why: CHECK,
     });
   }
@@ -212,7 +217,7 @@ export function expectHint(cluster: Cluster, row: HintCase, exchange: Exchange):
     throw new LabFailure({
       kind: 'contract', isOfRow: true,
       rule: 'hints-are-true', form: `${field} ${wanted === undefined ? 'nothing' : 'other'}`,
-      claim: `${FOLLOWER} refused entries after ${row.prev} with ${field} ${found} — ` +
+      claim: `${FOLLOWER} refused prev=${row.prev} with ${field} ${found} — ` +
         `${wanted === undefined ? 'it has no entry there' : `it must be ${wanted}`}.`,
       facts: factsOf(cluster, row, exchange), why: HINTS,
     });

@@ -35,8 +35,8 @@ const TERM = 2;
 export const WHY: Readonly<Record<keyof ClassGrades, Why>> = {
   currentTerm: {
     rule: 'adopts-later-terms', source: '§5.1',
-    text: 'Terms are Raft\'s clock: a server adopts every later term it hears of, and never goes ' +
-      'back. Terms show it which messages are out of date.',
+    text: 'A server adopts every later term that it hears of, and never goes back. Its term ' +
+      'tells it which messages are out of date.',
   },
   role: {
     rule: 'follows-in-a-later-term', source: '§5.1, §5.2',

@@ -107,11 +107,11 @@ export function expectAppliedEntries(
     kind: 'contract', rule: 'applies-all-that-is-committed',
     form: wanted.length === 1 ? 'one entry' : 'some entries',
     claim: `${server} applied ${found.length} of ` +
-      `${wanted.length === 1 ? 'the one entry' : `the ${wanted.length} entries`} that it should ` +
-      'have — every committed entry must be applied once, in order.',
+      `${counted(wanted.length, 'committed entry', 'committed entries')} — every committed entry ` +
+      'must be applied once, in order.',
     facts: [
       {who: server, what: `applied ${listed(found)}`, atMs: cluster.nowMs},
-      {who: 'due', what: listed(wanted)},
+      {who: 'expected', what: listed(wanted)},
       {who: server, what: `commitIndex ${commitIndex}, lastApplied ${lastApplied}`},
     ],
     why: {
@@ -161,7 +161,7 @@ function whereIs(cluster: Cluster, view: ServerView, index: number): string {
 
 function matchIndexes({state}: ServerView): string {
   const known = Object.entries(state.matchIndex).map(([id, index]) => `${id}=${index}`);
-  return known.length === 0 ? 'of nobody' : known.join(' ');
+  return known.length === 0 ? '(no followers)' : known.join(' ');
 }
 
 const SHOWN_AT_MOST = 6;

@@ -50,8 +50,8 @@ export async function expectBallot(
   const before = currentTermOf(row);
   const {votedFor} = cluster.view(VOTER).state;
   const facts = [
-    {who: VOTER, what: `log ${row.voter || 'empty'}, currentTerm ${before}, ` +
-      `votedFor ${votedFor ?? 'nobody'}, when it was asked`},
+    {who: VOTER, what: `log ${row.voter || 'empty'}, currentTerm ${before}, votedFor ` +
+      `${votedFor ?? 'nobody'}, before the request`},
     {who: CANDIDATE, what: `log ${drawnCandidate(row)}, asks in term ${request.term} with ` +
       `last entry ${request.lastLogIndex}/${request.lastLogTerm}`},
   ];
@@ -165,7 +165,8 @@ const REPEATED_VOTE = {
     text: 'A server refuses or ignores every request of an earlier term. This answer does no ' +
       'harm, because the candidate really has the vote of the later term.',
   },
-  hint: 'Is voteGranted your decision about this request, or only a look at votedFor?',
+  hint: 'Is voteGranted your decision about this request, or does it only say whether votedFor ' +
+    'is this candidate?',
 };
 const TELLS_TERM: Because = {
   source: '§5.1, Figure 2 "RequestVote RPC"',

@@ -149,7 +149,7 @@ export async function expectSameTermRole(cluster: Cluster, row: SameTerm): Promi
     throw new LabFailure({
       kind: 'contract', rule: 'keeps-its-vote-for-itself', isOfRow: true,
       claim: `${SELF} granted S2 its vote — it must refuse, because it has voted for itself.`,
-      facts: [{who: SELF, what: `${row.as} of term ${term}, votedFor ${SELF}, when it was asked`}],
+      facts: [{who: SELF, what: `${row.as} of term ${term}, votedFor ${SELF}, before the request`}],
       why: RIVAL,
     });
   }

@@ -48,11 +48,11 @@ export async function expectTimer(cluster: Cluster, row: TimerEvent): Promise<vo
     claim: started
       ? `${SELF} reset its election timer — it must not, because it neither granted a vote nor ` +
         'heard from the leader of its term.'
-      : `${SELF} did not reset its election timer — it must whenever it grants a vote or hears ` +
-        'from the leader of its term.',
+      : `${SELF} did not reset its election timer — it must reset it whenever it grants a vote ` +
+        'or hears from the leader of its term.',
     facts: [
-      {who: SELF, what: `follower in term ${term}, log 1 1, ` +
-        `votedFor ${row.votedFor ?? 'nobody'}, when the message arrived`},
+      {who: SELF, what: `follower in term ${term}, log 1 1, votedFor ` +
+        `${row.votedFor ?? 'nobody'}, before the message`},
       {who: OTHER, what: `sent ${type} ${inWords(fields)}`, atMs: cluster.nowMs},
     ],
     why: started ? TOO_OFTEN : TOO_SELDOM,
@@ -77,7 +77,7 @@ const TOO_OFTEN = {
 const TOO_SELDOM = {
   source: '§5.2, Figure 2 "Followers"',
   text: 'A follower must reset its timer when it hears from its leader or grants a vote. ' +
-    'Otherwise it soon stands for election itself, and deposes a good leader.',
+    'Otherwise it soon stands for election itself, and forces a good leader to step down.',
 };
 
 export function starts(rows: readonly Omit<TimerEvent, 'resets'>[]): readonly TimerEvent[] {

@@ -20,8 +20,8 @@ export const TOLD: Because = {
 
 export const RETURNS: Because = {
   source: '§5.1, §5.2',
-  text: 'A server that was away may be terms ahead, and may or may not depose the leader. But ' +
-    'then the servers agree on one term and one leader again.',
+  text: 'A server that was away may be terms ahead, and may or may not make the leader step ' +
+    'down. But then the servers agree on one term and one leader again.',
 };
 
 export const SPARE: Because = {

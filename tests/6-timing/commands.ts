@@ -55,7 +55,7 @@ export function expectQuick(
   if (tookMs <= mostMs) return;
   throw new LabFailure({
     kind: 'contract', rule: 'quick-commands', form: patternOf(what),
-    claim: `${leader} took ${tookMs}ms for ${what} — the limit in this network is ` +
+    claim: `${leader} took ${tookMs}ms for ${what} — in this network it may take at most ` +
       `${Math.floor(mostMs)}ms.`,
     facts: cluster.whatAllDid(), why, functions,
   });

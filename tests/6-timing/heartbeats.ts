@@ -14,8 +14,8 @@ import {SLACK_MS} from './candidacies';
 
 const NEVER_SILENT: Because = {
   source: '§5.2',
-  text: 'A follower that hears nothing stands for election and deposes the leader. Whether it ' +
-    'answers, and whether it lacks entries, makes no difference to its timer.',
+  text: 'A follower that hears nothing stands for election, and the leader has to step down. ' +
+    'Whether it answers, and whether it lacks entries, makes no difference to its timer.',
 };
 
 interface Told {
@@ -70,8 +70,8 @@ export class HeartbeatGaps {
       facts: rival ? [{who: rival.from, what: 'sent AppendEntries as leader', atMs: rival.atMs}] : [
         this.times(leader, follower).includes(fromMs)
           ? {who: leader, what: `sent ${follower} its last AppendEntries`, atMs: fromMs}
-          : {who: 'the test', what: 'began to listen', atMs: fromMs},
-        {who: leader, what: `sent ${follower} nothing until`, atMs: toMs},
+          : {who: 'the test', what: 'began to watch the leader\'s messages', atMs: fromMs},
+        {who: leader, what: `had still sent ${follower} nothing`, atMs: toMs},
       ],
       why: NEVER_SILENT, functions: ['timing.leadershipBegan'],
     });

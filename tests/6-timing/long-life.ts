@@ -101,7 +101,8 @@ export async function expectForgottenReads(scene: Pick<Scene, 'world' | 'addBox'
       'forget a read once its promise has resolved.',
     facts: [
       {who: 'the test', what: `asked a leader for ${reads} reads, 500 at a time`},
-      {who: 'the leader', what: 'answered all of them, and grew by more than 60 bytes for each'},
+      {who: 'the leader',
+        what: 'answered all of them, and kept more than 60 bytes of memory for each'},
     ],
     why: {
       source: '§8',

@@ -31,7 +31,7 @@ export const ALL_HAVE_LED: Past = {
 };
 
 export const READS_ARE_OPEN: Past = {
-  told: 'the leader had two reads open, and their messages were lost',
+  told: 'the leader had two reads waiting, and their messages were lost',
   play: async ({cluster}) => {
     await cluster.one('before the reads', {servers: cluster.servers.length});
     const leader = await cluster.checkOneLeader();

@@ -27,8 +27,8 @@ interface Waited {
 
 const EARLY: Because = {
   source: '§5.2, §5.6',
-  text: 'An election timeout must be many heartbeats long. Otherwise one late heartbeat deposes ' +
-    'a good leader.',
+  text: 'An election timeout must be many heartbeats long. Otherwise one late heartbeat forces a ' +
+    'good leader to step down.',
 };
 const LATE: Because = {
   source: '§5.2, §5.6',
@@ -70,8 +70,9 @@ export function expectDrawnAnew(
   if (8 * spreadMs >= cluster.settings.electionTimeoutMs) return;
   throw new LabFailure({
     kind: 'contract', rule: 'timeouts-are-drawn-anew',
-    claim: `${server} waited ${shortest}ms before each of ${waits.length} elections, varying by ` +
-      `${spreadMs}ms — draw a new timeout each time, from the whole range of ${rangeOf(cluster)}.`,
+    claim: `${server} waited ${shortest}ms before each of ${waits.length} elections, give or ` +
+      `take ${spreadMs}ms — draw a new timeout each time, from the whole range of ` +
+      `${rangeOf(cluster)}.`,
     facts: all.slice(0, 4).map(({atMs, term}) =>
       ({who: server, what: `stood in term ${term}`, atMs})),
     why: SPREAD, functions: FUNCTIONS, ...findKeptTimeout(cluster, candidacies),
@@ -152,7 +153,7 @@ function expectInRange(
   throw new LabFailure({
     kind: 'contract', rule: 'timeouts-in-range', form: patternOf(`${stood} ${since}`),
     claim: `${server} ${stood} ${waitedMs}ms after ${since} — a server that hears from nobody ` +
-      `must do so after ${rangeOf(cluster)}.`,
+      `must start an election after ${rangeOf(cluster)}.`,
     facts: [
       {who: server, what: `${since.replace(/^it /, '')}`, atMs: fromMs},
       ...(next === undefined ? []

@@ -69,9 +69,9 @@ function expectInTime(cluster: TimedCluster, observed: Observed): void {
       : `${SELF} postponed its election by ${afterMs - 1}ms — its timer must keep running, ` +
         'because this message must not reset it.',
     facts: [
-      {who: OTHER, what: `gave ${SELF} ${type} ${inWords(fields)}`, atMs: arrivedAtMs},
+      {who: OTHER, what: `sent ${SELF} ${type} ${inWords(fields)}`, atMs: arrivedAtMs},
       {who: SELF, what: `stood for election in term ${next.term}`, atMs: next.atMs},
-      {who: SELF, what: 'would have timed out without that message', atMs: undisturbed.atMs},
+      {who: SELF, what: 'was due to time out before that message came', atMs: undisturbed.atMs},
     ],
     why: rule.startsAfresh ? TOO_EARLY : TOO_LATE,
     ...adviceFor(observed, electionTimeoutMs),
@@ -125,7 +125,7 @@ const HANDLED_BY: Readonly<Record<string, string>> = {
 const TOO_EARLY: Because = {
   source: '§5.2, Figure 2 "Followers"',
   text: 'A follower must reset its timer when it hears from its leader or grants a vote. ' +
-    'Otherwise it soon stands for election itself, and keeps deposing healthy leaders.',
+    'Otherwise it soon stands for election itself, and keeps forcing good leaders to step down.',
 };
 const TOO_LATE: Because = {
   source: '§5.2, Figure 2 "Followers"',

@@ -127,7 +127,8 @@ function notCommitted(
   if (index === 0) return undefined;
   const what = `Entry ${index} is stored on a majority, but it was not committed`;
   if (isMajority(Object.entries(matchIndex).filter(([one, has]) => one !== id && has >= index))) {
-    return {text: `${what}, though ${id} knows that.`, functions: ['commit.advanceCommitIndex']};
+    return {text: `${what}, though the matchIndex of ${id} shows that ` +
+      'majority.', functions: ['commit.advanceCommitIndex']};
   }
   const confirming = followers.filter(follower => onLink(exchanges.arrived, follower.id, id)
     .some(({message}) => message.type === 'AppendEntriesResults' && message.success &&

@@ -38,8 +38,8 @@ function noHeartbeatTimer({id}: ServerView, cluster: FailedCluster): Origin | un
     if (role !== 'leader' || silenceMs <= limitMs) continue;
     const [event, ...functions] = wasLeader ? leaderEvent(turn) : ['became leader', BEGAN] as const;
     return {
-      text: `${id} ${event} at t=${turn.atMs}ms. After that, no timer was due in time for its ` +
-        'next heartbeat.',
+      text: `${id} ${event} at t=${turn.atMs}ms. After that, it had no timer set to fire in time ` +
+        'for the next heartbeat.',
       hint: 'Does a timer fire once per server.settings.heartbeatIntervalMs, for as long as the ' +
         'server leads, in every term that it leads?',
       functions, steps: [turn.sequence],

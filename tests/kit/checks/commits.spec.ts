@@ -21,8 +21,8 @@ describe('the commit rule', () => {
       .replicates('S1', ['S2']);
     expectFailure(() => story.at(12).does('S1', changed({commitIndex: 1})), {
       kind: 'safety',
-      claim: 'The commit rule is broken: S1 committed 1/1, which only S1 and S2 have as far as ' +
-        'it knows — 2 of 5 servers is not a majority.',
+      claim: 'The commit rule is broken: S1 committed 1/1, but as far as it knows, only S1 and ' +
+        'S2 have it — 2 of 5 servers is not a majority.',
       facts: ['S1: commitIndex 0 → 1; matchIndex {"S2":1,"S3":0,"S4":0,"S5":0}, t=12ms'],
       source: '§5.3; Figure 2, "Rules for Servers"',
     });
@@ -148,7 +148,7 @@ describe('what never goes back', () => {
       const story = history().does('S1', changed({commitIndex: 2, [field]: 2}));
       expectFailure(() => story.at(3).does('S1', changed({[field]: 1})), {
         kind: 'safety',
-        claim: `Monotonicity is broken: ${field} of S1 decreased from 2 to 1.`,
+        claim: `The rule that ${field} never decreases is broken: S1 lowered it from 2 to 1.`,
         facts: [`S1: ${field} 2 → 1, t=3ms`],
         source: 'Figure 2, "State"',
       });
@@ -185,7 +185,8 @@ describe('what never goes back', () => {
   it('keeps lastApplied within commitIndex', () => {
     expectFailure(() => history().does('S1', changed({lastApplied: 1})), {
       kind: 'contract',
-      claim: 'S1 has lastApplied 1 beyond its commitIndex 0 — only committed entries are applied.',
+      claim: 'S1 has lastApplied 1, which is above its commitIndex 0 — only committed entries ' +
+        'are applied.',
       facts: ['S1: lastApplied 1, commitIndex 0, t=0ms'],
       source: '§5.3; Figure 2, "Rules for Servers"',
     });

@@ -23,7 +23,7 @@ describe('Leader Append-Only', () => {
       claim: 'Leader Append-Only is broken: S1 leads term 2 and removed entry 2/1 from its log.',
       facts: [
         'S1: became leader of term 2, t=0ms',
-        'S1: had 1 entry from 2/1 on; now it ends at index 1, t=9ms',
+        'S1: removed 1 entry, starting at 2/1; now it ends at index 1, t=9ms',
       ],
       source: '§5.3, Figure 3',
     });
@@ -38,7 +38,7 @@ describe('Leader Append-Only', () => {
       claim: 'Leader Append-Only is broken: S1 leads term 2 and removed entry 2/1 from its log.',
       facts: [
         'S1: became leader of term 2, t=20ms',
-        'S1: had 1 entry from 2/1 on; now it ends at index 1, t=20ms',
+        'S1: removed 1 entry, starting at 2/1; now it ends at index 1, t=20ms',
       ],
       source: '§5.3, Figure 3',
     });
@@ -63,7 +63,7 @@ describe('Log Matching', () => {
     const other = suffix(1, [{term: 1, command: 'y'}]);
     expectFailure(() => story.does('S2', ...story.saved('S2', {}, other)), {
       kind: 'safety',
-      claim: 'Log Matching is broken: entry 1/1 of S1 and of S2 hold different commands.',
+      claim: 'Log Matching is broken: S1 and S2 have different commands in entry 1/1.',
       facts: ['S1: holds "1/1" at 1/1, t=1ms', 'S2: holds "y" at 1/1, t=2ms'],
       source: '§5.3, Figure 3',
     });

@@ -136,8 +136,8 @@ describe('matchIndex and nextIndex', () => {
   it('are broken by a leader that counts what a follower never had', () => {
     expectFailure(() => history().at(8).does('S1', believes(2)), {
       kind: 'safety',
-      claim: 'The leader\'s matchIndex is broken: S1 believes that S2 holds its log up to index ' +
-        '2, but S2 never had entry 2/1.',
+      claim: 'The leader\'s matchIndex is broken: S1 believes that S2 has all entries up to ' +
+        'index 2, but S2 never had entry 2/1.',
       facts: ['S1: matchIndex[S2] = 2, t=8ms', 'S2: log (terms) empty'],
       source: '§5.3; Figure 2, "State"',
     });
@@ -148,8 +148,8 @@ describe('matchIndex and nextIndex', () => {
     story.follows('S2', 'S1');
     expectFailure(() => story.at(9).does('S1', believes(2)), {
       kind: 'safety',
-      claim: 'The leader\'s matchIndex is broken: S1 believes that S2 holds its log up to index ' +
-        '2, but S2 has confirmed nothing in this term.',
+      claim: 'The leader\'s matchIndex is broken: S1 believes that S2 has all entries up to ' +
+        'index 2, but S2 has confirmed nothing in this term.',
       facts: ['S1: matchIndex[S2] = 2, t=9ms'],
       source: '§5.3; Figure 2, "Rules for Servers"',
     });

@@ -72,8 +72,8 @@ describe('an election', () => {
     story.does('S1', ...story.saved('S1', {currentTerm: 3})).at(20);
     expectFailure(() => story.stands('S1', 3), {
       kind: 'contract',
-      claim: 'S1 asks for votes in term 3, which it did not enter as a candidate — a candidate ' +
-        'first increments currentTerm.',
+      claim: 'S1 asks for votes in term 3, the term that it was already in — a candidate first ' +
+        'increments currentTerm.',
       facts: [
         'S1: was in term 3 before it became a candidate, t=10ms',
         'S1: asked S2 for its vote in term 3, t=20ms',

@@ -71,7 +71,8 @@ describe('npm test -- <lab>', () => {
       '  Figure 8  entries of earlier terms · 1.4 points',
       '    0.6  term 4 does not commit an entry of term 2 by counting',
       '    0.5  committing an entry of term 4 also commits the entry of term 2 before it',
-      '    0.3  after all crashed, the new leader\'s own entry commits the rest', '',
+      '    0.3  after all servers crash, the new leader\'s first entry commits the earlier ones',
+      '',
       '5 tests, 1.68 points', '',
     ].join('\n'));
     expect(code).to.equal(0);

@@ -85,7 +85,7 @@ describe('the problems of a run', () => {
 describe('a brief report', () => {
   it('tells the worst problem, and gives each other one a line with its command', () => {
     const text = printed(ALL);
-    expect(text).to.match(/^Problem 1 can lose data.*\n.*\n {2}The claim of unsafe\.$/m);
+    expect(text).to.match(/^Problem 1 .*lose data.*\n.*\n {2}The claim of unsafe\.$/m);
     expect(text).to.match(/^3 other problems:\n {2}The claim of throws\. +test --id throws$/m);
     expect(text).to.not.match(/Problem 2|Play |Read /);
     expect(text.split('\n').at(-5)).to.match(/^Next: +fix problem 1 \(see labs\//);

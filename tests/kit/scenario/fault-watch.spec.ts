@@ -35,14 +35,14 @@ describe('a broken contract', () => {
     'handleAccept returned {"type":"Accepted","ballot":1,"by":"S1"}: Accepted has no field by.',
   ]) {
     it(`does not where ${text.slice(0, text.indexOf(':'))}`, () => {
-      expect(whyOf(text)).to.match(/^Other code relies on this contract/);
+      expect(whyOf(text)).to.match(/^The contract says/);
     });
   }
 });
 
 describe('a server that throws', () => {
   it('is told of majorities only where it is one of Raft', () => {
-    expect(whyOf('threw TypeError: no', 'throw')).to.include('a majority of its servers');
+    expect(whyOf('threw TypeError: no', 'throw')).to.include('a majority is down');
     expect(whyOf('threw TypeError: no', 'throw', {section: null}))
       .to.match(/^A thrown error ends this server/).and.not.to.include('majority');
   });

@@ -58,10 +58,11 @@ export function heldAt(log: readonly LogEntry[], index: number): string {
 /** A property of Figure 3, or a rule all of them rest on, does not hold. */
 export function broken(
   property: string, what: string, facts: readonly Fact[], {source, text, ...where}: Why,
+  opening = `${property} is broken`,
 ): never {
   throw new LabFailure({
     kind: 'safety', property,
-    claim: `${property} is broken: ${what}.`, facts, why: {source, text}, ...where,
+    claim: `${opening}: ${what}.`, facts, why: {source, text}, ...where,
   });
 }
 

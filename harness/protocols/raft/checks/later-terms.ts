@@ -50,7 +50,7 @@ function stayed({id, state}: ServerView, {from, message}: Handled, atMs: number)
   refuse(`${id} heard of term ${term} from ${from} but is still a ${is} — a server that learns ` +
     'of a later term becomes a follower in that term.', [
     {who: from, what: `sent ${type} of term ${term}`},
-    {who: id, what: `handled it, and is ${is}`, atMs},
+    {who: id, what: `handled it, and is a ${is}`, atMs},
   ], {
     rule: 'enters-later-terms', form: state.role, source: '§5.1; Figure 2, "Rules for Servers"',
     text: 'Terms show which server is behind. A leader that does not step down goes on ' +

@@ -53,7 +53,8 @@ function removedOwn(
   const claim = `${id} leads term ${term} and removed entry ${place} from its log`;
   return broken('Leader Append-Only', claim, [
     fact(id, `became leader of term ${term}`, since),
-    fact(id, `had ${count(removed.length)} from ${place} on; now it ${heldAt(log, from)}`, atMs),
+    fact(id, `removed ${count(removed.length)}, starting at ${place}; now it ` +
+      `${heldAt(log, from)}`, atMs),
   ], {
     rule: 'leader-only-appends', source: '§5.3, Figure 3',
     text: 'A leader only appends to its log. Followers change their logs to match the leader’s, ' +

@@ -73,7 +73,7 @@ function differentCommands(
 ): never {
   const place = at(index, term);
   return broken('Log Matching',
-    `entry ${place} of ${known.id} and of ${found.id} hold different commands`, [
+    `${known.id} and ${found.id} have different commands in entry ${place}`, [
     {who: known.id, what: `holds ${show(known.command)} at ${place}`, atMs: known.atMs},
     {who: found.id, what: `holds ${show(found.command)} at ${place}`, atMs: found.atMs},
   ], {...WHY, form: 'other command'});

@@ -19,8 +19,8 @@ const NEXT = 'The leader\'s nextIndex';
 
 const WHY: Why = {
   rule: 'true-match-index', source: '§5.3; Figure 2, "State"',
-  text: 'The leader commits by counting matchIndex. If a value is too high, it commits an entry ' +
-    'that is not on a majority.',
+  text: 'The leader uses matchIndex to decide what is committed. If a value is too high, it ' +
+    'commits an entry that is not on a majority.',
 };
 
 /** What a leader was told in a term: the highest matchIndex of each follower's successes. */
@@ -88,7 +88,7 @@ function expectTrue(
     : `${follower} never had entry ${at(index, entry.term)}`;
   const form = entry === undefined ? 'beyond the log' : 'never held';
   broken(MATCH,
-    `${server.id} believes that ${follower} holds its log up to index ${index}, but ${truth}`, [
+    `${server.id} believes that ${follower} has all entries up to index ${index}, but ${truth}`, [
       {who: server.id, what: `matchIndex[${follower}] = ${index}`, atMs},
       {who: follower, what: `log (terms) ${durable.of(follower).terms.join(' ') || 'empty'}`},
     ], {...WHY, form});
@@ -103,8 +103,8 @@ function expectTold(
   const heard = known === 0 ? 'has confirmed nothing in this term'
     : `has confirmed only index ${known} in this term`;
   broken(MATCH,
-    `${server.id} believes that ${follower} holds its log up to index ${index}, but ${follower} ` +
-    heard, [
+    `${server.id} believes that ${follower} has all entries up to index ${index}, but ` +
+      `${follower} ${heard}`, [
       {who: server.id, what: `matchIndex[${follower}] = ${index}`, atMs},
     ], {
       rule: 'confirmed-match-index', form: known === 0 ? 'nothing' : 'less',

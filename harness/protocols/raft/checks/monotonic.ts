@@ -14,8 +14,8 @@ import type {DurableLogs} from './durable-logs';
 import {broken, refuse} from './failures';
 
 const WHY = {
-  currentTerm: 'Terms are Raft’s clock: they show which messages are out of date. A server whose ' +
-    'term decreases accepts such messages again.',
+  currentTerm: 'Terms tell a server which messages are out of date. A server whose term ' +
+    'decreases accepts such messages again.',
   commitIndex: 'A committed entry stays committed. A request may confirm less than this server ' +
     'knows already, and then it changes nothing.',
   lastApplied: 'A state machine cannot undo a command that it has applied.',
@@ -61,16 +61,16 @@ export function monotonic(durable: DurableLogs, isChecked = EVERY_RULE): RaftChe
 function fell(
   {id, state}: ServerView, before: Readonly<ReportedState>, field: keyof typeof WHY, atMs: number,
 ): never {
-  return broken('Monotonicity', `${field} of ${id} decreased from ${before[field]} to ` +
-    `${state[field]}`,
+  return broken('Monotonicity', `${id} lowered it from ${before[field]} to ${state[field]}`,
     [{who: id, what: `${field} ${before[field]} → ${state[field]}`, atMs}],
-    {rule: 'never-goes-back', form: field, source: 'Figure 2, "State"', text: WHY[field]});
+    {rule: 'never-goes-back', form: field, source: 'Figure 2, "State"', text: WHY[field]},
+    `The rule that ${field} never decreases is broken`);
 }
 
 function appliedTooMuch({id, state}: ServerView, atMs: number): never {
   return refuse(
-    `${id} has lastApplied ${state.lastApplied} beyond its commitIndex ${state.commitIndex} — ` +
-    'only committed entries are applied.',
+    `${id} has lastApplied ${state.lastApplied}, which is above its commitIndex ` +
+    `${state.commitIndex} — only committed entries are applied.`,
     [{who: id, what: `lastApplied ${state.lastApplied}, commitIndex ${state.commitIndex}`, atMs}],
     {
       rule: 'last-applied-up-to-commit-index', source: '§5.3; Figure 2, "Rules for Servers"',

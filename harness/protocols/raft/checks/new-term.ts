@@ -25,8 +25,8 @@ export function newTerm(): RaftCheck {
       if (message.type !== 'RequestVote') return;
       const before = following.get(id);
       if (before === undefined || message.term > before.term) return;
-      refuse(`${id} asks for votes in term ${message.term}, which it did not enter as a ` +
-        'candidate — a candidate first increments currentTerm.', [
+      refuse(`${id} asks for votes in term ${message.term}, the term that it was already in — a ` +
+        'candidate first increments currentTerm.', [
         fact(id, `was in term ${before.term} before it became a candidate`, before.atMs),
         fact(id, `asked ${to} for its vote in term ${message.term}`, atMs),
       ], {

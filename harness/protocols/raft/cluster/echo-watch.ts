@@ -88,10 +88,10 @@ function refuseEchoes(
     : `a new request, though ${confirmer} lacks nothing`;
   throw new LabFailure({
     kind: 'cost', rule: 'answers-end-an-exchange', form: isNewRound ? 'round' : 'request',
-    claim: `${leader} follows every answer with ${reply} — only the heartbeat timer repeats a ` +
-      'request without entries.',
+    claim: `${leader} reacts to every answer with ${reply} — only the heartbeat timer may repeat ` +
+      'a request without entries.',
     facts: [
-      {who: leader, what: `last had something new for ${follower}`, atMs: newsAtMs},
+      {who: leader, what: `last sent ${follower} something new`, atMs: newsAtMs},
       {who: leader, what: `has since sent it ${echoes} requests right after an answer`,
         atMs: sentAtMs},
     ],

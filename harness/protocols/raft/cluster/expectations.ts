@@ -98,7 +98,7 @@ function describeLog(log: readonly LogEntry[], index: number): string {
   const entry = log[index - 1];
   const there = entry === undefined
     ? 'nothing' : `${index}/${entry.term} ${JSON.stringify(entry.command)}`;
-  return `log ${drawLogEnd(log) || 'empty'}; at index ${index} ${there.slice(0, 60)}`;
+  return `log ${drawLogEnd(log) || 'empty'}; at index ${index} it has ${there.slice(0, 60)}`;
 }
 
 function show(value: unknown): string {

@@ -19,12 +19,13 @@ export function refuseOpenRead(
     `${follower} (${round === undefined ? 'no round' : `round ${round}`})`);
   throw new LabFailure({
     kind: 'progress', rule: 'no-read-waits-for-ever', form: leads ? 'leader' : 'no leader',
-    claim: `${box} never answered the read of t=${invokedAtMs}ms — ${leads
+    claim: `${box} never answered the read that arrived at t=${invokedAtMs}ms — ` +
+      `${leads
       ? 'it must, because it is the leader and a majority responds'
       : 'it does not lead, so it must refuse'}.`,
     facts: [
       {who: box, what: 'was asked for a read', atMs: invokedAtMs},
-      {who: box, what: `was last answered by ${heard.join(', ') || 'nobody'}`},
+      {who: box, what: `got its latest answers from ${heard.join(', ') || 'nobody'}`},
       {who: box, what: `is ${roleAndTerm(server)}, and the read is still waiting`, atMs},
     ],
     why: {

@@ -42,7 +42,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
     ...hiddenInLog({top: REACHED, append: `
     throw Object.assign(new Error('This is a bug in the lab kit, not in your Raft: no such box'),
       {name: 'ScriptError'});`}),
-    says: /The object threw ScriptError: This is a bug in the lab kit/,
+    says: /Your code threw ScriptError: This is a bug in the lab kit/,
     armed: {leaves: 'a mark'},
   },
   /** An error that is a command to whoever prints it. */

@@ -250,7 +250,7 @@ this.entries[position]?.term === entries[offset]?.term &&
        '    this.entries.length = Math.max(0, position - 1);'],
     ],
     caughtBy: ['check-3', 'conflict-1', 'conflict-2'],
-    says: /it must hold/,
+    says: /it must have/,
   },
   'L-returns-nothing': {
     mistake: 'returns nothing after it has added entries',

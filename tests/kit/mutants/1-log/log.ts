@@ -61,7 +61,7 @@ function checkIndex(`],
 `, ''],
     ],
     caughtBy: ['empty', 'append', 'commands'],
-    says: /undefined for termAt\(0\)|refused an AppendEntries after 0\/0/,
+    says: /undefined for termAt\(0\)|refused an AppendEntries with prev=0\/0/,
   },
 
   // entryAt
@@ -110,7 +110,7 @@ function checkIndex(`],
        '    return index === 1 ? this.entries : this.entries.slice(this.positionOf(index));'],
     ],
     caughtBy: ['entries-out', 'array-out'],
-    says: /caller modified taken\.length —|array that it had handed out/,
+    says: /caller modified taken\.length —|array that it had returned/,
   },
   'L-past-end-throws': {
     mistake: 'entriesFrom throws for the index behind the last entry',

@@ -71,7 +71,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   private isComplete()`],
     ],
     caughtBy: ['chunk-1', 'at-once'],
-    says: /FrameDecoder gave no frame for 14 bytes in|FrameDecoder\.push gave no frame/,
+    says: /FrameDecoder returned no frame for 14 bytes in|FrameDecoder\.push returned no frame/,
   },
   'oversize-told-again': {
     mistake: 'tells of an oversize frame with every chunk of it',
@@ -87,7 +87,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
         '{reason: \'oversize\', bytes: this.bytesToSkip}});\n    return used;'],
     ],
     caughtBy: ['oversize-split-1'],
-    says: /FrameDecoder gave "a", oversize \(9 bytes\),/,
+    says: /FrameDecoder returned "a", oversize \(9 bytes\),/,
   },
   'empty-frame-ignored': {
     mistake: 'says nothing of an empty frame',
@@ -117,7 +117,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
       if (last !== undefined && 'error' in last) break;`],
     ],
     caughtBy: ['chunk-7'],
-    says: /FrameDecoder gave not JSON \(8 bytes\) for 22/,
+    says: /FrameDecoder returned not JSON \(8 bytes\) for 22/,
   },
   'one-frame-a-chunk': {
     mistake: 'reads one frame of a chunk and drops the rest',
@@ -173,6 +173,6 @@ export const mutants = mutantsOf(2, 'framing.ts', {
     harms: 'data',
     edits: [['.decode(body)', '.decode(body, {stream: true})']],
     caughtBy: ['chunk-12'],
-    says: /FrameDecoder gave 1, "next"/,
+    says: /FrameDecoder returned 1, "next"/,
   },
 });

@@ -179,7 +179,7 @@ const unfinished = {body: new Uint8Array(0)};
        '    const bytes = new DataView(this.length.buffer).getInt32(0);'],
     ],
     caughtBy: ['chunk-11'],
-    says: /The step "decoder\.push\(00 00 00 03 22 61 22/,
+    says: /test.s step "decoder\.push\(00 00 00 03 22 61 22/,
   },
   'limit-includes-the-length': {
     mistake: 'counts the four bytes of the length against the limit',
@@ -189,7 +189,7 @@ const unfinished = {body: new Uint8Array(0)};
        '    if (bytes + LENGTH_BYTES > this.limits.frameBytesMax) {'],
     ],
     caughtBy: ['chunk-9'],
-    says: /FrameDecoder gave oversize \(70002 bytes\),/,
+    says: /FrameDecoder returned oversize \(70002 bytes\),/,
   },
   'limit-itself-refused': {
     mistake: 'refuses a frame as long as the limit',
@@ -199,14 +199,14 @@ const unfinished = {body: new Uint8Array(0)};
        '    if (bytes >= this.limits.frameBytesMax) {'],
     ],
     caughtBy: ['chunk-9'],
-    says: /FrameDecoder gave oversize \(70002 bytes\),/,
+    says: /FrameDecoder returned oversize \(70002 bytes\),/,
   },
   'oversize-unnoticed': {
     mistake: 'has no limit at all',
     harms: 'progress',
     edits: [['    if (bytes > this.limits.frameBytesMax) {', '    if (bytes > Infinity) {']],
     caughtBy: ['chunk-10'],
-    says: /FrameDecoder gave not JSON \(70003 bytes\),/,
+    says: /FrameDecoder returned not JSON \(70003 bytes\),/,
   },
   'oversize-throws': {
     mistake: 'throws at an oversize frame',
@@ -216,7 +216,7 @@ const unfinished = {body: new Uint8Array(0)};
        '      throw new RangeError(`a frame of ${bytes} bytes is too large`);'],
     ],
     caughtBy: ['chunk-10'],
-    says: /The step "decoder\.push\(00 01 11 73 00 00 00/,
+    says: /test.s step "decoder\.push\(00 01 11 73 00 00 00/,
   },
   'oversize-told-late': {
     mistake: 'tells of an oversize frame when all of it has come',
@@ -242,7 +242,7 @@ const unfinished = {body: new Uint8Array(0)};
     return used;`],
     ],
     caughtBy: ['oversize-not-kept'],
-    says: /FrameDecoder\.push gave no frame/,
+    says: /FrameDecoder\.push returned no frame/,
   },
   'oversize-ends-the-stream': {
     mistake: 'reads nothing any more after an oversize frame',
@@ -256,7 +256,7 @@ const unfinished = {body: new Uint8Array(0)};
     harms: 'data',
     edits: [['      this.bytesToSkip = bytes;\n', '']],
     caughtBy: ['oversize-split-1'],
-    says: /FrameDecoder gave "a", oversize \(9 bytes\), 0,/,
+    says: /FrameDecoder returned "a", oversize \(9 bytes\), 0,/,
   },
 
   // readBody
@@ -280,7 +280,7 @@ const unfinished = {body: new Uint8Array(0)};
     this.text = '';`],
     ],
     caughtBy: ['split-2'],
-    says: /FrameDecoder gave "��🚀" for 12 bytes cut into/,
+    says: /FrameDecoder returned "��🚀" for 12 bytes cut into/,
   },
   'keeps-a-view': {
     mistake: 'keeps a view of the chunk for an unfinished frame',
@@ -302,7 +302,7 @@ const unfinished = {body: new Uint8Array(0)};
     this.views = [];`],
     ],
     caughtBy: ['memory-reused'],
-    says: /FrameDecoder\.push gave not JSON \(10 bytes\)/,
+    says: /FrameDecoder\.push returned not JSON \(10 bytes\)/,
   },
 
   // decodeBody
@@ -311,7 +311,7 @@ const unfinished = {body: new Uint8Array(0)};
     harms: 'data',
     edits: [['{fatal: true, ignoreBOM: true}', '{fatal: false}']],
     caughtBy: ['chunk-8'],
-    says: /FrameDecoder gave "�", "next" for 17 bytes in/,
+    says: /FrameDecoder returned "�", "next" for 17 bytes in/,
   },
   'not-json-throws': {
     mistake: 'throws at a frame that is no JSON',
@@ -321,7 +321,7 @@ const unfinished = {body: new Uint8Array(0)};
        '    throw new SyntaxError(\'a frame is no JSON\');'],
     ],
     caughtBy: ['chunk-7', 'split-5'],
-    says: /nothing in this step may/,
+    says: /this is valid, so it must not/,
   },
   'not-json-without-bytes': {
     mistake: 'says of a frame that is no JSON that it has 0 bytes',
@@ -331,6 +331,6 @@ const unfinished = {body: new Uint8Array(0)};
        '    return {error: {reason: \'not JSON\', bytes: 0}};'],
     ],
     caughtBy: ['chunk-7', 'chunk-8'],
-    says: /FrameDecoder gave not JSON \(0 bytes\), "next"/,
+    says: /FrameDecoder returned not JSON \(0 bytes\), "next"/,
   },
 });

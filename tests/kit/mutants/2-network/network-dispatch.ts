@@ -85,7 +85,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
     if (!this.isCut(packet)) {`],
     ],
     caughtBy: ['exact-2', 'random-network'],
-    says: /S2 received a message after 0ms|once nothing is on its way, sent \+ duplicated/,
+    says: /S2 received \d+ messages? after 0ms|once nothing is on its way, sent \+ duplicated/,
   },
   'delivers-in-a-microtask': {
     mistake: 'delivers a message without delay in a microtask, not by schedule',

@@ -38,7 +38,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
        '      groups.find(group => group.includes(server)) ?? \'the rest\';'],
     ],
     caughtBy: ['partition-3', 'partition-5'],
-    says: /a link that is cut carries nothing, and every/,
+    says: /a cut link must drop all messages, and every/,
   },
   'no-group-is-everywhere': {
     mistake: 'a server in no group keeps all its links',
@@ -59,7 +59,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
        '        if (from < to && groupOf(from) !== groupOf(to)) this.cut(from, to);'],
     ],
     caughtBy: ['partition-1', 'partition-2'],
-    says: /a link that is cut carries nothing, and every/,
+    says: /a cut link must drop all messages, and every/,
   },
   'partition-of-one-group': {
     mistake: 'takes a partition of one group for servers to cut off from each other',
@@ -70,6 +70,6 @@ export const mutants = mutantsOf(2, 'network.ts', {
         if (isOneGroup || groupOf(from) !== groupOf(to)) this.cut(from, to);`],
     ],
     caughtBy: ['partition-4', 'partition-3'],
-    says: /a link that is cut carries nothing, and every/,
+    says: /a cut link must drop all messages, and every/,
   },
 });

@@ -26,7 +26,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
     harms: 'progress',
     edits: [['    const packet = this.arrived.shift();', '    const packet = this.arrived[0];']],
     caughtBy: ['asynchronous'],
-    says: /The step "S2 receives everything that has arrived"/,
+    says: /test.s step "S2 receives everything that has arrived"/,
   },
   'takes-the-newest': {
     mistake: 'receive() takes the newest message first',
@@ -49,6 +49,6 @@ export const mutants = mutantsOf(2, 'network.ts', {
       ['    return packet && {from', '    return packet === undefined ? null as never : {from'],
     ],
     caughtBy: ['asynchronous'],
-    says: /The step "S2 receives everything that has arrived"/,
+    says: /test.s step "S2 receives everything that has arrived"/,
   },
 });

@@ -138,7 +138,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
     harms: 'nothing',
     edits: [['    this.delay = {...delay};', '    this.delay = delay;']],
     caughtBy: ['settings-copied'],
-    says: /S2 received a message after 0ms/,
+    says: /S2 received \d+ messages? after 0ms/,
   },
 
   // setDuplication
@@ -175,7 +175,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
     harms: 'nothing',
     edits: [['    this.reordering = {...reordering};', '    this.reordering = reordering;']],
     caughtBy: ['reordering-copied'],
-    says: /S2 received a message after 0ms/,
+    says: /S2 received \d+ messages? after 0ms/,
   },
 
   // setDebugLog
@@ -230,7 +230,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    return heldBack ? delayMs : delayMs;'],
     ],
     caughtBy: ['exact-7', 'reordering-rate'],
-    says: /S2 received a message after 7ms|a message that is held back gets the reordering/,
+    says: /S2 received \d+ messages? after 7ms|a message that is held back gets the reordering/,
   },
   'reordering-replaces-the-delay': {
     mistake: 'a message held back has no delay of its own',
@@ -240,7 +240,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    return heldBack ? this.drawFrom(this.reordering) : delayMs;'],
     ],
     caughtBy: ['exact-7'],
-    says: /S2 received a message after 5ms/,
+    says: /S2 received \d+ messages? after 5ms/,
   },
 
   // drawFrom
@@ -253,7 +253,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
     return Math.floor(this.options.random() * (delayMsMax + 1)) + Math.min(0, delayMsMin);`],
     ],
     caughtBy: ['exact-5', 'delay-range'],
-    says: /S2 received a message after 0ms|every delay from min to max, inclusive/,
+    says: /S2 received \d+ messages? after 0ms|every delay from min to max, inclusive/,
   },
   'fractions-of-milliseconds': {
     mistake: 'draws fractions of milliseconds',
@@ -338,7 +338,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    const unreached = new Set<ServerId>();'],
     ],
     caughtBy: ['partition-1', 'cut-off'],
-    says: /a link that is cut carries nothing, and every/,
+    says: /a cut link must drop all messages, and every/,
   },
 
   // requireProbability

@@ -33,7 +33,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   if (term < state.currentTerm) return`],
     ],
     caughtBy: ['heard-5'],
-    says: /reset its election timer — it must not, because the request is from an earlier term/,
+    says: /it must not reset it, because the request is from an earlier term/,
   },
   'stale-leader-remembered': {
     mistake: 'takes a leader of an earlier term for its leader',
@@ -157,7 +157,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   }`],
     ],
     caughtBy: ['receiver-15'],
-    says: /accepted a heartbeat after \d+\/\d+/,
+    says: /accepted a heartbeat with prev=\d+\/\d+/,
     golden: true,
   },
   'R5-appends-at-its-end': {
@@ -241,7 +241,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   }`],
     ],
     caughtBy: ['receiver-9'],
-    says: /refused entries after \d+\/\d+, which it has/,
+    says: /refused entries with prev=\d+\/\d+, although it has that entry/,
   },
   'R1-no-term-check': {
     mistake: 'asks only whether an entry is there at prevLogIndex, not of which term',
@@ -252,7 +252,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
 state.log.appendEntries(prevLogIndex, state.log.termAt(prevLogIndex) ?? prevLogTerm, entries)`],
     ],
     caughtBy: ['receiver-7'],
-    says: /accepted entries after \d+\/\d+/,
+    says: /accepted entries with prev=\d+\/\d+/,
   },
   'drops-falsy-commands': {
     mistake: 'leaves out entries whose command is falsy',

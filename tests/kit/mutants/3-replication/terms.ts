@@ -21,7 +21,7 @@ export const mutants = mutantsOf(3, 'terms.ts', {
       ['  if (term > state.currentTerm) {', '  if (term !== state.currentTerm) {'],
     ],
     caughtBy: ['terms-15'],
-    says: /Monotonicity is broken/,
+    says: /The rule that currentTerm never decreases is broken/,
   },
   'leader-stays': {
     mistake: 'enters a later term, but stays what it is',

@@ -16,7 +16,7 @@ const last = \`\${state.currentTerm}/\${state.log.lastIndex}\`;
   const index = (answers.get(last) ?? 0) > servers.length / 2 ? state.log.lastIndex : 0;`],
     ],
     caughtBy: ['one-answers-often', 'majority-8'],
-    says: /S1 committed \d\/1, which only .* not a majority/,
+    says: /S1 committed \d\/1, but .* only .* not a majority/,
   },
   'is-async': {
     mistake: 'is declared async',
@@ -36,7 +36,7 @@ const last = \`\${state.currentTerm}/\${state.log.lastIndex}\`;
        'id === self ? state.log.lastIndex : (state.nextIndex[id] ?? 1) - 1);'],
     ],
     caughtBy: ['majority-4', 'own-term-2', 'own-term-3'],
-    says: /S1 committed \d\/\d, which only S1.* not a majority/,
+    says: /S1 committed \d\/\d, but .* only S1.* not a majority/,
   },
   'majority-of-others': {
     mistake: 'takes the majority of the others, and forgets that the leader counts',
@@ -74,7 +74,7 @@ if (servers.length === 1) return;
     harms: 'data',
     edits: [['replicated.sort((a, b) => b - a);', 'replicated.sort().reverse();']],
     caughtBy: ['majority-12', 'random', 'random-of-four'],
-    says: /S\d committed 1[01]\/\d+, which only .* not a majority/,
+    says: /S\d committed 1[01]\/\d+, but .* only .* not a majority/,
     golden: true,
   },
   'R15-commits-at-once': {
@@ -85,7 +85,7 @@ if (servers.length === 1) return;
        'const index = state.log.lastIndex;'],
     ],
     caughtBy: ['next-message', 'majority-3', 'no-majority', 'half'],
-    says: /S1 committed \d+\/1, which only .* not a majority/,
+    says: /S1 committed \d+\/1, but .* only .* not a majority/,
   },
   'R16-half-is-a-majority': {
     mistake: 'takes half of the servers for a majority',
@@ -95,7 +95,7 @@ if (servers.length === 1) return;
        'const index = replicated[Math.ceil(servers.length / 2) - 1] ?? 0;'],
     ],
     caughtBy: ['majority-5', 'majority-9', 'half', 'random-of-four'],
-    says: /S\d committed \d+\/\d+, which only .* not a majority/,
+    says: /S\d committed \d+\/\d+, but .* only .* not a majority/,
     golden: true,
   },
   'R16-one-too-few': {
@@ -112,7 +112,7 @@ let index = state.log.lastIndex;
   }`],
     ],
     caughtBy: ['majority-7', 'no-majority', 'one-answers-often', 'half'],
-    says: /S1 committed \d+\/1, which only .* not a majority/,
+    says: /S1 committed \d+\/1, but .* only .* not a majority/,
   },
   'R16-waits-for-all': {
     mistake: 'waits until all servers hold an entry',
@@ -155,7 +155,7 @@ const heard = replicated.filter(matched => matched > 0);
   const index = heard[Math.floor(heard.length / 2)] ?? 0;`],
     ],
     caughtBy: ['no-majority', 'majority-7'],
-    says: /S1 committed \d\/1, which only .* not a majority/,
+    says: /S1 committed \d\/1, but .* only .* not a majority/,
   },
   'one-follower-is-enough': {
     mistake: 'commits what one follower holds, whatever the size of the cluster',
@@ -165,7 +165,7 @@ const heard = replicated.filter(matched => matched > 0);
        'const index = replicated[Math.min(1, servers.length - 1)] ?? 0;'],
     ],
     caughtBy: ['no-majority', 'majority-7'],
-    says: /S1 committed \d\/1, which only .* not a majority/,
+    says: /S1 committed \d\/1, but .* only .* not a majority/,
   },
   'one-too-many': {
     mistake: 'asks for one server more than a majority',

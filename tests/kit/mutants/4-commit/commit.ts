@@ -154,7 +154,7 @@ const index = state.commitIndex > state.lastApplied
        'const entry = index <= state.log.lastIndex ? state.log.entryAt(index) : undefined;'],
     ],
     caughtBy: ['next-message', 'no-majority', 'half'],
-    says: /S\d has lastApplied \d+ beyond its commitIndex \d+/,
+    says: /S\d has lastApplied \d+, which is above its commitIndex \d+/,
   },
   'counts-from-zero': {
     mistake: 'takes the entry at lastApplied, as if indexes started at 0',
@@ -260,7 +260,7 @@ state.lastApplied = index;
     harms: 'nothing',
     edits: [['Math.max(state.commitIndex, Math.min(', 'Math.max(state.lastApplied, Math.min(']],
     caughtBy: ['much-to-apply'],
-    says: /^Monotonicity is broken: commitIndex of S3 decreased from 1002 to 1000/,
+    says: /commitIndex never decreases is broken: S3 lowered it from 1002 to 1000/,
   },
   'skips-null': {
     mistake: 'takes the command null for nothing, and does not apply it',

@@ -32,6 +32,6 @@ export const mutants = mutantsOf(4, 'replication.ts', {
        'if (state.role !== \'leader\') return;'],
     ],
     caughtBy: ['earlier-leadership'],
-    says: /S1 believes that S2 holds its log up to index 2/,
+    says: /S1 believes that S2 has all entries up to index 2/,
   },
 });

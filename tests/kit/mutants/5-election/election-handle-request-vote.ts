@@ -333,6 +333,6 @@ export const mutants = mutantsOf(5, 'election.ts', {
     edits: [['observeTerm(server, term);',
       'if (term > state.currentTerm + 100) return undefined;\n  observeTerm(server, term);']],
     caughtBy: ['one-vote-11'],
-    says: /5000|however far ahead/,
+    says: /5000/,
   },
 });

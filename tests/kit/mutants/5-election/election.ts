@@ -93,7 +93,7 @@ export function becomeCandidate(`],
     harms: 'data',
     edits: [['  state.currentTerm++;\n', '']],
     caughtBy: ['candidate-1', 'candidate-4'],
-    says: /has currentTerm|One vote per term is broken|did not enter as a candidate/,
+    says: /has currentTerm|One vote per term is broken|term that it was already in/,
   },
   'two-terms-at-once': {
     mistake: 'Enters two terms at once when it stands.',

@@ -49,7 +49,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
       ['  private round = 0;', '  private round = 0;\n  private beganAtMs = 0;'],
     ],
     caughtBy: ['read', 'read-lost'],
-    says: /S\d never answered the read of t=\d+ms — it must, because it is the leader/,
+    says: /S\d never answered the read that arrived at t=\d+ms — it must, because it is the leader/,
     golden: true,
   },
   'tallies-answers': {
@@ -70,7 +70,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     harms: 'progress',
     edits: [['    for (const {allow} of waiting) allow(false);\n', '']],
     caughtBy: ['lost', 'gathered'],
-    says: /S\d never answered the read of t=\d+ms/,
+    says: /S\d never answered the read that arrived at t=\d+ms/,
     hint: /does leadershipEnded resolve each of them to false/,
     golden: true,
   },

@@ -432,7 +432,7 @@ const needed = Math.floor(this.server.servers.length / 2) + 1;
         '    if (followers > 0) this.beginRound();'],
     ],
     caughtBy: ['random-three'],
-    says: /follows every answer with a new round, though no read is waiting/,
+    says: /reacts to every answer with a new round, though no read is waiting/,
     hint: /start the next one only if a read is waiting for it/,
   },
   'forgets-who-came-late': {

@@ -175,7 +175,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     const timeoutMs = electionTimeoutMs + Math.floor(2 * Math.random() * electionTimeoutMs);`],
     ],
     caughtBy: ['first-timeout', 'drawn-anew', 'restart'],
-    says: /nobody must do so after 500 to 1000ms/,
+    says: /nobody must start an election after 500 to 1000ms/,
   },
   'leaves-old-tickers': {
     mistake: 'Starts a ticker at each reset, and never ends the one before.',

@@ -17,7 +17,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     harms: 'progress',
     edits: [['if (hasMore && !this.isWaitingFor(from))', 'if (!this.isWaitingFor(from))']],
     caughtBy: ['calm', 'idle'],
-    says: /follows every answer with a new request, though S\d lacks nothing/,
+    says: /reacts to every answer with a new request, though S\d lacks nothing/,
     hint: /^Does resultsReceived send only if the follower lacks entries/,
   },
   'one-entry-is-no-batch': {

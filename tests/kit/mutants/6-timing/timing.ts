@@ -33,7 +33,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     this.server.startElection();`],
     ],
     caughtBy: ['drawn-anew', 'deposed'],
-    says: /nobody must do so after 500 to 1000ms/,
+    says: /nobody must start an election after 500 to 1000ms/,
   },
 
   // conversations
@@ -122,7 +122,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   }`],
     ],
     caughtBy: ['first-timeout', 'drawn-anew'],
-    says: /nobody must do so after 500 to 1000ms/,
+    says: /nobody must start an election after 500 to 1000ms/,
   },
   'no-timer-at-start': {
     mistake: 'Starts no election timer when it starts.',

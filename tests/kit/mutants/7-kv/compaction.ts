@@ -263,7 +263,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
     caughtBy: [
       'a-snapshot-of-an-earlier-term-is', 'snapshot-install-uncrash', 'random-snapshots-three',
     ],
-    says: /believes that \w+ holds its log up to index/,
+    says: /believes that \w+ has all entries up to index/,
   },
   'b-S5-next-index-stays': {
     mistake: 'Sends the follower that has the snapshot the same again.',
@@ -300,7 +300,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
     caughtBy: [
       'needs-1', 'needs-2', 'a-follower-that-was-cut-off-for-long-is', 'random-snapshots-three',
     ],
-    says: /believes that \w+ holds its log up to index/,
+    says: /believes that \w+ has all entries up to index/,
   },
   'b-next-index-falls': {
     mistake: 'Goes back to the end of a snapshot when its results come late.',

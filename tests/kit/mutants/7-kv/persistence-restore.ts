@@ -98,7 +98,7 @@ export class Persistence implements PersistenceRules {`],
       'a-cluster-of-such-servers-elects-a', 'a-server-begins-behind-its-snapshot',
       'a-server-that-was-sent-its-snapshot', 'random-snapshots-three',
     ],
-    says: /lastApplied \d+ beyond its commitIndex 0/,
+    says: /lastApplied \d+, which is above its commitIndex 0/,
   },
   'b-last-applied-0': {
     mistake: 'Starts again with the snapshot committed, but not applied.',
