@@ -55,7 +55,7 @@ export interface FailureOptions extends QuoteLook {
 
 /** How the first line of each kind of failure begins; the kit's tests hold every check to it. */
 export const FIRST_LINES: Readonly<Record<FailureKind, RegExp>> = {
-  safety: /^[A-Z][^:]* is broken: .+\.$/,
+  safety: /^[A-Z][^:]* is (broken|wrong): .+\.$/,
   progress: /^No .+ within \d+ms of virtual time\.$/,
   contract: /^[A-Z]\w* .+ — .+\.$/,
   cost: /^Too many .+: \d+, at most \d+ allowed for .+\.$/,

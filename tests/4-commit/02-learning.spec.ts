@@ -122,11 +122,11 @@ function pastsBefore(row: LearnCase): readonly Past<Scene, LearnCase>[] {
 /** What S3 held, what it was sent, and what follows. */
 function storyOf({follower, requests, commits}: LearnCase): string {
   const sent = requests.map(({prevLogIndex, carries, leaderCommit}) =>
-    `prev=${prevLogIndex} with ${counted(carries, 'entry', 'entries')} and ` +
+    `prevLogIndex=${prevLogIndex} with ${counted(carries, 'entry', 'entries')} and ` +
       `leaderCommit=${leaderCommit}`);
   return `S1's log is ${LEADER}, and S3's was ${follower === '' ? 'empty' : follower}. S1 sent ` +
-    `${sent.join(', then ')}. That makes S3's commitIndex ${commits}. A follower commits up ` +
-    'to leaderCommit, but only as far as a request that it accepts has confirmed its log.';
+    `${sent.join(', then ')}. So S3's commitIndex must be ${commits}. A follower commits up to ` +
+    'leaderCommit, but only as far as a request that it accepts has confirmed its log.';
 }
 
 function messageOf({prevLogIndex, carries, leaderCommit}: Request, term: number): RaftMessage {

@@ -57,7 +57,7 @@ export const tests = [
 
   serverTest({
     step: 3, name: 'direct-refuses', calls,
-    title: 'handleAppendEntries refuses entries that do not fit, and returns prevLogIndex',
+    title: 'handleAppendEntries refuses if the logs do not match, and returns prevLogIndex',
     why: 'The leader needs prevLogIndex to know which request was refused. The sender still ' +
       'leads, so the follower resets its election timer.',
   }, REFUSED.map(({log, prev, prevLogIndex}) => ({
@@ -94,7 +94,7 @@ export const tests = [
 
   serverTest({
     step: 6, name: 'direct-true-hints', calls,
-    title: 'handleAppendEntries sends conflictTerm and conflictIndex only if they are true',
+    title: 'handleAppendEntries sends no wrong conflictTerm or conflictIndex',
     why: 'The leader skips entries because of these two numbers.',
   }, REFUSED.map(({log, prev, conflictTerm, conflictIndex}) => ({
     ...fromLeader(log, prev),

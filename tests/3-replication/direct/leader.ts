@@ -70,7 +70,7 @@ export const tests = [
 
   serverTest({
     step: 4, name: 'direct-request', calls: 'replication.appendEntriesFor',
-    title: 'appendEntriesFor sends the entries from nextIndex on, and names the one before them',
+    title: 'appendEntriesFor sends the entries from nextIndex on, with the right prevLogIndex',
     why: 'The follower checks prevLogIndex and prevLogTerm against its own log. The request may ' +
       'get lost, so only results may move nextIndex.',
   }, REQUESTS.map(({log, nextIndex, prevLogIndex, prevLogTerm, entries}) => ({
@@ -107,7 +107,7 @@ export const tests = [
 
   serverTest({
     step: 5, name: 'direct-late-success', calls: RECEIVES,
-    title: 'receiveAppendEntriesResults lowers neither number for a late or repeated success',
+    title: 'receiveAppendEntriesResults does not move back for a late or repeated success',
     why: 'Results can overtake each other. The follower still has what it confirmed later.',
   }, [3, 7].map(matchIndex => answer(leaderWith(8, 7), {success: true, matchIndex}))),
 
@@ -134,7 +134,7 @@ export const tests = [
 
   serverTest({
     step: 5, name: 'direct-stale-results', calls: RECEIVES,
-    title: 'receiveAppendEntriesResults counts only results of the term that it leads',
+    title: 'receiveAppendEntriesResults counts only results for the current term\'s leader',
     why: 'Other results describe a log that may have changed since.',
   }, [
     ...BOTH_RESULTS.map(results => answer(leaderWith(4), {...results, term: 6})),

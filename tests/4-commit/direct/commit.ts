@@ -71,7 +71,7 @@ export const tests = [
 
   serverTest({
     step: 2, name: 'direct-majority', calls: ADVANCES,
-    title: 'advanceCommitIndex commits as far as more than half of all servers have the log',
+    title: 'advanceCommitIndex commits the entries that more than half of all servers have',
     why: 'Any two majorities share a server, so every later leader has such an entry. The leader ' +
       'counts too, although it is not in matchIndex.',
   }, [
@@ -89,7 +89,7 @@ export const tests = [
 
   serverTest({
     step: 3, name: 'direct-earlier-terms', calls: ADVANCES,
-    title: 'advanceCommitIndex does not commit an entry of an earlier term by counting',
+    title: 'advanceCommitIndex does not commit an entry of an earlier term by counting replicas',
     why: 'A later leader can still overwrite such an entry, although a majority has it (Figure 8).',
   }, [
     {log: '1 2 4', matches: [2, 2, 1, 1], before: 1, after: 1},

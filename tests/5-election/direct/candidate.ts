@@ -73,7 +73,7 @@ export const tests = [
 
   serverTest({
     step: 4, name: 'direct-counts', calls: COUNTS,
-    title: 'receiveRequestVoteResults notes a vote, and waits for more than half of all servers',
+    title: 'receiveRequestVoteResults records a vote, and waits for more than half of all servers',
     why: 'Two candidates can each get half of the votes. Only one can get more than half.',
   }, [
     {servers: 4, voters: [], votesGranted: ['S1', 'S3']},
@@ -101,7 +101,7 @@ export const tests = [
 
   serverTest({
     step: 4, name: 'direct-ignores-votes', calls: COUNTS,
-    title: 'receiveRequestVoteResults counts only votes for the election that it is in',
+    title: 'receiveRequestVoteResults counts only votes for the current election',
     why: 'A vote of an earlier term says nothing about this term. A refusal is no reason to give ' +
       'up, because others may still vote for this server.',
   }, [

@@ -160,7 +160,7 @@ describe('what never goes back', () => {
     // The sync of the term was real; what came back is not what the disk held.
     story.does('S1', ...story.saved('S1', {currentTerm: 4})).crashes('S1');
     expect(() => story.restarts('S1').does('S1', changed({currentTerm: 1})))
-      .to.throw(LabFailure, 'currentTerm of S1 decreased from 4 to 1');
+      .to.throw(LabFailure, 'S1 lowered it from 4 to 1');
   });
 
   it('is a term that was told, also if it never reached the disk', () => {

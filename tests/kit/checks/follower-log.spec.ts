@@ -224,11 +224,10 @@ describe('a later term', () => {
     story.does('S3', send('S1', request)).at(20);
     expectFailure(() => story.handles('S1', 'S3', request), {
       kind: 'contract',
-      claim: 'S1 heard of term 4 from S3 but is still a leader of term 1 — ' +
-        'a server that learns of a ' +
-        'later term becomes a follower in that term.',
+      claim: 'S1 heard of the later term 4 from S3 but is still a leader of term 1 — a server ' +
+        'that learns of a later term becomes a follower in that term.',
       facts: [
-        'S3: sent AppendEntries of term 4', 'S1: handled it, and is leader of term 1, t=20ms',
+        'S3: sent AppendEntries of term 4', 'S1: handled it, and is a leader of term 1, t=20ms',
       ],
       source: '§5.1; Figure 2, "Rules for Servers"',
     });
@@ -241,11 +240,10 @@ describe('a later term', () => {
     story.does('S3', send('S1', request)).at(20);
     expectFailure(() => story.handles('S1', 'S3', request, changed({currentTerm: 4})), {
       kind: 'contract',
-      claim: 'S1 heard of term 4 from S3 but is still a leader of term 4 — ' +
-        'a server that learns of a ' +
-        'later term becomes a follower in that term.',
+      claim: 'S1 heard of the later term 4 from S3 but is still a leader of term 4 — a server ' +
+        'that learns of a later term becomes a follower in that term.',
       facts: [
-        'S3: sent AppendEntries of term 4', 'S1: handled it, and is leader of term 4, t=20ms',
+        'S3: sent AppendEntries of term 4', 'S1: handled it, and is a leader of term 4, t=20ms',
       ],
       source: '§5.1; Figure 2, "Rules for Servers"',
     });
@@ -260,11 +258,10 @@ describe('a later term', () => {
     });
     expectFailure(() => story.handles('S1', 'S3', request, answer), {
       kind: 'contract',
-      claim: 'S1 heard of term 4 from S3 but is still a follower of term 0 — ' +
-        'a server that learns of ' +
-        'a later term becomes a follower in that term.',
+      claim: 'S1 heard of the later term 4 from S3 but is still a follower of term 0 — a server ' +
+        'that learns of a later term becomes a follower in that term.',
       facts: [
-        'S3: sent AppendEntries of term 4', 'S1: handled it, and is follower of term 0, t=20ms',
+        'S3: sent AppendEntries of term 4', 'S1: handled it, and is a follower of term 0, t=20ms',
       ],
       source: '§5.1; Figure 2, "Rules for Servers"',
     });

@@ -136,8 +136,8 @@ describe('matchIndex and nextIndex', () => {
   it('are broken by a leader that counts what a follower never had', () => {
     expectFailure(() => history().at(8).does('S1', believes(2)), {
       kind: 'safety',
-      claim: 'The leader\'s matchIndex is broken: S1 believes that S2 has all entries up to ' +
-        'index 2, but S2 never had entry 2/1.',
+      claim: 'The leader\'s matchIndex is wrong: S1 believes that S2 has all entries up to index ' +
+        '2, but S2 never had entry 2/1.',
       facts: ['S1: matchIndex[S2] = 2, t=8ms', 'S2: log (terms) empty'],
       source: '§5.3; Figure 2, "State"',
     });
@@ -148,8 +148,8 @@ describe('matchIndex and nextIndex', () => {
     story.follows('S2', 'S1');
     expectFailure(() => story.at(9).does('S1', believes(2)), {
       kind: 'safety',
-      claim: 'The leader\'s matchIndex is broken: S1 believes that S2 has all entries up to ' +
-        'index 2, but S2 has confirmed nothing in this term.',
+      claim: 'The leader\'s matchIndex is wrong: S1 believes that S2 has all entries up to index ' +
+        '2, but S2 has confirmed nothing in this term.',
       facts: ['S1: matchIndex[S2] = 2, t=9ms'],
       source: '§5.3; Figure 2, "Rules for Servers"',
     });
@@ -163,14 +163,14 @@ describe('matchIndex and nextIndex', () => {
     const other = history();
     other.replicates('S1', ['S2']);
     expect(() => other.does('S1', changed({matchIndex: {S2: 2}, nextIndex: {S2: 2}})))
-      .to.throw(LabFailure, 'The leader\'s nextIndex is broken: S1 has nextIndex 2 for S2, though');
+      .to.throw(LabFailure, 'The leader\'s nextIndex is wrong: S1 has nextIndex 2 for S2, though');
   });
 
   it('are compared also when only nextIndex moves', () => {
     const story = history();
     story.replicates('S1', ['S2']);
     expect(() => story.does('S1', changed({nextIndex: {S2: 1, S3: 3}})))
-      .to.throw(LabFailure, 'The leader\'s nextIndex is broken');
+      .to.throw(LabFailure, 'The leader\'s nextIndex is wrong');
   });
 
   it('may rest on an answer that comes after the follower has cut its log', () => {

@@ -225,8 +225,8 @@ describe('installing a snapshot', () => {
     });
     expectFailure(() => story.does('S1', believes(4)), {
       kind: 'safety',
-      claim: 'The leader\'s matchIndex is broken: S1 believes that S3 has all entries up to ' +
-        'index 4, but S3 has confirmed nothing in this term.',
+      claim: 'The leader\'s matchIndex is wrong: S1 believes that S3 has all entries up to index ' +
+        '4, but S3 has confirmed nothing in this term.',
       facts: ['S1: matchIndex[S3] = 4, t=20ms'],
       source: '§5.3; Figure 2, "Rules for Servers"',
     });
@@ -240,8 +240,8 @@ describe('installing a snapshot', () => {
       matchIndex: {...matchIndex, S3: 5}, nextIndex: {...nextIndex, S3: 6},
     })), {
       kind: 'safety',
-      claim: 'The leader\'s matchIndex is broken: S1 believes that S3 has all entries up to ' +
-        'index 5, but S3 has confirmed only index 4 in this term.',
+      claim: 'The leader\'s matchIndex is wrong: S1 believes that S3 has all entries up to index ' +
+        '5, but S3 has confirmed only index 4 in this term.',
       facts: ['S1: matchIndex[S3] = 5, t=20ms'],
       source: '§5.3; Figure 2, "Rules for Servers"',
     });

@@ -47,8 +47,8 @@ export function laterTermsAtOnce(handling: Handling): RaftCheck {
 function stayed({id, state}: ServerView, {from, message}: Handled, atMs: number): never {
   const {type, term} = message;
   const is = `${state.role} of term ${state.currentTerm}`;
-  refuse(`${id} heard of term ${term} from ${from} but is still a ${is} — a server that learns ` +
-    'of a later term becomes a follower in that term.', [
+  refuse(`${id} heard of the later term ${term} from ${from} but is still a ${is} — a server ` +
+    'that learns of a later term becomes a follower in that term.', [
     {who: from, what: `sent ${type} of term ${term}`},
     {who: id, what: `handled it, and is a ${is}`, atMs},
   ], {

@@ -9,7 +9,7 @@ import type {RaftCheck} from '../cluster/raft-watch';
 import type {ServerView} from '../cluster/server-view';
 import type {RaftMessage, ServerId} from '../../../raft/messages';
 import {EVERY_RULE} from '../../../world/lab-failure';
-import type {RuleFilter} from '../../../world/lab-failure';
+import type {Fact, RuleFilter} from '../../../world/lab-failure';
 import type {DurableLogs} from './durable-logs';
 import {at, broken} from './failures';
 import type {Why} from './failures';
@@ -87,7 +87,7 @@ function expectTrue(
   const truth = entry === undefined ? `${server.id} itself has no such entry`
     : `${follower} never had entry ${at(index, entry.term)}`;
   const form = entry === undefined ? 'beyond the log' : 'never held';
-  broken(MATCH,
+  wrongField(MATCH,
     `${server.id} believes that ${follower} has all entries up to index ${index}, but ${truth}`, [
       {who: server.id, what: `matchIndex[${follower}] = ${index}`, atMs},
       {who: follower, what: `log (terms) ${durable.of(follower).terms.join(' ') || 'empty'}`},
@@ -102,7 +102,7 @@ function expectTold(
   if (index <= known) return;
   const heard = known === 0 ? 'has confirmed nothing in this term'
     : `has confirmed only index ${known} in this term`;
-  broken(MATCH,
+  wrongField(MATCH,
     `${server.id} believes that ${follower} has all entries up to index ${index}, but ` +
       `${follower} ${heard}`, [
       {who: server.id, what: `matchIndex[${follower}] = ${index}`, atMs},
@@ -118,7 +118,7 @@ function fell(
   server: ServerView, follower: ServerId,
   {known, index, atMs}: {known: number; index: number; atMs: number},
 ): never {
-  return broken(MATCH,
+  return wrongField(MATCH,
     `${server.id} lowered matchIndex[${follower}] from ${known} to ${index} in one term`,
     [{who: server.id, what: `matchIndex[${follower}] ${known} → ${index}`, atMs}], {
       rule: 'match-index-rises', source: '§5.3; Figure 2, "State"',
@@ -133,8 +133,8 @@ function expectNextBeyond({id, state}: ServerView, atMs: number, isChecked: Rule
     const nextIndex = state.nextIndex[follower];
     if (nextIndex === undefined || nextIndex > index || follower === id) continue;
     if (!isChecked('next-index-beyond-match-index')) return;
-    broken(NEXT, `${id} has nextIndex ${nextIndex} for ${follower}, though its matchIndex says ` +
-      `that ${follower} holds everything up to ${index}`,
+    wrongField(NEXT, `${id} has nextIndex ${nextIndex} for ${follower}, though its matchIndex ` +
+      `says that ${follower} holds everything up to ${index}`,
     [{
       who: id, atMs,
       what: `nextIndex[${follower}] = ${nextIndex}, matchIndex[${follower}] = ${index}`,
@@ -144,4 +144,8 @@ function expectNextBeyond({id, state}: ServerView, atMs: number, isChecked: Rule
         'comes after them. Otherwise the leader keeps sending what the follower already has.',
     });
   }
+}
+
+function wrongField(field: string, what: string, facts: readonly Fact[], why: Why): never {
+  return broken(field, what, facts, why, `${field} is wrong`);
 }

@@ -14,7 +14,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
     }`],
     ],
     caughtBy: ['bad-term-5', 'bad-term-6', 'bad-term-7'],
-    says: /changed in a refused appendEntries/,
+    says: /changed during a refused appendEntries/,
   },
   'L-terms-against-end': {
     mistake: 'compares the terms of new entries with the end of the log, and not with prevLogTerm',

@@ -98,7 +98,7 @@ const unfinished = {body: new Uint8Array(0)};
 /** Takes the bytes of one connection,`],
     ],
     caughtBy: ['two-connections'],
-    says: /gave \{"term":2\} — decoders of different connections must not share state\./,
+    says: /returned \{"term":2\} — decoders of different connections must not share state\./,
   },
 
   // skip

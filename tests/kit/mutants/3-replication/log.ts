@@ -37,7 +37,7 @@ export const mutants = mutantsOf(3, 'log.ts', {
     harms: 'data',
     edits: [['    this.entries.length = position;\n', '']],
     caughtBy: ['replaced-leader'],
-    says: /matchIndex is broken|does not carry/,
+    says: /matchIndex is wrong|does not carry/,
   },
   'R5-never-truncates': {
     mistake: 'puts new entries in the place of its own, but removes nothing behind them',

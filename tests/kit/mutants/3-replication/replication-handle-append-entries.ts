@@ -11,7 +11,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   observeTerm(server, term);`, '  const {term, prevLogIndex, prevLogTerm, entries} = request;'],
     ],
     caughtBy: ['twice'],
-    says: /S\d+ heard of term \d+ from S\d+ but is still a follower of term \d+/,
+    says: /S\d+ heard of the later term \d+ from S\d+ but is still a follower of term \d+/,
   },
   'never-restarts-the-timer': {
     mistake: 'never restarts the election timer',
@@ -310,7 +310,7 @@ state.log.appendEntries(
     harms: 'data',
     edits: [['matchIndex: prevLogIndex + entries.length', 'matchIndex: state.log.lastIndex']],
     caughtBy: ['receiver-11', 'figure7-3'],
-    says: /answered matchIndex \d+, but the request confirms only up to \d+|matchIndex is broken/,
+    says: /answered matchIndex \d+, but the request confirms only up to \d+|matchIndex is wrong/,
     golden: true,
   },
   'match-index-is-prev': {
@@ -394,7 +394,7 @@ state.log.appendEntries(
     harms: 'nothing',
     edits: [['let conflictIndex = prevLogIndex;', 'let conflictIndex = prevLogTerm;']],
     caughtBy: ['hint-given-8'],
-    says: /after 5\/2 with conflictIndex 2 — it must be 5/,
+    says: /prev=5\/2 with conflictIndex 2 — it must be 5/,
   },
   'hint-second-of-term': {
     mistake: 'hints at the second entry of the conflicting term',

@@ -58,7 +58,7 @@ export async function receiveAppendEntriesResults(
        '  if (state.role !== \'leader\') return;'],
     ],
     caughtBy: ['leads-again', 'results-15'],
-    says: /matchIndex is broken/,
+    says: /matchIndex is wrong/,
     golden: true,
   },
   'follower-counts-results': {
@@ -81,7 +81,7 @@ export async function receiveAppendEntriesResults(
        '    state.nextIndex[from] = Math.max(nextIndex, state.log.lastIndex + 1);'],
     ],
     caughtBy: ['results-2'],
-    says: /matchIndex is broken/,
+    says: /matchIndex is wrong/,
   },
   'R13-match-index-from-next': {
     mistake: 'counts a success from nextIndex as it is now, not from the results',
@@ -93,7 +93,7 @@ export async function receiveAppendEntriesResults(
        '    state.nextIndex[from] = nextIndex + 1;'],
     ],
     caughtBy: ['bytes'],
-    says: /matchIndex is broken/,
+    says: /matchIndex is wrong/,
   },
   'both-fall': {
     mistake: 'lets matchIndex and nextIndex fall when an older success arrives',
@@ -105,7 +105,7 @@ export async function receiveAppendEntriesResults(
        '    state.nextIndex[from] = results.matchIndex + 1;'],
     ],
     caughtBy: ['late-request'],
-    says: /matchIndex is broken/,
+    says: /matchIndex is wrong/,
   },
   'match-index-falls': {
     mistake: 'lets matchIndex fall when an older success arrives',
@@ -116,7 +116,7 @@ export async function receiveAppendEntriesResults(
     state.matchIndex[from] = results.matchIndex;`],
     ],
     caughtBy: ['slow-follower'],
-    says: /matchIndex is broken/,
+    says: /matchIndex is wrong/,
   },
   'match-index-stays': {
     mistake: 'does not move matchIndex on a success',
@@ -147,7 +147,7 @@ export async function receiveAppendEntriesResults(
         'Math.max(nextIndex, results.matchIndex + 1);'],
     ],
     caughtBy: ['terms-16'],
-    says: /matchIndex is broken/,
+    says: /matchIndex is wrong/,
   },
   'next-index-is-match-index': {
     mistake: 'sends the last entry again that has just matched',
@@ -157,7 +157,7 @@ export async function receiveAppendEntriesResults(
        '    state.nextIndex[from] = Math.max(nextIndex, results.matchIndex);'],
     ],
     caughtBy: ['results-3'],
-    says: /nextIndex is broken/,
+    says: /nextIndex is wrong/,
   },
   'next-index-one-too-far': {
     mistake: 'skips an entry after each success',
@@ -174,7 +174,7 @@ export async function receiveAppendEntriesResults(
     harms: 'nothing',
     edits: [['    state.nextIndex[from] = Math.max(nextIndex, results.matchIndex + 1);\n', '']],
     caughtBy: ['leads-again'],
-    says: /nextIndex is broken/,
+    says: /nextIndex is wrong/,
   },
   'one-next-index-for-all': {
     mistake: 'moves the nextIndex of all followers on a success of one',
@@ -355,6 +355,6 @@ export async function receiveAppendEntriesResults(
   state.matchIndex[from] = 0;`],
     ],
     caughtBy: ['results-8'],
-    says: /matchIndex is broken/,
+    says: /matchIndex is wrong/,
   },
 });

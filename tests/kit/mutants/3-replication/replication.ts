@@ -28,7 +28,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
     harms: 'progress',
     edits: [['if (follower === self) continue;', 'if (follower === self) break;']],
     caughtBy: ['results-4'],
-    says: /matchIndex is broken/,
+    says: /matchIndex is wrong/,
   },
   'starts-at-the-last-entry': {
     mistake: 'begins with nextIndex at its last entry, not after it',
@@ -56,7 +56,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
       ['state.matchIndex[follower] = 0;', 'state.matchIndex[follower] = state.log.lastIndex;'],
     ],
     caughtBy: ['terms-14'],
-    says: /matchIndex is broken/,
+    says: /matchIndex is wrong/,
   },
 
   // appendEntriesFor

@@ -10,7 +10,7 @@ export const mutants = mutantsOf(3, 'terms.ts', {
       ['if (term > server.state.currentTerm) becomeFollower(server, term);', 'void server, term;'],
     ],
     caughtBy: ['receiver-7'],
-    says: /S\d+ heard of term \d+ from S\d+ but is still a follower of term \d+/,
+    says: /S\d+ heard of the later term \d+ from S\d+ but is still a follower of term \d+/,
   },
   'goes-back': {
     mistake: 'enters any other term, earlier ones too',
@@ -31,7 +31,7 @@ export const mutants = mutantsOf(3, 'terms.ts', {
        'if (term > server.state.currentTerm) server.state.currentTerm = term;'],
     ],
     caughtBy: ['old-leader'],
-    says: /S\d+ heard of term \d+ from S\d+ but is still a leader of term \d+/,
+    says: /S\d+ heard of the later term \d+ from S\d+ but is still a leader of term \d+/,
   },
   'steps-down-for-its-own-results': {
     mistake: 'becomes a follower whenever it hears of its own term',
@@ -51,7 +51,7 @@ export const mutants = mutantsOf(3, 'terms.ts', {
        'if (String(term) > String(server.state.currentTerm)) becomeFollower(server, term);'],
     ],
     caughtBy: ['many-leaders-of-seven', 'many-digits', 'varied'],
-    says: /S\d+ heard of term 10+ from S\d+ but is still a|cut its log from/,
+    says: /S\d+ heard of the later term 10+ from S\d+ but is still a|cut its log from/,
   },
 
   // becomeFollower
@@ -64,14 +64,14 @@ export const mutants = mutantsOf(3, 'terms.ts', {
   if (state.role === 'follower') return;`],
     ],
     caughtBy: ['many-leaders'],
-    says: /S\d+ heard of term \d+ from S\d+ but is still a follower of term \d+/,
+    says: /S\d+ heard of the later term \d+ from S\d+ but is still a follower of term \d+/,
   },
   'counts-terms-up': {
     mistake: 'enters the next term instead of the one it heard of',
     harms: 'progress',
     edits: [['state.currentTerm = term;', 'state.currentTerm++;']],
     caughtBy: ['hint-given-3'],
-    says: /S\d+ heard of term \d+ from S\d+ but is still a follower of term \d+/,
+    says: /S\d+ heard of the later term \d+ from S\d+ but is still a follower of term \d+/,
   },
   'E20-keeps-votedFor': {
     mistake: 'keeps its vote in a later term',
@@ -104,7 +104,7 @@ export const mutants = mutantsOf(3, 'terms.ts', {
     harms: 'data',
     edits: [['  state.role = \'follower\';\n', '']],
     caughtBy: ['left-behind'],
-    says: /S\d+ heard of term \d+ from S\d+ but is still a leader of term \d+/,
+    says: /S\d+ heard of the later term \d+ from S\d+ but is still a leader of term \d+/,
   },
   'keeps-votes': {
     mistake: 'keeps the votes of an election that is over',

@@ -250,7 +250,7 @@ if (index > state.commitIndex &&
   }`, '  state.commitIndex = state.log.termAt(index) === state.currentTerm ? index : 0;'],
     ],
     caughtBy: ['keeps'],
-    says: /commitIndex of S\d decreased from \d+ to 0/,
+    says: /commitIndex never decreases is broken: S\d lowered it from \d+ to 0/,
   },
   'marks-as-applied': {
     mistake: 'moves lastApplied together with commitIndex, so that nothing is left to apply',
@@ -261,7 +261,7 @@ if (index > state.commitIndex &&
     state.lastApplied = index;`],
     ],
     caughtBy: ['apply', 'alone', 'throws'],
-    says: /S1 applied 0 of the \d entries that it should have/,
+    says: /S1 applied 0 of \d committed entries/,
   },
   'one-at-a-time': {
     mistake: 'commits one entry at a time, however many a majority holds',

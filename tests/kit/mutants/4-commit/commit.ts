@@ -21,7 +21,7 @@ export const mutants = mutantsOf(4, 'commit.ts', {
        'state.commitIndex = Math.min(leaderCommit, lastNewIndex);'],
     ],
     caughtBy: ['learn-12', 'learn-13'],
-    says: /commitIndex of S\d decreased from \d+ to \d+/,
+    says: /commitIndex never decreases is broken: S\d lowered it from \d+ to \d+/,
   },
   'bound-by-own-log': {
     mistake: 'bounds leaderCommit by its own last entry, not by the last new one',
@@ -55,7 +55,7 @@ if (leaderCommit > state.commitIndex) {
   }`],
     ],
     caughtBy: ['learn-13'],
-    says: /commitIndex of S3 decreased from 3 to 1/,
+    says: /commitIndex never decreases is broken: S3 lowered it from 3 to 1/,
   },
   'ignores-leader-commit': {
     mistake: 'commits up to the last new entry as soon as the leader has committed anything',
@@ -75,7 +75,7 @@ if (leaderCommit > state.commitIndex) {
        'if (state.commitIndex < Math.min(leaderCommit, lastNewIndex)) state.commitIndex++;'],
     ],
     caughtBy: ['apply', 'one-away'],
-    says: /S2 applied [12] of the 3 entries that it should have/,
+    says: /S2 applied [12] of 3 committed entries/,
   },
   'never-learns': {
     mistake: 'does not tell followers of anything',
@@ -85,7 +85,7 @@ if (leaderCommit > state.commitIndex) {
        'void [state, leaderCommit, lastNewIndex];'],
     ],
     caughtBy: ['next-message', 'apply'],
-    says: /S2 applied 0 of the .* that it should have/,
+    says: /S2 applied 0 of \d+ committed entr/,
   },
   'only-with-the-whole-log': {
     mistake: 'learns only from a request that confirms its whole log',
@@ -117,7 +117,7 @@ const index = Math.min(leaderCommit, lastNewIndex);
       ['Math.min(leaderCommit, lastNewIndex));', 'Math.min(leaderCommit, lastNewIndex) - 1);'],
     ],
     caughtBy: ['next-message', 'restarts'],
-    says: /S2 applied \d of the .* that it should have/,
+    says: /S2 applied \d of \d+ committed entr/,
   },
 
   // takeCommitted
@@ -164,7 +164,7 @@ const index = state.commitIndex > state.lastApplied
        'const entry = index <= state.commitIndex ? state.log.entryAt(index - 1) : undefined;'],
     ],
     caughtBy: ['apply', 'learn-1'],
-    says: /applied 0 of the .* that it should have/,
+    says: /applied 0 of \d+ committed entr/,
   },
   'last-one-waits': {
     mistake: 'leaves the last committed entry for later',
@@ -174,7 +174,7 @@ const index = state.commitIndex > state.lastApplied
        'const entry = index < state.commitIndex ? state.log.entryAt(index) : undefined;'],
     ],
     caughtBy: ['next-message', 'throws', 'learn-4'],
-    says: /applied \d of the .* that it should have/,
+    says: /applied \d of \d+ committed entr/,
   },
   'only-followers-apply': {
     mistake: 'lets only followers apply',
@@ -185,7 +185,7 @@ if (state.role === 'leader') return undefined;
   const entry = index <= state.commitIndex ? state.log.entryAt(index) : undefined;`],
     ],
     caughtBy: ['apply', 'alone', 'newest-first'],
-    says: /S1 applied 0 of the \d entries that it should have/,
+    says: /S1 applied 0 of \d committed entries/,
   },
   'only-leaders-apply': {
     mistake: 'lets only the leader apply',
@@ -196,7 +196,7 @@ if (state.role !== 'leader') return undefined;
   const entry = index <= state.commitIndex ? state.log.entryAt(index) : undefined;`],
     ],
     caughtBy: ['apply', 'next-message', 'restarts'],
-    says: /S2 applied 0 of the .* that it should have/,
+    says: /S2 applied 0 of \d+ committed entr/,
   },
   'only-own-term-applies': {
     mistake: 'applies only entries of currentTerm',
@@ -207,7 +207,7 @@ if (state.log.termAt(index) !== state.currentTerm) return undefined;
   const entry = index <= state.commitIndex ? state.log.entryAt(index) : undefined;`],
     ],
     caughtBy: ['figure-8-e', 'all-crashed', 'learn-4'],
-    says: /applied 0 of the .* that it should have/,
+    says: /applied 0 of \d+ committed entr/,
   },
   'R26-applies-twice': {
     mistake: 'returns an entry without moving lastApplied',
@@ -225,7 +225,7 @@ state.lastApplied = index;
     harms: 'data',
     edits: [['state.lastApplied = index;', 'state.lastApplied = state.commitIndex;']],
     caughtBy: ['one-away', 'apply', 'figure-8-e'],
-    says: /S1 applied [12] of the \d entries that it should have/,
+    says: /S1 applied [12] of \d committed entries/,
   },
   'reports-the-index-before': {
     mistake: 'reports each entry with the index before its own',
@@ -276,6 +276,6 @@ state.lastApplied = index;
     harms: 'progress',
     edits: [['if (entry === undefined) return', 'if (!entry || entry.command === "") return']],
     caughtBy: ['null-command'],
-    says: /applied \d+ of the \d+ entries that it should have/,
+    says: /applied \d+ of \d+ committed entries/,
   },
 });

@@ -10,6 +10,6 @@ export const mutants = mutantsOf(4, 'terms.ts', {
        '  if (state.role === \'candidate\') state.role = \'follower\';'],
     ],
     caughtBy: ['replaced', 'keeps'],
-    says: /S\d+ heard of term \d+ from S\d+ but is still a leader of term \d+/,
+    says: /S\d+ heard of the later term \d+ from S\d+ but is still a leader of term \d+/,
   },
 });

@@ -89,7 +89,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   state.votes`],
     ],
     caughtBy: ['fresh'],
-    says: /commitIndex of S\d decreased/,
+    says: /commitIndex never decreases is broken: S\d lowered it/,
   },
   'no-leader-id': {
     mistake: 'Becomes leader and does not know that it is the leader.',
@@ -119,6 +119,6 @@ export const mutants = mutantsOf(5, 'election.ts', {
   for (const id of Object.keys(state.matchIndex)) state.matchIndex[id] = state.log.lastIndex;`],
     ],
     caughtBy: ['count-2', 'fresh'],
-    says: /believes that S\d holds|has matchIndex/,
+    says: /believes that S\d has all|has matchIndex/,
   },
 });

@@ -148,7 +148,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
        '    const timeoutMs = electionTimeoutMs + Math.floor(Math.random() * 10);'],
     ],
     caughtBy: ['drawn-anew'],
-    says: /varying by \d+ms/,
+    says: /give or take \d+ms/,
     hint: /scale it to the whole range/,
   },
   'timeout-by-name': {

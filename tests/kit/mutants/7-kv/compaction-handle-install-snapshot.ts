@@ -35,7 +35,7 @@ async function handle(
   if (term < state.currentTerm) return`, '  if (term < state.currentTerm) return'],
     ],
     caughtBy: ['install-1', 'install-2', 'sender-3'],
-    says: /S\d+ heard of term \d+ from S\d+ but is still a follower of term \d+/,
+    says: /S\d+ heard of the later term \d+ from S\d+ but is still a follower of term \d+/,
   },
   'b-compares-with-last-applied': {
     mistake: 'Installs a snapshot of entries that it has committed but not applied, and so ' +
@@ -43,7 +43,7 @@ async function handle(
     harms: 'nothing',
     edits: [['lastIncludedIndex > state.commitIndex', 'lastIncludedIndex > state.lastApplied']],
     caughtBy: ['slow-services'],
-    says: /commitIndex of S\d decreased/,
+    says: /commitIndex never decreases is broken: S\d lowered it/,
   },
   'b-skips-to-its-commit-index': {
     mistake: 'Counts all committed entries as applied when a snapshot arrives.',
@@ -141,7 +141,7 @@ async function handle(
       'install-15', 'install-16', 'a-snapshot-that-arrives-twice-is',
       'an-older-snapshot-that-arrives-behind-a',
     ],
-    says: /commitIndex of S3 decreased from|but discarded its log/,
+    says: /commitIndex never decreases is broken: S3 lowered it from|but discarded its log/,
   },
   'b-no-answer-without-news': {
     mistake: 'Does not answer a snapshot that is no news.',
