@@ -20,7 +20,7 @@ import type {Evaluation} from './joined-exports';
 import {supplyNewerBuiltIns, supplyNewerJson} from './newer-built-ins';
 import {MARKS} from './reach';
 import type {Reach} from './reach';
-import {scan, withoutSourceMap} from './source-scan';
+import {importsOf, isImportedForEffects, scan, withoutSourceMap} from './source-scan';
 import {isStackOverflow} from './stack-overflow';
 import {environmentWithoutChance} from './state-machine';
 import {fileSystem, path, root, scripts} from './surroundings';
@@ -83,6 +83,8 @@ const COUNTED_CLONE = `structuredClone=${WORK}.countedClone(structuredClone);`;
 const kitFolder = path.join(root, 'harness');
 /** The kit's programs for boxes get the one that is loaded already. */
 const SURROUNDINGS = path.join(kitFolder, 'host/surroundings.ts');
+/** A direct test restarts a server within one box, so this file may have others loaded again. */
+const CASE_RUN = path.join(kitFolder, 'guests/direct/case-run.ts');
 /** The given half of a server, and what it imports. */
 const GIVEN = 'raft/given';
 const FOR_GIVEN = ['host/guest.ts', 'host/json.ts'];
@@ -154,10 +156,16 @@ export class ModuleLoader {
     const loaded = new Map<string, LoadedModule>();
     const {sources} = this.tableOf(spec);
 
+    const forgetStudentFiles = (): void => {
+      for (const file of sources.keys()) {
+        if (!file.startsWith(kitFolder + path.sep)) loaded.delete(file);
+      }
+    };
     const evaluate = (file: string): object => {
       const known = loaded.get(file) ?? sharedModules.get(file);
       if (known !== undefined) return known.exports;
       const module: LoadedModule = {exports: {}};
+      if (file === CASE_RUN) Object.assign(module, {forgetStudentFiles});
       loaded.set(file, module);
       const source = sources.get(file);
       const patched = this.patches.find(patch => patch.file === file);
@@ -341,17 +349,6 @@ function syntaxRefusal(error: unknown, source: ModuleSource): LoadRefused {
   const detail = found?.[3] ?? text.split('\n')[0] ?? '';
   return new LoadRefused(
     'syntax', `cannot load ${place(source.shownAs, line)}: ${detail}`, source.shownAs, line);
-}
-
-/** As the compiler writes them. */
-function importsOf(file: string): readonly string[] {
-  return [...scripts.compile(file).matchAll(/\brequire\("([^"]+)"\)/g)]
-    .map(([, name = '']) => name);
-}
-
-/** The compiler turns `import '#solution/x'` into a `require` on a line of its own. */
-function isImportedForEffects(name: string, importer: string): boolean {
-  return scripts.compile(importer).includes(`\nrequire("${name}");`);
 }
 
 function place(file: string, line: number | null): string {

@@ -130,3 +130,14 @@ function inlineMapOf(code: string): SourceMapMappings {
   const map = JSON.parse(Buffer.from(found[1], 'base64').toString('utf8')) as {mappings: string};
   return decode(map.mappings);
 }
+
+/** Lists the names that a file imports, as the compiler writes them. */
+export function importsOf(file: string): readonly string[] {
+  return [...scripts.compile(file).matchAll(/\brequire\("([^"]+)"\)/g)]
+    .map(([, name = '']) => name);
+}
+
+/** The compiler turns `import '#solution/x'` into a `require` on a line of its own. */
+export function isImportedForEffects(name: string, importer: string): boolean {
+  return scripts.compile(importer).includes(`\nrequire("${name}");`);
+}

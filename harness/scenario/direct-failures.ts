@@ -21,7 +21,7 @@ interface FailedCase {
 
 export function failureOfMismatch(mismatch: Mismatch, failed: FailedCase): LabFailure {
   const {name, actual, expected} = mismatch;
-  const {test: {calls, why}, source, story} = failed;
+  const {test: {calls, alsoCalls = [], why}, source, story} = failed;
   const subject = name === 'result' ? 'the result' : name;
   const isShort = actual.length + expected.length <= CLAIM_VALUES_LENGTH_MAX;
   const finding = isShort ? `${actual} — it must be ${expected}` : 'wrong — see the values below';
@@ -33,7 +33,7 @@ export function failureOfMismatch(mismatch: Mismatch, failed: FailedCase): LabFa
       {who: 'Expected', what: `${subject} is ${expected}`},
       {who: 'Got', what: `${subject} is ${actual}`},
     ],
-    functions: [calls],
+    functions: [calls, ...alsoCalls],
     code: [],
     ...why !== undefined && {why: {source, text: why}},
   });
@@ -45,9 +45,8 @@ export function failureOfFault(fault: FailureParts, {test, story}: FailedCase): 
   if (fault.kind === 'kit' || story === undefined || story.calls.length === 0) {
     return new LabFailure({...fault, facts: storyFacts(story), code: []});
   }
-  return new LabFailure({
-    ...fault, isDirect: true, facts: storyFacts(story), functions: [test.calls], code: [],
-  });
+  const functions = [test.calls, ...test.alsoCalls ?? []];
+  return new LabFailure({...fault, isDirect: true, facts: storyFacts(story), functions, code: []});
 }
 
 function storyFacts(story: CaseStory | undefined): readonly Fact[] {

@@ -50,6 +50,11 @@ export class CaseRun {
     return require(`#solution/${file}`) as Exports;
   }
 
+  /** Makes the next `load` run the student's files again, so that module-level state is lost. */
+  forgetFiles(): void {
+    (module as NodeJS.Module & {forgetStudentFiles(): void}).forgetStudentFiles();
+  }
+
   /** Describes the state before the calls, as a sentence or as a value. */
   given(state: string | object): void {
     if (this.tell === undefined) return;
@@ -106,7 +111,10 @@ export class CaseRun {
 
   /** Lets virtual time pass. With 0, it lets promises settle. */
   async wait(ms: number): Promise<void> {
-    if (ms > 0) this.act(`${ms} ms pass`, () => undefined);
+    if (ms > 0) {
+      const texts = [...this.calls.splice(-1), `${ms} ms pass`];
+      this.act(texts.join(', then '), () => undefined);
+    }
     await this.settle(ms);
   }
 

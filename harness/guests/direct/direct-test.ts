@@ -17,6 +17,8 @@ export interface DirectHead {
   readonly title: string;
   /** The file and the function to fix if the test fails: 'terms.becomeFollower'. */
   readonly calls: string;
+  /** Other functions that the test needs, if a mistake in them would look the same. */
+  readonly alsoCalls?: readonly string[];
   /** One or two sentences on the harm of breaking the rule. */
   readonly why?: string;
   /** True if the test passes as soon as one function is written, however roughly. */

@@ -37,7 +37,8 @@ export interface ServerCase {
   readonly resetsTimer?: boolean | 'either';
 }
 
-export function runServerCase(run: CaseRun, calls: string, serverCase: ServerCase): void {
+/** Returns the server, for more checks. */
+export function runServerCase(run: CaseRun, calls: string, serverCase: ServerCase): TestServer {
   const [file = '', name = ''] = calls.split('.');
   const server = run.server(serverCase.state);
   const functions = run.load<Record<string, (...values: unknown[]) => unknown>>(file);
@@ -55,6 +56,7 @@ export function runServerCase(run: CaseRun, calls: string, serverCase: ServerCas
   expectFields(run, server, {...before, ...serverCase.changes});
   if ('returns' in serverCase) run.expect('result', result, serverCase.returns);
   expectTimer(run, server.electionTimerResets > resetsBefore, serverCase.resetsTimer ?? false);
+  return server;
 }
 
 export function readFields({state}: TestServer): ServerFields {
