@@ -63,6 +63,7 @@ export const part: Part = {
     'harness/cli/watch-process.ts': 'It compares the times of saved files with the clock.',
     'harness/guests/direct/case-run.ts': 'It runs in a box, where time is virtual.',
     'harness/guests/direct/direct-guest.ts': 'It runs in a box, where time is virtual.',
+    'harness/guests/direct/running-server.ts': 'It runs in a box, where time is virtual.',
     'harness/guests/runtime': 'These programs run in a box, where time is virtual.',
     'harness/guests/testing/test-server.ts': 'It checks that the timers are fake.',
     'harness/guests/warm-up': 'It runs in a box, where time is virtual.',

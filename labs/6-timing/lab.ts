@@ -15,9 +15,12 @@ export const lab: Lab = {
     {file: 'reads.ts', functions: ['Reads']},
   ],
   testsByStep: {
-    2: ['the right events reset', 'first function', 'a new time', 'are spread', 'after T to 2T'],
+    2: [
+      'the right events reset', 'first function', 'a new time', 'are spread', 'after T to 2T',
+      'the last heartbeat', 'a candidate that nobody answers', 'leaves no old timer',
+    ],
     3: [
-      '3B', 'staying the leader', 'what standing and leading cost', '3A',
+      '3B', 'staying the leader', 'has no entries to send', 'in its third term', '3A',
       'a restarted server waits from', 'steps down waits',
     ],
     4: ['what entries cost'],

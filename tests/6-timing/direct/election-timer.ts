@@ -1,0 +1,110 @@
+/**
+ * Direct tests of the election timer.
+ *
+ * Paper: §5.2.
+ */
+import type {TimingRules} from '#raft';
+import {directCase, directTest} from '../../../harness/guests/direct/direct-test';
+import {
+  SETTINGS, SLACK_MS, electionTimes, expectElectionTimeout, gapsBetween, startServer,
+} from './running';
+
+const RESETS = 'timing.electionTimerReset';
+const SHORT_SETTINGS = {heartbeatIntervalMs: 30, electionTimeoutMs: 200, rpcTimeoutMs: 90};
+const TIMEOUT_MS = SETTINGS.electionTimeoutMs;
+
+export const tests = [
+  directCase({
+    step: 2, name: 'first-electiontimerreset', calls: 'timing.electionTimerReset', isFirst: true,
+    title: 'electionTimerReset sets a timer that starts an election',
+  }, async run => {
+    let elections = 0;
+    const server = run.server({currentTerm: 2}, {
+      resetElectionTimer: () => timing.electionTimerReset(),
+      startElection: () => elections++,
+    });
+    const {Timing} = run.load<{Timing: new (server: object) => TimingRules}>('timing');
+    const timing: TimingRules = new Timing(server);
+    try {
+      timing.start();
+    } catch (error) {
+      if ((error as Error).name !== 'NotWritten') throw error;
+    }
+    run.call(timing, 'electionTimerReset');
+    await run.wait(3 * server.settings.electionTimeoutMs);
+    if (elections > 0) return;
+    run.failInWords({name: 'server.startElection', actual: 'not called', expected: 'called'});
+  }),
+
+  directTest({
+    step: 2, name: 'direct-start', calls: 'timing.start', alsoCalls: [RESETS],
+    title: 'start sets an election timer that runs out after T to 2T',
+    why: 'A server that has just started may never hear from a leader. T is ' +
+      'server.settings.electionTimeoutMs, and it is not the same in every test.',
+  }, [SETTINGS, SHORT_SETTINGS], (run, settings) =>
+    expectElectionTimeout(run, startServer(run, {settings}))),
+
+  directCase({
+    step: 2, name: 'direct-restarts-timer', calls: RESETS,
+    title: 'electionTimerReset stops the old timer, and waits for T to 2T again',
+    why: 'Each message from the leader resets the timer. If an old timer can still run out, ' +
+      'the server starts an election although its leader is working.',
+  }, async run => {
+    const follower = startServer(run);
+    for (let resets = 0; resets < 6; resets++) {
+      await run.wait(TIMEOUT_MS - 1);
+      run.expect('the number of elections', electionTimes(follower, -Infinity).length, 0);
+      run.act('electionTimerReset()', () => follower.server.resetElectionTimer());
+    }
+    await expectElectionTimeout(run, follower);
+  }),
+
+  directCase({
+    step: 2, name: 'direct-new-timeouts', calls: RESETS,
+    title: 'electionTimerReset picks a new random timeout from T to 2T each time',
+    why: 'Two servers with the same timeout start their elections together and split the votes, ' +
+      'again and again.',
+  }, async run => {
+    const candidate = startServer(run);
+    run.given('nobody answers, so each election resets the timer');
+    const fromMs = candidate.nowMs;
+    await run.wait(24 * TIMEOUT_MS);
+    const times = [fromMs, ...electionTimes(candidate, fromMs)];
+    const timeouts = gapsBetween(times).map(Math.floor);
+    const longestMs = Math.max(...timeouts, candidate.nowMs - times.at(-1)!);
+    const shortestMs = Math.min(...timeouts);
+    const expected = `from ${TIMEOUT_MS} to ${2 * TIMEOUT_MS} ms`;
+    if (shortestMs < TIMEOUT_MS) {
+      run.failInWords({name: 'the shortest timeout', actual: `${shortestMs} ms`, expected});
+    }
+    if (longestMs > 2 * TIMEOUT_MS + SLACK_MS) {
+      run.failInWords({name: 'the longest timeout', actual: `${longestMs} ms`, expected});
+    }
+    const laterTimeouts = timeouts.slice(1);
+    if (Math.max(...laterTimeouts) - Math.min(...laterTimeouts) >= TIMEOUT_MS / 8) return;
+    run.failInWords({
+      name: 'the timeout', actual: `about ${laterTimeouts[0]} ms each time`,
+      expected: `random, ${expected}`,
+    });
+  }),
+
+  directCase({
+    step: 2, name: 'direct-asks-again', calls: RESETS,
+    title: 'electionTimerReset lets a candidate ask a server again only after rpcTimeoutMs',
+    why: 'Until then the answer may still be on its way. A candidate need not ask again at all.',
+  }, async run => {
+    const candidate = startServer(run);
+    await run.wait(10 * TIMEOUT_MS);
+    const lastAskedAtMs = new Map<string, number>();
+    for (const {to, atMs, message: {term}} of candidate.sent) {
+      const request = `${to} in term ${term}`;
+      const gapMs = atMs - (lastAskedAtMs.get(request) ?? -Infinity);
+      lastAskedAtMs.set(request, atMs);
+      if (gapMs >= SETTINGS.rpcTimeoutMs - SLACK_MS) continue;
+      run.failInWords({
+        name: `the time between two requests to ${request}`,
+        actual: `${Math.floor(gapMs)} ms`, expected: `at least ${SETTINGS.rpcTimeoutMs} ms`,
+      });
+    }
+  }),
+];
