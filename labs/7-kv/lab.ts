@@ -49,12 +49,13 @@ export const lab: Lab = {
       files: ['compaction.ts'], handout: 'b-snapshots.md',
       goesOnIn: ['log.ts', 'replication.ts', 'timing.ts', 'persistence.ts'],
       testsByStep: {
-        2: ['log behind a snapshot'],
+        2: ['log behind a snapshot', 'leave the memory'],
         3: ['hands over a snapshot', 'do not come back', 'begins behind its snapshot'],
         4: ['than it must', 'a message from the leader', 'votes as if'],
         5: [
-          'out of order', 'that is behind', 'snapshot costs', 'none, one or all',
-          'a cluster with nothing but a snapshot',
+          'out of order', 'that is behind', 'none, one or all', 'is sent it once',
+          'is answered', 'does not answer', 'a cluster with nothing but a snapshot',
+          'is not written again',
         ],
         6: [''],
       },

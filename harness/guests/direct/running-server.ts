@@ -53,8 +53,10 @@ export class RunningServer {
       if (lastIndex !== undefined) run.given(`the log of ${follower} ends at index ${lastIndex}`);
       this.lastIndexByFollower.set(follower, lastIndex ?? this.server.state.log.lastIndex);
     }
-    const timing = this.timing = new YOUR_FILES.Timing(this.server);
-    const reads = this.reads = new YOUR_FILES.Reads(this.server);
+    const timing: TimingRules = new YOUR_FILES.Timing(this.server);
+    const reads: ReadRules = new YOUR_FILES.Reads(this.server);
+    this.timing = timing;
+    this.reads = reads;
     this.server.connect(timing, hasReads ? reads : undefined);
     this.dispatch = new Dispatch(this.server, {timing, reads} as Classes, () => undefined);
     run.call(timing, 'start');

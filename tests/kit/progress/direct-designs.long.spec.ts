@@ -29,13 +29,20 @@ function directTestsOf(unit: Unit) {
   return registry.homeScenariosOf(unit).filter(({options}) => options.isUngraded);
 }
 
+/** Some people's Persistence is as lab 7a left it. */
+function lacksSnapshots(fixture: string, file: string): boolean {
+  if (file !== 'persistence.ts') return false;
+  return !fs.readFileSync(path.join(FIXTURES, fixture, file), 'utf8').includes('snapshot');
+}
+
 /** Lists the alternatives, freedoms and other people's solutions that differ in a unit's files. */
 function otherDesigns({lab, part}: Unit): readonly Subject[] {
   const files = part ? [...part.files, ...part.goesOnIn ?? []] : lab.files.map(({file}) => file);
   const freedoms = allFreedoms().filter(({forbiddenBy, edits}) =>
     forbiddenBy === undefined && files.some(file => file in edits));
   const fixtures = fs.readdirSync(FIXTURES).map(name => {
-    const own = fs.readdirSync(path.join(FIXTURES, name)).filter(file => file.endsWith('.ts'));
+    const own = fs.readdirSync(path.join(FIXTURES, name)).filter(file =>
+      file.endsWith('.ts') && !(part?.letter === 'b' && lacksSnapshots(name, file)));
     const overlay = Object.fromEntries(own.map(file => [file, path.join(FIXTURES, name, file)]));
     return {...findSubject('reference'), name, overlay};
   });

@@ -14,11 +14,16 @@ export const EXTENDED_BY_STEP: Record<string, Record<number, string>> = {
   '4': {3: 'advanceCommitIndex'},
   '5': {4: 'becomeCandidate'},
 
-  '6': {},
+  '6': {
+    4: 'Timing.leadershipBegan entriesAppended resultsReceived',
+    5: 'Reads.leadershipBegan Reads.leadershipEnded currentRound roundAnswered entriesApplied',
+  },
 
-  '7a': {},
+  '7a': {3: 'answer restore'},
 
-  '7b': {},
+  '7b': {
+    2: 'lastIndex lastTerm termAt entryAt entriesFrom append appendEntries', 3: 'answer restore',
+  },
 
   '7c': {5: 'KvServer.apply', 7: 'KvServer.apply'},
 
