@@ -229,7 +229,8 @@ class StepRanking {
       const last = group.at(-1)!;
       const {type} = contentOf(last);
       const receivers = [...new Set(group.map(({boxes}) => boxes[1]))].sort();
-      const count = group.length > 1 ? `${group.length} like this to ${receivers.join(', ')}` : '';
+      const names = receivers.join(', ').replace(/, (\w+)$/, ' and $1');
+      const count = group.length > 1 ? `${group.length} like this to ${names}` : '';
       const remarks = [count, this.fateOf(last)].filter(remark => remark !== '');
       this.offer(withRemark(last, remarks.join(', ')), seenTypes.has(type) ? BACKGROUND : DIRECT);
       seenTypes.add(type);

@@ -69,7 +69,7 @@ describe('npm test -- <lab>', () => {
       `    0.14  ${ownTerm}: in term 4, a majority has an entry of term 2, Figure 8 (c)`,
       `    0.14  ${ownTerm}: a majority also has an entry of term 4, Figure 8 (e)`, '',
       '  Figure 8  entries of earlier terms · 1.4 points',
-      '    0.6  term 4 does not commit an entry of term 2 by counting',
+      '    0.6  the leader of term 4 does not commit an entry of term 2 by counting replicas',
       '    0.5  committing an entry of term 4 also commits the entry of term 2 before it',
       '    0.3  after all servers crash, the new leader\'s first entry commits the earlier ones',
       '',
@@ -165,7 +165,7 @@ describe('a failure', () => {
   it('is told once, however many claims it fails', () => {
     const {out} = first;
     expect(out.match(/npx flotilla replay/g)).to.have.length(1);
-    expect(out).to.match(/^Problem 1 .*, \d+ tests\)$/m);
+    expect(out).to.match(/^Problem 1 .*, \d+ tests\)(: this bug .*)?$/m);
   });
 
   it('replays with a word of warning when the code has changed since', () => {
