@@ -25,6 +25,7 @@ import type {ScenarioResult} from '../scenario/outcome';
 import {explained} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
 import {withNeededInputs} from './needed-inputs';
+import {withObjectTestsFirst} from './object-tests-first';
 import {shrinkFailure} from './told-in-short';
 import type {TraceWriter} from './trace-writer';
 
@@ -52,7 +53,8 @@ export interface FinishedRun {
 /** At least one test must have failed. */
 export async function explainProblems(run: FinishedRun): Promise<ExplainedProblems> {
   output.showProgress('Looking for the function to fix');
-  const found = withOpenStepsLast(findProblems([...run.definitionsByResult.keys()]), run);
+  const sorted = withOpenStepsLast(findProblems([...run.definitionsByResult.keys()]), run);
+  const found = withObjectTestsFirst(sorted, result => run.definitionsByResult.get(result)!);
   const {first, fixFirst} = await chooseProblem(found[0]!, found, run);
   run.signal?.throwIfAborted();
   output.showProgress('Shortening the failures');
