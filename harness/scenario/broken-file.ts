@@ -14,11 +14,12 @@ import {halvesOf} from '../world/broken-rule';
 import type {FailureParts} from '../world/lab-failure';
 import type {Step} from '../world/trace';
 import {absentFiles, allLabs, labNumbered, warmUp} from './labs';
-import {sourceOf} from './subject';
+import {modulesOf, sourceOf} from './subject';
 import type {Subject} from './subject';
 
 const SOLUTION = '#solution/';
-const COMMENTS = /\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
+/** A comment begins after white space, so that a pattern such as 'a/*' in a string is none. */
+const COMMENTS = /(?<!\S)(?:\/\/.*|\/\*[^]*?(?:\*\/|$))/g;
 /** A list of exports is searched up to this length. */
 const EXPORT_LENGTH_MAX = 1_000;
 /** This captures a module and a name in V8's '(0 , helpers_1.median) is not a function'. */
@@ -45,7 +46,7 @@ export function explainBrokenFile(
   const last = steps.findLast(({kind}) => kind === 'effect');
   const fault = last?.kind === 'effect' && last.effect.kind === 'fault' ? last.effect : undefined;
   const texts = fault?.module === undefined
-    ? explainMissingExport(parts, subject) ?? explainLostFunction(parts, subject, lab)
+    ? explainMissingExport(parts, subject, lab) ?? explainLostFunction(parts, subject, lab)
     : explainImport(parts, fault, subject);
   // The frames of the caller would draw the eye away from the file.
   return texts && {...parts, ...texts, stack: [], namesItsMistake: true};
@@ -107,13 +108,16 @@ function findRenamedFile(file: string, subject: Subject): string | undefined {
 }
 
 /** The failure must name the function, because a test may not need one that is left out. */
-function explainMissingExport(parts: FailureParts, subject: Subject): Texts | undefined {
+function explainMissingExport(
+  parts: FailureParts, subject: Subject, lab: number,
+): Texts | undefined {
   const said = [parts.claim, ...(parts.facts ?? []).map(({what}) => what)].join('\n');
   if (!NOT_CALLABLE.test(said)) return undefined;
   const words = new Set(said.split(/\W+/));
   const [, importedAs, importedName = ''] = CALL_OF_IMPORT.exec(said) ?? [];
   const given = exportsByFile();
-  for (const file of listFiles(subject).filter(name => name.endsWith('.ts'))) {
+  const loaded = new Set(Object.values(modulesOf(subject, lab)).map(({file}) => file));
+  for (const file of listFiles(subject).filter(name => loaded.has(sourceOf(subject, name).file))) {
     const isCalled = path.basename(file, '.ts').replace(/\W/g, '_') === importedAs;
     const names = [...given.get(file) ?? [], ...isCalled ? [importedName] : []];
     const name = names.find(wanted =>

@@ -129,6 +129,13 @@ describe('a broken file', () => {
     }
   });
 
+  it('is not blamed for an error that only mentions one of its functions', async () => {
+    const terms = read('terms.ts').replace(/function observeTerm.*\n/,
+      '$&throw new TypeError(\'observeTerm, takeCommitted\');\n');
+    const changes = {'commit.ts': '', 'terms.ts': `const pattern = 'a/*';\n${terms}`};
+    expect(await reportOf(clusterTest(), changes)).to.include('threw TypeError');
+  });
+
   it('gets that help if the student has added it', async () => {
     const terms = `${USES_HELPER.replace('IMPORT', '#solution/aid')}\n${read('terms.ts')}`;
     // Nothing says which exports a renamed file should have, and a wrong case is a wrong import.
