@@ -30,14 +30,15 @@ export const lab: Lab = {
       letter: 'a', name: 'persistence', title: 'Persistence', points: 7,
       files: ['persistence.ts'], handout: 'a-persistence.md',
       testsByStep: {
-        2: ['nothing has happened yet'],
+        2: ['the disk is still empty'],
         3: [
-          'in the middle of it', 'a restarted server remembers what it has told others: it',
+          'a crash right after an answer',
+          'a restarted server remembers what it has told others: it',
           'a restarted server remembers what it has told others: three',
           'a restarted server remembers what it has told others: an',
           'a restarted server remembers what it has told others: two',
         ],
-        4: ['3C', 'what it costs', 'Figure 8'],
+        4: ['3C', 'what saving costs', 'Figure 8'],
         5: [''],
       },
       functionsByStep: {
@@ -49,12 +50,12 @@ export const lab: Lab = {
       files: ['compaction.ts'], handout: 'b-snapshots.md',
       goesOnIn: ['log.ts', 'replication.ts', 'timing.ts', 'persistence.ts'],
       testsByStep: {
-        2: ['log behind a snapshot', 'leave the memory'],
-        3: ['hands over a snapshot', 'do not come back', 'begins behind its snapshot'],
-        4: ['than it must', 'a message from the leader', 'votes as if'],
+        2: ['the log after a snapshot', 'are freed from memory'],
+        3: ['hands over a snapshot', 'do not come back', 'has its snapshot and the entries'],
+        4: ['discards only what', 'a message from the leader', 'votes as if'],
         5: [
           'out of order', 'that is behind', 'none, one or all', 'is sent it once',
-          'is answered', 'does not answer', 'a cluster with nothing but a snapshot',
+          'confirms it', 'does not answer', 'a cluster with nothing but a snapshot',
           'is not written again',
         ],
         6: [''],
@@ -72,10 +73,13 @@ export const lab: Lab = {
       testsByStep: {
         2: ['first function'],
         3: ['the right outcome'],
-        4: ['done once'],
-        5: ['leaders and others'],
-        6: ['a client alone', 'clients at work', 'finding the leader'],
-        7: ['thousands of clients keep', 'leads again does a request', ''],
+        4: ['exactly once'],
+        5: ['leaders and followers'],
+        6: [
+          'with the test as its servers', 'finding the leader', 'clients and servers together',
+          'servers, with partitions', 'servers, with restarts',
+        ],
+        7: ['thousands of clients keep', 'a re-elected leader', ''],
       },
       functionsByStep: {
         2: ['KvStore.read', 'outcomeOf', 'KvStore.apply'],
@@ -89,9 +93,9 @@ export const lab: Lab = {
       letter: 'd', name: 'runtime', title: 'The runtime', points: 3,
       files: ['transport.ts', 'driver.ts'], handout: 'd-runtime.md',
       testsByStep: {
-        2: ['who speaks, and what', 'over connections'],
-        3: ['servers that are', 'the end of a', 'any faults'],
-        4: ['stable storage', 'one input after'],
+        2: ['introductions and bad frames', 'over connections'],
+        3: ['servers that are', 'closing the transport', 'closed connections', 'random faults'],
+        4: ['stable storage', 'one input at a time'],
         5: ['many inputs'],
         6: [''],
       },

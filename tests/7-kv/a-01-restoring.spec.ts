@@ -23,32 +23,33 @@ const ONE_BY_ONE = Array.from({length: 12}, (_, n) =>
 const LIVES: readonly RestoreCase[] = [
   {
     told: [asks('S2', 3)],
-    currentTerm: 3, votedFor: 'S2', log: '', because: 'it has given its vote',
+    currentTerm: 3, votedFor: 'S2', log: '', because: 'it voted for another server',
   }, {
     told: [stands],
-    currentTerm: 1, votedFor: 'S1', log: '', because: 'it has given its vote to itself',
+    currentTerm: 1, votedFor: 'S1', log: '', because: 'it voted for itself',
   }, {
     told: [asks('S2', 1), asks('S3', 2)],
-    currentTerm: 2, votedFor: 'S3', log: '', because: 'it has voted in one term, then in the next',
+    currentTerm: 2, votedFor: 'S3', log: '', because: 'it voted in two terms in a row',
   }, {
     told: [stands, refuses('S2', 3), asks('S2', 3)],
-    currentTerm: 3, votedFor: 'S2', log: '', because: 'it knew the term before it voted in it',
+    currentTerm: 3, votedFor: 'S2', log: '',
+    because: 'it learned of a term first, and voted in it later',
   }, {
     told: [leads('S2', 2, {after: '1 1'})],
-    currentTerm: 2, votedFor: null, log: '', because: 'it has refused entries, in a later term',
+    currentTerm: 2, votedFor: null, log: '', because: 'it refused an AppendEntries of a later term',
   }, {
     told: [asks('S2', 1), leads('S3', 2)],
-    currentTerm: 2, votedFor: null, log: '', because: 'its vote was of the term before',
+    currentTerm: 2, votedFor: null, log: '', because: 'it voted, and then moved on to a new term',
   }, {
     told: [leads('S2', 1, {entries: '1 1 1'})],
-    currentTerm: 1, votedFor: null, log: '1 1 1', because: 'it has stored three entries',
+    currentTerm: 1, votedFor: null, log: '1 1 1', because: 'it stored three entries',
   }, {
     told: [asks('S2', 2), leads('S2', 2, {entries: '1 2'})],
-    currentTerm: 2, votedFor: 'S2', log: '1 2', because: 'it has voted, then stored entries',
+    currentTerm: 2, votedFor: 'S2', log: '1 2', because: 'it voted, and then stored entries',
   }, {
     told: ONE_BY_ONE,
     currentTerm: 1, votedFor: null, log: '1 1 1 1 1 1 1 1 1 1 1 1',
-    because: 'its entries came one by one',
+    because: 'its entries arrived one at a time',
   }, {
     told: [
       leads('S2', 1, {entries: '1 1 1 1'}), leads('S3', 2, {after: '1', entries: '2'}),
@@ -59,14 +60,15 @@ const LIVES: readonly RestoreCase[] = [
       leads('S2', 1, {entries: '1 1'}), leads('S3', 2, {entries: '2 2 2'}),
       leads('S2', 3, {after: '2', entries: '3'}),
     ],
-    currentTerm: 3, votedFor: null, log: '2 3', because: 'its log was replaced, and then its end',
+    currentTerm: 3, votedFor: null, log: '2 3',
+    because: 'its whole log was replaced, and later a part of it',
   }, {
     told: [leads('S2', 1, {entries: '1 1 1'}), leads('S2', 1, {entries: '1'})],
-    currentTerm: 1, votedFor: null, log: '1 1 1', because: 'an old request came once more',
+    currentTerm: 1, votedFor: null, log: '1 1 1', because: 'an old AppendEntries arrived late',
   }, {
     told: [leadsWith('S2', COMMANDS)],
     currentTerm: 1, votedFor: null, log: '1 1 1 1 1 1 1 1 1 1 1 1 1',
-    because: 'its commands hold any JSON',
+    because: 'its commands are all kinds of JSON values',
   }, {
     // Figure 8, (c) and (d): the leader of term 4 holds an entry of term 2.
     told: [leads('S2', 3, {entries: '1 3 3'}), leads('S3', 4, {after: '1', entries: '2'})],
@@ -76,7 +78,7 @@ const LIVES: readonly RestoreCase[] = [
 ];
 
 const NOTHING_YET: RestoreCase = {
-  told: [], currentTerm: 0, votedFor: null, log: '', because: 'nothing has happened yet',
+  told: [], currentTerm: 0, votedFor: null, log: '', because: 'the disk is still empty',
 };
 
 /** Cases of a log whose end is replaced, and then one with every awkward command. */
@@ -104,12 +106,12 @@ function pastsBefore(row: RestoreCase): readonly Past<Scene, RestoreCase>[] {
 }
 
 lab('7a', 'persistence', () => {
-  section('Figure 2', 'starting again', () => {
+  section('Figure 2', 'restoring the state', () => {
     table('a restarted server remembers what it has told others', {
       points: 0.9, servers: 3, name: 'restored', pastsBefore,
     }, [NOTHING_YET, ...LIVES], (scene, row) => restore(scene, row, 'later'));
 
-    scenario('a log comes back with any commands, and with none, one or all entries replaced', {
+    scenario('a log is restored after none, one or all of its entries were replaced', {
       points: 0.08, servers: 3, name: 'none-one-all', cases: EDGES.length,
     }, scene => restore(scene, EDGES[scene.seed - 1]!, 'when its last answer leaves'));
 
@@ -118,8 +120,8 @@ lab('7a', 'persistence', () => {
     }, scene => expectAtExtremes(scene, scene.seed === 1 ? VERY_MANY_RECORDS : VERY_LARGE_BATCHES));
   });
 
-  section('Figure 2', 'in the middle of it', () => {
-    table('a server that crashes right after its answer remembers it', {
+  section('Figure 2', 'a crash right after an answer', () => {
+    table('a server that crashes right after it answers keeps its state', {
       points: 1, servers: 3, name: 'told', pastsBefore,
     }, LIVES, (scene, row) => restore(scene, row, 'when its last answer leaves'));
   });

@@ -23,7 +23,7 @@ async function bounce(cluster: TimedCluster, server: ServerId): Promise<void> {
 
 lab('7a', 'persistence', () => {
   section('§5.2', 'votes', () => {
-    scenario('a server that starts again after its vote refuses the rival of the same term', {
+    scenario('a restarted server does not vote for a second candidate in the same term', {
       points: 0.07, servers: 3, name: 'voter-starts-again',
     }, async ({cluster}) => {
       cluster.hold({type: 'RequestVote'});
@@ -53,7 +53,7 @@ lab('7a', 'persistence', () => {
       for (const server of cluster.servers) cluster.expectVotedFor(server, leader, ONE_VOTE);
     });
 
-    scenario('a candidate that starts again has no vote left for another', {
+    scenario('a restarted candidate does not vote for another server in the same term', {
       points: 0.1, servers: 3, name: 'candidate-starts-again',
     }, async ({cluster}) => {
       cluster.hold({type: 'RequestVote'});
@@ -67,7 +67,7 @@ lab('7a', 'persistence', () => {
       cluster.expectRole('S2', 'candidate', ONE_VOTE);
     });
 
-    scenario('five voters start again one after the other, and each term has one leader', {
+    scenario('five voters restart one after the other, and each term has one leader', {
       points: 0.1, servers: 5, name: 'voters-in-turn', mustReach: ['restart'],
     }, async ({cluster}) => {
       for (const candidate of ['S1', 'S2', 'S3']) {
@@ -80,7 +80,7 @@ lab('7a', 'persistence', () => {
   });
 
   section('§5.1', 'terms', () => {
-    scenario('a server that starts again still refuses the leader of an earlier term', {
+    scenario('a restarted server still refuses the leader of an earlier term', {
       points: 0.1, servers: 3, name: 'later-term',
     }, async ({cluster}) => {
       await cluster.elect('S1');
@@ -177,7 +177,7 @@ lab('7a', 'persistence', () => {
       await cluster.one('and so on', {servers: 2});
     });
 
-    scenario('a server that starts again applies its log from the start, each entry once', {
+    scenario('a restarted server applies its log from the start, each entry once', {
       points: 0.1, servers: 3, name: 'applies-again',
     }, async ({cluster}) => {
       const commands = ['a', 'b', 'c', 'd'];
@@ -208,7 +208,7 @@ lab('7a', 'persistence', () => {
       }
     });
 
-    scenario('a server alone keeps what it has committed', {
+    scenario('a cluster of one server keeps what it has committed', {
       points: 0.1, servers: 1, name: 'alone', mustReach: ['restart'],
     }, async ({cluster}) => {
       for (const command of ['a', 'b', 'c']) {
@@ -221,7 +221,7 @@ lab('7a', 'persistence', () => {
   });
 
   section('Figure 8', 'with restarts', () => {
-    scenario('Figure 8 (d): an entry that no leader has counted is overwritten on three disks', {
+    scenario('Figure 8 (d): an entry that is on three disks, but not committed, is overwritten', {
       points: 0.15, servers: 5, name: 'figure-8-d', mustReach: ['entry overwritten', 'restart'],
     }, async ({cluster}) => {
       await untilC(cluster);
@@ -238,7 +238,7 @@ lab('7a', 'persistence', () => {
       }
     });
 
-    scenario('Figure 8 (e): with one of its own, the leader commits it, and S5 cannot win', {
+    scenario('Figure 8 (e): an entry of the leader\'s term commits the old one, so S5 loses', {
       points: 0.15, servers: 5, name: 'figure-8-e', mustReach: ['earlier-term entry committed'],
     }, async ({cluster}) => {
       await untilC(cluster);

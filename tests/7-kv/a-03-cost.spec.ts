@@ -19,7 +19,7 @@ const ONE_SYNC: Because = {
 };
 
 lab('7a', 'persistence', () => {
-  section('Figure 2', 'what it costs', () => {
+  section('Figure 2', 'what saving costs', () => {
     scenario('heartbeats write nothing to the disk', {
       points: 0.2, servers: 3, name: 'heartbeats', about: ['keeps-the-contract'],
     }, async scene => {
@@ -41,7 +41,7 @@ lab('7a', 'persistence', () => {
       }
     });
 
-    scenario('a command costs each server a sync, or a few', {
+    scenario('a command costs each server only a few syncs', {
       points: 0.1, servers: 3, name: 'sync-per-command',
     }, async scene => {
       const {cluster} = scene;
@@ -57,7 +57,7 @@ lab('7a', 'persistence', () => {
       }
     });
 
-    scenario('entries that come together are synced together', {
+    scenario('entries that arrive together are synced together', {
       points: 0.1, servers: 3, name: 'sync-together',
     }, async scene => {
       const {cluster} = scene;

@@ -69,19 +69,19 @@ interface Run {
 /** In our solution there are 22, 18, 25, 27 and 16 points, and 4, 2, 4, 1 and 4 of records. */
 const RUNS: readonly Run[] = [
   {
-    name: 'vote', title: 'a vote that is given', servers: 3, story: ELECTION,
+    name: 'vote', title: 'a server grants a vote', servers: 3, story: ELECTION,
     effects: 32, records: 10,
   }, {
-    name: 'conflict', title: 'entries that replace others', servers: 3, story: CONFLICT,
+    name: 'conflict', title: 'a follower replaces entries', servers: 3, story: CONFLICT,
     effects: 30, records: 9,
   }, {
-    name: 'own', title: 'entries of a leader', servers: 3, story: OWN_ENTRIES,
+    name: 'own', title: 'a leader appends entries', servers: 3, story: OWN_ENTRIES,
     effects: 44, records: 11,
   }, {
-    name: 'again', title: 'entries for a server that starts again', servers: 3, story: RESTART,
+    name: 'again', title: 'a restarted server catches up', servers: 3, story: RESTART,
     effects: 40, records: 8,
   }, {
-    name: 'alone', title: 'entries of a server alone', servers: 1, story: ALONE,
+    name: 'alone', title: 'the cluster has only one server', servers: 1, story: ALONE,
     effects: 24, records: 11,
   },
 ];
@@ -96,9 +96,9 @@ lab('7a', 'persistence', () => {
     }
   });
 
-  section('Figure 2', 'a crash after every record, which the disk has written early', () => {
+  section('Figure 2', 'a crash between two records', () => {
     for (const {name, title, servers, story, records} of RUNS) {
-      scenario(`a server keeps its promises if the disk writes records early: ${title}`, {
+      scenario(`a server keeps its promises if unsynced records survive: ${title}`, {
         points: 0.1, servers, settings: SETTINGS, unsynced: 'all survive',
         cases: records, name: `record-over-${name}`, mustReach: [BEYOND_THE_END],
       }, scene => crashAtSeed(

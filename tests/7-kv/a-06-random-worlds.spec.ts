@@ -44,7 +44,7 @@ lab('7a', 'persistence', () => {
       await calmPhase(scene);
     });
 
-    scenario('promises are kept with awkward commands, long logs and long absences too', {
+    scenario('servers keep their promises with unusual commands, long logs and long outages', {
       ...CRUEL, points: 0.1, servers: 3, seeds: seedsUpTo(3), name: 'varied-restarts',
       unsynced: 'a prefix may survive', isVaried: true, mustReach: ['restart', 're-election'],
     }, async scene => {
@@ -55,7 +55,7 @@ lab('7a', 'persistence', () => {
       await goOnWithoutMinority(scene);
     });
 
-    scenario('three servers agree in the end, whichever message waits and wherever one crashes', {
+    scenario('three servers agree in the end, despite delayed messages and crashes', {
       points: 0.15, servers: 3, name: 'explored-restarts', isRepeated: true,
       // In the first, S3 crashes between two records that replace other entries.
       seeds: seedsOf([9, 230], [1, 0], [2, 50], [3, 90], [4, 0], [5, 150], [6, 20], [7, 0]),

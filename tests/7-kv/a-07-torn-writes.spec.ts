@@ -8,7 +8,7 @@ import {tornSplitVotes} from './cut-steering';
 
 lab('7a', 'persistence', () => {
   section('Figure 3', 'random worlds', () => {
-    scenario('servers keep their promises if a request comes again after half of its writes', {
+    scenario('a server that crashes halfway through saving a request handles its retry', {
       points: 0.05, servers: 5, name: 'torn-writes', seeds: seedsUpTo(16), unsynced: 'all survive',
     }, scene => tornSplitVotes(scene));
   });

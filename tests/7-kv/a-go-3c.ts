@@ -22,7 +22,7 @@ const UNRELIABLE_FIVE = {
 } satisfies ScenarioOptions;
 
 export const goLabs3C = sharedScenarios(scenario => {
-  section('Go labs', '3C, one crash after the other', () => {
+  section('Go labs', '3C, planned crashes', () => {
     scenario('Persist1: all crash, then the leader, then a follower, and nothing is lost', {
       points: 0.15, servers: 3, name: 'persist-1', mustReach: ['restart', 're-election'],
     }, async ({cluster}) => {
@@ -69,7 +69,7 @@ export const goLabs3C = sharedScenarios(scenario => {
       await cluster.one('the last', {servers: 5});
     });
 
-    scenario('Persist3: a server with a short log cannot win against one that came back', {
+    scenario('Persist3: a server with a short log cannot win against a restarted one', {
       points: 0.15, servers: 3, name: 'persist-3', mustReach: ['restart'],
     }, async ({cluster}) => {
       await cluster.one(101, {servers: 3});
@@ -87,7 +87,7 @@ export const goLabs3C = sharedScenarios(scenario => {
     });
   });
 
-  section('Go labs', '3C, again and again', () => {
+  section('Go labs', '3C, random faults', () => {
     scenario('Figure8: leaders crash before or after their entries are on a majority', {
       points: 0.1, servers: 5, name: 'figure-8-random',
       mustReach: ['restart', 're-election'],
@@ -142,7 +142,7 @@ export const goLabs3C = sharedScenarios(scenario => {
       ...CHURN, name: 'reliable-churn',
     }, churn);
 
-    scenario('UnreliableChurn: the same, and one message in ten is lost', {
+    scenario('UnreliableChurn: committed commands survive crashes and lost messages', {
       ...UNRELIABLE_FIVE, ...CHURN, name: 'unreliable-churn',
     }, churn);
   });

@@ -12,41 +12,41 @@ import {WHEN_ASKED} from './b-scene';
 
 const news: Omit<InstallCase, 'restores'>[] = [
   {log: '',              commitIndex: 0, snapshot: '4/3', keeps: '',
-    because: 'an empty log is behind any snapshot'},
+    because: 'its log is empty'},
   {log: '',              commitIndex: 0, snapshot: '1/1', keeps: '',
-    because: 'one entry may be all there is in a snapshot'},
+    because: 'the snapshot covers a single entry'},
   {log: '',              commitIndex: 0, snapshot: '6/3', keeps: '',
-    because: 'a snapshot may hold all that the leader has'},
+    because: 'the snapshot covers the leader\'s whole log'},
   {log: '1 1',           commitIndex: 2, snapshot: '4/3', keeps: '',
     because: 'its log ends before the snapshot does'},
   {log: '1 1 3',         commitIndex: 2, snapshot: '4/3', keeps: '',
     because: 'its log ends one entry before the snapshot does'},
   {log: '1 1 2 2',       commitIndex: 2, snapshot: '4/3', keeps: '',
-    because: 'an entry of another term stands where the snapshot ends'},
+    because: 'its entry at lastIncludedIndex has a different term'},
   {log: '1 1 2 2 2',     commitIndex: 2, snapshot: '4/3', keeps: '',
-    because: 'behind an entry of another term nothing is worth keeping'},
+    because: 'the entries after a conflict at lastIncludedIndex go too'},
   {log: '1 2 2 2 2 2 2', commitIndex: 1, snapshot: '6/3', keeps: '',
-    because: 'a long log of another leader is no better'},
+    because: 'a long log that conflicts with the snapshot is discarded'},
 ];
 
 const held: Omit<InstallCase, 'restores'>[] = [
   {log: '1 1 3 3',       commitIndex: 2, snapshot: '4/3', keeps: '',
     because: 'its log ends where the snapshot does'},
   {log: '1 1 3 3 3',     commitIndex: 2, snapshot: '4/3', keeps: '3',
-    because: 'it has that entry, so what follows stays'},
+    because: 'it has the snapshot\'s last entry, so later entries stay'},
   {log: '1 1 3 3 3 3',   commitIndex: 3, snapshot: '4/3', keeps: '3 3',
-    because: 'the snapshot is one entry beyond its commitIndex'},
+    because: 'the snapshot ends one entry after its commitIndex'},
   {log: '1 1 2 2',       commitIndex: 1, snapshot: '2/1', keeps: '2 2',
-    because: 'nothing in the snapshot contradicts what another leader left behind it'},
+    because: 'an old leader\'s entries stay if the snapshot\'s last entry matches'},
 ];
 
 const known: Omit<InstallCase, 'restores'>[] = [
   {log: '1 1 3 3',       commitIndex: 4, snapshot: '4/3', keeps: '',
-    because: 'it has applied just what the snapshot holds'},
+    because: 'it has applied exactly the entries that the snapshot covers'},
   {log: '1 1 3 3 3 3',   commitIndex: 4, snapshot: '4/3', keeps: '3 3',
-    because: 'it has applied that, and holds more'},
+    because: 'it has applied the snapshot\'s entries, and has later ones'},
   {log: '1 1 3 3 3',     commitIndex: 5, snapshot: '4/3', keeps: '3',
-    because: 'it has applied one entry more'},
+    because: 'it has applied one entry more than the snapshot covers'},
   {log: '1 1 3 3 3 3',   commitIndex: 6, snapshot: '2/1', keeps: '3 3 3 3',
     because: 'the snapshot was sent long ago'},
 ];
@@ -56,35 +56,35 @@ const installing: InstallCase[] = [
   ...held.map(row => ({...row, restores: 'may' as const})),
   ...known.map(row => ({...row, restores: 'never' as const})),
   {log: '1 2 2', commitIndex: 1, snapshot: '2/1', keeps: '', restores: 'must',
-    because: 'an entry of a later term conflicts with the snapshot, too'},
+    because: 'its entry at lastIncludedIndex has a later term'},
 ];
 
 const senders: SenderCase[] = [
   {role: 'follower',  currentTerm: 3, term: 3, sender: 'leader',   snapshot: '4/3',
-    because: 'a new snapshot comes from the leader of its term'},
+    because: 'a follower gets one from the current leader'},
   {role: 'follower',  currentTerm: 3, term: 3, sender: 'leader',   snapshot: '2/1',
-    because: 'it needs nothing of the snapshot, but the sender leads its term'},
+    because: 'a follower gets one that it does not need'},
   {role: 'follower',  currentTerm: 3, term: 5, sender: 'leader',   snapshot: '4/3',
-    because: 'the leader of a later term has a snapshot for it'},
+    because: 'a follower gets one from the leader of a later term'},
   {role: 'candidate', currentTerm: 4, term: 4, sender: 'leader',   snapshot: '4/3',
-    because: 'another server has won the election of this term'},
+    because: 'a candidate gets one from the leader of the same term'},
   {role: 'candidate', currentTerm: 4, term: 5, sender: 'leader',   snapshot: '4/3',
-    because: 'another server has won a later election'},
+    because: 'a candidate gets one from the leader of a later term'},
   {role: 'leader',    currentTerm: 4, term: 5, sender: 'leader',   snapshot: '4/3',
-    because: 'it was replaced, and has a leader now'},
+    because: 'a leader gets one from the leader of a later term'},
   {role: 'follower',  currentTerm: 3, term: 2, sender: 'replaced', snapshot: '4/3',
-    because: 'the sender led an earlier term'},
+    because: 'a follower does not accept one of an earlier term'},
   {role: 'candidate', currentTerm: 4, term: 3, sender: 'replaced', snapshot: '4/3',
-    because: 'the sender led the term before this election'},
+    because: 'a candidate does not accept one of an earlier term'},
   {role: 'leader',    currentTerm: 4, term: 3, sender: 'replaced', snapshot: '4/3',
-    because: 'the sender led the term before this one'},
+    because: 'a leader does not accept one of an earlier term'},
   {role: 'candidate', currentTerm: 4, term: 4, sender: 'leader',   snapshot: '6/3',
-    because: 'another server has won, and its snapshot ends at an index above this term'},
+    because: 'a candidate gets one whose lastIncludedIndex is above its term'},
 ];
 
 lab('7b', 'snapshots', () => {
   section('Figure 13', 'a follower is sent a snapshot', () => {
-    table('a snapshot replaces no more of the log than it must', {
+    table('a follower discards only what a snapshot replaces', {
       ...WHEN_ASKED, name: 'install', points: 0.65, servers: 3, pastsBefore: installPasts,
       about: ['never-goes-back'],
     }, installing, (scene, row) => expectInstalled(scene, row));

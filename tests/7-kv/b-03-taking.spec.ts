@@ -30,14 +30,14 @@ interface TakeCase extends Row {
 }
 
 const taking: TakeCase[] = [
-  {index: 3, then: 3, because: 'it covers one more entry'},
-  {index: 4, then: 4, because: 'it was applied, and the service took its time'},
-  {index: 6, then: 6, because: 'it is the last entry that was applied'},
-  {index: 2, then: 2, because: 'it has that snapshot already'},
-  {index: 1, then: 2, because: 'an older one is of no use'},
-  {index: 7, then: 2, because: 'entry 7 is not committed, so no state machine can have it'},
-  {index: 8, then: 2, because: 'entry 8 is the last in the log, and not committed'},
-  {index: 9, then: 2, because: 'entry 9 does not exist'},
+  {index: 3, then: 3, because: 'the index is one above the previous snapshot\'s'},
+  {index: 4, then: 4, because: 'the index is below lastApplied'},
+  {index: 6, then: 6, because: 'the index equals lastApplied'},
+  {index: 2, then: 2, because: 'the index equals the previous snapshot\'s'},
+  {index: 1, then: 2, because: 'the index is below the previous snapshot\'s'},
+  {index: 7, then: 2, because: 'the entry at the index is not committed'},
+  {index: 8, then: 2, because: 'the index is lastIndex, which is not committed'},
+  {index: 9, then: 2, because: 'the index is above lastIndex'},
 ];
 
 interface VoteCase extends Row {
@@ -47,19 +47,21 @@ interface VoteCase extends Row {
 }
 
 const votes: VoteCase[] = [
-  {last: '4/3', granted: true,  because: 'its log ends where the snapshot does'},
-  {last: '5/3', granted: true,  because: 'its log is longer, in the same last term'},
-  {last: '2/4', granted: true,  because: 'its last entry is of a later term'},
-  {last: '3/3', granted: false, because: 'its log is shorter, in the same last term'},
-  {last: '9/2', granted: false, because: 'its log is longer, and older'},
-  {last: '0/0', granted: false, because: 'its log is empty'},
+  {last: '4/3', granted: true,  because: 'the candidate\'s log ends where the snapshot does'},
+  {last: '5/3', granted: true,  because: 'the candidate\'s log is longer, with the same last term'},
+  {last: '2/4', granted: true,  because: 'the candidate\'s last entry has a later term'},
+  {last: '3/3', granted: false,
+    because: 'the candidate\'s log is shorter, with the same last term'},
+  {last: '9/2', granted: false,
+    because: 'the candidate\'s log is longer, with an earlier last term'},
+  {last: '0/0', granted: false, because: 'the candidate\'s log is empty'},
 ];
 
 const AROUND_A_SNAPSHOT = noneOneAll({covered: 4, behind: 3}).slice(1);
 
 lab('7b', 'snapshots', () => {
   section('§7', 'the service hands over a snapshot', () => {
-    table('a snapshot replaces what was applied, once', {
+    table('takeSnapshot accepts only a new index that is applied', {
       ...WHEN_ASKED, name: 'take', points: 0.25, servers: 3,
     }, taking, async (scene, {index, then, because}) => {
       const {cluster} = scene;
@@ -146,8 +148,9 @@ lab('7b', 'snapshots', () => {
     });
   });
 
-  section('Figure 2', 'a server starts again', () => {
-    scenario('a server begins behind its snapshot, with the entries that follow it', {
+  section('Figure 2', 'a restart from a snapshot', () => {
+    scenario('a restarted server has its snapshot and the entries after it', {
+      name: 'a-server-begins-behind-its-snapshot',
       ...WHEN_ASKED, points: 0.1, servers: 3, mustReach: ['restart'],
     }, async scene => {
       const {cluster} = scene;
@@ -167,7 +170,7 @@ lab('7b', 'snapshots', () => {
     });
 
     // Figure 8, (c) and (d): the leader of term 4 holds an entry of term 2.
-    scenario('entries behind a snapshot that were replaced do not come back', {
+    scenario('overwritten entries after a snapshot do not come back in a restart', {
       ...WHEN_ASKED, points: 0.05, servers: 5, name: 'replaced-behind', mustReach: ['restart'],
     }, async scene => {
       const {cluster} = scene;
@@ -185,7 +188,7 @@ lab('7b', 'snapshots', () => {
       cluster.expectSame('S3', 'log', drawLog(cluster.view('S3').log), '1 1 2', REPLACED);
     });
 
-    scenario('a server starts again with none, one or all of its entries in its snapshot', {
+    scenario('a server restarts with none, one or all of its entries in its snapshot', {
       ...WHEN_ASKED, points: 0.05, servers: 3, name: 'none-one-all-behind',
       cases: AROUND_A_SNAPSHOT.length,
     }, async scene => {
@@ -210,7 +213,8 @@ lab('7b', 'snapshots', () => {
       points: 0.03, name: 'extreme-snapshots', cases: SNAPSHOT_TRIALS.length,
     }, scene => expectAtExtremes(scene, SNAPSHOT_TRIALS[scene.seed - 1]!));
 
-    scenario('a server that was sent its snapshot begins behind it too', {
+    scenario('a snapshot from the leader survives a restart too', {
+      name: 'a-server-that-was-sent-its-snapshot',
       ...WHEN_ASKED, points: 0.07, servers: 3, mustReach: ['restart', 'snapshot installed'],
     }, async scene => {
       const {cluster} = scene;

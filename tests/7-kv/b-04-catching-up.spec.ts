@@ -41,10 +41,10 @@ interface NeedCase extends Row {
 }
 
 const needs: NeedCase[] = [
-  {has: 0, isSent: 'the snapshot', because: 'it has nothing'},
-  {has: 2, isSent: 'the snapshot', because: 'one entry that it lacks is discarded'},
-  {has: 3, isSent: 'entries',      because: 'its log ends where the snapshot does'},
-  {has: 4, isSent: 'entries',      because: 'its log ends behind the snapshot'},
+  {has: 0, isSent: 'the snapshot', because: 'the follower\'s log is empty'},
+  {has: 2, isSent: 'the snapshot', because: 'the follower lacks one discarded entry'},
+  {has: 3, isSent: 'entries',      because: 'the follower\'s log ends where the snapshot does'},
+  {has: 4, isSent: 'entries',      because: 'the follower\'s log ends after the snapshot'},
 ];
 
 lab('7b', 'snapshots', () => {
@@ -68,7 +68,7 @@ lab('7b', 'snapshots', () => {
       else if (cluster.view('S1').state.lastIncludedIndex > has) expectRestored(scene, 'S3', GONE);
     });
 
-    scenario('a follower that was cut off for long catches up with a snapshot', {
+    scenario('a follower that was cut off for a long time catches up from a snapshot', {
       name: 'a-follower-that-was-cut-off-for-long-is',
       points: 0.15, servers: 3, snapshotEvery: 5, mustReach: ['snapshot sent'],
     }, async scene => {
@@ -84,7 +84,7 @@ lab('7b', 'snapshots', () => {
       expectRestored(scene, behind, GONE);
     });
 
-    scenario('a follower goes on when it is sent entries that its own snapshot covers', {
+    scenario('a follower accepts a request with entries that its own snapshot covers', {
       ...WHEN_ASKED, points: 0.05, servers: 3, name: 'sent-what-it-discarded', cases: 2,
     }, async scene => {
       const {cluster, seed} = scene;
@@ -126,7 +126,7 @@ lab('7b', 'snapshots', () => {
   });
 
   section('§7', 'a cluster with nothing but a snapshot', () => {
-    scenario('a server with only a snapshot wins, leads, and sends the snapshot on', {
+    scenario('a server with only a snapshot becomes leader, and sends that snapshot', {
       name: 'it-wins-an-election-leads-and-passes',
       ...WHEN_ASKED, points: 0.2, servers: 5,
     }, async scene => {
@@ -152,7 +152,7 @@ lab('7b', 'snapshots', () => {
       expectAllApplied(scene, index, GONE);
     });
 
-    scenario('a cluster of servers with only a snapshot elects a leader and goes on', {
+    scenario('servers that have only a snapshot elect a leader and commit new entries', {
       name: 'a-cluster-of-such-servers-elects-a',
       ...WHEN_ASKED, points: 0.15, servers: 3, mustReach: ['restart'],
     }, async scene => {

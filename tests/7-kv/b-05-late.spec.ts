@@ -28,7 +28,7 @@ const OLD_NEWS: Because = {
     'Results that arrive late may raise it, but never lower it.',
 };
 lab('7b', 'snapshots', () => {
-  section('§7', 'late, twice, out of order', () => {
+  section('§7', 'messages that arrive late, twice or out of order', () => {
     scenario('a snapshot that arrives twice is installed once', {
       ...WHEN_ASKED, points: 0.1, servers: 3, mustReach: ['snapshot installed'],
       about: ['never-goes-back'],
@@ -45,7 +45,8 @@ lab('7b', 'snapshots', () => {
         givenTo(scene), [4, 5, 6], NO_NEWS);
     });
 
-    scenario('an older snapshot that arrives behind a newer one changes nothing', {
+    scenario('an older snapshot that arrives after a newer one changes nothing', {
+      name: 'an-older-snapshot-that-arrives-behind-a',
       ...WHEN_ASKED, points: 0.1, servers: 3, mustReach: ['snapshot installed'],
       about: ['never-goes-back', 'match-index-rises', 'next-index-beyond-match-index'],
     }, async scene => {
@@ -62,7 +63,8 @@ lab('7b', 'snapshots', () => {
         givenTo(scene), [5, 6], NO_NEWS);
     });
 
-    scenario('results tell the leader how far the follower is, and it goes on from there', {
+    scenario('InstallSnapshot results set the follower\'s matchIndex and nextIndex', {
+      name: 'results-tell-the-leader-how-far-the',
       ...WHEN_ASKED, points: 0.1, servers: 3,
     }, async scene => {
       const {cluster} = scene;
@@ -76,7 +78,7 @@ lab('7b', 'snapshots', () => {
       cluster.expectSame('S1', 'nextIndex[S3]', nextIndex['S3'], 7, GOES_ON);
     });
 
-    scenario('results that arrive late do not lower what is known of a follower', {
+    scenario('results that arrive late do not lower matchIndex', {
       name: 'results-that-arrive-late-do-not-take',
       about: ['match-index-rises', 'next-index-beyond-match-index'],
       ...WHEN_ASKED, points: 0.1, servers: 3,
@@ -94,7 +96,8 @@ lab('7b', 'snapshots', () => {
       cluster.expectSame('S1', 'nextIndex[S3]', nextIndex['S3'], 7, OLD_NEWS);
     });
 
-    scenario('results of an earlier term tell a leader nothing', {
+    scenario('a leader ignores results of an earlier term', {
+      name: 'results-of-an-earlier-term-tell-a',
       ...WHEN_ASKED, points: 0.1, servers: 3,
     }, async scene => {
       const {cluster} = scene;
@@ -111,7 +114,7 @@ lab('7b', 'snapshots', () => {
       });
     });
 
-    scenario('results that a leader gets after its restart tell it nothing', {
+    scenario('a former leader ignores results that arrive after its restart', {
       ...WHEN_ASKED, points: 0.05, servers: 3, name: 'results-after-restart',
     }, async scene => {
       const {cluster} = scene;
@@ -147,7 +150,8 @@ lab('7b', 'snapshots', () => {
       });
     });
 
-    scenario('results of a later term depose the leader', {
+    scenario('results of a later term make the leader step down', {
+      name: 'results-of-a-later-term-depose-the',
       ...WHEN_ASKED, points: 0.1, servers: 3,
     }, async scene => {
       const {cluster} = scene;

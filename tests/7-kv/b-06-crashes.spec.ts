@@ -31,20 +31,20 @@ lab('7b', 'snapshots', () => {
       ],
     };
 
-    scenario('a crash while it installs a snapshot into an empty log does no harm', {
+    scenario('a follower with an empty log survives a crash while installing a snapshot', {
       ...install, name: 'crash-installing-first', points: 0.15,
     }, scene => crashInstalling(scene, {has: ''}));
 
-    scenario('a crash while it installs a snapshot over another leader\'s entries does no harm', {
+    scenario('a follower with conflicting entries survives a crash while installing a snapshot', {
       ...install, name: 'crash-installing-over', points: 0.15,
     }, scene => crashInstalling(scene, {has: '1 1 2 2 2 2'}));
 
     // Neither its term nor the length of its log changes: only the snapshot is new.
-    scenario('a crash while it installs a snapshot as long as its log does no harm', {
+    scenario('a follower survives a crash while installing a snapshot that ends at lastIndex', {
       ...install, name: 'crash-installing-alike', points: 0.05,
     }, scene => crashInstalling(scene, {has: '1 1 2 2', term: 3}));
 
-    scenario('a crash while it installs a snapshot of entries that it holds does no harm', {
+    scenario('a follower with matching entries survives a crash while installing a snapshot', {
       ...install, name: 'crash-installing-held', points: 0.05,
       // A server may go on with its own log, and save nothing.
       mustReach: ['crash after the answer', 'crash when all was done'],

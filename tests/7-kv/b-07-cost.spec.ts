@@ -50,7 +50,7 @@ lab('7b', 'snapshots', () => {
       sent.expectAtMost('S3', 2, ONCE);
     });
 
-    scenario('entries behind a snapshot leave as soon as the snapshot is answered', {
+    scenario('the entries after a snapshot are sent as soon as the follower confirms it', {
       ...WHEN_ASKED, points: 0.1, servers: 3, name: 'entries-follow',
       conditions: {delayMsMin: 30, delayMsMax: 30}, mustReach: ['snapshot installed'],
       settings: {heartbeatIntervalMs: 300, electionTimeoutMs: 3_000, rpcTimeoutMs: 1_000},
@@ -118,7 +118,7 @@ lab('7b', 'snapshots', () => {
     });
 
     // It is about the student's own log: nothing can stand in for it.
-    scenario('entries that a snapshot covers leave the memory too', {
+    scenario('entries that a snapshot covers are freed from memory', {
       points: 0.05, name: 'entries-forgotten', needsNode: true, module: 'log',
     }, expectForgetfulLog);
   });

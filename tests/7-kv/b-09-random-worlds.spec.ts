@@ -44,7 +44,7 @@ lab('7b', 'snapshots', () => {
       await calmPhase(scene);
     });
 
-    scenario('snapshots do no harm with awkward commands, long logs and long absences either', {
+    scenario('snapshots work with unusual commands, long logs and long outages', {
       ...CRUEL, points: 0.1, servers: 3, snapshotEvery: 5, name: 'varied-snapshots',
       seeds: seedsUpTo(3), isVaried: true, mustReach: ['snapshot installed', 'restart'],
     }, async scene => {
@@ -55,7 +55,7 @@ lab('7b', 'snapshots', () => {
       await goOnWithoutMinority(scene);
     });
 
-    scenario('snapshots do no harm, whichever message waits and wherever a server crashes', {
+    scenario('snapshots work despite delayed messages and crashes', {
       points: 0.15, servers: 3, snapshotEvery: 2, name: 'explored-snapshots', isRepeated: true,
       seeds: seedsOf([1, 0], [2, 50], [3, 90], [4, 0], [5, 150], [6, 20], [7, 0], [8, 200]),
       unsynced: 'all survive', faults: DRAWN_FAULTS,

@@ -36,7 +36,7 @@ export const goLabs3D = sharedScenarios(scenario => {
       ...THREE, points: 0.15, name: 'snapshot-install', mustReach: ['snapshot installed'],
     }, scene => rounds(scene, 'cut off'));
 
-    scenario('SnapshotInstallUnreliable: the same, and one message in ten is lost', {
+    scenario('SnapshotInstallUnreliable: a cut-off server gets a snapshot on a lossy network', {
       ...LOSSY, points: 0.15, name: 'snapshot-install-unreliable',
       mustReach: ['snapshot installed'],
     }, scene => rounds(scene, 'cut off'));
@@ -46,16 +46,16 @@ export const goLabs3D = sharedScenarios(scenario => {
       mustReach: ['snapshot installed', 'restart'],
     }, scene => rounds(scene, 'crash'));
 
-    scenario('SnapshotInstallUnCrash: the same, and one message in ten is lost', {
+    scenario('SnapshotInstallUnCrash: a crashed server gets a snapshot on a lossy network', {
       ...LOSSY, points: 0.15, name: 'snapshot-install-uncrash',
       mustReach: ['snapshot installed', 'restart'],
     }, scene => rounds(scene, 'crash'));
 
-    scenario('SnapshotAllCrash: all servers crash at once, and the log goes on where it was', {
+    scenario('SnapshotAllCrash: all servers crash at once, and no index is used again', {
       ...LOSSY, points: 0.15, name: 'snapshot-all-crash', mustReach: ['snapshot taken', 'restart'],
     }, allCrash);
 
-    scenario('SnapshotInit: what is saved after a restart does not lose the snapshot', {
+    scenario('SnapshotInit: saving after a restart does not lose the snapshot', {
       ...LOSSY, points: 0.15, name: 'snapshot-init', mustReach: ['snapshot taken', 'restart'],
     }, async scene => {
       const {cluster} = scene;

@@ -36,7 +36,7 @@ const SCRIPTS: readonly Script[] = [
   {because: 'an append says how long the value is now', steps: [
     [append('x', 'ab'), 2], [append('x', 'c'), 3], [get('x'), 'abc'], [append('x', ''), 3],
   ]},
-  {because: 'an append to what was deleted begins with nothing', steps: [
+  {because: 'an append to a deleted key starts from the empty string', steps: [
     [set('x', 'ab'), null], [remove('x'), true], [append('x', 'c'), 1], [get('x'), 'c'],
   ]},
   {because: 'a length counts UTF-16 code units, not bytes', steps: [
@@ -46,7 +46,7 @@ const SCRIPTS: readonly Script[] = [
     [set('x', 'a'), null], [compareAndSet('x', {expected: 'b', value: 'c'}), false],
     [get('x'), 'a'], [compareAndSet('x', {expected: 'a', value: 'c'}), true], [get('x'), 'c'],
   ]},
-  {because: 'compare-and-set from null creates a key, but changes none', steps: [
+  {because: 'compare-and-set from null works only on an absent key', steps: [
     [compareAndSet('x', {expected: null, value: 'a'}), true], [get('x'), 'a'],
     [compareAndSet('x', {expected: null, value: 'b'}), false], [get('x'), 'a'],
   ]},
@@ -58,7 +58,7 @@ const SCRIPTS: readonly Script[] = [
     [compareAndSet('x', {expected: '', value: 'b'}), true], [get('x'), 'b'], [set('x', ''), null],
     [remove('x'), true],
   ]},
-  {because: 'an append of nothing makes an empty value', steps: [
+  {because: 'appending the empty string creates an absent key', steps: [
     [append('x', ''), 0], [get('x'), ''], [remove('x'), true],
   ]},
   {because: 'the empty string is a key like any other', steps: [
@@ -74,7 +74,7 @@ const SCRIPTS: readonly Script[] = [
     [set('x', '1'), null], [append('x', '1'), 2], [get('x'), '11'], [set('x', 'null'), null],
     [get('x'), 'null'], [set('x', '\u0000"\\\n'), null], [get('x'), '\u0000"\\\n'],
   ]},
-  {because: 'keys differ if any character does', steps: [
+  {because: 'keys that differ in one character are different keys', steps: [
     [set('x', 'a'), null], [get('X'), null], [get('x '), null], [set('1', 'b'), null],
     [get('01'), null],
   ]},

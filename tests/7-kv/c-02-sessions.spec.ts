@@ -43,7 +43,7 @@ const OVERWRITING = [
 ] as const;
 
 lab('7c', 'service', () => {
-  section('§8', 'done once', () => {
+  section('§8', 'exactly once', () => {
     scenario('a retry of a finished operation gets the same outcome, and changes nothing', {
       ...ALONE, points: 0.1, name: 'retried',
     }, async scene => {
@@ -105,7 +105,7 @@ lab('7c', 'service', () => {
       await ann.expect('S1', read, {outcome: 'new', because: ONCE});
     });
 
-    scenario('a late copy changes nothing at a new leader that has applied neither', {
+    scenario('a late copy of a request changes nothing, even at a new leader', {
       ...THREE, points: 0.03, name: 'late-copy-at-a-new-leader',
     }, async scene => {
       const {cluster} = scene;
@@ -129,7 +129,7 @@ lab('7c', 'service', () => {
         {outcome: 'new', because: OLDER_SERIAL});
     });
 
-    scenario('two waiting requests of one operation are done once', {
+    scenario('copies of a request that arrive before it is applied take effect once', {
       ...THREE, points: 0.12, name: 'waiting-together',
     }, async scene => {
       const ann = new PlayedClient(scene);
@@ -144,7 +144,7 @@ lab('7c', 'service', () => {
       await ann.expect(leader, {serial: 2, operation: get('x')}, {outcome: 'a', because: ONE_LOG});
     });
 
-    scenario('a waiting copy is skipped even if the outcome was null or false', {
+    scenario('a duplicate entry is skipped even if the first outcome was null or false', {
       ...THREE, points: 0.03, name: 'copy-behind-a-write', cases: OVERWRITING.length,
     }, async scene => {
       const [ann, bob] = [new PlayedClient(scene), new PlayedClient(scene, 'bob')];
@@ -165,7 +165,7 @@ lab('7c', 'service', () => {
         {outcome: isAnnFirst ? ifFirst : ifSecond, because: FALSY_OUTCOME});
     });
 
-    scenario('an operation that two leaders have put in the log is done once', {
+    scenario('an operation that two leaders have put in the log takes effect once', {
       ...THREE, points: 0.15, name: 'left-by-the-last-leader',
     }, async scene => {
       const {cluster} = scene;
@@ -201,7 +201,7 @@ lab('7c', 'service', () => {
       await ann.expect('S1', {serial: 2, operation: append('x', 'a')}, {outcome: 3, because});
     });
 
-    scenario('a read is never answered with what an earlier one saw', {
+    scenario('a new read gets the current value, not the outcome of an earlier read', {
       ...ALONE, points: 0.1, name: 'read-anew',
     }, async scene => {
       const [ann, bob] = [new PlayedClient(scene), new PlayedClient(scene, 'bob')];
@@ -233,7 +233,7 @@ lab('7c', 'service', () => {
       await ann.expect('S1', {serial: 2, operation: get('x')}, {outcome: 'a', because});
     });
 
-    scenario('thousands of requests of one client leave one session', {
+    scenario('thousands of requests from one client take no more memory than a few', {
       points: 0.05, name: 'one-session-each', needsNode: true,
     }, expectForgottenRequests);
 
@@ -247,7 +247,7 @@ lab('7c', 'service', () => {
       }
     });
 
-    scenario('a command without a session is done each time', {
+    scenario('a command without a session takes effect every time it is sent', {
       ...ALONE, points: 0.07, name: 'no-session',
     }, async scene => {
       await scene.cluster.checkOneLeader();
@@ -257,7 +257,7 @@ lab('7c', 'service', () => {
   });
 
   section('§7', 'sessions across restarts', () => {
-    scenario('a session outlives its server: the log brings it back', {
+    scenario('after a restart, sessions are rebuilt from the log', {
       ...ALONE, points: 0.1, name: 'log-brings-it-back',
     }, async scene => {
       const {cluster} = scene;
@@ -273,7 +273,7 @@ lab('7c', 'service', () => {
       await ann.expect('S1', {serial: 2, operation: get('x')}, {outcome: 'a', because: ONCE});
     });
 
-    scenario('a session outlives the log: the snapshot brings it back', {
+    scenario('after a restart, sessions are restored from the snapshot', {
       ...ALONE, points: 0.05, name: 'snapshot-brings-it-back',
       snapshotBytes: 1_000, mustReach: ['snapshot taken', 'restart'],
     }, async scene => {
@@ -350,7 +350,7 @@ lab('7c', 'service', () => {
       await ann.expect(away, {serial: 4, operation: get('x')}, {outcome: 'abc', because});
     });
 
-    scenario('whatever came of an operation, a snapshot brings its session back', {
+    scenario('a snapshot restores a session, whatever its last outcome was', {
       ...ALONE, points: 0.05, name: 'any-outcome-in-a-snapshot',
       snapshotBytes: 1_000, mustReach: ['snapshot taken', 'restart'],
     }, async scene => {
@@ -375,7 +375,7 @@ lab('7c', 'service', () => {
       }
     });
 
-    scenario('whatever a key or a value is, a snapshot brings it back', {
+    scenario('a snapshot restores every key and value, however unusual', {
       ...ALONE, points: 0.05, name: 'odd-keys-in-a-snapshot',
       snapshotBytes: 1_000, mustReach: ['snapshot taken', 'restart'],
     }, async scene => {
@@ -397,7 +397,7 @@ lab('7c', 'service', () => {
       }
     });
 
-    scenario('nothing is forgotten with awkward keys, a crowd of clients and a long silence', {
+    scenario('nothing is forgotten with unusual keys, many clients and a long idle time', {
       ...ALONE, points: 0.05, name: 'crowd', cases: 2, snapshotBytes: 4_000,
       mustReach: ['snapshot taken', 'restart'],
     }, scene => serveCrowd(scene, SCALES[scene.seed - 1]!));

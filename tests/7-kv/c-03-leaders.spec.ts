@@ -26,7 +26,7 @@ const STILL_PENDING = 'This server got the same request when it led an earlier t
   'not commit it. What does it still remember of that request?';
 
 lab('7c', 'service', () => {
-  section('§8', 'leaders and others', () => {
+  section('§8', 'leaders and followers', () => {
     scenario('a follower that refuses a client names the leader', {
       ...THREE, points: 0.1, name: 'names-the-leader',
     }, async scene => {
@@ -78,7 +78,7 @@ lab('7c', 'service', () => {
       await bob.expect(next, {serial: 2, operation: get('x')}, {outcome: 'a', because});
     });
 
-    scenario('a client is not answered when another entry took the index of its own', {
+    scenario('a write gets no outcome if another entry has overwritten its entry', {
       ...FIVE, points: 0.2, name: 'another-entry', mustReach: ['entry overwritten'],
     }, async scene => {
       const {cluster} = scene;
@@ -131,7 +131,7 @@ lab('7c', 'service', () => {
       }, IN_THE_PAST);
     });
 
-    scenario('late answers to one read say nothing about a later read', {
+    scenario('heartbeat results from before a read do not allow that read', {
       ...THREE, points: 0.1, name: 'read-beside-a-read',
     }, async scene => {
       const {cluster} = scene;
@@ -156,7 +156,7 @@ lab('7c', 'service', () => {
       }, IN_THE_PAST);
     });
 
-    scenario('a new leader reads what the last one had committed', {
+    scenario('a read at a new leader sees what the previous leader committed', {
       ...THREE, points: 0.2, name: 'reads-what-was-committed',
     }, async scene => {
       const {cluster} = scene;
@@ -200,7 +200,7 @@ lab('7c', 'service', () => {
       await last.expect(first, {serial: 2, operation: get('x')}, {outcome: 'aaab', because});
     });
 
-    scenario('a server that leads again does a request that it could not commit before', {
+    scenario('a re-elected leader performs a request that it could not commit before', {
       ...THREE, ...BRISK, points: 0.03, name: 'asked-again', cases: LOST_REQUESTS.length,
       snapshotBytes: 2_000,
     }, async scene => {

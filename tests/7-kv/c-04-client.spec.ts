@@ -32,31 +32,31 @@ interface OutcomeRow extends Row {
 }
 
 const OUTCOMES: readonly OutcomeRow[] = [
-  {because: 'null is an absent key', operation: get('x'), outcome: null},
-  {because: 'an empty value is no absent key', operation: get('x'), outcome: ''},
-  {because: 'a value is text', operation: get('x'), outcome: '0'},
-  {because: 'a set has no outcome', operation: set('x', ''), outcome: null},
-  {because: 'the key was there', operation: remove(''), outcome: true},
-  {because: 'false is an answer', operation: remove('x'), outcome: false},
-  {because: '0 is an answer', operation: append('x', ''), outcome: 0},
-  {because: 'a length', operation: append('__proto__', 'ab'), outcome: 5},
+  {because: 'get returns null for an absent key', operation: get('x'), outcome: null},
+  {because: 'get returns an empty string, not null', operation: get('x'), outcome: ''},
+  {because: 'get returns "0" as a string', operation: get('x'), outcome: '0'},
+  {because: 'set returns nothing', operation: set('x', ''), outcome: null},
+  {because: 'delete returns true', operation: remove(''), outcome: true},
+  {because: 'delete returns false', operation: remove('x'), outcome: false},
+  {because: 'append returns 0', operation: append('x', ''), outcome: 0},
+  {because: 'append returns the new length', operation: append('__proto__', 'ab'), outcome: 5},
   {
-    because: 'not as expected', outcome: false,
+    because: 'compareAndSet returns false', outcome: false,
     operation: compareAndSet('x', {expected: '', value: 'a'}),
   },
   {
-    because: 'it was absent, as expected', outcome: true,
+    because: 'compareAndSet returns true', outcome: true,
     operation: compareAndSet('x', {expected: null, value: 'a'}),
   },
 ];
 
 const REFUSALS: readonly (Row & {readonly namesLeader: boolean})[] = [
-  {because: 'the leader that a refusal names may be down', namesLeader: true},
-  {because: 'the next server after a refusal may be down', namesLeader: false},
+  {because: 'the server in leaderHint is down', namesLeader: true},
+  {because: 'there is no leaderHint, and the next server is down', namesLeader: false},
 ];
 
 lab('7c', 'service', () => {
-  section('§8', 'a client alone', () => {
+  section('§8', 'a client, with the test as its servers', () => {
     table('a client sends the operation it was given, and returns the outcome', {
       ...ONE, name: 'outcomes', points: 0.2, about: ['keeps-the-contract'],
     }, OUTCOMES, async (scene, {operation, outcome}) => {
@@ -109,7 +109,7 @@ lab('7c', 'service', () => {
       expectOneQuestion(servers);
     });
 
-    scenario('every operation has the next number', {
+    scenario('each new operation gets the next serial', {
       ...ONE, points: 0.1, name: 'next-number',
     }, async scene => {
       const servers = new PlayedServers(scene);
@@ -148,7 +148,7 @@ lab('7c', 'service', () => {
       ...ONE, points: 0.03, name: 'silence-after-late-results', cases: LATE_ANSWERS.length,
     }, expectRetryAfterLateResults);
 
-    scenario('results for a client before its restart answer nothing', {
+    scenario('a restarted client ignores results for requests from before its restart', {
       ...ONE, points: 0.1, name: 'former-life',
     }, async scene => {
       const servers = new PlayedServers(scene);
@@ -194,7 +194,7 @@ lab('7c', 'service', () => {
   });
 
   section('§8', 'finding the leader', () => {
-    scenario('a client asks the leader that a refusal names, and goes on if it fails', {
+    scenario('a client follows leaderHint, and tries other servers if that one fails', {
       ...ONE, servers: 5, points: 0.06, name: 'follows-hints',
     }, async scene => {
       const servers = new PlayedServers(scene);
@@ -246,7 +246,7 @@ lab('7c', 'service', () => {
       expectOnlyLeaderAsked(servers.heard.slice(before), {leader: 'S3', operations: 3});
     });
 
-    scenario('a client still follows hints at once after many operations', {
+    scenario('a client still follows leaderHint at once after many operations', {
       ...ONE, points: 0.05, name: 'hints-again',
     }, async scene => {
       const servers = new PlayedServers(scene);
@@ -263,7 +263,7 @@ lab('7c', 'service', () => {
       }
     });
 
-    scenario('a client asks the server first that has answered last, however late', {
+    scenario('a client starts with the server that last answered, even if it answered late', {
       ...ONE, points: 0.05, name: 'stays-with-the-late',
     }, async scene => {
       const servers = new PlayedServers(scene);
@@ -297,7 +297,7 @@ lab('7c', 'service', () => {
       expectAtMost(scene, servers, 200);
     });
 
-    scenario('servers that point at each other do not make a client run in circles', {
+    scenario('a client does not flood servers that name each other as the leader', {
       ...ONE, points: 0.1, name: 'no-circles',
     }, async scene => {
       const servers = new PlayedServers(scene);

@@ -26,7 +26,7 @@ function generic(
 }
 
 lab('7c', 'service', () => {
-  section('§8', 'clients at work', () => {
+  section('§8', 'clients and servers together', () => {
     generic('Basic: one client is answered as if there were one server', {
       ...ONE_OF_FIVE, points: 0.05, name: 'basic',
     });
@@ -41,11 +41,11 @@ lab('7c', 'service', () => {
       ...FIVE, points: 0.1, name: 'concurrent',
     }, {sharedKeys: true});
 
-    generic('Unreliable: five clients are answered so while messages are lost', {
+    generic('Unreliable: five clients get linearizable answers while messages are lost', {
       ...FIVE, ...UNRELIABLE_NET, points: 0.1, name: 'unreliable',
     }, {sharedKeys: true});
 
-    scenario('UnreliableOneKey: many append to one key, and each text is there once, in order', {
+    scenario('UnreliableOneKey: appends to one key each take effect once, in order', {
       servers: 3, clients: 5, ...BRISK, ...UNRELIABLE_NET, points: 0.1, name: 'unreliable-one-key',
     }, async scene => {
       const {clients} = scene;
@@ -56,8 +56,8 @@ lab('7c', 'service', () => {
     });
   });
 
-  section('§8', 'clients at work, servers divided', () => {
-    scenario('OnePartition: the smaller side answers nobody, the larger one everybody', {
+  section('§8', 'clients and servers, with partitions', () => {
+    scenario('OnePartition: the majority answers its clients, and the minority does not', {
       servers: 5, clients: 3, ...BRISK, points: 0.2, name: 'one-partition',
     }, async ({cluster, clients, world}) => {
       await clients.set('C1', 'k', '13');
@@ -87,37 +87,37 @@ lab('7c', 'service', () => {
       await clients.get('C1', 'k');
     });
 
-    generic('ManyPartitionsOneClient: one client works on while partitions change', {
+    generic('ManyPartitionsOneClient: one client keeps working while partitions change', {
       ...ONE_OF_FIVE, points: 0.05, name: 'many-partitions-one-client',
     }, {partitions: true, iterations: 2});
 
-    generic('ManyPartitionsManyClients: five clients work on while partitions change', {
+    generic('ManyPartitionsManyClients: five clients keep working while partitions change', {
       ...FIVE, points: 0.1, name: 'many-partitions-many-clients',
     }, {partitions: true, iterations: 2, sharedKeys: true});
   });
 
-  section('§8', 'clients at work, servers restarted', () => {
-    generic('PersistOneClient: what one client was told outlives a restart of all servers', {
+  section('§8', 'clients and servers, with restarts', () => {
+    generic('PersistOneClient: one client\'s writes survive a restart of all servers', {
       ...ONE_OF_FIVE, points: 0.05, name: 'persist-one-client', mustReach: ['restart'],
     }, {crashes: true});
 
-    generic('PersistConcurrent: what five clients were told outlives it, too', {
+    generic('PersistConcurrent: five clients\' writes survive a restart of all servers', {
       ...FIVE, points: 0.05, name: 'persist-concurrent', mustReach: ['restart'],
     }, {crashes: true, sharedKeys: true});
 
-    generic('PersistConcurrentUnreliable: restarts, while messages are lost', {
+    generic('PersistConcurrentUnreliable: writes survive restarts and lost messages', {
       ...FIVE, ...UNRELIABLE_NET, points: 0.05, name: 'persist-concurrent-unreliable',
     }, {crashes: true, sharedKeys: true});
 
-    generic('PersistPartition: restarts, while servers are divided', {
+    generic('PersistPartition: writes survive restarts and partitions', {
       ...FIVE, points: 0.05, name: 'persist-partition',
     }, {crashes: true, partitions: true, sharedKeys: true});
 
-    generic('PersistPartitionUnreliable: restarts, with lost messages and partitions', {
+    generic('PersistPartitionUnreliable: writes survive restarts, partitions and lost messages', {
       ...FIVE, ...UNRELIABLE_NET, points: 0.05, name: 'persist-partition-unreliable',
     }, {crashes: true, partitions: true});
 
-    generic('PersistPartitionUnreliableLinearizable: seven servers, fifteen clients, all at once', {
+    generic('PersistPartitionUnreliableLinearizable: seven servers, fifteen clients, all faults', {
       ...FIVE, ...UNRELIABLE_NET, servers: 7, clients: 15, points: 0.1,
       name: 'persist-partition-unreliable-linearizable',
     }, {crashes: true, partitions: true, sharedKeys: true});

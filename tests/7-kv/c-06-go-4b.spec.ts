@@ -113,11 +113,11 @@ lab('7c', 'service', () => {
       });
     });
 
-    scenario('an entry costs no more if the state is large', {
+    scenario('applying an entry takes no more work when the state is large', {
       points: 0.05, name: 'untouched-state',
     }, expectUntouchedState);
 
-    scenario('where no limit is set, no snapshot is taken', {
+    scenario('no snapshot is taken if snapshotBytes is null', {
       servers: 1, clients: 1, points: 0.05, name: 'no-limit',
     }, async ({cluster, clients}) => {
       await clients.each({times: 40}, (_client, n) => set('x', `${n}`.padEnd(200, '.')));
@@ -129,12 +129,12 @@ lab('7c', 'service', () => {
     });
   });
 
-  section('§7', 'at work with snapshots', () => {
-    generic('SnapshotRecover: what one client was told outlives a restart from snapshots', {
+  section('§7', 'clients and servers, with snapshots', () => {
+    generic('SnapshotRecover: one client\'s writes survive a restart from snapshots', {
       ...FIVE, clients: 1, points: 0.05, name: 'snapshot-recover', mustReach: ['restart'],
     }, {crashes: true});
 
-    generic('SnapshotRecoverManyClients: what twenty clients were told outlives it, too', {
+    generic('SnapshotRecoverManyClients: twenty clients\' writes survive a restart', {
       ...FIVE, clients: 20, points: 0.05, name: 'snapshot-recover-many-clients',
     }, {crashes: true, sharedKeys: true});
 
@@ -146,12 +146,12 @@ lab('7c', 'service', () => {
       ...FIVE, ...UNRELIABLE_NET, points: 0.05, name: 'snapshot-unreliable-recover',
     }, {crashes: true, sharedKeys: true});
 
-    generic('SnapshotUnreliableRecoverConcurrentPartition: partitions, too', {
+    generic('SnapshotUnreliableRecoverConcurrentPartition: restarts, partitions, lost messages', {
       ...FIVE, ...UNRELIABLE_NET, points: 0.1,
       name: 'snapshot-unreliable-recover-concurrent-partition',
     }, {crashes: true, partitions: true});
 
-    generic('SnapshotUnreliableRecoverConcurrentPartitionLinearizable: all of it at once', {
+    generic('SnapshotUnreliableRecoverConcurrentPartitionLinearizable: 15 clients, all faults', {
       ...FIVE, ...UNRELIABLE_NET, servers: 7, clients: 15, points: 0.1,
       name: 'snapshot-linearizable',
     }, {crashes: true, partitions: true, sharedKeys: true});

@@ -16,7 +16,7 @@ const MIXED = {
 const TROUBLE = {partitions: true, crashes: true, sharedKeys: true} as const;
 
 lab('7c', 'service', () => {
-  section('§8', 'with the other half from somebody else', () => {
+  section('§8', 'with another author\'s code', () => {
     scenario('your servers work with another author\'s client', {
       ...MIXED, points: 0.1, name: 'another-client', reference: 'clients',
     }, scene => work(scene, TROUBLE));
@@ -26,8 +26,8 @@ lab('7c', 'service', () => {
     }, scene => work(scene, TROUBLE));
   });
 
-  section('§8', 'clients that are not as they should be', () => {
-    scenario('a restarted client is not taken for the one before the restart', {
+  section('§8', 'client crashes and clock drift', () => {
+    scenario('a restarted client\'s operations are not mistaken for retries of old ones', {
       servers: 3, clients: 2, points: 0.1, name: 'new-life',
     }, async ({clients, world}) => {
       for (const text of ['a', 'b']) await clients.append('C1', 'x', text);

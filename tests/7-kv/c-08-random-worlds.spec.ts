@@ -25,7 +25,7 @@ const CRUEL = {
 
 lab('7c', 'service', () => {
   section('§8', 'random worlds', () => {
-    scenario('three clients of three servers are answered as by one server, whatever fails', {
+    scenario('three servers give three clients linearizable answers, whatever fails', {
       ...CRUEL, points: 0.2, servers: 3, clients: 3, name: 'random-service-three',
       seeds: seedsUpTo(5),
       mustReach: ['re-election', 'restart', 'snapshot taken', 'client restarted'],
@@ -34,7 +34,7 @@ lab('7c', 'service', () => {
       await calmPhase(scene);
     });
 
-    scenario('five clients of five servers are answered as by one server, whatever fails', {
+    scenario('five servers give five clients linearizable answers, whatever fails', {
       ...CRUEL, points: 0.15, servers: 5, clients: 5, name: 'random-service-five',
       seeds: seedsUpTo(2),
       mustReach: ['re-election', 'restart', 'snapshot taken', 'client restarted'],
@@ -43,7 +43,7 @@ lab('7c', 'service', () => {
       await calmPhase(scene);
     });
 
-    scenario('clients are answered with awkward keys, long logs and long absences too', {
+    scenario('the service works with unusual keys, long logs and long outages', {
       ...CRUEL, points: 0.1, servers: 3, clients: 2, name: 'varied-service', seeds: seedsUpTo(3),
       isVaried: true, mustReach: ['re-election', 'snapshot taken'],
     }, async scene => {
@@ -60,7 +60,7 @@ lab('7c', 'service', () => {
       await readKeys(scene);
     });
 
-    scenario('two clients are answered as by one server, whichever message waits', {
+    scenario('two clients get linearizable answers, whichever message is delayed', {
       ...BRISK, points: 0.15, servers: 3, clients: 2, snapshotBytes: 300,
       name: 'explored-service', isRepeated: true,
       // In the first, a session that a snapshot shares is changed; in the next, S2 leads twice.

@@ -15,7 +15,7 @@ const APPENDS_MAX = 200;
 
 lab('7c', 'service', () => {
   section('§7', 'when a snapshot is due', () => {
-    scenario('snapshots come again and again, and not ever later', {
+    scenario('the gap between snapshots does not keep growing', {
       servers: 1, clients: 1, snapshotBytes: 1_000, points: 0.02, name: 'saved-again',
     }, async scene => {
       const size = 500;
@@ -27,7 +27,7 @@ lab('7c', 'service', () => {
       }
     });
 
-    scenario('a large state is saved again when much has been stored behind it', {
+    scenario('a large state gets a new snapshot once the log has grown enough', {
       servers: 1, clients: 1, snapshotBytes: 1_000, points: 0.02, name: 'large-state-again',
     }, async scene => {
       const large = 4_000;
@@ -37,7 +37,7 @@ lab('7c', 'service', () => {
       expectStoredAtMost(scene, {snapshotBytes: 1_000, stateBytes: large});
     });
 
-    scenario('far below the limit no snapshot is taken', {
+    scenario('no snapshot is taken while storedBytes is far below snapshotBytes', {
       servers: 1, clients: 1, snapshotBytes: 100_000, points: 0.02, name: 'below-the-limit',
     }, async ({cluster, clients, world}) => {
       await clients.each({times: 60}, (_client, n) => set('x', `${n}`));
@@ -56,7 +56,7 @@ lab('7c', 'service', () => {
     });
 
     // S3 is away while S1 saves its state and goes on; then the snapshot is sent.
-    scenario('a snapshot that is sent later is the state as it was', {
+    scenario('later writes do not change a snapshot that was already taken', {
       servers: 3, clients: 0, snapshotBytes: 1_000, points: 0.04, name: 'as-it-was',
       mustReach: ['snapshot installed'],
     }, async scene => {

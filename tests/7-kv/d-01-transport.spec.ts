@@ -25,10 +25,10 @@ interface BadFrame extends Row {
 }
 
 const badFrames: readonly BadFrame[] = [
-  {bad: [broken('{"term":')], because: 'half an object'},
+  {bad: [broken('{"term":')], because: 'incomplete JSON'},
   {bad: [broken('')], because: 'an empty frame'},
-  {bad: [broken([0x22, 0xff, 0x22])], because: 'a byte that is no UTF-8'},
-  {bad: [message('x'.repeat(PARTS.frameBytesMax))], because: 'longer than frameBytesMax'},
+  {bad: [broken([0x22, 0xff, 0x22])], because: 'invalid UTF-8'},
+  {bad: [message('x'.repeat(PARTS.frameBytesMax))], because: 'a frame longer than frameBytesMax'},
 ];
 
 interface Introduction extends Row {
@@ -36,12 +36,12 @@ interface Introduction extends Row {
 }
 
 const wrongIntroductions: readonly Introduction[] = [
-  {first: message({term: 7}), because: 'a message at once'},
-  {first: message({from: 'S9'}), because: 'a server of another cluster'},
-  {first: message({from: 'S1'}), because: 'the name of the server that is spoken to'},
-  {first: message({from: ['S2']}), because: 'a name that is no text'},
-  {first: message(null), because: 'null'},
-  {first: broken('{"from":"S2"'), because: 'no JSON'},
+  {first: message({term: 7}), because: 'the first frame is an ordinary message'},
+  {first: message({from: 'S9'}), because: 'the name is not in the cluster'},
+  {first: message({from: 'S1'}), because: 'the name is the receiver\'s own'},
+  {first: message({from: ['S2']}), because: 'the name is not a string'},
+  {first: message(null), because: 'the first frame is null'},
+  {first: broken('{"from":"S2"'), because: 'the first frame is not JSON'},
 ];
 
 lab('7d', 'runtime', () => {
@@ -94,7 +94,7 @@ lab('7d', 'runtime', () => {
       await expectOnWire(story, 'S2', values.slice(0, 4));
     });
 
-    scenario('a stream in any pieces gives the same messages', {
+    scenario('the same messages arrive, however the bytes are split into chunks', {
       points: 0.1, seeds: seedsUpTo(4), name: 'transport-pieces',
     }, async scene => {
       const story = new TransportStory(scene, {real: 1, played: 1});
@@ -107,7 +107,7 @@ lab('7d', 'runtime', () => {
     });
   });
 
-  section('the transport', 'who speaks, and what', () => {
+  section('the transport', 'introductions and bad frames', () => {
     scenario('two connections do not mix', {
       points: 0.1, name: 'connections-apart',
     }, async scene => {
@@ -131,7 +131,7 @@ lab('7d', 'runtime', () => {
       ], BY_CONNECTION);
     });
 
-    table('a frame that is no message is skipped, and the next ones are read', {
+    table('an invalid frame is skipped, and the next ones are read', {
       points: 0.1, name: 'bad-frame',
     }, badFrames, async (scene, {bad}) => {
       const story = new TransportStory(scene, {real: 1, played: 1});

@@ -27,19 +27,19 @@ interface Away extends Row {
 }
 
 const waysToBeAway: readonly Away[] = [
-  {manners: {accepts: 'refuses'}, because: 'it refuses'},
-  {manners: {accepts: 'never'}, because: 'it does not answer'},
-  {manners: {hangsUp: true}, because: 'it accepts and hangs up'},
+  {manners: {accepts: 'refuses'}, because: 'the server refuses connections'},
+  {manners: {accepts: 'never'}, because: 'the server does not answer'},
+  {manners: {hangsUp: true}, because: 'the server accepts and closes at once'},
 ];
 
 const waysToPileUp: readonly Away[] = [
-  {manners: {accepts: 'refuses'}, because: 'it refuses'},
-  {manners: {accepts: {afterMs: 80}}, because: 'it takes long to accept'},
+  {manners: {accepts: 'refuses'}, because: 'the server refuses connections'},
+  {manners: {accepts: {afterMs: 80}}, because: 'the server is slow to accept'},
 ];
 
 lab('7d', 'runtime', () => {
   section('the transport', 'servers that are away', () => {
-    table('a server that is away is called once per reconnectMs', {
+    table('the transport tries to connect only once per reconnectMs', {
       points: 0.05, name: 'paced',
     }, waysToBeAway, async (scene, {manners}) => {
       const story = new TransportStory(scene, {real: 1, played: 1});
@@ -131,7 +131,7 @@ lab('7d', 'runtime', () => {
         manners.accepts === 'refuses' ? THROWN_AWAY : BOUNDED_WHILE_OPENING);
     });
 
-    scenario('a server that was restarted is heard and reached on new connections', {
+    scenario('a restarted server sends and receives on new connections', {
       points: 0.05, name: 'restarted',
     }, async scene => {
       const story = new TransportStory(scene, {real: 2});
@@ -163,7 +163,7 @@ lab('7d', 'runtime', () => {
       }
     });
 
-    scenario('awkward messages arrive after a long silence, while a server stays away', {
+    scenario('unusual messages arrive after a long idle time, while another server is down', {
       points: 0.03, name: 'transport-varied',
     }, async scene => {
       const story = new TransportStory(scene, {real: 3});
@@ -243,7 +243,7 @@ lab('7d', 'runtime', () => {
       });
     });
 
-    scenario('a message longer than the queue may be arrives', {
+    scenario('a message that is longer than queuedBytesMax still arrives', {
       points: 0.05, name: 'long-message',
     }, async scene => {
       const story = new TransportStory(scene, {real: 1, played: 1});
@@ -269,7 +269,7 @@ lab('7d', 'runtime', () => {
     });
   });
 
-  section('the transport', 'the end of a transport', () => {
+  section('the transport', 'closing the transport', () => {
     scenario('after close() nothing is delivered, and no connection is left', {
       points: 0.03, name: 'transport-closed',
     }, async scene => {
@@ -304,13 +304,13 @@ lab('7d', 'runtime', () => {
     });
   });
 
-  section('the transport', 'the end of a connection', () => {
-    scenario('connections that are over are forgotten', {
+  section('the transport', 'closed connections', () => {
+    scenario('closed connections are freed from memory', {
       points: 0.02, name: 'connections-forgotten', needsNode: true,
     }, expectForgottenConnections);
   });
 
-  section('the transport', 'any faults', () => {
+  section('the transport', 'random faults', () => {
     scenario('after any fault messages are delivered at most once, in order', {
       points: 0.05, seeds: seedsUpTo(3), name: 'transport-faults',
     }, async scene => {

@@ -17,18 +17,24 @@ interface OrderCase extends Row {
 }
 
 const orders: readonly OrderCase[] = [
-  {inputs: [[append('vote'), sync, send('vote')]], because: 'a vote'},
-  {inputs: [[append('entry'), sync, send('entry'), result(1)]], because: 'a message and an answer'},
-  {inputs: [[send('early'), append('entry'), sync, send('late')]], because: 'one in front of it'},
-  {inputs: [[append('entry'), send('early'), sync, send('late')]], because: 'one before the sync'},
-  {inputs: [[append('entry')], [sync, send('entry')]], because: 'an earlier input appended'},
-  {inputs: [[append('entry'), sync], [send('entry')]], because: 'an earlier input wants the sync'},
-  {inputs: [[append('entry'), sync, send('entry')], [result(1)]], because: 'an answer behind it'},
-  {inputs: [[rewrite('snapshot'), send('done')]], because: 'a rewrite'},
+  {inputs: [[append('vote'), sync, send('vote')]], because: 'one message follows the sync'},
+  {inputs: [[append('entry'), sync, send('entry'), result(1)]],
+    because: 'a message and an answer follow the sync'},
+  {inputs: [[send('early'), append('entry'), sync, send('late')]],
+    because: 'another message comes before the append'},
+  {inputs: [[append('entry'), send('early'), sync, send('late')]],
+    because: 'another message comes between the append and the sync'},
+  {inputs: [[append('entry')], [sync, send('entry')]],
+    because: 'the record came from an earlier input'},
+  {inputs: [[append('entry'), sync], [send('entry')]],
+    because: 'an earlier input asked for the sync'},
+  {inputs: [[append('entry'), sync, send('entry')], [result(1)]],
+    because: 'the next input returns only an answer'},
+  {inputs: [[rewrite('snapshot'), send('done')]], because: 'a rewrite counts as a sync'},
   {inputs: [[append('a'), rewrite('snapshot'), send('done')], [append('b'), sync, result(1)]],
-    because: 'a rewrite, then a sync'},
+    because: 'a sync follows a rewrite'},
   {inputs: [[append('a'), sync, send('a')], [rewrite('snapshot'), append('b'), sync, send('b')]],
-    because: 'a sync, then a rewrite'},
+    because: 'a rewrite follows a sync'},
 ];
 
 const write = (callId: number): readonly MachineEffect[] =>
@@ -36,7 +42,7 @@ const write = (callId: number): readonly MachineEffect[] =>
 const read = (callId: number): readonly MachineEffect[] => [result(callId)];
 
 lab('7d', 'runtime', () => {
-  section('the driver', 'one input after the other', () => {
+  section('the driver', 'one input at a time', () => {
     scenario('the machine\'s effects are carried out in their order', {
       points: 0.1, name: 'driver-order',
     }, async scene => {
@@ -77,7 +83,7 @@ lab('7d', 'runtime', () => {
       await driver.expectAllDone();
     });
 
-    scenario('what the boot sends leaves, also if no input ever comes', {
+    scenario('the messages given to start() are sent even if no input ever arrives', {
       points: 0.05, name: 'boots-alone',
     }, async scene => {
       const driver = new DriverStory(scene).start(append('boot'), sync, send('hello'));
@@ -112,7 +118,7 @@ lab('7d', 'runtime', () => {
   });
 
   section('Figure 2', 'stable storage before answering', () => {
-    table('nothing leaves before its sync has resolved', {
+    table('messages and answers wait for the sync before them', {
       points: 0.3, name: 'synced-first',
     }, orders, async (scene, {inputs}) => {
       const driver = new DriverStory(scene).start();
@@ -124,7 +130,7 @@ lab('7d', 'runtime', () => {
       await driver.expectAllDone();
     });
 
-    scenario('inputs that arrive during a sync wait for the next one', {
+    scenario('inputs that arrive during a sync wait for the next sync', {
       points: 0.05, name: 'during-a-sync', cases: 2,
     }, async scene => {
       // In case 2 the machine is slow, so an input is already waiting when the first sync begins.
@@ -145,7 +151,7 @@ lab('7d', 'runtime', () => {
   });
 
   section('the driver', 'many inputs, one sync', () => {
-    scenario('twenty calls that arrive during a sync share the next one', {
+    scenario('twenty calls that arrive during a sync share the next sync', {
       points: 0.15, name: 'group-commit',
     }, async scene => {
       const driver = new DriverStory(scene).start();
@@ -169,7 +175,7 @@ lab('7d', 'runtime', () => {
       await driver.expectLeftBy(10);
     });
 
-    scenario('nothing leaves early or is lost, however long the disk takes', {
+    scenario('no message is sent too early or lost, however slow the disk is', {
       points: 0.05, name: 'slow-disk', cases: 2,
     }, async scene => {
       const {count, outageMs: syncMs} = SCALES[scene.seed - 1]!;

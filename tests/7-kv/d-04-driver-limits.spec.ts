@@ -19,16 +19,18 @@ interface AlarmCase extends Row {
 }
 
 const alarms: readonly AlarmCase[] = [
-  {boot: [arm(30)], rings: [30], because: 'it rings once'},
-  {boot: [arm(30)], timers: [[arm(60)], [arm(90)]], rings: [30, 60, 90], because: 'set again'},
-  {boot: [arm(30)], then: [arm(80)], rings: [80], because: 'set to later'},
-  {boot: [arm(80)], then: [arm(30)], rings: [30], because: 'set to earlier'},
-  {boot: [arm(30)], then: [arm(null)], rings: [], because: 'switched off'},
-  {boot: [arm(30)], then: [arm(10)], rings: [20], because: 'due already'},
+  {boot: [arm(30)], rings: [30], because: 'one alarm fires once'},
+  {boot: [arm(30)], timers: [[arm(60)], [arm(90)]], rings: [30, 60, 90],
+    because: 'each timer input sets a new alarm'},
+  {boot: [arm(30)], then: [arm(80)], rings: [80], because: 'the alarm is moved to a later time'},
+  {boot: [arm(80)], then: [arm(30)], rings: [30], because: 'the alarm is moved to an earlier time'},
+  {boot: [arm(30)], then: [arm(null)], rings: [], because: 'the alarm is switched off'},
+  {boot: [arm(30)], then: [arm(10)], rings: [20],
+    because: 'the alarm is set to a time in the past'},
   {boot: [arm(30)], clock: {clockRate: 0.5}, rings: [60],
     because: 'setTimeout runs faster than the clock'},
   {boot: [arm(30)], then: [append('a'), sync, arm(90), append('b'), sync, send('b')], rings: [90],
-    because: 'set in the middle of other effects'},
+    because: 'the alarm is set between other effects'},
   // A time since 1970 is too long a delay for setTimeout, which then fires after 1 ms.
   {boot: [arm(30)], clock: {clockStartMs: 5_000}, rings: [30],
     because: 'the clock does not count from 1970'},
@@ -48,7 +50,8 @@ const failures: readonly FailureCase[] = [
   {failsAt: 1, inputs: [write('a')], because: 'the first sync fails'},
   {failsAt: 2, inputs: [write('a'), write('b')], because: 'the second sync fails'},
   {failsAt: 1, inputs: [[rewrite('snapshot'), send('done')]], because: 'a rewrite fails'},
-  {failsAt: 1, inputs: [write('a'), [send('b')], write('c')], because: 'inputs wait behind it'},
+  {failsAt: 1, inputs: [write('a'), [send('b')], write('c')],
+    because: 'more inputs are waiting when the sync fails'},
 ];
 
 interface StopCase extends Row {
@@ -60,17 +63,18 @@ interface StopCase extends Row {
 
 const stops: readonly StopCase[] = [
   {begin: {stepMs: 3}, inputs: [[], [], []], stopAtMs: 4,
-    because: 'inputs that were taken together with this one'},
-  {begin: {stepMs: 3}, inputs: [[send('a')]], stopAtMs: 1, because: 'the step of an input'},
-  {begin: {}, inputs: [write('a'), write('b')], stopAtMs: 5, because: 'a sync'},
-  {begin: {failsAt: 1}, inputs: [write('a')], stopAtMs: 5, because: 'a sync that will fail'},
+    because: 'in the middle of a batch'},
+  {begin: {stepMs: 3}, inputs: [[send('a')]], stopAtMs: 1, because: 'during machine.step'},
+  {begin: {}, inputs: [write('a'), write('b')], stopAtMs: 5, because: 'during a sync'},
+  {begin: {failsAt: 1}, inputs: [write('a')], stopAtMs: 5,
+    because: 'during a sync that then fails'},
   {begin: {}, boot: [rewrite('snapshot'), send('hello')], inputs: [[send('a')]], stopAtMs: 5,
-    because: 'the rewrite of the boot'},
+    because: 'during a rewrite that start() was given'},
 ];
 
 lab('7d', 'runtime', () => {
   section('the driver', 'the timer', () => {
-    table('the timer rings when its alarm is due, and not before', {
+    table('the timer fires when the alarm is due, and not before', {
       points: 0.15, name: 'alarm',
     }, alarms, async (scene, {boot, then, timers = [], clock, rings}) => {
       const driver = new DriverStory(scene, {timers, ...clock}).start(...boot);
@@ -81,7 +85,7 @@ lab('7d', 'runtime', () => {
       await driver.expectRings(...rings);
     });
 
-    scenario('a waiting heartbeat can move the alarm before the timer rings', {
+    scenario('the timer is skipped if an input ahead of it in the queue moves the alarm', {
       points: 0.05, name: 'former-alarm', cases: 2,
     }, async scene => {
       const driver = new DriverStory(scene, {syncMs: 30}).start(arm(20));
@@ -129,8 +133,8 @@ lab('7d', 'runtime', () => {
     });
   });
 
-  section('the driver', 'the end', () => {
-    scenario('after stop() nothing leaves and no timer rings', {
+  section('the driver', 'stopping the driver', () => {
+    scenario('after stop() nothing is sent and no timer fires', {
       points: 0.02, name: 'after-stop',
     }, async scene => {
       const driver = new DriverStory(scene, {timers: [[send('tick')]]}).start(arm(15));
@@ -158,7 +162,7 @@ lab('7d', 'runtime', () => {
     });
   });
 
-  section('the driver', 'any machine', () => {
+  section('the driver', 'random machines', () => {
     scenario('the driver keeps the rules for any machine and any order of inputs', {
       points: 0.05, seeds: seedsUpTo(4), name: 'any-machine',
     }, async scene => {

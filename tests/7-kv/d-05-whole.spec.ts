@@ -7,7 +7,7 @@ import {WholeCluster} from './d-whole';
 
 lab('7d', 'runtime', () => {
   section('§8', 'the whole server', () => {
-    scenario('three whole servers lose a leader and no acknowledged write', {
+    scenario('three complete servers keep every acknowledged write when the leader crashes', {
       points: 0.25, service: 'kv', name: 'whole-servers',
     }, async scene => {
       const cluster = new WholeCluster(scene);
