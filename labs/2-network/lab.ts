@@ -15,16 +15,18 @@ export const lab: Lab = {
     {file: 'network.ts', functions: ['RaftNetwork']},
   ],
   testsByStep: {
-    2: ['sending and receiving', 'first function'],
-    3: ['servers that are away'],
-    4: ['that changes its', 'two receivers'],
-    5: ['cut and heal', 'partitions', 'any number of messages', 'does not heal'],
-    6: [
-      'controls', 'rates', 'time and randomness', 'healing changes links',
-      'unusual messages are copied', 'the two copies of a', 'the debug log and the',
-      'setDelay copies', 'setReordering copies',
+    2: [
+      'sending and receiving', 'first function', 'createEndpoint gets', 'send gets',
+      'setDelay', 'delayMs', 'the delay is 7ms',
     ],
-    7: [''],
+    3: ['servers that are away'],
+    4: ['that changes its', 'two receivers', 'unusual messages are copied'],
+    5: [
+      'cut and heal', 'partitions', 'any number of messages', 'does not heal',
+      'cutOff gets', 'cutOneWay gets', 'partition gets',
+    ],
+    6: ['healing changes links', ''],
+    7: ['framing', 'random worlds'],
   },
   sources: ['the network', 'framing'],
   needs: {labs: [1], time: 'tests', records: 'kit'},

@@ -1,20 +1,107 @@
 /**
- * Direct tests of the network.
+ * Direct tests of the network, for rules whose graded tests need the controls of a later step.
  *
  * Paper: §2.
+ * Read next: tested-network.ts.
  */
-import type {Network} from '#raft';
-import {directCase} from '../../../harness/guests/direct/direct-test';
+import type {Json} from '#raft';
+import {directCase, directTest} from '../../../harness/guests/direct/direct-test';
+import {TestedNetwork} from './tested-network';
+
+/** With this many messages, each of three delays is all but certain to be drawn. */
+const DRAWN_COUNT = 60;
 
 export const tests = [
   directCase({
     step: 2, name: 'first-createendpoint', calls: 'network.createEndpoint', isFirst: true,
     title: 'createEndpoint returns an endpoint',
   }, run => {
-    const {RaftNetwork} = run.load<{RaftNetwork: new (options: object) => Network}>('network');
-    run.given('a new network of S1 and S2');
-    const options = {servers: ['S1', 'S2'], schedule: () => undefined, random: () => 0.5};
-    const endpoint = run.call(new RaftNetwork(options), 'createEndpoint', 'S1');
+    const endpoint = new TestedNetwork(run).createEndpoint('S1');
     run.expect('typeof endpoint.send', typeof endpoint?.send, 'function');
+  }),
+
+  directCase({
+    step: 2, name: 'direct-delay-range', calls: 'network.send',
+    title: 'send draws each delay in whole milliseconds, from delayMsMin to delayMsMax',
+    why: 'Both ends belong to the range. options.random() can be 0, but it is never 1.',
+  }, run => {
+    const tested = new TestedNetwork(run);
+    const sender = tested.createEndpoint('S1');
+    const receiver = tested.createEndpoint('S2');
+    tested.setDelay(3, 5);
+    run.act(`S1 sends ${DRAWN_COUNT} messages to S2`, () => {
+      for (let message = 0; message < DRAWN_COUNT; message++) sender.send('S2', message);
+    });
+    const arrivals = tested.collect(receiver, 10);
+    run.expect('the number of messages that arrived', arrivals.length, DRAWN_COUNT);
+    run.expect('the list of their delays', [...new Set(arrivals.map(({atMs}) => atMs))], [3, 4, 5]);
+  }),
+
+  directCase({
+    step: 2, name: 'direct-delay-changes', calls: 'network.send',
+    title: 'send uses the delay that is set when it is called, which is 0 ms at first',
+    why: 'A new delay applies only to later messages, so these can overtake earlier ones.',
+  }, run => {
+    const tested = new TestedNetwork(run);
+    const sender = tested.createEndpoint('S1');
+    const receiver = tested.createEndpoint('S2');
+    tested.send(sender, 'S2', 'a');
+    tested.setDelay(9);
+    tested.send(sender, 'S2', 'b');
+    tested.setDelay(2);
+    tested.send(sender, 'S2', 'c');
+    run.expect('the list of arrivals', tested.collect(receiver, 10), [
+      {message: 'a', atMs: 0}, {message: 'c', atMs: 2}, {message: 'b', atMs: 9},
+    ]);
+  }),
+
+  directCase({
+    step: 2, name: 'direct-own-state', calls: 'network.RaftNetwork',
+    title: 'RaftNetwork keeps its endpoints and its delay apart from those of another network',
+    why: 'A variable outside the class, or a static field, is shared by all networks.',
+  }, run => {
+    const tested = new TestedNetwork(run);
+    const sender = tested.createEndpoint('S1');
+    const receiver = tested.createEndpoint('S2');
+    const {network: other} = new TestedNetwork(run, 'another network');
+    run.act('the other network gets an endpoint for S2, and a delay of 5 ms', () => {
+      other.createEndpoint('S2');
+      other.setDelay({delayMsMin: 5, delayMsMax: 5});
+    });
+    tested.send(sender, 'S2', 'a');
+    run.expect('the list of arrivals', tested.collect(receiver, 10), [{message: 'a', atMs: 0}]);
+  }),
+
+  directTest<Json>({
+    step: 2, name: 'direct-own-messages', calls: 'network.receive',
+    title: 'receive returns only the messages for its own server, each once',
+  }, ['a', null], (run, message) => {
+    const tested = new TestedNetwork(run);
+    const sender = tested.createEndpoint('S1');
+    const receiver = tested.createEndpoint('S2');
+    const bystander = tested.createEndpoint('S3');
+    tested.send(sender, 'S2', message);
+    tested.send(sender, 'S2', message);
+    run.expect('the list of arrivals', tested.collect(bystander, 0), []);
+    const arrival = {message, atMs: 0};
+    run.expect('the list of arrivals', tested.collect(receiver, 0), [arrival, arrival]);
+  }),
+
+  directCase({
+    step: 5, name: 'direct-heal-keeps-delay', calls: 'network.heal',
+    title: 'heal keeps the delay, the endpoints and the messages on their way',
+    why: 'heal takes back the cuts, and nothing else.',
+  }, run => {
+    const tested = new TestedNetwork(run);
+    const sender = tested.createEndpoint('S1');
+    const receiver = tested.createEndpoint('S2');
+    tested.setDelay(4);
+    tested.send(sender, 'S2', 'a');
+    run.call(tested.network, 'cutOff', 'S3');
+    run.call(tested.network, 'heal');
+    tested.send(sender, 'S2', 'b');
+    run.expect('the list of arrivals', tested.collect(receiver, 10), [
+      {message: 'a', atMs: 4}, {message: 'b', atMs: 4},
+    ]);
   }),
 ];
