@@ -27,7 +27,7 @@ export const EXTENDED_BY_STEP: Record<string, Record<number, string>> = {
 
   '7c': {5: 'KvServer.apply', 7: 'KvServer.apply'},
 
-  '7d': {},
+  '7d': {3: 'Transport', 5: 'start receive call', 6: 'start receive call'},
 
   '8': {},
 
