@@ -45,6 +45,11 @@ export class CaseRun {
     private readonly tell?: (story: CaseStory) => void, readonly beginLongWork?: () => void,
   ) {}
 
+  /** The box's virtual time. */
+  get nowMs(): number {
+    return Date.now();
+  }
+
   /** Loads a student's file: 'terms', 'paxos/paxos'. */
   load<Exports>(file: string): Exports {
     return require(`#solution/${file}`) as Exports;

@@ -5,7 +5,7 @@
  */
 import type {Log, LogEntry} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
-import {directCase} from '../../../harness/guests/direct/direct-test';
+import {directCase, directTest} from '../../../harness/guests/direct/direct-test';
 
 /** This many arguments are too many for one call. */
 const LONG_REQUEST_COUNT = 150_000;
@@ -58,6 +58,24 @@ export const tests = [
     why: 'A follower that was away gets all its missing entries at once. push(...entries) fails ' +
       'with that many, so use a loop.',
   }, run => sendLongRequest(run, logWithTerms(run, [1]))),
+
+  directTest({
+    step: 4, name: 'direct-several-terms', calls: 'log.appendEntries',
+    title: 'appendEntries compares each new entry with the old one at the same index',
+    why: 'Only the first entry whose term differs is a conflict. Without one, every entry stays.',
+  }, [
+    {before: [1, 2, 3, 3], prevLogIndex: 0, sent: [1, 2], after: [1, 2, 3, 3]},
+    {before: [1, 2, 3, 3], prevLogIndex: 1, sent: [2, 3], after: [1, 2, 3, 3]},
+    {before: [1, 2, 2], prevLogIndex: 0, sent: [1, 1], after: [1, 1]},
+    {before: [1, 2, 3, 3], prevLogIndex: 1, sent: [2, 2], after: [1, 2, 2]},
+    {before: [1, 2, 3], prevLogIndex: 1, sent: [2, 3, 4], after: [1, 2, 3, 4]},
+  ], (run, {before, prevLogIndex, sent, after}) => {
+    const log = logWithTerms(run, before);
+    const entries = sent.map(term => ({term, command: 'x'}));
+    const prevLogTerm = before[prevLogIndex - 1] ?? 0;
+    run.expect('result', run.call(log, 'appendEntries', prevLogIndex, prevLogTerm, entries), true);
+    run.expect('the list of terms', log.entriesFrom(1).map(({term}) => term), after);
+  }),
 
   directCase({
     step: 4, name: 'direct-long-replacement', calls: 'log.appendEntries',

@@ -50,8 +50,11 @@ export const tests = [
     tested.send(sender, 'S2', 'b');
     tested.setDelay(2);
     tested.send(sender, 'S2', 'c');
+    tested.setDelay(0);
+    tested.send(sender, 'S2', 'd');
     run.expect('the list of arrivals', tested.collect(receiver, 10), [
-      {message: 'a', atMs: 0}, {message: 'c', atMs: 2}, {message: 'b', atMs: 9},
+      {message: 'a', atMs: 0}, {message: 'd', atMs: 0},
+      {message: 'c', atMs: 2}, {message: 'b', atMs: 9},
     ]);
   }),
 

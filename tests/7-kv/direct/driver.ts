@@ -6,7 +6,7 @@
  */
 import type {DriverParts, Json, MachineEffect} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
-import {directCase, oneOf} from '../../../harness/guests/direct/direct-test';
+import {directCase, directTest, oneOf} from '../../../harness/guests/direct/direct-test';
 
 interface Driver {
   start(effects: readonly MachineEffect[]): void;
@@ -20,13 +20,14 @@ const TURNS_MAX = 16;
 /** No case needs more syncs and rewrites than this. */
 const WRITES_MAX = 6;
 
-/** Reads effects that are written as 'send A, append, sync'. */
+/** Reads effects that are written as 'send A, append r1, sync, arm 50'. */
 function parseEffects(text: string): readonly MachineEffect[] {
   return text.split(', ').map((words): MachineEffect => {
     const [kind, name = ''] = words.split(' ');
     if (kind === 'send') return {kind, to: 'S2', message: name};
     if (kind === 'append') return {kind, record: name};
     if (kind === 'rewrite') return {kind, records: [name]};
+    if (kind === 'arm') return {kind, atMs: name === 'null' ? null : Number(name)};
     return {kind: 'sync'};
   });
 }
@@ -35,17 +36,22 @@ class TestedDriver {
   readonly sent: Json[] = [];
   /** The records that a crash would leave. */
   safeRecords: readonly Json[] = [];
+  timerCount = 0;
   readonly driver: Driver;
   private records: readonly Json[] = [];
   private readonly unfinishedWrites: (() => void)[] = [];
 
   constructor(private readonly run: CaseRun) {
-    run.given('a driver that was started with no effects');
+    run.given('a driver that was started with no effects, when parts.now() was 0');
     const {Driver} = run.load<{Driver: new (parts: DriverParts) => Driver}>('driver');
+    const startedAtMs = run.nowMs;
     this.driver = new Driver({
       machine: {
-        step: input =>
-          Promise.resolve(input.kind === 'receive' ? parseEffects(input.message as string) : []),
+        step: input => {
+          if (input.kind === 'timer') this.timerCount++;
+          const effects = input.kind === 'receive' ? parseEffects(input.message as string) : [];
+          return Promise.resolve(effects);
+        },
       },
       disk: {
         append: record => {
@@ -55,7 +61,7 @@ class TestedDriver {
         rewrite: records => this.write(records),
       },
       send: (_to, message) => this.sent.push(message),
-      answer: () => undefined, failed: () => undefined, now: () => Date.now(),
+      answer: () => undefined, failed: () => undefined, now: () => run.nowMs - startedAtMs,
     });
     this.driver.start([]);
   }
@@ -99,6 +105,18 @@ class TestedDriver {
 }
 
 export const tests = [
+  directCase({
+    step: 4, name: 'direct-append-alone', calls: 'driver.Driver',
+    title: 'Driver sends a message after an append that has no sync',
+    why: 'Only a sync or a rewrite holds a message back. If none comes, it would wait forever.',
+  }, async run => {
+    const tested = new TestedDriver(run);
+    tested.receive('append r1, send A');
+    await run.settle(SETTLING_MS);
+    await tested.finishAllWrites();
+    tested.expectSent(['A']);
+  }),
+
   directCase({
     step: 4, name: 'direct-wakes-up', calls: 'driver.receive',
     title: 'Driver.receive loses no input that arrives just as the driver becomes idle',
@@ -145,5 +163,26 @@ export const tests = [
     await tested.finishAllWrites();
     tested.expectSent(['A', 'B', 'C']);
     run.expect('the list of records on the disk', tested.safeRecords, ['snapshot', 'r2']);
+  }),
+
+  directTest({
+    step: 6, name: 'direct-alarm-replaced', calls: 'driver.Driver',
+    title: 'Driver drops a due alarm that an earlier input replaces, and rings the new one once',
+    why: 'A heartbeat that waits in the queue resets the election timer. The old timeout would ' +
+      'start a needless election.',
+  }, [
+    {atMs: null, countSoon: 0, countInTheEnd: 0},
+    {atMs: 200, countSoon: 0, countInTheEnd: 1},
+    {atMs: 60, countSoon: 1, countInTheEnd: 1},
+  ], async (run, {atMs, countSoon, countInTheEnd}) => {
+    const tested = new TestedDriver(run);
+    tested.receive('arm 50, append r1, sync');
+    await run.wait(20);
+    tested.receive(`arm ${atMs}`);
+    await run.wait(60);
+    await tested.finishWrite('the sync resolves');
+    run.expect('the number of timer inputs', tested.timerCount, countSoon);
+    await run.wait(300);
+    run.expect('the number of timer inputs', tested.timerCount, countInTheEnd);
   }),
 ];

@@ -5,7 +5,7 @@
  * Read next: ../c-04-client.spec.ts, which follows a client for longer.
  */
 import type {
-  KvAnswer, KvClientRules, KvClientSide, KvMessage, KvRequest, KvResults, ServerId,
+  KvAnswer, KvClientRules, KvClientSide, KvMessage, KvRequest, KvSession, ServerId,
 } from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import {
@@ -53,9 +53,9 @@ class TestedClient {
   }
 
   /** @param changes make the results those of another request. */
-  async answer(answer: KvAnswer, changes: Partial<KvRequest> = {}): Promise<void> {
+  async answer(answer: KvAnswer, changes: Partial<KvSession> = {}): Promise<void> {
     const {to, request: {clientId, serial}} = this.last;
-    const results = {type: 'KvResults', clientId, serial, ...changes, ...answer} as KvResults;
+    const results = {type: 'KvResults', clientId, serial, ...changes, ...answer};
     this.run.call(this.client, 'receive', to, results);
     await this.run.settle(AT_ONCE_MS);
   }

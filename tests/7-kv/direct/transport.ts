@@ -11,6 +11,7 @@ import {asCode} from '../../../harness/guests/direct/expected-values';
 import {countHeldValues} from './held-values';
 
 const MANY_CONNECTIONS = 200;
+const FRAME_BYTES_MAX = 20;
 
 /** The test speaks on this connection, as the server that opened it. */
 class IncomingConnection implements Connection {
@@ -47,10 +48,11 @@ class TestedTransport {
 
   constructor(private readonly run: CaseRun) {
     run.given('a new transport of S1, in a cluster of S1, S2 and S3');
+    run.given(`frameBytesMax is ${FRAME_BYTES_MAX}, and queuedBytesMax is 10`);
     const {Transport} = run.load<{Transport: new (parts: TransportParts) => object}>('transport');
     this.transport = run.act('new Transport(parts)', () => new Transport({
       self: 'S1', servers: ['S1', 'S2', 'S3'],
-      reconnectMs: 100, queuedBytesMax: 1_000, frameBytesMax: 1_000,
+      reconnectMs: 100, queuedBytesMax: 10, frameBytesMax: FRAME_BYTES_MAX,
       deliver: (from, message) => this.delivered.push([from, message]),
       sockets: {
         listen: accept => {
@@ -86,6 +88,18 @@ class TestedTransport {
 }
 
 export const tests = [
+  directCase({
+    step: 2, name: 'direct-frame-limit', calls: 'transport.Transport',
+    title: 'Transport delivers a frame of frameBytesMax bytes, and skips a longer one',
+    why: 'parts.frameBytesMax is the limit of the decoder. queuedBytesMax is only for sending.',
+  }, async run => {
+    const tested = new TestedTransport(run);
+    const connection = await tested.open('first');
+    const longest = 'a'.repeat(FRAME_BYTES_MAX - '""'.length);
+    await connection.say({from: 'S2'}, longest, `${longest}b`, 'c');
+    run.expect('the list of deliveries', tested.delivered, [['S2', longest], ['S2', 'c']]);
+  }),
+
   directTest({
     step: 2, name: 'direct-second-connection', calls: 'transport.Transport',
     title: 'Transport delivers from a server\'s new connection, whenever its old one ends',
