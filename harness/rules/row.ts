@@ -9,7 +9,7 @@ import type {CodeName, FailureParts, Protection} from '../world/lab-failure';
 /** The things that diagnosis/causes/index.ts can follow through the trace of a Raft cluster. */
 export type CauseName =
   'entry' | 'outcome' | 'ownEntry' | 'read' | 'request' | 'restart' | 'restoredVote' | 'timer' |
-  'traffic' | 'vote';
+  'traffic';
 
 /** The facts about a failed run that a case can ask for. diagnosis/situations.ts defines them. */
 export type Situation =

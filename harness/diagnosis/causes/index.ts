@@ -17,7 +17,6 @@ import {missingAnswer} from './missing-answer';
 import {missingLink} from './missing-link';
 import {missingOwnEntry, missingRound} from './missing-round';
 import {missingTimer} from './missing-timer';
-import {missingVote} from './missing-vote';
 import {stateWriter} from './state-writers';
 import {wrongAnswer} from './wrong-answer';
 
@@ -31,7 +30,6 @@ const CAUSES: Readonly<Record<CauseName, (cluster: FailedCluster) => Origin | un
   restoredVote: inventedVote,
   timer: missingTimer,
   traffic: busiestSender,
-  vote: missingVote,
 };
 
 export function findCause(run: RunToExplain, names: readonly CauseName[]): Origin | undefined {

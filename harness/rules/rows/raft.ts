@@ -167,7 +167,8 @@ export const RAFT_RULES = {
     ],
   },
   'candidate-wins-with-a-majority': {
-    harm: 'progress', functions: VOTE_COUNTERS, cases: [...VOTING, {lab: 5, causes: ['vote']}],
+    harm: 'progress', cases: VOTING,
+    functions: [...VOTE_COUNTERS, 'election.handleRequestVote', 'election.requestVoteFor'],
   },
   'commits-by-majority': {
     harm: 'data', functions: ['commit.advanceCommitIndex'], cases: COMMITTING,
