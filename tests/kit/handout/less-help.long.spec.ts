@@ -11,7 +11,7 @@ describe('handout --guidance less', () => {
     const mine = copyOf('reference');
     const copy = `${mine.path}-copy`;
     edit(mine.path, 'commit.ts', 'termAt(index) === state', 'termAt(index) !== state');
-    const words = ['test', '4', '--grep', 'which terms a leader', '--subject', mine.path];
+    const words = ['test', '4', '--step', '3', '--subject', mine.path];
     try {
       flotilla(['handout', '--labs', '1-4', '--guidance', 'less', '--no-proof', '--out', copy]);
       fs.symlinkSync(path.join(root, 'node_modules'), path.join(copy, 'node_modules'), 'junction');
