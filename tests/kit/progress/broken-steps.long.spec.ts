@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {readKitFile} from '../../../harness/parts/kit-files';
+import {testsOfStep} from '../../../harness/progress/units';
 import {ProgressStore} from '../../../harness/runner/progress-store';
 import {findSubject} from '../../../harness/scenario/subject';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
@@ -19,8 +20,8 @@ describe('a step that has passed', () => {
     fs.writeFileSync(path.join(mine.path, file), readKitFile(`${from}/${file}`));
   const openStore = (): ProgressStore => new ProgressStore(findSubject(mine.path)).load();
   const listRunsOfStep3 = (): readonly unknown[] => {
-    const record = [...openStore().records].find(([{id}]) => id === '3')![1];
-    return record.tests.filter(({title}) => title.includes('answers by')).map(({order}) => order);
+    const [unit, record] = [...openStore().records].find(([{id}]) => id === '3')!;
+    return testsOfStep(unit, 3, record.tests).map(({order}) => order);
   };
   before(() => {
     mine = copyOf('reference');

@@ -58,9 +58,27 @@ describe('a step on the site', () => {
     expect(student.errors).to.deep.equal([]);
   });
 
+  describe('has a notice', () => testNotices(shared));
   describe('has an address', () => testAddresses(shared));
   describe('has panes', () => testPanes(shared));
 });
+
+function testNotices(shared: Shared) {
+  it('that offers lab 2 once the log works, and tells of a step that an edit breaks', async () => {
+    const log = readKitFile('reference/log.ts');
+    const student = await shared.visit('untyped/labs.html#lab-1/2');
+    await student.paste(log);
+    for (const step of [2, 3, 4]) {
+      await student.openLab(`lab-1/${step}`);
+      await student.sees(`#step-bar [href="#lab-1/${step}"].done`, '');
+    }
+    await student.sees('#step-notice', 'Steps 5 and 6 are still open. Go to Lab 2');
+
+    await student.paste(log.replace('.at(-1)?.term', '.at(0)?.term'));
+    await student.sees('#step-notice', 'step 2 passed before, but fails now');
+    expect(student.errors).to.deep.equal([]);
+  });
+}
 
 function testAddresses(shared: Shared) {
   it('and leads on to the next, with buttons in place of commands', async () => {
