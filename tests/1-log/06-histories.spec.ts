@@ -3,10 +3,9 @@
  *
  * Paper: §5.3; Figure 2, "AppendEntries RPC"; Figure 3, Log Matching.
  */
-import fc from 'fast-check';
 import {lab, scenario, section, seedsUpTo} from '../../harness/scenario';
 import {LabFailure} from '../../harness/world/lab-failure';
-import {BAD_CALLS, history, MEDDLING, play} from './log-histories';
+import {BAD_CALLS, MEDDLING} from './history-faults';
 
 const HISTORIES = 6;
 
@@ -22,6 +21,9 @@ lab(1, 'log', () => {
         'an earlier term in place of a later one',
       ],
     }, async scene => {
+      // fast-check is large, and the other tests of this lab do without it.
+      const fc = require('fast-check') as typeof import('fast-check');
+      const {history, play} = require('./log-histories') as typeof import('./log-histories');
       // What is not a verdict (a loop, a function not written) must not be made short.
       let fatal: unknown;
       const holds = fc.asyncProperty(history, async steps => {

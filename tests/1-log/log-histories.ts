@@ -8,12 +8,12 @@
  */
 import fc from 'fast-check';
 import type {Scene} from '../../harness/scenario/definition';
+import {BAD_CALLS, MEDDLING} from './history-faults';
 import {judgeRequest} from './log-model';
 import type {ModelLog, ModelRequest} from './log-model';
 import {LogScript} from './log-script';
 
-export const MEDDLING = 'changes from outside';
-export const BAD_CALLS = 'bad calls';
+export {BAD_CALLS, MEDDLING};
 
 interface Append {
   readonly kind: 'append';
