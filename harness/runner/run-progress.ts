@@ -81,7 +81,8 @@ export class RunProgress {
     const isPlainRun = (options.grep ?? options.id ?? seeds) === undefined;
     if (asked === undefined || !isPlainRun || isReference(subject)) return [];
     store.load();
-    const outdated = this.listEarlierSteps(asked).filter(standing => this.canRecheck(standing));
+    let earlier = this.listEarlierSteps(asked);
+    const outdated = earlier.filter(standing => this.canRecheck(standing));
     if (outdated.length > 0) {
       const {recheckSteps} = require('./earlier-steps') as typeof import('./earlier-steps');
       const codeByUnit = new Map(outdated.map(({unit}) => [unit, this.digestCode(unit)]));
@@ -96,9 +97,12 @@ export class RunProgress {
         // The student still works on the unit that they asked for.
         store.save(unit, {...record, order, hasTypeErrors});
       }
+      earlier = this.listEarlierSteps(asked);
     }
+    // The asked unit's record is saved at the end of the run.
+    store.unsavedUnits.delete(asked);
     this.saveSeenCode();
-    return this.tellBroken(this.listEarlierSteps(asked), look);
+    return this.tellBroken(earlier, look);
   }
 
   /** Records the results, and returns the lines about what comes next. */

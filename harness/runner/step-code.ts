@@ -32,6 +32,7 @@ interface Position {
 }
 
 export class StepCode {
+  private readonly codesByFiles = new Map<string, CodesByStep>();
   private readonly piecesByFile = new Map<string, readonly Piece[]>();
 
   /** @param units all units, in their order. */
@@ -39,6 +40,13 @@ export class StepCode {
 
   /** Returns no digests if a file is missing or has a syntax error. */
   digestSteps(unit: Unit, files: DigestsByFile): CodesByStep {
+    const key = JSON.stringify([unit.id, files]);
+    const codes = this.codesByFiles.get(key) ?? this.computeCodes(unit, files);
+    this.codesByFiles.set(key, codes);
+    return codes;
+  }
+
+  private computeCodes(unit: Unit, files: DigestsByFile): CodesByStep {
     const sources = Object.keys(files).filter(file => file !== KIT_TESTS && !isOwnTest(file));
     let pieces: readonly Piece[];
     try {
