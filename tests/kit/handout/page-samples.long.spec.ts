@@ -17,6 +17,9 @@ import {commandSamples} from './page-samples';
 import type {CommandSample} from './page-samples';
 import {excerpt, expectShown, mutantNamed, readKit} from './sample-block';
 
+/** The planted mistake is in the reference, and no page may quote that. */
+const QUOTED_CODE = /^[ >]+\d* \|( |$)/;
+
 describe('what a command prints, as a page shows it', () => {
   for (const sample of commandSamples) {
     it(`${sample.page}: flotilla ${sample.words.join(' ')}`, () => {
@@ -26,7 +29,8 @@ describe('what a command prints, as a page shows it', () => {
         writeSubject(folder, sample);
         const {out, err} = flotilla([...sample.words, '--subject', folder]);
         expect(err).to.equal('');
-        const lines = excerpt(out.split('\n'), sample.shown).join('\n');
+        const withoutCode = out.split('\n').filter(line => !QUOTED_CODE.test(line));
+        const lines = excerpt(withoutCode, sample.shown).join('\n');
         const inPlace = withLinesIn(lines, file => readKit('skeleton', file));
         expectShown(sample.page, sample.behind, inPlace.split('\n'));
       } finally {
