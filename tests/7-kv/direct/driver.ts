@@ -34,10 +34,11 @@ function parseEffects(text: string): readonly MachineEffect[] {
 
 class TestedDriver {
   readonly sent: Json[] = [];
-  /** The records that a crash would leave. */
-  safeRecords: readonly Json[] = [];
+  /** The records that a crash would have left when the last message was sent. */
+  safeAtLastSend: readonly Json[] = [];
   timerCount = 0;
   readonly driver: Driver;
+  private safeRecords: readonly Json[] = [];
   private records: readonly Json[] = [];
   private readonly unfinishedWrites: (() => void)[] = [];
 
@@ -60,7 +61,10 @@ class TestedDriver {
         sync: () => this.write(this.records),
         rewrite: records => this.write(records),
       },
-      send: (_to, message) => this.sent.push(message),
+      send: (_to, message) => {
+        this.sent.push(message);
+        this.safeAtLastSend = this.safeRecords;
+      },
       answer: () => undefined, failed: () => undefined, now: () => run.nowMs - startedAtMs,
     });
     this.driver.start([]);
@@ -162,7 +166,7 @@ export const tests = [
     tested.expectSent([]);
     await tested.finishAllWrites();
     tested.expectSent(['A', 'B', 'C']);
-    run.expect('the list of records on the disk', tested.safeRecords, ['snapshot', 'r2']);
+    run.expect('the list of safe records when C leaves', tested.safeAtLastSend, ['snapshot', 'r2']);
   }),
 
   directTest({

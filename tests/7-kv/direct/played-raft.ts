@@ -9,6 +9,7 @@ import type {
 } from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import {oneOf} from '../../../harness/guests/direct/direct-test';
+import {asCode} from '../../../harness/guests/direct/expected-values';
 import {throughJson} from './kv-commands';
 
 /** A design may answer, submit or take a snapshot in a timer. It gets this long for that. */
@@ -114,7 +115,12 @@ export class PlayedRaft implements RaftService {
   }
 
   async expectOutcome(command: KvCommand, outcome: KvOutcome): Promise<void> {
-    this.run.expect('the answer', await this.perform(command), oneOf({ok: true, outcome}));
+    const answer = await this.perform(command);
+    const expected = oneOf({ok: true, outcome});
+    if (answer === undefined) {
+      this.run.failInWords({name: 'the answer', actual: 'missing', expected: asCode(expected)});
+    }
+    this.run.expect('the answer', answer, expected);
   }
 
   settle(): Promise<void> {
