@@ -198,7 +198,11 @@ export class StoryPlayer {
     const {notation} = this.ground.world.trace;
     const isMeant = (one: SentMessage): boolean =>
       isOnLink(one, act) && isSameScreenText(screenText(one, notation), act.message);
-    return this.underWay.find(isMeant) ?? this.sent.findLast(isMeant);
+    // A type alone names the oldest such message that is under way, whatever its fields are.
+    const isOfType = (one: SentMessage): boolean =>
+      isOnLink(one, act) && one.message.type === act.message;
+    return this.underWay.find(isMeant) ?? this.sent.findLast(isMeant) ??
+      this.underWay.find(isOfType);
   }
 
   /** The message that an act names, or the one that is most like it. */

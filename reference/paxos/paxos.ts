@@ -117,7 +117,7 @@ export function initialState(): PaxosState {
 }
 
 /**
- * The proposer starts a new ballot, and forgets who took part in its last one.
+ * The proposer starts a new ballot, and forgets what its last one collected.
  *
  * The number must be one of this server's own. It must be higher than every number that the
  * server knows of, because acceptors refuse an earlier ballot than the one they have promised.

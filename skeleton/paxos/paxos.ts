@@ -119,7 +119,7 @@ export function initialState(): PaxosState {
 
 /**
  * The proposer starts a new ballot. The number must be one of this server's own, and acceptors must
- * be able to take part in it.
+ * be able to take part in it. Nothing that the previous ballot collected counts for the new one.
  *
  * Danger: S1 starts ballot 1, crashes, and starts ballot 1 again with another value. Acceptors
  * cannot tell the two apart. `state.ballot` is lost in a crash; what else in the state knows?

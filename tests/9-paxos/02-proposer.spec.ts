@@ -137,7 +137,7 @@ lab(9, 'paxos', () => {
       await paxos.say('S2', 'S1', refused(first, first + 29));
       await paxos.say('S3', 'S1', refused(first, first + 11));
       await paxos.propose('S1', 'tea');
-      expectLaterThan(paxos, first + 29, 'S2 has refused it, because it has promised');
+      expectLaterThan(paxos, first + 29, `which S2 named when it refused ballot ${first}`);
     });
   });
 });

@@ -18,16 +18,16 @@ export async function startLateBallot(paxos: PaxosCluster): Promise<number> {
   await paxos.propose('S1', 'tea');
   // It may have forgotten what its own acceptor has promised, and be refused by it.
   if (latestBallot(paxos) <= EARLIER) await paxos.propose('S1', 'tea');
-  return expectLaterThan(paxos, EARLIER, 'its own acceptor has promised');
+  return expectLaterThan(paxos, EARLIER, 'which its own acceptor has promised');
 }
 
 /** The latest ballot of S1 comes after this one, of which it knows. Returns its number. */
-export function expectLaterThan(paxos: PaxosCluster, known: number, because: string): number {
+export function expectLaterThan(paxos: PaxosCluster, known: number, source: string): number {
   const ballot = latestBallot(paxos);
   if (ballot > known) return ballot;
   throw new LabFailure({
     kind: 'contract', rule: 'starts-later-ballots', isOfLastInput: true,
-    claim: `S1 starts ballot ${ballot} — ${because} ballot ${known}, so it needs a later one.`,
+    claim: `S1 starts ballot ${ballot} — it needs a later one than ballot ${known}, ${source}.`,
     why: {
       source: 'the proposer',
       text: 'Acceptors keep refusing this proposer until its ballot number passes the one that ' +

@@ -27,12 +27,17 @@ export function changesOf(
   return {changes: Object.fromEntries(changes), reported};
 }
 
+/** An empty value would look like a missing one, so it gets quotes. */
+export function valueInWords(value: string): string {
+  return value === '' ? "''" : value;
+}
+
 /** A proposal as `4:tea`. */
 function inWords(field: Json): Json {
   if (!(field instanceof Object) || Array.isArray(field)) return field;
   const {ballot, value, ...others} = field as Fields;
   const isProposal = ballot !== undefined && value !== undefined &&
     Object.keys(others).length === 0;
-  if (isProposal) return `${String(ballot)}:${String(value)}`;
+  if (isProposal) return `${String(ballot)}:${valueInWords(String(value))}`;
   return Object.fromEntries(Object.entries(field).map(([name, inner]) => [name, inWords(inner)]));
 }

@@ -113,7 +113,7 @@ export class BrokenRules {
         `"${value}" — a ballot may have only one value.`,
       facts: [{who: box, what: `asked for "${value}"`, atMs: asked?.atMs ?? 0}, ...crash],
       why: 'Some acceptors would accept one value, and some the other.',
-      functions: crash.length > 0 ? ['receivePromised', 'restore'] : this.functionsThatHeard(box),
+      functions: crash.length > 0 ? ['restore', 'receivePromised'] : this.functionsThatHeard(box),
     });
   }
 

@@ -9,6 +9,7 @@ import type {Protocol} from '../../scenario/protocol';
 import {notation} from './notation';
 import {PaxosCluster} from './paxos-cluster';
 import {PaxosRules} from './paxos-rules';
+import {PreviousBallots} from './previous-ballot';
 import {searchedPaxos} from './searched-paxos';
 import {SHAPES} from './shapes';
 
@@ -32,10 +33,13 @@ const protocol: Protocol<PaxosOptions, {readonly paxos: PaxosCluster}> = {
     world.observe(new ShapeWatch(SHAPES, () => world.nowMs));
     const paxos = new PaxosCluster(world, ids, played, retries);
     world.observe(paxos.views);
+    const previousBallots = new PreviousBallots();
+    world.observe(previousBallots);
     world.observe(new PaxosRules(ids, played, () => world.nowMs));
     return {
       verbs: {paxos}, boot: () => paxos.boot(),
       rows: () => paxos.views.rows(), whatAllDid: () => paxos.whatAllDid(),
+      originOf: parts => previousBallots.originOf(parts),
     };
   },
 };

@@ -3,6 +3,7 @@
  *
  * Read next: world/plain-notation.ts.
  */
+import {valueInWords} from '../../guests/paxos/reports';
 import {shortValue} from '../../world/notation';
 import type {Fields, Notation} from '../../world/notation';
 import {plainNotation} from '../../world/plain-notation';
@@ -27,7 +28,7 @@ export const notation: Notation = {
   isBookkeeping: field => BOOKKEEPING.has(field),
   lane: ({state: {ballot, learned}}) => {
     if (typeof learned === 'string') {
-      return {mark: '*', band: `learned ${learned}`, look: 'leading'};
+      return {mark: '*', band: `learned ${valueInWords(learned)}`, look: 'leading'};
     }
     if (typeof ballot === 'number' && ballot > 0) {
       return {mark: 'B', band: `ballot ${ballot}`, look: 'rising'};
@@ -40,5 +41,6 @@ export const notation: Notation = {
 function inWords(field: unknown): unknown {
   if (!(field instanceof Object)) return field;
   const {ballot, value} = field as Fields;
-  return `${shortValue(ballot)}:${typeof value === 'string' ? value : shortValue(value)}`;
+  const words = typeof value === 'string' ? valueInWords(value) : shortValue(value);
+  return `${shortValue(ballot)}:${words}`;
 }

@@ -5,6 +5,7 @@
  */
 import {Boxes} from '../../cluster/boxes';
 import type {PaxosMessage} from '../../guests/paxos/contract';
+import {valueInWords} from '../../guests/paxos/reports';
 import type {BoxId} from '../../host/box';
 import {LabFailure} from '../../world/lab-failure';
 import type {Fact} from '../../world/lab-failure';
@@ -77,7 +78,7 @@ export class PaxosCluster extends Boxes<PaxosMessage> {
 
   /** A client asks a server to propose a value: it starts a ballot. Asked again, the next one. */
   async propose(server: BoxId, value: string): Promise<void> {
-    this.world.act(`${server} is asked to propose ${value}`, {
+    this.world.act(`${server} is asked to propose ${valueInWords(value)}`, {
       kind: 'propose', boxes: [server], value,
     });
     this.world.call(server, 'propose', {value});

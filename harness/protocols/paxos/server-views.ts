@@ -3,6 +3,7 @@
  *
  * Read next: paxos-cluster.ts.
  */
+import {valueInWords} from '../../guests/paxos/reports';
 import type {BoxId, Effect, Input} from '../../host/box';
 import {counted} from '../../world/text-layout';
 import type {ServerRow} from '../../scenario/outcome';
@@ -70,7 +71,7 @@ export class ServerViews implements Observer {
     return [...this.views].map(([id, {role, told}]) => ({
       id, role, cells: role !== 'up' ? {} : {
         promised: told.promised ?? 0, accepted: told.accepted ?? null,
-        ballot: told.ballot ?? 0, value: told.value ?? null, learned: told.learned ?? null,
+        ballot: told.ballot ?? 0, value: valueCell(told.value), learned: valueCell(told.learned),
       },
     }));
   }
@@ -85,4 +86,8 @@ export class ServerViews implements Observer {
         ].join(', '),
       }));
   }
+}
+
+function valueCell(value: string | null = null): string | null {
+  return value === null ? null : valueInWords(value);
 }

@@ -191,14 +191,14 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
     edits: [['Math.max(state.ballot, state.promised, state.refusedFor)',
              'Math.max(state.ballot, state.promised)']],
     caughtBy: ['after-refusal'],
-    says: /starts ballot \d+ — S2 has refused it, because it has promised ballot 30/,
+    says: /starts ballot \d+ — it needs a later one than ballot 30, which S2 named/,
   },
   'P-last-refusal-counts': {
     mistake: 'remembers the last refusal, and not the latest ballot of all',
     harms: 'nothing',
     edits: [['Math.max(server.state.refusedFor, promised)', 'promised']],
     caughtBy: ['after-refusal'],
-    says: /S2 has refused it, because it has promised ballot 30/,
+    says: /than ballot 30, which S2 named when it refused ballot 1\./,
   },
   'P-asks-nobody': {
     mistake: 'keeps its ballot to itself',

@@ -29,9 +29,12 @@ export const EXTENDED_BY_STEP: Record<string, Record<number, string>> = {
 
   '7d': {3: 'Transport', 5: 'start receive call', 6: 'start receive call'},
 
-  '8': {},
+  '8': {
+    3: 'startSnapshot receiveMarker', 4: 'receiveMarker',
+    5: 'startSnapshot receiveToken receiveMarker',
+  },
 
-  '9': {},
+  '9': {5: 'handlePrepare handleAccept'},
 
-  '10': {},
+  '10': {4: 'workerStarted', 5: 'taskDone workerStarted onTick'},
 };

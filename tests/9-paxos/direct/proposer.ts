@@ -1,0 +1,209 @@
+/**
+ * Direct tests of step 3: ballot numbers, promises, acceptances and refusals.
+ *
+ * Read next: learner.ts.
+ */
+import {
+  anyValueThat, directCase, directTest, oneOf,
+} from '../../../harness/guests/direct/direct-test';
+import type {Choice} from '../../../harness/guests/direct/direct-test';
+import {OneServer} from './one-server';
+
+const START_BALLOT = 'paxos/paxos.startBallot';
+const RECEIVE_PROMISED = 'paxos/paxos.receivePromised';
+const RECEIVE_ACCEPTED = 'paxos/paxos.receiveAccepted';
+const AFTER_PROMISE = 'the result of receivePromised';
+const AFTER_ACCEPTANCE = 'the result of receiveAccepted';
+const LEARN_TEA = {type: 'Learn', value: 'tea'};
+
+/** The last server of `others` completes a majority with S1. */
+const MAJORITIES = [
+  {servers: 3, others: ['S2']},
+  {servers: 4, others: ['S2', 'S2', 'S3']},
+  {servers: 5, others: ['S5', 'S5', 'S3']},
+];
+
+function above(ballot: number): Choice {
+  const isHigher = (value: unknown): boolean => typeof value === 'number' && value > ballot;
+  return anyValueThat(`higher than ${ballot}`, isHigher);
+}
+
+function acceptTea({ballot}: OneServer): object {
+  return {type: 'Accept', ballot, value: 'tea'};
+}
+
+/** Starts a ballot in which these servers promise, so that S1 asks for tea. */
+function askForTea(proposer: OneServer, others: readonly string[]): void {
+  const servers = ['S1', ...new Set(others)].join(', ');
+  proposer.step(`startBallot, and ${servers} promise`, () => {
+    proposer.propose();
+    for (const from of others) proposer.promised(from);
+  });
+}
+
+const numberTests = [
+  directTest({
+    step: 3, name: 'direct-own-numbers', calls: START_BALLOT,
+    title: "startBallot takes one of the server's own numbers, and a higher one each time",
+    why: 'Acceptors cannot tell two ballots apart if they have the same number.',
+  }, [
+    {self: 'S1', servers: 3, own: [1, 4, 7]}, {self: 'S3', servers: 3, own: [3, 6, 9]},
+    {self: 'S2', servers: 5, own: [2, 7, 12]},
+  ], (run, {own, ...place}) => {
+    const proposer = new OneServer(run, place);
+    const ballot = anyValueThat(`one of ${own.join(', ')} and so on`, value =>
+      typeof value === 'number' && value > 0 && (value - own[0]!) % place.servers === 0);
+    for (const _ of own) {
+      const previous = proposer.ballot;
+      run.expect('result', proposer.startBallot(), {type: 'Prepare', ballot});
+      run.expect('result.ballot', proposer.ballot, above(previous));
+      proposer.prepare(proposer.ballot);
+    }
+  }),
+
+  directTest({
+    step: 3, name: 'direct-above-promise', calls: START_BALLOT,
+    title: 'startBallot takes a higher number than its own acceptor has promised',
+    why: 'Acceptors refuse every ballot before the one that they have promised.',
+  }, [2, 30, 101], (run, promised) => {
+    const proposer = new OneServer(run);
+    proposer.prepare(promised);
+    run.expect('result', proposer.startBallot(), {ballot: above(promised)});
+  }),
+
+  directTest({
+    step: 3, name: 'direct-above-refusal', calls: 'paxos/paxos.receiveRefused',
+    title: 'receiveRefused remembers the highest ballot that a refusal has named',
+    why: 'startBallot has to read that number and go above it, or it is refused again.',
+  }, [[101], [101, 62], [62, 101]], (run, refusals) => {
+    const proposer = new OneServer(run);
+    proposer.propose();
+    for (const promised of refusals) proposer.refused(promised);
+    run.expect('the next ballot', proposer.startBallot().ballot, above(101));
+  }),
+];
+
+const promiseTests = [
+  directTest({
+    step: 3, name: 'direct-majority-promises', calls: RECEIVE_PROMISED,
+    title: 'receivePromised returns an Accept when more than half of the servers have promised',
+    why: 'Each server counts once, even if its promise arrives twice. A ballot has one value, so ' +
+      'later promises change nothing.',
+  }, MAJORITIES, (run, {servers, others}) => {
+    const proposer = new OneServer(run, {servers});
+    proposer.prepare(2);
+    run.expect('result', proposer.propose(), undefined);
+    for (const from of others.slice(0, -1)) {
+      run.expect('result', proposer.promised(from), undefined);
+    }
+    run.expect('result', proposer.promised(others.at(-1)!), acceptTea(proposer));
+    run.expect('state.value', proposer.server.state.value, 'tea');
+    const accepted = {ballot: 2, value: 'milk'};
+    const late = proposer.promised(servers === 3 ? 'S3' : 'S4', {accepted});
+    run.expect('result', late, oneOf(undefined, acceptTea(proposer)));
+  }),
+
+  directCase({
+    step: 3, name: 'direct-old-promise', calls: RECEIVE_PROMISED,
+    title: 'receivePromised ignores a promise for an earlier ballot',
+    why: 'That acceptor may have accepted another value since it made the promise.',
+  }, run => {
+    const proposer = new OneServer(run, {servers: 5});
+    proposer.propose();
+    const ballot = proposer.ballot;
+    proposer.propose();
+    run.expect('result', proposer.promised('S2', {ballot}), undefined);
+    run.expect('result', proposer.promised('S3'), undefined);
+    run.expect('result', proposer.promised('S4', {ballot}), undefined);
+  }),
+];
+
+const acceptanceTests = [
+  directTest({
+    step: 3, name: 'direct-majority-accepts', calls: RECEIVE_ACCEPTED,
+    title: 'receiveAccepted returns a Learn when more than half of the servers have accepted',
+    why: 'Only then is the value chosen. Each server counts once, even if it answers twice.',
+  }, MAJORITIES, (run, {servers, others}) => {
+    const proposer = new OneServer(run, {servers});
+    askForTea(proposer, others);
+    run.expect('result', proposer.acceptOwn(), undefined);
+    for (const from of others.slice(0, -1)) {
+      run.expect('result', proposer.accepted(from), undefined);
+    }
+    run.expect('result', proposer.accepted(others.at(-1)!), LEARN_TEA);
+  }),
+
+  directTest({
+    step: 3, name: 'direct-learn-value', calls: RECEIVE_ACCEPTED,
+    title: "receiveAccepted announces the ballot's value, which need not be the wanted one",
+    why: 'The acceptors have accepted the value of the Accept. An empty text is a value too.',
+  }, ['milk', ''], (run, value) => {
+    const proposer = new OneServer(run);
+    proposer.prepare(2);
+    proposer.propose();
+    run.expect(AFTER_PROMISE, proposer.promised('S2', {accepted: {ballot: 2, value}}), {value});
+    proposer.acceptOwn(value);
+    run.expect('result', proposer.accepted('S2'), {type: 'Learn', value});
+  }),
+
+  directCase({
+    step: 3, name: 'direct-old-acceptance', calls: RECEIVE_ACCEPTED,
+    title: 'receiveAccepted ignores an acceptance of an earlier ballot',
+    why: 'A value is chosen only if a majority has accepted it in the same ballot.',
+  }, run => {
+    const proposer = new OneServer(run, {servers: 5});
+    askForTea(proposer, ['S2', 'S3']);
+    const earlierBallot = proposer.ballot;
+    proposer.acceptOwn();
+    askForTea(proposer, ['S2', 'S3']);
+    proposer.acceptOwn();
+    run.expect('result', proposer.accepted('S2', earlierBallot), undefined);
+    run.expect('result', proposer.accepted('S3'), undefined);
+    run.expect('result', proposer.accepted('S4', earlierBallot), undefined);
+  }),
+];
+
+/** No late message arrives in these, so only what the previous ballot left can make them fail. */
+const newBallotTests = [
+  directCase({
+    step: 3, name: 'direct-forgets-promises', calls: START_BALLOT,
+    title: 'startBallot forgets the promises of the previous ballot',
+    why: 'If state.promises is not emptied, old promises count towards the new majority.',
+  }, run => {
+    const proposer = new OneServer(run, {servers: 5});
+    proposer.propose();
+    proposer.promised('S2');
+    proposer.propose();
+    run.expect(AFTER_PROMISE, proposer.promised('S3'), undefined);
+  }),
+
+  directCase({
+    step: 3, name: 'direct-forgets-value', calls: START_BALLOT,
+    title: 'startBallot forgets the value of the previous ballot',
+    why: 'If state.value is not reset, the new ballot seems to have its value already.',
+  }, run => {
+    const proposer = new OneServer(run);
+    askForTea(proposer, ['S2']);
+    proposer.acceptOwn();
+    const accepted = {ballot: proposer.ballot + 1, value: 'milk'};
+    proposer.prepare(accepted.ballot);
+    const accept = proposer.propose() ?? proposer.promised('S2', {accepted});
+    run.expect(AFTER_PROMISE, accept, {type: 'Accept', ballot: proposer.ballot, value: 'milk'});
+  }),
+
+  directCase({
+    step: 3, name: 'direct-forgets-accepts', calls: START_BALLOT,
+    title: 'startBallot forgets who accepted the previous ballot',
+    why: 'If state.accepts is not emptied, old acceptances count towards the new majority.',
+  }, run => {
+    const proposer = new OneServer(run, {servers: 5});
+    askForTea(proposer, ['S2', 'S3']);
+    proposer.acceptOwn();
+    proposer.accepted('S2');
+    askForTea(proposer, ['S3', 'S4']);
+    proposer.acceptOwn();
+    run.expect(AFTER_ACCEPTANCE, proposer.accepted('S3'), undefined);
+  }),
+];
+
+export const tests = [...numberTests, ...promiseTests, ...acceptanceTests, ...newBallotTests];
