@@ -43,5 +43,6 @@ export const part: ElectivePart = {
   nondeterministic: {
     'harness/guests/mapreduce/coordinator-program.ts': IN_A_BOX,
     'harness/guests/mapreduce/worker-program.ts': IN_A_BOX,
+    'tests/10-mapreduce/direct/played-workers.ts': IN_A_BOX,
   },
 };

@@ -4,14 +4,19 @@
  * Source: skeleton/mapreduce/coordinator.ts.
  */
 import {scenario} from '../../harness/protocols/mapreduce';
+import type {MapReduce} from '../../harness/protocols/mapreduce/map-reduce';
 import {lab, section} from '../../harness/scenario';
 
 const options = {workers: 3, maps: 6, reduces: 3, canFail: true};
+const twoGoSilent = {
+  workers: 5, absent: 4, reduces: 1, taskMs: 9_500, canFail: true, countsOverdue: true,
+  about: ['time-to-answer'],
+} as const;
 
 lab(10, 'mapreduce', () => {
   section('workers that fail', 'crashes', () => {
     scenario('a worker that starts again has lost its task, and somebody does it at once', {
-      ...options, points: 0.4, name: 'starts-again',
+      ...options, points: 0.3, name: 'starts-again',
     }, async ({mapReduce}) => {
       const worker = await mapReduce.workerWith('map 1');
       await mapReduce.runFor(500);
@@ -72,6 +77,14 @@ lab(10, 'mapreduce', () => {
       }
       await mapReduce.expectResult({withinMs: 60_000});
     });
+
+    scenario('an overdue task is handed out once, while a second overdue task waits', {
+      ...twoGoSilent, points: 0.05, name: 'overdue-once', maps: 2,
+    }, ({mapReduce}) => replaceSilentWorkers(mapReduce, ['W3', 'W4']));
+
+    scenario('an overdue task is handed out once, while new tasks wait', {
+      ...twoGoSilent, points: 0.05, name: 'overdue-before-new', maps: 5,
+    }, ({mapReduce}) => replaceSilentWorkers(mapReduce, ['W3', 'W4', 'W5']));
 
     scenario('a reduce task is done again, too', {
       ...options, points: 0.3, name: 'reduce-again',
@@ -211,3 +224,20 @@ lab(10, 'mapreduce', () => {
     });
   });
 });
+
+/** The task of W1 is overdue after 10 s, and that of W2 after 14 s. W3 starts in between. */
+async function replaceSilentWorkers(
+  mapReduce: MapReduce, helpers: readonly string[],
+): Promise<void> {
+  await mapReduce.runFor(4_000);
+  await mapReduce.start('W2');
+  await mapReduce.runFor(1_500);
+  mapReduce.crash('W1', 'W2');
+  await mapReduce.runFor(7_000);
+  for (const [position, helper] of helpers.entries()) {
+    await mapReduce.start(helper);
+    await mapReduce.runFor(position === 0 ? 4_500 : 1_500);
+  }
+
+  await mapReduce.expectResult({withinMs: 45_000});
+}

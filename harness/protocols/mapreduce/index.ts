@@ -30,6 +30,8 @@ export interface JobAsked {
   readonly taskMs?: number | readonly [least: number, most: number];
   /** Workers may fail: `onTick` is called. */
   readonly canFail?: boolean;
+  /** An overdue task must go before a backup task, too. By default only new and lost ones must. */
+  readonly countsOverdue?: boolean;
   /** So many workers, the last ones, are not started before the test says so. */
   readonly absent?: number;
   /** The test gives the tasks itself. */
@@ -73,7 +75,9 @@ export const protocol: Protocol<JobAsked, Verbs> = {
       const program = id === COORDINATOR ? coordinator : 'mapreduce/worker-program.ts';
       world.add(specOf(id, program), mapReduce.servers);
     }
-    if (asked.isByHand !== true) world.observe(new JobRules(ledger, world.isChecked));
+    if (asked.isByHand !== true) {
+      world.observe(new JobRules(ledger, world.isChecked, asked.countsOverdue));
+    }
     const byHand = new TasksByHand(world, workers, settings);
     return {
       verbs: {mapReduce, byHand}, boot: () => mapReduce.boot(), rows: () => mapReduce.rows,

@@ -20,6 +20,8 @@ export interface Assignment {
   readonly atMs: number;
   /** The worker has started again since. */
   isLost: boolean;
+  /** The time at which the coordinator first heard of that. */
+  lostAtMs?: number;
 }
 
 export interface LedgerTask {
@@ -70,7 +72,10 @@ export class JobLedger {
     const known = this.workers.get(id);
     if (known !== undefined && known.life >= life) return;
     for (const {assignments} of this.tasks) {
-      for (const one of assignments) if (one.worker === id) one.isLost = true;
+      for (const one of assignments.filter(({worker}) => worker === id)) {
+        one.isLost = true;
+        one.lostAtMs ??= this.now();
+      }
     }
     const nowMs = this.now();
     this.workers.set(id, {id, life, task: undefined, sinceMs: nowMs, startedAtMs: nowMs});

@@ -41,7 +41,11 @@ export class JobRules implements Observer {
   private running = 'startJob';
   private hasTicked = false;
 
-  constructor(private readonly ledger: JobLedger, private readonly isChecked = EVERY_RULE) {}
+  /** @param countsOverdue makes a long overdue task count as waiting, just like a lost one. */
+  constructor(
+    private readonly ledger: JobLedger, private readonly isChecked = EVERY_RULE,
+    private readonly countsOverdue = false,
+  ) {}
 
   input(box: BoxId, input: Input): void {
     if (box !== COORDINATOR) return;
@@ -141,7 +145,7 @@ export class JobRules implements Observer {
       });
     }
     const healthy = this.ledger.healthyWorkersOf(task).at(-1);
-    const waiting = this.ledger.untakenTask;
+    const waiting = this.ledger.untakenTask ?? this.longOverdueTask;
     // Where no other task waits, this one is a backup (section 3.6 of the paper).
     if (healthy === undefined || waiting === undefined) return;
     this.refuse({
@@ -153,6 +157,14 @@ export class JobRules implements Observer {
       why: 'A worker is healthy, as far as anybody knows, until it has restarted or has not ' +
         'answered in time. Before that, others do its task only if they have nothing else to do.',
     });
+  }
+
+  /** A tick has come since this task's timeout, so the coordinator knows that it waits. */
+  private get longOverdueTask(): LedgerTask | undefined {
+    if (!this.countsOverdue) return undefined;
+    const latestMs = this.ledger.now() - TASK_TIMEOUT_MS - IDLE_MS_MOST;
+    return this.ledger.tasks.find(({result, assignments}) =>
+      result === undefined && (assignments.at(-1)?.atMs ?? Infinity) <= latestMs);
   }
 
   private expectNobodyIdle(): void {
@@ -188,8 +200,13 @@ export class JobRules implements Observer {
    * easily mixed up.
    */
   private failuresOf({number}: LedgerTask): readonly Fact[] {
-    return this.failed(number).map(({name, worker: who, isLost, atMs}) =>
-      ({who, what: `was given ${name}, and ${isLost ? 'restarted' : 'is late'}`, atMs}));
+    return this.failed(number).flatMap(({name, worker: who, lostAtMs, atMs}) => {
+      if (lostAtMs === undefined) return [{who, what: `was given ${name}, and is late`, atMs}];
+      return [
+        {who, what: `was given ${name}`, atMs},
+        {who, what: 'reported a restart', atMs: lostAtMs},
+      ];
+    });
   }
 
   private mayGiveAgain({number}: LedgerTask): readonly string[] {
@@ -216,7 +233,8 @@ export class JobRules implements Observer {
     if (last === undefined) return {who: nameOf(task), what: 'was never given to a worker'};
     const {worker: who, atMs} = last;
     const since = task.result !== undefined ? 'and its result has arrived'
-      : last.isLost ? 'and has restarted' : 'and has not answered';
+      : last.lostAtMs !== undefined ? `and reported a restart at t=${last.lostAtMs}ms`
+      : 'and has not answered';
     return {who, what: `was given ${nameOf(task)}, ${since}`, atMs};
   }
 

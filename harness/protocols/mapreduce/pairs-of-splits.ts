@@ -24,11 +24,12 @@ export function expectPairsOfAllSplits(
   const parts = maps.map(({result}) =>
     (result?.kind === 'map' ? result.partitions[number] ?? [] : []));
   if (isSame(byKey(pairs), byKey(parts.flat()))) return;
-  const {what, split} = differenceOf(pairs, parts);
+  const {what, split, isOfOrder} = differenceOf(pairs, parts);
   const concerned = split === undefined ? maps : [maps[split]!];
+  const rule = isOfOrder === true ? 'The order of the splits' : 'The exactly-once rule';
   throw new LabFailure({
     kind: 'safety', rule: 'each-split-counts-once', form: patternOf(what),
-    claim: `The exactly-once rule is broken: reduce ${number} was given ${what}.`,
+    claim: `${rule} is broken: reduce ${number} was given ${what}.`,
     facts: concerned.flatMap(task => task.results.map(({worker, atMs}) =>
       ({who: COORDINATOR, what: `received the result of ${nameOf(task)} from ${worker}`, atMs})))
       .sort((one, other) => one.atMs - other.atMs),
@@ -45,10 +46,13 @@ export function expectPairsOfAllSplits(
 /** @returns `split` where one of them explains it. */
 function differenceOf(
   given: readonly Pair[], parts: readonly (readonly Pair[])[],
-): {readonly what: string; readonly split?: number} {
+): {readonly what: string; readonly split?: number; readonly isOfOrder?: boolean} {
   const order = splitsIn(given, parts);
   if (order === undefined) {
     const count = parts.flat().length;
+    if (isSame(given.toSorted(), parts.flat().toSorted())) {
+      return {what: 'the right pairs, but the values of a key in another order', isOfOrder: true};
+    }
     return {what: `${given.length} pairs, and all splits together have ${count} for it`};
   }
   const missing = parts.findIndex((part, n) => part.length > 0 && !order.includes(n));
@@ -57,7 +61,7 @@ function differenceOf(
   if (doubled !== undefined) {
     return {what: `the pairs of split ${doubled} twice`, split: doubled};
   }
-  return {what: `its pairs in the order of the splits ${order.join(', ')}`};
+  return {what: `its pairs in the order of the splits ${order.join(', ')}`, isOfOrder: true};
 }
 
 /** The splits whose pairs these are, one after the other; undefined if they are mixed. */

@@ -32,7 +32,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
       ['pairs: partitions.flatMap(one => one?.[number] ?? [])', 'pairs: pairs[number] ?? []'],
     ],
     caughtBy: ['twice', 'index'],
-    says: /once rule is broken: reduce \d was given (the pairs of split \d twice|its pairs in)/,
+    says: /once rule is broken: .* the pairs of split \d twice|splits is broken: .* its pairs in/,
     golden: true,
   },
   'C-newest-split-first': {
@@ -40,7 +40,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
     harms: 'data',
     edits: [['pairs: partitions.flatMap(', 'pairs: [...partitions].reverse().flatMap(']],
     caughtBy: ['one-worker'],
-    says: /was given its pairs in the order of the splits 2, 1, 0/,
+    says: /^The order of the splits is broken: .* its pairs in the order of the splits 2, 1, 0/,
   },
   'C-forgets-a-split': {
     mistake: 'leaves out the split that came last',
@@ -187,6 +187,24 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
     edits: [['waiting.push(task.number);\n  }', 'waiting.push(task.number);\n    break;\n  }']],
     caughtBy: ['half-stay-away'],
     says: /W\d has nothing to do while map \d waits/,
+  },
+  'C-overdue-every-tick': {
+    mistake: 'makes an overdue task wait again on every tick',
+    harms: 'nothing',
+    edits: [['    workers[worker] = {...task, isOverdue: true};\n', '']],
+    caughtBy: ['overdue-once'],
+    says: /W4 was given map 0, which W3 is doing, while map 1 waits/,
+  },
+  'C-overdue-first-every-tick': {
+    mistake: 'puts an overdue task first on every tick, unless it is waiting already',
+    harms: 'nothing',
+    edits: [
+      ['    workers[worker] = {...task, isOverdue: true};\n', ''],
+      ['task)) waiting.push(task.number);',
+       'task) && !waiting.includes(task.number)) waiting.unshift(task.number);'],
+    ],
+    caughtBy: ['overdue-before-new'],
+    says: /W5 was given map 1, which W4 is doing, while map 2 waits/,
   },
   'C-heeds-no-late-reduce': {
     mistake: 'throws away the late result of a reduce task',

@@ -31,10 +31,6 @@ export const groups: readonly Group[] = [
       workerStarted: [
         ['without !lost.isOverdue', 'if (lost && !lost.isOverdue && !isDone(coordinator, lost)) …'],
       ],
-      onTick: [
-        ['without task.isOverdue', 'if (task === null || task.isOverdue || nowMs - task.givenAt…'],
-        ['left out', 'workers[worker] = {...task, isOverdue: true};'],
-      ],
     },
   },
   {
