@@ -37,4 +37,7 @@ export const lab: Lab = {
 export const part: ElectivePart = {
   addCommands: program => (require('../../harness/protocols/global-snapshots/commands') as
     typeof import('../../harness/protocols/global-snapshots/commands')).addSnapshotCommand(program),
+  nondeterministic: {
+    'tests/8-global-snapshots/direct/one-server.ts': 'It runs in a box, where time is virtual.',
+  },
 };

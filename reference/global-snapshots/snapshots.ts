@@ -75,8 +75,8 @@ export function startSnapshot(server: TokenServer, snapshot: SnapshotId): void {
 /**
  * A message with tokens has arrived.
  *
- * They are this server's from now on, whether a snapshot is being taken or not. Tokens that were
- * under way belong to the snapshot too.
+ * Add them to `server.tokens`, whether a snapshot is being taken or not. Tokens that were under
+ * way belong to the snapshot too.
  *
  * @param count how many tokens the message brings.
  */

@@ -64,8 +64,8 @@ export function startSnapshot(server: TokenServer, snapshot: SnapshotId): void {
 }
 
 /**
- * A message with tokens has arrived. They are this server's from now on, whether a snapshot is
- * being taken or not.
+ * A message with tokens has arrived. Add them to `server.tokens`, whether a snapshot is being
+ * taken or not.
  *
  * @param count how many tokens the message brings.
  */

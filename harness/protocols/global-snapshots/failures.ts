@@ -141,6 +141,8 @@ export class Failures {
     const cut = this.truth.cutOf(snapshot, to)!;
     const counts = (cut.underWay.get(from) ?? []).map(({count}) => count);
     const recorded = part.underWay[from] ?? [];
+    const isShared = isOneListForAll(part, cut, from);
+    const madeBy = cut.by === null ? 'startSnapshot' : 'receiveMarker';
     return this.fail({
       snapshot,
       rule: 'part-has-what-was-under-way', form: counts.length === 0 ? 'nothing was' : 'some were',
@@ -151,8 +153,9 @@ export class Failures {
         this.reached(snapshot, from), this.reached(snapshot, to),
         ...this.messagesAround(cut, from, to),
       ],
-      why: 'cut', rules: ['receiveToken', 'receiveMarker'],
-      hint: isLeftOver(recorded, counts, this.truth.partBefore(snapshot, to)?.underWay[from])
+      why: 'cut', rules: isShared ? [madeBy, 'receiveToken'] : ['receiveToken', 'receiveMarker'],
+      hint: isShared ? 'All links have the same record. Does each get an array of its own?'
+        : isLeftOver(recorded, counts, this.truth.partBefore(snapshot, to)?.underWay[from])
         ? LEFT_OVER : cut.by === from && !this.truth.hadMany
         ? 'This link brought the first marker. What can still be under way on it?'
         : hintFor(recorded, counts, this.truth.hadMany),
@@ -191,6 +194,15 @@ export class Failures {
       ...hint === undefined ? {} : {hint},
     });
   }
+}
+
+/** Checks whether a link's record has another link's messages, and all records are equal. */
+function isOneListForAll({underWay}: Part, cut: Cut, from: BoxId): boolean {
+  const records = Object.values(underWay);
+  const allCount = [...cut.underWay.values()].flat().length;
+  const ownCount = cut.underWay.get(from)?.length ?? 0;
+  return records.length > 1 && ownCount < allCount && underWay[from]?.length === allCount &&
+    records.every(record => String(record) === String(underWay[from]));
 }
 
 /** Whether a record begins with that of the snapshot before. */
