@@ -5,7 +5,7 @@
  */
 import {DEALT_VALUES} from '../../harness/guests/awkward-values';
 import {lab, scenario, section, table} from '../../harness/scenario';
-import {Explorer} from './explorer';
+import {afterOtherModels, Explorer} from './explorer';
 import {STEPS} from '../../harness/guests/states/models';
 
 const options = {module: '#trial/explorer'};
@@ -37,14 +37,15 @@ lab(0, 'states', () => {
       await new Explorer(object, known).expectStates();
     });
 
-    scenario('what was found out about one model says nothing of the next', {
+    scenario('questions about one model and then another all get the right answer', {
       ...options, points: 0.1, name: 'next-model',
-    }, async ({object}) => {
-      await new Explorer(object, {model: 'vase', states: 2}).expectStates();
-      await new Explorer(object, {model: 'printer', states: 5, former: 'vase'})
-        .expectStates();
-      await new Explorer(object, {model: 'vase', states: 2, former: 'printer'})
-        .expectDeadlocks(1);
+    }, async scene => {
+      const vase = {model: 'vase', states: 2};
+      await new Explorer(scene.object, vase).expectStates();
+      await afterOtherModels(scene, {model: 'printer', states: 5, former: ['vase']},
+        explorer => explorer.expectStates());
+      await afterOtherModels(scene, {...vase, former: ['vase', 'printer']},
+        explorer => explorer.expectDeadlocks(1));
     });
 
     scenario('states and events may be awkward values, and there may be very many in a row', {

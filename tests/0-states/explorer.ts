@@ -7,6 +7,7 @@
 import type {Explored} from '../../harness/guests/states/explorer';
 import {MODELS, WANTED} from '../../harness/guests/states/models';
 import type {NamedModel} from '../../harness/guests/states/models';
+import type {Scene} from '../../harness/scenario/definition';
 import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {LabFailure} from '../../harness/world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../../harness/world/lab-failure';
@@ -26,8 +27,24 @@ export interface Known {
   /** How many states can be reached. */
   readonly states: number;
   readonly wanted?: string;
-  /** The model that the same code has explored before. */
-  readonly former?: string;
+  /** The models that the same code has given to reachableStates before. */
+  readonly former?: readonly string[];
+}
+
+/** Runs a check. Its failure names the earlier models only if the check passes without them. */
+export async function afterOtherModels(
+  scene: Scene, known: Known, check: (explorer: Explorer) => Promise<void>,
+): Promise<void> {
+  try {
+    await check(new Explorer(scene.object, known));
+  } catch (error) {
+    if (!(error instanceof LabFailure)) throw error;
+    await scene.again(({object}) => check(new Explorer(object, {...known, former: []})));
+    throw new LabFailure({
+      ...error.parts,
+      hint: 'The same call is right if it comes first. What does your code keep between calls?',
+    });
+  }
 }
 
 export class Explorer {
@@ -232,12 +249,13 @@ export class Explorer {
 
   /** Its models stand beside the skeleton. */
   private get code(): readonly string[] {
-    const {model, wanted, former} = this.known;
+    const {model, wanted, former = []} = this.known;
+    const names = new Set([this.by, ...former.map(() => 'reachableStates')]);
     const goal = wanted === undefined ? '' : `, WANTED['${wanted}']!`;
     return [
-      `import {${this.by}} from '#solution/states/explore';`,
+      `import {${[...names].join(', ')}} from '#solution/states/explore';`,
       `import {MODELS${goal === '' ? '' : ', WANTED'}} from '../harness/guests/states/models';`,
-      ...former === undefined ? [] : [`${this.by}(MODELS['${former}']!);`],
+      ...former.map(name => `reachableStates(MODELS['${name}']!);`),
       `console.log(${this.by}(MODELS['${model}']!${goal}));`,
     ];
   }
@@ -248,8 +266,8 @@ export class Explorer {
   }
 
   private partsOf(rule: RuleId, claim: string, facts: readonly Fact[]): FailureParts {
-    const {model, former} = this.known;
-    const ofFormer = former === undefined ? [] : [{who: 'the one before', what: former}];
+    const {model, former = []} = this.known;
+    const ofFormer = former.length === 0 ? [] : [{who: 'explored before', what: former.join(', ')}];
     return {
       kind: 'contract', rule, form: this.by, claim,
       facts: [{who: 'the model', what: model}, ...ofFormer, ...facts],
