@@ -11,7 +11,7 @@ import {
 } from './saving-checks';
 import type {History} from './saving-checks';
 import {
-  accepts, appends, applying, learnsTerm, refuses, sendsEntry, stands, votes,
+  accepts, appends, applying, leadsAtOnce, learnsTerm, refuses, sendsEntry, stands, votes,
 } from './saving-inputs';
 
 const ANSWER = 'persistence.answer';
@@ -29,6 +29,7 @@ const VOTES: readonly History[] = [
   {inputs: [votes('S2', 2), votes('S3', 3)]},
   {inputs: [votes('S2', 2), refuses(3)]},
   {inputs: [stands(1), appends(1, 1), learnsTerm(4), refuses(4)]},
+  {inputs: [leadsAtOnce(2)]},
   {servers: 1, inputs: [stands(1, [])]},
 ];
 

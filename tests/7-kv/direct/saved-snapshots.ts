@@ -22,6 +22,7 @@ const INSTALLS = installs(11, {lastIncludedIndex: 6, lastIncludedTerm: 2, data: 
 const NEW_SNAPSHOTS: readonly History[] = [
   {inputs: [votes('S2', 9), FIVE_ENTRIES, takesSnapshot(3)]},
   {inputs: [FIVE_ENTRIES, takesSnapshot(2), takesSnapshot(4)]},
+  {inputs: [accepts(1, {from: 1, terms: '1 1 1 1'}), takesSnapshot(2)]},
   ...[null, 0, ''].map(data => ({inputs: [FIVE_ENTRIES, takesSnapshot(5, data)]})),
   {inputs: [stands(3), appends(3, 1), appends(3, 2), takesSnapshot(1)]},
   {inputs: [votes('S2', 9), FIVE_ENTRIES, INSTALLS]},

@@ -82,6 +82,19 @@ export function appends(term: number, index: number, followers = FOLLOWERS): Inp
   };
 }
 
+/** S1 has a new term and leads it, within one input. The tests of later labs elect it this way. */
+export function leadsAtOnce(term: number): Input {
+  const {change, outgoing} = appends(term, 1);
+  return {
+    text: `S1 enters term ${term}, becomes its leader and appends an entry`,
+    change(server, run) {
+      Object.assign(server.state, {currentTerm: term, votedFor: 'S1'});
+      change?.(server, run);
+    },
+    outgoing,
+  };
+}
+
 /** S1 sends the entry that it has appended earlier. */
 export function sendsEntry(term: number, index: number): Input {
   return {text: 'S1 sends that entry', outgoing: [requestWithEntry('S2', term, index)]};
