@@ -115,7 +115,8 @@ export const CODE_RULES = {
         situation: 'snapshot',
         functions: ['compaction.installSnapshotFor', 'compaction.handleInstallSnapshot'],
         hint: 'Which value in that line is not what the code expects? If it is an index inside ' +
-          'the snapshot: does installSnapshotFor step in, and has lastApplied moved past it?',
+          'the snapshot: does installSnapshotFor return the snapshot in that case, and has ' +
+          'lastApplied moved past that index?',
       },
     ],
   },

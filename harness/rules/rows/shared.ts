@@ -39,8 +39,9 @@ export const STALLED: readonly RuleCase[] = [
   },
   {
     situation: 'behindSnapshot',
-    hint: 'Does the follower need entries that are only in the leader\'s snapshot? Then does ' +
-      'installSnapshotFor return it, do the results move nextIndex, and does the rest follow?',
+    hint: 'Does the follower need entries that are only in the leader\'s snapshot? If so, does ' +
+      'installSnapshotFor return that snapshot? Do its results move nextIndex, and does the ' +
+      'leader then send the later entries?',
   },
   {
     situation: 'timers',

@@ -84,7 +84,7 @@ describe('npm test -- <lab>', () => {
 
   it('takes a part of a lab by number, name and file', async () => {
     const names = ['7d', 'runtime', 'driver.ts'];
-    const ran = await one.flotilla(['test', ...names, '--grep', 'nothing leaves before its sync']);
+    const ran = await one.flotilla(['test', ...names, '--grep', 'wait for the sync before them']);
     expect(labsIn(ran)).to.deep.equal(['Lab 7d · runtime']);
   });
 
