@@ -24,6 +24,7 @@ import type {Repair} from './trials/repair-search';
 import {suspectValues} from './values/suspect-values';
 
 const PLACES_MAX = 3;
+const CLASS_NAME = /^[A-Z]/;
 const ONLY_A_GUESS = 'This is a guess. The mistake may also be in a function that ran before it.';
 
 export async function findFixFirst(
@@ -59,6 +60,9 @@ async function conclude(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
 async function nameTestedFunction(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
   const tested = await findTestedFunction(inquiry);
   if (tested === undefined) return undefined;
+  // A test of a whole class does not say which method is wrong.
+  const suspected = CLASS_NAME.test(tested.name) ? await nameSuspects(inquiry) : undefined;
+  if (suspected !== undefined) return suspected;
   // A report gives the line without its file.
   const editable = [...withHelpers([tested])].filter(({file}) => file === tested.file);
   const required = inquiry.otherFailures
