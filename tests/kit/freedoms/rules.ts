@@ -16,7 +16,7 @@ export const freedoms: readonly Freedom[] = [
       ['new RangeError(`${argument} must be whole', 'new Error(`${argument} must be whole'],
     ]},
     allowedBy: {
-      page: 'skeleton/log.ts', says: 'You can use any class of Error.',
+      page: 'skeleton/log.ts', says: 'You can use any class of Error',
     },
   },
   {

@@ -150,7 +150,7 @@ export const groups: readonly Group[] = [
     because: 'Only the words of an error differ.',
     sentence: {
       file: 'skeleton/log.ts',
-      text: 'You can use any class of Error.',
+      text: 'You can use any class of Error',
     },
     survivors: {
       describe: [
