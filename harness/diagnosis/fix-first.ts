@@ -60,9 +60,9 @@ async function conclude(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
 async function nameTestedFunction(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
   const tested = await findTestedFunction(inquiry);
   if (tested === undefined) return undefined;
-  // A test of a whole class does not say which method is wrong.
+  // A test of a whole class does not say which method is wrong, but a trial edit may.
   const suspected = CLASS_NAME.test(tested.name) ? await nameSuspects(inquiry) : undefined;
-  if (suspected !== undefined) return suspected;
+  if (suspected !== undefined && suspected.isUnsure !== true) return suspected;
   // A report gives the line without its file.
   const editable = [...withHelpers([tested])].filter(({file}) => file === tested.file);
   const required = inquiry.otherFailures

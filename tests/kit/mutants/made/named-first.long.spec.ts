@@ -14,7 +14,7 @@ import type {CaseResult} from '../baselines/baseline';
 import {expectBaseline} from '../baselines/expect-baseline';
 import {nameOf} from './listed';
 import {
-  caughtInOwnLab, drawMutants, fixFirstFor, fixFirstInStep, isPlaceOf, nameFirst, nameFirstAmong,
+  caughtInOwnLab, drawMutants, fixFirstFor, fixFirstInStep, nameFirst, nameFirstAmong,
 } from './named-first';
 import type {Named, Solution} from './named-first';
 
@@ -80,12 +80,12 @@ describe('the function to fix first', () => {
     });
   }
 
-  it('is only a suspect if it lacks a statement that another function could have.', async () => {
+  it('is the tested class if a statement is missing that any method could have.', async () => {
     const mutant = caughtInOwnLab(file => file === 'driver.ts').find(made =>
       nameOf(made).endsWith("Driver.step: left out in `if (input.kind === 'timer')`"))!;
     const {named} = await fixFirstFor(mutant, '7d', watchdog);
-    expect(named!.isUnsure).to.equal(true);
-    expect(isPlaceOf(mutant, named!.otherPlaces![0]!)).to.equal(true);
+    expect(named!.place).to.match(/^Driver \(/);
+    expect(named).to.not.have.any.keys('otherPlaces', 'line');
   });
 
   itAtFullSize('is also found from the tests of a single step of the page.', async () => {
