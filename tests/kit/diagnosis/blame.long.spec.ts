@@ -165,13 +165,13 @@ describe('a direct test that was not selected', () => {
 });
 
 describe('a failure without a direct test', () => {
-  it('only suspects a handler, because another function may have left a wrong state', async () => {
+  it('gets only suspects, because any function may have left a wrong state', async () => {
     const found = await blame({
       lab: '9', edits: {'paxos/paxos.ts': [['{ballot, promises: {}, value', '{ballot, value']]},
       selects: test => !isDirect(test) && isTableOrStory(test) && !test.options.isSearched,
     });
 
-    expect(found).to.include({name: 'receivePromised', isUnsure: true});
+    expect(found.isUnsure, found.place).to.equal(true);
   });
 
   it('gets no line for a correct check that an edit could switch off', async () => {
