@@ -17,11 +17,11 @@ export const lab: Lab = {
   testsByStep: {
     2: [
       'the right events reset', 'first function', 'a new time', 'are spread', 'after T to 2T',
-      'the last heartbeat', 'a candidate that nobody answers', 'leaves no old timer',
+      'leaves no old timer',
     ],
     3: [
       '3B', 'staying the leader', 'has no entries to send', 'in its third term', '3A',
-      'a restarted server waits from', 'steps down waits',
+      'a restarted server waits from', 'steps down waits', 'repeat its requests',
     ],
     4: ['what entries cost'],
     5: [''],

@@ -50,13 +50,13 @@ export const lab: Lab = {
       files: ['compaction.ts'], handout: 'b-snapshots.md',
       goesOnIn: ['log.ts', 'replication.ts', 'timing.ts', 'persistence.ts'],
       testsByStep: {
-        2: ['the log after a snapshot', 'are freed from memory'],
+        2: ['the log after a snapshot'],
         3: ['hands over a snapshot', 'do not come back', 'has its snapshot and the entries'],
         4: ['discards only what', 'a message from the leader', 'votes as if'],
         5: [
           'out of order', 'that is behind', 'none, one or all', 'is sent it once',
           'confirms it', 'does not answer', 'a cluster with nothing but a snapshot',
-          'is not written again',
+          'is not written again', 'are freed from memory',
         ],
         6: [''],
       },
