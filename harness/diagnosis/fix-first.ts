@@ -17,7 +17,9 @@ import {withHelpers} from './ranking/evidence';
 import type {SourceFunction} from './ranking/functions';
 import {Inquiry} from './ranking/inquiry';
 import {rankSuspects} from './ranking/ranking';
-import {findTestedFunction, testsSameFunction} from './ranking/tested-function';
+import {
+  findTestedFunction, listPossibleCulprits, testsSameFunction,
+} from './ranking/tested-function';
 import {listTestedFunctions} from './trials/avoidance';
 import {findRepairs} from './trials/repair-search';
 import type {Repair} from './trials/repair-search';
@@ -54,7 +56,21 @@ async function conclude(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
   const unselected = await nameByUnselectedTest(inquiry);
   if (unselected !== undefined) return unselected;
   if (inquiry.problem[0]!.directFailure === undefined) return nameSuspects(inquiry);
-  return nameTestedFunction(inquiry);
+  const culprits = await listPossibleCulprits(inquiry);
+  return culprits.length > 1 ? nameOneOfSeveral(culprits, inquiry) : nameTestedFunction(inquiry);
+}
+
+/** The direct test needs several functions, so only a trial edit can tell which one is wrong. */
+async function nameOneOfSeveral(
+  culprits: readonly SourceFunction[], inquiry: Inquiry,
+): Promise<FunctionToFix> {
+  const editable = [...withHelpers(culprits)]
+    .filter(({file}) => culprits.some(culprit => culprit.file === file));
+  const repairs = await findRepairs(editable, inquiry, {required: inquiry.otherFailures});
+  const repairable = [...new Set(repairs.map(({suspect}) => suspect))];
+  if (repairable.length === 1) return describeFunction(repairable[0]!, repairs, inquiry);
+  const named = await describeFunction(culprits[0]!, [], inquiry);
+  return {...named, isUnsure: true, otherPlaces: culprits.slice(1, PLACES_MAX).map(functionPlace)};
 }
 
 async function nameTestedFunction(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
@@ -84,15 +100,17 @@ async function nameByUnselectedTest(inquiry: Inquiry): Promise<FunctionToFix | u
     return undefined;
   }
   const {definition, step} = failed;
-  const tested =
-    await findTestedFunction(Inquiry.open(added, subject, {...search, problem: [definition]})!);
+  const [tested, ...rivals] =
+    await listPossibleCulprits(Inquiry.open(added, subject, {...search, problem: [definition]})!);
   if (tested === undefined) return undefined;
   const command = [
     `npx flotilla test ${labWord(definition.lab)} --id ${definition.name}`,
     ...subjectOptions(subject.named),
   ];
   const named = await describeFunction(tested, [], inquiry);
-  return {...named, remark: `It fails a test of step ${step}: ${command.join(' ')}`};
+  const remark = `It fails a test of step ${step}: ${command.join(' ')}`;
+  if (rivals.length === 0) return {...named, remark};
+  return {...named, remark, isUnsure: true, otherPlaces: rivals.map(functionPlace)};
 }
 
 async function nameSuspects(inquiry: Inquiry): Promise<FunctionToFix | undefined> {

@@ -5,6 +5,7 @@
  */
 import type {Judged} from '../../scenario/diagnosis';
 import {modulesOf} from '../../scenario/subject';
+import type {CodeName} from '../../world/lab-failure';
 import {findPlaces} from '../code/places';
 import {holderOf} from './evidence';
 import type {SourceFunction} from './functions';
@@ -17,13 +18,23 @@ const PLACE = /^(\S+) \((.*):(\d+)\)$/;
  * function of an earlier lab does not count, because it throws when it gets a bad argument.
  */
 export async function findTestedFunction(inquiry: Inquiry): Promise<SourceFunction | undefined> {
-  const {definition, directFailure} = inquiry.problem[0]!;
-  const {stack = [], functions: [calls] = []} = directFailure!;
+  return (await listPossibleCulprits(inquiry))[0];
+}
+
+/** Lists the function that threw, or else all that the test names: `calls` and `alsoCalls`. */
+export async function listPossibleCulprits(inquiry: Inquiry): Promise<readonly SourceFunction[]> {
+  const {stack = [], functions: named = []} = inquiry.problem[0]!.directFailure!;
   const functions = await inquiry.listFunctions();
   const thrower = stack.flatMap(frame => holderOf(frame, functions) ?? [])
     .find(({file}) => inquiry.isOfLab(file));
-  if (thrower !== undefined || calls === undefined) return thrower;
+  if (thrower !== undefined) return [thrower];
+  return named.flatMap(calls => findNamed(calls, functions, inquiry) ?? []);
+}
 
+function findNamed(
+  calls: CodeName, functions: readonly SourceFunction[], inquiry: Inquiry,
+): SourceFunction | undefined {
+  const {definition} = inquiry.problem[0]!;
   const [place = ''] = findPlaces(calls, modulesOf(inquiry.subject, definition.lab));
   const [, name, file, line] = PLACE.exec(place) ?? [];
   if (name === undefined || file === undefined) return undefined;

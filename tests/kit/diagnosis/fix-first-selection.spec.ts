@@ -87,3 +87,15 @@ describe('the function to fix after a few tests', () => {
     expect((await namedAfter(selection, {}))?.place).to.include('log.ts');
   });
 });
+
+describe('the function to fix after a direct test of two functions', () => {
+  it('is only a suspect, and is named together with the other one', async () => {
+    const named = await namedAfter({
+      lab: '7', tests: ['direct-restores-vote'], file: 'persistence.ts',
+      forgotten: 'if (vote) this.disk.append(this.vote());',
+    }, {});
+
+    expect(named).to.include({fullName: 'persistence.restore', isUnsure: true});
+    expect(named?.otherPlaces?.map(place => place.split(' ')[0])).to.eql(['answer']);
+  });
+});
