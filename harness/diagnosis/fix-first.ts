@@ -28,6 +28,7 @@ import {suspectValues} from './values/suspect-values';
 const PLACES_MAX = 3;
 const CLASS_NAME = /^[A-Z]/;
 const ONLY_A_GUESS = 'This is a guess. The mistake may also be in a function that ran before it.';
+const OR_A_HELPER = 'The mistake may also be in a function that it calls.';
 
 export async function findFixFirst(
   judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
@@ -79,11 +80,14 @@ async function nameTestedFunction(inquiry: Inquiry): Promise<FunctionToFix | und
   // A test of a whole class does not say which method is wrong, but a trial edit may.
   const suspected = CLASS_NAME.test(tested.name) ? await nameSuspects(inquiry) : undefined;
   if (suspected !== undefined && suspected.isUnsure !== true) return suspected;
-  // A report gives the line without its file.
-  const editable = [...withHelpers([tested])].filter(({file}) => file === tested.file);
+  const editable = [...withHelpers([tested])];
   const required = inquiry.otherFailures
     .filter(failure => testsSameFunction(failure, inquiry.problem[0]!));
-  return describeFunction(tested, await findRepairs(editable, inquiry, {required}), inquiry);
+  const repairs = await findRepairs(editable, inquiry, {required});
+  if (repairs.length === 1) return describeFunction(repairs[0]!.suspect, repairs, inquiry);
+  const named = await describeFunction(tested, [], inquiry);
+  const hasHelpers = editable.some(helper => helper !== tested && inquiry.hasRun(helper));
+  return hasHelpers ? {...named, remark: OR_A_HELPER} : named;
 }
 
 /** The report does not show this test, so the remark has its command. */
@@ -138,15 +142,13 @@ async function describeFunction(
   const named = {
     kind: 'function', place: functionPlace(blamed),
     fullName: `${path.basename(blamed.file, '.ts')}.${blamed.name}`,
-    values: await suspectValues(repair?.suspect ?? blamed, repair?.edit, inquiry),
+    values: await suspectValues(blamed, repair?.edit, inquiry),
   } as const;
   if (repair === undefined) return named;
-  const {suspect, edit: {line}, repaired} = repair;
-  const helper = suspect === blamed ? '' : `, in ${suspect.name}`;
+  const {edit: {line}, repaired} = repair;
   return {
     ...named, line, repaired: repaired.map(({definition}) => definition),
-    remark: `Look near line ${line}${helper}. A small change there fixed this problem in a ` +
-      'trial run.',
+    remark: `Look near line ${line}. A small change there fixed this problem in a trial run.`,
   };
 }
 

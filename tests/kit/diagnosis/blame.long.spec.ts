@@ -71,7 +71,7 @@ describe('the failure of a direct test', () => {
     const found = await blame({lab: '5', edits: {'election.ts': [KEEPS_LEADER, COUNTS_HALF]}});
 
     expect(found.name).to.equal('becomeCandidate');
-    expect(found).to.not.have.any.keys('isUnsure', 'otherPlaces', 'remark');
+    expect(found).to.not.have.any.keys('isUnsure', 'otherPlaces', 'line');
   });
 
   it('names a function that is empty', async () => {
@@ -105,7 +105,7 @@ describe('the failure of a direct test', () => {
     const unobserved = ['observeTerm(server, results.term);', ''] as const;
     const found = await blame({lab: '5', edits: {'election.ts': [COUNTS_HALF, unobserved]}});
 
-    expect([found.name, found.remark]).to.deep.equal(['receiveRequestVoteResults', undefined]);
+    expect([found.name, found.line]).to.deep.equal(['receiveRequestVoteResults', undefined]);
   });
 
   it('gets no line if edits of two lines make up for each other', async () => {
@@ -116,7 +116,7 @@ describe('the failure of a direct test', () => {
     ]]} as const;
     const found = await blame({lab: '3', edits});
 
-    expect([found.name, found.remark]).to.deep.equal(['observeTerm', undefined]);
+    expect([found.name, found.line]).to.deep.equal(['observeTerm', undefined]);
   });
 
   const EARLIER_MISTAKES = [
