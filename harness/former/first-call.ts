@@ -3,6 +3,7 @@
  *
  * Read next: guests/first-call-guest.ts, which makes the call.
  */
+import {DIRECT_TEST} from '../scenario/direct-failures';
 import {scenario} from '../scenario/language';
 import {LabFailure} from '../world/lab-failure';
 
@@ -27,7 +28,7 @@ export function firstCall(title: string, {calls, situation, expected}: FirstCall
     for (const [name, value] of Object.entries(expected)) {
       if (seen[name] === JSON.stringify(value)) continue;
       throw new LabFailure({
-        kind: 'contract', rule: 'direct-test', isDirect: true, functions: [calls], code: [],
+        kind: 'contract', rule: DIRECT_TEST, isDirect: true, functions: [calls], code: [],
         claim: `${situation}, ${name} must be ${JSON.stringify(value)}, but is ${seen[name]}.`,
       });
     }

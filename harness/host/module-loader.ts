@@ -156,11 +156,7 @@ export class ModuleLoader {
     const loaded = new Map<string, LoadedModule>();
     const {sources} = this.tableOf(spec);
 
-    const forgetStudentFiles = (): void => {
-      for (const file of sources.keys()) {
-        if (!file.startsWith(kitFolder + path.sep)) loaded.delete(file);
-      }
-    };
+    const forgetStudentFiles = (): void => dropStudentFiles(loaded, sources);
     const evaluate = (file: string): object => {
       const known = loaded.get(file) ?? sharedModules.get(file);
       if (known !== undefined) return known.exports;
@@ -270,6 +266,12 @@ export class ModuleLoader {
     const counters = isRealTime === true || scripts.isDebugged() ? [] : cachedCounters(file, code);
     scripts.mapStacksBy(file, () => withMovedColumns(code, counters));
     return instrument(code, [...counters, ...this.reach?.marksFor(shownAs, code) ?? []]);
+  }
+}
+
+function dropStudentFiles(loaded: Map<string, LoadedModule>, sources: Table['sources']): void {
+  for (const file of sources.keys()) {
+    if (!file.startsWith(kitFolder + path.sep)) loaded.delete(file);
   }
 }
 

@@ -136,7 +136,7 @@ export function resultLines(turn: Turn): StepLine[] {
   return lines;
 }
 
-function lastOfMany({length}: readonly StepLine[]): string {
+export function lastOfMany({length}: readonly StepLine[]): string {
   return length > 1 ? `and ${length - 1} before it` : '';
 }
 

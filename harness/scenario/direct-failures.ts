@@ -6,7 +6,9 @@
 import type {CaseStory, Mismatch} from '../guests/direct/case-run';
 import type {DirectTest} from '../guests/direct/direct-test';
 import {LabFailure} from '../world/lab-failure';
-import type {Fact, FailureParts} from '../world/lab-failure';
+import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
+
+export const DIRECT_TEST: RuleId = 'direct-test';
 
 /** Longer values would make the first sentence hard to read, so only the facts show them. */
 const CLAIM_VALUES_LENGTH_MAX = 80;
@@ -26,7 +28,7 @@ export function failureOfMismatch(mismatch: Mismatch, failed: FailedCase): LabFa
   const isShort = actual.length + expected.length <= CLAIM_VALUES_LENGTH_MAX;
   const finding = isShort ? `${actual} — it must be ${expected}` : 'wrong — see the values below';
   return new LabFailure({
-    kind: 'contract', rule: 'direct-test', form: calls, isDirect: true,
+    kind: 'contract', rule: DIRECT_TEST, form: calls, isDirect: true,
     claim: `In a test of ${calls.split('.').at(-1)}, ${subject} is ${finding}.`,
     facts: [
       ...storyFacts(story),

@@ -13,7 +13,7 @@ export const part: Part = {
     ['tests/kit/checks/paper-sections.ts', 'tests/kit/linearizability/register-model.ts'],
     [
       'tests/kit/alternatives', 'tests/kit/attacks', 'tests/kit/freedoms', 'tests/kit/mutants/made',
-      'tests/kit/mutants/baselines', 'tests/kit/mutants/wrapped',
+      'tests/kit/mutants/baselines', 'tests/kit/mutants/steps', 'tests/kit/mutants/wrapped',
     ],
     ['harness/tools'],
   ],

@@ -1,6 +1,7 @@
 /**
  * What a follower may do to its log, and when it may say yes.
  */
+import {expect} from 'chai';
 import type {AppendEntriesArguments} from '../../../harness/raft/messages';
 import {history} from './all-checks';
 import {changed, send, suffix} from './effects';
@@ -191,8 +192,9 @@ describe('a vote', () => {
 
   it('must not go to a candidate of an earlier term', () => {
     const story = history().stands('S1').at(20);
-    story.does('S2', ...story.saved('S2', {currentTerm: 4, votedFor: 'S1'}));
+    story.does('S2', ...story.saved('S2', {currentTerm: 4}));
     expectFailure(() => story.handles('S2', 'S1', story.requestVote('S1'),
+      ...story.saved('S2', {votedFor: 'S1'}),
       send('S1', {type: 'RequestVoteResults', term: 4, voteGranted: true})), {
       kind: 'contract',
       claim: 'S2 is in term 4 but accepted RequestVote from term 1 — a server refuses or ignores ' +
@@ -200,6 +202,13 @@ describe('a vote', () => {
       facts: ['S1: sent RequestVote of term 1', 'S2: accepted it in term 4, t=20ms'],
       source: '§5.1; Figure 2',
     });
+  });
+
+  it('of the current term may be repeated to an earlier request of the same candidate', () => {
+    const story = history().stands('S1').at(20);
+    story.does('S2', ...story.saved('S2', {currentTerm: 4, votedFor: 'S1'}));
+    const results = send('S1', {type: 'RequestVoteResults', term: 4, voteGranted: true});
+    expect(() => story.handles('S2', 'S1', story.requestVote('S1'), results)).to.not.throw();
   });
 
   it('may be given again, also when the voter holds entries of that very leader by now', () => {

@@ -70,10 +70,11 @@ describe('the interfaces of 94adf01a', () => {
 
   it('protocols/raft/origins finds the cause that a report shows', async () => {
     const explain = sinon.spy(loadDiagnosis(), 'explain');
-    const mutant = allMutants().find(({id}) => id === 'never-leads')!;
+    const mutant = allMutants().find(({id}) => id === 'committed-not-applied')!;
+    const test = registry.find(findLab(String(mutant.lab)), mutant.caughtBy[0]!);
     const host = new InProcessHost();
     try {
-      await resultOf(registry.find(findLab('5'), 'winner'), {subject: layOver(mutant), host});
+      await resultOf(test, {subject: layOver(mutant), host});
     } finally {
       explain.restore();
       await host.close();

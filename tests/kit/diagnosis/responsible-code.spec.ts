@@ -25,7 +25,7 @@ const SERVER: readonly Row[] = [
 const CLIENT: readonly Row[] = [
   ['next-number', 'constructor', /counter start/, ['serial = 0', 'serial = 1']],
   ['outcomes-8', 'append', /The test called append/, ["op: 'append'", "op: 'set'"]],
-  ['stays', 'perform', /leave that choice alone/, ['this.ask(this.asked);', "this.ask('S1');"]],
+  ['stays', 'perform', /reset that choice/, ['this.ask(this.asked);', "this.ask('S1');"]],
   ['hints-again', 'receive', /change that choice/, ['(results.leaderHint)', "('S3')"]],
 ];
 
@@ -34,7 +34,7 @@ const ROWS_BY_FILE: Readonly<Record<string, readonly Row[]>> = {
   'transport': [
     ['long-message', 'accept', /Which limit/,
       ['parts.frameBytesMax}', 'parts.queuedBytesMax}']],
-    ['transport-closed', 'close', /Does close\(\) note/,
+    ['transport-closed', 'close', /Does close\(\) record/,
       ['this.isClosed = true;\n    for', 'for']],
     ['transport-arrives', 'send', /order was wrong before/,
       ['waiting.push(frame)', 'waiting.splice(1, 0, frame)']],

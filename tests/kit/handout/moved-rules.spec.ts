@@ -32,9 +32,9 @@ const REWORDED: readonly Reworded[] = [
     says: 'results carry currentTerm and the lastIncludedIndex of the request',
   },
   {
-    claim: 'the proposer starts a new ballot, and forgets who took part in its last one',
+    claim: 'the proposer starts a new ballot, and forgets what its last one collected',
     page: 'labs/9-paxos/README.md',
-    says: 'The proposer forgets who took part in its previous ballot',
+    says: 'The proposer forgets the promises, the value and the acceptances of its previous ballot',
   },
 ];
 

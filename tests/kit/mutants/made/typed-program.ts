@@ -2,7 +2,7 @@
  * Makes a TypeScript program of a few files.
  *
  * Promises: the declarations in packages are parsed once per process. They take most of the time.
- * Read next: made-mutants.ts and type-errors.ts, which ask it for types.
+ * Read next: made-mutants.ts, which asks it for types.
  */
 import path from 'node:path';
 import ts from 'typescript';

@@ -15,10 +15,10 @@ const STEPS = [
 describe('a command in the handout of lab 8', () => {
   const lab = findLab('global-snapshots');
   const [unit] = unitsOf([lab], page => fs.readFileSync(path.join(root, page), 'utf8'));
-  const tests = registry.homeScenariosOf({lab})
+  const tests = registry.scenariosOf(lab)
     .map(({section, group, title}) => ({title: `${section} ${group} ${title}`}));
   for (const {number, titles, count} of STEPS) {
-    it(`runs that step's tests alone: step ${number}`, () => {
+    it(`runs that step's graded tests alone: step ${number}`, () => {
       const selected = testsOfStep(unit!, number, tests);
       expect(selected).to.have.length(count);
       for (const {title} of selected) expect(title).to.match(titles);
