@@ -23,7 +23,7 @@ export interface CommandSample extends Sample {
 export const commandSamples: readonly CommandSample[] = [
   {
     page: 'README.md', behind: /^```\n(?=Problem 1)/m,
-    words: ['test', 'commit'], mutant: 'R9-counts-old-terms',
+    words: ['test', 'commit', '--id', 'random'], mutant: 'R9-counts-old-terms',
     shown: [['Problem 1', 'The commit rule'], ['The failure in', 'lost its write'], 'Fix first'],
   },
   {
