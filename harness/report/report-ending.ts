@@ -300,10 +300,18 @@ function pointLines(
   });
   if (sums.length === 0) return [];
   const all = sums.length === 1 ? `${sums[0]} points` : `${sums[0]} points, electives ${sums[1]}`;
-  if (rows.length === 1) return [all];
+  const total = all + notePointlessFailures(results);
+  if (rows.length === 1) return [total];
   return [...alignColumns(rows.map(([lab, {got, of}]) => (
     [lab, points(got), 'of', points(of)]
-  )), ['left', 'right', 'left', 'right']), all];
+  )), ['left', 'right', 'left', 'right']), total];
+}
+
+/** Full points beside a failure would look like a mistake. */
+function notePointlessFailures(results: readonly ScenarioResult[]): string {
+  const failures = results.filter(({verdict}) => verdict === 'failed');
+  if (failures.length === 0 || failures.some(failure => failure.points > 0)) return '';
+  return ` (the failed ${failures.length === 1 ? 'test has' : 'tests have'} no points)`;
 }
 
 /** Points may be halves; sums of them must not show what binary fractions do. */

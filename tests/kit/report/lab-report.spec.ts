@@ -59,6 +59,17 @@ describe('the points of a report', () => {
 
     expect(text).to.include(`of ${pointsOf([test])} points`);
   });
+
+  it('explain why they are full although a test has failed', () => {
+    const printFailureWorth = (points: number): string => printed(report => {
+      report.result(passed({points: 2}));
+      report.result({...safetyStory(), points});
+      report.end();
+    });
+
+    expect(printFailureWorth(0)).to.include('\n2 of 2 points (the failed test has no points)\n');
+    expect(printFailureWorth(1)).to.include('\n2 of 3 points\n');
+  });
 });
 
 describe('the report of a lab', () => {
