@@ -17,6 +17,7 @@ import type {Unit} from '../progress/units';
 import type {Look} from '../report/look';
 import {copySettings, pointsInCourse} from '../scenario/course';
 import {absentFiles, allLabs, specFilesOf, warmUp} from '../scenario/labs';
+import type {Lab} from '../scenario/labs';
 import {modulesOf, subjectFiles} from '../scenario/subject';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
@@ -39,6 +40,8 @@ export class ProgressStore {
   readonly unsavedUnits = new Set<Unit>();
   readonly savedUnits = new Set<Unit>();
   private readonly stepCode: StepCode;
+  private readonly testDigestsByLab = new Map<Lab, string>();
+  private readonly fileNamesByUnit = new Map<Unit, readonly string[]>();
 
   constructor(private readonly subject: Subject) {
     const place = path.relative(root, fileSystem.realPath(subject.folder));
@@ -113,8 +116,21 @@ export class ProgressStore {
   }
 
   /** Digests all that a unit's verdicts depend on. */
-  digestFiles({lab, part}: Unit, program?: ServerProgram): DigestsByFile {
+  digestFiles(unit: Unit, program?: ServerProgram): DigestsByFile {
     const folder = program?.sources ?? program?.folder ?? this.subject.folder;
+    const files = program && fileSystem.exists(folder)
+      ? fileSystem.list(folder).filter(isProgramSource) : this.listTestedFiles(unit);
+    const digests: Record<string, string> = {[KIT_TESTS]: this.digestTests(unit.lab)};
+    for (const file of files) digests[file] = digest(readText(path.join(folder, file)));
+    return digests;
+  }
+
+  /** The list may be kept, because an import that is added during a run changes a listed file. */
+  private listTestedFiles(asked: Unit): readonly string[] {
+    const known = this.fileNamesByUnit.get(asked);
+    if (known !== undefined) return known;
+    const {lab, part} = asked;
+    const {folder} = this.subject;
     const laterFiles = lab.parts?.slice(lab.parts.indexOf(part!) + 1).flatMap(({files}) => files);
     const modules = Object.values(modulesOf(this.subject, lab.number))
       .filter(({file}) => file.startsWith(folder + path.sep))
@@ -124,14 +140,16 @@ export class ProgressStore {
     const ownFiles = lab.files.map(({file}) => file);
     const usedFiles = modules.filter(file => labFiles.includes(file));
     const testedFiles = [...ownFiles, ...usedFiles].filter(file => !laterFiles?.includes(file));
-    let files = subjectFiles(this.subject, testedFiles);
-    if (program && fileSystem.exists(folder)) {
-      files = fileSystem.list(folder).filter(isProgramSource);
-    }
-    const tests = [copySettings().build, ...specFilesOf({lab}).map(readText)];
-    const digests: Record<string, string> = {[KIT_TESTS]: digest(tests.join())};
-    for (const file of files) digests[file] = digest(readText(path.join(folder, file)));
-    return digests;
+    const files = subjectFiles(this.subject, testedFiles);
+    this.fileNamesByUnit.set(asked, files);
+    return files;
+  }
+
+  private digestTests(lab: Lab): string {
+    const testDigest = this.testDigestsByLab.get(lab) ??
+      digest([copySettings().build, ...specFilesOf({lab}).map(readText)].join());
+    this.testDigestsByLab.set(lab, testDigest);
+    return testDigest;
   }
 
   private fileOf(unit: Unit): string {
