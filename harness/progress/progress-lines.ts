@@ -8,7 +8,7 @@ import type {Look} from '../report/look';
 import {alignColumns, wrap} from '../world/text-layout';
 import type {Next} from './next';
 import {sumPoints} from './standing';
-import type {Standing, Tally} from './standing';
+import type {BrokenStep, Standing, Tally} from './standing';
 import {
   describeBrokenStep, describeFailure, describeStepsLeftOpen, listSteps, stepSuffix,
 } from './step-words';
@@ -49,12 +49,12 @@ function unitLines(standing: Standing, look: Look, hasSteps: boolean): readonly 
   }
   const steps = standing.steps.map(tally => {
     const {step, passed, total} = tally;
-    const isBroken = standing.brokenSteps.some(({number}) => number === step.number);
-    const word = isBroken ? 'broken' : stateWord(tally);
+    const word = stepWord(tally, standing.brokenSteps.find(({number}) => number === step.number));
+    const verb = tally.isOutdated || word === 'changed' ? 'passed' : 'pass';
     return [
       total + step.greps.length > 0 ? word : '',
       `${step.number}. ${step.title}`,
-      total > 0 ? `${passed} of ${total} ${tally.isOutdated ? 'passed' : 'pass'}` : '',
+      total > 0 ? `${passed} of ${total} ${verb}` : '',
     ];
   });
   const below = [...hasSteps ? alignColumns(steps) : [], ...fitted(notes, look, WIDTH - 9)];
@@ -62,6 +62,12 @@ function unitLines(standing: Standing, look: Look, hasSteps: boolean): readonly 
   const colour = {done: paint.green, changed: paint.bold, begun: paint.bold, waiting: String};
   const heading = colour[stateWord(standing)](tidy(row.trimEnd(), look));
   return [heading, ...below.map(line => tidy(`         ${line}`, look))];
+}
+
+/** Tests that failed on other code than today's do not make a step broken. */
+function stepWord(tally: Tally, broken: BrokenStep | undefined): string {
+  if (broken !== undefined) return broken.mayBeFixed ? 'changed' : 'broken';
+  return tally.mayBeFixed ? 'changed' : stateWord(tally);
 }
 
 /** Tests that passed on other code than today's do not make anything done. */
@@ -73,9 +79,10 @@ function stateWord({state, isOutdated}: Tally): Tally['state'] | 'changed' {
 export function brokenStepLines(
   standings: readonly Standing[], look: Look, commandOptions: readonly string[],
 ): readonly string[] {
-  const [first, ...others] =
+  const [first, ...later] =
     standings.flatMap(({unit, brokenSteps}) => brokenSteps.map(step => ({unit, step})));
   if (first === undefined) return [];
+  const others = later.filter(other => !other.step.mayBeFixed);
   const {unit, step} = first;
   const headline = fitted([describeBrokenStep(unit, step)], look);
   const details = [describeFailure(step)];
@@ -129,16 +136,24 @@ function taskOf({standing, step}: Next): string {
   const {unit, state, passed, total} = standing;
   if (state === 'done') return 'Some tests passed before your last edit, so run them all again';
   if (total > 0 && passed === total) return 'Fix the type errors that this command shows';
-  const {failed, waitsFor} = standing.steps.find(tally => tally.step === step) ?? standing;
+  const {failed, mayBeFixed, waitsFor} =
+    standing.steps.find(tally => tally.step === step) ?? standing;
+  if (mayBeFixed) return 'Your code has changed since its tests failed, so run them again';
   if (failed > 0) return 'This command explains what fails';
   if (!waitsFor?.file) return `Read ${unit.page}, and run`;
   return `Read ${unit.page}, write ${waitsFor.functionName}() in ${waitsFor.file}, and run`;
 }
 
-/** Says how far a run has brought a unit. */
-export function standingLine({unit, state, steps, changedFiles}: Standing): string {
+/**
+ * Says how far a run has brought a unit.
+ * @param askedStep the number of the step that ran, if only one did.
+ */
+export function standingLine(standing: Standing, askedStep?: number): string {
+  const {unit, state, steps, changedFiles} = standing;
   if (state === 'waiting') return `${unit.heading}: its tests wait for your code.`;
   if (state === 'done' && changedFiles.length === 0) return `Done: ${unit.heading}`;
+  const asked = steps.find(({step}) => step.number === askedStep);
+  if (asked && stateWord(asked) !== 'done') return `Step ${askedStep} is not done yet.`;
   const done = steps.filter(tally => stateWord(tally) === 'done').map(({step}) => step.number);
   return done.length === 0 ? `Begun: ${unit.heading}` : `${listSteps(done)} done.`;
 }

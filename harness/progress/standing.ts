@@ -19,6 +19,8 @@ export interface Tally {
   readonly waitsFor: NotWrittenYet | undefined;
   /** True if a test passed on code that has changed since. */
   readonly isOutdated: boolean;
+  /** True if tests have failed, but none of them on today's code. */
+  readonly mayBeFixed: boolean;
 }
 
 export interface CurrentTest extends TestRecord {
@@ -31,6 +33,8 @@ export interface CurrentTest extends TestRecord {
 export interface BrokenStep {
   readonly number: number;
   readonly failures: readonly TestRecord[];
+  /** True if its code has changed since all of those failures. */
+  readonly mayBeFixed: boolean;
 }
 
 export interface Standing extends Tally {
@@ -49,7 +53,7 @@ export interface Standing extends Tally {
   /** The numbers of the steps that are done, or have been. */
   readonly passedSteps: readonly number[];
   readonly brokenSteps: readonly BrokenStep[];
-  /** The tests of passed steps whose code has changed since they ran. */
+  /** These tests should run again, because their code has changed since they ran. */
   readonly outdatedTests: readonly CurrentTest[];
   /** Empty unless the unit lacks only steps that later labs do not need. */
   readonly stepsLeftOpen: readonly Step[];
@@ -71,7 +75,7 @@ export function standingOf(
   const ranTests =
     tests.filter(test => test.verdict !== 'not written' || test.order === record?.order);
   return {
-    ...tally, ...reviewPassedSteps(tests, record?.passedSteps ?? []), unit, steps,
+    ...tally, ...reviewSteps(tests, record?.passedSteps ?? []), unit, steps,
     state: tally.state === 'done' && record?.hasTypeErrors ? 'begun' : tally.state,
     order: record?.order ?? 0,
     points: roundPoints(earned),
@@ -83,7 +87,7 @@ export function standingOf(
   };
 }
 
-function reviewPassedSteps(
+function reviewSteps(
   tests: readonly CurrentTest[], passedBefore: readonly number[],
 ): Pick<Standing, 'passedSteps' | 'brokenSteps' | 'outdatedTests'> {
   const passedSteps: number[] = [];
@@ -91,13 +95,25 @@ function reviewPassedSteps(
   const outdatedTests: CurrentTest[] = [];
   const testsByStep = groupedBy(tests.filter(test => !test.needsNode), test => test.stepNumber);
   for (const [number, ofStep] of [...testsByStep].sort(([a], [b]) => a - b)) {
-    if (!passedBefore.includes(number) && tallyOf(ofStep).state !== 'done') continue;
-    passedSteps.push(number);
     const failures = ofStep.filter(({verdict}) => verdict !== undefined && verdict !== 'passed');
-    if (failures.length > 0) brokenSteps.push({number, failures});
-    outdatedTests.push(...ofStep.filter(test => test.changedFiles.length > 0));
+    const currentFailures = failures.filter(test => !hasChanged(test));
+    const mayBeFixed = currentFailures.length === 0;
+    if (passedBefore.includes(number) || tallyOf(ofStep).state === 'done') {
+      passedSteps.push(number);
+      outdatedTests.push(...ofStep.filter(hasChanged));
+      if (failures.length === 0) continue;
+      brokenSteps.push({number, mayBeFixed, failures: mayBeFixed ? failures : currentFailures});
+    } else if (mayBeFixed) {
+      // The failures come first, because one of them may show that the step is still open.
+      const passes = ofStep.filter(test => test.verdict === 'passed' && hasChanged(test));
+      outdatedTests.push(...failures, ...passes);
+    }
   }
   return {passedSteps, brokenSteps, outdatedTests};
+}
+
+function hasChanged({changedFiles}: CurrentTest): boolean {
+  return changedFiles.length > 0;
 }
 
 function listStepsLeftOpen(unit: Unit, steps: Standing['steps']): readonly Step[] {
@@ -112,11 +128,13 @@ export function sumPoints(items: readonly {readonly points: number}[]): number {
 function tallyOf(all: readonly CurrentTest[]): Tally {
   const tests = all.filter(test => !test.needsNode);
   const passed = tests.filter(({verdict}) => verdict === 'passed').length;
-  const failed = tests.filter(({verdict}) => verdict === 'failed').length;
+  const failures = tests.filter(({verdict}) => verdict === 'failed');
+  const failed = failures.length;
   let state: Tally['state'] = passed === tests.length ? 'done' : 'begun';
   if (passed + failed === 0) state = 'waiting';
   // The report also sends the student to the earliest lab that is missing.
   const [waitsFor] = tests.flatMap(test => test.waitsFor ?? []).sort((a, b) => a.lab - b.lab);
-  const isOutdated = tests.some(test => test.verdict === 'passed' && test.changedFiles.length > 0);
-  return {state, passed, failed, total: tests.length, waitsFor, isOutdated};
+  const isOutdated = tests.some(test => test.verdict === 'passed' && hasChanged(test));
+  const mayBeFixed = failed > 0 && failures.every(hasChanged);
+  return {state, passed, failed, total: tests.length, waitsFor, isOutdated, mayBeFixed};
 }

@@ -9,14 +9,16 @@ import {NO_STEP} from './units';
 import type {Unit} from './units';
 
 export function describeBrokenStep({heading}: Unit, step: BrokenStep): string {
-  return `${heading}${stepSuffix(step)} passed before, but fails now.`;
+  const failure = step.mayBeFixed ? 'failed in its last run' : 'fails now';
+  return `${heading}${stepSuffix(step)} passed before, but ${failure}.`;
 }
 
 export function stepSuffix({number}: BrokenStep): string {
   return number === NO_STEP ? '' : `, step ${number}`;
 }
 
-export function describeFailure({failures}: BrokenStep): string {
+export function describeFailure({failures, mayBeFixed}: BrokenStep): string {
+  if (mayBeFixed) return 'Its code has changed since, so it may be fixed.';
   const {claim, waitsFor, name} = failures[0]!;
   const missing = waitsFor && `${waitsFor.functionName}() is not written.`;
   const sentence = claim ?? missing ?? `Its test ${name} does not pass.`;

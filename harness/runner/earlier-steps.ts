@@ -1,8 +1,9 @@
 /**
- * Runs the earlier steps again that had passed, and whose code has changed since.
+ * Runs the earlier steps again whose code has changed since they ran.
  *
  * Promises: the asked lab's steps run in full, and so does an earlier lab whose own file was
  * edited. Other labs run only their short tests. A test that is left out stays marked as changed.
+ * A step that was never done runs only until a test shows that it is still open.
  * Read next: step-code.ts, which decides what has changed; run-progress.ts.
  */
 import type {Standing} from '../progress/standing';
@@ -31,11 +32,13 @@ export async function recheckSteps(
   const {subject, host, asked, signal} = recheck;
   const resultsByUnit = new Map<Unit, ScenarioResult[]>();
   for (const standing of standings) {
-    const {unit, outdatedTests} = standing;
+    const {unit, outdatedTests, passedSteps} = standing;
     const results: ScenarioResult[] = [];
     resultsByUnit.set(unit, results);
     let runsLongTests = unit === asked || hasOwnEdit(standing, asked, subject);
-    for (const {name, verdict, events = Infinity} of outdatedTests) {
+    const openSteps = new Set<number>();
+    for (const {name, verdict, stepNumber, events = Infinity} of outdatedTests) {
+      if (openSteps.has(stepNumber)) continue;
       // A test that has failed always runs, so that its fix is noticed.
       if (verdict === 'passed' && events > SHORT_EVENTS && !runsLongTests) continue;
       const definition = registry.homeScenariosOf(unit).find(test => test.name === name);
@@ -46,7 +49,9 @@ export async function recheckSteps(
       results.push(result);
       // Each further test might wait for the same loop.
       if (endedInLoop(result.shown) || endedInTimeout(result.shown)) return resultsByUnit;
-      if (result.verdict !== 'passed') runsLongTests = false;
+      if (result.verdict === 'passed') continue;
+      if (passedSteps.includes(stepNumber)) runsLongTests = false;
+      else openSteps.add(stepNumber);
     }
   }
   return resultsByUnit;

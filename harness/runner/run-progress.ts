@@ -134,8 +134,15 @@ export class RunProgress {
       }
       return lines;
     }
-    if (ran.length === 1) lines.push(tidy(standingLine(ran[0]!), look));
+    if (ran.length === 1) lines.push(this.describeStanding(ran[0]!, look));
     return [...lines, ...nextLines(standings, look, next)];
+  }
+
+  private describeStanding(standing: Standing, look: Look): string {
+    const {unit, order} = standing;
+    const ranTests = this.store.records.get(unit)!.tests.filter(test => test.order === order);
+    const [step, ...otherSteps] = new Set(ranTests.map(({title}) => findStepNumber(unit, title)));
+    return tidy(standingLine(standing, otherSteps.length === 0 ? step : undefined), look);
   }
 
   /** After a run of whole labs, this tells of their own steps that were done and fail now. */

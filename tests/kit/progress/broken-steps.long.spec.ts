@@ -74,3 +74,30 @@ describe('a step that has passed', () => {
       .and.include('Next: Lab 1 · log, step 2');
   });
 });
+
+describe('a step that has never passed', () => {
+  let mine: ReturnType<typeof copyOf>;
+  const runStep = (step: number): string =>
+    flotilla(['test', 'replication', '--step', String(step), '--subject', mine.path]).out;
+  before(() => {
+    mine = copyOf('reference');
+    edit(mine.path, 'replication.ts', STEPPING_DOWN, 'void 0;');
+    runStep(2);
+    runStep(3);
+  });
+  after(() => {
+    removeFolder(new ProgressStore(findSubject(mine.path)).folder);
+    mine.clean();
+  });
+
+  it('is not called broken if it still fails after an edit', () => {
+    edit(mine.path, 'replication.ts', 'void 0;', 'void 1;');
+    expect(runStep(4)).to.match(/Next: .* step 3.*\nThis command explains what fails/)
+      .and.not.include('passed before');
+  });
+
+  it('is found to be done by a later step after its fix', () => {
+    edit(mine.path, 'replication.ts', 'void 1;', STEPPING_DOWN);
+    expect(runStep(4)).to.include('Steps 2, 3 and 4 are done.');
+  });
+});

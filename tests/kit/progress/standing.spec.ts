@@ -2,7 +2,9 @@
 import {expect} from 'chai';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {nextOf} from '../../../harness/progress/next';
-import {nextLines, overviewLines} from '../../../harness/progress/progress-lines';
+import {
+  brokenStepLines, nextLines, overviewLines, standingLine,
+} from '../../../harness/progress/progress-lines';
 import {withRun} from '../../../harness/progress/records';
 import type {UnitRecord} from '../../../harness/progress/records';
 import {standingOf} from '../../../harness/progress/standing';
@@ -49,6 +51,49 @@ describe('a todo in a file that the student has added', () => {
     const standings = unitsOf(LABS, () => PAGE)
       .map(unit => standingOf(unit, unit.id === '7c' ? record : undefined, {}));
     expect(nextOf(standings)?.standing.unit.id).to.equal('7a');
+  });
+});
+
+describe('a step that has failed', () => {
+  const findLog = (history: string) => standingsAfter(history).find(({unit}) => unit.id === '1')!;
+
+  for (const [because, history, names] of [
+    ['runs again after an edit', '1:-. edit', ['a']],
+    ['runs again if it only waited for a function', '1:?. edit', ['a']],
+    ['does not run again on the same code', '1:-- edit 1:-.', ['b']],
+  ] as const) {
+    it(because, () => {
+      const {outdatedTests, brokenSteps} = findLog(history);
+      expect(outdatedTests.map(({name}) => name)).to.eql(names);
+      expect(brokenSteps).to.eql([]);
+    });
+  }
+
+  it('is shown as failing only until its code changes', () => {
+    const describeStatus = (history: string): string => {
+      const all = standingsAfter(history);
+      return [...overviewLines(all, PLAIN), ...nextLines(all, PLAIN, nextOf(all))].join('\n');
+    };
+    expect(describeStatus('1:-.')).to.match(/begun +2\. A +0 of 1 pass\n.*explains what fails/s);
+    expect(describeStatus('1:-. edit'))
+      .to.match(/changed +2\. A +0 of 1 passed\n.*changed since its tests failed/s);
+  });
+
+  it('is not said to fail now after an edit, if it had passed before', () => {
+    const tests = [{...TESTS[0]!, verdict: 'failed' as const, order: 1, claim: 'It is wrong.'}];
+    const record = {order: 1, tests, filesByOrder: {1: {'log.ts': 'old'}}, passedSteps: [2]};
+    const describeBreak = (digest: string): string =>
+      brokenStepLines([standingOf(findLog('').unit, record, {'log.ts': digest})], PLAIN, []).join();
+    expect(describeBreak('old')).to.match(/fails now.*It is wrong/);
+    expect(describeBreak('new')).to.match(/failed in its last run.*may be fixed/);
+  });
+});
+
+describe('the ending of a step\'s run', () => {
+  it('speaks of that step', () => {
+    const log = standingsAfter('1:+?').find(({unit}) => unit.id === '1')!;
+    expect(standingLine(log, 2)).to.equal('Step 2 is done.');
+    expect(standingLine(log, 3)).to.equal('Step 3 is not done yet.');
   });
 });
 

@@ -32,7 +32,8 @@ export function markScreen(screen: Screen, standing: Standing): MarkName {
   }
   // The overview gets -1, so all steps come after it.
   const position = standing.steps.findIndex(tally => tally.step.number === screen.step?.number);
-  if (standing.brokenSteps.some(({number}) => number === screen.step?.number)) return 'failed';
+  const broken = standing.brokenSteps.find(({number}) => number === screen.step?.number);
+  if (broken !== undefined) return broken.mayBeFixed ? 'begun' : 'failed';
   if (hasOwnTests(screen)) {
     const {state, isOutdated} = standing.steps[position] ?? standing;
     return state === 'done' && isOutdated ? 'stale' : state;
