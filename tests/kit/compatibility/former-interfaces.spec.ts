@@ -70,7 +70,7 @@ describe('the interfaces of 94adf01a', () => {
 
   it('protocols/raft/origins finds the cause that a report shows', async () => {
     const explain = sinon.spy(loadDiagnosis(), 'explain');
-    const mutant = allMutants().find(({id}) => id === 'committed-not-applied')!;
+    const mutant = allMutants().find(({id}) => id === 'R16-waits-for-all')!;
     const test = registry.find(findLab(String(mutant.lab)), mutant.caughtBy[0]!);
     const host = new InProcessHost();
     try {
