@@ -43,11 +43,12 @@ const USES: readonly (readonly [words: string, says: RegExp])[] = [
   [`snapshot ${EVENTS}/three-servers.top ${EVENTS}/on-the-way.events`, /13 tokens/],
   ['mapreduce LICENSE --workers 1', /^software \d+$/m],
   ['soak log --seeds 2', /\n26 passed, 0 failed\n$/],
+  ['mutants --steps terms.ts --sample 1000', /^terms\.ts +1 +1 +1$/m],
   ['hand-in log --out FOLDER/hand-in.zip', /8 of 8/],
   ['unpack FOLDER/hand-in.zip', /\bfiles\b/],
 ];
 /** These commands read stdin or start programs that print, so each needs its own process. */
-const ALONE = /^(play|quiz|hunt|coverage|run|mapreduce|hand-in) /;
+const ALONE = /^(play|quiz|hunt|coverage|run|mapreduce|mutants|hand-in) /;
 /** tests/kit/runtime/cluster-check.long.spec.ts starts it with such a folder. */
 const TESTED_ELSEWHERE = ['cluster'];
 
