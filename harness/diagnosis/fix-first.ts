@@ -71,7 +71,10 @@ async function nameOneOfSeveral(
   const repairable = [...new Set(repairs.map(({suspect}) => suspect))];
   if (repairable.length === 1) return describeFunction(repairable[0]!, repairs, inquiry);
   const named = await describeFunction(culprits[0]!, [], inquiry);
-  return {...named, isUnsure: true, otherPlaces: culprits.slice(1, PLACES_MAX).map(functionPlace)};
+  const otherPlaces = culprits.slice(1, PLACES_MAX).map(functionPlace);
+  const hasHelpers = [...withHelpers(culprits.slice(0, 1))]
+    .some(helper => !culprits.includes(helper) && inquiry.hasRun(helper));
+  return {...named, isUnsure: true, otherPlaces, ...hasHelpers && {remark: OR_A_HELPER}};
 }
 
 async function nameTestedFunction(inquiry: Inquiry): Promise<FunctionToFix | undefined> {

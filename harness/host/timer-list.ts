@@ -115,5 +115,6 @@ function wholeOf(delayMs: number): number {
 
 function refuseNoFunction(callback: unknown): void {
   if (typeof callback === 'function') return;
-  throw new TypeError(`a timer needs a function to call, and not ${String(callback)}`);
+  throw new TypeError(`a timer needs a function to call, and not ${String(callback)}. ` +
+    'Write () => f() in place of f()');
 }

@@ -10,7 +10,7 @@
  */
 import {headingOf} from '../scenario/outcome';
 import type {LabName, ScenarioResult} from '../scenario/outcome';
-import {cutAtWord} from '../world/text-layout';
+import {wrap} from '../world/text-layout';
 import type {CodeReader} from './code-quote';
 import type {Paint} from './look';
 import {paintFor, tidy} from './look';
@@ -35,7 +35,7 @@ export interface LabReportOptions extends PrintOptions {
   readonly isSummary?: boolean;
   /** Whether some tests were picked. Each of them keeps its line. */
   readonly isSelection?: boolean;
-  /** Whether the first failure is also named at once, in one line. */
+  /** Whether the first failure is also named at once. */
   readonly hasNews?: boolean;
   readonly write: (text: string) => void;
   /** What is tested and who said so: 'reference (from package.json)'. */
@@ -105,7 +105,8 @@ export class LabReport {
     this.isFailureTold = verdict === 'failed';
     this.start();
     const text = this.clean(`${NEWS_LABELS[verdict]}: ${title}`);
-    this.write([cutAtWord(text, WIDTH, this.clean('…'))]);
+    const [first = '', ...rest] = text.length <= WIDTH ? [text] : wrap(text, WIDTH - 2);
+    this.write([first, ...rest.map(line => `  ${line}`)]);
   }
 
   /** Prints lines at once, ahead of the results that are held back. */

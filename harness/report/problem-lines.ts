@@ -62,11 +62,13 @@ export function briefProblemLines(
 export function allProblemLines(
   {problems, short, fixFirst}: ExplainedProblems, options: ProblemOptions,
 ): readonly string[] {
+  const hasFixFirst = fixFirst?.kind === 'earlier lab';
   return problems.flatMap((problem, position) => {
     const [told, ...others] = problem.failures;
     const quote = options.quotes?.ofFailures.get(told);
     const lines = [
-      ...problemHeading(problem, position + 1, options), ...failureLines(told, {...options, quote}),
+      ...problemHeading(problem, position + 1, options),
+      ...failureLines(told, {...options, quote, hasFixFirst}),
     ];
     if (others.length > 0) lines.push('', '  The same rule broke in:');
     for (const other of others) {
@@ -128,9 +130,9 @@ function problemHeading({harm, failures}: Problem, number: number, look: Look): 
 function briefFailureLines(
   {problems, short, fixFirst}: ExplainedProblems, options: ProblemOptions, linesMax: number,
 ): readonly string[] {
-  const hasSuspect = fixFirst?.kind === 'function';
+  const hasFixFirst = fixFirst !== undefined;
   const quote = options.quotes?.ofFailures.get(problems[0]!.failures[0]);
-  const brief = {...options, hasSuspect, quote, linesAtMost: linesMax - 1};
+  const brief = {...options, hasFixFirst, quote, linesAtMost: linesMax - 1};
   if (short !== undefined) {
     const lines = failureLines(short.result, {...brief, ...short.options});
     if (lines.length <= linesMax) return lines;

@@ -49,8 +49,8 @@ export interface FailureOptions extends QuoteLook {
   readonly replayCommand?: string;
   /** A short story of this failure, which replaces the last steps. */
   readonly story?: readonly string[];
-  /** True if the report names a function at its end, so that "Code" is not needed. */
-  readonly hasSuspect?: boolean;
+  /** True if the report ends with a function or an earlier lab to fix. That replaces "Code". */
+  readonly hasFixFirst?: boolean;
 }
 
 /** How the first line of each kind of failure begins; the kit's tests hold every check to it. */
@@ -292,7 +292,7 @@ class FailureWriter {
 
   /** One below the other, in the order in which they run: no stack. */
   private places(most: number): string[] {
-    if (this.options.hasSuspect === true) return [];
+    if (this.options.hasFixFirst === true) return [];
     const places = (this.report.parts.places ?? []).slice(0, most);
     return places.map((place, position) => (
       `${position === 0 ? this.paint.bold('Code    ') : '        '}` +

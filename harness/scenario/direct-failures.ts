@@ -7,6 +7,7 @@ import type {CaseStory, Mismatch} from '../guests/direct/case-run';
 import type {DirectTest} from '../guests/direct/direct-test';
 import {LabFailure} from '../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
+import {counted} from '../world/text-layout';
 
 export const DIRECT_TEST: RuleId = 'direct-test';
 
@@ -56,7 +57,8 @@ function storyFacts(story: CaseStory | undefined): readonly Fact[] {
   const facts = state.map((what, position) => ({who: position === 0 ? 'State' : '', what}));
   const earlier = calls.slice(0, -1);
   const shown = earlier.slice(-EARLIER_CALLS_MAX);
-  if (shown.length < earlier.length) shown.unshift(`${earlier.length - shown.length} more calls`);
+  const hiddenCount = earlier.length - shown.length;
+  if (hiddenCount > 0) shown.unshift(counted(hiddenCount, 'earlier call'));
   if (shown.length > 0) facts.push({who: 'Before', what: shown.join('; ')});
   if (calls.length > 0) facts.push({who: 'Call', what: calls.at(-1)!});
   return facts;

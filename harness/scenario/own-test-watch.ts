@@ -107,7 +107,7 @@ export class OwnTestWatch {
     const call = [...this.openCalls].find(({isAwaited}) => !isAwaited);
     if (call === undefined) return;
     throw this.failureOf(call, {
-      does: `does not wait for ${call.verb}`,
+      does: `does not wait for ${call.verb}(…)`,
       advice: `write await before ${call.owner}.${call.verb}`,
     });
   }

@@ -81,7 +81,8 @@ export class Trace {
   waitsFor(what: string, atMs: number): () => void {
     const sequence = this.count - 0.5;
     return () => {
-      const text = `times out waiting for: ${what}`;
+      // A comma at the end is there for the failure's sentence, which goes on.
+      const text = `begins to wait for: ${what.replace(/,$/, '')}`;
       const next = this.kept.findIndex(step => step.sequence > sequence);
       this.kept.splice(next === -1 ? this.kept.length : next, 0, {
         sequence, atMs, kind: 'act', text, act: {kind: 'wait', what},

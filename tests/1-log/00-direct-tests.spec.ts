@@ -8,5 +8,5 @@ import {lab} from '../../harness/scenario';
 import {directTests} from '../../harness/scenario/direct-tests';
 
 lab(1, 'log', () => {
-  directTests({log: '§5.3'});
+  directTests({log: '§5.3', readers: '§5.3'});
 });

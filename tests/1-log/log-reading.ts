@@ -9,7 +9,7 @@ import type {Json, LogEntry} from '#raft';
 import type {Answer, Operation} from '../../harness/guests/scripted/script';
 import {patternOf} from '../../harness/world/broken-rule';
 import {LabFailure} from '../../harness/world/lab-failure';
-import type {Fact} from '../../harness/world/lab-failure';
+import type {Fact, FailureParts} from '../../harness/world/lab-failure';
 import {printCode, printTermsCode} from './log-code';
 import {diagnose} from './log-diagnosis';
 import {draw, firstDifference, isSame, jsonOf} from './log-notation';
@@ -47,6 +47,8 @@ export function readingOf(count: number, extent: Extent): readonly Operation[] {
   return [
     asked('entriesFrom', 1), ...entries,
     ...questionsAbout([], count, extent).map(question => question.operation),
+    // This answer only explains a failure: see `changedByReading`.
+    asked('entriesFrom', 1),
   ];
 }
 
@@ -68,6 +70,35 @@ export function judgeReading({answers, entries, extent, change}: {
   }
   if (wrong !== -1) throw diagnose({held: together, wanted: entries, change});
   judgeQuestions(questionsAbout(entries, entries.length, extent), answers.slice(1 + count));
+}
+
+/** Returns a failure if the log had these entries when a reading began, and others at its end. */
+export function changedByReading(
+  answers: readonly Answer[], entries: readonly LogEntry[], extent: Extent,
+): LabFailure | undefined {
+  const [before, after] = [valueIn(answers[0]!), valueIn(answers.at(-1)!)];
+  if (!Array.isArray(before) || !Array.isArray(after)) return undefined;
+  if (firstDifference(before, entries) !== -1 || firstDifference(after, entries) === -1) {
+    return undefined;
+  }
+  const byIndex = [
+    `for (let index = 1; index <= ${entries.length + BEYOND}; index++) {`,
+    '  log.entryAt(index); log.termAt(index); log.entriesFrom(index);',
+    '}',
+  ];
+  return disagreement({
+    form: 'after reading',
+    claim: 'RaftLog changed while it was only read — reading must not change the log.',
+    facts: [
+      {who: 'entriesFrom(1) at first', what: draw(before)},
+      {who: 'after more reading', what: draw(after)},
+    ],
+    code: [
+      'log.entriesFrom(1); log.lastIndex; log.lastTerm;', ...extent === 'whole' ? byIndex : [],
+      ...codeOfList(after, entries),
+    ],
+    why: {source: '§5.3', text: 'A leader reads the same entries again for each follower.'},
+  });
 }
 
 function judgeQuestions(questions: readonly Question[], answers: readonly Answer[]): void {
@@ -113,6 +144,10 @@ function asked(method: string, index: number): Operation {
   return {call: method, on: 'log', arguments: [index]};
 }
 
+function disagreement(parts: Omit<FailureParts, 'kind' | 'rule'>): LabFailure {
+  return new LabFailure({kind: 'contract', rule: 'methods-of-the-log-agree', ...parts});
+}
+
 function methodsDiffer(
   method: string, answer: Answer, read: readonly unknown[], entries: readonly LogEntry[],
 ): LabFailure {
@@ -121,16 +156,16 @@ function methodsDiffer(
   const isList = 'value' in answer && Array.isArray(answer.value);
   const facts: Fact[] = [
     {who: method, what: isList ? draw(read) : shownAnswer(answer)},
-    {who: other, what: `${draw(entries)}, which is correct`},
+    {who: other, what: `${draw(entries)}, as expected`},
     {who: 'difference', what: `index ${position + 1}: ${detail(read[position])} instead of ` +
       `${detail(entries[position])}`},
   ];
-  return new LabFailure({
-    kind: 'contract', rule: 'methods-of-the-log-agree', form: patternOf(method), facts,
+  return disagreement({
+    form: patternOf(method), facts,
     code: isList
       ? codeOfList(read, entries) : printCode(`log.${method}`, jsonAt(entries, position)),
     claim: `RaftLog returned a wrong result for ${method} — it must agree with ${other}, which ` +
-      'is correct.',
+      'gave the expected entries.',
     why: {
       source: '§5.3',
       text: 'A leader sends the entries that entriesFrom returns. If they are off by one, ' +

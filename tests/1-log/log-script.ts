@@ -21,7 +21,7 @@ import type {StepCode} from './log-code';
 import {
   codeOf, entriesOf, hasAddedField, isSame, jsonOf, places, positionOf, withoutAddedFields,
 } from './log-notation';
-import {codeAsking, judgeReading, readingOf} from './log-reading';
+import {changedByReading, codeAsking, judgeReading, readingOf} from './log-reading';
 import type {Change, Extent} from './log-reading';
 import {
   badlyRefused, shown, shownAnswer, unexpectedThrow, wrongAnswer, wrongValue,
@@ -219,14 +219,18 @@ export class LogScript {
       operations, code: [],
       get shows() { return printCode('log.entriesFrom(1)', jsonOf(entries)); },
       judge: answers => {
-        const thrownAt = answers.findIndex(answer => 'threw' in answer);
+        const thrownAt = answers.slice(0, -1).findIndex(answer => 'threw' in answer);
         if (thrownAt !== -1) {
           showing(
             () => codeAsking(operations[thrownAt]!, entries),
             () => this.mustNotThrow(answers[thrownAt]!, questionOf(operations[thrownAt]!)),
           );
         }
-        judgeReading({answers, entries, extent, change});
+        try {
+          judgeReading({answers, entries, extent, change});
+        } catch (error) {
+          throw changedByReading(answers, entries, extent) ?? error;
+        }
       },
     });
   }

@@ -12,6 +12,7 @@ const TASK_DONE = `${COORDINATOR}.taskDone`;
 export const tests = [
   directCase({
     step: 3, name: 'direct-first-task', calls: WORKER_STARTED,
+    alsoCalls: [`${COORDINATOR}.startJob`],
     title: 'workerStarted gives the worker a map task that nobody has',
     why: 'No worker may be idle while a task waits.',
   }, run => {
@@ -60,7 +61,7 @@ export const tests = [
   }),
 
   directCase({
-    step: 3, name: 'direct-wakes-workers', calls: TASK_DONE,
+    step: 3, name: 'direct-wakes-workers', calls: TASK_DONE, alsoCalls: [WORKER_STARTED],
     title: 'taskDone gives reduce tasks to all free workers after the last map task',
     why: 'A waiting worker sends no message. It gets a task only if the coordinator thinks of it.',
   }, run => {

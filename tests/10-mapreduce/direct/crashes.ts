@@ -35,7 +35,7 @@ export const tests = [
   }),
 
   directTest({
-    step: 4, name: 'direct-overdue', calls: ON_TICK,
+    step: 4, name: 'direct-overdue', calls: ON_TICK, alsoCalls: [WORKER_STARTED],
     title: 'onTick gives every overdue task to a free worker, and none to its silent worker',
     why: 'A worker that stays down never answers. Only the timeout gets its task done.',
   }, [['map 0', 'map 1'], ['reduce 0', 'reduce 1']], async (run, tasks) => {
@@ -51,7 +51,7 @@ export const tests = [
   }),
 
   directCase({
-    step: 4, name: 'direct-patience', calls: ON_TICK,
+    step: 4, name: 'direct-patience', calls: ON_TICK, alsoCalls: [WORKER_STARTED],
     title: 'onTick leaves a task with its worker for ten seconds, while another task waits',
     why: 'Until then the worker counts as healthy. The time begins when it gets the task.',
   }, async run => {
@@ -66,7 +66,7 @@ export const tests = [
   }),
 
   directTest({
-    step: 4, name: 'direct-not-yet-overdue', calls: ON_TICK,
+    step: 4, name: 'direct-not-yet-overdue', calls: ON_TICK, alsoCalls: [WORKER_STARTED],
     title: 'onTick does not make a task wait again before its ten seconds are over',
     why: "Otherwise a healthy worker's task runs twice, while a task that is really lost waits.",
   }, ['W1', 'W2'], async (run, restarted) => {
@@ -81,7 +81,7 @@ export const tests = [
   }),
 
   directTest({
-    step: 4, name: 'direct-overdue-once', calls: ON_TICK,
+    step: 4, name: 'direct-overdue-once', calls: ON_TICK, alsoCalls: [WORKER_STARTED],
     title: 'onTick makes an overdue task wait once, and not again on every tick',
     why: 'Once another worker has the task, that worker has ten seconds too. Other tasks go first.',
   }, [
@@ -104,7 +104,7 @@ export const tests = [
   }),
 
   directCase({
-    step: 4, name: 'direct-comes-back', calls: WORKER_STARTED,
+    step: 4, name: 'direct-comes-back', calls: WORKER_STARTED, alsoCalls: [ON_TICK],
     title: 'workerStarted gives a task to a worker that restarts after its timeout',
     why: 'A worker that has just started is free, whatever happened before.',
   }, async run => {

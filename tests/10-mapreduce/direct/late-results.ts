@@ -76,6 +76,7 @@ export const tests = [
 
   directCase({
     step: 5, name: 'direct-finished-not-lost', calls: `${COORDINATOR}.workerStarted`,
+    alsoCalls: [TASK_DONE],
     title: 'workerStarted does not hand out a lost task that another worker has finished',
     why: 'A finished task is never run again.',
   }, async run => {
@@ -87,6 +88,7 @@ export const tests = [
 
   directCase({
     step: 5, name: 'direct-finished-not-overdue', calls: `${COORDINATOR}.onTick`,
+    alsoCalls: [TASK_DONE],
     title: 'onTick does not hand out an overdue task that another worker has finished',
     why: 'A finished task is never run again.',
   }, async run => {

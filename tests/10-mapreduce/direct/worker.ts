@@ -31,7 +31,7 @@ export const tests = [
   }),
 
   directTest({
-    step: 2, name: 'direct-map-places', calls: `${FILE}.runMap`,
+    step: 2, name: 'direct-map-places', calls: `${FILE}.runMap`, alsoCalls: [`${FILE}.partitionOf`],
     title: 'runMap puts each pair into the partition that partitionOf names, and keeps their order',
     why: 'A reduce task gets the values of a key in the order in which job.map returned them.',
   }, [1, 3, 8], (run, reduces) => {

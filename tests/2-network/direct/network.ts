@@ -20,8 +20,38 @@ export const tests = [
     run.expect('typeof endpoint.send', typeof endpoint?.send, 'function');
   }),
 
+  directTest<Json>({
+    step: 2, name: 'direct-own-messages', calls: 'network.receive',
+    alsoCalls: ['network.send', 'network.createEndpoint'],
+    title: 'receive returns only the messages for its own server, each once',
+  }, ['a', null], (run, message) => {
+    const tested = new TestedNetwork(run);
+    const sender = tested.createEndpoint('S1');
+    const receiver = tested.createEndpoint('S2');
+    const bystander = tested.createEndpoint('S3');
+    tested.send(sender, 'S2', message);
+    tested.send(sender, 'S2', message);
+    run.expect('the list of arrivals', tested.collect(bystander, 0), []);
+    const arrival = {message, atMs: 0};
+    run.expect('the list of arrivals', tested.collect(receiver, 0), [arrival, arrival]);
+  }),
+
+  directCase({
+    step: 2, name: 'direct-oldest-first', calls: 'network.receive', alsoCalls: ['network.send'],
+    title: 'receive returns the oldest waiting message first',
+    why: 'Messages with the same link and delay must arrive in the order sent.',
+  }, run => {
+    const tested = new TestedNetwork(run);
+    const sender = tested.createEndpoint('S1');
+    const receiver = tested.createEndpoint('S2');
+    for (const message of ['a', 'b', 'c']) tested.send(sender, 'S2', message);
+    const messages = tested.collect(receiver, 0).map(({message}) => message);
+    run.expect('the list of messages', messages, ['a', 'b', 'c']);
+  }),
+
   directCase({
     step: 2, name: 'direct-delay-range', calls: 'network.send',
+    alsoCalls: ['network.setDelay', 'network.receive'],
     title: 'send draws each delay in whole milliseconds, from delayMsMin to delayMsMax',
     why: 'Both ends belong to the range. options.random() can be 0, but it is never 1.',
   }, run => {
@@ -39,8 +69,10 @@ export const tests = [
 
   directCase({
     step: 2, name: 'direct-delay-changes', calls: 'network.send',
+    alsoCalls: ['network.setDelay', 'network.receive'],
     title: 'send uses the delay that is set when it is called, which is 0 ms at first',
-    why: 'A new delay applies only to later messages, so these can overtake earlier ones.',
+    why: 'A new delay applies only to later messages, so these can overtake earlier ones. ' +
+      'Messages with the same delay arrive in the order sent.',
   }, run => {
     const tested = new TestedNetwork(run);
     const sender = tested.createEndpoint('S1');
@@ -75,23 +107,8 @@ export const tests = [
     run.expect('the list of arrivals', tested.collect(receiver, 10), [{message: 'a', atMs: 0}]);
   }),
 
-  directTest<Json>({
-    step: 2, name: 'direct-own-messages', calls: 'network.receive',
-    title: 'receive returns only the messages for its own server, each once',
-  }, ['a', null], (run, message) => {
-    const tested = new TestedNetwork(run);
-    const sender = tested.createEndpoint('S1');
-    const receiver = tested.createEndpoint('S2');
-    const bystander = tested.createEndpoint('S3');
-    tested.send(sender, 'S2', message);
-    tested.send(sender, 'S2', message);
-    run.expect('the list of arrivals', tested.collect(bystander, 0), []);
-    const arrival = {message, atMs: 0};
-    run.expect('the list of arrivals', tested.collect(receiver, 0), [arrival, arrival]);
-  }),
-
   directCase({
-    step: 5, name: 'direct-heal-keeps-delay', calls: 'network.heal',
+    step: 5, name: 'direct-heal-keeps-delay', calls: 'network.heal', alsoCalls: ['network.cutOff'],
     title: 'heal keeps the delay, the endpoints and the messages on their way',
     why: 'heal takes back the cuts, and nothing else.',
   }, run => {

@@ -68,7 +68,7 @@ export const tests = [
   }),
 
   directCase({
-    step: 4, name: 'direct-busy-heartbeats', calls: BEGAN,
+    step: 4, name: 'direct-busy-heartbeats', calls: BEGAN, alsoCalls: [APPENDED],
     title: 'leadershipBegan starts heartbeats that repeat lost entries only after rpcTimeoutMs',
     why: 'Until then the follower is busy, and gets only server.sendHeartbeat. After that time ' +
       'the entries are sent again, which makes it busy again.',

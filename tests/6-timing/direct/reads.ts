@@ -190,7 +190,7 @@ export const tests = [
   }),
 
   directTest({
-    step: 5, name: 'direct-reads-ended', calls: ENDED,
+    step: 5, name: 'direct-reads-ended', calls: ENDED, alsoCalls: [READ],
     title: 'leadershipEnded resolves every waiting read to false',
     why: 'Otherwise these clients wait forever. A read may be waiting for this round, for the ' +
       'next one, or for the state machine.',

@@ -109,6 +109,7 @@ export const tests = [
 
   directTest({
     step: 6, name: 'direct-client-ignores', calls: 'kv-client.receive',
+    alsoCalls: ['kv-client.KvClient'],
     title: 'KvClient.receive ignores results with another serial or another clientId',
     why: 'Such results answer an operation that is over, or one from before a restart.',
   }, [{serial: 1}, {clientId: 'an earlier life'}], async (run, changes) => {
@@ -125,6 +126,7 @@ export const tests = [
 
   directCase({
     step: 6, name: 'direct-client-hint', calls: 'kv-client.receive',
+    alsoCalls: ['kv-client.KvClient'],
     title: 'KvClient.receive asks the named leader at once, and the client stays with it',
     why: 'Otherwise every operation begins with a refusal or a pause.',
   }, async run => {
@@ -167,6 +169,7 @@ export const tests = [
 
   directCase({
     step: 6, name: 'direct-client-pauses', calls: 'kv-client.receive',
+    alsoCalls: ['kv-client.KvClient'],
     title: 'KvClient.receive pauses if refusals name no leader, and then asks again',
     why: 'An election is under way. A client that never pauses floods the servers.',
   }, async run => {

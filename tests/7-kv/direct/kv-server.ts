@@ -71,6 +71,7 @@ const requestTests = [
 
   directCase({
     step: 3, name: 'direct-write-answered', calls: 'kv-server.apply',
+    alsoCalls: ['kv-server.handleRequest'],
     title: 'KvServer.apply answers each waiting write with the outcome of its own entry',
   }, async run => {
     const raft = newLeader(run);
@@ -108,6 +109,7 @@ const requestTests = [
 
   directCase({
     step: 3, name: 'direct-follower-applies', calls: 'kv-server.apply',
+    alsoCalls: ['kv-server.handleRequest'],
     title: 'KvServer.apply gives every write to the store, even on a follower, and skips null',
     why: 'No request waits on a follower, but it may be the next leader.',
   }, async run => {
@@ -120,7 +122,7 @@ const requestTests = [
   }),
 
   directCase({
-    step: 3, name: 'direct-read', calls: 'kv-server.handleRequest',
+    step: 3, name: 'direct-read', calls: 'kv-server.handleRequest', alsoCalls: ['kv-server.apply'],
     title: 'handleRequest waits for raft.read(), and only then reads the store',
     why: 'Until raft.read() resolves, the store may lack writes that other clients have seen.',
   }, async run => {
@@ -159,7 +161,7 @@ const requestTests = [
   }),
 
   directCase({
-    step: 3, name: 'direct-retry', calls: 'kv-server.handleRequest',
+    step: 3, name: 'direct-retry', calls: 'kv-server.handleRequest', alsoCalls: ['kv-server.apply'],
     title: 'handleRequest answers a retry with the first outcome, and a new serial with a new one',
     why: 'The first answer may have been lost, so the client needs it again.',
   }, async run => {
@@ -290,6 +292,7 @@ const snapshotTests = [
 
   directTest({
     step: 7, name: 'direct-server-restores', calls: 'kv-server.restore',
+    alsoCalls: ['kv-server.apply'],
     title: 'KvServer.restore replaces the keys and the sessions, even if no key is left',
     why: 'This server never sees the entries that the snapshot covers.',
   }, [
@@ -313,6 +316,7 @@ const snapshotTests = [
 
   directCase({
     step: 7, name: 'direct-snapshot-index', calls: 'kv-server.apply',
+    alsoCalls: ['kv-server.restore'],
     title: 'KvServer.apply gives takeSnapshot the index of the last entry in the saved state',
     why: 'After a restore, the entries after that index are applied. With another index, an ' +
       'entry is applied twice or never.',

@@ -84,7 +84,8 @@ function operationTest(
   {name, title}: Pick<DirectHead, 'name' | 'title'>,
   rows: readonly {before: string | null; does: KvOperation; outcome: KvOutcome; after: unknown}[],
 ): DirectTest {
-  return directTest({step: 2, name, title, calls: 'kv-store.apply'}, rows, (run, row) => {
+  const head = {step: 2, name, title, calls: 'kv-store.apply', alsoCalls: ['kv-store.read']};
+  return directTest(head, rows, (run, row) => {
     const values = row.before === null ? {y: 'other'} : {x: row.before, y: 'other'};
     run.given(`a store with ${asCode(values)}`);
     const store = createStore(run);
@@ -167,7 +168,7 @@ const operationTests = [
   ]),
 
   directTest({
-    step: 2, name: 'direct-any-key', calls: 'kv-store.apply',
+    step: 2, name: 'direct-any-key', calls: 'kv-store.apply', alsoCalls: ['kv-store.read'],
     title: 'KvStore.apply and read accept any string as a key',
     why: 'A plain object already has properties such as constructor. A Map has no such keys.',
   }, ODD_KEYS, (run, key) => {
@@ -181,7 +182,7 @@ const operationTests = [
 
 const sessionTests = [
   sessionTest({
-    step: 2, name: 'direct-same-serial', calls: 'kv-store.apply',
+    step: 2, name: 'direct-same-serial', calls: 'kv-store.apply', alsoCalls: ['kv-store.read'],
     title: 'KvStore.apply returns the first outcome for a repeated serial, and changes nothing',
     why: 'A client that gets no answer asks again, so its command can be in the log twice. ' +
       'null, false and 0 are outcomes too.',
@@ -195,7 +196,7 @@ const sessionTests = [
   }),
 
   sessionTest({
-    step: 2, name: 'direct-earlier-serial', calls: 'kv-store.apply',
+    step: 2, name: 'direct-earlier-serial', calls: 'kv-store.apply', alsoCalls: ['kv-store.read'],
     title: 'KvStore.apply changes nothing for a serial below the last one of that client',
     why: 'A late copy of an old command would undo what the client has written since.',
   }, [{early: 1, last: 2}, {early: 9, last: 10}, {early: 1, last: 50}], (run, {early, last}) => {
@@ -210,7 +211,7 @@ const sessionTests = [
   }),
 
   directTest<readonly Applied[]>({
-    step: 2, name: 'direct-new-command', calls: 'kv-store.apply',
+    step: 2, name: 'direct-new-command', calls: 'kv-store.apply', alsoCalls: ['kv-store.read'],
     title: 'KvStore.apply performs a later serial, another client\'s, and one without a session',
     why: 'Each client counts for itself. Its reads never reach the log, so serials can have gaps.',
   }, [
@@ -223,6 +224,7 @@ const sessionTests = [
 
   sessionTest({
     step: 2, name: 'direct-known-outcome', calls: 'kv-store.outcomeOf',
+    alsoCalls: ['kv-store.apply'],
     title: 'KvStore.outcomeOf returns the outcome of a client\'s last command',
     why: 'null, false and 0 are outcomes too. Only undefined means "not applied yet".',
   }, OUTCOMES, (run, {operation, outcome}) => {
@@ -234,6 +236,7 @@ const sessionTests = [
 
   directTest({
     step: 2, name: 'direct-unknown-outcome', calls: 'kv-store.outcomeOf',
+    alsoCalls: ['kv-store.apply'],
     title: 'KvStore.outcomeOf returns undefined for a command that has not been applied',
     why: 'Any other result counts as an outcome, so the command would never be performed.',
   }, [
@@ -280,6 +283,7 @@ function restoreInNewStore(run: CaseRun, data: Json): Store {
 const snapshotTests = [
   directTest({
     step: 7, name: 'direct-restore-keys', calls: 'kv-store.snapshot',
+    alsoCalls: ['kv-store.restore'],
     title: 'KvStore.snapshot returns plain JSON, from which restore brings back every key',
     why: 'A snapshot is sent and stored as JSON text. A Map becomes {} on the way, and a plain ' +
       'object cannot hold every key.',
@@ -292,6 +296,7 @@ const snapshotTests = [
 
   sessionTest({
     step: 7, name: 'direct-restore-sessions', calls: 'kv-store.snapshot',
+    alsoCalls: ['kv-store.restore'],
     title: 'KvStore.snapshot includes the sessions, and restore brings them back',
     why: 'Without the sessions, a server that restores a snapshot performs a retry again.',
   }, OUTCOMES, (run, {operation, outcome}) => {
@@ -306,6 +311,7 @@ const snapshotTests = [
 
   directTest({
     step: 7, name: 'direct-restore-replaces', calls: 'kv-store.restore',
+    alsoCalls: ['kv-store.snapshot'],
     title: 'KvStore.restore forgets all keys and sessions, even if the snapshot is empty',
     why: 'A key that is not in the snapshot was deleted by an entry that this server never sees.',
   }, [

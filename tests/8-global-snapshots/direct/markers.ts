@@ -53,7 +53,7 @@ export const tests = [
   }),
 
   directTest({
-    step: 2, name: 'direct-last-marker', calls: RECEIVE_MARKER,
+    step: 2, name: 'direct-last-marker', calls: RECEIVE_MARKER, alsoCalls: [START_SNAPSHOT],
     title: 'receiveMarker finishes when a marker has come from each server in linksFrom',
     why: 'Tokens can be under way on an incoming link until its marker arrives. The first marker ' +
       'counts too.',
@@ -71,6 +71,7 @@ export const tests = [
 
   ...[START_SNAPSHOT, RECEIVE_MARKER].map(calls => directCase({
     step: 2, name: calls === START_SNAPSHOT ? 'direct-start-tokens' : 'direct-marker-tokens', calls,
+    alsoCalls: calls === START_SNAPSHOT ? [RECEIVE_MARKER] : [],
     title: `${calls.split('.')[1]} records the tokens that the server has at its cut`,
     why: 'The server goes on sending. A later value of server.tokens lacks what it has sent since.',
   }, async run => {

@@ -29,6 +29,7 @@ export const tests = [
 
   directCase({
     step: 5, name: 'direct-second-start', calls: `${FILE}.startSnapshot`,
+    alsoCalls: [`${FILE}.receiveMarker`],
     title: 'startSnapshot begins a second snapshot without disturbing the first',
     why: 'Each snapshot has its own cut and its own markers.',
   }, async run => {
@@ -63,6 +64,7 @@ export const tests = [
 
   directCase({
     step: 5, name: 'direct-in-each', calls: `${FILE}.receiveToken`,
+    alsoCalls: [`${FILE}.receiveMarker`],
     title: 'receiveToken records a message for each snapshot that still waits for that link',
     why: 'A message can be under way for one snapshot, for several, or for none.',
   }, async run => {

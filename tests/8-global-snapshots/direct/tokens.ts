@@ -56,7 +56,7 @@ export const tests = [
   }),
 
   directCase({
-    step: 3, name: 'direct-records', calls: RECEIVE_TOKEN,
+    step: 3, name: 'direct-records', calls: RECEIVE_TOKEN, alsoCalls: [`${FILE}.receiveMarker`],
     title: 'receiveToken records each message that arrives after the cut, the oldest first',
     why: "A message from before the cut counts as the server's own tokens. A later one was " +
       'under way.',
@@ -71,7 +71,7 @@ export const tests = [
   }),
 
   directTest({
-    step: 3, name: 'direct-open-links', calls: RECEIVE_TOKEN,
+    step: 3, name: 'direct-open-links', calls: RECEIVE_TOKEN, alsoCalls: [`${FILE}.receiveMarker`],
     title: 'receiveToken records a message only if the marker of its link has not arrived',
     why: "A message that follows the marker left after the sender's cut, so the sender counts it.",
   }, [true, false], async (run, isStarter) => {

@@ -29,6 +29,7 @@ export const tests = [
 
   directCase({
     step: 2, name: 'direct-reports-again', calls: 'paxos/paxos.handlePrepare',
+    alsoCalls: ['paxos/paxos.handleAccept'],
     title: 'handlePrepare reports the accepted proposal to every later ballot',
     why: 'The value that handleAccept has stored may be chosen, so each proposer must hear of it.',
   }, run => {

@@ -41,6 +41,7 @@ export const tests = [
 
   directTest({
     step: 5, name: 'direct-restores-promise', calls: RESTORE,
+    alsoCalls: ['paxos/paxos.handlePrepare', 'paxos/paxos.handleAccept'],
     title: 'restore brings back the latest promise',
     why: 'The records must hold every promise, including one that was made by accepting.',
   }, ['by a Prepare', 'by an Accept'], (run, promised) => {
@@ -54,6 +55,7 @@ export const tests = [
 
   directTest({
     step: 5, name: 'direct-restores-proposal', calls: RESTORE,
+    alsoCalls: ['paxos/paxos.handlePrepare', 'paxos/paxos.handleAccept'],
     title: 'restore brings back the latest accepted proposal',
     why: 'The proposal must survive, even if later records are only about promises.',
   }, [[], [5], [5, 6]], (run, laterBallots) => {

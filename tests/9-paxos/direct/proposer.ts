@@ -73,6 +73,7 @@ const numberTests = [
 
   directTest({
     step: 3, name: 'direct-above-refusal', calls: 'paxos/paxos.receiveRefused',
+    alsoCalls: [START_BALLOT],
     title: 'receiveRefused remembers the highest ballot that a refusal has named',
     why: 'startBallot has to read that number and go above it, or it is refused again.',
   }, [[101], [101, 62], [62, 101]], (run, refusals) => {
@@ -85,7 +86,7 @@ const numberTests = [
 
 const promiseTests = [
   directTest({
-    step: 3, name: 'direct-majority-promises', calls: RECEIVE_PROMISED,
+    step: 3, name: 'direct-majority-promises', calls: RECEIVE_PROMISED, alsoCalls: [START_BALLOT],
     title: 'receivePromised returns an Accept when more than half of the servers have promised',
     why: 'Each server counts once, even if its promise arrives twice. A ballot has one value, so ' +
       'later promises change nothing.',
@@ -134,7 +135,7 @@ const acceptanceTests = [
   }),
 
   directTest({
-    step: 3, name: 'direct-learn-value', calls: RECEIVE_ACCEPTED,
+    step: 3, name: 'direct-learn-value', calls: RECEIVE_ACCEPTED, alsoCalls: [RECEIVE_PROMISED],
     title: "receiveAccepted announces the ballot's value, which need not be the wanted one",
     why: 'The acceptors have accepted the value of the Accept. An empty text is a value too.',
   }, ['milk', ''], (run, value) => {
@@ -166,7 +167,7 @@ const acceptanceTests = [
 /** No late message arrives in these, so only what the previous ballot left can make them fail. */
 const newBallotTests = [
   directCase({
-    step: 3, name: 'direct-forgets-promises', calls: START_BALLOT,
+    step: 3, name: 'direct-forgets-promises', calls: START_BALLOT, alsoCalls: [RECEIVE_PROMISED],
     title: 'startBallot forgets the promises of the previous ballot',
     why: 'If state.promises is not emptied, old promises count towards the new majority.',
   }, run => {
@@ -178,7 +179,7 @@ const newBallotTests = [
   }),
 
   directCase({
-    step: 3, name: 'direct-forgets-value', calls: START_BALLOT,
+    step: 3, name: 'direct-forgets-value', calls: START_BALLOT, alsoCalls: [RECEIVE_PROMISED],
     title: 'startBallot forgets the value of the previous ballot',
     why: 'If state.value is not reset, the new ballot seems to have its value already.',
   }, run => {
@@ -192,7 +193,7 @@ const newBallotTests = [
   }),
 
   directCase({
-    step: 3, name: 'direct-forgets-accepts', calls: START_BALLOT,
+    step: 3, name: 'direct-forgets-accepts', calls: START_BALLOT, alsoCalls: [RECEIVE_ACCEPTED],
     title: 'startBallot forgets who accepted the previous ballot',
     why: 'If state.accepts is not emptied, old acceptances count towards the new majority.',
   }, run => {

@@ -132,6 +132,60 @@ describe('the failure of a direct test', () => {
   }
 });
 
+describe('a mistake that shows in another function of its step', () => {
+  const ENTRY_AT = 'return this.entries[this.positionOf(index)];';
+  const TERM_AT = 'this.entries[this.positionOf(index)]?.term';
+  const LAST_TERM = 'this.entries.at(-1)?.term';
+  const SPLICES = ['slice(this.positionOf(index));', 'splice(this.positionOf(index));'] as const;
+
+  /** Each row has a lab, the wrong function, and the edits. */
+  const NAMED_FIRST: readonly (readonly [string, string, Draft['edits']])[] = [
+    ['1', 'entriesFrom', {'log.ts': [SPLICES]}],
+    ['1', 'entryAt', {'log.ts': [[ENTRY_AT, 'return this.entries.splice(index - 1, 1)[0];']]}],
+    ['1', 'termAt', {'log.ts': [
+      [TERM_AT, 'this.entries[index]?.term'], [LAST_TERM, 'this.termAt(this.lastIndex)'],
+    ]}],
+    ['2', 'receive', {'network.ts': [['this.arrived.shift()', 'this.arrived.pop()']]}],
+  ];
+  for (const [lab, name, edits] of NAMED_FIRST) {
+    it(`is looked for in ${name} first`, async () => {
+      const selects = (test: ScenarioDefinition): boolean =>
+        isDirect(test) && !test.name.includes('long');
+
+      expect((await blame({lab, edits, selects})).name).to.equal(name);
+    });
+  }
+
+  it('has that function among the suspects, if only the other one shows it', async () => {
+    const found = await blame({
+      lab: '9', selects: ({name}) => name === 'direct-reports-again',
+      edits: {'paxos/paxos.ts': [['state.accepted = {ballot, value};', '']]},
+    });
+
+    expect([found.place, ...found.otherPlaces ?? []].join()).to.include('handleAccept');
+  });
+
+  it('may be in a function that the first suspect calls', async () => {
+    const found = await blame({
+      lab: '1', selects: ({name}) => name === 'direct-lastterm',
+      edits: {'log.ts': [[TERM_AT, '1'], [LAST_TERM, 'this.termAt(this.lastIndex)']]},
+    });
+
+    expect(found.remark).to.include('a function that it calls');
+  });
+
+  it('gets code that includes the reading which changed the log', async () => {
+    const subject = layOver({id: 'splices', change: 'splices', edits: {'log.ts': [SPLICES]}});
+    const host = new InProcessHost();
+    const test = registry.find(findNamed('1').lab, 'conflict-1');
+    const {shown} = await resultOf(test, {subject, host, explain: false});
+    await host.close();
+
+    expect(shown.failure!.parts.claim).to.include('reading must not change the log');
+    expect(shown.failure!.parts.code!.at(-2)).to.match(/^log\.entriesFrom\(1\);/);
+  });
+});
+
 describe('a direct test that was not selected', () => {
   it('names the function, if it belongs to the same step or an earlier one', async () => {
     const found = await blame({

@@ -76,6 +76,6 @@ describe('the timers of a box', () => {
   it('refuse what is no function', () => {
     const callback = JSON.parse('"log"') as () => void;
     expect(() => timers.set(callback, [], {nowMs: 0, delayMs: 1}))
-      .to.throw(TypeError, 'a timer needs a function to call, and not log');
+      .to.throw(TypeError, 'a timer needs a function to call, and not log. Write () => f()');
   });
 });

@@ -84,6 +84,13 @@ describe('a direct test', () => {
     ]);
   });
 
+  it('counts the earlier calls that it leaves out', async () => {
+    const edit: Edit = ['network.ts', 'this.arrived.shift()', 'this.arrived.pop()'];
+    const [result] = await run('2', ['direct-delay-changes'], edit);
+    const before = result!.shown.failure!.parts.facts!.find(({who}) => who === 'Before');
+    expect(before!.what).to.match(/^1 earlier call; /);
+  });
+
   for (const stop of ['throw new Error(\'no\')', 'while (term > 0) state.role = state.role']) {
     it(`shows the call that did not return: ${stop}`, async () => {
       const edit: Edit = ['terms.ts', FOLLOWS, `${FOLLOWS} if (term === 10) ${stop};`];

@@ -49,7 +49,7 @@ describe('the mistake of a hint', () => {
         const failure = await firstFailure(unit, number, subject);
         expect(failure?.kind).to.be.oneOf(['contract', 'safety', 'progress']);
         if (blames === undefined) return;
-        expect(failure?.functions, failure?.claim).to.eql([file.replace(/ts$/, blames)]);
+        expect(failure?.functions?.[0], failure?.claim).to.equal(file.replace(/ts$/, blames));
       });
     }
   }

@@ -9,7 +9,7 @@ export interface HintedMistake {
   /** A part of the hint's summary on the lab's page. */
   readonly hint: string;
   readonly edits: readonly Edit[];
-  /** A direct test of the hint's step fails first, and names this function. */
+  /** A direct test of the hint's step fails first, and this is the function that it tests. */
   readonly blames?: string;
 }
 

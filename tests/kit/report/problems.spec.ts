@@ -153,6 +153,20 @@ describe('a brief report', () => {
       .and.not.include('Next:');
   });
 
+  for (const brief of [true, false]) {
+    it(`points at no code of this lab if an earlier one fails, with brief: ${brief}`, () => {
+      const fixFirst = {kind: 'earlier lab', ...findNamed('1')} as const;
+      expect(printed(ALL, {}, {brief})).to.include(OTHER_PLACE);
+      expect(printed(ALL, {explained: {problems: findProblems(ALL), fixFirst}}, {brief}))
+        .to.not.include(OTHER_PLACE);
+    });
+  }
+
+  it('begins with the whole title of the first test that fails', () => {
+    const title = `${'a long title '.repeat(8)}and its end`;
+    expect(printed([{...STALLS, title}])).to.match(/^A test fails: .*\n {2}.*and its end$/m);
+  });
+
   it('shows a story in place of the steps, unless it is too long', () => {
     const result = safetyStory();
     const withStory = (length: number) => {

@@ -32,7 +32,7 @@ const SHOWN = [
   [7, 'c-K16-refused-means-not-done', 'the request, by C1', /KvRequest #2 .* \(C1\)$/m],
   [7, 'c-K1-no-duplicate-detection', 'both applies',
     /applied index \d+ (append.*)\n[^]*applied index \d+ \1/, 'unreliable'],
-  [9, 'P-waits-long', 'the lost request and the wait', /cut off\) Prepare[^]*times out waiting/],
+  [9, 'P-waits-long', 'the lost request and the wait', /cut off\) Prepare[^]*begins to wait/],
   [10, 'C-any-late-result-frees', 'both tasks and the copy', /do map 3\n[^]*\(again[^]*do map 28/],
   [12, 'W-forgets-its-vote', 'both votes and the crash',
     /S3 ← S1 .*RequestVote[^]*S3 crashes[^]*S3 ← S2 .*RequestVote/, 'forgotten-vote'],

@@ -30,7 +30,7 @@ const MISTAKES: readonly (readonly [body: string, says: string, lab?: number])[]
   [' > cluster.partition("S1", "S2")', 'it takes lists'],
   [` > cluster.checkOneLeader()\n${ONE}`, 'write await before cluster.checkOneLeader'],
   [' > const leader = cluster.checkOneLeader()\ncluster.isolate(leader)', 'write await before'],
-  [`${LEADER} > cluster.one("x", {servers: 3})`, 'write await before cluster.one'],
+  [`${LEADER} > cluster.one("x", {servers: 3})`, 'for one(…) — write await before cluster.one'],
   [' > await cluster.restart("S1")', 'S1 is up already'],
   [' > cluster.disconnect("S1")', 'disconnect is not a function'],
   [`const leader = ${LEADER} > cluster.expectRole(leader, "follower")`, 'Would correct servers'],
