@@ -207,7 +207,7 @@ function testPrints(places: BothPlaces): void {
 
 function testLabs(places: BothPlaces): void {
   itAtFullSize('runs a failure\'s code, and keeps the earlier scratch file', async () => {
-    const log = `${LOG}\nRaftLog.prototype.append = () => 77;`;
+    const log = LOG.replace('?? this.lastIncludedTerm', '?? -77');
     const student = await places.visit('lab-1/2', {'log.ts': log, 'scratch.ts': '// my notes'});
     await student.press('See it yourself');
     expect((await readRun(student)).text).to.include('77').and.include('kept as a version');

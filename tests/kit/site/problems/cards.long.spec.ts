@@ -196,7 +196,7 @@ function testLog(shared: Shared): void {
   it('shows the logs in place of a picture, and runs the failure in the console', async () => {
     const {student, student: {page}} = shared;
     await student.openLab('lab-1/2');
-    await student.paste(mutated('log.ts', 'Of(index)]?.term', 'Of(index) + 1]?.term'));
+    await student.paste(mutated('log.ts', '?? this.lastIncludedTerm', '?? -1'));
     await student.sees('#problem-tab', 'Problem 1');
     expect(await page.isVisible('#picture')).to.equal(false);
     expect(await page.isVisible('#evidence dl')).to.equal(true);
