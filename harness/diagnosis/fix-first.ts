@@ -57,6 +57,9 @@ async function conclude(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
   const unselected = await nameByUnselectedTest(inquiry);
   if (unselected !== undefined) return unselected;
   if (inquiry.problem[0]!.directFailure === undefined) return nameSuspects(inquiry);
+  // A loop may be stopped in a function that it only calls, so the stack is not evidence enough.
+  const looping = inquiry.problem[0]!.isEndless === true ? await nameSuspects(inquiry) : undefined;
+  if (looping !== undefined) return looping;
   const culprits = await listPossibleCulprits(inquiry);
   return culprits.length > 1 ? nameOneOfSeveral(culprits, inquiry) : nameTestedFunction(inquiry);
 }

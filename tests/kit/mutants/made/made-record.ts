@@ -75,6 +75,7 @@ function textsOfTests(lab: string): readonly string[] {
   return ['tests', 'tests/hidden'].map(folder => path.join(root, folder, folderOf(findLab(lab))))
     .filter(folder => fs.existsSync(folder))
     .flatMap(folder => fs.readdirSync(folder, {recursive: true, encoding: 'utf8'}).sort()
-      .filter(file => file.endsWith('.ts'))
+      // Direct tests are not graded, so they catch nothing here.
+      .filter(file => file.endsWith('.ts') && !file.startsWith(`direct${path.sep}`))
       .map(file => fs.readFileSync(path.join(folder, file), 'utf8')));
 }
