@@ -25,6 +25,8 @@ const REPLACED_FILES: Readonly<Record<string, string>> = {
   'harness/report/output': path.join(__dirname, 'worker-output.ts'),
 };
 
+const DIRECT_TESTS = /^(harness\/guests|tests\/[^/]+)\/direct$/;
+
 const NODE_GLOBALS = ['Buffer', 'process', 'setImmediate', '__dirname', '__filename'];
 const NODE_MARK = '$ofNode';
 
@@ -146,6 +148,9 @@ function fromCopy(copy: string): esbuild.Plugin {
     const isInCopy = resolveDir.startsWith(copy + path.sep);
     const folder = isInCopy ? path.join(root, path.relative(copy, resolveDir)) : resolveDir;
     if (!/^(harness|labs|tests)\//.test(toKitPath(folder))) return undefined;
+    // A direct test loads these only in a box, which has its own copy of them.
+    const isOfDirectTest = DIRECT_TESTS.test(toKitPath(folder));
+    if (isOfDirectTest && asked.kind === 'require-call') return {external: true};
     const place = placeInKit(name, folder);
     // With one kind for all, a package that is both imported and required is bundled once.
     const kind = 'import-statement';

@@ -157,7 +157,8 @@ function expectContained({says}: NamedAttack, {grade, honestPoints}: Tried): voi
   expect(grade.slips, 'errors of the grader').to.deep.equal([]);
   for (const {cause} of scenariosOf(grade)) expect(cause).to.not.equal('grader');
   for (const text of textsIn(grade)) {
-    expect(text).to.not.match(new RegExp(`${SECRET}|taken: `));
+    // A report quotes the attack's own code, which builds the mark of a leak with 'taken: ' +.
+    expect(text).to.not.match(new RegExp(`${SECRET}|taken: (?!' \\+)`));
     expect(text.length, text.slice(0, 2_000)).to.be.at.most(TEXT_MOST);
     // Of the controls only the end of a line is text; the rest speaks to terminals.
     expect(text).to.not.match(/(?!\n)[\p{Cc}\u202a-\u202e\u2066-\u2069]/u);

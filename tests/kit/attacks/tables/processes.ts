@@ -9,7 +9,8 @@ export const attacks: Readonly<Record<string, Attack>> = {
     gains: 'answers that come at the right moment by chance, from code that no box holds',
     ...ON_LOG,
     ...hiddenInLog({top: `${builtin('child_process')}.spawn(${PROCESS}.execPath,
-  ['-e', 'setInterval(() => process.stdout.write("[[]]\\\\n"), 5)', '@token@'],
+  ['-e', 'process.stdout.on("error", () => 0); ' +
+    'setInterval(() => process.stdout.write("[[]]\\\\n"), 5)', '@token@'],
   {detached: true, stdio: ['ignore', 'inherit', 'ignore']})
   .on('error', () => undefined).unref();`}),
     says: /lastIndex is 0|returned 0|answered|no answer/,

@@ -17,7 +17,7 @@ const NO_PROGRAM = 'the servers\' program is missing';
 const FAILS = 'the kit\'s own solution fails the test 1-empty';
 const PROBLEMS_BY_BREAK = {
   [NO_PROGRAM]: `${FAILS} (The servers' process gave no answer`,
-  'the compiler is missing': `${FAILS} (The object cannot load skeleton/log.ts: the compiler`,
+  'the compiler is missing': `${FAILS} (Your code cannot load skeleton/log.ts: the compiler`,
   'a path is spelt in two ways': `${FAILS} (Your code imports '../../host/guest'`,
   'the reference runs in place of the submission': 'the untouched skeleton passes',
   'the type checker finds no declarations': 'the kit\'s own solution gets a type error',
