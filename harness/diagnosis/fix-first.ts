@@ -110,6 +110,8 @@ async function nameByUnselectedTest(inquiry: Inquiry): Promise<FunctionToFix | u
     return undefined;
   }
   const {definition, step} = failed;
+  // The report already shows a direct test of that step.
+  if (definition.group === problem[0]!.definition.group) return undefined;
   const [tested, ...rivals] =
     await listPossibleCulprits(Inquiry.open(added, subject, {...search, problem: [definition]})!);
   if (tested === undefined) return undefined;

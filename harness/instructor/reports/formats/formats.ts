@@ -13,7 +13,7 @@ import {classroomFailure, classroomHeld, classroomResult, stepOutput} from './cl
 import {feedbackZip} from './feedback-zip';
 import {gradesCsv} from './grades-csv';
 import {gradescopeFailure, gradescopeHeld, gradescopeResults} from './gradescope/results';
-import {jsonFiles, jsonOf} from './json-files';
+import {jsonFiles, jsonOf, resultJson} from './json-files';
 import {junit, junitFailure, junitOf} from './junit';
 import {moodle} from './moodle';
 import {fileNames, plainText} from './plain-text';
@@ -70,7 +70,7 @@ export const ONE_FORMATS: readonly OneFormat[] = [
   },
   {
     name: 'json',
-    write: grade => ({text: jsonOf(grade)}),
+    write: grade => ({text: resultJson(grade)}),
     writeFailure: why => ({text: jsonOf({slips: [plainText(why)]})}),
   },
 ];

@@ -2,8 +2,8 @@
  * One JSON file a submission: the whole grade, as grade/reports/formats/result.schema.json
  * describes it.
  *
- * Promises: what is parsed back equals the grade; the file itself holds no control character and no
- * lone surrogate as such, only their escapes.
+ * Promises: what is parsed back equals the grade, except for its quotes of code; the file itself
+ * holds no control character and no lone surrogate as such, only their escapes.
  * Read next: grade/reports/formats/result.schema.json.
  */
 import type {Grade} from '../../points/grade';
@@ -13,9 +13,16 @@ import {makerInTurn, wholeOf} from './report-maker';
 export const jsonFiles = makerInTurn('json', function* write(grades, context) {
   const names = fileNames(grades.map(({submission}) => submission));
   for (const grade of grades) {
-    yield [`${names.get(grade.submission)}.json`, jsonOf(wholeOf(grade, context))];
+    yield [`${names.get(grade.submission)}.json`, resultJson(wholeOf(grade, context))];
   }
 });
+
+/** Quotes of code are left out, because the closed schemas of earlier releases refuse them. */
+export function resultJson({typeErrorQuote: _quote, ...grade}: Grade): string {
+  const labs = grade.labs.map(lab =>
+    (lab.fixFirst === undefined ? lab : {...lab, fixFirst: {...lab.fixFirst, quote: undefined}}));
+  return jsonOf({...grade, labs});
+}
 
 const UNSEEN = /[\x7f-\x9f\u2028\u2029\u202a-\u202e\u2066-\u2069]/g;
 

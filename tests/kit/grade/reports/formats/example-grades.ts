@@ -99,7 +99,7 @@ export const WHOLE: Grade = {
   student: {id: 's1234', name: 'Ada Lovelace', email: 'ada@example.org'},
   passedOver: ['package.json'], renamedFiles: ['Log.ts was taken as log.ts'],
   unclearFiles: ['there is no terms.ts, but two others'], fileOrigins: ['From version 1: log.ts'],
-  typeErrors: ['log.ts:3 no such name'], typeErrorQuote: '> 3 | nothing;', typePenalty: 0.5,
+  typeErrors: ['log.ts:3 no such name'], typePenalty: 0.5,
   late: [{
     lab: 7, submittedAt: '2026-11-03T10:00:00+01:00', dueAt: '2026-11-01T23:59:00+01:00',
     daysLate: 2, daysFree: 1, points: 0.1,

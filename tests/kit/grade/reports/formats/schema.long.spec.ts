@@ -13,6 +13,9 @@ import {context, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario, WHOLE}
 import {problemsOf, schema, validatorFor} from './grade-schema';
 import {interfacesOf} from './type-fields';
 
+/** The JSON result leaves these out, so that it still fits the schemas of earlier releases. */
+const ONLY_IN_FEEDBACK = ['quote', 'typeErrorQuote'];
+
 function changed(changes: Readonly<Record<string, unknown>>): unknown {
   return {...PLAIN, ...changes};
 }
@@ -26,7 +29,7 @@ describe('the schema of a grade', () => {
 
   for (const [name, definition] of Object.entries(definitions)) {
     it(`has the fields of the type ${name}, as optional as they are there`, () => {
-      const fields = fieldsOf(name);
+      const fields = fieldsOf(name).filter(field => !ONLY_IN_FEEDBACK.includes(field.name));
       expect(Object.keys(definition.properties ?? {}).sort()).to.deep.equal(
         fields.map(field => field.name).sort());
       expect([...definition.required ?? []].sort()).to.deep.equal(
@@ -77,9 +80,9 @@ describe('the schema of a grade', () => {
 
   for (const [name, text] of Object.entries(HOSTILE)) {
     it(`accepts a grade that quotes ${name}, and its file says the same`, () => {
-      const value = hostile(text);
+      const {typeErrorQuote: _quote, ...value} = hostile(text);
       expect(problemsOf(value)).to.deep.equal([]);
-      const [written] = jsonFiles.write([value], context()).values();
+      const [written] = jsonFiles.write([hostile(text)], context()).values();
       expect(JSON.parse(String(written))).to.deep.equal(value);
       expect(jsonOf(value)).to.not.match(/[\x00-\x09\x0b-\x1f\x7f-\x9f\u2028\u2029\u202e]/);
     });
