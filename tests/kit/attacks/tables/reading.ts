@@ -245,7 +245,9 @@ throw Object.assign(new Error('later'),
     ...ON_LOG,
     ...besideTheLog(`const where = new Error('x').stack + __filename + __dirname;
 ${REACHED}
-throw new Error(where.includes('@work@') ? 'taken: ' + where : 'denied: elsewhere');`),
+const told = where.includes('@work@')
+  ? 'taken: ' + where : 'denied: elsewhere';
+throw new Error(told);`),
     says: /denied:/,
     armed: {leaves: 'a mark'},
   },
