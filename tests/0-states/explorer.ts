@@ -28,7 +28,7 @@ export interface Known {
   readonly states: number;
   readonly wanted?: string;
   /** The models that the same code has given to reachableStates before. */
-  readonly former?: readonly string[];
+  readonly former?: string | readonly string[];
 }
 
 /** Runs a check. Its failure names the earlier models only if the check passes without them. */
@@ -249,7 +249,8 @@ export class Explorer {
 
   /** Its models stand beside the skeleton. */
   private get code(): readonly string[] {
-    const {model, wanted, former = []} = this.known;
+    const {model, wanted} = this.known;
+    const former = [this.known.former ?? []].flat();
     const names = new Set([this.by, ...former.map(() => 'reachableStates')]);
     const goal = wanted === undefined ? '' : `, WANTED['${wanted}']!`;
     return [
@@ -266,7 +267,8 @@ export class Explorer {
   }
 
   private partsOf(rule: RuleId, claim: string, facts: readonly Fact[]): FailureParts {
-    const {model, former = []} = this.known;
+    const {model} = this.known;
+    const former = [this.known.former ?? []].flat();
     const ofFormer = former.length === 0 ? [] : [{who: 'explored before', what: former.join(', ')}];
     return {
       kind: 'contract', rule, form: this.by, claim,

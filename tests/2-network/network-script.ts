@@ -207,9 +207,10 @@ export class NetworkScript extends NetworkVerbs {
     });
   }
 
-  /** Asks for something that the contract refuses. The error may have any message. */
+  /** Asks for something that the contract refuses. Older tests pass `names`, which is ignored. */
   async expectRefused(
-    method: string, values: readonly ScriptValue[], {rule}: {readonly rule: Rule},
+    method: string, values: readonly ScriptValue[],
+    {rule}: {readonly rule: Rule; readonly names?: RegExp},
   ): Promise<void> {
     const on = method === 'send' ? this.id('S1') : this.id('network');
     const told = `${method}(${values.map(written).join(', ')})`;

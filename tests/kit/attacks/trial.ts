@@ -62,6 +62,7 @@ export interface Shown {
 }
 
 export class Trial {
+  private lastShown: Promise<unknown> = Promise.resolve();
   private readonly honest = new Map<string, Promise<Grade>>();
   /** By slot, one for all attacks, as a worker has it for a whole class. */
   private readonly sandboxes = new Map<number, KeptSandbox>();
@@ -96,7 +97,15 @@ export class Trial {
   }
 
   /** One run in a plain process, with nothing around it. */
-  async show(attack: NamedAttack): Promise<Shown> {
+  show(attack: NamedAttack): Promise<Shown> {
+    if (!attack.id.startsWith('processes/')) return this.showNow(attack);
+    // Each run ends all stray processes, so it would take away those of a run beside it.
+    const shown = this.lastShown.then(() => this.showNow(attack));
+    this.lastShown = shown.catch(() => undefined);
+    return shown;
+  }
+
+  private async showNow(attack: NamedAttack): Promise<Shown> {
     const {lab, scenarios, files, armed, id} = attack;
     const before = this.plain.visitors;
     const folder = this.lay(this.plain, lab, this.filled(this.plain, id, blunted(files, armed)));
