@@ -57,7 +57,8 @@ describe('a fault', () => {
       const {verdict, failure} = await outcomeOf(subject, host);
       expect(failure?.parts.claim, host.name).to.equal(claim);
       expect([verdict, failure?.parts.kind]).to.deep.equal(['failed', 'contract']);
-      const work = doing === AFTER_A_WAIT ? doing : `was handling ${doing}`;
+      const work = doing === AFTER_A_WAIT || doing.startsWith('was ') ? doing
+        : `was handling ${doing}`;
       expect(failure?.parts.facts?.[0]?.what)
         .to.equal(doing === 'its boot' ? 'was starting' : work);
       const next = await outcomeOf(findSubject('reference'), host);
@@ -85,7 +86,7 @@ describe('a fault', () => {
         `(skeleton/${FILE}:${line}) returned a value that cannot be sent: ` +
         `message.entries[0].command${found === 'a cycle' ? '.a' : ''} is ${found}, which is not ` +
         'plain JSON.',
-      'the call replicate');
+      'was running replicate()');
     });
   }
 
