@@ -54,6 +54,10 @@ export async function unpackInto(folder: string, zip: string): Promise<readonly 
 }
 
 async function readZip(file: string): Promise<TakenZip> {
+  if (fs.existsSync(file) && fs.statSync(file).isDirectory()) {
+    throw new WrongUse(`"${file}" is no file but a folder. If a browser has unpacked your zip, ` +
+      'zip that folder again, and name the new zip');
+  }
   if (!isFile(file)) throw new WrongUse(`there is no file "${file}"`);
   try {
     return await takeZip(new BytesOnDisk(file));

@@ -1,14 +1,14 @@
 /**
- * The dialog "Files": all files, a new one, and a zip to open.
+ * The dialog "Files": all files, a new one, and a zip or folder to open.
  *
- * Read next: saved-work.ts; hand-in.ts.
+ * Read next: saved-work.ts; open-work.ts.
  */
 import {whyNameIsUngraded, whyRefused} from '../../submission/names-and-sizes';
 import type {StartData} from '../site-data';
 import {SKELETON} from './editor';
 import type {Editor} from './editor';
 import {button, closeDialog, makeTag, reportFailure, showDialog} from './elements';
-import {zipChooser} from './hand-in';
+import {drawOpenButtons} from './open-work';
 import {loadPiece} from './pieces';
 import type {SavedWork} from './saved-work';
 
@@ -27,7 +27,7 @@ export class FilesDialog {
       makeTag('div', {className: 'file-list', translate: false}, ...own),
       this.kitFiles(),
       makeTag('div', {className: 'row file-actions'},
-        this.newFileForm(), zipChooser(this.work), this.resetButton()));
+        this.newFileForm(), drawOpenButtons(this.work), this.resetButton()));
   }
 
   private open(path: string): void {

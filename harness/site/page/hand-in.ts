@@ -1,20 +1,16 @@
 /**
- * Downloads a student's work as hand-in.zip or as a backup, and opens both.
+ * Downloads a student's work as hand-in.zip or as a backup.
  *
- * Read next: ../../submission/zip-format.ts, which the command line uses too.
+ * Read next: open-work.ts; ../../submission/zip-format.ts, which the command line uses too.
  */
 import {utf8ToBytes} from '@noble/hashes/utils.js';
-import {weighArchive} from '../../submission/intake/file-tree';
 import {whyNameIsUngraded, whyRefused} from '../../submission/names-and-sizes';
 import {checksumOf, zipHandIn} from '../../submission/zip-format';
 import {counted} from '../../world/text-layout';
-import type {Answer, WorkerRequest} from '../engine/messages';
 import type {StartData, Texts} from '../site-data';
-import {button, makeTag, paragraph, reportFailure, showDialog} from './elements';
-import {loadEngine} from './engine-pieces';
+import {button, makeTag, paragraph, showDialog} from './elements';
 import type {SavedWork} from './saved-work';
-import {SealedWorker} from './sealed-worker';
-import {BACKUP_BYTES_MAX, digestEntries, unzipBackup, zipBackup} from './versions/backup-zip';
+import {digestEntries, zipBackup} from './versions/backup-zip';
 
 export function downloadHandIn(work: SavedWork, site: StartData): void {
   const texts = encodeTexts(work.texts);
@@ -50,33 +46,6 @@ export function downloadBackup(work: SavedWork): void {
   work.noteDownload();
 }
 
-export function zipChooser(work: SavedWork): HTMLElement {
-  const input = makeTag('input', {type: 'file', accept: '.zip', hidden: true});
-  input.onchange = () => {
-    const zip = input.files?.[0];
-    if (zip !== undefined) reportFailure(openHandIn(zip, work));
-  };
-  return makeTag('span', {}, button('Open a zip', () => input.click()), input);
-}
-
-export async function openHandIn(zip: File, work: SavedWork): Promise<void> {
-  try {
-    if (zip.size > BACKUP_BYTES_MAX) throw new Error('this zip is too large');
-    const bytes = new Uint8Array(await zip.arrayBuffer());
-    const backup = unzipBackup(bytes);
-    const {files, remarks} = backup ? {...backup, remarks: []} : await unpackInWorker(bytes);
-    const changed = work.replaceAll(files, 'Before a zip was opened');
-    work.versions.addMissing(backup?.versions ?? []);
-    const names = makeTag('span', {translate: false}, changed.join(', '));
-    const summary = changed.length === 0
-      ? paragraph('Changed: nothing.')
-      : paragraph('Changed: ', names, '. Any text of yours that it replaced is kept as a version.');
-    showDialog('The zip is open', summary, ...remarks.map(remark => paragraph(remark)));
-  } catch (error) {
-    showDialog('Nothing was changed', paragraph(`${zip.name}: ${(error as Error).message}.`));
-  }
-}
-
 function linkZip(name: string, zip: Uint8Array): HTMLElement {
   const href = URL.createObjectURL(new Blob([zip.slice()], {type: 'application/zip'}));
   return makeTag('a', {href, download: name, translate: false}, name);
@@ -84,25 +53,4 @@ function linkZip(name: string, zip: Uint8Array): HTMLElement {
 
 function encodeTexts(texts: Texts): Map<string, Uint8Array> {
   return new Map(Object.entries(texts).map(([name, text]) => [name, utf8ToBytes(text)]));
-}
-
-/** This worker runs no code of the student, so it needs no compiler. */
-async function unpackInWorker(zip: Uint8Array): Promise<Extract<Answer, {kind: 'unpacked'}>> {
-  weighArchive(zip.length);
-  const {engine, additions} = await loadEngine(['labs']);
-  let worker: SealedWorker<WorkerRequest, Answer> | undefined;
-  try {
-    return await new Promise((resolve, reject) => {
-      worker = new SealedWorker([engine], {
-        onAnswer(answer) {
-          if (answer.kind === 'unpacked') resolve(answer);
-          if (answer.kind === 'refused') reject(new Error(answer.reason));
-        },
-        onError: message => reject(new Error(message)),
-      });
-      worker.post({kind: 'unpack', zip, id: 1, files: {}, ...additions});
-    });
-  } finally {
-    worker?.end();
-  }
 }

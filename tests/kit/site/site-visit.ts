@@ -119,7 +119,7 @@ export class Student {
 
   async openZip(buffer: Buffer): Promise<string> {
     await this.press('Files');
-    await this.page.setInputFiles('[type=file]', {name: 'a.zip', mimeType: '', buffer});
+    await this.page.setInputFiles('[accept=".zip"]', {name: 'a.zip', mimeType: '', buffer});
     await this.sees('#dialog-title', /zip|Nothing/);
     const said = await this.page.innerText('dialog');
     await this.press('Close');

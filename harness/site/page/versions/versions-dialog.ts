@@ -6,7 +6,8 @@
 import {SKELETON} from '../editor';
 import type {Editor} from '../editor';
 import {button, closeDialog, makeTag, paragraph, showDialog} from '../elements';
-import {downloadBackup, zipChooser} from '../hand-in';
+import {downloadBackup} from '../hand-in';
+import {drawOpenButtons} from '../open-work';
 import type {SavedWork} from '../saved-work';
 import {drawDifference} from './difference-view';
 import type {StoredVersion} from './version-store';
@@ -45,7 +46,7 @@ function drawDownload(work: SavedWork): HTMLElement {
     note.textContent = describeDownload(work);
   };
   return makeTag('div', {className: 'row'},
-    button('Download all my work', download, 'primary'), zipChooser(work), note);
+    button('Download all my work', download, 'primary'), drawOpenButtons(work), note);
 }
 
 function describeDownload({downloadedMs}: SavedWork): string {

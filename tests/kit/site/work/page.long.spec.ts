@@ -1,8 +1,13 @@
 /** A student's work in a browser: slips, a cleared storage, downloads and an earlier release. */
 import {expect} from 'chai';
+import {unzipSync} from 'fflate';
 import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
 import type {Browser, BrowserContext} from 'playwright-core';
 import {readKitFile} from '../../../../harness/parts/kit-files';
+import {zipBackup} from '../../../../harness/site/page/versions/backup-zip';
+import {writeFilesInto} from '../../../../harness/system/write-files';
 import {itAtFullSize} from '../../full-size';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../../grade/reports/html/browser';
 import {builtSite} from '../built-site';
@@ -78,6 +83,26 @@ function testKeeping(visit: Visit): void {
     await student.paste(FIXED_VOTE);
     await student.press('Saved · 1 version');
     await student.sees('.version', 'Warm-up, step 1 passed');
+  });
+
+  it('in the folder that Safari has unpacked a download to', async () => {
+    const version = {kind: 'rescue', title: 'Monday', atMs: 1, texts: {'log.ts': 'old'}} as const;
+    const zip = zipBackup({files: {'log.ts': '// new'}, versions: [version]});
+    const files = Object.entries(unzipSync(zip));
+    const student = await visit('light/labs.html#lab-1/2');
+    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-work-'));
+    try {
+      writeFilesInto(folder, new Map(files.map(([name, bytes]) => [name, Buffer.from(bytes)])));
+      await student.press('Files');
+      await student.page.setInputFiles('[webkitdirectory]', folder);
+      await student.sees('dialog', /The folder is open.*Changed: log.ts.*It has 1 version/s);
+    } finally {
+      fs.rmSync(folder, {recursive: true});
+    }
+    await student.press('Close');
+    expect(await student.code()).to.equal('// new');
+    await student.press('Saved · 1 version');
+    await student.sees('.version', 'Monday');
   });
 
   itAtFullSize('in a download that another browser opens, even with a huge file', async () => {

@@ -1,0 +1,85 @@
+/**
+ * Opens a backup or a hand-in, as a zip or as the folder that Safari has unpacked it to.
+ *
+ * Read next: versions/backup-zip.ts; ../../submission/take-zip.ts, which the worker calls.
+ */
+import {weighArchive} from '../../submission/intake/file-tree';
+import {counted} from '../../world/text-layout';
+import type {Answer, WorkerRequest} from '../engine/messages';
+import {button, makeTag, paragraph, reportFailure, showDialog} from './elements';
+import {loadEngine} from './engine-pieces';
+import type {SavedWork} from './saved-work';
+import {SealedWorker} from './sealed-worker';
+import {unzipBackup} from './versions/backup-zip';
+import {BYTES_MAX, zipFolder} from './versions/zip-contents';
+
+interface Source {
+  readonly kind: 'zip' | 'folder';
+  readonly name: string;
+  readZip(): Promise<Uint8Array>;
+}
+
+export function drawOpenButtons(work: SavedWork): HTMLElement {
+  const zipInput = makeTag('input', {type: 'file', accept: '.zip', hidden: true});
+  zipInput.onchange = () => {
+    const zip = zipInput.files?.[0];
+    if (zip === undefined) return;
+    reportFailure(openWork({kind: 'zip', name: zip.name, readZip: () => readFile(zip)}, work));
+  };
+  const folderInput = makeTag('input', {type: 'file', webkitdirectory: true, hidden: true});
+  folderInput.onchange = () => {
+    const files = Array.from(folderInput.files ?? []);
+    const name = files[0]?.webkitRelativePath.split('/')[0] ?? 'The folder';
+    reportFailure(openWork({kind: 'folder', name, readZip: () => zipFolder(files)}, work));
+  };
+  return makeTag('span', {className: 'row'},
+    button('Open a zip', () => zipInput.click()), zipInput,
+    button('Open a folder', () => folderInput.click()), folderInput);
+}
+
+async function readFile(zip: File): Promise<Uint8Array> {
+  if (zip.size > BYTES_MAX) throw new Error('this zip is too large');
+  return new Uint8Array(await zip.arrayBuffer());
+}
+
+async function openWork(source: Source, work: SavedWork): Promise<void> {
+  try {
+    const zip = await source.readZip();
+    const backup = unzipBackup(zip);
+    const {files, remarks = []} = backup ?? await unpackInWorker(zip);
+    const changed = work.replaceAll(files, `Before a ${source.kind} was opened`);
+    work.versions.addMissing(backup?.versions ?? []);
+    const names = makeTag('span', {translate: false}, changed.join(', '));
+    const summary = changed.length === 0
+      ? paragraph('Changed: nothing.')
+      : paragraph('Changed: ', names, '. Any text of yours that it replaced is kept as a version.');
+    const aboutVersions = backup === undefined
+      ? 'It has no versions. Only the whole of flotilla-work has them.'
+      : `It has ${counted(backup.versions.length, 'version')}.`;
+    showDialog(`The ${source.kind} is open`,
+      summary, ...[aboutVersions, ...remarks].map(sentence => paragraph(sentence)));
+  } catch (error) {
+    showDialog('Nothing was changed', paragraph(`${source.name}: ${(error as Error).message}.`));
+  }
+}
+
+/** This worker runs no code of the student, so it needs no compiler. */
+async function unpackInWorker(zip: Uint8Array): Promise<Extract<Answer, {kind: 'unpacked'}>> {
+  weighArchive(zip.length);
+  const {engine, additions} = await loadEngine(['labs']);
+  let worker: SealedWorker<WorkerRequest, Answer> | undefined;
+  try {
+    return await new Promise((resolve, reject) => {
+      worker = new SealedWorker([engine], {
+        onAnswer(answer) {
+          if (answer.kind === 'unpacked') resolve(answer);
+          if (answer.kind === 'refused') reject(new Error(answer.reason));
+        },
+        onError: message => reject(new Error(message)),
+      });
+      worker.post({kind: 'unpack', zip, id: 1, files: {}, ...additions});
+    });
+  } finally {
+    worker?.end();
+  }
+}
