@@ -36,6 +36,8 @@ export interface SiteUnit extends Unit {
   /** The title of its page: 'Lab 5: Election'. */
   readonly name: string;
   readonly mentionsByStep: Readonly<Record<string, readonly Mention[]>>;
+  /** The width of each step's widest diagram, in characters. */
+  readonly diagramColumnsByStep: Readonly<Record<string, number>>;
   /** The part of the page's address after the #: 'lab-7a'. */
   readonly address: string;
   /** The files that a student writes in it, within the skeleton. */

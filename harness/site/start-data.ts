@@ -7,12 +7,13 @@ import type {CopyFiles} from '../instructor/handout/copy-files';
 import {SKELETON} from '../instructor/handout/next-release';
 import {kitBuild} from '../parts/build';
 import {allRecordings} from '../tutor/play/recordings';
-import {unitsOf} from '../progress/units';
+import {stepTextsIn, unitsOf} from '../progress/units';
 import type {Unit} from '../progress/units';
 import {listUsedFiles, warmUp} from '../scenario/labs';
 import {newestRelease, releaseNamedBy} from '../scenario/release-notes';
 import {GRADED_NAMES, gradedText, isInWarmUp, whyPassedOver} from '../submission/file-rule';
 import {WrongUse} from '../system/wrong-use';
+import {measureDiagrams} from './diagram-columns';
 import type {SiteCopy} from './site-copy';
 import type {SiteUnit, StartData, Texts} from './site-data';
 import {findMentionsByStep} from './step-mentions';
@@ -64,5 +65,7 @@ function toSiteUnit(unit: Unit, copy: SiteCopy): SiteUnit {
     checkedFiles: listUsedFiles([lab]),
     weights: {share, scenarios},
     mentionsByStep: findMentionsByStep(page),
+    diagramColumnsByStep:
+      Object.fromEntries(stepTextsIn(page).map(step => [step.number, measureDiagrams(step.text)])),
   };
 }

@@ -22,8 +22,6 @@ import type {SavedWork} from './saved-work';
 import type {TypeService} from './type-service';
 
 export const SKELETON = 'skeleton/';
-/** Some lines above the cursor may wrap, and some below it should be seen. */
-const SPARE_LINES = 4;
 
 const BASICS: Extension = [
   typescriptLanguage, syntaxHighlighting(classHighlighter), lineNumbers(), highlightActiveLine(),
@@ -43,6 +41,8 @@ export interface EditorPlace {
   readonly cursor: number;
   /** The first thing in sight. */
   readonly top: number;
+  /** These count before `top` if not all fits. A later one counts before an earlier one. */
+  readonly alsoInSight?: readonly number[];
 }
 
 export class Editor {
@@ -66,21 +66,16 @@ export class Editor {
   }
 
   /** The focus stays where it is. The cursor comes into sight, also if `top` then does not. */
-  async showPlace({path, cursor, top}: EditorPlace): Promise<void> {
+  async showPlace({path, cursor, top, alsoInSight = []}: EditorPlace): Promise<void> {
     const name = nameInSkeleton(path);
     if (name !== undefined && !(name in this.work.texts)) return;
     await this.open(path);
     if (this.path !== path) return;
-    const {view} = this;
-    const {doc} = view.state;
+    const {doc} = this.view.state;
     const anchor = Math.min(cursor, doc.length);
-    const first = Math.min(top, anchor);
-    const lines = doc.lineAt(anchor).number - doc.lineAt(first).number;
-    // The editor measures its own lines only at the next frame.
-    const lineHeight = parseFloat(getComputedStyle(view.scrollDOM).lineHeight);
-    const fits = (lines + SPARE_LINES) * lineHeight < view.scrollDOM.clientHeight;
-    view.dispatch({selection: {anchor}, effects: EditorView.scrollIntoView(first, {y: 'start'})});
-    if (!fits) this.scrollToCursor();
+    this.view.dispatch({selection: {anchor}});
+    this.scrollTo(Math.min(top, anchor), 'start');
+    for (const position of [...alsoInSight, anchor]) this.scrollTo(position, 'nearest');
   }
 
   showFiles(names: readonly string[]): void {
@@ -137,6 +132,14 @@ export class Editor {
     if (this.view.state.selection.main.head > 0) this.scrollToCursor();
     if (!this.tabs.includes(path)) this.tabs = [...this.tabs, path];
     byId('tabs').replaceChildren(...this.tabs.map(tab => this.createTab(tab)));
+  }
+
+  private scrollTo(position: number, y: 'start' | 'nearest'): void {
+    const {view} = this;
+    const within = Math.min(position, view.state.doc.length);
+    view.dispatch({effects: EditorView.scrollIntoView(within, {y})});
+    // The editor scrolls at the next frame, or as soon as its layout is read.
+    view.coordsAtPos(within);
   }
 
   private scrollToCursor(): void {

@@ -1,5 +1,6 @@
 /**
  * The three panes: text, code and result. Their borders can be dragged, and a phone shows one.
+ * A screen may give the whole width to its text.
  *
  * Read next: style.css.
  */
@@ -13,6 +14,13 @@ const PERCENT_BY_KEY: Readonly<Record<string, number>> =
   {ArrowLeft: -2, ArrowUp: -2, ArrowRight: 2, ArrowDown: 2};
 
 export type Pane = typeof PANES[number];
+
+export interface PaneLayout {
+  /** The text has the whole width, until something shows the code or the result. */
+  readonly isTextAlone: boolean;
+  /** The text grows to hold a diagram of this many characters, until its border is moved. */
+  readonly diagramColumns: number;
+}
 
 interface Splitter {
   /** The splitter sets the size of this pane. */
@@ -29,6 +37,15 @@ const SPLITTERS: readonly Splitter[] = [
 export function startPanes(storage: SiteStorage): void {
   for (const pane of PANES) byId(`${pane}-switch`).onclick = () => showPane(pane);
   for (const splitter of SPLITTERS) startSplitter(splitter, storage);
+}
+
+export function layOutPanes({isTextAlone, diagramColumns}: PaneLayout): void {
+  byId('panes').classList.toggle('text-alone', isTextAlone);
+  makeRoomForDiagram(diagramColumns);
+}
+
+function makeRoomForDiagram(columns: number): void {
+  byId('panes').style.setProperty('--diagram-columns', String(columns));
 }
 
 export function shownPane(): Pane {
@@ -50,8 +67,12 @@ function startSplitter({pane, usualPercent, shareAt}: Splitter, storage: SiteSto
     handle.ariaValueNow = String(Math.round(percent));
     byId('panes').style.setProperty(`--${pane}-share`, `${percent}%`);
   };
-  const keep = (wanted: number): void => {
+  const move = (wanted: number): void => {
+    if (pane === 'text') makeRoomForDiagram(0);
     resize(wanted);
+  };
+  const keep = (wanted: number): void => {
+    move(wanted);
     storage.write(key, percent);
   };
   handle.onpointerdown = event => {
@@ -60,9 +81,9 @@ function startSplitter({pane, usualPercent, shareAt}: Splitter, storage: SiteSto
   };
   handle.onpointermove = event => {
     if (!handle.hasPointerCapture(event.pointerId)) return;
-    resize(100 * shareAt(event, byId('panes').getBoundingClientRect()));
+    move(100 * shareAt(event, byId('panes').getBoundingClientRect()));
   };
-  handle.onpointerup = () => keep(percent);
+  handle.onpointerup = () => storage.write(key, percent);
   handle.ondblclick = () => keep(usualPercent);
   handle.onkeydown = event => {
     const change = PERCENT_BY_KEY[event.key];

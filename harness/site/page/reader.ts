@@ -5,6 +5,7 @@
  * files and functions lead into the editor.
  * Read next: ../lab-pages.ts, which made the HTML; steps/page-parts.ts; commands.ts.
  */
+import {countDiagramColumns} from '../diagram-columns';
 import type {StartData} from '../site-data';
 import {findSiteCommand} from './commands';
 import type {SiteCommand} from './commands';
@@ -18,6 +19,7 @@ const COMMAND = /^np[mx] /;
 /** The site runs these tests by itself. */
 const STEP_COMMAND = /^npx flotilla test \S+ --step \d+$/;
 const RUN_COMMAND = /^npx flotilla run skeleton\/(\S+\.test\.ts)$/;
+const DIAGRAM_CODE = 'pre > code:is(:not([class]), .language-text)';
 const UNLINKED_CODE = 'code:not(a *, summary *)';
 /** This is 'RaftLog.' in 'RaftLog.append'. */
 const CLASS_PREFIX = /^[A-Z]\w*\./;
@@ -43,6 +45,7 @@ export class Reader {
     for (const code of body.querySelectorAll('code')) code.translate = false;
     // A block that scrolls must be reachable by keyboard.
     for (const block of body.querySelectorAll<HTMLElement>('pre, table')) block.tabIndex = 0;
+    for (const code of body.querySelectorAll(DIAGRAM_CODE)) markDiagram(code);
     return {title: heading?.textContent ?? page, body};
   }
 
@@ -92,6 +95,13 @@ export class Reader {
     }
     return examplesByCode;
   }
+}
+
+function markDiagram(code: Element): void {
+  const columns = countDiagramColumns(code.textContent);
+  if (columns === 0) return;
+  code.parentElement!.classList.add('diagram');
+  code.parentElement!.style.setProperty('--columns', String(columns));
 }
 
 function show({title, body}: LoadedPage): void {

@@ -10,14 +10,14 @@ import {SKELETON} from '../editor';
 import type {Editor} from '../editor';
 import {byId, closeDialog, reportFailure, showNotice} from '../elements';
 import type {Actions, TestScope} from '../linked-text';
-import {showPane} from '../panes';
+import {layOutPanes, showPane} from '../panes';
 import type {ProgressPanel} from '../progress-panel';
 import {Reader} from '../reader';
 import type {SavedWork} from '../saved-work';
 import type {SiteStorage} from '../site-storage';
 import {splitPage} from './page-parts';
 import {Places} from './places';
-import {ENDING, OVERVIEW, findUnit, hasOwnTests, listScreens} from './screens';
+import {ENDING, OVERVIEW, findUnit, hasOwnTests, listScreens, needsEditor} from './screens';
 import type {Screen} from './screens';
 import {chooseTarget, listTargets} from './step-target';
 import type {Target} from './step-target';
@@ -119,10 +119,15 @@ export class Navigation {
     this.current = screen;
     document.title = `${screen.title} · ${screen.unit.name} · ${this.site.title}`;
     this.places.remember(screen);
+    // The editor needs its final width before it can scroll to a function.
+    layOutPanes({
+      isTextAlone: !needsEditor(screen),
+      diagramColumns: screen.unit.diagramColumnsByStep[screen.name] ?? 0,
+    });
     const target = chooseTarget(this.findTargets());
     const file = screen.unit.mentionsByStep[screen.name]?.[0]?.files[0];
     if (target !== undefined) this.open(target);
-    else if (file !== undefined) this.open({file, from: 0, cursor: 0});
+    else if (file !== undefined) this.openTop(file);
     // A screen without tests of its own runs those that the student needs next.
     const neededStep = this.page.progress.nextStep(screen.unit);
     const step = hasOwnTests(screen) ? screen.step?.number : neededStep;
@@ -150,8 +155,14 @@ export class Navigation {
     this.page.editor.focus();
   }
 
-  private open({file, from, cursor}: Pick<Target, 'file' | 'from' | 'cursor'>): void {
-    reportFailure(this.page.editor.showPlace({path: SKELETON + file, top: from, cursor}));
+  /** The function's comment gets the room that its signature and first statements leave. */
+  private open({file, from, signature, openingEnd, cursor}: Target): void {
+    const place = {path: SKELETON + file, top: from, cursor, alsoInSight: [openingEnd, signature]};
+    reportFailure(this.page.editor.showPlace(place));
+  }
+
+  private openTop(file: string): void {
+    reportFailure(this.page.editor.showPlace({path: SKELETON + file, top: 0, cursor: 0}));
   }
 
   private findScreen(place: string): Screen | undefined {

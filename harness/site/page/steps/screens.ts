@@ -40,6 +40,13 @@ export function hasOwnTests({name, step}: Screen): boolean {
   return step === undefined ? name === ENDING : step.greps.length > 0;
 }
 
+/** A step with nothing to write and nothing to test has no use for the editor. */
+export function needsEditor(screen: Screen): boolean {
+  if (screen.step === undefined || hasOwnTests(screen)) return true;
+  const mentions = screen.unit.mentionsByStep[screen.name] ?? [];
+  return mentions.some(({files}) => files.length > 0);
+}
+
 /** Takes every name that the command line or an earlier site has for a lab. */
 export function findUnit(units: readonly SiteUnit[], name = ''): SiteUnit | undefined {
   return units.find(({id, address, page, lab, part}) =>
