@@ -1,9 +1,10 @@
 /**
  * Finds what to fix first for the problem that a report tells: an earlier lab, or a function.
  *
- * Promises: a function is named as the one to fix only if it failed a direct test, if a trial edit
- * of it fixed all failures, or if it threw and has no rival. Otherwise it is only a suspect.
- * Read next: ranking/inquiry.ts; ranking/tested-function.ts; ranking/ranking.ts.
+ * Promises: a function is named as the one to fix only if it failed a direct test and no helper is
+ * more suspect, if trial edits of it alone fixed the failures, or if it threw and has no rival.
+ * Otherwise it is only a suspect.
+ * Read next: ranking/inquiry.ts; ranking/tested-code.ts; ranking/ranking.ts.
  */
 import {path} from '../host/surroundings';
 import {runUnselectedDirectTests} from '../runner/unselected-direct-tests';
@@ -17,16 +18,22 @@ import {withHelpers} from './ranking/evidence';
 import type {SourceFunction} from './ranking/functions';
 import {Inquiry} from './ranking/inquiry';
 import {rankSuspects} from './ranking/ranking';
-import {
-  findTestedFunction, listPossibleCulprits, testsSameFunction,
-} from './ranking/tested-function';
+import {isClass, rankTestedCode} from './ranking/tested-code';
+import {listPossibleCulprits, testsSameFunction} from './ranking/tested-function';
 import {listTestedFunctions} from './trials/avoidance';
 import {findRepairs} from './trials/repair-search';
 import type {Repair} from './trials/repair-search';
 import {suspectValues} from './values/suspect-values';
 
+interface BlamedCode {
+  /** A single suspect is the function to fix. */
+  readonly suspects: readonly SourceFunction[];
+  readonly repairs: readonly Repair[];
+  /** True if the first suspect ran a helper that is neither listed nor cleared by a trial edit. */
+  readonly hasOtherHelpers: boolean;
+}
+
 const PLACES_MAX = 3;
-const CLASS_NAME = /^[A-Z]/;
 const ONLY_A_GUESS = 'This is a guess. The mistake may also be in a function that ran before it.';
 const OR_A_HELPER = 'The mistake may also be in a function that it calls.';
 
@@ -60,40 +67,37 @@ async function conclude(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
   // A loop may be stopped in a function that it only calls, so the stack is not evidence enough.
   const looping = inquiry.problem[0]!.isEndless === true ? await nameSuspects(inquiry) : undefined;
   if (looping !== undefined) return looping;
+  const blamed = await blameTestedCode(inquiry);
+  if (blamed === undefined) return undefined;
+  const {suspects, repairs, hasOtherHelpers} = blamed;
+  const named = await describeSuspects(suspects, repairs, inquiry);
+  return hasOtherHelpers ? {...named, remark: OR_A_HELPER} : named;
+}
+
+/** A trial edit decides if it can. Otherwise the test's functions share the blame with helpers. */
+async function blameTestedCode(inquiry: Inquiry): Promise<BlamedCode | undefined> {
   const culprits = await listPossibleCulprits(inquiry);
-  return culprits.length > 1 ? nameOneOfSeveral(culprits, inquiry) : nameTestedFunction(inquiry);
-}
-
-/** The direct test needs several functions, so only a trial edit can tell which one is wrong. */
-async function nameOneOfSeveral(
-  culprits: readonly SourceFunction[], inquiry: Inquiry,
-): Promise<FunctionToFix> {
-  const editable = [...withHelpers(culprits)]
-    .filter(({file}) => culprits.some(culprit => culprit.file === file));
-  const repairs = await findRepairs(editable, inquiry, {required: inquiry.otherFailures});
+  if (culprits.length === 0) return undefined;
+  const {candidates, leaders, evidence} = await rankTestedCode(culprits, inquiry);
+  const editable = new Set([...leaders.filter(leader => !isClass(leader)), ...candidates]);
+  const repairs = await findRepairs([...editable], inquiry, {
+    required: listRequiredFailures(culprits, inquiry),
+    tested: evidence === undefined ? [] : listTestedFunctions(evidence),
+  });
   const repairable = [...new Set(repairs.map(({suspect}) => suspect))];
-  if (repairable.length === 1) return describeFunction(repairable[0]!, repairs, inquiry);
-  const named = await describeFunction(culprits[0]!, [], inquiry);
-  const otherPlaces = culprits.slice(1, PLACES_MAX).map(functionPlace);
-  const hasHelpers = [...withHelpers(culprits.slice(0, 1))]
-    .some(helper => !culprits.includes(helper) && inquiry.hasRun(helper));
-  return {...named, isUnsure: true, otherPlaces, ...hasHelpers && {remark: OR_A_HELPER}};
+  if (repairable.length === 1) return {suspects: repairable, repairs, hasOtherHelpers: false};
+  const suspects = [...new Set([...repairable, ...leaders])].slice(0, PLACES_MAX);
+  const hasOtherHelpers = [...withHelpers(suspects.slice(0, 1))]
+    .some(helper => !suspects.includes(helper) && inquiry.hasRun(helper));
+  return {suspects, repairs: [], hasOtherHelpers};
 }
 
-async function nameTestedFunction(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
-  const tested = await findTestedFunction(inquiry);
-  if (tested === undefined) return undefined;
-  // A test of a whole class does not say which method is wrong, but a trial edit may.
-  const suspected = CLASS_NAME.test(tested.name) ? await nameSuspects(inquiry) : undefined;
-  if (suspected !== undefined && suspected.isUnsure !== true) return suspected;
-  const editable = [...withHelpers([tested])];
-  const required = inquiry.otherFailures
-    .filter(failure => testsSameFunction(failure, inquiry.problem[0]!));
-  const repairs = await findRepairs(editable, inquiry, {required});
-  if (repairs.length === 1) return describeFunction(repairs[0]!.suspect, repairs, inquiry);
-  const named = await describeFunction(tested, [], inquiry);
-  const hasHelpers = editable.some(helper => helper !== tested && inquiry.hasRun(helper));
-  return hasHelpers ? {...named, remark: OR_A_HELPER} : named;
+/** If a test needs several functions, an edit of one may make up for another. It must fix all. */
+function listRequiredFailures(
+  culprits: readonly SourceFunction[], {problem, otherFailures}: Inquiry,
+): readonly Judged[] {
+  if (culprits.length > 1 || culprits.some(isClass)) return otherFailures;
+  return otherFailures.filter(failure => testsSameFunction(failure, problem[0]!));
 }
 
 /** The report does not show this test, so the remark has its command. */
@@ -112,17 +116,15 @@ async function nameByUnselectedTest(inquiry: Inquiry): Promise<FunctionToFix | u
   const {definition, step} = failed;
   // The report already shows a direct test of that step.
   if (definition.group === problem[0]!.definition.group) return undefined;
-  const [tested, ...rivals] =
-    await listPossibleCulprits(Inquiry.open(added, subject, {...search, problem: [definition]})!);
-  if (tested === undefined) return undefined;
+  const blamed =
+    await blameTestedCode(Inquiry.open(added, subject, {...search, problem: [definition]})!);
+  if (blamed === undefined) return undefined;
   const command = [
     `npx flotilla test ${labWord(definition.lab)} --id ${definition.name}`,
     ...subjectOptions(subject.named),
   ];
-  const named = await describeFunction(tested, [], inquiry);
-  const remark = `It fails a test of step ${step}: ${command.join(' ')}`;
-  if (rivals.length === 0) return {...named, remark};
-  return {...named, remark, isUnsure: true, otherPlaces: rivals.map(functionPlace)};
+  const named = await describeSuspects(blamed.suspects, [], inquiry);
+  return {...named, remark: `It fails a test of step ${step}: ${command.join(' ')}`};
 }
 
 async function nameSuspects(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
@@ -141,6 +143,14 @@ async function nameSuspects(inquiry: Inquiry): Promise<FunctionToFix | undefined
   const named = await describeFunction(first, repairs, inquiry);
   if (otherPlaces.length > 0) return {...named, isUnsure, otherPlaces};
   return isUnsure ? {...named, isUnsure, remark: ONLY_A_GUESS} : named;
+}
+
+async function describeSuspects(
+  [first, ...rivals]: readonly SourceFunction[], repairs: readonly Repair[], inquiry: Inquiry,
+): Promise<FunctionToFix> {
+  const named = await describeFunction(first!, repairs, inquiry);
+  if (rivals.length === 0) return named;
+  return {...named, isUnsure: true, otherPlaces: rivals.map(functionPlace)};
 }
 
 async function describeFunction(

@@ -33,6 +33,7 @@ export class Inquiry {
   readonly passed: Judged[];
   private failing: readonly WatchedFailure[] | undefined;
   private statements: WhatRan['statements'] = [];
+  private functions: readonly SourceFunction[] | undefined;
   private ranInTold: readonly number[] | undefined;
   private filesOfLab: readonly string[] | undefined;
   private hasLooped = false;
@@ -75,21 +76,29 @@ export class Inquiry {
     return {functions, isHarmless: told !== undefined && protectedBy(told.parts) === 'nothing'};
   }
 
-  /** Undefined if the problem does not come back, so that what ran says nothing. */
-  async gatherEvidence(): Promise<Evidence | undefined> {
+  /**
+   * Undefined if the problem does not come back, so that what ran says nothing.
+   *
+   * @param isWanted chooses among the tests that are not part of the problem.
+   */
+  async gatherEvidence(
+    isWanted: (test: Judged) => boolean = () => true,
+  ): Promise<Evidence | undefined> {
     const failing = await this.repeatProblem();
     if (failing.length === 0) return undefined;
-    const otherFailing = await this.repeatFailures(this.otherFailures.filter(mayBeShort));
-    const passing = await this.repeatPassed();
+    const otherFailures = this.otherFailures.filter(isWanted).filter(mayBeShort);
+    const otherFailing = await this.repeatFailures(otherFailures);
+    const passing = await this.repeatPassed(isWanted);
     const functions = await this.listFunctions();
     return {functions, failing, otherFailing, passing, isOfLab: file => this.isOfLab(file)};
   }
 
-  /** Lists the student's functions in the files that have been loaded. */
+  /** Lists the student's functions in the files that the problem's failures have loaded. */
   async listFunctions(): Promise<readonly SourceFunction[]> {
     await this.repeatProblem();
-    const functions = functionsOf(this.statements, file => this.helperFilesOf(file));
-    return functions.filter(({file}) => this.pathOf(file) !== undefined);
+    this.functions ??= functionsOf(this.statements, file => this.helperFilesOf(file))
+      .filter(({file}) => this.pathOf(file) !== undefined);
+    return this.functions;
   }
 
   /** Whether a function ran in the told failure. */
@@ -164,10 +173,12 @@ export class Inquiry {
     return failures;
   }
 
-  private async repeatPassed(): Promise<readonly RanStatements[]> {
+  private async repeatPassed(
+    isWanted: (test: Judged) => boolean,
+  ): Promise<readonly RanStatements[]> {
     await this.addUnselected();
     const passing: RanStatements[] = [];
-    for (const test of this.passed.filter(mayBeShort)) {
+    for (const test of this.passed.filter(isWanted).filter(mayBeShort)) {
       const run = await this.repeat(test, SHORT_EVENTS);
       if (run !== undefined) passing.push(new Set(run.ran));
     }

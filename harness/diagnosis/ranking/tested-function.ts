@@ -1,7 +1,7 @@
 /**
  * Finds the function that failed a direct test.
  *
- * Read next: ../fix-first.ts; docs/direct-tests.md.
+ * Read next: tested-code.ts; docs/direct-tests.md.
  */
 import type {Judged} from '../../scenario/diagnosis';
 import {modulesOf} from '../../scenario/subject';
@@ -14,20 +14,22 @@ import type {Inquiry} from './inquiry';
 const PLACE = /^(\S+) \((.*):(\d+)\)$/;
 
 /**
- * Returns the lab's innermost function on the stack, or else the one that the test calls. A
- * function of an earlier lab does not count, because it throws when it gets a bad argument.
+ * Finds the lab's innermost function on the stack. A function of an earlier lab does not count,
+ * because it throws when it gets a bad argument.
  */
-export async function findTestedFunction(inquiry: Inquiry): Promise<SourceFunction | undefined> {
-  return (await listPossibleCulprits(inquiry))[0];
+export async function findThrower(inquiry: Inquiry): Promise<SourceFunction | undefined> {
+  const {stack = []} = inquiry.problem[0]!.directFailure!;
+  const functions = await inquiry.listFunctions();
+  return stack.flatMap(frame => holderOf(frame, functions) ?? [])
+    .find(({file}) => inquiry.isOfLab(file));
 }
 
 /** Lists the function that threw, or else all that the test names: `calls` and `alsoCalls`. */
 export async function listPossibleCulprits(inquiry: Inquiry): Promise<readonly SourceFunction[]> {
-  const {stack = [], functions: named = []} = inquiry.problem[0]!.directFailure!;
-  const functions = await inquiry.listFunctions();
-  const thrower = stack.flatMap(frame => holderOf(frame, functions) ?? [])
-    .find(({file}) => inquiry.isOfLab(file));
+  const thrower = await findThrower(inquiry);
   if (thrower !== undefined) return [thrower];
+  const {functions: named = []} = inquiry.problem[0]!.directFailure!;
+  const functions = await inquiry.listFunctions();
   return named.flatMap(calls => findNamed(calls, functions, inquiry) ?? []);
 }
 

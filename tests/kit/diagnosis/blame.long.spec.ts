@@ -186,6 +186,48 @@ describe('a mistake that shows in another function of its step', () => {
   });
 });
 
+describe('a mistake in a helper of the tested code', () => {
+  const LACKS_STORE = ['this.values.set(key, value);', ''] as const;
+  const isOfStore = (test: ScenarioDefinition): boolean =>
+    isDirect(test) && test.title.includes('KvStore');
+  const listNames = ({place, otherPlaces = []}: FunctionToFix): readonly string[] =>
+    [place, ...otherPlaces].map(suspect => suspect.split(' ')[0]!);
+
+  it('makes it the first suspect if only failures took one of its branches', async () => {
+    const edits = {'kv-store.ts': [LACKS_STORE]};
+    const found = await blame({lab: '7c', edits, selects: isOfStore});
+
+    expect(listNames(found)).to.include('apply');
+    expect([found.name, found.isUnsure, found.line]).to.deep.equal(['perform', true, undefined]);
+  });
+
+  it('makes a method the first suspect, and keeps the tested class as the last', async () => {
+    const edits = {'driver.ts': [['this.hasUnsynced = true;', '']]} as const;
+    const found = await blame({lab: '7d', edits});
+
+    expect([found.name, found.isUnsure]).to.deep.equal(['carryOut', true]);
+    expect(listNames(found).at(-1)).to.equal('Driver');
+  });
+
+  it('names it without a line if edits of two of its lines pass the test', async () => {
+    const edits = {'timing.ts': [['sendRequestVote(voter)', 'sendRequestVote(role)']]} as const;
+    const found = await blame({lab: '6', edits});
+
+    expect(found.name).to.equal('askAgain');
+    expect(found).to.not.have.any.keys('isUnsure', 'line');
+  });
+
+  it('is found through a direct test that was not selected, too', async () => {
+    const found = await blame({
+      lab: '7c', isSelection: true, edits: {'kv-store.ts': [LACKS_STORE]},
+      selects: ({name}) => name === 'basic',
+    });
+
+    expect(found.name).to.equal('perform');
+    expect(found.remark).to.include('It fails a test of step');
+  });
+});
+
 describe('a direct test that was not selected', () => {
   it('names the function, if it belongs to the same step or an earlier one', async () => {
     const found = await blame({
