@@ -11,6 +11,8 @@ import type {HandClocks} from './hand-clocks';
 
 /** A person can follow a message that takes this long, and a round trip fits into any timeout. */
 export const TRAVEL_MS = 20;
+/** A message that has waited for a person needs this long for the rest of its way. */
+export const TRAVEL_ON_MS = 14;
 export const RUNNING = 'the cluster runs';
 
 export interface RunParts {
@@ -18,6 +20,8 @@ export interface RunParts {
   readonly clocks: HandClocks;
   /** All messages there ever were, oldest first. */
   readonly sent: readonly SentMessage[];
+  /** Gives the time at which the story let the waiting messages travel on, or 0. */
+  releasedAtMs(): number;
   /** Delivers a message, unless it has arrived or was lost. */
   deliver(message: SentMessage): void;
   /** Lets a millisecond pass on the timers that the kit lends to servers without any. */
@@ -36,7 +40,7 @@ export class FreeRun {
     for (let n = 0; n < durationMs; n++) {
       if (!world.skipTo(world.nowMs + 1)) await world.run(world.nowMs + 1);
       if (!this.isOn) this.start();
-      while ((sent[this.delivered]?.atMs ?? Infinity) <= world.nowMs - TRAVEL_MS) {
+      while (this.arrivalMs(sent[this.delivered]) <= world.nowMs) {
         this.parts.deliver(sent[this.delivered++]!);
       }
       if (!world.isQuiet) await world.run(world.nowMs);
@@ -50,6 +54,12 @@ export class FreeRun {
     this.isOn = false;
     this.parts.clocks.stop();
     this.parts.world.notice({kind: 'pace', travelMs: null});
+  }
+
+  private arrivalMs(message: SentMessage | undefined): number {
+    if (message === undefined) return Infinity;
+    const releasedAtMs = this.parts.releasedAtMs();
+    return message.atMs < releasedAtMs ? releasedAtMs + TRAVEL_ON_MS : message.atMs + TRAVEL_MS;
   }
 
   private start(): void {

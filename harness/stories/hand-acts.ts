@@ -27,8 +27,18 @@ export type HandAct =
   /** The election timeouts that the kit lends are from now on between this time and its double. */
   | {readonly kind: 'timeouts'; readonly shortestMs: number; readonly seed: number}
   | {readonly kind: 'lose all'}
-  /** Messages between two servers arrive, and so do their answers, until none is left. */
-  | {readonly kind: 'exchange'; readonly from: BoxId; readonly server: BoxId}
+  /**
+   * Messages between two servers arrive, and so do their answers, until none is left. Each round
+   * takes a millisecond.
+   */
+  | {
+    readonly kind: 'exchange'; readonly from: BoxId; readonly server: BoxId;
+    readonly roundsMax?: number;
+  }
+  /** The messages that have waited for a person go the rest of their way while the cluster runs. */
+  | {readonly kind: 'travel on'}
+  /** A rule of the model for lectures changes from now on, on crashed servers too. */
+  | {readonly kind: 'switch'; readonly rule: string; readonly isOn: boolean}
   | {readonly kind: 'cut' | 'heal'; readonly from: BoxId; readonly server: BoxId};
 
 interface Form {
@@ -70,6 +80,16 @@ export const HAND_FORMS: readonly Form[] = [
     read: ([from = '', server = '']) => ({kind: 'exchange', from, server}),
   },
   {
+    pattern: /^([A-Z]\d*) and ([A-Z]\d*) exchange messages for ([1-9]\d?) ?ms$/,
+    read: ([from = '', server = '', ms]) =>
+      ({kind: 'exchange', from, server, roundsMax: Number(ms)}),
+  },
+  {pattern: /^the messages travel on$/, read: () => ({kind: 'travel on'})},
+  {
+    pattern: /^switch (on|off) ([a-z][a-z-]*)$/,
+    read: ([position, rule = '']) => ({kind: 'switch', rule, isOn: position === 'on'}),
+  },
+  {
     pattern: /^(cut|heal) ([A-Z]\d*) and ([A-Z]\d*)$/,
     read: ([kind, from = '', server = '']) =>
       ({kind: kind === 'cut' ? 'cut' : 'heal', from, server}),
@@ -99,7 +119,12 @@ export function writeHandAct(act: HandAct): string {
     case 'run': return `run for ${act.ms} ms`;
     case 'timeouts': return `draw timeouts from ${act.shortestMs} ms up with seed ${act.seed}`;
     case 'lose all': return 'lose all messages';
-    case 'exchange': return `${act.from} and ${act.server} exchange messages`;
+    case 'exchange': {
+      const limit = act.roundsMax === undefined ? '' : ` for ${act.roundsMax} ms`;
+      return `${act.from} and ${act.server} exchange messages${limit}`;
+    }
+    case 'travel on': return 'the messages travel on';
+    case 'switch': return `switch ${act.isOn ? 'on' : 'off'} ${act.rule}`;
     case 'cut':
     case 'heal': return `${act.kind} ${act.from} and ${act.server}`;
   }
@@ -113,7 +138,7 @@ export function namesInHandAct(act: HandAct): readonly BoxId[] {
 
 const KINDS: Readonly<Record<HandAct['kind'], true>> = {
   call: true, lose: true, crash: true, start: true, ring: true, pass: true, cut: true, heal: true,
-  run: true, 'lose all': true, exchange: true, timeouts: true,
+  run: true, 'lose all': true, exchange: true, timeouts: true, 'travel on': true, switch: true,
 };
 
 export function isHandAct<A extends {readonly kind: string}>(act: A | HandAct): act is HandAct {

@@ -19,6 +19,7 @@ import {HandClocks} from './hand-clocks';
 import {
   fits, isSameScreenText, likeness, nameOfMessage, readSendingTime, screenText,
 } from './message-names';
+import {flipSwitch, hasSwitch} from './rule-switches';
 import type {AnyAct, OwnAct, StoryAct} from './story';
 import {serversIn, writeAct} from './story';
 
@@ -34,6 +35,8 @@ export interface OwnActs {
   readonly harm?: Harm | undefined;
   /** Lets a millisecond pass for servers that have no timers of their own, while they run. */
   tick?(player: StoryPlayer, world: World): Promise<void>;
+  /** Fires the timer that such a server has borrowed. */
+  ring?(server: string, player: StoryPlayer, world: World): Promise<void>;
   /** Starts a record, which grows with the run. */
   recordDamage?(): DamageRecord;
 }
@@ -104,6 +107,7 @@ export class StoryPlayer {
   timeouts: Extract<HandAct, {readonly kind: 'timeouts'}> | undefined;
   /** Counts the messages before the oldest one that may still be under way. */
   private settled = 0;
+  private releasedAtMs = 0;
   private readonly boxes: AllBoxes;
   private readonly clocks: HandClocks;
   private freeRun: FreeRun | undefined;
@@ -225,13 +229,15 @@ export class StoryPlayer {
       case 'call': world.call(act.server, act.method, JSON.parse(act.arguments) as object); break;
       case 'lose': this.lose(this.find(act)!); break;
       case 'lose all': for (const one of this.underWay) this.lose(one); break;
-      case 'exchange': await this.exchange(act.from, act.server); break;
+      case 'exchange': await this.exchange(act); break;
+      case 'travel on': this.releasedAtMs = world.nowMs; break;
+      case 'switch': flipSwitch(world, act); break;
       case 'crash':
         if (act.after === undefined) world.crash(act.server);
         else world.crashAfter(act.server, countdown(act.after));
         break;
       case 'start': world.boot(act.server); break;
-      case 'ring': await this.clocks.ring(act.server); break;
+      case 'ring': await this.ring(act.server); break;
       case 'pass': await this.clocks.pass(act.ms, () => this.arriveAll()); break;
       case 'timeouts': this.timeouts = act; break;
       case 'cut':
@@ -249,10 +255,21 @@ export class StoryPlayer {
     this.ground.world.notice({kind: 'dropped', from, to, message, sentAtMs});
   }
 
-  private async exchange(one: string, other: string): Promise<void> {
+  private async ring(server: string): Promise<void> {
+    const {world, ownActs} = this.ground;
+    if (this.hasLentTimers) await ownActs?.ring?.(server, this, world);
+    else await this.clocks.ring(server);
+  }
+
+  private get hasLentTimers(): boolean {
+    return this.ground.isUntimed === true && this.timeouts !== undefined;
+  }
+
+  private async exchange(act: Extract<HandAct, {readonly kind: 'exchange'}>): Promise<void> {
+    const {from, server, roundsMax = EXCHANGE_ROUNDS_MAX} = act;
     const isBetween = (sent: SentMessage): boolean =>
-      [one, other].includes(sent.from) && [one, other].includes(sent.to);
-    for (let round = 0; round < EXCHANGE_ROUNDS_MAX && this.underWay.some(isBetween); round++) {
+      [from, server].includes(sent.from) && [from, server].includes(sent.to);
+    for (let round = 0; round < roundsMax && this.underWay.some(isBetween); round++) {
       if (round > 0) await this.boxes.runFor(1);
       for (const sent of this.underWay.filter(isBetween)) this.arrive(sent);
       await this.boxes.now();
@@ -265,6 +282,7 @@ export class StoryPlayer {
     const {FreeRun} = require('./free-run') as typeof import('./free-run');
     this.freeRun ??= new FreeRun({
       world, clocks, sent,
+      releasedAtMs: () => this.releasedAtMs,
       tick: () => isUntimed === true ? ownActs?.tick?.(this, world) : undefined,
       deliver: one => { if (this.isUnderWay(one)) this.arrive(one); },
     });
@@ -282,7 +300,13 @@ export class StoryPlayer {
         return world.isUp(act.server) ? undefined : `because ${act.server} is down`;
       case 'crash': return world.isUp(act.server) ? undefined : `because ${act.server} is down`;
       case 'start': return world.isUp(act.server) ? `because ${act.server} is up` : undefined;
-      case 'ring': return world.timerOf(act.server) === null ? 'because none is set' : undefined;
+      case 'ring': {
+        const isSet =
+          this.hasLentTimers ? world.isUp(act.server) : world.timerOf(act.server) !== null;
+        return isSet ? undefined : 'because none is set';
+      }
+      case 'switch':
+        return hasSwitch(world, act.rule) ? undefined : 'because these servers have no such switch';
       default: return undefined;
     }
   }

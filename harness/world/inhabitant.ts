@@ -27,6 +27,6 @@ export class Inhabitant {
 
   /** @param group boxes that it knows of: all servers. */
   constructor(
-    readonly spec: BoxSpec, readonly group: readonly BoxId[], readonly disk: Disk,
+    public spec: BoxSpec, readonly group: readonly BoxId[], readonly disk: Disk,
   ) {}
 }

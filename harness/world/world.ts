@@ -67,7 +67,7 @@ export class World {
   interrupted: {readonly box: BoxId; readonly effects: readonly Effect[]} | undefined;
   private readonly work = {inputs: 0, effects: 0};
   private readonly agenda = new Agenda();
-  private readonly inhabitants: Inhabitants;
+  readonly inhabitants: Inhabitants;
   private readonly observers = new Listeners<ObserverMethods>(OBSERVED);
   private readonly observersByKind = new Map<Effect['kind'], readonly Observer[]>();
   private readonly calls = new Calls();

@@ -12,7 +12,8 @@ import type {Model} from './raft-model';
 
 type LogEnd = {readonly from: number; readonly entries: readonly LogEntry[]};
 type Ballot = Pick<Model, 'currentTerm' | 'votedFor'>;
-type Context = GuestContext<RaftMessage, {readonly rulesOff: readonly string[]}, LogEnd | Ballot>;
+type Settings = {readonly switches: Readonly<Record<string, boolean>>};
+type Context = GuestContext<RaftMessage, Settings, LogEnd | Ballot>;
 
 export function boot(context: Context): Guest<RaftMessage> {
   const me = modelFromDisk(context);
@@ -54,7 +55,7 @@ function modelFromDisk({self, servers, settings, disk}: Context): Model {
   const me: Model = {
     name: self,
     others: servers.filter(server => server !== self),
-    obeys: rule => !settings.rulesOff.includes(rule),
+    obeys: rule => settings.switches[rule]!,
     outbox: [],
     log: [], currentTerm: 0, votedFor: null,
     role: 'follower', leaderId: null, votesGranted: [], electionTimerResets: 0,
@@ -86,6 +87,10 @@ function answerCall(me: Model, method: string, given: Json): object | null | und
       me.currentTerm = term;
       me.votedFor = me.name;
       takeRole(me, 'leader', me.name);
+      return null;
+    case 'switch':
+      me.obeys = rule => (given as Settings).switches[rule]!;
+      stepModel(me, {type: 'switch'});
       return null;
     case 'inspect':
     case 'wholeState':

@@ -1,7 +1,7 @@
 /**
  * A small Raft for lectures, in which six rules can be switched off.
  *
- * Paper: Figure 2.
+ * Paper: Figure 2. A seventh switch adds the no-op of §8, which the later lectures have.
  * Does not: fit any lab. It has no timers, snapshots, reads or sessions.
  * Read next: model-program.ts, which saves the state and sends the messages.
  */
@@ -10,7 +10,7 @@ import type {Command, LogEntry, RaftMessage, ServerId} from '../../raft/messages
 export interface Model {
   readonly name: ServerId;
   readonly others: readonly ServerId[];
-  readonly obeys: (rule: string) => boolean;
+  obeys: (rule: string) => boolean;
   readonly outbox: [ServerId, RaftMessage][];
   /** Each change makes a new array. */
   log: readonly LogEntry[];
@@ -28,7 +28,7 @@ export interface Model {
 
 export type ModelInput =
   | (RaftMessage & {readonly from: ServerId})
-  | {readonly type: 'restart' | 'timeout' | 'heartbeat'}
+  | {readonly type: 'restart' | 'timeout' | 'heartbeat' | 'switch'}
   | {readonly type: 'write'; readonly command: Command};
 
 type Received<Type> = Extract<ModelInput, {readonly type: Type}>;
@@ -117,7 +117,9 @@ function vote(me: Model, input: Received<'RequestVote'>): void {
 function countVote(me: Model, voter: ServerId): void {
   if (me.role !== 'candidate' || me.votesGranted.includes(voter)) return;
   me.votesGranted = [...me.votesGranted, voter];
-  if (isMajority(me, me.votesGranted.length)) takeRole(me, 'leader', me.name);
+  if (!isMajority(me, me.votesGranted.length)) return;
+  takeRole(me, 'leader', me.name);
+  if (me.obeys('no-op')) write(me, null);
 }
 
 function write(me: Model, command: Command): void {

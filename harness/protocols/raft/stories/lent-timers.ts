@@ -36,12 +36,25 @@ export class LentTimers {
       const view = cluster.view(server);
       const timer = timersByServer.get(server);
       if (timer?.cause !== causeOf(view)) this.restart(view, timeouts);
-      else if (--timer.leftMs === 0) {
-        if (view.state.role === 'leader') await callServer(world, server, 'replicate');
-        else await this.timeOut(server);
-        this.restart(cluster.view(server), timeouts);
-      }
+      else if (--timer.leftMs === 0) await this.fire(server, timeouts);
     }
+  }
+
+  /** Runs one timer down within a millisecond, while the others stand still. */
+  async ring(server: string, timeouts: StoryPlayer['timeouts']): Promise<void> {
+    const {world} = this;
+    const {leftMs = 0} = this.timersByServer.get(server) ?? {};
+    world.notice({kind: 'clock', box: server, rate: leftMs});
+    await world.run(world.nowMs + 1);
+    world.notice({kind: 'clock', box: server, rate: 0});
+    await this.fire(server, timeouts);
+  }
+
+  private async fire(server: string, timeouts: StoryPlayer['timeouts']): Promise<void> {
+    const {world, cluster} = this;
+    if (cluster.view(server).state.role === 'leader') await callServer(world, server, 'replicate');
+    else await this.timeOut(server);
+    this.restart(cluster.view(server), timeouts);
   }
 
   private restart(view: ServerView, timeouts: StoryPlayer['timeouts']): void {

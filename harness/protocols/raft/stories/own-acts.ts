@@ -54,10 +54,18 @@ export class RaftActs implements OwnActs {
   }
 
   tick(player: StoryPlayer, world: World): Promise<void> {
+    return this.lendTimers(player, world).tick(player.timeouts);
+  }
+
+  ring(server: string, player: StoryPlayer, world: World): Promise<void> {
+    return this.lendTimers(player, world).ring(server, player.timeouts);
+  }
+
+  private lendTimers(player: StoryPlayer, world: World): LentTimers {
     const {LentTimers} = require('./lent-timers') as typeof import('./lent-timers');
     this.timers ??=
       new LentTimers(world, this.cluster, server => this.timeOut(server, player, world));
-    return this.timers.tick(player.timeouts);
+    return this.timers;
   }
 
   /** Before lab 5 a server wins at once, if those that it can reach would have elected it. */

@@ -19,10 +19,11 @@ export function modelSubject(rulesOff: readonly string[] = []): Subject {
   if (unknown !== undefined) {
     throw new WrongUse(`the model has no rule "${unknown}"; its rules are ${names.join(', ')}`);
   }
+  const switches = Object.fromEntries(names.map(name => [name, !rulesOff.includes(name)]));
   return {
     name: 'model',
     folder: path.dirname(MODEL_PROGRAM),
     isUnreadable: true,
-    box: {program: MODEL_PROGRAM, modules: {}, settings: {rulesOff}},
+    box: {program: MODEL_PROGRAM, modules: {}, settings: {switches: {...switches, 'no-op': false}}},
   };
 }
