@@ -25,28 +25,16 @@ export const FILE_TRANSPORT: Transport = {
   on: html`<button type="button" class="scripted" id="on">Step ▶</button>`,
 };
 
-interface FileOptions {
-  /** This replaces the usual script. */
-  readonly script?: string;
-  /** This is added to the usual style sheet. */
-  readonly style?: string;
-  readonly banner?: Content;
-  /** A page of the site also has the site's start script, and allows its sources. */
-  readonly site?: {readonly tag: Markup; readonly sources: string; readonly version: string};
-}
-
-export function pageAsFile(title: string, content: Content, options: FileOptions = {}): string {
-  const {script = fileScript(), style = '', banner = '', site} = options;
+export function pageAsFile(title: string, content: Content): string {
+  const script = fileScript();
   const hash = crypto.createHash('sha256').update(script).digest('base64');
-  const sources = site === undefined ? '' : ` ${site.sources}`;
-  const version = site === undefined ? '' : html` data-version="${site.version}"`;
   const policy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; " +
-    `script-src 'sha256-${hash}'${sources}`;
+    `script-src 'sha256-${hash}'`;
   return String(html`<!doctype html>
 <html lang="en"><head>${PAGE_META}
 <meta http-equiv="Content-Security-Policy" content="${constant(policy)}">
-<title>${title}</title><style>${constant(PAGE_STYLE_SHEET + style)}</style>${site?.tag ?? ''}</head>
-<body${version}>${banner}<main class="screen">${content}</main>
+<title>${title}</title><style>${constant(PAGE_STYLE_SHEET)}</style></head>
+<body><main class="screen">${content}</main>
 <script>${constant(script)}</script></body></html>
 `);
 }

@@ -1,38 +1,78 @@
 /**
- * Steps through the runs that a page holds: a failure, a saved game or a lecture.
+ * Steps through the runs that a file holds: a failure, a saved game or a lecture.
  *
- * Read next: viewer.js; file-script.js, which starts it.
+ * Read next: playback.ts; viewer.js; file-script.js, which starts it.
  */
 'use strict';
+const {Film} = require('./film');
 const {captionLines, protectNames} = require('./panels');
+const {Playback} = require('./playback');
 const {eventCaption} = require('./steps');
-const {cursorAtEvent, cursorAtTime, lastReached} = require('./timeline');
-const {Viewer, byId, prefersStills, readingMs, showRunning, targetElement} = require('./viewer');
+const {cursorAtEvent, cursorAtTime} = require('./timeline');
+const {Viewer, byId, readingSpeed, showRunning, targetElement} = require('./viewer');
 
+/** @import {Reel} from './playback' */
 /** @import {DrawnFlight} from './timeline' */
 
-/** Run looks at the speed again after this much real time. */
-const PIECE_MS = 600;
 /** While it runs, changes stay marked for this much virtual time. */
 const MARKED_MS = 30;
-/** A page that starts by itself leaves this long to read its first caption. */
-const OPENING_MS = 3_000;
+
+/**
+ * Moves the viewer of a run without stops, up to its failure.
+ * @implements {Reel}
+ */
+class FailureReel {
+  isStepping = false;
+
+  /** @param {InstanceType<typeof Viewer>} viewer */
+  constructor(viewer) {
+    this.viewer = viewer;
+  }
+
+  get hasEnded() {
+    return this.viewer.cursor.atMs >= this.viewer.state.cursor.atMs;
+  }
+
+  /** @param {number} realMs */
+  advance(realMs) {
+    const {viewer, viewer: {timeline, state: {cursor: last}}} = this;
+    const atMs = viewer.cursor.atMs + viewer.speed * realMs / 1000;
+    const sinceEvent = cursorAtTime(timeline, atMs - MARKED_MS).event;
+    viewer.cursor = atMs < last.atMs ? {...cursorAtTime(timeline, atMs), sinceEvent} : last;
+  }
+
+  /** @param {1 | -1} direction */
+  step(direction) {
+    this.viewer.stepBy(direction);
+  }
+
+  halt() {
+    this.viewer.halt();
+  }
+
+  rewind() {
+    const {viewer, viewer: {timeline}} = this;
+    viewer.cursor = cursorAtEvent(timeline, timeline.firstEvent);
+  }
+}
 
 class FilePlayer {
-  isRunning = false;
-  /** The position of the story's current stop, and the remark that is shown. */
-  stop = 0;
-  /** @type {string | undefined} */
-  caption = undefined;
+  /** @type {InstanceType<typeof Film> | undefined} */
+  film = undefined;
+  /** @type {Reel | undefined} */
+  reel = undefined;
+  /** The viewer follows the film when that has moved on from this time. */
+  shownFilmMs = 0;
+  caption = '';
+  playback = new Playback(this);
   /** @type {InstanceType<typeof Viewer>} */
   viewer = new Viewer({
-    onGrab: () => this.setRunning(false), onMoved: () => this.findStop(),
+    onGrab: () => this.playback.pause(), onMoved: () => this.followViewer(),
     onDraw: () => this.showWords(), onKey: id => this.press(id),
   });
 
-  /** Undefined on the page of a failure. */
-  get stops() {
-    return this.viewer.runs[this.viewer.shown].stops;
+  get speed() {
+    return this.film === undefined ? 1 : readingSpeed(this.viewer.speed);
   }
 
   async start() {
@@ -48,136 +88,65 @@ class FilePlayer {
       if (flight !== undefined) this.goToSending(flight);
     });
     await viewer.load();
-    this.showOpening();
+    if (viewer.runs[0]?.stops?.length > 0) this.film = new Film(viewer.runs);
+    this.reel = this.film ?? new FailureReel(viewer);
+    viewer.cursor = viewer.state.cursor;
+    this.followViewer();
+    if (viewer.state.startsRunning) this.playback.start();
     document.body.classList.add('ready');
-  }
-
-  showOpening() {
-    const {viewer} = this;
-    viewer.show(viewer.state.cursor);
-    this.findStop();
-    if (viewer.state.startsRunning && !prefersStills()) this.setRunning(true, OPENING_MS);
   }
 
   /** @param {string} id */
   press(id) {
-    if (this.viewer.timeline === undefined || byId('run') === null) return false;
-    this.setRunning(id === 'run' && !this.isRunning);
-    if (id === 'start' || id === 'end') this.jumpTo(id === 'end');
-    if (id !== 'on' && id !== 'back') return;
-    const by = id === 'on' ? 1 : -1;
-    if (this.stops === undefined) this.viewer.stepBy(by);
-    else void this.goToStop(by);
+    const {viewer, playback, film} = this;
+    if (viewer.timeline === undefined || byId('run') === null) return false;
+    if (id === 'run') return playback.toggle();
+    if (id === 'on' || id === 'back') return playback.step(id === 'on' ? 1 : -1);
+    if (film !== undefined) film.goToTime(viewer.shown, id === 'end' ? Infinity : -Infinity);
+    else if (id === 'end') viewer.cursor = viewer.state.cursor;
+    else this.reel.rewind();
+    playback.pause();
   }
 
-  /** @param {boolean} isRunning */
-  setRunning(isRunning, delayMs = 0) {
-    this.isRunning = isRunning;
-    showRunning(isRunning);
-    this.viewer.halt();
-    if (isRunning) void (this.stops === undefined ? this.runTime() : this.runStory(delayMs));
+  draw() {
+    const {viewer, film} = this;
+    showRunning(this.playback.isRunning);
+    if (film !== undefined && film.filmMs !== this.shownFilmMs) {
+      const {shot, cursor} = film.frame;
+      viewer.shown = shot.run;
+      viewer.cursor = cursor;
+      this.shownFilmMs = film.filmMs;
+    }
+    viewer.draw();
   }
 
-  findStop() {
-    const {cursor} = this.viewer;
-    this.stop = Math.max(0, lastReached(this.stops ?? [], ({atMs}) => atMs <= cursor.atMs));
-    this.showWords();
+  /** A person may choose one of several events with the same time, so the viewer stays there. */
+  followViewer() {
+    const {viewer, film} = this;
+    film?.goToTime(viewer.shown, viewer.cursor.atMs);
+    this.shownFilmMs = film?.filmMs;
+    this.draw();
   }
 
   showWords() {
-    const remark = this.stops?.[this.stop]?.remark;
-    if (remark !== undefined && remark !== this.caption) {
-      this.caption = remark;
-      byId('caption').innerHTML = String(captionLines(remark, protectNames));
-    }
-    const {timeline, cursor} = this.viewer;
+    const {film, viewer: {timeline, cursor}} = this;
     byId('step-words')?.replaceChildren(eventCaption(timeline, cursor.event));
     byId('play-at')?.replaceChildren(String(Math.floor(cursor.atMs)));
-  }
-
-  /**
-   * Goes to a neighbouring stop of a story. After its last stop comes the next ending.
-   * @param {1 | -1} by
-   */
-  goToStop(by) {
-    const {viewer} = this;
-    const isAtEdge = this.stops[this.stop + by] === undefined;
-    if (isAtEdge && viewer.runs[viewer.shown + by] === undefined) {
-      viewer.show(this.cursorsOfStop().target);
-      return Promise.resolve(false);
-    }
-    if (isAtEdge) {
-      viewer.shown += by;
-      this.stop = by > 0 ? 0 : this.stops.length - 1;
-    } else {
-      this.stop += by;
-    }
-    const {previous, target} = this.cursorsOfStop();
-    viewer.show(by < 0 || isAtEdge ? target : previous);
-    return viewer.glideToStop(target);
-  }
-
-  /** Returns the moments at which the current step of a story begins and ends. */
-  cursorsOfStop() {
-    const {stops, viewer: {timeline}} = this;
-    const {atMs} = stops[this.stop];
-    const previous = cursorAtTime(timeline, stops[this.stop - 1]?.atMs ?? atMs - 1);
-    const target = {...cursorAtTime(timeline, atMs), sinceEvent: previous.event};
-    return {previous, target};
+    if (film === undefined) return;
+    const isMoving = film.frame.isMoving && (film.isStepping || this.playback.isRunning);
+    const {caption} = isMoving ? film.frame.shot : film.shots[Math.floor(film.position)];
+    document.body.classList.toggle('moving', isMoving);
+    if (caption === this.caption) return;
+    this.caption = caption;
+    byId('caption').innerHTML = String(captionLines(caption, protectNames));
   }
 
   /** @param {DrawnFlight} flight */
   goToSending({sentEvent}) {
     const {timeline} = this.viewer;
-    this.setRunning(false);
-    this.viewer.show(cursorAtEvent(timeline, Math.max(sentEvent, timeline.firstEvent)));
-    this.findStop();
-  }
-
-  /** @param {boolean} isEnd */
-  jumpTo(isEnd) {
-    const {timeline, state: {cursor}} = this.viewer;
-    const atMs = this.stops?.at(isEnd ? -1 : 0).atMs;
-    if (atMs !== undefined) this.viewer.show(cursorAtTime(timeline, atMs));
-    else if (isEnd) this.viewer.show(cursor);
-    else this.viewer.show(cursorAtEvent(timeline, timeline.firstEvent));
-    this.findStop();
-  }
-
-  /**
-   * A story that has ended starts again.
-   * @param {number} delayMs
-   */
-  async runStory(delayMs) {
-    const {viewer} = this;
-    const lastStop = viewer.runs.at(-1).stops.at(-1);
-    if (this.stops[this.stop] === lastStop) {
-      viewer.shown = 0;
-      this.jumpTo(false);
-    }
-    if (!await viewer.wait(delayMs)) return;
-    while (this.isRunning && this.stops[this.stop] !== lastStop) {
-      if (!await this.goToStop(1)) return;
-      if (!await viewer.wait(readingMs(this.caption, viewer.speed))) return;
-    }
-    this.setRunning(false);
-  }
-
-  /** Runs up to the failure. If it is there already, it starts again at the beginning. */
-  async runTime() {
-    const {viewer, viewer: {timeline, state: {cursor: last}}} = this;
-    /** @param {number} atMs */
-    const sinceOf = atMs => cursorAtTime(timeline, atMs - MARKED_MS).event;
-    if (viewer.cursor.atMs >= last.atMs) viewer.show(cursorAtEvent(timeline, timeline.firstEvent));
-    while (viewer.cursor.atMs < last.atMs) {
-      const atMs = viewer.cursor.atMs + viewer.speed * PIECE_MS / 1000;
-      const target = atMs < last.atMs
-        ? {...cursorAtTime(timeline, atMs), sinceEvent: sinceOf(atMs)} : last;
-      const durationMs = 1000 * (target.atMs - viewer.cursor.atMs) / viewer.speed;
-      if (!await viewer.glide(target, durationMs, sinceOf)) return;
-    }
-    viewer.show(last);
-    this.setRunning(false);
+    this.playback.pause();
+    this.viewer.cursor = cursorAtEvent(timeline, Math.max(sentEvent, timeline.firstEvent));
+    this.followViewer();
   }
 }
 

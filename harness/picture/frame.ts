@@ -70,12 +70,13 @@ export function messagesAt({flights}: Timeline, cursor: Cursor): readonly Messag
   return found;
 }
 
-function progressAt({sentMs, end, heldMs}: DrawnFlight, {atMs}: Cursor): number {
+function progressAt({sentMs, end, heldMs, releasedAtMs}: DrawnFlight, {atMs}: Cursor): number {
   if (heldMs === undefined) {
     return end === undefined || end.atMs === sentMs ? RESTING
       : (atMs - sentMs) / (end.atMs - sentMs);
   }
-  const rest = heldMs === null ? RESTING : Math.min(1, (atMs - sentMs) / heldMs);
+  const startMs = releasedAtMs === undefined ? sentMs : releasedAtMs - RESTING * (heldMs ?? 0);
+  const rest = heldMs === null ? RESTING : Math.min(1, (atMs - startMs) / heldMs);
   const lastMs = end?.fate === ARRIVED ? Math.max(0, atMs + 1 - end.atMs) : 0;
   return rest + (1 - rest) * Math.min(1, lastMs);
 }

@@ -6,6 +6,7 @@
  * Read next: grid-columns.ts; state-table.ts, which takes its place in protocols without logs.
  */
 import type {Content, Markup} from '../report/markup';
+import {CONFIRMED_ROW, confirmedRow, lostEntries} from './confirmed-row';
 import {entriesByIndex, stateAt, stateBefore} from './frame';
 import {chooseColumns, isReplaced} from './grid-columns';
 import type {GridRow} from './grid-columns';
@@ -20,7 +21,14 @@ const ROW_HEIGHT_MAX = 62;
 const CELL_WIDTH = {min: 27, max: 104};
 const FIELD_SIZE = 11;
 
-export interface GridOptions extends Size {
+export interface GridExtras {
+  /** A last row shows these entries, which a leader has confirmed to the client. */
+  readonly confirmed?: readonly DrawnEntry[] | undefined;
+  /** Cells are at least this wide, if their entries have commands. */
+  readonly commandWidth?: number;
+}
+
+export interface GridOptions extends Size, GridExtras {
   /** Says whether the failure speaks of an entry. */
   readonly isBlamed?: (entry: DrawnEntry) => boolean;
 }
@@ -36,14 +44,18 @@ interface Layout {
   readonly isBlamed: (entry: DrawnEntry) => boolean;
 }
 
-export function drawGrid(timeline: Timeline, cursor: Cursor, size: Size): Markup {
+export function drawGrid(timeline: Timeline, cursor: Cursor, size: Size & GridExtras): Markup {
   const blamed = timeline.operations.filter(({isBlamed}) => isBlamed);
   const commands = new Set(blamed.flatMap(({command}) => command?.id ?? []));
-  const rows = gridRowsAt(timeline, cursor);
+  const logs = gridRowsAt(timeline, cursor);
+  const rows = size.confirmed === undefined ? logs : [...logs, confirmedRow(size.confirmed)];
   const disputed = disputedIndexes(rows);
+  const lost = lostEntries(size.confirmed ?? [], logs);
   return drawGridRows(rows, {
-    ...size, isBlamed: ({command, index, term}) => commands.has(command?.id ?? -1) ||
-      disputed.has(index) || blamed.some(one => one.index === index && one.term === term),
+    ...size,
+    isBlamed: entry => commands.has(entry.command?.id ?? -1) || disputed.has(entry.index) ||
+      lost.includes(entry) || blamed.some(({index, term}) =>
+      index === entry.index && term === entry.term),
   });
 }
 
@@ -92,7 +104,7 @@ export function drawGridRows(rows: readonly GridRow[], options: GridOptions): Ma
       class: 'gap', d: `M${tenths(left + n * cellWidth)} 2v${tenths(rows.length * rowHeight + 14)}`,
     }, tooltip('Entries are left out here.'))),
     rows.map((row, n) => element('g', {
-      id: `log-${row.name}`, class: classNames('log', row.state.look),
+      id: `log-${row.name.replace('✓ ', '')}`, class: classNames('log', row.state.look),
       transform: `translate(0 ${tenths(HEADER_HEIGHT + n * rowHeight)})`,
     }, drawLabel(row, layout), drawCells(row, layout), drawSnapshot(row, layout),
     row === leader ? '' : drawProgress(leader?.state.progress?.[row.name], layout),
@@ -100,7 +112,7 @@ export function drawGridRows(rows: readonly GridRow[], options: GridOptions): Ma
 }
 
 function layOutGrid(
-  rows: readonly GridRow[], {width, height, isBlamed = () => false}: GridOptions,
+  rows: readonly GridRow[], {width, height, commandWidth = 0, isBlamed = () => false}: GridOptions,
 ): Layout {
   const rowHeight = Math.min(ROW_HEIGHT_MAX, (height - HEADER_HEIGHT) / Math.max(1, rows.length));
   const names = Object.keys(rows[0]?.fields ?? {});
@@ -113,7 +125,9 @@ function layOutGrid(
   const entries = rows.flatMap(({log}) => [...log.values()].slice(0, 30));
   const hasLabels = entries.some(({command}) => command !== undefined);
   const indexWidths = entries.map(({index}) => textWidth(String(index), 12) + 4);
-  const narrowest = Math.max(hasLabels ? 62 : CELL_WIDTH.min, ...indexWidths);
+  const hasCommands = entries.filter(entry => entryWords(entry) !== '').length > entries.length / 2;
+  const narrowest =
+    Math.max(hasLabels ? 62 : CELL_WIDTH.min, hasCommands ? commandWidth : 0, ...indexWidths);
   const room = Math.floor((width - left - 4) / narrowest);
   const columns = chooseColumns(rows, {room: clamp(room, 2, 24), isBlamed});
   return {
@@ -124,6 +138,7 @@ function layOutGrid(
 }
 
 function rowInWords({name, state: {role, commitIndex}, log}: GridRow): string {
+  if (name === CONFIRMED_ROW) return `confirmed up to index ${commitIndex}`;
   const terms = [...log.values()].slice(0, 12).reverse().map(({term}) => term);
   return `${name}, ${role}: ${terms.length === 0 ? 'no entries' : `terms ${terms.join(' ')}`}` +
     `, committed up to ${commitIndex}`;
@@ -132,6 +147,9 @@ function rowInWords({name, state: {role, commitIndex}, log}: GridRow): string {
 function drawLabel({name, state, fields = {}}: GridRow, layout: Layout): Content {
   const {role, term, remark, look} = state;
   const y = layout.cellHeight / 2;
+  if (name === CONFIRMED_ROW) {
+    return textLine(name, {x: 2, y, size: 13, width: layout.left, look: 'strong'});
+  }
   const hasTwoLines = layout.left >= 168 && layout.fields.length === 0;
   const termText = term === undefined ? '' : `term ${term}`;
   const more = look === 'played' ? termText && `claims ${termText}`

@@ -4,8 +4,7 @@
  * Promises: on a laptop everything fits the window, and on a phone the panels stand in one column.
  * Read next: view-style.ts; panels.ts.
  */
-import {LINE_HEIGHT} from './steps';
-import {DAY_COLOURS, LEGEND_STYLE, NIGHT_COLOURS, VIEW_STYLE} from './view-style';
+import {DAY_COLOURS, LEGEND_STYLE, NIGHT_COLOURS, STEPS_STYLE, VIEW_STYLE} from './view-style';
 
 const BASE = `
 * { box-sizing: border-box; }
@@ -101,27 +100,7 @@ const STEPS = `
 .tabs :focus-visible + span { outline: 3px solid var(--accent); }
 .filter .sheet { top: -10px; right: calc(100% + 4px); padding: 6px; grid-auto-flow: column; }
 .filter input[type=search] { width: 130px; }
-ol.steps { flex: 1; min-width: 0; }
-ol.steps button { display: grid; grid-template-columns: 68px minmax(30px, auto) minmax(0, 1fr);
-  column-gap: 8px;
-  width: 100%; min-height: 0; padding: 0 6px; border: 0; border-radius: 5px; background: none;
-  font-size: 13px; line-height: ${LINE_HEIGHT}px; text-align: left; }
-ol.steps button:hover { background: var(--faint); }
-ol.steps .time { color: var(--soft); text-align: right; font-size: 12px; }
-ol.steps .what, ol.steps .detail { grid-column: 3; overflow: hidden; text-overflow: ellipsis; }
-.view > ol.steps .what { white-space: normal; overflow: visible; overflow-wrap: anywhere; }
-ol.steps .what .quiet { margin-left: 8px; font-size: 12px; }
-ol.steps .detail, ol.steps .fold, ol.steps .later { color: var(--soft); }
-ol.steps .detail, ol.steps .fold { font-size: 12px; }
-.view > ol.steps .fold { font-size: 10.5px; line-height: 13px; }
-ol.steps .fold .what::before { content: '⋯ '; }
-ol.steps [aria-current] { background: var(--chosen); box-shadow: inset 3px 0 var(--ink); }
-ol.steps .blamed { background: var(--bad-ground); }
-ol.steps .blamed .what::before { content: '✕ '; color: var(--bad); }
-.with-lanes { display: flex; }
-.with-lanes > svg { flex: none; }
-.lane-names { position: sticky; top: 0; height: 20px; background: var(--ground); }
-`;
+${STEPS_STYLE}`;
 
 const PAGES = `
 .board.failure { grid-template-rows: minmax(0, 1.1fr) minmax(0, 1fr); }

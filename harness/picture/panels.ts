@@ -184,8 +184,13 @@ export function clockText({atMs}: Cursor): string {
 }
 
 /** The first sentence of a remark is its headline. */
-export function captionLines(remark: string, markUp = (text: string): Content => text): Markup {
+export function splitCaption(remark: string): readonly [headline: string, rest: string] {
   const [, headline = remark, rest = ''] = /^(.+?[.?!])\s+(?=[A-Z"(])(.*)$/s.exec(remark) ?? [];
+  return [headline, rest];
+}
+
+export function captionLines(remark: string, markUp = (text: string): Content => text): Markup {
+  const [headline, rest] = splitCaption(remark);
   const more = rest === '' ? '' : html`<p>${markUp(rest)}</p>`;
   return html`<p class="headline">${markUp(headline)}</p>${more}`;
 }

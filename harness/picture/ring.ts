@@ -8,6 +8,8 @@
 import type {Content, Markup} from '../report/markup';
 import {cutLinksAt, messagesAt, stateAt, timerAt} from './frame';
 import type {MessageInFlight} from './frame';
+import {drawClient} from './ring-client';
+import type {Errand} from './ring-client';
 import {
   clamp, classNames, element, tenths, termColour, textLine, textWidth, tooltip, viewSvg,
 } from './shapes';
@@ -32,6 +34,10 @@ export interface RingOptions {
   readonly chosen?: string;
   /** Makes each server, link and message a button, for a page that offers acts on them. */
   readonly isTouchable?: boolean;
+  /** Adds a client to a run whose writes go straight to a leader. */
+  readonly client?: {readonly errand: Errand | undefined} | undefined;
+  /** These servers are marked, as those that a failure names are. */
+  readonly marked?: readonly string[];
 }
 
 interface Seat extends Point {
@@ -49,12 +55,14 @@ export function drawRing(
   const messages = messagesAt(timeline, cursor);
   const said = seats.map(({box}) => `${box.name} ${stateText(stateAt(box, cursor.event))}`);
   const cuts = cutLinksAt(timeline, cursor);
+  const {client, marked = []} = size;
+  const blamed = cursor.event === timeline.failedEvent ? timeline.blamedBoxes : marked;
   return viewSvg(size, `${said.join('; ')}. Messages in flight: ${messages.length}.`,
     element('g', {}, drawLinks(seats, cuts)),
-    element('g', {}, seats.map(seat => drawSeat(seat, cursor, {
-      ...size, isBlamed: cursor.event === timeline.failedEvent &&
-        timeline.blamedBoxes.includes(seat.box.name),
-    }))),
+    client === undefined ? ''
+      : drawClient(client.errand, seats.find(seat => seat.box.name === client.errand?.server)),
+    element('g', {}, seats.map(seat =>
+      drawSeat(seat, cursor, {...size, isBlamed: blamed.includes(seat.box.name)}))),
     size.isTouchable ? element('g', {}, drawLinkButtons(seats, cuts)) : '',
     element('g', {}, drawMessages(latestOfLinks(messages), seats, size)));
 }
@@ -92,7 +100,7 @@ function seatsFor(boxes: readonly BoxTrack[], {width, height}: Size): readonly S
   const lowest = Math.max(0.01, ...angles.map(Math.sin));
   const tall = around.length < 3 ? 0 : (height - 2 * (radius + LABEL_HEIGHT)) / (1 + lowest);
   const wide =
-    Math.min((width - left) / 2 - radius - 18, around.length < 3 ? width / 4 : 1.8 * tall);
+    Math.min((width - left) / 2 - radius - 18, around.length < 3 ? width / 4 : 2.4 * tall);
   const high = Math.min(tall, 1.15 * wide);
   const middle = height / 2 + high * (1 - lowest) / 2;
   const gap = Math.min(44, (height - 16) / beside.length);

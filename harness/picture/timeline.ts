@@ -125,6 +125,8 @@ export interface DrawnFlight {
   end?: {readonly event: number; readonly atMs: number; readonly fate: string};
   /** Present if it is held: the time that it will take, or null if it waits for a person. */
   heldMs?: number | null;
+  /** A message that has waited for a person travels on from this time. */
+  readonly releasedAtMs?: number;
 }
 
 /** The fate of a flight that was delivered. */

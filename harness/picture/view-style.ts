@@ -5,6 +5,7 @@
  * 3 to 1. Whatever a colour says is also said by a shape, a word or a number.
  * Read next: page-style.ts, which adds the page around the views.
  */
+import {LINE_HEIGHT} from './steps';
 
 /** Fill and edge by day, then by night. A term has the colour of its remainder by 8. */
 const TERM_COLOURS = [
@@ -33,6 +34,36 @@ export const NIGHT_COLOURS = `@media screen and (prefers-color-scheme: dark) {
   --chosen: #232f47; }
 ${termRules(2)}
 }
+`;
+
+/** A shadow root inherits the page's colours, but not its classes. */
+export const TERM_STYLE = `
+.no-term { --fill: var(--faint); --edge: var(--soft); }
+${termRules(0)}
+@media screen and (prefers-color-scheme: dark) { ${termRules(2)} }
+`;
+
+export const STEPS_STYLE = `
+ol.steps { flex: 1; min-width: 0; }
+ol.steps button { display: grid; grid-template-columns: 68px minmax(30px, auto) minmax(0, 1fr);
+  column-gap: 8px;
+  width: 100%; min-height: 0; padding: 0 6px; border: 0; border-radius: 5px; background: none;
+  font-size: 13px; line-height: ${LINE_HEIGHT}px; text-align: left; }
+ol.steps button:hover { background: var(--faint); }
+ol.steps .time { color: var(--soft); text-align: right; font-size: 12px; }
+ol.steps .what, ol.steps .detail { grid-column: 3; overflow: hidden; text-overflow: ellipsis; }
+.view > ol.steps .what { white-space: normal; overflow: visible; overflow-wrap: anywhere; }
+ol.steps .what .quiet { margin-left: 8px; font-size: 12px; }
+ol.steps .detail, ol.steps .fold, ol.steps .later { color: var(--soft); }
+ol.steps .detail, ol.steps .fold { font-size: 12px; }
+.view > ol.steps .fold { font-size: 10.5px; line-height: 13px; }
+ol.steps .fold .what::before { content: '⋯ '; }
+ol.steps [aria-current] { background: var(--chosen); box-shadow: inset 3px 0 var(--ink); }
+ol.steps .blamed { background: var(--bad-ground); }
+ol.steps .blamed .what::before { content: '✕ '; color: var(--bad); }
+.with-lanes { display: flex; }
+.with-lanes > svg { flex: none; }
+.lane-names { position: sticky; top: 0; height: 20px; background: var(--ground); }
 `;
 
 export const LEGEND_STYLE = `
@@ -81,6 +112,10 @@ svg .was { fill: var(--bad); paint-order: stroke; stroke: var(--ground); stroke-
 .dot.answer text { fill: var(--edge); }
 .dot.lost { --edge: var(--bad); }
 .dot circle.reach { fill: transparent; stroke: none; }
+.client rect { fill: var(--faint); stroke: var(--soft); }
+.client line { stroke: var(--accent); stroke-width: 2; stroke-dasharray: 5 3; }
+.client.confirmed line { stroke-dasharray: none; }
+.client path, .client .errand { fill: var(--accent); }
 .empty { fill: var(--faint); }
 .entry > rect { fill: var(--fill); stroke: var(--edge); stroke-width: 1.2; stroke-dasharray: 4 3; }
 .entry.committed > rect { stroke-width: 2.5; stroke-dasharray: none; }

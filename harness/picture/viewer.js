@@ -5,12 +5,15 @@
  * Read next: panels.ts, which has the views; file-player.js and tutor/play/script.js, which use it.
  */
 'use strict';
+const film = require('./film');
+const {everyFrame} = require('./page-clock');
 const {SPEEDS, VIEWS, clockText, speedText} = require('./panels');
 const {STILL_MS, prefersStills} = require('./reduced-motion');
 const {timeText} = require('./shapes');
 const {NO_FILTER, nextListed, readStepFilter} = require('./step-rows');
 const {timeAtShare} = require('./strip');
 const {cursorAtEvent, cursorAtTime} = require('./timeline');
+const {unpackRuns} = require('./unpacked-runs');
 
 /** @import {ShownRun} from './packed-run' */
 /** @import {ViewName} from './panels' */
@@ -96,7 +99,8 @@ class Viewer {
   /** Reads the runs from the page. It draws nothing, and ends a glide. */
   async load() {
     const {runs = '', state = '{}'} = byId('packed')?.dataset ?? {};
-    const unpacked = runs === this.#packed ? this.runs : runs === '' ? [] : await unpack(runs);
+    const isKnown = runs === this.#packed;
+    const unpacked = isKnown ? this.runs : runs === '' ? [] : await unpackRuns(runs);
     this.halt();
     [this.runs, this.#packed, this.state] = [unpacked, runs, JSON.parse(state)];
     this.#drawnKeys = new WeakMap();
@@ -148,22 +152,28 @@ class Viewer {
    * @param {(atMs: number) => number} sinceOf
    *   gives the event after which changes are marked, for a time on the way.
    */
-  async glide(target, durationMs, sinceOf = () => target.sinceEvent) {
+  glide(target, durationMs, sinceOf = () => target.sinceEvent) {
     const glide = ++this.#glides;
     const fromMs = this.cursor.atMs;
-    const isStill = prefersStills();
-    const beganAt = await nextFrame();
-    for (let now = beganAt, drawnAt = now; now - beganAt < durationMs; now = await nextFrame()) {
-      if (glide !== this.#glides) return false;
-      if (isStill && now - drawnAt < STILL_MS) continue;
-      const atMs = fromMs + (target.atMs - fromMs) * (now - beganAt) / durationMs;
-      drawnAt = now;
-      this.cursor = {...cursorAtTime(this.timeline, atMs), sinceEvent: sinceOf(atMs)};
-      this.draw();
-    }
-    if (glide !== this.#glides) return false;
-    this.show(target);
-    return true;
+    const drawingMs = prefersStills() ? STILL_MS : 0;
+    let passedMs = 0;
+    let drawnAtMs = 0;
+    return new Promise(resolve => {
+      const stopClock = everyFrame(realMs => {
+        passedMs += realMs;
+        const isCurrent = glide === this.#glides;
+        if (!isCurrent || passedMs >= durationMs) {
+          stopClock();
+          if (isCurrent) this.show(target);
+          return resolve(isCurrent);
+        }
+        if (passedMs - drawnAtMs < drawingMs) return;
+        const atMs = fromMs + (target.atMs - fromMs) * passedMs / durationMs;
+        drawnAtMs = passedMs;
+        this.cursor = {...cursorAtTime(this.timeline, atMs), sinceEvent: sinceOf(atMs)};
+        this.draw();
+      });
+    });
   }
 
   /**
@@ -299,38 +309,29 @@ function currentZoom() {
   return zoom * Math.max(1, Math.min(innerHeight / 768, innerWidth / 1366));
 }
 
-/** @returns {Promise<number>} */
-function nextFrame() {
-  return new Promise(resolve => { requestAnimationFrame(resolve); });
-}
-
 /**
- * @param {string} base64
- * @returns {Promise<readonly ShownRun[]>}
+ * Gives the factor by which captions are read faster at a speed of Run.
+ * @param {number} speed
  */
-function unpack(base64) {
-  const text = atob(base64);
-  const bytes = new Uint8Array(text.length);
-  for (let n = 0; n < text.length; n++) bytes[n] = text.charCodeAt(n);
-  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate')))
-    .json();
+function readingSpeed(speed) {
+  return Math.sqrt(speed / 100);
 }
 
 /**
- * The real time for a step of a story that takes so many virtual ms.
- * @param {number} virtualMs
- */
-function stepDurationMs(virtualMs) {
-  return prefersStills() ? 0 : Math.min(2_200, 320 * virtualMs);
-}
-
-/**
- * The time to read a remark when a story runs by itself.
+ * Gives the time to read a remark when a story runs by itself.
  * @param {string} remark
  * @param {number} speed
  */
 function readingMs(remark, speed) {
-  return (600 + 45 * remark.length) * Math.sqrt(100 / speed);
+  return film.readingMs(remark) / readingSpeed(speed);
+}
+
+/**
+ * Gives the real time for a step of a story that takes so many virtual ms.
+ * @param {number} virtualMs
+ */
+function stepDurationMs(virtualMs) {
+  return prefersStills() ? 0 : film.movingMs(virtualMs);
 }
 
 /** @param {boolean} isRunning */
@@ -340,5 +341,5 @@ function showRunning(isRunning) {
 }
 
 module.exports = {
-  Viewer, byId, prefersStills, readingMs, showRunning, stepDurationMs, targetElement,
+  Viewer, byId, prefersStills, readingMs, readingSpeed, showRunning, stepDurationMs, targetElement,
 };

@@ -17,9 +17,11 @@ import type {SiteUnit, Texts} from './site-data';
 const FOR_TERMINALS = /\s\(at\s+a\s+terminal,[^()]*\)/gi;
 
 /** Renders the units' pages, the handout, and all pages that these lead to. */
-export function renderPages(copy: CopyFiles, units: readonly SiteUnit[]): Texts {
+export function renderPages(
+  copy: CopyFiles, units: readonly SiteUnit[], otherPages: readonly string[] = [],
+): Texts {
   const pages: Record<string, string> = {};
-  const files = new Set([...units.map(unit => unit.page), 'HANDOUT.md']);
+  const files = new Set([...units.map(unit => unit.page), 'HANDOUT.md', ...otherPages]);
   // Iterating over a set also visits the items that are added meanwhile.
   for (const file of files) {
     const resolve = (link: string): string => path.posix.join(path.posix.dirname(file), link);

@@ -68,7 +68,7 @@ export function framePage(site: SiteIdentity, page: PageContent): string {
 <style>${constant(styles.join(''))}</style>
 ${start.tag}${head}
 </head>
-<body data-version="${site.version}">
+<body data-version="${site.version}" data-top="${toTop}">
 ${siteHeader(site.title, page)}
 ${page.body}
 </body>

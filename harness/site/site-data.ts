@@ -76,7 +76,7 @@ export interface Pieces extends Required<Additions> {
   readonly demonstrations: readonly Demonstration[];
   readonly compiler: string;
   readonly engine: string;
-  /** The worker of the front page's model. */
+  /** The worker of the live cluster's model. */
   readonly live: string;
   readonly types: {readonly script: string; readonly files: Texts};
 }

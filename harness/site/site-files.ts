@@ -13,7 +13,6 @@ import {writeFiles} from '../instructor/handout/write-copy';
 import {root} from '../host/register.js';
 import {liesIn, toKitPath} from '../parts/kit-files';
 import {recordDemonstrations} from '../tutor/play/model/demonstrations';
-import {allRecordings} from '../tutor/play/recordings';
 import {removeFolder} from '../system/remove-folder.js';
 import {makeTemporaryFolder} from '../system/temporary-folder';
 import {bundleCompiler} from './engine/bundle-typescript';
@@ -22,7 +21,7 @@ import type {WorkerScripts} from './engine/messages';
 import {MODEL_WORKER} from './engine/worker-plans';
 import {kitPage} from './kit-page';
 import {renderPages} from './lab-pages';
-import {lectureFiles} from './lectures/lecture-files';
+import {lectureFiles, recordSiteLectures} from './lectures/lecture-files';
 import {licenceText} from './licences';
 import {packScript} from './packed-script';
 import {PAGE_FOLDER} from './page-frame';
@@ -33,7 +32,7 @@ import type {OpeningPage, Pieces, StartData} from './site-data';
 import {digestText} from './site-folder';
 import type {SiteFiles} from './site-folder';
 import {frontPage, indexPage, labsPage} from './site-pages';
-import {describeCopy, selectTexts} from './start-data';
+import {describeCopy, listElectives, selectTexts} from './start-data';
 import {collectTypeFiles} from './type-files';
 
 /** Pages and reports send students to these files. */
@@ -47,22 +46,23 @@ export async function buildSite(
   copy: SiteCopy, openOn: OpeningPage = 'play',
 ): Promise<{files: SiteFiles; start: StartData}> {
   const description = await describeCopy(copy);
-  const pages = renderPages(copy.files, description.units);
+  const electives = listElectives(copy);
+  const pages = renderPages(copy.files, description.units, electives.map(unit => unit.address));
   const start = {...description, firstPage: pages[description.units[0]!.page]!};
-  const [worker, page, front, typeWorker] = await Promise.all([
+  const [worker, page, player, typeWorker] = await Promise.all([
     bundleCopy(copy.files),
     bundlePageScript('main.ts'),
-    bundlePageScript('front/main.ts'),
+    bundlePageScript('player/main.ts'),
     bundlePageScript('type-worker.ts'),
   ]);
   const types = collectTypeFiles(copy.files);
-  const inputs = [worker, page, front, typeWorker, types].flatMap(bundle => bundle.inputs);
+  const inputs = [worker, page, player, typeWorker, types].flatMap(bundle => bundle.inputs);
   refuseInstructorsCode(inputs);
   const {inputs: _inputs, ...workerScripts} = worker;
   const pieces: Pieces = {
     start,
     library: {pages, sources: selectTexts(copy.files, file => READABLE.test(file))},
-    recordings: allRecordings(),
+    recordings: await recordSiteLectures(),
     demonstrations: await recordDemonstrations(),
     compiler: bundleCompiler(),
     ...workerScripts,
@@ -70,7 +70,7 @@ export async function buildSite(
   };
   const files = new Map([
     ['scripts/page.js', BANNER + page.script],
-    ['scripts/front.js', BANNER + front.script],
+    ['scripts/player.js', BANNER + player.script],
     // Pages load this empty script only to learn the host's release.
     ['scripts/release.js', ''],
   ]);
@@ -85,7 +85,8 @@ export async function buildSite(
   files.set('play.html', frontPage(site));
   files.set('labs.html', labsPage(site));
   files.set('kit.html', kitPage(site));
-  for (const [file, text] of lectureFiles(site, pieces.recordings, start.units)) {
+  const linkedUnits = [...start.units, ...electives];
+  for (const [file, text] of lectureFiles(site, pieces.recordings, linkedUnits)) {
     files.set(file, text);
   }
   files.set('licences.txt', licenceText(inputs));
@@ -122,6 +123,7 @@ async function bundlePageScript(file: string): Promise<{script: string; inputs: 
   const {outputFiles, metafile} = await build({
     absWorkingDir: root, entryPoints: [`${PAGE_FOLDER}/${file}`], bundle: true, minify: true,
     target: 'es2022', write: false, metafile: true, logLevel: 'silent',
+    loader: {'.css': 'text'},
   });
   const inputs = Object.keys(metafile.inputs).map(input => path.resolve(root, input));
   return {script: outputFiles[0]!.text, inputs};

@@ -1,12 +1,13 @@
 /**
  * Puts the front page and the labs into the site's frame.
  *
- * Read next: page-frame.ts; page/front/main.ts; page/main.ts.
+ * Read next: page-frame.ts; page/player/main.ts; page/main.ts.
  */
-import {LEGEND_STYLE, VIEW_STYLE} from '../picture/view-style';
+import {LEGEND_STYLE, STEPS_STYLE, VIEW_STYLE} from '../picture/view-style';
 import {constant, html} from '../report/markup';
 import {framePage, readPageFile} from './page-frame';
 import type {SiteIdentity} from './page-frame';
+import {PAGE_FURNITURE, rulesMarkup, stageMarkup, toolsMarkup} from './page/player/markup';
 import type {OpeningPage} from './site-data';
 
 const LABS_STYLES = [
@@ -26,13 +27,36 @@ export function indexPage(site: SiteIdentity, openOn: OpeningPage): string {
   });
 }
 
+export function playerStyle(): string {
+  const own = readPageFile('player/style.css') + readPageFile('player/page.css');
+  return VIEW_STYLE + LEGEND_STYLE + STEPS_STYLE + own;
+}
+
 export function frontPage(site: SiteIdentity, openOn?: OpeningPage): string {
+  const top = html`<div id="top">
+  <div>
+    <h1>Raft keeps five servers in agreement. Try to break it.</h1>
+    <p><span id="advice">Click a server, a link or a message.</span> New to Raft?
+      <a href="watch/raft-in-five-minutes.html">See it in five minutes.</a></p>
+  </div>
+  ${toolsMarkup(html`<button type="button" id="situations" title="N">Situations</button>`)}
+</div>`;
   return framePage(site, {
     openOn,
     section: 'play',
-    style: VIEW_STYLE + LEGEND_STYLE + readPageFile('front/style.css'),
-    scripts: ['front'],
-    body: constant(readPageFile('front/body.html')),
+    style: playerStyle(),
+    scripts: ['player'],
+    controls: html`<a class="button primary" href="labs.html">Build it yourself →</a>`,
+    body: html`<noscript><p class="banner">The cluster runs in your browser, so this page needs
+JavaScript.</p></noscript>
+<div id="notice" class="banner" role="alert"></div>
+<main id="player" data-page="front">
+${stageMarkup({size: 'full', top})}
+${rulesMarkup(html`<button type="button" id="start-over">Start over</button>
+  <button type="button" id="copy">Copy link</button>
+  <button type="button" id="own-code" aria-pressed="false">Run my code</button>`)}
+</main>
+${PAGE_FURNITURE}`,
   });
 }
 

@@ -42,6 +42,13 @@ export async function describeCopy(copy: SiteCopy): Promise<Omit<StartData, 'fir
   };
 }
 
+/** These labs need the command line. The site only shows their pages, at these addresses. */
+export function listElectives(copy: SiteCopy): readonly Pick<SiteUnit, 'id' | 'address'>[] {
+  const {files, choice} = copy;
+  const units = unitsOf(choice.labs, page => String(files.get(page)), choice.course);
+  return units.filter(unit => !runsInBrowser(unit)).map(({id, page}) => ({id, address: page}));
+}
+
 export function selectTexts(files: CopyFiles, isWanted: (file: string) => boolean): Texts {
   const wanted = [...files].filter(([file]) => isWanted(file));
   return Object.fromEntries(wanted.map(([file, bytes]) => [file, gradedText(bytes).toString()]));

@@ -3,7 +3,7 @@
  *
  * A worker that hangs can say nothing. So a second one repeats the commands, and names each
  * statement of the last command before it runs. The page keeps the last name that it hears.
- * Read next: ../page/front/cluster-link.ts; host/reach.ts.
+ * Read next: ../page/player/cluster-link.ts; host/reach.ts.
  */
 import {InProcessHost} from '../../host/in-process-host';
 import {LEFT_OUT, Reach} from '../../host/reach';

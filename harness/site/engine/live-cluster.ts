@@ -1,5 +1,5 @@
 /**
- * The cluster of the front page. It answers each command with a frame.
+ * The live cluster of a player. It answers each command with a frame.
  *
  * Promises: a refused command leaves the run as it was. Looking at the past replays nothing.
  * Read next: live-messages.ts; watched-run.ts.
@@ -10,21 +10,25 @@ import {WEIGHT, cursorAtTime} from '../../picture/timeline';
 import type {DrawnFlight, RunEvent} from '../../picture/timeline';
 import {TOO_LONG, addressOf} from '../../tutor/play/address';
 import {modelSubject} from '../../tutor/play/model/model-subject';
-import {readActs} from '../../protocols';
+import {TIMEOUTS} from '../situations';
+import {readActs, readStory} from '../../protocols';
 import type {Subject} from '../../scenario/subject';
 import {RUNNING} from '../../stories/free-run';
 import {nameBySendingTime} from '../../stories/message-names';
 import {durationOfActs} from '../../stories/story';
-import type {AnyAct} from '../../stories/story';
+import type {AnyAct, Story} from '../../stories/story';
 import {WrongUse} from '../../system/wrong-use';
 import type {LiveCommand, LiveFrame} from './live-messages';
-import {EMPTY_STORY, TIMEOUT_MS_MIN, actsUntil, isPageMove, readLiveStory} from './live-story';
+import {
+  EMPTY_STORY, TIMEOUT_MS_MIN, expectLiveStory, isPageMove, readLiveStory,
+} from './live-story';
 import {WatchedRun} from './watched-run';
 
 /** A new run is first shown this long before its first election. */
 const LEAD_IN_MS = 40;
 /** Some timer fires within this time, unless all servers are down. */
 const STEP_MS_MAX = 1_000;
+const HANDING_OVER = `${TIMEOUTS}\nthe messages travel on`;
 /** This story calls all the functions that a cluster needs. */
 const TRIAL = `S1 stands for election
   run for 100 ms
@@ -42,7 +46,7 @@ export class LiveCluster {
 
   /** @throws WrongUse if the servers do not start, or lack a function. */
   async expectRunnable(): Promise<void> {
-    const trial = await this.replay(readActs(TRIAL, EMPTY_STORY.servers), []);
+    const trial = await this.replay({...EMPTY_STORY, acts: readActs(TRIAL, EMPTY_STORY.servers)});
     trial.live.end();
     const isUnwritten = trial.live.now.ended?.verdict === 'not written';
     if (isUnwritten || trial.endMs === 0) throw new WrongUse(trial.ending);
@@ -53,12 +57,16 @@ export class LiveCluster {
     switch (command.kind) {
       case 'begin': return this.begin(command.seed, command.rulesOff);
       case 'open': return this.open(command.address);
+      case 'take over': return this.takeOver(command.story, command.atMs);
       case 'show': return this.show(command.atMs);
+      case 'play': return this.playUntil(command.atMs);
       case 'step': return command.direction === 1 ? this.stepOn() : this.stepBack();
-      case 'act': return this.act(readActs(command.lines.join('\n'), EMPTY_STORY.servers));
+      case 'act': return this.act(readActs(command.lines.join('\n'), this.servers));
       case 'drop': return this.drop(command.flight);
-      case 'switch': return this.adopt(await this.replay(this.shownActs, command.rulesOff));
-      case 'link': return {...this.frame, address: this.address};
+      case 'link': {
+        const story = this.run.storyUntil(command.isWhole ? Infinity : this.atMs);
+        return {...this.frame, address: addressOf(story)};
+      }
     }
   }
 
@@ -71,19 +79,14 @@ export class LiveCluster {
     return this.run.frameAt(this.atMs);
   }
 
-  private get shownActs(): readonly AnyAct[] {
-    return actsUntil(this.run.live.playedActs, this.atMs);
-  }
-
-  private get address(): string {
-    const story = {...EMPTY_STORY, acts: this.shownActs};
-    if (this.ownCode !== undefined) return addressOf(story);
-    return addressOf({...story, rulesOff: this.run.rulesOff});
+  private get servers(): number {
+    return this.run.live.now.moment.servers.length;
   }
 
   private async begin(seed: number, rulesOff: readonly string[]): Promise<LiveFrame> {
     const timeouts: AnyAct = {kind: 'timeouts', shortestMs: TIMEOUT_MS_MIN, seed: seed >>> 0};
-    const run = await this.replay([timeouts, {kind: 'run', ms: 1}], rulesOff);
+    const acts: readonly AnyAct[] = [timeouts, {kind: 'run', ms: 1}];
+    const run = await this.replay({...EMPTY_STORY, rulesOff, acts});
     const {timeline, endMs} = run;
     const cursor = cursorAtTime(timeline, endMs);
     const timersMs = timeline.boxes.map(box => timerAt(box, cursor)?.leftMs ?? 0);
@@ -92,18 +95,35 @@ export class LiveCluster {
   }
 
   private async open(address: string): Promise<LiveFrame> {
-    const {acts, rulesOff = []} = readLiveStory(address);
-    const run = await this.replay(acts, rulesOff);
-    const isCutShort = run.endMs < durationOfActs(acts) && run.live.now.ended === undefined;
-    if (!isCutShort) return this.adopt(run);
+    const story = readLiveStory(address);
+    const run = await this.replay(story);
+    const {ended} = run.live.now;
+    const isCutShort = run.endMs < durationOfActs(story.acts) && ended === undefined;
+    const isStillborn = run.endMs === 0 && ended !== undefined;
+    if (!isCutShort && !isStillborn) return this.adopt(run);
     run.live.end();
-    throw new WrongUse(TOO_LONG);
+    throw new WrongUse(isCutShort ? TOO_LONG : 'the servers of this address cannot start');
+  }
+
+  private async takeOver(text: string, atMs = Infinity): Promise<LiveFrame> {
+    const whole = await this.replay(expectLiveStory(readStory(text)));
+    whole.live.end();
+    const story = whole.storyUntil(Math.floor(atMs));
+    const acts = [...story.acts, ...readActs(HANDING_OVER, story.servers)];
+    return this.adopt(await this.replay({...story, acts}));
+  }
+
+  private async playUntil(atMs: number): Promise<LiveFrame> {
+    const fromMs = this.atMs;
+    await this.show(atMs);
+    const alarmsMs = this.run.alarmsMs.filter(alarmMs => alarmMs > fromMs);
+    this.atMs = Math.min(this.atMs, ...alarmsMs);
+    return this.frame;
   }
 
   private async show(atMs: number): Promise<LiveFrame> {
     if (!Number.isFinite(atMs)) throw new WrongUse(`${atMs} is not a time`);
-    // The first millisecond sets the timeouts, so no move may replace it.
-    const wantedMs = Math.max(1, Math.floor(atMs));
+    const wantedMs = Math.max(this.run.acts.firstMs, Math.floor(atMs));
     await this.run.runUntil(wantedMs);
     this.atMs = Math.min(wantedMs, this.run.endMs);
     return this.frame;
@@ -132,7 +152,7 @@ export class LiveCluster {
     if (!acts.every(isPageMove)) throw new WrongUse('this page cannot make that move');
     if (acts[0] === undefined) return this.frame;
     let {run} = this;
-    if (this.atMs < run.endMs) run = await this.replay(this.shownActs, run.rulesOff);
+    if (this.atMs < run.endMs) run = await this.replay(run.storyUntil(this.atMs));
     const reason = run.live.whyImpossible(acts[0]);
     if (reason !== undefined && acts.length === 1) {
       if (run !== this.run) run.live.end();
@@ -157,12 +177,11 @@ export class LiveCluster {
     return this.act([{kind: 'lose', from, server: to, message}]);
   }
 
-  private async replay(acts: readonly AnyAct[], rulesOff: readonly string[]): Promise<WatchedRun> {
-    const switches = this.ownCode === undefined ? [...new Set(rulesOff)] : [];
-    const subject = this.ownCode ?? modelSubject(switches);
-    const run = await WatchedRun.begin({subject, host: this.host}, switches);
-    await run.play(acts);
-    return run;
+  private replay({rulesOff: named = [], ...story}: Story<AnyAct>): Promise<WatchedRun> {
+    const {host, ownCode} = this;
+    if (ownCode !== undefined) return WatchedRun.begin(story, {subject: ownCode, host});
+    const rulesOff = [...new Set(named)];
+    return WatchedRun.begin({...story, rulesOff}, {subject: modelSubject(rulesOff), host});
   }
 
   private adopt(run: WatchedRun): LiveFrame {

@@ -1,36 +1,46 @@
 /**
- * The messages between the front page and the worker in which its cluster runs.
+ * The messages between a player and the worker in which its cluster runs.
  *
  * Promises: each command is answered by one frame, whose size does not grow with idle time.
- * Read next: live-cluster.ts; ../page/front/main.ts.
+ * Read next: live-cluster.ts; ../page/player/live-show.ts.
  */
 import type {Timeline} from '../../picture/timeline';
 import type {Safety} from '../../tutor/play/safety';
+import type {Commentary} from '../commentary/commentator';
 import type {Additions, StudentFiles} from './messages';
 
 export type LiveCommand =
   /** Goes to the end of the run that an address holds. */
   | {readonly kind: 'open'; readonly address: string}
   | {readonly kind: 'begin'; readonly seed: number; readonly rulesOff: readonly string[]}
+  /** Plays a story of the model up to a time, by default its end, and hands the cluster over. */
+  | {readonly kind: 'take over'; readonly story: string; readonly atMs?: number}
   /** Shows a time. After the end of the run, the cluster runs on to it. */
   | {readonly kind: 'show'; readonly atMs: number}
+  /** Goes on to a time like 'show', but stops where a rule breaks or damage is done. */
+  | {readonly kind: 'play'; readonly atMs: number}
   /** Shows the next or the previous time at which something happens. */
   | {readonly kind: 'step'; readonly direction: 1 | -1}
   /** Plays lines of a story at the time shown. They replace whatever came after it. */
   | {readonly kind: 'act'; readonly lines: readonly string[]}
   /** Loses a message that is under way. It has this position in the last frame's flights. */
   | {readonly kind: 'drop'; readonly flight: number}
-  /** Repeats the visitor's moves up to the time shown, under other rules. */
-  | {readonly kind: 'switch'; readonly rulesOff: readonly string[]}
-  /** Asks for the frame's `address`. */
-  | {readonly kind: 'link'};
+  /** Asks for the frame's `address`. A whole one also has the run after the time shown. */
+  | {readonly kind: 'link'; readonly isWhole?: true};
 
 export interface LiveFrame {
   readonly atMs: number;
+  /** The visitor has had the cluster since this time, and cannot go back beyond it. */
+  readonly firstMs: number;
+  /** This counts the moves of the whole run. */
+  readonly moveCount: number;
   /** It has the events around `atMs`. Its `startMs`, `endMs` and `spans` cover the whole run. */
   readonly timeline: Timeline;
   readonly rulesOff: readonly string[];
   readonly safety: Safety;
+  /** These are the times of the findings in `safety`, oldest first. */
+  readonly alarmsMs: readonly number[];
+  readonly commentary: Commentary;
   /** Counts the writes that were submitted up to `atMs`. */
   readonly submittedWrites: number;
   /** Says why the command did nothing, or why the run cannot go on. */

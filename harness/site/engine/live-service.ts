@@ -1,7 +1,7 @@
 /**
  * Answers the front page's messages in a worker, for the model or for a student's code.
  *
- * Read next: live-cluster.ts; ../page/front/cluster-link.ts, the other end.
+ * Read next: live-cluster.ts; ../page/player/cluster-link.ts, the other end.
  */
 import {InProcessHost} from '../../host/in-process-host';
 import {MODEL_LAB} from '../../tutor/play/model/model-subject';

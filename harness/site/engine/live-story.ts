@@ -1,34 +1,37 @@
 /**
- * The stories that the front page can play, and their limits.
+ * The stories that the live cluster can play, and their limits.
  *
- * Promises: a visitor's moves and an address pass the same checks, so a link always opens. Every
- * move takes one millisecond, so it keeps its time under other rules.
+ * Promises: a visitor's moves and an address pass the same checks, so a link always opens.
  * Read next: watched-run.ts.
  */
 import {TOO_LONG, storyAt} from '../../tutor/play/address';
 import {MODEL_LAB} from '../../tutor/play/model/model-subject';
+import {TIMEOUT_MS_MIN} from '../situations';
 import {raftActIn} from '../../protocols/raft/stories/raft-acts';
 import {readSendingTime} from '../../stories/message-names';
 import {durationOfActs, writeAct} from '../../stories/story';
 import type {AnyAct, Story} from '../../stories/story';
 import {WrongUse} from '../../system/wrong-use';
 
+export {TIMEOUT_MS_MIN};
+
 export const EMPTY_STORY: Story<AnyAct> = {lab: MODEL_LAB, servers: 5, acts: []};
-/** The paper's timeouts are 150 to 300 ms (§5.2). Those of the labs are too long to watch. */
-export const TIMEOUT_MS_MIN = 150;
 /** The whole trace stays in memory. This is more than eight hours at the page's usual speed. */
 export const LIVE_MS_MAX = 960_000;
 export const ACTS_MAX = 10_000;
 /** Even with this many bytes in every line, the story fits into an address. */
 const LINE_BYTES_MAX = 80;
+/** A lecture's own acts cost more than a visitor's, so a story may have fewer of them. */
+const LECTURE_ACTS_MAX = 500;
+const PAGE_MOVES = ['run', 'crash', 'start', 'restart', 'cut', 'heal', 'switch', 'travel on'];
 
 export function isPageMove(act: AnyAct): boolean {
-  if (new TextEncoder().encode(writeAct(act)).length > LINE_BYTES_MAX) return false;
+  if (!isShort(writeAct(act))) return false;
   switch (act.kind) {
     case 'own': return ['stand', 'submit', 'replicate'].includes(raftActIn(act.line)!.kind);
     case 'lose': return readSendingTime(act.message) !== undefined;
     case 'timeouts': return act.shortestMs >= TIMEOUT_MS_MIN;
-    default: return ['run', 'crash', 'start', 'restart', 'cut', 'heal'].includes(act.kind);
+    default: return PAGE_MOVES.includes(act.kind);
   }
 }
 
@@ -36,21 +39,27 @@ export function isPageMove(act: AnyAct): boolean {
 export function readLiveStory(address: string): Story<AnyAct> {
   const story = storyAt(address);
   if (story === undefined) throw new WrongUse('this is not the address of a run');
-  const {lab, servers, logs, acts} = story;
+  return expectLiveStory(story);
+}
+
+/** @throws WrongUse */
+export function expectLiveStory(story: Story<AnyAct>): Story<AnyAct> {
+  const {lab, servers, scenario, logs, rulesOff, acts} = story;
   if (acts.length > ACTS_MAX || durationOfActs(acts) > LIVE_MS_MAX) throw new WrongUse(TOO_LONG);
-  const isSameCluster = lab === EMPTY_STORY.lab && servers === EMPTY_STORY.servers;
-  if (isSameCluster && logs === undefined && acts.every(isPageMove)) return story;
+  const lectureActs = acts.filter(act => !isPageMove(act));
+  if (lectureActs.length > LECTURE_ACTS_MAX) throw new WrongUse(TOO_LONG);
+  // A story that does not name the model may depend on the messages of other code.
+  const isPlayable = rulesOff === undefined
+    ? servers === EMPTY_STORY.servers && logs === undefined && lectureActs.length === 0
+    : Object.values(logs ?? {}).every(isShort) && lectureActs.every(isLectureAct);
+  if (lab === MODEL_LAB && scenario === undefined && isPlayable) return story;
   throw new WrongUse('this run was not made on this page: open it with "npx flotilla play"');
 }
 
-/** Cuts a story of the page at a time. */
-export function actsUntil(acts: readonly AnyAct[], atMs: number): readonly AnyAct[] {
-  const kept: AnyAct[] = [];
-  let leftMs = atMs;
-  for (const act of acts) {
-    if (leftMs <= 0) break;
-    kept.push(act.kind === 'run' ? {kind: 'run', ms: Math.min(act.ms, leftMs)} : act);
-    leftMs -= durationOfActs([act]);
-  }
-  return kept;
+function isLectureAct(act: AnyAct): boolean {
+  return !['call', 'pass', 'timeouts'].includes(act.kind) && isShort(writeAct(act));
+}
+
+function isShort(line: string): boolean {
+  return new TextEncoder().encode(line).length <= LINE_BYTES_MAX;
 }

@@ -1,24 +1,25 @@
 /**
- * One run of the front page's cluster, with its timeline. It can show any time that it has reached.
+ * One run of the live cluster, with its timeline. It can show any time that it has reached.
  *
  * Promises: the cost and the size of a frame do not grow with idle time.
  * Read next: tutor/play/live-run.ts; live-cluster.ts, which replaces the run to change its past.
  */
 import {cursorAtTime, lastReached} from '../../picture/timeline';
-import type {Timeline} from '../../picture/timeline';
+import type {DrawnFlight, Timeline} from '../../picture/timeline';
 import {timelineBetween} from '../../picture/timeline-end';
 import {TimelineRecorder} from '../../picture/timeline-recorder';
 import {LiveRun} from '../../tutor/play/live-run';
 import type {LiveOptions} from '../../tutor/play/live-run';
 import {safetyOf} from '../../tutor/play/safety';
-import {raftActIn} from '../../protocols/raft/stories/raft-acts';
 import {notWrittenYet} from '../../report/not-written';
 import {TRAVEL_MS} from '../../stories/free-run';
-import type {AnyAct} from '../../stories/story';
+import type {AnyAct, Story} from '../../stories/story';
 import type {Trace} from '../../world/trace';
+import {Commentator} from '../commentary/commentator';
 import type {LiveFrame} from './live-messages';
-import {ACTS_MAX, EMPTY_STORY, LIVE_MS_MAX} from './live-story';
+import {ACTS_MAX, LIVE_MS_MAX} from './live-story';
 import {SpanSummary} from './span-summary';
+import {TimedActs} from './timed-acts';
 
 /** A frame has the events of this much time before it. */
 const RECENT_MS = 5 * TRAVEL_MS;
@@ -32,18 +33,36 @@ const FULL = 'This run is as long as the page can hold. Go back, or start a new 
 interface Recording {
   readonly recorder: TimelineRecorder;
   readonly summary: SpanSummary;
+  readonly commentator: Commentator;
 }
 
 export class WatchedRun {
   /** A broken rule gives the run a new trace. */
   private readonly recordingsByTrace = new WeakMap<Trace, Recording>();
-  private readonly submittedAtMs: number[] = [];
-  private readonly movedAtMs = new Set<number>();
+  readonly acts: TimedActs;
 
-  private constructor(readonly live: LiveRun, readonly rulesOff: readonly string[]) {}
+  private constructor(readonly live: LiveRun, private readonly opening: Story<AnyAct>) {
+    this.acts = new TimedActs(opening.rulesOff ?? []);
+  }
 
-  static async begin(options: LiveOptions, rulesOff: readonly string[]): Promise<WatchedRun> {
-    return new WatchedRun(await LiveRun.begin(EMPTY_STORY, {...options, isBrief: true}), rulesOff);
+  /** Plays the story, as far as the run can go. */
+  static async begin(story: Story<AnyAct>, options: LiveOptions): Promise<WatchedRun> {
+    const {acts, remarks: _remarks, ...rest} = story;
+    const opening = {...rest, acts: []};
+    const run = new WatchedRun(await LiveRun.begin(opening, {...options, isBrief: true}), opening);
+    await run.play(acts);
+    return run;
+  }
+
+  storyUntil(atMs: number): Story<AnyAct> {
+    return {...this.opening, acts: this.acts.until(atMs)};
+  }
+
+  /** These are the times at which a rule first broke, and at which damage was done. */
+  get alarmsMs(): readonly number[] {
+    const {firstFailure, damage} = this.live.now;
+    const harmMs = damage?.harm.map(finding => finding.atMs) ?? [];
+    return firstFailure === undefined ? harmMs : [firstFailure.atMs, ...harmMs];
   }
 
   get endMs(): number {
@@ -73,28 +92,39 @@ export class WatchedRun {
   async runUntil(atMs: number): Promise<void> {
     while (this.endMs < atMs && this.ending === undefined) {
       const untilMs = Math.min(atMs, this.endMs + PIECE_MS, LIVE_MS_MAX);
-      await this.live.play({kind: 'run', ms: untilMs - this.endMs});
+      await this.move({kind: 'run', ms: untilMs - this.endMs});
     }
   }
 
   get timeline(): Timeline {
+    const {recorder, summary} = this.recording;
+    const timeline = recorder.record(this.endMs);
+    return {...timeline, spans: summary.update(timeline.spans)};
+  }
+
+  private get recording(): Recording {
     const {trace, moment} = this.live.now;
     const recording = this.recordingsByTrace.get(trace) ?? {
       recorder: new TimelineRecorder(trace, moment.servers.map(({row: {id}}) => ({id}))),
       summary: new SpanSummary(),
+      commentator: new Commentator(),
     };
     this.recordingsByTrace.set(trace, recording);
-    const timeline = recording.recorder.record(moment.atMs);
-    return {...timeline, spans: recording.summary.update(timeline.spans)};
+    return recording;
   }
 
   frameAt(atMs: number): LiveFrame {
+    const {acts, timeline} = this;
     const frame = {
       atMs,
-      timeline: this.timelineAround(atMs),
-      rulesOff: this.rulesOff,
+      firstMs: acts.firstMs,
+      moveCount: acts.moveCount,
+      timeline: this.timelineAround(timeline, atMs),
+      commentary: this.recording.commentator.update(timeline).at(atMs),
+      rulesOff: acts.rulesOffAt(atMs),
+      alarmsMs: this.alarmsMs.filter(alarmMs => alarmMs <= atMs),
       safety: safetyOf(this.live.now, atMs),
-      submittedWrites: lastReached(this.submittedAtMs, timeMs => timeMs <= atMs) + 1,
+      submittedWrites: acts.countWrites(atMs),
     };
     const remark = this.ending;
     if (remark === undefined || atMs < this.endMs) return {...frame, hasEnded: false};
@@ -103,23 +133,26 @@ export class WatchedRun {
 
   private async move(act: AnyAct): Promise<void> {
     await this.live.play(act);
-    this.movedAtMs.add(this.endMs);
-    const isWrite = act.kind === 'own' && raftActIn(act.line)?.kind === 'submit';
-    if (isWrite) this.submittedAtMs.push(this.endMs);
+    this.acts.add(act, this.endMs);
   }
 
-  private timelineAround(atMs: number): Timeline {
-    const whole = this.timeline;
+  private timelineAround(whole: Timeline, atMs: number): Timeline {
+    const {firstMs} = this.acts;
     // No message arrives during a move, so many moves in a row keep old messages under way.
-    let ranAtMs = atMs;
-    while (this.movedAtMs.has(ranAtMs)) ranAtMs--;
-    const first = cursorAtTime(whole, ranAtMs - RECENT_MS).event;
+    const sinceMs = this.acts.lastRunningMs(atMs) - RECENT_MS;
+    // A lecture's messages may have waited from its beginning on.
+    const first = sinceMs <= firstMs ? 0 : cursorAtTime(whole, sinceMs).event;
     const last = cursorAtTime(whole, atMs + 1).event;
     const sentBefore = (event: number): number =>
       lastReached(whole.flights, flight => flight.sentEvent < event) + 1;
-    // A message that a move has sent does not wait for a person here.
     const flights = whole.flights.slice(sentBefore(first), sentBefore(last + 1))
-      .map(flight => ({...flight, heldMs: TRAVEL_MS}));
+      .map(flight => setTravelling(flight, firstMs));
     return timelineBetween({...whole, flights}, first, last + 1);
   }
+}
+
+/** No message waits for a person here, even if a move has sent it. */
+function setTravelling(flight: DrawnFlight, firstMs: number): DrawnFlight {
+  const travelling = {...flight, heldMs: TRAVEL_MS};
+  return flight.sentMs < firstMs ? {...travelling, releasedAtMs: firstMs} : travelling;
 }

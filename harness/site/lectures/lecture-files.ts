@@ -3,12 +3,25 @@
  *
  * Read next: gallery-page.ts; lecture-page.ts.
  */
+import {recordLectureOnModel} from './model-lectures';
+import {allRecordings} from '../../tutor/play/recordings';
 import type {Recording} from '../../tutor/play/recordings';
 import type {SiteIdentity} from '../page-frame';
 import {galleryPage} from './gallery-page';
 import {lecturePage} from './lecture-page';
 import type {LinkedUnit} from './lecture-page';
 import {inTeachingOrder} from './teaching-order';
+
+/** The site shows the model's run wherever there is one, because that can be taken over. */
+export async function recordSiteLectures(): Promise<readonly Recording[]> {
+  const lectures: Recording[] = [];
+  for (const recording of allRecordings()) {
+    const onModel = await recordLectureOnModel(recording);
+    const runs = onModel?.map(({timeline, stops, story}) => ({timeline, stops, story}));
+    lectures.push({...recording, runs: runs ?? recording.runs});
+  }
+  return lectures;
+}
 
 /** @param units the labs that the site has. */
 export function lectureFiles(

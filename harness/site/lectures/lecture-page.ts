@@ -1,28 +1,20 @@
 /**
- * A lecture's page on the site: its recording, its neighbours, and what to do afterwards.
+ * A lecture's page on the site: its player, its neighbours, and what to do afterwards.
  *
- * Promises: the page works as one file, and only asks for a newer release. Its links are relative.
- * Read next: lecture-script.js; lecture.css.
+ * Promises: the page holds its recording. Its links are relative.
+ * Read next: ../page/player/lecture-view.ts; lecture.css.
  */
-import path from 'node:path';
 import {readKitFile} from '../../parts/kit-files';
-import {bundleForBrowser} from '../../picture/browser-bundle';
-import {FILE_TRANSPORT, pageAsFile} from '../../picture/file-page';
 import {packRuns, packedElement} from '../../picture/packed-run';
-import {VIEW_BUTTONS, captionLines, menu, protectNames, timePanel} from '../../picture/panels';
-import {NO_FILTER} from '../../picture/step-rows';
 import {cursorAtTime} from '../../picture/timeline';
-import {gameBoard} from '../../tutor/play/saved-page';
 import {INTRODUCTION} from '../../tutor/play/syllabus';
 import {html} from '../../report/markup';
-import type {Markup} from '../../report/markup';
-import {computedOnce} from '../../system/computed-once';
-import {headerStyle, siteHeader} from '../page-frame';
+import type {Content, Markup} from '../../report/markup';
+import {framePage} from '../page-frame';
 import type {SiteIdentity} from '../page-frame';
+import {PAGE_FURNITURE, rulesMarkup, stageMarkup, toolsMarkup} from '../page/player/markup';
 import type {SiteUnit} from '../site-data';
-import {startScript} from '../start-script';
-import {lectureSteps} from './step-address';
-import {RAFT} from './teaching-order';
+import {playerStyle} from '../site-pages';
 import type {SiteLecture} from './teaching-order';
 
 export type LinkedUnit = Pick<SiteUnit, 'id' | 'address'>;
@@ -33,68 +25,57 @@ interface LectureContext {
   readonly units: readonly LinkedUnit[];
 }
 
-/** These are positions in SPEEDS. A newcomer gets more time to read. */
-const READING_SPEEDS = {newcomer: 2, usual: 3};
-/** The strip of time has this width until the script has measured the page. */
-const STRIP_WIDTH_PX = 1312;
-
-const lectureScript =
-  computedOnce(() => bundleForBrowser(path.join(__dirname, 'lecture-script.js')));
-
-const SHARE_MENU = menu('share', 'Share', html`
-<b>Link to this moment</b>
-<code id="moment-link" translate="no"></code>
-<button type="button" data-copy="moment-link">Copy link</button>
-<b>Embed it in your own page</b>
-<code id="embed-code" translate="no"></code>
-<button type="button" data-copy="embed-code">Copy code</button>`);
+const TOOLS = toolsMarkup(html`<button type="button" id="share">Share</button>
+  <button type="button" id="show-details" title="D" aria-pressed="false">Details</button>`);
 
 export function lecturePage(lecture: SiteLecture, context: LectureContext): string {
-  const {name, number, title, protocol} = lecture;
-  const {site, lectures} = context;
-  const content = html`<header>
+  const {name, number, title, protocol, runs} = lecture;
+  const {site, lectures, units} = context;
+  const top = html`<div id="top">
   <div>
     <h1>${title}</h1>
-    <p class="quiet"><span translate="no">${protocol}</span> ·
-      Lecture ${number} of ${lectures.length}</p>
+    <p><span translate="no">${protocol}</span> · Lecture ${number} of ${lectures.length}</p>
   </div>
-  <nav class="scripted" id="view-buttons" aria-label="View">
-    <div>${SHARE_MENU}</div>${VIEW_BUTTONS}
-  </nav>
+  ${TOOLS}
   <a id="full-page" href="${name}.html" target="_blank">Open the full page</a>
-</header>
-${lecturePlayer(lecture)}
-${onwardLinks(lecture, context)}`;
-  return pageAsFile(`${title} · ${protocol} lecture · ${site.title}`, content, {
-    script: lectureScript(),
-    site: {...startScript({toTop: '../'}), version: site.version},
-    style: headerStyle() + readKitFile('harness/site/lectures/lecture.css'),
-    banner: siteHeader(site.title, {section: 'lectures', toTop: '../'}),
+</div>`;
+  const offer = runs.every(run => 'story' in run) ? '' : offerLab(lecture, units);
+  const state = {cursor: cursorAtTime(runs[0]!.timeline, 0), isIntroduction: name === INTRODUCTION};
+  const captions = runs.flatMap(run => run.stops).map(stop => html`<li>${stop.remark}</li>`);
+  return framePage(site, {
+    title: `${title} · ${protocol} lecture`,
+    section: 'lectures',
+    toTop: '../',
+    scripts: ['player'],
+    style: playerStyle() + readKitFile('harness/site/lectures/lecture.css'),
+    body: html`<noscript><p class="banner">The picture needs JavaScript. These are its captions.</p>
+<ol>${captions}</ol></noscript>
+<div id="notice" class="banner" role="alert"></div>
+<main id="player" data-page="lecture">
+${stageMarkup({size: 'full', top, offer})}
+${rulesMarkup(html`<button type="button" id="copy">Copy a link to this run</button>`)}
+</main>
+${onwardLinks(lecture, context)}
+${PAGE_FURNITURE}
+${packedElement(packRuns(runs).packed, state)}`,
   });
 }
 
-/** The introduction waits for its reader, and other lectures start by themselves. */
-function lecturePlayer({name, runs}: SiteLecture): Markup {
-  const {timeline, stops} = runs[0]!;
-  const isIntroduction = name === INTRODUCTION;
-  const cursor = cursorAtTime(timeline, 0);
-  const showing = {timeline, stops, cursor, filter: NO_FILTER};
-  const stepCount = lectureSteps(runs).length;
-  const transport = {
-    back: FILE_TRANSPORT.back,
-    on: html`<button type="button" class="scripted" id="on">Next step ▶</button>`,
-    speed: isIntroduction ? READING_SPEEDS.newcomer : READING_SPEEDS.usual,
-    more: html`<label class="step-count"><progress id="steps-done" value="1" max="${stepCount}">
-      </progress><span>Step <span id="step-number">1</span> of ${stepCount}</span></label>`,
-  };
-  const caption = captionLines(stops[0]!.remark, protectNames);
-  return html`<div class="player ${isIntroduction ? 'introduction' : ''}">
-  <p id="bad-address" role="alert" hidden>This lecture has no such step. Here is its start.</p>
-  <div class="caption"><div id="caption" role="status">${caption}</div></div>
-  ${gameBoard(showing)}
-  ${timePanel(showing, STRIP_WIDTH_PX, transport)}
-  ${packedElement(packRuns(runs).packed, {cursor, startsRunning: !isIntroduction})}
-</div>`;
+/** A lecture that the model cannot play offers its lab. */
+function offerLab({unit: id, protocol}: SiteLecture, units: readonly LinkedUnit[]): Markup {
+  const link = labLink(id, units, 'button offer');
+  if (link !== undefined) return link;
+  const reason = `In lab ${id} you build this part of ${protocol} yourself, and test it in the ` +
+    'simulator that made this lecture. This site does not have that lab yet. A course adds it ' +
+    `with its release, and "flotilla site" with the option --labs.`;
+  return html`<button type="button" id="missing-lab" class="offer" data-reason="${reason}"
+>Build it in lab ${id}</button>`;
+}
+
+function labLink(id: string, units: readonly LinkedUnit[], look: string): Markup | undefined {
+  const unit = units.find(found => found.id === id);
+  if (unit === undefined) return undefined;
+  return html`<a class="${look}" href="../labs.html#${unit.address}">Build it in lab ${id}</a>`;
 }
 
 function onwardLinks(lecture: SiteLecture, {lectures, units}: LectureContext): Markup {
@@ -114,15 +95,10 @@ function neighbourLink({name, title}: SiteLecture, relation: 'prev' | 'next'): M
   return html`<a rel="${relation}" href="${name}.html"><small>${label}</small> ${title}</a>`;
 }
 
-function practiceLinks(lecture: SiteLecture, units: readonly LinkedUnit[]): readonly Markup[] {
-  const links: Markup[] = [];
-  const add = (address: string, label: string): void => {
-    links.push(html`<a class="button" href="../${address}">${label}</a>`);
-  };
-  add('play.html', lecture.protocol === RAFT ? 'Try it yourself' : 'Try it yourself, with Raft');
-  const {modelRule} = lecture;
-  if (modelRule !== undefined) add(`play.html#break-${modelRule}`, 'See what breaks');
-  const unit = units.find(({id}) => id === lecture.unit);
-  if (unit !== undefined) add(`labs.html#${unit.address}`, `Build it in lab ${unit.id}`);
-  return links;
+function practiceLinks(lecture: SiteLecture, units: readonly LinkedUnit[]): Content {
+  const {modelRule, unit, runs} = lecture;
+  const demonstration = modelRule === undefined ? ''
+    : html`<a class="button" href="../play.html#break-${modelRule}">See what breaks</a>`;
+  const isOffered = !runs.every(run => 'story' in run);
+  return [demonstration, isOffered ? '' : labLink(unit, units, 'button') ?? ''];
 }

@@ -2,9 +2,12 @@
  * The address of a moment in a lecture: `#step-7`, or between two steps `#step-7-at-23ms`.
  *
  * Steps are counted through all endings, so a step also names its ending.
- * Read next: lecture-script.js.
+ * Read next: ../page/player/lecture-view.ts.
  */
 import type {ShownRun} from '../../picture/packed-run';
+
+/** No lecture is this long. */
+const TIME_MS_MAX = 60_000;
 
 export interface LectureMoment {
   /** `run` and `stop` are positions, from 0. */
@@ -34,7 +37,8 @@ export function readStepAddress(
   const [, number, time] = /^#step-(\d+)(?:-at-(\d+)ms)?$/.exec(hash) ?? [];
   const step = lectureSteps(runs)[Number(number) - 1];
   if (step === undefined || time === undefined) return step;
-  const atMs = Number(time);
-  if (atMs > runs[step.run]!.timeline.endMs) return undefined;
-  return {...step, atMs};
+  if (Number(time) > TIME_MS_MAX) return undefined;
+  // A step's times differ a little between the model and the kit's solution, so the step decides.
+  const nextMs = runs[step.run]!.stops![step.stop + 1]?.atMs ?? step.atMs;
+  return {...step, atMs: Math.max(step.atMs, Math.min(Number(time), nextMs - 1))};
 }

@@ -6,7 +6,7 @@
  */
 import type {OpeningPage} from '../site-data';
 
-const CLUSTER_HASH = /^#(state|break)-/;
+const CLUSTER_HASH = /^#(state|break|situation)-/;
 
 export function forwardVisitor(openingPage: OpeningPage): void {
   addEventListener('hashchange', event => forward(openingPage, event));

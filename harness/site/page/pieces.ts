@@ -10,9 +10,13 @@ import {loadScript} from './hosting/site-scripts';
 const loadsByName = new Map<string, Promise<unknown>>();
 
 export async function loadPiece<Name extends keyof Pieces>(name: Name): Promise<Pieces[Name]> {
+  await loadScriptOnce(name);
+  return loadedPiece(name);
+}
+
+export async function loadScriptOnce(name: string): Promise<void> {
   if (!loadsByName.has(name)) loadsByName.set(name, addScript(name));
   await loadsByName.get(name);
-  return loadedPiece(name);
 }
 
 export function loadedPiece<Name extends keyof Pieces>(name: Name): Pieces[Name] {

@@ -47,7 +47,9 @@ async function findObstacle(
 }
 
 /** Returns a text for each stop. Followers may learn of a commit sooner or later. */
-export function statesAtStops(runs: readonly Required<ShownRun>[]): readonly string[] {
+export function statesAtStops(
+  runs: readonly Required<ShownRun>[], {hasCommits = true} = {},
+): readonly string[] {
   return runs.flatMap(({timeline, stops}) => stops.map(({atMs}) => {
     const {event} = cursorAtTime(timeline, atMs);
     const servers = timeline.boxes.map(box => {
@@ -57,7 +59,7 @@ export function statesAtStops(runs: readonly Required<ShownRun>[]): readonly str
       const log = [...entriesByIndex(timeline, state).values()]
         .filter(entry => entry.index > state.snapshotIndex)
         .map(entry => [entry.index, entry.term]);
-      const commitIndex = state.look === 'leading' ? state.commitIndex : null;
+      const commitIndex = hasCommits && state.look === 'leading' ? state.commitIndex : null;
       return [state.look, state.term, log, commitIndex, state.cells];
     });
     const outcomes = timeline.operations

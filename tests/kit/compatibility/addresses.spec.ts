@@ -16,13 +16,15 @@ interface SharedAddress {
   readonly hasLostWrite: boolean;
 }
 
-const FIXTURE = 'tests/kit/compatibility/fixtures/address-2/addresses.json';
+const FIXTURES = ['address-2', 'address-3']
+  .map(folder => `tests/kit/compatibility/fixtures/${folder}/addresses.json`);
 
 describe('a shared address', () => {
   const host = new InProcessHost();
   after(() => host.close());
 
-  for (const shared of JSON.parse(readKitFile(FIXTURE)) as readonly SharedAddress[]) {
+  const addresses = FIXTURES.flatMap(file => JSON.parse(readKitFile(file)) as SharedAddress[]);
+  for (const shared of addresses) {
     it(`leads to the same state: ${shared.name}`, async () => {
       const {address, servers, messages} = shared;
       const story = storyAt(address)!;

@@ -1,7 +1,6 @@
 /** Recorded lectures in a browser: as pages of their own, and inside another page. */
 import {expect} from 'chai';
 import type {Browser} from 'playwright-core';
-import {bundleForBrowser} from '../../../harness/picture/browser-bundle';
 import {LECTURES} from '../../../harness/tutor/play/lectures';
 import {readRecording, recordingPage} from '../../../harness/tutor/play/recordings';
 import {RecordingServer} from '../../../harness/tutor/play/show-recording';
@@ -61,19 +60,5 @@ describe('a recorded lecture', () => {
     expect(await page.locator('#panel-steps').isVisible()).to.equal(false);
     await page.getByRole('button', {name: 'Details'}).click();
     await page.locator('#panel-steps').waitFor();
-  });
-
-  it('plays and steps in a small pane of another page', async () => {
-    const page = await browser.newPage({viewport: {width: 500, height: 350}});
-    const script = bundleForBrowser(require.resolve('../../../harness/picture/embed.js'));
-    await page.setContent('<body style="margin: 0"><div id="pane" style="height: 350px"></div>');
-    await page.evaluate(script.replace('\nload(0);',
-      () => `load(0).mountPicture(pane, ${JSON.stringify(readRecording('three-logs'))});`));
-    await page.locator('.seat.leading').waitFor();
-    await page.locator('#time').fill('0');
-    await page.getByRole('button', {name: 'Step'}).dblclick();
-    expect(await page.locator('#caption').innerText()).to.match(/^S1 sends the entry/);
-    expect(await page.locator('.entry').count()).to.equal(3);
-    if (process.env['SHOW']) await page.screenshot({path: `${process.env['SHOW']}/embedded.png`});
   });
 });

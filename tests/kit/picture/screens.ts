@@ -22,7 +22,7 @@ export function clippedTexts(page: Page): Promise<readonly string[]> {
     const note = (why, element) => found.push(why + ': ' + element.textContent.slice(0, 60));
     for (const text of visible('.view > svg text, .legend span, h2')) {
       const box = text.getBoundingClientRect();
-      const panel = text.closest('section').getBoundingClientRect();
+      const panel = text.closest('section, #stage').getBoundingClientRect();
       if (text.textContent.endsWith('…')) note('cut', text);
       if (box.left < panel.left || box.right > panel.right) note('outside', text);
       if (box.top < panel.top || box.bottom > panel.bottom) note('outside', text);

@@ -2,96 +2,19 @@
 import {expect} from 'chai';
 import path from 'node:path';
 import {pathToFileURL} from 'node:url';
-import type {Browser, BrowserContextOptions, Page} from 'playwright-core';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {MODEL_RULES} from '../../../harness/tutor/play/model/rules';
 import {casesToTest, itAtFullSize} from '../full-size';
-import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
+import {violationsOf} from '../grade/reports/html/browser';
 import {builtSite} from './built-site';
-import {SiteHost} from './site-visit';
+import {LAPTOP, useSite} from './player/page-visitor';
+import type {VisitedSite} from './player/page-visitor';
 
-const LAPTOP = {viewport: {width: 1366, height: 768}};
 const PHONE = {viewport: {width: 360, height: 740}, hasTouch: true, colorScheme: 'dark'} as const;
 const FILES_UP_TO_LAB_5 = ['log.ts', 'terms.ts', 'replication.ts', 'commit.ts', 'election.ts'];
-const STEPS_MAX = 200;
-
-/** The suite's hooks fill this in. */
-class Shared {
-  browser!: Browser;
-  host!: SiteHost;
-
-  async arrive(options: BrowserContextOptions = LAPTOP, address = `${this.host.address}/site/`) {
-    const context = await this.browser.newContext({
-      reducedMotion: 'reduce', permissions: ['clipboard-read', 'clipboard-write'], ...options,
-    });
-    const page = await context.newPage();
-    await page.goto(address);
-    await page.waitForSelector('.seat.leading');
-    return new Visitor(page);
-  }
-}
-
-/** With reduced motion the cluster waits, so a test moves through time by steps. */
-class Visitor {
-  constructor(readonly page: Page) {}
-
-  sees(selector: string, hasText: string | RegExp = '') {
-    return this.page.locator(selector, {hasText}).first().waitFor();
-  }
-
-  press(name: string | RegExp, within = 'body') {
-    return this.page.locator(within).getByRole('button', {name, exact: true}).first().click();
-  }
-
-  /** Each act and each step takes the cluster to another time. */
-  async moves(act: () => Promise<unknown>) {
-    const before = await this.page.getAttribute('#time', 'aria-valuetext');
-    await act();
-    await this.sees(`#time:not([aria-valuetext="${before}"])`);
-  }
-
-  async choose(selector: string, item: string | RegExp) {
-    await this.page.click(selector);
-    await this.moves(() => this.press(item, '#menu'));
-  }
-
-  async stepUntil(selector: string) {
-    for (let steps = 0; await this.page.locator(selector).count() === 0; steps++) {
-      expect(steps, `steps until ${selector}`).to.be.below(STEPS_MAX);
-      await this.moves(() => this.page.keyboard.press('ArrowRight'));
-    }
-  }
-
-  /** The views say in words what they show. */
-  readCluster() {
-    return Promise.all([
-      this.page.getAttribute('#ring svg', 'aria-label'),
-      this.page.getAttribute('#grid svg', 'aria-label'),
-      this.page.innerText('#safety'),
-      this.page.innerText('#rules'),
-      this.page.inputValue('#time'),
-    ]);
-  }
-
-  async copyLink() {
-    await this.press('Copy link');
-    await this.sees('#remark', 'Copied');
-    return String(await this.page.evaluate('navigator.clipboard.readText()'));
-  }
-}
 
 describe('the front page', () => {
-  const shared = new Shared();
-  before(async function build() {
-    if (!isThere) skipWithoutBrowser(this);
-    shared.host = await new SiteHost(await builtSite()).start();
-    shared.browser = await launch({servedBy: '127.0.0.1'});
-  });
-  afterEach(() => Promise.all(shared.browser.contexts().map(context => context.close())));
-  after(async () => {
-    await shared.browser?.close();
-    shared.host?.close();
-  });
+  const shared = useSite();
 
   it('elects a leader by itself, also from the disk and after a damaged link', async () => {
     const file = pathToFileURL(path.join(await builtSite(), 'index.html')).href + '#state-v2-VY9R';
@@ -102,7 +25,38 @@ describe('the front page', () => {
     expect(await page.evaluate('document.documentElement.scrollHeight')).to.equal(768);
   });
 
+  it('makes one write unasked, and explains each event on the way', async () => {
+    const visitor = await shared.arrive({...LAPTOP, reducedMotion: 'no-preference'});
+    await visitor.page.selectOption('#speed', '8');
+    await visitor.sees('#caption', 'that x=1 is committed');
+    await visitor.page.keyboard.press('Home');
+    await visitor.sees('#caption', 'no leader yet');
+    const told = new Set<string>();
+    while (!await visitor.page.isVisible('#safety.safe')) {
+      await visitor.moves(() => visitor.page.keyboard.press('ArrowRight'));
+      told.add(await visitor.page.innerText('#caption b'));
+    }
+    expect([...told].join(' ')).to.match(/times out.* vote for .* wins .* gets x=1 .* commits x=1/);
+    expect([...told].join(' ')).not.to.include('refuse');
+    await visitor.sees('#grid .progress circle');
+  });
+
+  it('keeps the run, its future and its rules over a reload, but not for a new visit', async () => {
+    const visitor = await shared.arrive();
+    const {page} = visitor;
+    await visitor.type('o 5 c ArrowRight ArrowRight ArrowLeft');
+    await visitor.copyLink();
+    const before = await visitor.readCluster();
+    await page.reload();
+    await visitor.sees(`#time[aria-valuetext="${before.at(-1)} ms"]`);
+    expect(await visitor.readCluster()).to.deep.equal(before);
+    expect(await page.getByLabel('Commit only').isChecked()).to.equal(false);
+    await page.goto(`${shared.host.address}/site/play.html`);
+    await visitor.sees('.seat.leading');
+  });
+
   describe('takes acts', () => testActs(shared));
+  describe('takes more acts', () => testOtherHands(shared));
   describe('has rules', () => testRules(shared));
 
   it('runs the student\'s code once it is written', async () => {
@@ -117,14 +71,14 @@ describe('the front page', () => {
       await visitor.page.evaluate(`localStorage['flotilla:/site/:file/${name}'] = ${saved}`);
     }
     await visitor.press('Run my code');
-    await visitor.sees('#rules', 'your code is running');
+    await visitor.sees('#rules', 'Your code is running');
     await visitor.sees('#notice', /<b>mine<\/b>/);
     await visitor.press('Run my code');
     await visitor.sees('.seat.leading');
   });
 });
 
-function testActs(shared: Shared) {
+function testActs(shared: VisitedSite) {
   itAtFullSize('by mouse, and goes on differently from an earlier moment', async () => {
     const visitor = await shared.arrive();
     const {page} = visitor;
@@ -160,6 +114,20 @@ function testActs(shared: Shared) {
     await visitor.moves(() => page.press('#repair', 'Enter'));
     expect(await page.locator('.seat.down, .cut-link').count()).to.equal(0);
   });
+}
+
+function testOtherHands(shared: VisitedSite) {
+  it('and pauses at Space, wherever the focus is', async () => {
+    const visitor = await shared.arrive();
+    for (const selector of ['#write', '#ring-S3', '#speed', '#time', '#rules input', '#run']) {
+      await visitor.page.locator(selector).first().press('Space');
+      await visitor.sees('#run', 'Pause');
+      await visitor.page.keyboard.press('Space');
+      await visitor.sees('#run', 'Play');
+    }
+    expect(await visitor.page.locator('#log-S1 .entry, :popover-open').count()).to.equal(1);
+    expect(await visitor.page.locator('#rules input:checked').count()).to.equal(6);
+  });
 
   it('by finger, on a phone at night', async () => {
     const visitor = await shared.arrive(PHONE);
@@ -173,20 +141,21 @@ function testActs(shared: Shared) {
   });
 }
 
-function testRules(shared: Shared) {
+function testRules(shared: VisitedSite) {
   it('without which a visitor loses a write, and a link repeats that', async () => {
     const visitor = await shared.arrive();
     await visitor.page.getByLabel('Vote only for an up-to-date log').uncheck();
-    await visitor.sees('#rules button:visible');
+    await visitor.sees('#caption', 'From now on');
     const stale = `#${await visitor.page.getAttribute('.seat.quiet', 'id')}`;
     await visitor.choose(stale, 'Cut off');
     await visitor.choose('.seat.leading', 'Write a value');
-    await visitor.stepUntil('#safety.safe');
+    await visitor.stepUntil('#log-confirmed .entry ~ .entry');
     await visitor.choose(stale, /Time out/);
     await visitor.choose(stale, 'Reconnect');
     await visitor.stepUntil(`${stale}.leading`);
     await visitor.choose(stale, 'Write a value');
     await visitor.stepUntil('#safety:has-text("Data is lost")');
+    await visitor.sees('#rules li:has(.tick:visible)', 'up-to-date log');
 
     const link = await visitor.copyLink();
     const friend = await shared.arrive(LAPTOP, link);
@@ -202,17 +171,20 @@ function testRules(shared: Shared) {
       shared.host.requests.length = 0;
       const visitor = await shared.arrive();
       const {page} = visitor;
-      await page.getByLabel(label).uncheck();
-      await visitor.press('Show me what breaks');
+      await page.locator('#rules li', {hasText: label}).getByText('Show me').click();
       await visitor.sees('#chapter', 'Without the rule');
       await visitor.stepUntil('#safety.damaged');
       expect(await violationsOf(page)).to.deep.equal([]);
       await page.press('#time', 'End');
       await visitor.sees('#chapter', 'The same moves');
       expect(await page.getAttribute('#safety', 'class')).to.be.oneOf(['safe', 'waiting']);
-      await visitor.press('Try it yourself');
-      await visitor.sees('#welcome');
+      await page.press('#time', 'Home');
+      await visitor.press('Take over');
+      await visitor.sees('#caption', 'The cluster is yours');
       expect(await page.getByLabel(label).isChecked()).to.equal(false);
+      await visitor.press('Back to the demonstration');
+      await visitor.press('Back to your cluster');
+      expect(await page.getByLabel(label).isChecked()).to.equal(true);
       const bytes = shared.host.requests.reduce((sum, request) => sum + request.bytes, 0);
       expect(bytes).to.be.at.most(1_000_000);
     });

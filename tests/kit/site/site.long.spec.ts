@@ -246,7 +246,7 @@ function testWarmUp(shared: Shared) {
     expect(await student.verdict()).to.equal('0 passed, 3 failed');
     expect(await violationsOf(page)).to.deep.equal([]);
     const end = await page.innerHTML('#ring');
-    await student.press('Back');
+    await student.press('Step back');
     expect(await page.innerHTML('#ring')).to.not.equal(end);
   });
 

@@ -12,9 +12,18 @@ export function pageRelease(): string | undefined {
   return document.body.dataset['version'];
 }
 
+/** Gives the address of the site's top folder. */
+export function siteTop(): URL {
+  return new URL(`${wayToTop()}.`, location.href);
+}
+
+function wayToTop(): string {
+  return document.body.dataset['top'] ?? '';
+}
+
 /** @param name a file in `scripts/`, without `.js`. @throws Error */
 export async function loadScript(name: string): Promise<void> {
-  const address = `scripts/${name}.js?${pageRelease()}`;
+  const address = `${wayToTop()}scripts/${name}.js?${pageRelease()}`;
   let release = await runScript(address);
   // A cache may hold a damaged script, or one from the middle of an upload.
   if (release !== pageRelease()) release = await runScript(`${address}-${Date.now()}`);

@@ -1,20 +1,20 @@
 /**
  * Opens a run or a lecture in a large dialog, with its logs and legends.
  *
- * Read next: ../../../picture/embed.js, which draws it.
+ * Read next: ../player/small-player.ts, which plays it.
  */
-import {mountPicture} from '../../../picture/embed.js';
-import type {Embedded} from '../../../picture/embed.js';
 import {byId, makeTag, showDialog} from '../elements';
+import {showPlayer} from '../lazy-player';
+import type {SmallPlayerOptions} from '../lazy-player';
 import {loadPiece} from '../pieces';
 import type {TestRunner} from '../test-runner';
 
 /** Returns a function that tells whether the picture is still open. */
-export function openLargePicture(title: string, embedded: Embedded): () => boolean {
+export function openLargePicture(title: string, options: SmallPlayerOptions): () => boolean {
   const dialog = byId<HTMLDialogElement>('dialog');
   const element = makeTag('div', {id: 'large-picture'});
   showDialog(title, element);
-  const mounted = mountPicture(element, embedded);
+  const mounted = showPlayer(element, options);
   const isOpen = (): boolean => dialog.open && element.isConnected;
   dialog.addEventListener('close', function endPicture() {
     // The event may belong to the dialog that this one has replaced.
@@ -29,7 +29,7 @@ export function openLargePicture(title: string, embedded: Embedded): () => boole
 export async function openLecture(name: string, runner: TestRunner): Promise<void> {
   const recordings = await loadPiece('recordings');
   const {title, runs} = recordings.find(recording => recording.name === name)!;
-  const isOpen = openLargePicture(`The kit's solution, recorded: ${title}`, {runs});
+  const isOpen = openLargePicture(`Recorded: ${title}`, {runs});
   runner.start({kind: 'lecture', name}, answer => {
     if (answer.kind !== 'picture' || answer.picture.claim !== undefined || !isOpen()) return;
     openLargePicture(`Your code: ${title}`, {runs: answer.picture.runs});

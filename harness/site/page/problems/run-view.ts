@@ -3,10 +3,8 @@
  *
  * Promises: lines are looked up only once the student explores the run, and never after an edit.
  * A card has no picture but that of its own run.
- * Read next: step-list.ts; line-marks.ts; ../../../picture/embed.js.
+ * Read next: step-list.ts; line-marks.ts; ../player/small-player.ts.
  */
-import {mountPicture} from '../../../picture/embed.js';
-import type {MountedPicture} from '../../../picture/embed.js';
 import {listEvents} from '../../../picture/listed-events';
 import {showsCluster} from '../../../picture/timeline';
 import {eventAddress} from '../../engine/event-address';
@@ -16,6 +14,8 @@ import type {Picture} from '../../engine/messages';
 import type {CodePlace} from '../../engine/problem-cards';
 import type {RanLine} from '../../engine/step-lines';
 import {byId, makeTag, showDialog} from '../elements';
+import {showPlayer} from '../lazy-player';
+import type {MountedPlayer} from '../lazy-player';
 import type {Actions} from '../linked-text';
 import {TerminalView} from '../report-view';
 import {showResultTab} from '../result-tabs';
@@ -45,7 +45,7 @@ type Slot = 'picture' | 'steps-picture';
 
 export class RunView {
   private readonly list: StepList;
-  private readonly picturesBySlot = new Map<Slot, MountedPicture>();
+  private readonly picturesBySlot = new Map<Slot, MountedPlayer>();
   private cardRun: OpenRun | undefined;
   /** This is the card's run, unless the student has asked for another. */
   private listedRun: OpenRun | undefined;
@@ -159,7 +159,7 @@ export class RunView {
     element.hidden = false;
     const {picture: {runs}, step} = run;
     const onStep = (next: number): void => this.explore(run, next, slot);
-    this.picturesBySlot.set(slot, mountPicture(element, {runs, step, onStep, isSmall: true}));
+    this.picturesBySlot.set(slot, showPlayer(element, {runs, step, onStep, isSmall: true}));
   }
 
   private showSteps(run: OpenRun | undefined, textIfNone = NO_RUN): void {

@@ -9,7 +9,7 @@ S1 and S2 exchange messages
 S1 and S3 exchange messages
 # S1 wins, because it has a majority: more than half of the votes. Two of three are enough. It is now the leader, and the others are its followers.
 submit tea to S1
-# Each server keeps its copy as a numbered list, called a log. A customer orders tea, so the leader adds the entry "tea" to its log. The small 1 is the entry's term.
+# Each server keeps its copy as a numbered list, called a log. A client orders tea, so the leader adds the entry "tea" to its log. The small 1 is the entry's term.
 S1 sends AppendEntries
 S1 → S2  AppendEntries t1 prev 0/0 [1/1]
 S1 → S3  AppendEntries t1 prev 0/0 [1/1]
@@ -19,7 +19,7 @@ S1 and S3 exchange messages
 S1 sends AppendEntries
 S1 and S2 exchange messages
 S1 and S3 exchange messages
-# Once a majority has the new entry, the leader declares it committed. That is a promise to the customer: this entry will never be lost. Its frame turns solid.
+# Once a majority has the new entry, the leader declares it committed. That is a promise to the client: this entry will never be lost. Its frame turns solid.
 crash S3
 # Now S3 crashes. Its log is safe on its disk, but it hears nothing while it is down.
 submit cake to S1

@@ -31,7 +31,8 @@ export const MODEL_RULES: readonly ModelRule[] = [
     name: 'remember-vote',
     label: 'Remember the vote after a crash',
     section: '§5.2',
-    hint: 'Crash and restart a voter between the requests of two candidates.',
+    hint: 'Let a server miss an election. Cut the winner off, restart two voters, and time ' +
+      'that server out.',
   },
   {
     name: 'previous-entry',
@@ -49,6 +50,7 @@ export const MODEL_RULES: readonly ModelRule[] = [
     name: 'current-term',
     label: 'Count copies only in the current term',
     section: '§5.4.2',
-    hint: 'Give two cut-off leaders a write each. Then let each of them lead again.',
+    hint: 'Play on from the situation “Figure 8”. Then crash S1, restart S5, and ' +
+      'time S5 out twice.',
   },
 ];

@@ -75,7 +75,7 @@ describe('the link to the front page\'s cluster', () => {
 });
 
 function bundleLinks(): string {
-  const entryPoints = [path.join(root, 'harness/site/page/front/cluster-link.ts')];
+  const entryPoints = [path.join(root, 'harness/site/page/player/cluster-link.ts')];
   const {outputFiles} = buildSync({entryPoints, bundle: true, write: false, globalName: 'links'});
   return outputFiles[0]!.text;
 }

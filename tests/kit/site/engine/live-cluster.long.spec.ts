@@ -119,7 +119,7 @@ async function moveAtRandom(visitor: Visitor, chance: Chance): Promise<void> {
   const other = chance.pick(SERVERS.filter(name => name !== server));
   const lines = [
     `crash ${server}`, `start ${server}`, `start ${other}`, `${server} stands for election`,
-    `cut ${server} and ${other}`, `heal ${server} and ${other}`,
+    `cut ${server} and ${other}`, `heal ${server} and ${other}`, 'switch on majority',
   ];
   await visitor.wait(chance.pick([-30, 0, 7, 45, 160]));
   await chance.pick([
@@ -147,6 +147,7 @@ function testRandomMoves({host, modelHost}: Setup): void {
         if (rulesOff.length === 0) {
           expect(visitor.frame.safety.brokenRule).to.equal(undefined);
           expect(visitor.frame.safety.harm).to.deep.equal([]);
+          expect(visitor.frame.commentary.breaches).to.deep.equal([]);
         }
         const guest = new Visitor(host, ownCode);
         for (const ms of [0, -1, -333]) {
@@ -179,9 +180,11 @@ function testSafety({visit}: Setup): void {
 
     await visitor.send({kind: 'show', atMs: safe.atMs});
     expect(visitor.frame).to.deep.include({safety: safe.safety, submittedWrites: 1});
+    await visitor.send({kind: 'play', atMs: lost.atMs + 100});
+    expect(visitor.frame.atMs, 'playing stops at the danger').to.equal(lost.alarmsMs[0]);
     await visitor.send({kind: 'show', atMs: lost.atMs});
-    await visitor.send({kind: 'switch', rulesOff: []});
-    expect(visitor.frame).to.deep.include({safety: safe.safety, atMs: lost.atMs});
+    await visitor.act('switch on up-to-date');
+    expect(visitor.frame, 'a switch undoes nothing').to.deep.include({safety: lost.safety});
   });
 
   it('calls a write lost when another takes its place, although a copy is left', async () => {
@@ -196,6 +199,7 @@ function testSafety({visit}: Setup): void {
 
 function testRefusals({visit, modelHost}: Setup): void {
   const withLines = (lines: string) => addressOf(readStory(`lab 5, 5 servers\n${lines}`));
+  const onModel = (lines: string) => withLines(`the servers are the model\n${lines}`);
   const cases: readonly [name: string, address: () => string, message: string][] = [
     ['of something else', () => 'hello', 'not the address'],
     ['that is empty', () => 'state-', 'cut off'],
@@ -206,6 +210,9 @@ function testRefusals({visit, modelHost}: Setup): void {
     ['of too many moves', () => withLines('crash S1\n'.repeat(ACTS_MAX + 1)), 'too long'],
     ['of an unknown rule', () => withLines('the servers are the model without x'), 'no rule "x"'],
     ['of another lab', () => addressOf(readStory('lab 7, 5 servers')), 'flotilla play'],
+    ['of other code', () => withLines('S1 and S2 exchange messages'), 'flotilla play'],
+    ['with a huge log', () => onModel(`S1 begins with the log${' 1'.repeat(99)}`), 'flotilla play'],
+    ['of a huge lecture', () => onModel('lose all messages\n'.repeat(501)), 'too long'],
     ['with a call', () => withLines('S1: explode'), 'flotilla play'],
   ];
   for (const [name, address, message] of cases) {

@@ -5,10 +5,11 @@ import {captionLines, protectNames} from '../../../../harness/picture/panels';
 import {LECTURES} from '../../../../harness/tutor/play/lectures';
 import {MODEL_RULES} from '../../../../harness/tutor/play/model/rules';
 import {allRecordings, readRecording} from '../../../../harness/tutor/play/recordings';
-import {SYLLABUS} from '../../../../harness/tutor/play/syllabus';
+import {INTRODUCTION, SYLLABUS} from '../../../../harness/tutor/play/syllabus';
 import {unitsOf} from '../../../../harness/progress/units';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {lectureFiles} from '../../../../harness/site/lectures/lecture-files';
+import {spotlightAt} from '../../../../harness/site/lectures/spotlight';
 import {
   lectureSteps, readStepAddress, writeStepAddress,
 } from '../../../../harness/site/lectures/step-address';
@@ -48,11 +49,11 @@ describe('the course of lectures', () => {
     }
   });
 
-  it('names each protocol, and offers a lab only if the site has it', () => {
+  it('names each protocol, and links a lab only if the site has it', () => {
     for (const {name, protocol = 'Raft', unit} of ENTRIES) {
       const page = files.get(`watch/${name}.html`)!;
       expect(/<title>(.*?)</.exec(page)![1]).to.include(`${protocol} lecture · CS &lt;101&gt;`);
-      expect(page.includes('href="../play.html">Try it yourself'), name).to.equal(true);
+      expect(page.includes(`Build it in lab ${unit}<`), name).to.equal(true);
       expect(page.includes('../labs.html#lab-'), name).to.equal(unit === '5');
       expect(page.includes('not your code'), name).to.equal(false);
     }
@@ -77,6 +78,24 @@ describe('the course of lectures', () => {
     const {runs} = readRecording('figure-8');
     const damaged = ['', '0', '-1', '1.5', '99', '%', '9'.repeat(400), '2-at-', '2-at-99999ms'];
     for (const end of damaged) expect(readStepAddress(runs, `#step-${end}`)).to.equal(undefined);
+  });
+
+  it('stays within the step that an address names, whatever its time', () => {
+    const {runs} = readRecording('figure-8');
+    const [, second, third] = lectureSteps(runs);
+    expect(readStepAddress(runs, '#step-2-at-0ms')).to.deep.equal(second);
+    expect(readStepAddress(runs, '#step-2-at-500ms')!.atMs).to.equal(third!.atMs - 1);
+  });
+
+  it('shows in the introduction only what a caption speaks of', () => {
+    const captions = readRecording(INTRODUCTION).runs[0]!.stops.map(stop => stop.remark);
+    const at = (words: string) =>
+      spotlightAt(captions, captions.findIndex(caption => caption.includes(words)));
+    expect(at('One computer')).to.include({logs: 'hidden', isTermKnown: false});
+    expect(at('S1 wins')).to.include({logs: 'hidden', isTermKnown: true, isClientKnown: false});
+    expect(at('orders tea')).to.include({logs: 'lit', isClientKnown: true, isCommitKnown: false});
+    expect(at('So S2 refuses').servers).to.have.members(['S2', 'S3']);
+    expect(at('happens to be first')).to.include({logs: 'faded', hasMessages: true});
   });
 
   it('keeps names and values in a caption from being translated', () => {

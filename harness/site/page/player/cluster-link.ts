@@ -1,5 +1,5 @@
 /**
- * Connects the front page to a cluster in a sealed worker.
+ * Connects a player to a cluster in a sealed worker.
  *
  * Promises: commands are answered in their order, whatever the servers do. An error's message is a
  * sentence for the visitor. After a hang, the next command gets a new worker with the same run.

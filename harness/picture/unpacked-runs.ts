@@ -1,0 +1,14 @@
+/**
+ * Reads the runs that packed-run.ts has put into a page.
+ *
+ * Read next: packed-run.ts.
+ */
+import type {ShownRun} from './packed-run';
+
+export async function unpackRuns(base64: string): Promise<readonly ShownRun[]> {
+  const text = atob(base64);
+  const bytes = new Uint8Array(text.length);
+  for (let n = 0; n < text.length; n++) bytes[n] = text.charCodeAt(n);
+  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'));
+  return await new Response(stream).json() as readonly ShownRun[];
+}

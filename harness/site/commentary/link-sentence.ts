@@ -1,0 +1,34 @@
+/**
+ * Tells in one sentence which servers can still reach each other.
+ *
+ * Read next: commentator.ts.
+ */
+import type {CutLinks} from '../../picture/timeline';
+import {listNames} from './sentences';
+
+export function describeLinks(servers: readonly string[], {links}: CutLinks): string {
+  // Each link is listed once for each direction.
+  const cuts = links.filter(([from, to]) => from < to);
+  if (cuts.length === 0) return 'All links work again.';
+  const groups = groupServers(servers, links).sort((a, b) => a.length - b.length);
+  const [smaller, larger] = groups;
+  if (groups.length > 2) return `The cluster is split into ${groups.length} parts.`;
+  if (larger === undefined) {
+    if (cuts.length > 1) return `${cuts.length} links are cut.`;
+    return `The link between ${listNames(cuts[0]!)} is cut.`;
+  }
+  if (smaller!.length === 1) return `${smaller![0]} is cut off from the others.`;
+  return `The cluster is split: ${listNames(smaller!)} cannot reach ${listNames(larger)}.`;
+}
+
+function groupServers(servers: readonly string[], cuts: CutLinks['links']): string[][] {
+  let groups: string[][] = [];
+  for (const server of servers) {
+    const isLinked = (other: string): boolean =>
+      !cuts.some(([from, to]) => from === server && to === other);
+    const reached = groups.filter(group => group.some(isLinked));
+    const apart = groups.filter(group => !reached.includes(group));
+    groups = [...apart, [...reached.flat(), server].sort()];
+  }
+  return groups;
+}

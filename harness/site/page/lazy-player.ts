@@ -1,0 +1,33 @@
+/**
+ * Puts a small player into a page. Its script loads only when the first one is shown.
+ *
+ * Read next: player/small-player.ts.
+ */
+import {PIECES_GLOBAL} from '../site-data';
+import {reportFailure} from './elements';
+import {loadScriptOnce} from './pieces';
+import type * as smallPlayer from './player/small-player';
+import type {MountedPlayer, SmallPlayerOptions} from './player/small-player';
+
+export type {MountedPlayer, SmallPlayerOptions};
+
+/** The result takes commands at once, even while the script is on its way. */
+export function showPlayer(element: HTMLElement, options: SmallPlayerOptions): MountedPlayer {
+  let {step} = options;
+  let isDestroyed = false;
+  let mounted: MountedPlayer | undefined;
+  reportFailure(loadScriptOnce('player').then(() => {
+    const {player} = Reflect.get(globalThis, PIECES_GLOBAL) as {player: typeof smallPlayer};
+    if (!isDestroyed) mounted = player.mountPlayer(element, {...options, step});
+  }));
+  return {
+    goToStep(wanted) {
+      step = wanted;
+      mounted?.goToStep(wanted);
+    },
+    destroy() {
+      isDestroyed = true;
+      mounted?.destroy();
+    },
+  };
+}

@@ -1,0 +1,160 @@
+/**
+ * The front page: a running cluster that anybody can break.
+ *
+ * An address is that of a run (`#state-…`), a demonstration (`#break-…`) or a prepared situation
+ * (`#situation-…`).
+ * Read next: large-player.ts; ../../site-pages.ts, which has the page's elements.
+ */
+import {prefersStills} from '../../../picture/reduced-motion';
+import {SITUATIONS} from '../../situations';
+import type {LiveCommand} from '../../engine/live-messages';
+import {byId, clearNotice, makeTag, paragraph, showDialog, showNotice} from '../elements';
+import {connectToOwnCode} from './cluster-link';
+import {DEMONSTRATION_ADDRESS, loadDemonstration} from './demonstrations';
+import {LargePlayer} from './large-player';
+import type {LiveShow} from './live-show';
+
+const RUN_ADDRESS = 'state-';
+const SITUATION_ADDRESS = 'situation-';
+/** Every visitor sees the same first run. Its first election has one candidate. */
+const FIRST_SEED = 5;
+/** A first election is usually over after this time, and a write after that. */
+const OPENING_STEPS_MS = [150, 45];
+const WORDS = {
+  chapter: '',
+  opening: 'Five servers have no leader yet. The first one whose arc runs out asks for votes.',
+};
+
+export class FrontPage {
+  private readonly large: LargePlayer = new LargePlayer({
+    onDraw: () => this.onDraw(),
+    onFrame: (_frame, command) => this.onCommand(command),
+  });
+  private readonly player = this.large.player;
+  private seed = FIRST_SEED;
+  private hadDemonstration = false;
+  private hasOpened = false;
+
+  async start(): Promise<void> {
+    const {player, large} = this;
+    byId('situations').onclick = () => large.openSituations();
+    byId('start-over').onclick = () => player.attempt(this.startOver());
+    byId('own-code').onclick = () => player.attempt(this.toggleOwnCode());
+    addEventListener('hashchange', () => player.attempt(this.followAddress()));
+    this.hasOpened = await large.kept.restore(loadDemonstration);
+    if (this.hasOpened) return;
+    const model = player.makeLive();
+    player.push(model);
+    await this.begin(model, []);
+    player.playback.start();
+    this.hasOpened = true;
+    await this.followAddress();
+  }
+
+  private get model(): LiveShow {
+    return this.player.shows[0] as LiveShow;
+  }
+
+  /** With reduced motion nothing runs by itself, so the run then opens after its first write. */
+  private async begin(show: LiveShow, rulesOff: readonly string[]): Promise<void> {
+    show.words = WORDS;
+    await show.send({kind: 'begin', seed: this.seed, rulesOff});
+    show.isWriteDue = true;
+    if (!prefersStills()) return;
+    await Promise.all(OPENING_STEPS_MS.map(ms =>
+      show.send(frame => ({kind: 'show', atMs: frame.atMs + ms}))));
+  }
+
+  private async followAddress(): Promise<void> {
+    const {player, large} = this;
+    const address = location.hash.slice(1);
+    if (address.startsWith(DEMONSTRATION_ADDRESS)) {
+      return large.demonstrate(address.slice(DEMONSTRATION_ADDRESS.length));
+    }
+    if (address.startsWith(RUN_ADDRESS)) return this.openRun(address);
+    if (!address.startsWith(SITUATION_ADDRESS)) return;
+    const situation = SITUATIONS.find(({name}) => SITUATION_ADDRESS + name === address);
+    if (situation === undefined) throw new Error('This link names a situation that is not here.');
+    player.keepShows(1);
+    await large.startSituation(situation);
+  }
+
+  private async openRun(address: string): Promise<void> {
+    const {player, model} = this;
+    const {isWriteDue} = model;
+    const wasRunning = player.playback.isRunning;
+    player.playback.pause();
+    player.say('Repeating the run of this link…');
+    model.isWriteDue = false;
+    try {
+      await model.send({kind: 'open', address});
+    } catch (error) {
+      model.isWriteDue = isWriteDue;
+      player.say('');
+      player.playback.setRunning(wasRunning);
+      return showNotice((error as Error).message);
+    }
+    model.words = {chapter: '', opening: 'This is the run of a link.'};
+    player.keepShows(1);
+    player.say('This is the moment that was shared. The slider below shows how it came about.');
+  }
+
+  private async startOver(): Promise<void> {
+    const {player} = this;
+    clearNotice();
+    clearAddress();
+    this.seed++;
+    if (player.live?.code !== 'own') player.keepShows(1);
+    const show = player.live!;
+    await this.begin(show, show.frame?.rulesOff ?? []);
+    player.playback.start();
+  }
+
+  private async toggleOwnCode(): Promise<void> {
+    const {player} = this;
+    const wasOwnCode = player.live?.code === 'own';
+    clearNotice();
+    player.keepShows(1);
+    if (wasOwnCode) {
+      player.say('The model is running again.');
+      return player.playback.start();
+    }
+    player.say('Loading your code from the labs…');
+    const show = player.makeLive(connectToOwnCode(), 'own');
+    try {
+      await player.pushLive(show, {kind: 'begin', seed: this.seed, rulesOff: []});
+    } catch (error) {
+      player.say('');
+      const toLabs = makeTag('a', {href: 'labs.html', className: 'button primary'}, 'To the labs');
+      const needs = paragraph('Your own servers need labs 1, 3, 4 and 5.');
+      const reason = paragraph((error as Error).message);
+      return showDialog('Your servers cannot run yet', needs, reason, toLabs);
+    }
+    if (player.live !== show) return;
+    await this.begin(show, []);
+    player.say('These five servers run your code.');
+    if (!show.hasEnded) player.playback.start();
+  }
+
+  private onDraw(): void {
+    const {live, shows} = this.player;
+    byId('own-code').ariaPressed = String(live?.code === 'own');
+    const hasDemonstration = shows.some(show => 'shots' in show);
+    if (this.hadDemonstration && !hasDemonstration && location.hash.startsWith('#break')) {
+      clearAddress();
+    }
+    this.hadDemonstration = hasDemonstration;
+    document.body.classList.toggle('demonstrating', hasDemonstration);
+  }
+
+  private onCommand({kind}: LiveCommand): void {
+    const isMove = kind === 'act' || kind === 'drop';
+    // The client's own first write may come before the page has followed its address.
+    if (isMove && this.hasOpened) clearAddress();
+  }
+}
+
+/** The address of a shared run is no longer true once the visitor has changed the run. */
+function clearAddress(): void {
+  if (location.hash !== '') history.replaceState(null, '', location.pathname + location.search);
+}

@@ -1,0 +1,157 @@
+/**
+ * The player that fills a page, with its rules, situations, keys, links and Present mode.
+ *
+ * Read next: front-page.ts and lecture-view.ts, which give it its first show; player.ts.
+ */
+import {SITUATIONS, situationStory} from '../../situations';
+import type {Situation} from '../../situations';
+import {MODEL_RULES} from '../../../tutor/play/model/rules';
+import type {LiveCommand, LiveFrame} from '../../engine/live-messages';
+import {byId, makeTag, paragraph, showDialog, showNotice} from '../elements';
+import {siteTop} from '../hosting/site-scripts';
+import {tryStorage} from '../versions/mirrored-storage';
+import {Challenges} from './challenges';
+import {DEMONSTRATION_ADDRESS, loadDemonstration} from './demonstrations';
+import {FilmShow} from './film-show';
+import {KeptShows} from './kept-shows';
+import {Keys} from './keys';
+import type {KeyRow} from './keys';
+import {Player} from './player';
+import type {PlayerListeners} from './player';
+import {RuleList} from './rule-list';
+import type {RuleListeners} from './rule-list';
+import type {Scene} from './scene';
+
+const PRESENTING_KEY = 'flotilla-presenting';
+
+export interface PageListeners extends Omit<PlayerListeners, 'onTrouble'> {
+  readonly keys?: readonly KeyRow[];
+}
+
+export class LargePlayer implements RuleListeners {
+  readonly player: Player;
+  readonly kept: KeptShows;
+  private readonly rules: RuleList = new RuleList(this);
+  private readonly keys: Keys;
+  private readonly challenges =
+    new Challenges(tryStorage(() => localStorage), `flotilla-challenges:${siteTop().pathname}`);
+
+  constructor(private readonly page: PageListeners) {
+    this.player = new Player(document, {
+      onDraw: scene => this.onDraw(scene),
+      onFrame: (frame, command) => this.onFrame(frame, command),
+      onTrouble: showNotice,
+    });
+    this.kept = new KeptShows(this.player);
+    this.keys = new Keys(this.player, window, [...this.listKeys(), ...page.keys ?? []]);
+    byId('keys').onclick = () => this.showKeys();
+    byId('present').onclick = () => this.present();
+    byId('copy').onclick = () => this.player.attempt(this.copyLink());
+    this.present(tryStorage(() => sessionStorage.getItem(PRESENTING_KEY)) === 'true');
+  }
+
+  flipSwitch(rule: string, position: 'on' | 'off'): void {
+    const lines = [`switch ${position} ${rule}`];
+    const moved = this.player.move({findLines: () => lines, otherwise: ''});
+    this.player.attempt(moved.finally(() => {
+      this.rules.outdate();
+      this.player.draw();
+    }));
+  }
+
+  /** A demonstration lies on top of the visitor's own run, and replaces an earlier one. */
+  async demonstrate(rule: string): Promise<void> {
+    const {player} = this;
+    const film = await loadDemonstration(DEMONSTRATION_ADDRESS + rule);
+    const earlier = player.shows.findIndex((show, n) => n > 0 && show instanceof FilmShow);
+    if (earlier !== -1) player.keepShows(earlier);
+    player.push(film);
+    player.transport.speed = 1;
+    player.playback.start();
+    byId('stage').scrollIntoView({block: 'nearest'});
+  }
+
+  /** The model's cluster on top starts again. Any other show gets one above it. */
+  async startSituation(situation: Situation): Promise<void> {
+    const {player} = this;
+    const story = situationStory(situation, player.live?.frame?.rulesOff);
+    const command: LiveCommand = {kind: 'take over', story};
+    const show = player.live?.code === 'model' ? player.live : player.makeLive();
+    player.playback.pause();
+    show.isWriteDue = false;
+    show.words = {chapter: situation.title, opening: situation.caption};
+    await (show === player.live ? show.send(command) : player.pushLive(show, command));
+  }
+
+  openSituations(): void {
+    const items = SITUATIONS.map((situation, n) => ({
+      key: String(n + 1),
+      label: situation.title,
+      command: () => this.startSituation(situation),
+    }));
+    const opener = byId('situations') ?? byId('run');
+    this.player.popup.open({title: 'Start in a prepared situation', items, facts: []}, opener);
+  }
+
+  private listKeys(): readonly KeyRow[] {
+    return [
+      {keys: ['n'], does: 'Start in a prepared situation', act: () => this.openSituations()},
+      {keys: ['p', 'Escape'], shown: 'P', does: 'Present, or stop presenting (also Escape)',
+        act: key => key === 'p' ? this.present() : this.present(false)},
+      {keys: ['?', 'h'], shown: '? H', does: 'Show these keys', act: () => this.showKeys()},
+    ];
+  }
+
+  private showKeys(): void {
+    this.player.playback.pause();
+    showDialog('Keys', ...this.keys.makeHelp());
+  }
+
+  private present(isWanted = !document.body.classList.contains('presenting')): void {
+    document.body.classList.toggle('presenting', isWanted);
+    byId('present').ariaPressed = String(isWanted);
+    tryStorage(() => sessionStorage.setItem(PRESENTING_KEY, String(isWanted)));
+    this.player.draw();
+  }
+
+  private onDraw(scene: Scene): void {
+    const isOwnCode = this.player.live?.code === 'own';
+    this.rules.show({rulesOff: scene.rulesOff, solved: this.challenges.solved, isOwnCode});
+    this.page.onDraw?.(scene);
+  }
+
+  private onFrame(frame: LiveFrame, command: LiveCommand): void {
+    const {player} = this;
+    const show = player.live!;
+    this.kept.follow(show, frame, command);
+    this.page.onFrame?.(frame, command);
+    const [ticked] = show.code === 'model' ? this.challenges.judge(frame, command) : [];
+    if (ticked === undefined) return;
+    const {label} = MODEL_RULES.find(rule => rule.name === ticked)!;
+    player.say(`✓ Challenge done. Now you have seen why Raft needs “${label}”.`);
+    player.draw();
+  }
+
+  private async copyLink(): Promise<void> {
+    const {live, film} = this.player;
+    const address = await live?.address() ?? film!.options.name!;
+    const link = new URL(`play.html#${address}`, siteTop()).href;
+    const meaning = live === undefined ? 'The link plays this demonstration.'
+      : live.code === 'own' ? 'The link repeats your moves, but without your code.'
+        : 'The link repeats your run up to this moment.';
+    if (await copyText(link)) return this.player.say(`Copied. ${meaning}`);
+    const field = makeTag('input', {value: link, readOnly: true, ariaLabel: 'Link'});
+    showDialog('Copy this link', paragraph(meaning), field);
+    field.select();
+  }
+}
+
+/** Browsers keep the clipboard from pages without HTTPS, and from most frames. */
+export async function copyText(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return false;
+  }
+}

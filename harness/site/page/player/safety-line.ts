@@ -1,0 +1,88 @@
+/**
+ * The line that says whether every confirmed write is still safe.
+ *
+ * Promises: a finding of an earlier moment says so, because the picture may no longer show it.
+ * Read next: ../../../tutor/play/safety.ts, which asks the checks.
+ */
+import {stateAt} from '../../../picture/frame';
+import {timeText} from '../../../picture/shapes';
+import type {Cursor, Timeline} from '../../../picture/timeline';
+import type {Safety} from '../../../tutor/play/safety';
+import type {Commentary} from '../../commentary/commentator';
+
+/** The checks write an entry as index/term, which a visitor reads as a fraction. */
+const ENTRY = /\b(\d+)\/(\d+)\b/g;
+
+export interface SafetyLine {
+  readonly look: 'waiting' | 'safe' | 'endangered' | 'damaged';
+  readonly verdict: string;
+  readonly reason: string;
+  /** The picture marks these servers, at the moment of the finding. */
+  readonly servers?: readonly string[];
+  /** The finding was made at this earlier time. */
+  readonly foundAtMs?: number;
+}
+
+interface Findings {
+  readonly timeline: Timeline;
+  readonly cursor: Cursor;
+  readonly isLive: boolean;
+  readonly rulesOff: readonly string[];
+  readonly safety: Safety;
+  readonly commentary: Commentary;
+  /** Only a live run has the times of its findings. */
+  readonly alarmsMs?: readonly number[];
+}
+
+export function describeSafety(findings: Findings): SafetyLine {
+  const {confirmedWrites, brokenRule, harm, hasLostWrite} = findings.safety;
+  if (harm.length > 0) {
+    const verdict = hasLostWrite ? '✕ Data is lost.' : '✕ Writes are not safe.';
+    return dated({look: 'damaged', verdict, reason: `${harm.at(-1)}.`}, findings);
+  }
+  if (brokenRule !== undefined) {
+    const reason = explainDanger(brokenRule, findings);
+    return dated({look: 'endangered', verdict: '! Writes are in danger.', reason}, findings);
+  }
+  const reason = findings.isLive ? explainWaiting(findings) : '';
+  if (confirmedWrites === 0) {
+    return {look: 'waiting', verdict: 'No write is confirmed yet.', reason};
+  }
+  return {look: 'safe', verdict: '✓ Every confirmed write is safe.', reason};
+}
+
+function dated(line: SafetyLine, {cursor, alarmsMs = []}: Findings): SafetyLine {
+  if (alarmsMs.length === 0) return line;
+  const foundAtMs = Math.max(...alarmsMs);
+  if (cursor.atMs < foundAtMs + 1) return {...line, servers: line.reason.match(/\bS\d\b/g) ?? []};
+  return {...line, foundAtMs, reason: `Earlier, at ${timeText(foundAtMs)}: ${line.reason}`};
+}
+
+/** A check's claim is written for students. The commentator says it more plainly. */
+function explainDanger(claim: string, {commentary, alarmsMs = [], cursor}: Findings): string {
+  const brokenAtMs = alarmsMs[0] ?? cursor.atMs;
+  const breach = commentary.breaches.findLast(({atMs}) => atMs <= brokenAtMs);
+  return breach?.text ?? claim.replace(ENTRY, spellOutEntry);
+}
+
+function spellOutEntry(_entry: string, index: string, term: string): string {
+  return index === '0' ? 'no entry' : `entry ${index} of term ${term}`;
+}
+
+function explainWaiting({timeline, cursor}: Findings): string {
+  const states = timeline.boxes.map(box => stateAt(box, cursor.event));
+  const running = states.filter(state => state.look !== 'down');
+  if (2 * running.length <= states.length) return 'New ones must wait until a majority is up.';
+  const leaders = states.filter(state => state.look === 'leading');
+  const newestTerm = Math.max(...leaders.map(leader => leader.term!));
+  if (leaders.some(leader => leader.term! < newestTerm)) {
+    return `Only the leader of term ${newestTerm} can still get a majority.`;
+  }
+  for (const leader of leaders) {
+    const last = timeline.entries[leader.lastEntry];
+    if (last === undefined || last.index <= leader.commitIndex) continue;
+    if (last.term !== leader.term) return 'Older entries are committed with the next write.';
+    return 'The leader commits and confirms a write once a majority has it.';
+  }
+  return '';
+}

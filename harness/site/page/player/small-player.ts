@@ -1,0 +1,72 @@
+/**
+ * A player inside another page. A shadow root keeps its ids and styles apart, and its keys work
+ * while it has the focus.
+ *
+ * Read next: player.ts; ../lazy-player.ts, which loads this when a page first needs it.
+ */
+import {LEGEND_STYLE, STEPS_STYLE, TERM_STYLE, VIEW_STYLE} from '../../../picture/view-style';
+import CONTROLS_STYLE from '../frame.css';
+import {FilmShow} from './film-show';
+import type {FilmRun} from './film-show';
+import {Keys} from './keys';
+import {stageMarkup} from './markup';
+import {Player} from './player';
+import PLAYER_STYLE from './style.css';
+
+const STYLE = CONTROLS_STYLE + TERM_STYLE + VIEW_STYLE + LEGEND_STYLE + STEPS_STYLE + PLAYER_STYLE;
+
+export interface SmallPlayerOptions {
+  readonly runs: readonly FilmRun[];
+  /** This replaces the last caption. */
+  readonly caption?: string | undefined;
+  /** A small player has no slider and no legend of messages. */
+  readonly isSmall?: boolean;
+  /** The player opens at this step, counted from 0, and does not play by itself. */
+  readonly step?: number | undefined;
+  /** Reports each step that the player moves to, except by `goToStep`. */
+  readonly onStep?: (step: number) => void;
+}
+
+export interface MountedPlayer {
+  goToStep(step: number): void;
+  destroy(): void;
+}
+
+const mountedByElement = new WeakMap<Element, MountedPlayer>();
+
+/** Fills an element that has a height, and replaces any player that is in it. */
+export function mountPlayer(element: HTMLElement, options: SmallPlayerOptions): MountedPlayer {
+  const {runs, caption: closing, isSmall = false, onStep} = options;
+  mountedByElement.get(element)?.destroy();
+  const root = element.shadowRoot ?? element.attachShadow({mode: 'open'});
+  const stage = stageMarkup({size: isSmall ? 'small' : 'medium'});
+  root.innerHTML = `<style>${STYLE}</style><div id="player" tabindex="-1">${String(stage)}</div>`;
+  const film = new FilmShow({title: 'the recording', runs, closing});
+  let shownStep = options.step ?? 0;
+  const onDraw = (): void => {
+    if (film.frame.step === shownStep) return;
+    shownStep = film.frame.step;
+    onStep?.(shownStep);
+  };
+  const player = new Player(root, {onDraw});
+  new Keys(player, player.part('player'));
+  const mounted: MountedPlayer = {
+    goToStep(step) {
+      film.goToStep(step);
+      shownStep = film.frame.step;
+      player.keepShows(1);
+    },
+    destroy() {
+      if (mountedByElement.get(element) !== mounted) return;
+      mountedByElement.delete(element);
+      player.destroy();
+      root.replaceChildren();
+    },
+  };
+  mountedByElement.set(element, mounted);
+  film.goToStep(shownStep);
+  shownStep = film.frame.step;
+  player.push(film);
+  if (options.step === undefined) player.playback.start();
+  return mounted;
+}
