@@ -20,8 +20,8 @@ import {progress} from '../system/progress';
 export const LONGEST: readonly string[] = [
   'attacks/attacks', 'go-labs/go-labs', 'site/site', 'mutants/mutants', 'install/installed-kit',
   'surroundings/surroundings', 'grade/run/control', 'compatibility/manual/command-runs',
-  'house/lint', 'site/engine/worker', 'site/front-page', 'site/lectures/pages', 'site/player/fit',
-  'course-folder/first-term',
+  'house/lint', 'site/engine/worker', 'site/front-page', 'site/lectures/pages',
+  'site/player/fit', 'course-folder/first-term',
   'diagnosis/repair', 'handout/handout-command', 'alternatives/alternatives', 'runtime/supervision',
   'install/own-lab', 'alternatives/kv', 'grade/run/command', 'grade/run/one-submission',
   'play/page', 'compatibility/copied-tests', 'grade/reports/html/browser',

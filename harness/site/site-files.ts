@@ -39,6 +39,7 @@ import {collectTypeFiles} from './type-files';
 const READABLE =
   /^(harness\/raft(\/given)?|tests\/(?!.*variants).*|unlocked.*|revised.*)\/[^/]+\.ts$/;
 const BANNER = '/* For the licences, see ../licences.txt */\n';
+const PLAYER_SCRIPT = 'scripts/player.js';
 const PLAIN_CHARACTERS_MAX = 300_000;
 
 /** @throws WrongUse, NotProved */
@@ -70,7 +71,7 @@ export async function buildSite(
   };
   const files = new Map([
     ['scripts/page.js', BANNER + page.script],
-    ['scripts/player.js', BANNER + player.script],
+    [PLAYER_SCRIPT, BANNER + player.script],
     // Pages load this empty script only to learn the host's release.
     ['scripts/release.js', ''],
   ]);
@@ -102,7 +103,8 @@ export function refuseInstructorsCode(bundled: readonly string[]): void {
 
 function packLargeScripts(scriptsByFile: Map<string, string>): void {
   for (const [file, script] of scriptsByFile) {
-    if (script.length <= PLAIN_CHARACTERS_MAX) continue;
+    // The first verdict's picture needs the player, and only a packed one fits into its 2 MB.
+    if (script.length <= PLAIN_CHARACTERS_MAX && file !== PLAYER_SCRIPT) continue;
     scriptsByFile.set(file, BANNER + packScript(script, file));
   }
 }

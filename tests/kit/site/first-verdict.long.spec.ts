@@ -11,8 +11,10 @@ import {SiteHost, Student} from './site-visit';
 
 const BYTES_MAX = 2_000_000;
 const TRANSPILER = 'scripts/transpiler.js';
-const FOR_GIVEN_CODE =
-  ['labs.html', 'scripts/release.js', 'scripts/start.js', 'scripts/page.js', 'scripts/engine.js'];
+const FOR_GIVEN_CODE = [
+  'labs.html', 'scripts/release.js', 'scripts/start.js', 'scripts/page.js', 'scripts/engine.js',
+  'scripts/player.js',
+];
 const FOR_EDITED_CODE = [...FOR_GIVEN_CODE, TRANSPILER];
 
 describe('the warm-up\'s first verdict', () => {

@@ -104,7 +104,7 @@ export class Board {
   }
 
   private writeSafety({safety}: Scene): void {
-    this.part('verdict').hidden = safety === undefined;
+    this.part('finding').hidden = safety === undefined;
     if (safety === undefined) return;
     const {look, verdict, reason, foundAtMs} = safety;
     this.put('safety', html`${verdict} <small>${protectNames(reason)}</small>`);

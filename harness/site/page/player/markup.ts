@@ -50,7 +50,7 @@ function logsMarkup(): Markup {
     <b>What clients saw</b>
     <div id="operations" class="view" translate="no"></div>
   </div>
-  <div id="verdict" hidden>
+  <div id="finding" hidden>
     <p id="safety" role="status"></p>
     <button type="button" id="go-there" hidden>Go there</button>
   </div>
