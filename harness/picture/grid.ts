@@ -20,12 +20,15 @@ const HEADER_HEIGHT = 20;
 const ROW_HEIGHT_MAX = 62;
 const CELL_WIDTH = {min: 27, max: 104};
 const FIELD_SIZE = 11;
+const NOTES_WIDTH = 225;
 
 export interface GridExtras {
   /** A last row shows these entries, which a leader has confirmed to the client. */
   readonly confirmed?: readonly DrawnEntry[] | undefined;
   /** Cells are at least this wide, if their entries have commands. */
   readonly commandWidth?: number;
+  /** A column at the right has these notes, by server. */
+  readonly notes?: Readonly<Record<string, string>> | undefined;
 }
 
 export interface GridOptions extends Size, GridExtras {
@@ -90,7 +93,9 @@ function gridRowsAt(timeline: Timeline, cursor: Cursor): readonly GridRow[] {
 }
 
 export function drawGridRows(rows: readonly GridRow[], options: GridOptions): Markup {
-  const layout = layOutGrid(rows, options);
+  const {notes} = options;
+  const width = options.width - (notes === undefined ? 0 : NOTES_WIDTH);
+  const layout = layOutGrid(rows, {...options, width});
   const {columns, left, cellWidth, rowHeight, fields} = layout;
   const leader = rows.filter(({state}) => state.progress !== undefined)
     .sort((a, b) => (b.state.term ?? 0) - (a.state.term ?? 0))[0];
@@ -108,7 +113,18 @@ export function drawGridRows(rows: readonly GridRow[], options: GridOptions): Ma
       transform: `translate(0 ${tenths(HEADER_HEIGHT + n * rowHeight)})`,
     }, drawLabel(row, layout), drawCells(row, layout), drawSnapshot(row, layout),
     row === leader ? '' : drawProgress(leader?.state.progress?.[row.name], layout),
-    drawReplaced(row, layout))));
+    drawReplaced(row, layout), drawNote(notes?.[row.name], layout))));
+}
+
+function drawNote(note: string | undefined, {width, cellHeight, rowHeight}: Layout): Content {
+  if (note === undefined) return '';
+  const y = cellHeight / 2;
+  return [
+    textLine('←', {x: width + 2, y, size: 13, look: 'note'}),
+    textBlock(note, {
+      x: width + 19, y, width: NOTES_WIDTH - 12, height: rowHeight - 8, size: 13, look: 'note',
+    }),
+  ];
 }
 
 function layOutGrid(
@@ -260,7 +276,8 @@ function drawProgress(
 ): Content {
   if (progress === undefined) return '';
   const [next, match] = progress;
-  const y = cellHeight - 1;
+  // A low cell has no room for the marks beside its text.
+  const y = cellHeight + (cellHeight < 32 ? 3 : -1);
   const matched = match === 0 && columns[0] === 1 ? 0 : columns.indexOf(match) + 1 || undefined;
   const dotX = left + Math.max(0, (matched ?? 0) - 0.5) * cellWidth;
   const column = columns.indexOf(next);

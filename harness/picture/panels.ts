@@ -26,7 +26,9 @@ const DEFAULT_SPEED = 3;
 const STEPS_AROUND = 30;
 const LEGEND_ITEMS_MAX = 16;
 const PROGRESS_LEGEND =
-  html`<span translate="no">● matchIndex</span><span translate="no">▲ nextIndex</span>`;
+  html`<span title="The leader knows that this log matches its own up to here."
+translate="no">● matchIndex</span><span title="The leader sends this entry next."
+translate="no">▲ nextIndex</span>`;
 /** This matches S1, R, "tea" and nextIndex. */
 export const NAME_OR_VALUE = /(\b[A-Z]\d+\b|\b[B-HJ-Z]\b|"\w+"|\b[A-Z]?[a-z]+[A-Z]\w+)/;
 

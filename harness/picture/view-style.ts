@@ -84,6 +84,7 @@ svg .middle { text-anchor: middle; }
 svg .soft { fill: var(--soft); }
 svg .name, svg .strong, svg .term, svg .was { font-weight: 700; }
 svg .was { fill: var(--bad); paint-order: stroke; stroke: var(--ground); stroke-width: 4px; }
+svg .note, .log.down .note { fill: var(--accent); }
 .link { stroke: var(--line); }
 .cut-link { stroke: var(--bad); fill: none; }
 .cut-link line { stroke-dasharray: 3 5; opacity: .6; }

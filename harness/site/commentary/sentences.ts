@@ -169,24 +169,26 @@ function describeCommit(change: ServerChange): Deed | undefined {
     const rest = `that ${names} ${entries.length === 1 ? 'is' : 'are'} committed`;
     return {singular: `learns ${rest}`, plural: `learn ${rest}`};
   }
+  const lastName = nameEntry(last);
   const holders = timeline.boxes.filter(box => {
     const [entry] = entriesAfter(timeline, stateAt(box, event), last.index - 1);
     return entry?.term === last.term;
   });
   if (2 * holders.length <= timeline.boxes.length) {
-    return {singular: `commits ${names} without a majority`, breaks: 'majority'};
+    return {singular: `commits ${lastName} without a majority`, breaks: 'majority'};
   }
   if (last.term === after.term) {
     const them = entries.length === 1 ? 'it' : 'them';
     return {singular: `commits ${names}, because a majority has ${them}`};
   }
-  const singular = `commits ${names} from the earlier term ${last.term}, just by counting copies`;
+  const singular = `commits ${lastName} from the earlier term ${last.term}, by counting copies`;
   return {singular, breaks: 'current-term'};
 }
 
 function nameEntries(entries: readonly DrawnEntry[]): string {
-  if (entries.length > 3) return `${entries.length} entries`;
-  return listNames(entries.map(nameEntry));
+  const names = entries.map(nameEntry);
+  const isClear = names.length <= 3 && new Set(names).size === names.length;
+  return isClear ? listNames(names) : `${names.length} entries`;
 }
 
 /** An entry of a prepared log has no command, and is named after its place. */

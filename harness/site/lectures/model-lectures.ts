@@ -3,7 +3,7 @@
  *
  * The captions describe the reference's run. So the model must reach the same roles, terms and logs
  * at every caption. It cannot if the lecture has reads, snapshots, clients or another protocol.
- * Read next: tutor/play/model/model-recording.ts; tutor/play/lecture-trial.ts.
+ * Read next: tutor/play/recorded-steps.ts; tutor/play/lecture-trial.ts.
  */
 import {readActs} from '../../protocols';
 import type {AnyAct, Story} from '../../stories/story';
@@ -11,8 +11,8 @@ import {readLecture} from '../../tutor/play/lecture-game';
 import {statesAtStops} from '../../tutor/play/lecture-trial';
 import {LECTURES} from '../../tutor/play/lectures';
 import type {Recording} from '../../tutor/play/recordings';
-import {recordOnModel} from '../../tutor/play/model/model-recording';
-import type {ModelRun, ModelStep} from '../../tutor/play/model/model-recording';
+import {recordOnModel, stepsOfStory} from '../../tutor/play/recorded-steps';
+import type {RecordedSteps, StoryStep} from '../../tutor/play/recorded-steps';
 import {MODEL_LAB} from '../../tutor/play/model/model-subject';
 import {TIMEOUTS} from '../situations';
 
@@ -23,14 +23,14 @@ const TIMED_OPENING = `switch on no-op\n${TIMEOUTS}\nrun for 1 ms`;
 /** Gives one run for each ending. */
 export async function recordLectureOnModel(
   {name, lab, runs: recorded}: Recording,
-): Promise<readonly ModelRun[] | undefined> {
+): Promise<readonly RecordedSteps[] | undefined> {
   if (!LECTURES.has(name)) return undefined;
   const {story, ending} = readLecture(name);
   if (story.scenario !== undefined) return undefined;
   const opening = lab > MODEL_LAB ? readActs(TIMED_OPENING, story.servers) : [];
   const steps = [{acts: opening, caption: story.remarks?.[-1]}, ...stepsOfStory(story)];
   const ways = ending === undefined ? [steps] : [steps, stepsToEnding(steps, ending)];
-  const runs: ModelRun[] = [];
+  const runs: RecordedSteps[] = [];
   for (const way of ways) runs.push(await recordOnModel(story, way));
   if (!runs.every(isSound)) return undefined;
   const options = {hasCommits: lab >= COMMIT_LAB};
@@ -38,18 +38,14 @@ export async function recordLectureOnModel(
   return isSame ? runs : undefined;
 }
 
-function stepsOfStory({acts, remarks}: Story<AnyAct>): readonly ModelStep[] {
-  return acts.map((act, n) => ({acts: [act], caption: remarks?.[n]}));
-}
-
 /** The steps before the fork have been told already, so they get no stops. */
-function stepsToEnding(steps: readonly ModelStep[], ending: Story<AnyAct>): readonly ModelStep[] {
+function stepsToEnding(steps: readonly StoryStep[], ending: Story<AnyAct>): readonly StoryStep[] {
   const forkWords = ending.remarks?.[-1] ?? '';
   const fork = steps.findIndex((step, n) => n > 0 && step.caption?.startsWith(forkWords) === true);
   const shared = steps.slice(0, fork + 1).flatMap(step => step.acts);
   return [{acts: shared}, ...stepsOfStory(ending)];
 }
 
-function isSound({isWhole, safetyByStop}: ModelRun): boolean {
-  return isWhole && safetyByStop.every(safety => safety.brokenRule === undefined);
+function isSound({troubles, safetyByStop}: RecordedSteps): boolean {
+  return troubles.length === 0 && safetyByStop.every(safety => safety.brokenRule === undefined);
 }

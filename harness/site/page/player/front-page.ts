@@ -22,7 +22,8 @@ const FIRST_SEED = 5;
 const OPENING_STEPS_MS = [150, 45];
 const WORDS = {
   chapter: '',
-  opening: 'Five servers have no leader yet. The first one whose arc runs out asks for votes.',
+  opening: 'Five servers have no leader yet. When an arc runs out, its server starts an ' +
+    'election. Each election has a number, called its term.',
 };
 
 export class FrontPage {
@@ -35,13 +36,17 @@ export class FrontPage {
   private hadDemonstration = false;
   private hasOpened = false;
 
-  async start(): Promise<void> {
+  start(): void {
+    this.large.startWith(this.open());
+  }
+
+  private async open(): Promise<void> {
     const {player, large} = this;
     byId('situations').onclick = () => large.openSituations();
     byId('start-over').onclick = () => player.attempt(this.startOver());
     byId('own-code').onclick = () => player.attempt(this.toggleOwnCode());
     addEventListener('hashchange', () => player.attempt(this.followAddress()));
-    this.hasOpened = await large.kept.restore(loadDemonstration);
+    this.hasOpened = await large.restore(loadDemonstration);
     if (this.hasOpened) return;
     const model = player.makeLive();
     player.push(model);

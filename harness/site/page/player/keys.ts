@@ -38,6 +38,11 @@ export class Keys {
     });
   }
 
+  /** Keys act only after this work is done. */
+  holdUntil(work: Promise<unknown>): void {
+    this.queue = work.catch(() => undefined);
+  }
+
   makeHelp(): readonly HTMLElement[] {
     const items = this.rows.flatMap(({keys, shown = keys[0]!.toUpperCase(), does}) =>
       [makeTag('dt', {}, makeTag('kbd', {}, shown)), makeTag('dd', {}, does)]);

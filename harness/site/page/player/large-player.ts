@@ -30,7 +30,7 @@ export interface PageListeners extends Omit<PlayerListeners, 'onTrouble'> {
 
 export class LargePlayer implements RuleListeners {
   readonly player: Player;
-  readonly kept: KeptShows;
+  private readonly kept: KeptShows;
   private readonly rules: RuleList = new RuleList(this);
   private readonly keys: Keys;
   private readonly challenges =
@@ -48,6 +48,20 @@ export class LargePlayer implements RuleListeners {
     byId('present').onclick = () => this.present();
     byId('copy').onclick = () => this.player.attempt(this.copyLink());
     this.present(tryStorage(() => sessionStorage.getItem(PRESENTING_KEY)) === 'true');
+  }
+
+  /** Brings the shows back after a reload. Returns false if there is nothing to restore. */
+  async restore(findFilm: (name: string) => Promise<FilmShow>): Promise<boolean> {
+    byId('player').classList.add('restoring');
+    const isRestored = await this.kept.restore(findFilm);
+    byId('player').classList.remove('restoring');
+    return isRestored;
+  }
+
+  /** A key that is pressed while the page starts is meant for the show that it will have. */
+  startWith(opening: Promise<void>): void {
+    this.keys.holdUntil(opening);
+    this.player.attempt(opening);
   }
 
   flipSwitch(rule: string, position: 'on' | 'off'): void {

@@ -25,7 +25,11 @@ export class LectureView {
   private lecture!: FilmShow;
   private shownHash = location.hash;
 
-  async start(): Promise<void> {
+  start(): void {
+    this.large.startWith(this.open());
+  }
+
+  private async open(): Promise<void> {
     const {player, large} = this;
     const {runs, state} = byId('packed').dataset;
     const {isIntroduction} = JSON.parse(state!) as {isIntroduction: boolean};
@@ -43,13 +47,14 @@ export class LectureView {
     addEventListener('hashchange', () => this.followAddress());
     const findFilm = (name: string): Promise<FilmShow> =>
       name === LECTURE ? Promise.resolve(this.lecture) : loadDemonstration(name);
-    if (!await large.kept.restore(findFilm)) {
+    if (!await large.restore(findFilm)) {
       // The introduction waits for its reader.
       const startsRunning = location.hash === '' && !this.isEmbedded && !isIntroduction;
       this.followAddress();
       if (startsRunning) player.playback.start();
     }
     document.body.classList.add('ready');
+    if (!this.isEmbedded && this.lecture.moment !== undefined) player.keepModelReady();
   }
 
   /** Pauses at the moment that the address names. */

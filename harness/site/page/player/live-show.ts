@@ -15,7 +15,7 @@ import {describeSafety} from './safety-line';
 import type {Caption, Scene, Show} from './scene';
 
 /** These are virtual ms per real ms. Time passes more slowly while a sentence is new. */
-const PACES = {usual: 0.03, reading: 0.01};
+const PACES = {usual: 0.03, reading: 0.007};
 const READING_MS = 20;
 /** The page asks for no time that is further ahead of the last frame. */
 const AHEAD_MS_MAX = 25;
@@ -89,7 +89,8 @@ export class LiveShow implements Show {
   advance(realMs: number): void {
     const {frame} = this;
     if (frame === undefined) return;
-    const newsMs = frame.commentary.sentences.at(-1)?.atMs ?? -Infinity;
+    // The opening of a new run has to be read too.
+    const newsMs = frame.commentary.sentences.at(-1)?.atMs ?? (this.isWriteDue ? Infinity : 0);
     const pace = frame.atMs - newsMs < READING_MS ? PACES.reading : PACES.usual;
     this.wantedMs = Math.min(this.wantedMs + realMs * pace, frame.atMs + AHEAD_MS_MAX);
     if (Math.floor(this.wantedMs) !== frame.atMs) this.follow('play');

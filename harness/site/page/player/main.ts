@@ -4,7 +4,6 @@
  * Read next: front-page.ts; lecture-view.ts; small-player.ts.
  */
 import {PIECES_GLOBAL} from '../../site-data';
-import {reportFailure} from '../elements';
 import {FrontPage} from './front-page';
 import {LectureView} from './lecture-view';
 import {mountPlayer} from './small-player';
@@ -13,5 +12,5 @@ const pieces: unknown = Reflect.get(globalThis, PIECES_GLOBAL);
 Reflect.set(globalThis, PIECES_GLOBAL, Object.assign(pieces ?? {}, {player: {mountPlayer}}));
 
 const page = document.querySelector<HTMLElement>('main#player')?.dataset['page'];
-if (page === 'front') reportFailure(new FrontPage().start());
-if (page === 'lecture') reportFailure(new LectureView().start());
+if (page === 'front') new FrontPage().start();
+if (page === 'lecture') new LectureView().start();

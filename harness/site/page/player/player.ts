@@ -26,8 +26,8 @@ import {Transport} from './transport';
 /** The ring is drawn at each frame, and the rest of the player at every so many. */
 const FRAMES_PER_DRAWING = 6;
 const REMARK_MS = 6000;
-const TAKEN_OVER = 'The cluster is yours, and it waits. Choose a server, or press Play.';
-const NO_MODEL = 'This run cannot be taken over, because the model has only Figure 2 of Raft.';
+const TAKEN_OVER = 'The cluster is yours. Choose a server, or let time pass and see what happens.';
+const NO_MODEL = 'This run cannot be taken over. The live cluster has only the core of Raft.';
 
 export interface PlayerListeners {
   onDraw?(scene: Scene): void;
@@ -45,7 +45,9 @@ export class Player implements Screen, TouchedCluster {
   readonly transport: Transport;
   private readonly ending = new AbortController();
   private readonly resizes = new ResizeObserver(() => this.draw());
+  private spareModel: Promise<ClusterLink> | undefined;
   private undrawnFrames = 0;
+  private hasUsedSpare = false;
   private remarkTimer = 0;
 
   constructor(
@@ -108,10 +110,20 @@ export class Player implements Screen, TouchedCluster {
   }
 
   goBack(): void {
-    if (this.shows.length > 1) this.keepShows(this.shows.length - 1);
+    if (this.shows.length < 2) return;
+    this.keepShows(this.shows.length - 1);
+    if (this.hasUsedSpare) this.keepModelReady();
+    this.hasUsedSpare = false;
   }
 
-  makeLive(link: Promise<ClusterLink> = connectToModel(), code?: LiveShow['code']): LiveShow {
+  /** Starts a worker ahead of time, so that a lecturer need not wait for it. */
+  keepModelReady(): void {
+    const spare = connectToModel();
+    this.spareModel = spare;
+    spare.catch(() => { this.spareModel = undefined; });
+  }
+
+  makeLive(link: Promise<ClusterLink> = this.takeModel(), code?: LiveShow['code']): LiveShow {
     let alarmCount = 0;
     const show: LiveShow = new LiveShow(link, {
       onFrame: (frame, command) => {
@@ -149,8 +161,9 @@ export class Player implements Screen, TouchedCluster {
     const {moment} = film;
     if (moment === undefined) return this.say(NO_MODEL);
     const show = this.makeLive();
-    const chapter = `What if? You have taken over at step ${Math.floor(film.position) + 1}`;
-    show.words = {chapter, opening: TAKEN_OVER};
+    const step = Math.floor(film.position) + 1;
+    const place = film.frame.isMoving ? `between steps ${step} and ${step + 1}` : `at step ${step}`;
+    show.words = {chapter: `What if? You have taken over ${place}`, opening: TAKEN_OVER};
     await this.pushLive(show, {kind: 'take over', ...moment});
   }
 
@@ -188,6 +201,14 @@ export class Player implements Screen, TouchedCluster {
     this.keepShows(0);
     this.ending.abort();
     this.resizes.disconnect();
+  }
+
+  private takeModel(): Promise<ClusterLink> {
+    const {spareModel} = this;
+    if (spareModel === undefined) return connectToModel();
+    this.spareModel = undefined;
+    this.hasUsedSpare = true;
+    return spareModel;
   }
 
   private pauseAtAlarm({safety}: LiveFrame): void {

@@ -21,6 +21,8 @@ export interface SmallPlayerOptions {
   readonly caption?: string | undefined;
   /** A small player has no slider and no legend of messages. */
   readonly isSmall?: boolean;
+  /** The player takes the focus, so that its keys work at once. */
+  readonly takesFocus?: boolean;
   /** The player opens at this step, counted from 0, and does not play by itself. */
   readonly step?: number | undefined;
   /** Reports each step that the player moves to, except by `goToStep`. */
@@ -67,6 +69,7 @@ export function mountPlayer(element: HTMLElement, options: SmallPlayerOptions): 
   film.goToStep(shownStep);
   shownStep = film.frame.step;
   player.push(film);
+  if (options.takesFocus === true) player.part('player').focus();
   if (options.step === undefined) player.playback.start();
   return mounted;
 }

@@ -14,7 +14,7 @@ export function openLargePicture(title: string, options: SmallPlayerOptions): ()
   const dialog = byId<HTMLDialogElement>('dialog');
   const element = makeTag('div', {id: 'large-picture'});
   showDialog(title, element);
-  const mounted = showPlayer(element, options);
+  const mounted = showPlayer(element, {...options, takesFocus: true});
   const isOpen = (): boolean => dialog.open && element.isConnected;
   dialog.addEventListener('close', function endPicture() {
     // The event may belong to the dialog that this one has replaced.

@@ -9,7 +9,7 @@ import {recordLectureOnModel} from '../../../../harness/site/lectures/model-lect
 import {SITUATIONS, situationStory} from '../../../../harness/site/situations';
 import {LECTURES} from '../../../../harness/tutor/play/lectures';
 import {recordDemonstration} from '../../../../harness/tutor/play/model/demonstrations';
-import type {ModelRun} from '../../../../harness/tutor/play/model/model-recording';
+import type {RecordedSteps} from '../../../../harness/tutor/play/recorded-steps';
 import {MODEL_RULES} from '../../../../harness/tutor/play/model/rules';
 import {readRecording} from '../../../../harness/tutor/play/recordings';
 import {bySize} from '../../full-size';
@@ -35,7 +35,7 @@ function readPicture(timeline: Timeline, atMs: number) {
   return {servers, messages};
 }
 
-async function expectSameMoments(visitor: Visitor, {story, timeline, stops}: ModelRun) {
+async function expectSameMoments(visitor: Visitor, {story, timeline, stops}: RecordedSteps) {
   const everyMs = bySize({usual: 5, full: 1});
   for (let atMs = stops[0]!.atMs; atMs <= timeline.endMs; atMs += everyMs) {
     const frame = await visitor.send({kind: 'take over', story, atMs});

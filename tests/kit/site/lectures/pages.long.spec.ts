@@ -118,8 +118,10 @@ function testTakingOver(site: VisitedSite) {
     expect(await violationsOf(page)).to.deep.equal([]);
     const damage = await readMoment(visitor);
     await page.reload();
-    await visitor.sees('.presenting #safety.damaged');
+    await visitor.sees('.presenting #player:not(.restoring) #safety.damaged');
     expect(await readMoment(visitor)).to.deep.equal(damage);
+    await page.reload();
+    await visitor.sees('.presenting');
     await visitor.type('t ArrowRight');
     await visitor.sees('#caption', '(d) S1 crashes');
   });

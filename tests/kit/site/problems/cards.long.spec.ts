@@ -84,7 +84,8 @@ function testFailure(shared: Shared): void {
     await page.click('#steps-tab');
     await page.locator('#step-rows li > button').last().click();
     await student.press('Watch it large', '#steps');
-    await student.press('Step back', 'dialog');
+    await page.waitForSelector('#large-picture .seat');
+    await page.keyboard.press('ArrowLeft');
     await student.press('Close');
     expect(await page.innerText('#step-rows [aria-current]')).to.match(/^8\s/);
     expect(await page.textContent('#picture #count')).to.equal('step 8 of 9');
