@@ -19,6 +19,12 @@ export interface GridRow {
   readonly fields?: Readonly<Record<string, string>>;
 }
 
+interface ColumnOptions {
+  readonly room: number;
+  readonly isBlamed: (entry: DrawnEntry) => boolean;
+  readonly countMin?: number | undefined;
+}
+
 /** Whether an entry that was there a moment ago is gone, or is another one now. */
 export function isReplaced({log, before}: GridRow, index: number): boolean {
   const earlier = before.log.get(index);
@@ -27,13 +33,13 @@ export function isReplaced({log, before}: GridRow, index: number): boolean {
 
 export function chooseColumns(
   rows: readonly GridRow[],
-  {room, isBlamed}: {readonly room: number; readonly isBlamed: (entry: DrawnEntry) => boolean},
+  {room, isBlamed, countMin = COLUMNS_MIN}: ColumnOptions,
 ): readonly number[] {
   const ends = rows.map(({log, state}) =>
     Math.max(state.snapshotIndex, log.keys().next().value ?? 0));
   const last = Math.max(0, ...ends);
   if (last < room) {
-    return Array.from({length: Math.min(room, Math.max(COLUMNS_MIN, last + 2))}, (_, n) => n + 1);
+    return Array.from({length: Math.min(room, Math.max(countMin, last + 2))}, (_, n) => n + 1);
   }
   const all = rows.flatMap(row => [...row.log.values()].map(entry => ({row, entry})));
   const wanted = [

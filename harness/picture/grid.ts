@@ -27,6 +27,8 @@ export interface GridExtras {
   readonly confirmed?: readonly DrawnEntry[] | undefined;
   /** Cells are at least this wide, if their entries have commands. */
   readonly commandWidth?: number;
+  /** Short logs get empty columns up to this number. */
+  readonly columnsMin?: number | undefined;
   /** A column at the right has these notes, by server. */
   readonly notes?: Readonly<Record<string, string>> | undefined;
 }
@@ -128,8 +130,9 @@ function drawNote(note: string | undefined, {width, cellHeight, rowHeight}: Layo
 }
 
 function layOutGrid(
-  rows: readonly GridRow[], {width, height, commandWidth = 0, isBlamed = () => false}: GridOptions,
+  rows: readonly GridRow[], options: GridOptions,
 ): Layout {
+  const {width, height, commandWidth = 0, columnsMin: countMin, isBlamed = () => false} = options;
   const rowHeight = Math.min(ROW_HEIGHT_MAX, (height - HEADER_HEIGHT) / Math.max(1, rows.length));
   const names = Object.keys(rows[0]?.fields ?? {});
   let left = width < 560 || names.length > 0 ? 102 : rowHeight >= 30 ? 168 : 118;
@@ -145,7 +148,7 @@ function layOutGrid(
   const narrowest =
     Math.max(hasLabels ? 62 : CELL_WIDTH.min, hasCommands ? commandWidth : 0, ...indexWidths);
   const room = Math.floor((width - left - 4) / narrowest);
-  const columns = chooseColumns(rows, {room: clamp(room, 2, 24), isBlamed});
+  const columns = chooseColumns(rows, {room: clamp(room, 2, 24), isBlamed, countMin});
   return {
     columns, left, fields, rowHeight, width, isBlamed,
     cellWidth: Math.min(CELL_WIDTH.max, (width - left - 4) / columns.length),

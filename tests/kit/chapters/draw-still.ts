@@ -1,0 +1,131 @@
+/**
+ * Draws a figure as one SVG file, which follows the reader's choice of light or dark.
+ *
+ * Read next: record-figure.ts; harness/picture/panels.ts, which has the views.
+ */
+import {messagesAt} from '../../../harness/picture/frame';
+import type {MessageInFlight} from '../../../harness/picture/frame';
+import {Film} from '../../../harness/picture/film';
+import {VIEWS} from '../../../harness/picture/panels';
+import type {ViewName} from '../../../harness/picture/panels';
+import {element, textLine} from '../../../harness/picture/shapes';
+import type {Size} from '../../../harness/picture/shapes';
+import {NO_FILTER} from '../../../harness/picture/step-rows';
+import {DAY_COLOURS, NIGHT_COLOURS, VIEW_STYLE} from '../../../harness/picture/view-style';
+import {constant, html} from '../../../harness/report/markup';
+import type {Content} from '../../../harness/report/markup';
+import type {FigureData} from '../../../harness/site/chapters/figure-data';
+import {Commentator} from '../../../harness/site/commentary/commentator';
+import type {Drawing} from './figure';
+import {SKETCH_STYLE} from './sketch';
+
+const WIDTH = 680;
+const MARGIN = 14;
+const INNER = WIDTH - 2 * MARGIN;
+const ROW_PX = 44;
+const LINE_PX = 20;
+/** A file needs no tooltips, ids or frames of single views. */
+const UNUSED_MARKUP = /<title>.*?<\/title>|<\/?svg[^>]*>| (id|data-\w+)="[^"]*"/g;
+const RULE = /([^{}]+)\{([^{}]*)\}/g;
+
+interface Band {
+  readonly height: number;
+  readonly content: Content;
+}
+
+export function drawSketch({width, height, shapes}: Drawing): string {
+  return wrapFile({width, height}, String(html`${shapes}`));
+}
+
+export function drawStill(data: FigureData, step: number): string {
+  let y = MARGIN;
+  const groups = listBands(data, step).map(({height, content}) => {
+    const group = element('g', {transform: `translate(${MARGIN} ${y})`}, content);
+    y += height;
+    return group;
+  });
+  // The badges of recent changes would need an explanation, and a still has no "recently".
+  const hidden = `.badge${data.hasProgress ? '' : ', .progress'} { display: none; }`;
+  return wrapFile({width: WIDTH, height: y + MARGIN - 4}, String(html`${groups}`), hidden);
+}
+
+function listBands(data: FigureData, step: number): readonly Band[] {
+  const {view, timeline, notesByStep} = data;
+  const film = new Film([data]);
+  film.goToStep(step);
+  const {cursor} = film.frame;
+  const draw = (name: ViewName, height: number, extras: object = {}): Band => {
+    const size = {width: INNER, height: height - 6, ...extras};
+    return {height, content: VIEWS[name]({timeline, cursor, filter: NO_FILTER}, size)};
+  };
+  const notes = notesByStep[step] ?? {};
+  const servers = timeline.boxes.filter(box => !box.isClient).map(box => box.name);
+  const hasLogs = view !== 'ring' && timeline.tableTitle === undefined;
+  const listed = Object.entries(notes).filter(([name]) => !hasLogs || !servers.includes(name));
+  const confirmed = data.hasConfirmed
+    ? new Commentator().update(timeline).at(cursor.atMs).confirmed : undefined;
+  const rows = servers.length + (confirmed === undefined ? 0 : 1);
+  const bands: Band[] = [];
+  if (view === 'ring' || view === 'both') {
+    bands.push(draw('ring', servers.length > 3 ? 290 : 240));
+    const signs = new Set(messagesAt(timeline, cursor).map(describeDot));
+    if (signs.size > 0) bands.push(textBand(`messages:    ${[...signs].join('    ')}`, 'soft'));
+  }
+  const grid = draw('grid', 26 + ROW_PX * rows, {notes, confirmed, columnsMin: 4});
+  if (view !== 'ring') bands.push(grid);
+  if (hasLogs) bands.push(textBand(describeMarks(data, grid), 'soft'));
+  if (view === 'clients') bands.push(draw('operations', 6 + 42 * countOperations(data)));
+  return [...bands, ...listed.map(([name, note]) => textBand(`${name}: ${note}`, 'note'))];
+}
+
+function describeDot({flight: {sign, meaning}, isLost}: MessageInFlight): string {
+  if (isLost) return '✕ lost';
+  return meaning.startsWith('entries') ? 'a number: so many entries' : `${sign || '●'} ${meaning}`;
+}
+
+function describeMarks({hasProgress}: FigureData, grid: Band): string {
+  const drawn = String(html`${grid.content}`);
+  const marks = ['small number: term'];
+  if (/class="entry[^"]* committed/.test(drawn)) {
+    marks.push('solid frame: known to be committed');
+  }
+  if (hasProgress) marks.push('● matchIndex', '▲ nextIndex');
+  else if (drawn.includes(' blamed"')) marks.push('red: conflicting or replaced');
+  return marks.join('    ');
+}
+
+function countOperations({timeline}: FigureData): number {
+  return Math.min(4, timeline.operations.length);
+}
+
+function textBand(text: string, look: 'soft' | 'note'): Band {
+  const size = look === 'note' ? 14 : 12;
+  return {height: LINE_PX + 2, content: textLine(text, {x: 2, y: 9, size, width: INNER, look})};
+}
+
+function wrapFile({width, height}: Size, markup: string, ownStyle = ''): string {
+  const body = markup.replace(UNUSED_MARKUP, '');
+  const style = keepUsedRules(DAY_COLOURS + VIEW_STYLE + SKETCH_STYLE + ownStyle, body);
+  const night = keepUsedRules(NIGHT_COLOURS.slice(NIGHT_COLOURS.indexOf('{') + 1), body);
+  const ground = element('rect', {
+    x: 0.5, y: 0.5, width: width - 1, height: height - 1, rx: 12,
+    style: 'fill: var(--ground); stroke: var(--line)',
+  });
+  return `${String(html`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" \
+viewBox="0 0 ${width} ${height}">
+<style>${constant(style)}
+@media screen and (prefers-color-scheme: dark) {${constant(night)}}</style>
+${ground}
+${constant(body)}
+</svg>`)}\n`;
+}
+
+function keepUsedRules(style: string, body: string): string {
+  const classes = new Set([...body.matchAll(/class="([^"]*)"/g)].flatMap(([, all]) => all!.split(' ')));
+  const isUsed = (selector: string): boolean => [...selector.replace(/:not\(.*?\)/g, '')
+    .matchAll(/\.([\w-]+)/g)].every(([, name]) => classes.has(name!));
+  return [...style.matchAll(RULE)]
+    .filter(([, selectors]) => selectors!.split(',').some(isUsed))
+    .map(([rule]) => rule.trim().replace(/\s+/g, ' '))
+    .join(' ');
+}

@@ -1,0 +1,56 @@
+/**
+ * The declaration of a figure in a lab's chapter or page. figures/ has a file for each page.
+ *
+ * Read next: figures.long.spec.ts, which draws and checks them; moment.ts; sketch.ts.
+ */
+import type {FigureView, Notes} from '../../../harness/site/chapters/figure-data';
+import type {Markup} from '../../../harness/report/markup';
+import type {Mutant} from '../mutants/mutant';
+import type {Moment} from './moment';
+
+export type Claim = (moment: Moment) => boolean;
+
+export interface RunFigure {
+  /** The picture is `figures/NAME.svg`, beside the page. */
+  readonly name: string;
+  /**
+   * Each comment of the story ends a step, and is its caption. A story that names the model runs on
+   * it, and any other on the reference. A lecture's name stands for that lecture's story.
+   */
+  readonly story: string;
+  /** The reference runs with this mistake: a mutant's id, or edits of one file. */
+  readonly mistake?: string | Pick<Mutant, 'file' | 'edits'>;
+  /** The picture shows the first step whose caption has these words. Default: the last step. */
+  readonly at?: string;
+  readonly view: FigureView;
+  readonly notes: Notes;
+  /** This says in code what the notes and the page claim about the picture. */
+  readonly shows: Claim;
+  readonly hasProgress?: true;
+  readonly hasConfirmed?: true;
+  readonly prediction?: Prediction;
+}
+
+/** A prediction asks about the story's last step, which is drawn as `NAME-outcome.svg`. */
+export interface Prediction {
+  /** Each letter of the page has its claim about the last step. Exactly one must be true. */
+  readonly choices: Readonly<Record<string, Claim>>;
+  readonly notes: Notes;
+}
+
+/** A drawing shows a structure, and has no run. */
+export interface Drawing {
+  readonly name: string;
+  /** A phone shows a width of up to 480 legibly. */
+  readonly width: number;
+  readonly height: number;
+  readonly shapes: readonly Markup[];
+}
+
+export type Figure = RunFigure | Drawing;
+
+export interface PageFigures {
+  /** This is the page's path, from the kit's folder. */
+  readonly page: string;
+  readonly figures: readonly Figure[];
+}

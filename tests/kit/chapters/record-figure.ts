@@ -1,0 +1,63 @@
+/**
+ * Plays a figure's story, on the model, the reference or a mutant.
+ *
+ * Read next: figure.ts; draw-still.ts.
+ */
+import {readStory} from '../../../harness/protocols';
+import {findSubject} from '../../../harness/scenario/subject';
+import type {Subject} from '../../../harness/scenario/subject';
+import type {FigureData} from '../../../harness/site/chapters/figure-data';
+import type {AnyAct, Story} from '../../../harness/stories/story';
+import {readLecture} from '../../../harness/tutor/play/lecture-game';
+import {LECTURES} from '../../../harness/tutor/play/lectures';
+import {modelForStory} from '../../../harness/tutor/play/model/model-game';
+import {recordSteps, stepsOfStory} from '../../../harness/tutor/play/recorded-steps';
+import {allMutants, layOver} from '../mutants/lay-over';
+import type {RunFigure} from './figure';
+import {Moment} from './moment';
+
+export interface RecordedFigure {
+  readonly data: FigureData;
+  readonly shown: Moment;
+  readonly outcome: Moment;
+}
+
+/** @throws Error if an act is skipped, or no caption has the figure's words. */
+export async function recordFigure(figure: RunFigure): Promise<RecordedFigure> {
+  const {name, at, view, notes, prediction} = figure;
+  const story = LECTURES.has(figure.story) ? readLecture(figure.story).story
+    : readStory(figure.story);
+  const steps = [{acts: [], caption: story.remarks?.[-1]}, ...stepsOfStory(story)];
+  const run = await recordSteps(story, chooseSubject(figure, story), steps);
+  if (run.troubles.length > 0) throw new Error(`${name}: ${run.troubles.join('; ')}`);
+  const {timeline, stops, safetyByStop} = run;
+  const last = stops.length - 1;
+  const step = at === undefined ? last : stops.findIndex(stop => stop.remark.includes(at));
+  if (step === -1) throw new Error(`${name} has no caption with "${at ?? ''}"`);
+  // The site lists no events of a figure, and their words would only make its files larger.
+  const events = timeline.events.map(event => ({...event, cause: '', result: ''}));
+  const data: FigureData = {
+    view,
+    hasProgress: figure.hasProgress === true,
+    hasConfirmed: figure.hasConfirmed === true,
+    step,
+    notesByStep: {...prediction && {[last]: prediction.notes}, [step]: notes},
+    stops,
+    ...story.rulesOff && {story: run.story, rulesOff: story.rulesOff},
+    timeline: {...timeline, events},
+  };
+  const momentAt = (stop: number): Moment =>
+    new Moment(timeline, stops[stop]!.atMs, safetyByStop[stop]!);
+  return {data, shown: momentAt(step), outcome: momentAt(last)};
+}
+
+function chooseSubject({name, mistake}: RunFigure, story: Story<AnyAct>): Subject {
+  if (story.rulesOff !== undefined) return modelForStory(story);
+  if (mistake === undefined) return findSubject('reference');
+  if (typeof mistake !== 'string') {
+    return layOver({...mistake, id: name, mistake: '', lab: story.lab, caughtBy: [], says: /./});
+  }
+  const mutant = allMutants().find(({id}) => id === mistake);
+  if (mutant === undefined) throw new Error(`${name}: there is no mutant ${mistake}`);
+  return layOver(mutant);
+}
