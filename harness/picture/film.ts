@@ -114,6 +114,11 @@ export class Film implements Reel {
     this.haltMs = undefined;
   }
 
+  /** The reader has seen this step for long enough, so the next one begins at once. */
+  skipReading(): void {
+    this.filmMs = this.shots[this.frame.step + 1]?.startMs ?? this.filmMs;
+  }
+
   rewind(): void {
     this.goToStep(0);
   }

@@ -1,26 +1,28 @@
 /**
- * Turns the Markdown pages of a students' copy into HTML for the site.
+ * Makes the HTML of the pages that the labs' reader shows, and finds where their links lead.
  *
- * Promises: a link leads to a page of the site, or opens a new tab. Any other becomes its text.
- * No image comes from another host.
- * Read next: page/reader.ts.
+ * Read next: markdown.ts; page/reader.ts.
  */
-import {Marked} from 'marked';
-import type {RendererObject} from 'marked';
 import path from 'node:path';
 import type {CopyFiles} from '../instructor/handout/copy-files';
-import {constant, html} from '../report/markup';
 import {decodeSavedText} from '../system/saved-text';
+import {listChapters} from './chapters/chapter-list';
+import type {SiteChapter} from './chapters/chapter-list';
+import {drawImage, renderMarkdown} from './markdown';
 import type {SiteUnit, Texts} from './site-data';
 
-/** The site leaves out remarks of the form '(at a terminal, …)'. */
-const FOR_TERMINALS = /\s\(at\s+a\s+terminal,[^()]*\)/gi;
+interface LinkedPages {
+  readonly copy: CopyFiles;
+  readonly units: readonly SiteUnit[];
+  readonly chapters: readonly SiteChapter[];
+}
 
-/** Renders the units' pages, the handout, and all pages that these lead to. */
+/** Renders the units' pages, the handout, and all pages that these lead to, except chapters. */
 export function renderPages(
   copy: CopyFiles, units: readonly SiteUnit[], otherPages: readonly string[] = [],
 ): Texts {
   const pages: Record<string, string> = {};
+  const chapters = listChapters(copy, units);
   const files = new Set([...units.map(unit => unit.page), 'HANDOUT.md', ...otherPages]);
   // Iterating over a set also visits the items that are added meanwhile.
   for (const file of files) {
@@ -28,43 +30,32 @@ export function renderPages(
     const findAddress = (href: string): string | undefined => {
       const [link, anchor] = href.split('#');
       const target = link ? resolve(link) : file;
-      if (!target.endsWith('.md') || !copy.has(target)) return undefined;
-      files.add(target);
-      if (anchor !== undefined) return `#${target}:${anchor}`;
-      return `#${units.find(unit => unit.page === target)?.address ?? target}`;
+      const address = findSiteAddress({target, anchor}, {copy, units, chapters});
+      if (address !== undefined) files.add(target);
+      return address;
     };
-    const renderer = createRenderer(findAddress, link => copy.get(resolve(link)));
-    // Markdown ignores backticks on the line right below an HTML tag.
-    const text = decodeSavedText(copy.get(file) ?? Buffer.of())
-      .replaceAll('</summary>', '</summary>\n\n')
-      .replace(FOR_TERMINALS, '');
-    pages[file] = new Marked({renderer}).parse(text, {async: false});
+    const page = renderMarkdown(decodeSavedText(copy.get(file) ?? Buffer.of()), {
+      findAddress,
+      drawImage: (href, alt) => drawImage(href, copy.get(resolve(href)), alt),
+      idPrefix: 'page-',
+    });
+    if (chapters.every(chapter => chapter.source !== file)) pages[file] = page;
   }
   return pages;
 }
 
-function createRenderer(
-  findAddress: (href: string) => string | undefined, read: (link: string) => Buffer | undefined,
-): RendererObject {
-  return {
-    heading({depth, text, tokens}) {
-      const anchor = text.toLowerCase().replace(/[^\w -]/g, '').replaceAll(' ', '-');
-      const tag = `h${depth}`;
-      return `<${tag} id="page-${anchor}">${this.parser.parseInline(tokens)}</${tag}>\n`;
-    },
-    link({href, tokens}) {
-      const label = constant(this.parser.parseInline(tokens));
-      if (/^(https?|mailto):/.test(href)) {
-        return String(html`<a href="${href}" target="_blank" rel="noreferrer">${label}</a>`);
-      }
-      const address = findAddress(href);
-      return String(address === undefined ? label : html`<a href="${address}">${label}</a>`);
-    },
-    image({href, text}) {
-      const bytes = read(href)?.toString('base64');
-      if (bytes === undefined) return String(html`${text}`);
-      const type = path.extname(href).slice(1).replace('svg', 'svg+xml');
-      return String(html`<img alt="${text}" src="data:image/${type};base64,${bytes}">`);
-    },
-  };
+/** Gives a link's address as labs.html would write it, or undefined if the copy lacks the page. */
+export function findSiteAddress(
+  {target, anchor}: {readonly target: string; readonly anchor: string | undefined},
+  {copy, units, chapters}: LinkedPages,
+): string | undefined {
+  if (!target.endsWith('.md') || !copy.has(target)) return undefined;
+  const chapter = chapters.find(({source}) => source === target);
+  if (chapter !== undefined) return anchor ? `${chapter.file}#${anchor}` : chapter.file;
+  const unit = units.find(({page}) => page === target);
+  // The steps have no screen together, and the first one is the chapter.
+  const hasChapter = chapters.some(found => found.unit === unit && unit.kind !== 'warm-up');
+  if (anchor === 'steps' && unit !== undefined) return `#${unit.address}/${hasChapter ? 2 : 1}`;
+  if (anchor !== undefined) return `#${target}:${anchor}`;
+  return `#${unit?.address ?? target}`;
 }

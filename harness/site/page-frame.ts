@@ -14,7 +14,8 @@ import {scriptHashSource, startScript} from './start-script';
 
 export const PAGE_FOLDER = 'harness/site/page';
 
-const LABELS_BY_SECTION = {play: 'Play', lectures: 'Lectures', labs: 'Labs'} as const;
+const LABELS_BY_SECTION =
+  {play: 'Play', lectures: 'Lectures', chapters: 'Read', labs: 'Labs'} as const;
 const BOAT = 'M13 2v14h8zM11 6l-7 10h7zM2 18l3 4h14l3-4z';
 const POLICY = [
   "default-src 'none'",

@@ -11,6 +11,7 @@ export const part: Part = {
   audience: 'instructors',
   layers: [['harness/site']],
   needs: ['instructor'],
+  tests: ['tests/kit/chapters'],
   addCommands: program => program.command('site')
     .description('write a static site in which students do the labs in a browser')
     .argument('<folder>', 'a new folder, or an earlier site to update')

@@ -15,6 +15,7 @@ import {liesIn, toKitPath} from '../parts/kit-files';
 import {recordDemonstrations} from '../tutor/play/model/demonstrations';
 import {removeFolder} from '../system/remove-folder.js';
 import {makeTemporaryFolder} from '../system/temporary-folder';
+import {chapterFiles} from './chapters/chapter-page';
 import {bundleCompiler} from './engine/bundle-typescript';
 import {bundlePlan, bundleWorker} from './engine/bundle-worker';
 import type {WorkerScripts} from './engine/messages';
@@ -90,6 +91,7 @@ export async function buildSite(
   for (const [file, text] of lectureFiles(site, pieces.recordings, linkedUnits)) {
     files.set(file, text);
   }
+  for (const [file, text] of chapterFiles(site, copy.files, start.units)) files.set(file, text);
   files.set('licences.txt', licenceText(inputs));
   return {files, start};
 }

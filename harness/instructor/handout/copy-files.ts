@@ -38,7 +38,7 @@ export type CopyFiles = ReadonlyMap<KitPath, Buffer>;
 const LINK = /(?:\]\(<?|\b(?:src|href)="|^\[[^\]]+\]: *<?)([^\s"#)>]+)/gm;
 const AS_THEY_ARE = [
   'LICENSE', '.gitattributes', '.devcontainer/devcontainer.json', '.vscode/launch.json',
-  `labs/${folderOf(warmUp)}/README.md`, ...warmUp.files.map(({file}) => `skeleton/${file}`),
+  ...warmUp.files.map(({file}) => `skeleton/${file}`),
 ];
 /** What a student's commands make. npm installs no .gitignore, so an installed kit has none. */
 const IGNORED = [
@@ -125,10 +125,11 @@ function finishedFile(file: string, choice: Choice): string {
 
 /** Handouts, with whatever pages and pictures of the lab's own folder they lead to. */
 function filesOfLabs({labs}: Choice): readonly KitPath[] {
-  return labs.flatMap(lab => {
+  return [warmUp, ...labs].flatMap(lab => {
     const folder = `labs/${folderOf(lab)}`;
     const pages = ['README.md', ...(lab.parts ?? []).map(({handout}) => handout)];
-    const files = new Set(['lab.ts', ...pages].map(file => `${folder}/${file}`));
+    const own = lab === warmUp ? pages : ['lab.ts', ...pages];
+    const files = new Set(own.map(file => `${folder}/${file}`));
     // A set hands out what is added to it on the way.
     for (const file of files) {
       if (!file.endsWith('.md')) continue;

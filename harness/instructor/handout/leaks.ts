@@ -34,7 +34,7 @@ export interface Leak {
 const SOLUTIONS = /^(reference|tests\/\d-\w+\/variants)\//;
 const INSTRUCTORS = /^(harness|tests\/(hidden|kit))\//;
 const TEXTS =
-  /\.(ts|js|md|py|go|c)$|^harness\/(tutor\/play\/recorded\/.*|runner\/former-titles)\.json$/;
+  /\.(ts|js|md|py|go|c|svg)$|^harness\/(tutor\/play\/recorded\/.*|runner\/former-titles)\.json$/;
 /** What everybody may know: log-notation.ts is how tests of lab 1 write entries. */
 const KNOWN_ANYWAY =
   /^(skeleton|harness\/raft|labs\/[^/]+\/starters)\/|^tests\/1-log\/log-notation\.ts$/;

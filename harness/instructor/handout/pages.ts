@@ -26,10 +26,16 @@ import {hasCluster} from './student-package';
 const MARK = /^<!-- (?:start|labs|play|quiz|hunt|cluster|course) -->\n/gm;
 const NEEDS_SERVERS = /flotilla (explore|play(?! model))|test (-- )?mine/;
 const ANSWER = /\s*<details>\s*<summary>Answer<\/summary>[^]*?<\/details>/g;
+/** A link to a lab that the copy lacks becomes its text. */
+const LINK_TO_LAB = /\[([^\]]+)\]\(\.\.\/(\d[\w-]*)\/[^)]*\)/g;
 /** The lab that examples of commands are about. */
 const EXAMPLE = 'election';
 /** Of a table that has nothing to say. */
 const HEADER_ROWS = 2;
+const ABOUT_CHAPTERS = `Each lab opens with a chapter, so you can leave
+[the Raft paper](https://raft.github.io/raft.pdf) for afterwards. Begin with
+[what you will build, and why](labs/warm-up/chapter.md).
+`;
 const UPDATING_ALONE = `
 ## Updating
 
@@ -96,7 +102,9 @@ export function labPage(text: string, choice: Choice): string {
   return forReader(page, choice).split(/^(?=#{2,3} )/m)
     .filter(step => hasCluster(choice) || !step.includes('\n<!-- cluster -->\n'))
     .map(step => step.startsWith('## Now see yours') ? endingFor(choice, step) : step)
-    .join('').replaceAll(MARK, '');
+    .join('').replaceAll(MARK, '')
+    .replace(LINK_TO_LAB, (link, label: string, folder: string) =>
+      absentLabs(choice).some(lab => folderOf(lab) === folder) ? label : link);
 }
 
 /** A page's ending offers only commands and labs that the copy has. */
@@ -272,7 +280,7 @@ has hints.
 
 \`npx flotilla\` tells you what to do next. [HANDOUT.md](HANDOUT.md) explains the commands. If you
 come from Java or Python, read [TypeScript in ten minutes](docs/typescript.md).
-${core.length === 0 ? '' : 'The labs follow [the Raft paper](https://raft.github.io/raft.pdf).\n'}
+${core.length === 0 ? '' : ABOUT_CHAPTERS}
 ${rows.join('\n')}
 ${notes(choice) === '' ? '' : `\n${notes(choice).trimEnd()}\n`}
 You edit files in \`skeleton/\`. Keep your copy private, so that others can solve the labs too.

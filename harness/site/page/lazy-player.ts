@@ -9,10 +9,11 @@ import {loadScriptOnce} from './pieces';
 import type * as smallPlayer from './player/small-player';
 import type {MountedPlayer, SmallPlayerOptions} from './player/small-player';
 
-export type {MountedPlayer, SmallPlayerOptions};
+export type {SmallPlayerOptions};
+export type LazyPlayer = Omit<MountedPlayer, 'playOn'>;
 
 /** The result takes commands at once, even while the script is on its way. */
-export function showPlayer(element: HTMLElement, options: SmallPlayerOptions): MountedPlayer {
+export function showPlayer(element: HTMLElement, options: SmallPlayerOptions): LazyPlayer {
   let {step} = options;
   let isDestroyed = false;
   let mounted: MountedPlayer | undefined;

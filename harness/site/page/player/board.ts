@@ -22,6 +22,9 @@ const FONT_PX = 16;
 const LANE = 'leaders';
 /** A cell of this width has room for "x=12". */
 const COMMAND_WIDTH = 46;
+const FIGURE_COLUMNS = 4;
+/** Narrower logs have their notes below them. */
+const WIDTH_WITH_NOTES = 600;
 /** A small picture with a longer log has no room for the ring. */
 const ENTRIES_BESIDE_RING = 2;
 
@@ -49,7 +52,12 @@ export class Board {
     };
     this.ringSize = this.measure('ring');
     this.drawMotion(scene);
-    const extras = {confirmed: scene.confirmed, commandWidth: COMMAND_WIDTH};
+    const extras = {
+      confirmed: scene.confirmed,
+      commandWidth: COMMAND_WIDTH,
+      columnsMin: scene.notes && FIGURE_COLUMNS,
+      notes: this.placeNotes(scene, sizes.grid),
+    };
     this.drawView('grid', 'grid', scene, {...sizes.grid, ...extras});
     this.drawView('operations', 'operations', scene, sizes.operations);
     this.drawView('lanes', 'strip', scene, sizes.lanes);
@@ -89,6 +97,7 @@ export class Board {
     stage.dataset['logs'] = spotlight?.logs ?? 'lit';
     const rows = boxes.filter(box => !box.isClient).length + (confirmed === undefined ? 0 : 1);
     stage.style.setProperty('--rows', String(rows));
+    stage.style.setProperty('--operations', String(Math.min(4, timeline.operations.length)));
   }
 
   private writeCaption({caption, rulesOff, slider, isLive}: Scene): void {
@@ -120,6 +129,20 @@ export class Board {
     this.put('legend', messageLegend({...timeline, flights: [...this.flightsByMeaning.values()]}));
     this.put('logs-title', timeline.tableTitle ?? 'Logs');
     this.put('log-legend', logLegend(timeline));
+  }
+
+  /** Returns the notes that stand beside the logs, and lists the others. */
+  private placeNotes({notes, timeline}: Scene, {width}: Size): Scene['notes'] {
+    const hasRoom = width >= WIDTH_WITH_NOTES && timeline.tableTitle === undefined;
+    const hasRow = (name: string): boolean =>
+      hasRoom && timeline.boxes.some(box => box.name === name && !box.isClient);
+    const listed = Object.entries(notes ?? {}).filter(([name]) => !hasRow(name));
+    const items = listed.map(([name, note]) => html`<li><b>${name}</b> ${note}</li>`);
+    // The list keeps its room at a step without notes, so that the buttons stay in place.
+    const isIdle = notes === undefined || Object.keys(notes).length === 0;
+    this.part('notes').style.visibility = isIdle ? 'hidden' : '';
+    if (!isIdle) this.put('notes', items);
+    return hasRoom ? notes : undefined;
   }
 
   private drawSteps(scene: Scene, size: Size): void {

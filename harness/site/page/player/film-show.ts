@@ -8,6 +8,7 @@ import type {FilmFrame} from '../../../picture/film';
 import type {ShownRun} from '../../../picture/packed-run';
 import {splitCaption} from '../../../picture/panels';
 import type {Safety} from '../../../tutor/play/safety';
+import type {FigureData, FigureLook} from '../../chapters/figure-data';
 import {Commentator} from '../../commentary/commentator';
 import type {Commentary} from '../../commentary/commentator';
 import {narrowToSpotlight, spotlightAt} from '../../lectures/spotlight';
@@ -27,6 +28,8 @@ export interface FilmRun extends ShownRun {
   readonly safetyByStop?: readonly Safety[];
 }
 
+export type FigureOptions = FigureLook & Pick<FigureData, 'notesByStep'>;
+
 export interface FilmOptions {
   readonly title: string;
   readonly runs: readonly FilmRun[];
@@ -35,6 +38,7 @@ export interface FilmOptions {
   readonly isForNewcomers?: boolean;
   /** The picture shows only what the caption speaks of. */
   readonly hasSpotlight?: boolean;
+  readonly figure?: FigureOptions | undefined;
   /** This replaces the last caption. */
   readonly closing?: string | undefined;
 }
@@ -67,7 +71,9 @@ export class FilmShow extends Film implements Show {
       slider: {min: 0, max: this.shots.length - 1, value: this.position, text},
       rulesOff: this.options.runs[shot.run]!.rulesOff ?? [],
     };
-    if (this.options.hasSpotlight === true) return this.withSpotlight(scene, frame);
+    const {figure, hasSpotlight} = this.options;
+    if (figure !== undefined) return this.withNotes(scene, frame, figure);
+    if (hasSpotlight === true) return this.withSpotlight(scene, frame);
     return this.withSafety(scene, frame);
   }
 
@@ -85,6 +91,12 @@ export class FilmShow extends Film implements Show {
     const {chapter = '', stops} = runs[shot.run]!;
     const [headline, rest] = stops === undefined ? [text, ''] : splitCaption(text);
     return {chapter, headline, rest, isMoving};
+  }
+
+  private withNotes(scene: Scene, frame: FilmFrame, figure: FigureOptions): Scene {
+    const notes = frame.isMoving ? undefined : figure.notesByStep[frame.step];
+    const confirmed = figure.hasConfirmed ? this.readCommentary(frame).confirmed : undefined;
+    return {...scene, notes: notes ?? {}, confirmed};
   }
 
   private withSpotlight(scene: Scene, frame: FilmFrame): Scene {

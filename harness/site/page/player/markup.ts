@@ -12,7 +12,7 @@ const NAMES_BY_SPEED = new Map([[0.25, '¼'], [0.5, '½']]);
 
 export interface StageOptions {
   /** A small player has no slider and no legend of messages. A medium one has no top. */
-  readonly size: 'small' | 'medium' | 'full';
+  readonly size: 'small' | 'medium' | 'figure' | 'full';
   readonly top?: Content;
   /** This takes the place of "Take over" if the model cannot play the run. */
   readonly offer?: Content;
@@ -30,6 +30,7 @@ export function stageMarkup({size, top = '', offer = ''}: StageOptions): Markup 
     <div id="menu" popover role="dialog" aria-labelledby="menu-title"></div>
   </div>
   <div id="logs">${logsMarkup()}</div>
+  <ul id="notes"></ul>
   <div id="details">${detailsMarkup()}</div>
   <div id="transport" ${size === 'full' ? html`role="region"` : html`role="group"`}
     aria-label="Time">${transportMarkup(offer)}</div>

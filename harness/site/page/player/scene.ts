@@ -6,6 +6,7 @@
 import type {Reel} from '../../../picture/playback';
 import type {Errand} from '../../../picture/ring-client';
 import type {Cursor, DrawnEntry, Timeline} from '../../../picture/timeline';
+import type {Notes} from '../../chapters/figure-data';
 import type {Spotlight} from '../../lectures/spotlight';
 import type {SafetyLine} from './safety-line';
 
@@ -21,6 +22,8 @@ export interface Scene {
   /** The ring draws a client, and the logs get a row for its confirmed writes. */
   readonly client?: {readonly errand: Errand | undefined} | undefined;
   readonly confirmed?: readonly DrawnEntry[] | undefined;
+  /** Only a figure has notes, though not at every step. */
+  readonly notes?: Notes;
   readonly spotlight?: Spotlight | undefined;
 }
 

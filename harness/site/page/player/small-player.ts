@@ -4,10 +4,11 @@
  *
  * Read next: player.ts; ../lazy-player.ts, which loads this when a page first needs it.
  */
+import {prefersStills} from '../../../picture/reduced-motion';
 import {LEGEND_STYLE, STEPS_STYLE, TERM_STYLE, VIEW_STYLE} from '../../../picture/view-style';
 import CONTROLS_STYLE from '../frame.css';
 import {FilmShow} from './film-show';
-import type {FilmRun} from './film-show';
+import type {FigureOptions, FilmRun} from './film-show';
 import {Keys} from './keys';
 import {stageMarkup} from './markup';
 import {Player} from './player';
@@ -21,6 +22,8 @@ export interface SmallPlayerOptions {
   readonly caption?: string | undefined;
   /** A small player has no slider and no legend of messages. */
   readonly isSmall?: boolean;
+  /** A chapter's figure has only the views that it needs, and finds its own height. */
+  readonly figure?: FigureOptions;
   /** The player takes the focus, so that its keys work at once. */
   readonly takesFocus?: boolean;
   /** The player opens at this step, counted from 0, and does not play by itself. */
@@ -31,6 +34,8 @@ export interface SmallPlayerOptions {
 
 export interface MountedPlayer {
   goToStep(step: number): void;
+  /** Plays to the end. With reduced motion, it goes there at once. */
+  playOn(): void;
   destroy(): void;
 }
 
@@ -38,12 +43,12 @@ const mountedByElement = new WeakMap<Element, MountedPlayer>();
 
 /** Fills an element that has a height, and replaces any player that is in it. */
 export function mountPlayer(element: HTMLElement, options: SmallPlayerOptions): MountedPlayer {
-  const {runs, caption: closing, isSmall = false, onStep} = options;
+  const {runs, caption: closing, isSmall = false, figure, onStep} = options;
   mountedByElement.get(element)?.destroy();
   const root = element.shadowRoot ?? element.attachShadow({mode: 'open'});
-  const stage = stageMarkup({size: isSmall ? 'small' : 'medium'});
+  const stage = stageMarkup({size: figure ? 'figure' : isSmall ? 'small' : 'medium'});
   root.innerHTML = `<style>${STYLE}</style><div id="player" tabindex="-1">${String(stage)}</div>`;
-  const film = new FilmShow({title: 'the recording', runs, closing});
+  const film = new FilmShow({title: figure ? 'the figure' : 'the recording', runs, closing, figure});
   let shownStep = options.step ?? 0;
   const onDraw = (): void => {
     if (film.frame.step === shownStep) return;
@@ -51,12 +56,19 @@ export function mountPlayer(element: HTMLElement, options: SmallPlayerOptions): 
     onStep?.(shownStep);
   };
   const player = new Player(root, {onDraw});
+  player.part('stage').dataset['view'] = figure?.view ?? '';
+  player.part('stage').classList.toggle('no-progress', figure?.hasProgress === false);
   new Keys(player, player.part('player'));
   const mounted: MountedPlayer = {
     goToStep(step) {
       film.goToStep(step);
       shownStep = film.frame.step;
       player.keepShows(1);
+    },
+    playOn() {
+      if (prefersStills()) film.goToStep(Infinity);
+      else film.skipReading();
+      player.playback.start();
     },
     destroy() {
       if (mountedByElement.get(element) !== mounted) return;

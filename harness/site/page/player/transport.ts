@@ -63,7 +63,9 @@ export class Transport {
     const {player} = this;
     const {playback, film, shows} = player;
     const part = (id: string): HTMLElement => player.part(id);
-    setText(part('run'), playback.isRunning ? 'Pause' : 'Play');
+    const isAtFigure = film?.options.figure !== undefined && film.hasEnded;
+    const playing = isAtFigure ? 'How it got here' : 'Play';
+    setText(part('run'), playback.isRunning ? 'Pause' : playing);
     part('run').classList.toggle('primary', isLive);
     part('on').classList.toggle('primary', !isLive && film?.hasEnded === false);
     this.slider.min = String(slider.min);

@@ -15,7 +15,7 @@ import type {CodePlace} from '../../engine/problem-cards';
 import type {RanLine} from '../../engine/step-lines';
 import {byId, makeTag, showDialog} from '../elements';
 import {showPlayer} from '../lazy-player';
-import type {MountedPlayer} from '../lazy-player';
+import type {LazyPlayer} from '../lazy-player';
 import type {Actions} from '../linked-text';
 import {TerminalView} from '../report-view';
 import {showResultTab} from '../result-tabs';
@@ -45,7 +45,7 @@ type Slot = 'picture' | 'steps-picture';
 
 export class RunView {
   private readonly list: StepList;
-  private readonly picturesBySlot = new Map<Slot, MountedPlayer>();
+  private readonly picturesBySlot = new Map<Slot, LazyPlayer>();
   private cardRun: OpenRun | undefined;
   /** This is the card's run, unless the student has asked for another. */
   private listedRun: OpenRun | undefined;

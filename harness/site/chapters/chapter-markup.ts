@@ -1,0 +1,73 @@
+/**
+ * Turns a chapter's Markdown into HTML that reads whole without a script.
+ *
+ * A figure keeps its still picture, and carries its recording for the script. A prediction keeps its
+ * folded answer, and marks the parts of which the script makes a form.
+ * Read next: predictions.ts; ../page/chapter/chapter-view.ts, which is that script.
+ */
+import path from 'node:path';
+import zlib from 'node:zlib';
+import type {CopyFiles} from '../../instructor/handout/copy-files';
+import {isKitFile, readKitFile} from '../../parts/kit-files';
+import {constant, html} from '../../report/markup';
+import type {Markup} from '../../report/markup';
+import {drawImage, renderMarkdown} from '../markdown';
+import type {SiteChapter} from './chapter-list';
+import {findPredictions} from './predictions';
+import type {WrittenPrediction} from './predictions';
+
+const LONE_FIGURE = /<p>(<figure[^]*?<\/figure>)<\/p>/g;
+
+/** @param findAddress gives the address of a link's target, or undefined if the site lacks it. */
+export function chapterMarkup(
+  {source, text}: SiteChapter, copy: CopyFiles, findAddress: (href: string) => string | undefined,
+): Markup {
+  const predictions = findPredictions(text);
+  const render = (markdown: string): Markup => constant(renderMarkdown(markdown, {
+    findAddress,
+    drawImage: (href, alt) => {
+      const file = path.posix.join(path.posix.dirname(source), href);
+      return drawFigure(file, drawImage(file, copy.get(file), alt));
+    },
+  }).replace(LONE_FIGURE, '$1'));
+  const parts: Markup[] = [];
+  let rest = text;
+  for (const prediction of predictions) {
+    const start = rest.indexOf(prediction.source);
+    parts.push(render(rest.slice(0, start)), drawPrediction(prediction, render));
+    rest = rest.slice(start + prediction.source.length);
+  }
+  return html`${parts}${render(rest)}`;
+}
+
+/** Recordings stay in the kit, so the copy decides only which figures there are. */
+function drawFigure(file: string, image: Markup): Markup {
+  const recording = file.replace(/\.svg$/, '.json');
+  if (recording === file || !isKitFile(recording)) return html`<figure>${image}</figure>`;
+  const packed = zlib.deflateSync(readKitFile(recording), {level: 9}).toString('base64');
+  const name = path.posix.basename(file, '.svg');
+  return html`<figure data-name="${name}" data-run="${constant(packed)}">${image}</figure>`;
+}
+
+function drawPrediction(
+  prediction: WrittenPrediction, render: (markdown: string) => Markup,
+): Markup {
+  const {figure, question, choices, answer, reason, outcomeImage} = prediction;
+  const inline = (markdown: string): Markup =>
+    constant(String(render(markdown)).replace(/^<p>|<\/p>\n$/g, ''));
+  const items = choices.map(({letter, text}) =>
+    html`<li data-letter="${letter}"><b>${letter}</b><span>${inline(text)}</span></li>`);
+  const objections = choices.flatMap(({letter, objection}) => objection === undefined ? []
+    : html`<div data-against="${letter}">${render(`**Not ${letter}.** ${objection}`)}</div>`);
+  return html`<div class="prediction" data-figure="${figure}" data-answer="${answer}">
+<p class="label">Predict</p>
+${render(question)}
+<ul class="choices">${items}</ul>
+<p class="result" role="status"></p>
+<details><summary>Check your prediction</summary>
+<div class="reason">${render(`**${answer}.** ${reason}`)}</div>
+${objections}
+${render(outcomeImage)}
+</details>
+</div>`;
+}

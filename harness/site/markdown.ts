@@ -1,0 +1,60 @@
+/**
+ * Turns Markdown into HTML for the site.
+ *
+ * Promises: a link leads to a page of the site, or opens a new tab. Any other becomes its text.
+ * No image comes from another host.
+ * Read next: lab-pages.ts; chapters/chapter-markup.ts.
+ */
+import {Marked} from 'marked';
+import type {RendererObject} from 'marked';
+import path from 'node:path';
+import {constant, html} from '../report/markup';
+import type {Markup} from '../report/markup';
+
+/** The site leaves out remarks of the form '(at a terminal, …)'. */
+const FOR_TERMINALS = /\s\(at\s+a\s+terminal,[^()]*\)/gi;
+
+export interface MarkdownOptions {
+  /** Gives undefined if the site lacks the link's target. */
+  findAddress(href: string): string | undefined;
+  drawImage(href: string, alt: string): Markup;
+  /** A heading's id begins with this. */
+  readonly idPrefix?: string;
+}
+
+export function renderMarkdown(markdown: string, options: MarkdownOptions): string {
+  // Markdown ignores backticks on the line right below an HTML tag.
+  const text = markdown.replaceAll('</summary>', '</summary>\n\n').replace(FOR_TERMINALS, '');
+  return new Marked({renderer: createRenderer(options)}).parse(text, {async: false});
+}
+
+export function headingAnchor(heading: string): string {
+  return heading.toLowerCase().replace(/[^\w -]/g, '').replaceAll(' ', '-');
+}
+
+/** An image that is missing becomes its text. */
+export function drawImage(file: string, bytes: Buffer | undefined, alt: string): Markup {
+  if (bytes === undefined) return html`${alt}`;
+  const type = path.extname(file).slice(1).replace('svg', 'svg+xml');
+  return html`<img alt="${alt}" src="data:image/${type};base64,${bytes.toString('base64')}">`;
+}
+
+function createRenderer(options: MarkdownOptions): RendererObject {
+  return {
+    heading({depth, text, tokens}) {
+      const id = `${options.idPrefix ?? ''}${headingAnchor(text)}`;
+      return `<h${depth} id="${id}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
+    },
+    link({href, tokens}) {
+      const label = constant(this.parser.parseInline(tokens));
+      if (/^(https?|mailto):/.test(href)) {
+        return String(html`<a href="${href}" target="_blank" rel="noreferrer">${label}</a>`);
+      }
+      const address = options.findAddress(href);
+      return String(address === undefined ? label : html`<a href="${address}">${label}</a>`);
+    },
+    image({href, text}) {
+      return String(options.drawImage(href, text));
+    },
+  };
+}

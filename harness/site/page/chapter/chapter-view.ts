@@ -1,0 +1,40 @@
+/**
+ * Brings a chapter's page to life: its figures play, and its predictions take an answer.
+ *
+ * Read next: prediction-form.ts; ../../chapters/chapter-markup.ts, which made the page.
+ */
+import {unpackJson} from '../../../picture/unpacked-runs';
+import type {FigureData} from '../../chapters/figure-data';
+import {makeTag} from '../elements';
+import {mountPlayer} from '../player/small-player';
+import {startPrediction} from './prediction-form';
+
+export async function startChapter(): Promise<void> {
+  const figures = [...document.querySelectorAll<HTMLElement>('figure[data-run]')];
+  const predictions = [...document.querySelectorAll<HTMLElement>('.prediction')];
+  const recordings = await Promise.all(figures.map(({dataset}) => unpackJson(dataset['run']!)));
+  for (const [n, figure] of figures.entries()) {
+    const data = recordings[n] as FigureData;
+    const prediction = predictions.find(({dataset}) => dataset['figure'] === figure.dataset['name']);
+    // A figure that a question is about must not play on to the answer.
+    const stops = prediction === undefined ? data.stops : data.stops.slice(0, data.step + 1);
+    playInPlace(figure, {...data, stops});
+    if (prediction !== undefined) startPrediction(prediction, () => playOutcome(prediction, data));
+  }
+  addEventListener('beforeprint', () => {
+    for (const fold of document.querySelectorAll('details')) fold.open = true;
+  });
+  // The players are not as high as the pictures that they replace.
+  document.getElementById(location.hash.slice(1))?.scrollIntoView();
+  document.body.classList.add('ready');
+}
+
+function playOutcome(prediction: HTMLElement, data: FigureData): void {
+  playInPlace(prediction.querySelector('figure')!, data).playOn();
+}
+
+function playInPlace(figure: HTMLElement, data: FigureData): ReturnType<typeof mountPlayer> {
+  const element = makeTag('div', {className: 'moving-picture'});
+  figure.append(element);
+  return mountPlayer(element, {runs: [data], step: data.step, figure: data});
+}

@@ -1,0 +1,81 @@
+/** The form of the chapters, and the copies that have them. */
+import {expect} from 'chai';
+import path from 'node:path';
+import {choose} from '../../../harness/instructor/handout/choice';
+import {labPage} from '../../../harness/instructor/handout/pages';
+import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
+import {stepTextsIn, unitsOf} from '../../../harness/progress/units';
+import {findPredictions} from '../../../harness/site/chapters/predictions';
+import {headingAnchor} from '../../../harness/site/markdown';
+import {shippedLabs} from '../shipped-labs';
+import {allPageFigures} from './all-figures';
+
+const IMAGE = /^!\[(.*)\]\(figures\/([\w-]+)\.svg\)$/gm;
+const units = unitsOf(shippedLabs(), readKitFile);
+
+function listImages(page: string) {
+  return [...readKitFile(page).matchAll(IMAGE)].map(([, alt, name]) => ({alt: alt!, name: name!}));
+}
+
+describe('a chapter', () => {
+  for (const unit of units.filter(({lab}) => lab.elective === undefined)) {
+    const name = unit.part === undefined ? 'chapter.md' : `${unit.part.letter}-chapter.md`;
+    const file = `${path.posix.dirname(unit.page)}/${name}`;
+
+    it(`has three to six figures, two or three predictions, and no code: lab ${unit.id}`, () => {
+      const chapter = readKitFile(file);
+      const predictions = findPredictions(chapter);
+      expect(listImages(file).length - predictions.length).to.be.within(3, 6);
+      expect(predictions.length).to.be.within(2, 3);
+      expect(chapter.match(/\*\*Predict\./g)).to.have.length(predictions.length);
+      expect(chapter).not.to.include('```');
+      for (const {figure, source, choices, answer} of predictions) {
+        expect(chapter).to.include(`(figures/${figure}.svg)\n\n${source}`);
+        const unexplained = choices.filter(choice => choice.objection === undefined);
+        expect(unexplained.map(choice => choice.letter), figure).to.deep.equal([answer]);
+      }
+    });
+
+    it(`is the first step, which links each prediction: lab ${unit.id}`, () => {
+      const [first] = stepTextsIn(readKitFile(unit.page));
+      const sections = readKitFile(file).split(/^## /m).filter(text => text.includes('**Predict.'));
+      expect(first).to.include({number: 1, title: 'Read, and predict'});
+      for (const section of sections) {
+        expect(first!.text).to.include(`(${name}#${headingAnchor(section.split('\n')[0]!)})`);
+      }
+    });
+
+    it(`keeps its answers in a copy with less guidance and no answers: lab ${unit.id}`, () => {
+      const choice = {...choose('1-7'), guidance: 'less', hasAnswers: false} as const;
+      const chapter = readKitFile(file);
+      expect(findPredictions(labPage(chapter, choice))).to.deep.equal(findPredictions(chapter));
+    });
+  }
+
+  it('links no lab that its copy lacks', () => {
+    const page = 'See [commits](../4-commit/chapter.md#a), and [logs](../1-log/chapter.md).';
+    expect(labPage(page, choose('1-3'))).to.equal('See commits, and [logs](../1-log/chapter.md).');
+  });
+});
+
+describe('the figures of the labs', () => {
+  it('are each declared, shown once and described, and no file is left over', () => {
+    const files: string[] = [];
+    for (const {page, figures} of allPageFigures()) {
+      const folder = `${path.posix.dirname(page)}/figures`;
+      const names = figures.flatMap(figure =>
+        'prediction' in figure ? [figure.name, `${figure.name}-outcome`] : [figure.name]);
+      const images = listImages(page);
+      expect(images.map(image => image.name), page).to.have.members(names);
+      for (const {alt, name} of images) expect(alt.split(' ').length, name).to.be.above(8);
+      files.push(...names.map(name => `${folder}/${name}.svg`));
+      files.push(...figures.flatMap(figure => 'story' in figure ? `${folder}/${figure.name}.json` : []));
+    }
+    expect(listKitFiles('labs').filter(file => file.includes('/figures/'))).to.have.members(files);
+  });
+
+  it('are on the page of each elective too', () => {
+    const pages = units.filter(({lab}) => lab.elective !== undefined).map(unit => unit.page);
+    expect(pages.filter(page => listImages(page).length === 0)).to.deep.equal([]);
+  });
+});
