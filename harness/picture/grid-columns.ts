@@ -22,6 +22,7 @@ export interface GridRow {
 interface ColumnOptions {
   readonly room: number;
   readonly isBlamed: (entry: DrawnEntry) => boolean;
+  /** A figure gives this. It needs only one empty column after the logs, for nextIndex. */
   readonly countMin?: number | undefined;
 }
 
@@ -33,13 +34,15 @@ export function isReplaced({log, before}: GridRow, index: number): boolean {
 
 export function chooseColumns(
   rows: readonly GridRow[],
-  {room, isBlamed, countMin = COLUMNS_MIN}: ColumnOptions,
+  {room, isBlamed, countMin}: ColumnOptions,
 ): readonly number[] {
   const ends = rows.map(({log, state}) =>
     Math.max(state.snapshotIndex, log.keys().next().value ?? 0));
   const last = Math.max(0, ...ends);
   if (last < room) {
-    return Array.from({length: Math.min(room, Math.max(countMin, last + 2))}, (_, n) => n + 1);
+    const count = countMin === undefined ? Math.max(COLUMNS_MIN, last + 2)
+      : Math.max(countMin, last + 1);
+    return Array.from({length: Math.min(room, count)}, (_, n) => n + 1);
   }
   const all = rows.flatMap(row => [...row.log.values()].map(entry => ({row, entry})));
   const wanted = [

@@ -88,10 +88,9 @@ export async function buildSite(
   files.set('labs.html', labsPage(site));
   files.set('kit.html', kitPage(site));
   const linkedUnits = [...start.units, ...electives];
-  for (const [file, text] of lectureFiles(site, pieces.recordings, linkedUnits)) {
-    files.set(file, text);
-  }
-  for (const [file, text] of chapterFiles(site, copy.files, start.units)) files.set(file, text);
+  const lectures = lectureFiles(site, pieces.recordings, linkedUnits);
+  const chapters = chapterFiles(site, copy.files, start.units);
+  for (const [file, text] of [...lectures, ...chapters]) files.set(file, text);
   files.set('licences.txt', licenceText(inputs));
   return {files, start};
 }

@@ -1,8 +1,8 @@
 /**
  * Turns a chapter's Markdown into HTML that reads whole without a script.
  *
- * A figure keeps its still picture, and carries its recording for the script. A prediction keeps its
- * folded answer, and marks the parts of which the script makes a form.
+ * A figure keeps its still picture, and carries its recording for the script. A prediction keeps
+ * its folded answer, and marks the parts of which the script makes a form.
  * Read next: predictions.ts; ../page/chapter/chapter-view.ts, which is that script.
  */
 import path from 'node:path';

@@ -45,6 +45,7 @@ function chapterPage(chapter: SiteChapter, book: Book): string {
     return `${toTop}${address.startsWith('#') ? 'labs.html' : ''}${address}`;
   };
   const next = chapters[chapters.indexOf(chapter) + 1];
+  const entries = chapters.map(other => drawEntry(other, other === chapter, toTop));
   return framePage(site, {
     title: chapter.title,
     section: 'chapters',
@@ -59,7 +60,7 @@ ${chapterMarkup(chapter, copy, findAddress)}
 <p class="onward">${buildLink(chapter, toTop)}${next === undefined ? ''
   : html`<a class="button" rel="next" href="${toTop}${next.file}">Next: ${next.title}</a>`}</p>
 </main>
-<nav aria-label="Chapters">${chapters.map(other => drawEntry(other, other === chapter, toTop))}</nav>
+<nav aria-label="Chapters">${entries}</nav>
 </div>`,
   });
 }

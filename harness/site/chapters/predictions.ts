@@ -50,8 +50,8 @@ export interface WrittenPrediction {
 
 export function findPredictions(chapter: string): readonly WrittenPrediction[] {
   return [...chapter.matchAll(PREDICTION)].map(found => {
-    const [source, question, listed, answer, reason, against, outcomeImage, figure] =
-      found as string[] as [string, string, string, string, string, string, string, string];
+    const [source, question = '', listed = '', answer = '', reason = '', ...rest] = found;
+    const [against = '', outcomeImage = '', figure = ''] = rest;
     const objectionsByLetter = readItems(against);
     const choices = [...readItems(listed)].map(([letter, text]) =>
       ({letter, text, objection: objectionsByLetter.get(letter)}));

@@ -69,7 +69,8 @@ describe('the figures of the labs', () => {
       expect(images.map(image => image.name), page).to.have.members(names);
       for (const {alt, name} of images) expect(alt.split(' ').length, name).to.be.above(8);
       files.push(...names.map(name => `${folder}/${name}.svg`));
-      files.push(...figures.flatMap(figure => 'story' in figure ? `${folder}/${figure.name}.json` : []));
+      const runs = figures.filter(figure => 'story' in figure);
+      files.push(...runs.map(({name}) => `${folder}/${name}.json`));
     }
     expect(listKitFiles('labs').filter(file => file.includes('/figures/'))).to.have.members(files);
   });

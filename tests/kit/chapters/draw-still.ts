@@ -111,8 +111,8 @@ function wrapFile({width, height}: Size, markup: string, ownStyle = ''): string 
     x: 0.5, y: 0.5, width: width - 1, height: height - 1, rx: 12,
     style: 'fill: var(--ground); stroke: var(--line)',
   });
-  return `${String(html`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" \
-viewBox="0 0 ${width} ${height}">
+  return `${String(html`<svg xmlns="http://www.w3.org/2000/svg"
+width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">
 <style>${constant(style)}
 @media screen and (prefers-color-scheme: dark) {${constant(night)}}</style>
 ${ground}
@@ -121,7 +121,8 @@ ${constant(body)}
 }
 
 function keepUsedRules(style: string, body: string): string {
-  const classes = new Set([...body.matchAll(/class="([^"]*)"/g)].flatMap(([, all]) => all!.split(' ')));
+  const attributes = [...body.matchAll(/class="([^"]*)"/g)];
+  const classes = new Set(attributes.flatMap(([, names]) => names!.split(' ')));
   const isUsed = (selector: string): boolean => [...selector.replace(/:not\(.*?\)/g, '')
     .matchAll(/\.([\w-]+)/g)].every(([, name]) => classes.has(name!));
   return [...style.matchAll(RULE)]

@@ -41,7 +41,8 @@ export class Moment {
   }
 
   holders(command: string): string {
-    return this.servers((_state, server) => this.entries(server).some(({text}) => text === command));
+    return this.servers((_state, server) =>
+      this.entries(server).some(({text}) => text === command));
   }
 
   nextIndex(leader: string, follower: string): number | undefined {
@@ -62,7 +63,10 @@ export class Moment {
   get operations(): readonly string[] {
     const {event} = this.cursor;
     return this.timeline.operations.filter(({startEvent}) => startEvent <= event)
-      .map(({box, text, end}) => `${box} ${text} → ${end && end.event <= event ? end.outcome : '?'}`);
+      .map(({box, text, end}) => {
+        const outcome = end !== undefined && end.event <= event ? end.outcome : '?';
+        return `${box} ${text} → ${outcome}`;
+      });
   }
 
   /** A failed claim shows this. */
@@ -71,7 +75,8 @@ export class Moment {
       const {event: _event, lastEntry: _lastEntry, look: _look, ...state} = this.state(name);
       return `${name} [${this.terms(name)}] [${this.log(name)}] ${JSON.stringify(state)}`;
     });
-    return [...servers, ...this.messages, ...this.operations, JSON.stringify(this.safety)].join('\n');
+    const safety = JSON.stringify(this.safety);
+    return [...servers, ...this.messages, ...this.operations, safety].join('\n');
   }
 
   private entries(server: string): readonly DrawnEntry[] {

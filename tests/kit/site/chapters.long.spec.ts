@@ -20,7 +20,7 @@ const PAGES = casesToTest({
 describe('a chapter on the site', () => {
   const site = useSite();
 
-  it('explains a wrong prediction first, plays the outcome, and loads only the player', async () => {
+  it('explains a wrong prediction first, plays the outcome, and loads no lab', async () => {
     site.host.requests.length = 0;
     const visitor = await site.open(LAB_4, {reducedMotion: 'no-preference'});
     const {page} = visitor;
@@ -87,8 +87,9 @@ describe('a copy with some of the labs', () => {
     const files = copyFiles(choice);
     const {units} = await describeCopy({title: '', files, choice, isReleased: true});
     const pages = chapterFiles({title: '', version: ''}, files, units);
-    expect([...pages.keys()]).to.deep.equal(['chapters.html', 'read/lab-1.html', 'read/lab-2.html']);
-    const folders = [...files.keys()].flatMap(file => /^labs\/(.*)\/figures\//.exec(file)?.[1] ?? []);
+    expect([...pages.keys()]).to.eql(['chapters.html', 'read/lab-1.html', 'read/lab-2.html']);
+    const folders = [...files.keys()]
+      .flatMap(file => /^labs\/(.*)\/figures\//.exec(file)?.[1] ?? []);
     expect([...new Set(folders)]).to.deep.equal(['1-log', '2-network', 'warm-up']);
   });
 });

@@ -47,7 +47,8 @@ export class HarmWatch implements RaftCheck {
       const isLost = known.term < state.currentTerm;
       if (isLost && !this.done.includes(LOST_WRITE)) this.done.push(LOST_WRITE);
     }
-    const left = (applied.at(-2)?.index ?? 0) + 1;
+    // A snapshot stands in for the entries that it covers.
+    const left = Math.max(applied.at(-2)?.index ?? 0, state.lastIncludedIndex) + 1;
     const whole = this.first.get(left);
     if (index > left && whole !== undefined) this.leftOut(id, whole);
     else if (index > left) this.skipped.set(left, id);

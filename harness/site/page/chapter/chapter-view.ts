@@ -15,7 +15,8 @@ export async function startChapter(): Promise<void> {
   const recordings = await Promise.all(figures.map(({dataset}) => unpackJson(dataset['run']!)));
   for (const [n, figure] of figures.entries()) {
     const data = recordings[n] as FigureData;
-    const prediction = predictions.find(({dataset}) => dataset['figure'] === figure.dataset['name']);
+    const {name} = figure.dataset;
+    const prediction = predictions.find(({dataset}) => dataset['figure'] === name);
     // A figure that a question is about must not play on to the answer.
     const stops = prediction === undefined ? data.stops : data.stops.slice(0, data.step + 1);
     playInPlace(figure, {...data, stops});

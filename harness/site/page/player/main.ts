@@ -1,6 +1,6 @@
 /**
- * The player's script. It starts the front page, a lecture or a chapter. Any page can also get small
- * players from it.
+ * The player's script. It starts the front page, a lecture or a chapter. Any page can also get
+ * small players from it.
  *
  * Read next: front-page.ts; lecture-view.ts; small-player.ts.
  */

@@ -48,7 +48,8 @@ export function mountPlayer(element: HTMLElement, options: SmallPlayerOptions): 
   const root = element.shadowRoot ?? element.attachShadow({mode: 'open'});
   const stage = stageMarkup({size: figure ? 'figure' : isSmall ? 'small' : 'medium'});
   root.innerHTML = `<style>${STYLE}</style><div id="player" tabindex="-1">${String(stage)}</div>`;
-  const film = new FilmShow({title: figure ? 'the figure' : 'the recording', runs, closing, figure});
+  const title = figure ? 'the figure' : 'the recording';
+  const film = new FilmShow({title, runs, closing, figure});
   let shownStep = options.step ?? 0;
   const onDraw = (): void => {
     if (film.frame.step === shownStep) return;
