@@ -64,7 +64,9 @@ function listBands(data: FigureData, step: number): readonly Band[] {
   const listed = Object.entries(notes).filter(([name]) => !hasLogs || !servers.includes(name));
   const confirmed = data.hasConfirmed
     ? new Commentator().update(timeline).at(cursor.atMs).confirmed : undefined;
-  const rows = servers.length + (confirmed === undefined ? 0 : 1);
+  const withCells = timeline.boxes.filter(box => box.states.some(state => state.cells));
+  const tableRows = timeline.tableTitle === undefined ? servers.length : withCells.length;
+  const rows = tableRows + (confirmed === undefined ? 0 : 1);
   const bands: Band[] = [];
   if (view === 'ring' || view === 'both') {
     bands.push(draw('ring', servers.length > 3 ? 290 : 240));

@@ -16,7 +16,7 @@ const WINDOWS = [
   {width: 1366, height: 768, isPhone: false},
   {width: 390, height: 664, isPhone: true},
 ];
-const WITHOUT_CODE = ['On paper', 'A real cluster'];
+const WITHOUT_CODE = ['Read, and predict', 'A real cluster'];
 
 interface StepRow {
   readonly address: string;
