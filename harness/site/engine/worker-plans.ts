@@ -34,7 +34,9 @@ export const LABS_WORKER: WorkerPlan = {
     /^harness\/submission\/take-zip\.ts$/, /^tests\/[^/]+\/direct\/.*\.ts$/,
   ],
   read: [
-    /^package\.json$/, /^skeleton\/.*\.ts$/, /^labs\/.*\.md$/, /^(harness|tests)\/.*\.story$/,
+    /^package\.json$/, /^skeleton\/.*\.ts$/, /^(harness|tests)\/.*\.story$/,
+    // The worker reads the labs' steps, and needs no chapter.
+    /^labs\/.*(?<!chapter)\.md$/,
     /^harness\/host\/instrumenter\//, /^harness\/runner\/former-titles\.json$/,
   ],
   atStart: [/^package\.json$/, /^(labs|harness\/(diagnosis|host|raft))\//, /\/warm-up\//],
