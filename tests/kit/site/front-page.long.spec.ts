@@ -88,7 +88,7 @@ function testActs(shared: VisitedSite) {
     const before = await page.inputValue('#time');
     await visitor.choose('.seat.leading', 'Crash');
     await visitor.press('Write a value');
-    await visitor.sees('#remark', 'Only a leader');
+    await visitor.sees('#remark', 'no leader now');
     await visitor.moves(() => page.fill('#time', before));
     await visitor.choose('.seat.quiet', /Time out/);
     await visitor.stepUntil('.seat.leading.term-2');

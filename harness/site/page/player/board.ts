@@ -79,12 +79,12 @@ export class Board {
   private arrange({timeline, isLive, spotlight, confirmed}: Scene): void {
     const {boxes, entries} = timeline;
     const stage = this.part('stage');
-    const hasCells = boxes.some(box => box.states.some(state => state.cells));
+    const withCells = boxes.filter(box => box.states.some(state => state.cells));
     const hasAnswers = timeline.operations.some(operation => operation.isSubmitted !== true);
     const marks = {
       live: isLive,
       'has-entries': entries.length > 0,
-      'has-cells': hasCells,
+      'has-cells': withCells.length > 0,
       'has-operations': !isLive && hasAnswers,
       crowded: entries.some(entry => entry.index > ENTRIES_BESIDE_RING),
       spotlit: spotlight !== undefined,
@@ -95,7 +95,9 @@ export class Board {
     const aside = boxes.filter(box => spotlight?.servers?.includes(box.name) === false);
     stage.dataset['aside'] = aside.map(box => box.name).join(' ');
     stage.dataset['logs'] = spotlight?.logs ?? 'lit';
-    const rows = boxes.filter(box => !box.isClient).length + (confirmed === undefined ? 0 : 1);
+    const isTable = timeline.tableTitle !== undefined && withCells.length > 0;
+    const listed = isTable ? withCells : boxes.filter(box => !box.isClient);
+    const rows = listed.length + (confirmed === undefined ? 0 : 1);
     stage.style.setProperty('--rows', String(rows));
     stage.style.setProperty('--operations', String(Math.min(4, timeline.operations.length)));
   }
