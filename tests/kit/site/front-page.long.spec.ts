@@ -84,7 +84,7 @@ function testActs(shared: VisitedSite) {
     const {page} = visitor;
     expect(await page.innerText('#run'), 'reduced motion').to.equal('Play');
     await visitor.choose('.seat.leading', 'Write a value');
-    await visitor.stepUntil('#safety.safe');
+    await visitor.stepUntil('#log-confirmed .entry ~ .entry');
     const before = await page.inputValue('#time');
     await visitor.choose('.seat.leading', 'Crash');
     await visitor.press('Write a value');
