@@ -37,6 +37,8 @@ describe('a chapter on the site', () => {
     await visitor.sees(`${OLD_ENTRY} #caption`, 'pie=5 is gone');
     const scripts = site.host.requests.flatMap(({url}) => /scripts\/(\w+)/.exec(url)?.[1] ?? []);
     expect([...new Set(scripts)]).to.have.members(['player', 'release']);
+    await page.reload();
+    await visitor.sees(`${OLD_ENTRY} .result`, 'The answer is C');
   });
 
   it('has figures that play from their start, and can be taken over', async () => {

@@ -20,7 +20,12 @@ export async function startChapter(): Promise<void> {
     // A figure that a question is about must not play on to the answer.
     const stops = prediction === undefined ? data.stops : data.stops.slice(0, data.step + 1);
     playInPlace(figure, {...data, stops});
-    if (prediction !== undefined) startPrediction(prediction, () => playOutcome(prediction, data));
+    if (prediction === undefined) continue;
+    startPrediction(prediction, ({isNew}) => {
+      const outcome = playInPlace(prediction.querySelector('figure')!, data);
+      if (isNew) outcome.playOn();
+      else outcome.goToStep(Infinity);
+    });
   }
   addEventListener('beforeprint', () => {
     for (const fold of document.querySelectorAll('details')) fold.open = true;
@@ -28,10 +33,6 @@ export async function startChapter(): Promise<void> {
   // The players are not as high as the pictures that they replace.
   document.getElementById(location.hash.slice(1))?.scrollIntoView();
   document.body.classList.add('ready');
-}
-
-function playOutcome(prediction: HTMLElement, data: FigureData): void {
-  playInPlace(prediction.querySelector('figure')!, data).playOn();
 }
 
 function playInPlace(figure: HTMLElement, data: FigureData): ReturnType<typeof mountPlayer> {

@@ -1,13 +1,19 @@
 /**
  * Makes buttons of a prediction's choices, checks the answer, and explains a wrong one.
  *
+ * Promises: an answer is still there when the reader comes back to the page in the same tab.
  * Read next: ../../chapters/chapter-markup.ts, which has the elements.
  */
 import {button} from '../elements';
+import {tryStorage} from '../versions/mirrored-storage';
 
-/** @param onReveal is called once, when the answer comes into sight. */
-export function startPrediction(prediction: HTMLElement, onReveal: () => void): void {
-  const {answer} = prediction.dataset;
+/** This is called once, when the answer comes into sight. A remembered answer is not new. */
+type RevealListener = (options: {readonly isNew: boolean}) => void;
+
+export function startPrediction(prediction: HTMLElement, onReveal: RevealListener): void {
+  const {answer, figure} = prediction.dataset;
+  const key = `flotilla-prediction:${location.pathname}:${figure}`;
+  const remembered = tryStorage(() => sessionStorage.getItem(key)) ?? '';
   const fold = prediction.querySelector('details')!;
   const buttonsByLetter = new Map<string, HTMLButtonElement>();
   let isRevealed = false;
@@ -20,20 +26,12 @@ export function startPrediction(prediction: HTMLElement, onReveal: () => void): 
     fold.querySelector('.reason')!.after(fold.querySelector('figure')!);
     for (const choice of buttonsByLetter.values()) choice.ariaDisabled = 'true';
     buttonsByLetter.get(answer!)!.classList.add('right');
-    onReveal();
+    onReveal({isNew: !buttonsByLetter.has(remembered)});
   };
   const choose = (letter: string): void => {
     if (isRevealed) return;
-    const isRight = letter === answer;
-    const result = prediction.querySelector('.result')!;
-    result.textContent = isRight ? '✓ That is what happens.' : `✕ The answer is ${answer}.`;
-    result.classList.add(isRight ? 'right' : 'wrong');
-    prediction.classList.add('answered');
-    if (!isRight) {
-      buttonsByLetter.get(letter)!.classList.add('wrong');
-      // The reader's own mistake is explained first.
-      fold.querySelector('.reason')!.before(fold.querySelector(`[data-against="${letter}"]`)!);
-    }
+    tryStorage(() => sessionStorage.setItem(key, letter));
+    showResult(prediction, letter);
     reveal();
   };
 
@@ -49,4 +47,18 @@ export function startPrediction(prediction: HTMLElement, onReveal: () => void): 
     event.preventDefault();
     reveal();
   });
+  if (buttonsByLetter.has(remembered)) choose(remembered);
+}
+
+function showResult(prediction: HTMLElement, letter: string): void {
+  const {answer} = prediction.dataset;
+  const isRight = letter === answer;
+  const find = (selector: string): Element => prediction.querySelector(selector)!;
+  find('.result').textContent = isRight ? '✓ That is what happens.' : `✕ The answer is ${answer}.`;
+  find('.result').classList.add(isRight ? 'right' : 'wrong');
+  prediction.classList.add('answered');
+  if (isRight) return;
+  find(`[data-letter="${letter}"] button`).classList.add('wrong');
+  // The reader's own mistake is explained first.
+  find('.reason').before(find(`[data-against="${letter}"]`));
 }

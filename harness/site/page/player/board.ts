@@ -22,6 +22,8 @@ const FONT_PX = 16;
 const LANE = 'leaders';
 /** A cell of this width has room for "x=12". */
 const COMMAND_WIDTH = 46;
+/** A figure's text may speak of any index, so a phone shows narrow cells rather than fewer. */
+const FIGURE_COMMAND_WIDTH = 36;
 const FIGURE_COLUMNS = 4;
 /** Narrower logs have their notes below them. */
 const WIDTH_WITH_NOTES = 600;
@@ -54,7 +56,7 @@ export class Board {
     this.drawMotion(scene);
     const extras = {
       confirmed: scene.confirmed,
-      commandWidth: COMMAND_WIDTH,
+      commandWidth: scene.notes === undefined ? COMMAND_WIDTH : FIGURE_COMMAND_WIDTH,
       columnsMin: scene.notes && FIGURE_COLUMNS,
       notes: this.placeNotes(scene, sizes.grid),
     };
