@@ -5,10 +5,6 @@
  * Read next: engine/live-cluster.ts, which hands a story over to the visitor.
  */
 
-/** The paper's timeouts are 150 to 300 ms (§5.2). Those of the labs are too long to watch. */
-export const TIMEOUT_MS_MIN = 150;
-export const TIMEOUTS = `draw timeouts from ${TIMEOUT_MS_MIN} ms up with seed 1`;
-
 export interface Situation {
   readonly name: string;
   readonly title: string;

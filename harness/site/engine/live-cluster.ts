@@ -10,7 +10,6 @@ import {WEIGHT, cursorAtTime} from '../../picture/timeline';
 import type {DrawnFlight, RunEvent} from '../../picture/timeline';
 import {TOO_LONG, addressOf} from '../../tutor/play/address';
 import {modelSubject} from '../../tutor/play/model/model-subject';
-import {TIMEOUTS} from '../situations';
 import {readActs, readStory} from '../../protocols';
 import type {Subject} from '../../scenario/subject';
 import {RUNNING} from '../../stories/free-run';
@@ -20,7 +19,7 @@ import type {AnyAct, Story} from '../../stories/story';
 import {WrongUse} from '../../system/wrong-use';
 import type {LiveCommand, LiveFrame} from './live-messages';
 import {
-  EMPTY_STORY, TIMEOUT_MS_MIN, expectLiveStory, isPageMove, readLiveStory,
+  EMPTY_STORY, TIMEOUTS, TIMEOUT_MS_MIN, expectLiveStory, isPageMove, readLiveStory,
 } from './live-story';
 import {WatchedRun} from './watched-run';
 

@@ -6,7 +6,7 @@
  */
 import type {Timeline} from '../../picture/timeline';
 import type {Safety} from '../../tutor/play/safety';
-import type {Commentary} from '../commentary/commentator';
+import type {Commentary} from './commentary/commentator';
 import type {Additions, StudentFiles} from './messages';
 
 export type LiveCommand =

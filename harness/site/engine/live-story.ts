@@ -6,16 +6,16 @@
  */
 import {TOO_LONG, storyAt} from '../../tutor/play/address';
 import {MODEL_LAB} from '../../tutor/play/model/model-subject';
-import {TIMEOUT_MS_MIN} from '../situations';
 import {raftActIn} from '../../protocols/raft/stories/raft-acts';
 import {readSendingTime} from '../../stories/message-names';
 import {durationOfActs, writeAct} from '../../stories/story';
 import type {AnyAct, Story} from '../../stories/story';
 import {WrongUse} from '../../system/wrong-use';
 
-export {TIMEOUT_MS_MIN};
-
 export const EMPTY_STORY: Story<AnyAct> = {lab: MODEL_LAB, servers: 5, acts: []};
+/** The paper's timeouts are 150 to 300 ms (§5.2). Those of the labs are too long to watch. */
+export const TIMEOUT_MS_MIN = 150;
+export const TIMEOUTS = `draw timeouts from ${TIMEOUT_MS_MIN} ms up with seed 1`;
 /** The whole trace stays in memory. This is more than eight hours at the page's usual speed. */
 export const LIVE_MS_MAX = 960_000;
 export const ACTS_MAX = 10_000;

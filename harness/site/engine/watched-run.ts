@@ -15,7 +15,7 @@ import {notWrittenYet} from '../../report/not-written';
 import {TRAVEL_MS} from '../../stories/free-run';
 import type {AnyAct, Story} from '../../stories/story';
 import type {Trace} from '../../world/trace';
-import {Commentator} from '../commentary/commentator';
+import {Commentator} from './commentary/commentator';
 import type {LiveFrame} from './live-messages';
 import {ACTS_MAX, LIVE_MS_MAX} from './live-story';
 import {SpanSummary} from './span-summary';

@@ -14,7 +14,7 @@ import type {Recording} from '../../tutor/play/recordings';
 import {recordOnModel, stepsOfStory} from '../../tutor/play/recorded-steps';
 import type {RecordedSteps, StoryStep} from '../../tutor/play/recorded-steps';
 import {MODEL_LAB} from '../../tutor/play/model/model-subject';
-import {TIMEOUTS} from '../situations';
+import {TIMEOUTS} from '../engine/live-story';
 
 const COMMIT_LAB = 4;
 /** From lab 6 on, servers have timers, and a new leader appends a no-op. */

@@ -15,7 +15,7 @@ import {DAY_COLOURS, NIGHT_COLOURS, VIEW_STYLE} from '../../../harness/picture/v
 import {constant, html} from '../../../harness/report/markup';
 import type {Content} from '../../../harness/report/markup';
 import type {FigureData} from '../../../harness/site/chapters/figure-data';
-import {Commentator} from '../../../harness/site/commentary/commentator';
+import {Commentator} from '../../../harness/site/engine/commentary/commentator';
 import type {Drawing} from './figure';
 import {SKETCH_STYLE} from './sketch';
 

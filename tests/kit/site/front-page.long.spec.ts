@@ -19,6 +19,7 @@ describe('the front page', () => {
   it('elects a leader by itself, also from the disk and after a damaged link', async () => {
     const file = pathToFileURL(path.join(await builtSite(), 'index.html')).href + '#state-v2-VY9R';
     const {page} = await shared.arrive({...LAPTOP, reducedMotion: 'no-preference'}, file);
+    await page.waitForSelector('.seat.leading');
     expect(await page.innerText('#run')).to.equal('Pause');
     expect(await page.innerText('#notice')).to.include('cut off');
     await page.click('#notice button');

@@ -6,7 +6,7 @@
 import {stateAt} from '../../../picture/frame';
 import type {Errand} from '../../../picture/ring-client';
 import type {Cursor, Timeline} from '../../../picture/timeline';
-import type {Commentary} from '../../commentary/commentator';
+import type {Commentary} from '../../engine/commentary/commentator';
 
 /** A write is shown while its server leads, and a confirmation while it is news. */
 export function currentErrand(

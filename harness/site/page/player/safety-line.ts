@@ -8,7 +8,7 @@ import {stateAt} from '../../../picture/frame';
 import {timeText} from '../../../picture/shapes';
 import type {Cursor, Timeline} from '../../../picture/timeline';
 import type {Safety} from '../../../tutor/play/safety';
-import type {Commentary} from '../../commentary/commentator';
+import type {Commentary} from '../../engine/commentary/commentator';
 
 /** The checks write an entry as index/term, which a visitor reads as a fraction. */
 const ENTRY = /\b(\d+)\/(\d+)\b/g;
