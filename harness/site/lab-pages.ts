@@ -8,7 +8,8 @@ import type {CopyFiles} from '../instructor/handout/copy-files';
 import {decodeSavedText} from '../system/saved-text';
 import {listChapters} from './chapters/chapter-list';
 import type {SiteChapter} from './chapters/chapter-list';
-import {drawImage, renderMarkdown} from './markdown';
+import {drawFigure} from './chapters/figure-markup';
+import {renderMarkdown} from './markdown';
 import type {SiteUnit, Texts} from './site-data';
 
 interface LinkedPages {
@@ -36,7 +37,7 @@ export function renderPages(
     };
     const page = renderMarkdown(decodeSavedText(copy.get(file) ?? Buffer.of()), {
       findAddress,
-      drawImage: (href, alt) => drawImage(href, copy.get(resolve(href)), alt),
+      drawImage: (href, alt) => drawFigure(resolve(href), copy, alt),
       idPrefix: 'page-',
     });
     if (chapters.every(chapter => chapter.source !== file)) pages[file] = page;

@@ -2,17 +2,17 @@
  * Turns Markdown into HTML for the site.
  *
  * Promises: a link leads to a page of the site, or opens a new tab. Any other becomes its text.
- * No image comes from another host.
  * Read next: lab-pages.ts; chapters/chapter-markup.ts.
  */
 import {Marked} from 'marked';
 import type {RendererObject} from 'marked';
-import path from 'node:path';
 import {constant, html} from '../report/markup';
 import type {Markup} from '../report/markup';
 
 /** The site leaves out remarks of the form '(at a terminal, …)'. */
 const FOR_TERMINALS = /\s\(at\s+a\s+terminal,[^()]*\)/gi;
+/** A figure cannot stand inside a paragraph. */
+const LONE_FIGURE = /<p>(<figure[^]*?<\/figure>)<\/p>/g;
 
 export interface MarkdownOptions {
   /** Gives undefined if the site lacks the link's target. */
@@ -25,18 +25,12 @@ export interface MarkdownOptions {
 export function renderMarkdown(markdown: string, options: MarkdownOptions): string {
   // Markdown ignores backticks on the line right below an HTML tag.
   const text = markdown.replaceAll('</summary>', '</summary>\n\n').replace(FOR_TERMINALS, '');
-  return new Marked({renderer: createRenderer(options)}).parse(text, {async: false});
+  const page = new Marked({renderer: createRenderer(options)}).parse(text, {async: false});
+  return page.replace(LONE_FIGURE, '$1');
 }
 
 export function headingAnchor(heading: string): string {
   return heading.toLowerCase().replace(/[^\w -]/g, '').replaceAll(' ', '-');
-}
-
-/** An image that is missing becomes its text. */
-export function drawImage(file: string, bytes: Buffer | undefined, alt: string): Markup {
-  if (bytes === undefined) return html`${alt}`;
-  const type = path.extname(file).slice(1).replace('svg', 'svg+xml');
-  return html`<img alt="${alt}" src="data:image/${type};base64,${bytes.toString('base64')}">`;
 }
 
 function createRenderer(options: MarkdownOptions): RendererObject {

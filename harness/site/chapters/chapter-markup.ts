@@ -1,22 +1,18 @@
 /**
  * Turns a chapter's Markdown into HTML that reads whole without a script.
  *
- * A figure keeps its still picture, and carries its recording for the script. A prediction keeps
- * its folded answer, and marks the parts of which the script makes a form.
+ * A prediction keeps its folded answer, and marks the parts of which the script makes a form.
  * Read next: predictions.ts; ../page/chapter/chapter-view.ts, which is that script.
  */
 import path from 'node:path';
-import zlib from 'node:zlib';
 import type {CopyFiles} from '../../instructor/handout/copy-files';
-import {isKitFile, readKitFile} from '../../parts/kit-files';
 import {constant, html} from '../../report/markup';
 import type {Markup} from '../../report/markup';
-import {drawImage, renderMarkdown} from '../markdown';
+import {renderMarkdown} from '../markdown';
 import type {SiteChapter} from './chapter-list';
+import {drawFigure} from './figure-markup';
 import {findPredictions} from './predictions';
 import type {WrittenPrediction} from './predictions';
-
-const LONE_FIGURE = /<p>(<figure[^]*?<\/figure>)<\/p>/g;
 
 /** @param findAddress gives the address of a link's target, or undefined if the site lacks it. */
 export function chapterMarkup(
@@ -25,11 +21,9 @@ export function chapterMarkup(
   const predictions = findPredictions(text);
   const render = (markdown: string): Markup => constant(renderMarkdown(markdown, {
     findAddress,
-    drawImage: (href, alt) => {
-      const file = path.posix.join(path.posix.dirname(source), href);
-      return drawFigure(file, drawImage(file, copy.get(file), alt));
-    },
-  }).replace(LONE_FIGURE, '$1'));
+    drawImage: (href, alt) =>
+      drawFigure(path.posix.join(path.posix.dirname(source), href), copy, alt),
+  }));
   const parts: Markup[] = [];
   let rest = text;
   for (const prediction of predictions) {
@@ -38,15 +32,6 @@ export function chapterMarkup(
     rest = rest.slice(start + prediction.source.length);
   }
   return html`${parts}${render(rest)}`;
-}
-
-/** Recordings stay in the kit, so the copy decides only which figures there are. */
-function drawFigure(file: string, image: Markup): Markup {
-  const recording = file.replace(/\.svg$/, '.json');
-  if (recording === file || !isKitFile(recording)) return html`<figure>${image}</figure>`;
-  const packed = zlib.deflateSync(readKitFile(recording), {level: 9}).toString('base64');
-  const name = path.posix.basename(file, '.svg');
-  return html`<figure data-name="${name}" data-run="${constant(packed)}">${image}</figure>`;
 }
 
 function drawPrediction(

@@ -5,11 +5,14 @@
  * files and functions lead into the editor.
  * Read next: ../lab-pages.ts, which made the HTML; steps/page-parts.ts; commands.ts.
  */
+import {unpackJson} from '../../picture/unpacked-runs';
+import type {FigureData} from '../chapters/figure-data';
 import {countDiagramColumns} from '../diagram-columns';
 import type {StartData} from '../site-data';
 import {findSiteCommand} from './commands';
 import type {SiteCommand} from './commands';
-import {button, byId, makeTag, paragraph} from './elements';
+import {button, byId, makeTag, paragraph, reportFailure} from './elements';
+import {showPlayer} from './lazy-player';
 import {linkText} from './linked-text';
 import type {Actions} from './linked-text';
 import {loadPiece} from './pieces';
@@ -46,6 +49,9 @@ export class Reader {
     // A block that scrolls must be reachable by keyboard.
     for (const block of body.querySelectorAll<HTMLElement>('pre, table')) block.tabIndex = 0;
     for (const code of body.querySelectorAll(DIAGRAM_CODE)) markDiagram(code);
+    for (const figure of body.querySelectorAll<HTMLElement>('figure[data-run]')) {
+      reportFailure(playFigure(figure));
+    }
     return {title: heading?.textContent ?? page, body};
   }
 
@@ -95,6 +101,14 @@ export class Reader {
     }
     return examplesByCode;
   }
+}
+
+async function playFigure(figure: HTMLElement): Promise<void> {
+  const data = await unpackJson(figure.dataset['run']!) as FigureData;
+  const ariaLabel = figure.querySelector('img')!.alt;
+  const element = makeTag('div', {role: 'group', ariaLabel});
+  figure.replaceChildren(element);
+  showPlayer(element, {runs: [data], step: data.step, figure: data});
 }
 
 function markDiagram(code: Element): void {

@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import {choose} from '../../../harness/instructor/handout/choice';
 import {copyFiles} from '../../../harness/instructor/handout/copy-files';
 import {chapterFiles} from '../../../harness/site/chapters/chapter-page';
+import {renderPages} from '../../../harness/site/lab-pages';
 import {describeCopy} from '../../../harness/site/start-data';
 import {casesToTest} from '../full-size';
 import {violationsOf} from '../grade/reports/html/browser';
@@ -93,5 +94,11 @@ describe('a copy with some of the labs', () => {
     const folders = [...files.keys()]
       .flatMap(file => /^labs\/(.*)\/figures\//.exec(file)?.[1] ?? []);
     expect([...new Set(folders)]).to.deep.equal(['1-log', '2-network', 'warm-up']);
+  });
+
+  it('gives an elective\'s page the recording of its figure', () => {
+    const page = 'labs/9-paxos/README.md';
+    const pages = renderPages(copyFiles(choose('9')), [], [page]);
+    expect(pages[page]).to.match(/\n<figure data-name="duel" data-run="[^"]+"><img alt="/);
   });
 });

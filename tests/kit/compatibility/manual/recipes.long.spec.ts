@@ -14,7 +14,7 @@ import type {Trial} from './recipes';
 /** ../../install/own-lab.long.spec.ts follows this one. */
 const OWN_LAB = /^add an elective/;
 /** These tell a maintainer where to edit the kit's own code, and leave a user no file to keep. */
-const FOR_MAINTAINERS = /^add a (column|command|folder|format|release|report)/;
+const FOR_MAINTAINERS = /^add a (column|command|folder|format|prediction|release|report)/;
 
 const SECTION = /(?<=^## )Add an? .*\n(?:(?!## ).*\n)*/gm;
 const ROW = /(?<=^\| )add an? .*/gm;

@@ -1,0 +1,28 @@
+/**
+ * Writes an image of a page as HTML. A figure of a run also carries its recording, for a player.
+ *
+ * Promises: no image comes from another host. An image that the copy lacks becomes its text.
+ * Read next: figure-data.ts; ../page/chapter/chapter-view.ts and ../page/reader.ts, which play it.
+ */
+import path from 'node:path';
+import zlib from 'node:zlib';
+import type {CopyFiles} from '../../instructor/handout/copy-files';
+import {isKitFile, readKitFile} from '../../parts/kit-files';
+import {constant, html} from '../../report/markup';
+import type {Markup} from '../../report/markup';
+
+const FIGURE = /\/figures\/([\w-]+)\.svg$/;
+
+/** @param file the image's path within the copy. Its recording stays in the kit. */
+export function drawFigure(file: string, copy: CopyFiles, alt: string): Markup {
+  const bytes = copy.get(file)?.toString('base64');
+  if (bytes === undefined) return html`${alt}`;
+  const type = path.extname(file).slice(1).replace('svg', 'svg+xml');
+  const image = html`<img alt="${alt}" src="data:image/${type};base64,${bytes}">`;
+  const name = FIGURE.exec(file)?.[1];
+  if (name === undefined) return image;
+  const recording = file.replace(/svg$/, 'json');
+  if (!isKitFile(recording)) return html`<figure>${image}</figure>`;
+  const packed = zlib.deflateSync(readKitFile(recording), {level: 9}).toString('base64');
+  return html`<figure data-name="${name}" data-run="${constant(packed)}">${image}</figure>`;
+}
