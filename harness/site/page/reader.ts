@@ -77,13 +77,16 @@ export class Reader {
   }
 
   /** Such a page is the manual of the downloaded kit, so its commands stay as they are. */
-  showOtherPage({title, body}: LoadedPage, from: Screen): void {
+  showOtherPage(
+    {title, body}: LoadedPage, from: Screen, {isElective}: {readonly isElective: boolean},
+  ): void {
     const codes = [...body.querySelectorAll(UNLINKED_CODE)];
     const others = codes.filter(code => !COMMAND.test(code.textContent));
     for (const code of others) code.replaceChildren(...linkText(code.textContent, this.actions));
     if (others.length < codes.length) {
+      const need = isElective ? 'This lab needs it.' : 'This site needs none of them.';
       body.prepend(makeTag('p', {className: 'aside'}, 'The commands on this page are for ',
-        linkToKit('the kit'), ' on your own computer. This site needs none of them.'));
+        linkToKit('the kit'), ` on your own computer. ${need}`));
     }
     body.prepend(paragraph(makeTag('a', {href: `#${from.address}`}, `Back to ${from.unit.name}`)));
     show({title, body});

@@ -24,6 +24,7 @@ import type {Target} from './step-target';
 
 /** A file has this many characters left after "select all" and a slip of the hand. */
 const WIPED_LENGTH_MAX = 3;
+const LAB_PAGE = /^labs\/[^/]+\/README\.md$/;
 
 export interface NavigatedPage extends Actions {
   readonly storage: SiteStorage;
@@ -38,6 +39,7 @@ export class Navigation {
   current: Screen;
   private readonly places: Places;
   private readonly reader: Reader;
+  private isReadingElective = false;
 
   constructor(private readonly site: StartData, private readonly page: NavigatedPage) {
     this.screens = listScreens(site.units);
@@ -87,7 +89,9 @@ export class Navigation {
       return this.follow();
     }
     byId('step-tests').hidden = true;
-    if (named === undefined) this.reader.showOtherPage(loaded, this.current);
+    const isElective = named === undefined && LAB_PAGE.test(place);
+    if (isElective !== this.isReadingElective) this.layOut(this.current, {isElective});
+    if (named === undefined) this.reader.showOtherPage(loaded, this.current, {isElective});
     else this.showText(loaded.body, anchor);
     // A step's own heading has become its title, and a div has taken over the id.
     const heading = byId('page').querySelector(`:not(div)${headingSelector(anchor)}`);
@@ -120,10 +124,7 @@ export class Navigation {
     document.title = `${screen.title} · ${screen.unit.name} · ${this.site.title}`;
     this.places.remember(screen);
     // The editor needs its final width before it can scroll to a function.
-    layOutPanes({
-      isTextAlone: !needsEditor(screen),
-      diagramColumns: screen.unit.diagramColumnsByStep[screen.name] ?? 0,
-    });
+    this.layOut(screen, {isElective: false});
     const target = chooseTarget(this.findTargets());
     const file = screen.unit.mentionsByStep[screen.name]?.[0]?.files[0];
     if (target !== undefined) this.open(target);
@@ -132,6 +133,15 @@ export class Navigation {
     const neededStep = this.page.progress.nextStep(screen.unit);
     const step = hasOwnTests(screen) ? screen.step?.number : neededStep;
     this.page.onEnter(step === undefined ? {} : {step});
+  }
+
+  /** An elective needs the command line, so its page has no use for the editor. */
+  private layOut(screen: Screen, {isElective}: {readonly isElective: boolean}): void {
+    this.isReadingElective = isElective;
+    layOutPanes({
+      isTextAlone: isElective || !needsEditor(screen),
+      diagramColumns: screen.unit.diagramColumnsByStep[screen.name] ?? 0,
+    });
   }
 
   private showFiles(unit: SiteUnit): void {
