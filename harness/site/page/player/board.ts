@@ -141,7 +141,7 @@ export class Board {
     const hasRow = (name: string): boolean =>
       hasRoom && timeline.boxes.some(box => box.name === name && !box.isClient);
     const listed = Object.entries(notes ?? {}).filter(([name]) => !hasRow(name));
-    const items = listed.map(([name, note]) => html`<li><b>${name}</b> ${note}</li>`);
+    const items = listed.map(([name, note]) => html`<li><b>${name}:</b> ${note}</li>`);
     // The list keeps its room at a step without notes, so that the buttons stay in place.
     const isIdle = notes === undefined || Object.keys(notes).length === 0;
     this.part('notes').style.visibility = isIdle ? 'hidden' : '';
