@@ -141,7 +141,7 @@ function testReleases(host: Host): void {
 }
 
 function testDamage(host: Host): void {
-  const cases = ['start', 'page', 'library', 'front', 'live']
+  const cases = ['start', 'page', 'library', 'player', 'live']
     .flatMap(script => Object.keys(DAMAGES).map(damage => ({script, damage})));
   // A script either fails to load, or loads and does not run to its end.
   const usual = [{script: 'start', damage: 'missing'}, {script: 'start', damage: 'cut short'}];
@@ -149,7 +149,7 @@ function testDamage(host: Host): void {
     it(`if ${script}.js is ${damage}`, async () => {
       host.rewrite = (text, file) =>
         file === `scripts/${script}.js` ? DAMAGES[damage]!(text, file) : text;
-      const student = await host.visit(/front|live/.test(script) ? '' : 'labs.html#lab-1');
+      const student = await host.visit(/player|live/.test(script) ? '' : 'labs.html#lab-1');
       await student.sees('#site-trouble', 'did not load');
     });
   }
