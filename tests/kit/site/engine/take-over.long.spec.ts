@@ -90,6 +90,17 @@ describe('taking over', () => {
     expect((await guest.wait(-1000)).atMs).to.equal(atMs);
   });
 
+  it('delivers a waiting message when its dot reaches the receiver', async () => {
+    const [run] = (await recordLectureOnModel(readRecording('split-vote')))!;
+    const visitor = new Visitor(host);
+    const readProgress = () => visitor.messages.map(({progress}) => progress.toFixed(2));
+    await visitor.send({kind: 'take over', story: run!.story, atMs: 1});
+    await visitor.wait(13);
+    expect(readProgress(), 'the requests, just before').to.deep.equal(['0.95', '0.95']);
+    await visitor.wait(1);
+    expect(readProgress(), 'the answers, just sent').to.deep.equal(['0.00', '0.00']);
+  });
+
   describe('a prepared situation', () => testSituations(host));
   describe('with a switch', () => testSwitches(host));
 });
