@@ -77,7 +77,6 @@ ${page.body}
 `);
 }
 
-/** A page that has only the header of the frame also needs `headerStyle`. */
 export function siteHeader(title: string, options: HeaderOptions): Markup {
   const {section, toTop = '', controls} = options;
   const links = Object.entries(LABELS_BY_SECTION).map(([name, label]) => {

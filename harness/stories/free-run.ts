@@ -12,7 +12,7 @@ import type {HandClocks} from './hand-clocks';
 /** A person can follow a message that takes this long, and a round trip fits into any timeout. */
 export const TRAVEL_MS = 20;
 /** A message that has waited for a person needs this long for the rest of its way. */
-export const TRAVEL_ON_MS = 14;
+const TRAVEL_ON_MS = 14;
 export const RUNNING = 'the cluster runs';
 
 export interface RunParts {

@@ -1,5 +1,5 @@
 /**
- * Answers the front page's messages in a worker, for the model or for a student's code.
+ * Answers the player's messages in a worker, for the model or for a student's code.
  *
  * Read next: live-cluster.ts; ../page/player/cluster-link.ts, the other end.
  */

@@ -1,5 +1,5 @@
 /**
- * The small worker in which the front page runs the model.
+ * The small worker in which the player runs the model.
  *
  * Read next: live-service.ts; worker-plans.ts, which says what it contains.
  */

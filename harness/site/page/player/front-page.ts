@@ -11,6 +11,7 @@ import type {LiveCommand} from '../../engine/live-messages';
 import {byId, clearNotice, makeTag, paragraph, showDialog, showNotice} from '../elements';
 import {connectToOwnCode} from './cluster-link';
 import {DEMONSTRATION_ADDRESS, loadDemonstration} from './demonstrations';
+import {FilmShow} from './film-show';
 import {LargePlayer} from './large-player';
 import type {LiveShow} from './live-show';
 
@@ -144,17 +145,17 @@ export class FrontPage {
   private onDraw(): void {
     const {live, shows} = this.player;
     byId('own-code').ariaPressed = String(live?.code === 'own');
-    const hasDemonstration = shows.some(show => 'shots' in show);
-    if (this.hadDemonstration && !hasDemonstration && location.hash.startsWith('#break')) {
-      clearAddress();
-    }
+    const hasDemonstration = shows.some(show => show instanceof FilmShow);
+    const hasLeftDemonstration = this.hadDemonstration && !hasDemonstration;
+    const namesDemonstration = location.hash.startsWith(`#${DEMONSTRATION_ADDRESS}`);
+    if (hasLeftDemonstration && namesDemonstration) clearAddress();
     this.hadDemonstration = hasDemonstration;
     document.body.classList.toggle('demonstrating', hasDemonstration);
   }
 
   private onCommand({kind}: LiveCommand): void {
     const isMove = kind === 'act' || kind === 'drop';
-    // The client's own first write may come before the page has followed its address.
+    // The unasked first write can come while the page opens. It must not clear the address.
     if (isMove && this.hasOpened) clearAddress();
   }
 }

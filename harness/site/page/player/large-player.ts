@@ -14,6 +14,7 @@ import {Challenges} from './challenges';
 import {DEMONSTRATION_ADDRESS, loadDemonstration} from './demonstrations';
 import {FilmShow} from './film-show';
 import {KeptShows} from './kept-shows';
+import type {LiveShow} from './live-show';
 import {Keys} from './keys';
 import type {KeyRow} from './keys';
 import {Player} from './player';
@@ -150,14 +151,18 @@ export class LargePlayer implements RuleListeners {
     const {live, film} = this.player;
     const address = await live?.address() ?? film!.options.name!;
     const link = new URL(`play.html#${address}`, siteTop()).href;
-    const meaning = live === undefined ? 'The link plays this demonstration.'
-      : live.code === 'own' ? 'The link repeats your moves, but without your code.'
-        : 'The link repeats your run up to this moment.';
+    const meaning = describeLink(live);
     if (await copyText(link)) return this.player.say(`Copied. ${meaning}`);
     const field = makeTag('input', {value: link, readOnly: true, ariaLabel: 'Link'});
     showDialog('Copy this link', paragraph(meaning), field);
     field.select();
   }
+}
+
+function describeLink(live: LiveShow | undefined): string {
+  if (live === undefined) return 'The link plays this demonstration.';
+  if (live.code === 'own') return 'The link repeats your moves, but without your code.';
+  return 'The link repeats your run up to this moment.';
 }
 
 /** Browsers keep the clipboard from pages without HTTPS, and from most frames. */

@@ -1,5 +1,5 @@
 /**
- * The moves and captions of "Show me what breaks", for each rule of the model.
+ * The moves and captions of "Show me", for each rule of the model.
  *
  * tests/kit/play/model/demonstrations.long.spec.ts finds these moves again in random worlds.
  * Read next: demonstrations.ts, which plays them.
