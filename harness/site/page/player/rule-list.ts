@@ -36,9 +36,11 @@ export class RuleList {
         if (key === 'Enter') toggle.click();
       };
       const offer = button('Show me', () => listeners.demonstrate(name), 'link');
-      offer.ariaLabel = `Show me what breaks without rule ${this.rows.length + 1}`;
+      const title = makeTag('span', {id: `rule-title-${name}`}, label);
+      offer.ariaLabel = 'Show me what breaks without this rule';
+      offer.setAttribute('aria-describedby', title.id);
       const tick = makeTag('b', {className: 'tick'}, '✓ Done');
-      const heading = makeTag('label', {}, toggle, makeTag('span', {}, label));
+      const heading = makeTag('label', {}, toggle, title);
       const help = makeTag('p', {}, tick, hint, ' ', offer);
       byId('rule-list').append(makeTag('li', {}, heading, help));
       this.rows.push({name, toggle, tick});
