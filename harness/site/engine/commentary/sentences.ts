@@ -7,7 +7,9 @@
  */
 import {stateAt} from '../../../picture/frame';
 import type {BoxState, DrawnEntry, DrawnFlight, Timeline} from '../../../picture/timeline';
-import {entriesAfter, entriesOnlyIn, isNoOp, newlyCommitted, senderState} from './server-change';
+import {
+  entriesAfter, entriesOnlyIn, hasWonVotes, isNoOp, newlyCommitted, senderState,
+} from './server-change';
 import type {ServerChange} from './server-change';
 
 /** A deed is a sentence without its subject. */
@@ -62,7 +64,11 @@ function describeRole(change: ServerChange): Deed | undefined {
     return {singular: `times out, and asks ${rest}`, plural: `time out, and ask ${rest}`};
   }
   if (after.look === 'leading') {
-    return {singular: `wins a majority, and leads term ${after.term}${describeRival(change)}`};
+    const leads = `leads term ${after.term}`;
+    if (!hasWonVotes(change)) {
+      return {singular: `${leads}, although it lacks the votes of a majority`};
+    }
+    return {singular: `wins a majority, and ${leads}${describeRival(change)}`};
   }
   if (before.look !== 'leading') return undefined;
   if (before.term === after.term) return {singular: 'hears from another leader, and steps down'};

@@ -4,6 +4,7 @@
  * Read next: sentences.ts, which puts a change into words; commentator.ts, which finds it.
  */
 import {stateAt} from '../../../picture/frame';
+import {ARRIVED, lastReached} from '../../../picture/timeline';
 import type {BoxState, DrawnEntry, DrawnFlight, Timeline} from '../../../picture/timeline';
 
 export interface ServerChange {
@@ -51,6 +52,22 @@ export function newlyCommitted({timeline, before, after}: ServerChange): readonl
   if (after.commitIndex <= before.commitIndex) return [];
   const later = entriesAfter(timeline, after, before.commitIndex);
   return later.filter(entry => entry.index <= after.commitIndex);
+}
+
+/** Tells whether the votes of a majority have reached the server in its term. Its own counts. */
+export function hasWonVotes({timeline, event, server, after}: ServerChange): boolean {
+  const {boxes, flights} = timeline;
+  const voters = new Set([server]);
+  const isMajority = (): boolean => 2 * voters.size > boxes.length;
+  // The votes are among the latest messages, and a long run has very many earlier ones.
+  let position = lastReached(flights, flight => flight.sentEvent < event);
+  for (; position >= 0 && !isMajority(); position--) {
+    const {from, to, term, meaning, end} = flights[position]!;
+    const hasArrived = end?.fate === ARRIVED && end.event <= event;
+    const isVote = to === server && term === after.term && meaning === 'yes';
+    if (hasArrived && isVote) voters.add(from);
+  }
+  return isMajority();
 }
 
 /** Gives the sender's state at the time when it sent the message. */

@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {drawGrid} from '../../../../harness/picture/grid';
 import {cursorAtTime} from '../../../../harness/picture/timeline';
+import {Commentator} from '../../../../harness/site/engine/commentary/commentator';
 import {Challenges} from '../../../../harness/site/page/player/challenges';
 import {MOVES} from '../../../../harness/site/page/player/moves';
 import {describeSafety} from '../../../../harness/site/page/player/safety-line';
@@ -74,6 +75,21 @@ describe('the live cluster', () => {
     await visitor.act(...lines);
     return visitor;
   };
+
+  for (const [voters, sentence] of [
+    [['S2'], 'S1 leads term 1, although it lacks the votes of a majority.'],
+    [['S2', 'S3'], 'S1 wins a majority, and leads term 1.'],
+  ] as const) {
+    it(`counts the votes of a new leader itself: ${voters.join(', ')}`, async () => {
+      const {timeline} = (await visit(stand('S1'), run(40))).frame;
+      const flights = timeline.flights.map(flight => {
+        const isRefusal = flight.meaning === 'yes' && voters.every(voter => voter !== flight.from);
+        return isRefusal ? {...flight, meaning: 'no'} : flight;
+      });
+      const {sentences} = new Commentator().update({...timeline, flights}).at(Infinity);
+      expect(sentences.map(({text}) => text)).to.include(sentence);
+    });
+  }
 
   for (const [lines, sentence] of SENTENCES) {
     it(`says: ${sentence}`, async () => {
