@@ -56,7 +56,8 @@ export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
 export function reportedCourse(course: CourseFolder): ReportedCourse {
   return {
     name: course.name,
-    findMatters: grades => [...courseMatters(course, grades), ...notesOnColumns(course, grades)],
+    findMatters: grades => [...courseMatters(course, grades), ...notesOnColumns(course, grades)]
+      .map(text => ({text})),
     readFiles: checksum => readKeptFiles(keptFolderBeside(course.resultsFolder), checksum),
   };
 }

@@ -115,7 +115,8 @@ function needsALook(
       'The reports are older than your edits. Write them again with: course report',
       ...edits.map(line => `  ${line}`),
     ],
-    ...reportedCourse(course).findMatters(grades), ...notesOnFlags(grades.grades),
+    ...reportedCourse(course).findMatters(grades).map(({text}) => text),
+    ...notesOnFlags(grades.grades),
   ];
 }
 

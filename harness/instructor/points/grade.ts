@@ -58,6 +58,8 @@ export interface ScenarioGrade {
   readonly text?: string;
   /** The picture of the failing run: an SVG element. Only the first failures have one. */
   readonly picture?: string;
+  /** The end of the failing run for the player, as picture/packed-run.ts packs it. */
+  readonly recording?: string;
   /** What the policy lets a student see of it, and when. */
   readonly reveal: Reveal;
   readonly visibility: Visibility;
@@ -203,6 +205,17 @@ export interface LabAdjustment {
   readonly reason: string;
 }
 
+/** A text from the staff. It is never worth points. */
+export interface StaffComment {
+  readonly lab: number;
+  /** Plain text. It may have several lines. */
+  readonly text: string;
+  /** The id of the mistake that it answers, if it was written for everybody who made that. */
+  readonly mistake?: string;
+  /** The line that it is about, in the submission that counts: 'commit.ts' and 31. */
+  readonly place?: {readonly file: string; readonly line: number};
+}
+
 export interface LabRefusal {
   readonly lab: number;
   readonly reason: string;
@@ -272,6 +285,7 @@ export interface Grade {
   readonly columns?: readonly ColumnGrade[];
   /** They are in `total`, and not in `points`. */
   readonly adjustments?: readonly LabAdjustment[];
+  readonly comments?: readonly StaffComment[];
   readonly typeErrors: readonly string[];
   /** The student's code around the first type error, as numbered lines. */
   readonly typeErrorQuote?: string;

@@ -12,6 +12,7 @@ import {rename} from '../../system/held-files.js';
 import {removeFolder, removeNow} from '../../system/remove-folder.js';
 import type {Grade} from '../points/grade';
 import {FORMATS} from './formats/formats';
+import {makeContent} from './formats/report-maker';
 import type {ReportContext, ReportMaker} from './formats/report-maker';
 import {htmlReport} from './html/html-report';
 import {VERDICTS} from '../grader/verdicts/store';
@@ -74,7 +75,8 @@ export function writeReports(
   const spent = new SpentMemory();
   for (const maker of makers) {
     const before = names.size;
-    for (const [name, content] of (maker.files ?? maker.write)(grades, around)) {
+    for (const [name, file] of (maker.files ?? maker.write)(grades, around)) {
+      const content = makeContent(file);
       writeWhole(path.join(outFolder, name), content);
       names.add(name);
       spent.add(content.length);

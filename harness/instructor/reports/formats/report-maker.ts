@@ -25,8 +25,8 @@ export interface ReportContext {
   /** Questions to ask in person, by submission, if the instructor wants them. */
   readonly questions?: ReadonlyMap<string, AskedAbout>;
   readonly course?: ReportedCourse | undefined;
-  /** Sentences on what needs a look in the course as a whole. */
-  readonly matters?: readonly string[] | undefined;
+  /** These need a look in the course as a whole. */
+  readonly matters?: readonly Matter[] | undefined;
   /** The labs of the newest grading. */
   readonly latestLabs?: readonly number[];
   /** These students have no row yet, and are only counted. */
@@ -46,9 +46,23 @@ export interface GivenMarks {
   noteGiven(mark: string): void;
 }
 
+/** Something that staff should settle before they upload. */
+export interface Matter {
+  /** The whole matter with its remedy, as `course status` prints it. */
+  readonly text: string;
+  /** The same in a few words, for the class page: '12 students have no mark for Code review'. */
+  readonly headline?: string;
+  /** The labs that it concerns. The default is all. */
+  readonly labs?: readonly number[];
+  /** The class page links to these submissions. Each inner list is one line, such as a pair. */
+  readonly submissions?: readonly (readonly string[])[];
+  /** A page that tells more, as a path below results/report/. */
+  readonly page?: string;
+}
+
 export interface ReportedCourse {
   readonly name: string;
-  findMatters(grades: ClassGrades): readonly string[];
+  findMatters(grades: ClassGrades): readonly Matter[];
   /** The kept files of a hand-in. */
   readFiles(checksum: string): GradedTexts | undefined;
 }
@@ -64,10 +78,23 @@ export interface ReportMaker {
 
 type WriteInTurn = (
   grades: readonly Grade[], context: ReportContext,
-) => Iterable<readonly [string, string | Buffer]>;
+) => Iterable<readonly [string, string | Buffer | LazyFile]>;
+
+/** A file that need not be made again while its inputs and the kit stay the same. */
+export interface LazyFile {
+  /** A grade stands for itself with its long texts. */
+  readonly inputs: readonly (Grade | string)[];
+  make(): string | Buffer;
+}
+
+export function makeContent(content: string | Buffer | LazyFile): string | Buffer {
+  return typeof content === 'string' || Buffer.isBuffer(content) ? content : content.make();
+}
 
 export function makerInTurn(name: string, files: WriteInTurn): ReportMaker {
-  return {name, files, write: (grades, context) => new Map(files(grades, context))};
+  const write: ReportMaker['write'] = (grades, context) => new Map(
+    Array.from(files(grades, context), ([file, content]) => [file, makeContent(content)]));
+  return {name, files, write};
 }
 
 export function wholeOf(grade: Grade, {whole}: Pick<ReportContext, 'whole'>): Grade {

@@ -60,7 +60,8 @@ export function viewOf(
   const common = isWeak ? flagsOf(run[0]!).filter(({kind}) => kind === 'sandbox') : [];
   const latest = latestLabs.filter(lab => labs.has(lab));
   return {
-    courseName: course?.name, matters, latestLabs: latest.length > 0 ? latest : [...labs.keys()],
+    courseName: course?.name, matters: matters.map(({text}) => text),
+    latestLabs: latest.length > 0 ? latest : [...labs.keys()],
     entries: grades.map((grade, position) => ({
       grade, file: files[position] ?? '', ...firstFailure(grade),
       flags: (flags[position] ?? []).filter(({kind}) => !isWeak || kind !== 'sandbox'),

@@ -7,7 +7,7 @@
  */
 import type {Grade} from '../../points/grade';
 import {makerInTurn, wholeOf} from '../formats/report-maker';
-import type {ReportContext} from '../formats/report-maker';
+import type {LazyFile, ReportContext} from '../formats/report-maker';
 import {classPage} from './class-page';
 import {attentionFirst, sortedPages} from './class-table';
 import {viewOf} from './class-view';
@@ -40,7 +40,7 @@ function footerOf(kit: string): Content {
 
 function* pages(
   grades: readonly Grade[], context: ReportContext,
-): Generator<readonly [string, string]> {
+): Generator<readonly [string, string | LazyFile]> {
   const {kit, course} = context;
   if (grades.length === 0) return;
   const footer = footerOf(kit);
@@ -49,14 +49,18 @@ function* pages(
   for (const [name, text] of sortedPages(view, footer)) yield [`report/${name}`, text];
   const ordered = attentionFirst(view.entries);
   for (const [position, entry] of ordered.entries()) {
-    const grade = wholeOf(entry.grade, context);
+    const {grade} = entry;
     const around = {
       previous: ordered[position - 1], next: ordered[position + 1], footer, course,
       asked: context.questions?.get(grade.submission),
     };
-    yield [`report/submissions/${entry.file}.html`, submissionPage({...entry, grade}, around)];
+    const inputs =
+      [grade, JSON.stringify([around.previous?.file, around.next?.file, around.asked])];
+    const make = (): string => submissionPage({...entry, grade: wholeOf(grade, context)}, around);
+    yield [`report/submissions/${entry.file}.html`, {inputs, make}];
     if (grade.held === undefined) {
-      yield [`feedback/${entry.file}.html`, studentPage(grade, kit)];
+      yield [`feedback/${entry.file}.html`,
+        {inputs: [grade], make: () => studentPage(wholeOf(grade, context), kit)}];
     }
   }
 }
