@@ -28,14 +28,15 @@ export interface PackedRuns {
 
 /** @param lastEvent the last event that must be kept, if not all can be. */
 export function packRuns(
-  runs: readonly ShownRun[], {eventsMax = EVENTS_MAX, lastEvent = Infinity} = {},
+  runs: readonly ShownRun[],
+  {eventsMax = EVENTS_MAX, bytesMax = BYTES_MAX, lastEvent = Infinity} = {},
 ): PackedRuns {
   const longest = Math.max(...runs.map(({timeline}) => timeline.events.length));
   for (let count = Math.min(eventsMax, longest); ; count = Math.floor(count / 2)) {
     const kept = runs.map(run => ({...run, timeline: timelineEnd(run.timeline, count, lastEvent)}));
     const packed = zlib.deflateSync(JSON.stringify(kept), {level: 3}).toString('base64');
     const isCut = kept.some((run, n) => run.timeline !== runs[n]!.timeline);
-    if (packed.length <= BYTES_MAX || count <= 1) return {packed, isCut};
+    if (packed.length <= bytesMax || count <= 1) return {packed, isCut};
   }
 }
 

@@ -11,8 +11,16 @@ import type {FunctionToFix, Grade, LabGrade, ScenarioGrade} from '../points/grad
 /** What a scenario came to in one run. */
 export interface RunFound extends Pick<ScenarioGrade,
   'seedsRun' | 'seedsPassed' | 'seedFailed' | 'cause' | 'broke' | 'rule' | 'form' | 'reason' |
-  'token' | 'text' | 'picture'> {
+  'token' | 'text' | 'card' | 'picture' | 'recording'> {
   readonly verdict: Verdict;
+}
+
+/** These fields only explain a failure, and they are most of its size. */
+type LongField = 'text' | 'card' | 'picture' | 'recording';
+
+export function withoutText<Run extends Pick<RunFound, LongField>>(run: Run): Omit<Run, LongField> {
+  const {text: _text, card: _card, picture: _picture, recording: _recording, ...rest} = run;
+  return rest;
 }
 
 /** A scenario, as it went on the student's own earlier labs. */

@@ -9,7 +9,8 @@
 import crypto from 'node:crypto';
 import path from 'node:path';
 import {allLabs} from '../../scenario/labs';
-import type {LabFiles, LabFound, RunFound, ScenarioFound, SubmissionFound} from '../grader/found';
+import {withoutText} from '../grader/found';
+import type {LabFiles, LabFound, ScenarioFound, SubmissionFound} from '../grader/found';
 import type {Policy} from '../points/policy';
 import {isCancelled, undoneIds, withNumbers} from './acts';
 import type {ActLine, NumberedAct} from './acts';
@@ -302,9 +303,4 @@ export function replaces(newer: LabFound, former: LabFound): boolean {
 /** Stands for the files that matter for a lab. */
 export function filesOf({labFiles, digest}: HandIn, lab: number): string {
   return labFiles[lab]?.digest ?? wholeDigest(digest);
-}
-
-export function withoutText<Run extends RunFound>(run: Run): Omit<Run, 'text' | 'picture'> {
-  const {text: _text, picture: _picture, ...rest} = run;
-  return rest;
 }

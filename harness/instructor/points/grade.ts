@@ -7,6 +7,7 @@
  * Read next: policy.ts, which says what counts; engine/, which makes grades.
  */
 import type {PastedCode} from '../handout/pasted/find-pasted';
+import type {FailureCard} from '../../report/failure-card';
 import type {Verdict} from '../../scenario/outcome';
 import {roundPoints} from '../../scenario/points';
 import {gradedExtras} from './extras';
@@ -56,6 +57,8 @@ export interface ScenarioGrade {
   readonly token?: string;
   /** The failure as the student would read it. */
   readonly text?: string;
+  /** The same in parts, for a page. Results of earlier kits lack it. */
+  readonly card?: FailureCard;
   /** The picture of the failing run: an SVG element. Only the first failures have one. */
   readonly picture?: string;
   /** The end of the failing run for the player, as picture/packed-run.ts packs it. */

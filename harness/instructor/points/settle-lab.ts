@@ -182,7 +182,8 @@ function scenarioGrade(
 }
 
 function toldBy(
-  {seedFailed, cause, broke, rule, form, reason, token, text, picture}: RunFound,
+  {seedFailed, cause, broke, rule, form, reason, token, text, card, picture, recording}: RunFound,
 ): Told {
-  return definedFields({seedFailed, cause, broke, rule, form, reason, token, text, picture});
+  return definedFields(
+    {seedFailed, cause, broke, rule, form, reason, token, text, card, picture, recording});
 }

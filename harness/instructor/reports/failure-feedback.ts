@@ -3,14 +3,15 @@
  *
  * Read next: ../grader/engine/failure-feedback.ts, which declares the interface.
  */
-import {failurePicture} from '../../report/failure-picture';
 import type {FailureFeedback} from '../grader/engine/failure-feedback';
 import {functionToFixOn} from '../grader/engine/suspected-function';
+import {gradedCard, gradedPictures} from './graded-cards';
 import {gradedFailureText, withQuotedCode} from './graded-quotes';
 
 export const failureFeedback: FailureFeedback = {
   text: gradedFailureText,
+  card: gradedCard,
   withQuotedCode,
-  picture: failurePicture,
+  picture: gradedPictures,
   functionToFix: functionToFixOn,
 };

@@ -127,7 +127,7 @@ function worthIfPassed({verdict, pointsMost}: ScenarioGrade): number {
 /** @param number of a hidden test, among the submission's. */
 function toldOf(scenario: ScenarioGrade, number: number): ScenarioGrade {
   const {
-    text, picture, token, seedFailed, cause, broke, rule, form, reason, ...verdict
+    text, card, picture, recording, token, seedFailed, cause, broke, rule, form, reason, ...verdict
   } = scenario;
   if (scenario.reveal === 'nothing') return bare(verdict, number);
   const claim = {
@@ -136,9 +136,11 @@ function toldOf(scenario: ScenarioGrade, number: number): ScenarioGrade {
     ...seedFailed === undefined || scenario.isHidden ? {} : {seedFailed},
   };
   if (scenario.reveal === 'claim') return claim;
+  if (!scenario.isHidden) return {...claim, ...definedFields({text, card, picture, recording})};
+  // A whole run, and the uncut facts and calls, would show more of the test than its text does.
+  const advice = card && {...card, facts: [], snippet: undefined};
   return {
-    ...claim, ...definedFields({picture}),
-    ...text === undefined ? {} : {text: scenario.isHidden ? withoutSource(text, token) : text},
+    ...claim, ...definedFields({picture, card: advice, text: text && withoutSource(text, token)}),
   };
 }
 

@@ -16,7 +16,7 @@ import type {Trace} from '../../world/trace';
 import type {World} from '../../world/world';
 import {findEvent} from './event-address';
 import type {EventAddress} from './event-address';
-import type {CodePlace} from './problem-cards';
+import type {CodePlace} from '../../report/failure-card';
 import {StatementLog} from './statement-log';
 import type {LoggedStatement} from './statement-log';
 

@@ -9,17 +9,21 @@ import {loadService} from '../../../parts/all-parts';
 import type {ScenarioResult} from '../../../scenario/outcome';
 import type {GradedTexts} from '../../../submission/checksum';
 import {cut, escapeControls} from '../../../world/text-layout';
+import type {ScenarioGrade} from '../../points/grade';
 import type {SubmissionFound} from '../found';
 import type {functionToFixOn} from './suspected-function';
 
 const ERROR_LENGTH_MAX = 1_000;
 
+export type Pictured = Pick<ScenarioGrade, 'picture' | 'recording'>;
+
 export interface FailureFeedback {
   text(result: ScenarioResult): string;
+  card(result: ScenarioResult): ScenarioGrade['card'];
   /** @param texts the files that intake took. Nothing else is quoted. */
   withQuotedCode(found: SubmissionFound, texts: GradedTexts): SubmissionFound;
   /** Returns null if the run has nothing to draw. */
-  picture(result: ScenarioResult): string | null;
+  picture(result: ScenarioResult): Pictured | null;
   readonly functionToFix: typeof functionToFixOn;
 }
 
@@ -34,6 +38,14 @@ export const safeFeedback: FailureFeedback = {
     } catch (error) {
       const reason = cut(escapeControls(String(error)), ERROR_LENGTH_MAX);
       return `The steps of this run cannot be shown: ${reason}`;
+    }
+  },
+
+  card(result) {
+    try {
+      return loadFeedback().card(result);
+    } catch {
+      return undefined;
     }
   },
 

@@ -5,6 +5,7 @@
  * kept: only the verdict, and which section of the paper it is about.
  * Read next: lab-found.ts.
  */
+import {definedFields} from '../../../host/json';
 import {describeDifference} from '../../../host/same-again';
 import {cut, escapeControls} from '../../../world/text-layout';
 import type {FailureReport, ScenarioResult, Verdict} from '../../../scenario/outcome';
@@ -12,6 +13,7 @@ import {formOf, ruleOf} from '../../../world/broken-rule';
 import type {Cause, ScenarioGrade} from '../../points/grade';
 import type {Difference} from './confirm';
 import {safeFeedback} from './failure-feedback';
+import type {Pictured} from './failure-feedback';
 import type {Task} from './tasks';
 
 /** Characters of a reason. It may quote what code threw, which may be anything. */
@@ -19,12 +21,13 @@ const REASON_MOST = 1_000;
 
 /** What a failure tells. */
 export type Told = Pick<ScenarioGrade,
-  'seedFailed' | 'cause' | 'broke' | 'rule' | 'form' | 'reason' | 'token' | 'text' | 'picture'>;
+  'seedFailed' | 'cause' | 'broke' | 'rule' | 'form' | 'reason' | 'token' | 'text' | 'card' |
+  'picture' | 'recording'>;
 
 /** What a run may tell, and what the grader itself saw in it. */
 export interface Seen {
   readonly mayTell: boolean;
-  readonly picture: string | null;
+  readonly picture: Pictured | null;
   /** In any of its seeds; none if absent. */
   readonly broke?: readonly string[];
 }
@@ -44,8 +47,7 @@ export function findingOf(
 ): Finding {
   const {verdict, seedsRun, seedsPassed} = result;
   const told = {
-    ...toldBy(result, mayTell), ...broke.length === 0 ? {} : {broke},
-    ...picture === null ? {} : {picture},
+    ...toldBy(result, mayTell), ...broke.length === 0 ? {} : {broke}, ...picture,
   };
   return {task, verdict, seedsRun, seedsPassed, told};
 }
@@ -97,6 +99,7 @@ function toldBy({section, shown, ...result}: ScenarioResult, mayTell: boolean): 
     ...seed, cause, ...brokenBy(failure, result.name), reason: oneLine(failure.parts.claim),
     token: failure.token,
     text: safeFeedback.text({section, shown, ...result}),
+    ...definedFields({card: safeFeedback.card({section, shown, ...result})}),
   };
 }
 

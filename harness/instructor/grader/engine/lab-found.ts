@@ -7,6 +7,7 @@
  */
 import type {Lab} from '../../../scenario/labs';
 import {registry} from '../../../scenario/registry';
+import {withoutText} from '../found';
 import type {LabFound, RunFound, ScenarioFound, Weights} from '../found';
 import type {FunctionToFix} from '../../points/grade';
 import {worthByDefault} from '../../points/policy';
@@ -58,6 +59,7 @@ function scenarioFound(own: Finding, standIn: Finding | undefined): ScenarioFoun
   const isAgain = standIn !== undefined && standIn !== own;
   return {
     name, ...part === undefined ? {} : {part}, section, group, title, isHidden, weight: points,
+    // A test that passes in the end needs no text. A broken log alone would fill hundreds.
     ...isAgain && standIn.verdict === 'passed' ? withoutText(runFound(own)) : runFound(own),
     ...isAgain ? {stoodIn: runFound(standIn)} : {},
   };
@@ -65,11 +67,6 @@ function scenarioFound(own: Finding, standIn: Finding | undefined): ScenarioFoun
 
 function runFound({verdict, seedsRun, seedsPassed, told}: Finding): RunFound {
   return {verdict, seedsRun, seedsPassed, ...told};
-}
-
-/** What passes in the end needs no page of its failure: a broken log alone would fill hundreds. */
-function withoutText({text: _text, picture: _picture, ...run}: RunFound): RunFound {
-  return run;
 }
 
 function graderErrorsIn(lab: Lab, findings: readonly Finding[]): readonly string[] {

@@ -1,5 +1,5 @@
 /**
- * Which failures of a lab get a picture: the first ones, and one for each table.
+ * Which failures of a lab get a picture: the first of each rule, for the first few rules.
  *
  * Promises: the same ones, however many runs a lab was found in.
  * Read next: run-tasks.ts, which has them drawn.
@@ -13,11 +13,11 @@ const PICTURES_A_LAB = 4;
 export class Pictures {
   private readonly pictured = new Set<string>();
 
-  isNext({lab, definition}: Task): boolean {
-    const table = `${lab.number} ${definition.name.replace(/-\d+$/, '')}`;
+  isNext({lab}: Task, rule: string): boolean {
+    const mistake = `${lab.number} ${rule}`;
     const drawn = [...this.pictured].filter(one => one.startsWith(`${lab.number} `)).length;
-    if (drawn >= PICTURES_A_LAB || this.pictured.has(table)) return false;
-    this.pictured.add(table);
+    if (drawn >= PICTURES_A_LAB || this.pictured.has(mistake)) return false;
+    this.pictured.add(mistake);
     return true;
   }
 }
@@ -26,8 +26,9 @@ export class Pictures {
 export function withFewPictures(findings: readonly Finding[]): readonly Finding[] {
   const pictures = new Pictures();
   return findings.map(finding => {
-    const {picture: _picture, ...told} = finding.told;
+    const {picture: _picture, recording: _recording, ...told} = finding.told;
     // Only a failure whose text may be told has a picture.
-    return told.text === undefined || pictures.isNext(finding.task) ? finding : {...finding, told};
+    if (told.text === undefined) return finding;
+    return pictures.isNext(finding.task, told.rule ?? '') ? finding : {...finding, told};
   });
 }

@@ -18,10 +18,12 @@ import {runSeed} from '../../../scenario/run';
 import type {SeedRun} from '../../../scenario/run';
 import type {ServedStudentTests} from '../../../scenario/student-tests';
 import type {Subject} from '../../../scenario/subject';
+import {ruleOf} from '../../../world/broken-rule';
 import {safetyBrokenBy} from '../../points/safety';
 import {confirm} from './confirm';
 import type {RecordedWorld} from './confirm';
 import {safeFeedback} from './failure-feedback';
+import type {Pictured} from './failure-feedback';
 import {findingOf, unconfirmed} from './finding';
 import type {Finding} from './finding';
 import {FreshHost} from './fresh-host';
@@ -151,10 +153,11 @@ class TaskRun {
     return {result, broke: brokenIn(result, last), isByLimit};
   }
 
-  private pictureOf(task: Task, result: ScenarioResult): string | null {
+  private pictureOf(task: Task, result: ScenarioResult): Pictured | null {
     const {verdict, shown: {failure}} = result;
     if (verdict !== 'failed' || failure === undefined || !this.grounds.mayTell) return null;
-    return this.pictures.isNext(task) ? safeFeedback.picture(result) : null;
+    const isNext = this.pictures.isNext(task, ruleOf(failure.parts));
+    return isNext ? safeFeedback.picture(result) : null;
   }
 
   /** A seed that a neighbour's end left without a run gets one, if nothing of its own ends it. */

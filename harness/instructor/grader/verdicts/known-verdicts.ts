@@ -10,6 +10,7 @@
  */
 import type {Lab} from '../../../scenario/labs';
 import type {Finding} from '../engine/finding';
+import {withoutText} from '../found';
 import {withFewPictures} from '../engine/pictures';
 import type {Task} from '../engine/tasks';
 import {placeName, verdictName} from './names';
@@ -227,7 +228,7 @@ function verdictOf({task: _task, ...verdict}: Finding): Verdict {
  */
 function isSame(one: Finding, other: Finding): boolean {
   const [a, b] = [one, other].map(finding => {
-    const {picture: _picture, text: _text, reason: _reason, token: _token, ...told} = finding.told;
+    const {reason: _reason, token: _token, ...told} = withoutText(finding.told);
     return JSON.stringify([finding.verdict, finding.seedsRun, finding.seedsPassed, told]);
   });
   return a === b;

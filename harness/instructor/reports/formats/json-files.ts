@@ -2,7 +2,7 @@
  * One JSON file a submission: the whole grade, as grade/reports/formats/result.schema.json
  * describes it.
  *
- * Promises: what is parsed back equals the grade, except for its quotes of code; the file itself
+ * Promises: what is parsed back equals the grade, except for what only pages show; the file
  * holds no control character and no lone surrogate as such, only their escapes.
  * Read next: grade/reports/formats/result.schema.json.
  */
@@ -17,10 +17,13 @@ export const jsonFiles = makerInTurn('json', function* write(grades, context) {
   }
 });
 
-/** Quotes of code are left out, because the closed schemas of earlier releases refuse them. */
+/** Quotes, cards and recordings are left out, because earlier releases' schemas refuse them. */
 export function resultJson({typeErrorQuote: _quote, ...grade}: Grade): string {
-  const labs = grade.labs.map(lab =>
-    (lab.fixFirst === undefined ? lab : {...lab, fixFirst: {...lab.fixFirst, quote: undefined}}));
+  const labs = grade.labs.map(lab => ({
+    ...lab,
+    scenarios: lab.scenarios.map(({card: _card, recording: _recording, ...test}) => test),
+    fixFirst: lab.fixFirst && {...lab.fixFirst, quote: undefined},
+  }));
   return jsonOf({...grade, labs});
 }
 

@@ -6,7 +6,7 @@
 import {quoteLines} from '../../../report/code-quote';
 import type {CodeQuote} from '../../../report/code-quote';
 import {legibleText} from '../../../report/markup';
-import type {CodePlace} from '../../engine/problem-cards';
+import type {CodePlace} from '../../../report/failure-card';
 import type {SiteUnit} from '../../site-data';
 import {button, makeTag, paragraph} from '../elements';
 import type {Child} from '../elements';

@@ -11,7 +11,7 @@ import {eventAddress} from '../../engine/event-address';
 import type {EventAddress} from '../../engine/event-address';
 import {isLastAnswer} from '../../engine/messages';
 import type {Picture} from '../../engine/messages';
-import type {CodePlace} from '../../engine/problem-cards';
+import type {CodePlace} from '../../../report/failure-card';
 import type {RanLine} from '../../engine/step-lines';
 import {byId, makeTag, showDialog} from '../elements';
 import {showPlayer} from '../lazy-player';

@@ -1,6 +1,7 @@
 /** Verdicts stay the same when the code outside their digest is broken. */
 import {expect} from 'chai';
 import {execFileSync} from 'node:child_process';
+import {withoutText} from '../../../../harness/instructor/grader/found';
 import type {Verdict} from '../../../../harness/instructor/grader/verdicts/store';
 import {root} from '../../../../harness/host/register.js';
 import {computedOnce} from '../../../../harness/system/computed-once';
@@ -62,8 +63,7 @@ function findingsWith(damage: string): readonly Verdict[] {
 }
 
 function withoutFeedback(finding: Verdict): Verdict {
-  const {text: _text, picture: _picture, ...told} = finding.told;
-  return {...finding, told};
+  return {...finding, told: withoutText(finding.told)};
 }
 
 describe('the code outside the digest of verdicts', () => {
@@ -75,6 +75,7 @@ describe('the code outside the digest of verdicts', () => {
       expect(told.text).to.include(told.token);
     }
     expect(intact().some(({told}) => told.picture?.startsWith('<svg'))).to.equal(true);
+    expect(intact().some(({told}) => told.recording && told.card)).to.equal(true);
   });
 
   for (const damage of ['throws', 'does not load']) {

@@ -1,0 +1,55 @@
+/**
+ * Makes what a graded page shows of a failure: its card, a still picture, and a run to play.
+ *
+ * Promises: each of them has a bounded size, because the results keep them for every student.
+ * Read next: html/student/problem-card.ts, which shows them.
+ */
+import {failedTimeline} from '../../picture/failed-timeline';
+import {packRuns} from '../../picture/packed-run';
+import {showsCluster} from '../../picture/timeline';
+import {describeCard} from '../../report/failure-card';
+import type {FailureCard} from '../../report/failure-card';
+import {failurePicture} from '../../report/failure-picture';
+import {briefLines} from '../../report/markup';
+import {definedFields} from '../../host/json';
+import type {FailureReport, ScenarioResult} from '../../scenario/outcome';
+import {cut} from '../../world/text-layout';
+import type {Pictured} from '../grader/engine/failure-feedback';
+
+const SENTENCE_LENGTH_MAX = 700;
+const FACT_LENGTH_MAX = 240;
+const FACTS_MAX = 10;
+const SNIPPET_MAX = {lines: 30, columns: 160};
+const RECORDING_LIMITS = {eventsMax: 400, bytesMax: 30_000};
+
+export function gradedCard({shown}: ScenarioResult): FailureCard {
+  const {why, cause, hint, facts, snippet, places} = describeCard(shown.failure!.parts);
+  return {
+    ...definedFields({
+      why,
+      cause: cause && cut(cause, SENTENCE_LENGTH_MAX),
+      hint: hint && cut(hint, SENTENCE_LENGTH_MAX),
+      snippet: snippet && briefLines(snippet, SNIPPET_MAX),
+    }),
+    facts: facts.slice(0, FACTS_MAX).map(({who, what, atMs}) => ({
+      who: cut(who, FACT_LENGTH_MAX),
+      what: cut(what, FACT_LENGTH_MAX),
+      ...definedFields({atMs}),
+    })),
+    places: places.filter(({name, file}) => name.length + file.length <= FACT_LENGTH_MAX),
+  };
+}
+
+export function gradedPictures(result: ScenarioResult): Pictured | null {
+  const picture = failurePicture(result);
+  if (picture === null) return null;
+  return {picture, ...definedFields({recording: recordRun(result.shown.failure!)})};
+}
+
+/** A test of a single object has no cluster to play. */
+function recordRun(failure: FailureReport): string | undefined {
+  const timeline = failedTimeline(failure, failure.trace);
+  if (!showsCluster(timeline)) return undefined;
+  const {packed} = packRuns([{timeline}], {...RECORDING_LIMITS, lastEvent: timeline.failedEvent!});
+  return packed.length <= RECORDING_LIMITS.bytesMax ? packed : undefined;
+}
