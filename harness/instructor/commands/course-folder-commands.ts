@@ -155,6 +155,10 @@ function addHistoryCommands(course: Command): void {
     .option('--yes', 'do not ask for confirmation')
     .option('--readmit', 'let a forgotten student be listed and graded again')
     .action(lazily(undo, 'courseForgetCommand'));
+  addCourseCommand(course, 'compact')
+    .description('shrink the journal; earlier gradings can then no longer be undone')
+    .action(lazily(() =>
+      require('./course-compact') as typeof import('./course-compact'), 'courseCompactCommand'));
 }
 
 /** Adds a command that works on an existing course. */

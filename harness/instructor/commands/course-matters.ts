@@ -7,7 +7,7 @@
  */
 import path from 'node:path';
 import type {CourseFolder} from '../course-folder/course';
-import {conflictedCopies} from '../course-folder/sharing';
+import {conflictedCopies, notesOnSize} from '../course-folder/sharing';
 import type {Grade} from '../points/grade';
 import {dueDatesIn, worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
@@ -17,6 +17,7 @@ import {kitDigest} from '../grader/kit-digest';
 import {shardJournalsBeside} from '../journal/one-journal';
 import {findOutdated, notesOnOutdated} from '../grader/outdated';
 import {naming} from '../people/who-is-who';
+import {notesOnLostFailures} from '../reports/lost-failures';
 import {allLabs} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
@@ -43,6 +44,7 @@ export function courseMatters(course: CourseFolder, grades: ClassGrades): readon
     ...shards.length === 0 ? [] : [`${counted(shards.length, 'shard')} to merge: course merge`],
     ...naming('Conflicted copies of the journal (course report merges them)',
       conflictedCopies(journal).map(file => path.basename(file))),
+    ...notesOnLostFailures(grades), ...notesOnSize(journal),
     ...notesOnRelease(course), ...notesOnOutdated(findOutdated(grades, today), grades),
     ...naming('Due, and not graded yet', overdue.map(({number}) => `lab ${number}`)),
     ...notesOnUnknownTimes(grades),

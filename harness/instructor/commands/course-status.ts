@@ -59,6 +59,7 @@ export function statusLines(course: CourseFolder): readonly string[] {
   const recorded = journal.recordedGrades();
   const looks = [
     ...areReportsBehind(course.resultsFolder, recorded) ? [REPORTS_BEHIND] : [],
+    ...journal.notesOnDamage(),
     ...journal.notesOnForgotten(),
     ...needsALook(course, grades, pointsByStudent(recorded)),
   ];

@@ -6,6 +6,7 @@
  */
 import path from 'node:path';
 import {compactJournal} from '../journal/compact';
+import type {Compacted} from '../journal/compact';
 import {CannotMerge, journalFilesOf} from '../journal/merge';
 import {FolderInUse} from '../../system/folder-lock';
 import {leave, print} from '../../cli/leave';
@@ -14,9 +15,7 @@ import {WrongUse} from '../../system/wrong-use';
 export async function gradeCompactCommand(folders: readonly string[]): Promise<void> {
   try {
     for (const file of folders.flatMap(journalFilesOf)) {
-      const {bytesBefore, bytesAfter} = compactJournal(file);
-      print(`${path.relative(process.cwd(), file)}: ${megabytes(bytesBefore)}, ` +
-        `now ${megabytes(bytesAfter)}`);
+      print(`${path.relative(process.cwd(), file)}: ${sizesInWords(compactJournal(file))}`);
     }
   } catch (error) {
     if (error instanceof CannotMerge || error instanceof FolderInUse) {
@@ -25,6 +24,10 @@ export async function gradeCompactCommand(folders: readonly string[]): Promise<v
     throw error;
   }
   await leave(0);
+}
+
+export function sizesInWords({bytesBefore, bytesAfter}: Compacted): string {
+  return `${megabytes(bytesBefore)}, now ${megabytes(bytesAfter)}`;
 }
 
 function megabytes(bytes: number): string {

@@ -18,6 +18,7 @@ import type {RunLine} from '../journal/journal';
 import {readLines} from '../journal/journal-lines';
 import {policyLine} from '../journal/last-policy';
 import {classListsIn, inTime, policyThatStands} from '../journal/telling-runs';
+import {naming} from '../people/who-is-who';
 import {kitBuild} from '../../parts/build';
 import {computedOnce} from '../../system/computed-once';
 import type {CourseFolder} from './course';
@@ -28,6 +29,7 @@ interface JournalState {
   /** It changes whenever the file does. */
   readonly stamp: string;
   readonly wholeBytes: number;
+  readonly damaged: readonly number[];
   readonly handIns: HandIns;
   readonly filter: ForgottenFilter;
   grades(): ClassGrades | undefined;
@@ -84,7 +86,14 @@ export class CourseJournal {
   /** Notes on the shared folder, for the command to print. */
   takeNotes(): readonly string[] {
     const conflicts = notesOnConflictedFiles(this.course.folder);
-    return [...this.notes.splice(0), ...conflicts, ...this.notesOnForgotten()];
+    return [
+      ...this.notes.splice(0), ...conflicts, ...this.notesOnDamage(), ...this.notesOnForgotten(),
+    ];
+  }
+
+  notesOnDamage(): readonly string[] {
+    return naming('These lines of results/journal.jsonl cannot be read, so points may be missing ' +
+      '(restore the file, or grade their downloads again)', this.read().damaged.map(String));
   }
 
   /** These notes have names, so they are for the terminal and for no report. */
@@ -132,10 +141,10 @@ export function currentGrades(course: CourseFolder): ClassGrades {
 function readJournal(file: string, stamp: string): JournalState {
   const handIns = new HandIns();
   const filter = new ForgottenFilter([file]);
-  const {wholeBytes} = handIns.read(file, {filter});
+  const {wholeBytes, damaged} = handIns.read(file, {filter});
   handIns.dropSamples();
   return {
-    stamp, wholeBytes, handIns, filter,
+    stamp, wholeBytes, damaged, handIns, filter,
     grades: computedOnce(() => (handIns.runs.length === 0 ? undefined : wholeClassGrades(handIns))),
   };
 }

@@ -19,6 +19,8 @@ import {removeNow} from '../../system/remove-folder.js';
 import {runUserGit} from '../../system/user-git';
 
 const GENERATED = [...REPORTS, FORMER, VERDICTS, MOVED_POINTS];
+/** GitHub warns of files from 50 MB on, and refuses those of 100 MB. */
+const JOURNAL_BYTES_MAX = 45e6;
 
 /** Each file sync has its own words for such a copy: 'journal (1).jsonl', 'journal-PC.jsonl'. */
 export function conflictedCopies(journal: string): readonly string[] {
@@ -42,6 +44,13 @@ export function reuniteJournal(journal: string): readonly string[] {
   replaceJournal(all, draft => writeJournal(draft, filteredLines(all, filter)));
   for (const copy of copies) removeNow(copy);
   return copies.map(copy => `Merged and removed the conflicted copy ${path.basename(copy)}`);
+}
+
+export function notesOnSize(journal: string): readonly string[] {
+  const {size = 0} = fs.statSync(journal, {throwIfNoEntry: false}) ?? {};
+  if (size < JOURNAL_BYTES_MAX) return [];
+  return [`The journal has over ${JOURNAL_BYTES_MAX / 1e6} MB, and hosts of git refuse very ` +
+    'large files. To make it smaller, run: course compact'];
 }
 
 /** Only a person can merge two versions of course.json or of students.csv. */

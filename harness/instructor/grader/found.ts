@@ -16,7 +16,7 @@ export interface RunFound extends Pick<ScenarioGrade,
 }
 
 /** These fields only explain a failure, and they are most of its size. */
-type LongField = 'text' | 'card' | 'picture' | 'recording';
+export type LongField = 'text' | 'card' | 'picture' | 'recording';
 
 export function withoutText<Run extends Pick<RunFound, LongField>>(run: Run): Omit<Run, LongField> {
   const {text: _text, card: _card, picture: _picture, recording: _recording, ...rest} = run;

@@ -1,5 +1,6 @@
 /**
- * Journals without what is outdated, and without the verdicts that other kits have found.
+ * Journals without what is outdated, and without the verdicts that other kits have found. Lines of
+ * earlier schemas are packed, so their long texts move to failures/.
  *
  * Promises: what stands is all there: every grading that a lab's newest policy may still choose,
  * and every time at which something was handed in. A journal is replaced only when the new one is
@@ -19,8 +20,10 @@ import {CannotWrite, lineText, lockResults} from './journal';
 import type {JournalLine, PeopleLine, RunLine} from './journal';
 import {verdictRoomsDigest} from '../grader/kit-digest';
 import {lineAt} from './journal-lines';
+import {isShardJournal, LinePacker} from './packed-lines';
 import {SpentMemory} from '../reports/spent-memory';
 import {inTime, policyThatStands, runsWithMembers} from './telling-runs';
+import {removeUnusedFailures} from './unused-failures';
 
 export interface Compacted {
   readonly bytesBefore: number;
@@ -35,6 +38,7 @@ export function compactJournal(file: string): Compacted {
     const handIns = new HandIns();
     handIns.read(file);
     writeJournal(file, linesThatStand(runsThatStand(handIns), handIns));
+    if (!isShardJournal(file)) removeUnusedFailures(path.dirname(file));
     forgetOtherKits(path.join(path.dirname(file), VERDICTS), verdictRoomsDigest());
     return {bytesBefore, bytesAfter: fs.statSync(file).size};
   } finally {
@@ -57,10 +61,12 @@ export function writeJournal(file: string, lines: Iterable<JournalLine | string>
     const handle = fs.openSync(beside, 'w');
     try {
       const spent = new SpentMemory();
+      const packer = new LinePacker(file);
       for (const line of lines) {
-        const text = typeof line === 'string' ? line : lineText(line, file);
+        const text = typeof line === 'string' ? line : lineText(line, file, packer);
         fs.writeFileSync(handle, text);
-        spent.add(text.length);
+        // The text is packed, but the line may have been long when it was read.
+        spent.add(typeof line === 'string' ? text.length : JSON.stringify(line).length);
       }
       fs.fsyncSync(handle);
     } finally {

@@ -9,8 +9,12 @@ import {rename} from '../../system/held-files.js';
 import {removeNow} from '../../system/remove-folder.js';
 import {syncFolder} from '../../system/sync-folder';
 import type {ForgottenFilter} from '../people/forgotten-filter';
-import {lineHash, parseLine, wholeLinesIn} from './journal-lines';
+import {removeFailures} from './failure-files';
+import {lineHash, parseLine, testListsIn, wholeLinesIn} from './journal-lines';
 import {keptFolderBeside, readNamedChecksums} from './kept-files';
+import {withPackedMembers} from './packed-lines';
+import type {TestLists} from './test-lists';
+import {readFailureChecksums} from './unused-failures';
 
 /** Yields the union of the journals' lines. A damaged line stays as it is. */
 export function* filteredLines(
@@ -18,8 +22,9 @@ export function* filteredLines(
 ): Generator<string> {
   const known = new Set<string>();
   for (const file of journals) {
+    const lists = testListsIn(file);
     for (const text of wholeLinesIn(file)) {
-      const kept = filterText(text, filter);
+      const kept = filterText(text, filter, lists);
       if (kept === undefined) continue;
       const hash = lineHash(kept);
       // The first journal keeps even its repeated lines.
@@ -31,15 +36,16 @@ export function* filteredLines(
 
 export function needsFiltering(journal: string, filter: ForgottenFilter): boolean {
   if (filter.isEmpty) return false;
+  const lists = testListsIn(journal);
   for (const text of wholeLinesIn(journal)) {
-    if (filterText(text, filter) !== text) return true;
+    if (filterText(text, filter, lists) !== text) return true;
   }
   return false;
 }
 
 /**
- * Lets `write` make a draft, which then replaces the first journal. Kept files go if only removed
- * lines named them. The caller has locked the journal.
+ * Lets `write` make a draft, which then replaces the first journal. Kept files and failures go if
+ * only removed lines named them. The caller has locked the journal.
  */
 export function replaceJournal(journals: readonly string[], write: (draft: string) => void): void {
   const file = journals[0]!;
@@ -51,6 +57,9 @@ export function replaceJournal(journals: readonly string[], write: (draft: strin
     for (const checksum of readNamedChecksums(journals)) {
       if (!staying.has(checksum)) removeNow(path.join(keptFolderBeside(folder), checksum));
     }
+    const used = readFailureChecksums([draft]);
+    const unused = [...readFailureChecksums(journals)].filter(checksum => !used.has(checksum));
+    removeFailures(folder, unused);
     rename(draft, file);
     syncFolder(folder);
   } finally {
@@ -58,12 +67,17 @@ export function replaceJournal(journals: readonly string[], write: (draft: strin
   }
 }
 
-function filterText(text: Buffer, filter: ForgottenFilter): Buffer | undefined {
-  const line = parseLine(String(text));
+function filterText(text: Buffer, filter: ForgottenFilter, lists: TestLists): Buffer | undefined {
+  const line = parseLine(String(text), lists);
   if (line === undefined) return text;
   const kept = filter.filterLine(line, text);
   if (kept === undefined) return undefined;
   if (kept === line) return text;
-  const changed = JSON.stringify(kept);
-  return changed === JSON.stringify(line) ? text : Buffer.from(changed);
+  if (JSON.stringify(kept) === JSON.stringify(line)) return text;
+  if (kept.kind !== 'found') {
+    return Buffer.from(JSON.stringify(withPackedMembers(kept)));
+  }
+  // The filter changes only these fields of a grading, and they are never packed.
+  const {submission, stated} = kept;
+  return Buffer.from(JSON.stringify({...JSON.parse(String(text)) as object, submission, stated}));
 }

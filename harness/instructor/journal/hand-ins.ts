@@ -1,13 +1,14 @@
 /**
  * What journals hold of each hand-in of a class: which files it had, and what was found in them.
  *
- * Promises: long texts stay in the journal, each with its place, and what many submissions have in
+ * Promises: long texts stay on the disk, each with its place, and what many submissions have in
  * common is in memory once; so a class of a thousand fits. Of two gradings of the same files of a
  * lab the newer one is kept, except that one on which the grader failed replaces no other.
  * Read next: people/people.ts, which says whose they are; points/class-grades.ts.
  */
 import crypto from 'node:crypto';
 import path from 'node:path';
+import {crc32} from 'node:zlib';
 import {allLabs} from '../../scenario/labs';
 import {withoutText} from '../grader/found';
 import type {LabFiles, LabFound, ScenarioFound, SubmissionFound} from '../grader/found';
@@ -15,6 +16,7 @@ import type {Policy} from '../points/policy';
 import {isCancelled, undoneIds, withNumbers} from './acts';
 import type {ActLine, NumberedAct} from './acts';
 import {CommonValues} from './common-values';
+import type {FailureFile} from './failure-files';
 import type {
   FoundLine, JournalLine, PeopleLine, RunLine, SeenLine, Stated,
 } from './journal';
@@ -29,6 +31,9 @@ export interface Grading extends Omit<SubmissionFound, 'labs' | 'labFiles'> {
   readonly kitDigest: string;
   readonly runDigest: string;
   readonly place: Place;
+  readonly failures?: FailureFile | undefined;
+  /** Present if the line itself has the long texts. It changes when they do. */
+  readonly inlineHash?: string | undefined;
   /** ISO 8601: when it was graded, or '' if the journal does not say. */
   readonly at: string;
 }
@@ -59,6 +64,11 @@ export interface HandIn {
   readonly grading?: Grading;
   /** Those that no newer grading of the same files replaces. */
   readonly labs: readonly LabFound[];
+}
+
+interface Source {
+  readonly place: Place;
+  readonly text: Buffer;
 }
 
 /** What a run of schema 1 says that later journals say elsewhere. */
@@ -156,7 +166,7 @@ export class HandIns {
       onNew?.(line);
       if (line.kind === 'people') this.lists.push(line);
       else if (line.kind === 'act') this.acts.push(line);
-      else if (line.kind !== 'run') this.add(line, place, former);
+      else if (line.kind !== 'run') this.add(line, {place, text}, former);
       else {
         this.runs.push(line);
         former = line.schema === 1 ? this.addFormer(line) : undefined;
@@ -182,7 +192,7 @@ export class HandIns {
     return {times, policy};
   }
 
-  private add(line: FoundLine | SeenLine, place: Place, former: FormerRun | undefined): void {
+  private add(line: FoundLine | SeenLine, source: Source, former: FormerRun | undefined): void {
     const {submission} = line;
     const run = this.runs.at(-1);
     // Schema 1 does not say when a run began.
@@ -200,30 +210,32 @@ export class HandIns {
       isOldFormat: line.schema === undefined, isSample: run !== undefined && isSampleRun(run),
     };
     const {refused} = line.kind === 'found' ? line.found : line;
-    const handIn: HandIn = line.kind === 'found' ? this.graded(line, place, {...about, former})
+    const handIn: HandIn = line.kind === 'found' ? this.graded(line, source, {...about, former})
       : {...about, asked: line.labs, digest: line.digest, labFiles: line.labFiles, labs: []};
     this.bySubmission.set(submission, withNewer(
       this.of(submission), refused === undefined ? handIn : {...handIn, refused}));
   }
 
   private graded(
-    line: FoundLine, place: Place,
+    line: FoundLine, {place, text}: Source,
     {former, ...about}: Omit<HandIn, 'asked' | 'digest' | 'labFiles' | 'labs'> & {
       readonly former: FormerRun | undefined;
     },
   ): HandIn {
-    const {found, key, kitDigest, runDigest} = line;
+    const {found, key, kitDigest, runDigest, failures} = line;
+    const isInline = place.lists === undefined;
     const {labs, labFiles, ...rest} = found;
     return {
       ...about, digest: found.digest, labFiles,
       asked: about.isDated && found.digest !== '' ? about.assignment : labs.map(({lab}) => lab),
       grading: {
         ...rest, slips: [...found.slips, ...labs.flatMap(({slips = []}) => slips)],
-        files: this.common.share(found.files), key, kitDigest, runDigest, place,
-        at: writtenAt(line),
+        key, kitDigest, runDigest, place,
+        files: isInline ? this.common.share(found.files) : found.files,
+        at: writtenAt(line), failures,
+        inlineHash: isInline ? `${text.length} ${crc32(text)}` : undefined,
       },
-      labs: labs.map(lab => this.slim(former?.policy.labs[lab.lab]?.points === undefined
-        ? lab : {...lab, points: LAB_POINTS.get(lab.lab) ?? lab.points})),
+      labs: isInline ? labs.map(lab => this.slim(withKitPoints(lab, former))) : labs,
     };
   }
 
@@ -247,6 +259,12 @@ export class HandIns {
       title: share(title), ...reason === undefined ? {} : {reason: share(reason)},
     };
   }
+}
+
+/** Schema 1 kept the policy's points for a lab, if it had any, and not the kit's. */
+function withKitPoints(lab: LabFound, former: FormerRun | undefined): LabFound {
+  if (former?.policy.labs[lab.lab]?.points === undefined) return lab;
+  return {...lab, points: LAB_POINTS.get(lab.lab) ?? lab.points};
 }
 
 /** A merge into the other folder may have named a policy, which does not count here. */
@@ -277,22 +295,27 @@ function lineKey(line: JournalLine): string {
 
 /** Leaves each lab with one grading of the same files, if the same students handed them in. */
 function withNewer(known: readonly HandIn[], newer: HandIn): readonly HandIn[] {
-  const outdated = new Set<LabFound>();
+  // Equal gradings share their objects, so a lab is outdated only in a certain hand-in.
+  const outdated = new Map<HandIn, readonly number[]>();
   const students = JSON.stringify(newer.stated.students);
   for (const other of known) {
-    if (JSON.stringify(other.stated.students) !== students) continue;
     if ((other.isDated || newer.isDated) && other.digest !== newer.digest) continue;
+    if (JSON.stringify(other.stated.students) !== students) continue;
     for (const lab of newer.labs) {
       const former = other.labs.find(one => one.lab === lab.lab);
       if (former === undefined || filesOf(other, lab.lab) !== filesOf(newer, lab.lab)) continue;
       const isNewer = newer.grading!.at >= other.grading!.at || newer.at === undefined;
       const isReplaced = isNewer ? replaces(lab, former) : !replaces(former, lab);
-      outdated.add(isReplaced ? former : lab);
+      const loser = isReplaced ? other : newer;
+      outdated.set(loser, [...outdated.get(loser) ?? [], lab.lab]);
     }
   }
   if (outdated.size === 0) return [...known, newer];
-  return [...known, newer].map(handIn => (handIn.labs.some(lab => outdated.has(lab))
-    ? {...handIn, labs: handIn.labs.filter(lab => !outdated.has(lab))} : handIn));
+  return [...known, newer].map(handIn => {
+    const numbers = outdated.get(handIn);
+    if (numbers === undefined) return handIn;
+    return {...handIn, labs: handIn.labs.filter(({lab}) => !numbers.includes(lab))};
+  });
 }
 
 /** Whether a newer grading of the same files counts. */

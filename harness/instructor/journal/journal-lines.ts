@@ -2,7 +2,7 @@
  * Reads journals line by line, whatever their size, and single lines by their place.
  *
  * Promises: no more than a line is in memory at a time; what cannot be read is told by its number,
- * and the rest is read; lines of schema 1 come as the later schema says them.
+ * and the rest is read; lines of schema 1 and packed lines come in the form of journal.ts.
  * Read next: hand-ins.ts, which keeps what matters of them.
  */
 import crypto from 'node:crypto';
@@ -12,14 +12,19 @@ import {ACT_START} from './acts';
 import type {ActLine} from './acts';
 import {SCHEMA_MOST} from './journal';
 import type {JournalLine} from './journal';
+import {isPacked, unpackLine} from './packed-lines';
+import type {PackedLine} from './packed-lines';
 import {foundLineFrom} from './schema-1';
 import type {GradeLine} from './schema-1';
+import {isTestsLine, TestLists} from './test-lists';
 
 /** Where a line stands. */
 export interface Place {
   readonly file: string;
   readonly start: number;
   readonly bytes: number;
+  /** Only a packed line needs the journal's lists of tests. */
+  readonly lists?: TestLists;
 }
 
 export interface ReadJournal {
@@ -42,18 +47,26 @@ export function readLines(
   file: string, visit: (line: JournalLine, place: Place, text: Buffer) => void,
 ): ReadJournal {
   const damaged: number[] = [];
-  let [start, number] = [0, 0];
+  const lists = testListsIn(file);
+  let [end, number] = [0, 0];
   for (const text of wholeLinesIn(file)) {
+    const place = {file, start: end, bytes: text.length};
     number++;
-    const line = parseLine(text.toString('utf8'));
+    end += text.length + 1;
+    if (isTestsLine(text)) continue;
+    const stored = parseStored(text.toString('utf8'));
+    const line = stored && unpackIfSound(stored, lists);
     if (line === undefined) damaged.push(number);
     else if ((line.schema ?? 0) > SCHEMA_MOST) {
       throw new NewerResults(`${file} was written by a newer version of the kit (schema ` +
         `${line.schema}, and this one reads ${SCHEMA_MOST}): use that version here`);
-    } else visit(withWholePath(line, file), {file, start, bytes: text.length}, text);
-    start += text.length + 1;
+    } else visit(withWholePath(line, file), line === stored ? place : {...place, lists}, text);
   }
-  return {wholeBytes: start, damaged};
+  return {wholeBytes: end, damaged};
+}
+
+export function testListsIn(file: string): TestLists {
+  return new TestLists(() => wholeLinesIn(file));
 }
 
 /** All acts of a journal, also those that were undone. */
@@ -61,7 +74,7 @@ export function readActLines(file: string): readonly ActLine[] {
   const acts: ActLine[] = [];
   for (const text of wholeLinesIn(file)) {
     const isAct = text.subarray(0, ACT_START.length).equals(ACT_START);
-    const line = isAct ? parseLine(text.toString('utf8')) : undefined;
+    const line = isAct ? parseStored(text.toString('utf8')) : undefined;
     if (line?.kind === 'act') acts.push(line);
   }
   return acts;
@@ -78,7 +91,7 @@ function withWholePath(line: JournalLine, file: string): JournalLine {
 }
 
 /** @throws Error if the file has changed since the place was told. */
-export function lineAt({file, start, bytes}: Place): JournalLine {
+export function lineAt({file, start, bytes, lists = testListsIn(file)}: Place): JournalLine {
   const text = Buffer.alloc(bytes);
   const handle = fs.openSync(file, 'r');
   try {
@@ -90,7 +103,7 @@ export function lineAt({file, start, bytes}: Place): JournalLine {
   } finally {
     fs.closeSync(handle);
   }
-  const line = parseLine(text.toString('utf8'));
+  const line = parseLine(text.toString('utf8'), lists);
   if (line === undefined) throw new Error(`${file} has changed while it was being read`);
   return line;
 }
@@ -126,7 +139,23 @@ export function* wholeLinesIn(file: string): Generator<Buffer> {
   }
 }
 
-export function parseLine(text: string): JournalLine | undefined {
+/** Returns undefined for a damaged line, and for a list of tests. */
+export function parseLine(
+  text: string, lists = new TestLists(() => []),
+): JournalLine | undefined {
+  const stored = parseStored(text);
+  return stored && unpackIfSound(stored, lists);
+}
+
+function unpackIfSound(line: JournalLine | PackedLine, lists: TestLists): JournalLine | undefined {
+  try {
+    return isPacked(line) ? unpackLine(line, lists) : line;
+  } catch {
+    return undefined;
+  }
+}
+
+function parseStored(text: string): JournalLine | PackedLine | undefined {
   try {
     const line = JSON.parse(text) as JournalLine | GradeLine;
     if (line.kind === 'grade') return foundLineFrom(line);

@@ -5,8 +5,8 @@
  * read. Everything else in a folder of results is made from it, so a run that ended in the middle
  * of anything goes on from here. Old lines stay: a regrade adds a line and hides none.
  * Promises: a line is there whole or is not there; a torn last line is overwritten by the next.
- * Read next: journal-lines.ts, which reads; points/class-grades.ts, which says what the lines
- * amount to.
+ * Read next: packed-lines.ts, which stores lines; journal-lines.ts, which reads them;
+ * points/class-grades.ts, which says what they amount to.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -19,6 +19,8 @@ import type {Policy} from '../points/policy';
 import {COURSE_FILE} from '../points/policy-file';
 import {authorIn} from './acts';
 import type {ActLine, ActStamps} from './acts';
+import type {FailureFile} from './failure-files';
+import {LinePacker} from './packed-lines';
 import type {Shard} from '../grader/shards';
 
 /** Written when a run begins: what it was asked to do. */
@@ -112,6 +114,8 @@ export interface FoundLine extends ActStamps {
   readonly runDigest: string;
   readonly kitDigest: string;
   readonly found: SubmissionFound;
+  /** This file has the long texts of the failures. Before schema 7 they are in `found`. */
+  readonly failures?: FailureFile;
 }
 
 /** Written when somebody handed in, or is said to have handed in, what was graded before. */
@@ -140,7 +144,7 @@ export interface PeopleLine extends ActStamps {
 }
 
 /** The newest schema that this kit reads. */
-export const SCHEMA_MOST = 6;
+export const SCHEMA_MOST = 7;
 
 export type JournalLine = RunLine | FoundLine | SeenLine | PeopleLine | ActLine;
 
@@ -188,11 +192,11 @@ export function lockResults(file: string): () => void {
 }
 
 /** The text of a line. A course's journal holds no absolute path, so its folder can be moved. */
-export function lineText(line: JournalLine, file: string): string {
+export function lineText(line: JournalLine, file: string, packer = new LinePacker(file)): string {
   const policyFile = `../${COURSE_FILE}`;
   const isOfCourse = line.kind === 'run' && line.policyFile !== undefined &&
     fs.existsSync(path.join(path.dirname(file), policyFile));
-  return `${JSON.stringify(isOfCourse ? {...line, policyFile} : line)}\n`;
+  return packer.text(isOfCourse ? {...line, policyFile} : line);
 }
 
 /** Appends to a journal. One process at a time. */
@@ -200,9 +204,11 @@ export class Journal {
   private readonly handle: number;
   private bytes: number;
   private readonly opening: JournalLine[];
+  private packer: LinePacker;
 
   /** @param act stamps all lines. Its own line is written with the first. @throws CannotWrite */
   constructor(private readonly file: string, wholeBytes: number, private readonly act?: ActLine) {
+    this.packer = new LinePacker(file);
     this.opening = act === undefined ? [] : [act];
     try {
       this.handle = fs.openSync(file, 'a');
@@ -230,13 +236,15 @@ export class Journal {
     const before = this.bytes;
     try {
       for (const line of [...this.opening, ...lines]) {
-        this.write(Buffer.from(lineText(this.stamped(line), this.file)));
+        this.write(Buffer.from(lineText(this.stamped(line), this.file, this.packer)));
       }
       fs.fsyncSync(this.handle);
       this.opening.length = 0;
     } catch (error) {
       fs.ftruncateSync(this.handle, before);
       this.bytes = before;
+      // The lines that are gone may have included a list of tests.
+      this.packer = new LinePacker(this.file);
       throw new CannotWrite(`cannot write ${this.file}`, error);
     }
   }

@@ -11,11 +11,13 @@ import path from 'node:path';
 import {removeNow} from '../../system/remove-folder.js';
 import type {ActLine} from './acts';
 import {writeJournal} from './compact';
+import {copyFailures} from './failure-files';
 import {filteredLines, needsFiltering, replaceJournal} from './filtered-journal';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import {HandIns} from './hand-ins';
-import {Journal, journalsIn, lockResults, MERGED} from './journal';
+import {CannotWrite, Journal, journalsIn, lockResults, MERGED} from './journal';
 import type {JournalLine} from './journal';
+import type {FailureFile} from './failure-files';
 import {readActLines, readLines} from './journal-lines';
 import {clearReports, removeTraces} from '../reports/reports';
 
@@ -86,6 +88,7 @@ function appendMissing(file: string, gathering: Gathering): void {
   if (sources.length + further.length === 0) return;
   const known = new HandIns();
   const {wholeBytes} = known.read(file);
+  const named = known.all.flatMap(({grading}) => grading?.failures ?? []);
   const lines: JournalLine[] = [];
   let journal: Journal | undefined;
   const write = (): void => {
@@ -96,14 +99,26 @@ function appendMissing(file: string, gathering: Gathering): void {
     for (const source of sources) {
       known.read(source, {filter, onNew: read => {
         const line = withTrueOrigin(read, gathering);
+        if (line.kind === 'found') bringFailures(source, file, line.failures);
         lines.push(act === undefined ? line : {...line, merge: act.id});
         if (lines.length >= LINES_AT_ONCE) write();
       }});
+      // An earlier merge may have had the journal without its failures/.
+      for (const failures of named) bringFailures(source, file, failures);
     }
     lines.push(...further);
     write();
   } finally {
     journal?.close();
+  }
+}
+
+function bringFailures(source: string, file: string, failures: FailureFile | undefined): void {
+  if (failures === undefined) return;
+  try {
+    copyFailures(path.dirname(source), path.dirname(file), failures);
+  } catch (error) {
+    throw new CannotWrite(`cannot write beside ${file}`, error);
   }
 }
 

@@ -18,7 +18,7 @@ import {worthByDefault, worthOf} from './policy';
 import type {Policy} from './policy';
 import {CommonValues} from '../journal/common-values';
 import {filesOf, HandIns} from '../journal/hand-ins';
-import type {HandIn} from '../journal/hand-ins';
+import type {Grading, HandIn} from '../journal/hand-ins';
 import {journalFile} from '../journal/journal';
 import type {Member, RunLine} from '../journal/journal';
 import {findStrictLabs, findWaiting} from './missed-labs';
@@ -28,7 +28,10 @@ import type {Row} from '../people/people';
 import {PersonalActs} from './personal-acts';
 import {PolicyNames} from './policy-names';
 import {ExtraResults} from './extra-results';
-import {deadlinesMs, dueFor, gradeOf, gradeOfNobody, wholeGradeOf} from './row-grade';
+import {FailureTexts} from './failure-texts';
+import {
+  deadlinesMs, dueFor, gradeOf, gradeOfNobody, gradingsOfRow, wholeGradeOf,
+} from './row-grade';
 import type {Class, ClassLab} from './row-grade';
 import {shareOf} from '../grader/shards';
 import {StudentRules} from './student-rules';
@@ -64,6 +67,10 @@ export interface ClassGrades {
   rowOf(grade: Grade): Row | undefined;
   /** One of the grades with all there is to know, read from its journal. */
   whole(grade: Grade): Grade;
+  /** A text that changes whenever `whole` may add other texts to this grade. */
+  textsStamp(grade: Grade): string;
+  /** True if `whole` lacks texts, because a file in failures/ is missing or damaged. */
+  hasLostTexts(grade: Grade): boolean;
   /** All names under which the student of a grade has handed in, the newest first. */
   namesOf(grade: Grade): readonly string[];
   /** Stands for all files of a lab on which the student of a grade was graded. */
@@ -130,12 +137,30 @@ export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): Class
     unreached: unknown.filter(row => !isNobody(row)).map(row => gradeOfNobody(row, of)),
     others: [...known.values()].filter(row => isByOthers(row, runs)).map(({name}) => name),
     extraStrangers: of.extras.strangers,
-    whole: grade => {
-      const row = known.get(grade.submission);
-      return row === undefined ? grade : wholeGradeOf(row, of);
-    },
+    ...textsOfRows(known, of),
     filesGraded: ({submission}, lab) => gradedFiles(known.get(submission)?.handIns ?? [], lab),
     namesOf: ({submission}) => rowOf.get(submission)?.names ?? [],
+  };
+}
+
+function textsOfRows(
+  rowsByName: ReadonlyMap<string, Row>, of: Class,
+): Pick<ClassGrades, 'whole' | 'textsStamp' | 'hasLostTexts'> {
+  const texts = new FailureTexts();
+  const gradingsByName = new Map<string, readonly Grading[]>();
+  const gradingsOf = ({submission}: Grade): readonly Grading[] => {
+    const row = rowsByName.get(submission);
+    const gradings = gradingsByName.get(submission) ?? (row && gradingsOfRow(row)) ?? [];
+    gradingsByName.set(submission, gradings);
+    return gradings;
+  };
+  return {
+    whole: grade => {
+      const row = rowsByName.get(grade.submission);
+      return row === undefined ? grade : wholeGradeOf(row, of, texts);
+    },
+    textsStamp: grade => gradingsOf(grade).map(grading => texts.stamp(grading)).join(),
+    hasLostTexts: grade => gradingsOf(grade).some(grading => texts.isLost(grading)),
   };
 }
 

@@ -14,8 +14,7 @@ import type {DueFor} from './due-dates';
 import {handedInMs} from '../journal/hand-in-order';
 import type {Grading, HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
-import {lineAt} from '../journal/journal-lines';
-import type {Place} from '../journal/journal-lines';
+import type {FailureTexts} from './failure-texts';
 import {deadlineMs} from './missed-labs';
 import type {Waiting} from './missed-labs';
 import type {Row} from '../people/people';
@@ -68,21 +67,21 @@ export function gradeOf(row: Row, of: Class, common: CommonValues): Grade {
 }
 
 /** The same with them, read from the journals. */
-export function wholeGradeOf(row: Row, of: Class): Grade {
-  const known = new Map<Place, readonly LabFound[]>();
-  const whole = ({found, grading: {place}}: Version): LabFound => {
-    const labs = known.get(place) ?? labsAt(place);
-    known.set(place, labs);
-    return {...found, ...labs.find(({lab}) => lab === found.lab), points: found.points};
+export function wholeGradeOf(row: Row, of: Class, texts: FailureTexts): Grade {
+  const readers = new Map<Grading, (lab: LabFound) => LabFound>();
+  const whole = ({found, grading}: Version): LabFound => {
+    const addTexts = readers.get(grading) ?? texts.read(grading);
+    readers.set(grading, addTexts);
+    return addTexts(found);
   };
   const versions = versionsOf(row.handIns).map(lab =>
     lab.map(version => ({...version, found: whole(version)})));
   return gradeWith(row, versions, of);
 }
 
-function labsAt(place: Place): readonly LabFound[] {
-  const line = lineAt(place);
-  return line.kind === 'found' ? line.found.labs : [];
+/** The gradings whose texts `wholeGradeOf` reads. */
+export function gradingsOfRow({handIns}: Row): readonly Grading[] {
+  return versionsOf(handIns).flat().map(({grading}) => grading);
 }
 
 /** Of somebody on the roster who never handed in anything. */

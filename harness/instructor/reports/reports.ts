@@ -19,9 +19,11 @@ import {VERDICTS} from '../grader/verdicts/store';
 import type {ClassGrades} from '../points/class-grades';
 import {CannotWrite} from '../journal/journal';
 import {uploadsByGrade} from './last-download';
+import {notesOnLostFailures} from './lost-failures';
 import {MEMORY_FILE, ReportMemory} from './report-memory';
 import {hasUnreportedForget, STAMP_FILE, stampText} from './report-stamp';
 import {SAMPLE_NAMES} from '../journal/sample-runs';
+import {removeUnusedFailures} from '../journal/unused-failures';
 import {SpentMemory} from './spent-memory';
 
 /** By the name that `--format` takes. */
@@ -44,6 +46,9 @@ export const FORMER = 'former';
 
 /** This file is written into the results folder. */
 export const MOVED_POINTS = 'moved-points.csv';
+
+/** Even a small file counts this much, because a whole grade was read for it. */
+const WHOLE_GRADE_BYTES = 256 * 1024;
 
 export interface ReportOptions {
   readonly outFolder: string;
@@ -79,10 +84,11 @@ export function writeReports(
       const content = makeContent(file);
       writeWhole(path.join(outFolder, name), content);
       names.add(name);
-      spent.add(content.length);
+      spent.add(Math.max(content.length, WHOLE_GRADE_BYTES));
     }
     counts.set(maker.name, names.size - before);
   }
+  for (const note of notesOnLostFailures(classGrades)) (context.warn ?? context.tell)(note);
   const formerNames = new Set(grades.flatMap(grade => namesOf(grade)));
   let setAside = tidied(outFolder, names, formerNames);
   memory.save();
@@ -104,6 +110,7 @@ export function clearReports(outFolder: string): void {
 /** Removes the files that outlast the reports, and may tell of a forgotten student. */
 export function removeTraces(outFolder: string): void {
   for (const name of [FORMER, VERDICTS, MOVED_POINTS]) removeNow(path.join(outFolder, name));
+  removeUnusedFailures(outFolder);
 }
 
 /** @param formerNames of submissions whose students have a report under their newest name. */

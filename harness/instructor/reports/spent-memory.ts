@@ -10,8 +10,6 @@ import v8 from 'node:v8';
 import vm from 'node:vm';
 
 const BYTES_BETWEEN = 32 * 1024 * 1024;
-/** What a small file counts: the whole submission was read for it. */
-const BYTES_LEAST = 256 * 1024;
 
 export class SpentMemory {
   private bytes = 0;
@@ -19,7 +17,7 @@ export class SpentMemory {
 
   /** To be told of each file or line that was written. */
   add(bytes: number): void {
-    this.bytes += Math.max(bytes, BYTES_LEAST);
+    this.bytes += bytes;
     if (this.bytes < BYTES_BETWEEN) return;
     this.bytes = 0;
     this.collect ??= collector();

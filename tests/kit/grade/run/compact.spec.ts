@@ -64,9 +64,10 @@ describe('a journal that is compacted', () => {
     expect(classGradesIn(file!).grades[0]?.labs[0]?.handIns).to.have.length(2);
   });
 
-  it('leaves nothing beside it, and no lock', () => {
+  it('leaves only its failures beside it, and no lock', () => {
     const file = writtenJournal(LINES);
     compactJournal(file);
-    expect(fs.readdirSync(file.replace(/[^/\\]+$/, ''))).to.deep.equal(['journal.jsonl']);
+    expect(fs.readdirSync(file.replace(/[^/\\]+$/, '')))
+      .to.deep.equal(['failures', 'journal.jsonl']);
   });
 });

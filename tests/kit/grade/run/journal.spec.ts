@@ -52,7 +52,7 @@ describe('a journal', () => {
 
   it('may have lines longer than what is read at a time, and lines of any length', () => {
     const lengths = [5_000_000, 7, 4_194_304];
-    const long = LINES.map((line, n) => ({...line, kit: 'ü'.repeat(lengths[n]!)}));
+    const long = lengths.map(length => madeRun(['kim'], {kit: 'ü'.repeat(length)}));
     write(long);
     expect(read().places.map(({bytes}) => bytes)).to.deep.equal(
       long.map(line => Buffer.byteLength(JSON.stringify(line))));
@@ -74,8 +74,8 @@ describe('a journal', () => {
 
   it('says which of its lines cannot be read, and reads the others', () => {
     write(LINES);
-    const [first, , third] = fs.readFileSync(file, 'utf8').split('\n');
-    fs.writeFileSync(file, `${first}\n{"kind":"gra\0\n${third}\n`);
+    const texts = fs.readFileSync(file, 'utf8').trimEnd().split('\n');
+    fs.writeFileSync(file, `${texts[0]}\n{"kind":"gra\0\n${texts.at(-1)}\n`);
     expect(read()).to.deep.include({lines: [LINES[0], LINES[2]], damaged: [2]});
   });
 
@@ -86,8 +86,8 @@ describe('a journal', () => {
       const {Journal} = require(${JSON.stringify(
         path.resolve('harness/instructor/journal/journal.ts'))});
       const journal = new Journal(${JSON.stringify(file)}, 0);
-      journal.append({kind: 'run', text: 'x'.repeat(3000)});
-      try { journal.append({kind: 'run', text: 'x'.repeat(9000)}); }
+      journal.append({kind: 'run', members: [], text: 'x'.repeat(3000)});
+      try { journal.append({kind: 'run', members: [], text: 'x'.repeat(9000)}); }
       catch (error) { process.stdout.write(error.name + ': ' + error.message); }`;
     const {stdout, stderr} = spawnSync('bash', ['-c', command, process.execPath, script], {
       encoding: 'utf8', env: {...process.env, FLOTILLA_CACHE: ''},
@@ -111,9 +111,9 @@ describe('a journal', () => {
   });
 
   it('of a newer kit is refused, with what to do', () => {
-    fs.writeFileSync(file, '{"kind": "people", "schema": 7, "members": []}\n');
-    expect(() => read()).to.throw(/was written by a newer version of the kit \(schema 7, and/);
-    fs.writeFileSync(file, '{"kind": "rooms", "schema": 7}\n');
-    expect(() => read()).to.throw(/newer version of the kit \(schema 7/);
+    fs.writeFileSync(file, '{"kind": "people", "schema": 8, "members": []}\n');
+    expect(() => read()).to.throw(/was written by a newer version of the kit \(schema 8, and/);
+    fs.writeFileSync(file, '{"kind": "rooms", "schema": 8}\n');
+    expect(() => read()).to.throw(/newer version of the kit \(schema 8/);
   });
 });

@@ -1,0 +1,25 @@
+/**
+ * `flotilla course compact`: makes the course's journal as small as it can be.
+ *
+ * Promises: no points move.
+ * Read next: journal/compact.ts.
+ */
+import {leave} from '../../cli/leave';
+import {openCourse} from '../course-folder/course';
+import type {CourseFolder, CourseOption} from '../course-folder/course';
+import {compactJournal} from '../journal/compact';
+import {CourseChange} from './course-reports';
+import {sizesInWords} from './grade-compact';
+
+export async function courseCompactCommand(options: CourseOption): Promise<void> {
+  compactCourse(openCourse(options));
+  await leave(0);
+}
+
+/** @throws CannotWrite, FolderInUse */
+export function compactCourse(course: CourseFolder): void {
+  const change = new CourseChange(course);
+  change.journal.record();
+  const sizes = sizesInWords(compactJournal(change.journal.file));
+  change.finish(change.record(), `The journal had ${sizes}.`);
+}
