@@ -18,6 +18,7 @@ export const part: Part = {
       .map(folder => `harness/instructor/${folder}`),
     ['harness/instructor/similarity'],
     ['harness/instructor/course-folder'],
+    ['harness/instructor/marking'],
     ['harness/instructor'],
   ],
   needs: ['tutor', 'diagnosis'],

@@ -6,6 +6,8 @@
 import {momentInWords} from '../points/lateness';
 import {momentWith, offsetMs} from '../points/calendar';
 import type {Extension} from '../points/policy';
+import {isComment} from '../points/staff-marks';
+import {oneLine} from '../reports/formats/plain-text';
 import {signed} from '../reports/remarks';
 import type {ActLine, AdjustEntry, StudentReference} from '../journal/acts';
 import {studentLabel} from '../points/point-changes';
@@ -22,6 +24,8 @@ export function actInWords(act: ActLine, history: readonly HistoryEntry[] = []):
     case 'regrade': return `Graded lab ${act.labs.join(', ')} again`;
     case 'merge': return 'Merged results';
     case 'adjust': return adjustmentInWords(act.entries);
+    case 'mark':
+      return `Marked lab ${act.lab} from ${act.source}: ${counted(act.entries.length, 'cell')}`;
     case 'extend':
       return `Extended lab ${act.lab} for ${whoInWords(act.who)} ${timeInWords(act.extension)}`;
     case 'forget': return 'Forgot a student';
@@ -56,8 +60,10 @@ function adjustmentInWords(entries: readonly AdjustEntry[]): string {
   const [{who, lab, column, points, reason, replaces}] = entries as [AdjustEntry];
   const part = column ?? `lab ${lab}`;
   if (entries.length > 1) return `Adjusted ${part} for ${counted(entries.length, 'student')}`;
+  const ending = reason === '' ? '' : `: ${oneLine(reason)}`;
+  if (isComment(entries[0]!)) return `Commented on ${part} for ${whoInWords(who)}${ending}`;
   const change = replaces === true ? `to ${points}` : `by ${signed(points)}`;
-  return `Adjusted ${part} for ${whoInWords(who)} ${change}${reason === '' ? '' : `: ${reason}`}`;
+  return `Adjusted ${part} for ${whoInWords(who)} ${change}${ending}`;
 }
 
 function whoInWords(who: StudentReference): string {

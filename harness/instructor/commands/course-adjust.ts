@@ -1,7 +1,7 @@
 /**
  * `flotilla course adjust` and `course extend`: points by hand, and later due dates.
  *
- * Read next: points/personal-acts.ts, which says what they do to a grade.
+ * Read next: points/staff-marks.ts and points/personal-acts.ts, which say what they do to a grade.
  */
 import {leave} from '../../cli/leave';
 import {readStudentTable, studentsInTable} from '../course-folder/class-list';
@@ -25,13 +25,16 @@ import {mayHaveSameName} from '../people/id-history';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import {pointsByStudent, studentLabel} from '../points/point-changes';
+import {cleanStaffText, STAFF_TEXT_LENGTH_MAX} from '../points/staff-text';
+import {makeAdjustEntries} from '../marking/adjust-entries';
+import {TITLES} from '../marking/sheet-cells';
 import {naming} from '../people/who-is-who';
 import {plainKey} from '../reports/formats/name-keys';
 import {UnknownLab} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
 import {actInWords} from './act-words';
 import {notesOnExcess, notesOnUnknownTimes} from './course-notes';
-import {CourseChange} from './course-reports';
+import {CourseChange, reportedCourse} from './course-reports';
 import {wholeLab} from './grade-options';
 import {recordOnce} from './unfinished-acts';
 
@@ -48,7 +51,6 @@ type Target = {readonly lab: number; readonly pointsMax: number} |
   {readonly column: string; readonly pointsMax: number};
 
 const POINTS = /^([+-]?)(\d{1,6}(?:[.,]\d{1,2})?)$/;
-const REASON_LENGTH_MAX = 500;
 const DAYS_MAX = 1000;
 
 export async function courseAdjustCommand(
@@ -62,16 +64,21 @@ export async function courseAdjustCommand(
 /** @throws WrongUse */
 export function adjustPoints(course: CourseFolder, request: AdjustRequest): void {
   const change = new CourseChange(course);
-  const {people} = change.journal.currentGrades();
+  const before = change.journal.currentGrades();
+  const {people} = before;
   const target = targetNamed(request.part, course.policy);
   const lines = /\.csv$/i.test(request.student) ? linesInList(request, people, target)
     : [{...findInClass(people, request.student), points: pointsFrom(request, target)}];
-  const act = newAct({type: 'adjust', entries: lines.map(({who, points}) => ({who, ...points}))});
+  const {entries, warnings} = makeAdjustEntries(lines, before, reportedCourse(course).readFiles);
+  const act = newAct({type: 'adjust', entries});
   const cell = 'lab' in target ? `lab ${target.lab}` : target.column;
   recordOnce(change.journal.file, {
     request: lines.map(({label, points}) => [label, points]),
     addsUp: lines.some(({points}) => points.replaces !== true),
-    record: id => change.record({...act, id}),
+    record(id) {
+      change.record({...act, id});
+      for (const warning of warnings) change.say(warning);
+    },
     finish: () => reportAdjustment(change, act, lines, cell),
   });
 }
@@ -112,7 +119,8 @@ function pointsFrom(
 ): Omit<AdjustEntry, 'who'> {
   const {pointsMax, ...part} = target;
   const [, sign, digits] = POINTS.exec(text.trim().replace('−', '-')) ?? [];
-  if (digits === undefined || sign === '' && 'lab' in target) {
+  const isZero = digits !== undefined && !/[1-9]/.test(digits);
+  if (digits === undefined || sign === '' && 'lab' in target && !isZero) {
     throw new WrongUse(`the points must be written as ${
       'lab' in target ? '+2 or -0.5' : '8, +2 or -0.5'}, not "${text}"`);
   }
@@ -120,12 +128,12 @@ function pointsFrom(
   if (Math.abs(points) > pointsMax) {
     throw new WrongUse(`${text} is more than the ${pointsMax} points that it is worth`);
   }
-  const reason = given.trim().replace(/\s+/g, ' ');
-  if (reason === '' && 'lab' in target || reason.length > REASON_LENGTH_MAX) {
-    throw new WrongUse(`give a reason of at most ${REASON_LENGTH_MAX} characters after the ` +
+  const reason = cleanStaffText(given);
+  if (reason === '' && 'lab' in target || reason.length > STAFF_TEXT_LENGTH_MAX) {
+    throw new WrongUse(`give a reason of at most ${STAFF_TEXT_LENGTH_MAX} characters after the ` +
       'points, such as "oral check". The student will see it');
   }
-  return {...part, points, reason, ...sign === '' ? {replaces: true} : {}};
+  return {...part, points, reason, ...sign === '' && 'column' in target ? {replaces: true} : {}};
 }
 
 function linesInList(
@@ -133,6 +141,9 @@ function linesInList(
 ): readonly (FoundStudent & {readonly points: Omit<AdjustEntry, 'who'>})[] {
   if (extra !== undefined) throw new WrongUse(`${file} has the points: leave out "${extra}"`);
   const table = readStudentTable(file);
+  if (table.columnOf(TITLES.key) >= 0) {
+    throw new WrongUse(`${file} is a marking sheet: give it back with course mark`);
+  }
   const [points, reason] = [table.columnOf('points'), table.columnOf('reason', 'comment')];
   const lines = studentsInTable(table).flatMap(({student, accounts}, row) => {
     const text = table.cell(row, points);

@@ -32,6 +32,7 @@ export function addCourseFolderCommands(program: Command): void {
   addReleaseCommand(course);
   addGradingCommands(course);
   addExamCommand(course);
+  addMarkingCommands(course);
   addCorrectingCommands(course);
   addHistoryCommands(course);
 }
@@ -109,6 +110,22 @@ function addExamCommand(course: Command): void {
       require('./course-exam') as typeof import('./course-exam'), 'courseExamCommand'));
 }
 
+function addMarkingCommands(course: Command): void {
+  addCourseCommand(course, 'sheet')
+    .description('write a lab\'s marking sheet, for marks and comments')
+    .argument('<lab>', 'the lab')
+    .option('--section <name>', 'only the students of this tutor group')
+    .option('--out <file>', 'the sheet\'s file (default: marking/lab-N.csv in the course)')
+    .option('--separator <name>', 'comma or semicolon (default: by this machine\'s language)')
+    .action(lazily(() =>
+      require('./course-sheet') as typeof import('./course-sheet'), 'courseSheetCommand'));
+  addCourseCommand(course, 'mark')
+    .description('record the cells that you have changed in a marking sheet')
+    .argument('<file>', 'the sheet, saved as CSV')
+    .action(lazily(() =>
+      require('./course-mark') as typeof import('./course-mark'), 'courseMarkCommand'));
+}
+
 function addCorrectingCommands(course: Command): void {
   const load = (): typeof import('./course-adjust') =>
     require('./course-adjust') as typeof import('./course-adjust');
@@ -117,7 +134,7 @@ function addCorrectingCommands(course: Command): void {
     .argument('<student>', `${STUDENT}; or a CSV file with id, points and reason`)
     .argument('<lab>', 'a lab, or a column of course.json')
     .argument('[points]', 'a change such as +2 or -0.5; for a column, a value such as 8')
-    .argument('[reason...]', 'the reason, which the student sees')
+    .argument('[reason...]', 'the reason, which the student sees; after 0 points, a comment')
     .action(lazily(load, 'courseAdjustCommand'));
   addCourseCommand(course, 'extend')
     .description('give a student, and their group, more time for a lab')
@@ -143,10 +160,10 @@ function addHistoryCommands(course: Command): void {
     .description('show what is released, due and graded, and what needs attention')
     .action(lazily(status, 'courseStatusCommand'));
   addCourseCommand(course, 'history')
-    .description('list releases, gradings, merges, adjustments and extensions')
+    .description('list releases, gradings, merges, marks, adjustments and extensions')
     .action(lazily(status, 'courseHistoryCommand'));
   addCourseCommand(course, 'undo')
-    .description('undo the last grading, merge, adjustment or extension')
+    .description('undo the last grading, merge, marking, adjustment or extension')
     .argument('[number]', 'the entry of course history to undo (default: the last)')
     .action(lazily(undo, 'courseUndoCommand'));
   addCourseCommand(course, 'forget')

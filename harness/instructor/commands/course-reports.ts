@@ -6,11 +6,13 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {chooseColumn} from '../course-folder/canvas-columns';
+import {chooseColumn, chooseOwnColumn} from '../course-folder/canvas-columns';
 import type {LabColumn} from '../course-folder/canvas-columns';
 import {readStudentTable} from '../course-folder/class-list';
 import type {CourseFolder} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
+import {findDisputedMarks, findMarkingMatters} from '../marking/marking-matters';
+import {columnsOfClass} from '../points/extras';
 import {gradebookPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
 import type {ReportedCourse} from '../reports/formats/report-maker';
@@ -41,8 +43,8 @@ export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
   const {platform = canvas && 'canvas', gradebook} = course.settings;
   const {formats = platform === 'canvas' || platform === 'moodle' ? ['feedback'] : []} =
     course.settings;
-  const chosen = [...chooseColumns(course)].flatMap(([lab, {title}]) =>
-    (title === undefined ? [] : [[String(lab), title] as const]));
+  const chosen = [...chooseColumns(course)].flatMap(([part, {title}]) =>
+    (title === undefined ? [] : [[String(part), title] as const]));
   const columns = [...chosen, ...Object.entries(gradebook?.columns ?? {})]
     .map(([part, title]) => (part === 'total' ? title : `${part}=${title}`));
   return {
@@ -56,8 +58,11 @@ export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
 export function reportedCourse(course: CourseFolder): ReportedCourse {
   return {
     name: course.name,
-    findMatters: grades => [...courseMatters(course, grades), ...notesOnColumns(course, grades)]
-      .map(text => ({text})),
+    findMatters: grades => [
+      ...[...courseMatters(course, grades), ...notesOnColumns(course, grades)]
+        .map(text => ({text})),
+      ...findMarkingMatters(grades),
+    ],
     readFiles: checksum => readKeptFiles(keptFolderBeside(course.resultsFolder), checksum),
   };
 }
@@ -70,25 +75,46 @@ export function canvasGradebook(course: CourseFolder): string | undefined {
   return isFromCanvas ? studentsFile : undefined;
 }
 
-/** Covers the labs for which course.json names no column. */
-function chooseColumns(course: CourseFolder): ReadonlyMap<number, LabColumn> {
+/** Covers the labs and the course's own columns for which course.json names no column. */
+function chooseColumns(course: CourseFolder): ReadonlyMap<number | string, LabColumn> {
   const file = canvasGradebook(course);
   if (file === undefined) return new Map();
   const named = course.settings.gradebook?.columns ?? {};
   const table = file === course.studentsFile ? course.classList().table : readStudentTable(file);
   const isNamed = ({number, name}: Lab): boolean => number in named || name in named;
-  return new Map(allLabs().filter(lab => !isNamed(lab)).map(lab => [lab.number,
-    chooseColumn(table, {...lab, points: worthOf(course.policy, lab)}, Object.values(named))]));
+  const taken = Object.values(named);
+  const chosen = new Map<number | string, LabColumn>();
+  for (const [name, {title = name}] of Object.entries(course.policy.columns ?? {})) {
+    if (name in named) continue;
+    const column = chooseOwnColumn(table, title, taken);
+    chosen.set(name, column);
+    if (column.title !== undefined) taken.push(column.title);
+  }
+  for (const lab of allLabs().filter(candidate => !isNamed(candidate))) {
+    const points = worthOf(course.policy, lab);
+    chosen.set(lab.number, chooseColumn(table, {...lab, points}, taken));
+  }
+  return chosen;
 }
 
 function notesOnColumns(course: CourseFolder, {grades}: ClassGrades): readonly string[] {
   const labs = allLabs()
     .filter(({number}) => grades.some(grade => gradebookPoints(grade, number) !== undefined));
-  if (labs.length > 0 && course.settings.platform === 'canvas' && !canvasGradebook(course)) {
+  const ownColumns = columnsOfClass(grades);
+  const hasPoints = labs.length + ownColumns.length > 0;
+  if (hasPoints && course.settings.platform === 'canvas' && !canvasGradebook(course)) {
     return ['To get canvas.csv, export the gradebook from Canvas and save it as students.csv'];
   }
   const columns = chooseColumns(course);
-  return labs.flatMap(({number: lab}) => {
+  const notesOnOwn = ownColumns.flatMap(({name, title: ownTitle}) => {
+    const {title, candidates} = columns.get(name) ?? {};
+    if (candidates === undefined || title !== undefined) return [];
+    const why = candidates.length === 0 ? 'no free column of the Canvas gradebook has that title'
+      : `its column may be "${candidates.join('" or "')}"`;
+    return `The marks for "${ownTitle}" have no column in canvas.csv, because ${why}: name it in ` +
+      `course.json, as in "gradebook": {"columns": {"${name}": "Its title (905)"}}`;
+  });
+  const notesOnLabs = labs.flatMap(({number: lab}) => {
     const {title, candidates} = columns.get(lab) ?? {};
     if (candidates === undefined || title !== undefined) return [];
     const why = candidates.length === 0 ? `No column of the Canvas gradebook is called "Lab ${lab}"`
@@ -96,6 +122,14 @@ function notesOnColumns(course: CourseFolder, {grades}: ClassGrades): readonly s
     return `${why}: name it in course.json, as in "gradebook": {"columns": {"${lab}": ` +
       '"Its title (901)"}}';
   });
+  return [...notesOnLabs, ...notesOnOwn];
+}
+
+/** Moodle's worksheet belongs to one assignment, so it has no place for a second column. */
+function notesOnWorksheet({grades}: ClassGrades): readonly string[] {
+  return naming(
+    'moodle-worksheet.csv has no column for these marks, so import them from moodle.csv',
+    columnsOfClass(grades).map(({title}) => `"${title}"`));
 }
 
 interface ChangeOptions {
@@ -156,6 +190,10 @@ export class CourseChange {
         'grade: no test runs twice');
     }
     for (const note of notesOnColumns(this.course, grades)) this.say(note);
+    if (upload === 'moodle-worksheet.csv') {
+      for (const note of notesOnWorksheet(grades)) this.say(note);
+    }
+    for (const {text} of findDisputedMarks(grades)) this.say(text);
     const unfinished = [
       ...notesOnUnfinished(grades),
       ...naming('Graded by other tests than the rest (run: course regrade)', grades.others),

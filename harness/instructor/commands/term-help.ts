@@ -13,6 +13,8 @@ const FLAGS_BY_TERM_COMMAND: ReadonlyMap<string, readonly string[]> = new Map([
   ['release', []],
   ['grade', ['--at', '--roster', '--dry-run']],
   ['status', []],
+  ['sheet', ['--section']],
+  ['mark', []],
   ['extend', []],
   ['adjust', []],
   ['withdraw', []],

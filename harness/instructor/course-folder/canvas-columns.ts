@@ -1,10 +1,11 @@
 /**
- * Chooses the column of a Canvas gradebook for each lab that course.json gives none.
+ * Chooses the column of a Canvas gradebook for each lab or own column that course.json gives none.
  *
  * Promises: a lab gets a column only if no other one could be meant.
  * Read next: reports/formats/canvas.ts, which fills them in.
  */
 import type {Table} from '../people/lists/table';
+import {titleKey} from '../people/lists/titles';
 import {assignmentsIn, columnsCalled} from '../reports/formats/canvas';
 import type {Assignment} from '../reports/formats/canvas';
 import type {Lab} from '../../scenario/labs';
@@ -21,8 +22,7 @@ const LAB_NUMBER = /\blab\s*0?(\d+)(?![\w.]\w|\w)/gi;
 export function chooseColumn(
   table: Table, lab: Pick<Lab, 'number' | 'name' | 'title' | 'points'>, taken: readonly string[],
 ): LabColumn {
-  const takenColumns = taken.flatMap(title => columnsCalled(table, title));
-  const free = assignmentsIn(table).filter(({column}) => !takenColumns.includes(column));
+  const free = listFreeAssignments(table, taken);
   const numbered = free.filter(({name}) => labsNamedIn(name).includes(lab.number));
   const [first] = numbered;
   const ownWords = wordsIn(`raft the lab ${lab.number} ${lab.name} ${lab.title}`);
@@ -37,6 +37,20 @@ export function chooseColumn(
     title: candidates.length === 1 && !mayNameTwoLabs ? first?.title : undefined,
     candidates: candidates.map(({title}) => title),
   };
+}
+
+/** A column of the course takes the assignment of the same title, unless that is just "Lab 1". */
+export function chooseOwnColumn(table: Table, title: string, taken: readonly string[]): LabColumn {
+  const candidates = listFreeAssignments(table, taken)
+    .filter(({name}) => titleKey(name) === titleKey(title))
+    .map(assignment => assignment.title);
+  const isSure = candidates.length === 1 && !/^lab\d+$/.test(titleKey(title));
+  return {title: isSure ? candidates[0] : undefined, candidates};
+}
+
+function listFreeAssignments(table: Table, taken: readonly string[]): readonly Assignment[] {
+  const takenColumns = taken.flatMap(title => columnsCalled(table, title));
+  return assignmentsIn(table).filter(({column}) => !takenColumns.includes(column));
 }
 
 function labsNamedIn(name: string): readonly number[] {

@@ -1,5 +1,5 @@
 /**
- * The acts of a term: gradings, merges, points by hand, extensions, and taking one of them back.
+ * The acts of a term: gradings, merges, marks, comments, extensions, and taking one of them back.
  *
  * An act is one line of the journal. The other lines that it writes carry its id. An undo is an
  * act, too: it names the act that it cancels, and readers skip every line of that act.
@@ -25,6 +25,19 @@ export interface ActStamps {
 export interface StudentReference {
   readonly student?: Student;
   readonly submission: string;
+  /** The files of an anonymous submission. They lead to its student once the names are shown. */
+  readonly checksum?: string;
+}
+
+/** Ties one comment of a text to a line of the code that its author saw. */
+export interface CommentAnchor {
+  /** The comment's position among those that `splitComments` finds in the text. */
+  readonly index: number;
+  readonly file: string;
+  readonly line: number;
+  /** The checksum of the submission. */
+  readonly checksum: string;
+  readonly fileDigest: string;
 }
 
 /** Points by hand, for either a lab or one of the course's own columns. */
@@ -33,12 +46,43 @@ export interface Adjustment {
   readonly column?: string;
   readonly points: number;
   readonly reason: string;
+  /** Only an adjustment of 0 has anchors, because its reason is a comment. */
+  readonly anchors?: readonly CommentAnchor[];
 }
 
 export interface AdjustEntry extends Adjustment {
   readonly who: StudentReference;
   /** True if the points replace the column's earlier ones. Otherwise they are added. */
   readonly replaces?: true;
+}
+
+/** A cell that staff fill in. A course's own column belongs to no lab. */
+export type CellName = 'adjustment' | 'reason' | 'comment' | `column:${string}`;
+
+/** The new value of one cell, in the row of either a student or a mistake. */
+export interface MarkEntry {
+  readonly who?: StudentReference;
+  readonly mistake?: string;
+  readonly cell: CellName;
+  /** A text, or a number such as '-0.5'. An empty value clears the cell. */
+  readonly value: string;
+  /** The acts that had set the cell before. Any other one was recorded in another clone. */
+  readonly after?: readonly string[];
+  readonly anchors?: readonly CommentAnchor[];
+}
+
+/** The changed cells of a marking sheet that was given back. */
+export interface Marking {
+  readonly lab: number;
+  /** The name of the file. */
+  readonly source: string;
+  /** The id that the sheet got when it was written. All its copies share it. */
+  readonly sheet: string;
+  /** A hash of the file's path and of the person who gave it back. */
+  readonly location: string;
+  /** Later versions of one file have the same id here. */
+  readonly copy: string;
+  readonly entries: readonly MarkEntry[];
 }
 
 export interface ExtendEntry {
@@ -60,6 +104,7 @@ export type ActDetails =
   | {readonly type: 'regrade'; readonly labs: readonly number[]}
   | {readonly type: 'merge'}
   | {readonly type: 'adjust'; readonly entries: readonly AdjustEntry[]}
+  | ({readonly type: 'mark'} & Marking)
   | ({readonly type: 'extend'} & ExtendEntry)
   | Withdrawal & {readonly type: 'withdraw'; readonly entries: readonly Pick<AdjustEntry, 'who'>[]}
   /** The student whom these acts forgot may come back. */
@@ -77,7 +122,7 @@ export type ActDetails =
 
 export type ActLine = ActDetails & Pick<ActStamps, 'merge'> & {
   readonly kind: 'act';
-  readonly schema: 4 | 5 | 6;
+  readonly schema: 4 | 5 | 6 | 7;
   readonly id: string;
   /** ISO 8601. */
   readonly at: string;
@@ -93,13 +138,14 @@ export type NumberedAct = ActLine & {readonly number: number};
 
 const ID_BYTES = 6;
 /** An older kit would not obey these acts, so it must refuse their journal. */
-const SINCE_SCHEMA_6: readonly ActDetails['type'][] = ['withdraw', 'forget', 'readmit'];
+const SCHEMA_BY_TYPE: Partial<Record<ActDetails['type'], ActLine['schema']>> =
+  {withdraw: 6, forget: 6, readmit: 6, mark: 7};
 
 /** Readers find an act's line by this start, without parsing the other lines. */
 export const ACT_START = Buffer.from('{"kind":"act"');
 
 export function newAct(details: ActDetails): ActLine {
-  const schema = SINCE_SCHEMA_6.includes(details.type) ? 6 : 5;
+  const schema = SCHEMA_BY_TYPE[details.type] ?? 5;
   return {kind: 'act', schema, id: newActId(), at: new Date().toISOString(), ...details};
 }
 
@@ -107,8 +153,13 @@ export function newAct(details: ActDetails): ActLine {
 export function namedStudents(act: ActLine): readonly StudentReference[] {
   if (act.type === 'extend') return [act.who];
   if (act.type === 'forget') return act.kept.map(({who}) => who);
+  if (act.type === 'mark') return act.entries.flatMap(({who}) => who ?? []);
   const entries = act.type === 'adjust' || act.type === 'withdraw' ? act.entries : [];
   return entries.map(({who}) => who);
+}
+
+export function isTextCell(cell: CellName): boolean {
+  return cell === 'comment' || cell === 'reason';
 }
 
 export function newActId(): string {

@@ -4,7 +4,7 @@
  *
  * Promises: what stands is all there: every grading that a lab's newest policy may still choose,
  * and every time at which something was handed in. A journal is replaced only when the new one is
- * on the disk, whole. Afterwards only adjustments, extensions and withdrawals can be undone.
+ * on the disk, whole. Afterwards only marks, extensions and withdrawals can be undone.
  * Read next: hand-ins.ts, which says what is outdated.
  */
 import fs from 'node:fs';
@@ -97,7 +97,8 @@ export function* linesThatStand(
 }
 
 function finalAct({merge: _merge, ...act}: ActLine): ActLine {
-  return ['adjust', 'extend', 'withdraw'].includes(act.type) ? act : {...act, isFinal: true};
+  const staysUndoable = ['adjust', 'mark', 'extend', 'withdraw'].includes(act.type);
+  return staysUndoable ? act : {...act, isFinal: true};
 }
 
 function withoutStamps<Line extends JournalLine>(line: Line): Line {

@@ -85,6 +85,10 @@ export class ForgottenFilter {
       'back in: forget NAME --readmit'];
   }
 
+  filterText(text: string): string {
+    return this.students.reduce((left, student) => student.withoutMentions(left), text);
+  }
+
   filterPolicy(policy: Policy): Policy {
     return this.students.reduce(policyWithout, policy);
   }

@@ -8,6 +8,7 @@ import type {Policy} from '../points/policy';
 import {EXTRAS} from '../points/extras';
 import {stemOf} from '../grader/intake/open-file-tree';
 import {nameKey, plainKey} from '../reports/formats/name-keys';
+import {isTextCell} from '../journal/acts';
 import type {ActLine, StudentReference} from '../journal/acts';
 import {certainKeysOf, isFullName} from './identity-keys';
 import type {People} from './people';
@@ -131,6 +132,13 @@ export function actWithout(
   if (act.type === 'withdraw') {
     const entries = act.entries.filter(({who}) => !isMeant(who));
     return entries.length === 0 ? undefined : {...act, entries};
+  }
+  if (act.type === 'mark') {
+    const entries = act.entries.filter(({who}) => who === undefined || !isMeant(who))
+      .map(entry => (isTextCell(entry.cell)
+        ? {...entry, value: student.withoutMentions(entry.value)} : entry));
+    const source = student.withoutMentions(act.source);
+    return entries.length === 0 ? undefined : {...act, source, entries};
   }
   if (act.type !== 'adjust') return act;
   const entries = act.entries.filter(({who}) => !isMeant(who))

@@ -7,6 +7,7 @@
  * several submissions that a student has in one folder the newest comes last.
  * Read next: register.ts; points/class-grades.ts.
  */
+import {checksumOf} from '../../submission/checksum';
 import {studentsOf} from '../points/grade';
 import type {Student} from '../points/grade';
 import type {StudentReference, Withdrawal} from '../journal/acts';
@@ -96,12 +97,13 @@ export class People {
   }
 
   /** Finds the students whom an act names. */
-  find({student, submission}: StudentReference): readonly Person[] {
+  find({student, submission, checksum}: StudentReference): readonly Person[] {
     if (student !== undefined && certainKeysOf(student).length > 0) {
       return this.register.peopleBehind({submission, students: [student], isAbsent: true});
     }
     const named = [...this.seen.values()].filter(({names}) => names.has(submission))
       .map(({person}) => person);
+    if (named.length === 0 && checksum !== undefined) return this.findRevealed(checksum);
     return named.length < 2 || student?.name === undefined
       ? named : named.filter(person => person.student?.name === student.name);
   }
@@ -129,6 +131,15 @@ export class People {
   withdrawnLabs({people}: Row): readonly number[] {
     const entries = this.withdrawn.filter(({person}) => people.includes(person));
     return [...new Set(entries.map(({lab}) => lab))].sort((a, b) => a - b);
+  }
+
+  /** Finds nobody if students of different submissions have handed in these files. */
+  private findRevealed(checksum: string): readonly Person[] {
+    const groups = [...this.owners]
+      .filter(([{digest}]) => checksumOf(digest) === checksum)
+      .map(([, people]) => people);
+    const everybody = [...new Set(groups.flat())];
+    return groups.some(group => group.length === everybody.length) ? everybody : [];
   }
 
   private findRestoredIds(members: readonly Member[]): People['restoredIds'] {

@@ -34,6 +34,8 @@ import {
 } from './row-grade';
 import type {Class, ClassLab} from './row-grade';
 import {shareOf} from '../grader/shards';
+import {StaffComments} from './staff-comments';
+import {isComment, StaffMarks} from './staff-marks';
 import {StudentRules} from './student-rules';
 import {
   excusedByStudent, policyThatStands, runsWithMembers, wholeRuns,
@@ -63,6 +65,7 @@ export interface ClassGrades {
   isOutdatedAt(ms: number): boolean;
   /** The acts that were not undone. */
   readonly acts: HandIns['acts'];
+  readonly marks: StaffMarks;
   /** The row that one of the grades was made from. */
   rowOf(grade: Grade): Row | undefined;
   /** One of the grades with all there is to know, read from its journal. */
@@ -112,8 +115,7 @@ export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): Class
   const teams = people.rows.filter(({names}) => names.some(name => members.has(name)));
   const of = classOf(runs, {handIns, people, teams});
   const {labs} = of;
-  const rows = teams.flatMap(team => (of.acts.adjustmentsFor(team).length > 0 ||
-    team.students.some(student => of.extras.hasOwnLine(student)) ? splitRow(team) : [team]));
+  const rows = teams.flatMap(team => (needsOwnRows(team, of) ? splitRow(team) : [team]));
   const known = new Map(rows.filter(hasHandIns).map(row => [row.name, row]));
   const rowOf = new Map(rows.map(row => [row.name, row]));
   const unknown = rows.filter(row => !hasHandIns(row));
@@ -126,7 +128,7 @@ export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): Class
     ...nobody.map(row => gradeOfNobody(row, of)),
   ].sort((a, b) => (a.submission < b.submission ? -1 : 1));
   return {
-    run, labs, people, grades, acts: handIns.acts, waiting: of.waiting,
+    run, labs, people, grades, acts: handIns.acts, marks: of.marks, waiting: of.waiting,
     lastDownload: runs.findLast(one => one.members.some(({uploads}) => uploads)),
     rowOf: ({submission}) => rowOf.get(submission),
     isOutdatedAt: ms => grades
@@ -199,7 +201,9 @@ function classOf(runs: readonly RunLine[], {handIns, people, teams}: {
 }): Class {
   const run = runs.at(-1)!;
   const policy = new PolicyNames(teams, people.currentIds).rename(run.policy);
+  const marks = new StaffMarks(handIns.acts, people);
   return {
+    marks, comments: new StaffComments(marks, handIns.home),
     run, labs: labsOf(runs, handIns, run.policy),
     excused: excusedByStudent([...runs, ...handIns.lists], teams),
     rules: new StudentRules(policy, teams), extras: new ExtraResults(policy, teams),
@@ -228,6 +232,14 @@ function gradedFiles(handIns: readonly HandIn[], lab: number): string {
   // A run with a roster and one without it may have graded the same files.
   return [...new Set(handIns.filter(({labs}) => labs.some(one => one.lab === lab))
     .map(handIn => filesOf(handIn, lab)))].sort().join();
+}
+
+/** The members of a group share a row only while nothing is one member's own. */
+function needsOwnRows(team: Row, {marks, comments, extras}: Class): boolean {
+  if (team.people.length < 2) return false;
+  return marks.adjustmentsFor(team).some(adjustment => !isComment(adjustment)) ||
+    !comments.areEqualFor(team.people) ||
+    team.students.some(student => extras.hasOwnLine(student));
 }
 
 function hasHandIns({handIns}: Row): boolean {

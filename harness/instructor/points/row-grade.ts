@@ -24,6 +24,8 @@ import {findRefusals} from './refusals';
 import {sectionsIn} from '../people/sections';
 import {settle} from './settle';
 import type {Settled, Unsettled} from './settle';
+import type {StaffComments} from './staff-comments';
+import type {StaffMarks} from './staff-marks';
 import type {StudentRules} from './student-rules';
 import {versionsOf} from '../journal/versions';
 import type {Version} from '../journal/versions';
@@ -44,6 +46,8 @@ export interface Class {
   readonly rules: StudentRules;
   readonly extras: ExtraResults;
   readonly acts: PersonalActs;
+  readonly marks: StaffMarks;
+  readonly comments: StaffComments;
   /** The labs that were handed in under each submission's name, by anybody. */
   readonly labsByName: ReadonlyMap<string, readonly number[]>;
   readonly waiting: readonly Waiting[];
@@ -182,17 +186,18 @@ function isHandedIn(row: Row, lab: number, {waiting}: Class): boolean {
 }
 
 type LabStandings =
-  Pick<Grade, 'notGraded' | 'missed' | 'overdue' | 'pending' | 'refusals' | 'withdrawn'>;
+  Pick<Grade, 'notGraded' | 'missed' | 'overdue' | 'pending' | 'refusals' | 'withdrawn' | 'comments'>;
 
 function settledFor(
   row: Row, {labs, typeErrors = []}: Partial<Unsettled> & Pick<Unsettled, 'labs'>, of: Class,
 ): Settled & LabStandings {
-  const {run: {policy}, labs: ofClass, excused, extras, acts} = of;
+  const {run: {policy}, labs: ofClass, excused, extras, marks} = of;
   const settled = settle({
     ...dueFor(row, of), typeErrors, isCourse: of.isCourse,
     excused: row.names.map(name => excused.get(name)).find(one => one !== undefined) ?? [],
     labs: labs.filter(([first]) => ofClass.some(({lab}) => lab === first?.found.lab)),
-    answers: extras.of(row.team ?? row, row.students[0]), adjustments: acts.adjustmentsFor(row),
+    answers: extras.of(row.team ?? row, row.students[0]),
+    adjustments: marks.adjustmentsFor(row),
   }, policy);
   const missing = ofClass.filter(({lab}) =>
     settled.excused?.includes(lab) !== true && settled.labs.every(one => one.lab !== lab));
@@ -206,6 +211,7 @@ function settledFor(
   const pending = notGraded
     .filter(lab => isHandedIn(row, lab, of) && refusals.every(refusal => refusal.lab !== lab));
   const withdrawn = of.withdrawnLabs(row);
+  const comments = of.comments.forRow(row, settled.labs);
   // Where nothing was graded, only the class says what there was to earn.
   const unearned = settled.labs.length === 0 ? missing : overdue;
   return {
@@ -215,6 +221,7 @@ function settledFor(
     ...pending.length === 0 ? {} : {pending},
     ...refusals.length === 0 ? {} : {refusals},
     ...withdrawn.length === 0 ? {} : {withdrawn},
+    ...comments.length === 0 ? {} : {comments},
     pointsMost:
       roundPoints(unearned.reduce((sum, lab) => sum + lab.pointsMost, settled.pointsMost)),
   };

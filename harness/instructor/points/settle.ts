@@ -84,7 +84,8 @@ export function settle(unsettled: Unsettled, policy: Policy): Settled {
 function settleByHand(
   all: readonly Adjustment[], excused: readonly number[], policy: Policy,
 ): Pick<Grade, 'columns' | 'adjustments'> {
-  const adjustments = all.flatMap(({lab, points, reason}) =>
+  // An adjustment of 0 is a comment.
+  const adjustments = all.filter(({points}) => points !== 0).flatMap(({lab, points, reason}) =>
     (lab === undefined || excused.includes(lab) || policy.labs[lab]?.points === 0
       ? [] : [{lab, points, reason}]));
   const columns = Object.entries(policy.columns ?? {}).flatMap(([name, column]) => {

@@ -9,9 +9,10 @@
 import {definedFields} from '../../host/json';
 import {gradedExtras} from '../points/extras';
 import {exactPoints, pointsByHand, roundPoints, sumOf} from '../points/grade';
-import type {CappedPart, Grade, LabGrade, ScenarioGrade} from '../points/grade';
+import type {CappedPart, Grade, LabGrade, ScenarioGrade, StaffComment} from '../points/grade';
 import type {Visibility} from '../points/policy';
 import {inSafetyOrder} from '../points/safety';
+import {findMistakes} from './mistakes';
 
 /** What is visible once the course is over: all but what stays hidden. */
 export const IN_THE_END: ReadonlySet<Visibility> =
@@ -29,7 +30,7 @@ const GRADER_FAILED =
  * @param seen the tests that may be seen by now.
  */
 export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_END): Grade {
-  const whole = revealed(grade);
+  const whole = revealed(grade, seen);
   if (whole.labs.every(lab => lab.scenarios.every(one => seen.has(one.visibility)))) return whole;
   const labs = whole.labs.map(lab => seenOf(lab, seen));
   const late = whole.late.map(one => {
@@ -55,14 +56,33 @@ export function releasedOf(grades: readonly Grade[]): readonly Grade[] {
   return grades.filter(({held}) => held === undefined);
 }
 
-/** For a platform that itself holds back what is not visible yet: every test, told as allowed. */
-export function revealed(grade: Grade): Grade {
+/**
+ * For a platform that itself holds back what is not visible yet: every test, told as allowed.
+ *
+ * @param seen the tests that comments may speak of. No platform holds back a comment.
+ */
+export function revealed(whole: Grade, seen: ReadonlySet<Visibility> = AT_ONCE): Grade {
+  const {comments: all = [], ...grade} = whole;
+  const comments = all.filter(comment => mayShowComment(whole, comment, seen));
   let hidden = 0;
   return {
+    ...comments.length === 0 ? {} : {comments},
     ...grade, slips: grade.slips.map(() => GRADER_FAILED),
     labs: grade.labs.map(({pastedCode: _forStaff, ...lab}) => withBroken(lab,
       lab.scenarios.map(one => toldOf(one, one.isHidden ? ++hidden : 0)))),
   };
+}
+
+/** A comment on a mistake names its failure, so the student must be allowed to read one. */
+export function mayShowComment(
+  {labs}: Grade, {lab, mistake}: StaffComment, seen: ReadonlySet<Visibility> = IN_THE_END,
+): boolean {
+  if (mistake === undefined) return true;
+  return labs.filter(graded => graded.lab === lab)
+    .flatMap(findMistakes)
+    .filter(({id}) => id === mistake)
+    .flatMap(({failures}) => failures)
+    .some(({reveal, visibility}) => reveal !== 'nothing' && seen.has(visibility));
 }
 
 /** Names only those broken rules that the scenarios tell of. */

@@ -159,7 +159,7 @@ export function checksumLines({digest, labs}: Pick<Grade, 'digest' | 'labs'>): r
 
 export function adjustmentsInWords({adjustments = []}: Grade): readonly string[] {
   return adjustments.map(({lab, points, reason}) =>
-    `Lab ${lab}: ${signed(points)} from the instructor (${reason}).`);
+    `Lab ${lab}: ${signed(points)} from the instructor${reason === '' ? '' : ` (${reason})`}.`);
 }
 
 export function signed(points: number): string {

@@ -23,6 +23,8 @@ export interface ListForm {
 export interface Row {
   /** Of the file, from 1. */
   readonly line: number;
+  /** The row's number in a spreadsheet, where a cell may hold several lines. */
+  readonly number: number;
   readonly cells: readonly string[];
 }
 
@@ -203,8 +205,8 @@ function rowsOf(text: ListText, delimiter: string): readonly RawRow[] {
   });
   let start = 0;
   let line = 1;
-  return found.filter(isWithRaw).map(({record, raw}) => {
-    const row = {line, start, raw, cells: record.map(cell => text.decode(cell))};
+  return found.filter(isWithRaw).map(({record, raw}, index) => {
+    const row = {line, number: index + 1, start, raw, cells: record.map(cell => text.decode(cell))};
     start += raw.length;
     // The library leaves the second half of a Windows line end to nobody.
     if (raw.endsWith('\r') && units[start] === '\n') start++;

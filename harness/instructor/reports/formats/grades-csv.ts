@@ -51,6 +51,7 @@ function columnsFor(grades: readonly Grade[]): readonly Column[] {
     ...isAdjusted ? BY_HAND : [],
     ...labs.map(({lab}): Column => [`final lab ${lab}`, grade => settledPoints(grade, lab)]),
     ...grades.some(({refusals}) => refusals !== undefined) ? [REFUSALS] : [],
+    ...grades.some(({comments}) => comments !== undefined) ? [COMMENTS] : [],
   ];
 }
 
@@ -95,6 +96,12 @@ const BY_HAND: readonly Column[] = [
 
 const REFUSALS: Column = ['refusals', grade => refusalSentences(grade).join(' ')];
 
+const COMMENTS: Column = ['comments', ({comments = []}) =>
+  comments.map(({lab, text}) => `Lab ${lab}: ${text}`).join(' ')];
+
+/** Excel cuts a cell off at 32,767 characters. */
+const CELL_LENGTH_MAX = 32_000;
+
 function csvOf(grades: readonly Grade[]): string {
   const columns = columnsFor(grades);
   const pages = fileNamesOf(grades.map(({submission}) => submission));
@@ -103,8 +110,9 @@ function csvOf(grades: readonly Grade[]): string {
       if (grade.held !== undefined && evenIfHeld === undefined) return '';
       return cell(grade, {student, page: `${pages[n]}.html`}) ?? '';
     })));
-  return stringify([columns.map(([title]) => title), ...rows]
-    .map(row => row.map(cell => (typeof cell === 'string' ? plainCell(cell) : cell))));
+  const protect = (cell: string | number): string | number =>
+    (typeof cell === 'string' ? plainCell(cell, CELL_LENGTH_MAX) : cell);
+  return stringify([columns.map(([title]) => title), ...rows].map(row => row.map(protect)));
 }
 
 /** Every lab that somebody was graded on. */

@@ -4,10 +4,12 @@
  * Promises: plain text of bounded length; tells every point that was given or taken off, and why.
  * Read next: groups.ts.
  */
+import {groupedBy} from '../../../system/grouped-by';
 import {alignColumns, counted} from '../../../world/text-layout';
 import {gradedExtras} from '../../points/extras';
 import type {Grade, LabGrade, Lateness} from '../../points/grade';
 import {datesInWords, daysInWords} from '../../points/lateness';
+import {STAFF_TEXT_LENGTH_MAX} from '../../points/staff-text';
 import {
   CLAIM_LENGTH_MAX, adjustmentsInWords, checksumLines, findWorstProblem, remarksOn, suspectLabel,
   unfinishedLines,
@@ -26,7 +28,8 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
   if (refused !== undefined) {
     return withOverride(grade, showsTotal, [
       `Nothing was graded: ${oneLine(refused)}.`,
-      ...adjustmentsInWords(grade).map(line => oneLine(line)),
+      ...adjustmentsInWords(grade).map(paragraph),
+      ...commentLines(grade),
     ]);
   }
   return withOverride(grade, showsTotal, [
@@ -36,6 +39,7 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
     ...whereToBegin(grade),
     ...override === undefined ? penalties(grade) : [],
     ...showsTotal ? remarks(grade) : [],
+    ...commentLines(grade),
     ...typeErrorLines(grade),
     ...listed('Files that are not part of the skeleton, and were not used:', passedOver),
     ...listed('Errors of the grader itself (tell your instructor; they should cost you no points):',
@@ -57,7 +61,7 @@ function pointsByLab(grade: Grade): readonly string[] {
   const rows = [...grade.labs.map(lab => [
     `Lab ${lab.lab}`, oneLine(lab.title, 60), `${lab.points} of ${lab.pointsMost}`, countedRun(lab),
   ]), ...gradedExtras(grade).map(({heading, title, points, pointsMost, result}) =>
-    [heading, title.toLowerCase(), `${points} of ${pointsMost}`, result])];
+    [heading, title.toLowerCase(), `${points} of ${pointsMost}`, paragraph(result)])];
   return [
     `${grade.total} of ${grade.pointsMost} points`, '',
     ...alignColumns(rows, ['left', 'left', 'right', 'left']),
@@ -102,8 +106,18 @@ function penalties({late, typePenalty, typeErrors}: Grade): readonly string[] {
 }
 
 function remarks(grade: Grade): readonly string[] {
-  const lines = remarksOn(grade).map(line => oneLine(line));
+  const lines = remarksOn(grade).map(paragraph);
   return lines.length === 0 ? [] : ['', ...lines];
+}
+
+function commentLines({comments = []}: Grade): readonly string[] {
+  return [...groupedBy(comments, ({lab}) => String(lab))].flatMap(([lab, own]) =>
+    ['', `Comments from the staff on lab ${lab}:`, ...own.map(({text}) => `  ${paragraph(text)}`)]);
+}
+
+/** The indent keeps a further line of somebody's text from passing for a line of the summary. */
+function paragraph(text: string): string {
+  return plainText(text, 2 * STAFF_TEXT_LENGTH_MAX).replace(/\n(?=.)/g, '\n    ');
 }
 
 export function lateLine(late: Lateness): string {

@@ -1,0 +1,104 @@
+/**
+ * Checks the changed cells of a marking sheet, and makes the entries of their act.
+ *
+ * Promises: one wrong cell refuses the whole sheet, so nothing is half recorded.
+ * Read next: commands/course-mark.ts; points/staff-marks.ts, which reads the entries.
+ */
+import type {GradedTexts} from '../../submission/checksum';
+import {WrongUse} from '../../system/wrong-use';
+import {counted} from '../../world/text-layout';
+import {isTextCell} from '../journal/acts';
+import type {MarkEntry} from '../journal/acts';
+import type {ClassGrades} from '../points/class-grades';
+import {findNamedLines, STAFF_TEXT_LENGTH_MAX} from '../points/staff-text';
+import {oneLine} from '../reports/formats/plain-text';
+import {anchorComments} from './comment-anchors';
+import {describeSubject} from './marking-words';
+import type {GivenSheet, SheetCell} from './read-sheet';
+import {isFormulaError} from './sheet-cells';
+import {countingChecksum, referToStudent} from './sheet-students';
+
+export interface EntrySource {
+  readonly sheet: GivenSheet;
+  readonly grades: ClassGrades;
+  /** The points that the lab is worth. */
+  readonly pointsMax: number;
+  readFiles(checksum: string): GradedTexts | undefined;
+}
+
+export interface MarkEntries {
+  readonly entries: readonly MarkEntry[];
+  readonly warnings: readonly string[];
+}
+
+/** @throws WrongUse */
+export function makeEntries(changed: readonly SheetCell[], source: EntrySource): MarkEntries {
+  refuseWrongCells(changed, source);
+  const made = changed.map(cell => makeEntry(cell, source));
+  return {entries: made.map(({entry}) => entry), warnings: made.flatMap(({warnings}) => warnings)};
+}
+
+function refuseWrongCells(cells: readonly SheetCell[], source: EntrySource): void {
+  const wrong = cells.filter(cell => findFault(cell, source.pointsMax) !== undefined);
+  const [first, ...others] = wrong;
+  if (first === undefined) return;
+  const rows = [...new Set(others.map(({row}) => row))];
+  const more = others.length === 0 ? ''
+    : `, and there is something wrong in ${counted(others.length, 'more cell')} (row ${
+      oneLine(rows.join(', '), 80)})`;
+  throw new WrongUse(`${source.sheet.file}, row ${first.row} (${
+    describeSubject(source.grades, first.subject)}), column "${first.column.title}": ${
+    findFault(first, source.pointsMax)}. Nothing was recorded${more}`);
+}
+
+function findFault({subject, cell, value, column}: SheetCell, labMax: number): string | undefined {
+  if (value === '') return undefined;
+  if (typeof subject === 'string' && cell !== 'comment') {
+    return 'a mistake takes only a comment, and points go into the students\' rows';
+  }
+  if (isTextCell(cell)) return findTextFault(value);
+  const points = Number(value);
+  if (!Number.isFinite(points) || String(points) !== value) {
+    return `"${oneLine(value, 40)}" is not a number`;
+  }
+  const {pointsMax = labMax} = column;
+  if (points < 0 && cell !== 'adjustment') return `${value} is below 0`;
+  if (Math.abs(points) <= pointsMax) return undefined;
+  return `${value} is more than the ${pointsMax} points that it is worth`;
+}
+
+function findTextFault(text: string): string | undefined {
+  if (isFormulaError(text)) {
+    return `the spreadsheet took the text for a formula, and saved ${text}. Type it again, with ` +
+      'an apostrophe in front';
+  }
+  if (text.length <= STAFF_TEXT_LENGTH_MAX) return undefined;
+  return `the text has ${text.length} characters, and the limit is ${STAFF_TEXT_LENGTH_MAX}`;
+}
+
+function makeEntry(changed: SheetCell, {sheet, grades, readFiles}: EntrySource): {
+  readonly entry: MarkEntry; readonly warnings: readonly string[];
+} {
+  const {subject, lab, cell, value, key, row} = changed;
+  const history = grades.marks.history(changed);
+  const after = history.map(({act}) => act.id);
+  const stated = {cell, value, ...after.length === 0 ? {} : {after}};
+  const warn = (text: string): string =>
+    `Row ${row} (${describeSubject(grades, subject)}): ${text}.`;
+  if (typeof subject === 'string') {
+    const warnings = findNamedLines(value).length === 0 ? []
+      : [warn('a comment on a mistake stands at no line, because everybody\'s code differs')];
+    return {entry: {mistake: subject, ...stated}, warnings};
+  }
+  const student = sheet.subjects.studentByPerson.get(subject)!;
+  const entry = {who: referToStudent(student, lab), ...stated};
+  if (cell !== 'comment') return {entry, warnings: []};
+
+  const currentChecksum = countingChecksum(student.grade, lab);
+  const code = {checksum: key.checksum || currentChecksum, currentChecksum, readFiles};
+  const {anchors, warnings} = anchorComments(value, code, history.at(-1));
+  return {
+    entry: anchors.length === 0 ? entry : {...entry, anchors},
+    warnings: warnings.map(text => warn(`${text}. The comment is shown, but not at that line`)),
+  };
+}

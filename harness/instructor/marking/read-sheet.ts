@@ -1,0 +1,173 @@
+/**
+ * Reads a marking sheet as a spreadsheet has saved it.
+ *
+ * Promises: the order of rows and columns does not matter. A row or a column that is gone says
+ * nothing about its cells. Anything that is filled in and not read is listed.
+ * Read next: sheet-changes.ts, which finds the cells that have changed.
+ */
+import {WrongUse} from '../../system/wrong-use';
+import {isTextCell} from '../journal/acts';
+import {readGivenFile} from '../people/lists/given-file';
+import {Table} from '../people/lists/table';
+import type {ClassGrades} from '../points/class-grades';
+import type {CellAddress} from '../points/staff-marks';
+import {oneLine} from '../reports/formats/plain-text';
+import {describeSubject} from './marking-words';
+import {KEY_VERSION, parseRowKey, wasWritten} from './row-key';
+import type {RowKey} from './row-key';
+import {RowSubjects} from './row-subjects';
+import type {VisibleNames} from './row-subjects';
+import {headerKey, listOpenColumns, readNumber, readText, TITLES} from './sheet-cells';
+import type {OpenColumn} from './sheet-cells';
+
+export interface SheetCell extends CellAddress {
+  readonly value: string;
+  readonly column: OpenColumn;
+  readonly key: RowKey;
+  /** The row's number, as a spreadsheet shows it. */
+  readonly row: number;
+}
+
+export interface GivenSheet {
+  readonly file: string;
+  readonly lab: number;
+  readonly sheet: string;
+  readonly cells: readonly SheetCell[];
+  readonly subjects: RowSubjects;
+  /** These lines say how the file was decoded. */
+  readonly notes: readonly string[];
+  /** Each line names something that is filled in, and that no act will record. */
+  readonly unread: readonly string[];
+}
+
+/** @throws WrongUse, ListMistake */
+export function readSheet(file: string, grades: ClassGrades): GivenSheet {
+  const isKeyTitle = (title: string): boolean => headerKey(title) === headerKey(TITLES.key);
+  const table = Table.read(readGivenFile(file, 'list'),
+    {what: file, isHeader: titles => titles.some(isKeyTitle)});
+  if (!table.header.some(isKeyTitle)) {
+    throw new WrongUse(`${file} has no column "${TITLES.key}", so it is not a whole marking ` +
+      'sheet: course sheet writes one, and course adjust reads a plain list of points');
+  }
+  return new SheetReader(file, table, grades).read();
+}
+
+class SheetReader {
+  private readonly headerKeys: readonly string[];
+  private readonly columns: readonly OpenColumn[];
+  private readonly unread: string[] = [];
+
+  constructor(
+    private readonly file: string, private readonly table: Table,
+    private readonly grades: ClassGrades,
+  ) {
+    this.headerKeys = table.header.map(headerKey);
+    this.columns = listOpenColumns(grades.run.policy)
+      .filter(({title}) => this.position(title) >= 0);
+  }
+
+  read(): GivenSheet {
+    const {file, table, unread} = this;
+    this.checkColumns();
+    const keys = table.rows.map((_, index) => this.readKey(index));
+    const {lab, sheet} = this.findOnlySheet(keys);
+    const subjects = new RowSubjects(this.grades, {lab, sheet});
+    const blank = {lab, sheet, subject: '', checksum: '', hashByCell: new Map(), disputed: []};
+    const cells = keys.flatMap((key, index) => this.readRow(index, key ?? blank, subjects));
+    return {file, lab, sheet, cells, subjects, notes: table.notes, unread};
+  }
+
+  private position(title: string): number {
+    return this.headerKeys.indexOf(headerKey(title));
+  }
+
+  private checkColumns(): void {
+    const {file, table, headerKeys} = this;
+    const openTitles = this.columns.map(({title}) => title);
+    for (const title of [...openTitles, TITLES.key]) {
+      if (headerKeys.lastIndexOf(headerKey(title)) === this.position(title)) continue;
+      throw new WrongUse(`${file} has two columns "${title}": delete or rename one`);
+    }
+    const known = [...openTitles, ...Object.values(TITLES)].map(headerKey);
+    const width = table.rows.reduce((most, {cells}) => Math.max(most, cells.length), 0);
+    for (let position = 0; position < width; position++) {
+      if (known.includes(headerKeys[position] ?? '')) continue;
+      if (table.rows.every((_, index) => table.cell(index, position) === '')) continue;
+      const title = oneLine(table.header[position] ?? '');
+      const name = title === '' ? `column ${position + 1}` : `the column "${title}"`;
+      this.unread.push(`${name} is not one of the sheet's, or of course.json`);
+    }
+  }
+
+  private readKey(index: number): RowKey | undefined {
+    const text = this.table.cell(index, this.position(TITLES.key));
+    const key = parseRowKey(text);
+    if (key !== undefined || text === '') return key;
+    const version = Number(/^v(\d+)\//.exec(text)?.[1]);
+    if (version > KEY_VERSION) {
+      throw new WrongUse(`${this.file} was written by a newer version of the kit: use that here`);
+    }
+    // A spreadsheet's row of sums may have a number here.
+    if (Number.isFinite(Number(text))) return undefined;
+    throw new WrongUse(`${this.place(index)}: its key has been changed. Put it back, or empty it`);
+  }
+
+  private findOnlySheet(keys: readonly (RowKey | undefined)[]): RowKey {
+    const first = keys.find(key => key !== undefined);
+    if (first === undefined) throw new WrongUse(`${this.file} has no row with a key`);
+    const stranger = keys.findIndex(key => key !== undefined && key.sheet !== first.sheet);
+    if (stranger < 0) return first;
+    throw new WrongUse(`${this.place(stranger)} comes from another sheet: give back each sheet ` +
+      'as a file of its own');
+  }
+
+  /** @param key has no subject if the row was added by hand. */
+  private readRow(index: number, key: RowKey, subjects: RowSubjects): readonly SheetCell[] {
+    const visible = this.readNames(index);
+    const row = this.table.rows[index]!.number;
+    const cells = this.columns.map(column =>
+      ({cell: column.cell, value: this.readValue(index, column), column, key, row, lab: key.lab}));
+    const isAdded = key.subject === '';
+    const owners = isAdded ? subjects.findByNames(visible) : subjects.findByKey(key, visible);
+    const shown = oneLine(visible.name || visible.id || visible.submission);
+    if (owners.length === 0 && cells.some(({cell, value}) => !wasWritten(key, cell, value))) {
+      this.unread.push(`row ${row} ("${shown}") fits no student of the class`);
+    }
+    for (const owner of isAdded ? [] : owners) {
+      if (!subjects.showsAnother(owner, visible)) continue;
+      throw new WrongUse(`${this.place(index)} shows "${shown}", but has the key of ` +
+        `${describeSubject(this.grades, owner)}. Sort or copy only whole rows`);
+    }
+    if (!isAdded) this.checkTestPoints(index, key);
+    return owners.flatMap(subject => cells.map(cell => ({...cell, subject})));
+  }
+
+  private checkTestPoints(index: number, key: RowKey): void {
+    const position = this.position(TITLES.tests);
+    if (position < 0 || wasWritten(key, 'tests', readNumber(this.table.cell(index, position)))) {
+      return;
+    }
+    this.unread.push(`row ${this.table.rows[index]!.number} has other points under "tests", but ` +
+      'only "adjustment" changes a lab\'s points');
+  }
+
+  private readNames(index: number): VisibleNames {
+    const {table} = this;
+    return {
+      id: table.idCell(index, this.position(TITLES.id)),
+      name: readText(table.cell(index, this.position(TITLES.name))),
+      submission: table.idCell(index, this.position(TITLES.submission)),
+    };
+  }
+
+  private readValue(index: number, {cell, title}: OpenColumn): string {
+    const text = this.table.cell(index, this.position(title));
+    if (isTextCell(cell)) return readText(text);
+    const number = readNumber(text);
+    return cell === 'adjustment' && number === '0' ? '' : number;
+  }
+
+  private place(index: number): string {
+    return `${this.file}, row ${this.table.rows[index]!.number}`;
+  }
+}

@@ -1,0 +1,189 @@
+/**
+ * Makes the text of a lab's marking sheet: a row for each mistake, and then one for each student.
+ *
+ * Promises: the open cells hold today's values. The text is UTF-8 with a byte order mark, because
+ * Excel needs that to read it as such.
+ * Read next: row-key.ts; read-sheet.ts.
+ */
+import {stringify} from 'csv-stringify/sync';
+import {WrongUse} from '../../system/wrong-use';
+import {isTextCell} from '../journal/acts';
+import {listedSections} from '../people/listed-sections';
+import {nameList} from '../people/name-list';
+import type {ClassGrades} from '../points/class-grades';
+import {earnedPoints} from '../points/grade';
+import type {Grade} from '../points/grade';
+import type {Subject} from '../points/staff-marks';
+import {plainKey} from '../reports/formats/name-keys';
+import {oneLine} from '../reports/formats/plain-text';
+import {countStudents, labState} from '../reports/lab-states';
+import {findMistakes, rankClassMistakes} from '../reports/mistakes';
+import {quoteVersion} from './marking-words';
+import {formatRowKey, hashCell, subjectToken} from './row-key';
+import {listOpenColumns, protectText, TITLES, titleWithMaximum} from './sheet-cells';
+import type {OpenColumn} from './sheet-cells';
+import {countingChecksum, listIdentities, listSheetStudents} from './sheet-students';
+import type {SheetStudent} from './sheet-students';
+
+export interface SheetPlan {
+  readonly lab: number;
+  readonly pointsMax: number;
+  /** A new id for this sheet. */
+  readonly sheet: string;
+  readonly section?: string | undefined;
+  /** With semicolons, numbers get decimal commas. */
+  readonly separator: ',' | ';';
+}
+
+export interface WrittenSheet {
+  readonly text: string;
+  readonly mistakeCount: number;
+  readonly studentCount: number;
+}
+
+type Cell = string | number | undefined;
+type ContextColumn = Exclude<keyof typeof TITLES, 'key'>;
+
+interface SheetRow {
+  readonly subject: Subject;
+  readonly token: string;
+  readonly checksum: string;
+  readonly context: Partial<Record<ContextColumn, Cell>>;
+}
+
+const CONTEXT_COLUMNS: readonly ContextColumn[] =
+  ['kind', 'id', 'name', 'section', 'submission', 'madeBy', 'tests', 'problem', 'dispute'];
+
+/** @throws WrongUse */
+export function makeSheet(grades: ClassGrades, plan: SheetPlan): WrittenSheet {
+  const columns = listOpenColumns(grades.run.policy);
+  const mistakes = makeMistakeRows(grades, plan);
+  const titleById = new Map(mistakes.map(({subject, context}) => [subject, context.name]));
+  const students = chooseStudents(grades, plan.section)
+    .map(student => makeStudentRow(student, plan, titleById));
+  const rows = [...mistakes, ...students].map(row => fillRow(row, {grades, plan, columns}));
+  const shown = CONTEXT_COLUMNS.filter(column => column === 'id' || column === 'name' ||
+    rows.some(({context}) => context[column] !== undefined));
+  const header = [
+    ...shown.map(column =>
+      titleWithMaximum(TITLES[column], column === 'tests' ? plan.pointsMax : undefined)),
+    ...columns.map(({title, pointsMax}) => titleWithMaximum(oneLine(title), pointsMax)),
+    TITLES.key,
+  ];
+  const lines = rows.map(({context, cells}) => [...shown.map(column => context[column]), ...cells]);
+  return {
+    text: formatCsv([header, ...lines], plan),
+    mistakeCount: mistakes.length,
+    studentCount: students.length,
+  };
+}
+
+function formatCsv(lines: readonly (readonly Cell[])[], {separator}: SheetPlan): string {
+  const decimalMark = separator === ';' ? ',' : '.';
+  return stringify([...lines], {
+    bom: true,
+    delimiter: separator,
+    record_delimiter: 'windows',
+    // LibreOffice splits an unquoted cell at commas and semicolons alike.
+    quoted_match: /[,;\n]/,
+    cast: {string: protectText, number: value => String(value).replace('.', decimalMark)},
+  });
+}
+
+function makeMistakeRows(grades: ClassGrades, {lab, sheet}: SheetPlan): readonly SheetRow[] {
+  const made = rankClassMistakes(grades.grades, lab)
+    .map(({id, title, grades: own}) => ({id, title, count: countStudents(own)}));
+  const answered = grades.marks.mistakeComments()
+    .filter(comment => comment.lab === lab && made.every(({id}) => id !== comment.subject))
+    .map(({subject}) => ({id: subject as string, title: 'nobody makes it any more', count: 0}));
+  return [...made, ...answered].map(({id, title, count}) => ({
+    subject: id,
+    token: subjectToken('mistake', sheet, id),
+    checksum: '',
+    context: {kind: 'mistake', id, name: oneLine(title), madeBy: count},
+  }));
+}
+
+/** Sorts by tutor group, and keeps the members of a submission together. @throws WrongUse */
+function chooseStudents(grades: ClassGrades, section: string | undefined): readonly SheetStudent[] {
+  const sortKey = ({person, names}: SheetStudent): string =>
+    `${person.student?.section ?? ''}\n${names[0]}`;
+  const {compare} = new Intl.Collator('en', {numeric: true});
+  const all = listSheetStudents(grades).toSorted((a, b) => compare(sortKey(a), sortKey(b)));
+  if (section === undefined) return all;
+  const sectionsOf = ({person}: SheetStudent): readonly string[] =>
+    listedSections(person.student ?? {});
+  const chosen = all
+    .filter(student => sectionsOf(student).map(plainKey).includes(plainKey(section)));
+  if (chosen.length > 0) return chosen;
+  const known = [...new Set(all.flatMap(sectionsOf))];
+  const advice = known.length === 0 ? 'students.csv has no column "section"'
+    : `there are ${nameList(known)}`;
+  throw new WrongUse(`no student is in the tutor group "${section}": ${advice}`);
+}
+
+function makeStudentRow(
+  student: SheetStudent, {lab, sheet}: SheetPlan, titleById: ReadonlyMap<Subject, Cell>,
+): SheetRow {
+  const {person, grade, names} = student;
+  const {id, email, name, section} = person.student ?? {};
+  return {
+    subject: person,
+    token: subjectToken('student', sheet, listIdentities(student)[0]!),
+    checksum: countingChecksum(grade, lab),
+    context: {
+      kind: 'student',
+      id: id ?? email,
+      name,
+      section,
+      submission: names[0],
+      tests: earnedPoints(grade, lab),
+      problem: describeFirstProblem(grade, lab, titleById),
+    },
+  };
+}
+
+function describeFirstProblem(
+  grade: Grade, lab: number, titleById: ReadonlyMap<Subject, Cell>,
+): Cell {
+  const graded = grade.labs.find(own => own.lab === lab);
+  if (graded === undefined) return labState(grade, lab);
+  const [worst] = findMistakes(graded);
+  if (worst !== undefined) return titleById.get(worst.id);
+  const isUnwritten = graded.scenarios.some(({verdict}) => verdict === 'not written');
+  return isUnwritten ? 'parts are not written yet' : '';
+}
+
+interface Filling {
+  readonly grades: ClassGrades;
+  readonly plan: SheetPlan;
+  readonly columns: readonly OpenColumn[];
+}
+
+interface FilledRow extends Pick<SheetRow, 'context'> {
+  /** The open cells, and then the key. */
+  readonly cells: readonly Cell[];
+}
+
+function fillRow(row: SheetRow, {grades: {marks}, plan, columns}: Filling): FilledRow {
+  const {subject, token, checksum, context} = row;
+  const {lab, sheet} = plan;
+  const hashByCell = new Map([['tests', hashCell(String(context.tests ?? ''))]]);
+  const cells: Cell[] = [];
+  const disputed: string[] = [];
+  const rivals: string[] = [];
+  for (const {cell, title} of columns) {
+    const value = marks.value({subject, lab, cell});
+    hashByCell.set(cell, hashCell(value));
+    cells.push(isTextCell(cell) || value === '' ? value : Number(value));
+    const dispute = marks.dispute({subject, lab, cell});
+    if (dispute === undefined) continue;
+    disputed.push(cell);
+    rivals.push(`${title} was also set to ${quoteVersion(dispute.replaced, Infinity)}`);
+  }
+  const key = formatRowKey({lab, sheet, subject: token, checksum, hashByCell, disputed});
+  return {
+    context: rivals.length === 0 ? context : {...context, dispute: rivals.join('\n')},
+    cells: [...cells, key],
+  };
+}

@@ -1,0 +1,104 @@
+/**
+ * The comments of a grade: the student's own, and those on the mistakes that the student has made.
+ *
+ * Promises: a comment has a place only while the file that counts is the one that its author saw.
+ * The result is for staff. reports/feedback.ts removes what a student may not see.
+ * Read next: staff-marks.ts, which has the texts; marking/comment-anchors.ts.
+ */
+import crypto from 'node:crypto';
+import type {GradedTexts} from '../../submission/checksum';
+import type {CommentAnchor} from '../journal/acts';
+import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
+import type {Row} from '../people/people';
+import type {Person} from '../people/register';
+import {findMistakes} from '../reports/mistakes';
+import type {LabGrade, StaffComment} from './grade';
+import {isComment} from './staff-marks';
+import type {CellVersion, StaffMarks} from './staff-marks';
+import {splitComments} from './staff-text';
+
+interface OwnText {
+  readonly lab: number;
+  readonly text: string;
+  readonly anchors: readonly CommentAnchor[];
+}
+
+export function digestOfFile(bytes: Buffer): string {
+  return crypto.hash('sha256', bytes).slice(0, 12);
+}
+
+export class StaffComments {
+  private readonly onMistakes: readonly CellVersion[];
+  private readonly digestsByChecksum = new Map<string, ReadonlyMap<string, string>>();
+
+  /** @param resultsFolder leads to the kept files, which only a new submission makes necessary. */
+  constructor(
+    private readonly marks: StaffMarks, private readonly resultsFolder: string | undefined,
+  ) {
+    this.onMistakes = marks.mistakeComments();
+  }
+
+  /** The members of a shared row have equal comments, so the first one stands for all. */
+  forRow({people: [person]}: Row, labs: readonly LabGrade[]): readonly StaffComment[] {
+    const own = person === undefined ? [] : this.ownTexts(person);
+    const comments = [
+      ...own.flatMap(text => this.placeComments(text, labs)),
+      ...labs.flatMap(lab => this.answerMistakes(lab)),
+    ];
+    const distinct = new Map(comments.map(comment => [JSON.stringify(comment), comment]));
+    return [...distinct.values()].sort((a, b) => a.lab - b.lab);
+  }
+
+  areEqualFor(people: readonly Person[]): boolean {
+    return new Set(people.map(person => JSON.stringify(this.ownTexts(person)))).size <= 1;
+  }
+
+  private ownTexts(person: Person): readonly OwnText[] {
+    const cells = this.marks.commentCells(person)
+      .map(({lab, value, anchors = []}) => ({lab, text: value, anchors}));
+    // A sheet may give a reason and no points.
+    const reasons = this.marks.adjustmentsFor({people: [person]})
+      .filter(isComment)
+      .map(({lab, reason}) => ({lab: lab!, text: reason, anchors: []}));
+    return [...cells, ...reasons].sort((a, b) => a.lab - b.lab);
+  }
+
+  private placeComments(own: OwnText, labs: readonly LabGrade[]): readonly StaffComment[] {
+    const {lab, anchors} = own;
+    const checksum = labs.find(graded => graded.lab === lab)?.checksum;
+    return splitComments(own.text).map((text, position) => {
+      const anchor = anchors.find(({index}) => index === position);
+      if (anchor === undefined || !this.holds(anchor, checksum)) return {lab, text};
+      return {lab, text, place: {file: anchor.file, line: anchor.line}};
+    });
+  }
+
+  private holds(anchor: CommentAnchor, checksum: string | undefined): boolean {
+    if (checksum === undefined) return false;
+    if (checksum === anchor.checksum) return true;
+    return this.readDigests(checksum).get(anchor.file) === anchor.fileDigest;
+  }
+
+  private readDigests(checksum: string): ReadonlyMap<string, string> {
+    let digests = this.digestsByChecksum.get(checksum);
+    if (digests === undefined) {
+      const files = [...this.readFiles(checksum) ?? []];
+      digests = new Map(files.map(([name, bytes]) => [name, digestOfFile(bytes)]));
+      this.digestsByChecksum.set(checksum, digests);
+    }
+    return digests;
+  }
+
+  private readFiles(checksum: string): GradedTexts | undefined {
+    if (this.resultsFolder === undefined) return undefined;
+    return readKeptFiles(keptFolderBeside(this.resultsFolder), checksum);
+  }
+
+  private answerMistakes(graded: LabGrade): readonly StaffComment[] {
+    const cells = this.onMistakes.filter(({lab}) => lab === graded.lab);
+    if (cells.length === 0) return [];
+    return findMistakes(graded).flatMap(({id}) => cells
+      .filter(({subject}) => subject === id)
+      .map(({lab, value}) => ({lab, text: value, mistake: id})));
+  }
+}
