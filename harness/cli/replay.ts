@@ -6,12 +6,13 @@
  * Read next: runner/replayed-run.ts; scenario/token.ts.
  */
 import {Watchdog} from '../host/watchdog';
+import {isInCourse} from '../scenario/course-tests';
 import {findLab} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
 import {shellWord} from '../system/shell-option';
 import {WrongUse} from '../system/wrong-use';
 import {refuseAbsentLabs} from './absent-labs';
-import {leave} from './leave';
+import {leave, print} from './leave';
 import {hostFor} from '../runner/lab-run';
 import {printReplay, readReplay} from '../runner/replayed-run';
 import type {ReplayOptions} from '../runner/replayed-run';
@@ -32,5 +33,9 @@ export async function replayCommand(text: string, options: ReplayOptions): Promi
   const host = await hostFor(subject, watchdog);
   const {result} = await printReplay(replay, {subject, host, watchdog}, options)
     .finally(() => host.close());
+  if (subject.name === 'reference' && options.subject === undefined && isInCourse()) {
+    print('', 'This ran the reference solution, and no student\'s code. For a student\'s, run:',
+      `npx flotilla course replay STUDENT ${shellWord(text)}`);
+  }
   await leave(result.verdict === 'passed' ? 0 : 1);
 }

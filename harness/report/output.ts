@@ -21,7 +21,13 @@ export interface DrawnRun extends TracePageOptions {
   readonly token?: string;
 }
 
-export interface Output {
+export interface TraceFiles {
+  /** Returns the file's path as a report shows it, or null if it could not be written. */
+  keepTrace(name: string, text: string): string | null;
+  keepPicture(name: string, run: DrawnRun): string | null;
+}
+
+export interface Output extends TraceFiles {
   /** The folder that has traces/. */
   readonly folder: string;
   look(asked: {readonly plain?: boolean}): Look;
@@ -29,9 +35,6 @@ export interface Output {
   /** Waits until a pipe has taken all that was printed. */
   flush(): Promise<void>;
   showProgress(text: string): void;
-  /** Returns the file's path from `folder`, or null if it could not be written. */
-  keepTrace(name: string, text: string): string | null;
-  keepPicture(name: string, run: DrawnRun): string | null;
 }
 
 export const output: Output = {
@@ -40,18 +43,23 @@ export const output: Output = {
   print: text => process.stdout.write(text),
   flush: () => new Promise(resolve => process.stdout.write('', () => resolve())),
   showProgress: text => progress.show(text),
-  keepTrace(name, text) {
-    const folder = path.join(userFolder, 'traces');
-    try {
-      fs.mkdirSync(folder, {recursive: true});
-      fs.writeFileSync(path.join(folder, name), text);
-    } catch {
-      return null;
-    }
-    return `traces/${name}`;
-  },
-  keepPicture(name, {result, trace, ...options}) {
-    const {tracePicture} = require('./trace-picture') as typeof import('./trace-picture');
-    return output.keepTrace(name, tracePicture(result, trace, options));
-  },
+  ...traceFilesIn(path.join(userFolder, 'traces'), 'traces'),
 };
+
+export function traceFilesIn(folder: string, shownAs: string): TraceFiles {
+  return {
+    keepTrace(name, text) {
+      try {
+        fs.mkdirSync(folder, {recursive: true});
+        fs.writeFileSync(path.join(folder, name), text);
+      } catch {
+        return null;
+      }
+      return `${shownAs}/${name}`;
+    },
+    keepPicture(name, {result, trace, ...options}) {
+      const {tracePicture} = require('./trace-picture') as typeof import('./trace-picture');
+      return this.keepTrace(name, tracePicture(result, trace, options));
+    },
+  };
+}

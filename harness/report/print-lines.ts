@@ -15,6 +15,7 @@ import {counted, grouped} from '../world/text-layout';
 import {paintFor, tidy} from './look';
 import type {Look} from './look';
 import {output} from './output';
+import type {TraceFiles} from './output';
 
 /** Each end of a flood gets at most this many lines of the report, and this many characters. */
 const END_LINES_MAX = 30;
@@ -29,6 +30,8 @@ export interface PrintOptions extends Look {
   readonly testedSubject?: Pick<Subject, 'named' | 'program'>;
   /** A browser has no folder traces/. This sentence then says where the other prints are. */
   readonly otherPrintsHint?: string;
+  /** The default is traces/. */
+  readonly files?: TraceFiles | undefined;
 }
 
 /**
@@ -83,7 +86,8 @@ function testLines(result: ScenarioResult, options: PrintOptions): readonly stri
   const gapCount = omittedCount === 0 ? hiddenCount : hiddenCount + omittedCount - 1;
   const gap = hiddenCount === 0 ? [] : [gapLine(gapCount, options)];
   return [
-    ...block(run, [...head, ...gap, ...tail]), options.otherPrintsHint ?? writeAllPrints(result),
+    ...block(run, [...head, ...gap, ...tail]),
+    options.otherPrintsHint ?? writeAllPrints(result, options.files ?? output),
   ];
 }
 
@@ -107,12 +111,12 @@ function linesThatFit(lines: readonly string[]): string[] {
 }
 
 /** Writes the prints of all seeds to a file, and returns the sentence that names it. */
-function writeAllPrints({lab, name, prints = []}: ScenarioResult): string {
+function writeAllPrints({lab, name, prints = []}: ScenarioResult, files: TraceFiles): string {
   const blocks = prints.map(run => {
     const text = `${runLines(run, FILE_LOOK).join('\n')}\n`;
     return prints.length === 1 ? text : `Seed ${run.seed}\n${text}`;
   });
-  const file = output.keepTrace(`${lab}-${name}-prints.txt`, blocks.join('\n'));
+  const file = files.keepTrace(`${lab}-${name}-prints.txt`, blocks.join('\n'));
   if (file === null) return 'The other prints could not be written to traces/.';
   const count = countPrints(prints);
   const omittedCount = prints.reduce((sum, run) => sum + countOmitted(run), 0);

@@ -4,9 +4,9 @@
  * Read next: cli/replay.ts; token-run.ts.
  */
 import {isPrint} from '../host/box';
-import type {Host} from '../host/box';
 import type {Guard} from '../host/watchdog';
 import {tidy} from '../report/look';
+import type {Look} from '../report/look';
 import type {DrawnRun} from '../report/output';
 import {output} from '../report/output';
 import {quoteOwnCode} from '../report/own-code';
@@ -18,6 +18,7 @@ import {isRandom} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {resultOfRun} from '../scenario/results';
 import {runKeepingPrints} from '../scenario/run';
+import type {RunOptions, SeedRun} from '../scenario/run';
 import type {Subject} from '../scenario/subject';
 import {crashedAfterPrints, kitVersion, replaysExactly} from '../scenario/token';
 import type {Token} from '../scenario/token';
@@ -25,6 +26,7 @@ import {passedOverLines} from '../stories/passed-over-acts';
 import type {AnyAct, Story} from '../stories/story';
 import {withNeededInputs} from './needed-inputs';
 import {shrinkFailure} from './told-in-short';
+import type {StaffRun} from './told-in-short';
 import {digestOf, writtenDigest} from './subject-digest';
 import {isStoryFile, storyIn} from './story-file';
 import {loadDiagnosis} from '../scenario/diagnosis';
@@ -46,10 +48,22 @@ export interface Replay {
   readonly story: Story<AnyAct> | undefined;
 }
 
-interface ReplayedCode {
-  readonly subject: Subject;
-  readonly host: Host;
+export interface ScenarioReplay extends Replay {
+  readonly definition: ScenarioDefinition;
+}
+
+interface RunningCode extends Pick<RunOptions, 'subject' | 'host' | 'servedTests'> {
+  readonly staff?: StaffRun;
+}
+
+interface ReplayedCode extends RunningCode {
   readonly watchdog: Guard | undefined;
+}
+
+interface RunLook {
+  readonly look: Look;
+  /** Makes the lines that replace the run's steps. */
+  readonly listSteps?: (() => Promise<readonly string[]>) | undefined;
 }
 
 /** @throws WrongUse */
@@ -69,49 +83,72 @@ export function replayedScenario({token, story}: Replay, subject: Subject): Scen
 }
 
 export async function printReplay(
-  {text, token, story}: Replay, {subject, host, watchdog}: ReplayedCode, options: ReplayOptions,
+  replay: Replay, code: ReplayedCode, options: ReplayOptions,
 ): Promise<DrawnRun> {
-  const definition = replayedScenario({text, token, story}, subject);
+  const {text, token} = replay;
+  const {subject, watchdog} = code;
+  const definition = replayedScenario(replay, subject);
   const look = output.look(options);
   const listCalls = options.values === undefined ? undefined
     : loadDiagnosis().watchFunction(options.values, definition, subject);
   print(`Subject: ${options.program ?? subject.name}`,
     ...newsAbout(token, text, digestOf(subject, token.lab)));
+  const listSteps = listCalls && ((): Promise<readonly string[]> =>
+    listCalls({subject, seed: token.seed, watchdog, look, ...sparedBy(token, definition)}));
+  return printRun({...replay, definition}, code, {look, listSteps});
+}
 
-  const {outcome, trace, prints} = await runKeepingPrints(definition, {
+/** Runs a replay, and prints its steps and how it ended. */
+export async function printRun(
+  replay: ScenarioReplay, code: RunningCode, {look, listSteps}: RunLook,
+): Promise<DrawnRun> {
+  const {text, token, story, definition} = replay;
+  const {subject, host, servedTests} = code;
+  const run = await runKeepingPrints(definition, {
     subject, host, seed: token.seed, wholeTrace: true, ...sparedBy(token, definition),
+    ...servedTests && {servedTests},
   });
+  const {outcome, trace, prints} = run;
   // Tests of the student's own tests happen in no world: there are no steps to show.
-  const steps = listCalls === undefined ? trace.steps.length === 0 ? [] : renderTrace(trace, look)
-    : await listCalls({subject, seed: token.seed, watchdog, look, ...sparedBy(token, definition)});
+  const steps = await listSteps?.() ?? (trace.steps.length === 0 ? [] : renderTrace(trace, look));
   print('', ...steps.length === 0 ? [] : [steps.join('\n'), '']);
-  const shownSteps = listCalls === undefined ? trace.steps : [];
+  const shownSteps = listSteps === undefined ? trace.steps : [];
   const shownPrints = shownSteps.filter(step => step.kind === 'effect' && isPrint(step.effect));
   if (prints !== undefined && prints.count > shownPrints.length) {
-    print(...printLines([{...resultOfRun(definition, outcome), prints: [prints]}], look), '');
+    const printing = {...resultOfRun(definition, outcome), prints: [prints]};
+    print(...printLines([printing], {...look, files: code.staff?.files}), '');
   }
   const passedOver = story === undefined ? [] : passedOverLines(story.acts, trace);
   if (passedOver.length > 0) print(...passedOver.map(line => tidy(line, look)), '');
   if (outcome.verdict === 'passed') {
     print(`${definition.title}: passed, t=${outcome.virtualMs}ms, ${outcome.messages} messages`);
   } else if (outcome.notWritten !== undefined) {
-    print(`${definition.title}: ${outcome.notWritten.functionName}() is not written yet`);
+    const name = tidy(outcome.notWritten.functionName, look);
+    print(`${definition.title}: ${name}() is not written yet`);
   } else {
-    // Prints once moved crashes, so only the old token brings such a failure back.
-    const isFormerRun = prints !== undefined && crashedAfterPrints(token);
-    const isWholeSeed = story === undefined && token.spared === undefined && !isFormerRun;
-    const tested = await withNeededInputs(definition, outcome, {subject, host});
-    const {failure} = tested;
-    const shown = failure === undefined || isWholeSeed
-      ? tested : {...tested, failure: {...failure, token: text}};
-    const quote = quoteOwnCode(shown, subject);
-    print(...renderFailure(resultOfRun(definition, shown), {...look, quote}));
-    const {seed, off} = token;
-    const short = isRandom(definition) && isWholeSeed
-      ? await shrinkFailure(definition, {subject, host, seed, off, look}) : undefined;
-    if (short !== undefined) print('', ...short.lines);
+    await printFailure(replay, run, {...code, look});
   }
   return {result: resultOfRun(definition, outcome), trace, token: text};
+}
+
+async function printFailure(
+  {text, token, story, definition}: ScenarioReplay, {outcome, prints}: SeedRun,
+  {subject, host, staff, look}: RunningCode & Pick<RunLook, 'look'>,
+): Promise<void> {
+  // Prints once moved crashes, so only the old token brings such a failure back.
+  const isFormerRun = prints !== undefined && crashedAfterPrints(token);
+  const isWholeSeed = story === undefined && token.spared === undefined && !isFormerRun;
+  const tested = await withNeededInputs(definition, outcome, {subject, host});
+  const {failure} = tested;
+  const shown = failure === undefined || isWholeSeed
+    ? tested : {...tested, failure: {...failure, token: text}};
+  const quote = quoteOwnCode(shown, subject);
+  const command = staff && {replayCommand: staff.commandFor(text)};
+  print(...renderFailure(resultOfRun(definition, shown), {...look, quote, ...command}));
+  const {seed, off} = token;
+  const short = isRandom(definition) && isWholeSeed
+    ? await shrinkFailure(definition, {subject, host, seed, off, look, staff}) : undefined;
+  if (short !== undefined) print('', ...short.lines);
 }
 
 function print(...lines: readonly string[]): void {
@@ -119,7 +156,7 @@ function print(...lines: readonly string[]): void {
 }
 
 /** @throws WrongUse if it names a scenario that is not there. */
-function storyDefinition(story: Story<AnyAct>, name: string): ScenarioDefinition {
+export function storyDefinition(story: Story<AnyAct>, name: string): ScenarioDefinition {
   try {
     return scenarioOf(story, name);
   } catch (error) {

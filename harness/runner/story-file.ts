@@ -6,6 +6,7 @@
 import {fileSystem, path} from '../host/surroundings';
 import {readStory} from '../protocols';
 import {output} from '../report/output';
+import type {TraceFiles} from '../report/output';
 import {UnreadableStory, writeStory} from '../stories/story';
 import type {AnyAct, Story} from '../stories/story';
 import {decodeSavedText} from '../system/saved-text';
@@ -14,8 +15,10 @@ import {WrongUse} from '../system/wrong-use';
 const ENDING = '.story';
 
 /** Where it was written, relative to the project; undefined if it could not be. */
-export function keepStory(name: string, story: Story<AnyAct>): string | undefined {
-  return output.keepTrace(`${story.lab}-${name}${ENDING}`, writeStory(story)) ?? undefined;
+export function keepStory(
+  name: string, story: Story<AnyAct>, files: TraceFiles = output,
+): string | undefined {
+  return files.keepTrace(`${story.lab}-${name}${ENDING}`, writeStory(story)) ?? undefined;
 }
 
 /** Notepad adds `.txt` to the name that it is given. */

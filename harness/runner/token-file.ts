@@ -5,6 +5,7 @@
  * Read next: scenario/token.ts; story-file.ts, which does the same for stories.
  */
 import {output} from '../report/output';
+import type {TraceFiles} from '../report/output';
 import {readToken} from '../scenario/token';
 import type {Token} from '../scenario/token';
 import {WrongUse} from '../system/wrong-use';
@@ -15,9 +16,11 @@ const ENDING = '.replay';
 const TOKEN_MOST = 67;
 
 /** The token, or the file that holds it. Undefined if it is long and cannot be written. */
-export function shortReplay(token: string, name: string): string | undefined {
+export function shortReplay(
+  token: string, name: string, files: TraceFiles = output,
+): string | undefined {
   if (token.length <= TOKEN_MOST) return token;
-  return output.keepTrace(`${name}${ENDING}`, `${token}\n`) ?? undefined;
+  return files.keepTrace(`${name}${ENDING}`, `${token}\n`) ?? undefined;
 }
 
 /** Undefined if the word is neither a token nor such a file. @throws WrongUse */

@@ -6,6 +6,7 @@
 import type {Host} from '../host/box';
 import type {Look} from '../report/look';
 import {output} from '../report/output';
+import type {TraceFiles} from '../report/output';
 import type {ShortFailure} from '../report/problem-lines';
 import {renderCalmed, renderShort, storyLines} from '../report/short-story';
 import type {ScenarioDefinition} from '../scenario/definition';
@@ -22,6 +23,13 @@ import {keepStory} from './story-file';
 import {digestOf, noteDigest} from './subject-digest';
 import {shortReplay} from './token-file';
 
+/** Staff run a student's code, which must not leave the sandbox of its host. */
+export interface StaffRun {
+  readonly files: TraceFiles;
+  /** The command that replays a token, or its file, on the same student's code. */
+  commandFor(token: string): string;
+}
+
 export interface FailingSeed {
   readonly subject: Subject;
   readonly host: Host;
@@ -35,6 +43,7 @@ export interface FailingSeed {
   readonly suspect?: string | undefined;
   /** Asks only for a story that ends in real damage. */
   readonly needsDamage?: boolean;
+  readonly staff?: StaffRun | undefined;
 }
 
 /** Undefined if it cannot be told so, or not soon. */
@@ -47,21 +56,22 @@ export function shrinkFailure(
 
 export async function toldInShort(
   definition: ScenarioDefinition,
-  {seed, off = [], look, suspect, needsDamage = false, ...from}: FailingSeed,
+  {seed, off = [], look, suspect, needsDamage = false, staff, ...from}: FailingSeed,
 ): Promise<ShortFailure | undefined> {
   const {outcome, trace} = await runSeed(definition, {...from, seed, off, wholeTrace: true});
-  const short = await shortRunOf(definition, {outcome, steps: trace.steps}, {...from, suspect});
+  const short = await shortRunOf(definition, {outcome, steps: trace.steps},
+    {...from, suspect, isSandboxed: staff !== undefined});
   if (needsDamage && short?.harm === undefined) return undefined;
-  if (short === undefined) return calmedFailure(definition, outcome, {...from, seed, look});
+  if (short === undefined) return calmedFailure(definition, outcome, {...from, seed, look, staff});
   const name = `${definition.name}-s${seed}`;
   const {story, suspectStep} = short;
   const remarks = suspectStep === undefined ? {} : {[suspectStep.act]: ranHere(suspectStep)};
-  const token = keepStory(name, {...story, remarks}) ??
-    outcome.failure?.token ?? '';
-  noteDigest(token, digestOf(from.subject, definition.lab));
+  const files = staff?.files ?? output;
+  const token = keepStory(name, {...story, remarks}, files) ?? outcome.failure?.token ?? '';
+  if (staff === undefined) noteDigest(token, digestOf(from.subject, definition.lab));
   const told = resultOfRun(definition, short.outcome);
-  const replay = replayCommandFor(token, outcome.failure?.subject);
-  const picture = output.keepPicture(`${story.lab}-${name}.html`,
+  const replay = staff?.commandFor(token) ?? replayCommandFor(token, outcome.failure?.subject);
+  const picture = files.keepPicture(`${story.lab}-${name}.html`,
     {result: told, trace: short.outcome.failure!.trace, replay, token});
   const tracePath = picture ?? undefined;
   return {
@@ -73,7 +83,7 @@ export async function toldInShort(
 /** A run that no story can tell is the same world, with less going wrong. */
 async function calmedFailure(
   definition: ScenarioDefinition, failing: Outcome,
-  {look, ...run}: Omit<FailingSeed, 'off' | 'suspect'>,
+  {look, staff, ...run}: Omit<FailingSeed, 'off' | 'suspect'>,
 ): Promise<ShortFailure | undefined> {
   const calmed = await calmedRunOf(definition, failing, run);
   const failure = calmed?.outcome.failure;
@@ -82,12 +92,14 @@ async function calmedFailure(
   const budget = run.reportBudget ?? run.budget;
   const outcome = await withNeededInputs(definition, calmed.outcome, {...run, budget});
   const name = `${definition.lab}-${definition.name}-s${run.seed}`;
+  const files = staff?.files ?? output;
   // The seed's own token brings back the same failure, with all that was around it.
-  const token = shortReplay(failure.token, name) ?? failing.failure?.token ?? '';
-  noteDigest(token, digestOf(run.subject, definition.lab));
-  const replay = replayCommandFor(token, failure.subject, failure.program);
+  const token = shortReplay(failure.token, name, files) ?? failing.failure?.token ?? '';
+  if (staff === undefined) noteDigest(token, digestOf(run.subject, definition.lab));
+  const replay = staff?.commandFor(token) ??
+    replayCommandFor(token, failure.subject, failure.program);
   const result = resultOfRun(definition, outcome);
-  const tracePath = output.keepPicture(`${name}.html`, {result, trace, replay, token}) ?? undefined;
+  const tracePath = files.keepPicture(`${name}.html`, {result, trace, replay, token}) ?? undefined;
   return {
     result, options: {replayCommand: replay, tracePath},
     lines: renderCalmed(outcome.failure!, {...look, replay, picture: tracePath}),

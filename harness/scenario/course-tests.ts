@@ -33,6 +33,11 @@ export function useCourseTestsAround(start: string): boolean {
   return true;
 }
 
+/** True if this process works for a course, even one that has no tests of its own. */
+export function isInCourse(): boolean {
+  return variables()[VARIABLE] !== undefined;
+}
+
 /** Returns the real path, or undefined if there is no such folder. */
 export function courseTestsFolder(): string | undefined {
   const carried = path.join(root, CARRIED_TESTS);

@@ -36,6 +36,8 @@ type CodeThatRuns = Pick<RunOptions, 'subject' | 'host' | 'budget'>;
 export interface ShortRunOptions extends CodeThatRuns {
   /** The function that is most likely wrong, if that is known. */
   readonly suspect?: string | undefined;
+  /** True if the code may run only on `host`. The search for a suspect runs it in this process. */
+  readonly isSandboxed?: boolean;
 }
 
 type Shortens = Pick<OwnStories<object>, 'withFewerServers'>;
@@ -80,12 +82,12 @@ export async function shortRunOf(
 
 /** Undefined if the story does not break the rule. */
 async function toldRun(
-  story: Story, rule: string, {suspect, ...options}: ShortRunOptions,
+  story: Story, rule: string, {suspect, isSandboxed = false, ...options}: ShortRunOptions,
 ): Promise<ShortRun | undefined> {
   const {outcome} = await runSeed(scenarioOf(story, 'short'), {...options, seed: 1});
   if (whatBroke(outcome) !== rule) return undefined;
-  const suspectStep =
-    await loadDiagnosis().findSuspectStep({story, outcome}, options.subject, suspect);
+  const suspectStep = isSandboxed ? undefined
+    : await loadDiagnosis().findSuspectStep({story, outcome}, options.subject, suspect);
   const harm = await harmOf(story, options);
   return {
     story, ...harm === undefined ? {} : {harm},

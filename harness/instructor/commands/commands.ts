@@ -6,7 +6,9 @@
 import type {Command} from 'commander';
 import {lazily} from '../../cli/command-words';
 import {collect} from '../../cli/options';
-import {addCourseFolderCommands, FILE_NAMES, REQUIRE_TIMES} from './course-folder-commands';
+import {
+  addCourseFolderCommands, addReplayArguments, FILE_NAMES, REQUIRE_TIMES,
+} from './course-folder-commands';
 import {addPlatformCommands} from './platform-commands';
 import {POLICY_PAGE} from './policy-page';
 import {addSandboxOptions} from './sandbox-options';
@@ -134,6 +136,17 @@ function addGradeCommand(program: Command): void {
   addReportingOptions(merge)
     .addHelpText('after', '\nWith npm: npm run grade -- merge results-*/ --out results/');
   addUndoCommands(grade);
+  addGradeReplay(grade);
+}
+
+function addGradeReplay(grade: Command): void {
+  const replay = grade.command('replay')
+    .description('replay a student\'s failure in the sandbox (in a course: course replay)')
+    .argument('<folder>', 'the folder of submissions that was graded')
+    .option('--out <folder>', 'the folder of results', 'results')
+    .option('--file-names <pattern>', FILE_NAMES);
+  addReplayArguments(replay).action(lazily(() =>
+    require('./grade-replay') as typeof import('./grade-replay'), 'gradeReplayCommand'));
 }
 
 function addUndoCommands(grade: Command): void {

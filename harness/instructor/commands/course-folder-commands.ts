@@ -31,6 +31,7 @@ export function addCourseFolderCommands(program: Command): void {
       require('./course-new') as typeof import('./course-new'), 'courseNewCommand'));
   addReleaseCommand(course);
   addGradingCommands(course);
+  addReplayCommand(course);
   addExamCommand(course);
   addMarkingCommands(course);
   addCorrectingCommands(course);
@@ -95,6 +96,22 @@ function addRunOptions(command: Command): Command {
 function addSandboxQuestion(command: Command): Command {
   return addSandboxOptions(command)
     .option('--yes', 'do not ask before code runs without a secure sandbox');
+}
+
+function addReplayCommand(course: Command): void {
+  addReplayArguments(addCourseCommand(course, 'replay'))
+    .description('replay a student\'s failure on their kept files, in the sandbox')
+    .action(lazily(() =>
+      require('./course-replay') as typeof import('./course-replay'), 'courseReplayCommand'));
+}
+
+/** `course replay` and `grade replay` share these. */
+export function addReplayArguments(command: Command): Command {
+  return addSandboxQuestion(command)
+    .argument('<student>', `${STUDENT}; or a submission's checksum`)
+    .argument('[token]', 'a replay token, a .story file, or a lab (default: their first problem)')
+    .option('--stand-ins', 'replace their failing earlier labs, as the grader\'s second run does')
+    .option('--plain', 'no colours, ASCII only');
 }
 
 function addExamCommand(course: Command): void {

@@ -63,7 +63,7 @@ export async function checkSandbox(
   print(...sandboxLines(report));
   if (!mayAsk || !isAtTerminal()) return;
   if (await isConfirmed('Run the students\' code?')) return;
-  throw new WrongUse('nothing was graded. docs/grading.md says how to get a sandbox');
+  throw new WrongUse('nothing was run. docs/grading.md says how to get a sandbox');
 }
 
 export function warn(doubts: readonly string[]): void {

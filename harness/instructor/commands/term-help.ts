@@ -13,6 +13,7 @@ const FLAGS_BY_TERM_COMMAND: ReadonlyMap<string, readonly string[]> = new Map([
   ['release', []],
   ['grade', ['--at', '--roster', '--dry-run']],
   ['status', []],
+  ['replay', []],
   ['sheet', ['--section']],
   ['mark', []],
   ['extend', []],

@@ -44,6 +44,9 @@ export const REPORTS = [
 /** The folder for grades of an earlier run that this one has none instead of. */
 export const FORMER = 'former';
 
+/** The folder for the stories and pictures of `course replay`. */
+export const REPLAYS = 'replays';
+
 /** This file is written into the results folder. */
 export const MOVED_POINTS = 'moved-points.csv';
 
@@ -109,7 +112,9 @@ export function clearReports(outFolder: string): void {
 
 /** Removes the files that outlast the reports, and may tell of a forgotten student. */
 export function removeTraces(outFolder: string): void {
-  for (const name of [FORMER, VERDICTS, MOVED_POINTS]) removeNow(path.join(outFolder, name));
+  for (const name of [FORMER, VERDICTS, MOVED_POINTS, REPLAYS]) {
+    removeNow(path.join(outFolder, name));
+  }
   removeUnusedFailures(outFolder);
 }
 

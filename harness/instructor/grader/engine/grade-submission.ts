@@ -79,6 +79,8 @@ export interface GradingOptions {
   readonly verdicts?: VerdictsOptions;
   /** If it is given, labs are graded one by one, and it is called with all that is found so far. */
   readonly onProgress?: (found: SubmissionFound) => void;
+  /** Is told which files stand in for which tasks, also if their verdicts are cached. */
+  readonly onStandIns?: (files: readonly string[], tasks: readonly Task[]) => void;
 }
 
 export interface SandboxOptions {
@@ -276,6 +278,7 @@ class Grading {
       const tasks = findingsInPart(own, part).filter(isToRepeat).map(({task}) => task);
       const files = [...replaced].filter(file => !this.compiledLabs.files.includes(file)).sort();
       if (tasks.length > 0 && files.length > 0) {
+        this.options.onStandIns?.(files, tasks);
         standIns = withNewer(standIns ?? own, isUntouchedFrom(lab, texts) ? []
           : await this.findingsOf({
             basis: `stood in for ${files.join(', ')}`, tasks,

@@ -48,7 +48,7 @@ export async function findOnProgram(
 }
 
 /** The verdict is not kept, because the program may run once the machine has newer tools. */
-function unreadyFinding(task: Task, {reason, output}: NotBuilt): Finding {
+export function unreadyFinding(task: Task, {reason, output}: NotBuilt): Finding {
   const {parts} = programFailure(new ProgramDied(`cannot run: ${reason}`, undefined, []));
   const [claim = '', ...lines] = [parts.claim, ...output.split(/\r?\n/)]
     .filter(line => line.trim() !== '').slice(0, LINES_SHOWN)
