@@ -69,6 +69,24 @@ describe('canvas.csv of a course', () => {
     expect(await trial.grade(2, 'lab2')).to.match(/repeats the export .*: lab 2 of Kim Lee\n/);
   });
 
+  for (const [titles, header, note] of [
+    ['Lab 1 (1),lab 1 Review (5)', 'Lab 1 (1),lab 1 Review (5)', '"lab 1 Review (5)" (review)'],
+    ['Lab 1 (1),Essay (5)', 'Section,Lab 1 (1)', 'no free column of the Canvas gradebook has'],
+    ['Lab 1 review (4),Lab 1 review (5)', 'Section', 'may be "Lab 1 review (4)" or'],
+  ] as const) {
+    it(`has the course's own column by its title, or says why not, among ${titles}`, async () => {
+      trial.write('course/students.csv', exportWith(titles, '10,5'));
+      trial.edit({columns: {review: {points: 5, title: 'Lab 1 review'}}});
+      await trial.grade(1, 'lab1');
+      const printed = await printedBy(() =>
+        adjustPoints(trial.open(), {student: 's1', part: 'review', points: '4'}));
+      const file = path.join(trial.folder, 'results/canvas.csv');
+      const upload = fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : 'Section\n';
+      expect(printed).to.include(note);
+      expect(upload).to.include(`${header}\n`);
+    });
+  }
+
   it('is not filled while a column is in doubt, which each command says', async () => {
     trial.write('course/students.csv', exportWith('Lab 1 (1),Lab 1 quiz (2)', '10,10'));
     for (const printed of [await adjustAda(), await trial.grade(1, 'lab1')]) {

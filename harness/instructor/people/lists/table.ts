@@ -52,6 +52,9 @@ const CELLS_MAX = 5_000_000;
 const GUESSES_TOLD = 3;
 /** What another code page makes of words: signs in the middle, or accents only. */
 const NO_WORDS = /\p{L}[¡-³µ¶¸-¿×÷]\p{L}|[À-ÖØ-öø-ÿŒœŠšŸŽž]{5}/u;
+/** In UTF-8, a letter such as à ends with a byte that the parser would trim as a space. */
+const LAST_BYTE_OF_LETTER = /(?<=[\x80-\xff])\xa0/g;
+const STAND_IN = '\uffff';
 
 export class Table {
   readonly header: readonly string[];
@@ -199,14 +202,16 @@ function layoutOf(text: ListText, {what, isHeader}: ListForm): Layout {
 
 function rowsOf(text: ListText, delimiter: string): readonly RawRow[] {
   const {units} = text;
-  const found: readonly unknown[] = parse(units, {
+  const found: readonly unknown[] = parse(units.replace(LAST_BYTE_OF_LETTER, STAND_IN), {
     delimiter, record_delimiter: ['\r\n', '\n', '\r'], relax_column_count: true, trim: true,
     raw: true, skip_empty_lines: false,
   });
   let start = 0;
   let line = 1;
-  return found.filter(isWithRaw).map(({record, raw}, index) => {
-    const row = {line, number: index + 1, start, raw, cells: record.map(cell => text.decode(cell))};
+  return found.filter(isWithRaw).map(({record, raw: {length}}, index) => {
+    const raw = units.slice(start, start + length);
+    const cells = record.map(cell => text.decode(cell.replaceAll(STAND_IN, '\xa0')));
+    const row = {line, number: index + 1, start, raw, cells};
     start += raw.length;
     // The library leaves the second half of a Windows line end to nobody.
     if (raw.endsWith('\r') && units[start] === '\n') start++;

@@ -1,0 +1,272 @@
+/** A marking sheet records its changed cells once, however it is saved and whoever shares it. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import sinon from 'sinon';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {mergeIntoCourse, reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {writeSheet} from '../../../harness/instructor/commands/course-sheet';
+import {courseHistory, statusLines} from '../../../harness/instructor/commands/course-status';
+import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {findMarkingMatters} from '../../../harness/instructor/marking/marking-matters';
+import {expectClonesToMerge} from './course-clones';
+import {printedBy, skipUsualReports} from './trial-course';
+import type {TrialCourse} from './trial-course';
+import {
+  gradeOfStudent, KEY, makeGradedTrial, readReviews, REASON, refusalOf, REVIEW, TrialSheet,
+} from './trial-sheet';
+
+describe('a marking sheet', () => {
+  let trial: TrialCourse;
+  let sheet: TrialSheet;
+  const status = (): string => statusLines(trial.open()).join('\n');
+  const commentsOf = (id: string): readonly string[] | undefined =>
+    gradeOfStudent(trial, id).comments?.map(({text}) => text);
+
+  beforeEach(async () => {
+    skipUsualReports(() => true);
+    trial = await makeGradedTrial();
+    sheet = await TrialSheet.write(trial);
+  });
+  afterEach(() => {
+    sinon.restore();
+    trial.remove();
+  });
+
+  describe('as it is written', () => {
+    it('has the mistakes, and then every student with their points and first problem', () => {
+      const {name: title} = sheet.row('mistake');
+      expect(sheet.rows.map(row => [row['made by'], row['tests (of 10)'], row['first problem']]))
+        .to.deep.equal([
+          ['2', '', ''], ['', '8', title], ['', '6', title], ['', '10', ''],
+          ['', '0', 'handed in nothing'], ['', '0', 'handed in nothing'],
+        ]);
+      expect(Object.keys(sheet.rows[0]!).slice(-5))
+        .to.deep.equal([REVIEW, 'adjustment', REASON, 'comment', KEY]);
+      expect(trial.read('marking/lab-1.csv').charAt(0)).to.equal('\ufeff');
+    });
+
+    it('has decimal commas beside semicolons', async () => {
+      await sheet.set('s100', {[REVIEW]: '4.5', adjustment: '-0.5'}).give();
+      await printedBy(() => writeSheet(trial.open(), '1', {separator: 'semicolon'}));
+      expect(trial.read('marking/lab-1.csv')).to.include(';"4,5";"-0,5";');
+    });
+
+    it('may cover one tutor group', async () => {
+      trial.write('course/students.csv', trial.read('students.csv')
+        .replace('ben@school.example,Raft', 'ben@school.example,Tuesday'));
+      const own = await TrialSheet.write(trial, {section: 'tuesday'});
+      expect(own.file).to.match(/lab-1-tuesday\.csv$/);
+      expect(own.rows.slice(1).map(row => row['id'])).to.deep.equal(['s101']);
+      expect(await refusalOf(TrialSheet.write(trial, {section: 'Friday'})))
+        .to.include('there are Raft, Tuesday');
+    });
+
+    it('replaces no sheet whose work is not in the journal, and no other file', async () => {
+      sheet.set('s100', {[REVIEW]: '4'}).save();
+      expect(await refusalOf(TrialSheet.write(trial))).to.include('1 changed cell');
+      await sheet.give();
+      const second = await TrialSheet.write(trial);
+      expect(second.row('s100')[REVIEW]).to.equal('4');
+
+      second.set('mistake', {notes: 'ask Kim'}).save();
+      expect(await refusalOf(TrialSheet.write(trial))).to.include('"notes"');
+      expect(await refusalOf(TrialSheet.write(trial, {out: trial.open().studentsFile})))
+        .to.include('may hold somebody\'s work');
+      expect(await refusalOf(TrialSheet.write(trial, {out: trial.at('course/results/report/a')})))
+        .to.include('would be lost');
+    });
+  });
+
+  describe('given back', () => {
+    it('is one act, which counts once and can be undone', async () => {
+      sheet.set('s100', {[REVIEW]: '4', adjustment: '-2', [REASON]: 'long functions'});
+      expect(await sheet.give()).to.include('lab 1: 8 -> 6').and.include('Nobody else\'s points');
+      expect(await sheet.give()).to.include('Nothing is new in lab-1.csv. Nobody\'s points moved');
+      expect(trial.gradebook()['s100']).to.equal('6,,,10');
+      expect(courseHistory(trial.open())).to.have.length(2);
+      expect(courseHistory(trial.open())[1]).to.include('Marked lab 1 from lab-1.csv: 3 cells');
+
+      await printedBy(() => undoInCourse(trial.open()));
+      expect(trial.gradebook()['s100']).to.equal('8,,,8');
+      await sheet.give();
+      expect(trial.gradebook()['s100']).to.equal('6,,,10');
+    });
+
+    it('follows further edits, also back to the first value and to an empty cell', async () => {
+      await sheet.set('s100', {[REVIEW]: '3'}).give();
+      const second = await TrialSheet.write(trial);
+      for (const value of ['4', '3', '', '0', '3']) {
+        expect(await second.set('s100', {[REVIEW]: value}).give()).not.to.include('Two people');
+        expect(readReviews(trial), value).to.deep.equal(value === '' ? {} : {s100: Number(value)});
+      }
+    });
+
+    it('states the sum of earlier adjustments, and replaces it', async () => {
+      for (const [points, reason] of [['+2', 'oral check'], ['-0.5', 'style']]) {
+        await printedBy(() =>
+          adjustPoints(trial.open(), {student: 'ben', part: '1', points, reason}));
+      }
+      const second = await TrialSheet.write(trial);
+      expect(second.row('s101')).to.include({adjustment: '1.5', [REASON]: 'oral check\nstyle'});
+      await second.set('s101', {adjustment: '1'}).give();
+      expect(gradeOfStudent(trial, 's101').adjustments)
+        .to.deep.equal([{lab: 1, points: 1, reason: 'oral check\nstyle'}]);
+    });
+
+    it('lists the students who lack a mark in a column that has been begun', async () => {
+      expect(status()).not.to.include('Code review');
+      await sheet.set('s100', {[REVIEW]: '0'}).set('s103', {[REVIEW]: '2'}).give();
+      expect(findMarkingMatters(currentGrades(trial.open()))[0]).to.deep.include({
+        headline: '3 students have no mark for Code review',
+        submissions: [['s101'], ['s102'], ['s104']],
+      });
+      expect(status()).to.match(/no mark for Code review.*Ben Moog/);
+      for (const id of ['s101', 's102', 's104']) sheet.set(id, {[REVIEW]: '1'});
+      await sheet.give();
+      expect(status()).not.to.include('no mark');
+    });
+
+    for (const [word, cells, message] of [
+      ['s101', {[REVIEW]: '4/5'}, 'row 4 (Ben Moog (s101)), column "Code review": "4/5" is not'],
+      ['s101', {[REVIEW]: '6'}, 'more than the 5 points'],
+      ['s101', {[REVIEW]: '-1'}, 'below 0'],
+      ['s101', {adjustment: '-11'}, 'more than the 10 points'],
+      ['s101', {comment: '#NAME?'}, 'took the text for a formula'],
+      ['s101', {comment: 'x'.repeat(10_001)}, 'the limit is 10000'],
+      ['s101', {[KEY]: 'v1/1'}, 'its key has been changed'],
+      ['s101', {[KEY]: 'v2/1'}, 'newer version of the kit'],
+      ['s101', {id: 's102', name: 'Cleo Ash'}, 'has the key of Ben Moog (s101)'],
+      ['mistake', {adjustment: '-1'}, 'a mistake takes only a comment'],
+    ] as const) {
+      it(`is refused whole, with "${message}"`, async () => {
+        sheet.set('s100', {[REVIEW]: '4', comment: 'two\nlines'}).set(word, cells);
+        expect(await refusalOf(sheet.give())).to.include(message).and.not.include('\n');
+        expect(readReviews(trial)).to.deep.equal({});
+      });
+    }
+
+    it('names what it has not recorded', async () => {
+      sheet.set('mistake', {Style: 'x'}).set('s100', {'tests (of 10)': '9'});
+      sheet.rows.push({name: 'Total', [REVIEW]: '12'});
+      trial.write('course/marking/lab-1.xlsx', 'PK\x03\x04');
+      const printed = await sheet.give();
+      for (const words of ['"Style"', 'row 3 has other points', '"Total"', 'lab-1.xlsx']) {
+        expect(printed).to.include(words);
+      }
+      expect(await refusalOf(sheet.give('PK\x03\x04'))).to.include('save it as "CSV UTF-8"');
+      expect(await refusalOf(sheet.give('id,points\ns100,1\n'))).to.include('course adjust');
+    });
+  });
+
+  describe('as a spreadsheet saves it', () => {
+    const COMMENT = '- Très bien; "déjà"\nvoilà';
+    const without = (title: string): void => sheet.rows.forEach(row => delete row[title]);
+    const forms: Record<string, () => string | Buffer | void> = {
+      'with semicolons and decimal commas': () => sheet.set('s100', {[REVIEW]: '4,50'}).text(';'),
+      'in Windows-1252': () => Buffer.from(sheet.text().replaceAll('\n', '\r\n'), 'latin1'),
+      'in UTF-16 with tabs': () => Buffer.from(`\ufeff${sheet.text('\t')}`, 'utf16le'),
+      'with an apostrophe before a text': () => void sheet.set('s100', {comment: `'${COMMENT}`}),
+      'sorted': () => void sheet.rows.reverse(),
+      'without some rows': () => void (sheet.rows = [sheet.row('s100')]),
+      'without some columns': () => ['id', 'name', 'adjustment'].forEach(without),
+      'with rounded ids': () => sheet.rows.forEach(row => (row['id'] = '2.026E+06')),
+      'with its columns reversed': () =>
+        void (sheet.rows = sheet.rows.map(row => Object.fromEntries(Object.entries(row).reverse()))),
+      'with a row that was typed in': () => void sheet.set('s100', {[KEY]: ''}),
+    };
+    for (const [form, save] of Object.entries(forms)) {
+      it(`is read ${form}`, async () => {
+        await sheet.set('s101', {[REVIEW]: '2'}).give();
+        sheet = await TrialSheet.write(trial);
+        sheet.set('s100', {[REVIEW]: '4.5', comment: COMMENT});
+        expect(await sheet.give(save() ?? sheet.text())).to.include(': 2 cells');
+        expect(readReviews(trial)).to.deep.equal({s100: 4.5, s101: 2});
+        expect(commentsOf('s100')).to.deep.equal([COMMENT]);
+      });
+    }
+
+    for (const text of ['=1+1', '@Ada look', '\'=x', '3/4', 'voilà']) {
+      it(`keeps the comment ${text} as text`, async () => {
+        const written = text === 'voilà' ? text : `'${text}`;
+        await sheet.set('s100', {comment: written}).give();
+        expect(commentsOf('s100')).to.deep.equal([text]);
+        const second = await TrialSheet.write(trial);
+        expect(second.row('s100')['comment']).to.equal(written);
+        expect(await second.give()).to.include('Nothing is new');
+      });
+    }
+
+    it('keeps letters that its encoding has replaced with question marks', async () => {
+      await sheet.set('s100', {comment: 'term → 2 🙂'}).give();
+      const second = await TrialSheet.write(trial);
+      expect(await second.set('s100', {comment: 'term ? 2 ??'}).give()).to.include('Nothing is new');
+    });
+
+    it('finds a student whose id was corrected since', async () => {
+      trial.write('course/students.csv', trial.read('students.csv').replace('s100', 's900'));
+      await sheet.set('s100', {[REVIEW]: '4'}).give();
+      expect(readReviews(trial)).to.deep.equal({s900: 4});
+    });
+  });
+
+  describe('shared by two assistants', () => {
+    it('keeps the cells of both copies, however often each is given', async () => {
+      const other = sheet.copyTo('kim.csv');
+      await sheet.set('s100', {[REVIEW]: '4'}).give();
+      expect(await other.set('s101', {[REVIEW]: '2'}).give()).to.include('Another copy');
+      for (const copy of [sheet, other]) expect(await copy.give()).to.include('Nothing is new');
+      expect(readReviews(trial)).to.deep.equal({s100: 4, s101: 2});
+    });
+
+    it('says once that both have changed a cell, and keeps the newer value', async () => {
+      const other = await TrialSheet.write(trial, {out: trial.at('kim.csv')});
+      await sheet.set('s100', {[REVIEW]: '4'}).give();
+      expect(await other.set('s100', {[REVIEW]: '2'}).give()).to.include(
+        'Two people changed Code review for Ada Lovelace (s100): 2 from this sheet replaces 4 by');
+      await sheet.give();
+      expect(await sheet.copyTo('again.csv').give()).to.include('the newer 2 by');
+      expect(readReviews(trial)).to.deep.equal({s100: 2});
+      expect(status()).not.to.include('Two people');
+    });
+
+    it('erases nothing when a colleague\'s copy is saved over the file', async () => {
+      const other = sheet.copyTo('kim.csv').set('s103', {[REVIEW]: '1'});
+      for (const id of ['s100', 's101', 's102']) sheet.set(id, {[REVIEW]: '5'});
+      await sheet.give();
+      await sheet.give(other.text());
+      await sheet.give(other.set('s104', {[REVIEW]: '2'}).text());
+      expect(readReviews(trial)).to.deep.equal({s100: 5, s101: 5, s102: 5, s103: 1, s104: 2});
+    });
+
+    const markOwnSheet = async (id: string, adasMark: string): Promise<void> => {
+      const own = await TrialSheet.write(trial);
+      await own.set(id, {[REVIEW]: '5'}).set('s100', {[REVIEW]: adasMark}).give();
+    };
+
+    it('merges through git, and lists a disputed cell until a new sheet settles it', async () => {
+      await expectClonesToMerge(trial, () => markOwnSheet('s101', '1'),
+        () => markOwnSheet('s102', '2'));
+      expect(await printedBy(() => reportCourse(trial.open())))
+        .to.match(/Two people changed the same cell.*is 2 by .* and not 1 by/);
+      expect(readReviews(trial)).to.deep.equal({s100: 2, s101: 5, s102: 5});
+      await new TrialSheet(trial, trial.at('assistant/marking/lab-1.csv')).give();
+      expect(status()).to.include('Two people');
+
+      const settling = await TrialSheet.write(trial);
+      expect(settling.row('s100')['to settle']).to.include('Code review was also set to 1');
+      await settling.give();
+      expect(status()).not.to.include('Two people');
+    });
+
+    it('merges through course merge', async () => {
+      const [home, copy] = [trial.folder, trial.at('copy')];
+      fs.cpSync(home, copy, {recursive: true});
+      await markOwnSheet('s101', '1');
+      trial.folder = copy;
+      await markOwnSheet('s102', '2');
+      expect(await printedBy(() => mergeIntoCourse(trial.open(), [home]))).to.include('Two people');
+      expect(readReviews(trial)).to.deep.equal({s100: 2, s101: 5, s102: 5});
+    });
+  });
+});
