@@ -54,7 +54,7 @@ export function writeSheet(
 
   const file = out === undefined ? defaultFile(course, lab.number, section) : path.resolve(out);
   const shown = out ?? path.relative(process.cwd(), file);
-  refuseReportPath(file, course);
+  refuseUnfitPath(file, course);
   if (fs.existsSync(file)) refuseUnrecordedWork(shown, course, grades);
   writeWhole(file, text);
   if (out === undefined) keepOutOfGit(path.dirname(file));
@@ -80,7 +80,8 @@ function defaultFile({folder}: CourseFolder, lab: number, section: string | unde
   return path.join(folder, SHEETS_FOLDER, `${fileNames([name]).get(name)}.csv`);
 }
 
-function refuseReportPath(file: string, {resultsFolder}: CourseFolder): void {
+function refuseUnfitPath(file: string, {resultsFolder}: CourseFolder): void {
+  if (!/\.csv$/i.test(file)) throw new WrongUse('--out must name a file that ends in .csv');
   const [top = ''] = path.relative(resultsFolder, file).split(path.sep);
   if (!REPORTS.includes(top)) return;
   throw new WrongUse(`every command rewrites results/${top}, so a sheet there would be lost: ` +

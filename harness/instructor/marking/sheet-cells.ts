@@ -43,6 +43,8 @@ const LAB_COLUMNS: readonly OpenColumn[] = [
 const FORMULA_START = /^'*[=+\-@\uff0b\uff0d\uff1d\uff20]/;
 /** A spreadsheet rewrites such a text as a number, a date or a truth value: '3/4', '007'. */
 const VALUE_LIKE = /^'*(?:[\d\s.,:/%()$€£-]+|true|false)$/i;
+/** A spreadsheet saves such a number as it was, and most ids are like it. */
+const SHORT_INTEGER = /^[1-9]\d{0,10}$/;
 const NUMBER = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;
 const FORMULA_ERROR = /^(?:#(?:[\p{Lu}/\d]+[?!]|N\/A|NV)|#[¿¡]\p{Lu}+[?!]|(?:Err|Fehler):\d{3})$/u;
 
@@ -67,7 +69,7 @@ export function titleWithMaximum(title: string, pointsMax: number | undefined): 
 
 /** The maximum may have changed since the sheet was written, so it is no part of the title. */
 export function headerKey(header: string): string {
-  return titleKey(header.replace(/\(of [\d.,]+\)$/i, ''));
+  return titleKey(header.normalize('NFKC').replace(/\(of\s+[\d.,]+\)$/i, ''));
 }
 
 /** An apostrophe is the spreadsheets' own mark for text. */
@@ -81,6 +83,7 @@ export function readText(cell: string): string {
 }
 
 function needsProtection(text: string): boolean {
+  if (SHORT_INTEGER.test(text)) return false;
   return FORMULA_START.test(text) || VALUE_LIKE.test(text);
 }
 

@@ -47,6 +47,7 @@ export function findChanges(sheet: GivenSheet, comparison: Comparison): SheetCha
   const {grades} = comparison;
   const cells = withoutRepeats(sheet, grades).map(cell => withHistory(cell, comparison));
   const copy = findOwnCopy(cells, comparison.location);
+  const isRepeated = repeatsOtherCopy(cells, copy);
   const changed: SheetCell[] = [];
   const notes: string[] = [];
   for (const cell of cells) {
@@ -59,7 +60,7 @@ export function findChanges(sheet: GivenSheet, comparison: Comparison): SheetCha
       continue;
     }
     const isNewValue = cell.value !== (current?.value ?? '');
-    if (own === undefined && cell.given.some(({value}) => value === cell.value)) {
+    if (own === undefined && isRepeated && wasGivenByOtherCopy(cell, copy)) {
       if (isNewValue) notes.push(noteOnOutdatedCell(cell, grades));
       continue;
     }
@@ -114,6 +115,18 @@ function findOwnCopy(cells: readonly ComparedCell[], location: string): string |
   const isReplaced = best.keptCount === 0 && best.takenBackRowCount >= REPLACED_FILE_ROWS_MIN &&
     cells.some(cell => !isAsWritten(cell));
   return isReplaced ? undefined : best.copy;
+}
+
+/** True for a file that was renamed or passed on. Colleagues agree on few cells by chance. */
+function repeatsOtherCopy(cells: readonly ComparedCell[], copy: string | undefined): boolean {
+  const edited = cells.filter(cell => !isAsWritten(cell))
+    .filter(({given}) => given.every(({act}) => act.copy !== copy));
+  const repeated = edited.filter(cell => wasGivenByOtherCopy(cell, copy));
+  return 2 * repeated.length > edited.length;
+}
+
+function wasGivenByOtherCopy(cell: ComparedCell, copy: string | undefined): boolean {
+  return cell.given.some(({act, value}) => act.copy !== copy && value === cell.value);
 }
 
 interface Likeness {

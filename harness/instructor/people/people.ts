@@ -8,6 +8,8 @@
  * Read next: register.ts; points/class-grades.ts.
  */
 import {checksumOf} from '../../submission/checksum';
+import {computedOnce} from '../../system/computed-once';
+import {groupedBy} from '../../system/grouped-by';
 import {studentsOf} from '../points/grade';
 import type {Student} from '../points/grade';
 import type {StudentReference, Withdrawal} from '../journal/acts';
@@ -66,6 +68,8 @@ export class People {
   /** A row has a smaller copy of a hand-in that was withdrawn from one of its labs. */
   private readonly originals = new Map<HandIn, HandIn>();
   private readonly withdrawn: {person: Person; handIn: HandIn; lab: number}[] = [];
+  private readonly ownersByChecksum = computedOnce(() =>
+    groupedBy([...this.owners], ([{digest}]) => checksumOf(digest)));
 
   /** @param telling runs that say who is in the class. */
   constructor(telling: readonly RunLine[], handIns: HandIns) {
@@ -135,9 +139,7 @@ export class People {
 
   /** Finds nobody if students of different submissions have handed in these files. */
   private findRevealed(checksum: string): readonly Person[] {
-    const groups = [...this.owners]
-      .filter(([{digest}]) => checksumOf(digest) === checksum)
-      .map(([, people]) => people);
+    const groups = (this.ownersByChecksum().get(checksum) ?? []).map(([, people]) => people);
     const everybody = [...new Set(groups.flat())];
     return groups.some(group => group.length === everybody.length) ? everybody : [];
   }

@@ -73,8 +73,8 @@ describe('a marking sheet', () => {
       expect(await refusalOf(TrialSheet.write(trial))).to.include('"notes"');
       expect(await refusalOf(TrialSheet.write(trial, {out: trial.open().studentsFile})))
         .to.include('may hold somebody\'s work');
-      expect(await refusalOf(TrialSheet.write(trial, {out: trial.at('course/results/report/a')})))
-        .to.include('would be lost');
+      const out = trial.at('course/results/report/sheet.csv');
+      expect(await refusalOf(TrialSheet.write(trial, {out}))).to.include('would be lost');
     });
   });
 
@@ -146,6 +146,17 @@ describe('a marking sheet', () => {
       });
     }
 
+    it('fills moodle.csv, and says that the worksheet has no place for a column', async () => {
+      trial.write('course/students.csv', 'id,name,email\ns100,Ada Lovelace,ada@school.example\n');
+      trial.edit({platform: 'moodle', gradebook: {}});
+      await sheet.set('s100', {[REVIEW]: '4'}).give();
+      expect(trial.read('results/moodle.csv')).to.match(/,Code review\n.*Lovelace,8,12,4\n/);
+      const moodle = trial.write('worksheet.csv', 'Identifier,Full name,Email address,Grade\n' +
+        'Participant 1,Ada Lovelace,ada@school.example,\n');
+      expect(await trial.grade(1, 'lab1/s100', {moodle}))
+        .to.include('import them from moodle.csv: "Code review"');
+    });
+
     it('names what it has not recorded', async () => {
       sheet.set('mistake', {Style: 'x'}).set('s100', {'tests (of 10)': '9'});
       sheet.rows.push({name: 'Total', [REVIEW]: '12'});
@@ -171,8 +182,10 @@ describe('a marking sheet', () => {
       'without some rows': () => void (sheet.rows = [sheet.row('s100')]),
       'without some columns': () => ['id', 'name', 'adjustment'].forEach(without),
       'with rounded ids': () => sheet.rows.forEach(row => (row['id'] = '2.026E+06')),
-      'with its columns reversed': () =>
-        void (sheet.rows = sheet.rows.map(row => Object.fromEntries(Object.entries(row).reverse()))),
+      'with its columns reversed': () => {
+        sheet.rows = sheet.rows.map(row => Object.fromEntries(Object.entries(row).reverse()));
+      },
+      'with full-width brackets': () => sheet.text().replace('(of 5)', '（of 5）'),
       'with a row that was typed in': () => void sheet.set('s100', {[KEY]: ''}),
     };
     for (const [form, save] of Object.entries(forms)) {
@@ -200,7 +213,8 @@ describe('a marking sheet', () => {
     it('keeps letters that its encoding has replaced with question marks', async () => {
       await sheet.set('s100', {comment: 'term → 2 🙂'}).give();
       const second = await TrialSheet.write(trial);
-      expect(await second.set('s100', {comment: 'term ? 2 ??'}).give()).to.include('Nothing is new');
+      second.set('s100', {comment: 'term ? 2 ??'});
+      expect(await second.give()).to.include('Nothing is new');
     });
 
     it('finds a student whose id was corrected since', async () => {
@@ -228,6 +242,14 @@ describe('a marking sheet', () => {
       expect(await sheet.copyTo('again.csv').give()).to.include('the newer 2 by');
       expect(readReviews(trial)).to.deep.equal({s100: 2});
       expect(status()).not.to.include('Two people');
+    });
+
+    it('records a mark that a colleague once gave by mistake, and took back', async () => {
+      const other = sheet.copyTo('kim.csv');
+      await sheet.set('s101', {[REVIEW]: '5'}).give();
+      await sheet.set('s101', {[REVIEW]: ''}).give();
+      await other.set('s101', {[REVIEW]: '5'}).set('s102', {[REVIEW]: '3'}).give();
+      expect(readReviews(trial)).to.deep.equal({s101: 5, s102: 3});
     });
 
     it('erases nothing when a colleague\'s copy is saved over the file', async () => {

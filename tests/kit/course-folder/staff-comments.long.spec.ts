@@ -79,13 +79,15 @@ describe('a comment', () => {
         expect(printed.includes('hides that failure from 2')).to.equal(!isOnPage);
         expect(feedbackOf(grade).comments).to.have.length(isOnPage ? 2 : 1);
         expect(revealed(grade).comments).to.deep.equal([{lab: 1, text: 'Clear names.'}]);
-        expect(trial.read('results/gradescope/s100.json')).to.include('Clear').and.not.include(TEXT);
+        expect(trial.read('results/gradescope/s100.json'))
+          .to.include('Clear').and.not.include(TEXT);
       });
     }
   });
 
   describe('that names a line', () => {
-    const CELL = 'Well done.\nlog.ts:2 Name this.\n  It is unclear.\nSee skeleton/framing.ts line 3.';
+    const CELL =
+      'Well done.\nlog.ts:2 Name this.\n  It is unclear.\nSee skeleton/framing.ts line 3.';
 
     it('stands at that line, beside others in the same cell', async () => {
       await sheet.set('s100', {comment: CELL}).give();

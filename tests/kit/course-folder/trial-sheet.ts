@@ -17,7 +17,8 @@ export type SheetRow = Record<string, string>;
 
 /** Ada and Ben have made the same mistake in lab 1. Cleo has not, and the others lack the lab. */
 export async function makeGradedTrial(settings: object = {}): Promise<TrialCourse> {
-  const trial = new TrialCourse({columns: {review: {points: 5, title: 'Code review'}}, ...settings});
+  const columns = {review: {points: 5, title: 'Code review'}};
+  const trial = new TrialCourse({columns, ...settings});
   trial.handIn('lab1/s100', 8, {version: '\nconst a = 1;\nconst b = 2;'});
   trial.handIn('lab1/s101', 6);
   trial.handIn('lab1/s102', 10);
