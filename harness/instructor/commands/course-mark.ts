@@ -15,7 +15,7 @@ import {newAct, newActId} from '../journal/acts';
 import type {ActLine, Marking} from '../journal/acts';
 import {journalFile} from '../journal/journal';
 import {compareSheet} from '../marking/compare-sheet';
-import {makeEntries} from '../marking/mark-entries';
+import {makeMarkEntries} from '../marking/mark-entries';
 import {notesOnMarking} from '../marking/mark-notes';
 import {findUnmarked} from '../marking/marking-matters';
 import type {GivenSheet, SheetCell} from '../marking/read-sheet';
@@ -46,7 +46,8 @@ export function markFromSheet(course: CourseFolder, file: string): void {
   const {lab} = sheet;
   const pointsMax = worthOf(course.policy, findLab(String(lab)));
   const {readFiles} = reportedCourse(course);
-  const {entries, warnings} = makeEntries(changed, {sheet, grades: before, pointsMax, readFiles});
+  const {entries, warnings} =
+    makeMarkEntries(changed, {sheet, grades: before, pointsMax, readFiles});
 
   const marking = {lab, source: path.basename(file), sheet: sheet.sheet, location, copy, entries};
   const act = entries.length === 0 ? undefined : newMarkAct(marking, before);

@@ -32,7 +32,7 @@ export interface MarkEntries {
 }
 
 /** @throws WrongUse */
-export function makeEntries(changed: readonly SheetCell[], source: EntrySource): MarkEntries {
+export function makeMarkEntries(changed: readonly SheetCell[], source: EntrySource): MarkEntries {
   refuseWrongCells(changed, source);
   const made = changed.map(cell => makeEntry(cell, source));
   return {entries: made.map(({entry}) => entry), warnings: made.flatMap(({warnings}) => warnings)};

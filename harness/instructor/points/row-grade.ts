@@ -186,11 +186,11 @@ function isHandedIn(row: Row, lab: number, {waiting}: Class): boolean {
 }
 
 type LabStandings =
-  Pick<Grade, 'notGraded' | 'missed' | 'overdue' | 'pending' | 'refusals' | 'withdrawn' | 'comments'>;
+  Pick<Grade, 'notGraded' | 'missed' | 'overdue' | 'pending' | 'refusals' | 'withdrawn'>;
 
 function settledFor(
   row: Row, {labs, typeErrors = []}: Partial<Unsettled> & Pick<Unsettled, 'labs'>, of: Class,
-): Settled & LabStandings {
+): Settled & LabStandings & Pick<Grade, 'comments'> {
   const {run: {policy}, labs: ofClass, excused, extras, marks} = of;
   const settled = settle({
     ...dueFor(row, of), typeErrors, isCourse: of.isCourse,

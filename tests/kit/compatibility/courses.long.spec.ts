@@ -15,6 +15,7 @@ import type {ClassGrades} from '../../../harness/instructor/points/class-grades'
 import {journalFile} from '../../../harness/instructor/journal/journal';
 import {historyIn} from '../../../harness/instructor/journal/undo';
 import {reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {markFromSheet} from '../../../harness/instructor/commands/course-mark';
 import {makeCourse} from '../../../harness/instructor/commands/course-new';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {expectClonesToMerge} from '../course-folder/course-clones';
@@ -85,6 +86,26 @@ describe('a course whose journal has schema 6', () => {
     } finally {
       trial.remove();
     }
+  });
+});
+
+describe('a course whose journal has schema 7', () => {
+  const stored = unpacked('schema-7', 'course');
+
+  it('keeps its marks, comments and failures, and takes back its marking sheet', async () => {
+    const course = openCourse({course: stored.folder});
+    const grades = currentGrades(course);
+    expect(totalsById(grades)).to.deep.equal({s100: 9, s101: 8, s103: 5.5});
+    const ben = grades.whole(grades.grades.find(({student}) => student?.id === 's101')!);
+    expect(ben.comments).to.deep.equal([
+      {lab: 1, text: 'log.ts:1 Say more.', place: {file: 'log.ts', line: 1}},
+      {lab: 1, text: 'Cut only at a conflict.', mistake: '1/only-a-conflict-cuts'},
+    ]);
+    expect(ben.labs[0]!.scenarios.at(-1)!.text).to.equal('Its text.');
+
+    const sheet = path.join(stored.folder, 'marking/lab-1.csv');
+    expect(await printedBy(() => markFromSheet(course, sheet))).to.include(': 1 cell.');
+    expect(totalsById(currentGrades(course))).to.deep.equal({s100: 9, s101: 8, s103: 8.5});
   });
 });
 

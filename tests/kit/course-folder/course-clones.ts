@@ -34,6 +34,7 @@ export async function expectClonesToMerge(
   await byAssistant();
   commitAll(clone);
   git(clone, 'pull', '-q', '--no-edit', way);
-  expect(git(clone, 'ls-files', 'results').trim().split('\n'))
+  const tracked = git(clone, 'ls-files', 'results', 'marking').trim().split('\n');
+  expect(tracked.filter(file => !/^results\/failures\/|^marking\/\.gitignore$/.test(file)))
     .to.deep.equal(['results/.gitattributes', 'results/.gitignore', 'results/journal.jsonl']);
 }

@@ -14,7 +14,9 @@ import {feedbackOf, revealed} from '../../../harness/instructor/reports/feedback
 import {summaryOf} from '../../../harness/instructor/reports/formats/summary';
 import {printedBy, skipUsualReports} from './trial-course';
 import type {TrialCourse} from './trial-course';
-import {gradeOfStudent, makeGradedTrial, readReviews, REVIEW, TrialSheet} from './trial-sheet';
+import {
+  BREAKS, gradeOfStudent, makeGradedTrial, readReviews, REVIEW, TrialSheet,
+} from './trial-sheet';
 
 describe('a comment', () => {
   let trial: TrialCourse;
@@ -49,13 +51,14 @@ describe('a comment', () => {
         .to.deep.equal([{lab: 1, text: TEXT, mistake: sheet.row('mistake')['id']}]);
       expect(textsOf('s102')).to.deep.equal([]);
 
-      trial.handIn('late/s103', 3);
-      trial.handIn('late/s100', 10, {day: 1});
+      trial.handIn('late/s103', 3, {version: BREAKS});
+      trial.handIn('late/s104', 3, {version: 'breaks new-entries-are-added'});
+      trial.handIn('late/s100', 10, {day: 1, version: BREAKS});
       await trial.grade(1, 'late');
-      expect(['s100', 's103'].map(textsOf)).to.deep.equal([[], [TEXT]]);
+      expect(['s100', 's103', 's104'].map(textsOf)).to.deep.equal([[], [TEXT], []]);
       trial.corrections[1] = 1;
       await trial.regrade();
-      expect(textsOf('s102')).to.deep.equal([TEXT]);
+      expect(textsOf('s100')).to.deep.equal([TEXT]);
     });
 
     it('keeps its row after everybody has fixed the mistake', async () => {

@@ -12,6 +12,7 @@ import {openCourse} from '../../../harness/instructor/course-folder/course';
 import type {CourseFolder} from '../../../harness/instructor/course-folder/course';
 import {writeNewCourse} from '../../../harness/instructor/course-folder/new-course';
 import {labFilesOf} from '../../../harness/instructor/grader/engine/lab-files';
+import type {LabFound} from '../../../harness/instructor/grader/found';
 import {Refused, takenOrRefused} from '../../../harness/instructor/grader/intake/submission';
 import {runDigestOf} from '../../../harness/instructor/points/policy';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
@@ -24,6 +25,7 @@ import {regradeCourse} from '../../../harness/instructor/commands/course-regrade
 import type {RegradeRequest} from '../../../harness/instructor/commands/course-regrade';
 import type {Grading} from '../../../harness/instructor/commands/grade';
 import {checksumOf} from '../../../harness/submission/checksum';
+import type {GradedTexts} from '../../../harness/submission/checksum';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {foundLab, foundLine} from '../grade/run/made-grades';
 import {makeScratchFolder} from '../submission/scratch-folder';
@@ -66,13 +68,25 @@ export function fakePool(corrections: Corrections): NonNullable<ClassOptions['gr
         const checksum = checksumOf(taken.digest);
         const earned = (lab: number): number =>
           Math.max(0, Number(points) - (corrections[lab] ?? 0));
-        const {found} = foundLine('', labs.map(lab => foundLab(lab, earned(lab), {checksum})),
+        const foundLabs = labs.map(lab =>
+          withBrokenRule(foundLab(lab, earned(lab), {checksum}), taken.texts));
+        const {found} = foundLine('', foundLabs,
           {found: {...bytes, ...release === undefined ? {} : {release}}});
         onAnswer(task,
           task.keysDone.includes(key) ? {kind: 'known', ...bytes} : {kind: 'graded', found, key});
       }
     },
   };
+}
+
+/** A submission may name the rule that its failures break: '// 6 breaks only-a-conflict-cuts'. */
+function withBrokenRule(lab: LabFound, texts: GradedTexts): LabFound {
+  const [, rule] = /^\/\/ \d+ breaks (\S+)/.exec(String([...texts.values()][0])) ?? [];
+  if (rule === undefined) return lab;
+  const failure = {cause: 'rule', rule, reason: `It breaks ${rule}.`, text: 'Its text.'} as const;
+  const scenarios = lab.scenarios
+    .map(scenario => (scenario.verdict === 'failed' ? {...scenario, ...failure} : scenario));
+  return {...lab, scenarios};
 }
 
 function fakeKitDigest(corrections: Corrections): string {

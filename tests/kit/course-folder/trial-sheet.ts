@@ -13,14 +13,16 @@ export const REVIEW = 'Code review (of 5)';
 export const REASON = 'reason for adjustment';
 export const KEY = 'key (do not edit)';
 
+export const BREAKS = 'breaks only-a-conflict-cuts';
+
 export type SheetRow = Record<string, string>;
 
 /** Ada and Ben have made the same mistake in lab 1. Cleo has not, and the others lack the lab. */
 export async function makeGradedTrial(settings: object = {}): Promise<TrialCourse> {
   const columns = {review: {points: 5, title: 'Code review'}};
   const trial = new TrialCourse({columns, ...settings});
-  trial.handIn('lab1/s100', 8, {version: '\nconst a = 1;\nconst b = 2;'});
-  trial.handIn('lab1/s101', 6);
+  trial.handIn('lab1/s100', 8, {version: `${BREAKS}\nconst a = 1;\nconst b = 2;`});
+  trial.handIn('lab1/s101', 6, {version: BREAKS});
   trial.handIn('lab1/s102', 10);
   await trial.grade(1, 'lab1');
   return trial;

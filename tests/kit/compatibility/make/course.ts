@@ -3,7 +3,8 @@
  *
  * Its journal has a grading, points by hand, an extension, and more points that were undone. Since
  * schema 5 it also has a resubmission, a regrade and a forgotten student, and hand-ins/ is there.
- * Schema 6 adds a withdrawal and a readmitted student.
+ * Schema 6 adds a withdrawal and a readmitted student. Schema 7 adds a failure's text, and a
+ * marking sheet that was given back and then edited once more.
  * Read next: ../README.md, which says how to call it; ../courses.long.spec.ts, which reads it.
  */
 import fs from 'node:fs';
@@ -12,15 +13,26 @@ import {adjustPoints, extendDueDate} from '../../../../harness/instructor/comman
 import {forgetInCourse, undoInCourse} from '../../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../../harness/instructor/commands/course-withdraw';
 import {TrialCourse} from '../../course-folder/trial-course';
+import {BREAKS, REASON, REVIEW, TrialSheet} from '../../course-folder/trial-sheet';
 import {filesBelow, pack} from '../archive';
 import {fixture} from '../fixtures';
 
 const KEPT = ['course.json', 'students.csv', 'results/journal.jsonl', 'results/canvas.csv'];
+const KEPT_FOLDERS = ['hand-ins/', 'results/failures/', 'marking/'];
+
+async function markBySheet(trial: TrialCourse): Promise<void> {
+  const sheet = await TrialSheet.write(trial);
+  sheet.set('1/only-a-conflict-cuts', {comment: 'Cut only at a conflict.'});
+  sheet.set('s101', {[REVIEW]: '4', comment: 'log.ts:1 Say more.'});
+  sheet.set('s103', {adjustment: '-0.5', [REASON]: 'Long functions.\nSplit them.'});
+  await sheet.give();
+  sheet.set('s103', {[REVIEW]: '3'}).save();
+}
 
 async function makeCourseFixture(archive: string): Promise<void> {
-  const trial = new TrialCourse();
+  const trial = new TrialCourse({columns: {review: {points: 5, title: 'Code review'}}});
   trial.handIn('lab1/s100', 8);
-  trial.handIn('lab1/s101', 6, {day: 2});
+  trial.handIn('lab1/s101', 6, {day: 2, version: BREAKS});
   trial.handIn('lab1/s102+s103', 7);
   await trial.grade(1, 'lab1');
   await forgetInCourse(trial.open(), 'eve');
@@ -35,8 +47,9 @@ async function makeCourseFixture(archive: string): Promise<void> {
   await adjustPoints(trial.open(), {student: 'dan', part: '1', points: '-3', reason: 'a mistake'});
   undoInCourse(trial.open());
   withdrawHandIn(trial.open(), {student: 'ada', lab: '1'});
+  await markBySheet(trial);
   for (const name of filesBelow(trial.folder)) {
-    const isKept = KEPT.includes(name) || name.startsWith('hand-ins/');
+    const isKept = KEPT.includes(name) || KEPT_FOLDERS.some(folder => name.startsWith(folder));
     if (!isKept) fs.rmSync(path.join(trial.folder, name));
   }
   fs.mkdirSync(path.dirname(archive), {recursive: true});
