@@ -7,7 +7,7 @@ import type {Command} from 'commander';
 import {lazily} from '../../cli/command-words';
 import {collect} from '../../cli/options';
 import {
-  addCourseFolderCommands, addReplayArguments, FILE_NAMES, REQUIRE_TIMES,
+  addCourseFolderCommands, addReplayArguments, DROP_TEXT, FILE_NAMES, REQUIRE_TIMES,
 } from './course-folder-commands';
 import {addPlatformCommands} from './platform-commands';
 import {POLICY_PAGE} from './policy-page';
@@ -91,6 +91,7 @@ function addHandoutCommand(program: Command): void {
     .option('--policy <file>', 'show the points and due dates of this policy')
     .option('--proof <extent>', 'how much of the copy to test: all or quick', 'all')
     .option('--no-proof', 'skip the checks of the copy')
+    .option('--anyway', DROP_TEXT)
     .addHelpText('after', '\nWith npm: npm run handout -- --out ../student-kit')
     .addHelpText('after', 'In a course folder, use: course release')
     .action(lazily(() => require('./handout') as typeof import('./handout'), 'handoutCommand'));

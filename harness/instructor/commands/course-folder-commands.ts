@@ -11,6 +11,7 @@ import {addSandboxOptions} from './sandbox-options';
 
 export const FILE_NAMES = 'another platform\'s file names: "{email}_{version}_{file}"';
 export const REQUIRE_TIMES = 'stop if the dates of files would decide who is charged for lateness';
+export const DROP_TEXT = 'release even if that drops text from another clone';
 const STUDENT = 'an id, an e-mail, a login, a name, or a submission';
 
 export function addCourseFolderCommands(program: Command): void {
@@ -46,8 +47,17 @@ function addReleaseCommand(course: Command): void {
     .option('--hunts', 'include hunts, which use compiled builds of the reference')
     .option('--proof <extent>', 'how much of the copy to test: all or quick', 'all')
     .option('--no-proof', 'skip the checks of the copy')
+    .option('--anyway', DROP_TEXT)
     .action(lazily(() =>
       require('./course-release') as typeof import('./course-release'), 'courseReleaseCommand'));
+  addCourseCommand(course, 'edit')
+    .description('copy a page into the course\'s pages/, to edit it there')
+    .argument('[page]', 'a lab such as 3 or 7a, handout, or a path such as labs/1-log/chapter.md ' +
+      '(default: merge a newer kit\'s changes into all your pages)')
+    .option('--chapter', 'take the lab\'s chapter')
+    .option('--from-release', 'also take the edits that the last release has')
+    .action(lazily(() =>
+      require('./course-edit') as typeof import('./course-edit'), 'courseEditCommand'));
 }
 
 function addGradingCommands(course: Command): void {

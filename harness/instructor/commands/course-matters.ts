@@ -8,6 +8,7 @@
 import path from 'node:path';
 import type {CourseFolder} from '../course-folder/course';
 import {conflictedCopies, notesOnSize} from '../course-folder/sharing';
+import {OwnPages} from '../handout/own-pages';
 import type {Grade} from '../points/grade';
 import {dueDatesIn, worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
@@ -63,9 +64,10 @@ export function notesOnUnfinished({waiting, acts}: ClassGrades): readonly string
   });
 }
 
-function notesOnRelease({studentKitFolder, policy}: CourseFolder): readonly string[] {
+function notesOnRelease({folder, studentKitFolder, policy}: CourseFolder): readonly string[] {
   try {
-    const changes = unreleasedChanges(studentKitFolder, policy);
+    const {sources} = new OwnPages(folder).check();
+    const changes = unreleasedChanges(studentKitFolder, policy, sources);
     if (changes.length === 0) return [];
     return [`Not released to students yet (run: course release): ${changes.join(' ')}`];
   } catch (error) {

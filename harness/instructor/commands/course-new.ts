@@ -16,6 +16,8 @@ import {readLastYear} from '../course-folder/next-year';
 import {
   policySettings, readOldResults, takeOverResults, writePointLists,
 } from '../course-folder/take-over';
+import {OwnPages, PAGES_FOLDER} from '../handout/own-pages';
+import {naming} from '../people/who-is-who';
 import {isTimeZone} from '../points/calendar';
 import {readGivenFile} from '../people/lists/given-file';
 import {DEFAULT_POLICY, dueDatesIn, NEW_COURSE_CAP} from '../points/policy';
@@ -129,12 +131,14 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   });
   if (lastYear === undefined) writePointLists(paths, policy);
   else if (fs.existsSync(lastYear.testsFolder)) copyFolder(lastYear.testsFolder, paths.testsFolder);
+  if (lastYear !== undefined) copyOwnPages(from!, paths.folder);
   if (old !== undefined) takeOverResults(paths, old);
   if (students !== undefined) fs.writeFileSync(paths.studentsFile, readGivenFile(students, 'list'));
   const count = readStudentsFile(paths.studentsFile).members.length;
   print(`The course is in ${folder}: course.json, tests/, and students.csv with ` +
     `${counted(count, 'student')}. Keep it private: course.json has the secret of hidden seeds.`);
   for (const note of notesOnOrigin(options, lastYear !== undefined)) print(note);
+  for (const note of notesOnCopiedPages(paths.folder)) print(note);
   if (old === undefined) {
     if (dueDatesIn(policy).length === 0) print(`Due dates go into course.json: ${DUE_EXAMPLE}`);
     const cap = policy.safety?.labAtMost ?? 1;
@@ -151,6 +155,18 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   const before = pointsByStudent(old.grades);
   const change = new CourseChange(openCourse({course: folder}), {before});
   change.finish(change.record(), `Took over ${options.from}.`);
+}
+
+/** The pages' bases come along, so a newer kit's changes are still merged in. */
+function copyOwnPages(from: string, to: string): void {
+  const pages = new OwnPages(from);
+  if (pages.list().length > 0) copyFolder(pages.folder, new OwnPages(to).folder);
+}
+
+function notesOnCopiedPages(folder: string): readonly string[] {
+  const pages = new OwnPages(folder).list().filter(file => file.endsWith('.md'));
+  return naming(`It has the old course's text in ${PAGES_FOLDER}/. Check it for dates and names`,
+    pages);
 }
 
 function notesOnOrigin({policy: file}: NewCourseOptions, isNextYear: boolean): string[] {

@@ -1,23 +1,25 @@
 /**
- * `flotilla course release`: `handout` onto the course's student-kit/, with its points and dates.
+ * `flotilla course release`: `handout` onto the course's student-kit/, with its dates and text.
  *
  * Read next: handout.ts.
  */
 import path from 'node:path';
 import {openCourse} from '../course-folder/course';
 import type {CourseOption} from '../course-folder/course';
+import {localFolderOf} from '../course-folder/kit-link';
+import {OwnPages} from '../handout/own-pages';
 import {listReleases} from '../handout/releases';
 import {WrongUse} from '../../system/wrong-use';
 import {notesOnOffsets} from './grade-options';
 import {handOut} from './handout';
 import type {HandoutOptions} from './handout';
 
-type ReleaseOptions = CourseOption & Pick<HandoutOptions, 'unlock' | 'hunts' | 'proof'>;
+type ReleaseOptions = CourseOption & Pick<HandoutOptions, 'unlock' | 'hunts' | 'proof' | 'anyway'>;
 
 export async function courseReleaseCommand(
   labs: readonly string[], options: ReleaseOptions,
 ): Promise<void> {
-  const {studentKitFolder, policy, settings: {handout = {}}} = openCourse(options);
+  const {folder, studentKitFolder, policy, settings: {handout = {}}} = openCourse(options);
   if (labs.length === 0 && listReleases(studentKitFolder).length === 0) {
     throw new WrongUse('nothing is released yet: name the first labs, as in course release 1-2');
   }
@@ -26,6 +28,6 @@ export async function courseReleaseCommand(
     ...handout, ...labs.length === 0 ? {} : {labs: labs.join(',')},
     out: path.relative(process.cwd(), studentKitFolder) || studentKitFolder,
     unlock: [...handout.unlock ?? [], ...options.unlock ?? []],
-    hunts: options.hunts ?? handout.hunts ?? false, proof: options.proof,
-  }, policy);
+    hunts: options.hunts ?? handout.hunts ?? false, proof: options.proof, anyway: options.anyway,
+  }, {policy, pages: new OwnPages(folder), localFolder: localFolderOf(folder)});
 }

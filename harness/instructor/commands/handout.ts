@@ -10,6 +10,8 @@ import {carriedChoice} from '../handout/carried-choice';
 import type {AskedChoice} from '../handout/carried-choice';
 import {ASSISTANTS, isUnlocked, unlockedNames} from '../handout/choice';
 import type {Assistant, Choice, Comments, Guidance} from '../handout/choice';
+import {rememberReleasedText} from '../handout/lost-text';
+import type {CourseText} from '../handout/lost-text';
 import {nextRelease} from '../handout/next-release';
 import {courseFrom} from '../points/course-labs';
 import type {Policy} from '../points/policy';
@@ -23,6 +25,7 @@ import {counted} from '../../world/text-layout';
 import {kitBuild} from '../../parts/build';
 import {EXIT} from '../../cli/exit-codes';
 import {policyAsked} from './grade-options';
+import {checkReleasedText, notesOnOwnPages} from './release-text';
 import {releasedVersions} from './unreleased';
 import {leave, print} from '../../cli/leave';
 import {swallowed} from '../../cli/options';
@@ -38,6 +41,8 @@ export interface HandoutOptions {
   readonly answers?: boolean;
   readonly hunts?: boolean;
   readonly policy?: string;
+  /** True if the release may drop text that another clone has released. */
+  readonly anyway?: boolean | undefined;
   /** False after --no-proof. */
   readonly proof: string | false;
 }
@@ -46,20 +51,29 @@ export async function handoutCommand(options: HandoutOptions): Promise<void> {
   await handOut(options);
 }
 
-/** @param coursePolicy is given by a course, whose folder may also lie inside the kit. */
-export async function handOut(options: HandoutOptions, coursePolicy?: Policy): Promise<void> {
+interface ReleasingCourse extends CourseText {
+  readonly policy: Policy;
+}
+
+/** A course's folder may also lie inside the kit. */
+export async function handOut(options: HandoutOptions, course?: ReleasingCourse): Promise<void> {
   const out = options.out ?? swallowed('out');
   if (out === undefined) {
     throw new WrongUse('no folder for the copy was given: name one, such as --out ../student-kit');
   }
   const file = options.policy ?? swallowed('policy');
-  const policy = coursePolicy ?? (file === undefined ? undefined : policyAsked(file));
+  const policy = course?.policy ?? (file === undefined ? undefined : policyAsked(file));
   const asked = askedChoice(options, policy);
   const extent = extentOf(options.proof);
-  const building = beginAt(out, {mayBeInKit: coursePolicy !== undefined});
+  const pages = course?.pages.check();
+  const building = beginAt(out, {mayBeInKit: course !== undefined});
   process.once('exit', () => building.clean());
   try {
-    let choice = carriedChoice(asked, building.last);
+    let choice: Choice = {...carriedChoice(asked, building.last), ownPages: pages?.sources};
+    const textNotes = [
+      ...pages === undefined ? [] : notesOnOwnPages(pages),
+      ...checkReleasedText(building.last, choice, {course, anyway: options.anyway === true}),
+    ];
     for (const signal of ['SIGINT', 'SIGTERM'] as const) {
       process.once(signal, () => void leave(EXIT.interrupted));
     }
@@ -70,7 +84,10 @@ export async function handOut(options: HandoutOptions, coursePolicy?: Policy): P
       choice = {...choice, course: courseFrom(policy, labs, versions)};
     }
     printChoice(choice, asked);
+    for (const note of textNotes) print(`  ${note}`);
     await build(building, choice, extent);
+    course?.pages.recordMissingBases();
+    rememberReleasedText(choice, course);
   } catch (error) {
     building.clean();
     if (!(error instanceof NotProved)) throw error;
@@ -131,6 +148,9 @@ async function build(
   if (uncommitted > 0) {
     print(`  not committed: ${counted(uncommitted, 'file')} of the copy ${
       uncommitted === 1 ? 'differs' : 'differ'} from the kit's last commit (see git status)`);
+    if (choice.ownPages !== undefined) {
+      print('  Other clones lack these edits. To keep a page\'s in the course, use course edit.');
+    }
   }
   if (extent === 'none') print('  nothing was proved (--no-proof)');
   else {

@@ -1,13 +1,15 @@
 /**
- * Compares a course's dates, points, public tests and kit with those that its students have.
+ * Compares a course's dates, points, public tests, text and kit with those that its students have.
  *
- * Promises: it needs no git, and builds no release.
+ * Promises: it builds no release.
  * Read next: handout/next-release.ts, which words the changes.
  */
 import {courseFrom} from '../points/course-labs';
 import type {Policy} from '../points/policy';
 import {publicCourseTests} from '../handout/course-test-files';
-import {changedFiles, changesOfLab} from '../handout/next-release';
+import {changedFiles, changesOfLab, changesOfText} from '../handout/next-release';
+import {digestPages} from '../handout/page-sources';
+import type {PageSources} from '../handout/page-sources';
 import {listReleases, readCopyRecord, readOutline} from '../handout/releases';
 import {kitBuild} from '../../parts/build';
 import type {Versions} from '../../programs/versions';
@@ -19,18 +21,22 @@ export function releasedVersions(copyFolder: string): Versions {
 }
 
 /** Returns sentences as the next release's notes would have them. @throws WrongUse */
-export function unreleasedChanges(copyFolder: string, policy: Policy): readonly string[] {
+export function unreleasedChanges(
+  copyFolder: string, policy: Policy, ownPages?: PageSources,
+): readonly string[] {
   const files = readOutline(copyFolder);
   const last = listReleases(copyFolder, files).at(-1);
   if (last === undefined) return [];
   const labs = allLabs().filter(({number}) => last.labs.includes(number));
+  const released = readCopyRecord(String(files.get('package.json')));
   const difference = {
-    before: readCopyRecord(String(files.get('package.json'))).course,
+    before: released.course,
     now: courseFrom(policy, labs),
     changed: changedFiles(files, publicCourseTests(labs).files),
   };
   return [
     ...labs.flatMap(lab => changesOfLab(lab, difference)),
+    ...changesOfText(released.pages, digestPages({labs, ownPages})),
     ...last.kit === kitBuild() ? [] : [`The kit is now ${kitBuild()}.`],
   ];
 }

@@ -7,6 +7,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {writeSharedFile} from '../../system/cache-file.js';
 import {courseSchema} from '../points/policy-file';
 
 export const LINK_FOLDER = '.flotilla';
@@ -34,6 +35,13 @@ export function refreshKitLink(courseFolder: string): void {
     const {code = ''} = error as NodeJS.ErrnoException;
     if (!['EACCES', 'EPERM', 'EROFS'].includes(code)) throw error;
   }
+}
+
+/** Returns a folder for files that belong to this clone of the course alone. Git ignores it. */
+export function localFolderOf(courseFolder: string): string {
+  const folder = path.join(courseFolder, LINK_FOLDER, 'local');
+  writeSharedFile(path.join(folder, '.gitignore'), '*\n');
+  return folder;
 }
 
 /** Earlier paths stay, because machines with the kit in other places may share the course. */

@@ -29,6 +29,8 @@ export interface Choice {
   readonly course?: Course;
   /** Files that students have already, and whose new text lies outside `skeleton/`. */
   readonly setApart?: readonly string[];
+  /** A course's own pages and pictures, by their paths in the kit. They replace the kit's. */
+  readonly ownPages?: ReadonlyMap<string, Buffer> | undefined;
 }
 
 /** Brief: the skeleton as it is. Full: its comments also say how each function is written. */

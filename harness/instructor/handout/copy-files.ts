@@ -10,7 +10,6 @@ import path from 'node:path';
 import {root} from '../../host/register.js';
 import {pack, packedFileOf} from '../../tutor/hunt/hunted';
 import type {KitPath} from '../../parts/declaration';
-import {isKitFile} from '../../parts/kit-files';
 import {ABSENT, FINISHED} from '../../protocols/given-files';
 import {folderOf, warmUp} from '../../scenario/labs';
 import type {Lab, NamedLab} from '../../scenario/labs';
@@ -28,14 +27,13 @@ import {
 import {compiledFile, declarationsOf, stillToWrite, unlockedFile} from './finished-files';
 import {withCommentsOf, withFullComments, withLinesIn} from './full-comments';
 import {huntedLab} from './hunt/hunted-builds';
+import {readPageSources} from './page-sources';
 import {handoutPage, labPage, studentReadme} from './pages';
 import {studentLock, studentPackage} from './student-package';
 import {FILE_MANAGER_FILES} from '../../system/source-names';
 
 export type CopyFiles = ReadonlyMap<KitPath, Buffer>;
 
-/** `](picture.png "A title")`, `src="picture.png"`, `[one]: notes.md`; without what is after #. */
-const LINK = /(?:\]\(<?|\b(?:src|href)="|^\[[^\]]+\]: *<?)([^\s"#)>]+)/gm;
 const AS_THEY_ARE = [
   'LICENSE', '.gitattributes', '.devcontainer/devcontainer.json', '.vscode/launch.json',
   ...warmUp.files.map(({file}) => `skeleton/${file}`),
@@ -52,11 +50,11 @@ const LAB_PAGE = /^labs\/.*\.md$/;
 export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFiles {
   const courseTests = publicCourseTests(choice.labs);
   const {files, packages} = copiedCode(choice.labs, courseTests.kitFiles);
-  const student = studentPackage(choice, packages);
   const copy = new Map(courseTests.files);
   const put = (file: KitPath, text: string): unknown => copy.set(file, Buffer.from(text));
   const textOf = (file: KitPath): string => copy.get(file)?.toString('utf8') ?? '';
-  for (const file of [...AS_THEY_ARE, ...files, ...filesOfLabs(choice)]) copy.set(file, read(file));
+  for (const file of [...AS_THEY_ARE, ...files]) copy.set(file, read(file));
+  for (const [file, content] of readPageSources(choice)) copy.set(file, content);
   for (const {file} of filesOf(choice.labs)) put(`skeleton/${file}`, unwrittenFile(file, choice));
   for (const {file} of filesOf(choice.unlocked.map(({lab}) => lab))) {
     if (isUnlocked(choice, file)) put(`skeleton/${file}`, finishedFile(file, choice));
@@ -91,13 +89,19 @@ export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFile
       put(file, withLinesIn(textOf(file), one => given(`skeleton/${one}`)));
     }
   }
-  put('package.json', inJson(student));
-  put('package-lock.json', inJson(studentLock(student)));
-  put('tsconfig.json', inJson(typeSettings()));
-  put('tests/tsconfig.json', inJson(TEST_TYPE_SETTINGS));
-  put('.mocharc.js', mochaSettings());
-  put('.vscode/extensions.json', inJson(EDITOR_EXTENSIONS));
+  for (const [file, text] of settingsFiles(studentPackage(choice, packages))) put(file, text);
   return new Map([...copy].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+function settingsFiles(student: ReturnType<typeof studentPackage>): ReadonlyMap<KitPath, string> {
+  return new Map([
+    ['package.json', inJson(student)],
+    ['package-lock.json', inJson(studentLock(student))],
+    ['tsconfig.json', inJson(typeSettings())],
+    ['tests/tsconfig.json', inJson(TEST_TYPE_SETTINGS)],
+    ['.mocharc.js', mochaSettings()],
+    ['.vscode/extensions.json', inJson(EDITOR_EXTENSIONS)],
+  ]);
 }
 
 /** The lab's own page, and that of each part which has one. */
@@ -121,25 +125,6 @@ function finishedFile(file: string, choice: Choice): string {
   if (choice.comments === 'full') return text;
   const left = new Set(stillToWrite(file, choice));
   return withCommentsOf(read(`skeleton/${file}`).toString('utf8'), text, name => left.has(name));
-}
-
-/** Handouts, with whatever pages and pictures of the lab's own folder they lead to. */
-function filesOfLabs({labs}: Choice): readonly KitPath[] {
-  return [warmUp, ...labs].flatMap(lab => {
-    const folder = `labs/${folderOf(lab)}`;
-    const pages = ['README.md', ...(lab.parts ?? []).map(({handout}) => handout)];
-    const own = lab === warmUp ? pages : ['lab.ts', ...pages];
-    const files = new Set(own.map(file => `${folder}/${file}`));
-    // A set hands out what is added to it on the way.
-    for (const file of files) {
-      if (!file.endsWith('.md')) continue;
-      for (const [, link = ''] of read(file).toString('utf8').matchAll(LINK)) {
-        const linked = path.posix.join(path.posix.dirname(file), link);
-        if (linked.startsWith(`${folder}/`) && isKitFile(linked)) files.add(linked);
-      }
-    }
-    return [...files].sort();
-  });
 }
 
 function inJson(value: object): string {

@@ -15,8 +15,11 @@ import {folderOf} from '../../scenario/labs';
 import type {Lab, LabPart} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
 import {counted, wrap} from '../../world/text-layout';
+import {POINTS_COLUMN} from './page-checks';
 
-const POINTS_COLUMN = /^\|.*\| points \|$/;
+/** This begins the sentence about a course's own tests. */
+export const COURSE_TESTS_SENTENCE = 'Your course adds';
+
 const ITEM_WIDTH = 98;
 const RULE = /^\|(?: --- \|)+$/;
 
@@ -76,7 +79,7 @@ function withCourseTests(
   const added = scenarios.filter(({courseFile}) => courseFile !== undefined);
   if (added.length === 0) return page;
   const points = added.reduce((sum, one) => sum + pointsInCourse(one, course), 0);
-  const sentence = `Your course adds ${counted(added.length, 'test')} of its own, in ` +
+  const sentence = `${COURSE_TESTS_SENTENCE} ${counted(added.length, 'test')} of its own, in ` +
     `\`${CARRIED_TESTS}/\`. Their points: ${shown(points)}.`;
   return page.replace(/^## What is tested$[^]*?\n(?=\n## )/m, part => `${part}\n${sentence}\n`);
 }

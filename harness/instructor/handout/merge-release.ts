@@ -5,13 +5,13 @@
  * changed it since. An edited file is merged. A conflict stops the release.
  * Read next: release-record.ts; write-copy.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
 import type {KitPath} from '../../parts/declaration';
 import type {CopyFiles} from './copy-files';
-import {gitBytes, GitFailed, PlaceRefused} from './copy-git';
-import {RECORD_FILE, releaseRecord, textId, withUnixLines} from './release-record';
+import {PlaceRefused} from './copy-git';
+import type {NextRelease} from './next-release';
+import {RECORD_FILE, releaseRecord, textId} from './release-record';
 import type {LastRelease} from './releases';
+import {mergeTexts} from './text-merge';
 
 interface MergedRelease {
   readonly written: CopyFiles;
@@ -19,9 +19,9 @@ interface MergedRelease {
   readonly notes: readonly string[];
 }
 
-/** @param scratch a folder for temporary files. @throws PlaceRefused */
+/** @throws PlaceRefused */
 export function mergeRelease(
-  files: CopyFiles, last: LastRelease | undefined, scratch: string,
+  {files, ownPages}: NextRelease, last: LastRelease | undefined,
 ): MergedRelease {
   const written = new Map<KitPath, Buffer>();
   const edited = new Set<KitPath>();
@@ -37,7 +37,7 @@ export function mergeRelease(
     } else if (fresh === undefined) {
       notes.push(`${file} is no longer part of the kit. It stays because you changed it`);
     } else {
-      const merged = mergedText(file, {own, fresh, last: last!}, scratch);
+      const merged = mergedText(file, {own, fresh, last: last!});
       if (merged === undefined) conflicts.push(file);
       else written.set(file, merged);
       edited.add(file);
@@ -51,7 +51,7 @@ export function mergeRelease(
     notes.push(`release ${last.number} was rewritten in git, so the kit cannot tell your edits ` +
       'in it from its own text. Before you push, check them with git show in the copy');
   }
-  written.set(RECORD_FILE, releaseRecord(files, edited));
+  written.set(RECORD_FILE, releaseRecord(files, edited, ownPages));
   return {written, removed, notes};
 }
 
@@ -62,22 +62,11 @@ interface Versions {
 }
 
 /** Returns undefined for a conflict. Against an outdated original, the kit's text wins. */
-function mergedText(
-  file: KitPath, {own, fresh, last}: Versions, scratch: string,
-): Buffer | undefined {
+function mergedText(file: KitPath, {own, fresh, last}: Versions): Buffer | undefined {
   // Code that is merged from three kits might not work.
   if (last.isOutdated && /\.(ts|js|json)$/.test(file)) return fresh;
   const original = last.original(file);
   if (original === undefined) return undefined;
-  const texts = {own, original, fresh};
-  for (const [name, text] of Object.entries(texts)) {
-    fs.writeFileSync(path.join(scratch, name), withUnixLines(text), 'latin1');
-  }
-  try {
-    return gitBytes(scratch,
-      ['merge-file', '--stdout', ...last.isOutdated ? ['--theirs'] : [], ...Object.keys(texts)]);
-  } catch (error) {
-    if (error instanceof GitFailed) return undefined;
-    throw error;
-  }
+  const merge = mergeTexts({own, original, fresh}, {prefersFresh: last.isOutdated});
+  return merge.hasConflict ? undefined : merge.text;
 }

@@ -19,6 +19,7 @@ import {isUnlocked} from './choice';
 import type {Choice} from './choice';
 import {copyFiles} from './copy-files';
 import type {CopyFiles} from './copy-files';
+import type {PageDigests} from './page-sources';
 import {isSameText} from './release-record';
 import {readCopyRecord} from './releases';
 import type {LastRelease} from './releases';
@@ -30,6 +31,8 @@ export interface NextRelease {
   readonly files: CopyFiles;
   /** Sentences for students. */
   readonly changes: readonly string[];
+  /** These files come from the course's pages/. */
+  readonly ownPages?: readonly KitPath[];
 }
 
 export const SKELETON = 'skeleton/';
@@ -62,7 +65,8 @@ export function nextRelease(choice: Choice, last?: LastRelease): NextRelease {
     ...last === undefined ? [] : changesSince(last, {choice, files, changed}),
   ];
   files.set(releaseNotesFile(number), Buffer.from(releaseNotes(number, changes, choice)));
-  return {number, isNew: true, changes, files: new Map([...files].sort(byName))};
+  const ownPages = [...choice.ownPages?.keys() ?? []].filter(file => files.has(file));
+  return {number, isNew: true, changes, ownPages, files: new Map([...files].sort(byName))};
 }
 
 function byName([a]: readonly [string, Buffer], [b]: readonly [string, Buffer]): number {
@@ -84,7 +88,7 @@ function changesSince(last: LastRelease, {choice, files, changed}: Difference): 
   const below = (folder: string): readonly string[] =>
     changed.filter(file => file.startsWith(`${folder}/`));
   const packageOf = (copy: CopyFiles): string => copy.get('package.json')?.toString() ?? '{}';
-  const {course} = readCopyRecord(packageOf(last.files));
+  const {course, pages} = readCopyRecord(packageOf(last.files));
   const ofLabs = choice.labs.filter(({number}) => last.labs.includes(number))
     .flatMap(lab => changesOfLab(lab, {before: course, now: choice.course, changed}));
   const beside = (folder: string, sentence: (own: string) => string): readonly string[] =>
@@ -92,11 +96,18 @@ function changesSince(last: LastRelease, {choice, files, changed}: Difference): 
       .map(file => `${file} ${sentence(SKELETON + file.slice(folder.length + 1))}`);
   return [
     ...ofLabs,
+    ...changesOfText(pages, readCopyRecord(packageOf(files)).pages),
     ...beside('unlocked', own => `is a finished solution. To go on with it, copy it to ${own}.`),
     ...beside('revised', own => `is a newer version of the given ${own}. Compare it with yours.`),
     ...last.kit === kitBuild() ? [] : [`The kit is now ${kitBuild()}.`],
     ...changed.includes('package-lock.json') ? ['The packages have changed: run npm ci.'] : [],
   ];
+}
+
+/** A release of an earlier kit has no digests, and its notes say only that the kit is new. */
+export function changesOfText(before: PageDigests = {}, now: PageDigests = {}): readonly string[] {
+  return Object.keys(before).filter(place => place in now && now[place] !== before[place])
+    .map(place => `The text in ${place}${place.endsWith('.md') ? '' : '/'} has changed.`);
 }
 
 interface CourseDifference {

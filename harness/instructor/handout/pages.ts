@@ -8,9 +8,6 @@
  * lab that is there.
  * Read next: copy-files.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
-import {root} from '../../host/register.js';
 import {isAsked} from '../../tutor/quiz/question-sources';
 import {folderOf, isPlayed, isSearched} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
@@ -20,12 +17,11 @@ import {absentLabs, filesOf, huntedIn, isUnlocked, neededFiles} from './choice';
 import type {Choice} from './choice';
 import {withCourseCap, withCourseTable} from './course-pages';
 import {stillToWrite} from './finished-files';
+import {ANSWER, MARK} from './page-checks';
+import {HANDOUT, readPageSource} from './page-sources';
 import {hasCluster} from './student-package';
 
-/** Marks of sections; no copy has them. */
-const MARK = /^<!-- (?:start|labs|play|quiz|hunt|cluster|course) -->\n/gm;
 const NEEDS_SERVERS = /flotilla (explore|play(?! model))|test (-- )?mine/;
-const ANSWER = /\s*<details>\s*<summary>Answer<\/summary>[^]*?<\/details>/g;
 /** A link to a lab that the copy lacks becomes its text. */
 const LINK_TO_LAB = /\[([^\]]+)\]\(\.\.\/(\d[\w-]*)\/[^)]*\)/g;
 /** The lab that examples of commands are about. */
@@ -74,7 +70,7 @@ and removes the kit's outdated ones. You may skip releases, and you may also sta
 `;
 
 export function handoutPage(choice: Choice): string {
-  const page = withCourseCap(fs.readFileSync(path.join(root, 'HANDOUT.md'), 'utf8'), choice.course);
+  const page = withCourseCap(readPageSource(HANDOUT, choice).toString('utf8'), choice.course);
   const text = withCourseTable(page, choice.course, choice.labs);
   const isWhole = absentLabs(choice).length === 0 && notes(choice) === '' &&
     choice.hasHunts === true;

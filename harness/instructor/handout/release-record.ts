@@ -18,7 +18,9 @@ import {
 export {RECORD_FILE};
 
 interface ReleaseRecord {
-  readonly schema: 1;
+  /** An earlier kit would drop a course's own pages, so it must refuse a record that has any. */
+  readonly schema: 1 | 2;
+  readonly ownPages?: readonly KitPath[];
   readonly ids: Readonly<Record<KitPath, string>>;
   /** Texts that git may not have after a rebase, deflated and in base64. */
   readonly originals: Readonly<Record<KitPath, string>>;
@@ -28,6 +30,8 @@ export interface OwnedFiles {
   /** The released files. If an original is lost, the copy's text takes its place. */
   readonly files: CopyFiles;
   readonly ids: ReadonlyMap<KitPath, string>;
+  /** These files came from the course's pages/. */
+  readonly ownPages: readonly KitPath[];
   /** True if an old kit's last commit was rewritten, so `ids` are those of an earlier release. */
   readonly isOutdated: boolean;
   /** Returns the text that has the file's id, if it can still be found. */
@@ -48,10 +52,13 @@ export function isSameText(one: Buffer | undefined, other: Buffer | undefined): 
 }
 
 /** @param edited files that the instructor has changed. Pages are likely to be next. */
-export function releaseRecord(files: CopyFiles, edited: ReadonlySet<KitPath>): Buffer {
+export function releaseRecord(
+  files: CopyFiles, edited: ReadonlySet<KitPath>, ownPages: readonly KitPath[] = [],
+): Buffer {
   const saved = [...files].filter(([file]) => edited.has(file) || file.endsWith('.md'));
   const record: ReleaseRecord = {
-    schema: 1, ids: Object.fromEntries([...files].map(([file, text]) => [file, textId(text)!])),
+    ...ownPages.length === 0 ? {schema: 1} : {schema: 2, ownPages},
+    ids: Object.fromEntries([...files].map(([file, text]) => [file, textId(text)!])),
     originals: Object.fromEntries(saved.map(([file, text]) => {
       const unix = Buffer.from(withUnixLines(text), 'latin1');
       return [file, Buffer.from(deflateSync(unix)).toString('base64')];
@@ -63,7 +70,7 @@ export function releaseRecord(files: CopyFiles, edited: ReadonlySet<KitPath>): B
 /** @throws PlaceRefused */
 export function readOwnedFiles(folder: string, headFiles: CopyFiles, number: number): OwnedFiles {
   if (!headFiles.has(RECORD_FILE)) return ownedByOldKit(folder, headFiles, number);
-  const {ids, originals} = parseRecord(String(headFiles.get(RECORD_FILE)), folder);
+  const {ids, originals, ownPages = []} = parseRecord(String(headFiles.get(RECORD_FILE)), folder);
   const original = (file: KitPath): Buffer | undefined => {
     const [id, saved] = [ids[file], originals[file]];
     if (id === undefined) return undefined;
@@ -76,13 +83,13 @@ export function readOwnedFiles(folder: string, headFiles: CopyFiles, number: num
     const text = original(file) ?? headFiles.get(file);
     if (text !== undefined) files.set(file, text);
   }
-  return {files, ids: new Map(Object.entries(ids)), isOutdated: false, original};
+  return {files, ids: new Map(Object.entries(ids)), ownPages, isOutdated: false, original};
 }
 
 function parseRecord(text: string, folder: string): ReleaseRecord {
   try {
     const record = JSON.parse(text) as ReleaseRecord;
-    if (record.schema === 1) return record;
+    if (record.schema === 1 || record.schema === 2) return record;
   } catch {
     // The message below covers this case.
   }
@@ -106,7 +113,7 @@ function ownedByOldKit(folder: string, headFiles: CopyFiles, number: number): Ow
   const firstText = (file: KitPath): Buffer | undefined => readBlob(folder,
     `${runGit(folder, ['log', '-1', '--diff-filter=A', '--format=%H', '--', file])}:${file}`);
   return {
-    files: isOutdated ? headFiles : released, isOutdated,
+    files: isOutdated ? headFiles : released, isOutdated, ownPages: [],
     ids: new Map([...released].map(([file, text]) => [file, textId(text)!])),
     original: file => released.get(file) ?? (isOutdated ? firstText(file) : undefined),
   };

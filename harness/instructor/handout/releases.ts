@@ -16,6 +16,7 @@ import {newestRelease, releaseNotesFile, RELEASES_FOLDER} from '../../scenario/r
 import {runUserGit} from '../../system/user-git';
 import {committedFiles, PlaceRefused, runGit} from './copy-git';
 import type {CopyFiles} from './copy-files';
+import type {PageDigests} from './page-sources';
 import {readOwnedFiles} from './release-record';
 import type {OwnedFiles} from './release-record';
 
@@ -39,6 +40,7 @@ export interface CopyRecord {
   readonly kit?: string;
   readonly build?: string;
   readonly course?: Course;
+  readonly pages?: PageDigests;
   readonly handout?: {
     readonly guidance?: string;
     readonly answers?: boolean;

@@ -15,6 +15,7 @@ import {absentFiles, absentLabs, filesOf, neededFiles, unlockedNames} from './ch
 import type {Choice} from './choice';
 import {givenImports, partsInCopy} from './copied-code';
 import {kitLockText} from './kit-lock';
+import {digestPages} from './page-sources';
 
 type Json = Readonly<Record<string, unknown>>;
 type Names = Readonly<Record<string, string>>;
@@ -53,7 +54,8 @@ export function studentPackage(choice: Choice, packages: readonly string[]): Jso
         guidance: choice.guidance,
         answers: choice.hasAnswers,
         ...choice.isSelfStudy === true ? {selfStudy: true} : {},
-      }},
+      },
+      pages: digestPages(choice)},
     bin, exports,
     imports: {
       ...absentImports(choice),

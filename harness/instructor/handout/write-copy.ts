@@ -145,8 +145,8 @@ export function writeFiles(files: CopyFiles, folder: string): void {
 
 /** The folder gets only the files that change, so all others keep their modes too. */
 function commitRelease(release: NextRelease, {last, folder}: Building): readonly string[] {
-  const {number, files, changes} = release;
-  const {written, removed, notes} = mergeRelease(files, last, path.dirname(folder));
+  const {number, changes} = release;
+  const {written, removed, notes} = mergeRelease(release, last);
   gitBytes(folder, ['update-index', '--force-remove', '-z', '--stdin'], removed.join('\0'));
   writeFiles(written, folder);
   runGit(folder, ['add', '--ignore-removal', '--force', '.']);

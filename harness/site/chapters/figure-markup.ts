@@ -7,6 +7,7 @@
 import path from 'node:path';
 import zlib from 'node:zlib';
 import type {CopyFiles} from '../../instructor/handout/copy-files';
+import {isSameText} from '../../instructor/handout/release-record';
 import {isKitFile, readKitFile} from '../../parts/kit-files';
 import {constant, html} from '../../report/markup';
 import type {Markup} from '../../report/markup';
@@ -22,7 +23,9 @@ export function drawFigure(file: string, copy: CopyFiles, alt: string): Markup {
   const name = FIGURE.exec(file)?.[1];
   if (name === undefined) return image;
   const recording = file.replace(/svg$/, 'json');
-  if (!isKitFile(recording)) return html`<figure>${image}</figure>`;
+  // A course may have replaced the picture, and the kit's recording would hide the new one.
+  const isOfKit = isKitFile(file) && isSameText(copy.get(file), Buffer.from(readKitFile(file)));
+  if (!isOfKit || !isKitFile(recording)) return html`<figure>${image}</figure>`;
   const packed = zlib.deflateSync(readKitFile(recording), {level: 9}).toString('base64');
   return html`<figure data-name="${name}" data-run="${constant(packed)}">${image}</figure>`;
 }

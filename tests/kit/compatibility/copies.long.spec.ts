@@ -12,7 +12,7 @@ import {runUserGit} from '../../../harness/system/user-git';
 import {filesOfRelease} from '../handout/tiny-release';
 import {unpacked} from './fixtures';
 
-for (const version of ['94adf01a', 'record-1']) {
+for (const version of ['94adf01a', 'record-1', 'record-2']) {
   describe(`a students' copy of ${version}`, () => {
     const stored = unpacked(version, 'copy');
 

@@ -15,11 +15,12 @@ type Writer = typeof import('../../../../harness/instructor/handout/write-copy')
 
 async function makeCopyFixture(kit: string, archive: string): Promise<void> {
   const {beginAt, writeCopy} =
-    require(path.resolve(kit, 'harness/handout/write-copy.ts')) as Writer;
+    require(path.resolve(kit, 'harness/instructor/handout/write-copy.ts')) as Writer;
   const top = makeScratchFolder('flotilla-copy-');
   for (const number of [1, 2]) {
     const building = beginAt(path.join(top, 'copy'));
-    writeCopy({number, isNew: true, changes: [], files: filesOfRelease(number)}, building);
+    const files = filesOfRelease(number);
+    writeCopy({number, isNew: true, changes: [], files, ownPages: ['HANDOUT.md']}, building);
     building.finish();
   }
   fs.mkdirSync(path.dirname(archive), {recursive: true});
