@@ -99,8 +99,9 @@ const REFUSALS: Column = ['refusals', grade => refusalSentences(grade).join(' ')
 const COMMENTS: Column = ['comments', ({comments = []}) =>
   comments.map(({lab, text}) => `Lab ${lab}: ${text}`).join(' ')];
 
+const STAFF_TEXTS = ['reasons', 'comments'];
 /** Excel cuts a cell off at 32,767 characters. */
-const CELL_LENGTH_MAX = 32_000;
+const STAFF_CELL_LENGTH_MAX = 32_000;
 
 function csvOf(grades: readonly Grade[]): string {
   const columns = columnsFor(grades);
@@ -110,8 +111,11 @@ function csvOf(grades: readonly Grade[]): string {
       if (grade.held !== undefined && evenIfHeld === undefined) return '';
       return cell(grade, {student, page: `${pages[n]}.html`}) ?? '';
     })));
-  const protect = (cell: string | number): string | number =>
-    (typeof cell === 'string' ? plainCell(cell, CELL_LENGTH_MAX) : cell);
+  const protect = (cell: string | number, position: number): string | number => {
+    if (typeof cell !== 'string') return cell;
+    const isByStaff = STAFF_TEXTS.includes(columns[position]![0]);
+    return isByStaff ? plainCell(cell, STAFF_CELL_LENGTH_MAX) : plainCell(cell);
+  };
   return stringify([columns.map(([title]) => title), ...rows].map(row => row.map(protect)));
 }
 
