@@ -33,7 +33,7 @@ import {plainKey} from '../reports/formats/name-keys';
 import {UnknownLab} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
 import {actInWords} from './act-words';
-import {notesOnExcess, notesOnUnknownTimes} from './course-notes';
+import {findTimeMatters, notesOnExcess} from './course-notes';
 import {CourseChange, reportedCourse} from './course-reports';
 import {wholeLab} from './grade-options';
 import {recordOnce} from './unfinished-acts';
@@ -231,8 +231,8 @@ export function extendDueDate(course: CourseFolder, request: ExtendRequest): voi
     finish: () => {
       const grades = change.record();
       const own = pointsByStudent(grades).find(student => student.label === label)?.grade;
-      const notes = notesOnUnknownTimes(grades, time => time.grade === own && time.lab === lab);
-      for (const note of notes) change.say(note);
+      const matters = findTimeMatters(grades, time => time.grade === own && time.lab === lab);
+      for (const {text} of matters) change.say(text);
       change.finish(grades, `${actInWords(act)}.`, student => student.label === label);
     },
   });

@@ -13,6 +13,7 @@ import {openDownload, withScratchFolder} from '../course-folder/download';
 import {conflictedCopies} from '../course-folder/sharing';
 import {CourseClock} from '../points/course-clock';
 import {worthOf} from '../points/policy';
+import {copyFindings} from '../reports/findings';
 import {labStatesInWords} from '../reports/lab-states';
 import {newAct} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
@@ -38,8 +39,9 @@ import {notesOnClass} from './course-notes';
 import {copyForPreview, COURSE_UNCHANGED, tellPreview} from './course-preview';
 import {gradeOutdated} from './course-regrade';
 import {CourseChange, reportingOptionsFor} from './course-reports';
-import {notesOnDownload} from './course-withdraw';
+import {listLeftBehind, notesOnDownload} from './course-withdraw';
 import {doubtsAboutDownload} from './download-doubts';
+import {keepDoubtsAboutTests, keepDownloadFindings} from './download-findings';
 import {checkComparison, compareCode, gradedNames, runGrading} from './grade';
 import {tellFilesToGrade} from './grade-dry-run';
 import {labsAsked} from './grade-options';
@@ -90,7 +92,7 @@ export function gradeCourse(
       await previewGrading(course, setup, {request, grade});
       return 0;
     }
-    await checkRun(setup.run, request, doubts);
+    const aboutTests = await checkRun(setup.run, request, doubts);
     if (setup.run.shard !== undefined) {
       const {grades} = await grade(setup);
       change.say('This shard is done. When all are: npx flotilla course merge');
@@ -100,6 +102,10 @@ export function gradeCourse(
       await request.controlAhead?.(setup.run, setup.submissions);
     }
     const {grades, run, moved} = await gradeAndUpdate(course, setup, {change, grade});
+    keepDoubtsAboutTests(course.resultsFolder, setup.run.labs, aboutTests);
+    keepDownloadFindings(setup, grades,
+      {doubts, warnings: setup.warnings, leftBehind: listLeftBehind(grades, setup)});
+    const tellSimilar = await compareCode(request, setup);
     const code = report(grades, setup, {only: gradedNames(setup)});
     reportMoved(moved, setup);
     const labs = labsWorthPoints(setup.run);
@@ -110,7 +116,7 @@ export function gradeCourse(
         [...gradedNames(setup)].filter(name => isOutranked(name, labs, grades))),
     ];
     for (const note of notes) change.say(note);
-    await compareCode(request, setup);
+    tellSimilar();
     change.tellMoves(grades, countsInWords(grades, labs),
       {scope: gradedScope(labs, gradedNames(setup))});
     return code;
@@ -191,7 +197,8 @@ async function setUpCourse(
     ...setup.run, keptFolder: keptFolderBeside(course.resultsFolder),
     releasedVersions: releasedVersions(course.studentKitFolder),
   };
-  return {...setup, run, notes: [...notes, ...ofZip, ...setup.notes]};
+  const warnings = [...ofZip, ...setup.warnings];
+  return {...setup, run, warnings, notes: [...notes, ...ofZip, ...setup.notes]};
 }
 
 function isOutranked(name: string, labs: readonly number[], grades: ClassGrades): boolean {
@@ -259,6 +266,7 @@ export function mergeIntoCourse(course: CourseFolder, folders: readonly string[]
   const named = readNamedChecksums([file]);
   for (const other of all) copyKeptFiles(keptFolderBeside(path.dirname(other)), keptFolder, named);
   const grades = change.record();
+  copyFindings(all.map(other => path.dirname(other)), course.resultsFolder, grades);
   const code = report(grades, change.reporting);
   for (const note of notesOnClass(grades)) change.say(note);
   change.tellMoves(grades, `Merged ${counted(all.length + copies.length, 'journal')}.`, {scope});

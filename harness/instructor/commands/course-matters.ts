@@ -1,15 +1,17 @@
 /**
  * Lists what needs a look in a course as a whole, for `course status` and the class page alike.
  *
- * It compares what is meant (course.json, tests/, the kit), what is released and what is graded.
- * Promises: one line for each matter, however many students it concerns. Nothing is written.
- * Read next: course-notes.ts; reports/html/flags.ts, for matters of single submissions.
+ * It compares what is meant (course.json, tests/, pages/, the kit), what is released and what is
+ * graded.
+ * Promises: one line for each matter, however many students it concerns. A matter stays for as long
+ * as its cause does. Nothing is written.
+ * Read next: course-notes.ts; gradebook-matters.ts; download-findings.ts; reports/html/flags.ts,
+ * for matters of single submissions.
  */
 import path from 'node:path';
 import type {CourseFolder} from '../course-folder/course';
-import {conflictedCopies, notesOnSize} from '../course-folder/sharing';
-import {OwnPages} from '../handout/own-pages';
-import type {Grade} from '../points/grade';
+import {conflictedCopies, notesOnConflictedFiles} from '../course-folder/sharing';
+import {OwnPages, PAGES_FOLDER} from '../handout/own-pages';
 import {dueDatesIn, worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
 import {journalFile} from '../journal/journal';
@@ -17,61 +19,146 @@ import {keptFolderBeside} from '../journal/kept-files';
 import {kitDigest} from '../grader/kit-digest';
 import {shardJournalsBeside} from '../journal/one-journal';
 import {findOutdated, notesOnOutdated} from '../grader/outdated';
-import {naming} from '../people/who-is-who';
+import {notesOnLost} from '../people/who-is-who';
+import {FINDINGS, Findings} from '../reports/findings';
+import type {Matter} from '../reports/formats/report-maker';
 import {notesOnLostFailures} from '../reports/lost-failures';
+import {joinedMatter, listingMatter, matterTexts, summarizeItems} from '../reports/matters';
+import type {CountedWords, MatterItem} from '../reports/matters';
+import {findPairMatters, listStandingPairs} from '../reports/similar-pairs';
+import {countOf} from '../../report/markup';
 import {allLabs} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
-import {WrongUse} from '../../system/wrong-use';
-import {counted} from '../../world/text-layout';
-import {notesOnClass, notesOnDoubledBonus, notesOnUnknownTimes} from './course-notes';
+import {
+  describeHandIn, findClassMatters, findDoubledBonus, findOutranked, findOverriddenAdjustments,
+  findTimeMatters, mapGradesByPerson,
+} from './course-notes';
+import {findDownloadMatters, findTestMatters} from './download-findings';
+import {notesOnExtras} from './extra-notes';
 import {notesOnOffsets} from './grade-options';
-import {notesOnPoints} from './grade-report';
+import {notesOnDoubts} from './grade-report';
 import {unreleasedChanges} from './unreleased';
 
-export function courseMatters(course: CourseFolder, grades: ClassGrades): readonly string[] {
-  const {policy, resultsFolder} = course;
+export function courseMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
+  const findings = new Findings(course.resultsFolder);
+  const held = grades.grades.filter(grade => grade.held !== undefined);
+  return [
+    ...findUnfinished(grades), ...findUnmerged(course), ...findReleaseMatters(course),
+    ...findTestMatters(findings), ...findDownloadMatters(findings, grades),
+    ...findOutdatedMatters(course, grades), ...findUngradedLabs(course, grades),
+    ...findTimeMatters(grades), ...findOutranked(grades),
+    ...joinedMatter(notesOnOffsets(course.policy), 'due dates'),
+    ...joinedMatter(course.classList().notes, 'students.csv'),
+    ...findClassMatters(grades), ...findPointMatters(grades),
+    ...findPairMatters(listStandingPairs(findings, grades)),
+    ...listingMatter('Held back', held.map(({submission}) => ({submission})),
+      ['grade is held back', 'grades are held back']),
+    ...listingMatter(`Damaged in ${FINDINGS}/, or from a newer kit (restore or delete them)`,
+      findings.damaged.map(shown => ({shown})),
+      ['finding cannot be read', 'findings cannot be read']),
+  ];
+}
+
+export function notesOnUnfinished(grades: ClassGrades): readonly string[] {
+  return matterTexts(findUnfinished(grades));
+}
+
+function findUnfinished({waiting, acts}: ClassGrades): readonly Matter[] {
+  return [...groupedBy(waiting, ({lab}) => String(lab))].flatMap(([lab, own]) => {
+    const act = acts.find(({id}) => id === own.at(-1)!.act);
+    const download = act?.type === 'grade' ? act.source : 'its download';
+    const what = `The grading of lab ${lab} is unfinished (give ${download} to course grade ` +
+      `${lab} again). Not graded yet`;
+    return listingMatter(what, own.map(({submission}) => ({submission, labs: [Number(lab)]})),
+      ['submission waits to be graded', 'submissions wait to be graded']);
+  });
+}
+
+function findUnmerged({folder, resultsFolder}: CourseFolder): readonly Matter[] {
   const journal = journalFile(resultsFolder);
-  const shards = shardJournalsBeside(journal);
+  const shardCount = shardJournalsBeside(journal).length;
+  const shards = `${countOf(shardCount, 'shard')} to merge`;
+  return [
+    ...shardCount === 0 ? [] : [{text: `${shards}: course merge`, headline: shards}],
+    ...listingMatter('Conflicted copies of the journal (course report merges them)',
+      conflictedCopies(journal).map(file => ({shown: path.basename(file)})),
+      ['copy of the journal is not merged', 'copies of the journal are not merged']),
+    ...joinedMatter(notesOnConflictedFiles(folder), 'conflicted files'),
+  ];
+}
+
+function findReleaseMatters({folder, studentKitFolder, policy}: CourseFolder): readonly Matter[] {
+  try {
+    const {sources, unused} = new OwnPages(folder).check();
+    const changes = unreleasedChanges(studentKitFolder, policy, sources);
+    const unreleased = {
+      text: `Not released to students yet (run: course release): ${changes.join(' ')}`,
+      headline: countOf(changes.length, 'change is not released', 'changes are not released'),
+    };
+    return [
+      ...changes.length === 0 ? [] : [unreleased],
+      ...listingMatter('In no release, because no page links to them',
+        unused.map(file => ({shown: `${PAGES_FOLDER}/${file}`})),
+        [`file in ${PAGES_FOLDER}/ is not used`, `files in ${PAGES_FOLDER}/ are not used`]),
+    ];
+  } catch (error) {
+    // A missing git has this name too, but another class.
+    if (!(error instanceof Error) || error.name !== 'WrongUse') throw error;
+    const text = `No release can be made: ${error.message}`;
+    return [{text, headline: '1 fault stops the next release'}];
+  }
+}
+
+function findOutdatedMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
+  const {policy, resultsFolder} = course;
   const today = {policy, kitDigest: kitDigest(), keptFolder: keptFolderBeside(resultsFolder)};
-  const namesWith = (fits: (grade: Grade) => boolean): readonly string[] =>
-    grades.grades.filter(fits).map(({submission}) => submission);
+  const gradesByPerson = mapGradesByPerson(grades);
+  const groups = groupedBy(findOutdated(grades, today), ({lab, isKept, handIn}) =>
+    `${lab} ${isKept ? 'kept' : handIn.actIds[0]}`);
+  return [...groups.values()].flatMap(own => {
+    const items = own.map(({handIn, lab}) =>
+      ({...describeHandIn(handIn, grades, gradesByPerson), labs: [lab]}));
+    return summarized(notesOnOutdated(own, grades), items, own[0]!.isKept
+      ? ['submission needs a regrade', 'submissions need a regrade']
+      : ['submission lacks its files for a regrade', 'submissions lack their files for a regrade']);
+  });
+}
+
+function findUngradedLabs({policy}: CourseFolder, grades: ClassGrades): readonly Matter[] {
   const overdue = allLabs().filter(lab => {
     const dates = dueDatesIn(policy, lab.number);
     const isDue = dates.length > 0 && dates.every(date => Date.parse(date) < Date.now());
     return isDue && worthOf(policy, lab) > 0 && grades.labs.every(own => own.lab !== lab.number);
   });
+  const items = overdue.map(({number}) => ({shown: `lab ${number}`, labs: [number]}));
+  return listingMatter('Due, and not graded yet', items,
+    ['lab is due and not graded', 'labs are due and not graded']);
+}
+
+function findPointMatters(classGrades: ClassGrades): readonly Matter[] {
+  const {grades, hasLostTexts} = classGrades;
+  const lateByFiles = grades.flatMap(({submission, late}) => late
+    .filter(({isByFileTimes, points}) => isByFileTimes === true && points > 0)
+    .map(({lab}) => ({submission, labs: [lab]})));
+  const namesakes = grades.filter(({maybeAlso}) => maybeAlso !== undefined);
+  const textless = grades.filter(hasLostTexts);
+  const toItems = (some: typeof grades): readonly MatterItem[] =>
+    some.map(({submission}) => ({submission}));
   return [
-    ...notesOnUnfinished(grades),
-    ...shards.length === 0 ? [] : [`${counted(shards.length, 'shard')} to merge: course merge`],
-    ...naming('Conflicted copies of the journal (course report merges them)',
-      conflictedCopies(journal).map(file => path.basename(file))),
-    ...notesOnLostFailures(grades), ...notesOnSize(journal),
-    ...notesOnRelease(course), ...notesOnOutdated(findOutdated(grades, today), grades),
-    ...naming('Due, and not graded yet', overdue.map(({number}) => `lab ${number}`)),
-    ...notesOnUnknownTimes(grades),
-    ...notesOnOffsets(policy), ...course.classList().notes, ...notesOnClass(grades),
-    ...notesOnDoubledBonus(grades), ...notesOnPoints(grades),
-    ...naming('Held back', namesWith(({held}) => held !== undefined)),
+    ...findDoubledBonus(classGrades), ...findOverriddenAdjustments(classGrades),
+    ...summarized(notesOnLost(grades), lateByFiles,
+      ['submission is late by the times of files', 'submissions are late by the times of files']),
+    ...summarized(notesOnDoubts(grades), toItems(namesakes),
+      ['name may be of several students', 'names may be of several students']),
+    ...joinedMatter(notesOnExtras(classGrades), 'the points of exams and hunts'),
+    ...summarized(notesOnLostFailures({...classGrades, grades: textless}), toItems(textless),
+      ['page lacks the texts of its failures', 'pages lack the texts of their failures']),
   ];
 }
 
-export function notesOnUnfinished({waiting, acts}: ClassGrades): readonly string[] {
-  return [...groupedBy(waiting, ({lab}) => String(lab))].flatMap(([lab, own]) => {
-    const act = acts.find(({id}) => id === own.at(-1)!.act);
-    const download = act?.type === 'grade' ? act.source : 'its download';
-    return naming(`The grading of lab ${lab} is unfinished (give ${download} to course grade ` +
-      `${lab} again). Not graded yet`, [...new Set(own.map(({submission}) => submission))]);
-  });
-}
-
-function notesOnRelease({folder, studentKitFolder, policy}: CourseFolder): readonly string[] {
-  try {
-    const {sources} = new OwnPages(folder).check();
-    const changes = unreleasedChanges(studentKitFolder, policy, sources);
-    if (changes.length === 0) return [];
-    return [`Not released to students yet (run: course release): ${changes.join(' ')}`];
-  } catch (error) {
-    if (error instanceof WrongUse) return [`No release can be made: ${error.message}`];
-    throw error;
-  }
+/** Gives a headline to notes that other commands print too. */
+function summarized(
+  notes: readonly string[], items: readonly MatterItem[], words: CountedWords,
+): readonly Matter[] {
+  return notes.map(text => ({text, ...summarizeItems(items, words)}));
 }

@@ -1,72 +1,161 @@
 /**
- * Notes on how the submissions of a course fit its class list and its policy.
+ * Finds where the submissions of a course do not fit its class list or its policy.
  *
- * Read next: course-status.ts; people/people.ts.
+ * Read next: course-matters.ts; people/people.ts.
  */
 import {settledPoints, studentsOf} from '../points/grade';
+import type {Grade} from '../points/grade';
 import {worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
 import {namedStudents} from '../journal/acts';
+import type {HandIn} from '../journal/hand-ins';
 import {nameList} from '../people/name-list';
+import type {Person} from '../people/register';
 import {studentLabel} from '../points/point-changes';
 import {findUnknownTimes} from '../points/unknown-times';
 import type {UnknownTime} from '../points/unknown-times';
 import {naming, notesOnStudents} from '../people/who-is-who';
+import type {Matter} from '../reports/formats/report-maker';
+import {joinedMatter, listingMatter, matterTexts, summarizeItems} from '../reports/matters';
+import type {MatterItem} from '../reports/matters';
 import {findLab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 
 const IF_WRONG = 'if one is wrong, grade again with --roster';
+const BY_NAME = `Matched by name alone (${IF_WRONG})`;
+const CARRIED_OVER = `The same students as under these names in another lab (${IF_WRONG})`;
 const RESTORED_IDS =
   'A spreadsheet seems to have changed ids in students.csv, so the earlier ones still count';
 
 /** @param names of the submissions that a run has just graded. */
 export function notesOnClass(grades: ClassGrades, names?: ReadonlySet<string>): readonly string[] {
+  return [
+    ...matterTexts(findListMatters(grades, names)),
+    ...names === undefined ? [] : notesOnSuggestions(grades, names),
+    ...matterTexts(findRestoredIds(grades)),
+    ...notesOnPolicyNames(grades),
+  ];
+}
+
+export function findClassMatters(grades: ClassGrades): readonly Matter[] {
+  return [
+    ...findListMatters(grades), ...findUnsureMatches(grades), ...findRestoredIds(grades),
+    ...joinedMatter(notesOnPolicyNames(grades), 'students or sections in course.json'),
+  ];
+}
+
+function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): readonly Matter[] {
   const {listed, removed, everybody} = grades.people;
   const graded = [...everybody].filter(([, own]) => own.some(name => names?.has(name) !== false));
   const withActs = grades.acts.flatMap(namedStudents).flatMap(who => grades.people.find(who));
   const owners = new Set([...[...grades.people.owners.values()].flat(), ...withActs]);
-  const labels = (isMeant: (person: typeof graded[number][0]) => boolean): readonly string[] =>
-    graded.filter(([person]) => owners.has(person) && isMeant(person))
-      .map(([person, own]) => studentLabel(person, own));
-  const strangers = labels(person => !listed.has(person) && !removed.has(person));
+  const gradesByPerson = mapGradesByPerson(grades);
+  const listItems = (isMeant: (person: Person) => boolean): readonly MatterItem[] =>
+    graded.filter(([person]) => owners.has(person) && isMeant(person)).map(([person, own]) =>
+      ({shown: studentLabel(person, own), submission: gradesByPerson.get(person)?.submission}));
+  const strangers = listingMatter('Handed in, but not in students.csv',
+    listItems(person => !listed.has(person) && !removed.has(person)),
+    ['student is not in students.csv', 'students are not in students.csv']);
+  const ofEmptyList = {
+    text: 'students.csv lists nobody, so the class is whoever has handed in',
+    headline: 'students.csv lists 0 students',
+  };
   return [
-    ...listed.size === 0 ? ['students.csv lists nobody, so the class is whoever has handed in']
-      : naming('Handed in, but not in students.csv', strangers)
-        .map(line => `${line}. Add them there, or name their students with --roster`),
-    ...naming('Taken off students.csv, and so in no report', labels(person => removed.has(person))),
-    ...names === undefined ? [] : notesOnSuggestions(grades, names),
-    ...naming(RESTORED_IDS,
-      grades.people.restoredIds.map(({listed: saved, id}) => `${id} (now ${saved})`)),
-    ...notesOnStudents(grades.run.policy,
-      grades.grades.map(grade => ({names: grades.namesOf(grade), students: studentsOf(grade)})),
-      grades.people.currentIds),
+    ...listed.size === 0 ? [ofEmptyList] : strangers.map(matter =>
+      ({...matter, text: `${matter.text}. Add them there, or name their students with --roster`})),
+    ...listingMatter('Taken off students.csv, and so in no report',
+      listItems(person => removed.has(person)),
+      ['student was taken off students.csv', 'students were taken off students.csv']),
   ];
 }
 
-/** @param isMeant chooses the hand-ins. By default all are listed. */
-export function notesOnUnknownTimes(
+export function mapGradesByPerson({grades, rowOf}: ClassGrades): ReadonlyMap<Person, Grade> {
+  return new Map(grades.flatMap(grade =>
+    rowOf(grade)?.people.map(person => [person, grade] as const) ?? []));
+}
+
+/** The item links to the page of the submission's first owner. */
+export function describeHandIn(
+  handIn: HandIn, {people}: ClassGrades, gradesByPerson: ReadonlyMap<Person, Grade>,
+): MatterItem {
+  const [owner] = people.ownersOf(handIn);
+  const submission = owner && gradesByPerson.get(owner)?.submission;
+  return {shown: handIn.submission, submission, labs: handIn.assignment};
+}
+
+function findRestoredIds({people}: ClassGrades): readonly Matter[] {
+  const items = people.restoredIds.map(({listed, id}) => ({shown: `${id} (now ${listed})`}));
+  return listingMatter(RESTORED_IDS, items,
+    ['id was changed by a spreadsheet', 'ids were changed by a spreadsheet']);
+}
+
+function notesOnPolicyNames(grades: ClassGrades): readonly string[] {
+  return notesOnStudents(grades.run.policy,
+    grades.grades.map(grade => ({names: grades.namesOf(grade), students: studentsOf(grade)})),
+    grades.people.currentIds);
+}
+
+/** @param isMeant chooses the submissions. By default all are listed. */
+export function findTimeMatters(
   grades: ClassGrades, isMeant: (unknown: UnknownTime) => boolean = () => true,
-): readonly string[] {
-  const byGuess = groupedBy(findUnknownTimes(grades).filter(isMeant), ({hasExtension}) =>
-    (hasExtension ? 'their extension was assumed to cover it' : 'the least lateness was assumed'));
-  return [...byGuess].flatMap(([guess, handIns]) => naming(
-    `Canvas marks these late but gives no time, so ${guess} (give the times with --roster or --at)`,
-    handIns.map(({grade, lab}) => `${grade.submission} (lab ${lab})`)));
+): readonly Matter[] {
+  const byExtension =
+    groupedBy(findUnknownTimes(grades).filter(isMeant), ({hasExtension}) => String(hasExtension));
+  return [...byExtension.values()].flatMap(own => {
+    const {hasExtension} = own[0]!;
+    const guess =
+      hasExtension ? 'their extension was assumed to cover it' : 'the least lateness was assumed';
+    const late = `late by an unknown time${hasExtension ? ', with an extension' : ''}`;
+    const items = own.map(({grade: {submission}, lab}) =>
+      ({shown: `${submission} (lab ${lab})`, submission, labs: [lab]}));
+    const what = `Canvas marks these late but gives no time, so ${guess} (give the times with ` +
+      '--roster or --at)';
+    return listingMatter(what, items, [`submission is ${late}`, `submissions are ${late}`]);
+  });
+}
+
+/** A student may believe that their newest submission counts. */
+export function findOutranked({grades}: ClassGrades): readonly Matter[] {
+  const items = grades.flatMap(({submission, labs}) => labs
+    .filter(({handIns}) => handIns?.at(-1)?.isCounted === false)
+    .map(({lab}) => ({shown: `${submission} (lab ${lab})`, submission, labs: [lab]})));
+  return listingMatter('An earlier submission counts, by its time or its points (--at corrects a ' +
+    'time, and course withdraw takes one out)', items,
+  ['newer submission does not count', 'newer submissions do not count']);
 }
 
 /** More than a lab's points may be a bonus, or an adjustment that was entered twice. */
-export function notesOnExcess({grades, run: {policy}}: ClassGrades): readonly string[] {
-  const excess = grades.flatMap(grade => [...new Set(grade.adjustments?.map(({lab}) => lab))]
-    .flatMap(lab => {
-      const [points = 0, worth] = [settledPoints(grade, lab), worthOf(policy, findLab(`${lab}`))];
-      return points <= worth ? []
-        : `${grade.submission} has ${points} of ${worth} points in lab ${lab}`;
-    }));
+export function notesOnExcess(grades: ClassGrades): readonly string[] {
+  const excess = listExcess(grades).map(({shown}) => shown!);
   return excess.length === 0 ? [] : [`With adjustments, ${nameList(excess)}`];
 }
 
+function listExcess({grades, run: {policy}}: ClassGrades): readonly MatterItem[] {
+  return grades.flatMap(grade => [...new Set(grade.adjustments?.map(({lab}) => lab))]
+    .flatMap(lab => {
+      const [points = 0, worth] = [settledPoints(grade, lab), worthOf(policy, findLab(`${lab}`))];
+      const {submission} = grade;
+      const shown = `${submission} has ${points} of ${worth} points in lab ${lab}`;
+      return points <= worth ? [] : {shown, submission, labs: [lab]};
+    }));
+}
+
 /** A bonus needs a look only if the same points were entered twice for the same reason. */
-export function notesOnDoubledBonus(classGrades: ClassGrades): readonly string[] {
+export function notesOnDoubledBonus(grades: ClassGrades): readonly string[] {
+  return notesOnExcess(withDoubledOnly(grades))
+    .map(note => `${note}. The same adjustment was entered twice (see: course history)`);
+}
+
+export function findDoubledBonus(grades: ClassGrades): readonly Matter[] {
+  return notesOnDoubledBonus(grades).map(text => {
+    const gist = summarizeItems(listExcess(withDoubledOnly(grades)),
+      ['bonus was entered twice', 'bonuses were entered twice']);
+    return {text, ...gist};
+  });
+}
+
+/** Keeps the adjustments of those labs in which a student has the same one twice. */
+function withDoubledOnly(classGrades: ClassGrades): ClassGrades {
   const grades = classGrades.grades.map(grade => {
     const {adjustments = []} = grade;
     const alike = groupedBy(adjustments, ({lab, points, reason}) => `${lab} ${points} ${reason}`);
@@ -74,29 +163,70 @@ export function notesOnDoubledBonus(classGrades: ClassGrades): readonly string[]
     const labs = new Set(doubled.map(({lab}) => lab));
     return {...grade, adjustments: adjustments.filter(({lab}) => labs.has(lab))};
   });
-  return notesOnExcess({...classGrades, grades})
-    .map(note => `${note}. The same adjustment was entered twice (see: course history)`);
+  return {...classGrades, grades};
+}
+
+export function findOverriddenAdjustments({grades}: ClassGrades): readonly Matter[] {
+  const fixed = grades.filter(({override, adjustments, columns}) =>
+    override !== undefined && (adjustments ?? columns) !== undefined);
+  return listingMatter('An override in course.json keeps the total, despite points by hand',
+    fixed.map(({submission}) => ({submission})),
+    ['override hides points by hand', 'overrides hide points by hand']);
+}
+
+interface Suggestions {
+  /** Each has the labels of the students whom its name was taken for. */
+  readonly byName: readonly {readonly handIn: HandIn; readonly students: string}[];
+  readonly carriedOver: readonly HandIn[];
 }
 
 /** A name alone is only a suggestion, so the instructor gets to see each match. */
 export function notesOnSuggestions(
-  {people}: ClassGrades, names: ReadonlySet<string>,
+  grades: ClassGrades, names: ReadonlySet<string>,
 ): readonly string[] {
-  const newest = new Map(people.sightings.parts.map(part => [part.handIn.submission, part]));
-  const graded = [...newest].filter(([name]) => names.has(name));
-  const matches = graded.flatMap(([name, {handIn, sighting}]) => {
+  const newest = new Map(grades.people.sightings.parts.map(part => [part.handIn.submission, part]));
+  const graded = [...newest.values()].filter(({handIn}) => names.has(handIn.submission));
+  const {byName, carriedOver} = findSuggestions(grades, graded);
+  const matches = byName.map(({handIn, students}) => `  ${handIn.submission}: ${students}`);
+  return [
+    ...naming(CARRIED_OVER, carriedOver.map(({submission}) => submission)),
+    ...matches.length === 0 ? [] : [`${BY_NAME}:`, ...matches],
+  ];
+}
+
+/** A match stays in doubt until a roster confirms it, or its submission is withdrawn. */
+function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
+  const {people} = grades;
+  const newest = new Map(people.sightings.parts.map(part =>
+    [`${part.handIn.assignment} ${part.handIn.submission}`, part]));
+  const standing = [...newest.values()].filter(({handIn}) =>
+    handIn.assignment.some(lab => !people.isWithdrawn(handIn, lab)));
+  const {byName, carriedOver} = findSuggestions(grades, standing);
+  const gradesByPerson = mapGradesByPerson(grades);
+  const describe = (handIn: HandIn): MatterItem => describeHandIn(handIn, grades, gradesByPerson);
+  const matches = byName.map(({handIn, students}) =>
+    ({...describe(handIn), shown: `${handIn.submission} as ${students}`}));
+  return [
+    ...listingMatter(BY_NAME, matches,
+      ['submission was matched by name alone', 'submissions were matched by name alone']),
+    ...listingMatter(CARRIED_OVER, carriedOver.map(describe),
+      ['submission was matched by another lab', 'submissions were matched by another lab']),
+  ];
+}
+
+function findSuggestions(
+  {people}: ClassGrades, parts: ClassGrades['people']['sightings']['parts'],
+): Suggestions {
+  const byName = parts.flatMap(({handIn, sighting}) => {
     const owners = people.owners.get(handIn) ?? [];
     const isByName = sighting.isSuggested === true ||
       sighting.isCarriedOver === true && owners.length > 1 ||
-      owners.some(({matchedByName}) => matchedByName.has(name));
-    return isByName ? [`  ${name}: ${owners.map(one => studentLabel(one, [])).join(', ')}`] : [];
+      owners.some(({matchedByName}) => matchedByName.has(handIn.submission));
+    const students = owners.map(owner => studentLabel(owner, [])).join(', ');
+    return isByName ? [{handIn, students}] : [];
   });
   // A platform's account is the same student's in every lab.
-  const carried = graded.filter(([, {sighting: {isCarriedOver, students, account}}]) =>
+  const carried = parts.filter(({sighting: {isCarriedOver, students, account}}) =>
     isCarriedOver === true && students.length === 1 && account === undefined);
-  return [
-    ...naming(`The same students as under these names in another lab (${IF_WRONG})`,
-      carried.map(([name]) => name)),
-    ...matches.length === 0 ? [] : [`Matched by name alone (${IF_WRONG}):`, ...matches],
-  ];
+  return {byName, carriedOver: carried.map(({handIn}) => handIn)};
 }

@@ -31,6 +31,7 @@ import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
 import {copyForPreview, tellPreview} from './course-preview';
 import {CourseChange, reportingOptionsFor} from './course-reports';
+import {keepDoubtsAboutTests} from './download-findings';
 import {runGrading} from './grade';
 import type {Grading} from './grade';
 import {labsAsked} from './grade-options';
@@ -84,7 +85,7 @@ export function regradeCourse(
       (student === undefined ? findOutdated(grades, run) : findOwnHandIns(grades, student, run));
     const toRun = labsToRun(choose(before), labs);
     if (toRun.length > 0) {
-      await checkRun({...run, labs: toRun}, request);
+      keepDoubtsAboutTests(outFolder, toRun, await checkRun({...run, labs: toRun}, request));
       if (change.journal.hasUnrecordedEdits()) await request.controlAhead?.({...run, labs: toRun});
     }
     const graded = await gradeOutdated(choose(change.record()), {change, run, grade});

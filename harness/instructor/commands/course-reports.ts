@@ -15,7 +15,7 @@ import {findDisputedMarks, findMarkingMatters} from '../marking/marking-matters'
 import {columnsOfClass} from '../points/extras';
 import {gradebookPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
-import type {ReportedCourse} from '../reports/formats/report-maker';
+import type {Matter, ReportContext, ReportedCourse} from '../reports/formats/report-maker';
 import type {ActLine} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
 import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
@@ -26,7 +26,11 @@ import {naming} from '../people/who-is-who';
 import {tidy} from '../../report/look';
 import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
+import {WrongUse} from '../../system/wrong-use';
 import {courseMatters, notesOnUnfinished} from './course-matters';
+import {
+  describeRemoval, findUploadMatters, findWorksheetGaps, MADE_BY_GRADING, rememberAnswers,
+} from './gradebook-matters';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
@@ -34,8 +38,6 @@ import type {MoveOptions, Scope} from './moved-elsewhere';
 
 /** The first of these files that a command has written is the one to upload. */
 const GRADEBOOKS = ['moodle-worksheet.csv', 'canvas.csv', 'moodle.csv'];
-/** These answer a download, so only a grading can write them once they are gone. */
-const MADE_BY_GRADING = ['moodle-worksheet.csv', 'feedback.zip'];
 
 /** @throws WrongUse */
 export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
@@ -58,13 +60,29 @@ export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
 export function reportedCourse(course: CourseFolder): ReportedCourse {
   return {
     name: course.name,
-    findMatters: grades => [
-      ...[...courseMatters(course, grades), ...notesOnColumns(course, grades)]
-        .map(text => ({text})),
-      ...findMarkingMatters(grades),
+    findMatters: (grades, writing) => [
+      ...courseMatters(course, grades), ...findColumnMatters(course, grades),
+      ...findGradebookMatters(course, grades, writing), ...findMarkingMatters(grades),
     ],
     readFiles: checksum => readKeptFiles(keptFolderBeside(course.resultsFolder), checksum),
   };
+}
+
+function findGradebookMatters(
+  course: CourseFolder, grades: ClassGrades, writing?: Pick<ReportContext, 'moodle'>,
+): readonly Matter[] {
+  const {moodle} = writing ?? {};
+  try {
+    const options = reportingOptionsFor(course);
+    const format = [...options.format ?? [], ...moodle === undefined ? [] : ['moodle']];
+    const reporting = setUpReporting({...options, format, dryRun: true});
+    const files = {...reporting.files, ...moodle && {moodle}};
+    return findUploadMatters({...reporting, files}, grades, {isWriting: writing !== undefined});
+  } catch (error) {
+    if (!(error instanceof WrongUse)) throw error;
+    const text = `No report can be written: ${error.message}`;
+    return [{text, headline: '1 fault stops the reports'}];
+  }
 }
 
 export function canvasGradebook(course: CourseFolder): string | undefined {
@@ -97,39 +115,35 @@ function chooseColumns(course: CourseFolder): ReadonlyMap<number | string, LabCo
   return chosen;
 }
 
-function notesOnColumns(course: CourseFolder, {grades}: ClassGrades): readonly string[] {
+function findColumnMatters(course: CourseFolder, {grades}: ClassGrades): readonly Matter[] {
   const labs = allLabs()
     .filter(({number}) => grades.some(grade => gradebookPoints(grade, number) !== undefined));
   const ownColumns = columnsOfClass(grades);
   const hasPoints = labs.length + ownColumns.length > 0;
   if (hasPoints && course.settings.platform === 'canvas' && !canvasGradebook(course)) {
-    return ['To get canvas.csv, export the gradebook from Canvas and save it as students.csv'];
+    const text = 'To get canvas.csv, export the gradebook from Canvas and save it as students.csv';
+    return [{text, headline: '1 export is missing: the Canvas gradebook'}];
   }
   const columns = chooseColumns(course);
-  const notesOnOwn = ownColumns.flatMap(({name, title: ownTitle}) => {
+  const ofOwnColumns = ownColumns.flatMap(({name, title: ownTitle}) => {
     const {title, candidates} = columns.get(name) ?? {};
     if (candidates === undefined || title !== undefined) return [];
     const why = candidates.length === 0 ? 'no free column of the Canvas gradebook has that title'
       : `its column may be "${candidates.join('" or "')}"`;
-    return `The marks for "${ownTitle}" have no column in canvas.csv, because ${why}: name it in ` +
-      `course.json, as in "gradebook": {"columns": {"${name}": "Its title (905)"}}`;
+    const text = `The marks for "${ownTitle}" have no column in canvas.csv, because ${why}: name ` +
+      `it in course.json, as in "gradebook": {"columns": {"${name}": "Its title (905)"}}`;
+    return {text, headline: `1 column is not in canvas.csv: ${ownTitle}`};
   });
-  const notesOnLabs = labs.flatMap(({number: lab}) => {
+  const ofLabs = labs.flatMap(({number: lab}) => {
     const {title, candidates} = columns.get(lab) ?? {};
     if (candidates === undefined || title !== undefined) return [];
     const why = candidates.length === 0 ? `No column of the Canvas gradebook is called "Lab ${lab}"`
       : `Lab ${lab} is not in canvas.csv, because its column may be "${candidates.join('" or "')}"`;
-    return `${why}: name it in course.json, as in "gradebook": {"columns": {"${lab}": ` +
+    const text = `${why}: name it in course.json, as in "gradebook": {"columns": {"${lab}": ` +
       '"Its title (901)"}}';
+    return {text, headline: `1 lab is not in canvas.csv: lab ${lab}`, labs: [lab]};
   });
-  return [...notesOnLabs, ...notesOnOwn];
-}
-
-/** Moodle's worksheet belongs to one assignment, so it has no place for a second column. */
-function notesOnWorksheet({grades}: ClassGrades): readonly string[] {
-  return naming(
-    'moodle-worksheet.csv has no column for these marks, so import them from moodle.csv',
-    columnsOfClass(grades).map(({title}) => `"${title}"`));
+  return [...ofLabs, ...ofOwnColumns];
 }
 
 interface ChangeOptions {
@@ -186,12 +200,12 @@ export class CourseChange {
     for (const note of this.journal.takeNotes()) this.say(note);
     const upload = GRADEBOOKS.find(name => this.hasReport(name));
     for (const name of this.answersBefore.filter(one => !this.hasReport(one))) {
-      this.say(`${name} may be outdated, and was removed. To get a new one, repeat its course ` +
-        'grade: no test runs twice');
+      this.say(describeRemoval(name));
     }
-    for (const note of notesOnColumns(this.course, grades)) this.say(note);
+    rememberAnswers(this.reporting, grades);
+    for (const {text} of findColumnMatters(this.course, grades)) this.say(text);
     if (upload === 'moodle-worksheet.csv') {
-      for (const note of notesOnWorksheet(grades)) this.say(note);
+      for (const {text} of findWorksheetGaps(grades)) this.say(text);
     }
     for (const {text} of findDisputedMarks(grades)) this.say(text);
     const unfinished = [

@@ -86,26 +86,45 @@ function chooseHandIn(
     [...new Set(checksums)].join(', '));
 }
 
-/** Names the withdrawn hand-ins that a download has, and the earlier students whom it lacks. */
-export function notesOnDownload(
-  {people}: ClassGrades, {submissions, run, isOneSubmission}: Setup,
-): readonly string[] {
-  const isOfClass = isOneSubmission !== true && run.only === undefined;
-  return labsWorthPoints(run).flatMap(lab => {
-    const isForLab = ({assignment}: HandIn): boolean => assignment.includes(lab);
-    const newestByName = new Map([...people.owners.keys()].filter(isForLab)
-      .map(handIn => [handIn.submission, handIn]));
-    const given = submissions.flatMap(({name}) => newestByName.get(name) ?? []);
-    const present = new Set(given.flatMap(handIn => people.ownersOf(handIn)));
-    const lacking = people.rows.filter(row => row.handIns.some(isForLab))
+/** Names the withdrawn submissions that a download has, and the earlier students whom it lacks. */
+export function notesOnDownload(grades: ClassGrades, setup: Setup): readonly string[] {
+  const {people} = grades;
+  const withdrawn = labsWorthPoints(setup.run).flatMap(lab => naming(
+    `Withdrawn from lab ${lab}, and so not counted (see: course history)`,
+    listGiven(grades, setup, lab).filter(handIn => people.isWithdrawn(handIn, lab))
+      .map(({submission}) => submission)));
+  return [...withdrawn, ...notesOnLacking(grades, setup)];
+}
+
+function notesOnLacking(grades: ClassGrades, setup: Setup): readonly string[] {
+  const {people} = grades;
+  if (setup.isOneSubmission === true || setup.run.only !== undefined) return [];
+  return labsWorthPoints(setup.run).flatMap(lab => {
+    const present = new Set(listGiven(grades, setup, lab).flatMap(given => people.ownersOf(given)));
+    const lacking = people.rows
+      .filter(row => row.handIns.some(({assignment}) => assignment.includes(lab)))
       .flatMap(row => row.people.filter(person => !present.has(person))
         .map(person => studentLabel(person, row.names)));
-    const withdrawn = given.filter(handIn => people.isWithdrawn(handIn, lab));
-    return [
-      ...naming(`Withdrawn from lab ${lab}, and so not counted (see: course history)`,
-        withdrawn.map(({submission}) => submission)),
-      ...naming(`Not in this download, but an earlier hand-in for lab ${lab} still counts ` +
-        '(course withdraw takes it out)', isOfClass ? lacking : []),
-    ];
+    return naming(`Not in this download, but an earlier hand-in for lab ${lab} still counts ` +
+      '(course withdraw takes it out)', lacking);
   });
+}
+
+/** Returns the checksums of the earlier submissions that a download of the class lacks. */
+export function listLeftBehind(grades: ClassGrades, setup: Setup): readonly string[] {
+  const {people} = grades;
+  if (setup.isOneSubmission === true || setup.run.only !== undefined) return [];
+  return labsWorthPoints(setup.run).flatMap(lab => {
+    const present = new Set(listGiven(grades, setup, lab).flatMap(given => people.ownersOf(given)));
+    const lacking = people.rows.filter(row => !row.people.some(person => present.has(person)))
+      .flatMap(row => row.handIns.findLast(({assignment}) => assignment.includes(lab)) ?? []);
+    // A folder of a few latecomers lacks most of the class, as it should.
+    return lacking.length > present.size ? [] : lacking.map(({digest}) => checksumOf(digest));
+  });
+}
+
+function listGiven({people}: ClassGrades, {submissions}: Setup, lab: number): readonly HandIn[] {
+  const ofLab = [...people.owners.keys()].filter(({assignment}) => assignment.includes(lab));
+  const newestByName = new Map(ofLab.map(handIn => [handIn.submission, handIn]));
+  return submissions.flatMap(({name}) => newestByName.get(name) ?? []);
 }

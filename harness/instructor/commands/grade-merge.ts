@@ -31,6 +31,7 @@ import type {Reporting, ReportingOptions} from './grade-reporting';
 import {mergedScope, movesSince} from './moved-elsewhere';
 import {leave, print} from '../../cli/leave';
 import {naming, notesOnStudents} from '../people/who-is-who';
+import {copyFindings} from '../reports/findings';
 import {WrongUse} from '../../system/wrong-use';
 import {adviseOnFailure} from './unfinished-acts';
 
@@ -73,6 +74,7 @@ async function mergeAndLeave(
     const isWhole = lines.length === 0 && edited === undefined &&
       !first.handIns.acts.some(({type}) => type === 'undo' || type === 'forget');
     const merged = isWhole ? first : {...merge([file], {...from, outFolder}), notes, missingShards};
+    copyFindings(named.map(source => path.dirname(source)), outFolder, merged);
     const strangers = from === undefined ? []
       : notesOnStudents(from.policy, merged.grades.map(grade =>
         ({names: merged.namesOf(grade), students: studentsOf(grade)})));

@@ -159,7 +159,7 @@ export function notesOnPoints(classGrades: ClassGrades): readonly string[] {
 }
 
 /** Names alone never make two students one, so a person has to say it. */
-function notesOnDoubts(grades: readonly Grade[]): readonly string[] {
+export function notesOnDoubts(grades: readonly Grade[]): readonly string[] {
   const unsure = grades.filter(({maybeAlso}) => maybeAlso !== undefined);
   return unsure.length === 0 ? [] : [
     'Several students may have these names, and their submissions are counted apart: ' +

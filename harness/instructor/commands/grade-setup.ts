@@ -44,6 +44,10 @@ import {refuseFileTimes} from './required-times';
 import {sandboxAsked} from './sandbox-options';
 import {WrongUse} from '../../system/wrong-use';
 
+/** Such a note says how the download was read, or tells what the reports show anyway. */
+const MERE_INFORMATION =
+  /^(?:Ignored, |In the roster, |Gradescope's export| )| are those of | are not used: /;
+
 export interface GradeOptions extends ReportingOptions {
   readonly jobs?: string;
   readonly only?: readonly string[];
@@ -76,6 +80,8 @@ export interface Setup extends Reporting {
   readonly run: ClassOptions;
   /** To be said before the run. */
   readonly notes: readonly string[];
+  /** These of the notes say that a part of the download may be misread. */
+  readonly warnings: readonly string[];
 }
 
 /** The facts that `course grade` adds to the options of `grade`. */
@@ -136,7 +142,12 @@ export function setUp(
       ...only === undefined ? {} : {only: withAliases(only, filter)},
     },
     notes: said.map(line => tidy(line, reporting.look)),
+    warnings: chooseWarnings([...listing.notes, ...notesOnOwners(download), ...ofTimes]),
   };
+}
+
+function chooseWarnings(notes: readonly string[]): readonly string[] {
+  return notes.filter(note => !MERE_INFORMATION.test(note));
 }
 
 function verdictsAsked({verdicts, dryRun}: GradeOptions): Pick<ClassOptions, 'verdictsFolder'> {

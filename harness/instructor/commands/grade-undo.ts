@@ -18,6 +18,7 @@ import type {SoughtStudent} from '../people/forgotten-student';
 import {journalFile} from '../journal/journal';
 import type {Member} from '../journal/journal';
 import {pointsByStudent} from '../points/point-changes';
+import {forgetFindings} from '../reports/findings';
 import {clearReports, removeTraces} from '../reports/reports';
 import {historyIn, undoAct} from '../journal/undo';
 import {tidy} from '../../report/look';
@@ -131,6 +132,7 @@ async function finishForgetting(
 ): Promise<number> {
   const {folder} = results;
   const outside = await results.forgetElsewhere(student);
+  forgetFindings(path.dirname(results.journal), results.grades(), student);
   results.finish(summary, () => false);
   if (fs.existsSync(path.join(folder, '.git'))) print('Git\'s history still has the data.');
   const left = [...await filesMentioning(folder, student), ...outside];

@@ -7,7 +7,6 @@
  * Read next: grade-setup.ts, for the options; grader/grade-class.ts.
  */
 import os from 'node:os';
-import path from 'node:path';
 import {classGradesInFolder} from '../points/class-grades';
 import {earlierRounds} from '../grader/earlier-attempts';
 import {gradeClass, Stopped} from '../grader/grade-class';
@@ -24,7 +23,7 @@ import {GradeProgress} from './grade-progress';
 import type {ProgressWords} from './grade-progress';
 import {classPagePath, report, reportMoved, sayWhatIsNext} from './grade-report';
 import type {Reporting} from './grade-reporting';
-import {forgottenIn, setUp} from './grade-setup';
+import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, movesSince} from './moved-elsewhere';
 import {checkSandbox, doubtsAboutOwnTests, warn} from './run-checks';
@@ -37,7 +36,6 @@ import {WrongUse} from '../../system/wrong-use';
 import {adviseOnFailure} from './unfinished-acts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-const PAIRS_TOLD = 20;
 
 type Comparison = Pick<GradeOptions, 'similarity' | 'past'>;
 
@@ -63,12 +61,13 @@ async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void>
   const before = shard !== undefined ? []
     : pointsByStudent(classGradesInFolder(setup.outFolder, {withSamples: setup.isSample}));
   const classGrades = await runGrading(setup, isTour ? TOUR_PROGRESS : undefined);
+  const tellSimilar = await compareCode(options, setup);
   const code = report(
     classGrades, options.questions === true ? await withQuestions(setup, classGrades) : setup,
     {...definedFields({only}), ...isTour ? {table: tourTable, countsFiles: false} : {}});
   if (shard === undefined) reportMoved(classGrades.moved, setup);
   if (shard === undefined && !isTour) tellMoves(before, classGrades, setup);
-  await compareCode(options, setup);
+  tellSimilar();
   if (isTour) print(...tourEnding(classPagePath(setup.outFolder)));
   else sayWhatIsNext(classGrades, setup, {isInEarnest: !setup.isSample});
   await leave(code);
@@ -104,16 +103,13 @@ export function checkComparison({similarity, past = []}: Comparison, {fileNames}
   for (const folder of past) comparing().requireSubmissions(folder, fileNames);
 }
 
+/** Keeps the similar pairs for the reports, and returns a function that prints them. */
 export async function compareCode(
-  {similarity, past = []}: Comparison, {folder, fileNames, outFolder, outShown}: Setup,
-): Promise<void> {
-  if (similarity !== true) return;
-  print('');
-  const csv = path.join(outFolder, 'similarity.csv');
-  const filter = forgottenIn(outFolder, []);
-  await comparing().tellSimilarity(
-    {folder, past, fileNames, top: PAIRS_TOLD, csv, choose: all => filter.filterList(all)});
-  print(`The list is in ${outShown}/similarity.csv`);
+  {similarity, past = []}: Comparison, setup: Setup,
+): Promise<() => void> {
+  if (similarity !== true) return () => undefined;
+  const {keepSimilarPairs} = require('./grade-similarity') as typeof import('./grade-similarity');
+  return await keepSimilarPairs(past, setup);
 }
 
 /** Loaded only where code is compared: it takes a compiler with it. */

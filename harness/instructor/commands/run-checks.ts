@@ -35,18 +35,24 @@ const KIT_BLAMED = /^This is a bug in the lab kit.*?: /;
 
 type Run = Pick<ClassOptions, 'labs' | 'policy' | 'sandbox'>;
 
-/** @param doubts those about the download, if there is one. @throws WrongUse */
+/**
+ * @param doubts those about the download, if there is one.
+ * @returns the doubts about the course's own tests that --anyway has overruled.
+ * @throws WrongUse
+ */
 export async function checkRun(
   run: Run, {anyway = false, yes = false}: CheckOptions, doubts: readonly string[] = [],
-): Promise<void> {
-  const all = [...new Set(doubts), ...await doubtsAboutOwnTests(run)];
+): Promise<readonly string[]> {
+  const aboutTests = await doubtsAboutOwnTests(run);
+  const all = [...new Set(doubts), ...aboutTests];
   if (all.length > 0 && !anyway) {
     throw new WrongUse(`nothing was graded. ${all.join(' ')} If you mean it, add --anyway`);
   }
   warn(all);
   // A run that asks nothing gets the warning when its grading starts.
-  if (yes || run.sandbox?.require === true || !isAtTerminal()) return;
-  await checkSandbox(run.sandbox, {mayAsk: true});
+  const mayAsk = !yes && run.sandbox?.require !== true && isAtTerminal();
+  if (mayAsk) await checkSandbox(run.sandbox, {mayAsk});
+  return aboutTests;
 }
 
 /**

@@ -10,7 +10,7 @@ import path from 'node:path';
 import {openDownload, withScratchFolder} from '../course-folder/download';
 import {submissionsIn} from '../grader/intake/class-folder';
 import {similarityReport} from '../similarity/report';
-import type {SimilarityOptions} from '../similarity/report';
+import type {SimilarityOptions, SimilarityReport} from '../similarity/report';
 import {similarityCsv, similarityLines} from '../similarity/similarity-text';
 import {leave, print} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
@@ -46,10 +46,17 @@ export interface Asked extends Pick<SimilarityOptions, 'choose'> {
 }
 
 /** Prints the list, and writes it if it has somewhere to go. @throws WrongUse */
-export async function tellSimilarity(
-  {folder, past, fileNames, top, csv, choose}: Asked,
-): Promise<void> {
-  const report = await withScratchFolder(async scratch => {
+export async function tellSimilarity(asked: Asked): Promise<void> {
+  const report = await compareFolders(asked);
+  if (asked.csv !== undefined) write(asked.csv, similarityCsv(report));
+  print(...similarityLines(report));
+}
+
+/** @throws WrongUse */
+export function compareFolders(
+  {folder, past, fileNames, top, choose}: Asked,
+): Promise<SimilarityReport> {
+  return withScratchFolder(async scratch => {
     const folders: string[] = [];
     for (const [n, named] of [folder, ...past].entries()) {
       folders.push(await unzipped(named, path.join(scratch, String(n)), fileNames));
@@ -57,8 +64,6 @@ export async function tellSimilarity(
     return similarityReport({submissions: folders[0]!, past: folders.slice(1), fileNames},
       {top, choose});
   });
-  if (csv !== undefined) write(csv, similarityCsv(report));
-  print(...similarityLines(report));
 }
 
 function isZip(named: string): boolean {

@@ -11,10 +11,12 @@ import path from 'node:path';
 import {rename} from '../../system/held-files.js';
 import {removeFolder, removeNow} from '../../system/remove-folder.js';
 import type {Grade} from '../points/grade';
+import {Findings, forgetFindings} from './findings';
 import {FORMATS} from './formats/formats';
 import {makeContent} from './formats/report-maker';
 import type {ReportContext, ReportMaker} from './formats/report-maker';
 import {htmlReport} from './html/html-report';
+import {similarPage} from './html/similar-page';
 import {VERDICTS} from '../grader/verdicts/store';
 import type {ClassGrades} from '../points/class-grades';
 import {CannotWrite} from '../journal/journal';
@@ -22,6 +24,8 @@ import {uploadsByGrade} from './last-download';
 import {notesOnLostFailures} from './lost-failures';
 import {MEMORY_FILE, ReportMemory} from './report-memory';
 import {hasUnreportedForget, STAMP_FILE, stampText} from './report-stamp';
+import {findPairMatters, listStandingPairs, pairsCsv, SIMILAR_PAGE} from './similar-pairs';
+import type {StandingPair} from './similar-pairs';
 import {SAMPLE_NAMES} from '../journal/sample-runs';
 import {removeUnusedFailures} from '../journal/unused-failures';
 import {SpentMemory} from './spent-memory';
@@ -46,6 +50,9 @@ export const FORMER = 'former';
 
 /** The folder for the stories and pictures of `course replay`. */
 export const REPLAYS = 'replays';
+
+/** This file remembers which answers to a download were written. Git ignores its ending. */
+export const ANSWERS_FILE = '.answers.json';
 
 /** This file is written into the results folder. */
 export const MOVED_POINTS = 'moved-points.csv';
@@ -72,16 +79,18 @@ export function writeReports(
 ): Written {
   const {run, grades, whole, namesOf, acts} = classGrades;
   const memory = new ReportMemory(outFolder);
+  const pairs = listStandingPairs(new Findings(outFolder), classGrades);
+  const matters = context.course?.findMatters(classGrades, context) ?? findPairMatters(pairs);
   const around = {
     ...context, memory, uploads: uploadsByGrade(classGrades), whole,
-    policy: run.policy, kit: run.kit, matters: context.course?.findMatters(classGrades),
+    policy: run.policy, kit: run.kit, matters,
     unreached: classGrades.unreached,
     latestLabs: acts.findLast(act => act.type === 'grade')?.labs ?? run.labs,
   };
   const names = new Set<string>();
   const counts = new Map<string, number>();
   const spent = new SpentMemory();
-  for (const maker of makers) {
+  for (const maker of pairs.length === 0 ? makers : [...makers, similarityMaker(pairs)]) {
     const before = names.size;
     for (const [name, file] of (maker.files ?? maker.write)(grades, around)) {
       const content = makeContent(file);
@@ -98,11 +107,21 @@ export function writeReports(
   if (context.course !== undefined) {
     if (hasUnreportedForget(outFolder, classGrades)) {
       removeTraces(outFolder);
+      forgetFindings(outFolder, classGrades);
       setAside = [];
     }
     writeWhole(path.join(outFolder, STAMP_FILE), stampText(classGrades));
   }
   return {counts, setAside};
+}
+
+function similarityMaker(pairs: readonly StandingPair[]): ReportMaker {
+  return {
+    name: 'similarity',
+    write: (_, {kit}) => new Map([
+      ['similarity.csv', pairsCsv(pairs)], [`report/${SIMILAR_PAGE}`, similarPage(pairs, kit)],
+    ]),
+  };
 }
 
 /** Removes all reports. The grades' own files go to the folder of former ones. */
@@ -112,7 +131,7 @@ export function clearReports(outFolder: string): void {
 
 /** Removes the files that outlast the reports, and may tell of a forgotten student. */
 export function removeTraces(outFolder: string): void {
-  for (const name of [FORMER, VERDICTS, MOVED_POINTS, REPLAYS]) {
+  for (const name of [FORMER, VERDICTS, MOVED_POINTS, REPLAYS, ANSWERS_FILE]) {
     removeNow(path.join(outFolder, name));
   }
   removeUnusedFailures(outFolder);

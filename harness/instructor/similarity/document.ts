@@ -19,6 +19,7 @@ const SAME_MOST = 4;
 export interface ComparedFile {
   /** Within the skeleton: 'log.ts'. */
   readonly name: string;
+  readonly text: string;
   readonly tokens: Tokens;
   /** Those that are nobody's in particular are left out. */
   readonly fingerprints: readonly Fingerprint[];
@@ -28,12 +29,14 @@ export interface Document {
   /** The submission's name; for a former class, with its folder's: '2024/ada'. */
   readonly name: string;
   readonly origin: Origin;
+  /** The reference has none. */
+  readonly checksum?: string;
   readonly files: readonly ComparedFile[];
 }
 
 /** Reads texts by name. @param given hashes of what everybody was given. */
 export function documentFrom(
-  {name, origin}: Pick<Document, 'name' | 'origin'>,
+  whose: Omit<Document, 'files'>,
   texts: Iterable<readonly [name: string, text: string]>, given: ReadonlySet<number>,
 ): Document {
   const files: ComparedFile[] = [];
@@ -41,9 +44,9 @@ export function documentFrom(
     const tokens = tokensOf(text);
     const fingerprints = seldom(fingerprintsOf(tokens.kinds)
       .filter(({hash}) => !given.has(hash)));
-    if (fingerprints.length > 0) files.push({name: file, tokens, fingerprints});
+    if (fingerprints.length > 0) files.push({name: file, text, tokens, fingerprints});
   }
-  return {name, origin, files};
+  return {...whose, files};
 }
 
 /** Whoever repeats the same few tokens a thousand times has a few fingerprints of them. */

@@ -16,6 +16,7 @@ import type {Submission} from '../grader/intake/submission';
 import {huntedLab} from '../handout/hunt/hunted-builds';
 import {root} from '../../host/register.js';
 import {allLabs, isSearched, warmUp} from '../../scenario/labs';
+import {checksumOf} from '../../submission/checksum';
 import {listFilesDeep} from '../../system/folder-entries';
 import {commonMostFor, filePairsAmong, hashesOf, pairsAmong} from './comparison';
 import type {ComparisonOptions, Pair} from './comparison';
@@ -92,8 +93,9 @@ class Reader {
     for (const submission of submissions) {
       const name = `${prefix}${submission.name}`;
       try {
-        const {texts} = await take(submission);
-        this.add({name, origin}, [...texts].map(([file, text]) => [file, text.toString('utf8')]));
+        const {texts, digest} = await take(submission);
+        this.add({name, origin, checksum: checksumOf(digest)},
+          [...texts].map(([file, text]) => [file, text.toString('utf8')]));
       } catch (error) {
         if (!(error instanceof Refused)) throw error;
         this.notCompared.push({name, why: error.message});
@@ -112,7 +114,7 @@ class Reader {
   }
 
   private add(
-    whose: Pick<Document, 'name' | 'origin'>, texts: readonly (readonly [string, string])[],
+    whose: Omit<Document, 'files'>, texts: readonly (readonly [string, string])[],
   ): void {
     this.documents.push(documentFrom(whose, texts, this.given));
   }

@@ -5,17 +5,11 @@
  * for a terminal and for a spreadsheet.
  * Read next: commands/similarity.ts.
  */
-import {stringify} from 'csv-stringify/sync';
-import {oneLine, plainCell} from '../reports/formats/plain-text';
+import {oneLine} from '../reports/formats/plain-text';
+import {NO_VERDICT, pairsCsv, REGIONS_MAX, sharePercent} from '../reports/similar-pairs';
 import {alignColumns, counted} from '../../world/text-layout';
-import type {Lines, Region} from './regions';
+import type {Lines} from './regions';
 import type {SimilarityReport, SimilarPair} from './report';
-
-const NO_VERDICT = 'A list to look at, never a verdict: there are few ways to write a small ' +
-  'function, and partners, lectures and books leave traces too.';
-
-/** Stretches told of each pair. */
-const REGIONS_MOST = 5;
 
 export function similarityLines(report: SimilarityReport): readonly string[] {
   const {compared, notCompared, pairs, files} = report;
@@ -33,40 +27,20 @@ export function similarityLines(report: SimilarityReport): readonly string[] {
   ];
 }
 
-/** One row a stretch of a pair, or one row for a pair of which none is told. */
 export function similarityCsv({pairs, files}: SimilarityReport): string {
-  const header = [
-    'rank', 'kind', 'one', 'other', 'shared fingerprints', 'percent of one', 'percent of other',
-    'tokens', 'file of one', 'from', 'to', 'file of other', 'from', 'to',
-  ];
-  const rows = [...pairs, ...files].flatMap((pair, n) => {
-    const {one, other, shared, shareOfOne, shareOfOther, regions} = pair;
-    const place = n < pairs.length ? n : n - pairs.length;
-    const head = [
-      place + 1, pair.files === undefined ? 'submission' : 'file',
-      plainCell(one.name), plainCell(other.name), shared,
-      percent(shareOfOne), percent(shareOfOther),
-    ];
-    return regions.length === 0 ? [[...head, '', '', '', '', '', '', '']]
-      : regions.slice(0, REGIONS_MOST).map(region => [...head, ...cellsOf(region)]);
-  });
-  return stringify([header, ...rows], {record_delimiter: '\r\n'});
-}
-
-function cellsOf({tokens, one, other}: Region): readonly (string | number)[] {
-  return [tokens, ...[one, other].flatMap(({file, from, to}) => [plainCell(file), from, to])];
+  return pairsCsv([...pairs, ...files]);
 }
 
 function told(pair: SimilarPair, n: number): readonly string[] {
   const {one, other, shareOfOne, shareOfOther, shared, files, regions} = pair;
   const [nameOfOne, nameOfOther] = [oneLine(one.name), oneLine(other.name)];
   const what = files === undefined ? '' : ` in ${oneLine(files[0])} and ${oneLine(files[1])}`;
-  const more = regions.length - REGIONS_MOST;
+  const more = regions.length - REGIONS_MAX;
   return [
     `${String(n + 1).padStart(4)}. ${nameOfOne} and ${nameOfOther}${what}`,
-    `      ${percent(shareOfOne)} % of the first, ${percent(shareOfOther)} % of the second, ` +
-      counted(shared, 'shared fingerprint'),
-    ...alignColumns(regions.slice(0, REGIONS_MOST).map(region => [
+    `      ${sharePercent(shareOfOne)} % of the first, ` +
+      `${sharePercent(shareOfOther)} % of the second, ` + counted(shared, 'shared fingerprint'),
+    ...alignColumns(regions.slice(0, REGIONS_MAX).map(region => [
       '     ', `${nameOfOne}/${placeOf(region.one)}`, `${nameOfOther}/${placeOf(region.other)}`,
       counted(region.tokens, 'token'),
     ])),
@@ -76,8 +50,4 @@ function told(pair: SimilarPair, n: number): readonly string[] {
 
 function placeOf({file, from, to}: Lines): string {
   return `${oneLine(file)}:${from}–${to}`;
-}
-
-function percent(share: number): number {
-  return Math.round(100 * share);
 }

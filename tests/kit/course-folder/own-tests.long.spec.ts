@@ -54,6 +54,7 @@ describe('a course with tests of its own', () => {
     expect(trial.read('results/journal.jsonl')).to.equal(journal);
     expect(await trial.regrade({anyway: true})).to.include(`Warning: ${FAILED}`);
     expect(trial.gradebook()['s100']).to.match(/^7/);
+    expect(statusLines(trial.open()).join('\n')).to.include(FAILED);
   });
 
   it('asks for a release after a date has moved or a public test has come', () => {

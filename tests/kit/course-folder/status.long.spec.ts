@@ -52,7 +52,8 @@ describe('the status of a course', () => {
 
   it('is calm after a whole grading, as is the page, which opens on that lab', async () => {
     await grade('1', 'lab1');
-    await grade('2', 'lab1');
+    for (const student of CLASS) trial.handIn(`lab2/${student}`, 8, {version: `${student} again`});
+    await grade('2', 'lab2');
     expect(status()).to.include('Nothing needs a look');
     expect(classPage()).to.include('Nothing needs a look').and.include('Raft 26: Lab 2');
     await grade('1', path.relative(trial.root, trial.handIn('s104', 5)));
@@ -68,7 +69,10 @@ describe('the status of a course', () => {
   for (const kind of ['first hand-ins', 'resubmissions']) {
     it(`shows a stopped run of ${kind}, until it is finished`, async () => {
       await grade(kind === 'resubmissions' ? '1' : '2', 'lab1');
-      for (const student of CLASS) trial.handIn(`more/${student}`, 9, {version: student});
+      for (const student of CLASS) {
+        // Work on the next lab would raise a doubt about the download.
+        fs.rmSync(path.join(trial.handIn(`more/${student}`, 9, {version: student}), 'framing.ts'));
+      }
       expect(await grade('1', 'more', grader({count: 1}))).to.include('Stopped');
       const note = 'lab 1 is unfinished (give more to course grade 1 again). Not graded yet: ' +
         's101, s102, s103';

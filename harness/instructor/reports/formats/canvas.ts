@@ -8,10 +8,14 @@
  * is told.
  * Read next: upload.ts; moodle.ts.
  */
+import {allLabs} from '../../../scenario/labs';
 import type {Grade} from '../../points/grade';
+import {worthOf} from '../../points/policy';
 import type {Table} from '../../people/lists/table';
 import {areSimilarIds, canvasNumber, lessChangedId} from '../../people/lists/saved-ids';
 import {titleKey} from '../../people/lists/titles';
+import {summarizeItems} from '../matters';
+import type {MatterItem} from '../matters';
 import {readGradebook} from './gradebook-table';
 import {
   isTotal, listed, matchStudents, membersOf, mostOf, surePoints, tellDoubts, tellExcused, tellKept,
@@ -20,8 +24,10 @@ import {
 import type {Matched, RowsOfDownload, StudentRow} from './match-students';
 import {isNameWithin} from './name-keys';
 import {UnusableFile} from './report-maker';
-import type {CanvasColumn, CanvasGradebook, ReportContext, ReportMaker} from './report-maker';
-import {numberInCell, partInWords, Upload} from './upload';
+import type {
+  CanvasColumn, CanvasGradebook, MatterGist, ReportContext, ReportMaker,
+} from './report-maker';
+import {labsOfPart, numberInCell, partInWords, Upload} from './upload';
 
 const WHAT = 'the Canvas gradebook';
 const FORM = {what: WHAT, titles: ['ID', 'Section']};
@@ -62,22 +68,23 @@ function filledIn(
     const position = columnNamed(table, column);
     const why = whyUncounted(grades, column);
     if (why !== undefined) {
-      tell(`canvas.csv: ${why}`);
+      tell(`canvas.csv: ${why}`, {headline: '1 column in Canvas gets no points'});
       continue;
     }
     const excused: string[] = [];
-    const unassigned: string[] = [];
+    const unassigned: MatterItem[] = [];
     for (const student of students) {
       const grade = matched.grades.get(student.row);
       const points = grade && surePoints(grade, column);
       if (points === undefined) continue;
       const mark = table.cell(student.row, position).toUpperCase();
-      if (mark === 'EX') excused.push(grade!.submission);
-      else if (mark === 'N/A') unassigned.push(student.shown);
-      else upload.fill(student, {column: position, part: column}, String(points));
+      const cell = {column: position, part: column, submission: grade!.submission};
+      if (mark === 'EX') excused.push(cell.submission);
+      else if (mark !== 'N/A') upload.fill(student, cell, String(points));
+      else unassigned.push({...cell, shown: student.shown, ...labsOfPart(column)});
     }
-    upload.warnOf(`Canvas would skip the points, because "${column.title}" is not assigned to`,
-      unassigned);
+    upload.raise(`Canvas would skip the points, because "${column.title}" is not assigned to`,
+      unassigned, ['student is not assigned in Canvas', 'students are not assigned in Canvas']);
     if (isTotal(column)) {
       tellExcused(matched, 'canvas.csv', tell);
       tellDoubts([...matched.grades.values()], 'canvas.csv', tell);
@@ -89,14 +96,30 @@ function filledIn(
     if (most === 0 && isForTerm) continue;
     if (possible !== '' && numberInCell(possible) !== most) {
       upload.warn(`"${column.title}" is out of ${possible} in Canvas, and the points are out of ` +
-        String(most));
+        String(most), gistOfScale(grades, column, context));
     }
   }
+  tellWhoIsLeftOut(matched, students, tell);
+  return upload.write(students, IDENTITY_TITLES);
+}
+
+function tellWhoIsLeftOut(
+  matched: Matched, students: readonly StudentRow[], tell: ReportContext['tell'],
+): void {
   tellLoneMembers(matched, students, tell);
   tellKept(matched, 'canvas.csv', tell);
   const withoutGrade = matched.withoutGrade.filter(({shown}) => !TEST_STUDENT.test(shown));
   tellUnmatched({...matched, withoutGrade}, 'canvas.csv', tell);
-  return upload.write(students, IDENTITY_TITLES);
+}
+
+/** A term's total is out of fewer points until its last lab is graded, and that is no matter. */
+function gistOfScale(
+  grades: readonly Grade[], column: CanvasColumn, {policy}: ReportContext,
+): MatterGist | undefined {
+  const isPartial = isTotal(column) && allLabs().some(lab =>
+    worthOf(policy, lab) > 0 && mostOf(grades, {lab: lab.number}) === 0);
+  if (isPartial) return undefined;
+  return {headline: '1 column has another maximum in Canvas', ...labsOfPart(column)};
 }
 
 /** Canvas places a row by its ids, so they go back without the changes of a spreadsheet. */
@@ -124,12 +147,13 @@ function tellLoneMembers(
     const {submission = '', students} = grades.get(row) ?? {};
     const [, name, owner] = /^(.+)_(\d+)$/.exec(submission) ?? [];
     const isGroup = owner === number && students === undefined && !isNameWithin(shown, name ?? '');
-    return isGroup ? [`${submission} (${shown})`] : [];
+    return isGroup ? [{submission, shown: `${submission} (${shown})`}] : [];
   });
   if (groups.length === 0) return;
-  tell(`canvas.csv: ${listed(groups)}: these look like groups, and Canvas names only one member. ` +
+  const names = listed(groups.map(({shown}) => shown));
+  tell(`canvas.csv: ${names}: these look like groups, and Canvas names only one member. ` +
     'For the others to get points, give a roster (--roster) with a line for each member: file, ' +
-    'email');
+    'email', summarizeItems(groups, ['group may lack members', 'groups may lack members']));
 }
 
 /** Canvas's number of a student is what the column ID holds, and no other column. */

@@ -11,6 +11,7 @@ import zlib from 'node:zlib';
 import type {Grade} from '../../points/grade';
 import {feedbackOf, releasedOf} from '../feedback';
 import {studentPage} from '../html/html-report';
+import {summarizeItems} from '../matters';
 import {groupText, groupsOf} from './groups';
 import {listed} from './match-students';
 import type {ReportContext, ReportMaker} from './report-maker';
@@ -33,6 +34,12 @@ interface Answer {
 
 /** Makes an answer to a file of one kind, by the ending of its name. */
 type Answering = (grade: Grade, kit: string) => Uint8Array;
+
+interface PlannedAnswer {
+  readonly grade: Grade;
+  readonly name: string;
+  readonly answering: Answering;
+}
 
 /** In the order in which the files of one student are answered. */
 const KINDS: readonly (readonly [RegExp, Answering])[] = [
@@ -60,56 +67,67 @@ function zippedPage(grade: Grade, kit: string): Uint8Array {
 
 export const feedbackZip: ReportMaker = {
   name: 'feedback',
-  write: (all, context) => {
-    const grades = releasedOf(all).filter(grade => grade.handedInNothing !== true);
+  write: (grades, context) => {
+    const answered = chooseAnswered(grades, context);
+    if (answered.length === 0) return new Map();
     const zip = new GrowingZip();
-    const without = grades.filter(grade => {
-      const answer = answerTo(grade, context);
-      if (answer !== undefined) zip.add(answer);
-      return answer === undefined;
-    });
-    const namesOf = ({submission}: Grade): readonly string[] =>
-      context.uploads?.get(submission) ?? [];
-    const tell = (why: string, some: readonly Grade[]): void => {
-      if (some.length === 0) return;
-      context.tell(`feedback.zip: ${why}: ${listed(some.map(({submission}) => submission))}`);
-    };
-    const odd = without.filter(grade => namesOf(grade).some(name => CANVAS.test(name)));
-    tell('no page for these, because Canvas would show it as a file of their kind, such as a ' +
-      'PDF. Send them their page in feedback/', odd);
-    tell('Moodle drops the page of a folder without a number. Send these their page in feedback/',
-      grades.filter(grade => namesOf(grade).some(name => UNNUMBERED.test(name))));
-    if (without.length === grades.length) {
-      if (grades.length > odd.length) {
-        context.tell('feedback.zip: not written, because nothing that was graded is named as in ' +
-          'a download of Canvas or Moodle. grades.csv has the name of each student\'s page');
-      }
-      return new Map();
+    for (const {grade, name, answering} of answered) {
+      zip.add({name, content: answering(wholeOf(grade, context), context.kit)});
     }
-    tell('no page for these, because nothing of theirs is in this download',
-      without.filter(grade => !odd.includes(grade)));
     return new Map([['feedback.zip', zip.end()]]);
   },
 };
+
+/** Tells who gets no page. It makes no page, so it is quick. */
+export function chooseAnswered(
+  all: readonly Grade[], context: ReportContext,
+): readonly PlannedAnswer[] {
+  const grades = releasedOf(all).filter(grade => grade.handedInNothing !== true);
+  const namesOf = ({submission}: Grade): readonly string[] =>
+    context.uploads?.get(submission) ?? [];
+  const answers = grades.map(grade => planAnswer(grade, namesOf(grade)));
+  const without = grades.filter((_, position) => answers[position] === undefined);
+  const tell = (why: string, some: readonly Grade[]): void => {
+    if (some.length === 0) return;
+    const gist = summarizeItems(some.map(({submission}) => ({submission})),
+      ['student gets no page from feedback.zip', 'students get no page from feedback.zip']);
+    context.tell(`feedback.zip: ${why}: ${listed(some.map(({submission}) => submission))}`, gist);
+  };
+  const odd = without.filter(grade => namesOf(grade).some(name => CANVAS.test(name)));
+  tell('no page for these, because Canvas would show it as a file of their kind, such as a ' +
+    'PDF. Send them their page in feedback/', odd);
+  tell('Moodle drops the page of a folder without a number. Send these their page in feedback/',
+    grades.filter(grade => namesOf(grade).some(name => UNNUMBERED.test(name))));
+  if (without.length === grades.length) {
+    if (grades.length > odd.length) {
+      context.tell('feedback.zip: not written, because nothing that was graded is named as in ' +
+        'a download of Canvas or Moodle. grades.csv has the name of each student\'s page');
+    }
+    return [];
+  }
+  const others = without.filter(grade => !odd.includes(grade));
+  const hasLatestLab = ({labs}: Grade): boolean =>
+    labs.some(({lab}) => context.latestLabs?.includes(lab) !== false);
+  const why = 'no page for these, because nothing of theirs is in this download';
+  tell(why, others.filter(hasLatestLab));
+  // A student who missed the lab has no page of it to wait for.
+  const missing = others.filter(grade => !hasLatestLab(grade)).map(({submission}) => submission);
+  if (missing.length > 0) context.tell(`feedback.zip: ${why}: ${listed(missing)}`);
+  return answers.filter(answer => answer !== undefined);
+}
 
 /**
  * Only names of the last download count. Those of another assignment may have the
  * number that somebody else has in this one.
  */
-function answerTo(grade: Grade, context: ReportContext): Answer | undefined {
-  const names = context.uploads?.get(grade.submission) ?? [];
+function planAnswer(grade: Grade, names: readonly string[]): PlannedAnswer | undefined {
   const folders = names.flatMap(name => MOODLE.exec(name)?.[0] ?? []);
   const folder = folders.find(name => name.endsWith('_file')) ?? folders[0];
-  if (folder !== undefined) {
-    const content = pageBytes(wholeOf(grade, context), context.kit);
-    return {name: `${folder}/${PAGE}`, content};
-  }
+  if (folder !== undefined) return {grade, name: `${folder}/${PAGE}`, answering: pageBytes};
   const files = names.filter(name => CANVAS.test(name));
   for (const [ending, answering] of KINDS) {
     const name = files.find(file => ending.test(file));
-    if (name !== undefined) {
-      return {name, content: answering(wholeOf(grade, context), context.kit)};
-    }
+    if (name !== undefined) return {grade, name, answering};
   }
   return undefined;
 }

@@ -10,12 +10,13 @@ import {counted} from '../../../world/text-layout';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {gradebookPoints} from '../../points/grade';
 import type {Grade, Student} from '../../points/grade';
+import {summarizeItems} from '../matters';
 import {SimilarIds} from '../../people/lists/saved-ids';
 import {StudentIndex} from '../../people/student-index';
 import type {WordKind} from '../../people/student-index';
 import {haveNoNameInCommon, plainKey} from './name-keys';
 import {oneLine} from './plain-text';
-import type {GradePart} from './report-maker';
+import type {GradePart, ReportContext} from './report-maker';
 
 /** What is known of a submission's students, graded or not. */
 export type HandedIn = Pick<Grade,
@@ -170,11 +171,15 @@ const TOLD_MOST = 20;
 
 /** Lines for the instructor: nobody is left out silently. */
 export function tellUnmatched(
-  {unmatched, withoutGrade}: Matched, where: string, tell: (line: string) => void,
+  {unmatched, withoutGrade}: Matched, where: string, tell: ReportContext['tell'],
 ): void {
   if (unmatched.length > 0) {
+    // A member of a group is shown behind the submission's name.
+    const items = unmatched.map(shown => ({shown, submission: shown.replace(/ \([^()]*\)$/, '')}));
+    const gist = summarizeItems(items,
+      [`submission has no row in ${where}`, `submissions have no row in ${where}`]);
     tell(`${where}: no row, or more than one, for ${counted(unmatched.length, 'submission')}: ` +
-      listed(unmatched));
+      listed(unmatched), gist);
   }
   if (withoutGrade.length > 0) {
     tell(`${where}: no submission for ${counted(withoutGrade.length, 'student')}: ` +

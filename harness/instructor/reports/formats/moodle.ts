@@ -13,6 +13,8 @@ import {gradebookPoints} from '../../points/grade';
 import type {Grade, Student} from '../../points/grade';
 import type {Table} from '../../people/lists/table';
 import {titleKey} from '../../people/lists/titles';
+import {summarizeItems} from '../matters';
+import type {MatterItem} from '../matters';
 import {readGradebook} from './gradebook-table';
 import {labsOf} from './grades-csv';
 import {
@@ -24,13 +26,16 @@ import {haveNoNameInCommon} from './name-keys';
 import {plainCell} from './plain-text';
 import {UnusableFile} from './report-maker';
 import type {GradePart, MoodleWorksheet, ReportContext, ReportMaker} from './report-maker';
-import {numberInCell, partInWords, Upload} from './upload';
+import {labsOfPart, numberInCell, partInWords, Upload} from './upload';
 
 /** Moodle refuses a worksheet without the time of the last grade. */
 const IDENTITY_TITLES = [
   'Identifier', 'Full name', 'Email address', 'ID number', 'Username', 'Maximum Grade',
   'Last modified (grade)',
 ];
+
+const ABOVE_MAXIMUM =
+  ['grade is above Moodle\'s maximum', 'grades are above Moodle\'s maximum'] as const;
 
 export const moodle: ReportMaker = {
   name: 'moodle',
@@ -62,7 +67,9 @@ function importFile(grades: readonly Grade[], {tell, warn = tell}: ReportContext
   if (unknown.length > 0) {
     tell(`moodle.csv: ${counted(unknown.length, 'submission')} left out, because no email and no ` +
       'ID number is known: ' +
-      listed(unknown.map(({submission}) => submission)));
+      listed(unknown.map(({submission}) => submission)), summarizeItems(
+      unknown.map(({submission}) => ({submission})),
+      ['submission is missing from moodle.csv', 'submissions are missing from moodle.csv']));
   }
   const labs = labsOf(graded);
   const isLost = ({student}: Row, lab: number): boolean => unknown.some(grade =>
@@ -73,14 +80,16 @@ function importFile(grades: readonly Grade[], {tell, warn = tell}: ReportContext
     .some(({lab}) => !hasWork(row.grade, lab) && isLost(row, lab))));
   tellDoubts(graded, 'moodle.csv', tell);
   if (lost!.length > 0) {
+    const gist = summarizeItems(lost!.map(({grade: {submission}}) => ({submission})),
+      ['student is missing from moodle.csv', 'students are missing from moodle.csv']);
     tell('moodle.csv: left out, because submissions of which no email and no ID number is known ' +
-      `may be theirs: ${listed(lost!.map(({grade}) => grade.submission))}`);
+      `may be theirs: ${listed(lost!.map(({grade}) => grade.submission))}`, gist);
   }
-  return importTable(sure!, graded, line => warn(`moodle.csv: ${line}`));
+  return importTable(sure!, graded, (line, gist) => warn(`moodle.csv: ${line}`, gist));
 }
 
 function importTable(
-  rows: readonly Row[], graded: readonly Grade[], warn: (line: string) => void,
+  rows: readonly Row[], graded: readonly Grade[], warn: ReportContext['tell'],
 ): string {
   const parts: readonly (GradePart & {readonly title: string})[] = [
     ...labsOf(graded).map(({lab, title}) => ({lab, title: `Lab ${lab} ${title}`})),
@@ -98,10 +107,13 @@ function importTable(
   const tooHigh = parts.flatMap(part => {
     const pointsMost = mostOf(graded, part);
     return rows.filter(({grade}) => (surePoints(grade, part) ?? 0) > pointsMost)
-      .map(({grade}) => `${partInWords(part)} of ${grade.submission}`);
+      .map(({grade: {submission}}) =>
+        ({shown: `${partInWords(part)} of ${submission}`, submission, ...labsOfPart(part)}));
   });
   if (tooHigh.length > 0) {
-    warn(`Moodle may refuse points above an item's maximum: ${listed(tooHigh)}`);
+    const names = listed(tooHigh.map(({shown}) => shown));
+    warn(`Moodle may refuse points above an item's maximum: ${names}`,
+      summarizeItems(tooHigh, ABOVE_MAXIMUM));
   }
   return stringify([
     ['Email address', 'ID number', 'Full name', ...parts.map(({title}) => plainCell(title))],
@@ -134,8 +146,8 @@ function filledIn(
   const students = moodleRows(table);
   const matched = matchStudents(grades, students,
     ({submission}) => rowsOfDownload(students, submission));
-  const locked: string[] = [];
-  const skipped: string[] = [];
+  const locked: MatterItem[] = [];
+  const skipped: MatterItem[] = [];
   const otherScale = new Set<string>();
   const pointsMost = mostOf(grades, part);
   const why = whyUncounted(grades, part);
@@ -143,23 +155,25 @@ function filledIn(
   for (const [row, grade] of matched.grades) {
     const points = surePoints(grade, part);
     if (points === undefined) continue;
+    const item = {submission: grade.submission, ...labsOfPart(part)};
     if (changeable >= 0 && /^no$/i.test(table.cell(row, changeable).trim())) {
-      locked.push(grade.submission);
+      locked.push(item);
       continue;
     }
     const shown = most < 0 ? '' : table.cell(row, most);
     // Moodle writes numbers as its language does, and reads them so.
     const mark = /\d,\d/.test(shown) ? String(points).replace('.', ',') : String(points);
-    upload.fill(students[row]!, {column, part}, mark);
-    if (points > numberInCell(shown)) skipped.push(`${mark} of ${students[row]!.shown}`);
+    upload.fill(students[row]!, {column, part, ...item}, mark);
+    if (points > numberInCell(shown)) {
+      skipped.push({...item, shown: `${mark} of ${students[row]!.shown}`});
+    }
     if (shown !== '' && numberInCell(shown) !== pointsMost) otherScale.add(shown);
   }
-  upload.warnOf('Moodle lets nobody change the grade of', locked);
-  upload.warnOf('Moodle skips points above its maximum, so these get no grade', skipped);
-  if (table.columnOf('Scale') >= 0) upload.warn('Moodle skips all points, because it uses a scale');
-  for (const shown of otherScale) {
-    upload.warn(`the maximum grade in Moodle is ${shown}, but the points are out of ${pointsMost}`);
-  }
+  upload.raise('Moodle lets nobody change the grade of', locked,
+    ['grade is locked in Moodle', 'grades are locked in Moodle']);
+  upload.raise('Moodle skips points above its maximum, so these get no grade', skipped,
+    ABOVE_MAXIMUM);
+  warnOfScale(upload, {part, pointsMost, otherScale, hasScale: table.columnOf('Scale') >= 0});
   if (isTotal(part)) {
     tellExcused(matched, 'moodle-worksheet.csv', tell);
     tellDoubts([...matched.grades.values()], 'moodle-worksheet.csv', tell);
@@ -167,6 +181,23 @@ function filledIn(
   tellKept(matched, 'moodle-worksheet.csv', tell);
   tellUnmatched(matched, 'moodle-worksheet.csv', tell);
   return upload.write(students, IDENTITY_TITLES);
+}
+
+interface Scale {
+  readonly part: GradePart;
+  readonly pointsMost: number;
+  /** The worksheet's maximums that differ from `pointsMost`. */
+  readonly otherScale: ReadonlySet<string>;
+  readonly hasScale: boolean;
+}
+
+function warnOfScale(upload: Upload, {part, pointsMost, otherScale, hasScale}: Scale): void {
+  const gist = {headline: '1 assignment has another scale in Moodle', ...labsOfPart(part)};
+  if (hasScale) upload.warn('Moodle skips all points, because it uses a scale', gist);
+  for (const shown of otherScale) {
+    upload.warn(`the maximum grade in Moodle is ${shown}, but the points are out of ${pointsMost}`,
+      gist);
+  }
 }
 
 interface Columns {

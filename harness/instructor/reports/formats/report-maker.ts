@@ -33,10 +33,14 @@ export interface ReportContext {
   readonly unreached?: readonly Grade[] | undefined;
   /** A grade with its long texts and pictures, if the grades given are without them. */
   whole?(grade: Grade): Grade;
-  /** Told what an instructor should know of the report, a line each: students without a row. */
-  tell(line: string): void;
+  /**
+   * Told what an instructor should know of the report, a line each: students without a row.
+   *
+   * @param gist is given if staff should settle the line, which makes it a matter of the course.
+   */
+  tell(line: string, gist?: MatterGist): void;
   /** Gets the lines that must be read before an upload. The default is `tell`. */
-  warn?(line: string): void;
+  warn?(line: string, gist?: MatterGist): void;
   readonly memory?: GivenMarks;
 }
 
@@ -60,9 +64,12 @@ export interface Matter {
   readonly page?: string;
 }
 
+export type MatterGist = Omit<Matter, 'text'>;
+
 export interface ReportedCourse {
   readonly name: string;
-  findMatters(grades: ClassGrades): readonly Matter[];
+  /** @param writing is given if the reports are about to be written. */
+  findMatters(grades: ClassGrades, writing?: Pick<ReportContext, 'moodle'>): readonly Matter[];
   /** The kept files of a hand-in. */
   readFiles(checksum: string): GradedTexts | undefined;
 }

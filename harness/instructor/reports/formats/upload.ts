@@ -7,9 +7,11 @@
  * Read next: canvas.ts; moodle.ts.
  */
 import type {Table} from '../../people/lists/table';
+import {summarizeItems} from '../matters';
+import type {CountedWords, MatterItem} from '../matters';
 import {listed} from './match-students';
 import type {StudentRow} from './match-students';
-import type {GradePart, ReportContext} from './report-maker';
+import type {GradePart, MatterGist, ReportContext} from './report-maker';
 
 export function partInWords({lab, extra, column}: GradePart): string {
   return lab === undefined ? extra ?? column ?? 'total' : `lab ${lab}`;
@@ -20,24 +22,35 @@ export function numberInCell(text: string): number {
   return text === '' ? NaN : Number(text.replace(',', '.'));
 }
 
+export function labsOfPart({lab}: GradePart): Pick<MatterGist, 'labs'> {
+  return lab === undefined ? {} : {labs: [lab]};
+}
+
+interface FilledCell {
+  readonly column: number;
+  readonly part: GradePart;
+  readonly submission: string;
+}
+
 export class Upload {
   private readonly partsByColumn = new Map<number, string>();
   private readonly filled = new Map<StudentRow, Set<number>>();
-  private readonly replaced: string[] = [];
+  private readonly replaced: MatterItem[] = [];
 
   constructor(
     private readonly table: Table, private readonly file: string,
     private readonly context: ReportContext,
   ) {}
 
-  fill(student: StudentRow, {column, part}: {column: number; part: GradePart}, text: string): void {
+  fill(student: StudentRow, {column, part, submission}: FilledCell, text: string): void {
     const {memory} = this.context;
     const key = (mark: string): string =>
       `${this.table.header[column]} ${student.number} ${numberInCell(mark)}`;
     const exported = this.table.cell(student.row, column);
     const isOwn = key(exported) === key(text) || memory?.hasGiven(key(exported)) === true;
     if (exported !== '' && !isOwn) {
-      this.replaced.push(`${exported} -> ${text} in ${partInWords(part)} of ${student.shown}`);
+      const shown = `${exported} -> ${text} in ${partInWords(part)} of ${student.shown}`;
+      this.replaced.push({shown, submission, ...labsOfPart(part)});
     }
     memory?.noteGiven(key(text));
     this.table.set(student.row, column, text);
@@ -45,12 +58,19 @@ export class Upload {
     this.filled.set(student, (this.filled.get(student) ?? new Set()).add(column));
   }
 
-  warn(line: string): void {
-    (this.context.warn ?? this.context.tell)(`${this.file}: ${line}`);
+  warn(line: string, gist?: MatterGist): void {
+    (this.context.warn ?? this.context.tell)(`${this.file}: ${line}`, gist);
   }
 
   warnOf(what: string, items: readonly string[]): void {
     if (items.length > 0) this.warn(`${what}: ${listed(items)}`);
+  }
+
+  /** Warns of something that staff should settle. */
+  raise(what: string, items: readonly MatterItem[], words: CountedWords): void {
+    if (items.length === 0) return;
+    const names = items.map(({shown, submission = ''}) => shown ?? submission);
+    this.warn(`${what}: ${listed(names)}`, summarizeItems(items, words));
   }
 
   /** @param titles of the columns that the platform needs in order to place a row. */
@@ -58,8 +78,9 @@ export class Upload {
     const {table, partsByColumn, filled} = this;
     const parts = [...partsByColumn];
     this.warnOf('fills in', parts.map(([column, part]) => `"${table.header[column]}" (${part})`));
-    this.warnOf('replaces marks that somebody else may have set. To keep one, adjust the points ' +
-      'before you upload', this.replaced);
+    this.raise('replaces marks that somebody else may have set. To keep one, adjust the points ' +
+      'before you upload', this.replaced,
+    ['mark in the gradebook would be replaced', 'marks in the gradebook would be replaced']);
     this.warnOf('repeats the export where it has no points. Export again if these were marked ' +
       'since', [...filled].flatMap(([{shown}, columns]) => parts
       .filter(([column]) => !columns.has(column)).map(([, part]) => `${part} of ${shown}`)));

@@ -125,6 +125,7 @@ describe('the command grade', function suite() {
       .and.match(/\nOpen \S*index\.html\n$/);
     const csv = fs.readFileSync(at('out/similarity.csv'), 'utf8');
     expect(csv).to.match(/^1,submission,gita,gus,/m).and.match(/,gita,past\/old,/);
+    expect(fs.readFileSync(at('out/report/index.html'), 'utf8')).to.include('gita and gus');
     expect(code).to.equal(0);
   });
 
@@ -132,7 +133,7 @@ describe('the command grade', function suite() {
     expect(second.stdout).to.match(/^Nobody else's points moved\.$/m);
     const kept = ['ben.json', 'feedback', 'gita.json', 'grades.csv', 'gus.json', 'journal.jsonl',
       'notes.json', 'report', 'verdicts', 'zed.json'];
-    expect(filesIn('out')).to.have.members([...kept, 'similarity.csv']);
+    expect(filesIn('out')).to.have.members([...kept, 'findings', 'similarity.csv']);
     expect(filesIn('secret')).to.deep.equal(kept);
     expect(fs.readFileSync(at('out/ben.json'), 'utf8')).to.equal(gradeOfFirst);
     expect(filesIn('out/feedback')).to.include('ben.html');

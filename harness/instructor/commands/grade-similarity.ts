@@ -1,0 +1,78 @@
+/**
+ * `--similarity` of `grade` and `course grade`: compares a download, and keeps the pairs.
+ *
+ * Read next: similarity.ts; reports/similar-pairs.ts, which lists the kept pairs.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {print} from '../../cli/leave';
+import {labsWorthPoints} from '../journal/run-line';
+import {Findings} from '../reports/findings';
+import type {Excerpt, PairFinding, PairSide} from '../reports/findings';
+import {writeWhole} from '../reports/reports';
+import {REGIONS_MAX, SIMILAR_PAGE} from '../reports/similar-pairs';
+import type {Document} from '../similarity/document';
+import type {Lines} from '../similarity/regions';
+import type {SimilarPair} from '../similarity/report';
+import {similarityCsv, similarityLines} from '../similarity/similarity-text';
+import {forgottenIn} from './grade-setup';
+import type {Setup} from './grade-setup';
+import {compareFolders} from './similarity';
+
+const PAIRS_TOLD = 20;
+const EXCERPT_LINES_MAX = 60;
+const LINE_LENGTH_MAX = 200;
+
+/** Returns a function that prints the list, for when the reports are written. @throws WrongUse */
+export async function keepSimilarPairs(
+  past: readonly string[], {folder, fileNames, outFolder, outShown, run}: Setup,
+): Promise<() => void> {
+  const filter = forgottenIn(outFolder, []);
+  const report = await compareFolders(
+    {folder, past, fileNames, top: PAIRS_TOLD, choose: all => filter.filterList(all)});
+  const labs = labsWorthPoints(run);
+  const found = [report.pairs, report.files]
+    .flatMap(pairs => pairs.map((pair, position) => toFinding(pair, labs, position + 1)));
+  const findings = new Findings(outFolder);
+  const keys = new Set(found.map(pairKey));
+  findings.remove(finding => finding.kind === 'pair' && keys.has(pairKey(finding)));
+  for (const finding of new Map(found.toReversed().map(pair => [pairKey(pair), pair])).values()) {
+    findings.add(finding);
+  }
+  return () => {
+    // The reports have no list if no pair was found, and a shard has no reports.
+    const list = path.join(outFolder, 'similarity.csv');
+    if (!fs.existsSync(list)) writeWhole(list, similarityCsv(report));
+    print('', ...similarityLines(report), `The list is in ${outShown}/similarity.csv`);
+    const page = `report/${SIMILAR_PAGE}`;
+    if (fs.existsSync(path.join(outFolder, page))) print(`The code is in ${outShown}/${page}`);
+  };
+}
+
+function pairKey({labs, one, other, files}: PairFinding): string {
+  const sides = [one, other].map(({checksum, name}) => checksum ?? name).sort();
+  return JSON.stringify([labs, sides, files?.toSorted()]);
+}
+
+function toFinding(pair: SimilarPair, labs: readonly number[], rank: number): PairFinding {
+  const {one, other, shared, files} = pair;
+  const regions = pair.regions.slice(0, REGIONS_MAX).map(region => ({
+    tokens: region.tokens, one: quoteLines(one, region.one), other: quoteLines(other, region.other),
+  }));
+  return {
+    kind: 'pair', labs, rank, shared, ...files === undefined ? {} : {files},
+    one: toSide(one, pair.shareOfOne), other: toSide(other, pair.shareOfOther), regions,
+  };
+}
+
+function toSide({origin, name, checksum}: Document, share: number): PairSide {
+  return origin === 'class' ? {checksum: checksum!, share} : {name, share};
+}
+
+function quoteLines({files}: Document, {file, from, to}: Lines): Excerpt {
+  const {text} = files.find(({name}) => name === file)!;
+  const lines = text.split(/\r?\n/).slice(from - 1, to);
+  const shown = lines.slice(0, EXCERPT_LINES_MAX).map(line => line.slice(0, LINE_LENGTH_MAX));
+  if (shown.length < lines.length) shown.push('…');
+  return {file, from, to, code: shown.join('\n')};
+}

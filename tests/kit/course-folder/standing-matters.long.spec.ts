@@ -1,0 +1,236 @@
+/** A command's findings stay in `course status` and on the class page until their cause changes. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {mergeIntoCourse, reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {reportedCourse} from '../../../harness/instructor/commands/course-reports';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {runGit} from '../../../harness/instructor/handout/copy-git';
+import type {Matter} from '../../../harness/instructor/reports/formats/report-maker';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {copyFolder} from '../../../harness/system/copy-folder';
+import {textOf} from '../grade/reports/html/made-pages';
+import {printedBy, TrialCourse} from './trial-course';
+
+const HEADLINE_LENGTH_MAX = 80;
+
+describe('a matter of a course', () => {
+  let trial: TrialCourse;
+  beforeEach(() => { trial = new TrialCourse(); });
+  afterEach(() => trial.remove());
+
+  /** Any command that writes the reports once more would do. */
+  const anotherCommand = (): Promise<string> => printedBy(() =>
+    adjustPoints(trial.open(), {student: 'eve', part: '1', points: '+0.5', reason: 'why'}));
+  const exists = (file: string): boolean => fs.existsSync(path.join(trial.folder, file));
+
+  /** Also checks that every matter has a short headline with a count. */
+  function find(headline: string): Matter | undefined {
+    const matters = reportedCourse(trial.open()).findMatters(currentGrades(trial.open()));
+    for (const matter of matters) {
+      expect(matter.headline, matter.text).to.match(/\d/)
+        .and.have.length.below(HEADLINE_LENGTH_MAX);
+    }
+    return matters.find(matter => matter.headline!.startsWith(headline));
+  }
+
+  async function expectStanding(headline: string, words: string): Promise<Matter> {
+    await anotherCommand();
+    expect(statusLines(trial.open()).join('\n')).to.include(words);
+    expect(textOf(trial.read('results/report/index.html'))).to.include(words);
+    const matter = find(headline);
+    expect(matter?.text, headline).to.include(words);
+    return matter!;
+  }
+
+  function handInAll(folder: string): void {
+    for (const id of ['s100', 's101', 's102']) trial.handIn(`${folder}/${id}`, 8, {version: id});
+  }
+
+  describe('of similar code', () => {
+    const PAIR = '1 pair shares code';
+    const code = readKitFile('harness/world/text-layout.ts');
+    const submit = (folder: string, remark: string): string => trial.write(`${folder}/log.ts`,
+      `// 8 ${remark}\n${code.replace('export function', `/* <b>${remark}</b> */ $&`)}`);
+
+    beforeEach(async () => {
+      trial.edit({late: {}});
+      submit('lab1/s100', 'Ada Lovelace');
+      submit('lab1/s101', 'Ben Moog');
+      trial.handIn('lab1/s102', 5);
+      await trial.grade(1, 'lab1', {similarity: true});
+    });
+
+    it('stays with its list and its page, on which code is text', async () => {
+      expect(await expectStanding(PAIR, 's100 and s101')).to.deep.include(
+        {labs: [1], submissions: [['s100', 's101']], page: 'similarity.html'});
+      expect(trial.read('results/similarity.csv')).to.include('1,submission,s100,s101');
+      expect(trial.read('results/report/similarity.html'))
+        .to.include('&lt;b&gt;Ben Moog').and.not.include('<b>Ben Moog');
+      await trial.grade(1, 'lab1', {similarity: true});
+      const files = fs.readdirSync(trial.at('course/results/findings'));
+      expect(files.filter(file => file.startsWith('pair-'))).to.have.length(1);
+    });
+
+    it('goes with a withdrawal or a new submission, and comes back with an undo', async () => {
+      await printedBy(() => withdrawHandIn(trial.open(), {student: 'ben', lab: '1'}));
+      expect(find(PAIR)).to.equal(undefined);
+      expect(exists('results/report/similarity.html')).to.equal(false);
+      await printedBy(() => undoInCourse(trial.open()));
+      expect(find(PAIR)).to.not.equal(undefined);
+      trial.write('again/s101/log.ts', '// 9');
+      await trial.grade(1, 'again/s101');
+      expect(find(PAIR)).to.equal(undefined);
+    });
+
+    it('lists identical submissions as every pair of them', async () => {
+      submit('lab1/s102', 'Ada Lovelace');
+      await trial.grade(1, 'lab1', {similarity: true});
+      expect(find('3 pairs share code')?.submissions?.map(pair => pair.toSorted().join()))
+        .to.have.members(['s100,s101', 's100,s102', 's101,s102']);
+    });
+
+    it('reaches a clone through git, and a copy through a merge', async () => {
+      const original = trial.folder;
+      runGit(original, ['init', '--quiet']);
+      runGit(original, ['add', '--all']);
+      runGit(original, ['commit', '--quiet', '--message=Lab 1']);
+      trial.folder = trial.at('clone');
+      runGit(trial.root, ['clone', '--quiet', original, trial.folder]);
+      await expectStanding(PAIR, 's100 and s101');
+      trial.folder = trial.at('copy');
+      copyFolder(original, trial.folder, file => !/^(?:results|\.git)$/.test(path.basename(file)));
+      await printedBy(() => mergeIntoCourse(trial.open(), [original]));
+      await expectStanding(PAIR, 's100 and s101');
+    });
+
+    it('is removed with a forgotten student, and no merge brings it back', async () => {
+      copyFolder(trial.folder, trial.at('copy'));
+      expect(await printedBy(() => forgetInCourse(trial.open(), 'ben'))).to.not.include('findings');
+      await printedBy(() => mergeIntoCourse(trial.open(), [trial.at('copy')]));
+      expect(fs.readdirSync(trial.at('course/results/findings')).join()).to.not.include('pair');
+      expect(exists('results/similarity.csv')).to.equal(false);
+    });
+
+    it('names a damaged file of findings, and shows nothing of it', () => {
+      const [file] = fs.readdirSync(trial.at('course/results/findings')).sort().reverse();
+      const name = `results/findings/${file}`;
+      trial.write(`course/${name}`, trial.read(name).replace('"regions"', '"other"'));
+      expect(find('1 finding cannot be read')?.text).to.include(file);
+      expect(find(PAIR)).to.equal(undefined);
+    });
+  });
+
+  it('keeps a doubt that --anyway overruled, until the download is graded again', async () => {
+    const DOUBT = '1 doubt about the download of lab 2';
+    handInAll('lab1');
+    await trial.grade(1, 'lab1');
+    await trial.grade(2, 'lab1');
+    expect(await expectStanding(DOUBT, 'already graded as lab 1')).to.deep.include({labs: [2]});
+    trial.handIn('s103', 4);
+    await trial.grade(2, 's103');
+    expect(find(DOUBT)).to.not.equal(undefined);
+    for (const id of ['s100', 's101', 's102']) trial.write(`lab2/${id}/framing.ts`, `// 9 ${id}`);
+    await trial.grade(2, 'lab2');
+    expect(find(DOUBT)).to.equal(undefined);
+    await printedBy(() => undoInCourse(trial.open()));
+    expect(find(DOUBT)).to.not.equal(undefined);
+    await trial.grade(2, 'lab1');
+    expect(find(DOUBT)).to.equal(undefined);
+  });
+
+  it('keeps a file that belongs to nobody, but not a forgotten name', async () => {
+    const WARNING = '1 warning about the download of lab 1';
+    handInAll('lab1');
+    trial.write('lab1/notes.pdf', '');
+    trial.write('lab1/s103 log.ts', '// 8');
+    await trial.grade(1, 'lab1');
+    await expectStanding(WARNING, 'nothing says whose they are: s103 log.ts');
+    await printedBy(() => forgetInCourse(trial.open(), 's103'));
+    expect(find(WARNING)?.text).to.not.include('s103');
+    fs.rmSync(trial.at('lab1/s103 log.ts'));
+    await trial.grade(1, 'lab1');
+    expect(find(WARNING)).to.equal(undefined);
+  });
+
+  it('keeps a student whom the newest download lacks, until they are withdrawn', async () => {
+    const LACKING = '1 submission is not in the newest download';
+    handInAll('lab1');
+    await trial.grade(1, 'lab1');
+    for (const id of ['s100', 's101']) trial.handIn(`newer/${id}`, 9, {version: id});
+    await trial.grade(1, 'newer');
+    const {submissions} = await expectStanding(LACKING, 'Not in newer');
+    expect(submissions).to.deep.equal([['s102']]);
+    await printedBy(() => withdrawHandIn(trial.open(), {student: 's102', lab: '1'}));
+    expect(find(LACKING)).to.equal(undefined);
+  });
+
+  it('keeps a match by name alone, until a roster confirms it', async () => {
+    const MATCH = '1 submission was matched by name alone';
+    trial.handIn('lab1/Ada Lovelace', 8);
+    trial.handIn('lab1/s101', 7);
+    expect(await trial.grade(1, 'lab1')).to.include('Matched by name alone');
+    await expectStanding(MATCH, 'Ada Lovelace as Ada Lovelace (s100)');
+    const roster = trial.write('roster.csv', 'file,id\nAda Lovelace,s100\n');
+    await trial.grade(1, 'lab1', {roster});
+    expect(find(MATCH)).to.equal(undefined);
+  });
+
+  it('keeps a newer submission that does not count', async () => {
+    trial.handIn('first/s100', 8);
+    trial.handIn('late/s100', 8, {day: 3, version: 'late'});
+    await trial.grade(1, 'first/s100');
+    expect(await trial.grade(1, 'late/s100')).to.include('Another hand-in counts');
+    await expectStanding('1 newer submission does not count', 's100 (lab 1)');
+  });
+
+  it('keeps the warnings of the gradebook, until the export changes', async () => {
+    const exported = trial.read('students.csv');
+    const odd = exported.replace(/ada@school.example,Raft,/, '$&3')
+      .replace(',10,10,10', ',9,10,10');
+    trial.write('course/students.csv', odd);
+    trial.edit({gradebook: {columns: {1: 'Lab 1 (91)'}}});
+    handInAll('lab1');
+    trial.handIn('lab1/t9', 4);
+    await trial.grade(1, 'lab1');
+    expect(await expectStanding('1 mark in the gradebook would be replaced', '3 -> 8 in lab 1'))
+      .to.deep.include({labs: [1], submissions: [['s100']]});
+    await expectStanding('1 submission has no row in canvas.csv', 'for 1 submission: t9');
+    await expectStanding('1 column has another maximum', 'is out of 9 in Canvas');
+    trial.write('course/students.csv', exported);
+    expect([find('1 mark'), find('1 column')]).to.deep.equal([undefined, undefined]);
+  });
+
+  it('keeps the warnings of Moodle\'s worksheet, and then its removal', async () => {
+    const REMOVED = '1 file for upload was removed: moodle-worksheet.csv';
+    trial.write('lab1/Ada Lovelace_11_assignsubmission_file/log.ts', '// 8');
+    trial.write('lab1/Ben Moog_12_assignsubmission_file/log.ts', '// 7');
+    const moodle = trial.write('worksheet.csv', [
+      'Identifier,Full name,Email address,Grade,Maximum Grade,Grade can be changed',
+      'Participant 11,Ada Lovelace,ada@school.example,,10,No',
+      'Participant 12,Ben Moog,ben@school.example,,10,Yes', '',
+    ].join('\n'));
+    await trial.grade(1, 'lab1', {moodle});
+    expect(find('1 grade is locked in Moodle')?.labs).to.deep.equal([1]);
+    expect(find(REMOVED)).to.equal(undefined);
+    await expectStanding(REMOVED, 'moodle-worksheet.csv may be outdated, and was removed');
+    await printedBy(() => reportCourse(trial.open()));
+    expect(find(REMOVED)).to.not.equal(undefined);
+    await trial.grade(1, 'lab1', {moodle});
+    expect(find(REMOVED)).to.equal(undefined);
+  });
+
+  it('keeps the students whom feedback.zip does not reach, and its removal', async () => {
+    trial.write('lab1/lovelaceada_4100_1_log.ts', '// 8');
+    trial.write('lab1/moogben_4101_2_log.ts', '// 7');
+    await trial.grade(1, 'lab1');
+    await trial.grade(1, path.relative(trial.root, trial.handIn('s102', 5)));
+    await expectStanding('1 student gets no page from feedback.zip', 'in this download: s102');
+    fs.rmSync(trial.at('course/results/feedback.zip'));
+    expect(find('1 file for upload was removed: feedback.zip')).to.not.equal(undefined);
+  });
+});
