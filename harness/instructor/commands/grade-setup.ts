@@ -46,7 +46,7 @@ import {WrongUse} from '../../system/wrong-use';
 
 /** Such a note says how the download was read, or tells what the reports show anyway. */
 const MERE_INFORMATION =
-  /^(?:Ignored, |In the roster, |Gradescope's export| )| are those of | are not used: /;
+  /^(?:Ignored, |In the roster, |Gradescope's export| )| are those of | are not used: |--readmit/;
 
 export interface GradeOptions extends ReportingOptions {
   readonly jobs?: string;
@@ -142,12 +142,13 @@ export function setUp(
       ...only === undefined ? {} : {only: withAliases(only, filter)},
     },
     notes: said.map(line => tidy(line, reporting.look)),
-    warnings: chooseWarnings([...listing.notes, ...notesOnOwners(download), ...ofTimes]),
+    warnings: chooseWarnings([...listing.notes, ...notesOnOwners(download), ...ofTimes], filter),
   };
 }
 
-function chooseWarnings(notes: readonly string[]): readonly string[] {
-  return notes.filter(note => !MERE_INFORMATION.test(note));
+/** A course keeps its warnings, so none may name a forgotten student. */
+function chooseWarnings(notes: readonly string[], filter: ForgottenFilter): readonly string[] {
+  return notes.filter(note => !MERE_INFORMATION.test(note) && filter.filterText(note) === note);
 }
 
 function verdictsAsked({verdicts, dryRun}: GradeOptions): Pick<ClassOptions, 'verdictsFolder'> {

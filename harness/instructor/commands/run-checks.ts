@@ -59,17 +59,18 @@ export async function checkRun(
  * Warns of a weak sandbox, before any code of a student runs.
  *
  * @param mayAsk lets a person at a terminal stop the command.
+ * @param verb says what is then not done.
  * @throws NotSecure, WrongUse
  */
 export async function checkSandbox(
-  options: SandboxOptions = {require: false}, {mayAsk = false} = {},
+  options: SandboxOptions = {require: false}, {mayAsk = false, verb = 'graded'} = {},
 ): Promise<void> {
   const report = await sandboxReport(options);
   if (report.isSecure) return;
   print(...sandboxLines(report));
   if (!mayAsk || !isAtTerminal()) return;
   if (await isConfirmed('Run the students\' code?')) return;
-  throw new WrongUse('nothing was run. docs/grading.md says how to get a sandbox');
+  throw new WrongUse(`nothing was ${verb}. docs/grading.md says how to get a sandbox`);
 }
 
 export function warn(doubts: readonly string[]): void {

@@ -76,7 +76,7 @@ export async function replayStudent(source: ReplaySource, request: ReplayRequest
   const {policy} = source;
   const texts = await source.readFiles(choice);
   const asked = sandboxAsked(request);
-  await checkSandbox(asked, {mayAsk: request.yes !== true});
+  await checkSandbox(asked, {mayAsk: request.yes !== true, verb: 'replayed'});
   const language = languageOfLab(choice.lab, texts.keys(), policy);
   if (language !== undefined) {
     const languages = {[language.name]: language};

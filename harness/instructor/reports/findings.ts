@@ -178,7 +178,11 @@ function withoutStudent(finding: StoredFinding, student: SoughtStudent): StoredF
   const clean = (text: string): string => student.withoutMentions(text);
   if (finding.kind === 'tests') return finding;
   if (finding.kind === 'download') {
-    return {...finding, doubts: finding.doubts.map(clean), warnings: finding.warnings.map(clean)};
+    // A file's name may spell the student in ways that no search finds, so the whole note goes.
+    const withoutNamed = (notes: readonly string[]): readonly string[] =>
+      notes.filter(note => clean(note) === note);
+    const {doubts, warnings} = finding;
+    return {...finding, doubts: withoutNamed(doubts), warnings: withoutNamed(warnings)};
   }
   const cleanExcerpt = (excerpt: Excerpt): Excerpt => ({...excerpt, code: clean(excerpt.code)});
   const regions = finding.regions.map(region =>

@@ -151,8 +151,7 @@ describe('a matter of a course', () => {
     await trial.grade(1, 'lab1');
     await expectStanding(WARNING, 'nothing says whose they are: s103 log.ts');
     await printedBy(() => forgetInCourse(trial.open(), 's103'));
-    expect(find(WARNING)?.text).to.not.include('s103');
-    fs.rmSync(trial.at('lab1/s103 log.ts'));
+    expect(find(WARNING)).to.equal(undefined);
     await trial.grade(1, 'lab1');
     expect(find(WARNING)).to.equal(undefined);
   });
