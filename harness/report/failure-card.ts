@@ -8,6 +8,8 @@ import type {Fact, FailureParts} from '../world/lab-failure';
 /** A failure stores a place as 'name (file:line)', or as 'file:line' if it has no name. */
 const PLACE = /^(?:(.*) \()?(skeleton\/[^:]+):(\d+)/;
 const PLACES_MAX = 3;
+/** A sentence of a failure has code between backticks. */
+export const QUOTED_CODE = /(?<=^|\s)`([^`$]+)`/;
 
 export interface CodePlace {
   readonly name: string;

@@ -13,6 +13,7 @@ import {newAct} from '../journal/acts';
 import {classGradesInFolder} from '../points/class-grades';
 import {journalFile, journalsIn, lockResults} from '../journal/journal';
 import type {JournalLine} from '../journal/journal';
+import {copyKeptFiles, keptFolderWithin, readNamedChecksums} from '../journal/kept-files';
 import {settleBy} from '../journal/last-policy';
 import type {PolicyFrom} from '../journal/last-policy';
 import {journalFilesOf, merge} from '../journal/merge';
@@ -103,12 +104,25 @@ function keep(
   const unlock = lockResults(file);
   try {
     gatherInto(file, sources, lines, act);
+    bringKeptFiles(file, sources);
     addAbsentMembers(file, lines.flatMap(line => (line.kind === 'people' ? line.members : []))
       .filter(({handedInNothing}) => handedInNothing === true), act);
   } finally {
     unlock();
   }
   if (from !== undefined) settleBy([file], from, act);
+}
+
+/** A forgotten student's files stay behind, because the merged journal does not name them. */
+function bringKeptFiles(file: string, sources: readonly string[]): void {
+  const folder = path.dirname(file);
+  const others = new Set(sources.map(source => path.dirname(source)));
+  others.delete(folder);
+  if (others.size === 0) return;
+  const named = readNamedChecksums([file]);
+  for (const other of others) {
+    copyKeptFiles(keptFolderWithin(other), keptFolderWithin(folder), named);
+  }
 }
 
 /** The exit code. */

@@ -14,6 +14,7 @@ import type {
   CanvasColumn, CanvasGradebook, GradePart, MoodleWorksheet, ReportContext, ReportMaker,
 } from '../reports/formats/report-maker';
 import type {ClassGrades} from '../points/class-grades';
+import {keptFolderWithin, readKeptFiles} from '../journal/kept-files';
 import {CannotMerge, merge} from '../journal/merge';
 import {ALWAYS, REPORT_MAKERS} from '../reports/reports';
 import {chooseLook} from '../../report/look';
@@ -45,7 +46,7 @@ export interface Reporting {
   readonly outFolder: string;
   readonly outShown: string;
   readonly makers: readonly ReportMaker[];
-  readonly files: Pick<ReportContext, 'canvas' | 'moodle' | 'questions' | 'course'>;
+  readonly files: Pick<ReportContext, 'canvas' | 'moodle' | 'questions' | 'course' | 'readFiles'>;
   /** An earlier grading, to be compared with. */
   readonly former?: ClassGrades;
 }
@@ -54,7 +55,9 @@ export function setUpReporting(options: ReportingOptions): Reporting {
   const {out, plain = false, compare} = options;
   const isTerminal = Boolean(process.stdout.isTTY);
   const makers = makersAsked(options);
-  const files = {...filesFrom(options), course: options.reportedCourse};
+  const readFiles: ReportContext['readFiles'] =
+    checksum => readKeptFiles(keptFolderWithin(out), checksum);
+  const files = {...filesFrom(options), course: options.reportedCourse, readFiles};
   const former = compare === undefined ? undefined : formerFrom(compare);
   const outFolder = options.dryRun === true ? path.resolve(out)
     : makeWritableFolder(out, 'write results to');

@@ -137,7 +137,7 @@ export function setUp(
       ...isSample && options.lab === undefined
         ? {isGradedOn: isSampleGradedOn, hasOneSeed: from.policyFile === undefined} : {},
       ...options.roster === undefined ? {} : {missing: [...absent, ...elsewhere]},
-      ...verdictsAsked(options),
+      ...verdictsAsked(options), keepsCopies: true,
       ...shard === undefined ? {} : {shard},
       ...only === undefined ? {} : {only: withAliases(only, filter)},
     },

@@ -19,6 +19,9 @@ import {ForgottenFilter} from '../people/forgotten-filter';
 import {HandIns} from '../journal/hand-ins';
 import {isFullName} from '../people/identity-keys';
 import {journalFile} from '../journal/journal';
+import {
+  copyKeptFiles, keptFolderBeside, keptFolderWithin, readNamedChecksums,
+} from '../journal/kept-files';
 import {lastPolicyIn, SecretUnknown} from '../journal/last-policy';
 import {CannotMerge, journalFilesOf} from '../journal/merge';
 import {gatherInto} from '../journal/one-journal';
@@ -93,7 +96,10 @@ export function writePointLists({folder}: CoursePaths, policy: Policy): void {
 
 export function takeOverResults(course: CoursePaths, {journals, grades}: OldResults): void {
   fs.mkdirSync(course.resultsFolder);
-  gatherInto(journalFile(course.resultsFolder), journals);
+  const file = journalFile(course.resultsFolder);
+  gatherInto(file, journals);
+  const oldFolder = keptFolderWithin(path.dirname(journals[0]!));
+  copyKeptFiles(oldFolder, keptFolderBeside(course.resultsFolder), readNamedChecksums([file]));
   fs.writeFileSync(course.studentsFile, stringify(classTable(grades.people)));
 }
 

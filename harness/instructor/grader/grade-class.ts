@@ -33,7 +33,7 @@ import {HandIns} from '../journal/hand-ins';
 import type {HandIn} from '../journal/hand-ins';
 import {CannotWrite, Journal, journalFile, lockResults} from '../journal/journal';
 import type {Member, RunLine, SeenLine, Stated} from '../journal/journal';
-import {keepFiles} from '../journal/kept-files';
+import {keepFiles, keptFolderWithin} from '../journal/kept-files';
 import {controlClass} from './class-control';
 import {kitDigest, verdictRoomsDigest} from './kit-digest';
 import {isNews, keysDone} from './known';
@@ -75,6 +75,8 @@ export interface ClassOptions extends PolicyFrom, Pick<Trial, 'releasedVersions'
   readonly verdictsFolder?: string;
   /** A course keeps the files of each submission there. */
   readonly keptFolder?: string;
+  /** Without a course, this keeps them inside the results, for pages and replays. */
+  readonly keepsCopies?: boolean;
   /** True if `outFolder` is a copy that is thrown away. */
   readonly isPreview?: boolean;
   /** Set if the submissions are kept files, which are graded again. */
@@ -220,15 +222,16 @@ async function gradeWith(
 }
 
 async function keepSubmissions(
-  submissions: readonly Submission[], {keptFolder, regrades}: ClassOptions,
+  submissions: readonly Submission[], {keptFolder, keepsCopies, outFolder, regrades}: ClassOptions,
 ): Promise<ReadonlyMap<string, Pick<Member, 'checksum'>>> {
   const checksums = new Map<string, Pick<Member, 'checksum'>>();
-  if (keptFolder === undefined || regrades !== undefined) return checksums;
+  const folder = keptFolder ?? (keepsCopies === true ? keptFolderWithin(outFolder) : undefined);
+  if (folder === undefined || regrades !== undefined) return checksums;
   for (const submission of submissions) {
     try {
       const {texts, digest} = await take(submission);
-      keepFiles(keptFolder, texts);
-      checksums.set(submission.name, {checksum: checksumOf(digest)});
+      keepFiles(folder, texts);
+      if (keptFolder !== undefined) checksums.set(submission.name, {checksum: checksumOf(digest)});
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
     }

@@ -19,6 +19,7 @@ import {HandIns} from './hand-ins';
 import {CannotWrite, lineText, lockResults} from './journal';
 import type {JournalLine, PeopleLine, RunLine} from './journal';
 import {verdictRoomsDigest} from '../grader/kit-digest';
+import {tidyKeptWithin} from './kept-files';
 import {lineAt} from './journal-lines';
 import {isShardJournal, LinePacker} from './packed-lines';
 import {SpentMemory} from '../reports/spent-memory';
@@ -38,7 +39,10 @@ export function compactJournal(file: string): Compacted {
     const handIns = new HandIns();
     handIns.read(file);
     writeJournal(file, linesThatStand(runsThatStand(handIns), handIns));
-    if (!isShardJournal(file)) removeUnusedFailures(path.dirname(file));
+    if (!isShardJournal(file)) {
+      removeUnusedFailures(path.dirname(file));
+      tidyKeptWithin(path.dirname(file));
+    }
     forgetOtherKits(path.join(path.dirname(file), VERDICTS), verdictRoomsDigest());
     return {bytesBefore, bytesAfter: fs.statSync(file).size};
   } finally {

@@ -1,5 +1,6 @@
 /**
- * The folder hand-ins/ of a course: the files of each hand-in, in a folder named by their checksum.
+ * The folder hand-ins/: the files of each hand-in, in a folder named by their checksum. A course
+ * has it beside its results. Results without a course have it inside, for their pages.
  *
  * Promises: a folder depends on the files alone, so two clones of a course write the same bytes.
  * It has the receipt that `hand-in` writes, so the grader takes its files exactly as they are.
@@ -13,13 +14,17 @@ import {whyPassedOver} from '../../submission/file-rule';
 import {removeNow} from '../../system/remove-folder.js';
 import {writeFilesInto} from '../../system/write-files';
 import {HandIns} from './hand-ins';
-import {CannotWrite} from './journal';
+import {CannotWrite, journalsIn} from './journal';
 import {readLines} from './journal-lines';
 
 const CHECKSUM = /^[\da-f]{12}$/;
 
 export function keptFolderBeside(resultsFolder: string): string {
   return path.join(resultsFolder, '..', 'hand-ins');
+}
+
+export function keptFolderWithin(resultsFolder: string): string {
+  return path.join(resultsFolder, 'hand-ins');
 }
 
 /** Also repairs a folder that was damaged, or only half written. @throws CannotWrite */
@@ -68,6 +73,17 @@ export function removeUnnamedFiles(journal: string): boolean {
   const unnamed = listChecksums(keptFolder).filter(checksum => !named.has(checksum));
   for (const checksum of unnamed) removeNow(path.join(keptFolder, checksum));
   return unnamed.length > 0;
+}
+
+/** Removes the files inside results without a course that none of their journals names. */
+export function tidyKeptWithin(resultsFolder: string): void {
+  const keptFolder = keptFolderWithin(resultsFolder);
+  const present = listChecksums(keptFolder);
+  if (present.length === 0) return;
+  const named = readNamedChecksums(journalsIn(resultsFolder));
+  for (const checksum of present) {
+    if (!named.has(checksum)) removeNow(path.join(keptFolder, checksum));
+  }
 }
 
 /** The checksums in any line, also in those of undone acts and of unfinished runs. */

@@ -16,12 +16,16 @@ export function gradedSymptom(lab: number, failure: GradedFailure): Symptom {
   const {name, part = '', cause = 'rule', broke} = failure;
   // Results of earlier kits name no rule.
   const rule = failure.rule ?? withoutNames(failure.reason ?? name);
-  // The stored form of a table's row ends with the row's name.
-  const words = (failure.form ?? '').split(' ');
-  if (words.at(-1) === name) words.pop();
-  const form = words.join(' ');
+  const form = gradedForm(failure);
   const symptom = {lab: `${lab}${part}`, rule, form};
   if (broke !== undefined) return {...symptom, harm: 'data'};
   if (listedProtection(rule, {form}) === 'nothing') return {...symptom, harm: 'nothing'};
   return {...symptom, harm: rankHarm('progress', {rule, hasStopped: cause !== 'rule'})};
+}
+
+/** The stored form of a table's row ends with the row's name, which this leaves out. */
+export function gradedForm({name, form = ''}: GradedFailure): string {
+  const words = form.split(' ');
+  if (words.at(-1) === name) words.pop();
+  return words.join(' ');
 }

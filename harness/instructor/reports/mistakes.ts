@@ -1,40 +1,156 @@
 /**
  * Names the mistakes that a student has made, and ranks them for a class.
+ *
+ * A mistake is a lab and a rule. So its id survives a regrade, and a comment can belong to it.
+ * Promises: a student's mistakes follow from their own failures alone. The costs of a lab's
+ * mistakes add up to the points that failures and the safety cap took.
+ * Read next: mistake-titles.ts; html/class/mistake-list.ts.
  */
+import {groupIntoProblems} from '../../report/problems';
+import type {Problem} from '../../report/problems';
+import type {KitRuleId} from '../../rules/table';
+import {UNREADABLE} from '../../scenario/fault-watch';
 import {groupedBy} from '../../system/grouped-by';
-import type {Grade, LabGrade, ScenarioGrade} from '../points/grade';
-import {gradedSymptom} from './graded-problems';
+import type {Cause, Grade, LabGrade, ScenarioGrade} from '../points/grade';
+import {gradedForm, gradedSymptom} from './graded-problems';
+import {MISTAKE_TITLES} from './mistake-titles';
+import {notLoaded} from './not-loaded';
+import {shareOfCap} from './remarks';
 
 /** The failures of one student's lab that have the same name. */
 export interface OwnMistake {
   /** The lab and the rule, such as '4/counts-its-own-term'. A regrade keeps it. */
   readonly id: string;
+  /** One sentence. It quotes the test if the rule has no title. */
+  readonly title: string;
+  readonly harm: Problem['harm'];
+  /** The first of them is the one to tell. */
   readonly failures: readonly ScenarioGrade[];
 }
 
-export interface ClassMistake {
-  readonly id: string;
-  /** One sentence for staff. It may quote a hidden test. */
-  readonly title: string;
+export interface MadeMistake extends OwnMistake {
+  readonly grade: Grade;
+  readonly lab: LabGrade;
+  /** True if it is the worst of the student's mistakes in this lab. */
+  readonly isFirst: boolean;
+  /** The points that it cost, with its share of the safety cap. */
+  readonly cost: number;
+}
+
+export interface ClassMistake extends Pick<OwnMistake, 'id' | 'title' | 'harm'> {
+  readonly lab: number;
   /** Everybody who made it. */
   readonly grades: readonly Grade[];
+  /** These are in the order of `grades`. */
+  readonly cases: readonly MadeMistake[];
+  readonly cost: number;
 }
+
+interface MistakeName {
+  readonly name: string;
+  readonly title: string;
+}
+
+/** A failure that one of these causes has ended may name no rule. */
+const TITLES_BY_CAUSE: Partial<Record<Cause, string>> = {
+  time: 'The code takes too long',
+  memory: 'The code takes too much memory',
+  output: 'The code prints or sends too much',
+  process: 'The code ends its process',
+  unconfirmed: 'A server behaves differently in a process of its own',
+};
+/** These cover several mistakes each. A form's first word, such as a field, says which. */
+const BROAD_RULES: ReadonlySet<string> = new Set([
+  'answers-follow-from-entries', 'consistency-check', 'holds-what-it-must', 'keeps-the-contract',
+  'log-gives-the-right-answer', 'never-goes-back', 'state-is-well-formed',
+] satisfies KitRuleId[]);
+const FIRST_WORD = /^[A-Za-z]\w{0,40}/;
 
 /** The result depends on this lab's failures alone. The worst mistake comes first. */
 export function findMistakes(lab: LabGrade): readonly OwnMistake[] {
-  const failures = lab.scenarios
-    .filter(({verdict, cause}) => verdict === 'failed' && cause !== 'grader');
-  const groups = groupedBy(failures, test => `${lab.lab}/${gradedSymptom(lab.lab, test).rule}`);
-  return [...groups].map(([id, own]) => ({id, failures: own}));
+  // An error of the grader is nobody's failure.
+  const failures =
+    lab.scenarios.filter(({verdict, cause}) => verdict === 'failed' && cause !== 'grader');
+  if (failures.length === 0) return [];
+  const firstWithoutRule = failures.find(test => nameByRule(test) === undefined);
+  const named = worstFirst(lab, failures).map(({test, harm}) =>
+    ({test, harm, ...nameByRule(test) ?? nameByTest(firstWithoutRule!)}));
+  return [...groupedBy(named, ({name}) => name)].map(([name, own]) => ({
+    id: `${lab.lab}/${name}`,
+    title: own[0]!.title,
+    harm: own[0]!.harm,
+    failures: own.map(({test}) => test),
+  }));
 }
 
-/** The most common mistake comes first. */
-export function rankClassMistakes(grades: readonly Grade[], lab: number): readonly ClassMistake[] {
-  const made = grades.flatMap(grade => grade.labs.filter(own => own.lab === lab)
-    .flatMap(findMistakes).map(mistake => ({grade, mistake})));
-  return [...groupedBy(made, ({mistake}) => mistake.id)]
-    .map(([id, own]) => ({
-      id, title: own[0]!.mistake.failures[0]!.title, grades: own.map(({grade}) => grade),
-    }))
-    .sort((a, b) => b.grades.length - a.grades.length);
+/**
+ * Mistakes are ranked by the students whose worst mistake they are, because the others often follow
+ * from that one. Code that does not compile says nothing about Raft, and comes last.
+ */
+export function rankClassMistakes(
+  grades: readonly Grade[], ...labs: readonly number[]
+): readonly ClassMistake[] {
+  const made = grades.flatMap(grade => grade.labs.filter(({lab}) => labs.includes(lab))
+    .flatMap(lab => mistakesMadeIn(grade, lab)));
+  const mistakes = [...groupedBy(made, ({id}) => id)].map(([id, cases]) => ({
+    id, cases,
+    title: cases[0]!.title,
+    harm: (cases.find(({harm}) => harm === 'data') ?? cases[0]!).harm,
+    lab: cases[0]!.lab.lab,
+    grades: cases.map(({grade}) => grade),
+    cost: cases.reduce((sum, {cost}) => sum + cost, 0),
+    firstCount: cases.filter(({isFirst}) => isFirst).length,
+  }));
+  return mistakes.sort((a, b) => Number(isNotCompiling(a)) - Number(isNotCompiling(b)) ||
+    b.firstCount - a.firstCount || b.cost - a.cost || (a.id < b.id ? -1 : 1));
+}
+
+export function isNotCompiling({id}: Pick<OwnMistake, 'id'>): boolean {
+  return id.endsWith(`/${UNREADABLE}`);
+}
+
+function mistakesMadeIn(grade: Grade, lab: LabGrade): readonly MadeMistake[] {
+  const mistakes = findMistakes(lab);
+  const allFailures = mistakes.map(({failures}) => failures);
+  return mistakes.map((mistake, position) => {
+    const ofCap = shareOfCap(lab, mistake.failures, allFailures);
+    const cost = mistake.failures.reduce((sum, {pointsMost}) => sum + pointsMost, ofCap);
+    return {...mistake, grade, lab, cost, isFirst: position === 0};
+  });
+}
+
+/** Public tests come first, because students can run them. Then the order is that of a test run. */
+function worstFirst(
+  {lab, fixFirst}: LabGrade, failures: readonly ScenarioGrade[],
+): readonly {readonly test: ScenarioGrade; readonly harm: Problem['harm']}[] {
+  const explained = new Set(fixFirst?.scenarios);
+  const explainedFirst =
+    failures.toSorted((a, b) => Number(explained.has(b.name)) - Number(explained.has(a.name)));
+  return groupIntoProblems(explainedFirst, test => gradedSymptom(lab, test))
+    .flatMap(problem => problem.failures.map(test => ({test, harm: problem.harm})))
+    .sort((a, b) => Number(a.test.isHidden) - Number(b.test.isHidden));
+}
+
+function nameByRule(test: ScenarioGrade): MistakeName | undefined {
+  const {cause = 'rule'} = test;
+  const rule = notLoaded(test) === undefined ? test.rule : UNREADABLE;
+  if (rule === undefined) {
+    const title = TITLES_BY_CAUSE[cause];
+    return title === undefined ? undefined : {name: cause, title};
+  }
+  const titles: Readonly<Record<string, string>> = MISTAKE_TITLES;
+  const title = Object.hasOwn(titles, rule) ? titles[rule]! : nameByTest(test).title;
+  const [word] = BROAD_RULES.has(rule) ? FIRST_WORD.exec(gradedForm(test)) ?? [] : [];
+  if (word === undefined) return {name: rule, title};
+  return {name: `${rule}/${word}`, title: `${title} (${word})`};
+}
+
+/**
+ * A run on the kit's earlier labs tells no rule, and neither do results of the first version. All
+ * such failures of a lab are one mistake, which is named after the first test's table.
+ */
+function nameByTest({name, title}: ScenarioGrade): MistakeName {
+  // 'a server votes once in a term: it voted for nobody' is one row of a table.
+  const [claim] = title.split(': ', 1);
+  return {name: `test/${name.replace(/-\d+$/, '')}`, title: `The code fails the test “${claim}”`};
 }

@@ -20,6 +20,7 @@ import {similarPage} from './html/similar-page';
 import {VERDICTS} from '../grader/verdicts/store';
 import type {ClassGrades} from '../points/class-grades';
 import {CannotWrite} from '../journal/journal';
+import {tidyKeptWithin} from '../journal/kept-files';
 import {uploadsByGrade} from './last-download';
 import {notesOnLostFailures} from './lost-failures';
 import {MEMORY_FILE, ReportMemory} from './report-memory';
@@ -135,6 +136,7 @@ export function removeTraces(outFolder: string): void {
     removeNow(path.join(outFolder, name));
   }
   removeUnusedFailures(outFolder);
+  tidyKeptWithin(outFolder);
 }
 
 /** @param formerNames of submissions whose students have a report under their newest name. */

@@ -11,7 +11,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {openCourse} from '../../../harness/instructor/course-folder/course';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
-import {feedbackPage} from '../../../harness/instructor/reports/html/submission-page';
+import {studentPage} from '../../../harness/instructor/reports/html/html-report';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {packHandIn} from '../../../harness/submission/hand-in-zip';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
@@ -83,6 +83,6 @@ describe('a term that follows docs/first-term.md', () => {
     const {grades} = currentGrades(openCourse({course: at('raft26')}));
     const grade = grades.find(({student}) => student?.id === 's1')!;
     expect([grade.total, grade.typeErrors]).to.deep.equal([8, []]);
-    expect(feedbackPage(grade, '')).to.include(/^Checksum \w{12}$/m.exec(handedIn.out)![0]);
+    expect(studentPage(grade, '')).to.include(/^Checksum \w{12}$/m.exec(handedIn.out)![0]);
   });
 });

@@ -85,9 +85,11 @@ describe('the hand-ins of a course', () => {
     const roster = trial.write('roster.csv', ['file,id,submitted_at', ...rows].join('\n'));
     writesAllReports = true;
     await trial.grade(1, 'lab1', {roster});
-    const page = trial.read('results/report/index.html').replace(/(?:<[^>]*>|\s)+/g, ' ');
-    expect(page).to.match(/median 9 of 10 lowest and highest 0 to 10 with all points 2 /);
-    expect(page).to.match(/Lab 1 · [^·]* median 9 of 10, average 5.8, of 5 [^·]* 2 with all/);
+    const pageOf = (name: string): string =>
+      trial.read(`results/report/${name}.html`).replace(/(?:<[^>]*>|\s)+/g, ' ');
+    expect(pageOf('index')).to.include('The median is 9 of 10.');
+    expect(pageOf('all'))
+      .to.match(/Lab 1 · [^·]* median 9 of 10, average 5.8, of 5 [^·]* 2 with all/);
   });
 
   it('keep a resubmission when the class is graded again, and the run says so', async () => {

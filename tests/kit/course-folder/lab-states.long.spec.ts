@@ -60,7 +60,7 @@ function expectCounts(trial: TrialCourse, term: readonly Download[], printed: st
   const words = counts.map(([state, count]) => `${count} ${state}`).join(', ');
   expect(printed).to.include(`Lab ${lab}: ${words}.`);
   expect(textOf(trial.read('results/report/index.html')))
-    .to.include(`students 5 ${counts.flat().join(' ')} median`).and.include(words);
+    .to.include('of 5 students passed').and.include(`Students: ${words}.`);
   const [titles, ...rows] = statusLines(trial.open()).slice(2).map(line => line.split(/ {2,}/));
   for (const [state, count] of counts) {
     expect(rows[lab - 1]![titles!.indexOf(state)], state).to.equal(String(count));

@@ -93,7 +93,8 @@ describe('code that was pasted from the kit', () => {
     const {grades} = standingFrom(madeRun(['ada', 'ben'], {labs: [1]}),
       foundLine('ada', [{...foundLab(1, 5), pastedCode}]), foundLine('ben', [foundLab(1, 5)]));
     const pages = pagesOf(grades);
-    expect(textOf(pages.get('report/index.html')!)).to.match(/Needs a look.*ada.*log\.ts:3-40/s);
+    expect(textOf(pages.get('report/index.html')!))
+      .to.match(/Before you upload.*ada.*log\.ts:3-40/s);
     expect(pages.get('feedback/ada.html')).to.not.include('log.ts:3-40');
     expect(grades[0]!.total).to.equal(grades[1]!.total);
   });

@@ -25,6 +25,8 @@ export interface ReportContext {
   /** Questions to ask in person, by submission, if the instructor wants them. */
   readonly questions?: ReadonlyMap<string, AskedAbout>;
   readonly course?: ReportedCourse | undefined;
+  /** Results without a course keep the submitted files themselves. */
+  readonly readFiles?: ReportedCourse['readFiles'] | undefined;
   /** These need a look in the course as a whole. */
   readonly matters?: readonly Matter[] | undefined;
   /** The labs of the newest grading. */

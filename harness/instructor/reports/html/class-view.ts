@@ -1,20 +1,20 @@
 /**
- * A class as its pages see it: each submission with its file, its flags and its first failure.
+ * A class as its pages see it: each submission with its file and its flags.
  *
- * Read next: class-page.ts.
+ * Read next: class/class-page.ts.
  */
 import {allLabs} from '../../../scenario/labs';
-import type {Grade, LabGrade, ScenarioGrade} from '../../points/grade';
+import type {Grade, LabGrade} from '../../points/grade';
+import {momentInWords} from '../../points/lateness';
 import {DEFAULT_POLICY, worthOf} from '../../points/policy';
 import type {Policy} from '../../points/policy';
-import type {ReportContext} from '../formats/report-maker';
+import type {Matter, ReportContext} from '../formats/report-maker';
+import type {Progress} from './class/progress-part';
 import {fileNamesOf} from './file-names';
 import type {Flag} from './flags';
 import {flagsOf} from './flags';
 import type {Content} from './markup';
-import {brief, html, joined} from './markup';
-import {failuresIn} from './mistakes';
-import type {Progress} from './progress-part';
+import {brief, html, joined, pointsText} from './markup';
 
 export interface Entry {
   readonly grade: Grade;
@@ -22,7 +22,6 @@ export interface Entry {
   readonly file: string;
   /** What sets it apart from the rest of the class. */
   readonly flags: readonly Flag[];
-  readonly first?: {readonly lab: number; readonly scenario: ScenarioGrade};
 }
 
 export interface ViewedLab extends Pick<LabGrade, 'lab' | 'name' | 'title' | 'pointsMost'> {
@@ -32,7 +31,8 @@ export interface ViewedLab extends Pick<LabGrade, 'lab' | 'name' | 'title' | 'po
 
 export interface ClassView {
   readonly courseName: string | undefined;
-  readonly matters: readonly string[];
+  readonly kit: string;
+  readonly matters: readonly Matter[];
   /** The page opens on these labs. */
   readonly latestLabs: readonly number[];
   /** Only while a run is under way. */
@@ -49,8 +49,9 @@ export interface ClassView {
 
 export function viewOf(
   grades: readonly Grade[],
-  {policy, course, matters = [], latestLabs = [], unreached = []}: Partial<ReportContext> = {},
+  context: Pick<ReportContext, 'kit'> & Partial<ReportContext>,
 ): ClassView {
+  const {kit, policy, course, matters = [], latestLabs = [], unreached = []} = context;
   const files = fileNamesOf(grades.map(({submission}) => submission));
   const flags = grades.map(flagsOf);
   const run = grades.filter(({handedInNothing}) => handedInNothing !== true);
@@ -60,10 +61,10 @@ export function viewOf(
   const common = isWeak ? flagsOf(run[0]!).filter(({kind}) => kind === 'sandbox') : [];
   const latest = latestLabs.filter(lab => labs.has(lab));
   return {
-    courseName: course?.name, matters: matters.map(({text}) => text),
+    courseName: course?.name, kit, matters,
     latestLabs: latest.length > 0 ? latest : [...labs.keys()],
     entries: grades.map((grade, position) => ({
-      grade, file: files[position] ?? '', ...firstFailure(grade),
+      grade, file: files[position] ?? '',
       flags: (flags[position] ?? []).filter(({kind}) => !isWeak || kind !== 'sandbox'),
     })),
     labs: [...labs.values()].sort((a, b) => a.lab - b.lab).map(lab => {
@@ -80,9 +81,19 @@ function refusedLabs(grades: readonly Grade[], policy: Policy = DEFAULT_POLICY):
     ({lab: lab.number, name: lab.name, title: lab.title, pointsMost: worthOf(policy, lab)}));
 }
 
-function firstFailure(grade: Grade): Pick<Entry, 'first'> {
-  const lab = grade.labs.find(graded => failuresIn(graded).length > 0);
-  return lab === undefined ? {} : {first: {lab: lab.lab, scenario: failuresIn(lab)[0]!}};
+/** Returns a label for a tab, such as '4 Commit'. */
+export function shortLabName({lab, name}: Pick<LabGrade, 'lab' | 'name'>): string {
+  return `${lab} ${brief(name.charAt(0).toUpperCase() + name.slice(1), 16)}`;
+}
+
+/** Returns '4 → 9', with the dates where they are known. The one that counts is marked. */
+export function submissionsInWords({handIns = []}: LabGrade): Content {
+  const counts = html`<span class="passed"> ✔<span class="unseen"> counts</span></span>`;
+  return joined(handIns.map(({submittedAt, points, isCounted}) => {
+    const day = submittedAt === undefined ? ''
+      : ` (${momentInWords(submittedAt).replace(/ \d{4},.*/, '')})`;
+    return html`${pointsText(points)}${isCounted ? counts : ''}${day}`;
+  }), ' → ');
 }
 
 /** The names of all its students, and the submission's where it says more. */
@@ -100,15 +111,22 @@ function lettersOf(name: string): string {
   return name.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '');
 }
 
-/** @param up from the page that links to the report's folder: '' or '../'. */
-export function linkTo({grade, file}: Entry, up: string): Content {
+export interface LinkOptions {
+  /** The way from the linking page to the report's folder: '' or '../'. */
+  readonly up?: string;
+  /** The link opens this lab's tab, if the student has one. */
+  readonly lab?: number | undefined;
+}
+
+export function linkTo({grade, file}: Entry, {up = '', lab}: LinkOptions = {}): Content {
   const name = html`<bdi translate="no">${nameOf(grade)}</bdi>`;
-  return file === '' ? name : html`<a href="${up}submissions/${file}.html">${name}</a>`;
+  const tab = grade.labs.some(graded => graded.lab === lab) ? `#lab-${lab}` : '';
+  return file === '' ? name : html`<a href="${up}submissions/${file}.html${tab}">${name}</a>`;
 }
 
 /** A few by name, many behind a click. */
 export function namesOf(entries: readonly Entry[], fewest: number): Content {
-  const links = joined(entries.map(one => linkTo(one, '')), ', ');
+  const links = joined(entries.map(entry => linkTo(entry)), ', ');
   return entries.length <= fewest ? links
     : html`<details><summary>${entries.length} submissions</summary>${links}</details>`;
 }

@@ -1,25 +1,30 @@
 /**
  * What an instructor must look at before anybody sees a score.
  *
- * Read next: class-page.ts.
+ * Read next: class/upload-box.ts.
  */
 import type {Grade} from '../../points/grade';
 import {describeRefusals} from '../lab-states';
+import {notLoaded} from '../not-loaded';
 import {pastedPlaces} from '../pasted-code';
 import {countOf} from './markup';
 
-export type FlagKind = 'refused' | 'files' | 'grader' | 'unconfirmed' | 'pasted' | 'sandbox';
+export type FlagKind =
+  'refused' | 'compile' | 'files' | 'grader' | 'unconfirmed' | 'pasted' | 'sandbox';
 
 export interface Flag {
   readonly kind: FlagKind;
   readonly text: string;
   /** The labs that it concerns, in words. */
   readonly place?: string;
+  /** The page of a lab leaves it out if it concerns only other labs. */
+  readonly labs?: readonly number[];
 }
 
 /** A mark and a word for each, the most urgent first. */
 export const FLAG_WORDS: Readonly<Record<FlagKind, Readonly<Record<'mark' | 'word', string>>>> = {
   refused: {mark: '⊘', word: 'refused'},
+  compile: {mark: '!', word: 'code that does not compile'},
   files: {mark: '?', word: 'which file counts'},
   grader: {mark: '⚙', word: 'error of the grader'},
   unconfirmed: {mark: '≠', word: 'not confirmed'},
@@ -35,11 +40,19 @@ export function flagTitle({kind, place}: Omit<Flag, 'text'>): string {
 
 export function flagsOf(grade: Grade): readonly Flag[] {
   const flags: Flag[] = [];
-  const all = grade.labs.flatMap(lab => lab.scenarios.map(scenario => ({lab, scenario})));
+  const all = grade.labs.flatMap(lab => lab.scenarios.filter(({cause}) => cause !== undefined)
+    .map(scenario => ({lab, scenario})));
   const withCause = (cause: string): string[] => all.filter(one => one.scenario.cause === cause)
     .map(({lab, scenario}) => `lab ${lab.lab}, ${scenario.title}`);
   for (const {place, reason} of describeRefusals(grade)) {
     flags.push({kind: 'refused', text: reason, place});
+  }
+  const stopped = all.filter(({scenario}) => notLoaded(scenario) !== undefined);
+  if (stopped.length > 0) {
+    const labs = [...new Set(stopped.map(({lab}) => lab.lab))];
+    const place = `${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}`;
+    const text = notLoaded(stopped.at(-1)!.scenario)!.replace(/^skeleton\//, '');
+    flags.push({kind: 'compile', text, place, labs});
   }
   const {unclearFiles = []} = grade;
   if (unclearFiles.length > 0) flags.push({kind: 'files', text: unclearFiles.join('; ')});

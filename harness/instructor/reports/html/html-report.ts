@@ -1,66 +1,129 @@
 /**
- * The HTML report of a class: an index, a page a submission, and a page for each student.
+ * The HTML report: the class's pages, two for each mistake, and two for each student.
  *
- * Promises: pages that need no network, no script and no other file but each other; the same
- * grades give the same bytes.
- * Read next: class-page.ts, submission-page.ts.
+ * Promises: no page needs a network or a script. The same grades give the same bytes. The page of
+ * a student or of a mistake does not depend on anybody else's points.
+ * Read next: class/class-page.ts; student/student-page.ts.
  */
 import type {Grade} from '../../points/grade';
 import {makerInTurn, wholeOf} from '../formats/report-maker';
 import type {LazyFile, ReportContext} from '../formats/report-maker';
-import {classPage} from './class-page';
-import {attentionFirst, sortedPages} from './class-table';
-import {viewOf} from './class-view';
-import type {Content} from './markup';
-import {html} from './markup';
-import type {Progress} from './progress-part';
-import {feedbackPage, submissionPage} from './submission-page';
+import {rankClassMistakes} from '../mistakes';
+import type {ClassMistake, MadeMistake} from '../mistakes';
+import {nameOf, viewOf} from './class-view';
+import type {ClassView, Entry} from './class-view';
+import {classPage} from './class/class-page';
+import type {ClassScope} from './class/class-page';
+import {findComment, mistakeFile} from './class/mistake-list';
+import {mistakePage} from './class/mistake-page';
+import type {Progress} from './class/progress-part';
+import {listPublicCases, runPage} from './class/run-page';
+import {SubmittedCode} from './code/submitted-code';
+import {feedbackPage, staffPage} from './student/student-page';
+import type {PageSetting} from './student/student-page';
 
-export const htmlReport = makerInTurn('html', pages);
+type ReportFile = readonly [string, string | LazyFile];
+
+export const htmlReport = makerInTurn('html', function* write(grades, context) {
+  if (grades.length === 0) return;
+  const view = viewOf(grades, context);
+  const setting = pageSetting(context);
+  const ofAllLabs = scopeOf(view, view.labs.map(({lab}) => lab));
+  yield* classFiles(view, ofAllLabs);
+  for (const mistake of ofAllLabs.mistakes) yield* mistakeFiles(mistake, {view, context, setting});
+  yield* studentFiles(view, context, setting);
+});
 
 /** The class's page alone, while a run is under way. */
 export function pageUnderWay(
   grades: readonly Grade[],
   {kit, policy, progress}: Pick<ReportContext, 'kit' | 'policy'> & {readonly progress: Progress},
 ): string {
-  const view = viewOf(grades, {policy});
+  const view = viewOf(grades, {kit, policy});
   const entries = view.entries.map(entry => (
     progress.hasPage(entry.file) ? entry : {...entry, file: ''}));
-  return classPage({...view, entries, progress}, footerOf(kit));
+  return classPage({...view, entries, progress}, scopeOf(view, view.latestLabs));
 }
 
-/** The page that a student is given. */
-export function studentPage(grade: Grade, kit: string): string {
-  return feedbackPage(grade, footerOf(kit));
+/** The page that a student is given. Without `readFiles` it has no code. */
+export function studentPage(
+  grade: Grade, kit: string, context: Pick<ReportContext, 'course' | 'readFiles'> = {},
+): string {
+  return feedbackPage(grade, pageSetting({...context, kit}));
 }
 
-function footerOf(kit: string): Content {
-  return html`Written by Flotilla ${kit}. Nothing in this page is loaded from elsewhere.`;
+function pageSetting(
+  {kit, course, readFiles}: Pick<ReportContext, 'kit' | 'course' | 'readFiles'>,
+): PageSetting {
+  return {kit, course, code: new SubmittedCode(course?.readFiles ?? readFiles)};
 }
 
-function* pages(
-  grades: readonly Grade[], context: ReportContext,
-): Generator<readonly [string, string | LazyFile]> {
-  const {kit, course} = context;
-  if (grades.length === 0) return;
-  const footer = footerOf(kit);
-  const view = viewOf(grades, context);
-  yield ['report/index.html', classPage(view, footer)];
-  for (const [name, text] of sortedPages(view, footer)) yield [`report/${name}`, text];
-  const ordered = attentionFirst(view.entries);
-  for (const [position, entry] of ordered.entries()) {
-    const {grade} = entry;
-    const around = {
-      previous: ordered[position - 1], next: ordered[position + 1], footer, course,
-      asked: context.questions?.get(grade.submission),
-    };
-    const inputs =
-      [grade, JSON.stringify([around.previous?.file, around.next?.file, around.asked])];
-    const make = (): string => submissionPage({...entry, grade: wholeOf(grade, context)}, around);
-    yield [`report/submissions/${entry.file}.html`, {inputs, make}];
-    if (grade.held === undefined) {
-      yield [`feedback/${entry.file}.html`,
-        {inputs: [grade], make: () => studentPage(wholeOf(grade, context), kit)}];
-    }
+function scopeOf({entries}: ClassView, labs: readonly number[]): ClassScope {
+  return {labs, mistakes: rankClassMistakes(entries.map(({grade}) => grade), ...labs)};
+}
+
+/** The first page is that of the labs that were graded last. */
+function* classFiles(view: ClassView, ofAllLabs: ClassScope): Generator<ReportFile> {
+  const narrowed = (labs: readonly number[]): ClassScope =>
+    ({labs, mistakes: ofAllLabs.mistakes.filter(({lab}) => labs.includes(lab))});
+  const {latestLabs} = view;
+  if (latestLabs.length !== 1) yield ['report/index.html', classPage(view, narrowed(latestLabs))];
+  yield ['report/all.html', classPage(view, ofAllLabs)];
+  for (const lab of ofAllLabs.labs) {
+    const text = classPage(view, {...narrowed([lab]), lab});
+    yield [`report/lab-${lab}.html`, text];
+    if (latestLabs.length === 1 && latestLabs[0] === lab) yield ['report/index.html', text];
+  }
+}
+
+function* mistakeFiles(mistake: ClassMistake, {view, context, setting}: {
+  readonly view: ClassView; readonly context: ReportContext; readonly setting: PageSetting;
+}): Generator<ReportFile> {
+  const withTexts = (made: MadeMistake): MadeMistake => {
+    const {scenarios} = wholeOf(made.grade, context).labs.find(({lab}) => lab === mistake.lab)!;
+    const testsByName = new Map(scenarios.map(test => [test.name, test]));
+    return {...made, failures: made.failures.map(({name}) => testsByName.get(name)!)};
+  };
+  const parts = {view, code: setting.code, withTexts};
+  const inputs = [describeInputs(mistake, view)];
+  const file = (kind: 'code' | 'run', write: typeof runPage): ReportFile =>
+    [`report/${mistakeFile(mistake, kind)}`, {inputs, make: () => write(mistake, parts)}];
+  yield file('code', mistakePage);
+  if (listPublicCases(mistake).length > 0) yield file('run', runPage);
+}
+
+/** The time of a grading stands for the long texts that it made. */
+function describeInputs(mistake: ClassMistake, view: ClassView): string {
+  const filesByGrade = new Map(view.entries.map(({grade, file}) => [grade, file]));
+  const cases = mistake.cases.map(({grade, lab, isFirst, failures}) => [
+    nameOf(grade), filesByGrade.get(grade), grade.students?.length, grade.times?.startedAt,
+    lab.checksum, lab.fixFirst, isFirst,
+    failures.map(({name, title, reason, token, reveal, visibility}) =>
+      [name, title, reason, token, reveal, visibility]),
+  ]);
+  const labs = view.labs.map(({lab, name}) => [lab, name]);
+  return JSON.stringify([view.courseName, labs, mistake.harm, findComment(mistake), cases]);
+}
+
+/** Neighbours are in the order of names, so that a change of points changes nobody else's page. */
+function* studentFiles(
+  {entries, courseName = ''}: ClassView, context: ReportContext, setting: PageSetting,
+): Generator<ReportFile> {
+  const describe = (entry?: Entry): unknown => entry && [entry.file, nameOf(entry.grade)];
+  for (const [position, entry] of entries.entries()) {
+    const {grade, file, flags} = entry;
+    const [previous, next] = [entries[position - 1], entries[position + 1]];
+    const asked = context.questions?.get(grade.submission);
+    const ofStaff = JSON.stringify([describe(previous), describe(next), asked, flags]);
+    yield [`report/submissions/${file}.html`, {
+      inputs: [grade, courseName, ofStaff],
+      make: () =>
+        staffPage({...entry, grade: wholeOf(grade, context)}, {...setting, previous, next, asked}),
+    }];
+    if (grade.held !== undefined) continue;
+    yield [`feedback/${file}.html`, {
+      inputs: [grade, courseName],
+      make: () => feedbackPage(wholeOf(grade, context), setting),
+    }];
   }
 }

@@ -11,3 +11,8 @@ export * from '../../../report/markup';
 export function pointsText(points: number): string {
   return String(roundPoints(points)).replace('-', '−');
 }
+
+/** Returns '+2', '−0.5' or '0'. */
+export function signedText(points: number): string {
+  return roundPoints(points) > 0 ? `+${pointsText(points)}` : pointsText(points);
+}

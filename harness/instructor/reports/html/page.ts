@@ -1,80 +1,86 @@
 /**
- * What every page of the report is wrapped in: head, landmarks, and a policy on what may run.
+ * The frame of every graded page: its head, the site's header, and a policy on what may run.
  *
  * Promises: a page needs no script, no network and no other file. Its Content-Security-Policy
- * allows this style sheet, by its hash, and pictures that stand in the page; so even HTML that
- * slipped through could neither run nor call home. Pages with the table of a class also allow the
- * script that filters it, and those of a run that is under way the one that renews them, each by
- * its hash; they let no script make HTML.
- * Read next: page-style.ts.
+ * allows only the kit's own scripts, by their hashes, and pictures that are in the page. So even
+ * HTML that slipped through could neither run nor call home.
+ * Read next: page-style.ts; site-parts.ts.
  */
 import crypto from 'node:crypto';
-import {FILTER_SCRIPT} from './filter-script';
-import type {Content, Markup} from './markup';
+import {DAY_COLOURS, NIGHT_COLOURS} from '../../../picture/view-style';
+import type {Content} from './markup';
 import {constant, html, legibleText, NOTHING} from './markup';
 import {PAGE_STYLE} from './page-style';
-import {RENEWAL_SCRIPT} from './renewal-script';
+import {frameStyle, playerScript} from './site-parts';
 
 export interface Page {
   readonly title: string;
-  /** What stands above the content: links to other pages. */
+  /** The version of the kit that wrote the page. */
+  readonly kit: string;
+  /** The name at the left of the header. The default is the kit's. */
+  readonly brand?: string | undefined;
   readonly navigation?: Content;
-  /** The form that filters the table of a class, if the page has one. */
-  readonly filters?: Content;
-  /** Whether it is of a run that goes on, and loads itself again. */
-  readonly isRenewed?: boolean;
+  /** These are at the right of the header. */
+  readonly controls?: Content | undefined;
+  readonly style: string;
+  readonly scripts?: readonly string[];
   readonly main: Content;
-  /** Who made it, of what. */
-  readonly footer: Content;
 }
 
-const STYLE = `'sha256-${hashOf(PAGE_STYLE)}'`;
-const SECURITY = `default-src 'none'; style-src ${STYLE}; img-src data:; base-uri 'none'; `
-  + "form-action 'none'";
+const RECORDING_MARK = ' data-recording="';
 
-function head(scripts: readonly string[]): Markup {
-  const hashes = scripts.map(script => `'sha256-${hashOf(script)}'`).join(' ');
-  const security = scripts.length === 0 ? SECURITY
-    : `${SECURITY}; script-src ${hashes}; require-trusted-types-for 'script'`;
-  return constant([
-    '<meta charset="utf-8">',
-    `<meta http-equiv="Content-Security-Policy" content="${security}">`,
-    '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    '<meta name="color-scheme" content="light dark">',
-    '<meta name="referrer" content="no-referrer">',
-    '<link rel="icon" href="data:,">',
-    `<style>${PAGE_STYLE}</style>`,
-  ].join('\n'));
-}
-
-function hashOf(text: string): string {
-  return crypto.createHash('sha256').update(text).digest('base64');
-}
-
-export function page(
-  {title, navigation, filters, isRenewed = false, main, footer}: Page,
-): string {
-  const scripts = [
-    ...filters === undefined ? [] : [FILTER_SCRIPT], ...isRenewed ? [RENEWAL_SCRIPT] : [],
-  ];
-  const navigationBar = navigation === undefined ? NOTHING
-    : html`<nav aria-label="Pages">${navigation}</nav>`;
+export function page(parts: Page): string {
+  const {title, kit, brand = 'Flotilla', navigation, controls, scripts: own = []} = parts;
+  const main = String(html`${parts.main}`);
+  // Text cannot contain this mark, because its quote would be escaped.
+  const hasPlayer = main.includes(RECORDING_MARK);
+  const scripts = hasPlayer ? [...own, playerScript()] : own;
+  const style = [DAY_COLOURS, NIGHT_COLOURS, frameStyle(), PAGE_STYLE, parts.style].join('');
   return String(html`<!doctype html>
 <html lang="en">
 <head>
-${head(scripts)}
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy"
+content="${constant(securityPolicy({style, scripts, hasPlayer}))}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<meta name="referrer" content="no-referrer">
+<link rel="icon" href="data:,">
+<style>${constant(style)}</style>
 <title>${legibleText(title)}</title>
 </head>
 <body>
-<a class="skip" href="#content">Skip to the content</a>
-${navigationBar}${filters ?? NOTHING}
+<header class="site-header"><a class="skip" href="#content">Skip to the content</a>
+<b class="site-title"><bdi translate="no">${brand}</bdi></b>
+${navigation === undefined ? NOTHING : html`<nav aria-label="Pages">${navigation}</nav>`}
+${controls === undefined ? NOTHING : html`<div class="site-controls">${controls}</div>`}</header>
 <main id="content">
-${main}
+${constant(main)}
 </main>
-<footer>${footer}</footer>
+<footer>Written by Flotilla ${kit}. Nothing in this page is loaded from elsewhere.</footer>
 ${scripts.map(script => constant(`<script>${script}</script>\n`))}</body>
 </html>
 `);
+}
+
+function securityPolicy({style, scripts, hasPlayer}: {
+  readonly style: string; readonly scripts: readonly string[]; readonly hasPlayer: boolean;
+}): string {
+  // The player makes HTML with its own styles. Other pages let no script make HTML.
+  const rules = [
+    "default-src 'none'",
+    `style-src ${hasPlayer ? "'unsafe-inline'" : hashSource(style)}`,
+    'img-src data:',
+    "base-uri 'none'",
+    "form-action 'none'",
+  ];
+  if (scripts.length > 0) rules.push(`script-src ${scripts.map(hashSource).join(' ')}`);
+  if (!hasPlayer) rules.push("require-trusted-types-for 'script'");
+  return rules.join('; ');
+}
+
+function hashSource(text: string): string {
+  return `'sha256-${crypto.hash('sha256', text, 'base64')}'`;
 }
 
 /** A place to scroll in, which a keyboard reaches and a screen reader names. */
@@ -82,10 +88,13 @@ export function scrolling(label: string, content: Content): Content {
   return html`<div class="scroll" role="group" tabindex="0" aria-label="${label}">${content}</div>`;
 }
 
-/** How much of it there is, drawn; the number stands beside it in text. */
-export function gauge(share: number): Content {
-  const width = Math.round(Math.min(1, Math.max(0, share)) * 100);
-  return html`<svg class="gauge" viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true"
-><rect class="track" width="100" height="6"/><rect class="fill" width="${width}" height="6"
-/></svg>`;
+/** A part of a page that opens on demand, also without scripts. */
+export function folded(summary: Content, content: Content, {isOpen = false} = {}): Content {
+  return html`<details class="fold"${constant(isOpen ? ' open' : '')}><summary>${summary}</summary>
+${content}</details>`;
+}
+
+export function factList(facts: readonly (readonly [Content, Content])[]): Content {
+  const rows = facts.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`);
+  return rows.length === 0 ? NOTHING : html`<dl class="facts">${rows}</dl>`;
 }

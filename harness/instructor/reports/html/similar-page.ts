@@ -22,8 +22,8 @@ main { box-sizing: border-box; width: 100%; max-width: 1400px; margin: 0 auto; p
 `;
 
 export function similarPage(pairs: readonly StandingPair[], kit: string): string {
-  const parts = {
-    kit, footer: '',
+  return page({
+    kit,
     title: 'Similar code',
     style: STYLE,
     navigation: html`<a href="index.html">The class</a>`,
@@ -31,8 +31,7 @@ export function similarPage(pairs: readonly StandingPair[], kit: string): string
 <p class="lead">${NO_VERDICT} A pair stays here until one of its submissions is replaced or
 withdrawn.</p>
 ${pairs.map((pair, position) => drawPair(pair, position === 0))}`,
-  };
-  return page(parts);
+  });
 }
 
 function drawPair(pair: StandingPair, isOpen: boolean): Content {

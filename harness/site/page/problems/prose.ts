@@ -4,11 +4,10 @@
  * Read next: failure-card.ts.
  */
 import {NAME_OR_VALUE} from '../../../picture/panels';
+import {QUOTED_CODE} from '../../../report/failure-card';
 import {legibleText} from '../../../report/markup';
 import {makeTag} from '../elements';
 import type {Child} from '../elements';
-
-const QUOTED_CODE = /(?<=^|\s)`([^`$]+)`/;
 
 /** Marks names and code, so that a browser does not translate them. */
 export function prose(text: string): readonly Child[] {

@@ -82,14 +82,14 @@ describe('points of an exam', () => {
 
   it('are on the pages of the class, of a submission and of its student, with the reason', () => {
     const html = REPORT_MAKERS.find(({name}) => name === 'html')!;
-    const pages = new Map([...(html.files ?? html.write)(CLASS, context())]
+    const pages = new Map([...html.write(CLASS, context())]
       .map(([name, page]) => [name, textOf(String(page))]));
-    const theClass = pages.get('report/index.html');
+    const theClass = pages.get('report/all.html');
     expect(theClass).to.match(/Quiz of 10/).and.match(/quiz: no answers/);
-    expect([...pages.keys()]).to.include('report/sorted/quiz-down.html');
+    expect(pages.get('report/index.html')).to.include('Quiz of 10');
     for (const page of ['report/submissions/ada.html', 'feedback/ada.html']) {
       expect(pages.get(page), page)
-        .to.match(/questions about the code 7\.5 of 10 .*3 of 4 answers/);
+        .to.match(/questions about the code 3 of 4 answers right 7\.5 of 10/);
     }
     expect(pages.get('feedback/ben.html')).to.match(WHY);
     expect(textOf(studentPage(BEN, '0.1.0'))).to.match(WHY);
@@ -115,7 +115,7 @@ describe('points of an exam', () => {
   it('change no report of a class without them', () => {
     const plain = [madeGrade('ada', {student: {id: '1'}})];
     for (const maker of REPORT_MAKERS.filter(({name}) => name !== 'canvas')) {
-      for (const [name, content] of (maker.files ?? maker.write)(plain, context())) {
+      for (const [name, content] of maker.write(plain, context())) {
         expect(String(content), name).to.not.match(/quiz|hunt/i);
       }
     }
@@ -129,7 +129,7 @@ describe('points of a hunt', () => {
 
   it('stand in every file that has those of an exam', () => {
     const files = REPORT_MAKERS.filter(({name}) => name !== 'canvas')
-      .flatMap(maker => [...(maker.files ?? maker.write)([ada, ben], context())]);
+      .flatMap(maker => [...maker.write([ada, ben], context())]);
     const namesWith = (word: RegExp): readonly string[] => files
       .filter(([name, content]) => !name.endsWith('.zip') && word.test(String(content)))
       .map(([name]) => name);
@@ -152,7 +152,7 @@ describe('points of a hunt', () => {
     expect([score, tests.reduce((sum, test) => sum + test.score, 0)]).to.deep.equal([21.5, 21.5]);
     expect(classroomResult(ada).max_score).to.equal(25);
     expect(textOf(studentPage(ada, '0.1.0')))
-      .to.match(/Hunt · planted mistakes 4 of 5 .*12 of 15 mistakes caught/);
+      .to.match(/Hunt · planted mistakes 12 of 15 mistakes caught 4 of 5/);
     expect(textOf(studentPage(ben, '0.1.0')))
       .to.include('Hunt: 0 of 5 points, because there are no stories');
   });

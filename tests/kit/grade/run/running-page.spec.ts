@@ -28,7 +28,7 @@ describe('the page of a run that is under way', () => {
 
   it('is there before anybody is graded', () => {
     expect(textOf(page())).to.include('Grading is under way: 0 of 3 done Begun 21 November 2026, ' +
-      '02:14 UTC').and.include('3 submissions without a grade yet ada , ben , cleo');
+      '02:14 UTC').and.include('3 submissions without a grade yet ada, ben, cleo');
   });
 
   it('is renewed after a while, not with every grade, and links to no page that is missing', () => {

@@ -174,8 +174,8 @@ describe('a term', () => {
   it('is told to each student, with what does not count and why', () => {
     const pageOf = (name: string): string =>
       fs.readFileSync(path.join(folder, `feedback/${name}.html`), 'utf8').replace(/\s+/g, ' ');
-    expect(pageOf('ben')).to.include('Lab 5 earns at most 5 points, because its tests saw this ' +
-      'broken: Election Safety. Otherwise it would have 8.');
+    expect(pageOf('ben')).to.include('The code can lose data, so this lab earns at most 5 ' +
+      'points. The tests alone would give 8.');
     expect(pageOf('eve')).to.include('Excused, and not counted: lab 3.');
     expect(pageOf('finn')).to.include('Refused in lab 5: the archive is damaged.')
       .and.include('Never graded, and not in the total: lab 5.');

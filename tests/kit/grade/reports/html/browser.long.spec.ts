@@ -7,7 +7,9 @@ import fs from 'node:fs';
 import type {Page} from 'playwright-core';
 import {gradebookPoints} from '../../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
-import {labFigures, medianOf} from '../../../../../harness/instructor/reports/html/class-figures';
+import {
+  labFigures, medianOf,
+} from '../../../../../harness/instructor/reports/html/class/class-figures';
 import {pageUnderWay} from '../../../../../harness/instructor/reports/html/html-report';
 import {pointsText} from '../../../../../harness/instructor/reports/html/markup';
 import {bySize} from '../../../full-size';
@@ -20,8 +22,11 @@ const NARROW = {width: 380, height: 800};
 const CLASS_PAGE = 'report/index.html';
 const FAILURES_PAGE = 'report/submissions/tony-hoare.html';
 
+const MISTAKE_PAGE = 'report/mistakes/4=counts-its-own-term.code.html';
+const RUN_PAGE = 'report/mistakes/4=counts-its-own-term.run.html';
+
 const SAMPLE_PAGES = [
-  CLASS_PAGE, 'report/sorted/lab-5-down.html',
+  CLASS_PAGE, 'report/lab-5.html', MISTAKE_PAGE, RUN_PAGE,
   // A text and a picture; refused; overridden; late; type errors; stand-ins; untouched; all points.
   ...['tony-hoare', 'oscar-outside', 'trent-trusted', 'dana-scott', 'adele-goldberg',
     'kristen-nygaard', 'charles-bachman', 'ada-lovelace']
@@ -34,9 +39,10 @@ const AXE_PAGES = bySize({usual: [CLASS_PAGE, FAILURES_PAGE], full: SAMPLE_PAGES
 
 /** All of them look much alike; the last is of a refused one. */
 const HOSTILE_PAGES = bySize({
-  usual: [/^report\/index/, /submissions\/.*passwd/],
+  usual: [/^report\/index/, /submissions\/.*passwd/, /\.code\.html/],
   full: [
-    /^report\/index/, /name-up/, /submissions\/ada-/, /^feedback\//, /submissions\/.*con\.txt/,
+    /^report\/index/, /\.code\.html/, /\.run\.html/, /submissions\/ada-/, /^feedback\//,
+    /submissions\/.*con\.txt/,
   ],
 });
 
@@ -101,21 +107,53 @@ describe('the HTML report in a browser', () => {
     }
   });
 
-  it('shows every picture', async () => {
+  it('plays a failure beside its card, and large on demand', async () => {
     const page = await shared.open('sample/feedback/tony-hoare.html');
-    await openAll(page);
-    const widths = await page.evaluate('[...document.images].map(one => one.naturalWidth)');
-    expect(widths).to.have.length.greaterThan(3);
-    expect((widths as readonly number[]).every(width => width > 600)).to.equal(true);
+    const count = page.locator('#lab-4 .run #count');
+    const [, last] = /^step (\d+) of \1$/.exec(await count.innerText())!;
+    await page.locator('#lab-4').getByRole('button', {name: 'Step back'}).click();
+    await count.getByText(`step ${Number(last) - 1} of`).waitFor();
+    await page.locator('#lab-4').getByRole('button', {name: 'Watch it large'}).click();
+    await page.locator('dialog #count').getByText('step 1 of').waitFor();
+    await page.keyboard.press('Escape');
+    await page.locator('dialog').waitFor({state: 'detached'});
+  });
+
+  it('steps through a run in class by keyboard', async () => {
+    const page = await shared.open(`sample/${RUN_PAGE}`);
+    await page.getByText('step 1 of').waitFor();
+    await page.keyboard.press('ArrowRight');
+    await page.getByText('step 2 of').waitFor();
+  });
+
+  it('has tabs and a still picture without scripts', async () => {
+    const page = await shared.open('sample/feedback/tony-hoare.html', {hasScripts: false});
+    const shownTab = async (): Promise<string | null> =>
+      await page.locator('section.tab:visible').getAttribute('id');
+    expect(await shownTab()).to.equal('lab-4');
+    expect((await page.locator('#lab-4 .run img').boundingBox())!.width).to.be.above(600);
+    await page.getByRole('link', {name: /^Total/}).click();
+    expect(await shownTab()).to.equal('total');
+    await page.getByRole('link', {name: /^Lab 6/}).click();
+    expect(await shownTab()).to.equal('lab-6');
+  });
+
+  it('has the class\'s answers on the first screen of a laptop', async () => {
+    const page = await shared.open(`sample/${CLASS_PAGE}`);
+    await page.setViewportSize({width: 1366, height: 690});
+    const {y, height} = (await page.locator('.answers').boundingBox())!;
+    expect(y + height).to.be.at.most(690);
   });
 
   it('reads the same without scripts', async () => {
-    const names = bySize({usual: [CLASS_PAGE], full: SAMPLE_PAGES.filter((_, n) => n % 3 === 0)});
+    const names = bySize({usual: [CLASS_PAGE], full: SAMPLE_PAGES.slice(0, 3)});
     for (const name of names) {
       const texts: string[] = [];
       for (const hasScripts of [true, false]) {
         const page = await shared.open(`sample/${name}`, {hasScripts});
-        texts.push(await page.locator('main').innerText());
+        // The script adds a form, and makes buttons of the table's headings.
+        const parts = page.locator('main :is(h1, .lead, .answers, tbody, .excerpts)');
+        texts.push((await parts.allInnerTexts()).join());
       }
       expect(texts[1]).to.equal(texts[0]);
       expect(texts[1]?.length).to.be.greaterThan(100);
@@ -126,11 +164,12 @@ describe('the HTML report in a browser', () => {
     const page = await shared.open(`sample/${FAILURES_PAGE}`, {hasScripts: false});
     await page.keyboard.press('Tab');
     expect(await page.locator(':focus').innerText()).to.equal('Skip to the content');
-    const passed = page.locator('summary', {hasText: '5 passed, 8 points'});
     const title = page.getByText('§5.3 two logs do not know of each other');
-    expect(await title.isVisible()).to.equal(false);
-    await passed.focus();
-    await page.keyboard.press('Enter');
+    for (const step of ['a[href="#lab-1"]', '#lab-1 summary', '#lab-1 .fold .fold summary']) {
+      expect(await title.isVisible()).to.equal(false);
+      await page.locator(step).first().focus();
+      await page.keyboard.press('Enter');
+    }
     expect(await title.isVisible()).to.equal(true);
   });
 
@@ -161,21 +200,20 @@ describe('the HTML report in a browser', () => {
   describe('has search and filters, which', () => {
     let page: Page;
     const shown = (): Promise<readonly string[]> =>
-      page.locator('table.class tbody th:visible').allInnerTexts();
+      page.locator('table.class tbody th a:visible').allInnerTexts();
     const choice = (name: string) => page.locator(`.filters select[name=${name}]`);
 
-    before(() => shared.writeReport('filters', inSections, [/^report\/index/]));
+    before(() => shared.writeReport('filters', inSections, [/index/, /all\.html/, /lab-4/]));
     beforeEach(async () => { page = await shared.open('filters/report/index.html'); });
 
     it('find a student by keyboard alone, and show all again', async () => {
       expect(await shown()).to.have.length(30);
-      await page.getByLabel('Name or id').focus();
+      await page.getByRole('link', {name: 'Find a student'}).press('Enter');
       await page.keyboard.type('LOVE àda');
       expect(await shown()).to.deep.equal(['Ada Lovelace']);
       expect(await page.locator('.filters output').innerText()).to.equal('1 of 30');
-      expect(await page.locator('#labs').isVisible()).to.equal(false);
       await page.keyboard.press('Escape');
-      await page.locator('#labs').waitFor({state: 'visible'});
+      await page.getByText('1 of 30', {exact: true}).waitFor({state: 'hidden'});
       expect(await shown()).to.have.length(30);
       expect(page.url()).to.match(/index\.html$/);
     });
@@ -207,25 +245,33 @@ describe('the HTML report in a browser', () => {
       expect((await cells(0)).slice(0, 3)).to.deep.equal(
         ['Median of the 10 shown', pointsText(medianOf(totals)), pointsText(first!.median)]);
       expect((await cells(1))[2]).to.equal(pointsText(first!.average));
-      expect(await page.locator('#submissions').innerText()).to.equal('Submissions shown');
+      expect(await page.locator('#submissions').textContent()).to.equal('Submissions shown');
       expect((await cells(2))[2]).to.equal(`${first!.full} of ${first!.points.length}`);
       await choice('state').selectOption('excused');
       expect(await figures.filter({visible: true}).count(), 'of nobody').to.equal(0);
     });
 
-    it('go along when a heading sorts', async () => {
+    it('stay when a heading sorts, either way', async () => {
+      const firstAfter = async (heading: string): Promise<string | undefined> => {
+        await page.locator('thead').getByRole('button', {name: heading}).click();
+        return (await shown())[0];
+      };
+      expect(await firstAfter('Total')).to.equal('Ada Lovelace');
+      expect(await firstAfter('Total')).to.equal('Oscar Outside');
       await choice('state').selectOption('look');
+      expect(await firstAfter('Student')).to.equal('Mallory Malicious');
+      expect(await firstAfter('Student')).to.equal('Trent Trusted');
       expect(await shown()).to.have.length(3);
-      const to = await page.locator('thead a').first().getAttribute('href');
-      expect(to).to.match(/sorted\/name-up\.html#state=look$/);
     });
 
-    it('give way to a link that leads to a place on the page', async () => {
-      await choice('state').selectOption('refused');
-      await page.getByRole('link', {name: 'What to talk about'}).click();
-      await page.locator('#claims').waitFor({state: 'visible'});
-      expect(await choice('state').inputValue()).to.equal('');
-      expect(await shown()).to.have.length(30);
+    it('mean the lab of a lab\'s page, and send an address of another lab on', async () => {
+      const visit = await shared.visitApart('filters/report/lab-4.html', {});
+      page = visit.page;
+      await choice('state').selectOption('late');
+      expect(await shown()).to.deep.equal([]);
+      await page.evaluate('location.hash = "lab=5&state=late"');
+      await page.waitForURL(/all\.html#lab=5&state=late$/);
+      expect(await shown()).to.deep.equal(['Dana Scott']);
     });
   });
 
@@ -274,15 +320,17 @@ describe('the HTML report in a browser', () => {
       await openWith(20);
       await page.getByLabel('Name or id').focus();
       await page.keyboard.type('a');
-      await page.evaluate('scrollTo(0, 350)');
-      await until('scrollY === 350');
+      // The lists above the table grow, so the place is that of the table.
+      const isAtTable = 'Math.abs(document.querySelector(".class").getBoundingClientRect().y) < 2';
+      await page.evaluate('document.querySelector(".class").scrollIntoView()');
+      await until(isAtTable);
       for (const renewed of [written(25), finished()]) {
         expect(await isSame()).to.equal(false);
         write(renewed);
         await page.clock.runFor(2 * WHILE);
         // Its script is at the end, and the browser may scroll before that has come.
         await until('window.isMarked === undefined && document.readyState === "complete" && ' +
-          'scrollY === 350');
+          isAtTable);
         expect(page.url()).to.match(/#find=a$/);
         expect(await page.evaluate('document.activeElement.name')).to.equal('find');
       }

@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import {
   barsOf, labFigures, medianOf,
-} from '../../../../../harness/instructor/reports/html/class-figures';
+} from '../../../../../harness/instructor/reports/html/class/class-figures';
 import {MISTAKES, gradeFor} from './sample-class';
 import type {Mistake} from './sample-class';
 

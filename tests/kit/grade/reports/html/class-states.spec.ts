@@ -1,10 +1,11 @@
 /** Who is late, excused, unsafe or missing on a class's page, and figures that allow for it. */
 import {expect} from 'chai';
 import type {Grade} from '../../../../../harness/instructor/points/grade';
-import {totalsOf} from '../../../../../harness/instructor/reports/html/class-figures';
+import {totalsOf} from '../../../../../harness/instructor/reports/html/class/class-figures';
 import {madeGrade, madeLab} from '../../run/made-grades';
 import {allOf, pagesOf, textOf} from './made-pages';
 
+const FAILS = 'The code fails the test “a claim”';
 const late = {
   lab: 5, submittedAt: '2026-11-16T01:12:00Z', dueAt: '2026-11-14T23:59:00Z', daysLate: 2,
   daysFree: 2, points: 0,
@@ -46,11 +47,21 @@ describe('the states of a class', () => {
   it('stand in the table, where a lab that was not graded is no 0', () => {
     const rows = allOf(index, /<tr data-[^>]*>(.*?)<\/tr>/gs).map(row => textOf(row).trim());
     expect(rows).to.deep.equal([
-      'dara – not graded – not graded – not graded Tuesday nothing was handed in',
-      'cleo 2 of 10 excused 2 safety broken in lab 5: Election Safety lab 5: a claim',
-      'ben 5 of 10 5 – not graded Friday lab 1: a claim',
-      'Ada 19 10 9 s1 · Tuesday 2 late days used, 1 left lab 5 again: ' +
-        '4 (12 November) → 9 ✔ counts (16 November) lab 5: a claim',
+      'dara Tuesday – not graded – not graded – not graded nothing was handed in',
+      `cleo 2 of 10 excused 2 Lab 5: ${FAILS} Lab 5 can lose data`,
+      `ben Friday 5 of 10 5 – not graded Lab 1: ${FAILS}`,
+      `Ada s1 · Tuesday 19 10 9 Lab 5: ${FAILS} Lab 5: submitted again, ` +
+        '4 (12 November) → 9 ✔ counts (16 November) 2 late days used, 1 left',
+    ]);
+  });
+
+  it('are only those of its own lab on the page of a lab', () => {
+    const rows = allOf(pagesOf(course).get('report/lab-1.html')!, /<tr data-[^>]*>(.*?)<\/tr>/gs);
+    expect(rows.map(row => textOf(row).trim())).to.deep.equal([
+      'cleo excused excused',
+      'dara Tuesday – not graded nothing',
+      `ben Friday 5 not late ${FAILS}`,
+      'Ada s1 · Tuesday 10 not late',
     ]);
   });
 });
@@ -58,8 +69,8 @@ describe('the states of a class', () => {
 describe('figures of students with different labs', () => {
   it('are shares of the possible points, and say of how many', () => {
     expect(totalsOf(course)).to.deep.equal({values: [95, 50, 20], most: undefined, full: 0});
-    expect(text).to.include('students 4 graded 3 handed in nothing 1')
-      .and.include('median 50 % of the possible points');
+    expect(text).to.include('Students: 3 graded, 1 handed in nothing')
+      .and.include('median is 50 % of the possible points');
     expect(text).to.include('median 7.5 of 10, average 7.5, of 2 scores');
   });
 

@@ -2,31 +2,37 @@
 import {expect} from 'chai';
 import crypto from 'node:crypto';
 import path from 'node:path';
-import {FILTER_SCRIPT} from '../../../../../harness/instructor/reports/html/filter-script';
-import {allOf, linksOf, pagesOf, textOf} from './made-pages';
+import {FILTER_SCRIPT} from '../../../../../harness/instructor/reports/html/class/filter-script';
+import {playerScript} from '../../../../../harness/instructor/reports/html/site-parts';
+import {
+  STUDENT_SCRIPT,
+} from '../../../../../harness/instructor/reports/html/student/student-script';
+import {allOf, linksOf, pagesOf, tabOf, textOf} from './made-pages';
 import {MISTAKES, gradeFor} from './sample-class';
-import {hostileClass, sampleClass} from './sample-students';
+import {hostileClass, hostileFiles, sampleClass} from './sample-students';
 
+const OWN_SCRIPTS = [FILTER_SCRIPT, STUDENT_SCRIPT, playerScript()];
 const grades = sampleClass();
 const pages = pagesOf(grades);
 const index = pages.get('report/index.html') ?? '';
 const pageOf = (name: string): string => pages.get(`report/submissions/${name}.html`) ?? '';
 
 describe('the HTML report', () => {
-  it('has an index, a page a submission, a page a student, and a page for each order', () => {
+  it('has pages for the class, for each lab, for each mistake and for each student', () => {
     const names = [...pages.keys()];
     expect(names.filter(name => name.startsWith('report/submissions/'))).to.have.length(30);
     expect(names.filter(name => name.startsWith('feedback/'))).to.have.length(30);
     expect(names).to.include.members([
       'report/index.html', 'report/submissions/ada-lovelace.html', 'feedback/ada-lovelace.html',
-      'report/sorted/total-down.html', 'report/sorted/lab-7-up.html',
+      'report/all.html', 'report/lab-7.html', 'report/mistakes/4=counts-its-own-term.code.html',
+      'report/mistakes/4=counts-its-own-term.run.html',
     ]);
     expect(pagesOf([]).size).to.equal(0);
   });
 
   it('links only to pages and places that are there', () => {
     for (const [name, page] of pages) {
-      const places = allOf(page, / id="([^"]*)"/g);
+      const places = allOf(page.replace(playerScript(), ''), / id="([^"]*)"/g);
       expect(new Set(places).size, name).to.equal(places.length);
       for (const link of linksOf(page)) {
         const [file = '', place] = link.split('#');
@@ -37,20 +43,22 @@ describe('the HTML report', () => {
     }
   });
 
-  it('gives every page a policy that allows its own style sheet, and no script but filters', () => {
-    const hashOf = (text: string) => crypto.createHash('sha256').update(text).digest('base64');
+  it('gives every page a policy that allows only the kit\'s own scripts', () => {
+    const source = (text: string) => `'sha256-${crypto.hash('sha256', text, 'base64')}'`;
     for (const [name, page] of pages) {
       const [style = ''] = allOf(page, /<style>(.*?)<\/style>/gs);
-      expect(page, name)
-        .to.include(`default-src 'none'; style-src 'sha256-${hashOf(style)}'; img-src data:;`);
-      // The table of a class is filtered by the kit's own script, which the policy names.
-      const isTable = /^report\/(index|sorted\/)/.test(name);
-      const filtering = `<script>${FILTER_SCRIPT}</script>`;
-      const rest = isTable ? page.replace(filtering, () => '') : page;
-      expect(rest.length, name).to.equal(page.length - (isTable ? filtering.length : 0));
+      const scripts = allOf(page, /<script>(.*?)<\/script>/gs);
+      const rest = page.replace(/<script>.*?<\/script>/gs, '');
+      expect(scripts.filter(script => !OWN_SCRIPTS.includes(script)), name).to.deep.equal([]);
       expect(rest, name).to.not.match(/<script|\sstyle=|\son\w+=|@import|url\(/);
-      expect(allOf(page, /script-src ([^;"]*)/g), name)
-        .to.deep.equal(isTable ? [`'sha256-${hashOf(FILTER_SCRIPT)}'`] : []);
+      expect(allOf(rest, /script-src ([^;"]*)/g).join(), name)
+        .to.equal(scripts.map(source).join(' '));
+      // Only the player makes elements and styles of its own.
+      const hasPlayer = scripts.includes(playerScript());
+      expect(hasPlayer, name).to.equal(rest.includes('data-recording'));
+      expect(rest.includes('require-trusted-types-for'), name).to.equal(!hasPlayer);
+      expect(rest, name).to.include(`default-src 'none'; style-src ${
+        hasPlayer ? "'unsafe-inline'" : source(style)}; img-src data:;`);
     }
   });
 
@@ -72,18 +80,23 @@ describe('the HTML report', () => {
 describe('the page of the class', () => {
   const text = textOf(index);
 
-  it('says how the class did, and what to talk about first', () => {
-    expect(text).to.include('students 30 graded 29 refused 1 median');
-    expect(text).to.match(/fails “only its own term counts” \(lab 4, §5\.4\.2\)\. It is in 8 /);
+  it('answers first how the lab went, what went wrong, and what must be settled', () => {
+    const ofLab = textOf(pagesOf(grades, {latestLabs: [4]}).get('report/index.html') ?? '');
+    expect(ofLab).to.equal(textOf(pages.get('report/lab-4.html') ?? ''));
+    expect(ofLab).to.match(new RegExp([
+      'Lab 4: 15 of 30 students passed every test 9 of the other 14 made one of these 2 mistakes',
+      'Students: 29 graded, 1 refused',
+      'What went wrong 8 The leader commits an entry from an earlier term',
+      'Before you upload 1 submission was refused Oscar Outside',
+      'All submissions',
+    ].join('.*')));
   });
 
-  it('names what needs a look before anything else', () => {
-    const order = ['⊘ refused in all labs Oscar Outside', '⚙ error of the grader Trent Trusted',
-      '≠ not confirmed Mallory Malicious', 'All submissions', 'What to talk about',
-      'How each lab went', 'How it was graded'];
-    const places = order.map(words => text.replace(/^.*?Skip to/, '').indexOf(words, 150));
-    expect(places.every(place => place > 0)).to.equal(true);
-    expect(places).to.deep.equal([...places].sort((a, b) => a - b));
+  it('has the figures of the term below the table of all labs', () => {
+    expect(text)
+      .to.match(/All submissions .*How each lab went .*Over the term .*How it was graded/);
+    expect(text).to.include('1 submission met an error of the grader Trent Trusted')
+      .and.include('1 submission passed, but was not confirmed Mallory Malicious');
   });
 
   it('tells each bar in words, too', () => {
@@ -113,7 +126,7 @@ describe('the page of the class', () => {
       sandbox: {tier: 1, name: 'nothing was run', isSecure: true} as const,
     };
     const told = textOf(pagesOf([...grades, nobody]).get('report/index.html') ?? '');
-    expect(told).to.include('students 31 graded 29 refused 1 handed in nothing 1')
+    expect(told).to.include('Students: 29 graded, 1 refused, 1 handed in nothing')
       .and.not.include('nothing was run');
   });
 
@@ -124,31 +137,20 @@ describe('the page of the class', () => {
       (n === 0 ? {...one, verdict: 'not written' as const, points: 0} : one));
     const half = {...whole, labs: [{...lab!, scenarios}, ...others]};
     expect(textOf(pagesOf([half]).get('report/index.html') ?? ''))
-      .to.match(/lab 1: 1 test of what is not written yet\s+lab 2 is not begun/);
+      .to.match(/Lab 1: 1 test needs code that is not written\s+Lab 2: not begun/);
   });
 
   it('says so once if no sandbox was whole', () => {
     const sandbox = {tier: 4, name: 'none', isSecure: false} as const;
     const weak = grades.slice(0, 3).map(grade => ({...grade, sandbox}));
     const told = textOf(pagesOf(weak).get('report/index.html') ?? '');
-    expect(told.match(/⚠ weak sandbox/g)).to.have.length(1);
-    expect(told).to.include('weak sandbox all submissions');
+    expect(told.match(/weak sandbox/g)).to.have.length(1);
+    expect(told).to.include('All submissions ran in a weak sandbox');
   });
 
   it('says so if nothing needs a look', () => {
     const told = textOf(pagesOf(grades.slice(0, 3)).get('report/index.html') ?? '');
     expect(told).to.include('Nothing needs a look');
-  });
-
-  it('is sorted by any column, both ways', () => {
-    const pageBy = (order: string): string => pages.get(`report/sorted/${order}.html`) ?? '';
-    const first = (order: string): string => (
-      textOf(/<tbody>.*?<\/th>/s.exec(pageBy(order))?.[0] ?? '').trim());
-    expect(first('name-up')).to.equal('Ada Lovelace');
-    expect(first('name-down')).to.equal('Trent Trusted');
-    expect(first('total-down')).to.equal('Ada Lovelace');
-    expect(first('lab-5-up')).to.equal('Oscar Outside');
-    expect(pageBy('total-down')).to.match(/aria-sort="descending"\s*><a [^>]*total-up/);
   });
 });
 
@@ -158,34 +160,36 @@ describe('the page of a submission', () => {
       const text = textOf(pageOf(grade.submission));
       for (const {title, reason} of grade.labs.flatMap(lab => lab.scenarios)) {
         expect(text).to.include(title);
-        if (reason !== undefined) expect(text).to.include(reason);
+        if (reason !== undefined) expect(text).to.include(reason.replace('not written yet: ', ''));
       }
     }
   });
 
   it('tells of a failure the claim, the text, the picture, the seeds and the way to see it', () => {
     const page = pageOf('tony-hoare');
-    const {text = '', picture = ''} = grades.find(one => one.submission === 'tony-hoare')!
-      .labs[3]!.scenarios.find(one => one.verdict === 'failed')!;
+    const {labs} = grades.find(one => one.submission === 'tony-hoare')!;
+    const {text = '', picture = '', recording} =
+      labs[3]!.scenarios.find(one => one.verdict === 'failed')!;
     expect(textOf(page)).to.include(text.replace(/\s+/g, ' '));
-    expect(page).to.include(Buffer.from(picture).toString('base64'));
-    expect(textOf(page)).to.include('9 of 12 seeds pass, the first that fails is 5')
-      .and.include('See it at home: npx flotilla replay 4-own-term-3-s5-v0.1.0');
+    expect(page).to.include(Buffer.from(picture).toString('base64')).and.include(recording);
+    expect(textOf(page)).to.include('passes on 9 of 12 seeds. This run has seed 5.');
+    expect(textOf(pages.get('feedback/tony-hoare.html') ?? ''))
+      .to.include('Run this in your copy: npx flotilla replay 4-own-term-3-s5-v0.1.0');
   });
 
-  it('folds away what fails with the same message, and still tells it', () => {
+  it('has one card for all failures of a rule', () => {
     const grade = gradeFor({submission: 'often', labs: 7, mistakes: [{
       ...MISTAKES.votes, scenarios: /^(majority|own-term|figure-8|one-answers)/,
     }]});
     const page = pagesOf([grade]).get('report/submissions/often.html') ?? '';
-    expect(textOf(page)).to.include('✘ 5 more failed in the same way ✘ failed');
-    expect(allOf(page, /<details class="failure"( open)?>/g)).to.have.length(6);
-    expect(allOf(page, /<details class="failure"( open)>/g)).to.have.length(1);
+    expect(textOf(page)).to.include('One problem fails 6 of').and.include('”, and 5 others.');
+    expect(allOf(page, /<details class="(card)"/g)).to.have.length(1);
+    expect(allOf(page, /aria-label="(failed)"/g)).to.have.length(6);
   });
 
   it('adds up to the total', () => {
     expect(textOf(pageOf('dana-scott'))).to.match(
-      /Sum of the labs 67\.5 Lab 5 was late −2 Total 65\.5 of 100/);
+      /Lab 7 · .* Lab 5 was late −2 Total 65\.5 of 100/);
     expect(textOf(pageOf('adele-goldberg'))).to.match(/2 type errors −1 Total 34 of 100/);
     expect(textOf(pageOf('trent-trusted'))).to.match(
       /Set by the instructor instead 97\.5 Total 97\.5/);
@@ -193,65 +197,58 @@ describe('the page of a submission', () => {
   });
 
   it('says what lateness cost and why, with dates for people', () => {
-    expect(textOf(pageOf('dana-scott'))).to.include('◷ 2 days late, 1 of them free: −2 (handed ' +
-      'in 16 November 2026, 01:12 UTC, due 14 November 2026, 23:59 UTC)');
+    expect(textOf(pageOf('dana-scott'))).to.include('2 days late, 1 of them free (handed ' +
+      'in 16 November 2026, 01:12 UTC, due 14 November 2026, 23:59 UTC). −2');
     const late = [{
       lab: 2, submittedAt: '2026-11-30T22:59:00Z', dueAt: '2026-11-14T23:59:00+01:00',
       daysLate: 16, daysFree: 0, points: 4, daysMost: 5,
     }];
     const page = pagesOf([{...gradeFor({submission: 'tardy', labs: 2, mistakes: []}), late}])
       .get('feedback/tardy.html') ?? '';
-    expect(textOf(page)).to.include('◷ 16 days late; later than 5 days (excused ones apart) a ' +
-      'lab is worth nothing: −4 (handed in 30 November 2026, 23:59 UTC+01:00, due 14 November ' +
-      '2026, 23:59 UTC+01:00)');
+    expect(textOf(page)).to.include('16 days late; later than 5 days (excused ones apart) a ' +
+      'lab is worth nothing (handed in 30 November 2026, 23:59 UTC+01:00, due 14 November ' +
+      '2026, 23:59 UTC+01:00). −4');
     for (const [name, each] of pages) {
       expect(textOf(each), name).to.not.match(/\d{4}-\d\d-\d\d/);
     }
   });
 
-  it('shows both ways a lab was run, and which counted', () => {
-    expect(textOf(pageOf('kristen-nygaard'))).to.include(
-      'Graded with stand-ins for the labs before it, which was better: 6.67 points, against 0');
-    const row = (page: string, lab: number): string =>
-      textOf(new RegExp(`#lab-${lab}">.*?</tr>`, 's').exec(page)?.[0] ?? '');
-    const page = pageOf('ada-lovelace');
-    expect(row(page, 1)).to.match(/ ✔ \d+ – no earlier labs $/);
-    expect(row(page, 2)).to.match(/ ✔ \d+ not needed $/);
-    expect(row(pageOf('kristen-nygaard'), 4)).to.match(/ 0 ✔ 6\.67 $/);
-    expect(textOf(page)).to.include('With stand-ins: what failed there was run again with ' +
-      'correct versions of the earlier labs');
+  it('says where a lab ran on correct earlier labs, and what it had without them', () => {
+    expect(textOf(tabOf(pageOf('kristen-nygaard'), 'lab-4')))
+      .to.match(/Lab 4 6\.67 of 10 .* correct versions of the earlier labs.* the tests gave 0\./);
+    expect(textOf(pageOf('ada-lovelace'))).to.not.include('earlier lab');
   });
 
   it('says why nothing was graded', () => {
     expect(textOf(pageOf('oscar-outside'))).to.match(/Refused in all labs: the archive/);
   });
 
-  it('leads to the one before, the one behind, and the class', () => {
-    expect(linksOf(pageOf('trent-trusted')).slice(0, 4)).to.deep.equal([
-      '#content', '../index.html', 'mallory-malicious.html', 'charles-bachman.html',
-    ]);
+  it('leads to the class, and to neighbours that do not depend on points', () => {
+    expect(linksOf(pageOf('trent-trusted')).filter(link => !link.startsWith('#')))
+      .to.deep.equal(['../index.html', 'mallory-malicious.html', 'oscar-outside.html']);
   });
 });
 
 describe('the pages of a hostile class', () => {
-  const hostile = pagesOf(hostileClass());
-  const TAGS = new Set(['a', 'bdi', 'body', 'button', 'caption', 'code', 'dd', 'details', 'div',
-    'dl', 'dt', 'figcaption', 'figure', 'footer', 'form', 'h1', 'h2', 'h3', 'h4', 'head',
-    'header', 'html', 'img', 'input', 'label', 'li', 'link', 'main', 'meta', 'nav', 'option',
-    'output', 'p', 'path', 'pre', 'rect', 'section', 'select', 'small', 'span', 'strong',
+  const hostile = pagesOf(hostileClass(), {readFiles: hostileFiles});
+  const TAGS = new Set(['a', 'article', 'b', 'bdi', 'body', 'button', 'code', 'dd', 'details',
+    'div', 'dl', 'dt', 'figcaption', 'figure', 'footer', 'form', 'h1', 'h2', 'h3', 'head',
+    'header', 'html', 'img', 'input', 'label', 'li', 'link', 'main', 'meta', 'nav', 'ol', 'option',
+    'output', 'p', 'path', 'pre', 'rect', 'section', 'select', 'span', 'strong',
     'style', 'summary', 'svg', 'table', 'tbody', 'td', 'text', 'tfoot', 'th', 'thead', 'title',
     'tr', 'ul']);
-  const ATTRIBUTES = new Set(['alt', 'aria-hidden', 'aria-label', 'aria-labelledby',
-    'aria-sort', 'autocomplete', 'charset', 'class', 'colspan', 'content', 'd', 'data-figure',
-    'data-find', 'data-group', 'data-points', 'data-states', 'height', 'hidden', 'href',
-    'http-equiv', 'id', 'lang', 'loading', 'name', 'open', 'preserveAspectRatio', 'rel', 'role',
-    'rx', 'scope', 'src', 'tabindex', 'title', 'translate', 'type', 'value', 'viewBox', 'width',
-    'x', 'y']);
+  const ATTRIBUTES = new Set(['alt', 'aria-current', 'aria-hidden', 'aria-label', 'aria-labelledby',
+    'autocomplete', 'charset', 'class', 'colspan', 'content', 'd', 'data-claim', 'data-figure',
+    'data-find', 'data-group', 'data-lab', 'data-points', 'data-recording', 'data-size',
+    'data-states', 'height', 'hidden', 'href', 'http-equiv', 'id', 'lang', 'name', 'open', 'rel',
+    'role', 'rx', 'scope', 'src', 'start', 'tabindex', 'translate', 'type', 'value', 'viewBox',
+    'width', 'x', 'y']);
+  const withoutOwnScripts = (page: string): string =>
+    OWN_SCRIPTS.reduce((rest, script) => rest.replace(`<script>${script}</script>`, ''), page);
 
   it('hold no element and no attribute that the templates do not', () => {
     for (const [name, page] of hostile) {
-      const markup = page.replace(/<style>.*?<\/style>/s, '')
-        .replace(`<script>${FILTER_SCRIPT}</script>`, '');
+      const markup = withoutOwnScripts(page).replace(/<style>.*?<\/style>/s, '');
       for (const [tag] of markup.matchAll(/<[^>]*>/g)) {
         if (tag === '<!doctype html>' || tag.startsWith('</')) continue;
         const [, element = '', rest = ''] = /^<([a-z0-9]+)((?:\s+[\w-]+(?:="[^"]*")?)*)\s*\/?>$/
@@ -273,7 +270,7 @@ describe('the pages of a hostile class', () => {
   });
 
   it('stay small, whatever megabytes they tell of', () => {
-    const total = [...hostile.values()].reduce((sum, page) => sum + page.length, 0);
+    const total = [...hostile.values()].map(withoutOwnScripts).join('').length;
     expect(total).to.be.lessThan(5_000_000);
     expect([...hostile.values()].join('')).to.include('(1000000 characters');
   });
@@ -281,9 +278,10 @@ describe('the pages of a hostile class', () => {
   it('lead to no place outside', () => {
     for (const page of hostile.values()) {
       for (const link of linksOf(page)) {
-        expect(link).to.match(/^(#[\w-]+|(\.\.\/)?(submissions\/|sorted\/)?[\w.+@=-]+\.html)$/);
+        expect(link)
+          .to.match(/^((\.\.\/)?(submissions\/|mistakes\/)?[\w.+@=-]+\.html)?(#[\w-]+)?$/);
       }
-      expect(allOf(page, /src="([^"]{0,30})/g).every(src => (
+      expect(allOf(withoutOwnScripts(page), /src="([^"]{0,30})/g).every(src => (
         src.startsWith('data:image/svg+xml;base64,')))).to.equal(true);
     }
   });

@@ -18,7 +18,8 @@ export function pagesOf(grades: readonly Grade[], more: Partial<ReportContext> =
 
 /** What a reader sees, without tags. */
 export function textOf(page: string): string {
-  return page.replace(/<style>.*?<\/style>/s, '').replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ')
+  return page.replace(/<(style|script)>.*?<\/\1>/gs, '').replace(/<\/?(?:span|bdi)\b[^>]*>/g, '')
+    .replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ')
     .replace(/&#39;/g, "'").replace(/&quot;/g, '"').replace(/&lt;/g, '<').replace(/&gt;/g, '>')
     .replace(/&amp;/g, '&');
 }
@@ -29,4 +30,9 @@ export function allOf(page: string, pattern: RegExp): readonly string[] {
 
 export function linksOf(page: string): readonly string[] {
   return allOf(page, /<a [^>]*href="([^"]*)"/g);
+}
+
+/** Returns one tab of a student's page, such as 'lab-4' or 'total'. */
+export function tabOf(page: string, id: string): string {
+  return new RegExp(`<section [^>]*id="${id}">.*?</section>`, 's').exec(page)?.[0] ?? '';
 }

@@ -6,8 +6,9 @@
 import type {
   Cause, Grade, LabGrade, Lateness, SandboxReport, ScenarioGrade,
 } from '../../../../../harness/instructor/points/grade';
+import {definedFields} from '../../../../../harness/host/json';
 import {roundPoints} from '../../../../../harness/instructor/points/grade';
-import {failurePicture} from '../../../../../harness/report/failure-picture';
+import {gradedCard, gradedPictures} from '../../../../../harness/instructor/reports/graded-cards';
 import {PLAIN} from '../../../../../harness/report/look';
 import {renderFailure} from '../../../../../harness/report/render-failure';
 import {
@@ -24,24 +25,27 @@ export interface Mistake {
   readonly scenarios: RegExp;
   readonly reason: string;
   readonly cause?: Cause;
+  /** A failure without one is like those of the first release, and has no card either. */
+  readonly rule?: string;
   readonly story?: () => ReturnType<typeof safetyStory>;
 }
 
 export const MISTAKES = {
   counts: {
     scenarios: /^(own-term-\d|figure-8-d|random-five)$/, story: safetyStory,
+    rule: 'counts-its-own-term',
     reason: 'State Machine Safety is broken: S1 and S5 applied different commands at log index 2.',
   },
   votes: {
-    scenarios: /^(one-vote-[13]|vote-and-crash)$/,
+    scenarios: /^(one-vote-[13]|vote-and-crash)$/, rule: 'one-vote',
     reason: 'Election Safety is broken: S3 voted for S1 and for S2 in term 4.',
   },
   resets: {
-    scenarios: /^timer-(4|6|10)$/,
+    scenarios: /^timer-(4|6|10)$/, rule: 'resets-its-election-timer',
     reason: 'S2 started its election timer afresh — a request of an earlier term may not delay it.',
   },
   floods: {
-    scenarios: /^(idle-cost|batched-cost)$/, story: costStory,
+    scenarios: /^(idle-cost|batched-cost)$/, story: costStory, rule: 'few-messages',
     reason: 'Too many RPCs: 412, at most 60 allowed for one second without commands.',
   },
   sameTimeout: {
@@ -58,6 +62,7 @@ export const MISTAKES = {
   },
   throws: {
     scenarios: /^(receiver|sender|hint|majority|one-vote|first)/, cause: 'fault',
+    rule: 'survives-every-input',
     reason: 'S2 threw RangeError in termAt(9): no entry at 9 — servers do not throw.',
   },
   loops: {
@@ -118,6 +123,14 @@ export function gradeFor({submission, name, labs: written, mistakes, more}: Stud
   };
 }
 
+export function changeFailures(
+  grade: Grade, change: (test: ScenarioGrade) => Partial<ScenarioGrade>,
+): Grade {
+  const changed = (test: ScenarioGrade): ScenarioGrade =>
+    (test.verdict === 'failed' ? {...test, ...change(test)} : test);
+  return {...grade, labs: grade.labs.map(lab => ({...lab, scenarios: lab.scenarios.map(changed)}))};
+}
+
 function scenarioGrade(
   lab: number, {name, part, section, group, title, points, seeds = 1, isHidden = false}:
   CourseScenario, {isWritten, mistake}: {isWritten: boolean; mistake: Mistake | undefined},
@@ -132,19 +145,19 @@ function scenarioGrade(
     return {...grade, verdict: 'not written', points: 0, seedsPassed: 0, reason};
   }
   if (mistake === undefined) return grade;
-  const {lines, picture} = renderOnce(mistake.story ?? safetyStory);
+  const {lines, picture, recording, card} = renderOnce(mistake.story ?? safetyStory);
   const text = [mistake.reason, ...lines.slice(1)].join('\n');
   return {
     ...grade, verdict: 'failed', points: 0, seedsPassed: seeds - Math.min(seeds, 3), seedFailed: 5,
     cause: mistake.cause ?? 'rule', reason: mistake.reason,
     ...isHidden ? {} : {token: `${lab}-${name}-s5-v0.1.0`}, text,
-    ...picture === null ? {} : {picture},
+    ...definedFields({picture}),
+    ...mistake.rule !== undefined && definedFields({rule: mistake.rule, recording, card}),
   };
 }
 
-interface RenderedStory {
+interface RenderedStory extends Pick<ScenarioGrade, 'picture' | 'recording' | 'card'> {
   readonly lines: readonly string[];
-  readonly picture: string | null;
 }
 
 const renderedByStory = new Map<Mistake['story'], RenderedStory>();
@@ -153,7 +166,9 @@ function renderOnce(story: NonNullable<Mistake['story']>): RenderedStory {
   let rendered = renderedByStory.get(story);
   if (rendered === undefined) {
     const result = story();
-    rendered = {picture: failurePicture(result), lines: renderFailure(result, PLAIN)};
+    rendered = {
+      ...gradedPictures(result), card: gradedCard(result), lines: renderFailure(result, PLAIN),
+    };
     renderedByStory.set(story, rendered);
   }
   return rendered;

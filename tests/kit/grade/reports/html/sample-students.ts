@@ -69,23 +69,42 @@ export function hostileClass(): readonly Grade[] {
     '..', '', '/', 'x'.repeat(300), 'nul\u0000byte', 'שלום', 'Ada\u0301', 'Adá', 'index', nasty,
     'Z\u0300\u0301\u0302\u0303\u0304\u0305\u0306\u0307\u0308algo', 'ada',
   ];
+  const card = {
+    why: {text: nasty, source: nasty}, cause: nasty, hint: nasty, snippet: nasty,
+    facts: [{who: nasty, what: nasty}],
+    places: [{name: nasty, file: 'skeleton/commit.ts', line: 1}],
+  };
   return names.map((submission, position): Grade => ({
     ...base, submission, student: {name: nasty, email: nasty, id: nasty},
     sandbox: {...SECURE, name: nasty, isSecure: position % 2 === 0}, kit: nasty, policy: nasty,
     digest: nasty, files: [nasty], passedOver: [nasty], typeErrors: [nasty, 'e'.repeat(1_000_000)],
     slips: [nasty], ...position === 3 ? {refused: nasty} : {},
     override: {points: 3, why: nasty},
+    adjustments: [{lab: 4, points: 1, reason: nasty}],
+    columns: [{name: 'own', title: nasty, points: 1, pointsMost: 2, reason: nasty}],
+    comments: [
+      {lab: 4, text: nasty}, {lab: 4, text: nasty, mistake: `4/${nasty}`},
+      {lab: 4, text: nasty, place: {file: 'commit.ts', line: 1}},
+      {lab: 4, text: nasty, place: {file: nasty, line: 1}},
+    ],
     labs: base.labs.map(lab => ({
-      ...lab, title: nasty, scenarios: lab.scenarios.map((scenario, n) => ({
+      ...lab, title: nasty, checksum: 'hostile', scenarios: lab.scenarios.map((scenario, n) => ({
         ...scenario, title: n === 1 ? 'long '.repeat(200_000) : nasty, section: nasty, group: nasty,
         ...scenario.verdict !== 'failed' ? {} : {
           reason: n % 2 === 0 ? nasty : 'r'.repeat(1_000_000),
           text: `${nasty}\n${'t'.repeat(1_000_000)}`,
           token: nasty, picture: PICTURES[n % PICTURES.length] ?? '',
+          rule: n % 3 === 0 ? nasty : `rule-${n % 3}`, recording: n % 2 === 0 ? nasty : 'AAAA',
+          card,
         },
       })),
     })),
   }));
+}
+
+export function hostileFiles(): ReadonlyMap<string, Buffer> {
+  const code = `// </li></ol>${SCRIPT}${RTL}\nconst x = '${SCRIPT}' + ${'('.repeat(5_000)};`;
+  return new Map(['commit.ts', `${SCRIPT}.ts`].map(name => [name, Buffer.from(code)]));
 }
 
 const PICTURES = [

@@ -13,6 +13,7 @@ import {htmlReport} from '../../../../../harness/instructor/reports/html/html-re
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';
 import {isThere, launch, skipWithoutBrowser, visit} from './browser';
 import type {Visit} from './browser';
+import {hostileFiles} from './sample-students';
 
 export const WIDE = {width: 1280, height: 900};
 
@@ -41,7 +42,8 @@ export class SharedBrowser {
   writeReport(
     subfolder: string, grades: readonly Grade[], patterns: readonly RegExp[],
   ): readonly string[] {
-    const context = {policy: DEFAULT_POLICY, kit: '0.1.0', tell: () => undefined};
+    const context =
+      {policy: DEFAULT_POLICY, kit: '0.1.0', tell: () => undefined, readFiles: hostileFiles};
     const pages = [...htmlReport.write(grades, context)];
     return patterns.map(pattern => {
       const page = pages.find(([name]) => pattern.test(name));

@@ -1,12 +1,17 @@
 /** The page that a student is given: what they may see, and a way to nobody else's. */
 import {expect} from 'chai';
 import {feedbackOf} from '../../../../../harness/instructor/reports/feedback';
-import {linksOf, pagesOf, textOf} from './made-pages';
-import {MISTAKES, gradeFor} from './sample-class';
+import {checksumOf} from '../../../../../harness/submission/checksum';
+import {allOf, linksOf, pagesOf, tabOf, textOf} from './made-pages';
+import {MISTAKES, changeFailures, gradeFor} from './sample-class';
 import {sampleClass} from './sample-students';
 
 const grades = sampleClass();
 const pages = pagesOf(grades);
+
+function openingTab(page: string): string {
+  return allOf(page, /<section class="tab opening" id="([\w-]+)"/g).join();
+}
 
 describe('the page of a student', () => {
   it('shows what the feedback holds and leads to nobody else', () => {
@@ -21,9 +26,8 @@ describe('the page of a student', () => {
 
   it('says in one sentence why one broken lab costs no other its points', () => {
     const text = textOf(pages.get('feedback/kristen-nygaard.html') ?? '');
-    expect(text).to.include('Graded with stand-ins for the labs before it, which was better:')
-      .and.include('With stand-ins: what failed there was run again with correct versions of ' +
-        'the earlier labs, so that a mistake in one lab costs points in that lab only;');
+    expect(text).to.include('A mistake in an earlier lab costs points only there.')
+      .and.not.match(/stand-in|digest/i);
   });
 
   it('begins with the worst problem, and with the function to fix', () => {
@@ -34,17 +38,18 @@ describe('the page of a student', () => {
     const pageOf = (labs: typeof grade.labs): string =>
       pagesOf([{...grade, labs}]).get('feedback/sly.html') ?? '';
     const page = pageOf(grade.labs);
-    const headings = [...page.matchAll(/<h2 id="lab-(\d+)"/g)].map(([, lab]) => Number(lab));
-    expect(headings).to.deep.equal([4, 5, 1, 2, 3, 6, 7]);
-    expect(textOf(page)).to.match(/Begin with lab 4\b[^:]*: State Machine Safety/);
+    expect(openingTab(page)).to.equal('lab-4');
+    expect(textOf(tabOf(page, 'lab-4'))).to.match(
+      /✕ The leader commits an entry .* State Machine Safety is broken/);
 
+    // The failure's own stack knows the line within that function.
     const named = pageOf(grade.labs.map(lab => lab.lab !== 4 ? lab
       : {...lab, fixFirst: {place, scenarios: failed}}));
-    expect(textOf(named)).to.include(`Fix first: ${place}`);
+    expect(textOf(named)).to.include('Fix first: advanceCommitIndex (commit.ts:61)');
 
     const unsure = pageOf(grade.labs.map(lab => lab.lab !== 4 ? lab
       : {...lab, fixFirst: {place, scenarios: failed, isUnsure: true}}));
-    expect(textOf(unsure)).to.include(`The most likely suspect: ${place}`)
+    expect(textOf(unsure)).to.include('The most likely suspect: advanceCommitIndex (commit.ts:61)')
       .and.not.include('Fix first');
   });
 
@@ -61,9 +66,10 @@ describe('the page of a student', () => {
       const fixFirst = {place: 'slip (skeleton/terms.ts:1)', scenarios: [test.name]};
       return {...lab, scenarios: [test], ...lab.lab === 3 ? {fixFirst} : {}};
     });
-    const text = textOf(pagesOf([{...grade, labs}]).get('feedback/sly.html') ?? '');
-    expect(text).to.match(/Begin with lab 5 ?, which can lose data[^:]*: Two leaders\./);
-    expect(text).to.not.include('Fix first');
+    const page = pagesOf([{...grade, labs}]).get('feedback/sly.html') ?? '';
+    expect(openingTab(page)).to.equal('lab-5');
+    expect(textOf(tabOf(page, 'lab-5'))).to.include('Two leaders. This can lose data.')
+      .and.not.include('Fix first');
   });
 
   it('compares no ways a lab was run where some of its tests are not shown', () => {
@@ -72,9 +78,7 @@ describe('the page of a student', () => {
       ...one, visibility: n === 0 ? 'hidden' as const : 'visible' as const,
     }))}));
     const text = textOf(pagesOf([{...grade, labs}]).get('feedback/sly.html') ?? '');
-    expect(text).to.match(/Lab 4 · .*? – not shown ✔ [\d.]+ Lab 5 · /)
-      .and.include('Graded with stand-ins for the labs before it, which was better.')
-      .and.not.include('against');
+    expect(text).to.include('and that run counts.').and.not.include('On the submitted versions');
   });
 
   it('keeps what is not revealed, and says what it is worth', () => {
@@ -88,7 +92,45 @@ describe('the page of a student', () => {
     expect(textOf(page)).to.include('What failed is not shown.')
       .and.include('Tests that are not shown here are worth 2.5 further points')
       .and.not.include('the secret').and.not.include('steps down when it returns')
-      .and.not.include('students see');
+      .and.not.include('Students see');
     expect(feedbackOf(told).pointsMost).to.equal(97.5);
+  });
+
+  it('opens on the newest submission, even if only an older one has failures', () => {
+    const grade = gradeFor({submission: 'sly', labs: 5, mistakes: [MISTAKES.nan]});
+    const labs = grade.labs.slice(0, 5)
+      .map(lab => ({...lab, checksum: lab.lab === 5 ? checksumOf(grade.digest) : 'older'}));
+    expect(openingTab(pagesOf([{...grade, labs}]).get('feedback/sly.html')!)).to.equal('lab-5');
+  });
+
+  it('shows of a hidden test no run, no calls and no further facts', () => {
+    const grade = gradeFor({submission: 'sly', labs: 4, mistakes: [MISTAKES.counts]});
+    const facts = [{who: 'S1', what: 'FACT'}];
+    const card = {facts, hint: 'A hint?', snippet: 'CALLS', places: []};
+    const made = pagesOf([changeFailures(grade, () => ({card, isHidden: true, reveal: 'full'}))]);
+    expect(made.get('report/submissions/sly.html')).to.include('data-recording');
+    expect(made.get('feedback/sly.html')).to.include('A hint?')
+      .and.not.match(/data-recording|FACT|CALLS|Run this in your copy/);
+    expect([...made.keys()].filter(name => name.endsWith('.run.html'))).to.deep.equal([]);
+  });
+
+  it('gives staff only commands that run the student\'s files', () => {
+    const grade = gradeFor({submission: 'sly', labs: 4, mistakes: [MISTAKES.counts]});
+    const told =
+      changeFailures(grade, ({token}) => ({text: token ? `npx flotilla replay ${token}` : ''}));
+    const course = {name: 'Raft', findMatters: () => [], readFiles: () => undefined};
+    const page = pagesOf([told], {course}).get('report/submissions/sly.html')!;
+    expect([...new Set(allOf(page, /npx flotilla ([\w ]*?) 4-/g))])
+      .to.deep.equal(['course replay sly']);
+  });
+
+  it('explains the safety cap without the id of a rule', () => {
+    const grade = gradeFor({submission: 'sly', labs: 1, mistakes: []});
+    const capped = {capped: {points: 7.5, atMost: 5.6}, safetyBroken: ['only-a-conflict-cuts']};
+    const labs = [{...grade.labs[0]!, ...capped, points: 5.6}];
+    expect(textOf(pagesOf([{...grade, labs}]).get('feedback/sly.html')!))
+      .to.include('this lab earns at most 5.6 points. The tests alone would give 7.5.')
+      .and.include('passed 7.5 The limit for code that can lose data −1.9 Lab 1 5.6 of 8')
+      .and.not.include('only-a-conflict-cuts');
   });
 });

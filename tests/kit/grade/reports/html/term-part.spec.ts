@@ -53,17 +53,20 @@ describe('a file that cannot be loaded', () => {
   const finn = madeGrade('finn', {labs: [madeLab(1), stopped(3), stopped(4)]});
   const pages = pagesOf([finn, madeGrade('ada')]);
 
-  it('is one failure on the page of its submission', () => {
+  it('is one problem on the page of its submission', () => {
     const page = pages.get('report/submissions/finn.html') ?? '';
-    expect(allOf(page, /<details class="(failure)"/g)).to.have.length(1);
-    expect(textOf(page)).to.include('skeleton/terms.ts:37: Parameter declaration expected keeps ' +
-      '212 scenarios from running. It is one mistake.').and.include('○ 106 not run');
-    expect(textOf(page)).to.not.match(/\d+ failed/);
+    expect(allOf(page, /<details class="(card)"/g), 'one for each lab').to.have.length(2);
+    expect(textOf(page)).to.include('skeleton/terms.ts:37: Parameter declaration expected. No ' +
+      'test that needs this file could run.').and.include('○ 106 could not run');
+    expect(page).to.not.include('aria-label="failed"');
   });
 
-  it('breaks no claim on the page of the class', () => {
+  it('must be settled before the upload, and is no lesson for the class', () => {
     const text = textOf(pages.get('report/index.html') ?? '');
-    expect(text).to.include('No mistake was found.');
-    expect(text).to.include('lab 3: S1 cannot load skeleton/terms.ts:37');
+    expect(text).to.include('1 submission does not compile finn , labs 3, 4: terms.ts:37: Param')
+      .and.not.include('Show in class');
+    expect(textOf(pages.get('report/lab-1.html') ?? ''))
+      .to.include('Nothing needs a look in this lab. 1 matter in other labs')
+      .and.not.include('terms.ts');
   });
 });

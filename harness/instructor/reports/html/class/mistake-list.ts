@@ -1,0 +1,94 @@
+/**
+ * The few mistakes that explain a class's failures. Each leads to its code and to a run for class.
+ *
+ * Read next: ../../mistakes.ts, which ranks them; mistake-page.ts; run-page.ts.
+ */
+import {countStudents} from '../../lab-states';
+import {isNotCompiling} from '../../mistakes';
+import type {ClassMistake} from '../../mistakes';
+import type {ClassView} from '../class-view';
+import {fileNamesOf} from '../file-names';
+import type {Content} from '../markup';
+import {NOTHING, brief, countOf, html, joined, pointsText} from '../markup';
+import type {ClassScope} from './class-page';
+import {listPublicCases} from './run-page';
+
+const MISTAKES_SHOWN = 4;
+/** A larger cost is rounded to whole points. */
+const EXACT_COST_MAX = 10;
+
+/** Returns the mistakes of the first screen, the most common first. */
+export function leadingMistakes({mistakes}: ClassScope): readonly ClassMistake[] {
+  return mistakes.filter(mistake => !isNotCompiling(mistake)).slice(0, MISTAKES_SHOWN)
+    .sort(moreCommonFirst);
+}
+
+export function mistakeList(view: ClassView, scope: ClassScope): Content {
+  const {mistakes} = scope;
+  const shown = leadingMistakes(scope);
+  const others = mistakes.filter(mistake => !shown.includes(mistake)).sort(moreCommonFirst);
+  const rows = (some: readonly ClassMistake[]): Content => (some.length === 0 ? NOTHING
+    : html`<ul class="mistakes">${some.map(mistake => mistakeRow(mistake, view, scope))}</ul>`);
+  const otherCount = countStudents([...new Set(others.flatMap(({grades}) => grades))]);
+  const kind = countOf(others.length, shown.length === 0 ? 'problem' : 'other problem');
+  const folded = others.length === 0 ? NOTHING : html`<details class="others"><summary><b
+class="tally">${otherCount}</b> <span>${otherCount === 1 ? 'has' : 'have'} ${
+  others.length === 1 ? '' : 'one of '}${kind}</span></summary>${rows(others)}</details>`;
+  return html`<section aria-labelledby="claims"><h2 id="claims">What went wrong</h2>
+${mistakes.length === 0 ? html`<p>No mistake was found.</p>` : [rows(shown), folded]}</section>`;
+}
+
+/** Returns the path of a mistake's page below the report's folder. */
+export function mistakeFile({id}: Pick<ClassMistake, 'id'>, kind: 'code' | 'run'): string {
+  // A course's own tests may name their rules with any characters.
+  const [name] = fileNamesOf([id.replaceAll('/', '=')]);
+  return `mistakes/${name}.${kind}.html`;
+}
+
+/** Returns the staff's comment on a mistake, if they have written one. */
+export function findComment({id, grades}: ClassMistake): string | undefined {
+  return grades[0]?.comments?.find(({mistake}) => mistake === id)?.text;
+}
+
+function moreCommonFirst(first: ClassMistake, second: ClassMistake): number {
+  return countStudents(second.grades) - countStudents(first.grades);
+}
+
+function mistakeRow(mistake: ClassMistake, view: ClassView, scope: ClassScope): Content {
+  const count = countStudents(mistake.grades);
+  const suspect = findCommonSuspect(mistake);
+  const facts: Content[] = [];
+  if (scope.lab === undefined) facts.push(`Lab ${mistake.lab}`);
+  if (mistake.harm === 'data') facts.push(html`<span class="failed">Can lose data</span>`);
+  if (suspect !== undefined) facts.push(html`<span translate="no">${brief(suspect, 60)}</span>`);
+  const cost = pointsText(mistake.cost > EXACT_COST_MAX ? Math.round(mistake.cost) : mistake.cost);
+  facts.push(`cost ${cost} ${cost === '1' ? 'point' : 'points'}`);
+  if (view.courseName !== undefined) {
+    const reach = count === 1 ? 'has your comment' : `your comment reaches all ${count}`;
+    facts.push(findComment(mistake) === undefined ? 'no comment yet' : reach);
+  }
+  return html`<li><b class="tally">${count}</b> <div><b>${brief(mistake.title, 200)}</b>
+<div class="quiet small">${joined(facts, ' · ')}</div></div>
+${view.progress === undefined ? buttons(mistake) : NOTHING}</li>\n`;
+}
+
+function buttons(mistake: ClassMistake): Content {
+  const run = listPublicCases(mistake).length === 0 ? NOTHING
+    : html`<a class="button" href="${mistakeFile(mistake, 'run')}">Show in class</a>`;
+  return html`<div class="row"><a class="button" href="${mistakeFile(mistake, 'code')}"
+>Their code</a> ${run}</div>`;
+}
+
+/** A function is named if the grader suspects it in most of the cases where it suspects any. */
+function findCommonSuspect({cases}: ClassMistake): string | undefined {
+  const countsByName = new Map<string, number>();
+  let suspectCount = 0;
+  for (const {lab: {fixFirst}, failures} of cases) {
+    if (fixFirst === undefined) continue;
+    if (!failures.some(({name}) => fixFirst.scenarios.includes(name))) continue;
+    const name = fixFirst.place.split(' (')[0]!;
+    countsByName.set(name, (countsByName.get(name) ?? 0) + 1);
+    suspectCount++;
+  }
+  return [...countsByName].find(([, count]) => 2 * count > suspectCount)?.[0];
+}

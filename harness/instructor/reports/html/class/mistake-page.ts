@@ -1,0 +1,104 @@
+/**
+ * One mistake of a class, with the code of everybody who made it.
+ *
+ * Promises: everybody is named. Students with the same lines share one excerpt. The page has no
+ * points, so a change of points does not outdate it.
+ * Read next: mistake-list.ts; ../code/submitted-code.ts.
+ */
+import {groupedBy} from '../../../../system/grouped-by';
+import {countStudents} from '../../lab-states';
+import type {ClassMistake, MadeMistake} from '../../mistakes';
+import {CLAIM_LENGTH_MAX} from '../../remarks';
+import {linkTo} from '../class-view';
+import type {ClassView} from '../class-view';
+import {CODE_STYLE} from '../code/code-style';
+import {findSuspects, hidesCode} from '../code/submitted-code';
+import type {SubmittedCode} from '../code/submitted-code';
+import type {Content} from '../markup';
+import {NOTHING, brief, countOf, html, joined} from '../markup';
+import {page} from '../page';
+import {prose, staffNote} from '../prose';
+import {classHeader} from './class-page';
+import {CLASS_STYLE} from './class-style';
+import {findComment, mistakeFile} from './mistake-list';
+import {listPublicCases} from './run-page';
+
+/** Each excerpt costs a parse, so further students are only named. */
+const EXCERPTS_MAX = 150;
+
+export interface MistakeSetting {
+  readonly view: ClassView;
+  readonly code: SubmittedCode;
+  /** Returns the same case with the long texts of its failures. */
+  withTexts(made: MadeMistake): MadeMistake;
+}
+
+interface Excerpt {
+  /** Excerpts with the same key are shown once. */
+  readonly key: string;
+  readonly content: Content;
+}
+
+export function mistakePage(mistake: ClassMistake, setting: MistakeSetting): string {
+  const {view} = setting;
+  const {title, lab, cases, grades, harm} = mistake;
+  const entriesByGrade = new Map(view.entries.map(entry => [entry.grade, entry]));
+  const excerpts = cases.map((made, position) => ({
+    entry: entriesByGrade.get(made.grade)!,
+    ...position < EXCERPTS_MAX ? findExcerpt(made, setting) : note('Their pages have the code.'),
+  }));
+  const groups = [...groupedBy(excerpts, ({key}) => key).values()]
+    .sort((a, b) => b.length - a.length);
+  const articles = groups.map(group => html`<article class="excerpt"><p>${
+    joined(group.map(({entry}) => linkTo(entry, {up: '../', lab})), ', ')}</p>
+${group[0]!.content}</article>\n`);
+  const example = cases[0]!.failures[0]!;
+  return page({
+    kit: view.kit, ...classHeader(view, {up: '../'}),
+    title: brief(title, 200),
+    style: CLASS_STYLE + CODE_STYLE,
+    controls: listPublicCases(mistake).length === 0 ? NOTHING
+      : html`<a class="button" href="../${mistakeFile(mistake, 'run')}">Show in class</a>`,
+    main: html`<h1>${brief(title, 200)}</h1>
+<p class="lead">${countOf(countStudents(grades), 'student')} made this mistake in lab ${lab}.${
+  harm === 'data' ? html` <span class="failed">It can lose data.</span>` : NOTHING}</p>
+<p>For example: ${prose(brief(example.reason ?? example.title, CLAIM_LENGTH_MAX))}</p>
+${commentPart(mistake, view)}<div class="excerpts">${articles}</div>`,
+  });
+}
+
+function commentPart(mistake: ClassMistake, {courseName}: ClassView): Content {
+  const comment = findComment(mistake);
+  if (comment !== undefined) return staffNote('Your comment', comment);
+  if (courseName === undefined) return NOTHING;
+  return html`<p class="quiet">To answer all of them at once, run
+<code>npx flotilla course sheet ${mistake.lab}</code>, and write a comment in the row
+<code>${brief(mistake.id, 200)}</code>.</p>`;
+}
+
+function findExcerpt(made: MadeMistake, {code, withTexts}: MistakeSetting): Excerpt {
+  if (hidesCode(made.grade)) return note('The code is not shown while names are hidden.');
+  const labCode = code.ofLab(made.grade, made.lab);
+  if (labCode === undefined) return note('The results do not have these files.');
+  const {places: [suspect], isSure} = findSuspects(made.lab, withTexts(made).failures);
+  const file = suspect && labCode.open(suspect.file);
+  if (suspect === undefined || file?.hasLine(suspect.line) !== true) {
+    return note('The grader suspects no single function. Their pages have all the code.');
+  }
+  const range = file.surroundings(suspect.line);
+  // The whole excerpt is the suspect, unless the failure names one line of it.
+  const marks = {
+    idPrefix: '', linked: new Set<number>(),
+    suspect: suspect.line === range.first ? undefined : suspect.line,
+  };
+  const remark = isSure ? NOTHING : html` <span class="quiet">the most likely suspect</span>`;
+  return {
+    key: `${file.name}\n${file.textOfRange(range)}`,
+    content: html`<p class="small"><b translate="no">${brief(file.name, 200)}</b>${remark}</p>${
+      file.excerpt(range, marks)}`,
+  };
+}
+
+function note(text: string): Excerpt {
+  return {key: text, content: html`<p class="quiet small">${text}</p>`};
+}

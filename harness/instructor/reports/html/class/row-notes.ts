@@ -1,0 +1,109 @@
+/**
+ * The words in a row of the class's table.
+ *
+ * Promises: the page of one lab tells only of that lab, and of the submission as a whole.
+ * Read next: class-table.ts.
+ */
+import {gradedExtras} from '../../../points/extras';
+import type {Grade, LabGrade} from '../../../points/grade';
+import {freeTime} from '../../../points/lateness';
+import {labState} from '../../lab-states';
+import {isNotCompiling} from '../../mistakes';
+import type {MadeMistake} from '../../mistakes';
+import {submissionsInWords} from '../class-view';
+import type {Entry} from '../class-view';
+import {FLAG_WORDS, flagTitle} from '../flags';
+import type {Flag} from '../flags';
+import type {Content} from '../markup';
+import {NOTHING, brief, countOf, html, pointsText, signedText} from '../markup';
+import {sectionsOf} from './class-filters';
+
+interface NoteScope {
+  /** The default is all labs. */
+  readonly lab: number | undefined;
+  readonly first: MadeMistake | undefined;
+}
+
+export function rowNotes(entry: Entry, {lab, first}: NoteScope): Content {
+  const {grade} = entry;
+  const isMeant = (part: {readonly lab: number}): boolean => lab === undefined || part.lab === lab;
+  const prefix = (number: number): string => (lab === undefined ? `Lab ${number}: ` : '');
+  const labs = grade.labs.filter(isMeant);
+  const lines: Content[] = flagsInLab(entry, lab).map(flag =>
+    html`<b>${FLAG_WORDS[flag.kind].mark} ${flagTitle(flag)}:</b> ${brief(flag.text, 90)}`);
+  if (first !== undefined && !isNotCompiling(first)) {
+    lines.push(prefix(first.lab.lab) + brief(first.title, 120));
+  }
+  const asides: Content[] = [
+    ...unwritten(labs).map(([number, words]) => prefix(number) + words),
+    ...grade.held === undefined ? [] : [`held back: ${brief(grade.held, 90)}`],
+    ...grade.override === undefined ? [] : ['overridden by the instructor'],
+    ...(grade.adjustments ?? []).filter(isMeant).map(({lab: number, points, reason}) =>
+      `${prefix(number)}${signedText(points)} by hand (${brief(reason, 60)})`),
+    ...labs.filter(({handIns = []}) => new Set(handIns.map(({points}) => points)).size > 1)
+      .map(graded => html`${prefix(graded.lab)}submitted again, ${submissionsInWords(graded)}`),
+    ...lab === undefined ? notesOnTerm(grade) : [],
+  ];
+  return [
+    lines.map(line => html`<div>${line}</div>`),
+    asides.map(line => html`<div class="quiet small">${line}</div>`),
+  ];
+}
+
+export function flagsInLab({flags}: Entry, lab: number | undefined): readonly Flag[] {
+  return flags.filter(({labs}) => lab === undefined || labs === undefined || labs.includes(lab));
+}
+
+/** The name has the id already, if the submission is called by it. */
+export function whoInWords(grade: Grade): Content {
+  const {id = ''} = grade.student ?? {};
+  const words = [id, ...sectionsOf(grade)].filter(word => word !== '' && word !== grade.submission);
+  return words.length === 0 ? NOTHING
+    : html` <span class="quiet small">${words.map(word => brief(word, 40)).join(' · ')}</span>`;
+}
+
+export function timeliness(grade: Grade, lab: number): string {
+  const state = labState(grade, lab);
+  if (state !== 'graded') return state === 'handed in nothing' ? 'nothing' : state;
+  const late = grade.late.find(lateness => lateness.lab === lab);
+  if (late === undefined) return 'not late';
+  if (late.isTimeUnknown === true) return 'late, time unknown';
+  return `${late.hours ? countOf(late.hours.late, 'hour') : countOf(late.daysLate, 'day')} late`;
+}
+
+function notesOnTerm(grade: Grade): readonly string[] {
+  const notes: string[] = [];
+  const lateLoss = grade.late.reduce((sum, {points}) => sum + points, 0);
+  const {unit, used, left} = freeTime(grade);
+  if (grade.handedInNothing === true) notes.push('nothing was handed in');
+  for (const {lab, safetyBroken} of grade.labs) {
+    if (safetyBroken !== undefined) notes.push(`Lab ${lab} can lose data`);
+  }
+  if (lateLoss > 0) notes.push(`late: −${pointsText(lateLoss)}`);
+  const rest = left === undefined ? '' : `, ${left} left`;
+  if (used > 0) notes.push(`${countOf(used, unit)} used${rest}`);
+  if (grade.typePenalty > 0) notes.push(`type errors: −${pointsText(grade.typePenalty)}`);
+  for (const {kind, answers, result} of gradedExtras(grade)) {
+    if (answers === undefined) notes.push(`${kind}: ${result}`);
+  }
+  if (grade.release !== undefined) notes.push(`release ${grade.release}`);
+  return notes;
+}
+
+/** Only the first lab of either kind is told, because later ones mostly lack more. */
+function unwritten(labs: readonly LabGrade[]): readonly (readonly [number, string])[] {
+  const lacking = labs.map(({lab, scenarios}) => ({
+    lab,
+    testCount: scenarios.length,
+    waitingCount: scenarios.filter(({verdict}) => verdict === 'not written').length,
+  })).filter(({waitingCount}) => waitingCount > 0);
+  const begun = lacking.find(({testCount, waitingCount}) => waitingCount < testCount);
+  const notBegun = lacking.find(({testCount, waitingCount}) => waitingCount === testCount);
+  const notes: (readonly [number, string])[] = [];
+  if (begun !== undefined) {
+    const waiting = countOf(begun.waitingCount, 'test needs', 'tests need');
+    notes.push([begun.lab, `${waiting} code that is not written`]);
+  }
+  if (notBegun !== undefined) notes.push([notBegun.lab, 'not begun']);
+  return notes;
+}

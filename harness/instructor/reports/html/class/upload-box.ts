@@ -1,0 +1,82 @@
+/**
+ * Lists what staff must settle before they upload, a short line each. A line unfolds to its names.
+ *
+ * Promises: the page of all labs has everything that `course status` lists under "Needs a look".
+ * The page of one lab counts what concerns only other labs.
+ * Read next: ../flags.ts; commands/course-matters.ts.
+ */
+import {groupedBy} from '../../../../system/grouped-by';
+import type {Matter} from '../../formats/report-maker';
+import {linkTo} from '../class-view';
+import type {ClassView} from '../class-view';
+import type {FlagKind} from '../flags';
+import type {Content} from '../markup';
+import {NOTHING, brief, countOf, html, joined} from '../markup';
+import type {ClassScope} from './class-page';
+
+const NAMED_MAX = 200;
+const HEADLINE_LENGTH_MAX = 80;
+
+/** Each pair is what one submission does, and what several do. */
+const PREDICATES: Readonly<Record<FlagKind, readonly [string, string]>> = {
+  refused: ['was refused', 'were refused'],
+  compile: ['does not compile', 'do not compile'],
+  files: ['leaves unclear which file counts', 'leave unclear which file counts'],
+  grader: ['met an error of the grader', 'met an error of the grader'],
+  unconfirmed: ['passed, but was not confirmed', 'passed, but were not confirmed'],
+  pasted: ['has code pasted from the kit', 'have code pasted from the kit'],
+  sandbox: ['ran in a weak sandbox', 'ran in a weak sandbox'],
+};
+
+export function uploadBox(view: ClassView, {lab}: ClassScope): Content {
+  const concernsPage = ({labs}: Pick<Matter, 'labs'>): boolean =>
+    lab === undefined || labs === undefined || labs.includes(lab);
+  const flagged = view.entries.flatMap(entry => entry.flags.map(flag => ({...flag, entry})));
+  const flagsByKind = groupedBy(flagged.filter(concernsPage), ({kind}) => kind);
+  const flagItems = Object.entries(PREDICATES).flatMap(([kind, [singular, plural]]) => {
+    const flags = flagsByKind.get(kind as FlagKind) ?? [];
+    const count = new Set(flags.map(({entry}) => entry)).size;
+    const lines = flags.map(({entry, place, text}) =>
+      html`${linkTo(entry, {lab})}${place === undefined ? '' : `, ${place}`}: ${brief(text, 240)}`);
+    const headline = `${countOf(count, 'submission')} ${count === 1 ? singular : plural}`;
+    return count === 0 ? [] : [item(headline, namedLines(lines))];
+  });
+  const items = [
+    ...flagItems,
+    ...view.common.map(({text}) => item('All submissions ran in a weak sandbox',
+      html`<p>In each case ${text}. A hostile one could have meddled with its score.</p>`)),
+    ...view.matters.filter(concernsPage).map(matter => matterItem(matter, view, lab)),
+  ];
+  const elsewhere = [...flagged, ...view.matters].filter(thing => !concernsPage(thing)).length;
+  const more = elsewhere === 0 || view.progress !== undefined ? NOTHING
+    : html`<p><a href="all.html">${countOf(elsewhere, 'matter')} in other labs</a></p>`;
+  const nothing = html`<p><span class="passed" aria-hidden="true">✓</span> Nothing needs a look${
+    elsewhere === 0 ? '' : ' in this lab'}.</p>`;
+  return html`<section class="box ${items.length === 0 ? 'settled' : 'open'}" aria-labelledby="look"
+><h2 id="look">Before you upload</h2>${items.length === 0 ? nothing : items}${more}</section>`;
+}
+
+function matterItem(matter: Matter, {entries}: ClassView, lab: number | undefined): Content {
+  const {text, headline = text, submissions = [], page} = matter;
+  const entriesByName = new Map(entries.map(entry => [entry.grade.submission, entry]));
+  const link = (name: string): Content => {
+    const entry = entriesByName.get(name);
+    return entry === undefined ? brief(name, 80) : linkTo(entry, {lab: lab ?? matter.labs?.[0]});
+  };
+  const lines = submissions.map(names => joined(names.map(link), ' and '));
+  return item(brief(headline, HEADLINE_LENGTH_MAX), [
+    html`<p>${brief(text, 1000)}</p>`,
+    page === undefined ? NOTHING : html`<p><a href="${page}">See them side by side</a></p>`,
+    namedLines(lines),
+  ]);
+}
+
+function namedLines(lines: readonly Content[]): Content {
+  if (lines.length === 0) return NOTHING;
+  const more = lines.length > NAMED_MAX ? html`<li>and ${lines.length - NAMED_MAX} more</li>` : '';
+  return html`<ul>${lines.slice(0, NAMED_MAX).map(line => html`<li>${line}</li>\n`)}${more}</ul>`;
+}
+
+function item(headline: string, details: Content): Content {
+  return html`<details><summary>${headline}</summary>${details}</details>\n`;
+}

@@ -1,0 +1,74 @@
+/**
+ * Splits a file into coloured lines, and finds its functions, with the parser of the site's editor.
+ *
+ * Promises: the lines have the file's text, whatever it is. A file in another language, or one that
+ * the parser gives up on, has no colours and no functions.
+ * Read next: code-file.ts.
+ */
+import type {Tree} from '@lezer/common';
+import type {Content} from '../markup';
+import {html} from '../markup';
+
+/** Both ends are line numbers, counted from 1, and belong to the range. */
+export interface LineRange {
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface ColouredCode {
+  readonly lines: readonly Content[];
+  /** Functions within functions are left out. */
+  readonly functions: readonly LineRange[];
+}
+
+const FUNCTION_TYPES =
+  new Set(['FunctionDeclaration', 'MethodDeclaration', 'ArrowFunction', 'FunctionExpression']);
+/** The site's style colours only these classes, and the others would double a page's size. */
+const COLOURED_CLASS = /\btok-(?:comment|keyword|string|number|bool|typeName|className)/;
+
+export function colourCode(name: string, text: string): ColouredCode {
+  const plain = {lines: text.split('\n'), functions: []};
+  if (!/\.[cm]?[jt]s$/.test(name)) return plain;
+  // Many commands write no code, so they do not load the parser.
+  const {typescriptLanguage} =
+    require('@codemirror/lang-javascript') as typeof import('@codemirror/lang-javascript');
+  try {
+    const tree = typescriptLanguage.parser.parse(text);
+    return {lines: colourLines(text, tree), functions: findFunctions(text, tree)};
+  } catch (error) {
+    // Brackets that are nested thousands deep overflow the stack.
+    if (error instanceof RangeError) return plain;
+    throw error;
+  }
+}
+
+function colourLines(text: string, tree: Tree): readonly Content[] {
+  const {classHighlighter, highlightCode} =
+    require('@lezer/highlight') as typeof import('@lezer/highlight');
+  const lines: Content[][] = [[]];
+  const addPiece = (piece: string, classes: string): void => {
+    const [look] = COLOURED_CLASS.exec(classes) ?? [];
+    lines.at(-1)!.push(look === undefined ? piece : html`<span class="${look}">${piece}</span>`);
+  };
+  highlightCode(text, tree, classHighlighter, addPiece, () => lines.push([]));
+  return lines.map(pieces => html`${pieces}`);
+}
+
+function findFunctions(text: string, tree: Tree): readonly LineRange[] {
+  const lineEnds = Array.from(text.matchAll(/\n/g), ({index}) => index);
+  let linesPassed = 0;
+  // The functions come in the order of the text, so the count only moves forward.
+  const lineAt = (position: number): number => {
+    while ((lineEnds[linesPassed] ?? Infinity) < position) linesPassed++;
+    return linesPassed + 1;
+  };
+  const functions: LineRange[] = [];
+  tree.iterate({
+    enter({name, from, to}) {
+      if (!FUNCTION_TYPES.has(name)) return true;
+      functions.push({first: lineAt(from), last: lineAt(to)});
+      return false;
+    },
+  });
+  return functions;
+}

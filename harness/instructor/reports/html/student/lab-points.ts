@@ -1,0 +1,79 @@
+/**
+ * Says in plain words how a lab's tests became its points.
+ *
+ * Promises: the rows of the arithmetic add up to the points in the heading, except that no lab goes
+ * below 0. Whatever else than a test has moved the points is also told outside the fold.
+ * Read next: total-tab.ts, which adds up the labs.
+ */
+import {settledPoints} from '../../../points/grade';
+import type {Grade, LabGrade, Lateness} from '../../../points/grade';
+import {datesInWords, daysInWords} from '../../../points/lateness';
+import {submissionsInWords} from '../class-view';
+import type {Content} from '../markup';
+import {NOTHING, brief, countOf, html, pointsText, signedText} from '../markup';
+import {folded} from '../page';
+import {staffNote} from '../prose';
+
+export function notesOnPoints(grade: Grade, lab: LabGrade): Content {
+  const late = findLateness(grade, lab);
+  const sentences = capSentences(lab);
+  if (late !== undefined && late.points > 0) sentences.push(latenessInWords(late));
+  return [
+    sentences.map(sentence => html`<p class="quiet">${sentence}</p>`),
+    adjustmentsOf(grade, lab).map(({points, reason}) =>
+      staffNote(`${signedText(points)} from your instructor`, reason)),
+  ];
+}
+
+export function labArithmetic(grade: Grade, lab: LabGrade): Content {
+  const {capped, scenarios, points, pointsMost} = lab;
+  const late = findLateness(grade, lab);
+  const passedCount = scenarios.filter(({verdict}) => verdict === 'passed').length;
+  const rows = [sumRow(`${passedCount} of ${countOf(scenarios.length, 'test')} passed`,
+    pointsText(capped?.points ?? points))];
+  if (capped !== undefined) {
+    rows.push(sumRow('The limit for code that can lose data', signedText(points - capped.points)));
+  }
+  if (late !== undefined) rows.push(sumRow(latenessInWords(late), signedText(-late.points)));
+  for (const adjustment of adjustmentsOf(grade, lab)) {
+    rows.push(sumRow('From your instructor', signedText(adjustment.points)));
+  }
+  const settled = settledPoints(grade, lab.lab) ?? points;
+  const result = `${pointsText(settled)} of ${pointsText(pointsMost)}`;
+  const again = lab.handIns === undefined ? NOTHING
+    : html`<p>This lab was submitted more than once, and earned ${submissionsInWords(lab)}.</p>`;
+  return folded('How these points were calculated', html`<table class="sums"><tbody>${rows}</tbody>
+<tfoot>${sumRow(`Lab ${lab.lab}`, result)}</tfoot></table>${earlierLabsInWords(lab)}${again}`);
+}
+
+export function sumRow(name: Content, points: string): Content {
+  return html`<tr><th scope="row">${name}</th><td class="number">${points}</td></tr>`;
+}
+
+function findLateness({late}: Grade, {lab}: LabGrade): Lateness | undefined {
+  return late.find(lateness => lateness.lab === lab);
+}
+
+function adjustmentsOf({adjustments = []}: Grade, {lab}: LabGrade): typeof adjustments {
+  return adjustments.filter(adjustment => adjustment.lab === lab);
+}
+
+function latenessInWords(late: Lateness): string {
+  return `${daysInWords(late)} (${brief(datesInWords(late), 160)}).`;
+}
+
+function capSentences({lab, capped}: LabGrade): string[] {
+  if (capped === undefined) return [];
+  return (capped.parts ?? [{...capped, part: ''}]).map(({part, points, atMost}) =>
+    `The code can lose data, so ${part === '' ? 'this lab' : `part ${lab}${part}`} earns at most ` +
+    `${pointsText(atMost)} points. The tests alone would give ${pointsText(points)}.`);
+}
+
+function earlierLabsInWords({counted, ownPoints, standInPoints}: LabGrade): Content {
+  if (counted === 'own') return NOTHING;
+  // Feedback on a part of the tests knows only the run that counts.
+  const comparison = standInPoints === null ? ''
+    : ` On the submitted versions, the tests gave ${pointsText(ownPoints)}.`;
+  return html`<p>A mistake in an earlier lab costs points only there. So the failed tests ran again
+on correct versions of the earlier labs, and that run counts.${comparison}</p>`;
+}

@@ -1,0 +1,95 @@
+/**
+ * One lab of a student: the points, the comments and a card for each problem, beside the code.
+ *
+ * Promises: every comment on the lab is shown once. It is at its line or on its mistake's card if
+ * the page has that, and otherwise below the heading.
+ * Read next: problem-card.ts; code-pane.ts; test-list.ts; lab-points.ts.
+ */
+import {groupedBy} from '../../../../system/grouped-by';
+import {settledPoints} from '../../../points/grade';
+import type {Grade, LabGrade, StaffComment} from '../../../points/grade';
+import {findMistakes} from '../../mistakes';
+import type {OwnMistake} from '../../mistakes';
+import {nameOf} from '../class-view';
+import {hidesCode} from '../code/submitted-code';
+import type {LabCode} from '../code/submitted-code';
+import type {Content} from '../markup';
+import {NOTHING, brief, countOf, html, joined, pointsText} from '../markup';
+import {staffNote} from '../prose';
+import {CodePane} from './code-pane';
+import {labArithmetic, notesOnPoints} from './lab-points';
+import {problemCard} from './problem-card';
+import type {Reader} from './reader';
+import {testList} from './test-list';
+
+interface LabSetting {
+  readonly reader: Reader;
+  readonly code: LabCode | undefined;
+}
+
+export function labTab(grade: Grade, lab: LabGrade, {reader, code}: LabSetting): Content {
+  const pane = new CodePane(lab.lab, code);
+  const mistakes = findMistakes(lab);
+  const comments = (grade.comments ?? []).filter(comment => comment.lab === lab.lab);
+  const cards = mistakes.map((mistake, position) => problemCard(mistake, {
+    lab, reader, pane,
+    isFirst: position === 0,
+    comments: comments.filter(comment => comment.mistake === mistake.id),
+  }));
+  const ofStudent = comments.filter(comment => !mistakes.some(({id}) => id === comment.mistake));
+  const points = settledPoints(grade, lab.lab) ?? lab.points;
+  const isHidden = reader.isStaff && hidesCode(grade);
+  // The pane comes last, because the other parts mark its lines.
+  return html`<div class="story">
+<p class="over">Lab ${lab.lab} · ${brief(lab.title, 80)}</p>
+<h2><bdi translate="no">${nameOf(grade)}</bdi>: <span class="count">${pointsText(points)} of ${
+  pointsText(lab.pointsMost)}</span></h2>
+<p class="lead">${summarise(lab, mistakes)} ${columnsInWords(grade)}</p>
+${notesOnPoints(grade, lab)}${staffComments(ofStudent, pane)}${cards}${unwrittenCard(lab, pane)}
+${testList(lab, {reader, pane})}${labArithmetic(grade, lab)}
+${isHidden ? html`<p class="quiet">The code is not shown while names are hidden.</p>` : NOTHING}
+</div>${pane.write()}`;
+}
+
+function summarise({scenarios}: LabGrade, mistakes: readonly OwnMistake[]): string {
+  const tests = countOf(scenarios.length, 'test');
+  const failedCount = mistakes.reduce((sum, {failures}) => sum + failures.length, 0);
+  const passedCount = scenarios.filter(({verdict}) => verdict === 'passed').length;
+  if (scenarios.length === 0) return 'The tests of this lab are not shown.';
+  if (passedCount === scenarios.length) return 'Every test passes.';
+  if (mistakes.length === 0) return `The code passes ${passedCount} of ${tests}.`;
+  const subject = mistakes.length === 1 ? 'One problem fails' : `${mistakes.length} problems fail`;
+  return `${subject} ${failedCount} of ${tests}.`;
+}
+
+function columnsInWords({columns = []}: Grade): string {
+  return columns.map(({title, points, pointsMost}) =>
+    `${brief(title, 60)}: ${pointsText(points)} of ${pointsText(pointsMost)}.`).join(' ');
+}
+
+function staffComments(comments: readonly StaffComment[], pane: CodePane): Content {
+  const notes: Content[] = [];
+  const links: Content[] = [];
+  for (const {text, place} of comments) {
+    const link = place && pane.addNote(place, staffNote('Comment', text));
+    if (link !== undefined) links.push(link);
+    else if (place === undefined) notes.push(staffNote('From your instructor', text));
+    else notes.push(staffNote(`On ${brief(place.file, 200)}:${place.line}`, text));
+  }
+  if (links.length === 0) return notes;
+  return html`${notes}<p class="comment"><b>${countOf(links.length, 'comment')} in the code:</b>
+${joined(links, ', ')}</p>`;
+}
+
+/** One missing function keeps many tests waiting, so each is named once. */
+function unwrittenCard({scenarios}: LabGrade, pane: CodePane): Content {
+  const waiting = scenarios.filter(({verdict}) => verdict === 'not written');
+  if (waiting.length === 0) return NOTHING;
+  const items = [...groupedBy(waiting, ({reason = ''}) => reason)].map(([reason, tests]) => {
+    const missing = brief(reason.replace(/^not written yet:? ?/, ''), 300) || 'something';
+    return html`<li>${countOf(tests.length, 'test needs', 'tests need')} ${
+      pane.linkPlaces(missing)}.</li>`;
+  });
+  return html`<article class="card"><h3><span class="quiet" aria-hidden="true">○</span> Some code is
+not written yet</h3><ul>${items}</ul></article>`;
+}

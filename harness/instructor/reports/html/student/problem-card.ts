@@ -1,0 +1,104 @@
+/**
+ * The card of one mistake: what broke, its run, why that matters, a hint, and the place to go to.
+ *
+ * It has the parts of the site's card, and needs no script. A result of an earlier kit has no
+ * parts, so its card shows the terminal's text.
+ * Read next: site/page/problems/failure-card.ts; ../run-figure.ts; failure-details.ts.
+ */
+import type {CodePlace, FailureCard} from '../../../../report/failure-card';
+import type {LabGrade, ScenarioGrade, StaffComment} from '../../../points/grade';
+import type {OwnMistake} from '../../mistakes';
+import {notLoaded} from '../../not-loaded';
+import {CLAIM_LENGTH_MAX} from '../../remarks';
+import {findSuspects} from '../code/submitted-code';
+import type {Suspects} from '../code/submitted-code';
+import {evidence, whyItMatters} from '../evidence';
+import type {Content} from '../markup';
+import {NOTHING, brief, briefLines, constant, countOf, html, joined} from '../markup';
+import {folded} from '../page';
+import {prose, staffNote} from '../prose';
+import {runFigure} from '../run-figure';
+import type {CodePane} from './code-pane';
+import {replayPart, terminalText} from './failure-details';
+import type {Reader} from './reader';
+
+const QUOTE_MAX = {lines: 5, columns: 200};
+const LOSES_DATA = html` <span class="failed">This can lose data.</span>`;
+
+export interface CardSetting {
+  readonly lab: LabGrade;
+  readonly reader: Reader;
+  readonly pane: CodePane;
+  /** Only the first card is open, and marks its suspect in the code. */
+  readonly isFirst: boolean;
+  readonly comments: readonly StaffComment[];
+}
+
+export function problemCard(mistake: OwnMistake, setting: CardSetting): Content {
+  const {lab, reader, pane, isFirst, comments} = setting;
+  const {title, harm, failures} = mistake;
+  const told = chooseToldFailure(failures);
+  const {card} = told;
+  const suspects = findSuspects(lab, [told, ...failures]);
+  const notes = comments.map(({text}) => staffNote('From your instructor', text));
+  const more = failures.length > 1 ? `, and ${countOf(failures.length - 1, 'other')}` : '';
+  const isOpen = isFirst || comments.length > 0;
+  return html`<details class="card"${constant(isOpen ? ' open' : '')}><summary><h3><span
+class="failed" aria-hidden="true">✕</span> ${brief(title, 200)}</h3></summary>
+<p>${claim(told)}${harm === 'data' ? LOSES_DATA : NOTHING}</p>
+${card !== undefined && told.recording === undefined && hasEvidence(card) ? evidence(card)
+    : runFigure(told, 'small')}
+${notes}${suspectLine(suspects, setting)}${card === undefined ? NOTHING : advice(card)}
+${card === undefined ? terminalText(told, {reader, pane}) : NOTHING}
+<p class="quiet small">Found by the ${told.isHidden ? 'hidden ' : ''}test “${
+  brief(told.title, 300)}”${more}.</p>
+${folded('Repeat this run', html`${replayPart(lab, told, reader)}${
+    card === undefined ? NOTHING : terminalText(told, {reader, pane})}`)}</details>\n`;
+}
+
+/** Only one failure of a rule has a picture. */
+function chooseToldFailure(failures: readonly ScenarioGrade[]): ScenarioGrade {
+  const first = failures[0]!;
+  const alike = failures.filter(({isHidden}) => isHidden === first.isHidden);
+  return alike.find(({picture}) => picture !== undefined) ?? first;
+}
+
+function hasEvidence({facts, snippet}: FailureCard): boolean {
+  return facts.length > 0 || snippet !== undefined;
+}
+
+function claim(test: ScenarioGrade): Content {
+  const error = notLoaded(test);
+  if (error !== undefined) {
+    return html`${brief(error, CLAIM_LENGTH_MAX)}. No test that needs this file could run.`;
+  }
+  return prose(brief(test.reason ?? 'What failed is not shown.', CLAIM_LENGTH_MAX));
+}
+
+function advice(card: FailureCard): Content {
+  const labelled = (label: string, text: string | undefined): Content =>
+    (text === undefined ? NOTHING : html`<p><b>${label}.</b> ${prose(brief(text, 1000))}</p>`);
+  return [whyItMatters(card), labelled('Cause', card.cause), labelled('Hint', card.hint)];
+}
+
+function suspectLine({places, isSure}: Suspects, {lab, pane, isFirst}: CardSetting): Content {
+  const [suspect, ...others] = places;
+  if (suspect === undefined) return NOTHING;
+  if (isFirst) pane.markSuspect(suspect);
+  const link = (place: CodePlace): Content => pane.linkTo(place, placeInWords(place));
+  const rest = others.length === 0 ? NOTHING : html` Or look at ${joined(others.map(link), ', ')}.`;
+  const label = isSure ? isFirst ? 'Fix first' : 'Look at' : 'The most likely suspect';
+  return html`<p><b>${label}:</b> ${link(suspect)}.${rest}</p>${
+    isFirst ? pane.quote(suspect) ?? storedQuote(lab, suspect) : NOTHING}`;
+}
+
+function placeInWords({name, file, line}: CodePlace): string {
+  const place = `${file.replace(/^skeleton\//, '')}:${line}`;
+  return brief(name.startsWith('line ') ? place : `${name} (${place})`, 200);
+}
+
+/** A page without the student's files still has the few lines that the grader has quoted. */
+function storedQuote({fixFirst}: LabGrade, {name}: CodePlace): Content {
+  if (fixFirst?.quote === undefined || !fixFirst.place.includes(name)) return NOTHING;
+  return html`<pre class="block" translate="no">${briefLines(fixFirst.quote, QUOTE_MAX)}</pre>`;
+}

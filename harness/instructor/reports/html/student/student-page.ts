@@ -1,0 +1,159 @@
+/**
+ * One student's page, for the staff or for the student: a tab for each lab, and one for the total.
+ *
+ * Promises: the student's version is made from the grade that feedback.ts lets them see, and from
+ * their own files. It leads to no other page. The tabs work without scripts.
+ * Read next: lab-tab.ts; total-tab.ts; student-style.ts.
+ */
+import {replayCommandFor} from '../../../../scenario/token';
+import {checksumOf} from '../../../../submission/checksum';
+import type {AskedAbout} from '../../../exams/ask-submission';
+import type {Grade, LabGrade} from '../../../points/grade';
+import {feedbackOf} from '../../feedback';
+import type {ReportContext} from '../../formats/report-maker';
+import {refusalSentences} from '../../lab-states';
+import {findWorstProblem} from '../../remarks';
+import {staffReplayCommand} from '../../staff-replay';
+import {nameOf, shortLabName} from '../class-view';
+import type {Entry} from '../class-view';
+import type {SubmittedCode} from '../code/submitted-code';
+import {FLAG_WORDS} from '../flags';
+import type {Flag} from '../flags';
+import type {Content} from '../markup';
+import {NOTHING, brief, html, pointsText} from '../markup';
+import {page} from '../page';
+import {interviewPart} from './interview-part';
+import {labTab} from './lab-tab';
+import type {Reader} from './reader';
+import {STUDENT_SCRIPT} from './student-script';
+import {STUDENT_STYLE} from './student-style';
+import {totalTab} from './total-tab';
+
+export interface PageSetting extends Pick<ReportContext, 'kit' | 'course'> {
+  readonly code: SubmittedCode;
+}
+
+export interface StaffSetting extends PageSetting {
+  readonly previous: Entry | undefined;
+  readonly next: Entry | undefined;
+  readonly asked: AskedAbout | undefined;
+}
+
+interface Tab {
+  readonly id: string;
+  readonly label: Content;
+  readonly content: Content;
+}
+
+const STUDENT: Reader = {
+  isStaff: false,
+  replayCommand: (_lab, {token}) => token && replayCommandFor(brief(token, 200)),
+};
+
+export function staffPage({grade, flags}: Entry, setting: StaffSetting): string {
+  const {previous, next, asked} = setting;
+  const reader: Reader = {
+    isStaff: true,
+    replayCommand: (lab, test) => staffReplayCommand(grade, lab, test, setting),
+  };
+  const questions = asked === undefined ? []
+    : [{id: 'questions', label: 'Questions', content: interviewPart(asked)}];
+  return framePage(grade, setting, {
+    title: nameOf(grade),
+    back: html`<a href="../index.html">← The class</a>`,
+    controls: [neighbourLink(previous, 'previous'), neighbourLink(next, 'next')],
+    notices: listNotices(grade, flags),
+    tabs: [...gradeTabs(grade, reader, setting), ...questions],
+  });
+}
+
+export function feedbackPage(grade: Grade, setting: PageSetting): string {
+  const seen = feedbackOf(grade);
+  const unseenPoints = grade.pointsMost - seen.pointsMost;
+  const unseen = unseenPoints <= 0 ? [] : [html`<li>Tests that are not shown here are worth
+${pointsText(unseenPoints)} further points. The points on this page are without them.</li>`];
+  return framePage(seen, setting, {
+    title: `Feedback: ${nameOf(seen)}`,
+    notices: [...listNotices(seen, []), ...unseen],
+    tabs: gradeTabs(seen, STUDENT, setting),
+  });
+}
+
+function gradeTabs(grade: Grade, reader: Reader, {code}: PageSetting): readonly Tab[] {
+  const labTabs = grade.labs.map(lab => {
+    const hasComments = grade.comments?.some(comment => comment.lab === lab.lab) === true;
+    const mark = html`<span class="accent" role="img" aria-label="with comments"> ●</span>`;
+    return {
+      id: `lab-${lab.lab}`,
+      label: html`${shortLabName(lab)} · ${pointsText(lab.points)}${hasComments ? mark : NOTHING}`,
+      content: labTab(grade, lab, {reader, code: code.ofLab(grade, lab)}),
+    };
+  });
+  const total = {
+    id: 'total', label: `Total · ${pointsText(grade.total)}`, content: totalTab(grade, reader),
+  };
+  return [...labTabs, total];
+}
+
+function framePage(grade: Grade, {kit, course}: PageSetting, parts: {
+  readonly title: string; readonly back?: Content; readonly controls?: Content;
+  readonly notices: readonly Content[]; readonly tabs: readonly Tab[];
+}): string {
+  const {title, back = NOTHING, controls, notices, tabs} = parts;
+  const opening = findOpeningLab(grade);
+  const openingId = opening === undefined ? 'total' : `lab-${opening.lab}`;
+  const look = ({id}: Tab): string => (id === openingId ? 'tab opening' : 'tab');
+  const links = tabs.map(tab => html`<a class="${look(tab)}" href="#${tab.id}">${tab.label}</a>`);
+  const sections = tabs.map(tab =>
+    html`<section class="${look(tab)}" id="${tab.id}">${tab.content}</section>\n`);
+  return page({
+    title, kit, controls,
+    brand: course && brief(course.name, 60),
+    style: STUDENT_STYLE,
+    scripts: [STUDENT_SCRIPT],
+    navigation: html`${back}<span id="tab-links">${links}</span>`,
+    main: html`<h1 class="unseen"><bdi translate="no">${nameOf(grade)}</bdi></h1>
+${notices.length === 0 ? NOTHING : html`<ul class="notices">${notices}</ul>`}
+<div id="tabs">${sections}</div>`,
+  });
+}
+
+/** The page opens on the newest submission: on its worst problem, or else its last begun lab. */
+function findOpeningLab({labs, digest}: Grade): LabGrade | undefined {
+  const ofNewest = labs.filter(({checksum}) => checksum === checksumOf(digest));
+  const candidates = ofNewest.length > 0 ? ofNewest : labs;
+  const lastBegun = candidates.findLast(({scenarios}) =>
+    scenarios.some(({verdict}) => verdict !== 'not written'));
+  return findWorstProblem({labs: candidates})?.lab ?? lastBegun ?? candidates[0];
+}
+
+function neighbourLink(entry: Entry | undefined, side: 'previous' | 'next'): Content {
+  if (entry === undefined) return NOTHING;
+  const name = html`<bdi translate="no">${brief(nameOf(entry.grade), 24)}</bdi>`;
+  return html`<a class="button neighbour" href="${entry.file}.html">${
+    side === 'previous' ? html`← ${name}` : html`${name} →`}</a>`;
+}
+
+/** These concern the whole grade, so they are above every tab. */
+function listNotices(grade: Grade, flags: readonly Flag[]): readonly Content[] {
+  const notices: Content[] =
+    refusalSentences(grade).map(refusal => html`<li class="refused">⊘ ${brief(refusal, 600)}</li>`);
+  if (grade.held !== undefined) {
+    notices.push(html`<li><b>Held back:</b> ${brief(grade.held, 600)}
+<span class="quiet">No gradebook has this grade, and its student has no page.</span></li>`);
+  }
+  // A refusal is above, and a file that does not compile has a card.
+  for (const {kind, text} of flags.filter(flag => !['refused', 'compile'].includes(flag.kind))) {
+    const {mark, word} = FLAG_WORDS[kind];
+    notices.push(html`<li><b>${mark} Needs a look, ${word}:</b> ${brief(text, 1000)}</li>`);
+  }
+  if (flags.length === 0 && grade.slips.length > 0) {
+    notices.push(html`<li><b>⚙ The grader itself failed</b>, which costs no points:
+${brief(grade.slips.join('; '), 1000)}</li>`);
+  }
+  if (grade.override !== undefined) {
+    notices.push(html`<li><b>Set by the instructor:</b> ${pointsText(grade.override.points)} points.
+${brief(grade.override.why, 600)}</li>`);
+  }
+  return notices;
+}

@@ -1,0 +1,118 @@
+/**
+ * A student's whole grade: how the labs add up, and which files were graded in which way.
+ *
+ * Promises: every point can be followed from the labs' tabs to the total.
+ * Read next: lab-points.ts.
+ */
+import {gradedExtras} from '../../../points/extras';
+import {pointsByHand} from '../../../points/grade';
+import type {Grade} from '../../../points/grade';
+import {momentInWords} from '../../../points/lateness';
+import {refusalSentences} from '../../lab-states';
+import {checksumLines, remarksOn} from '../../remarks';
+import {nameOf} from '../class-view';
+import type {Content} from '../markup';
+import {NOTHING, brief, briefLines, countOf, html, pointsText, signedText} from '../markup';
+import {factList, folded} from '../page';
+import {staffNote} from '../prose';
+import {sumRow} from './lab-points';
+import type {Reader} from './reader';
+
+const QUOTE_MAX = {lines: 5, columns: 200};
+const TYPE_ERRORS_SHOWN = 100;
+const FILES_SHOWN = 500;
+
+export function totalTab(grade: Grade, reader: Reader): Content {
+  const remarks = listRemarks(grade).map(line => html`<li>${brief(line, 600)}</li>`);
+  return html`<div class="story"><p class="over">All labs</p>
+<h2><bdi translate="no">${nameOf(grade)}</bdi>: <span class="count">${pointsText(grade.total)} of ${
+  pointsText(grade.pointsMost)}</span></h2>
+${sumTable(grade)}${remarks.length === 0 ? NOTHING : html`<ul>${remarks}</ul>`}
+${notesWithoutTab(grade)}${typeErrors(grade)}${gradedFiles(grade)}${howItWasGraded(grade, reader)}
+</div>`;
+}
+
+/** The labs' tabs tell of caps, adjustments and comments, and refusals are above all tabs. */
+function listRemarks({adjustments: _adjustments, comments: _comments, ...grade}: Grade): string[] {
+  const refusals = refusalSentences(grade);
+  const labs = grade.labs.map(({capped: _capped, ...lab}) => lab);
+  return remarksOn({...grade, labs}).filter(line => !refusals.includes(line));
+}
+
+/** Staff may write about a lab that has no grade. */
+function notesWithoutTab({labs, adjustments = [], comments = []}: Grade): Content {
+  const hasNoTab = (note: {readonly lab: number}): boolean =>
+    labs.every(({lab}) => lab !== note.lab);
+  return [
+    adjustments.filter(hasNoTab).map(({lab, points, reason}) =>
+      staffNote(`Lab ${lab}: ${signedText(points)} from your instructor`, reason)),
+    comments.filter(hasNoTab).map(({lab, text}) =>
+      staffNote(`From your instructor, on lab ${lab}`, text)),
+  ];
+}
+
+function sumTable(grade: Grade): Content {
+  const outOf = ({points, pointsMost}: Pick<Grade, 'points' | 'pointsMost'>): string =>
+    `${pointsText(points)} of ${pointsText(pointsMost)}`;
+  const rows = [
+    ...grade.labs.map(lab =>
+      sumRow(html`<a href="#lab-${lab.lab}">Lab ${lab.lab} · ${lab.title}</a>`, outOf(lab))),
+    ...gradedExtras(grade).map(extra => sumRow(html`${extra.heading} · ${extra.subject}
+<div class="quiet reason">${extra.result}</div>`, outOf(extra))),
+    ...grade.late.filter(({points}) => points > 0)
+      .map(({lab, points}) => sumRow(`Lab ${lab} was late`, signedText(-points))),
+  ];
+  if (grade.typePenalty > 0) {
+    const errors = countOf(grade.typeErrors.length, 'type error');
+    rows.push(sumRow(errors, signedText(-grade.typePenalty)));
+  }
+  if (grade.adjustments !== undefined) {
+    rows.push(sumRow('From your instructor', signedText(pointsByHand(grade))));
+  }
+  if (grade.override !== undefined) {
+    rows.push(sumRow('Set by the instructor instead', pointsText(grade.override.points)));
+  }
+  if (rows.length === 0) return NOTHING;
+  return html`<table class="sums"><tbody>${rows}</tbody>
+<tfoot>${sumRow('Total', outOf({...grade, points: grade.total}))}</tfoot></table>`;
+}
+
+function typeErrors({typeErrors: errors, typeErrorQuote, typePenalty}: Grade): Content {
+  if (errors.length === 0) return NOTHING;
+  const quote = typeErrorQuote === undefined ? NOTHING
+    : html`<pre class="block" translate="no">${briefLines(typeErrorQuote, QUOTE_MAX)}</pre>`;
+  const items = errors.slice(0, TYPE_ERRORS_SHOWN).map((error, position) =>
+    html`${brief(error, 400)}${position === 0 ? quote : NOTHING}`);
+  return folded(countOf(errors.length, 'type error'), shortenedList(items, errors.length),
+    {isOpen: typePenalty > 0});
+}
+
+function gradedFiles({files, passedOver, digest, labs}: Grade): Content {
+  const names = (all: readonly string[]): Content =>
+    shortenedList(all.slice(0, FILES_SHOWN).map(file => brief(file, 200)), all.length);
+  return folded('Which files were graded', [
+    checksumLines({digest, labs}).map(line => html`<p>${brief(line, 200)}</p>`),
+    html`<p>${countOf(files.length, 'file was', 'files were')} graded.</p>${names(files)}`,
+    passedOver.length === 0 ? NOTHING : html`<p>These were ignored:</p>${names(passedOver)}`,
+  ]);
+}
+
+function shortenedList(items: readonly Content[], fullCount: number): Content {
+  if (fullCount === 0) return NOTHING;
+  const more = fullCount > items.length ? html`<li>and ${fullCount - items.length} more</li>` : '';
+  const lines = items.map(item => html`<li>${item}</li>`);
+  return html`<ul class="mono" translate="no">${lines}${more}</ul>`;
+}
+
+function howItWasGraded({sandbox, kit, policy, times}: Grade, {isStaff}: Reader): Content {
+  const facts: (readonly [string, Content])[] = [
+    ['Kit', kit],
+    ['Policy', html`<code>${policy}</code>`],
+    ['Sandbox', `tier ${sandbox.tier}, ${sandbox.name}${sandbox.isSecure ? '' : ' (not secure)'}`],
+  ];
+  if (isStaff && times !== undefined) {
+    const began = momentInWords(brief(times.startedAt, 40));
+    facts.push(['Graded', `${began}, in ${Math.round(times.wallSeconds)} s`]);
+  }
+  return folded('How it was graded', factList(facts));
+}
