@@ -83,7 +83,8 @@ function refusedLabs(grades: readonly Grade[], policy: Policy = DEFAULT_POLICY):
 
 /** Returns a label for a tab, such as '4 Commit'. */
 export function shortLabName({lab, name}: Pick<LabGrade, 'lab' | 'name'>): string {
-  return `${lab} ${brief(name.charAt(0).toUpperCase() + name.slice(1), 16)}`;
+  // A name of two letters, such as 'kv', is an abbreviation.
+  return `${lab} ${brief(name.replace(/^..$|^./, letters => letters.toUpperCase()), 16)}`;
 }
 
 /** Returns '4 → 9', with the dates where they are known. The one that counts is marked. */

@@ -1,18 +1,26 @@
 /**
- * The parts of a failure's card that name nobody, so that a class may see them too.
+ * The parts of a failure's card that a student's page and a run for class share.
  *
  * Read next: student/problem-card.ts; class/run-page.ts.
  */
 import type {FailureCard} from '../../../report/failure-card';
+import type {ScenarioGrade} from '../../points/grade';
 import type {Content} from './markup';
 import {NOTHING, brief, briefLines, html} from './markup';
 import {factList} from './page';
 import {prose} from './prose';
+import {runFigure} from './run-figure';
 
 const SNIPPET_MAX = {lines: 40, columns: 200};
 
 /** A test of a single object has no run to play, but values and a few calls. */
-export function evidence({facts, snippet}: FailureCard): Content {
+export function showFailure(test: ScenarioGrade, size: 'small' | 'large'): Content {
+  const {card, recording} = test;
+  const hasValues = card !== undefined && (card.facts.length > 0 || card.snippet !== undefined);
+  return recording === undefined && hasValues ? listValues(card) : runFigure(test, size);
+}
+
+function listValues({facts, snippet}: FailureCard): Content {
   const rows = facts.map(({who, what, atMs}) => [
     prose(brief(who, 300)),
     prose(brief(atMs === undefined ? what : `${what}, at ${atMs} ms`, 300)),

@@ -11,6 +11,7 @@ h3 { margin: 16px 0 4px; font-size: 16px; }
 table { width: 100%; font-size: 15px; }
 thead th { color: var(--soft); font-size: 13px; vertical-align: bottom; overflow-wrap: normal; }
 .most { font-weight: 400; white-space: nowrap; }
+.class:has(thead th:nth-child(7)) .most { display: block; }
 tbody th { min-width: 9rem; }
 tbody td { min-width: 4rem; }
 .when { min-width: 10rem; }
@@ -76,7 +77,7 @@ const TABLE = `
 .filters label { max-width: 100%; }
 .filters :is(input, select, button) { color: var(--ink); }
 .filters output { color: var(--ink); font-weight: 600; }
-.class :is(th, td) { padding-right: 22px; }
+.class :is(th, td) { padding-right: 18px; }
 .class tbody th a { text-decoration: none; }
 .class tbody th a:hover { text-decoration: underline; }
 .class tbody th span { font-weight: 400; }

@@ -6,7 +6,7 @@
  */
 import {settledPoints, sumOf} from '../../../points/grade';
 import type {Grade} from '../../../points/grade';
-import {countLabStates, countStudents} from '../../lab-states';
+import {countStudents, labStatesInWords} from '../../lab-states';
 import type {ClassView} from '../class-view';
 import type {Content} from '../markup';
 import {NOTHING, countOf, html, pointsText} from '../markup';
@@ -24,9 +24,8 @@ export function summariseClass(view: ClassView, scope: ClassScope): ClassSummary
   const everybody = [...view.entries.map(({grade}) => grade), ...view.unreached ?? []];
   const passing = countStudents(everybody.filter(grade => passesEveryTest(grade, scope)));
   const students = countOf(countStudents(everybody), 'student');
-  const states = countLabStates(everybody, scope.labs);
-  const others = (states.get('graded') ?? 0) - passing;
-  const counts = [...states].map(([state, count]) => `${count} ${state}`).join(', ');
+  const others = countStudents(everybody) - passing;
+  const counts = labStatesInWords(everybody, scope.labs);
   const sentences =
     [explainFailures(scope, others), medianInWords(view, scope), `Students: ${counts}.`];
   return {

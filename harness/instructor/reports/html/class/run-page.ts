@@ -5,55 +5,66 @@
  * no code of a student, and no link, so nothing on it leads to a student.
  * Read next: ../run-figure.ts.
  */
-import type {FailureCard} from '../../../../report/failure-card';
-import type {ScenarioGrade} from '../../../points/grade';
+import {studentsOf} from '../../../points/grade';
+import type {Grade, ScenarioGrade} from '../../../points/grade';
 import {isNotCompiling} from '../../mistakes';
 import type {ClassMistake, MadeMistake} from '../../mistakes';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
-import {evidence, whyItMatters} from '../evidence';
+import {showFailure, whyItMatters} from '../evidence';
 import type {Content} from '../markup';
 import {NOTHING, brief, html} from '../markup';
 import {folded, page} from '../page';
 import {prose} from '../prose';
-import {runFigure} from '../run-figure';
 import {CLASS_STYLE} from './class-style';
 import type {MistakeSetting} from './mistake-page';
 
 /** Only the first few mistakes of a student have a recording, so several students are tried. */
 const CASES_TRIED = 5;
+const NO_RUN = html`<p>There is no run to show, because each one quotes its student's name.</p>`;
 
-/** An exception's message and a file's name are the student's own words, so those are left out. */
-function isShowable({isHidden, reveal, visibility, token, cause}: ScenarioGrade): boolean {
-  return !isHidden && reveal === 'full' && visibility !== 'hidden' && token !== undefined &&
-    cause === 'rule';
+function isPublic({isHidden, reveal, visibility, token}: ScenarioGrade): boolean {
+  return !isHidden && reveal === 'full' && visibility !== 'hidden' && token !== undefined;
+}
+
+/** An error's message and a file's name are the student's own words, and may name them. */
+function namesStudent({reason, text, card}: ScenarioGrade, grade: Grade): boolean {
+  const names = studentsOf(grade).flatMap(({id, name, email}) => [id, name, email?.split('@')[0]]);
+  const told = new Set(splitWords([reason, text, JSON.stringify(card?.facts)].join(' ')));
+  return splitWords(names.join(' ')).some(word => told.has(word));
+}
+
+/** Shorter words would be found in every text. */
+function splitWords(text: string): readonly string[] {
+  return text.replace(/\p{Ll}(?=\p{Lu})/gu, '$& ').toLowerCase().match(/[\p{L}\p{N}]{3,}/gu) ?? [];
 }
 
 /** The plainest cases come first: it is the student's worst mistake, and fails few tests. */
 export function listPublicCases(mistake: ClassMistake): readonly MadeMistake[] {
   if (isNotCompiling(mistake)) return [];
-  return mistake.cases.filter(({failures}) => failures.some(isShowable))
+  return mistake.cases.filter(({failures}) => failures.some(isPublic))
     .sort((a, b) => Number(b.isFirst) - Number(a.isFirst) || a.failures.length - b.failures.length);
 }
 
 export function runPage(mistake: ClassMistake, {view, withTexts}: MistakeSetting): string {
   const tests = listPublicCases(mistake).slice(0, CASES_TRIED)
-    .flatMap(made => withTexts(made).failures.filter(isShowable));
+    .flatMap(made => withTexts(made).failures
+      .filter(test => isPublic(test) && !namesStudent(test, made.grade)));
   const test = tests.find(({recording}) => recording !== undefined) ??
-    tests.find(({picture}) => picture !== undefined) ?? tests[0]!;
-  const {card, recording, reason = '', title} = test;
-  const hasValues = card !== undefined && (card.facts.length > 0 || card.snippet !== undefined);
+    tests.find(({picture}) => picture !== undefined) ?? tests[0];
   return page({
     kit: view.kit,
     title: `In class: ${brief(mistake.title, 200)}`,
     style: CLASS_STYLE,
     main: html`<h1>${brief(mistake.title, 200)}</h1>
-<p class="lead">Lab ${mistake.lab}, in the test “${brief(title, 300)}”</p>
-${recording === undefined && hasValues ? evidence(card) : runFigure(test, 'large')}
-${folded('What broke, and why it matters', explanation(reason, card), {isOpen: !recording})}`,
+${test === undefined ? NO_RUN : showRun(test, mistake.lab)}`,
   });
 }
 
-function explanation(reason: string, card: FailureCard | undefined): Content {
-  return html`<p>${prose(brief(reason, CLAIM_LENGTH_MAX))}</p>${
+function showRun(test: ScenarioGrade, lab: number): Content {
+  const {card, recording, reason = '', title} = test;
+  const explanation = html`<p>${prose(brief(reason, CLAIM_LENGTH_MAX))}</p>${
     card === undefined ? NOTHING : whyItMatters(card)}`;
+  return html`<p class="lead">Lab ${lab}, in the test “${brief(title, 300)}”</p>
+${showFailure(test, 'large')}
+${folded('What broke, and why it matters', explanation, {isOpen: recording === undefined})}`;
 }

@@ -22,6 +22,8 @@ import {problemCard} from './problem-card';
 import type {Reader} from './reader';
 import {testList} from './test-list';
 
+const LEADING_PLACE = /^[\w./-]+:\d+(?:[:,]|\s+[-–—])?\s+/;
+
 interface LabSetting {
   readonly reader: Reader;
   readonly code: LabCode | undefined;
@@ -71,7 +73,7 @@ function staffComments(comments: readonly StaffComment[], pane: CodePane): Conte
   const notes: Content[] = [];
   const links: Content[] = [];
   for (const {text, place} of comments) {
-    const link = place && pane.addNote(place, staffNote('Comment', text));
+    const link = place && pane.addNote(place, staffNote('Comment', withoutPlace(text)));
     if (link !== undefined) links.push(link);
     else if (place === undefined) notes.push(staffNote('From your instructor', text));
     else notes.push(staffNote(`On ${brief(place.file, 200)}:${place.line}`, text));
@@ -79,6 +81,11 @@ function staffComments(comments: readonly StaffComment[], pane: CodePane): Conte
   if (links.length === 0) return notes;
   return html`${notes}<p class="comment"><b>${countOf(links.length, 'comment')} in the code:</b>
 ${joined(links, ', ')}</p>`;
+}
+
+/** A comment at its line need not begin with 'commit.ts:31'. */
+function withoutPlace(text: string): string {
+  return text.replace(LEADING_PLACE, '') || text;
 }
 
 /** One missing function keeps many tests waiting, so each is named once. */

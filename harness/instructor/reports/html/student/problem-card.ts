@@ -7,17 +7,17 @@
  */
 import type {CodePlace, FailureCard} from '../../../../report/failure-card';
 import type {LabGrade, ScenarioGrade, StaffComment} from '../../../points/grade';
+import {isNotCompiling} from '../../mistakes';
 import type {OwnMistake} from '../../mistakes';
 import {notLoaded} from '../../not-loaded';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
 import {findSuspects} from '../code/submitted-code';
 import type {Suspects} from '../code/submitted-code';
-import {evidence, whyItMatters} from '../evidence';
+import {showFailure, whyItMatters} from '../evidence';
 import type {Content} from '../markup';
 import {NOTHING, brief, briefLines, constant, countOf, html, joined} from '../markup';
 import {folded} from '../page';
 import {prose, staffNote} from '../prose';
-import {runFigure} from '../run-figure';
 import type {CodePane} from './code-pane';
 import {replayPart, terminalText} from './failure-details';
 import type {Reader} from './reader';
@@ -35,25 +35,39 @@ export interface CardSetting {
 }
 
 export function problemCard(mistake: OwnMistake, setting: CardSetting): Content {
-  const {lab, reader, pane, isFirst, comments} = setting;
-  const {title, harm, failures} = mistake;
-  const told = chooseToldFailure(failures);
-  const {card} = told;
-  const suspects = findSuspects(lab, [told, ...failures]);
+  const {isFirst, comments} = setting;
   const notes = comments.map(({text}) => staffNote('From your instructor', text));
-  const more = failures.length > 1 ? `, and ${countOf(failures.length - 1, 'other')}` : '';
+  const writeBody = isNotCompiling(mistake) ? compileErrorBody : failureBody;
   const isOpen = isFirst || comments.length > 0;
   return html`<details class="card"${constant(isOpen ? ' open' : '')}><summary><h3><span
-class="failed" aria-hidden="true">✕</span> ${brief(title, 200)}</h3></summary>
-<p>${claim(told)}${harm === 'data' ? LOSES_DATA : NOTHING}</p>
-${card !== undefined && told.recording === undefined && hasEvidence(card) ? evidence(card)
-    : runFigure(told, 'small')}
+class="failed" aria-hidden="true">✕</span> ${brief(mistake.title, 200)}</h3></summary>
+${writeBody(mistake, setting, notes)}</details>\n`;
+}
+
+/** No code has run, so there is only the compiler's line to tell. */
+function compileErrorBody({failures}: OwnMistake, setting: CardSetting, notes: Content): Content {
+  const {lab, reader} = setting;
+  const test = failures[0]!;
+  const error = brief(notLoaded(test) ?? '', CLAIM_LENGTH_MAX);
+  return html`<p>${error}. No test that needs this file could run.</p>
+${notes}${suspectLine(findSuspects(lab, failures), setting)}
+${folded('Repeat this run', replayPart(lab, test, reader))}`;
+}
+
+function failureBody({harm, failures}: OwnMistake, setting: CardSetting, notes: Content): Content {
+  const {lab, reader, pane} = setting;
+  const told = chooseToldFailure(failures);
+  const {card, reason = 'What failed is not shown.'} = told;
+  const suspects = findSuspects(lab, [told, ...failures]);
+  const more = failures.length > 1 ? `, and ${countOf(failures.length - 1, 'other')}` : '';
+  return html`<p>${prose(brief(reason, CLAIM_LENGTH_MAX))}${harm === 'data' ? LOSES_DATA : ''}</p>
+${showFailure(told, 'small')}
 ${notes}${suspectLine(suspects, setting)}${card === undefined ? NOTHING : advice(card)}
 ${card === undefined ? terminalText(told, {reader, pane}) : NOTHING}
 <p class="quiet small">Found by the ${told.isHidden ? 'hidden ' : ''}test “${
   brief(told.title, 300)}”${more}.</p>
 ${folded('Repeat this run', html`${replayPart(lab, told, reader)}${
-    card === undefined ? NOTHING : terminalText(told, {reader, pane})}`)}</details>\n`;
+    card === undefined ? NOTHING : terminalText(told, {reader, pane})}`)}`;
 }
 
 /** Only one failure of a rule has a picture. */
@@ -61,18 +75,6 @@ function chooseToldFailure(failures: readonly ScenarioGrade[]): ScenarioGrade {
   const first = failures[0]!;
   const alike = failures.filter(({isHidden}) => isHidden === first.isHidden);
   return alike.find(({picture}) => picture !== undefined) ?? first;
-}
-
-function hasEvidence({facts, snippet}: FailureCard): boolean {
-  return facts.length > 0 || snippet !== undefined;
-}
-
-function claim(test: ScenarioGrade): Content {
-  const error = notLoaded(test);
-  if (error !== undefined) {
-    return html`${brief(error, CLAIM_LENGTH_MAX)}. No test that needs this file could run.`;
-  }
-  return prose(brief(test.reason ?? 'What failed is not shown.', CLAIM_LENGTH_MAX));
 }
 
 function advice(card: FailureCard): Content {

@@ -146,7 +146,7 @@ describe('the code of a submission', () => {
 describe('the comments of the staff', () => {
   const comments = [
     {lab: 4, text: 'On the mistake.', mistake: '4/counts-its-own-term'},
-    {lab: 4, text: 'On a given line.', place: {file: 'commit.ts', line: 3}},
+    {lab: 4, text: 'commit.ts:3: On a given line.', place: {file: 'commit.ts', line: 3}},
     {lab: 4, text: 'On no line.', place: {file: 'commit.ts', line: 9999}},
     {lab: 4, text: '<b>In\ngeneral.</b>'},
     {lab: 5, text: 'On a lab without a grade.'},
@@ -167,7 +167,7 @@ describe('the comments of the staff', () => {
     for (const files of [{ada: {'commit.ts': COMMIT}}, {}]) {
       const text = textOf(pagesWith([grade], files).get('feedback/ada.html')!);
       const counts =
-        comments.map(comment => text.split(comment.text.replace('\n', ' ')).length - 1);
+        comments.map(comment => text.split(comment.text.replace(/^.*[\n:] ?/, '')).length - 1);
       expect(counts).to.deep.equal([1, 1, 1, 1, 1]);
     }
   });
@@ -200,5 +200,15 @@ describe('the pages of a mistake', () => {
     expect(page).to.include('data-recording');
     expect(linksOf(page.replace(/<script>.*?<\/script>/gs, ''))).to.deep.equal(['#content']);
     expect(textOf(page)).to.not.match(/\b(ada|ben|cleo|advanceCommitIndex)\b/);
+  });
+
+  it('show no run whose error quotes its student\'s name', () => {
+    const throwing = (name: string, message: string): Grade => changeFailures(
+      countingGrade(name, {student: {name: `${name} Quill`}}), () => ({reason: message}));
+    const runOf = (...some: readonly Grade[]): string =>
+      textOf(pagesWith(some, {}).get('report/mistakes/4=counts-its-own-term.run.html')!);
+    const named = throwing('Ada', 'S1 threw in adaHelper');
+    expect(runOf(named)).to.include('There is no run to show').and.not.match(/ada/i);
+    expect(runOf(named, throwing('Ben', 'S1 threw: no entry'))).to.include('S1 threw: no entry');
   });
 });
