@@ -62,6 +62,8 @@ export const part: Part = {
     'harness/instructor/grader/sandbox/probe-inside.js':
       'It keeps a process alive to try the sandbox\'s limits.',
     'harness/instructor/grader/sandbox/shared-folder.ts': 'It marks cached files as recently used.',
+    'harness/instructor/grader/verdicts/known-advice.ts':
+      'It waits for a search that another worker is doing.',
     'harness/instructor/grader/verdicts/known-verdicts.ts':
       'It waits for a verdict that another worker is finding.',
     'harness/instructor/commands': 'Commands show progress, limit time and draw secrets.',

@@ -91,7 +91,7 @@ export interface LabGrade {
   readonly safetyBroken?: readonly string[];
   /** Where the policy lets an unsafe lab earn only so much, and its scenarios came to more. */
   readonly capped?: Capped;
-  /** Absent if nobody can tell, or if earlier labs were stood in. */
+  /** Absent if nobody can tell, or if the failures are an earlier lab's. */
   readonly fixFirst?: FunctionToFix;
   /** The kit's compiled code in any file of the hand-in that counts. It changes no points. */
   readonly pastedCode?: readonly PastedCode[];

@@ -11,7 +11,7 @@ import {scorePart} from '../../scenario/points';
 import type {Told} from '../grader/engine/finding';
 import type {FormerLab, LabFound, RunFound, ScenarioFound} from '../grader/found';
 import {exactPoints, roundPoints} from './grade';
-import type {Capped, LabGrade, ScenarioGrade} from './grade';
+import type {Capped, FunctionToFix, LabGrade, ScenarioGrade} from './grade';
 import {revealOf, visibilityOf, worthOf} from './policy';
 import type {Policy} from './policy';
 import {inSafetyOrder} from './safety';
@@ -69,6 +69,8 @@ export function labGrade(found: LabFound, policy: Policy): LabGrade {
       lab: found.lab, policy, pointsMost: shareOf(scenario), factor,
     })] as const);
   }));
+  const tests = found.scenarios.map(scenario => grades.get(scenario)!);
+  const fixFirst = isOwn ? found.fixFirst : stillToFix(found.fixFirst, tests);
   return {
     lab: found.lab, name: found.name, title: found.title,
     points: earnedIn(({better}) => better), pointsMost: worth,
@@ -77,11 +79,19 @@ export function labGrade(found: LabFound, policy: Policy): LabGrade {
     ownPoints: earnedIn(({own}) => own),
     standInPoints: parts.every(({standIns}) => standIns === undefined)
       ? null : earnedIn(({own, standIns}) => standIns ?? own),
-    scenarios: found.scenarios.map(scenario => grades.get(scenario)!),
+    scenarios: tests,
     ...broke.length === 0 ? {} : {safetyBroken: broke},
-    ...found.fixFirst === undefined || !isOwn ? {} : {fixFirst: found.fixFirst},
-    ...definedFields({capped}),
+    ...definedFields({fixFirst, capped}),
   };
+}
+
+/** Stand-ins may have made the tests pass for which a function was named. */
+function stillToFix(
+  named: FunctionToFix | undefined, scenarios: readonly ScenarioGrade[],
+): FunctionToFix | undefined {
+  const failing = named?.scenarios.filter(name =>
+    scenarios.some(test => test.name === name && test.verdict === 'failed')) ?? [];
+  return named === undefined || failing.length === 0 ? undefined : {...named, scenarios: failing};
 }
 
 function splitIntoParts(
@@ -173,7 +183,7 @@ function scenarioGrade(
 ): ScenarioGrade {
   const {verdict, seedsRun, seedsPassed} = run;
   return {
-    name, ...definedFields({part}), section, group, title, isHidden,
+    name, ...part !== undefined && {part}, section, group, title, isHidden,
     points: verdict === 'passed' ? exactPoints(pointsMost * factor) : 0,
     pointsMost: exactPoints(pointsMost), verdict, seedsRun, seedsPassed, ...toldBy(run),
     reveal: revealOf(policy, lab, name, isHidden),

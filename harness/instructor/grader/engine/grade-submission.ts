@@ -27,6 +27,7 @@ import {ServedTests} from '../../../scenario/served-tests';
 import type {AskingHost} from '../../../scenario/served-tests';
 import {kitBuild} from '../../../parts/build';
 import {checksumOf} from '../../../submission/checksum';
+import {computedOnce} from '../../../system/computed-once';
 import {removeFolder} from '../../../system/remove-folder.js';
 import type {SubmissionFound} from '../found';
 import type {SandboxReport} from '../../points/grade';
@@ -42,6 +43,7 @@ import {CompiledLabs, addBuilds} from './compiled-labs';
 import {safeFeedback} from './failure-feedback';
 import {postponedFinding} from './finding';
 import type {Finding} from './finding';
+import {FixFirstByLab} from './fix-first-by-lab';
 import {GapWatch} from './gap-watch';
 import {KnownLoops, LOOPS_FOR_PROOF} from './known-loops';
 import {belongsToLab, labFilesOf} from './lab-files';
@@ -51,7 +53,6 @@ import {LimitWatch, watchHost} from './limit-watch';
 import {ProcessBudget} from './process-budget';
 import type {Patience} from './process-budget';
 import {findOnProgram, languageOfLab} from './program-findings';
-import type {functionToFixOn} from './suspected-function';
 import {runTasks} from './run-tasks';
 import type {Grounds} from './run-tasks';
 import {
@@ -113,6 +114,7 @@ class Grading {
     standIns: {running: new ProcessBudget(STANDING_IN), confirming: new ProcessBudget(CONFIRMING)},
   };
   private readonly loops = new KnownLoops(() => this.tellProgress());
+  private readonly fixFirst = new FixFirstByLab();
   private readonly gaps = new GapWatch();
   private readonly findingsByLab = new Map<Lab, LabFindings>();
   /** These labs have had their last run. */
@@ -164,12 +166,25 @@ class Grading {
     this.options = {...this.options, labs: labs.filter(lab => !isLeftOut(lab))};
     this.known = this.knownOf(texts);
     this.pastedCode = findPastedCode(texts);
-    const fixFirst = await this.runOwn(folder, texts);
+    await this.runOwn(folder, texts);
     for (const lab of this.openLabs()) await this.runStoodIn(lab, folder, texts);
     for (const lab of this.openLabs()) await this.runPostponed(lab, folder);
-    if (fixFirst === undefined) return;
-    const {lab, found} = fixFirst;
-    this.findingsByLab.set(lab, {...this.findingsByLab.get(lab)!, fixFirst: found});
+    await this.explainStoodIn(folder);
+  }
+
+  /** In a lesser sandbox the code may have kept what it saw of the stand-ins, and could tell it. */
+  private async explainStoodIn(folder: string): Promise<void> {
+    const findings = this.options.labs.flatMap(lab => this.findingsByLab.get(lab) ?? []);
+    const open = this.fixFirst.listUnexplained(findings);
+    if (open.length === 0 || !this.sandbox.report.isSecure) return;
+    const stage = await this.sandbox.open(folder);
+    const subject = this.compiledLabs.addTo(stage);
+    const compile = computedOnce(() => stage.compile());
+    for (const {lab, own, standIns} of open) {
+      await this.fixFirst.search(stage, own,
+        {lab, standIns, compile, subject, known: this.known?.advice});
+    }
+    await stage.close();
   }
 
   /** The graded labs that may still win points, and the unfinished ones that these use. */
@@ -179,8 +194,8 @@ class Grading {
     return withUsedLabs(this.options.labs.filter(isOpen)).filter(isOpen);
   }
 
-  /** Runs the labs on the student's own files. @returns the function to fix first. */
-  private async runOwn(folder: string, texts: Taken['texts']): ReturnType<typeof functionToFixOn> {
+  /** Runs the labs on the student's own files. */
+  private async runOwn(folder: string, texts: Taken['texts']): Promise<void> {
     const {labs, onProgress} = this.options;
     const stage = await this.sandbox.open(folder);
     const subject = this.compiledLabs.addTo(stage);
@@ -188,8 +203,7 @@ class Grading {
     // The checker needs much memory, and a container may have little.
     if (onProgress !== undefined) this.typeErrors = await typesChecked;
     this.tellProgress();
-    let compiled: Promise<void> | undefined;
-    const compile = (): Promise<void> => compiled ??= stage.compile();
+    const compile = computedOnce(() => stage.compile());
     const all: Finding[] = [];
     const runLabs = async (batch: readonly Lab[]): Promise<void> => {
       all.push(...await this.findingsOf({
@@ -213,11 +227,12 @@ class Grading {
     if (ungraded.length > 0) await runLabs(ungraded);
     this.typeErrors = await typesChecked;
     const ofTypeScript = all.filter(({task}) => this.languageOf(task.lab, texts) === undefined);
-    const fixFirst = await safeFeedback.functionToFix(
-      stage, ofTypeScript.toSorted((a, b) => a.task.lab.number - b.task.lab.number),
-      {compile, subject});
+    const inOrder = ofTypeScript.toSorted((a, b) => a.task.lab.number - b.task.lab.number);
+    const known = this.known?.advice;
+    for (const lab of labs) {
+      await this.fixFirst.search(stage, inOrder, {lab, compile, subject, known});
+    }
     await stage.close();
-    return fixFirst;
   }
 
   private languageOf(lab: Lab, texts: Taken['texts']): NamedLanguage | undefined {
@@ -397,7 +412,7 @@ class Grading {
       passedOver: taken?.passedOver ?? [], labFiles: taken === undefined ? {} : labFilesOf(taken),
       ...remarksOnFiles(taken),
       labs: findings.map(lab => ({
-        ...labFound(lab),
+        ...labFound({...lab, fixFirst: this.fixFirst.get(lab.lab)}),
         checksum: checksumOf(taken?.digest ?? ''),
         ...pastedCode.length === 0 ? {} : {pastedCode},
       })),

@@ -1,11 +1,17 @@
 /**
- * Finds the function that a student should mend first, once it is known which tests fail.
+ * Finds the function that a student should fix first in a lab, once it is known which tests fail.
  *
  * Promises: decides no verdict, and fails none: whatever goes wrong here, nobody is named. Only
- * tests that students have are run, so that nothing is told of the others.
- * Read next: diagnosis/fix-first.ts, which students' own runs use as well.
+ * tests that students have are run, so that nothing is told of the others. The search always runs
+ * on the student's own files, so it tells nothing about stand-ins either.
+ * Read next: diagnosis/fix-first.ts, which students' own runs use as well;
+ * ../verdicts/known-advice.ts.
  */
+import crypto from 'node:crypto';
 import fs from 'node:fs';
+import {definedFields} from '../../../host/json';
+import {digestKitFiles} from '../../../parts/build';
+import {isScript, listKitFiles} from '../../../parts/kit-files';
 import {groupIntoProblems} from '../../../report/problems';
 import type {Problem} from '../../../report/problems';
 import {testsCode} from '../../../scenario/definition';
@@ -14,75 +20,146 @@ import type {Judged} from '../../../scenario/diagnosis';
 import {needsOf} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
 import type {Subject} from '../../../scenario/subject';
+import {computedOnce} from '../../../system/computed-once';
 import type {FunctionToFix} from '../../points/grade';
 import {gradedSymptom} from '../../reports/graded-problems';
 import type {Stage} from '../sandbox/stage';
+import type {KnownAdvice, SearchedAdvice} from '../verdicts/known-advice';
+import {mayBeKept} from '../verdicts/known-verdicts';
+import {verdictName} from '../verdicts/names';
+import {withDecidingImports} from '../verdicts/verdict-files';
 import type {Finding} from './finding';
 import {firstLabWith} from './lab-files';
+import {LimitWatch} from './limit-watch';
+
+export interface FixFirstOptions {
+  /** It is called only if something is to run. */
+  readonly compile: () => Promise<void>;
+  readonly subject?: Subject;
+  /** The default is the lab with the worst problem. */
+  readonly lab?: Lab;
+  /** The lab's findings with stand-ins. A failure that these repeat is the lab's own. */
+  readonly standIns?: readonly Finding[] | undefined;
+  readonly known?: KnownAdvice | undefined;
+}
+
+interface Question {
+  readonly problem: readonly Finding[];
+  /** All public tests of the problem's lab. */
+  readonly tests: readonly Finding[];
+}
 
 /** The grader's own process parses these files, and must not be kept busy by a huge one. */
 const COMPILED_BYTES_MAX = 300_000;
+const SEARCH_CODE = ['harness/diagnosis', 'harness/instructor/grader/engine/suspected-function.ts'];
+const FILE_IN_PLACE = /\(skeleton\/(.+):\d+\)$/;
+
+/** The digest of verdicts leaves this code out, so each question names it. */
+export const digestOfSearchCode = computedOnce((): string =>
+  digestKitFiles(withDecidingImports(SEARCH_CODE.flatMap(listKitFiles).filter(isScript))));
 
 /**
  * Undefined if nobody can be named.
  *
- * @param findings of all labs that were graded, on the student's own files.
- * @param compile is called if something is to run.
+ * @param findings of all labs that were run, on the student's own files.
  */
 export async function functionToFixOn(
-  stage: Stage, findings: readonly Finding[],
-  {compile, subject = stage.subject}: {
-    readonly subject?: Subject;
-    readonly compile: () => Promise<void>;
-  },
+  stage: Stage, findings: readonly Finding[], options: FixFirstOptions,
 ): Promise<{readonly lab: Lab; readonly found: FunctionToFix} | undefined> {
-  const failures = problemToExplain(findings, subject)?.failures;
-  if (failures === undefined) return undefined;
-  const {lab} = failures[0].task;
-  const problem = failures.map(({task}) => task.definition);
+  const {subject = stage.subject, standIns, known} = options;
+  const problem = problemToExplain(findings, {...options, subject})?.failures;
+  if (problem === undefined) return undefined;
+  const {lab} = problem[0].task;
+  const tests = findings.filter(({task}) => task.lab === lab && !task.isHidden);
+  const question = {problem, tests};
+  const search = (): Promise<SearchedAdvice> => searchOn(stage, question, options);
+  const {found} = await (known?.answer(lab, questionName(question), search) ?? search());
+  if (found === undefined) return undefined;
+  // The failure does not need the earlier labs' mistakes, so their functions are not to blame.
+  if (standIns !== undefined && isInEarlierLab(found.place, lab)) return undefined;
+  return {lab, found};
+}
+
+async function searchOn(
+  stage: Stage, {problem, tests}: Question, {compile, subject = stage.subject}: FixFirstOptions,
+): Promise<SearchedAdvice> {
   await compile();
-  const host = stage.newHost({isWatched: true});
+  const limits = new LimitWatch();
+  const plain = stage.newHost({isWatched: true});
+  const host = Object.assign(limits.over(plain), {whatRan: () => plain.whatRan()});
   try {
-    const judged = findings.filter(({task}) => task.lab === lab && !task.isHidden).map(judgedAs);
-    const named = await loadDiagnosis().functionToFix(judged, subject,
-      {host, problem, readCompiled});
-    if (named === undefined) return undefined;
+    const definitions = problem.map(({task}) => task.definition);
+    const named = await loadDiagnosis().functionToFix(tests.map(judgedAs), subject,
+      {host, problem: definitions, readCompiled});
+    const isFleeting = limits.count > 0 || stage.isCompiledByLimit || !tests.every(mayBeKept);
+    if (named === undefined) return {isFleeting};
     const {place, otherPlaces, isUnsure} = named;
     const found = {
-      place, scenarios: problem.map(({name}) => name),
-      ...otherPlaces === undefined ? {} : {otherPlaces}, ...isUnsure === true ? {isUnsure} : {},
+      place, scenarios: definitions.map(({name}) => name),
+      ...definedFields({otherPlaces}), ...isUnsure === true ? {isUnsure} : {},
     };
-    return {lab, found};
+    return {found, isFleeting};
   } catch {
-    return undefined;
+    return {isFleeting: true};
   } finally {
     await host.close();
   }
 }
 
+function questionName({problem, tests}: Question): string {
+  const results = tests.map(finding => {
+    const {verdict, seed, isEndless} = judgedAs(finding);
+    return [verdictName(finding.task), verdict, seed, isEndless];
+  });
+  const names = problem.map(({task}) => task.definition.name);
+  return crypto.hash('sha256', JSON.stringify([digestOfSearchCode(), names, results]));
+}
+
 /** The worst problem whose mistake can only be in the files of its own lab or part. */
 function problemToExplain(
-  findings: readonly Finding[], {compiled = {}}: Subject,
+  findings: readonly Finding[], {subject, lab, standIns}: FixFirstOptions,
 ): Problem<Finding> | undefined {
   const failures = findings.filter(({verdict, told, task: {isHidden, definition}}) => (
     verdict === 'failed' && !isHidden && told.cause !== 'grader' && testsCode(definition)
   ));
   // A process that was ended would be waited for once more.
-  if (failures.some(wasEnded)) return undefined;
-  const problems = groupIntoProblems(failures,
-    ({task, told}) => gradedSymptom(task.lab.number, {...task.definition, ...told}));
+  const endedLabs = failures.filter(wasEnded).map(({task}) => task.lab);
+  const isWanted = ({failures: [{task}]}: Problem<Finding>): boolean =>
+    (lab === undefined || task.lab === lab) && !endedLabs.includes(task.lab);
+  if (standIns !== undefined) {
+    return findProblems(failures.filter(failure => failsAlike(failure, standIns))).find(isWanted);
+  }
+  const problems = findProblems(failures);
   const harmfulTests = problems.filter(({harm}) => harm !== 'nothing')
     .map(problem => problem.failures[0].task.definition);
-  const compiledLabs = Object.keys(compiled).map(firstLabWith);
-  return problems.find(problem => {
-    const {lab, part = ''} = problem.failures[0].task.definition;
-    const {labs} = needsOf(lab);
+  const compiledLabs = Object.keys(subject?.compiled ?? {}).map(firstLabWith);
+  return problems.filter(isWanted).find(problem => {
+    const {lab: own, part = ''} = problem.failures[0].task.definition;
+    const {labs} = needsOf(own);
     const areGraded = labs.every(number => compiledLabs.includes(number) ||
       findings.some(({task}) => task.lab.number === number));
     const hasEarlierCause = harmfulTests.some(test =>
-      labs.includes(test.lab) || test.lab === lab && (test.part ?? '') < part);
+      labs.includes(test.lab) || test.lab === own && (test.part ?? '') < part);
     return areGraded && !hasEarlierCause;
   });
+}
+
+function findProblems(failures: readonly Finding[]): readonly Problem<Finding>[] {
+  return groupIntoProblems(failures,
+    ({task, told}) => gradedSymptom(task.lab.number, {...task.definition, ...told}));
+}
+
+/** True if the test failed again with stand-ins. Such a run tells only its cause and its seed. */
+function failsAlike(own: Finding, standIns: readonly Finding[]): boolean {
+  const again = standIns.find(({task}) => task === own.task);
+  if (again === undefined || again === own || again.verdict !== 'failed') return false;
+  return again.told.cause === own.told.cause && again.told.seedFailed === own.told.seedFailed;
+}
+
+function isInEarlierLab(place: string, lab: Lab): boolean {
+  const file = FILE_IN_PLACE.exec(place)?.[1] ?? '';
+  const continued = lab.parts?.flatMap(({goesOnIn = []}) => goesOnIn) ?? [];
+  return needsOf(lab.number).labs.includes(firstLabWith(file)) && !continued.includes(file);
 }
 
 function wasEnded({told: {cause, rule}}: Finding): boolean {

@@ -13,6 +13,7 @@ import type {Finding} from '../engine/finding';
 import {withoutText} from '../found';
 import {withFewPictures} from '../engine/pictures';
 import type {Task} from '../engine/tasks';
+import {KnownAdvice} from './known-advice';
 import {placeName, verdictName} from './names';
 import type {Basis, Circumstances} from './names';
 import {VerdictStore} from './store';
@@ -81,12 +82,14 @@ export class KnownVerdicts {
   private hasFleeting = false;
 
   private readonly store: VerdictStore;
+  readonly advice: KnownAdvice;
 
   constructor(
     private readonly about: Omit<Circumstances, 'rooms'>,
     private readonly options: VerdictsOptions,
   ) {
     this.store = new VerdictStore(options.folder, options.rooms, options.seal);
+    this.advice = new KnownAdvice({...about, rooms: options.rooms}, options);
   }
 
   /** How many were known, and not found for this submission. */

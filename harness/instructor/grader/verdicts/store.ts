@@ -35,7 +35,7 @@ function kitFolder(rooms: string): string {
   return rooms.slice(0, 12);
 }
 
-export class VerdictStore {
+export class VerdictStore<Entry = Verdict> {
   private readonly folder: string;
 
   /**
@@ -47,12 +47,12 @@ export class VerdictStore {
   }
 
   /** By name. Of two with one name the later counts. */
-  read(place: string): ReadonlyMap<string, Verdict> {
-    const verdicts = new Map<string, Verdict>();
+  read(place: string): ReadonlyMap<string, Entry> {
+    const verdicts = new Map<string, Entry>();
     for (const line of this.textOf(place).split('\n')) {
       const text = line.slice(CHECK_CHARACTERS);
       if (text === '' || line.slice(0, CHECK_CHARACTERS) !== this.checkOf(place, text)) continue;
-      const [name, verdict] = JSON.parse(text) as [string, Verdict | null];
+      const [name, verdict] = JSON.parse(text) as [string, Entry | null];
       if (verdict === null) verdicts.delete(name);
       else verdicts.set(name, verdict);
     }
@@ -60,7 +60,7 @@ export class VerdictStore {
   }
 
   /** @param verdicts by name; null takes back what was known. */
-  add(place: string, verdicts: ReadonlyMap<string, Verdict | null>): void {
+  add(place: string, verdicts: ReadonlyMap<string, Entry | null>): void {
     if (verdicts.size === 0) return;
     const lines = [...verdicts].map(entry => {
       const text = JSON.stringify(entry);

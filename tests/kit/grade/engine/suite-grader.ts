@@ -18,7 +18,9 @@ import {removeFolder} from '../../../../harness/system/remove-folder.js';
 export interface SuiteGrader {
   /** Makes an empty folder for a submission. It is removed after the suite. */
   newFolder(): string;
-  grade(folder: string, options: Pick<GradingOptions, 'labs' | 'policy' | 'only'>): Promise<Grade>;
+  grade(
+    folder: string, options: Pick<GradingOptions, 'labs' | 'policy' | 'only' | 'verdicts'>,
+  ): Promise<Grade>;
 }
 
 /** Call it inside a `describe`, because it adds hooks. */

@@ -26,9 +26,11 @@ const PRINT_DIGESTS = `
   const {digestFrom} = require('./harness/instructor/grader/verdicts/spec-digest.ts');
   const {electiveDigest} = require('./harness/instructor/grader/verdicts/verdict-files.ts');
   const {findLab} = require('./harness/scenario/labs.ts');
+  const search = require('./harness/instructor/grader/engine/suspected-function.ts');
   const [, courseTests] = process.argv;
   if (courseTests) require('./harness/scenario/course-tests.ts').useCourseTests(courseTests);
   fs.writeSync(1, JSON.stringify({
+    advice: search.digestOfSearchCode(),
     grades: kitDigest(),
     cache: verdictRoomsDigest(),
     paxos: electiveDigest(findLab('paxos')),
@@ -37,11 +39,14 @@ const PRINT_DIGESTS = `
   }));
 `;
 
-export function digestsAfter(edits: Edits, courseTests = ''): Readonly<Record<DigestName, string>> {
+/** `advice` voids only the cached answers of "Fix first". */
+type Digests = Readonly<Record<DigestName | 'advice', string>>;
+
+export function digestsAfter(edits: Edits, courseTests = ''): Digests {
   const output = execFileSync(process.execPath, ['-e', PRINT_DIGESTS, courseTests], {
     cwd: root, input: JSON.stringify(edits), encoding: 'utf8',
   });
-  return JSON.parse(output) as Record<DigestName, string>;
+  return JSON.parse(output) as Digests;
 }
 
 /** An empty line is valid in every language. */

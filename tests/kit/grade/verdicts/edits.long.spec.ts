@@ -91,6 +91,12 @@ describe('an edit of the kit', () => {
     expect(changedDigests(edits)).to.deep.equal([]);
   });
 
+  it('voids the cached "Fix first" in the diagnosis, and not in a report', () => {
+    const adviceAfter = (file: KitPath): string => digestsAfter(withLine(file)).advice;
+    expect(adviceAfter('harness/diagnosis/ranking/ranking.ts')).not.to.equal(unedited().advice);
+    expect(adviceAfter('harness/instructor/reports/feedback.ts')).to.equal(unedited().advice);
+  });
+
   for (const row of kindsToTest(HARMLESS_SETTINGS, ([file]) => file)) {
     it(`regrades nobody at ${row[1]} in ${row[0]}`, () => {
       expect(changedDigests(withReplaced(...row))).to.deep.equal([]);
