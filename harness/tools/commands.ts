@@ -28,9 +28,10 @@ export function addMakersCommands(program: Command): void {
   program.command('bench')
     .description('measure the kit\'s speed')
     .argument('[names...]',
-      'events, labs, go-labs, cluster, explore, linearizability, grade, gradescope, exam or ' +
-      'suite (default: all)')
-    .option('--class <count>', 'number of submissions for grade and exam', '100')
+      'events, labs, go-labs, cluster, explore, linearizability, grade, gradescope, course, ' +
+      'exam or suite (default: all)')
+    .option('--class <count>',
+      'class size for grade and exam; course also tries ten times it', '100')
     .option('--beside <checkout>', 'labs: time another checkout of the kit in turns with this one')
     .action(lazily(() =>
       require('./bench/bench') as typeof import('./bench/bench'), 'benchCommand'));

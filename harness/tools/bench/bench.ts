@@ -15,6 +15,7 @@ import {runSeed} from '../../scenario/run';
 import {findSubject} from '../../scenario/subject';
 import {grouped} from '../../world/text-layout';
 import {benchCluster} from './bench-cluster';
+import {benchCourse} from './bench-course';
 import {goLabs} from './bench-go-labs';
 import {benchExam} from './bench-exam';
 import {benchExplore} from './bench-explore';
@@ -35,11 +36,12 @@ const BENCHES = {
   linearizability: benchLinearizability,
   grade: benchGrade,
   gradescope: benchGradescope,
+  course: benchCourse,
   exam: benchExam, suite,
 } as const;
 
 export interface BenchOptions {
-  /** How many submissions the class of `bench grade` or `bench exam` has. */
+  /** How many submissions the class of `bench grade`, `bench exam` or `bench course` has. */
   readonly class: string;
   readonly beside?: string;
 }
