@@ -52,8 +52,10 @@ export function isCount(value: unknown): value is number {
 export function definedFields<T extends object>(
   fields: T,
 ): {[Key in keyof T]?: Exclude<T[Key], undefined>} {
-  const defined = Object.entries(fields).filter(([, value]) => value !== undefined);
-  return Object.fromEntries(defined) as object;
+  // A large class calls this a million times, and a loop makes no arrays.
+  const defined: Partial<T> = {};
+  for (const key in fields) if (fields[key] !== undefined) defined[key] = fields[key];
+  return defined as object;
 }
 
 /** A value was not plain JSON. `path` leads to it: `entries[0].command.value`. */

@@ -129,7 +129,8 @@ async function gradeAndUpdate(
 ): Promise<{grades: ClassGrades; run: Today; moved: GradedClass['moved']}> {
   change.journal.record();
   takeInShards(course);
-  const graded = await grade(setup);
+  const readGrades = (): ClassGrades => change.journal.recordedGrades()!;
+  const graded = await grade({...setup, run: {...setup.run, readGrades}});
   const run = {...setup.run, keptFolder: setup.run.keptFolder!, kitDigest: graded.kitDigest};
   const outdated = run.only === undefined ? findOutdated(graded, run) : [];
   const regraded = await gradeOutdated(outdated, {change, run, grade});

@@ -20,7 +20,8 @@ import type {SheetPlan} from '../marking/write-sheet';
 import type {ClassGrades} from '../points/class-grades';
 import {worthOf} from '../points/policy';
 import {fileNames} from '../reports/formats/plain-text';
-import {REPORTS, writeWhole} from '../reports/reports';
+import {writeWhole} from '../reports/report-writer';
+import {REPORTS} from '../reports/reports';
 import {wholeLab} from './grade-options';
 
 export interface SheetOptions {

@@ -19,6 +19,7 @@ import type {Person} from '../people/register';
 import {runLineOf} from '../journal/run-line';
 import {coreLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
+import {computedOnce} from '../../system/computed-once';
 import {counted} from '../../world/text-layout';
 import type {Setup} from './grade-setup';
 
@@ -28,14 +29,15 @@ const CLASS_MIN = 3;
 interface Arrival {
   readonly submission: Submission;
   readonly taken: Taken;
-  readonly owners: readonly Person[];
+  owners(): readonly Person[];
   /** The labs for which the same files were handed in before. */
   readonly knownLabs: readonly number[];
 }
 
 interface Download extends Pick<Setup, 'run'> {
   readonly arrivals: readonly Arrival[];
-  readonly people: People;
+  /** In a large class this takes seconds, and a single submission does not need it. */
+  people(): People;
 }
 
 export async function doubtsAboutDownload(
@@ -45,7 +47,7 @@ export async function doubtsAboutDownload(
   handIns.read(journalFile(run.outFolder));
   const line = runLineOf(submissions, {...run, kitDigest: ''}, []);
   handIns.runs.push({...line, isClassList: true, labs: [], members: classList}, line);
-  const people = new People([], handIns);
+  const people = computedOnce(() => new People([], handIns));
   const earlier = handIns.all;
   const arrivals: Arrival[] = [];
   const refusals: string[] = [];
@@ -56,10 +58,9 @@ export async function doubtsAboutDownload(
       refusals.push(`${submission.name}: ${taken.message}`);
       continue;
     }
-    const sighting = people.sightings.ofMember(line.members[position]!, line);
     const same = earlier.filter(({digest}) => digest === taken.digest);
     arrivals.push({
-      submission, taken, owners: people.register.peopleBehind(sighting),
+      submission, taken, owners: () => people().behind(line.members[position]!, line),
       knownLabs: same.flatMap(({assignment}) => assignment),
     });
   }
@@ -102,12 +103,13 @@ function notBegun(lab: Lab, {arrivals, run}: Download): string | undefined {
 function nextLab(lab: Lab, {arrivals, people, run}: Download): string | undefined {
   const next = coreLabs().find(({number}) => number === lab.number + 1);
   if (next === undefined || run.labs.includes(next)) return undefined;
-  if (whoHandedIn(next, people).size > 0) return undefined;
-  const done = whoHandedIn(lab, people);
+  if (arrivals.length < 2 || whoHandedIn(next, people()).size > 0) return undefined;
+  const done = whoHandedIn(lab, people());
   const replacing = arrivals.filter(({owners, knownLabs}) =>
-    !knownLabs.includes(lab.number) && owners.some(owner => done.has(owner)));
+    !knownLabs.includes(lab.number) && owners().some(owner => done.has(owner)));
   const ahead = replacing.filter(arrival => hasBegun(next, arrival));
-  if (ahead.length < 2 || !isMost(ahead.flatMap(({owners}) => owners), [...done])) return undefined;
+  const aheadOwners = ahead.flatMap(({owners}) => owners());
+  if (ahead.length < 2 || !isMost(aheadOwners, [...done])) return undefined;
   return `This looks like the download of lab ${next.number}: ${ahead.length} submissions have ` +
     `work on it, and would replace hand-ins of lab ${lab.number}.`;
 }
@@ -116,7 +118,7 @@ function nextLab(lab: Lab, {arrivals, people, run}: Download): string | undefine
 function allLate(lab: Lab, {arrivals, people, run: {policy}}: Download): string | undefined {
   const dueDates = dueDatesIn(policy, lab.number);
   if (dueDates.length === 0 || lateRuleInWords(policy.late).length === 0) return undefined;
-  if (arrivals.length < CLASS_MIN || whoHandedIn(lab, people).size > 0) return undefined;
+  if (arrivals.length < CLASS_MIN || whoHandedIn(lab, people()).size > 0) return undefined;
   const isLate = ({submission, taken}: Arrival): boolean => {
     const stated = submission.submittedAtByLab?.[lab.number] ?? submission.submittedAt;
     if (stated === undefined && submission.isMarkedLate !== undefined) {
@@ -129,10 +131,12 @@ function allLate(lab: Lab, {arrivals, people, run: {policy}}: Download): string 
     'Check that date, or give the times with --roster.';
 }
 
-function strangers({arrivals, people: {listed}}: Download): readonly string[] {
+function strangers({arrivals, people}: Download): readonly string[] {
+  if (arrivals.length < 2) return [];
+  const {listed} = people();
   const fits = ({submission, owners}: Arrival): boolean =>
-    ANONYMOUS.test(submission.name) || owners.some(owner => listed.has(owner));
-  if (listed.size === 0 || arrivals.length < 2 || arrivals.some(fits)) return [];
+    ANONYMOUS.test(submission.name) || owners().some(owner => listed.has(owner));
+  if (listed.size === 0 || arrivals.some(fits)) return [];
   return [`Nobody in this download is in students.csv (it begins with ${
     arrivals[0]!.submission.name}). --roster can say who is who.`];
 }

@@ -9,7 +9,7 @@ import {print} from '../../cli/leave';
 import {labsWorthPoints} from '../journal/run-line';
 import {Findings} from '../reports/findings';
 import type {Excerpt, PairFinding, PairSide} from '../reports/findings';
-import {writeWhole} from '../reports/reports';
+import {writeWhole} from '../reports/report-writer';
 import {REGIONS_MAX, SIMILAR_PAGE} from '../reports/similar-pairs';
 import type {Document} from '../similarity/document';
 import type {Lines} from '../similarity/regions';

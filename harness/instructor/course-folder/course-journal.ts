@@ -7,6 +7,7 @@
  * Read next: journal/journal.ts; class-list.ts.
  */
 import fs from 'node:fs';
+import {isDeepStrictEqual} from 'node:util';
 import {digestOf, runDigestOf} from '../points/policy';
 import type {ActLine} from '../journal/acts';
 import {wholeClassGrades} from '../points/class-grades';
@@ -15,7 +16,7 @@ import {ForgottenFilter} from '../people/forgotten-filter';
 import {HandIns} from '../journal/hand-ins';
 import {Journal, journalFile, lockResults} from '../journal/journal';
 import type {RunLine} from '../journal/journal';
-import {readLines} from '../journal/journal-lines';
+import {readActLines, readLines} from '../journal/journal-lines';
 import {policyLine} from '../journal/last-policy';
 import {classListsIn, inTime, policyThatStands} from '../journal/telling-runs';
 import {naming} from '../people/who-is-who';
@@ -23,7 +24,7 @@ import {kitBuild} from '../../parts/build';
 import {computedOnce} from '../../system/computed-once';
 import type {CourseFolder} from './course';
 import {refuseMergedIds, refuseUnclearIdEdits} from './id-edits';
-import {notesOnConflictedFiles, reuniteJournal, setUpGit} from './sharing';
+import {conflictedCopies, notesOnConflictedFiles, reuniteJournal, setUpGit} from './sharing';
 
 interface JournalState {
   /** It changes whenever the file does. */
@@ -35,11 +36,15 @@ interface JournalState {
   grades(): ClassGrades | undefined;
 }
 
+const CHANGING_OTHER_LINES: readonly ActLine['type'][] = ['undo', 'forget', 'readmit'];
+
 /** A course's journal during one command. It is read again only after it has changed. */
 export class CourseJournal {
   readonly file: string;
   private readonly notes: string[] = [];
   private state: JournalState | undefined;
+  /** With this stamp, the journal has no lines of forgotten students. */
+  private reunitedStamp: string | undefined;
 
   constructor(private readonly course: CourseFolder) {
     this.file = journalFile(course.resultsFolder);
@@ -66,7 +71,7 @@ export class CourseJournal {
   record(act?: ActLine): void {
     const unlock = lockResults(this.file);
     try {
-      this.notes.push(...setUpGit(this.course.resultsFolder), ...reuniteJournal(this.file));
+      this.notes.push(...setUpGit(this.course.resultsFolder), ...this.reunite());
       const state = this.read();
       const edits = changedFiles(this.course, state);
       if (changesClassList(edits, state)) this.gradesAfter(edits);
@@ -78,6 +83,7 @@ export class CourseJournal {
       } finally {
         journal.close();
       }
+      if (act !== undefined && edits.length === 0) this.noteAct(state, act);
     } finally {
       unlock();
     }
@@ -125,9 +131,34 @@ export class CourseJournal {
     return grades;
   }
 
-  private read(): JournalState {
+  private reunite(): readonly string[] {
+    const isDone = this.reunitedStamp === this.stamp() && conflictedCopies(this.file).length === 0;
+    const notes = isDone ? [] : reuniteJournal(this.file);
+    this.reunitedStamp = this.stamp();
+    return notes;
+  }
+
+  /** Most acts leave all earlier lines as they are, so these need not be read again. */
+  private noteAct(before: JournalState, {id, type}: ActLine): void {
+    if (CHANGING_OTHER_LINES.includes(type) || before.handIns.runs.length === 0) return;
+    const act = readActLines(this.file).findLast(line => line.id === id)!;
+    if (!isDeepStrictEqual(before.filter.filterLine(act, Buffer.alloc(0)), act)) return;
+    const handIns = before.handIns.withAct(act);
+    const people = type === 'withdraw' ? undefined : before.grades()!.people;
+    this.state = {
+      ...before, stamp: this.stamp(), wholeBytes: fs.statSync(this.file).size, handIns,
+      grades: computedOnce(() => wholeClassGrades(handIns, people)),
+    };
+    this.reunitedStamp = this.state.stamp;
+  }
+
+  private stamp(): string {
     const {ino, size, mtimeMs} = fs.statSync(this.file, {throwIfNoEntry: false}) ?? {};
-    const stamp = `${ino} ${size} ${mtimeMs}`;
+    return `${ino} ${size} ${mtimeMs}`;
+  }
+
+  private read(): JournalState {
+    const stamp = this.stamp();
     if (this.state?.stamp !== stamp) this.state = readJournal(this.file, stamp);
     return this.state;
   }

@@ -19,7 +19,7 @@ import type {SoughtStudent} from '../people/forgotten-student';
 import {isFullName} from '../people/identity-keys';
 import {journalFile} from '../journal/journal';
 import {keptFolderBeside, removeUnnamedFiles} from '../journal/kept-files';
-import {writeWhole} from '../reports/reports';
+import {writeWhole} from '../reports/report-writer';
 import {universalTimeField} from '../../submission/zip-format';
 import {allLabs} from '../../scenario/labs';
 import {removeFolder, removeNow} from '../../system/remove-folder.js';

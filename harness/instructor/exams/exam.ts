@@ -17,7 +17,7 @@ import type {Student} from '../points/grade';
 import type {Submission} from '../grader/intake/submission';
 import {plainCell} from '../reports/formats/plain-text';
 import {fileNamesOf} from '../reports/html/file-names';
-import {writeWhole} from '../reports/reports';
+import {writeWhole} from '../reports/report-writer';
 import type {AskedAbout} from './ask-submission';
 import {ANSWERS_FILE, COLUMNS, EXAM_FILE, KEY_FILE, KEY_PAGE} from './exam-files';
 import type {Exam, KeptSheet, WantedExam} from './kept-exam';

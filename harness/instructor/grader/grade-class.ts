@@ -19,6 +19,7 @@ import {studentsOf} from '../points/grade';
 import type {Grade, SandboxReport} from '../points/grade';
 import {Refused, take} from './intake/submission';
 import type {Submission} from './intake/submission';
+import type {People} from '../people/people';
 import type {Absent} from '../people/lists/roster';
 import {DEFAULT_POLICY, digestOf} from '../points/policy';
 import type {Policy} from '../points/policy';
@@ -77,6 +78,8 @@ export interface ClassOptions extends PolicyFrom, Pick<Trial, 'releasedVersions'
   readonly keptFolder?: string;
   /** Without a course, this keeps them inside the results, for pages and replays. */
   readonly keepsCopies?: boolean;
+  /** Gives the grades that the journal has now. A course needs them too, and keeps them. */
+  readonly readGrades?: () => ClassGrades;
   /** True if `outFolder` is a copy that is thrown away. */
   readonly isPreview?: boolean;
   /** Set if the submissions are kept files, which are graded again. */
@@ -198,6 +201,7 @@ async function gradeWith(
       await untilStopped(pool, options, () => controlClass(pool, orders, {tasks, onStart}));
     }
     const former = inTime(known.runs);
+    const people = options.readGrades?.().people;
     const checksums = await keepSubmissions(chosenOf(submissions, options), options);
     const line = runLineOf(options.regrades === undefined ? submissions : [], options, former);
     const members = line.members.map(member => ({...member, ...checksums.get(member.name)}));
@@ -208,12 +212,12 @@ async function gradeWith(
       else if (options.act !== undefined) journal.prepare(run);
       const list = listOf(options.listed, run.labs, known);
       if (list !== undefined) journal.append(list);
-      await new ClassRun({run, journal, report, orders, known, pool}, options)
+      await new ClassRun({run, journal, report, orders, known, people, pool}, options)
         .grade(tasks, damaged);
     } finally {
       journal.close();
     }
-    const classGrades = classGradesIn(file);
+    const classGrades = options.readGrades?.() ?? classGradesIn(file);
     const moved = movedPointsIn(file, known.runs, classGrades, run.at);
     return {...classGrades, moved, kitDigest: run.kitDigest};
   } finally {
@@ -319,11 +323,13 @@ interface Means {
   readonly orders: WorkerOrders;
   /** What was handed in and graded before this run. */
   readonly known: HandIns;
+  readonly people: People | undefined;
   readonly pool: Pool;
 }
 
 class ClassRun {
-  private readonly dueDates = computedOnce(() => knownDueDates(this.means.known, this.means.run));
+  private readonly dueDates = computedOnce(() =>
+    knownDueDates(this.means.known, this.means.run, this.means.people));
 
   constructor(private readonly means: Means, private readonly options: ClassOptions) {}
 

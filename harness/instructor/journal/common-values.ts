@@ -2,7 +2,7 @@
  * Equal values kept once: most submissions pass most scenarios, and then say the same.
  *
  * Promises: what comes out equals what went in, and nobody may change it.
- * Read next: hand-ins.ts, points/row-grade.ts, which keep a class of a thousand in memory by it.
+ * Read next: hand-ins.ts, points/settled-labs.ts, which keep a class of a thousand in memory by it.
  */
 export class CommonValues {
   private readonly byText = new Map<string, object>();

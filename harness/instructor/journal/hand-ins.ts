@@ -131,6 +131,20 @@ export class HandIns {
     return this.bySubmission.get(submission) ?? [];
   }
 
+  /** A copy with one more act, which undoes nothing. The copy shares the objects of all lines. */
+  withAct(act: ActLine): HandIns {
+    const copy = new HandIns();
+    copy.runs.push(...this.runs);
+    copy.lists.push(...this.lists);
+    copy.acts.push(...this.acts, act);
+    copy.allActs.push(...this.allActs, act);
+    copy.home = this.home;
+    copy.count = this.count;
+    for (const key of [...this.known, act.id]) copy.known.add(key);
+    for (const [name, handIns] of this.bySubmission) copy.bySubmission.set(name, handIns);
+    return copy;
+  }
+
   /** Removes the kit's samples, which never count beside a real class. */
   dropSamples(): void {
     this.runs.splice(0, this.runs.length, ...this.runs.filter(run => !isSampleRun(run)));
@@ -235,7 +249,7 @@ export class HandIns {
         at: writtenAt(line), failures,
         inlineHash: isInline ? `${text.length} ${crc32(text)}` : undefined,
       },
-      labs: isInline ? labs.map(lab => this.slim(withKitPoints(lab, former))) : labs,
+      labs: labs.map(lab => withKitPoints(isInline ? this.slim(lab) : lab, former)),
     };
   }
 

@@ -52,6 +52,8 @@ const SHARD_FILE = /-\d+-of-\d+\.jsonl$/;
 const unpackedByText = new Map<string, Unpacked>();
 /** Most students have the same result in most tests, and share one object for it. */
 const scenariosByResult = new Map<string, ScenarioFound[]>();
+/** Labs without a failure share their whole list, so that it is settled once. */
+const labsByResults = new Map<string, readonly ScenarioFound[]>();
 
 export function isShardJournal(file: string): boolean {
   return SHARD_FILE.test(file);
@@ -146,6 +148,15 @@ function unpackFound(line: PackedFound, lists: TestLists): FoundLine {
 }
 
 function unpackLab({runs, ...lab}: PackedLab, list: TestList): LabFound {
+  const hasFailure = runs.some(([, {verdict}]) => verdict === 'failed');
+  if (hasFailure) return {...lab, scenarios: unpackRuns(runs, list)};
+  const key = `${list.digest} ${JSON.stringify(runs)}`;
+  const scenarios = labsByResults.get(key) ?? unpackRuns(runs, list);
+  labsByResults.set(key, scenarios);
+  return {...lab, scenarios};
+}
+
+function unpackRuns(runs: PackedLab['runs'], list: TestList): readonly ScenarioFound[] {
   const scenarios: ScenarioFound[] = [];
   for (const [count, result] of runs) {
     const shared = result.verdict === 'failed' ? [] : sharedScenarios(list, result);
@@ -154,7 +165,7 @@ function unpackLab({runs, ...lab}: PackedLab, list: TestList): LabFound {
       scenarios.push(shared[position] ??= {...list.tests[position]!, ...result});
     }
   }
-  return {...lab, scenarios};
+  return scenarios;
 }
 
 /** The array has a place for each test of the list, which the caller fills in. */

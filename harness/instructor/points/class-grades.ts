@@ -16,9 +16,8 @@ import {studentsOf} from './grade';
 import type {Grade} from './grade';
 import {worthByDefault, worthOf} from './policy';
 import type {Policy} from './policy';
-import {CommonValues} from '../journal/common-values';
 import {filesOf, HandIns} from '../journal/hand-ins';
-import type {Grading, HandIn} from '../journal/hand-ins';
+import type {HandIn} from '../journal/hand-ins';
 import {journalFile} from '../journal/journal';
 import type {Member, RunLine} from '../journal/journal';
 import {findStrictLabs, findWaiting} from './missed-labs';
@@ -29,9 +28,7 @@ import {PersonalActs} from './personal-acts';
 import {PolicyNames} from './policy-names';
 import {ExtraResults} from './extra-results';
 import {FailureTexts} from './failure-texts';
-import {
-  deadlinesMs, dueFor, gradeOf, gradeOfNobody, gradingsOfRow, wholeGradeOf,
-} from './row-grade';
+import {deadlinesMs, dueFor, gradeOf, gradeOfNobody, wholeGradeOf} from './row-grade';
 import type {Class, ClassLab} from './row-grade';
 import {shareOf} from '../grader/shards';
 import {StaffComments} from './staff-comments';
@@ -40,6 +37,8 @@ import {StudentRules} from './student-rules';
 import {
   excusedByStudent, policyThatStands, runsWithMembers, wholeRuns,
 } from '../journal/telling-runs';
+import {versionsOf} from '../journal/versions';
+import type {Version} from '../journal/versions';
 
 export interface ClassGrades {
   /** What was asked last. */
@@ -70,8 +69,8 @@ export interface ClassGrades {
   rowOf(grade: Grade): Row | undefined;
   /** One of the grades with all there is to know, read from its journal. */
   whole(grade: Grade): Grade;
-  /** A text that changes whenever `whole` may add other texts to this grade. */
-  textsStamp(grade: Grade): string;
+  /** A text that changes whenever `whole` may add other texts to this lab. */
+  textsStamp(grade: Grade, lab: number): string;
   /** True if `whole` lacks texts, because a file in failures/ is missing or damaged. */
   hasLostTexts(grade: Grade): boolean;
   /** All names under which the student of a grade has handed in, the newest first. */
@@ -99,19 +98,21 @@ export function classGradesInFolder(
   return handIns.runs.length === 0 ? undefined : wholeClassGrades(handIns);
 }
 
-export function wholeClassGrades(handIns: HandIns): ClassGrades {
+/** @param people may be given if the journal says the same about them as when they were found. */
+export function wholeClassGrades(handIns: HandIns, people?: People): ClassGrades {
   const {runs} = handIns;
-  return classGradesOf(wholeRuns(runsWithMembers(runs), policyThatStands(runs)), handIns);
+  return classGradesOf(wholeRuns(runsWithMembers(runs), policyThatStands(runs)), handIns, people);
 }
 
 /** @param runs those that say who is in the class, the newest last; at least one. */
-export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): ClassGrades {
+export function classGradesOf(
+  runs: readonly RunLine[], handIns: HandIns, knownPeople?: People,
+): ClassGrades {
   const run = runs.at(-1);
   if (run === undefined) throw new Error('no run has begun');
   const members = new Map(runs.toSorted((a, b) => Number(!a.isClassList) - Number(!b.isClassList))
     .flatMap(one => one.members).map(member => [member.name, member]));
-  const common = new CommonValues();
-  const people = new People(runs, handIns);
+  const people = knownPeople ?? new People(runs, handIns);
   const teams = people.rows.filter(({names}) => names.some(name => members.has(name)));
   const of = classOf(runs, {handIns, people, teams});
   const {labs} = of;
@@ -124,7 +125,7 @@ export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): Class
   const nobody = run.shard === undefined ? unknown.filter(isNobody) : [];
   const mine = new Set(shareOf(handedIn(run.members), run.shard));
   const grades = [
-    ...[...known.values()].map(row => gradeOf(row, of, common)),
+    ...[...known.values()].map(row => gradeOf(row, of)),
     ...nobody.map(row => gradeOfNobody(row, of)),
   ].sort((a, b) => (a.submission < b.submission ? -1 : 1));
   return {
@@ -149,20 +150,21 @@ function textsOfRows(
   rowsByName: ReadonlyMap<string, Row>, of: Class,
 ): Pick<ClassGrades, 'whole' | 'textsStamp' | 'hasLostTexts'> {
   const texts = new FailureTexts();
-  const gradingsByName = new Map<string, readonly Grading[]>();
-  const gradingsOf = ({submission}: Grade): readonly Grading[] => {
-    const row = rowsByName.get(submission);
-    const gradings = gradingsByName.get(submission) ?? (row && gradingsOfRow(row)) ?? [];
-    gradingsByName.set(submission, gradings);
-    return gradings;
+  const versionsByName = new Map<string, readonly Version[]>();
+  const versionsIn = ({submission}: Grade): readonly Version[] => {
+    const handIns = rowsByName.get(submission)?.handIns ?? [];
+    const versions = versionsByName.get(submission) ?? versionsOf(handIns).flat();
+    versionsByName.set(submission, versions);
+    return versions;
   };
   return {
     whole: grade => {
       const row = rowsByName.get(grade.submission);
       return row === undefined ? grade : wholeGradeOf(row, of, texts);
     },
-    textsStamp: grade => gradingsOf(grade).map(grading => texts.stamp(grading)).join(),
-    hasLostTexts: grade => gradingsOf(grade).some(grading => texts.isLost(grading)),
+    textsStamp: (grade, lab) => versionsIn(grade).filter(({found}) => found.lab === lab)
+      .map(({grading}) => texts.stamp(grading)).join(),
+    hasLostTexts: grade => versionsIn(grade).some(({grading}) => texts.isLost(grading)),
   };
 }
 
@@ -171,11 +173,11 @@ function textsOfRows(
  * grade. It finds nothing unless the journal knows all of the submission's students.
  */
 export function knownDueDates(
-  known: HandIns, run: RunLine,
+  known: HandIns, run: RunLine, knownPeople?: People,
 ): (submission: Omit<Member, 'uploads'>) => DueFor | undefined {
   if (known.runs.length === 0) return () => undefined;
   const runs = [...runsWithMembers(known.runs), run];
-  const people = new People(runs, known);
+  const people = knownPeople ?? new People(runs, known);
   const of = classOf(runs, {handIns: known, people, teams: people.rows});
   return submission => {
     const owners = people.behind(submission, run);

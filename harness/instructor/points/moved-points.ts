@@ -9,14 +9,16 @@
  */
 import {stringify} from 'csv-stringify/sync';
 import path from 'node:path';
+import {groupedBy} from '../../system/grouped-by';
 import {removeNow} from '../../system/remove-folder.js';
 import {plainCell} from '../reports/formats/plain-text';
 import {classGradesOf} from './class-grades';
 import type {ClassGrades} from './class-grades';
-import {HandIns} from '../journal/hand-ins';
+import {filesOf, HandIns} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
 import {pairGrades, reasonsForChange} from './point-changes';
-import {MOVED_POINTS, writeWhole} from '../reports/reports';
+import {writeWhole} from '../reports/report-writer';
+import {MOVED_POINTS} from '../reports/reports';
 import {inTime, runsWithMembers} from '../journal/telling-runs';
 
 /** Points of one lab of one submission. */
@@ -40,7 +42,11 @@ export {MOVED_POINTS};
 export function movedPointsIn(
   file: string, runs: readonly RunLine[], now: ClassGrades, since = '',
 ): readonly MovedPoints[] | undefined {
-  const before = formerGrades(file, runs, now.run);
+  const known = inTime(runs).filter(({isClassList}) => isClassList !== true);
+  const last = known.findLastIndex(({kitDigest}) => kitDigest !== now.run.kitDigest);
+  if (last === -1) return [];
+  if (!hasGradedOldFiles(now, since)) return undefined;
+  const before = formerGrades(file, known[last + 1]?.at ?? now.run.at, now.run);
   if (before === undefined) return [];
   const comparable = pairGrades(before, now).flatMap(({before: was, after: grade}) => {
     if (was === undefined || grade === undefined || grade.slips.length > 0) return [];
@@ -60,15 +66,22 @@ export function movedPointsIn(
   }));
 }
 
-/** What stood before the present kit graded here; undefined if no other ever did. */
+/** This spares a run with only new files a second reading of the whole journal. */
+function hasGradedOldFiles({people}: ClassGrades, since: string): boolean {
+  const handIns = [...people.owners.keys()];
+  const fresh = handIns.filter(({grading}) => grading !== undefined && grading.at >= since);
+  const labs = new Set(fresh.flatMap(handIn => handIn.labs.map(({lab}) => lab)));
+  return [...labs].some(lab => {
+    const byFiles = groupedBy(handIns, handIn => filesOf(handIn, lab));
+    return fresh.some(handIn => byFiles.get(filesOf(handIn, lab))!.length > 1);
+  });
+}
+
+/** The grades before the present kit first graded here, if there were any. */
 function formerGrades(
-  file: string, runs: readonly RunLine[], run: RunLine,
+  file: string, before: string | undefined, run: RunLine,
 ): ClassGrades | undefined {
-  const known = inTime(runs).filter(({isClassList}) => isClassList !== true);
-  const last = known.findLastIndex(({kitDigest}) => kitDigest !== run.kitDigest);
-  if (last === -1) return undefined;
   const former = new HandIns();
-  const before = known[last + 1]?.at ?? run.at;
   former.read(file, before === undefined ? {} : {before});
   if (former.runs.length === 0) return undefined;
   return classGradesOf(runsWithMembers(former.runs)

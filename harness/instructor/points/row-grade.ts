@@ -9,7 +9,6 @@ import type {LabFound} from '../grader/found';
 import {roundPoints} from './grade';
 import type {Grade} from './grade';
 import type {StudentPolicy} from './policy';
-import type {CommonValues} from '../journal/common-values';
 import type {DueFor} from './due-dates';
 import {handedInMs} from '../journal/hand-in-order';
 import type {Grading, HandIn} from '../journal/hand-ins';
@@ -60,14 +59,8 @@ export interface Class {
 }
 
 /** Of a row with hand-ins, without long texts and pictures, and sharing what others have, too. */
-export function gradeOf(row: Row, of: Class, common: CommonValues): Grade {
-  const grade = gradeWith(row, versionsOf(row.handIns), of);
-  return {
-    ...grade, labs: grade.labs.map(lab => ({
-      ...lab, scenarios: lab.scenarios.map(one =>
-        (one.verdict === 'failed' ? one : common.shareNamed(one))),
-    })),
-  };
+export function gradeOf(row: Row, of: Class): Grade {
+  return gradeWith(row, versionsOf(row.handIns), of);
 }
 
 /** The same with them, read from the journals. */
@@ -81,11 +74,6 @@ export function wholeGradeOf(row: Row, of: Class, texts: FailureTexts): Grade {
   const versions = versionsOf(row.handIns).map(lab =>
     lab.map(version => ({...version, found: whole(version)})));
   return gradeWith(row, versions, of);
-}
-
-/** The gradings whose texts `wholeGradeOf` reads. */
-export function gradingsOfRow({handIns}: Row): readonly Grading[] {
-  return versionsOf(handIns).flat().map(({grading}) => grading);
 }
 
 /** Of somebody on the roster who never handed in anything. */

@@ -20,7 +20,7 @@ import {inOrderOfTime} from '../journal/hand-in-order';
 import {withMoment} from '../journal/hand-in-times';
 import {countLateDays} from './late-days';
 import type {HandedIn} from './late-days';
-import {labGrade} from './settle-lab';
+import {sharedLabGrade} from './settled-labs';
 
 /** What one hand-in of a lab came to. */
 export interface LabHandIn extends Omit<HandedIn, 'grade'> {
@@ -55,7 +55,7 @@ export function settle(unsettled: Unsettled, policy: Policy): Settled {
   const own = ownDueDates({entries, sectionsFor}, policy,
     labs.flatMap(([first]) => first?.found.lab ?? []).filter(lab => !excused.includes(lab)));
   const graded = labs.map(handIns => inOrderOfTime(handIns.map(({found, ...when}) =>
-    ({...withMoment(when, found.lab, {policy, own}), grade: labGrade(found, policy)})),
+    ({...withMoment(when, found.lab, {policy, own}), grade: sharedLabGrade(found, policy)})),
   unsettled));
   const {counted, late, ...timeLeft} = countLateDays(
     graded.filter(([first]) => first !== undefined && !excused.includes(first.grade.lab)),

@@ -14,10 +14,12 @@ export const MEMORY_FILE = 'memory.bin';
 export class ReportMemory implements GivenMarks {
   private readonly marks: Set<string>;
   private readonly file: string;
+  private readonly savedCount: number;
 
   constructor(outFolder: string) {
     this.file = path.join(outFolder, MEMORY_FILE);
     this.marks = new Set(JSON.parse(String(readCacheFile(this.file) ?? '[]')) as string[]);
+    this.savedCount = this.marks.size;
   }
 
   hasGiven(mark: string): boolean {
@@ -29,7 +31,8 @@ export class ReportMemory implements GivenMarks {
   }
 
   save(): void {
-    if (this.marks.size > 0) writeCacheFile(this.file, JSON.stringify([...this.marks]));
+    if (this.marks.size === this.savedCount) return;
+    writeCacheFile(this.file, JSON.stringify([...this.marks]));
   }
 }
 

@@ -4,16 +4,16 @@
  * Promises: a file is written whole or not at all; the same grades give the same files, whether
  * they come from one run or from shards that were merged; no report of an earlier run is left to be
  * taken for one of this, and no grade is lost by that. One file is in memory at a time.
- * Read next: ./formats/report-maker.ts; points/class-grades.ts, which says what the grades are.
+ * Read next: ./formats/report-maker.ts; report-writer.ts, which skips what has not changed;
+ * points/class-grades.ts, which says what the grades are.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {rename} from '../../system/held-files.js';
-import {removeFolder, removeNow} from '../../system/remove-folder.js';
+import {removeNow} from '../../system/remove-folder.js';
 import type {Grade} from '../points/grade';
 import {Findings, forgetFindings} from './findings';
 import {FORMATS} from './formats/formats';
-import {makeContent} from './formats/report-maker';
 import type {ReportContext, ReportMaker} from './formats/report-maker';
 import {htmlReport} from './html/html-report';
 import {similarPage} from './html/similar-page';
@@ -21,6 +21,7 @@ import {VERDICTS} from '../grader/verdicts/store';
 import type {ClassGrades} from '../points/class-grades';
 import {CannotWrite} from '../journal/journal';
 import {tidyKeptWithin} from '../journal/kept-files';
+import {InputDigests} from './input-digests';
 import {uploadsByGrade} from './last-download';
 import {notesOnLostFailures} from './lost-failures';
 import {MEMORY_FILE, ReportMemory} from './report-memory';
@@ -29,7 +30,8 @@ import {findPairMatters, listStandingPairs, pairsCsv, SIMILAR_PAGE} from './simi
 import type {StandingPair} from './similar-pairs';
 import {SAMPLE_NAMES} from '../journal/sample-runs';
 import {removeUnusedFailures} from '../journal/unused-failures';
-import {SpentMemory} from './spent-memory';
+import {ReportWriter, writeIfChanged} from './report-writer';
+import {WRITTEN_FILE, WrittenFiles} from './written-files';
 
 /** By the name that `--format` takes. */
 export const REPORT_MAKERS: readonly ReportMaker[] = [...FORMATS, htmlReport];
@@ -58,9 +60,6 @@ export const ANSWERS_FILE = '.answers.json';
 /** This file is written into the results folder. */
 export const MOVED_POINTS = 'moved-points.csv';
 
-/** Even a small file counts this much, because a whole grade was read for it. */
-const WHOLE_GRADE_BYTES = 256 * 1024;
-
 export interface ReportOptions {
   readonly outFolder: string;
   readonly makers: readonly ReportMaker[];
@@ -82,36 +81,40 @@ export function writeReports(
   const memory = new ReportMemory(outFolder);
   const pairs = listStandingPairs(new Findings(outFolder), classGrades);
   const matters = context.course?.findMatters(classGrades, context) ?? findPairMatters(pairs);
+  const remembered = context.course && {
+    written: new WrittenFiles(outFolder),
+    digests: new InputDigests(classGrades, outFolder, context.course.name),
+  };
   const around = {
     ...context, memory, uploads: uploadsByGrade(classGrades), whole,
     policy: run.policy, kit: run.kit, matters,
     unreached: classGrades.unreached,
+    stampLab: remembered?.digests.stampLab.bind(remembered.digests),
     latestLabs: acts.findLast(act => act.type === 'grade')?.labs ?? run.labs,
   };
   const names = new Set<string>();
   const counts = new Map<string, number>();
-  const spent = new SpentMemory();
+  const writer = new ReportWriter(outFolder, remembered);
   for (const maker of pairs.length === 0 ? makers : [...makers, similarityMaker(pairs)]) {
     const before = names.size;
     for (const [name, file] of (maker.files ?? maker.write)(grades, around)) {
-      const content = makeContent(file);
-      writeWhole(path.join(outFolder, name), content);
+      writer.write(name, file);
       names.add(name);
-      spent.add(Math.max(content.length, WHOLE_GRADE_BYTES));
     }
     counts.set(maker.name, names.size - before);
   }
   for (const note of notesOnLostFailures(classGrades)) (context.warn ?? context.tell)(note);
   const formerNames = new Set(grades.flatMap(grade => namesOf(grade)));
-  let setAside = tidied(outFolder, names, formerNames);
+  let setAside = tidied(outFolder, new Set([...names, MEMORY_FILE]), formerNames);
   memory.save();
+  remembered?.written.save();
   if (context.course !== undefined) {
     if (hasUnreportedForget(outFolder, classGrades)) {
       removeTraces(outFolder);
       forgetFindings(outFolder, classGrades);
       setAside = [];
     }
-    writeWhole(path.join(outFolder, STAMP_FILE), stampText(classGrades));
+    writeIfChanged(path.join(outFolder, STAMP_FILE), Buffer.from(stampText(classGrades)));
   }
   return {counts, setAside};
 }
@@ -145,6 +148,7 @@ function tidied(
 ): readonly string[] {
   try {
     removeOutdated(outFolder, names);
+    removeUnfinished(outFolder, names);
     return setFormerAside(outFolder, names).filter(name => !formerNames.has(name));
   } catch (error) {
     throw new CannotWrite(`cannot tidy up ${outFolder}`, error);
@@ -162,6 +166,14 @@ function removeOutdated(outFolder: string, names: ReadonlySet<string>): void {
         if (!names.has(file)) removeNow(path.join(outFolder, file));
       }
     }
+  }
+}
+
+/** A killed command leaves such a file, and the next one may have no need to write it again. */
+function removeUnfinished(outFolder: string, names: ReadonlySet<string>): void {
+  for (const file of fs.readdirSync(outFolder)) {
+    const isUnfinished = file.endsWith('.part') && names.has(path.basename(file, '.part'));
+    if (isUnfinished) removeNow(path.join(outFolder, file));
   }
 }
 
@@ -185,7 +197,7 @@ function filesBelow(outFolder: string, folder: string): readonly string[] {
  */
 function setFormerAside(outFolder: string, names: ReadonlySet<string>): readonly string[] {
   return fs.readdirSync(outFolder).sort().flatMap(file => {
-    if (!file.endsWith('.json') || names.has(file)) return [];
+    if (!file.endsWith('.json') || names.has(file) || file === WRITTEN_FILE) return [];
     const submission = submissionIn(path.join(outFolder, file));
     if (submission === undefined) return [];
     if (SAMPLE_NAMES.has(submission)) {
@@ -208,15 +220,5 @@ export function submissionIn(file: string): string | undefined {
   }
 }
 
-/** Beside and renamed: whoever reads never sees half a file. */
-export function writeWhole(file: string, content: string | Buffer): void {
-  const beside = `${file}.part`;
-  try {
-    fs.mkdirSync(path.dirname(file), {recursive: true});
-    fs.writeFileSync(beside, content);
-    rename(beside, file);
-  } catch (error) {
-    removeFolder(beside);
-    throw new CannotWrite(`cannot write ${file}`, error);
-  }
-}
+// Earlier releases exported this name from here.
+export {writeWhole} from './report-writer';

@@ -12,7 +12,8 @@ import {pageUnderWay} from './html/html-report';
 import {classGradesIn} from '../points/class-grades';
 import type {RunStart, RunWatcher} from '../grader/grade-class';
 import {CannotWrite, journalFile} from '../journal/journal';
-import {REPORT_PAGE, writeWhole} from './reports';
+import {writeWhole} from './report-writer';
+import {REPORT_PAGE} from './reports';
 
 const RENEWED_MS = 10_000;
 /** Of the run's time, what the page may take: one part in so many. */
@@ -32,7 +33,10 @@ export class RunningPage implements RunWatcher {
   onStart({count}: RunStart): void {
     this.count = count;
     this.startedAt = this.now();
-    this.write();
+    // One late submission is not worth settling the whole class once more.
+    const keepsPage = count === 1 && fs.existsSync(path.join(this.outFolder, REPORT_PAGE));
+    if (keepsPage) this.nextAt = Infinity;
+    else this.write();
   }
 
   onGraded(): void {

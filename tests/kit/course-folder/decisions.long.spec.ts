@@ -249,6 +249,8 @@ describe('a decision of a course', () => {
     goTo('undisturbed');
     const expected = state();
     copyFolder(trial.at('course'), trial.at(folder));
+    // A gradebook that is there already is written only if it changes.
+    fs.rmSync(trial.at(`${folder}/results/canvas.csv`));
     goTo(folder);
     const actCount = historyIn(journal()).length;
     const error = await onFullDisk(hasRoom, command);

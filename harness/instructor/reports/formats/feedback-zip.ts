@@ -14,26 +14,20 @@ import {studentPage} from '../html/html-report';
 import {summarizeItems} from '../matters';
 import {groupText, groupsOf} from './groups';
 import {listed} from './match-students';
-import type {ReportContext, ReportMaker} from './report-maker';
-import {wholeOf} from './report-maker';
+import type {ReportContext} from './report-maker';
+import {makerInTurn, wholeOf} from './report-maker';
 import {summaryOf} from './summary';
+import {ZipDirectory, zipEntry, zipOfOneFile} from './zip-parts';
 
 const PAGE = 'feedback.html';
-/** A fixed date, so that every build is the same; a zip knows local times only. */
-const MTIME = '2026-01-01T00:00:00';
 const MOODLE = /^.+_assignsubmission_[a-z]+/s;
 /** Moodle writes 'Default group_assignsubmission_file' for students without a group. */
 const UNNUMBERED = /(?<!_\d+)_assignsubmission_/;
 /** 'lovelaceada_1234_5678_log.zip', also with LATE, or with 'anon' and letters for a name. */
 const CANVAS = /^(?:.+_\d+|(?:LATE_)?anon_[A-Za-z0-9]+)_\d+_.+$/s;
 
-interface Answer {
-  readonly name: string;
-  readonly content: Uint8Array;
-}
-
 /** Makes an answer to a file of one kind, by the ending of its name. */
-type Answering = (grade: Grade, kit: string) => Uint8Array;
+type Answering = (grade: Grade, context: ReportContext) => Uint8Array;
 
 interface PlannedAnswer {
   readonly grade: Grade;
@@ -44,8 +38,8 @@ interface PlannedAnswer {
 /** In the order in which the files of one student are answered. */
 const KINDS: readonly (readonly [RegExp, Answering])[] = [
   [/\.zip$/i, zippedPage],
-  [/\.(?:tar\.gz|tgz)$/i, (grade, kit) => zlib.gzipSync(tarOf(PAGE, pageBytes(grade, kit)))],
-  [/\.tar$/i, (grade, kit) => tarOf(PAGE, pageBytes(grade, kit))],
+  [/\.(?:tar\.gz|tgz)$/i, (grade, context) => zlib.gzipSync(tarredPage(grade, context))],
+  [/\.tar$/i, tarredPage],
   [/\.ts$/i, grade => Buffer.from(commentWith(grade))],
   [/\.ts(?![a-z0-9])|\.(?:txt|md|js)$/i, grade => Buffer.from(commentWith(grade))],
   // Programs that open these archives go by the content, so they also open a zip.
@@ -56,27 +50,21 @@ export function isPlatformUpload(name: string): boolean {
   return MOODLE.test(name) || CANVAS.test(name);
 }
 
-/** Most runs write no zip, so they do not load the package. */
-function fflate(): typeof import('fflate') {
-  return require('fflate') as typeof import('fflate');
+function zippedPage(grade: Grade, context: ReportContext): Uint8Array {
+  return zipOfOneFile(PAGE, pageBytes(grade, context));
 }
 
-function zippedPage(grade: Grade, kit: string): Uint8Array {
-  return fflate().zipSync({[PAGE]: pageBytes(grade, kit)}, {mtime: MTIME});
+function tarredPage(grade: Grade, context: ReportContext): Uint8Array {
+  return tarOf(PAGE, pageBytes(grade, context));
 }
 
-export const feedbackZip: ReportMaker = {
-  name: 'feedback',
-  write: (grades, context) => {
-    const answered = chooseAnswered(grades, context);
-    if (answered.length === 0) return new Map();
-    const zip = new GrowingZip();
-    for (const {grade, name, answering} of answered) {
-      zip.add({name, content: answering(wholeOf(grade, context), context.kit)});
-    }
-    return new Map([['feedback.zip', zip.end()]]);
-  },
-};
+export const feedbackZip = makerInTurn('feedback', function* write(grades, context) {
+  const parts = chooseAnswered(grades, context).map(({grade, name, answering}) => ({
+    inputs: [grade, name],
+    make: () => zipEntry(name, answering(wholeOf(grade, context), context)),
+  }));
+  if (parts.length > 0) yield ['feedback.zip', {parts, ending: () => new ZipDirectory()}];
+});
 
 /** Tells who gets no page. It makes no page, so it is quick. */
 export function chooseAnswered(
@@ -132,8 +120,8 @@ function planAnswer(grade: Grade, names: readonly string[]): PlannedAnswer | und
   return undefined;
 }
 
-function pageBytes(grade: Grade, kit: string): Uint8Array {
-  return Buffer.from(studentPage(grade, kit));
+function pageBytes(grade: Grade, context: ReportContext): Uint8Array {
+  return Buffer.from(studentPage(grade, context.kit, context));
 }
 
 /** The page in words, as a comment that no text in it can end. */
@@ -145,27 +133,6 @@ function commentWith(grade: Grade): string {
       .map(group => `${group.name}: ${group.points} of ${group.pointsMost}\n${groupText(group)}`),
   ].join('\n\n');
   return `/*\n${text.replaceAll('*/', '* /')}\n*/\n`;
-}
-
-/** Compresses each file when it is added, so that only one page is in memory. */
-class GrowingZip {
-  private readonly chunks: Uint8Array[] = [];
-  private readonly zip = new (fflate().Zip)((error, chunk) => {
-    if (error !== null) throw error;
-    this.chunks.push(chunk);
-  });
-
-  add({name, content}: Answer): void {
-    const entry = new (fflate().ZipDeflate)(name, {level: 6});
-    entry.mtime = MTIME;
-    this.zip.add(entry);
-    entry.push(content, true);
-  }
-
-  end(): Buffer {
-    this.zip.end();
-    return Buffer.concat(this.chunks);
-  }
 }
 
 const TAR_BLOCK = 512;

@@ -24,8 +24,8 @@ import type {ReportMaker} from './report-maker';
 const gradescope = makerInTurn('gradescope', function* write(grades, context) {
   const names = fileNames(grades.map(({submission}) => submission));
   for (const grade of releasedOf(grades)) {
-    const results = gradescopeResults(revealed(wholeOf(grade, context)));
-    yield [`gradescope/${names.get(grade.submission)}.json`, jsonOf(results)];
+    const make = (): string => jsonOf(gradescopeResults(revealed(wholeOf(grade, context))));
+    yield [`gradescope/${names.get(grade.submission)}.json`, {inputs: [grade], make}];
   }
 });
 

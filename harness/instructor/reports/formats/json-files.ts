@@ -13,7 +13,8 @@ import {makerInTurn, wholeOf} from './report-maker';
 export const jsonFiles = makerInTurn('json', function* write(grades, context) {
   const names = fileNames(grades.map(({submission}) => submission));
   for (const grade of grades) {
-    yield [`${names.get(grade.submission)}.json`, resultJson(wholeOf(grade, context))];
+    const make = (): string => resultJson(wholeOf(grade, context));
+    yield [`${names.get(grade.submission)}.json`, {inputs: [grade], make}];
   }
 });
 

@@ -10,6 +10,7 @@
  * Read next: classroom.ts.
  */
 import type {XMLBuilder} from 'xmlbuilder2/lib/interfaces';
+import {sumOf} from '../../points/grade';
 import type {Grade, ScenarioGrade} from '../../points/grade';
 import {releasedOf} from '../feedback';
 import {unfinishedLines} from '../remarks';
@@ -25,10 +26,13 @@ import {makerInTurn, wholeOf} from './report-maker';
 export const junit = makerInTurn('junit', function* write(all, context) {
   const names = fileNames(all.map(({submission}) => submission));
   const grades = releasedOf(all);
-  yield ['junit.xml', junitOf(grades, {isWhole: false})];
+  const {head, tail} = frameOf(grades);
+  const suites = grades.map(grade =>
+    ({inputs: [grade], make: () => `${suitesOf(grade, {isWhole: false})}\n`}));
+  yield ['junit.xml', {parts: [{inputs: [head], make: () => head}, ...suites], ending: tail}];
   for (const grade of grades) {
-    const text = junitOf([wholeOf(grade, context)], {isWhole: true});
-    yield [`junit/${names.get(grade.submission)}.xml`, text];
+    const make = (): string => junitOf([wholeOf(grade, context)], {isWhole: true});
+    yield [`junit/${names.get(grade.submission)}.xml`, {inputs: [grade], make}];
   }
 });
 
@@ -45,14 +49,19 @@ interface Counts {
 
 /** Suites are written one submission at a time, since a class makes many megabytes. */
 export function junitOf(grades: readonly Grade[], options: JunitOptions): string {
-  const all = grades.flatMap(({labs}) => labs).flatMap(({scenarios}) => scenarios);
+  const {head, tail} = frameOf(grades);
+  return [head, ...grades.map(grade => `${suitesOf(grade, options)}\n`), tail].join('');
+}
+
+function frameOf(grades: readonly Grade[]): {readonly head: string; readonly tail: string} {
+  const counts = grades.flatMap(({labs}) => labs).map(({scenarios}) => countsOf(scenarios));
   const refused = grades.filter(isIncomplete).length;
-  const {tests, failures, errors} = countsOf(all);
   const outer = newDocument().ele('testsuites', {
-    name: 'Flotilla', tests: tests + refused, failures: failures + refused, errors,
+    name: 'Flotilla', tests: sumOf(counts, 'tests') + refused,
+    failures: sumOf(counts, 'failures') + refused, errors: sumOf(counts, 'errors'),
   }).txt('\n\n').end();
   const [head, tail] = outer.replace('?><', '?>\n<').split('\n\n') as [string, string];
-  return [head, ...grades.map(grade => suitesOf(grade, options)), tail, ''].join('\n');
+  return {head: `${head}\n`, tail: `${tail}\n`};
 }
 
 /** A failure of the grader before there was a grade. */

@@ -7,7 +7,7 @@
  */
 import type {GradedTexts} from '../../../submission/checksum';
 import type {ExtraKind} from '../../points/extras';
-import type {Grade} from '../../points/grade';
+import type {Grade, LabGrade} from '../../points/grade';
 import type {Policy} from '../../points/policy';
 import type {AskedAbout} from '../../exams/ask-submission';
 import type {ClassGrades} from '../../points/class-grades';
@@ -35,6 +35,8 @@ export interface ReportContext {
   readonly unreached?: readonly Grade[] | undefined;
   /** A grade with its long texts and pictures, if the grades given are without them. */
   whole?(grade: Grade): Grade;
+  /** An input for a lazy file that shows a lab's long texts or code, but not the whole grade. */
+  readonly stampLab?: ((grade: Grade, lab: LabGrade) => string) | undefined;
   /**
    * Told what an instructor should know of the report, a line each: students without a row.
    *
@@ -87,7 +89,9 @@ export interface ReportMaker {
 
 type WriteInTurn = (
   grades: readonly Grade[], context: ReportContext,
-) => Iterable<readonly [string, string | Buffer | LazyFile]>;
+) => Iterable<readonly [string, ReportFile]>;
+
+export type ReportFile = string | Buffer | LazyFile | JoinedFile;
 
 /** A file that need not be made again while its inputs and the kit stay the same. */
 export interface LazyFile {
@@ -96,8 +100,46 @@ export interface LazyFile {
   make(): string | Buffer;
 }
 
-export function makeContent(content: string | Buffer | LazyFile): string | Buffer {
-  return typeof content === 'string' || Buffer.isBuffer(content) ? content : content.make();
+/** A file of the whole class. A change for one student makes only their part of it again. */
+export interface JoinedFile {
+  /** The file begins with these. There is at least one. */
+  readonly parts: readonly LazyFile[];
+  /** A text file ends with a fixed text, and a zip with a directory of its parts. */
+  readonly ending: string | (() => Ending);
+}
+
+export interface Ending {
+  /** Gets each part in its order. */
+  add(part: Buffer): void;
+  make(): Buffer;
+}
+
+export function isLazy(file: ReportFile): file is LazyFile {
+  return typeof file === 'object' && 'inputs' in file;
+}
+
+export function isJoined(file: ReportFile): file is JoinedFile {
+  return typeof file === 'object' && 'parts' in file;
+}
+
+export function* joinParts(
+  {parts, ending}: JoinedFile, makePart: (part: LazyFile, position: number) => Buffer,
+): Generator<Buffer> {
+  const end: Ending = typeof ending === 'string'
+    ? {add: () => undefined, make: () => Buffer.from(ending)} : ending();
+  for (const [position, part] of parts.entries()) {
+    const content = makePart(part, position);
+    end.add(content);
+    yield content;
+  }
+  yield end.make();
+}
+
+export function makeContent(file: ReportFile): string | Buffer {
+  if (isLazy(file)) return file.make();
+  if (!isJoined(file)) return file;
+  const whole = Buffer.concat([...joinParts(file, part => Buffer.from(part.make()))]);
+  return typeof file.ending === 'string' ? whole.toString('utf8') : whole;
 }
 
 export function makerInTurn(name: string, files: WriteInTurn): ReportMaker {

@@ -85,18 +85,17 @@ function* mistakeFiles(mistake: ClassMistake, {view, context, setting}: {
     return {...made, failures: made.failures.map(({name}) => testsByName.get(name)!)};
   };
   const parts = {view, code: setting.code, withTexts};
-  const inputs = [describeInputs(mistake, view)];
+  const inputs = [describeInputs(mistake, view, context)];
   const file = (kind: 'code' | 'run', write: typeof runPage): ReportFile =>
     [`report/${mistakeFile(mistake, kind)}`, {inputs, make: () => write(mistake, parts)}];
   yield file('code', mistakePage);
   if (listPublicCases(mistake).length > 0) yield file('run', runPage);
 }
 
-/** The time of a grading stands for the long texts that it made. */
-function describeInputs(mistake: ClassMistake, view: ClassView): string {
+function describeInputs(mistake: ClassMistake, view: ClassView, {stampLab}: ReportContext): string {
   const filesByGrade = new Map(view.entries.map(({grade, file}) => [grade, file]));
   const cases = mistake.cases.map(({grade, lab, isFirst, failures}) => [
-    nameOf(grade), filesByGrade.get(grade), grade.students?.length, grade.times?.startedAt,
+    nameOf(grade), filesByGrade.get(grade), grade.students?.length, stampLab?.(grade, lab),
     lab.checksum, lab.fixFirst, isFirst,
     failures.map(({name, title, reason, token, reveal, visibility}) =>
       [name, title, reason, token, reveal, visibility]),

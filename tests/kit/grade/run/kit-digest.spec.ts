@@ -78,8 +78,8 @@ describe('the digest of verdicts', () => {
     expect(verdictFiles().filter(file => folders.some(folder => liesIn(file, folder))))
       .to.deep.equal([]);
     expect(verdictFiles().filter(file => /instructor\/(grader|points)\/[^/]+$/.test(file)))
-      .to.have.members(['left-out-labs', 'policy', 'safety']
-        .map(name => `harness/instructor/points/${name}.ts`));
+      .to.have.members(['grader/found', 'points/left-out-labs', 'points/policy', 'points/safety']
+        .map(name => `harness/instructor/${name}.ts`));
   });
 
   it('counts the harms of the rule table, and none of its advice', () => {

@@ -42,6 +42,14 @@ describe('the page of a run that is under way', () => {
     expect(linksOf(page()).filter(link => !link.startsWith('#'))).to.deep.equal([]);
   });
 
+  it('leaves the class page alone for a single late submission', () => {
+    const before = page();
+    const late = new RunningPage(path.dirname(journal), () => clock.ms);
+    late.onStart({count: 1, sandbox, damaged: [], isPolicyGone: false});
+    late.onGraded();
+    expect(page()).to.equal(before);
+  });
+
   it('says after a stop how far the run came, and how to go on', () => {
     grade('ada');
     running.onStopped();

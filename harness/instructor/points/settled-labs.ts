@@ -1,0 +1,50 @@
+/**
+ * Settles each grading of a lab once per policy. A command settles its class several times.
+ *
+ * Promises: the result equals that of `labGrade`. Students share one object for each test that did
+ * not fail, so nobody may change a result.
+ * Read next: settle-lab.ts; row-grade.ts.
+ */
+import type {LabFound} from '../grader/found';
+import {CommonValues} from '../journal/common-values';
+import type {LabGrade} from './grade';
+import type {Policy} from './policy';
+import {labGrade} from './settle-lab';
+
+interface SettledLabs {
+  readonly common: CommonValues;
+  /** The inner key has the lab's other fields. Students who pass a lab share its `scenarios`. */
+  readonly grades: WeakMap<LabFound['scenarios'], Map<string, LabGrade>>;
+}
+
+const byPolicy = new WeakMap<Policy, SettledLabs>();
+/** Each reading of a journal has its own objects for the same policy. */
+const byPolicyText = new Map<string, SettledLabs>();
+
+export function sharedLabGrade(found: LabFound, policy: Policy): LabGrade {
+  const {common, grades} = settledUnder(policy);
+  const {scenarios, checksum, ...others} = found;
+  const key = JSON.stringify([others, checksum === undefined]);
+  const byKey = grades.get(scenarios) ?? new Map<string, LabGrade>();
+  grades.set(scenarios, byKey);
+  let grade = byKey.get(key);
+  if (grade === undefined) {
+    const own = labGrade(found, policy);
+    const shared = own.scenarios
+      .map(test => (test.verdict === 'failed' ? test : common.shareNamed(test)));
+    grade = {...own, scenarios: shared};
+    byKey.set(key, grade);
+  }
+  return checksum === undefined ? grade : {...grade, checksum};
+}
+
+function settledUnder(policy: Policy): SettledLabs {
+  let settled = byPolicy.get(policy);
+  if (settled === undefined) {
+    const text = JSON.stringify(policy);
+    settled = byPolicyText.get(text) ?? {common: new CommonValues(), grades: new WeakMap()};
+    byPolicyText.set(text, settled);
+    byPolicy.set(policy, settled);
+  }
+  return settled;
+}

@@ -1,0 +1,110 @@
+/**
+ * Digests of everything that a lazy report file is made from.
+ *
+ * Promises: a digest changes with the file's inputs, with the texts and kept files of its grades,
+ * and with any file of the kit. It reads none of these files, and only looks at their sizes and
+ * times. So it may also change without need, which costs only time.
+ * Read next: report-writer.ts.
+ */
+import crypto from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import {root} from '../../host/register.js';
+import {labTestFolders} from '../../parts/build';
+import {listKitFiles} from '../../parts/kit-files';
+import {keptFolderBeside} from '../journal/kept-files';
+import type {ClassGrades} from '../points/class-grades';
+import type {Grade, LabGrade, ScenarioGrade} from '../points/grade';
+import type {LazyFile} from './formats/report-maker';
+
+const KIT_PLACES = [
+  'harness', 'labs', 'skeleton', 'package.json', 'node_modules/.package-lock.json',
+];
+const DIGEST_LENGTH = 22;
+const TEST_DIGEST_LENGTH = 11;
+
+export class InputDigests {
+  private readonly common: string;
+  private readonly byGrade = new Map<Grade, string>();
+  private readonly byTests = new Map<readonly ScenarioGrade[], string>();
+  private readonly byTest = new Map<ScenarioGrade, string>();
+
+  constructor(
+    private readonly classGrades: ClassGrades,
+    private readonly outFolder: string,
+    courseName: string,
+  ) {
+    const {kit, policyDigest} = classGrades.run;
+    this.common = digestText(JSON.stringify([stampKit(), kit, policyDigest, courseName]));
+  }
+
+  digestOf({inputs}: LazyFile): string {
+    const parts = inputs.map(input => (typeof input === 'string' ? input : this.ofGrade(input)));
+    return digestText(JSON.stringify([this.common, parts]));
+  }
+
+  /** True if a text of these inputs has turned out to be missing or damaged. */
+  hasLostTexts({inputs}: LazyFile): boolean {
+    return inputs.some(input => typeof input !== 'string' && this.classGrades.hasLostTexts(input));
+  }
+
+  /** The stamp changes with the lab's long texts and with its kept files. */
+  stampLab(grade: Grade, {lab, checksum}: LabGrade): string {
+    const kept = checksum && stampFile(path.join(keptFolderBeside(this.outFolder), checksum));
+    return `${this.classGrades.textsStamp(grade, lab)} ${kept}`;
+  }
+
+  private ofGrade(grade: Grade): string {
+    let digest = this.byGrade.get(grade);
+    if (digest === undefined) {
+      const labs = grade.labs.map(lab => ({
+        ...lab,
+        scenarios: this.ofTests(lab.scenarios),
+        files: this.stampLab(grade, lab),
+      }));
+      digest = digestText(JSON.stringify({...grade, labs}));
+      this.byGrade.set(grade, digest);
+    }
+    return digest;
+  }
+
+  private ofTests(tests: readonly ScenarioGrade[]): string {
+    let digest = this.byTests.get(tests);
+    if (digest === undefined) {
+      digest = digestText(tests.map(test => this.ofTest(test)).join(''));
+      this.byTests.set(tests, digest);
+    }
+    return digest;
+  }
+
+  /** The class shares one object for each test that passed, so few of them are hashed. */
+  private ofTest(test: ScenarioGrade): string {
+    if (test.verdict === 'failed') return JSON.stringify(test);
+    let digest = this.byTest.get(test);
+    if (digest === undefined) {
+      digest = digestText(JSON.stringify(test)).slice(0, TEST_DIGEST_LENGTH);
+      this.byTest.set(test, digest);
+    }
+    return digest;
+  }
+}
+
+/** No program can set a file's ctime, so the stamp changes with every edit. */
+export function stampFile(file: string): string {
+  try {
+    const {size, mtimeMs, ctimeMs} = fs.statSync(file, {throwIfNoEntry: false}) ?? {};
+    return `${size} ${mtimeMs} ${ctimeMs}`;
+  } catch {
+    return 'unreadable';
+  }
+}
+
+function stampKit(): string {
+  const files = [...KIT_PLACES, ...labTestFolders()].flatMap(listKitFiles);
+  const stamps = files.map(file => `${file} ${stampFile(path.join(root, file))}`);
+  return [process.version, ...stamps].join('\n');
+}
+
+function digestText(text: string): string {
+  return crypto.hash('sha256', text, 'base64url').slice(0, DIGEST_LENGTH);
+}

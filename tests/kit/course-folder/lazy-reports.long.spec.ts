@@ -1,0 +1,288 @@
+/** A command makes only the reports that it changes, and leaves what an empty folder would get. */
+import {expect} from 'chai';
+import fc from 'fast-check';
+import fs from 'node:fs';
+import path from 'node:path';
+import sinon from 'sinon';
+import {root} from '../../../harness/host/register.js';
+import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
+import {compactCourse} from '../../../harness/instructor/commands/course-compact';
+import {gradeCourse, reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
+import {openCourse} from '../../../harness/instructor/course-folder/course';
+import type {CourseFolder} from '../../../harness/instructor/course-folder/course';
+import type {SubmissionFound} from '../../../harness/instructor/grader/found';
+import {gradeClass} from '../../../harness/instructor/grader/grade-class';
+import {jsonFiles} from '../../../harness/instructor/reports/formats/json-files';
+import {
+  isJoined, isLazy, makeContent,
+} from '../../../harness/instructor/reports/formats/report-maker';
+import type {LazyFile} from '../../../harness/instructor/reports/formats/report-maker';
+import {ReportWriter} from '../../../harness/instructor/reports/report-writer';
+import {clearReports} from '../../../harness/instructor/reports/reports';
+import {copyFolder} from '../../../harness/system/copy-folder';
+import {removeNow} from '../../../harness/system/remove-folder.js';
+import {WrongUse} from '../../../harness/system/wrong-use';
+import {filesBelow} from '../compatibility/archive';
+import {bySize} from '../full-size';
+import {fakePool, idOf, NAMES, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+
+const NO_REPORT = /^(?:\.|journal|failures|former|memory|moved-points|unfinished-)/;
+const KIT_FILE = path.join(root, 'harness/instructor/reports/formats/json-files.ts');
+
+class Course extends TrialCourse {
+  /** A new grading gives the same verdicts with other texts. */
+  private gradings = 0;
+
+  constructor() {
+    super({platform: 'canvas', formats: ['feedback', 'junit', 'gradescope']});
+  }
+
+  get results(): string {
+    return path.join(this.folder, 'results');
+  }
+
+  async gradeDownload(students: readonly number[], points: number, force = false): Promise<void> {
+    const download = `download-${++this.gradings}`;
+    for (const student of students) {
+      const canvasName = `${NAMES[student]!.split(' ').reverse().join('').toLowerCase()}`;
+      this.write(`${download}/${canvasName}_${4100 + student}_9${student}_log.ts`,
+        `// ${points} of student ${student}\n`);
+    }
+    const fake = fakePool({});
+    const pool: typeof fake = {
+      ...fake,
+      run: (tasks, orders, onAnswer) => fake.run(tasks, orders, (task, answer) => onAnswer(task,
+        answer.kind === 'graded' ? {...answer, found: this.withTexts(answer.found)} : answer)),
+    };
+    const grader = {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool} as const;
+    const request = {labs: '1', download: this.at(download), anyway: true, force};
+    await printedBy(() => gradeCourse(this.open(), request,
+      ({submissions, run}) => gradeClass(submissions, {...run, kitDigest: 'code', grader})));
+  }
+
+  listReports(): readonly string[] {
+    return filesBelow(this.results).filter(name => !NO_REPORT.test(name));
+  }
+
+  copy(): CourseFolder {
+    const folder = this.at('other/course');
+    removeNow(folder);
+    copyFolder(this.folder, folder);
+    return openCourse({course: folder});
+  }
+
+  private withTexts(found: SubmissionFound): SubmissionFound {
+    const text = `text of ${found.digest} in grading ${this.gradings}`;
+    const labs = found.labs.map(lab => ({
+      ...lab, scenarios: lab.scenarios.map(test =>
+        (test.verdict === 'failed' ? {...test, cause: 'rule' as const, reason: 'no', text} : test)),
+    }));
+    return {...found, labs};
+  }
+}
+
+function readReports(results: string): Readonly<Record<string, string>> {
+  const names = filesBelow(results).filter(name => !NO_REPORT.test(name));
+  return Object.fromEntries(names.map(name =>
+    [name, fs.readFileSync(path.join(results, name), 'latin1')]));
+}
+
+function adjust(course: CourseFolder, student: number): void {
+  adjustPoints(course, {student: idOf(student), part: '1', points: '+1', reason: 'oral check'});
+}
+
+function pick(folder: string, names: readonly string[], position: number): string {
+  return path.join(folder, names[position % names.length]!);
+}
+
+function flipByte(file: string): void {
+  const bytes = fs.readFileSync(file);
+  bytes[bytes.length >> 1]! ^= 1;
+  fs.writeFileSync(file, bytes);
+}
+
+/** From now on, one file of the kit looks edited, and its JSON files have another ending. */
+function editKit(edition: number): void {
+  const {statSync} = fs;
+  const files = jsonFiles.files!;
+  sinon.replace(fs, 'statSync', ((file: string, options?: fs.StatSyncOptions) => {
+    const stats = statSync(file, options);
+    return file === KIT_FILE ? Object.assign(stats!, {ctimeMs: edition}) : stats;
+  }) as typeof statSync);
+  sinon.replace(jsonFiles, 'files', (grades, context) => Array.from(files(grades, context),
+    ([name, file]) => [name, {...file as LazyFile, make: () => `${makeContent(file)} `}] as const));
+}
+
+/** Stops an adjustment before its file with this number, and leaves that file half written. */
+function killAdjustment(course: Course, fileNumber: number): void {
+  const {write} = ReportWriter.prototype;
+  let left = fileNumber;
+  const stub = sinon.stub(ReportWriter.prototype, 'write')
+    .callsFake(function killed(this: ReportWriter, name, content) {
+      if (left-- > 0) return write.call(this, name, content);
+      course.write(`course/results/${name}.part`, 'half');
+      throw new WrongUse('killed');
+    });
+  try {
+    adjust(course.open(), fileNumber % NAMES.length);
+  } finally {
+    stub.restore();
+  }
+}
+
+type Step = (course: Course, number: number) => unknown;
+
+/** Each of these writes the reports, unless it is refused. */
+const COMMANDS: Readonly<Record<string, Step>> = {
+  adjust: (course, number) => adjust(course.open(), number % NAMES.length),
+  extend: (course, number) =>
+    extendDueDate(course.open(), {student: idOf(number % NAMES.length), lab: '1', time: '3d'}),
+  withdraw: (course, number) =>
+    withdrawHandIn(course.open(), {student: idOf(number % NAMES.length), lab: '1'}),
+  undo: course => undoInCourse(course.open()),
+  late: (course, number) => course.gradeDownload([number % NAMES.length], number % 10),
+  force: course => course.gradeDownload([0, 1, 2, 3], 7, true),
+  compact: course => compactCourse(course.open()),
+  report: course => reportCourse(course.open()),
+};
+
+const ACCIDENTS: Readonly<Record<string, Step>> = {
+  nothing: () => undefined,
+  deleted: (course, number) => removeNow(pick(course.results, course.listReports(), number)),
+  edited: (course, number) => flipByte(pick(course.results, course.listReports(), number)),
+  'edited joined file': course => flipByte(path.join(course.results, 'junit.xml')),
+  'damaged list': course => flipByte(path.join(course.results, '.written.json')),
+  'lost failures': (course, number) => {
+    const folder = path.join(course.results, 'failures');
+    if (fs.readdirSync(folder).length > 0) removeNow(pick(folder, fs.readdirSync(folder), number));
+  },
+  'lost files': (course, number) => {
+    const folder = path.join(course.folder, 'hand-ins');
+    removeNow(pick(folder, fs.readdirSync(folder), number));
+  },
+  'new policy': (course, number) => course.edit({labs: {1: {points: 10 + number}}}),
+  'new kit': (_course, number) => {
+    sinon.restore();
+    tickOnEachLook(new Date(Date.UTC(2022, 0, number)).toISOString());
+    editKit(number);
+  },
+  killed: killAdjustment,
+  pulled: (course, number) => {
+    const clone = course.copy();
+    adjust(clone, number % NAMES.length);
+    course.write('course/results/journal.jsonl',
+      fs.readFileSync(path.join(clone.resultsFolder, 'journal.jsonl')));
+  },
+};
+
+async function isDone(step: () => unknown): Promise<boolean> {
+  try {
+    await printedBy(step);
+    return true;
+  } catch (error) {
+    if (error instanceof WrongUse) return false;
+    throw error;
+  }
+}
+
+async function withGradedCourse(use: (course: Course) => Promise<void>): Promise<void> {
+  tickOnEachLook();
+  const course = new Course();
+  try {
+    await course.gradeDownload([0, 1, 2, 3], 7);
+    await use(course);
+  } finally {
+    sinon.restore();
+    course.remove();
+  }
+}
+
+describe('the reports of a course', () => {
+  async function expectSameAsFromNothing(course: Course): Promise<void> {
+    const copy = course.copy();
+    clearReports(copy.resultsFolder);
+    removeNow(path.join(copy.resultsFolder, '.written.json'));
+    await printedBy(() => reportCourse(copy));
+    expect(readReports(course.results)).to.deep.equal(readReports(copy.resultsFolder));
+  }
+
+  it('are the same as in an empty folder, whatever has happened before', async () => {
+    const names = (steps: object): fc.Arbitrary<string> => fc.constantFrom(...Object.keys(steps));
+    const round = fc.tuple(names(ACCIDENTS), names(COMMANDS), fc.nat(29));
+    const term = fc.array(round, {minLength: 6, maxLength: 6});
+    await fc.assert(fc.asyncProperty(term, rounds => withGradedCourse(async course => {
+      for (const [accident, command, number] of rounds) {
+        await isDone(() => ACCIDENTS[accident]!(course, number));
+        if (!await isDone(() => COMMANDS[command]!(course, number))) {
+          await printedBy(() => reportCourse(course.open()));
+        }
+        await expectSameAsFromNothing(course);
+      }
+    })), {seed: 99, numRuns: bySize({usual: 4, full: 60}), endOnFailure: true});
+  });
+
+  for (const [name, accident] of Object.entries(ACCIDENTS)) {
+    it(`are right again after the accident "${name}"`, () => withGradedCourse(async course => {
+      await isDone(() => accident(course, 3));
+      await printedBy(() => reportCourse(course.open()));
+      await expectSameAsFromNothing(course);
+    }));
+  }
+
+  it('show the new texts of a grading that has the same verdicts', () =>
+    withGradedCourse(async course => {
+      await course.gradeDownload([0, 1, 2, 3], 7, true);
+      expect(course.read('results/lovelaceada_4100.json')).to.include('in grading 2');
+    }));
+
+  for (const command of ['adjust', 'withdraw', 'extend']) {
+    it(`are made again for no other student after ${command}`, () =>
+      withGradedCourse(async course => {
+        const made = spyOnLazyFiles();
+        await printedBy(() => COMMANDS[command]!(course, 0));
+        expect(made).to.include('lovelaceada_4100.json');
+        expect(made.join()).not.to.match(/moogben|ashcleo|roedan/);
+        expect(made.filter(name => name === 'feedback.zip')).to.have.length.below(2);
+        expect(made.filter(name => name === 'junit.xml')).to.have.length.below(3);
+      }));
+  }
+
+  it('keep their times where their bytes stay, even if they are made again', () =>
+    withGradedCourse(async course => {
+      const files = course.listReports().map(name => path.join(course.results, name));
+      for (const file of files) fs.utimesSync(file, 1_000, 1_000);
+      await printedBy(() => reportCourse(course.open()));
+      expect(files).to.include(path.join(course.results, 'feedback.zip'));
+      expect(files.filter(file => fs.statSync(file).mtimeMs !== 1_000_000)).to.deep.equal([]);
+    }));
+
+  it('name the student whose failures are damaged, each time, as status does', () =>
+    withGradedCourse(async course => {
+      const folder = path.join(course.results, 'failures');
+      const file = pick(folder, fs.readdirSync(folder), 0);
+      flipByte(file);
+      for (let time = 0; time < 2; time++) {
+        expect(await printedBy(() => adjust(course.open(), 4))).to.include('missing or damaged');
+      }
+      removeNow(file);
+      expect(statusLines(course.open()).join()).to.include('missing or damaged');
+    }));
+});
+
+/** The list gains a file's name whenever that file, or one of its parts, is made. */
+function spyOnLazyFiles(): readonly string[] {
+  const made: string[] = [];
+  const {write} = ReportWriter.prototype;
+  sinon.replace(ReportWriter.prototype, 'write', function spied(this: ReportWriter, name, file) {
+    const watch = (lazy: LazyFile): LazyFile => ({...lazy, make() {
+      made.push(name);
+      return lazy.make();
+    }});
+    if (isJoined(file)) write.call(this, name, {...file, parts: file.parts.map(watch)});
+    else write.call(this, name, isLazy(file) ? watch(file) : file);
+  });
+  return made;
+}
