@@ -154,7 +154,7 @@ describe('course replay', () => {
       edit(submit('lab3/s100', FILES), 'replication.ts', ...CONFIRMS);
       edit(submit('lab3/s101', FILES), 'replication.ts', ...CONFIRMS);
       submit('lab3/s101', ['log.ts'], 'skeleton');
-      await grade(3, ['empty', 'receiver-1', 'receiver-4', 'one-leader']);
+      await grade(3, ['empty', 'receiver-1', 'receiver-5', 'one-leader']);
     });
 
     it('replays a hidden seed, shortens it, and replays the story', async () => {
