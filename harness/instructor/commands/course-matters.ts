@@ -118,9 +118,9 @@ function findOutdatedMatters(course: CourseFolder, grades: ClassGrades): readonl
   return [...groups.values()].flatMap(own => {
     const items = own.map(({handIn, lab}) =>
       ({...describeHandIn(handIn, grades, gradesByPerson), labs: [lab]}));
-    return summarized(notesOnOutdated(own, grades), items, own[0]!.isKept
-      ? ['submission needs a regrade', 'submissions need a regrade']
-      : ['submission lacks its files for a regrade', 'submissions lack their files for a regrade']);
+    const need = `${own[0]!.isKept ? 'a regrade' : 'a download'} in lab ${own[0]!.lab}`;
+    return summarized(notesOnOutdated(own, grades), items,
+      [`submission needs ${need}`, `submissions need ${need}`]);
   });
 }
 
