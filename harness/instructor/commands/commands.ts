@@ -143,9 +143,7 @@ function addGradeCommand(program: Command): void {
 function addGradeReplay(grade: Command): void {
   const replay = grade.command('replay')
     .description('replay a student\'s failure in the sandbox (in a course: course replay)')
-    .argument('<folder>', 'the folder of submissions that was graded')
-    .option('--out <folder>', 'the folder of results', 'results')
-    .option('--file-names <pattern>', FILE_NAMES);
+    .option('--out <folder>', 'the folder of results', 'results');
   addReplayArguments(replay).action(lazily(() =>
     require('./grade-replay') as typeof import('./grade-replay'), 'gradeReplayCommand'));
 }

@@ -130,7 +130,8 @@ function findUngradedLabs({policy}: CourseFolder, grades: ClassGrades): readonly
     const isDue = dates.length > 0 && dates.every(date => Date.parse(date) < Date.now());
     return isDue && worthOf(policy, lab) > 0 && grades.labs.every(own => own.lab !== lab.number);
   });
-  const items = overdue.map(({number}) => ({shown: `lab ${number}`, labs: [number]}));
+  // Such a lab has no class page yet, so all other pages show it.
+  const items = overdue.map(({number}) => ({shown: `lab ${number}`}));
   return listingMatter('Due, and not graded yet', items,
     ['lab is due and not graded', 'labs are due and not graded']);
 }

@@ -60,7 +60,7 @@ export interface ReplaySource {
   readonly command: string;
   regradeCommand(choice: ReplayChoice): string;
   /** @throws WrongUse */
-  readFiles(choice: ReplayChoice): GradedTexts | Promise<GradedTexts>;
+  readFiles(choice: ReplayChoice): GradedTexts;
 }
 
 /** Returns the exit code: 1 if the run fails. @throws WrongUse */
@@ -74,7 +74,7 @@ export async function replayStudent(source: ReplaySource, request: ReplayRequest
     return EXIT.passed;
   }
   const {policy} = source;
-  const texts = await source.readFiles(choice);
+  const texts = source.readFiles(choice);
   const asked = sandboxAsked(request);
   await checkSandbox(asked, {mayAsk: request.yes !== true, verb: 'replayed'});
   const language = languageOfLab(choice.lab, texts.keys(), policy);

@@ -9,9 +9,6 @@ import {kitVersion, readToken, writeToken} from '../../scenario/token';
 import type {Grade, LabGrade, ScenarioGrade} from '../points/grade';
 import type {ReportContext} from './formats/report-maker';
 
-/** Plain `grade` keeps no files, so staff put the folder that they graded in this word's place. */
-export const SUBMISSIONS_PLACEHOLDER = 'SUBMISSIONS_FOLDER';
-
 const PLAIN_WORD = /^[A-Za-z0-9][\w.+@-]{0,199}$/;
 
 /** @param context is the report's. Without it, the command is the one for a course. */
@@ -19,7 +16,7 @@ export function staffReplayCommand(
   grade: Grade, lab: LabGrade, scenario: ScenarioGrade, context?: Pick<ReportContext, 'course'>,
 ): string {
   const isCourse = context === undefined || context.course !== undefined;
-  const command = isCourse ? 'course replay' : `grade replay ${SUBMISSIONS_PLACEHOLDER}`;
+  const command = isCourse ? 'course replay' : 'grade replay';
   const student = [grade.student?.id, grade.submission, lab.checksum].find(isPlainWord);
   const test = [staffToken(lab, scenario)].find(isPlainWord) ?? lab.lab;
   return `npx flotilla ${command} ${student ?? 'STUDENT'} ${test}`;

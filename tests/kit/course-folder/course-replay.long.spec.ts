@@ -7,11 +7,14 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {root} from '../../../harness/host/register.js';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import {replayInCourse} from '../../../harness/instructor/commands/course-replay';
-import {replayInFolder} from '../../../harness/instructor/commands/grade-replay';
+import {replayInResults} from '../../../harness/instructor/commands/grade-replay';
 import type {ReplayRequest} from '../../../harness/instructor/commands/student-replay';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
+import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
 import {staffReplayCommand} from '../../../harness/instructor/reports/staff-replay';
+import {findLab} from '../../../harness/scenario/labs';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {edit, flotilla} from '../cli/run-flotilla';
 import {skipBecause} from '../skip';
 import {printedBy, TrialCourse} from './trial-course';
@@ -126,13 +129,16 @@ describe('course replay', () => {
       expect(said).to.include('Not secure').and.include(': passed');
     });
 
-    it('finds the graded files in a folder of submissions, for plain grade', async () => {
-      const request = {student: 's100', out: trial.at('course/results'), yes: true};
-      expect(await printedBy(() => replayInFolder(trial.at('lab1'), request)))
-        .to.include('RaftLog lost entries');
-      fs.appendFileSync(trial.at('lab1/s100/log.ts'), '// Edited later.\n');
-      expect(await replayInFolder(trial.at('lab1'), request).catch(String))
-        .to.include('does not have the files of Ada Lovelace (s100) that count');
+    it('replays the files that plain grade has kept', async () => {
+      const outFolder = trial.at('plain');
+      const request = {student: 's100', out: outFolder, yes: true};
+      await gradeClass([{name: 's100', path: trial.at('lab1/s100')}], {
+        labs: [findLab('1')], policy: DEFAULT_POLICY, outFolder, jobs: 1, keepsCopies: true,
+        scenarios: ['late-2'],
+      });
+      expect(await printedBy(() => replayInResults(request))).to.include('RaftLog lost entries');
+      removeFolder(trial.at('plain/hand-ins'));
+      expect(await replayInResults(request).catch(String)).to.include('lack the files of s100');
     });
 
     it('says so if today\'s result is another', () => {

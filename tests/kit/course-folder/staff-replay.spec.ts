@@ -36,9 +36,9 @@ describe('the replay command for staff', () => {
     }
   });
 
-  it('asks for the folder of submissions where there is no course', () => {
+  it('is that of plain grade where there is no course', () => {
     expect(staffReplayCommand(madeGrade('ada'), lab, madeScenario({token: TOKEN}), {}))
-      .to.equal(`npx flotilla grade replay SUBMISSIONS_FOLDER ada ${TOKEN}`);
+      .to.equal(`npx flotilla grade replay ada ${TOKEN}`);
   });
 });
 
