@@ -7,7 +7,6 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {readCacheFile, writeCacheFile} from '../../system/cache-file.js';
 import type {ClassGrades} from '../points/class-grades';
 import {columnsOfClass} from '../points/extras';
 import {chooseAnswered} from '../reports/formats/feedback-zip';
@@ -15,6 +14,7 @@ import type {Matter, MatterGist, ReportContext} from '../reports/formats/report-
 import {uploadsByGrade} from '../reports/last-download';
 import {listingMatter} from '../reports/matters';
 import {ReportMemory} from '../reports/report-memory';
+import {writeWhole} from '../reports/report-writer';
 import {ANSWERS_FILE} from '../reports/reports';
 import type {Reporting} from './grade-reporting';
 
@@ -70,7 +70,7 @@ export function rememberAnswers(uploads: Uploads, grades: ClassGrades): void {
     answers[WORKSHEET] = {labs, matters: matters.filter(({text}) => text.startsWith(WORKSHEET))};
   }
   const text = JSON.stringify(answers);
-  if (text !== before) writeCacheFile(path.join(uploads.outFolder, ANSWERS_FILE), text);
+  if (text !== before) writeWhole(path.join(uploads.outFolder, ANSWERS_FILE), text);
 }
 
 /** Moodle's worksheet belongs to one assignment, so it has no place for a second column. */
@@ -105,6 +105,9 @@ function latestLabs({acts}: ClassGrades): readonly number[] {
 }
 
 function readAnswers(outFolder: string): AnswersByFile {
-  const text = readCacheFile(path.join(outFolder, ANSWERS_FILE)) ?? '{}';
-  return JSON.parse(String(text)) as AnswersByFile;
+  try {
+    return JSON.parse(fs.readFileSync(path.join(outFolder, ANSWERS_FILE), 'utf8')) as AnswersByFile;
+  } catch {
+    return {};
+  }
 }
