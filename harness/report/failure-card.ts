@@ -5,8 +5,11 @@
  */
 import type {Fact, FailureParts} from '../world/lab-failure';
 
-/** A failure stores a place as 'name (file:line)', or as 'file:line' if it has no name. */
-const PLACE = /^(?:(.*) \()?(skeleton\/[^:]+):(\d+)/;
+/**
+ * A failure stores a place as 'name (file:line)', or as 'file:line' if it has no name. A program in
+ * another language names its files without 'skeleton/'.
+ */
+const PLACE = /^(?:(.*) \()?(skeleton\/[^:]+|[\w./-]+\.(?![cm]?[jt]s:)\w+):(\d+)/;
 const PLACES_MAX = 3;
 /** A sentence of a failure has code between backticks. */
 export const QUOTED_CODE = /(?<=^|\s)`([^`$]+)`/;

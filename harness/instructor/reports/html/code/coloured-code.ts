@@ -1,11 +1,11 @@
 /**
- * Splits a file into coloured lines, and finds its functions, with the parser of the site's editor.
+ * Splits a file into coloured lines, and finds its functions, with the parsers of the site's editor.
  *
- * Promises: the lines have the file's text, whatever it is. A file in another language, or one that
- * the parser gives up on, has no colours and no functions.
+ * Promises: the lines have the file's text, whatever it is. A file in a language without a parser
+ * here, or one that the parser gives up on, has no colours and no functions.
  * Read next: code-file.ts.
  */
-import type {Tree} from '@lezer/common';
+import type {Parser, Tree} from '@lezer/common';
 import type {Content} from '../markup';
 import {html} from '../markup';
 
@@ -21,19 +21,26 @@ export interface ColouredCode {
   readonly functions: readonly LineRange[];
 }
 
-const FUNCTION_TYPES =
-  new Set(['FunctionDeclaration', 'MethodDeclaration', 'ArrowFunction', 'FunctionExpression']);
+/** Many commands write no code, so a parser is loaded only when a file needs it. */
+const PARSERS: readonly (readonly [RegExp, () => Parser])[] = [
+  [/\.[cm]?[jt]s$/, () => (require('@codemirror/lang-javascript') as
+    typeof import('@codemirror/lang-javascript')).typescriptLanguage.parser],
+  [/\.py$/, () => (require('@lezer/python') as typeof import('@lezer/python')).parser],
+  [/\.go$/, () => (require('@lezer/go') as typeof import('@lezer/go')).parser],
+];
+const FUNCTION_TYPES = new Set([
+  'FunctionDeclaration', 'MethodDeclaration', 'ArrowFunction', 'FunctionExpression',
+  'FunctionDefinition', 'FunctionDecl', 'MethodDecl',
+]);
 /** The site's style colours only these classes, and the others would double a page's size. */
 const COLOURED_CLASS = /\btok-(?:comment|keyword|string|number|bool|typeName|className)/;
 
 export function colourCode(name: string, text: string): ColouredCode {
   const plain = {lines: text.split('\n'), functions: []};
-  if (!/\.[cm]?[jt]s$/.test(name)) return plain;
-  // Many commands write no code, so they do not load the parser.
-  const {typescriptLanguage} =
-    require('@codemirror/lang-javascript') as typeof import('@codemirror/lang-javascript');
+  const [, loadParser] = PARSERS.find(([ending]) => ending.test(name)) ?? [];
+  if (loadParser === undefined) return plain;
   try {
-    const tree = typescriptLanguage.parser.parse(text);
+    const tree = loadParser().parse(text);
     return {lines: colourLines(text, tree), functions: findFunctions(text, tree)};
   } catch (error) {
     // Brackets that are nested thousands deep overflow the stack.
@@ -66,7 +73,7 @@ function findFunctions(text: string, tree: Tree): readonly LineRange[] {
   tree.iterate({
     enter({name, from, to}) {
       if (!FUNCTION_TYPES.has(name)) return true;
-      functions.push({first: lineAt(from), last: lineAt(to)});
+      functions.push({first: lineAt(from), last: lineAt(to - 1)});
       return false;
     },
   });

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import type {Grade} from '../../../../../harness/instructor/points/grade';
 import {CodeFile} from '../../../../../harness/instructor/reports/html/code/code-file';
 import {readKitFile} from '../../../../../harness/parts/kit-files';
+import {readPlaces} from '../../../../../harness/report/failure-card';
 import {allOf, linksOf, pagesOf, tabOf, textOf} from './made-pages';
 import {MISTAKES, changeFailures, gradeFor} from './sample-class';
 
@@ -117,6 +118,26 @@ describe('the code of a submission', () => {
 
   it('is coloured', () => {
     expect(tabWith(countingGrade('ada'))).to.include('<span class="tok-keyword">function</span>');
+  });
+
+  for (const [name, text] of Object.entries({
+    'raft.py': 'x = 1\ndef vote(self):\n    return 1\ny = 2',
+    'raft.go': 'package main\nfunc (r *Raft) vote() int {\n\treturn 1 }\nvar y = 2',
+  })) {
+    it(`has colours and functions in ${name}`, () => {
+      const file = new CodeFile(name, Buffer.from(text));
+      expect(file.surroundings(3)).to.deep.equal({first: 2, last: 3});
+      expect(String(file.listing(NO_MARKS))).to.include('<span class="tok-keyword">return</span>');
+    });
+  }
+
+  it('marks the line at which a program in another language has thrown', () => {
+    const places = readPlaces(['run (harness/host/box.ts:3)', 'vote (raft.py:2)']);
+    const grade = changeFailures(countingGrade('ada'), () => ({card: {facts: [], places}}));
+    const labs = grade.labs.map(({fixFirst: _fixFirst, ...lab}) => lab);
+    const files = {ada: {'own-raft/raft.py': 'def vote():\n    raise Error()'}};
+    const page = pagesWith([{...grade, labs}], files).get('feedback/ada.html')!;
+    expect(shownLines(paneOf(page), '[^>]* class="suspect"')).to.deep.equal(['raise Error()']);
   });
 
   it('marks a suspected function whole, and a suspected line alone', () => {
