@@ -76,7 +76,8 @@ describe('the command grade', function suite() {
     expect(stdout).to.match(/^Subject: 4 submissions in .*\n$/);
     expect(status).to.equal(0);
     expect(filesOfFirst).to.deep.equal(['ben.json', 'feedback', 'gita.json', 'grades.csv',
-      'gus.json', 'journal.jsonl', 'junit', 'junit.xml', 'report', 'verdicts', 'zed.json']);
+      'gus.json', 'hand-ins', 'journal.jsonl', 'junit', 'junit.xml', 'report', 'verdicts',
+      'zed.json']);
     const {times} = JSON.parse(gradeOfFirst) as Grade;
     // One file was written before the run, and the other one after it.
     const [fromMs = 0, untilMs = 0] =
@@ -131,10 +132,10 @@ describe('the command grade', function suite() {
 
   it('leaves no report of an earlier run to be taken for its own, and loses no student', () => {
     expect(second.stdout).to.match(/^Nobody else's points moved\.$/m);
-    const kept = ['ben.json', 'feedback', 'gita.json', 'grades.csv', 'gus.json', 'journal.jsonl',
-      'notes.json', 'report', 'verdicts', 'zed.json'];
+    const kept = ['ben.json', 'feedback', 'gita.json', 'grades.csv', 'gus.json', 'hand-ins',
+      'journal.jsonl', 'notes.json', 'report', 'verdicts', 'zed.json'];
     expect(filesIn('out')).to.have.members([...kept, 'findings', 'similarity.csv']);
-    expect(filesIn('secret')).to.deep.equal(kept);
+    expect(filesIn('secret'), 'pairs outlast a later run').to.deep.equal(filesIn('out'));
     expect(fs.readFileSync(at('out/ben.json'), 'utf8')).to.equal(gradeOfFirst);
     expect(filesIn('out/feedback')).to.include('ben.html');
   });
@@ -146,7 +147,7 @@ describe('the command grade', function suite() {
     const howToMerge = /wrote elsewhere: npm run grade -- merge \S*parts --out results$/m;
     expect(firstShard.out).to.match(howToMerge);
     expect(firstShard.out).to.match(OPEN_SEEDS).and.not.match(/^Open /m);
-    expect(filesIn('parts')).to.deep.equal(['journal-1-of-2.jsonl', 'verdicts']);
+    expect(filesIn('parts')).to.deep.equal(['hand-ins', 'journal-1-of-2.jsonl', 'verdicts']);
     const half = flotilla(['grade', 'merge', at('parts'), '--out', at('half')]);
     expect(half.out).to.match(/^Merged: 2 submissions of 4\nMissing shards: 2 of 2$/m)
       .and.match(/^Not graded yet: \w+, \w+$/m);
