@@ -31,6 +31,7 @@ import type {StandingPair} from './similar-pairs';
 import {SAMPLE_NAMES} from '../journal/sample-runs';
 import {removeUnusedFailures} from '../journal/unused-failures';
 import {ReportWriter, writeIfChanged} from './report-writer';
+import type {Remembered} from './report-writer';
 import {WRITTEN_FILE, WrittenFiles} from './written-files';
 
 /** By the name that `--format` takes. */
@@ -92,17 +93,8 @@ export function writeReports(
     stampLab: remembered?.digests.stampLab.bind(remembered.digests),
     latestLabs: acts.findLast(act => act.type === 'grade')?.labs ?? run.labs,
   };
-  const names = new Set<string>();
-  const counts = new Map<string, number>();
-  const writer = new ReportWriter(outFolder, remembered);
-  for (const maker of pairs.length === 0 ? makers : [...makers, similarityMaker(pairs)]) {
-    const before = names.size;
-    for (const [name, file] of (maker.files ?? maker.write)(grades, around)) {
-      writer.write(name, file);
-      names.add(name);
-    }
-    counts.set(maker.name, names.size - before);
-  }
+  const allMakers = pairs.length === 0 ? makers : [...makers, similarityMaker(pairs)];
+  const {names, counts} = runMakers(allMakers, grades, {outFolder, remembered, context: around});
   for (const note of notesOnLostFailures(classGrades)) (context.warn ?? context.tell)(note);
   const formerNames = new Set(grades.flatMap(grade => namesOf(grade)));
   let setAside = tidied(outFolder, new Set([...names, MEMORY_FILE]), formerNames);
@@ -117,6 +109,30 @@ export function writeReports(
     writeIfChanged(path.join(outFolder, STAMP_FILE), Buffer.from(stampText(classGrades)));
   }
   return {counts, setAside};
+}
+
+/** The pages come first, so that feedback.zip can take them from the disk. */
+function runMakers(
+  makers: readonly ReportMaker[], grades: readonly Grade[], {outFolder, remembered, context}: {
+    readonly outFolder: string; readonly remembered: Remembered | undefined;
+    readonly context: ReportContext;
+  },
+): Pick<Written, 'counts'> & {readonly names: ReadonlySet<string>} {
+  const names = new Set<string>();
+  const counts = new Map(makers.map(({name}) => [name, 0]));
+  const writer = new ReportWriter(outFolder, remembered);
+  const readWritten = (name: string): Buffer | undefined =>
+    (names.has(name) ? fs.readFileSync(path.join(outFolder, name)) : undefined);
+  const pagesFirst = makers.toSorted((a, b) => Number(b === htmlReport) - Number(a === htmlReport));
+  for (const maker of pagesFirst) {
+    const before = names.size;
+    for (const [name, file] of (maker.files ?? maker.write)(grades, {...context, readWritten})) {
+      writer.write(name, file);
+      names.add(name);
+    }
+    counts.set(maker.name, names.size - before);
+  }
+  return {names, counts};
 }
 
 function similarityMaker(pairs: readonly StandingPair[]): ReportMaker {
