@@ -3,7 +3,7 @@
  *
  * Promises: an SVG element that needs nothing but itself, by day and by night, of at most so many
  * bytes. It is well-formed XML whatever the submission said. The same run gives the same bytes.
- * Read next: ../instructor/reports/html/scenario-part.ts, which shows it; picture/panels.ts.
+ * Read next: ../instructor/reports/html/run-figure.ts, which shows it; picture/panels.ts.
  */
 import {failedTimeline} from '../picture/failed-timeline';
 import {VIEWS} from '../picture/panels';

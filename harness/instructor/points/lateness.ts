@@ -3,7 +3,7 @@
  *
  * Promises: pure; what is handed in and what was due are told by one clock, the course's own, with
  * its offset. A moment that cannot be read is told as it stands.
- * Read next: late-days.ts, which reckons; reports/html/submission-page.ts and
+ * Read next: late-days.ts, which reckons; reports/html/student/lab-points.ts and
  * reports/formats/summary.ts, which tell.
  */
 import {counted} from '../../world/text-layout';

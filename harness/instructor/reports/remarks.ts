@@ -3,7 +3,7 @@
  *
  * Promises: plain sentences, one fact each, none where there is nothing to say. They may quote why
  * a submission was refused, so they are text and never markup.
- * Read next: formats/summary.ts and html/submission-page.ts, which tell them.
+ * Read next: formats/summary.ts and html/student/total-tab.ts, which tell them.
  */
 import {groupIntoProblems} from '../../report/problems';
 import {checksumOf} from '../../submission/checksum';

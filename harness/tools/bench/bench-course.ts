@@ -15,7 +15,7 @@ import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {runUserGit} from '../../system/user-git';
 import {alignColumns, grouped} from '../../world/text-layout';
-import {makeCourse, readModels, studentId} from './made-course';
+import {makeLargeCourse, readModels, studentId} from './made-course';
 import {median} from './median';
 
 interface Cost {
@@ -45,7 +45,7 @@ export function benchCourse(size: number): void {
     for (const students of [size, size * LARGE_TIMES]) {
       const folder = path.join(scratch, `course-${students}`);
       print('', `A course of ${grouped(students)} students with seven labs`);
-      makeCourse(folder, students, models);
+      makeLargeCourse(folder, students, models);
       print(...measureCourse(folder, preload).map(line => `  ${line}`));
       removeFolder(folder);
     }

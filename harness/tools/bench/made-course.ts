@@ -69,7 +69,7 @@ export function studentId(student: number): string {
   return `s${20_260_000 + student}`;
 }
 
-export function makeCourse(folder: string, size: number, models: Models): void {
+export function makeLargeCourse(folder: string, size: number, models: Models): void {
   const {studentsFile} = writeNewCourse(folder, {timeZone: 'UTC', platform: 'canvas'});
   const students = Array.from({length: size}, (_, student) => student);
   fs.writeFileSync(studentsFile, gradebookOf(students));

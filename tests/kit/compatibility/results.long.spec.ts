@@ -70,13 +70,22 @@ function shortenEarlierLabs(tests: string): void {
 
 /**
  * A new grade names today's kit, and so do its replay tokens. Its pictures are drawn by today's
- * views. It has no second score with stand-ins unless an earlier lab is known to fail.
+ * views, and only for the first failure of each rule. It has no second score with stand-ins unless
+ * an earlier lab is known to fail.
  */
 function comparable(grade: Value): Value {
   const text = JSON.stringify(withoutWords(grade), (field, value: unknown) => {
-    if (field === 'picture' && typeof value === 'string') return value.slice(0, '<svg'.length);
+    if (field === 'scenarios' && Array.isArray(value)) return withOnePicture(value as Value[]);
     return field === 'standInPoints' ? undefined : value;
   })
     .replaceAll(/("|-v)\d+\.\d+\.\d+(\+\w+)?"/g, '$1version"');
   return JSON.parse(text) as Value;
+}
+
+/** Keeps the start of a lab's first picture, which is at the same failure in every release. */
+function withOnePicture(scenarios: readonly Value[]): readonly unknown[] {
+  const tests = scenarios as readonly {readonly picture?: string}[];
+  const first = tests.find(({picture}) => picture !== undefined);
+  const start = first?.picture?.slice(0, '<svg'.length);
+  return tests.map(test => ({...test, picture: test === first ? start : undefined}));
 }

@@ -83,7 +83,7 @@ describe('a course', () => {
     const pages = fs.readdirSync(path.join(trial.folder, 'results/feedback'))
       .map(name => trial.read(`results/feedback/${name}`)).filter(page => page.includes('oral'));
     expect(pages).to.have.length(1);
-    expect(pages[0]).to.include('Lab 1: +2 from the instructor (oral &lt;check&gt;)')
+    expect(pages[0]).to.match(/\+2 from your instructor\.<\/b> <span\s*>oral &lt;check&gt;/)
       .and.include('Design document').and.include('Cleo Ash');
   });
 

@@ -10,7 +10,8 @@
 import zlib from 'node:zlib';
 import type {Grade} from '../../points/grade';
 import {feedbackOf, releasedOf} from '../feedback';
-import {studentPage} from '../html/html-report';
+import {fileNamesOf} from '../html/file-names';
+import {feedbackFile, studentPage} from '../html/html-report';
 import {summarizeItems} from '../matters';
 import {groupText, groupsOf} from './groups';
 import {listed} from './match-students';
@@ -26,8 +27,14 @@ const UNNUMBERED = /(?<!_\d+)_assignsubmission_/;
 /** 'lovelaceada_1234_5678_log.zip', also with LATE, or with 'anon' and letters for a name. */
 const CANVAS = /^(?:.+_\d+|(?:LATE_)?anon_[A-Za-z0-9]+)_\d+_.+$/s;
 
+/** Both are made only on demand. */
+interface Feedback {
+  page(): Uint8Array;
+  grade(): Grade;
+}
+
 /** Makes an answer to a file of one kind, by the ending of its name. */
-type Answering = (grade: Grade, context: ReportContext) => Uint8Array;
+type Answering = (feedback: Feedback) => Uint8Array;
 
 interface PlannedAnswer {
   readonly grade: Grade;
@@ -38,10 +45,10 @@ interface PlannedAnswer {
 /** In the order in which the files of one student are answered. */
 const KINDS: readonly (readonly [RegExp, Answering])[] = [
   [/\.zip$/i, zippedPage],
-  [/\.(?:tar\.gz|tgz)$/i, (grade, context) => zlib.gzipSync(tarredPage(grade, context))],
+  [/\.(?:tar\.gz|tgz)$/i, feedback => zlib.gzipSync(tarredPage(feedback))],
   [/\.tar$/i, tarredPage],
-  [/\.ts$/i, grade => Buffer.from(commentWith(grade))],
-  [/\.ts(?![a-z0-9])|\.(?:txt|md|js)$/i, grade => Buffer.from(commentWith(grade))],
+  [/\.ts$/i, commentFile],
+  [/\.ts(?![a-z0-9])|\.(?:txt|md|js)$/i, commentFile],
   // Programs that open these archives go by the content, so they also open a zip.
   [/\.(?:rar|7z)$/i, zippedPage],
 ];
@@ -50,18 +57,28 @@ export function isPlatformUpload(name: string): boolean {
   return MOODLE.test(name) || CANVAS.test(name);
 }
 
-function zippedPage(grade: Grade, context: ReportContext): Uint8Array {
-  return zipOfOneFile(PAGE, pageBytes(grade, context));
+function zippedPage({page}: Feedback): Uint8Array {
+  return zipOfOneFile(PAGE, page());
 }
 
-function tarredPage(grade: Grade, context: ReportContext): Uint8Array {
-  return tarOf(PAGE, pageBytes(grade, context));
+function tarredPage({page}: Feedback): Uint8Array {
+  return tarOf(PAGE, page());
+}
+
+function commentFile({grade}: Feedback): Uint8Array {
+  return Buffer.from(commentWith(grade()));
 }
 
 export const feedbackZip = makerInTurn('feedback', function* write(grades, context) {
+  const files = fileNamesOf(grades.map(({submission}) => submission));
+  const feedbackFor = (grade: Grade): Feedback => ({
+    grade: () => wholeOf(grade, context),
+    page: () => context.readWritten?.(feedbackFile(files[grades.indexOf(grade)]!)) ??
+      Buffer.from(studentPage(wholeOf(grade, context), context.kit, context)),
+  });
   const parts = chooseAnswered(grades, context).map(({grade, name, answering}) => ({
     inputs: [grade, name],
-    make: () => zipEntry(name, answering(wholeOf(grade, context), context)),
+    make: () => zipEntry(name, answering(feedbackFor(grade))),
   }));
   if (parts.length > 0) yield ['feedback.zip', {parts, ending: () => new ZipDirectory()}];
 });
@@ -111,17 +128,13 @@ export function chooseAnswered(
 function planAnswer(grade: Grade, names: readonly string[]): PlannedAnswer | undefined {
   const folders = names.flatMap(name => MOODLE.exec(name)?.[0] ?? []);
   const folder = folders.find(name => name.endsWith('_file')) ?? folders[0];
-  if (folder !== undefined) return {grade, name: `${folder}/${PAGE}`, answering: pageBytes};
+  if (folder !== undefined) return {grade, name: `${folder}/${PAGE}`, answering: ({page}) => page()};
   const files = names.filter(name => CANVAS.test(name));
   for (const [ending, answering] of KINDS) {
     const name = files.find(file => ending.test(file));
     if (name !== undefined) return {grade, name, answering};
   }
   return undefined;
-}
-
-function pageBytes(grade: Grade, context: ReportContext): Uint8Array {
-  return Buffer.from(studentPage(grade, context.kit, context));
 }
 
 /** The page in words, as a comment that no text in it can end. */

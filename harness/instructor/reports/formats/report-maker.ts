@@ -35,6 +35,8 @@ export interface ReportContext {
   readonly unreached?: readonly Grade[] | undefined;
   /** A grade with its long texts and pictures, if the grades given are without them. */
   whole?(grade: Grade): Grade;
+  /** Returns a report that this run has already written, which spares making it twice. */
+  readWritten?(name: string): Buffer | undefined;
   /** An input for a lazy file that shows a lab's long texts or code, but not the whole grade. */
   readonly stampLab?: ((grade: Grade, lab: LabGrade) => string) | undefined;
   /**

@@ -8,7 +8,7 @@ import type {ScenarioGrade} from '../../points/grade';
 import type {Content} from './markup';
 import {NOTHING, brief, briefLines, html} from './markup';
 import {factList} from './page';
-import {prose} from './prose';
+import {markedText} from './prose';
 import {runFigure} from './run-figure';
 
 const SNIPPET_MAX = {lines: 40, columns: 200};
@@ -22,8 +22,8 @@ export function showFailure(test: ScenarioGrade, size: 'small' | 'large'): Conte
 
 function listValues({facts, snippet}: FailureCard): Content {
   const rows = facts.map(({who, what, atMs}) => [
-    prose(brief(who, 300)),
-    prose(brief(atMs === undefined ? what : `${what}, at ${atMs} ms`, 300)),
+    markedText(brief(who, 300)),
+    markedText(brief(atMs === undefined ? what : `${what}, at ${atMs} ms`, 300)),
   ] as const);
   const calls = snippet === undefined ? NOTHING
     : html`<pre class="block" translate="no">${briefLines(snippet, SNIPPET_MAX)}</pre>`;
@@ -32,6 +32,6 @@ function listValues({facts, snippet}: FailureCard): Content {
 
 export function whyItMatters({why}: FailureCard): Content {
   if (why === undefined) return NOTHING;
-  return html`<p>${prose(brief(why.text, 1000))} <span class="quiet">(${
+  return html`<p>${markedText(brief(why.text, 1000))} <span class="quiet">(${
     brief(why.source, 100)})</span></p>`;
 }

@@ -52,6 +52,11 @@ export function studentPage(
   return feedbackPage(grade, pageSetting({...context, kit}));
 }
 
+/** @param file as file-names.ts names a submission. */
+export function feedbackFile(file: string): string {
+  return `feedback/${file}.html`;
+}
+
 function pageSetting(
   {kit, course, readFiles}: Pick<ReportContext, 'kit' | 'course' | 'readFiles'>,
 ): PageSetting {
@@ -120,7 +125,7 @@ function* studentFiles(
         staffPage({...entry, grade: wholeOf(grade, context)}, {...setting, previous, next, asked}),
     }];
     if (grade.held !== undefined) continue;
-    yield [`feedback/${file}.html`, {
+    yield [feedbackFile(file), {
       inputs: [grade, courseName],
       make: () => feedbackPage(wholeOf(grade, context), setting),
     }];

@@ -11,7 +11,7 @@ import {html} from './markup';
 const COMMENT_LENGTH_MAX = 20_000;
 
 /** Marks names and code, so that a browser does not translate them. */
-export function prose(text: string): Content {
+export function markedText(text: string): Content {
   // With a group in the pattern, every second piece is a match.
   return text.split(QUOTED_CODE).map((piece, n) =>
     (n % 2 === 0 ? protectNames(piece) : html`<code translate="no">${piece}</code>`));

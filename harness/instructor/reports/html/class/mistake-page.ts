@@ -17,7 +17,7 @@ import type {SubmittedCode} from '../code/submitted-code';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, joined} from '../markup';
 import {page} from '../page';
-import {prose, staffNote} from '../prose';
+import {markedText, staffNote} from '../prose';
 import {classHeader} from './class-page';
 import {CLASS_STYLE} from './class-style';
 import {findComment, mistakeFile} from './mistake-list';
@@ -62,7 +62,7 @@ ${group[0]!.content}</article>\n`);
     main: html`<h1>${brief(title, 200)}</h1>
 <p class="lead">${countOf(countStudents(grades), 'student')} made this mistake in lab ${lab}.${
   harm === 'data' ? html` <span class="failed">It can lose data.</span>` : NOTHING}</p>
-<p>For example: ${prose(brief(example.reason ?? example.title, CLAIM_LENGTH_MAX))}</p>
+<p>For example: ${markedText(brief(example.reason ?? example.title, CLAIM_LENGTH_MAX))}</p>
 ${commentPart(mistake, view)}<div class="excerpts">${articles}</div>`,
   });
 }

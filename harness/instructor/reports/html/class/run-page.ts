@@ -14,7 +14,7 @@ import {showFailure, whyItMatters} from '../evidence';
 import type {Content} from '../markup';
 import {NOTHING, brief, html} from '../markup';
 import {folded, page} from '../page';
-import {prose} from '../prose';
+import {markedText} from '../prose';
 import {CLASS_STYLE} from './class-style';
 import type {MistakeSetting} from './mistake-page';
 
@@ -62,7 +62,7 @@ ${test === undefined ? NO_RUN : showRun(test, mistake.lab)}`,
 
 function showRun(test: ScenarioGrade, lab: number): Content {
   const {card, recording, reason = '', title} = test;
-  const explanation = html`<p>${prose(brief(reason, CLAIM_LENGTH_MAX))}</p>${
+  const explanation = html`<p>${markedText(brief(reason, CLAIM_LENGTH_MAX))}</p>${
     card === undefined ? NOTHING : whyItMatters(card)}`;
   return html`<p class="lead">Lab ${lab}, in the test “${brief(title, 300)}”</p>
 ${showFailure(test, 'large')}

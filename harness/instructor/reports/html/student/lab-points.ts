@@ -14,7 +14,7 @@ import {NOTHING, brief, countOf, html, pointsText, signedText} from '../markup';
 import {folded} from '../page';
 import {staffNote} from '../prose';
 
-export function notesOnPoints(grade: Grade, lab: LabGrade): Content {
+export function pointNotes(grade: Grade, lab: LabGrade): Content {
   const late = findLateness(grade, lab);
   const sentences = capSentences(lab);
   if (late !== undefined && late.points > 0) sentences.push(latenessInWords(late));

@@ -17,7 +17,7 @@ import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, joined, pointsText} from '../markup';
 import {staffNote} from '../prose';
 import {CodePane} from './code-pane';
-import {labArithmetic, notesOnPoints} from './lab-points';
+import {labArithmetic, pointNotes} from './lab-points';
 import {problemCard} from './problem-card';
 import type {Reader} from './reader';
 import {testList} from './test-list';
@@ -47,7 +47,7 @@ export function labTab(grade: Grade, lab: LabGrade, {reader, code}: LabSetting):
 <h2><bdi translate="no">${nameOf(grade)}</bdi>: <span class="count">${pointsText(points)} of ${
   pointsText(lab.pointsMost)}</span></h2>
 <p class="lead">${summarise(lab, mistakes)} ${columnsInWords(grade)}</p>
-${notesOnPoints(grade, lab)}${staffComments(ofStudent, pane)}${cards}${unwrittenCard(lab, pane)}
+${pointNotes(grade, lab)}${staffComments(ofStudent, pane)}${cards}${unwrittenCard(lab, pane)}
 ${testList(lab, {reader, pane})}${labArithmetic(grade, lab)}
 ${isHidden ? html`<p class="quiet">The code is not shown while names are hidden.</p>` : NOTHING}
 </div>${pane.write()}`;

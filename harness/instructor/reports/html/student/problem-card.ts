@@ -17,7 +17,7 @@ import {showFailure, whyItMatters} from '../evidence';
 import type {Content} from '../markup';
 import {NOTHING, brief, briefLines, constant, countOf, html, joined} from '../markup';
 import {folded} from '../page';
-import {prose, staffNote} from '../prose';
+import {markedText, staffNote} from '../prose';
 import type {CodePane} from './code-pane';
 import {replayPart, terminalText} from './failure-details';
 import type {Reader} from './reader';
@@ -60,7 +60,7 @@ function failureBody({harm, failures}: OwnMistake, setting: CardSetting, notes: 
   const {card, reason = 'What failed is not shown.'} = told;
   const suspects = findSuspects(lab, [told, ...failures]);
   const more = failures.length > 1 ? `, and ${countOf(failures.length - 1, 'other')}` : '';
-  return html`<p>${prose(brief(reason, CLAIM_LENGTH_MAX))}${harm === 'data' ? LOSES_DATA : ''}</p>
+  return html`<p>${markedText(brief(reason, CLAIM_LENGTH_MAX))}${harm === 'data' ? LOSES_DATA : ''}</p>
 ${showFailure(told, 'small')}
 ${notes}${suspectLine(suspects, setting)}${card === undefined ? NOTHING : advice(card)}
 ${card === undefined ? terminalText(told, {reader, pane}) : NOTHING}
@@ -79,7 +79,7 @@ function chooseToldFailure(failures: readonly ScenarioGrade[]): ScenarioGrade {
 
 function advice(card: FailureCard): Content {
   const labelled = (label: string, text: string | undefined): Content =>
-    (text === undefined ? NOTHING : html`<p><b>${label}.</b> ${prose(brief(text, 1000))}</p>`);
+    (text === undefined ? NOTHING : html`<p><b>${label}.</b> ${markedText(brief(text, 1000))}</p>`);
   return [whyItMatters(card), labelled('Cause', card.cause), labelled('Hint', card.hint)];
 }
 
