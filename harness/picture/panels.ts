@@ -31,6 +31,8 @@ translate="no">● matchIndex</span><span title="The leader sends this entry nex
 translate="no">▲ nextIndex</span>`;
 /** This matches S1, R, "tea" and nextIndex. */
 export const NAME_OR_VALUE = /(\b[A-Z]\d+\b|\b[B-HJ-Z]\b|"\w+"|\b[A-Z]?[a-z]+[A-Z]\w+)/;
+/** A sentence of a failure has code between backticks. */
+export const QUOTED_CODE = /(?<=^|\s)`([^`$]+)`/;
 
 export interface Showing extends RingOptions {
   readonly timeline: Timeline;

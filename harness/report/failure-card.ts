@@ -1,9 +1,11 @@
 /**
- * The parts of a failure that a card shows beside its claim. The site and graded pages share them.
+ * A failure's claim, and the parts that a card shows beside it on the site and on graded pages.
  *
  * Read next: site/engine/problem-cards.ts; instructor/reports/html/student/problem-card.ts.
  */
+import {ERROR_OF_KIT} from '../scenario/kit-error';
 import type {Fact, FailureParts} from '../world/lab-failure';
+import {bugAdvice} from './bug-advice';
 
 /**
  * A failure stores a place as 'name (file:line)', or as 'file:line' if it has no name. A program in
@@ -11,8 +13,7 @@ import type {Fact, FailureParts} from '../world/lab-failure';
  */
 const PLACE = /^(?:(.*) \()?(skeleton\/[^:]+|[\w./-]+\.(?![cm]?[jt]s:)\w+):(\d+)/;
 const PLACES_MAX = 3;
-/** A sentence of a failure has code between backticks. */
-export const QUOTED_CODE = /(?<=^|\s)`([^`$]+)`/;
+const KIT_LINE = 'This is a bug in the lab kit, not in your Raft.';
 
 export interface CodePlace {
   readonly name: string;
@@ -29,6 +30,14 @@ export interface FailureCard {
   readonly snippet?: string | undefined;
   /** The most likely place comes first. */
   readonly places: readonly CodePlace[];
+}
+
+export function claimSentences(parts: FailureParts): string[] {
+  if (parts.kind !== 'kit') return [parts.claim];
+  // A student's servers or test can cause such a history, by leaving many operations open.
+  if (parts.rule === 'history-too-long-to-judge') return [parts.claim];
+  if (parts.rule === ERROR_OF_KIT) return [parts.claim, bugAdvice()];
+  return [KIT_LINE, parts.claim, bugAdvice()];
 }
 
 export function describeCard(parts: FailureParts): FailureCard {
@@ -60,12 +69,6 @@ export function refineSuspects(
   suspects: readonly CodePlace[], places: readonly CodePlace[],
 ): readonly CodePlace[] {
   return suspects.map(suspect => places.find(place => isSameFunction(place, suspect)) ?? suspect);
-}
-
-/** A claim may name its rule after a dash. The second part is '' if it does not. */
-export function splitClaim(claim: string): readonly [event: string, rule: string] {
-  const dashAt = claim.lastIndexOf(' — ');
-  return dashAt === -1 ? [claim, ''] : [claim.slice(0, dashAt), claim.slice(dashAt)];
 }
 
 function isSameFunction(first: CodePlace, second: CodePlace): boolean {

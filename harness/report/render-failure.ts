@@ -8,8 +8,6 @@
  * Read next: causal-steps.ts, server-table.ts.
  */
 import {boxesAtEnd} from '../world/circumstances';
-import {ERROR_OF_KIT} from '../scenario/kit-error';
-import {bugAdvice} from './bug-advice';
 import {ELECTING, labNumbered} from '../scenario/labs';
 import {handoutOf} from '../scenario/outcome';
 import type {FailureReport, ScenarioResult, ServerRow} from '../scenario/outcome';
@@ -17,6 +15,7 @@ import {playCommandFor, replayCommandFor} from '../scenario/token';
 import type {Fact, FailureKind, FailureParts} from '../world/lab-failure';
 import {stepsThatMatter} from './causal-steps';
 import type {CodeQuote} from './code-quote';
+import {claimSentences} from './failure-card';
 import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
 import {paintQuote} from './report-quotes';
@@ -24,6 +23,8 @@ import type {QuoteLook} from './report-quotes';
 import {serverTable} from './server-table';
 import {markLegend, stepTable} from './step-table';
 import {counted, cut, wrap} from '../world/text-layout';
+
+export {claimSentences};
 
 export const FAILURE_WIDTH = 95;
 const LINES_AT_MOST = 38;
@@ -61,8 +62,6 @@ export const FIRST_LINES: Readonly<Record<FailureKind, RegExp>> = {
   cost: /^Too many .+: \d+, at most \d+ allowed for .+\.$/,
   kit: /^This is a bug in the lab kit, not in your Raft\./,
 };
-
-const KIT_LINE = 'This is a bug in the lab kit, not in your Raft.';
 
 /** How many lines each part may take; tried from the most generous to the tightest. */
 interface Room {
@@ -315,14 +314,6 @@ class FailureWriter {
     const last = lines[most - 1] ?? '';
     return [...lines.slice(0, most - 1), `${last.slice(0, FAILURE_WIDTH - 8)} ...`];
   }
-}
-
-export function claimSentences(parts: FailureParts): string[] {
-  if (parts.kind !== 'kit') return [parts.claim];
-  // A student's servers or test can cause such a history, by leaving many operations open.
-  if (parts.rule === 'history-too-long-to-judge') return [parts.claim];
-  if (parts.rule === ERROR_OF_KIT) return [parts.claim, bugAdvice()];
-  return [KIT_LINE, parts.claim, bugAdvice()];
 }
 
 function factLines(facts: readonly Fact[], look: Look, most: number): string[] {

@@ -6,11 +6,12 @@
  * ../page/problems/failure-card.ts.
  */
 import type {CodeQuote, CodeReader} from '../../report/code-quote';
-import {describeCard, readPlaces, refineSuspects} from '../../report/failure-card';
+import {
+  claimSentences, describeCard, readPlaces, refineSuspects,
+} from '../../report/failure-card';
 import type {FailureCard} from '../../report/failure-card';
 import {withoutRepaired} from '../../report/problem-lines';
 import type {ExplainedProblems} from '../../report/problem-lines';
-import {claimSentences} from '../../report/render-failure';
 import {quoteFailure, quoteFixFirst} from '../../report/report-quotes';
 import type {FixFirst} from '../../scenario/diagnosis';
 import type {ScenarioResult} from '../../scenario/outcome';

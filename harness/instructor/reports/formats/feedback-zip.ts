@@ -57,6 +57,10 @@ export function isPlatformUpload(name: string): boolean {
   return MOODLE.test(name) || CANVAS.test(name);
 }
 
+function barePage({page}: Feedback): Uint8Array {
+  return page();
+}
+
 function zippedPage({page}: Feedback): Uint8Array {
   return zipOfOneFile(PAGE, page());
 }
@@ -128,7 +132,7 @@ export function chooseAnswered(
 function planAnswer(grade: Grade, names: readonly string[]): PlannedAnswer | undefined {
   const folders = names.flatMap(name => MOODLE.exec(name)?.[0] ?? []);
   const folder = folders.find(name => name.endsWith('_file')) ?? folders[0];
-  if (folder !== undefined) return {grade, name: `${folder}/${PAGE}`, answering: ({page}) => page()};
+  if (folder !== undefined) return {grade, name: `${folder}/${PAGE}`, answering: barePage};
   const files = names.filter(name => CANVAS.test(name));
   for (const [ending, answering] of KINDS) {
     const name = files.find(file => ending.test(file));

@@ -3,8 +3,7 @@
  *
  * Read next: site/page/problems/prose.ts, which does the same in the browser.
  */
-import {protectNames} from '../../../picture/panels';
-import {QUOTED_CODE} from '../../../report/failure-card';
+import {QUOTED_CODE, protectNames} from '../../../picture/panels';
 import type {Content} from './markup';
 import {html} from './markup';
 

@@ -3,7 +3,6 @@
  *
  * Read next: ../../engine/problem-cards.ts, which makes its data.
  */
-import {splitClaim} from '../../../report/failure-card';
 import {counted} from '../../../world/text-layout';
 import type {ProblemCard} from '../../engine/problem-cards';
 import {button, makeTag, paragraph} from '../elements';
@@ -40,11 +39,12 @@ export function failureCard(problem: ProblemCard, actions: CardActions): Omit<Ca
   };
 }
 
-/** Only the part before the rule is bold. */
+/** A claim may name its rule after a dash. Only the part before that is bold. */
 function writeClaim(claim: string): readonly Child[] {
-  const [event, rule] = splitClaim(claim);
-  if (rule === '') return prose(claim);
-  return [...prose(event), makeTag('span', {className: 'rule'}, ...prose(rule))];
+  const dashAt = claim.lastIndexOf(' — ');
+  if (dashAt === -1) return prose(claim);
+  const rule = makeTag('span', {className: 'rule'}, ...prose(claim.slice(dashAt)));
+  return [...prose(claim.slice(0, dashAt)), rule];
 }
 
 function listDetails(problem: ProblemCard, actions: CardActions): readonly Child[] {

@@ -3,8 +3,7 @@
  *
  * Read next: failure-card.ts.
  */
-import {NAME_OR_VALUE} from '../../../picture/panels';
-import {QUOTED_CODE} from '../../../report/failure-card';
+import {NAME_OR_VALUE, QUOTED_CODE} from '../../../picture/panels';
 import {legibleText} from '../../../report/markup';
 import {makeTag} from '../elements';
 import type {Child} from '../elements';

@@ -1,5 +1,5 @@
 /**
- * Splits a file into coloured lines, and finds its functions, with the parsers of the site's editor.
+ * Splits a file into coloured lines, and finds its functions, as the site's editor does.
  *
  * Promises: the lines have the file's text, whatever it is. A file in a language without a parser
  * here, or one that the parser gives up on, has no colours and no functions.

@@ -60,7 +60,8 @@ function failureBody({harm, failures}: OwnMistake, setting: CardSetting, notes: 
   const {card, reason = 'What failed is not shown.'} = told;
   const suspects = findSuspects(lab, [told, ...failures]);
   const more = failures.length > 1 ? `, and ${countOf(failures.length - 1, 'other')}` : '';
-  return html`<p>${markedText(brief(reason, CLAIM_LENGTH_MAX))}${harm === 'data' ? LOSES_DATA : ''}</p>
+  const claim = markedText(brief(reason, CLAIM_LENGTH_MAX));
+  return html`<p>${claim}${harm === 'data' ? LOSES_DATA : ''}</p>
 ${showFailure(told, 'small')}
 ${notes}${suspectLine(suspects, setting)}${card === undefined ? NOTHING : advice(card)}
 ${card === undefined ? terminalText(told, {reader, pane}) : NOTHING}
