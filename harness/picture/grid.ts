@@ -114,7 +114,7 @@ export function drawGridRows(rows: readonly GridRow[], options: GridOptions): Ma
       id: `log-${row.name.replace('✓ ', '')}`, class: classNames('log', row.state.look),
       transform: `translate(0 ${tenths(HEADER_HEIGHT + n * rowHeight)})`,
     }, drawLabel(row, layout), drawCells(row, layout), drawSnapshot(row, layout),
-    row === leader ? '' : drawProgress(leader?.state.progress?.[row.name], layout),
+    row === leader || showsClaim(row) ? '' : drawProgress(leader?.state.progress?.[row.name], layout),
     drawReplaced(row, layout), drawNote(notes?.[row.name], layout))));
 }
 
@@ -185,11 +185,16 @@ function drawLabel({name, state, fields = {}}: GridRow, layout: Layout): Content
   ];
 }
 
+/** A server that the test plays may have no log, and then its row has its last message. */
+function showsClaim({state, log}: GridRow): boolean {
+  return state.look === 'played' && log.size === 0;
+}
+
 function drawCells(row: GridRow, layout: Layout): Content {
   const {columns, left, cellWidth, cellHeight: height, isBlamed} = layout;
   const isPlayed = row.state.look === 'played';
   const lastIndex = row.log.keys().next().value ?? 0;
-  if (isPlayed && lastIndex === 0) return drawClaim(row.state, {x: left, y: 0, ...layout, height});
+  if (showsClaim(row)) return drawClaim(row.state, {x: left, y: 0, ...layout, height});
   return columns.map((index, n) => {
     const place = {x: left + n * cellWidth + 2.5, y: 0, width: cellWidth - 5, height};
     const entry = row.log.get(index);

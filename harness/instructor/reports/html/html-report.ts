@@ -5,6 +5,7 @@
  * a student or of a mistake does not depend on anybody else's points.
  * Read next: class/class-page.ts; student/student-page.ts.
  */
+import {groupedBy} from '../../../system/grouped-by';
 import type {Grade} from '../../points/grade';
 import {makerInTurn, wholeOf} from '../formats/report-maker';
 import type {LazyFile, ReportContext} from '../formats/report-maker';
@@ -12,6 +13,7 @@ import {rankClassMistakes} from '../mistakes';
 import type {ClassMistake, MadeMistake} from '../mistakes';
 import {nameOf, viewOf} from './class-view';
 import type {ClassView, Entry} from './class-view';
+import {sectionsOf} from './class/class-filters';
 import {classPage} from './class/class-page';
 import type {ClassScope} from './class/class-page';
 import {findComment, mistakeFile} from './class/mistake-list';
@@ -109,14 +111,16 @@ function describeInputs(mistake: ClassMistake, view: ClassView, {stampLab}: Repo
   return JSON.stringify([view.courseName, labs, mistake.harm, findComment(mistake), cases]);
 }
 
-/** Neighbours are in the order of names, so that a change of points changes nobody else's page. */
+/** Neighbours follow tutor groups and names, so a change of points changes nobody else's page. */
 function* studentFiles(
   {entries, courseName = ''}: ClassView, context: ReportContext, setting: PageSetting,
 ): Generator<ReportFile> {
   const describe = (entry?: Entry): unknown => entry && [entry.file, nameOf(entry.grade)];
-  for (const [position, entry] of entries.entries()) {
+  const entriesBySection = groupedBy(entries, ({grade}) => sectionsOf(grade)[0] ?? '');
+  const ordered = [...entriesBySection.values()].flat();
+  for (const [position, entry] of ordered.entries()) {
     const {grade, file, flags} = entry;
-    const [previous, next] = [entries[position - 1], entries[position + 1]];
+    const [previous, next] = [ordered[position - 1], ordered[position + 1]];
     const asked = context.questions?.get(grade.submission);
     const ofStaff = JSON.stringify([describe(previous), describe(next), asked, flags]);
     yield [`report/submissions/${file}.html`, {

@@ -40,8 +40,9 @@ function drawPair(pair: StandingPair, isOpen: boolean): Content {
   const place = files === undefined ? '' : `, in ${brief(files.join(' and '), NAME_LENGTH_MAX)}`;
   const stretches = regions.map(region => html`<div class="sides">${
     drawExcerpt(one!, region.one)}${drawExcerpt(other!, region.other)}</div>\n`);
-  return html`<details class="pair"${constant(isOpen ? ' open' : '')}><summary><b><bdi>${
-    one!}</bdi> and <bdi>${other!}</bdi></b>${place} <span class="quiet">${
+  return html`<details class="pair"${constant(isOpen ? ' open' : '')}><summary><b><bdi
+translate="no">${one!}</bdi> and <bdi translate="no">${other!}</bdi></b>${place}
+<span class="quiet">${
     labs.length === 1 ? 'Lab' : 'Labs'} ${labs.join(', ')} · ${sharePercent(pair.shareOfOne)} % of
 the first, ${sharePercent(pair.shareOfOther)} % of the second · ${
     countOf(pair.shared, 'shared fingerprint')}</span></summary>
@@ -51,7 +52,7 @@ ${stretches}<p class="quiet small">If this pair is harmless, delete <code>${FIND
 
 function drawExcerpt(name: string, {file, from, to, code}: Excerpt): Content {
   const place = `${brief(file, NAME_LENGTH_MAX)}:${from}–${to}`;
-  return html`<figure><figcaption class="small"><bdi>${name}</bdi> <code>${place}</code></figcaption
-><pre class="block wide" tabindex="0" translate="no">${
+  return html`<figure><figcaption class="small"><bdi translate="no">${name}</bdi>
+<code>${place}</code></figcaption><pre class="block wide" tabindex="0" translate="no">${
     briefLines(code, CODE_SIZE_MAX)}</pre></figure>`;
 }

@@ -56,8 +56,10 @@ function explainFailures(scope: ClassScope, otherCount: number): string {
   const shown = leadingMistakes(scope);
   if (shown.length === 0) return '';
   const explained = countStudents([...new Set(shown.flatMap(({grades}) => grades))]);
+  const sum = shown.reduce((total, {grades}) => total + countStudents(grades), 0);
   const subject = shown.length === 1 ? 'this mistake' : `one of these ${shown.length} mistakes`;
-  return `${explained} of the other ${otherCount} made ${subject}.`;
+  const overlap = sum > explained ? ', and some made several' : '';
+  return `${explained} of the other ${otherCount} made ${subject}${overlap}.`;
 }
 
 function medianInWords(view: ClassView, scope: ClassScope): string {

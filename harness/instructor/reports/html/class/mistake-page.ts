@@ -87,9 +87,10 @@ function findExcerpt(made: MadeMistake, {code, withTexts}: MistakeSetting): Exce
   }
   const range = file.surroundings(suspect.line);
   // The whole excerpt is the suspect, unless the failure names one line of it.
+  const marked = file.rangeOfPlace(suspect);
   const marks = {
     idPrefix: '', linked: new Set<number>(),
-    suspect: suspect.line === range.first ? undefined : suspect.line,
+    suspect: marked.first === marked.last ? marked : undefined,
   };
   const remark = isSure ? NOTHING : html` <span class="quiet">the most likely suspect</span>`;
   return {

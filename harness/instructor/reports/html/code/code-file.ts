@@ -5,6 +5,7 @@
  * student has worked on, and except those with a mark or a note.
  * Read next: ../student/code-pane.ts; ../class/mistake-page.ts.
  */
+import type {CodePlace} from '../../../../report/failure-card';
 import type {Content} from '../markup';
 import {NOTHING, briefLines, countOf, html} from '../markup';
 import {colourCode} from './coloured-code';
@@ -22,8 +23,7 @@ export interface LineMarks {
   readonly idPrefix: string;
   /** These lines get an id, so that a link can lead there. */
   readonly linked: ReadonlySet<number>;
-  /** The first line of a function marks the whole function. */
-  readonly suspect?: number | undefined;
+  readonly suspect?: LineRange | undefined;
   readonly notesByLine?: ReadonlyMap<number, readonly Content[]>;
 }
 
@@ -55,6 +55,12 @@ export class CodeFile {
     };
   }
 
+  /** A function's name and first line mean all of it. A place without a name is one line. */
+  rangeOfPlace({name, line}: CodePlace): LineRange {
+    const around = name === `line ${line}` ? undefined : this.functionAt(line);
+    return around?.first === line ? around : {first: line, last: line};
+  }
+
   textOfRange({first, last}: LineRange): string {
     return this.text.split('\n').slice(first - 1, last).join('\n');
   }
@@ -77,7 +83,7 @@ export class CodeFile {
   }
 
   excerpt({first, last}: LineRange, marks: LineMarks): Content {
-    const suspect = this.suspectRange(marks);
+    const {suspect} = marks;
     const items = this.code.lines.slice(first - 1, last).map((code, index) => {
       const line = first + index;
       const isSuspect = suspect !== undefined && line >= suspect.first && line <= suspect.last;
@@ -100,17 +106,11 @@ export class CodeFile {
     return this.code.functions.find(({first, last}) => first <= line && line <= last);
   }
 
-  private suspectRange({suspect}: LineMarks): LineRange | undefined {
-    if (suspect === undefined) return undefined;
-    const around = this.functionAt(suspect);
-    return around?.first === suspect ? around : {first: suspect, last: suspect};
-  }
-
   private findShownLines({linked, suspect}: LineMarks): readonly boolean[] {
     const lines = this.text.split('\n');
     const isWanted = lines.map((text, index) => {
       const isOwn = !this.given[index] && text.trim() !== '';
-      return isOwn || linked.has(index + 1) || suspect === index + 1;
+      return isOwn || linked.has(index + 1) || suspect?.first === index + 1;
     });
     for (const {first, last} of this.code.functions) {
       if (isWanted.slice(first - 1, last).includes(true)) isWanted.fill(true, first - 1, last);

@@ -5,7 +5,9 @@
  * something points into it.
  * Read next: ../code/code-file.ts.
  */
+import type {CodePlace} from '../../../../report/failure-card';
 import type {CodeFile} from '../code/code-file';
+import type {LineRange} from '../code/coloured-code';
 import type {LabCode} from '../code/submitted-code';
 import type {Content} from '../markup';
 import {NOTHING, brief, constant, html} from '../markup';
@@ -23,7 +25,7 @@ interface ShownFile {
   readonly idPrefix: string;
   readonly linked: Set<number>;
   readonly notesByLine: Map<number, Content[]>;
-  suspect?: number;
+  suspect?: LineRange;
 }
 
 export class CodePane {
@@ -59,19 +61,19 @@ export class CodePane {
     return this.linkTo(place, `${brief(file.name, 200)}:${place.line}`);
   }
 
-  markSuspect(place: Place): void {
+  markSuspect(place: CodePlace): void {
     const shown = this.showPlace(place);
-    if (shown !== undefined) shown.suspect = place.line;
+    if (shown !== undefined) shown.suspect = shown.file.rangeOfPlace(place);
   }
 
   /** A narrow screen has the pane far below, so a card repeats the first lines of its suspect. */
-  quote(place: Place): Content | undefined {
+  quote(place: CodePlace): Content | undefined {
     const file = this.showPlace(place)?.file;
     if (file === undefined) return undefined;
     const around = file.surroundings(place.line);
     const first = Math.max(around.first, place.line - QUOTED_LINES_MAX / 2);
     const last = Math.min(around.last, first + QUOTED_LINES_MAX - 1);
-    const marks = {idPrefix: '', linked: new Set<number>(), suspect: place.line};
+    const marks = {idPrefix: '', linked: new Set<number>(), suspect: file.rangeOfPlace(place)};
     return html`<div class="quote">${file.excerpt({first, last}, marks)}</div>`;
   }
 

@@ -48,7 +48,7 @@ ${writeBody(mistake, setting, notes)}</details>\n`;
 function compileErrorBody({failures}: OwnMistake, setting: CardSetting, notes: Content): Content {
   const {lab, reader} = setting;
   const test = failures[0]!;
-  const error = brief(notLoaded(test) ?? '', CLAIM_LENGTH_MAX);
+  const error = brief(notLoaded(test) ?? '', CLAIM_LENGTH_MAX).replace(/^skeleton\//, '');
   return html`<p>${error}. No test that needs this file could run.</p>
 ${notes}${suspectLine(findSuspects(lab, failures), setting)}
 ${folded('Repeat this run', replayPart(lab, test, reader))}`;

@@ -8,6 +8,7 @@
 import {replayCommandFor} from '../../../../scenario/token';
 import {checksumOf} from '../../../../submission/checksum';
 import type {AskedAbout} from '../../../exams/ask-submission';
+import {settledPoints} from '../../../points/grade';
 import type {Grade, LabGrade} from '../../../points/grade';
 import {feedbackOf} from '../../feedback';
 import type {ReportContext} from '../../formats/report-maker';
@@ -82,10 +83,11 @@ ${pointsText(unseenPoints)} further points. The points on this page are without 
 function gradeTabs(grade: Grade, reader: Reader, {code}: PageSetting): readonly Tab[] {
   const labTabs = grade.labs.map(lab => {
     const hasComments = grade.comments?.some(comment => comment.lab === lab.lab) === true;
+    const points = pointsText(settledPoints(grade, lab.lab) ?? lab.points);
     const mark = html`<span class="accent" role="img" aria-label="with comments"> ●</span>`;
     return {
       id: `lab-${lab.lab}`,
-      label: html`${shortLabName(lab)} · ${pointsText(lab.points)}${hasComments ? mark : NOTHING}`,
+      label: html`${shortLabName(lab)} · ${points}${hasComments ? mark : NOTHING}`,
       content: labTab(grade, lab, {reader, code: code.ofLab(grade, lab)}),
     };
   });

@@ -131,6 +131,12 @@ describe('the code of a submission', () => {
     });
   }
 
+  it('marks only the line of a syntax error, even at the head of a function', () => {
+    const file = new CodeFile('commit.ts', Buffer.from(COMMIT));
+    const [place] = readPlaces([`skeleton/commit.ts:${HEAD}`]);
+    expect(file.rangeOfPlace(place!)).to.deep.equal({first: HEAD, last: HEAD});
+  });
+
   it('marks the line at which a program in another language has thrown', () => {
     const places = readPlaces(['run (harness/host/box.ts:3)', 'vote (raft.py:2)']);
     const grade = changeFailures(countingGrade('ada'), () => ({card: {facts: [], places}}));

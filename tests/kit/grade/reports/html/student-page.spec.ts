@@ -124,6 +124,13 @@ describe('the page of a student', () => {
       .to.deep.equal(['course replay sly']);
   });
 
+  it('has the same points in a lab\'s tab as in its heading', () => {
+    const adjustments = [{lab: 1, points: -0.5, reason: 'long functions'}];
+    const grade = gradeFor({submission: 'sly', labs: 1, mistakes: [], more: {adjustments}});
+    expect(textOf(pagesOf([grade]).get('feedback/sly.html')!))
+      .to.include('1 Log · 7.5').and.include('sly: 7.5 of 8');
+  });
+
   it('explains the safety cap without the id of a rule', () => {
     const grade = gradeFor({submission: 'sly', labs: 1, mistakes: []});
     const capped = {capped: {points: 7.5, atMost: 5.6}, safetyBroken: ['only-a-conflict-cuts']};

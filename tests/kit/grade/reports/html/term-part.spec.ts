@@ -56,7 +56,7 @@ describe('a file that cannot be loaded', () => {
   it('is one problem on the page of its submission', () => {
     const page = pages.get('report/submissions/finn.html') ?? '';
     expect(allOf(page, /<details class="(card)"/g), 'one for each lab').to.have.length(2);
-    expect(textOf(page)).to.include('skeleton/terms.ts:37: Parameter declaration expected. No ' +
+    expect(textOf(page)).to.include('terms.ts:37: Parameter declaration expected. No ' +
       'test that needs this file could run.').and.include('○ 106 could not run');
     expect(page).to.not.include('aria-label="failed"');
   });
