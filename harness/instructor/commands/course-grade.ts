@@ -31,6 +31,7 @@ import {naming} from '../people/who-is-who';
 import {VERDICTS} from '../grader/verdicts/store';
 import {labNamesIn} from '../handout/choice';
 import {allLabs} from '../../scenario/labs';
+import {areReportsBehind} from '../reports/report-stamp';
 import {checksumOf} from '../../submission/checksum';
 import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
@@ -48,7 +49,7 @@ import {labsAsked} from './grade-options';
 import {report, reportMoved} from './grade-report';
 import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
-import {gradedScope, mergedScope} from './moved-elsewhere';
+import {gradedScope, mergedScope, movesSince} from './moved-elsewhere';
 import {checkRun, warn} from './run-checks';
 import {adviseOnFailure} from './unfinished-acts';
 import {releasedVersions} from './unreleased';
@@ -281,9 +282,16 @@ export async function courseReportCommand(options: CourseOption): Promise<void> 
 /** Returns the exit code. */
 export function reportCourse(course: CourseFolder): number {
   const change = new CourseChange(course);
+  const hasNews = areReportsBehind(course.resultsFolder, change.journal.recordedGrades());
   const grades = change.record();
   const code = report(grades, change.reporting);
   for (const note of notesOnClass(grades)) change.say(note);
-  change.tellMoves(grades, 'The reports are up to date.');
+  // A pull has moved points before this command began, so only the others can be said to stand.
+  if (hasNews && movesSince(change.before, grades).lines.length === 0) {
+    change.tellMoves(grades, 'The reports now show every change in course history.',
+      {scope: () => false});
+  } else {
+    change.tellMoves(grades, 'The reports are up to date.');
+  }
   return code;
 }

@@ -8,6 +8,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {leave} from '../../cli/leave';
 import {findLab} from '../../scenario/labs';
+import {isFolder} from '../../system/held-files.js';
+import {WrongUse} from '../../system/wrong-use';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {conflictedCopies} from '../course-folder/sharing';
@@ -19,6 +21,7 @@ import {makeMarkEntries} from '../marking/mark-entries';
 import {notesOnMarking} from '../marking/mark-notes';
 import {findUnmarked} from '../marking/marking-matters';
 import type {GivenSheet, SheetCell} from '../marking/read-sheet';
+import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
 import {worthOf} from '../points/policy';
 import {columnOfCell} from '../points/staff-marks';
@@ -38,6 +41,7 @@ export async function courseMarkCommand(file: string, options: CourseOption): Pr
 
 /** @throws WrongUse, ListMistake */
 export function markFromSheet(course: CourseFolder, file: string): void {
+  if (!fs.existsSync(file)) throw new WrongUse(describeMissingSheet(file));
   const change = new CourseChange(course);
   // A file sync may have left a colleague's acts in a conflicted copy, which this takes in.
   if (conflictedCopies(change.journal.file).length > 0) change.journal.record();
@@ -64,6 +68,13 @@ export function markFromSheet(course: CourseFolder, file: string): void {
   for (const line of lines) change.say(line);
   const summary = act === undefined ? `Nothing is new in ${marking.source}` : actInWords(act);
   change.finish(grades, `${summary}.`, act && scopeOfCells(changed, sheet));
+}
+
+function describeMissingSheet(file: string): string {
+  const folder = path.dirname(file);
+  const names = isFolder(folder) ? fs.readdirSync(folder).filter(name => /\.csv$/i.test(name)) : [];
+  const others = nameList(names.sort().map(name => path.join(folder, name)));
+  return `there is no file ${file}${others === '' ? '' : `, but there is ${others}`}`;
 }
 
 /** The act must be newer than every value that it replaces, even if another clock was ahead. */

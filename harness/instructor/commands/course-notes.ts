@@ -108,8 +108,8 @@ export function findTimeMatters(
     const late = `late by an unknown time${hasExtension ? ', with an extension' : ''}`;
     const items = own.map(({grade: {submission}, lab}) =>
       ({shown: `${submission} (lab ${lab})`, submission, labs: [lab]}));
-    const what = `Canvas marks these late but gives no time, so ${guess} (give the times with ` +
-      '--roster or --at)';
+    const what = `Canvas marks these late but gives no time, so ${guess} (to give the times, ` +
+      'repeat course grade with --roster or --at)';
     return listingMatter(what, items, [`submission is ${late}`, `submissions are ${late}`]);
   });
 }

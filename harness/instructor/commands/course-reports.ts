@@ -11,7 +11,7 @@ import type {LabColumn} from '../course-folder/canvas-columns';
 import {readStudentTable} from '../course-folder/class-list';
 import type {CourseFolder} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
-import {findDisputedMarks, findMarkingMatters} from '../marking/marking-matters';
+import {findDisputedMarks, findMarkingMatters, findUnmarked} from '../marking/marking-matters';
 import {columnsOfClass} from '../points/extras';
 import {gradebookPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
@@ -213,9 +213,11 @@ export class CourseChange {
       ...naming('Graded by other tests than the rest (run: course regrade)', grades.others),
     ];
     for (const note of unfinished) this.say(note);
-    let next = `${unfinished.length === 0 ? 'Upload' : 'Finish the grading before you upload'} ` +
-      `${outShown}/${upload}`;
-    if (upload === undefined) next = `See ${outShown}/grades.csv`;
+    let advice = 'Upload';
+    if (findUnmarked(grades).length > 0) advice = 'Collect the missing marks before you upload';
+    if (unfinished.length > 0) advice = 'Finish the grading before you upload';
+    const next =
+      upload === undefined ? `See ${outShown}/grades.csv` : `${advice} ${outShown}/${upload}`;
     for (const line of [...lines, `${summary} ${verdict} ${next}`]) this.say(line);
   }
 

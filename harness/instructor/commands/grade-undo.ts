@@ -5,7 +5,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {leave} from '../../cli/leave';
+import {leave, print} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
 import {filesMentioning} from '../course-folder/forget-files';
 import type {ActLine} from '../journal/acts';
@@ -82,6 +82,8 @@ export function undoIn({journal, isEditedSince, finish}: Results, asked: number 
     finish(undo) {
       const history = historyIn(journal);
       const undone = history.findLast(({act}) => undo.type === 'undo' && act.id === undo.undoes)!;
+      const {number} = history.findLast(({act}) => act.id === undo.id)!;
+      print(`To take this back, give the number ${number} to undo.`);
       finish(`Undid act ${undone.number} (${actInWords(undone.act, history)}).`);
     },
   });

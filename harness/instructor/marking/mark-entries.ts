@@ -31,24 +31,41 @@ export interface MarkEntries {
   readonly warnings: readonly string[];
 }
 
+const FAULTS_TOLD_MAX = 5;
+/** A question mark follows a word. One that stands alone or inside a word may have been a sign. */
+const STRAY_QUESTION_MARK = /(?:^|\s)\?|\p{L}\?\p{L}/u;
+
 /** @throws WrongUse */
 export function makeMarkEntries(changed: readonly SheetCell[], source: EntrySource): MarkEntries {
   refuseWrongCells(changed, source);
   const made = changed.map(cell => makeEntry(cell, source));
-  return {entries: made.map(({entry}) => entry), warnings: made.flatMap(({warnings}) => warnings)};
+  return {
+    entries: made.map(({entry}) => entry),
+    warnings: [...made.flatMap(({warnings}) => warnings), ...warnOfLostSigns(changed, source)],
+  };
+}
+
+/** A spreadsheet's plain CSV has a question mark for each sign that its encoding lacks. */
+function warnOfLostSigns(cells: readonly SheetCell[], {sheet, grades}: EntrySource): string[] {
+  if (sheet.isUnicode) return [];
+  return cells.filter(({cell, value}) => isTextCell(cell) && STRAY_QUESTION_MARK.test(value))
+    .map(({row, subject}) => `Row ${row} (${describeSubject(grades, subject)}): a "?" may ` +
+      'stand for a sign that plain CSV cannot hold. If so, type it again, and save the sheet as ' +
+      '"CSV UTF-8".');
 }
 
 function refuseWrongCells(cells: readonly SheetCell[], source: EntrySource): void {
   const wrong = cells.filter(cell => findFault(cell, source.pointsMax) !== undefined);
-  const [first, ...others] = wrong;
-  if (first === undefined) return;
+  if (wrong.length === 0) return;
+  const faults = wrong.slice(0, FAULTS_TOLD_MAX).map(cell => `row ${cell.row} (${
+    describeSubject(source.grades, cell.subject)}), column "${cell.column.title}": ${
+    findFault(cell, source.pointsMax)}`);
+  const others = wrong.slice(FAULTS_TOLD_MAX);
   const rows = [...new Set(others.map(({row}) => row))];
   const more = others.length === 0 ? ''
     : `, and there is something wrong in ${counted(others.length, 'more cell')} (row ${
       oneLine(rows.join(', '), 80)})`;
-  throw new WrongUse(`${source.sheet.file}, row ${first.row} (${
-    describeSubject(source.grades, first.subject)}), column "${first.column.title}": ${
-    findFault(first, source.pointsMax)}. Nothing was recorded${more}`);
+  throw new WrongUse(`${source.sheet.file}, ${faults.join('; ')}. Nothing was recorded${more}`);
 }
 
 function findFault({subject, cell, value, column}: SheetCell, labMax: number): string | undefined {

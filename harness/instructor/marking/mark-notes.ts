@@ -31,6 +31,8 @@ export function notesOnMarking(grades: ClassGrades, marking: Marking): readonly 
   const isOfPoints = ({cell}: CellAddress): boolean => cell === 'adjustment' || cell === 'reason';
   return [
     ...notesOnMistakes(grades, marking),
+    ...naming('Comments recorded for', labels(cell => cell.cell === 'comment' && isSet(cell))),
+    ...naming('Comments removed for', labels(cell => cell.cell === 'comment' && !isSet(cell))),
     ...naming('A reason without an adjustment is shown as a comment', labels(cell =>
       isOfPoints(cell) && !isAdjusted(cell) && isSet({...cell, cell: 'reason'}))),
     ...naming(`Excused from lab ${lab}, so the adjustment does not count`, labels(cell =>

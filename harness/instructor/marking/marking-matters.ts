@@ -3,6 +3,7 @@
  *
  * Read next: commands/course-reports.ts, which collects all matters.
  */
+import {groupedBy} from '../../system/grouped-by';
 import {counted} from '../../world/text-layout';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
@@ -28,9 +29,18 @@ export function findUnmarked(grades: ClassGrades): readonly Matter[] {
     const verb = unmarked.length === 1 ? 'has' : 'have';
     const headline = `${counted(unmarked.length, 'student')} ${verb} no mark for ${oneLine(title)}`;
     const text = `${headline}, so it is not in their maximum (enter a mark or 0 with course ` +
-      `sheet): ${nameList(unmarked.map(({label}) => label))}`;
+      `sheet): ${nameBySection(unmarked)}`;
     return {text, headline, submissions: listSubmissions(unmarked)};
   });
+}
+
+/** Each assistant looks for their own group, so each group has its own short list. */
+function nameBySection(students: readonly SheetStudent[]): string {
+  const bySection = groupedBy(students, ({person}) => oneLine(person.student?.section ?? ''));
+  return [...bySection].map(([section, own]) => {
+    const names = nameList(own.map(({label}) => label));
+    return bySection.size === 1 ? names : `${own.length} in ${section || 'no group'}: ${names}`;
+  }).join('; ');
 }
 
 export function findDisputedMarks(grades: ClassGrades): readonly Matter[] {

@@ -5,6 +5,7 @@
  * nothing about its cells. Anything that is filled in and not read is listed.
  * Read next: sheet-changes.ts, which finds the cells that have changed.
  */
+import {isAscii, isUtf8} from 'node:buffer';
 import {WrongUse} from '../../system/wrong-use';
 import {isTextCell} from '../journal/acts';
 import {readGivenFile} from '../people/lists/given-file';
@@ -34,6 +35,8 @@ export interface GivenSheet {
   readonly sheet: string;
   readonly cells: readonly SheetCell[];
   readonly subjects: RowSubjects;
+  /** False if the file may be in an encoding that lacks most signs. */
+  readonly isUnicode: boolean;
   /** These lines say how the file was decoded. */
   readonly notes: readonly string[];
   /** Each line names something that is filled in, and that no act will record. */
@@ -43,13 +46,19 @@ export interface GivenSheet {
 /** @throws WrongUse, ListMistake */
 export function readSheet(file: string, grades: ClassGrades): GivenSheet {
   const isKeyTitle = (title: string): boolean => headerKey(title) === headerKey(TITLES.key);
-  const table = Table.read(readGivenFile(file, 'list'),
-    {what: file, isHeader: titles => titles.some(isKeyTitle)});
+  const bytes = readGivenFile(file, 'list');
+  const table = Table.read(bytes, {what: file, isHeader: titles => titles.some(isKeyTitle)});
   if (!table.header.some(isKeyTitle)) {
     throw new WrongUse(`${file} has no column "${TITLES.key}", so it is not a whole marking ` +
-      'sheet: course sheet writes one, and course adjust reads a plain list of points');
+      'sheet. Undo the deletion, or copy your cells into a new one (course sheet --out). For a ' +
+      'plain list of points, use course adjust');
   }
-  return new SheetReader(file, table, grades).read();
+  return {...new SheetReader(file, table, grades).read(), isUnicode: isUnicode(bytes)};
+}
+
+/** Any encoding writes plain ASCII alike. UTF-16 has zero bytes for it. */
+function isUnicode(bytes: Buffer): boolean {
+  return bytes.includes(0) || (isUtf8(bytes) && !isAscii(bytes));
 }
 
 class SheetReader {
@@ -66,7 +75,7 @@ class SheetReader {
       .filter(({title}) => this.position(title) >= 0);
   }
 
-  read(): GivenSheet {
+  read(): Omit<GivenSheet, 'isUnicode'> {
     const {file, table, unread} = this;
     this.checkColumns();
     const keys = table.rows.map((_, index) => this.readKey(index));

@@ -92,7 +92,8 @@ function formatCsv(lines: readonly (readonly Cell[])[], {separator}: SheetPlan):
 
 function makeMistakeRows(grades: ClassGrades, {lab, sheet}: SheetPlan): readonly SheetRow[] {
   const made = rankClassMistakes(grades.grades, lab)
-    .map(({id, title, grades: own}) => ({id, title, count: countStudents(own)}));
+    .map(({id, title, grades: own}) => ({id, title, count: countStudents(own)}))
+    .sort((a, b) => b.count - a.count);
   const answered = grades.marks.mistakeComments()
     .filter(comment => comment.lab === lab && made.every(({id}) => id !== comment.subject))
     .map(({subject}) => ({id: subject as string, title: 'nobody makes it any more', count: 0}));

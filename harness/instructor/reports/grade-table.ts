@@ -10,7 +10,7 @@ import {columnPoints, columnsOfClass, extrasOfClass, worthOfExtras} from '../poi
 import {pointsByHand, roundPoints, settledPoints, sumOf} from '../points/grade';
 import type {Grade, LabGrade} from '../points/grade';
 import {describeRefusals} from './lab-states';
-import {labsInWords, signed, unsafeLabs} from './remarks';
+import {findWorstProblem, labsInWords, signed, unsafeLabs} from './remarks';
 
 const NOTE_WIDTH = 70;
 const NEVER = '-';
@@ -94,8 +94,11 @@ function newsOf(grade: Grade): string | undefined {
 
 function failuresOf({labs, typeErrors}: Grade): string {
   const all = labs.flatMap(lab => lab.scenarios);
-  const failed = all.filter(one => one.verdict === 'failed');
-  if (failed.length > 0) return failed[0]?.reason ?? '';
+  const worst = findWorstProblem({labs});
+  const failed = worst?.test ?? all.find(one => one.verdict === 'failed');
+  // A reader takes a failure to be of the last lab, unless it says otherwise.
+  const place = worst !== undefined && worst.lab !== labs.at(-1) ? `lab ${worst.lab.lab}: ` : '';
+  if (failed !== undefined) return place + (failed.reason ?? '');
   if (all.some(one => one.verdict === 'not written')) return 'not written yet';
   return typeErrors.length > 0 ? `${typeErrors.length} type errors` : '';
 }

@@ -32,6 +32,7 @@ export function labsInWords(labs: readonly number[] = []): string {
 
 interface WorstProblem {
   readonly lab: LabGrade;
+  readonly test: ScenarioGrade;
   /** The text after "Begin with lab 4": its harm and its claim, as far as they may be told. */
   readonly details: string;
   /** Absent if the grader has named no function for this problem. */
@@ -60,7 +61,7 @@ export function findWorstProblem(
   const harm = worst.harm === 'data' ? ', which can lose data or give wrong answers' : '';
   const mayTell = test.reveal !== 'nothing' && test.reason !== undefined;
   const details = mayTell ? `${harm}: ${test.reason}` : '.';
-  return isExplained ? {lab, details, suspect: lab.fixFirst!} : {lab, details};
+  return isExplained ? {lab, test, details, suspect: lab.fixFirst!} : {lab, test, details};
 }
 
 /** The words before a function's place, which tell how sure the kit is. */

@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {mergeIntoCourse, reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {markFromSheet} from '../../../harness/instructor/commands/course-mark';
 import {writeSheet} from '../../../harness/instructor/commands/course-sheet';
 import {courseHistory, statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
@@ -125,6 +126,41 @@ describe('a marking sheet', () => {
       for (const id of ['s101', 's102', 's104']) sheet.set(id, {[REVIEW]: '1'});
       await sheet.give();
       expect(status()).not.to.include('no mark');
+    });
+
+    it('names the unmarked students of each tutor group, and advises no upload yet', async () => {
+      trial.write('course/students.csv', trial.read('students.csv')
+        .replace('ben@school.example,Raft', 'ben@school.example,Tuesday'));
+      expect(await sheet.set('s100', {[REVIEW]: '4'}).give())
+        .to.include('1 in Tuesday: Ben Moog (s101)').and.not.include('. Upload');
+    });
+
+    it('says whose comments it has recorded, and how to take an undo back', async () => {
+      expect(await sheet.set('s101', {comment: 'Good.'}).give())
+        .to.include('Comments recorded for: Ben Moog (s101)');
+      const undone = await printedBy(() => undoInCourse(trial.open()));
+      const number = Number(/give the number (\d+) to undo/.exec(undone)![1]);
+      await printedBy(() => undoInCourse(trial.open(), number));
+      expect(commentsOf('s101')).to.deep.equal(['Good.']);
+    });
+
+    it('warns of a sign that plain CSV may have lost, and of no real question', async () => {
+      expect(await sheet.set('s101', {comment: 'You need ? 2 copies.'}).give())
+        .to.include('Row 4 (Ben Moog (s101)): a "?" may stand for a sign');
+      expect(await sheet.set('s101', {comment: 'Why two?'}).give()).to.not.include('"?"');
+      sheet.set('s101', {comment: 'Use a ? b : c.'});
+      expect(await sheet.give(`\ufeff${sheet.text()}`)).to.not.include('"?"');
+    });
+
+    it('explains several wrong cells at once', async () => {
+      sheet.set('s100', {[REVIEW]: '6'}).set('s101', {[REVIEW]: 'good'});
+      expect(await refusalOf(sheet.give())).to.match(/6 is more than .*; row 4 .*"good" is not/);
+    });
+
+    it('names the sheets that are there, if the given one is not', async () => {
+      const missing = sheet.file.replace('lab-1', 'lab-9');
+      expect(await refusalOf(printedBy(() => markFromSheet(trial.open(), missing))))
+        .to.match(/no file .*lab-9\.csv, but there is .*lab-1\.csv$/);
     });
 
     for (const [word, cells, message] of [

@@ -81,8 +81,8 @@ export class Upload {
     this.raise('replaces marks that somebody else may have set. To keep one, adjust the points ' +
       'before you upload', this.replaced,
     ['mark in the gradebook would be replaced', 'marks in the gradebook would be replaced']);
-    this.warnOf('repeats the export where it has no points. Export again if these were marked ' +
-      'since', [...filled].flatMap(([{shown}, columns]) => parts
+    this.warnOf('has no points for these, and repeats the export in their cells. If ' +
+      'somebody has marked them since, get those marks before you upload', [...filled].flatMap(([{shown}, columns]) => parts
       .filter(([column]) => !columns.has(column)).map(([, part]) => `${part} of ${shown}`)));
     for (const student of students) {
       if (!filled.has(student)) table.remove(student.row);
