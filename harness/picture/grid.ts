@@ -114,7 +114,8 @@ export function drawGridRows(rows: readonly GridRow[], options: GridOptions): Ma
       id: `log-${row.name.replace('✓ ', '')}`, class: classNames('log', row.state.look),
       transform: `translate(0 ${tenths(HEADER_HEIGHT + n * rowHeight)})`,
     }, drawLabel(row, layout), drawCells(row, layout), drawSnapshot(row, layout),
-    row === leader || showsClaim(row) ? '' : drawProgress(leader?.state.progress?.[row.name], layout),
+    row === leader || showsClaim(row) ? ''
+      : drawProgress(leader?.state.progress?.[row.name], layout),
     drawReplaced(row, layout), drawNote(notes?.[row.name], layout))));
 }
 

@@ -31,7 +31,6 @@ import {naming} from '../people/who-is-who';
 import {VERDICTS} from '../grader/verdicts/store';
 import {labNamesIn} from '../handout/choice';
 import {allLabs} from '../../scenario/labs';
-import {areReportsBehind} from '../reports/report-stamp';
 import {checksumOf} from '../../submission/checksum';
 import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';

@@ -5,7 +5,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {leave, print} from '../../cli/leave';
+import {leave} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
 import {filesMentioning} from '../course-folder/forget-files';
 import type {ActLine} from '../journal/acts';

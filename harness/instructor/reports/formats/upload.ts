@@ -82,7 +82,8 @@ export class Upload {
       'before you upload', this.replaced,
     ['mark in the gradebook would be replaced', 'marks in the gradebook would be replaced']);
     this.warnOf('has no points for these, and repeats the export in their cells. If ' +
-      'somebody has marked them since, get those marks before you upload', [...filled].flatMap(([{shown}, columns]) => parts
+      'somebody has marked them since, get those marks before you upload',
+    [...filled].flatMap(([{shown}, columns]) => parts
       .filter(([column]) => !columns.has(column)).map(([, part]) => `${part} of ${shown}`)));
     for (const student of students) {
       if (!filled.has(student)) table.remove(student.row);
