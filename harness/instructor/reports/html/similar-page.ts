@@ -3,6 +3,7 @@
  *
  * Read next: ../similar-pairs.ts.
  */
+import {ANONYMOUS} from '../../people/people';
 import {FINDINGS} from '../findings';
 import type {Excerpt} from '../findings';
 import {NO_VERDICT, sharePercent} from '../similar-pairs';
@@ -13,6 +14,7 @@ import {page} from './page';
 
 const NAME_LENGTH_MAX = 80;
 const CODE_SIZE_MAX = {lines: 100, columns: 200};
+const HIDDEN_CODE = html`<p>The code is not shown while names are hidden.</p>`;
 const STYLE = `
 main { box-sizing: border-box; width: 100%; max-width: 1400px; margin: 0 auto; padding: 16px 24px; }
 .pair { padding: 10px 0; border-top: 1px solid var(--line); }
@@ -38,7 +40,9 @@ function drawPair(pair: StandingPair, isOpen: boolean): Content {
   const {labs, files, regions} = pair;
   const [one, other] = [pair.one, pair.other].map(({name}) => brief(name, NAME_LENGTH_MAX));
   const place = files === undefined ? '' : `, in ${brief(files.join(' and '), NAME_LENGTH_MAX)}`;
-  const stretches = regions.map(region => html`<div class="sides">${
+  // Code often names its author.
+  const isHidden = [pair.one, pair.other].some(({name}) => ANONYMOUS.test(name));
+  const stretches = isHidden ? HIDDEN_CODE : regions.map(region => html`<div class="sides">${
     drawExcerpt(one!, region.one)}${drawExcerpt(other!, region.other)}</div>\n`);
   return html`<details class="pair"${constant(isOpen ? ' open' : '')}><summary><b><bdi
 translate="no">${one!}</bdi> and <bdi translate="no">${other!}</bdi></b>${place}

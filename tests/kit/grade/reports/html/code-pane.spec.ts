@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import fc from 'fast-check';
 import type {Grade} from '../../../../../harness/instructor/points/grade';
 import {CodeFile} from '../../../../../harness/instructor/reports/html/code/code-file';
+import {similarPage} from '../../../../../harness/instructor/reports/html/similar-page';
 import {readKitFile} from '../../../../../harness/parts/kit-files';
 import {readPlaces} from '../../../../../harness/report/failure-card';
 import {allOf, linksOf, pagesOf, tabOf, textOf} from './made-pages';
@@ -96,6 +97,16 @@ describe('the code of a submission', () => {
     for (const name of ['anon_x9Yab', 'Participant_7_assignsubmission_file']) {
       expect(withCode(pagesFor(name)), name).to.deep.equal([]);
     }
+  });
+
+  it('is on the page of similar pairs only while names are shown', () => {
+    const excerpt = {file: 'log.ts', from: 1, to: 1, code: '// by Ada'};
+    const pageFor = (name: string): string => similarPage([{
+      one: {name}, other: {name: 'ben'}, shared: 1, shareOfOne: 1, shareOfOther: 1, labs: [1],
+      file: 'pair.json', regions: [{tokens: 1, one: excerpt, other: excerpt}],
+    }], '0.1.0');
+    expect(pageFor('ada')).to.include('by Ada');
+    expect(pageFor('anon_x9Yab')).to.not.include('by Ada');
   });
 
   it('is left out, with its links, if the course has not kept it', () => {
