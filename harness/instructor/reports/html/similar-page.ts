@@ -3,6 +3,7 @@
  *
  * Read next: ../similar-pairs.ts.
  */
+import {groupedBy} from '../../../system/grouped-by';
 import {ANONYMOUS} from '../../people/people';
 import {FINDINGS} from '../findings';
 import type {Excerpt} from '../findings';
@@ -15,6 +16,7 @@ import {page} from './page';
 const NAME_LENGTH_MAX = 80;
 const CODE_SIZE_MAX = {lines: 100, columns: 200};
 const HIDDEN_CODE = html`<p>The code is not shown while names are hidden.</p>`;
+const REPEATED_CODE = html`<p>These are the same files as in the pair above.</p>`;
 const STYLE = `
 main { box-sizing: border-box; width: 100%; max-width: 1400px; margin: 0 auto; padding: 16px 24px; }
 .pair { padding: 10px 0; border-top: 1px solid var(--line); }
@@ -24,6 +26,8 @@ main { box-sizing: border-box; width: 100%; max-width: 1400px; margin: 0 auto; p
 `;
 
 export function similarPage(pairs: readonly StandingPair[], kit: string): string {
+  // Students with identical files make many pairs of one finding, whose code is shown once.
+  const firsts = new Set([...groupedBy(pairs, ({file}) => file).values()].map(([first]) => first));
   return page({
     kit,
     title: 'Similar code',
@@ -32,11 +36,13 @@ export function similarPage(pairs: readonly StandingPair[], kit: string): string
     main: html`<h1>Similar code</h1>
 <p class="lead">${NO_VERDICT} A pair stays here until one of its submissions is replaced or
 withdrawn.</p>
-${pairs.map((pair, position) => drawPair(pair, position === 0))}`,
+${pairs.map(pair => drawPair(pair, {isOpen: pair === pairs[0], isRepeat: !firsts.has(pair)}))}`,
   });
 }
 
-function drawPair(pair: StandingPair, isOpen: boolean): Content {
+function drawPair(
+  pair: StandingPair, {isOpen, isRepeat}: {readonly isOpen: boolean; readonly isRepeat: boolean},
+): Content {
   const {labs, files, regions} = pair;
   const [one, other] = [pair.one, pair.other].map(({name}) => brief(name, NAME_LENGTH_MAX));
   const place = files === undefined ? '' : `, in ${brief(files.join(' and '), NAME_LENGTH_MAX)}`;
@@ -50,7 +56,7 @@ translate="no">${one!}</bdi> and <bdi translate="no">${other!}</bdi></b>${place}
     labs.length === 1 ? 'Lab' : 'Labs'} ${labs.join(', ')} · ${sharePercent(pair.shareOfOne)} % of
 the first, ${sharePercent(pair.shareOfOther)} % of the second · ${
     countOf(pair.shared, 'shared fingerprint')}</span></summary>
-${stretches}<p class="quiet small">If this pair is harmless, delete <code>${FINDINGS}/${
+${isRepeat ? REPEATED_CODE : stretches}<p class="quiet small">If this pair is harmless, delete <code>${FINDINGS}/${
     pair.file}</code> in the results.</p></details>\n`;
 }
 

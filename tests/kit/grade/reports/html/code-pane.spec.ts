@@ -99,13 +99,13 @@ describe('the code of a submission', () => {
     }
   });
 
-  it('is on the page of similar pairs only while names are shown', () => {
+  it('is on the page of similar pairs once, and only while names are shown', () => {
     const excerpt = {file: 'log.ts', from: 1, to: 1, code: '// by Ada'};
-    const pageFor = (name: string): string => similarPage([{
+    const pageFor = (...names: readonly string[]): string => similarPage(names.map(name => ({
       one: {name}, other: {name: 'ben'}, shared: 1, shareOfOne: 1, shareOfOther: 1, labs: [1],
       file: 'pair.json', regions: [{tokens: 1, one: excerpt, other: excerpt}],
-    }], '0.1.0');
-    expect(pageFor('ada')).to.include('by Ada');
+    })), '0.1.0');
+    expect(pageFor('ada', 'cleo').match(/by Ada/g), 'one for each side').to.have.length(2);
     expect(pageFor('anon_x9Yab')).to.not.include('by Ada');
   });
 
