@@ -98,7 +98,7 @@ function failuresOf({labs, typeErrors}: Grade): string {
   const failed = worst?.test ?? all.find(one => one.verdict === 'failed');
   // A reader takes a failure to be of the last lab, unless it says otherwise.
   const place = worst !== undefined && worst.lab !== labs.at(-1) ? `lab ${worst.lab.lab}: ` : '';
-  if (failed !== undefined) return place + (failed.reason ?? '');
+  if (failed !== undefined) return failed.reason === undefined ? '' : place + failed.reason;
   if (all.some(one => one.verdict === 'not written')) return 'not written yet';
   return typeErrors.length > 0 ? `${typeErrors.length} type errors` : '';
 }

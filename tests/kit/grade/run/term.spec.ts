@@ -156,7 +156,7 @@ describe('a term', () => {
       ['Eve', '17', '10'], ['Finn', '11', 'old'],
     ]);
     const excused = 'excused from a lab, so the total is out of fewer points: eve (20)';
-    const isOther = /^feedback\.zip: | no submission for |"-" marks|: (fills in|replaces|repeats)/;
+    const isOther = /^feedback\.zip: | no submission for |"-" marks|: (fills in|replaces|has no)/;
     expect(told.filter(line => !isOther.test(line))).to.deep.equal([
       `canvas.csv: ${excused}`, `moodle-worksheet.csv: ${excused}`,
     ]);
