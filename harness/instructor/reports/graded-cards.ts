@@ -13,7 +13,7 @@ import {failurePicture} from '../../report/failure-picture';
 import {briefLines} from '../../report/markup';
 import {definedFields} from '../../host/json';
 import type {FailureReport, ScenarioResult} from '../../scenario/outcome';
-import {cut} from '../../world/text-layout';
+import {cut, escapeControls} from '../../world/text-layout';
 import type {Pictured} from '../grader/engine/failure-feedback';
 
 const SENTENCE_LENGTH_MAX = 700;
@@ -27,17 +27,24 @@ export function gradedCard({shown}: ScenarioResult): FailureCard {
   return {
     ...definedFields({
       why,
-      cause: cause && cut(cause, SENTENCE_LENGTH_MAX),
-      hint: hint && cut(hint, SENTENCE_LENGTH_MAX),
-      snippet: snippet && briefLines(snippet, SNIPPET_MAX),
+      cause: cause && oneLine(cause, SENTENCE_LENGTH_MAX),
+      hint: hint && oneLine(hint, SENTENCE_LENGTH_MAX),
+      snippet:
+        snippet && briefLines(snippet, SNIPPET_MAX).split('\n').map(escapeControls).join('\n'),
     }),
     facts: facts.slice(0, FACTS_MAX).map(({who, what, atMs}) => ({
-      who: cut(who, FACT_LENGTH_MAX),
-      what: cut(what, FACT_LENGTH_MAX),
+      who: oneLine(who, FACT_LENGTH_MAX),
+      what: oneLine(what, FACT_LENGTH_MAX),
       ...definedFields({atMs}),
     })),
-    places: places.filter(({name, file}) => name.length + file.length <= FACT_LENGTH_MAX),
+    places: places.map(({name, file, line}) =>
+      ({name: oneLine(name, FACT_LENGTH_MAX), file: oneLine(file, FACT_LENGTH_MAX), line})),
   };
+}
+
+/** A student's code may have chosen the text, so nothing in it may speak to a terminal. */
+function oneLine(text: string, lengthMax: number): string {
+  return cut(escapeControls(text), lengthMax);
 }
 
 export function gradedPictures(result: ScenarioResult): Pictured | null {
