@@ -33,8 +33,11 @@ import {adviseOnFailure} from './unfinished-acts';
 
 const WORKBOOK_ENDINGS = ['.xlsx', '.ods', '.numbers', '.xls', '.txt'];
 
-export async function courseMarkCommand(file: string, options: CourseOption): Promise<void> {
+export async function courseMarkCommand(typed: string, options: CourseOption): Promise<void> {
   const course = openCourse(options);
+  // Outside the course's folder, 'marking/lab-4.csv' still means the course's sheet.
+  const inCourse = path.join(course.folder, typed);
+  const file = !fs.existsSync(typed) && fs.existsSync(inCourse) ? inCourse : typed;
   await adviseOnFailure(journalFile(course.resultsFolder), () => markFromSheet(course, file));
   await leave(0);
 }
