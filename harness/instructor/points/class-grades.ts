@@ -73,6 +73,8 @@ export interface ClassGrades {
   textsStamp(grade: Grade, lab: number): string;
   /** True if `whole` lacks texts, because a file in failures/ is missing or damaged. */
   hasLostTexts(grade: Grade): boolean;
+  /** True if such damage has shown only on reading the file. */
+  hasHiddenDamage(grade: Grade): boolean;
   /** All names under which the student of a grade has handed in, the newest first. */
   namesOf(grade: Grade): readonly string[];
   /** Stands for all files of a lab on which the student of a grade was graded. */
@@ -148,7 +150,7 @@ export function classGradesOf(
 
 function textsOfRows(
   rowsByName: ReadonlyMap<string, Row>, of: Class,
-): Pick<ClassGrades, 'whole' | 'textsStamp' | 'hasLostTexts'> {
+): Pick<ClassGrades, 'whole' | 'textsStamp' | 'hasLostTexts' | 'hasHiddenDamage'> {
   const texts = new FailureTexts();
   const versionsByName = new Map<string, readonly Version[]>();
   const versionsIn = ({submission}: Grade): readonly Version[] => {
@@ -165,6 +167,7 @@ function textsOfRows(
     textsStamp: (grade, lab) => versionsIn(grade).filter(({found}) => found.lab === lab)
       .map(({grading}) => texts.stamp(grading)).join(),
     hasLostTexts: grade => versionsIn(grade).some(({grading}) => texts.isLost(grading)),
+    hasHiddenDamage: grade => versionsIn(grade).some(({grading}) => texts.hasHiddenDamage(grading)),
   };
 }
 

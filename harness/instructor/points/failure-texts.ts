@@ -13,6 +13,7 @@ import {lineAt} from '../journal/journal-lines';
 
 interface FileState {
   readonly stamp: string;
+  readonly isLostAtSight: boolean;
   isLost: boolean;
 }
 
@@ -44,6 +45,12 @@ export class FailureTexts {
     return this.stateOf(grading)?.isLost === true;
   }
 
+  /** True if `read` has found damage that a later command would not see without reading. */
+  hasHiddenDamage(grading: Grading): boolean {
+    const state = this.stateOf(grading);
+    return state !== undefined && state.isLost && !state.isLostAtSight;
+  }
+
   private stateOf({place, failures}: Grading): FileState | undefined {
     if (failures === undefined) return undefined;
     const folder = path.dirname(place.file);
@@ -52,7 +59,7 @@ export class FailureTexts {
     if (state === undefined) {
       const {size, ctimeMs} = statIfPossible(file) ?? {};
       const isLost = size !== failures.bytes && readFailures(folder, failures) === undefined;
-      state = {stamp: `${failures.checksum} ${size} ${ctimeMs}`, isLost};
+      state = {stamp: `${failures.checksum} ${size} ${ctimeMs}`, isLostAtSight: isLost, isLost};
       this.statesByPath.set(file, state);
     }
     return state;

@@ -43,9 +43,10 @@ export class InputDigests {
     return digestText(JSON.stringify([this.common, parts]));
   }
 
-  /** True if a text of these inputs has turned out to be missing or damaged. */
-  hasLostTexts({inputs}: LazyFile): boolean {
-    return inputs.some(input => typeof input !== 'string' && this.classGrades.hasLostTexts(input));
+  /** True if a text of these inputs has turned out to be damaged, and only on reading. */
+  hasHiddenDamage({inputs}: LazyFile): boolean {
+    const {hasHiddenDamage} = this.classGrades;
+    return inputs.some(input => typeof input !== 'string' && hasHiddenDamage(input));
   }
 
   /** The stamp changes with the lab's long texts and with its kept files. */

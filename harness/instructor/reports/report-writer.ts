@@ -73,11 +73,10 @@ export class ReportWriter {
   }
 
   private make(lazy: LazyFile, digest: string): {content: Buffer; part: WrittenPart} {
-    const hadLostTexts = this.remembered?.digests.hasLostTexts(lazy);
     const content = Buffer.from(lazy.make());
     this.spent.add(Math.max(content.length, WHOLE_GRADE_BYTES));
     // Some damage shows only on reading. The next command must find it again, to report it.
-    const hasFoundDamage = hadLostTexts !== this.remembered?.digests.hasLostTexts(lazy);
+    const hasFoundDamage = this.remembered?.digests.hasHiddenDamage(lazy) === true;
     const part = {digest: hasFoundDamage ? '' : digest, bytes: content.length, crc: crc32(content)};
     return {content, part};
   }

@@ -259,17 +259,19 @@ describe('the reports of a course', () => {
       expect(files.filter(file => fs.statSync(file).mtimeMs !== 1_000_000)).to.deep.equal([]);
     }));
 
-  it('name the student whose failures are damaged, each time, as status does', () =>
-    withGradedCourse(async course => {
-      const folder = path.join(course.results, 'failures');
-      const file = pick(folder, fs.readdirSync(folder), 0);
-      flipByte(file);
-      for (let time = 0; time < 2; time++) {
-        expect(await printedBy(() => adjust(course.open(), 4))).to.include('missing or damaged');
-      }
-      removeNow(file);
-      expect(statusLines(course.open()).join()).to.include('missing or damaged');
-    }));
+  for (const position of [0, 1, 2, 3]) {
+    it(`name the student whose failures are damaged, each time, as status does (${position})`, () =>
+      withGradedCourse(async course => {
+        const folder = path.join(course.results, 'failures');
+        const file = pick(folder, fs.readdirSync(folder), position);
+        flipByte(file);
+        for (let time = 0; time < 2; time++) {
+          expect(await printedBy(() => adjust(course.open(), 4))).to.include('missing or damaged');
+        }
+        removeNow(file);
+        expect(statusLines(course.open()).join()).to.include('missing or damaged');
+      }));
+  }
 });
 
 /** The list gains a file's name whenever that file, or one of its parts, is made. */
