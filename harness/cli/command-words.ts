@@ -21,7 +21,8 @@ export function lazily<Name extends string>(
 export const HAS_REFERENCE = existsInKit('reference');
 
 /** The help text of --program. */
-export const PROGRAM = 'lab 12: run this command as the server, such as "python3 raft.py"';
+export const PROGRAM =
+  'lab 12: the server\'s main file or command, such as raft.ts or "java Raft"';
 
 /** The help text of --subject. */
 export const SUBJECT = HAS_REFERENCE

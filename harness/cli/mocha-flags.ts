@@ -14,7 +14,7 @@ import {findSubject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
 import {EXIT} from './exit-codes';
 import {addLabCommands} from './lab-commands';
-import {seedsAsked, withProgramFor} from './options';
+import {seedsAsked} from './options';
 
 const OBEYED = ['subject', 'program', 'step', 'id', 'seed', 'seeds', 'trace'] as const;
 const SHARED_WITH_MOCHA = ['grep', 'watch', 'reporter', 'reporter-option'];
@@ -65,9 +65,8 @@ function refuseUnlessObeyed(option: Option, value: unknown, command: Command): v
 }
 
 /** @throws WrongUse or UnknownSubject */
-export function choiceFrom({subject, program, seed, seeds, ...others}: MochaFlags): MochaChoice {
-  const found = withProgramFor([], findSubject(subject), program);
-  return {...others, subject: found, seeds: seedsAsked(seed, seeds)};
+export function choiceFrom({subject, seed, seeds, ...others}: MochaFlags): MochaChoice {
+  return {...others, subject: findSubject(subject), seeds: seedsAsked(seed, seeds)};
 }
 
 export function passOnRequest(request: MochaRequest): void {

@@ -42,13 +42,18 @@ export function seedsAsked(seed?: string, seeds?: string): readonly number[] | u
   return Array.from({length: count}, (_, n) => n + 1);
 }
 
-/** The subject with the command of --program. @throws WrongUse if these labs cannot run it. */
+/**
+ * Returns the subject with the program that runs lab 12, if that lab is among these.
+ *
+ * @param named the text of --program.
+ * @throws WrongUse if the build fails, or if these labs cannot run the named program.
+ */
 export function withProgramFor(
-  labs: readonly Lab[], subject: Subject, command: string | undefined,
+  labs: readonly Lab[], subject: Subject, named: string | undefined,
 ): Subject {
-  if (command === undefined) return subject;
-  const {expectLabsOfPrograms, withProgram} =
+  if (named === undefined && !labs.some(lab => lab.isFromScratch === true)) return subject;
+  const {expectLabsOfPrograms, withOwnProgram} =
     require('../programs/home-program') as typeof import('../programs/home-program');
-  expectLabsOfPrograms(labs, command);
-  return withProgram(subject, command);
+  if (named !== undefined) expectLabsOfPrograms(labs, named);
+  return withOwnProgram(subject, named);
 }

@@ -68,6 +68,7 @@ export const part: Part = {
     'harness/guests/runtime': 'These programs run in a box, where time is virtual.',
     'harness/guests/testing/test-server.ts': 'It checks that the timers are fake.',
     'harness/guests/warm-up': 'It runs in a box, where time is virtual.',
+    'harness/programs/home-build.ts': 'It notes when a build was used, to delete the oldest.',
     'harness/programs/line-pipe.ts': 'It waits for the last output of a program that has ended.',
     'harness/programs/program-host.ts': 'It yields to the event loop for error output.',
     'harness/runner/second-core.ts': 'It looks for an idle core now and then.',

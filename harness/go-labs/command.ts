@@ -70,7 +70,7 @@ export async function testGoLabs(
   const hasPassed = await runTests({
     words, seeds, options, lastRun,
     named: findAllNamed(words),
-    subject: {...findSubject(undefined), program: warnings.program},
+    subject: {...findSubject(undefined), program: warnings.program, namedProgram: program.command},
     typesChecked: Promise.resolve([]),
     clockMs: () => performance.now() - beganMs,
     judge: results => judgeGuarantees(results, [...notes, ...warnings.read()]),

@@ -230,6 +230,8 @@ export interface Host {
   close(): Promise<void>;
   /** A host of programs has it, because nothing keeps those from a real clock. */
   checkedRun?(): CheckedRun;
+  /** A host of programs serves only lab 12. This one runs the other labs of the same command. */
+  readonly hostForTypeScript?: Host | undefined;
 }
 
 /** A host for one run. */

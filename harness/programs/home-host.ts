@@ -28,6 +28,7 @@ const ERROR_LINES_SHOWN = 12;
 
 export class HomeHost implements Host {
   readonly name = 'process';
+  hostForTypeScript: Host | undefined;
   private first: ProgramHost;
   /** It starts when it is needed, so that two builds never run side by side. */
   private second: ProgramHost | undefined;
@@ -80,7 +81,7 @@ export class HomeHost implements Host {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.first.close(), this.second?.close()]);
+    await Promise.all([this.first.close(), this.second?.close(), this.hostForTypeScript?.close()]);
   }
 
   /** The latest life comes first, so nothing that an earlier one left behind can help it. */

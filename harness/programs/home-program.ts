@@ -1,35 +1,71 @@
 /**
- * Turns `--program "python3 raft.py"` into a subject, and starts a host for it.
+ * Gives a subject the program that is its server in lab 12, and starts a host for it.
  *
- * Promises: the command runs in the lab's folder, as it does in the grader. A command that names a
- * file of the folder where it was typed, and none of the lab's folder, runs there instead.
- * The whole path of a folder, in place of a command, means a solution of the Go labs.
+ * Promises: without --program, it is the program that the grader would run.
+ * The command of --program runs in the lab's folder. A command that names a file of the folder
+ * where it was typed, and none of the lab's folder, runs there instead.
+ * In place of a command, a main file such as raft.go means its language. The whole path of a folder
+ * means a solution of the Go labs.
  * Read next: home-host.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import type {Host} from '../host/box';
-import {allLabs} from '../scenario/labs';
+import {languagesOfCourse} from '../scenario/course';
 import type {Lab} from '../scenario/labs';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {isFolder} from '../system/held-files.js';
 import {WrongUse} from '../system/wrong-use';
 import {splitCommand} from './command-line';
 import {buildGoLabs} from './go-labs-build';
+import {buildProgram} from './home-build';
 import {HomeHost} from './home-host';
+import {findLanguage} from './languages';
+import {defaultLanguage, findProgramLab, listLabFolder, programFolder} from './own-language';
 import {onThisSystem} from './python-command';
 
 export {onThisSystem};
 
-/** @throws WrongUse */
-export function withProgram(subject: Subject, command: string): Subject {
-  const lab = allLabs().find(({isFromScratch}) => isFromScratch === true);
-  if (lab?.elective === undefined) throw new WrongUse('--program needs lab 12, which is not here');
-  if (path.isAbsolute(command) && fs.existsSync(command) && isFolder(command)) {
-    return {...subject, program: buildGoLabs(command).program};
+/**
+ * Returns the subject with the program of the language that the student writes, freshly built.
+ * A subject in TypeScript comes back without a program.
+ *
+ * @param named the text of --program, which overrules that language.
+ * @throws WrongUse if the build fails.
+ */
+export function withOwnProgram(subject: Subject, named?: string): Subject {
+  if (named !== undefined) return withProgram(subject, named);
+  const lab = findProgramLab();
+  const language = lab && defaultLanguage(subject, lab);
+  if (lab === undefined || language === undefined) return subject;
+  return {...subject, program: buildProgram(subject, lab, language)};
+}
+
+/** @param named the text of --program. @throws WrongUse */
+export function withProgram(subject: Subject, named: string): Subject {
+  const lab = findProgramLab();
+  if (lab === undefined) throw new WrongUse('--program needs lab 12, which is not here');
+  const isTypeScript = lab.files.some(({file}) => path.basename(file) === named);
+  if (isTypeScript) return {...subject, namedProgram: named};
+  return {...subject, namedProgram: named, program: findNamedProgram(subject, lab, named)};
+}
+
+function findNamedProgram(subject: Subject, lab: Lab, named: string): ServerProgram {
+  if (path.isAbsolute(named) && fs.existsSync(named) && isFolder(named)) {
+    return buildGoLabs(named).program;
   }
+  const language =
+    findLanguage([named], languagesOfCourse(lab.number)) ?? findLanguage([named], undefined);
+  if (language === undefined) return programOfCommand(subject, lab, named);
+  if (!listLabFolder(subject, lab).includes(named)) {
+    throw new WrongUse(`there is no ${named} in ${subject.name}/${lab.elective}`);
+  }
+  return buildProgram(subject, lab, language);
+}
+
+function programOfCommand(subject: Subject, lab: Lab, command: string): ServerProgram {
   const words = onThisSystem(splitCommand(command, '--program'));
-  const labFolder = path.join(subject.folder, lab.elective);
+  const labFolder = programFolder(subject, lab);
   const typedIn = process.env['INIT_CWD'] ?? process.cwd();
   const hasNamedFile = (folder: string): boolean => words.some(word =>
     !path.isAbsolute(word) && word !== '.' && fs.existsSync(path.join(folder, word)));
@@ -39,7 +75,7 @@ export function withProgram(subject: Subject, command: string): Subject {
   const isTypedElsewhere = !hasNamedFile(own.folder) &&
     words.some(word => /[./\\]/.test(word)) && hasNamedFile(typedIn);
   const place = isTypedElsewhere ? {folder: typedIn, shownFolder: typedIn} : own;
-  return {...subject, program: {command, words, ...place}};
+  return {command, words, ...place};
 }
 
 /** @throws WrongUse if one of the labs runs TypeScript only. */
@@ -48,9 +84,15 @@ export function expectLabsOfPrograms(labs: readonly Lab[], command: string): voi
   throw new WrongUse(`only lab 12 runs a program: npm test -- 12 --program "${command}"`);
 }
 
-/** @throws WrongUse if the program cannot be started, or does not speak the protocol. */
-export async function startProgramHost(program: ServerProgram): Promise<Host> {
+/**
+ * @param hostForTypeScript runs the other labs of the same command.
+ * @throws WrongUse if the program cannot be started, or does not speak the protocol.
+ */
+export async function startProgramHost(
+  program: ServerProgram, hostForTypeScript?: Host,
+): Promise<Host> {
   const host = new HomeHost(program);
+  host.hostForTypeScript = hostForTypeScript;
   await host.expectGreeting();
   return host;
 }

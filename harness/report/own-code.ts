@@ -10,7 +10,7 @@ import type {Outcome} from '../scenario/outcome';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {isInWarmUp, whyPassedOver} from '../submission/file-rule';
 import {decodeSavedText} from '../system/saved-text';
-import {isProgramSource} from '../system/source-names';
+import {isProgramSource, isTypeScriptSource} from '../system/source-names';
 import {codeReader} from './code-quote';
 import type {CodeQuote, CodeReader} from './code-quote';
 import {quoteFailure} from './report-quotes';
@@ -35,7 +35,9 @@ export function quoteOwnCode({failure}: Outcome, subject: Subject): CodeQuote | 
 
 function findOwnFile(shownAs: string, subject: Subject): string | undefined {
   if (subject.isUnreadable === true || subject.box !== undefined) return undefined;
-  if (subject.program !== undefined) return findProgramFile(shownAs, subject.program);
+  if (subject.program !== undefined && !isTypeScriptSource(shownAs)) {
+    return findProgramFile(shownAs, subject.program);
+  }
   // A failure names a file by its subject, and the stack of a unit test names it by its path.
   const place = shownAs.startsWith(`${subject.name}/`)
     ? path.join(subject.folder, shownAs.slice(subject.name.length)) : path.resolve(shownAs);

@@ -27,7 +27,7 @@ export interface PrintOptions extends Look {
   /** The command that runs one test again. The default is its replay. */
   readonly commandFor?: (result: ScenarioResult) => string | undefined;
   /** A replay must name this subject, unless it is the default. */
-  readonly testedSubject?: Pick<Subject, 'named' | 'program'>;
+  readonly testedSubject?: Pick<Subject, 'named' | 'namedProgram'>;
   /** A browser has no folder traces/. This sentence then says where the other prints are. */
   readonly otherPrintsHint?: string;
   /** The default is traces/. */
@@ -57,10 +57,10 @@ function noteLine(printing: readonly ScenarioResult[], options: PrintOptions): s
     printing.find(({verdict}) => verdict === 'not written') ?? printing[0]!;
   const {lab, name, shown} = result;
   const {seed} = shownPrints(result)!;
-  const {named, program} = options.testedSubject ?? {};
+  const {named, namedProgram} = options.testedSubject ?? {};
   const token = writeToken({lab, name, seed, off: [], version: kitVersion()});
   const command = options.commandFor?.({...result, shown: {...shown, seed}}) ??
-    replayCommandFor(token, named, program?.command);
+    replayCommandFor(token, named, namedProgram);
   const advice = printing.length === 1 ? 'To see it' : 'To see one';
   const text = `Your code printed in ${counted(printing.length, 'test')}. ${advice}: ${command}`;
   // An escaped letter in a folder's name would break the command.

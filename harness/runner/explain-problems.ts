@@ -24,6 +24,7 @@ import {endedInTimeout, isCostly} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import {explained} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
+import {codeForLab} from '../scenario/run';
 import {withNeededInputs} from './needed-inputs';
 import {withObjectTestsFirst} from './object-tests-first';
 import {shrinkFailure} from './told-in-short';
@@ -98,7 +99,7 @@ async function diagnose(
   {failures}: Problem, {definitionsByResult, running, search, watchdog}: FinishedRun,
   question: 'findFixFirst' | 'functionToFix',
 ): Promise<FixFirst | undefined> {
-  const {subject, host: plainHost, budget} = running;
+  const {subject, host: plainHost, budget} = codeForLab(running, failures[0]);
   if (subject.program !== undefined) return undefined;
   if (failures[0].shown.failure!.parts.namesItsMistake === true) return undefined;
   const outcomes = [...definitionsByResult.keys()].map(({shown}) => shown);

@@ -12,8 +12,9 @@ import {inMacrotask} from '../host/macrotask';
 import {Watchdog} from '../host/watchdog';
 import {sumPoints} from '../progress/standing';
 import {capInCourse} from '../scenario/course';
-import {built, gradedLanguage} from '../programs/home-language';
+import {buildProgram} from '../programs/home-build';
 import {startProgramHost} from '../programs/home-program';
+import {gradedLanguage} from '../programs/own-language';
 import {canLoseData, pointsAtHome} from '../scenario/home-score';
 import type {NamedLab} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
@@ -60,7 +61,7 @@ export async function countHomePoints(
       .then(({length}) => length, () => undefined);
     for (const named of labs) {
       const options = {subject, host, explain: false};
-      onLab(await (countOnProgram(named, options) ?? countLab(named, options)));
+      onLab(await countOnProgram(named, options) ?? await countLab(named, options));
     }
     return await typeErrors;
   } finally {
@@ -71,20 +72,25 @@ export async function countHomePoints(
 }
 
 /** Undefined if the lab's TypeScript is graded. */
-function countOnProgram(named: NamedLab, options: ResultOptions): Promise<LabPoints> | undefined {
+async function countOnProgram(
+  named: NamedLab, options: ResultOptions,
+): Promise<LabPoints | undefined> {
   if (named.lab.isFromScratch !== true) return undefined;
   const language = gradedLanguage(options.subject, named.lab);
-  return language && built(options.subject, named.lab, language).then(async subject => {
-    const host = await startProgramHost(subject.program!);
-    return countLab(named, {...options, subject, host}).finally(() => host.close());
-  }).catch((error: unknown) => {
+  if (language === undefined) return undefined;
+  try {
+    const program = buildProgram(options.subject, named.lab, language);
+    const subject = {...options.subject, program};
+    const host = await startProgramHost(program);
+    return await countLab(named, {...options, subject, host}).finally(() => host.close());
+  } catch (error) {
     if (!(error instanceof WrongUse)) throw error;
     const pointsMost = sumPoints(registry.scenariosNamed(named));
     return {
       named, points: 0, pointsMost, failed: 0, notWritten: 0, loop: undefined,
       cap: undefined, notRun: error.message,
     };
-  });
+  }
 }
 
 async function countLab(named: NamedLab, options: ResultOptions): Promise<LabPoints> {

@@ -80,8 +80,9 @@ export async function runJudged(
 export async function hostFor(
   {program}: Subject, watchdog: Watchdog | undefined,
 ): Promise<Host> {
-  if (program === undefined) return new InProcessHost({watchdog});
+  const inProcess = new InProcessHost({watchdog});
+  if (program === undefined) return inProcess;
   const {startProgramHost} =
     require('../programs/home-program') as typeof import('../programs/home-program');
-  return startProgramHost(program);
+  return startProgramHost(program, inProcess);
 }

@@ -12,6 +12,7 @@ import {explainForMocha, writePrints} from '../report/mocha-failure';
 import {output} from '../report/output';
 import {fullTitleOf} from '../report/scenario-list';
 import type {ScenarioDefinition} from '../scenario/definition';
+import {labNumbered} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
 import {RerunBudget} from '../scenario/rerun-budget';
 import type {ResultOptions} from '../scenario/results';
@@ -21,7 +22,7 @@ import {ProgressStore} from './progress-store';
 import type {TestOptions} from './test-options';
 import {TraceWriter} from './trace-writer';
 
-export interface MochaChoice extends Pick<TestOptions, 'id' | 'step' | 'trace'> {
+export interface MochaChoice extends Pick<TestOptions, 'id' | 'program' | 'step' | 'trace'> {
   readonly subject: Subject;
   readonly seeds: readonly number[] | undefined;
 }
@@ -36,12 +37,14 @@ interface Running {
 export class PlainMochaSession {
   private running: Running | undefined;
   private units: readonly Unit[] | undefined;
+  private mayNeedProgram = false;
 
   constructor(private readonly choice: MochaChoice) {}
 
   wants(test: ScenarioDefinition): boolean {
     const {id, step, subject} = this.choice;
     if (id !== undefined && test.name !== id) return false;
+    if (labNumbered(test.lab)?.isFromScratch === true) this.mayNeedProgram = true;
     if (step === undefined) return true;
     this.units ??= new ProgressStore(subject).units;
     const unit = this.units.find(({lab, part}) =>
@@ -50,12 +53,12 @@ export class PlainMochaSession {
     return testsOfStep(unit, Number(step), [{title: fullTitleOf(test)}]).length > 0;
   }
 
-  /** @throws WrongUse if the subject's program does not start. */
+  /** @throws WrongUse if the subject's program cannot be built or started. */
   async start(): Promise<ResultOptions> {
     if (this.running !== undefined) return this.running.options;
     const {seeds, trace} = this.choice;
     // The list of a subject's files is kept for each such object.
-    const subject = {...this.choice.subject};
+    const subject = {...this.prepareSubject()};
     const watchdog = Watchdog.start();
     const host = await hostFor(subject, watchdog);
     const traces = new TraceWriter({subject, host, all: true});
@@ -73,7 +76,8 @@ export class PlainMochaSession {
 
   explain(result: ScenarioResult): readonly string[] {
     const tracePath = this.running?.traces.pathOf(result) ?? undefined;
-    return explainForMocha(result, {plain: output.look({}).plain, tracePath}, this.choice.subject);
+    const subject = this.running?.options.subject ?? this.choice.subject;
+    return explainForMocha(result, {plain: output.look({}).plain, tracePath}, subject);
   }
 
   async end(): Promise<void> {
@@ -84,5 +88,13 @@ export class PlainMochaSession {
     writePrints(results, {plain: output.look({}).plain, testedSubject: subject});
     await host.close();
     await watchdog?.stop();
+  }
+
+  private prepareSubject(): Subject {
+    const {subject, program} = this.choice;
+    if (!this.mayNeedProgram) return subject;
+    const {withOwnProgram} =
+      require('../programs/home-program') as typeof import('../programs/home-program');
+    return withOwnProgram(subject, program);
   }
 }

@@ -5,6 +5,7 @@
  * Read next: progress/records.ts; run-progress.ts.
  */
 import {fileSystem, hexDigest, notes, path, root} from '../host/surroundings';
+import {defaultLanguage, programFolder} from '../programs/own-language';
 import {nextOf} from '../progress/next';
 import type {Next} from '../progress/next';
 import {brokenStepLines} from '../progress/progress-lines';
@@ -28,7 +29,10 @@ import type {CodesByStep} from './step-code';
 /** Its points are those of the spec files, because a course may change its own. */
 export interface StoredRecord extends UnitRecord {
   readonly program?: ServerProgram | undefined;
+  readonly namedProgram?: string | undefined;
 }
+
+type ProgramSources = Pick<ServerProgram, 'folder' | 'sources'>;
 
 export class ProgressStore {
   readonly units = unitsOf(
@@ -77,9 +81,10 @@ export class ProgressStore {
   standing(unit: Unit): Standing {
     let record = this.records.get(unit);
     if (record === undefined) return standingOf(unit, undefined, {});
-    const files = this.digestFiles(unit, record.program);
+    const program = this.findProgramSources(unit, record);
+    const files = this.digestFiles(unit, program);
     if (findCodesOfFiles(record, files) === undefined) {
-      const codes = [...this.digestSteps(unit, files, record.program).values()].flat();
+      const codes = [...this.digestSteps(unit, files, program).values()].flat();
       record = {...record, lastSeen: {files, codes}};
       this.records.set(unit, record);
       this.unsavedUnits.add(unit);
@@ -89,7 +94,7 @@ export class ProgressStore {
     return standingOf(unit, {...record, tests}, files);
   }
 
-  digestSteps(unit: Unit, files: DigestsByFile, program?: ServerProgram): CodesByStep {
+  digestSteps(unit: Unit, files: DigestsByFile, program?: ProgramSources): CodesByStep {
     return program ? digestProgramSteps(unit, files) : this.stepCode.digestSteps(unit, files);
   }
 
@@ -112,11 +117,19 @@ export class ProgressStore {
 
   programOf({lab}: Unit): string | undefined {
     const ofLab = [...this.records].filter(([unit]) => unit.lab === lab);
-    return ofLab.sort(([, a], [, b]) => b.order - a.order)[0]?.[1].program?.command;
+    const newest = ofLab.sort(([, a], [, b]) => b.order - a.order)[0]?.[1];
+    return newest && findNamedProgram(newest);
+  }
+
+  /** A record is compared with the code that its command would test today, in any language. */
+  private findProgramSources({lab}: Unit, record: StoredRecord): ProgramSources | undefined {
+    if (findNamedProgram(record) !== undefined) return record.program;
+    if (defaultLanguage(this.subject, lab) === undefined) return undefined;
+    return {folder: programFolder(this.subject, lab)};
   }
 
   /** Digests all that a unit's verdicts depend on. */
-  digestFiles(unit: Unit, program?: ServerProgram): DigestsByFile {
+  digestFiles(unit: Unit, program?: ProgramSources): DigestsByFile {
     const folder = program?.sources ?? program?.folder ?? this.subject.folder;
     const files = program && fileSystem.exists(folder)
       ? fileSystem.list(folder).filter(isProgramSource) : this.listTestedFiles(unit);
@@ -155,6 +168,12 @@ export class ProgressStore {
   private fileOf(unit: Unit): string {
     return path.join(this.folder, `${unit.id}.v1`);
   }
+}
+
+/** Records of earlier releases have no `namedProgram`, because every program was named then. */
+function findNamedProgram({namedProgram, program}: StoredRecord): string | undefined {
+  if (namedProgram !== undefined || program?.language !== undefined) return namedProgram;
+  return program?.command;
 }
 
 function digest(text: string): string {

@@ -91,7 +91,7 @@ export async function printReplay(
   const look = output.look(options);
   const listCalls = options.values === undefined ? undefined
     : loadDiagnosis().watchFunction(options.values, definition, subject);
-  print(`Subject: ${options.program ?? subject.name}`,
+  print(`Subject: ${subject.program?.command ?? subject.name}`,
     ...newsAbout(token, text, digestOf(subject, token.lab)));
   const listSteps = listCalls && ((): Promise<readonly string[]> =>
     listCalls({subject, seed: token.seed, watchdog, look, ...sparedBy(token, definition)}));

@@ -19,7 +19,8 @@ import {canRunHere} from '../scenario/definition';
 import {canLoseData} from '../scenario/home-score';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
-import type {Subject} from '../scenario/subject';
+import {subjectForLab} from '../scenario/subject';
+import type {ServerProgram, Subject} from '../scenario/subject';
 import type {TypeError} from '../scenario/type-check';
 import {WrongUse} from '../system/wrong-use';
 import type {Recheck} from './earlier-steps';
@@ -174,11 +175,15 @@ export class RunProgress {
   private canRecheck({unit, outdatedTests}: Standing): boolean {
     if (outdatedTests.length === 0) return false;
     const {lastSeen, program} = this.store.records.get(unit)!;
-    return lastSeen?.codes.length !== 0 && program?.command === this.run.subject.program?.command;
+    return lastSeen?.codes.length !== 0 && program?.command === this.findProgram(unit)?.command;
+  }
+
+  private findProgram({lab}: Unit): ServerProgram | undefined {
+    return subjectForLab(this.run.subject, lab.number).program;
   }
 
   private digestCode(unit: Unit): TestedCode {
-    const {program} = this.run.subject;
+    const program = this.findProgram(unit);
     const files = this.store.digestFiles(unit, program);
     return {files, codesByStep: this.store.digestSteps(unit, files, program)};
   }
@@ -201,7 +206,8 @@ export class RunProgress {
 
   private newRecord(unit: Unit, finished: Finished): StoredRecord | undefined {
     const {results, typeErrors, runNumber} = finished;
-    const {subject: {program}, seeds} = this.run;
+    const {seeds} = this.run;
+    const program = this.findProgram(unit);
     const definitions = registry.homeScenariosOf(unit);
     const counted = results.filter(({lab, name, verdict, seedsRun, shown}) => {
       const test = definitions.find(other => other.lab === lab && other.name === name);
@@ -241,7 +247,8 @@ export class RunProgress {
       lastSeen: {files, codes: [...codesByStep.values()].flat()},
       passedSteps: standingOf(unit, before, files).passedSteps,
     });
-    return {...record, program: this.run.subject.program};
+    const namedProgram = unit.lab.isFromScratch ? this.run.subject.namedProgram : undefined;
+    return {...record, program: this.findProgram(unit), namedProgram};
   }
 }
 

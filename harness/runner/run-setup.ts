@@ -15,6 +15,7 @@ import type {ScenarioDefinition} from '../scenario/definition';
 import type {ScenarioResult} from '../scenario/outcome';
 import {RerunBudget} from '../scenario/rerun-budget';
 import type {ResultOptions} from '../scenario/results';
+import {describeProgram} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {computedOnce} from '../system/computed-once';
@@ -102,7 +103,7 @@ function commandForTest(
   if (isHidden === true) return undefined;
   const command = [`npx flotilla test ${words.includes(MINE) ? MINE : labWord(lab)} --id ${name}`];
   if (seeds !== undefined) command.push(`--seed ${shown.seed}`);
-  return [...command, ...subjectOptions(subject.named, subject.program?.command)].join(' ');
+  return [...command, ...subjectOptions(subject.named, subject.namedProgram)].join(' ');
 }
 
 /** A run that a save has ended knows only some of the verdicts, so the others stay. */
@@ -115,8 +116,10 @@ function isSelection({grep, id, step}: TestOptions): boolean {
   return (grep ?? id ?? step) !== undefined;
 }
 
-function subjectLine({subject: {name, program}, options}: TestRun): string {
-  if (program !== undefined) return `${program.command} (in ${program.shownFolder})`;
+function subjectLine({subject: {name, program}, named, options}: TestRun): string {
+  const hasOtherLabs = named.some(({lab}) => lab.isFromScratch !== true);
+  if (program !== undefined && hasOtherLabs) return `${name}, and ${describeProgram(program)}`;
+  if (program !== undefined) return describeProgram(program);
   if (options.subject !== undefined) return name;
   return name === 'skeleton' ? 'skeleton (your code)' : `${name} (from package.json)`;
 }

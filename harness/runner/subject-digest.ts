@@ -5,7 +5,7 @@
  * Read next: cli/replay.ts.
  */
 import {fileSystem, hexDigest, notes, path} from '../host/surroundings';
-import {modulesOf} from '../scenario/subject';
+import {modulesOf, subjectForLab} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import {isProgramSource} from '../system/source-names';
 
@@ -17,12 +17,15 @@ export function digestOf(subject: Subject, lab: number): string {
   for (const [name, {file}] of Object.entries(modulesOf(subject, lab)).sort()) {
     pieces.push(name, '\0', fileSystem.readBytes(file), '\0');
   }
-  if (subject.program?.sources !== undefined) pieces.push(subject.program.words[0]);
-  const {folder: place = '', command} = subject.program ?? {};
-  const sources = command === undefined ? [] : fileSystem.listEntries(place)
+  const {program} = subjectForLab(subject, lab);
+  if (program === undefined) return hexDigest('sha1', pieces);
+  // A program that the kit has built has a digest of its sources in its path.
+  pieces.push(program.words[0], '\0', program.folder);
+  const sources = fileSystem.listEntries(program.folder)
     .filter(entry => entry.isFile() && isProgramSource(entry.name)).map(({name}) => name);
   for (const name of sources.sort()) {
-    pieces.push(`${command}\0${name}\0`, fileSystem.readBytes(path.join(place, name)));
+    const bytes = fileSystem.readBytes(path.join(program.folder, name));
+    pieces.push(`${program.command}\0${name}\0`, bytes);
   }
   return hexDigest('sha1', pieces);
 }

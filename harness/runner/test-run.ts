@@ -11,6 +11,7 @@ import type {Verdicts} from '../report/since-last-run';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {listUsedFiles, specFilesOf} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
+import {subjectForLab} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import type {TypeError} from '../scenario/type-check';
 import {hostFor, runJudged, runScenarios, scenariosWithoutMocha} from './lab-run';
@@ -80,8 +81,9 @@ function hasOnlyLabs({words, options: {watch, all, rest, id, step}}: TestRun): b
 
 /** Files of the labs asked for, and of those that they need, that the subject does not have. */
 export function filesGone({named, subject}: Pick<TestRun, 'named' | 'subject'>): readonly string[] {
-  if (subject.program !== undefined) return [];
-  return listUsedFiles(named.map(({lab}) => lab))
+  const inTypeScript = named.map(({lab}) => lab)
+    .filter(lab => subjectForLab(subject, lab.number).program === undefined);
+  return listUsedFiles(inTypeScript)
     .filter(file => !fs.existsSync(path.join(subject.folder, file)));
 }
 

@@ -28,6 +28,7 @@ import type {RerunBudget} from './rerun-budget';
 import {Rig} from './rig';
 import type {Sparing} from './sparing';
 import type {ServedStudentTests} from './student-tests';
+import {subjectForLab} from './subject';
 import type {Subject} from './subject';
 import {kitVersion, writeToken} from './token';
 
@@ -75,13 +76,22 @@ export interface SeedRun {
 /** Runs one seed of a scenario. Never throws: what nobody meant is a failure of the kit's. */
 export async function runSeed(definition: ScenarioDefinition, run: RunOptions): Promise<SeedRun> {
   try {
-    const ran = await runToEnd(withPastOptions(definition, run.seed), run);
+    const ran = await runToEnd(withPastOptions(definition, run.seed), codeForLab(run, definition));
     run.budget?.charge(ran.outcome.events);
     return ran;
   } catch (error) {
     const outcome = kitErrorOf(definition, run.seed, error);
     return {outcome, goals: new Set(), crashPoints: 0, trace: outcome.failure!.trace};
   }
+}
+
+/** Takes lab 12's program out of the options for any other lab. */
+export function codeForLab<Code extends Pick<RunOptions, 'subject' | 'host'>>(
+  code: Code, {lab}: Pick<ScenarioDefinition, 'lab'>,
+): Code {
+  const subject = subjectForLab(code.subject, lab);
+  if (subject === code.subject) return code;
+  return {...code, subject, host: code.host.hostForTypeScript ?? code.host};
 }
 
 /** Runs one seed, and adds what the code has printed. Grading never calls this. */
@@ -195,7 +205,7 @@ function failed(
         ...run.sparing === undefined ? {} : {spared: run.sparing.code},
       }),
       ...subject.named === undefined ? {} : {subject: subject.named},
-      ...subject.program === undefined ? {} : {program: subject.program.command},
+      ...subject.namedProgram === undefined ? {} : {program: subject.namedProgram},
       conditions: describeConditions(conditions, new Set(off)),
     },
   });

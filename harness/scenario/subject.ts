@@ -33,6 +33,8 @@ export interface Subject {
   readonly isUnreadable?: boolean;
   /** Lab 12: this program is the server, in place of the folder's TypeScript. */
   readonly program?: ServerProgram;
+  /** The text of --program, if it was given. A printed command needs it too. */
+  readonly namedProgram?: string;
   /** The model for lectures: every server runs this, in place of a lab's files. */
   readonly box?: Omit<BoxSpec, 'id'>;
 }
@@ -44,8 +46,15 @@ export interface ServerProgram {
   /** It runs in this folder. */
   readonly folder: string;
   readonly shownFolder: string;
-  /** The folder from which the kit has built it. The program's name is then a digest. */
+  /** The folder from which the kit has built it, if it runs in another one. */
   readonly sources?: string;
+  /** The name of the course's language whose commands these are: 'python'. */
+  readonly language?: string;
+}
+
+/** Names a program for a report's first line: 'python3 raft.py (in skeleton/own-raft)'. */
+export function describeProgram({command, shownFolder}: ServerProgram): string {
+  return `${command} (in ${shownFolder})`;
 }
 
 /** The folder named is not there. One line, for exit code 2. */
@@ -103,6 +112,17 @@ const reference: Subject & {readonly there: boolean} = {
   name: 'reference', folder: path.join(root, 'reference'),
   there: fileSystem.exists(path.join(root, 'reference')),
 };
+
+const subjectsWithoutProgram = new WeakMap<Subject, Subject>();
+
+/** A program is the server of lab 12 only. The other labs of a run use the subject's TypeScript. */
+export function subjectForLab(subject: Subject, lab: number): Subject {
+  if (subject.program === undefined || labNumbered(lab)?.isFromScratch === true) return subject;
+  const {program: _program, ...inTypeScript} = subject;
+  // Import tables are kept for each subject, so the same object must come back.
+  if (!subjectsWithoutProgram.has(subject)) subjectsWithoutProgram.set(subject, inTypeScript);
+  return subjectsWithoutProgram.get(subject)!;
+}
 
 type Modules = Readonly<Record<string, ModuleSource>>;
 

@@ -19,6 +19,7 @@ import {PlayServer} from './play-server';
 import {playInTerminal} from './terminal';
 import {PLAIN} from '../../report/look';
 import {wholeNumber, withProgramFor} from '../../cli/options';
+import {expectLabsOfPrograms} from '../../programs/home-program';
 import {hostFor} from '../../runner/lab-run';
 import {findLab} from '../../scenario/labs';
 import {labNameOfStory} from '../../scenario/played-story';
@@ -30,7 +31,7 @@ import {WrongUse} from '../../system/wrong-use';
 import {leave} from '../../cli/leave';
 import {servedUntilStopped} from './served-page';
 import {showRecordedRuns, showRecording} from './show-recording';
-import {whatToPlay} from './what-to-play';
+import {labsToPlay, whatToPlay} from './what-to-play';
 import type {Playable} from './what-to-play';
 
 /** A day of virtual time is longer than any run. */
@@ -68,7 +69,7 @@ export async function playCommand(word: string | undefined, options: PlayOptions
   }
   const watchdog = Watchdog.start();
   const codeNow = async (): Promise<LiveOptions> => {
-    const now = withProgramFor([], findSubject(options.subject), options.program);
+    const now = withProgramFor(labsToPlay(word), findSubject(options.subject), options.program);
     return {subject: now, host: await hostFor(now, watchdog)};
   };
   const code = await codeNow();
@@ -79,7 +80,9 @@ export async function playCommand(word: string | undefined, options: PlayOptions
     const model = {...code, subject: modelForStory(asked.story)};
     return playGame(asked, {code: model, atMs}, options);
   }
-  withProgramFor([findLab(String(story.lab))], findSubject(options.subject), options.program);
+  if (options.program !== undefined) {
+    expectLabsOfPrograms([findLab(String(story.lab))], options.program);
+  }
   return playGame({...asked, story}, {code, codeNow, atMs}, options);
 }
 
@@ -111,7 +114,7 @@ async function playGame(asked: Playable, start: GameStart, options: PlayOptions)
     return leave(0);
   }
   const other = inShort === undefined ? undefined : await openGame(inShort, code);
-  const name = options.program ?? subject.name;
+  const name = subject.program?.command ?? subject.name;
   const server = new PlayServer({
     subject: options.mine && lecture ? `${name} · the captions describe the kit's solution` : name,
     game, ...aboutOf(story), ...lecture === undefined ? {} : {lecture},

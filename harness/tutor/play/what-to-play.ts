@@ -13,8 +13,8 @@ import {runBefore} from './run-before';
 import type {RunAsTold, RunBefore} from './run-before';
 import {hasServers, isRandom} from '../../scenario/definition';
 import type {ScenarioDefinition} from '../../scenario/definition';
-import {allLabs, findNamed, folderOf, isExplored, isPlayed} from '../../scenario/labs';
-import type {NamedLab} from '../../scenario/labs';
+import {allLabs, findNamed, folderOf, isExplored, isLabName, isPlayed} from '../../scenario/labs';
+import type {Lab, NamedLab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
 import {calmedRunOf, shortRunOf} from '../../scenario/short-run';
 import {ranHere} from '../../scenario/diagnosis';
@@ -57,6 +57,13 @@ export async function whatToPlay(
   if (sent !== undefined) return {story: sent, isAtEnd: true};
   if (LECTURES.has(word)) return {...await lectureFor(word, code), lecture: word};
   return {story: storyOf(word, options)};
+}
+
+/** Lists the lab that a word is about, before any code runs. A lecture or the model has none. */
+export function labsToPlay(word: string): readonly Lab[] {
+  const named = tokenIn(word) ?? (isStoryFile(word) ? storyIn(word) : stateSent(word));
+  if (named !== undefined) return allLabs().filter(lab => lab.number === named.lab);
+  return isLabName(word) ? [labNamed(word).lab] : [];
 }
 
 /** @throws WrongUse if it is cut off. */

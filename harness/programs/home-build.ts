@@ -1,0 +1,147 @@
+/**
+ * Builds a student's program at home, with the commands that the course's grader will use.
+ *
+ * Promises: a build runs on a copy in build/programs/, so it leaves nothing in the student's
+ * folder. The copy is named by a digest of its sources, so an edit always gets a new build.
+ * Read next: languages.ts; home-program.ts.
+ */
+import {spawnSync} from 'node:child_process';
+import crypto from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import {buildFolder} from '../host/folders.js';
+import {root} from '../host/register.js';
+import type {Lab} from '../scenario/labs';
+import type {ServerProgram, Subject} from '../scenario/subject';
+import {gradedText} from '../submission/file-rule';
+import {copyFolder} from '../system/copy-folder';
+import {rename} from '../system/held-files.js';
+import {progress} from '../system/progress';
+import {removeFolder} from '../system/remove-folder.js';
+import {isProgramSource} from '../system/source-names';
+import {writeFilesInto} from '../system/write-files';
+import {WrongUse} from '../system/wrong-use';
+import {escapeControls} from '../world/text-layout';
+import {splitCommand} from './command-line';
+import {hostGoTarget} from './go-target';
+import {BUILD_MINUTES, BUILD_VARIABLES, KIT_FOLDER} from './languages';
+import type {NamedLanguage} from './languages';
+import {programFolder} from './own-language';
+import {onThisSystem} from './python-command';
+
+const BUILDS_FOLDER = path.join(buildFolder, 'programs');
+/** Another command may still be running an earlier build. */
+const BUILDS_KEPT = 20;
+const ERROR_LINES_SHOWN = 12;
+
+/** @throws WrongUse if the build fails. */
+export function buildProgram(subject: Subject, lab: Lab, language: NamedLanguage): ServerProgram {
+  const sources = programFolder(subject, lab);
+  const shownFolder = `${subject.name}/${lab.elective}`;
+  const words = onThisSystem(splitCommand(language.run, 'the command'));
+  const program = {command: language.run, words, shownFolder, language: language.name};
+  if (language.build === undefined) return {...program, folder: sources};
+
+  const built = findOrBuild({sources, shownFolder, language, command: language.build});
+  const executable = path.resolve(built, words[0]);
+  if (words.length > 1 || !fs.existsSync(executable)) return {...program, folder: built, sources};
+  // An executable can run in the student's folder, where they will look for files that it writes.
+  return {...program, words: [executable], folder: sources};
+}
+
+interface Build {
+  readonly sources: string;
+  readonly shownFolder: string;
+  readonly language: NamedLanguage;
+  readonly command: string;
+}
+
+/** Returns the folder of the finished build. */
+function findOrBuild(build: Build): string {
+  fs.mkdirSync(BUILDS_FOLDER, {recursive: true});
+  const fresh = fs.mkdtempSync(path.join(BUILDS_FOLDER, 'new-'));
+  try {
+    copySources(build, fresh);
+    const kept = path.join(BUILDS_FOLDER, digestBuild(fresh, build.command));
+    if (fs.existsSync(kept)) return markAsUsed(kept);
+    runBuild(build, fresh);
+    keepBuild(fresh, kept);
+    removeOldBuilds();
+    return kept;
+  } finally {
+    removeFolder(fresh);
+  }
+}
+
+function copySources({sources, language}: Build, copy: string): void {
+  const texts = new Map<string, Buffer>();
+  for (const name of fs.readdirSync(sources).filter(isProgramSource)) {
+    const file = path.join(sources, name);
+    const isFile = fs.statSync(file, {throwIfNoEntry: false})?.isFile() === true;
+    if (isFile) texts.set(name, gradedText(fs.readFileSync(file)));
+  }
+  writeFilesInto(copy, texts);
+  if (language.kitFolder !== undefined) {
+    copyFolder(path.join(root, language.kitFolder), path.join(copy, KIT_FOLDER));
+  }
+}
+
+/** A folder may be shared with another system, as Windows shares it with WSL. */
+function digestBuild(folder: string, command: string): string {
+  const hash = crypto.createHash('sha1').update(`${process.platform} ${process.arch} ${command}`);
+  for (const name of fs.readdirSync(folder, {recursive: true, encoding: 'utf8'}).sort()) {
+    const file = path.join(folder, name);
+    if (fs.statSync(file).isFile()) hash.update(`\0${name}\0`).update(fs.readFileSync(file));
+  }
+  return hash.digest('hex');
+}
+
+function runBuild({command, shownFolder}: Build, folder: string): void {
+  const [tool, ...words] = onThisSystem(splitCommand(command, 'the build'));
+  // The copy belongs to no workspace of Go, even if a folder above it has one.
+  const goVariables = tool === 'go' ? {...hostGoTarget(), GOWORK: 'off'} : {};
+  progress.show('Building');
+  const {status, error, stdout, stderr} = spawnSync(tool, words, {
+    cwd: folder,
+    env: {...process.env, ...BUILD_VARIABLES, ...goVariables},
+    encoding: 'utf8',
+    timeout: BUILD_MINUTES * 60_000,
+  });
+  if (status === 0) return;
+  const output = error === undefined ? stdout + stderr : describeSpawnError(tool, error);
+  // Go puts the package's name above its errors.
+  const lines = output.trim().split(/\r?\n/).filter(line => !line.startsWith('# '));
+  const shown = lines.slice(0, ERROR_LINES_SHOWN).map(escapeControls);
+  throw new WrongUse([`"${command}" failed in ${shownFolder}:`, ...shown].join('\n    '));
+}
+
+function describeSpawnError(tool: string, {code, message}: NodeJS.ErrnoException): string {
+  if (code === 'ENOENT') return `There is no "${tool}" on the PATH.`;
+  if (code === 'ETIMEDOUT') return `It did not end within ${BUILD_MINUTES} minutes.`;
+  return message;
+}
+
+function keepBuild(fresh: string, kept: string): void {
+  try {
+    rename(fresh, kept);
+  } catch (error) {
+    // Another command may have built the same sources meanwhile.
+    if (!fs.existsSync(kept)) throw error;
+  }
+}
+
+function markAsUsed(folder: string): string {
+  const now = new Date();
+  fs.utimesSync(folder, now, now);
+  return folder;
+}
+
+function removeOldBuilds(): void {
+  const folders = fs.readdirSync(BUILDS_FOLDER).map(name => path.join(BUILDS_FOLDER, name));
+  const newestFirst = folders.sort((a, b) => usedAtMs(b) - usedAtMs(a));
+  for (const old of newestFirst.slice(BUILDS_KEPT)) removeFolder(old);
+}
+
+function usedAtMs(folder: string): number {
+  return fs.statSync(folder, {throwIfNoEntry: false})?.mtimeMs ?? 0;
+}
