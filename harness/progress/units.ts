@@ -49,7 +49,7 @@ export function unitsOf(
       points: part ? labPoints * part.points / lab.points : labPoints,
       due: course[lab.number]?.due,
       cap: course[lab.number]?.cap,
-      steps: stepsIn(readPage(page), (part ?? lab).testsByStep),
+      steps: stepsIn(readPage(page), id, (part ?? lab).testsByStep),
     };
   }));
 }
@@ -61,19 +61,33 @@ function kindOf(lab: Lab, course: Course): Unit['kind'] {
   return isCore ? 'core' : 'elective';
 }
 
-/** A step is a section of the page whose heading begins like '2. ' or 'Step 2: '. */
-export function stepTextsIn(
-  page: string,
-): readonly (Pick<Step, 'number' | 'title'> & {readonly text: string})[] {
-  return page.split(/^##+ /m).flatMap(text => {
+export interface StepText extends Pick<Step, 'number' | 'title'> {
+  readonly text: string;
+  /** On a page that several parts share, this is the id of the step's part: '12b'. */
+  readonly partId: string | undefined;
+}
+
+/**
+ * A step is a section of the page whose heading begins like '2. ' or 'Step 2: '. If parts share a
+ * page, each part's steps follow a heading that ends like '(12b)'.
+ */
+export function stepTextsIn(page: string): readonly StepText[] {
+  const steps: StepText[] = [];
+  let partId: string | undefined;
+  for (const text of page.split(/^##+ /m)) {
     const heading = /^(?:Step )?(\d+)[.:] (.+)/.exec(text);
-    return heading === null ? [] : {number: Number(heading[1]), title: heading[2]!, text};
-  });
+    if (heading === null) partId = /^.*\((\d+[a-z])\)[ \t]*(?:\r?\n|$)/.exec(text)?.[1] ?? partId;
+    else steps.push({number: Number(heading[1]), title: heading[2]!, text, partId});
+  }
+  return steps;
 }
 
 /** The page of an instructor's own lab may name its tests itself, with --grep. */
-function stepsIn(page: string, testsByStep: Lab['testsByStep'] = {}): readonly Step[] {
-  return stepTextsIn(page).map(({number, title, text}) => {
+function stepsIn(
+  page: string, unitId: string, testsByStep: Lab['testsByStep'] = {},
+): readonly Step[] {
+  const own = stepTextsIn(page).filter(({partId = unitId}) => partId === unitId);
+  return own.map(({number, title, text}) => {
     const commands = text.matchAll(/^npm test -- \S+(?: --grep "(.+?)")?/gm);
     const greps = Array.from(commands, command => command[1] ?? '');
     return {number, title, greps: [...greps, ...testsByStep[number] ?? []]};

@@ -5,6 +5,7 @@
  * Read next: pages.ts and course-pages.ts, which adapt pages; progress/units.ts, which reads steps.
  */
 import {stepTextsIn} from '../../progress/units';
+import type {StepText} from '../../progress/units';
 
 const MARK_NAMES = 'start|labs|play|quiz|hunt|cluster|course';
 /** A mark tells what a section is about. No copy has marks. */
@@ -101,21 +102,41 @@ function listSections(page: string): readonly Section[] {
   });
 }
 
-/** Tests belong to steps by number. */
+/** Tests belong to steps by number, and each part of a shared page counts its own steps. */
 function findBrokenStep(page: string, original: string): string | undefined {
   const steps = stepTextsIn(page);
-  for (const {number, title} of stepTextsIn(original)) {
+  const originalSteps = stepTextsIn(original);
+  const partIds = [...new Set(originalSteps.map(step => step.partId))];
+  const headings = listSections(page).map(({heading}) => heading.trim());
+  const lost = partIds.find(id => id && !headings.some(heading => heading.endsWith(`(${id})`)));
+  if (lost !== undefined) {
+    return `lacks the heading that ends with "(${lost})", by which the kit finds that part's steps`;
+  }
+  for (const partId of partIds) {
+    if (partId === undefined) return findBrokenNumber(steps, originalSteps, '###');
+    const isOfPart = (step: StepText): boolean => step.partId === partId;
+    const fault = findBrokenNumber(steps.filter(isOfPart), originalSteps.filter(isOfPart), '####');
+    if (fault !== undefined) return `(part ${partId}) ${fault}`;
+  }
+  return undefined;
+}
+
+/** @param hashes begin the heading of a step on this page. */
+function findBrokenNumber(
+  steps: readonly StepText[], originalSteps: readonly StepText[], hashes: string,
+): string | undefined {
+  for (const {number, title} of originalSteps) {
     const moved = steps.find(step => step.title === title && step.number !== number);
     if (moved !== undefined) {
       return `has "${title}" as step ${moved.number}, but its tests belong to step ${number}: ` +
         'give a new step the next free number, or no number';
     }
     const count = steps.filter(step => step.number === number).length;
-    if (count === 0) return `lacks the heading of step ${number}: "### ${number}. ${title}"`;
+    if (count === 0) return `lacks the heading of step ${number}: "${hashes} ${number}. ${title}"`;
     if (count > 1) return `has ${count} headings for step ${number}`;
   }
   const misplaced = steps.find(({number}, position) => number < (steps[position - 1]?.number ?? 0));
-  if (misplaced === undefined || stepTextsIn(original).length === 0) return undefined;
+  if (misplaced === undefined) return undefined;
   return `has step ${misplaced.number} after a later step`;
 }
 

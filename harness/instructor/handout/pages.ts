@@ -163,19 +163,13 @@ function withExamples(text: string, {labs}: Choice): string {
     .replace(/(flotilla play )election\b/g, `$1${playedIn(labs)?.name ?? ''}`);
   if (shown === undefined || labs.some(({name}) => name === EXAMPLE)) return section;
   const file = shown.files[0]?.file.replace(/\.ts$/, '') ?? shown.name;
-  const stepped = labs.findLast(hasSteps) ?? shown;
-  const firstPart = stepped.parts?.[0];
-  const unit = firstPart === undefined ? stepped.name : `${stepped.number}${firstPart.letter}`;
+  const firstPart = shown.parts?.[0];
+  const unit = firstPart === undefined ? shown.name : `${shown.number}${firstPart.letter}`;
   return section
-    .replaceAll(new RegExp(`${EXAMPLE}( --step \\d+)`, 'g'), hasSteps(stepped) ? `${unit}$1` : unit)
+    .replaceAll(new RegExp(`${EXAMPLE}( --step \\d+)`, 'g'), `${unit}$1`)
     .replaceAll(new RegExp(`(npm test -- |flotilla test )${EXAMPLE}\\b`, 'g'), `$1${shown.name}`)
     .replace(/`\d`, `\d-\w+` and `\w+` \(a file\)/,
       `\`${shown.number}\`, \`${folderOf(shown)}\` and \`${file}\` (a file)`);
-}
-
-/** A lab that is written from scratch has parts instead of numbered steps. */
-function hasSteps(lab: Lab): boolean {
-  return lab.isFromScratch !== true;
 }
 
 /** The lab that a person plays with first: elections, if they are there. */

@@ -7,7 +7,7 @@ import {labPage} from '../../../harness/instructor/handout/pages';
 import type {LastRelease} from '../../../harness/instructor/handout/releases';
 import {studentPackage} from '../../../harness/instructor/handout/student-package';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
-import {unitsOf} from '../../../harness/progress/units';
+import {stepTextsIn, unitsOf} from '../../../harness/progress/units';
 import {fullTitleOf} from '../../../harness/report/scenario-list';
 import {warmUp} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
@@ -30,7 +30,9 @@ for (const unit of UNITS) {
 
     it('has one command for each step with tests, and no sample result', () => {
       for (const {number, greps} of unit.steps) {
-        const commands = section(page, `${number}. `).match(/^npx flotilla test .*/gm) ?? [];
+        const {text} = stepTextsIn(page)
+          .find(step => step.number === number && (step.partId ?? unit.id) === unit.id)!;
+        const commands = text.match(/^npx flotilla test .*/gm) ?? [];
         const wanted = greps.length > 0 ? [`npx flotilla test ${unit.word} --step ${number}`] : [];
         expect(commands, `step ${number}`).to.deep.equal(wanted);
       }

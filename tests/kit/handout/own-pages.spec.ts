@@ -15,6 +15,7 @@ import {drawFigure} from '../../../harness/site/chapters/figure-markup';
 import {printedBy, TrialCourse} from '../course-folder/trial-course';
 
 const PAGE = 'labs/1-log/README.md';
+const SHARED_PAGE = 'labs/12-own-raft/README.md';
 const NOTE = 'In our course you also hand in a design note.';
 
 function ofKit(file: string): string {
@@ -145,7 +146,8 @@ describe('the check of a course\'s page', () => {
       faultAfter(PAGE, /^### 2\. .*/m, '### 2. Ours\n<!-- Ask Kim. -->'),
       faultAfter(PAGE, '## Test one function', '### 7. A design note\n\n## Test one function'),
       faultAfter('HANDOUT.md', /^## .*\n<!-- hunt -->[^]*?(?=^## )/m, ''),
-    ]).to.deep.equal([undefined, undefined, undefined]);
+      faultAfter(SHARED_PAGE, '### Snapshots', '#### 7. Tidy up\n\n### Shorter logs'),
+    ]).to.deep.equal([undefined, undefined, undefined, undefined]);
   });
 
   for (const [file, find, put, said] of [
@@ -158,6 +160,9 @@ describe('the check of a course\'s page', () => {
     [PAGE, '### 3. ', '###3. ', 'lacks the heading of step 3'],
     [PAGE, '### 3. ', '### 2. Ours\n\n### 3. ', 'has 2 headings for step 2'],
     [PAGE, '### 6. ', '### 6. Ours\n\n### 7. ', 'as step 7, but its tests belong to step 6'],
+    [SHARED_PAGE, '#### 2. Remember', 'Remember', '(part 12c) lacks the heading of step 2: "####'],
+    [SHARED_PAGE, '#### 3. Stay', '#### 2. Ours\n\n#### 3. Stay', '(part 12a) has 2 headings'],
+    [SHARED_PAGE, '### Snapshots (12d)', '### Snapshots', 'heading that ends with "(12d)"'],
     [PAGE, '# Lab 1', 'Lab 1', 'lacks its title'],
     [PAGE, '</details>', '', 'folded answer or rule might be shown'],
     [PAGE, '<summary>Answer', '<summary> answer', 'an answer that the kit cannot take out'],

@@ -14,7 +14,7 @@ describe('the page of a lab', () => {
   for (const lab of shippedLabs().filter(({points}) => points > 0)) {
     const files = new Set(['README.md', ...(lab.parts ?? []).map(part => part.handout)]);
     const pages = [...files].map(file => readKitFile(`labs/${folderOf(lab)}/${file}`));
-    const endings = pages.map(page => page.split(/^## /m).at(-1)!);
+    const endings = pages.map(page => page.split(/^## (?=Now see yours)/m).at(-1)!);
 
     it(`opens with a recorded lecture: ${lab.name}`, () => {
       for (const page of pages) {
@@ -25,7 +25,11 @@ describe('the page of a lab', () => {
     });
 
     it(`ends with the commands that the lab has, and a next step: ${lab.name}`, () => {
-      for (const ending of endings) expect(ending).to.match(/^Now see yours\n[^]*\nNext: \[.*\n$/);
+      // The finale leads to the real cluster, and not to another lab.
+      const shape = lab.name === 'own-raft'
+        ? /^Now see yours\n[^]*\n## Run it for real\n[^]*\nnpx flotilla cluster --lab 12\n/
+        : /^Now see yours\n(?![^]*\n## )[^]*\nNext: \[.*\n$/;
+      for (const ending of endings) expect(ending).to.match(shape);
       const offers = (command: string) => endings.join('').includes(`${command} ${lab.name}\``);
       expect(['play', 'quiz', 'hunt'].map(offers))
         .to.deep.equal([isPlayed(lab), isAsked(lab), isSearched(lab)]);

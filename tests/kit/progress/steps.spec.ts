@@ -119,6 +119,19 @@ describe('the steps of a page', () => {
     expect((await run(registry.find(findLab('12'), 'alone'), subject)).verdict).to.equal('passed');
   });
 
+  for (const unit of unitsOf([findLab('12')], readKitFile)) {
+    it(`name every test of lab ${unit.id}, and have at most eight each`, () => {
+      const texts = unit.steps.flatMap(({greps}) => greps);
+      const titles = registry.homeScenariosOf(unit).map(fullTitleOf);
+      const unnamed = titles.filter(title => !texts.some(text => title.includes(text)));
+      expect(unnamed, 'add these to testsByStep in labs/12-own-raft/lab.ts').to.eql([]);
+      expect(texts).to.not.include('');
+      for (const {number} of unit.steps) {
+        expect(testsOf(unit, number).length, `step ${number}`).to.be.within(1, 8);
+      }
+    });
+  }
+
   for (const [number, file, name, mistake, claim] of MISTAKES) {
     const lab = findLab(String(number));
     const findTest = () => registry.find(lab, `first-${name.toLowerCase()}`);
