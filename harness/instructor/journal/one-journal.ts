@@ -101,7 +101,7 @@ function appendMissing(file: string, gathering: Gathering): void {
         const line = withTrueOrigin(read, gathering);
         if (line.kind === 'found') bringFailures(source, file, line.failures);
         lines.push(act === undefined ? line : {...line, merge: act.id});
-        if (lines.length >= LINES_AT_ONCE) write();
+        if (lines.length >= LINES_AT_ONCE || hasLongTexts(line)) write();
       }});
       // An earlier merge may have had the journal without its failures/.
       for (const failures of named) bringFailures(source, file, failures);
@@ -111,6 +111,12 @@ function appendMissing(file: string, gathering: Gathering): void {
   } finally {
     journal?.close();
   }
+}
+
+/** Such a line is large, so it does not wait for others. Its texts need a sync in any case. */
+function hasLongTexts(line: JournalLine): boolean {
+  if (line.kind !== 'found') return false;
+  return line.found.labs.some(({scenarios}) => scenarios.some(({text}) => text !== undefined));
 }
 
 function bringFailures(source: string, file: string, failures: FailureFile | undefined): void {

@@ -31,6 +31,8 @@ interface CodeUse {
 
 const POINTS = /ada:? +[\d.]+ of 8 points/;
 const QUESTION = /ada: 1 question/;
+const REPLAYED = /: passed/;
+const TOKEN = '1-append-s1-v0.4.0';
 
 /** The rows run in order, and the regrades need the grading before them. */
 const USES: readonly CodeUse[] = [
@@ -49,14 +51,17 @@ const USES: readonly CodeUse[] = [
   {line: 'course regrade --course raft --student ada --dry-run', result: POINTS},
   {line: 'course regrade --course raft --student ada', result: POINTS},
   {line: 'course exam class --course raft --labs 1 --questions 1', result: QUESTION},
+  {line: `grade replay ada ${TOKEN}`, result: REPLAYED},
+  {line: `course replay ada ${TOKEN} --course raft`, result: REPLAYED},
 ];
 
 const SAMPLE = USES.filter(({line}) => /^(grade attempts|grade-one|course exam)/.test(line));
 
 /** These commands of staff start no code of a student. */
 const WITHOUT_CODE = [
-  'course', 'course adjust', 'course extend', 'course forget', 'course history', 'course merge',
-  'course new', 'course release', 'course report', 'course status', 'course undo',
+  'course', 'course adjust', 'course compact', 'course edit', 'course extend', 'course forget',
+  'course history', 'course mark', 'course merge', 'course new', 'course release', 'course report',
+  'course sheet', 'course status', 'course undo',
   'course withdraw', 'grade compact', 'grade forget', 'grade history', 'grade merge', 'grade undo',
   'gradescope', 'hand-in-times', 'handout', 'languages', 'learn', 'samples', 'similarity',
 ];
