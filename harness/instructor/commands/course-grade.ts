@@ -25,7 +25,7 @@ import {journalFilesOf, merge} from '../journal/merge';
 import {absorbShards, gatherInto, shardJournalsBeside} from '../journal/one-journal';
 import {findOutdated, notesOnOutdated} from '../grader/outdated';
 import type {Today} from '../grader/outdated';
-import {areReportsBehind} from '../reports/report-stamp';
+import {areReportsBehind, hasStamp} from '../reports/report-stamp';
 import {labsWorthPoints} from '../journal/run-line';
 import {naming} from '../people/who-is-who';
 import {VERDICTS} from '../grader/verdicts/store';
@@ -281,7 +281,8 @@ export async function courseReportCommand(options: CourseOption): Promise<void> 
 /** Returns the exit code. */
 export function reportCourse(course: CourseFolder): number {
   const change = new CourseChange(course);
-  const hasNews = areReportsBehind(course.resultsFolder, change.journal.recordedGrades());
+  const hasNews = hasStamp(course.resultsFolder) &&
+    areReportsBehind(course.resultsFolder, change.journal.recordedGrades());
   const grades = change.record();
   const code = report(grades, change.reporting);
   for (const note of notesOnClass(grades)) change.say(note);

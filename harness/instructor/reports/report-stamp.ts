@@ -24,6 +24,11 @@ export function areReportsBehind(folder: string, grades: ClassGrades | undefined
   return grades !== undefined && readStamp(folder) !== stampText(grades);
 }
 
+/** Reports of version 0.4.0 and earlier have no stamp. */
+export function hasStamp(folder: string): boolean {
+  return readStamp(folder) !== '';
+}
+
 /** True if somebody was forgotten since the reports were written, perhaps in another clone. */
 export function hasUnreportedForget(folder: string, grades: ClassGrades): boolean {
   const stamp = readStamp(folder);
