@@ -3,7 +3,7 @@
  *
  * Read next: progress/progress-lines.ts.
  */
-import {nextLines, overviewLines} from '../progress/progress-lines';
+import {overviewLines} from '../progress/progress-lines';
 import {tidy} from '../report/look';
 import {output} from '../report/output';
 import {ProgressStore} from '../runner/progress-store';
@@ -31,7 +31,7 @@ export async function statusCommand(options: {subject?: string; plain?: boolean}
       ...overviewLines(standings, look, next), '',
       ...[...store.warnings].map(warning => tidy(warning, look)),
       'npx flotilla --help lists all commands.', '',
-      ...nextLines(standings, look, next),
+      ...store.closingLines(standings, look),
     ];
   }
   print(...lines);

@@ -15,7 +15,7 @@ export interface Next {
   readonly command: string;
 }
 
-/** Undefined if the finale is done, and only electives are left that nobody has begun. */
+/** Undefined after the finale, and when only electives are left that nobody has begun. */
 export function nextOf(standings: readonly Standing[]): Next | undefined {
   let standing = nextUnit(standings);
   if (standing === undefined) return undefined;
@@ -51,6 +51,10 @@ function nextUnit(all: readonly Standing[]): Standing | undefined {
   // A first run of all labs is no choice to skip the warm-up.
   if (isWarmingUp(all) && lastRun[0]!.unit.lab !== last.unit.lab) return all[0];
 
+  // The finale needs no other lab, and none comes after it.
+  const isOtherLabOpen = lastRun.some(standing => !isFinale(standing.unit) && isOpen(standing));
+  if (isFinale(last.unit) && !isOtherLabOpen) return nextPartOfFinale(lastRun, all);
+
   // A later lab stands on the earlier ones.
   const broken = all.slice(0, all.indexOf(last)).find(({unit, brokenSteps}) =>
     unit.kind === 'core' && brokenSteps.some(({number}) => !canStayOpen(unit, number)));
@@ -64,6 +68,22 @@ function nextUnit(all: readonly Standing[]): Standing | undefined {
   if (edited) return edited;
 
   return unitAfter(last, all);
+}
+
+/** Returns undefined once all parts have passed, even if they did so on different code. */
+function nextPartOfFinale(
+  lastRun: readonly Standing[], all: readonly Standing[],
+): Standing | undefined {
+  const parts = all.filter(({unit}) => isFinale(unit));
+  if (!parts.some(isOpen)) return undefined;
+  const ran = parts.filter(part => lastRun.includes(part));
+  const position = parts.indexOf(ran.at(-1)!);
+  const earlier = parts.slice(0, position);
+  return earlier.find(({brokenSteps}) => brokenSteps.length > 0) ??
+    ran.find(isOpen) ??
+    ran.find(isStale) ??
+    parts.slice(position).find(isOpen) ??
+    earlier.find(isOpen);
 }
 
 /** Chooses the unit that follows a finished one. The first rule that finds a unit decides. */

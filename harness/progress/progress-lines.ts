@@ -1,11 +1,13 @@
 /**
  * The text of `flotilla status`, and a run's lines about broken steps and about what comes next.
  *
- * Read next: runner/progress-store.ts.
+ * Read next: finale-lines.ts; runner/progress-store.ts.
  */
 import {paintFor, tidy} from '../report/look';
 import type {Look} from '../report/look';
 import {alignColumns, wrap} from '../world/text-layout';
+import {earlyClusterLines, congratulationLines, isFinaleDone} from './finale-lines';
+import type {FinaleSetting} from './finale-lines';
 import type {Next} from './next';
 import {sumPoints} from './standing';
 import type {BrokenStep, Standing, Tally} from './standing';
@@ -99,6 +101,15 @@ export function brokenStepLines(
   ];
 }
 
+/** Ends a green run and `status`: with the next thing to do, or with the end of the course. */
+export function closingLines(
+  all: readonly Standing[], look: Look, setting: FinaleSetting & {readonly next: Next | undefined},
+): readonly string[] {
+  const {next} = setting;
+  if (next === undefined && isFinaleDone(all)) return congratulationLines(all, look, setting);
+  return [...earlyClusterLines(all, look, setting), ...nextLines(all, look, next)];
+}
+
 /** Names the next thing to do. The command stands alone on the last line. */
 export function nextLines(
   all: readonly Standing[], look: Look, next: Next | undefined,
@@ -123,7 +134,9 @@ export function nextLines(
   // The reminder appears between two labs, and not after each step.
   const lastRunNumber = Math.max(...all.map(({order}) => order));
   const isNewUnit = next.standing.order < lastRunNumber || state === 'waiting';
-  const leftOpen = all.filter(({stepsLeftOpen}) => isNewUnit && stepsLeftOpen.length > 0);
+  const isWithinFinale = all.some(other => isFinale(other.unit) && other.order === lastRunNumber);
+  const reminds = isNewUnit && !isWithinFinale;
+  const leftOpen = all.filter(({stepsLeftOpen}) => reminds && stepsLeftOpen.length > 0);
   sentences.unshift(...leftOpen.map(describeStepsLeftOpen));
   return [...fitted(sentences, look), `  ${paintFor(look).bold(next.command)}`];
 }

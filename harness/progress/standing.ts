@@ -8,7 +8,7 @@ import {addPoints, roundPoints, scorePart} from '../scenario/points';
 import {groupedBy} from '../system/grouped-by';
 import {filesChangedSince, findNewestRun, listChangesForTest} from './records';
 import type {DigestsByFile, RunNumber, TestRecord, UnitRecord} from './records';
-import {canStayOpen, findStepNumber} from './units';
+import {NO_STEP, canStayOpen, findStepNumber} from './units';
 import type {Step, Unit} from './units';
 
 export interface Tally {
@@ -93,12 +93,14 @@ function reviewSteps(
   const passedSteps: number[] = [];
   const brokenSteps: BrokenStep[] = [];
   const outdatedTests: CurrentTest[] = [];
+  // The record may be from a release in which the unit had no steps yet.
+  const hasPassedAsWhole = passedBefore.includes(NO_STEP);
   const testsByStep = groupedBy(tests.filter(test => !test.needsNode), test => test.stepNumber);
   for (const [number, ofStep] of [...testsByStep].sort(([a], [b]) => a - b)) {
     const failures = ofStep.filter(({verdict}) => verdict !== undefined && verdict !== 'passed');
     const currentFailures = failures.filter(test => !hasChanged(test));
     const mayBeFixed = currentFailures.length === 0;
-    if (passedBefore.includes(number) || tallyOf(ofStep).state === 'done') {
+    if (hasPassedAsWhole || passedBefore.includes(number) || tallyOf(ofStep).state === 'done') {
       passedSteps.push(number);
       outdatedTests.push(...ofStep.filter(hasChanged));
       if (failures.length === 0) continue;

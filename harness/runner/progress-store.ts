@@ -8,15 +8,15 @@ import {fileSystem, hexDigest, notes, path, root} from '../host/surroundings';
 import {defaultLanguage, programFolder} from '../programs/own-language';
 import {nextOf} from '../progress/next';
 import type {Next} from '../progress/next';
-import {brokenStepLines} from '../progress/progress-lines';
+import {brokenStepLines, closingLines} from '../progress/progress-lines';
 import {DIGEST_LENGTH, KIT_TESTS, findCodesOfFiles} from '../progress/records';
 import type {DigestsByFile, UnitRecord} from '../progress/records';
 import {standingOf} from '../progress/standing';
 import type {Standing} from '../progress/standing';
-import {unitsOf} from '../progress/units';
+import {isFinale, unitsOf} from '../progress/units';
 import type {Unit} from '../progress/units';
 import type {Look} from '../report/look';
-import {copySettings, pointsInCourse} from '../scenario/course';
+import {copySettings, isSelfStudy, pointsInCourse} from '../scenario/course';
 import {absentFiles, allLabs, specFilesOf, warmUp} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import {modulesOf, subjectFiles} from '../scenario/subject';
@@ -103,6 +103,17 @@ export class ProgressStore {
     const next = nextOf(standings);
     if (next === undefined) return undefined;
     return {...next, command: [next.command, ...this.commandOptions(next.standing.unit)].join(' ')};
+  }
+
+  /** Tells what comes next, or that the course is finished. */
+  closingLines(standings: readonly Standing[], look: Look): readonly string[] {
+    const finale = this.units.find(isFinale);
+    return closingLines(standings, look, {
+      next: this.next(standings),
+      isInCourse: copySettings().role === 'student' && !isSelfStudy(),
+      subjectOptions: subjectOptions(this.subject.named, undefined),
+      finaleOptions: finale === undefined ? [] : this.commandOptions(finale),
+    });
   }
 
   commandOptions(unit: Unit): readonly string[] {

@@ -4,7 +4,7 @@
  * Promises: files are digested before the run, so a save during it shows as a change.
  * Read next: progress-store.ts; earlier-steps.ts; cli/watch-route.ts.
  */
-import {nextLines, placeOfNext, standingLine} from '../progress/progress-lines';
+import {placeOfNext, standingLine} from '../progress/progress-lines';
 import {findNewestRun, withRun} from '../progress/records';
 import type {DigestsByFile} from '../progress/records';
 import {standingOf} from '../progress/standing';
@@ -63,7 +63,10 @@ export class RunProgress {
     const {step} = this.run.options;
     if (step === undefined) return all;
     const [unit, other] = this.codeByUnit.keys();
-    if (!unit || other) throw new WrongUse('--step needs one lab or part, such as log or 7a');
+    if (!unit || other) {
+      const example = unit?.part === undefined ? 'log or 7a' : unit.word;
+      throw new WrongUse(`--step needs one lab or part, such as ${example}`);
+    }
     const titled = all.map(test => ({test, title: fullTitleOf(test)}));
     const found = testsOfStep(unit, Number(step), titled);
     if (found.length > 0) return found.map(({test}) => test);
@@ -136,7 +139,7 @@ export class RunProgress {
       return lines;
     }
     if (ran.length === 1) lines.push(this.describeStanding(ran[0]!, look));
-    return [...lines, ...nextLines(standings, look, next)];
+    return [...lines, ...store.closingLines(standings, look)];
   }
 
   private describeStanding(standing: Standing, look: Look): string {

@@ -1,4 +1,4 @@
-/** A student's record of runs opens whole. Each was written for a log with a mistake. */
+/** A student's record of runs opens whole. */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -8,12 +8,12 @@ import {findSubject} from '../../../harness/scenario/subject';
 import {copyOf} from '../cli/run-flotilla';
 import {fixture} from './fixtures';
 
-function openRecord(name: string): Standing {
+function openRecord(name: string, id = '1'): Standing {
   const copy = copyOf('skeleton');
   const store = new ProgressStore(findSubject(copy.path));
   try {
-    fs.cpSync(fixture(name, '1.v1'), path.join(store.folder, '1.v1'));
-    const standing = store.load().standings().find(({unit}) => unit.id === '1')!;
+    fs.cpSync(fixture(name, `${id}.v1`), path.join(store.folder, `${id}.v1`));
+    const standing = store.load().standings().find(({unit}) => unit.id === id)!;
     expect([...store.warnings]).to.deep.equal([]);
     return standing;
   } finally {
@@ -35,5 +35,21 @@ describe('a record of progress of version 1', () => {
 
     expect(brokenSteps.map(({number}) => number)).to.deep.equal([2]);
     expect(brokenSteps[0]!.failures[0]!.claim).to.include('lastTerm');
+  });
+});
+
+describe('a record of lab 12 from before it had steps', () => {
+  it('counts its verdicts for the steps, and knows which one an edit has broken', () => {
+    const {steps, brokenSteps} = openRecord('progress-3', '12a');
+
+    expect(steps.slice(0, 4).map(({passed}) => passed)).to.deep.equal([1, 5, 4, 6]);
+    expect(brokenSteps[0]).to.include({number: 6});
+  });
+
+  it('keeps a part that a program has passed', () => {
+    const standing = openRecord('progress-3', '12e');
+
+    expect(standing).to.include({state: 'done', points: 4});
+    expect(standing.passedSteps).to.deep.equal([1, 2, 3, 4]);
   });
 });

@@ -116,7 +116,7 @@ describe('the next command', () => {
     ['follows an elective\'s page to the next one', '1:++ 9:++', 'mapreduce --step 2'],
     ['leads from the last elective to the finale', '11:++', '12a --step 2'],
     ['returns from an elective to a lab in progress', '1:++ 2:+. 9:++', 'network --step 3'],
-    ['returns from the finale to the core labs', `1:++ ${FINALE}:++`, 'network --step 2'],
+    ['is none after the finale, even with open labs', `1:++ ${FINALE}:++`, undefined],
     ['checks changed labs at the end', `${CORE}:++ edit 7d:++`, 'log'],
   ] as const) {
     it(because, () => {

@@ -5,10 +5,12 @@ import {once} from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import {readKitFile} from '../../../harness/parts/kit-files';
+import {isFinale} from '../../../harness/progress/units';
 import {ProgressStore} from '../../../harness/runner/progress-store';
 import {findSubject} from '../../../harness/scenario/subject';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {copyOf, edit, flotilla, program} from '../cli/run-flotilla';
+import {installedLanguage} from '../protocols/own-raft/installed-languages';
 
 describe('a student\'s progress', () => {
   let mine: ReturnType<typeof copyOf>;
@@ -98,5 +100,38 @@ describe('a log that is indexed as in Python', () => {
       removeFolder(new ProgressStore(findSubject(mine.path)).folder);
       mine.clean();
     }
+  });
+});
+
+describe('the progress of a server in Python', () => {
+  let mine: ReturnType<typeof copyOf>;
+  let store: ProgressStore;
+  const run = (...words: string[]) => flotilla([...words, '--subject', mine.path]).out;
+  before(() => {
+    mine = copyOf('skeleton');
+    store = new ProgressStore(findSubject(mine.path));
+    for (const file of ['own-raft/raft.py', 'own-raft/flotilla.py']) {
+      fs.writeFileSync(path.join(mine.path, file), readKitFile(`reference/${file}`));
+    }
+  });
+  after(() => {
+    removeFolder(store.folder);
+    mine.clean();
+  });
+
+  it('is kept by step, ends at the real cluster, and goes stale with an edit', function () {
+    installedLanguage(this, 'python3');
+    expect(run('test', '12e', '--step', '1')).to.match(/Step 1 is done.*test 12e --step 2 /s);
+    expect(run('test', '12e')).to.include('test 12a --step 1 ');
+
+    // The other parts are slow, so they borrow this record.
+    const [record] = store.load().records.values();
+    for (const part of store.units.filter(isFinale)) store.save(part, record!);
+    const ending = /the course is finished.*\n {2}npx flotilla cluster --lab 12 --subject /s;
+    expect(run('test', '12e', '--step', '4')).to.match(ending).and.not.include('Next:');
+    expect(run('status')).to.match(ending).and.not.include('changed');
+
+    fs.appendFileSync(path.join(mine.path, 'own-raft/raft.py'), 'UNUSED = 1\n');
+    expect(run('status')).to.match(/changed since tests ran: raft\.py\n.*run them all once more/s);
   });
 });
