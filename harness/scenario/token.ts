@@ -20,6 +20,14 @@ const CHANGED_LABS = new Map<string, readonly number[]>([
   ['0.4.0', []],
 ]);
 
+/** These stories of lab 12 take other steps than in any earlier version. */
+const CHANGED_STORIES: ReadonlySet<string> = new Set([
+  'vote-twice', 'late-requests', 'asks-again', 'votes-again', 'leader-crashes', 'overwritten-tail',
+  'first-of-many', 'earlier-term', 'overwritten-after-snapshot', 'snapshot-again', 'snapshot-late',
+  'snapshot-over-tail', 'snapshot-to-candidate', 'snapshot-answer', 'snapshot-of-old',
+  'snapshot-first', 'snapshot-and-terms', 'install-crashes',
+]);
+
 export interface Token {
   readonly lab: number;
   readonly name: string;
@@ -31,8 +39,11 @@ export interface Token {
 }
 
 /** Whether a token of this version brings back exactly the run that it was printed for. */
-export function replaysExactly({version, lab}: Pick<Token, 'version' | 'lab'>): boolean {
+export function replaysExactly(
+  {version, lab, name}: Pick<Token, 'version' | 'lab' | 'name'>,
+): boolean {
   if (version === kitVersion()) return true;
+  if (lab === 12 && CHANGED_STORIES.has(name)) return false;
   const changedLabs = CHANGED_LABS.get(version);
   return changedLabs !== undefined && !changedLabs.includes(lab);
 }

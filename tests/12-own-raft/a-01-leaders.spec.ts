@@ -6,6 +6,7 @@
 import {scenario} from '../../harness/protocols/own-raft';
 import {lab, section} from '../../harness/scenario';
 import {goLabs3A} from '../6-timing/go-3a';
+import {deposedByAnswer} from './deposed-leaders';
 import {fromOutside} from './go-labs';
 import {expectLeaderStays} from './staying';
 import {expectFewRequests, expectHeartbeats, expectRandomTimeouts} from './timers';
@@ -42,7 +43,7 @@ lab('12a', 'own-election', () => {
 
   section('§5.6', 'timers', () => {
     scenario('a server that hears nobody stands after random timeouts', {
-      points: 0.25, servers: 3, name: 'timeouts',
+      points: 0.2, servers: 3, name: 'timeouts',
       about: ['random-timeouts-in-range'], limitsCosts: true,
       settings: {heartbeatIntervalMs: 40, electionTimeoutMs: 300},
     }, async scene => {
@@ -54,7 +55,7 @@ lab('12a', 'own-election', () => {
     });
 
     scenario('a leader also sends heartbeats to a server that never answers', {
-      points: 0.25, servers: 3, name: 'heartbeats', about: ['leader-sends-to-everybody'],
+      points: 0.2, servers: 3, name: 'heartbeats', about: ['leader-sends-to-everybody'],
       settings: {heartbeatIntervalMs: 20, electionTimeoutMs: 300},
     }, async scene => {
       const {cluster} = scene;
@@ -64,8 +65,13 @@ lab('12a', 'own-election', () => {
       await expectHeartbeats(scene, leader, () => cluster.runFor(durationMs));
     });
 
+    scenario('a leader that an answer deposes waits before it stands again', {
+      points: 0.2, servers: 3, name: 'deposed-by-answer',
+      about: ['former-leader-waits', 'former-leader-times-out'],
+    }, deposedByAnswer);
+
     scenario('heartbeats of a replaced leader delay no election', {
-      points: 0.25, servers: 5, name: 'old-heartbeats',
+      points: 0.2, servers: 5, name: 'old-heartbeats',
     }, async ({cluster, world}) => {
       const old = await cluster.checkOneLeader();
       cluster.isolate(old);
@@ -83,7 +89,7 @@ lab('12a', 'own-election', () => {
     });
 
     scenario('a majority finds a leader, although one of it still hears the old one', {
-      points: 0.25, servers: 5, name: 'one-still-hears',
+      points: 0.2, servers: 5, name: 'one-still-hears',
     }, async ({cluster}) => {
       const old = await cluster.checkOneLeader();
       await cluster.runFor(cluster.settings.electionTimeoutMs);

@@ -6,6 +6,7 @@
  */
 import {scenario} from '../../harness/protocols/own-raft';
 import {lab, section, seedsUpTo} from '../../harness/scenario';
+import {answersAfterVictory} from './deposed-leaders';
 import {directedElections} from './directed-world';
 import {expectToFollow, expectToWin} from './staying';
 import {expectVoterWaits, giveTimeToEnter} from './timers';
@@ -13,7 +14,7 @@ import {expectVoterWaits, giveTimeToEnter} from './timers';
 lab('12a', 'own-election', () => {
   section('§5.2', 'one leader in a term', () => {
     scenario('two candidates of one term ask the same server', {
-      points: 0.3, servers: 3, name: 'one-vote',
+      points: 0.25, servers: 3, name: 'one-vote',
     }, async ({director}) => {
       director.takeOver();
       await director.stand('S1', ['S3']);
@@ -24,7 +25,7 @@ lab('12a', 'own-election', () => {
     });
 
     scenario('two of four servers are no majority', {
-      points: 0.3, servers: 4, name: 'half',
+      points: 0.25, servers: 4, name: 'half',
     }, async ({director}) => {
       director.takeOver();
       await director.stand('S1', ['S2']);
@@ -34,29 +35,47 @@ lab('12a', 'own-election', () => {
     });
 
     scenario('a vote that arrives twice counts once', {
-      points: 0.3, servers: 5, name: 'vote-twice',
-    }, async ({director}) => {
+      points: 0.25, servers: 5, name: 'vote-twice', cases: 2,
+    }, async ({director, seed}) => {
       director.takeOver();
       await director.stand('S1', ['S2', 'S4']);
       await director.stand('S3', ['S4', 'S5']);
+      // In the second case S2 votes, and then answers a request of the term before.
+      const oldRequests = seed === 2 ? director.heldMail('S1', 'S2') : [];
+      if (seed === 2) {
+        director.lose('S1');
+        await director.stand('S1', ['S2', 'S4']);
+        await director.stand('S3', ['S4', 'S5']);
+      }
       await director.exchange('S3', ['S4', 'S5']);
+      await director.exchange('S1', ['S2']);
+      await director.deliverThese(oldRequests);
       await director.exchange('S1', ['S2']);
       await director.repeat('S2', 'S1');
     });
 
     scenario('a vote of an earlier term arrives late', {
-      points: 0.3, servers: 3, name: 'late-vote',
-    }, async ({director}) => {
+      points: 0.25, servers: 3, name: 'late-vote', cases: 2,
+    }, async ({cluster, director, seed}) => {
       director.takeOver();
       await director.stand('S1', ['S3']);
-      await director.deliver('S1', 'S2');
+      const oldRequests = director.heldMail('S1', 'S2');
+      if (seed === 1) await director.deliver('S1', 'S2');
+      else await director.stand('S3', ['S2']);
       await director.stand('S1', ['S3']);
       await director.elect('S3', ['S2']);
+      // In the second case the request is late too, so S2 refuses it.
+      if (seed === 2) await director.deliverThese(oldRequests);
+      director.needs(cluster.termOf('S3') === cluster.termOf('S1'), 'elect S3 in the term of S1');
       await director.deliver('S2', 'S1');
     });
 
+    scenario('answers arrive late for an election that the server has won', {
+      points: 0.25, servers: 5, name: 'won-before', cases: 4,
+    }, answersAfterVictory);
+
     scenario('votes of an earlier election count no longer', {
-      points: 0.3, servers: 5, name: 'old-votes',
+      points: 0.25, servers: 5, name: 'old-votes',
     }, async ({director}) => {
       director.takeOver();
       await director.stand('S1', ['S2', 'S3']);

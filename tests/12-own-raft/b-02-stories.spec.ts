@@ -6,8 +6,11 @@
 import {scenario} from '../../harness/protocols/own-raft';
 import {lab, section, seedsUpTo} from '../../harness/scenario';
 import {expectNotApplied} from '../6-timing/agreement';
+import {deposedByCandidate} from './deposed-leaders';
 import {directedWorld} from './directed-world';
 import {figure8} from './figure-8';
+import {answersForShorterLog, lateRequests} from './late-requests';
+import {padded, storeCommand} from './long-mail';
 import {sendAgain} from './snapshot-verbs';
 import {expectToWin} from './staying';
 import {
@@ -99,21 +102,15 @@ lab('12b', 'own-replication', () => {
 
   section('§5.3', 'late and doubled messages', () => {
     scenario('old requests arrive again after newer ones', {
-      points: 0.15, servers: 3, name: 'late-requests',
-    }, async scene => {
-      const {director} = scene;
-      await beginWithLeader(scene);
-      await commit(scene, 'S1', ['S2'], ['a']);
-      await commit(scene, 'S1', ['S2'], ['b', 'c']);
-      director.lose('S1');
-      await director.deliverLate('S2', 0.7, true);
-      await director.deliverLate('S2', 0.5, true);
-      await takeTheLead(scene, 'S2', ['S3']);
-      await endInAgreement(scene);
-    });
+      points: 0.125, servers: 5, name: 'late-requests', cases: 2,
+    }, lateRequests);
+
+    scenario('answers arrive when the leader\'s log has grown', {
+      points: 0.125, servers: 5, name: 'grown-log',
+    }, answersForShorterLog);
 
     scenario('a request for a vote arrives a term late, and takes nobody\'s vote away', {
-      points: 0.15, servers: 5, name: 'late-candidacy', about: ['deserved-votes-elect'],
+      points: 0.125, servers: 5, name: 'late-candidacy', about: ['deserved-votes-elect'],
     }, async scene => {
       const {cluster, director} = scene;
       await beginWithLeader(scene);
@@ -132,21 +129,19 @@ lab('12b', 'own-replication', () => {
     });
 
     scenario('all answers for a command are lost, and no further command comes', {
-      points: 0.15, servers: 3, name: 'asks-again',
+      points: 0.125, servers: 3, name: 'asks-again',
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
-      const index = await give(scene, 'S1', ['a']);
+      const {index} = await storeCommand(scene, {leader: 'S1', follower: 'S2'}, padded('a'));
       await director.runClocks(['S1'], scene.cluster.settings.heartbeatIntervalMs);
-      for (const follower of ['S2', 'S3']) {
-        await director.deliver('S1', follower);
-        director.lose(follower);
-      }
+      await director.deliver('S1', 'S3');
+      for (const follower of ['S2', 'S3']) director.lose(follower);
       await endWithoutCommands(scene, 'S1', index);
     });
 
     scenario('answers to a leader arrive when it leads a later term', {
-      points: 0.15, servers: 5, name: 'late-answers', cases: 2,
+      points: 0.125, servers: 5, name: 'late-answers', cases: 2,
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
@@ -170,7 +165,7 @@ lab('12b', 'own-replication', () => {
     });
 
     scenario('a follower with entries of an old leader hears only heartbeats of the new one', {
-      points: 0.15, servers: 5, name: 'stale-tail',
+      points: 0.125, servers: 5, name: 'stale-tail',
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
@@ -207,8 +202,13 @@ lab('12b', 'own-replication', () => {
       await cluster.one('last', {servers: 5});
     });
 
+    scenario('a leader that refuses a later candidate waits before it stands again', {
+      points: 0.15, servers: 3, name: 'deposed-by-candidate',
+      about: ['former-leader-waits', 'former-leader-times-out'],
+    }, deposedByCandidate);
+
     scenario('a new leader commits the many entries that it inherits', {
-      points: 0.2, servers: 3, name: 'inherits',
+      points: 0.15, servers: 3, name: 'inherits',
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
@@ -251,7 +251,7 @@ lab('12b', 'own-replication', () => {
     });
 
     scenario('small and large commands keep their order', {
-      points: 0.2, servers: 3, name: 'large',
+      points: 0.15, servers: 3, name: 'large',
     }, async scene => {
       const {cluster} = scene;
       await cluster.one('first', {servers: 3});
@@ -262,7 +262,7 @@ lab('12b', 'own-replication', () => {
     });
 
     scenario('a command is any string, and equal commands are two commands', {
-      points: 0.2, servers: 3, name: 'any-string',
+      points: 0.15, servers: 3, name: 'any-string',
     }, async ({cluster}) => {
       const odd = ['', 'same', 'same', 'null', '0', 'a "b" \\ /\n\t<&>', 'Grüße, 世界 🙂'];
       for (const command of odd) await cluster.one(command, {servers: 3, retry: false});

@@ -7,6 +7,8 @@
 import {scenario} from '../../harness/protocols/own-raft';
 import {lab, section, seedsUpTo} from '../../harness/scenario';
 import {directedWorld} from './directed-world';
+import {REPEAT_CASES, crashOverRepeat} from './late-requests';
+import {awaitLongMessage, padded, sendCommand} from './long-mail';
 import {overwrittenTail} from './overwritten-tail';
 import {
   beginWithLeader, commit, endInAgreement, give, numbered, takeTheLead, tryToCommit, tryToLead,
@@ -14,6 +16,7 @@ import {
 import {BAD_NETWORK, timedWorld} from './timed-world';
 
 const DISK = {needsDisk: true} as const;
+const TO_S2 = {leader: 'S1', follower: 'S2'};
 
 lab('12c', 'own-persistence', () => {
   section('§5.2', 'votes and terms survive', () => {
@@ -85,7 +88,7 @@ lab('12c', 'own-persistence', () => {
       await beginWithLeader(scene);
       // A leader may send an entry before it has saved it.
       director.crashAtStep('S1', 1, 'send');
-      await give(scene, 'S1', ['a']);
+      await sendCommand(scene, TO_S2, padded('a'));
       for (const follower of ['S2', 'S3']) await director.deliver('S1', follower);
       await director.reboot('S1');
       for (const voter of ['S2', 'S3']) await director.repeat(voter, 'S1');
@@ -109,7 +112,7 @@ lab('12c', 'own-persistence', () => {
 
   section('§5.3', 'entries survive', () => {
     scenario('a follower crashes at any step of storing entries', {
-      ...DISK, points: 0.5, servers: 3, name: 'follower-crashes', cases: 6,
+      ...DISK, points: 0.25, servers: 3, name: 'follower-crashes', cases: 6,
     }, async scene => {
       const {director, seed} = scene;
       await beginWithLeader(scene);
@@ -122,13 +125,18 @@ lab('12c', 'own-persistence', () => {
       await endInAgreement(scene);
     });
 
+    scenario('a follower crashes at any step of a request that repeats its entries', {
+      ...DISK, points: 0.25, servers: 5, name: 'repeat-crashes', cases: REPEAT_CASES,
+      unsynced: 'all survive',
+    }, crashOverRepeat);
+
     scenario('a leader crashes at any step of taking a command', {
       ...DISK, points: 0.25, servers: 3, name: 'leader-crashes', cases: 6,
     }, async scene => {
       const {director, seed} = scene;
       await beginWithLeader(scene);
       if (seed < 6) director.crashAtStep('S1', seed);
-      await give(scene, 'S1', ['a']);
+      await sendCommand(scene, TO_S2, padded('a'));
       await director.exchange('S1', ['S2']);
       director.lose('S1');
       await director.reboot('S1');
@@ -181,10 +189,13 @@ lab('12c', 'own-persistence', () => {
       const {director} = scene;
       await beginWithLeader(scene);
       // Many leaders send no more than a megabyte at a time.
-      await commit(scene, 'S1', ['S2'], ['a'.repeat(1_000_000), 'b']);
+      const large = 'a'.repeat(1_000_000);
+      await commit(scene, 'S1', ['S2'], [large, 'b']);
       director.lose('S1');
       await director.elect('S2', ['S1']);
-      await director.exchange('S2', ['S3'], {messages: 5});
+      const request = await awaitLongMessage(scene, {leader: 'S2', follower: 'S3'},
+        {content: 'the entries that it lacks', lengthMin: large.length});
+      await director.deliverThese(request);
       director.lose('S2');
       await director.reboot('S3');
       await tryToLead(scene, 'S3', ['S1']);

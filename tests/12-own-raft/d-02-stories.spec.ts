@@ -1,14 +1,21 @@
 /**
  * Stories in which snapshots come late, or a server crashes over one.
  *
- * A leader's longest message is the one with its snapshot, or with the most entries.
+ * A story knows the message with a snapshot by its length.
  * Paper: §7, Figure 13.
  */
 import {scenario} from '../../harness/protocols/own-raft';
 import {lab, section, seedsUpTo} from '../../harness/scenario';
+import {MOMENT_COUNT} from './crash-moments';
 import {directedWorld} from './directed-world';
+import {
+  ownSnapshotBeforeEntries, snapshotAfterEntries, snapshotCopyAfterEntries,
+} from './late-snapshots';
+import {LONG} from './long-mail';
 import {overwrittenTail} from './overwritten-tail';
-import {expectLogGone, leaveBehindSnapshot, sendAgain, snapshotNow} from './snapshot-verbs';
+import {
+  awaitSnapshot, expectLogGone, leaveBehindSnapshot, sendAgain, sendOnlySnapshot, snapshotNow,
+} from './snapshot-verbs';
 import {expectToFollow} from './staying';
 import {
   beginWithLeader, commit, endInAgreement, give, numbered, takeTheLead, tryToLead,
@@ -17,11 +24,15 @@ import {BAD_NETWORK, timedWorld} from './timed-world';
 import {giveTimeToEnter} from './timers';
 
 const THREE = {needsDisk: true, servers: 3, points: 0.2} as const;
+const TAKING = {...THREE, points: 0.175} as const;
+const INSTALLING = {...THREE, snapshotLength: LONG} as const;
+const S1_TO_S3 = {leader: 'S1', follower: 'S3'};
+const S2_TO_S3 = {leader: 'S2', follower: 'S3'};
 
 lab('12d', 'own-snapshots', () => {
   section('§7', 'taking snapshots', () => {
     scenario('the entries of a snapshot leave the disk', {
-      ...THREE, name: 'log-goes', limitsCosts: true,
+      ...TAKING, name: 'log-goes', limitsCosts: true,
     }, async scene => {
       const {cluster} = scene;
       await leaveBehindSnapshot(scene, numbered('a', 60).map(name => name.padEnd(200, '.')));
@@ -34,7 +45,7 @@ lab('12d', 'own-snapshots', () => {
     });
 
     scenario('the service hands over an old state, and then an even older one', {
-      ...THREE, name: 'old-state',
+      ...TAKING, name: 'old-state',
     }, async ({cluster, director}) => {
       const indexes = [];
       for (const command of numbered('a', 4)) {
@@ -49,7 +60,7 @@ lab('12d', 'own-snapshots', () => {
     });
 
     scenario('a snapshot ends in an earlier term than the log', {
-      ...THREE, name: 'earlier-term',
+      ...TAKING, name: 'earlier-term', snapshotLength: LONG,
     }, async scene => {
       const {cluster, director} = scene;
       await beginWithLeader(scene);
@@ -58,12 +69,12 @@ lab('12d', 'own-snapshots', () => {
       await takeTheLead(scene, 'S2', ['S1']);
       if (director.missedStep !== undefined) return endInAgreement(scene);
       for (const server of ['S1', 'S2']) await cluster.takeSnapshot(server, index);
-      await sendAgain(scene, 'S2', 'S3');
+      await director.deliverThese(await awaitSnapshot(scene, S2_TO_S3));
       await endInAgreement(scene);
     });
 
     scenario('a voter takes a snapshot and crashes, and a second candidate asks it', {
-      ...THREE, name: 'vote-and-snapshot',
+      ...TAKING, name: 'vote-and-snapshot',
     }, async scene => {
       const {cluster, director} = scene;
       await beginWithLeader(scene);
@@ -75,8 +86,16 @@ lab('12d', 'own-snapshots', () => {
       await director.exchange('S2', ['S3']);
     });
 
+    scenario('a follower with entries after a snapshot crashes at any step of saving it', {
+      ...TAKING, name: 'snapshot-crashes', cases: 2 * MOMENT_COUNT, snapshotLength: LONG,
+      unsynced: 'all survive',
+    }, async scene => {
+      if (scene.seed <= MOMENT_COUNT) await ownSnapshotBeforeEntries(scene);
+      else await snapshotAfterEntries(scene);
+    });
+
     scenario('a voter has only a snapshot, and a server that lacks it asks for votes', {
-      ...THREE, name: 'only-a-snapshot',
+      ...TAKING, name: 'only-a-snapshot',
     }, async scene => {
       await leaveBehindSnapshot(scene);
       await tryToLead(scene, 'S3', ['S1']);
@@ -84,18 +103,19 @@ lab('12d', 'own-snapshots', () => {
     });
 
     scenario('entries after a snapshot that were overwritten stay gone after a crash', {
-      ...THREE, servers: 5, name: 'overwritten-after-snapshot',
+      ...TAKING, servers: 5, name: 'overwritten-after-snapshot',
     }, scene => overwrittenTail(scene, {hasSnapshot: true}));
 
     scenario('a request begins before the follower\'s snapshot', {
-      ...THREE, name: 'before-the-snapshot', cases: 3,
+      ...TAKING, name: 'before-the-snapshot', cases: 3,
     }, async scene => {
-      const {director, seed} = scene;
+      const {cluster, director, seed} = scene;
       await beginWithLeader(scene);
-      await commit(scene, 'S1', ['S2'], numbered('a', 3));
+      const index = await commit(scene, 'S1', ['S2'], numbered('a', 3));
       await sendAgain(scene, 'S1', 'S3');
       director.lose('S3');
       await snapshotNow(scene, 'S3');
+      director.needs(cluster.lastApplied('S3') >= index, 'make S3 apply what S1 sends it again');
       await give(scene, 'S1', numbered('b', 3));
       await sendAgain(scene, 'S1', 'S3');
       await director.deliver('S3', 'S1');
@@ -109,8 +129,9 @@ lab('12d', 'own-snapshots', () => {
 
   section('Figure 13', 'installing snapshots', () => {
     scenario('a snapshot arrives again, after the follower has gone on', {
-      ...THREE, name: 'snapshot-again', cases: 3,
+      ...INSTALLING, name: 'snapshot-again', cases: 4,
     }, async scene => {
+      if (scene.seed === 4) return snapshotCopyAfterEntries(scene);
       const {director} = scene;
       await leaveBehindSnapshot(scene);
       await commit(scene, 'S1', ['S3'], numbered('b', 2));
@@ -126,25 +147,11 @@ lab('12d', 'own-snapshots', () => {
     });
 
     scenario('a snapshot reaches a follower that has answered for entries after it', {
-      ...THREE, name: 'snapshot-late', cases: 2,
-    }, async scene => {
-      const {director} = scene;
-      await beginWithLeader(scene);
-      for (const command of ['a', 'b']) await give(scene, 'S1', [command]);
-      await sendAgain(scene, 'S1', 'S3');
-      await director.deliverOne('S1', 'S2', 'oldest');
-      await director.deliver('S2', 'S1');
-      await snapshotNow(scene, 'S1');
-      await sendAgain(scene, 'S1', 'S3');
-      await director.deliverOne('S3', 'S1', 'oldest');
-      if (scene.seed === 2) await director.reboot('S3');
-      director.lose('S1');
-      await tryToLead(scene, 'S2', ['S3']);
-      await endInAgreement(scene);
-    });
+      ...INSTALLING, name: 'snapshot-late', cases: 2,
+    }, snapshotAfterEntries);
 
     scenario('a snapshot reaches a replaced leader, whose log is longer and wrong', {
-      ...THREE, name: 'snapshot-over-tail',
+      ...INSTALLING, name: 'snapshot-over-tail',
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
@@ -157,7 +164,7 @@ lab('12d', 'own-snapshots', () => {
     });
 
     scenario('a snapshot reaches a candidate of its sender\'s term', {
-      ...THREE, name: 'snapshot-to-candidate', about: ['beaten-candidate-follows'],
+      ...INSTALLING, name: 'snapshot-to-candidate', about: ['beaten-candidate-follows'],
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
@@ -165,16 +172,16 @@ lab('12d', 'own-snapshots', () => {
       await director.elect('S2', ['S1']);
       await commit(scene, 'S2', ['S1'], numbered('a', 5));
       await snapshotNow(scene, 'S2');
-      await expectToFollow(scene, 'S3', 'S2', () => sendAgain(scene, 'S2', 'S3'));
+      await expectToFollow(scene, 'S3', 'S2', () => sendOnlySnapshot(scene, S2_TO_S3));
       await endInAgreement(scene);
     });
 
     scenario('the answer to a snapshot is lost, or finds the leader with a later one', {
-      ...THREE, name: 'snapshot-answer', cases: 2,
+      ...INSTALLING, name: 'snapshot-answer', cases: 2,
     }, async scene => {
       const {director, seed} = scene;
       await leaveBehindSnapshot(scene);
-      await sendAgain(scene, 'S1', 'S3');
+      await director.deliverThese(await awaitSnapshot(scene, S1_TO_S3));
       if (seed === 1) director.lose('S3');
       else {
         await commit(scene, 'S1', ['S2'], numbered('b', 3));
@@ -186,11 +193,11 @@ lab('12d', 'own-snapshots', () => {
     });
 
     scenario('a snapshot arrives when its sender leads a later term', {
-      ...THREE, name: 'snapshot-of-old', cases: 2,
+      ...INSTALLING, name: 'snapshot-of-old', cases: 2,
     }, async scene => {
       const {director} = scene;
       await leaveBehindSnapshot(scene);
-      await director.runClocks(['S1'], 6 * scene.cluster.timing.heartbeatIntervalMs);
+      await awaitSnapshot(scene, S1_TO_S3);
       await director.stand('S3', ['S2']);
       await director.deliver('S3', 'S2');
       await director.elect('S1', ['S2', 'S3']);
@@ -201,7 +208,7 @@ lab('12d', 'own-snapshots', () => {
     });
 
     scenario('a follower hears nothing but snapshots from its leader', {
-      ...THREE, name: 'snapshot-first', cases: 2, about: ['waits-a-whole-timeout'],
+      ...INSTALLING, name: 'snapshot-first', cases: 2, about: ['waits-a-whole-timeout'],
     }, async scene => {
       const {director, seed} = scene;
       await leaveBehindSnapshot(scene);
@@ -213,7 +220,7 @@ lab('12d', 'own-snapshots', () => {
       if (seed === 2) await director.reboot('S3');
       for (let count = 0; count < 4; count++) {
         await director.runClocks(['S3'], 0.6 * scene.cluster.timing.electionTimeoutMs);
-        await sendAgain(scene, 'S2', 'S3');
+        await sendOnlySnapshot(scene, S2_TO_S3);
         director.lose('S3');
         await director.replicate('S2', ['S1']);
       }
@@ -221,7 +228,7 @@ lab('12d', 'own-snapshots', () => {
     });
 
     scenario('a snapshot is the first message between two terms', {
-      ...THREE, name: 'snapshot-and-terms', cases: 3,
+      ...INSTALLING, name: 'snapshot-and-terms', cases: 3,
       about: ['takes-up-a-later-term', 'old-leaders-unseat-nobody'],
     }, async scene => {
       const {cluster, director, seed} = scene;
@@ -234,7 +241,7 @@ lab('12d', 'own-snapshots', () => {
         await snapshotNow(scene, 'S1');
         await director.elect('S3', ['S2']);
         director.lose('S3');
-        await sendAgain(scene, 'S1', 'S3');
+        await sendOnlySnapshot(scene, S1_TO_S3);
         await director.deliver('S3', 'S1');
         return endInAgreement(scene);
       }
@@ -245,18 +252,19 @@ lab('12d', 'own-snapshots', () => {
       for (let count = 0; seed === 2 && count < 12; count++) {
         if (cluster.termOf('S3') < cluster.termOf('S2')) await director.stand('S3', []);
       }
-      await sendAgain(scene, 'S2', 'S3');
+      await sendOnlySnapshot(scene, S2_TO_S3);
       await giveTimeToEnter(scene, 'S3');
       await endInAgreement(scene);
     });
 
     scenario('a follower crashes at any step of installing a snapshot', {
-      ...THREE, name: 'install-crashes', cases: 5, unsynced: 'a prefix may survive',
+      ...INSTALLING, name: 'install-crashes', cases: 5, unsynced: 'a prefix may survive',
     }, async scene => {
       const {director, seed} = scene;
       await leaveBehindSnapshot(scene);
+      const snapshot = await awaitSnapshot(scene, S1_TO_S3);
       if (seed < 5) director.crashAtStep('S3', seed);
-      await sendAgain(scene, 'S1', 'S3');
+      await director.deliverThese(snapshot);
       await director.deliver('S3', 'S1');
       await director.reboot('S3');
       director.lose('S1');

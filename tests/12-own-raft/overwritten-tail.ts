@@ -4,6 +4,7 @@
  * Paper: §5.3; Figure 8 shows how an earlier term can overwrite a later one.
  * Read next: c-02-stories.spec.ts; d-02-stories.spec.ts.
  */
+import {LONG, awaitLongMessage, padded} from './long-mail';
 import {snapshotNow} from './snapshot-verbs';
 import {beginWithLeader, endInAgreement, give, numbered, tryToLead} from './story-verbs';
 import type {Scene} from './story-verbs';
@@ -12,7 +13,7 @@ export async function overwrittenTail(scene: Scene, {hasSnapshot = false} = {}):
   const {director} = scene;
   await beginWithLeader(scene);
   if (hasSnapshot) await snapshotNow(scene, 'S5');
-  await give(scene, 'S1', ['a']);
+  await give(scene, 'S1', [padded('a')]);
   director.lose('S1');
 
   // S5 leads a later term, and only S4 gets its entries.
@@ -23,6 +24,8 @@ export async function overwrittenTail(scene: Scene, {hasSnapshot = false} = {}):
 
   // S1 leads again, and replaces them on S5 by its one entry.
   await director.elect('S1', ['S2', 'S3']);
+  await awaitLongMessage(scene, {leader: 'S1', follower: 'S5'},
+    {content: 'the entry that it lacks', lengthMin: LONG});
   await director.replicate('S1', ['S5']);
   director.lose('S1');
 

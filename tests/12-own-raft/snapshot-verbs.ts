@@ -6,6 +6,9 @@
  */
 import type {ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
+import type {HeldMessage} from '../../harness/world/mail';
+import {GROWTH, LONG, awaitLongMessage} from './long-mail';
+import type {Link} from './long-mail';
 import {beginWithLeader, commit, numbered} from './story-verbs';
 import type {Scene} from './story-verbs';
 
@@ -32,12 +35,32 @@ export async function leaveBehindSnapshot(
 }
 
 /** The leader's clock runs for a while. Of all that it sends a follower, the longest arrives. */
-export async function sendAgain(
+export async function sendAgain(scene: Scene, leader: ServerId, follower: ServerId): Promise<void> {
+  await runUntilResent(scene, leader, follower);
+  await scene.director.deliverOne(leader, follower, 'longest');
+}
+
+async function runUntilResent(
   {cluster, director}: Scene, leader: ServerId, follower: ServerId,
 ): Promise<void> {
   director.lose(leader, [follower]);
   await director.runClocks([leader], HEARTBEATS_TO_RESEND * cluster.settings.heartbeatIntervalMs);
-  await director.deliverOne(leader, follower, 'longest');
+}
+
+/** Waits until the leader's snapshot is on its way. The test's `snapshotLength` must be LONG. */
+export function awaitSnapshot(scene: Scene, link: Link): Promise<readonly HeldMessage[]> {
+  scene.director.lose(link.leader, [link.follower]);
+  const wanted = {content: 'its snapshot', lengthMin: LONG, lengthMax: GROWTH * LONG};
+  return awaitLongMessage(scene, link, wanted);
+}
+
+/** Like sendAgain, in a story in which nothing but the snapshot may reach the follower. */
+export async function sendOnlySnapshot(scene: Scene, {leader, follower}: Link): Promise<void> {
+  await runUntilResent(scene, leader, follower);
+  const mail = scene.director.heldMail(leader, follower);
+  const hasSnapshot = mail.some(({message}) => message.length >= LONG);
+  await scene.director.deliverOne(leader, follower, 'longest');
+  scene.director.needs(hasSnapshot, `make ${leader} send ${follower} its snapshot unasked`);
 }
 
 /** @param coveredBytes the bytes of the commands that the server's snapshot covers. */

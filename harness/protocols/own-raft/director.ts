@@ -129,15 +129,34 @@ export class Director {
     }
   }
 
-  /** Runs some clocks. All mail stays held. */
-  async runClocks(servers: readonly ServerId[], durationMs: number): Promise<void> {
-    this.tell('clock', `advance the clock of ${servers.join(' ')} by ${durationMs}ms`, ...servers);
-    await this.clocks.run(servers, durationMs);
+  /** Runs some clocks for a time, or until `until` holds. All mail stays held. */
+  async runClocks(
+    servers: readonly ServerId[], durationMs: number, until?: () => boolean,
+  ): Promise<void> {
+    const amount = `${until === undefined ? '' : 'up to '}${durationMs}ms`;
+    this.tell('clock', `advance the clock of ${servers.join(' ')} by ${amount}`, ...servers);
+    await this.clocks.run(servers, durationMs, until);
   }
 
   /** Waits for work that these servers do a little later. All mail stays held. */
   async settle(servers: readonly ServerId[]): Promise<void> {
     if (this.isInCharge) await this.clocks.settle(servers);
+  }
+
+  /** Returns the held mail from one server to another, oldest first. */
+  heldMail(from: ServerId, to: ServerId): readonly HeldMessage[] {
+    return this.held().filter(held => isOn(held, from, to));
+  }
+
+  /** Delivers mail that a story has picked, even if it has arrived or was lost since. */
+  async deliverThese(mail: readonly HeldMessage[]): Promise<void> {
+    for (const held of mail) {
+      const {from, to} = held;
+      const which = this.held().includes(held) ? 'a' : 'an earlier';
+      this.tell('release', `deliver ${which} message ${from} → ${to}`, from, to);
+      await this.pass(held);
+    }
+    await this.clocks.settle(mail.map(({to}) => to));
   }
 
   /** Delivers one held message. Of several that are equally long, it takes the newest. */
@@ -279,7 +298,7 @@ export class Director {
 
   private async neededMail(from: ServerId, to: ServerId): Promise<readonly HeldMessage[]> {
     await this.clocks.settle([from]);
-    const mail = this.held().filter(held => isOn(held, from, to));
+    const mail = this.heldMail(from, to);
     this.needs(mail.length > 0 || !this.world.isUp(from), `find a message from ${from} to ${to}`);
     return mail;
   }

@@ -27,6 +27,8 @@ export interface OwnRaftOptions
   extends Pick<RaftOptions, 'servers' | 'settings' | 'snapshotEvery'> {
   /** A snapshot is of the state so many applied entries ago. The default is 0. */
   readonly snapshotLag?: number;
+  /** The data of a snapshot has so many characters. The default is 100. */
+  readonly snapshotLength?: number;
   /** Whether servers must use their disks. Parts a and b come before persistence. */
   readonly needsDisk?: boolean;
   /** The test limits a cost that Raft itself does not, such as the size of a disk. */

@@ -19,6 +19,7 @@ export interface ServiceOptions {
   /** Absent: it takes no snapshots. */
   readonly snapshotEvery?: number;
   readonly snapshotLag?: number;
+  readonly snapshotLength?: number;
 }
 
 export class Service implements Observer {
@@ -35,7 +36,7 @@ export class Service implements Observer {
 
   handOver(server: BoxId, index: number): void {
     const name = `state after ${index} #${mix(this.options.seed, index).toString(16)} `;
-    const data = name.padEnd(DATA_LENGTH, '.');
+    const data = name.padEnd(this.options.snapshotLength ?? DATA_LENGTH, '.');
     this.dataByIndex.set(index, data);
     this.world.call(server, 'snapshot', {index, data});
   }

@@ -270,6 +270,8 @@ export const ELECTIVE_RULES = {
   'applies-where-it-was-promised': {harm: 'data'},
   'beaten-candidate-follows': {harm: 'nothing'},
   'deserved-votes-elect': {harm: 'nothing'},
+  'former-leader-times-out': {harm: 'nothing'},
+  'former-leader-waits': {harm: 'nothing'},
   'heard-leader-stays': {harm: 'progress'},
   'keeps-the-contract-of-lab-12': {harm: 'progress'},
   'leader-gives-out-new-indexes': {harm: 'data'},

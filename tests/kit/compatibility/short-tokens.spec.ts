@@ -41,7 +41,7 @@ describe('tokens of short runs', () => {
         subject, host, seed, off: kindsOff(definition, spared), sparing: new Sparing(spared),
       });
       expect(outcome.verdict).to.equal('failed');
-      if (!replaysExactly({version, lab})) return;
+      if (!replaysExactly({version, lab, name})) return;
       expect({virtualMs: outcome.virtualMs, messages: outcome.messages}).to.deep.equal(kept);
     });
   }

@@ -14,6 +14,8 @@ export const OWN_RAFT_TITLES = {
     'A server applies a command at an index that start did not return',
   'beaten-candidate-follows': 'A candidate does not become a follower when it hears the winner',
   'deserved-votes-elect': 'A candidate does not win although it is entitled to enough votes',
+  'former-leader-times-out': 'A leader that has stepped down never starts an election again',
+  'former-leader-waits': 'A leader that has stepped down starts an election at once',
   'heard-leader-stays': 'A leader is challenged or replaced although everybody can hear it',
   'keeps-the-contract-of-lab-12': 'A server returns or reports a value that the contract forbids',
   'leader-gives-out-new-indexes': 'The leader gives a new command an index that is already taken',

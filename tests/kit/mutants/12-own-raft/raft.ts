@@ -9,6 +9,7 @@ const SAVE_AND_SEND = `
     durable.save();
     for (const {to, message} of this.outbox.splice(0)) environment.send(to, message);`;
 const RESTORE_VOTE = '      this.setVote(currentTerm, votedFor);';
+const STEP_DOWN = '    if (this.role.name === \'leader\') this.resetElectionTimer();';
 const ENTER_TERM = '    if (message.term > this.durable.currentTerm) this.enterTerm(message.term);';
 
 export const mutants = mutantsOf(12, 'own-raft/raft.ts', {
@@ -102,6 +103,18 @@ ${ENTER_TERM}`]],
       ['leaderCommit} = request;\n    this.followLeader();', 'leaderCommit} = request;'],
       ['    // A late request must', '    this.followLeader();\n    // A late request must'],
     ],
+  },
+  'W-keeps-its-heartbeat-timer': {
+    mistake: 'Keeps its heartbeat timer as its election timer when it steps down.',
+    harms: 'progress', caughtBy: ['deposed-by-answer', 'deposed-by-candidate'], golden: true,
+    says: /^S1 stood for election \d+ms after .* made it step down/,
+    edits: [[STEP_DOWN, '']],
+  },
+  'W-no-timer-after-leading': {
+    mistake: 'Stops its heartbeat timer when it steps down, and starts no election timer.',
+    harms: 'progress', caughtBy: ['deposed-by-answer', 'deposed-by-candidate'],
+    says: /made it step down, and did not stand for election/,
+    edits: [[STEP_DOWN, '    if (this.role.name === \'leader\') clearTimeout(this.roleTimer);']],
   },
   'W-no-heartbeats': {
     mistake: 'Sends only when it has entries.',

@@ -5,6 +5,7 @@
  */
 import {DESIGNS, edited} from './designs';
 import type {Edit} from './designs';
+import type {PacedDesign} from './paces';
 
 type Row = readonly [part: string, mistake: string, ...edits: Edit[]];
 
@@ -85,9 +86,9 @@ const WITH_CALLS: readonly Row[] = [
   ['d', 'does not count a snapshot as committed', ['\n    this.commitUpTo(index);', '']],
 ];
 
-function bugsIn(design: keyof typeof DESIGNS, rows: readonly Row[]) {
+function bugsIn(design: PacedDesign, rows: readonly Row[]) {
   return rows.map(([part, mistake, ...edits]) =>
-    ({design, part, mistake, text: edited(DESIGNS[design], ...edits)}));
+    ({design, part, mistake, edits, text: edited(DESIGNS[design], ...edits)}));
 }
 
 export const COMMON_BUGS = [
