@@ -71,8 +71,9 @@ function electiveParts(): readonly Part[] {
 function inOrderOfNeeds(parts: readonly Part[]): readonly Part[] {
   const rank = ({audience}: Part): number => AUDIENCES.indexOf(audience);
   const depth = (part: Part): number => neededParts(part, parts).length;
-  return parts.toSorted((a, b) => rank(a) - rank(b) || depth(a) - depth(b) ||
-    (a.onlyWithLab ?? -1) - (b.onlyWithLab ?? -1));
+  const firstLab = ({onlyWithLab = -1}: Part): number => Math.min(...[onlyWithLab].flat());
+  return parts.toSorted((a, b) =>
+    rank(a) - rank(b) || depth(a) - depth(b) || firstLab(a) - firstLab(b));
 }
 
 /** Lists the parts that a part needs, directly or through others. */

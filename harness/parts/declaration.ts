@@ -23,8 +23,8 @@ export interface Part {
   readonly layers: readonly (readonly KitPath[])[];
   /** Names of the parts that it imports from. Their needs count, too. */
   readonly needs: readonly string[];
-  /** A students' copy has the part only if it has the lab with this number. */
-  readonly onlyWithLab?: number;
+  /** A students' copy has the part only if it has the lab with this number, or one of these. */
+  readonly onlyWithLab?: number | readonly number[];
   /**
    * Adds its commands. It may extend those of parts that it needs, except the labs'. It loads
    * them only when it is called, because each worker of the grader reads the declarations.

@@ -28,6 +28,8 @@ export interface Patience {
   readonly answerMs: number;
   /** True if the command compiles the program before it starts it. */
   readonly isBuilding?: boolean;
+  /** The longest answer. The default is enough for every test. */
+  readonly lineCharacters?: number;
 }
 
 const MB = 1024 * 1024;
@@ -127,9 +129,10 @@ export class LinePipe {
     const pieces = text.split('\n');
     pieces[0] = this.partial + pieces[0]!;
     this.partial = pieces.pop()!;
-    if (this.partial.length > LINE_MAX) {
-      this.die(`printed more than ${LINE_MAX / MB} MB without a newline — each answer is one ` +
-        'line', 'output');
+    const {lineCharacters = LINE_MAX} = this.patience;
+    if (this.partial.length > lineCharacters) {
+      this.die(`printed more than ${lineCharacters / MB} MB without a newline — each answer is ` +
+        'one line', 'output');
       return;
     }
     // Trimming also removes a carriage return, and a byte order mark.

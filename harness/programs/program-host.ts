@@ -52,6 +52,10 @@ export class ProgramHost implements Host {
     return this.pipe.death !== undefined;
   }
 
+  get death(): ProgramDied | undefined {
+    return this.pipe.death;
+  }
+
   newBox(): number {
     return this.boxCount++;
   }

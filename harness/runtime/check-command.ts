@@ -10,6 +10,8 @@ import path from 'node:path';
 import {ClusterCheck} from './check/cluster-check';
 import type {CheckOptions, CheckResult} from './check/cluster-check';
 import {ClusterRefused} from './cluster';
+import {describeSubject} from './own-servers';
+import type {OwnServers} from './own-servers';
 import {optimizeLittle} from '../host/inline-little';
 import type {Subject} from '../scenario/subject';
 import {removeNow} from '../system/remove-folder.js';
@@ -25,6 +27,7 @@ export interface CheckChosen {
   readonly port: number;
   readonly serverPort: number;
   readonly seed: number;
+  readonly own?: OwnServers | undefined;
 }
 
 /** A check of one cluster, or of groups. */
@@ -50,14 +53,15 @@ export async function checkCluster(
   chosen: CheckChosen, kind: CheckKind = ONE_CLUSTER,
 ): Promise<never> {
   optimizeLittle();
-  const {subject, seed} = chosen;
+  const {subject, own, seed} = chosen;
   const print = (text: string): unknown => process.stdout.write(`${text}\n`);
   const folder = makeTemporaryFolder('flotilla-check-');
   const interrupts = new Interrupts(() => undefined).listen();
   const interrupted = interrupts.first.then(() => 'interrupted' as const);
   try {
     const check = kind.make({...chosen, data: path.join(folder, 'data'), tell: print});
-    print(`Subject: ${subject.name}, seed ${seed}\n${kind.introduction}\n${WORTH}`);
+    print(`Subject: ${describeSubject(subject, own)}, seed ${seed}`);
+    print(`${kind.introduction}\n${WORTH}`);
     const result = await Promise.race([check.run(), interrupted]);
     if (result === 'interrupted') {
       check.killAll();

@@ -12,6 +12,9 @@ import {Cluster, ClusterRefused} from './cluster';
 import type {ClusterEvent, ClusterOptions} from './cluster';
 import {FaultInjector} from './fault-injector';
 import {freePorts} from './free-ports';
+import {chooseLab} from './lab-choice';
+import {describeSubject, loadOwnServers, OWN_LAB} from './own-servers';
+import type {OwnServers} from './own-servers';
 import {StatusLines} from './status-lines';
 import {ordersInTurn} from './typed-orders';
 import {findSubject} from '../scenario/subject';
@@ -35,6 +38,8 @@ const SEED_MOST = 2 ** 31 - 1;
 
 /** As given; what npm took for its own is added. */
 export interface ClusterFlags {
+  readonly lab?: string;
+  readonly program?: string;
   readonly servers?: string;
   readonly groups?: string;
   readonly raft?: string;
@@ -51,6 +56,8 @@ export interface ClusterFlags {
 
 export interface Chosen {
   readonly subject: Subject;
+  /** It is undefined for the servers of lab 7. */
+  readonly own: OwnServers | undefined;
   /** In each group, if there are groups. */
   readonly servers: number;
   readonly groups: number | undefined;
@@ -72,10 +79,10 @@ export function clusterCommand(given: ClusterFlags): Promise<void> {
 
 /** @param loadGroups is called only for --groups, whose code belongs to lab 11. */
 export async function runCluster(given: ClusterFlags, loadGroups: LoadGroups): Promise<void> {
-  const chosen = choose(given);
   const seed = seedOfCheck(given);
+  const chosen = await choose(given);
   if (seed !== undefined) return checkChosen({...chosen, seed}, given, loadGroups);
-  const {killEveryMs, subject} = chosen;
+  const {killEveryMs, subject, own} = chosen;
   const isLive = Boolean(process.stdout.isTTY) && !chosen.isPlain;
   // A server is down for as long as people can see it, but back before the next is killed.
   const restartAfterMs = killEveryMs === undefined ? 1_000 : Math.min(1_000, killEveryMs / 2);
@@ -85,7 +92,7 @@ export async function runCluster(given: ClusterFlags, loadGroups: LoadGroups): P
     lines.tell(event);
   });
   const lines: StatusLines = new StatusLines(process.stdout, () => cluster.view(), isLive);
-  print(`Subject: ${subject.name}\n` +
+  print(`Subject: ${describeSubject(subject, own)}\n` +
     'Starting; the first time takes longer, because the code is compiled');
   let isInterrupted = false;
   const interrupts = new Interrupts(() => cluster.killAll()).listen();
@@ -170,7 +177,7 @@ function isGoneForGood({pid, willRestart}: {pid: number | null; willRestart: boo
   return pid === null && !willRestart;
 }
 
-function choose(given: ClusterFlags): Chosen {
+async function choose(given: ClusterFlags): Promise<Chosen> {
   const text = (name: keyof ClusterFlags & string, option: string): string | undefined =>
     (given[name] as string | undefined) ?? swallowed(option);
   const isSet = (name: 'holdUnsynced' | 'plain', option: string): boolean =>
@@ -197,12 +204,16 @@ function choose(given: ClusterFlags): Chosen {
       `the first of ${all}`);
   }
   const killEvery = text('killEvery', 'kill-every');
+  const killEveryMs = killEvery === undefined ? undefined : duration(killEvery);
+  const program = text('program', 'program');
+  const lab = chooseLab({lab: text('lab', 'lab'), program, groups});
+  const own = lab === OWN_LAB ? await loadOwnServers(subject, program) : undefined;
+  const name = own === undefined ? subject.name : `${subject.name}-lab${lab}-${own.language}`;
   return {
-    subject, servers, groups, port, serverPort,
+    subject, own, servers, groups, port, serverPort, killEveryMs,
     raft: raft === undefined ? undefined : findSubject(raft),
     data: path.resolve(text('data', 'data') ?? path.join(
-      'cluster-data', `${subject.name}-${groups === undefined ? '' : `${groups}x`}${servers}`)),
-    killEveryMs: killEvery === undefined ? undefined : duration(killEvery),
+      'cluster-data', `${name}-${groups === undefined ? '' : `${groups}x`}${servers}`)),
     holdUnsynced: isSet('holdUnsynced', 'hold-unsynced'),
     isPlain: isSet('plain', 'plain'),
   };

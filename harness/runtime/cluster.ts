@@ -13,7 +13,10 @@ import path from 'node:path';
 import {root} from '../host/register.js';
 import type {Json, ServerId} from '../raft/messages';
 import {lockFolder} from '../system/folder-lock';
+import {endGroup, IN_GROUP} from '../system/process-group';
 import {removeNow} from '../system/remove-folder.js';
+import {OWN_LAB} from './own-servers';
+import type {OwnServers} from './own-servers';
 import type {ServerAddress} from './redis/command';
 import {folderOfServer, generationOf, prepareDataFolder} from './storage/data-folder';
 import {raiseGeneration, refuseOlderFolders} from './storage/generation';
@@ -49,6 +52,8 @@ export interface ClusterOptions {
   readonly kind?: KindOptions;
   /** Gets what such servers tell. */
   readonly hear?: (news: Json) => void;
+  /** The servers of lab 12, in place of those of lab 7. */
+  readonly own?: OwnServers | undefined;
 }
 
 export type ClusterEvent =
@@ -133,9 +138,9 @@ export class Cluster {
 
   /** @throws ClusterRefused */
   async start(): Promise<void> {
-    const {data} = this.options;
+    const {data, own} = this.options;
     try {
-      this.clusterId = prepareDataFolder(data, Object.keys(this.addresses));
+      this.clusterId = prepareDataFolder(data, Object.keys(this.addresses), own && OWN_LAB);
       this.unlock = lockFolder(data);
       this.generation = generationOf(data, Object.keys(this.addresses));
       refuseOlderFolders(this.generation);
@@ -178,7 +183,7 @@ export class Cluster {
   kill(id: ServerId): void {
     const server = this.servers.find(one => one.id === id);
     if (server?.process === undefined) return;
-    server.process.kill('SIGKILL');
+    this.killProcess(server.process);
     // Its end is reported later, and until then nobody may take it for one that works.
     server.isUp = false;
   }
@@ -237,7 +242,7 @@ export class Cluster {
     const watch = setInterval(() => {
       for (const {process: child, reportedAtMs} of this.servers) {
         const silentMs = Date.now() - Math.max(reportedAtMs, beganAtMs);
-        if (silentMs > SILENT_MS_MOST) child?.kill('SIGKILL');
+        if (silentMs > SILENT_MS_MOST) this.killProcess(child);
       }
     }, LOOK_EVERY_MS);
     await this.until(() => this.servers.every(hasEnded));
@@ -260,7 +265,14 @@ export class Cluster {
 
   /** Ends all servers at once. */
   killAll(): void {
-    for (const {process: child} of this.servers) child?.kill('SIGKILL');
+    for (const {process: child} of this.servers) this.killProcess(child);
+  }
+
+  /** A server of lab 12 leads a group of processes, which has its program. */
+  private killProcess(child: ChildProcess | undefined): void {
+    if (child === undefined) return;
+    if (this.options.own?.program === undefined) child.kill('SIGKILL');
+    else endGroup(child);
   }
 
   private sleepFile(id: ServerId): string {
@@ -274,17 +286,23 @@ export class Cluster {
 
   /** Starts a server's process; its channel to this one is also the sign that this one lives. */
   private launch(server: Server): void {
-    const {subject, data, holdUnsynced, kind, isShortLived = false} = this.options;
+    const {subject, data, holdUnsynced, kind, own, isShortLived = false} = this.options;
+    const program = own?.program;
     const options: ServerOptions = {
       self: server.id, addresses: this.addresses, clusterId: this.clusterId,
       folder: path.resolve(folderOfServer(data, server.id)), subject,
       holdUnsynced: holdUnsynced === true, incarnation: server.starts++,
       ...this.snapshotBytes === undefined ? {} : {snapshotBytes: this.snapshotBytes},
       ...kind === undefined ? {} : {kind},
+      ...program && {program},
     };
-    const child = fork(PROGRAM, [JSON.stringify(options), ...isShortLived ? [SHORT_LIVED] : []], {
+    const words = [JSON.stringify(options), ...isShortLived ? [SHORT_LIVED] : []];
+    const child = fork(own?.processFile ?? PROGRAM, words, {
       execArgv: ['-r', REGISTER], stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+      ...program && IN_GROUP,
     });
+    // A program that hangs would not notice that its server is gone.
+    if (program !== undefined) child.once('exit', () => endGroup(child));
     server.process = child;
     let reported: string | undefined;
     let errors = '';

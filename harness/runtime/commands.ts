@@ -8,7 +8,11 @@ import {lazily, SUBJECT} from '../cli/command-words';
 
 export function addClusterCommand(program: Command): void {
   program.command('cluster')
-    .description('start a real cluster of processes that redis-cli can talk to (lab 7)')
+    .description('start a real cluster of processes that redis-cli can talk to (lab 7 or 12)')
+    .option('--lab <lab>', 'whose servers to run: 7, or 12 for your own Raft (default: 7, if you ' +
+      'have it)')
+    .option('--program <command>', 'lab 12: the command that starts your server (default: that ' +
+      'of your language)')
     .option('--servers <count>', 'number of servers, 1 to 9 (default: 3)')
     .option('--subject <subject>', SUBJECT)
     .option('--data <folder>', 'where records are kept (default: cluster-data/<subject>-<count>)')

@@ -4,7 +4,8 @@
  * The closed channel is noticed by a loop that turns; a driver that spins would never notice. So a
  * thread of its own looks whether the parent is still there. An orphan gets another parent, but on
  * Windows it keeps the number of the one that is gone.
- * Read next: server-process.ts.
+ * A process that leads a group ends all of it.
+ * Read next: process-shell.ts.
  */
 import {Worker} from 'node:worker_threads';
 
@@ -20,7 +21,12 @@ const WATCH = `
     }
   };
   setInterval(() => {
-    if (process.ppid !== parent || !isThere()) process.kill(process.pid, 'SIGKILL');
+    if (process.ppid === parent && isThere()) return;
+    try {
+      process.kill(-process.pid, 'SIGKILL');
+    } finally {
+      process.kill(process.pid, 'SIGKILL');
+    }
   }, ${LOOK_EVERY_MS});
 `;
 

@@ -1,7 +1,7 @@
 /**
- * The real cluster: the servers of lab 7 as processes, with sockets, files and a Redis front.
+ * The real cluster: its supervisor, sockets, files, Redis front and check. It has no Raft.
  *
- * Read next: parts/declaration.ts.
+ * Read next: kv/part.ts and own-raft/part.ts, the servers that it runs; parts/declaration.ts.
  */
 import type {Part} from '../parts/declaration';
 
@@ -10,7 +10,7 @@ export const part: Part = {
   audience: 'students',
   layers: [['harness/runtime', 'harness/runtime/redis', 'harness/runtime/storage']],
   needs: ['labs'],
-  onlyWithLab: 7,
+  onlyWithLab: [7, 12],
   pages: ['docs/cluster.md', 'docs/cluster-design.md'],
   addCommands: program => (require('./commands') as typeof import('./commands'))
     .addClusterCommand(program),

@@ -4,6 +4,7 @@
  * Read next: server-process.ts.
  */
 import type {Json, ServerId} from '../raft/messages';
+import type {ServerProgram} from '../scenario/subject';
 import type {ServerAddress} from './redis/command';
 import type {StatusNow} from './server-status';
 
@@ -22,6 +23,8 @@ export interface ServerOptions {
   readonly snapshotBytes?: number;
   /** A module that makes another kind of server, and what it is given. */
   readonly kind?: KindOptions;
+  /** Lab 12: this program is the server, in place of the subject's TypeScript. */
+  readonly program?: ServerProgram;
 }
 
 /** This argument follows the options if the server will run for seconds only. */

@@ -2,34 +2,30 @@
  * One server in a process of its own: the subject's files on real sockets, a real disk, real time.
  *
  * Promises: an acknowledged write is on the disk. If anything is wrong, the process says so in one
- * line and exits; it never goes on with less. It does not outlive the cluster that started it.
+ * line and exits; it never goes on with less.
  * Read next: machine.ts, storage/record-file.ts, real-sockets.ts, redis/front-end.ts: its parts.
  */
 import './soon-fast';
 import crypto from 'node:crypto';
 import diagnostics from 'node:diagnostics_channel';
 import path from 'node:path';
-import type {Fault} from '../host/box';
 import {NotJson} from '../host/json';
 import type {Json} from '../raft/messages';
-import {FolderInUse} from '../system/folder-lock';
 import {describeDiskError, openDisk} from './storage/driver-disk';
 import {NEEDED, REACHED, TAKEN} from './storage/filed-snapshots';
 import type {NeededFile, ReachedSnapshot, TakenSnapshot} from './storage/filed-snapshots';
 import type {RespFrontEnd} from './redis/front-end';
 import {BoxMachine} from './machine';
 import type {CallAnswer} from './machine';
-import {watchForOrphanhood} from './orphan-watch';
 import {Outbox} from './outbox';
-import {Door, PortTaken, RealSockets} from './real-sockets';
+import {describeFault, log, notice, ProcessShell, report} from './process-shell';
+import type {ShellServer} from './process-shell';
+import {Door, RealSockets} from './real-sockets';
 import type {RecordFile} from './storage/record-file';
-import {RecordFileError} from './storage/record-format';
 import {AwakeTime, followersPace, ServerClock} from './server-clock';
 import {makeServerKind} from './server-kind';
 import type {ServerKind} from './server-kind';
-import {EXIT} from './server-options';
-import type {ServerOptions, ServerOrder, ServerReport} from './server-options';
-import {standStillWhile} from './stand-still';
+import type {ServerOptions, ServerOrder} from './server-options';
 import {SnapshotExchange} from './storage/snapshot-exchange';
 import {SnapshotFiles} from './storage/snapshot-files';
 import {describeStray} from './stray-error';
@@ -50,11 +46,9 @@ const RECONNECT_MS = 100;
 /** A snapshot travels in one frame. */
 const FRAME_BYTES_MAX = 256 * 1024 * 1024;
 const QUEUED_BYTES_MAX = 64 * 1024 * 1024;
-const STATUS_EVERY_MS = 100;
-/** Even if nothing has changed, as a sign of life. */
-const STATUS_AT_LEAST_EVERY_MS = 1_000;
 
-class ServerProcess {
+class ServerProcess implements ShellServer {
+  private readonly options: ServerOptions;
   private readonly kind: ServerKind;
   private machine!: BoxMachine;
   private frontEnd!: RespFrontEnd;
@@ -64,13 +58,13 @@ class ServerProcess {
   private file: RecordFile | undefined;
   private snapshots!: SnapshotFiles;
   private clientDoor: Door | undefined;
-  private isEnding = false;
   private lastOrderId = 0;
   private readonly clock = new ServerClock(
     new AwakeTime(undefined, () => this.pace()).start().now);
 
-  constructor(private readonly options: ServerOptions) {
-    this.kind = makeServerKind(options, news => report({kind: 'news', news}));
+  constructor(private readonly shell: ProcessShell) {
+    this.options = shell.options;
+    this.kind = makeServerKind(this.options, news => report({kind: 'news', news}));
   }
 
   /** Ports first, then the disk, then the code: what is in the way is found before it can harm. */
@@ -80,7 +74,7 @@ class ServerProcess {
     const clientDoor = this.clientDoor = await Door.at({host, port});
     const serverDoor = await Door.at({host, port: serverPort});
     const file = await openDisk(this.options, {
-      notice: line => report({kind: 'notice', line}),
+      notice,
       // A leader has heartbeats to send, however long the disk takes.
       mayStandStill: () => this.isFollower,
     });
@@ -100,14 +94,13 @@ class ServerProcess {
         seed: crypto.randomInt(2 ** 31), incarnation: this.options.incarnation,
         disk: file.records,
       },
-      now: this.clock.now, log, faulty: fault => this.end(EXIT.failed, sentenceOf(fault)),
+      now: this.clock.now, log, faulty: fault => this.shell.fail(describeFault(fault)),
     });
     const effects = await this.clock.standStillDuring(() => this.machine.boot());
-    if (this.isEnding) return;
+    if (this.shell.isEnding) return;
     this.connect(serverDoor, file).start(effects);
     clientDoor.open(socket => this.frontEnd.accept(socket));
-    report({kind: 'ready'});
-    this.reportStatus();
+    this.shell.ready(this.frontEnd);
   }
 
   /** Puts machine, driver, transport, disk and front end together. */
@@ -117,7 +110,7 @@ class ServerProcess {
     this.frontEnd = this.kind.frontEnd({
       self, addresses, clusterId, status: machine.status,
       file: () => ({bytes: file.size, syncs: file.syncs}),
-      notice: line => report({kind: 'notice', line}),
+      notice,
       request: (callId: number, operation: Json) =>
         driver.call(callId, 'request', {session: null, operation}),
     });
@@ -134,7 +127,7 @@ class ServerProcess {
       },
       answer: (callId, value) =>
         this.frontEnd.answered(callId, value as CallAnswer & {readonly [key: string]: Json}),
-      failed: error => this.end(EXIT.failed, describeDiskError(error)),
+      failed: error => this.shell.fail(describeDiskError(error)),
     });
     const others = Object.fromEntries(
       Object.entries(addresses).map(([id, {host, serverPort}]) => [id, {host, port: serverPort}]));
@@ -150,7 +143,7 @@ class ServerProcess {
       deliver: (from, message) => driver.receive(from, message),
       // Clients' calls are counted from 1 on.
       order: operation => driver.call(--this.lastOrderId, 'request', {session: null, operation}),
-      failed: error => this.end(EXIT.failed, error instanceof NotJson
+      failed: error => this.shell.fail(error instanceof NotJson
         ? `its snapshot cannot be kept: ${error.message}` : describeDiskError(error)),
     });
     hearBox(exchange.start());
@@ -170,7 +163,7 @@ class ServerProcess {
   /** A driver that does not say that its disk has failed may not go on either. */
   private orEnd(saved: Promise<void>): Promise<void> {
     saved.catch((error: unknown) =>
-      setTimeout(() => this.end(EXIT.failed, describeDiskError(error)), 200));
+      setTimeout(() => this.shell.fail(describeDiskError(error)), 200));
     return saved;
   }
 
@@ -186,50 +179,20 @@ class ServerProcess {
     return machine?.status.role === 'follower';
   }
 
-  private reportStatus(): void {
-    let last = '';
-    let lastAtMs = 0;
-    setInterval(() => {
-      const status = this.frontEnd.status();
-      const {writes} = this.frontEnd.counts;
-      const text = JSON.stringify({status, writes});
-      if (text === last && performance.now() - lastAtMs < STATUS_AT_LEAST_EVERY_MS) return;
-      last = text;
-      lastAtMs = performance.now();
-      report({kind: 'status', status, writes});
-    }, STATUS_EVERY_MS).unref();
+  hear(order: Extract<ServerOrder, {readonly kind: 'message' | 'news'}>): void {
+    if (order.kind === 'message') this.driver?.receive(order.from, order.message);
+    else this.kind.hear(order.news);
   }
 
-  /** The cluster wants something. */
-  obey(order: ServerOrder): void {
-    switch (order.kind) {
-      case 'stop': return void this.stop();
-      case 'standStill': return standStillWhile(order.file);
-      case 'message': return this.driver?.receive(order.from, order.message);
-      case 'news': return this.kind.hear(order.news);
-    }
-  }
-
-  /** In good order: what was appended is saved, and the file says that it is complete. */
-  async stop(): Promise<void> {
-    if (this.isEnding) return;
-    this.isEnding = true;
+  async close(): Promise<void> {
     this.clientDoor?.close();
     this.driver?.stop();
     this.transport?.close();
-    try {
-      await this.file?.close();
-      process.exit(EXIT.stopped);
-    } catch (error) {
-      leaveWith(EXIT.failed, describeDiskError(error));
-    }
+    await this.file?.close();
   }
 
-  /** At once, as in a crash: what has left this process has left it, and nothing more will. */
-  end(code: number, line: string): void {
-    if (this.isEnding) return;
-    this.isEnding = true;
-    leaveWith(code, line);
+  describeStray(error: unknown): string {
+    return describeStray(error, this.options);
   }
 }
 
@@ -239,52 +202,5 @@ function hearBox(exchange: SnapshotExchange): void {
   diagnostics.subscribe(REACHED, reached => void exchange.finish(reached as ReachedSnapshot));
 }
 
-/** Tells the cluster. When that has gone, this process ends soon, too. */
-function report(what: ServerReport): void {
-  if (process.connected) process.send?.(what);
-}
-
-function log(line: string): void {
-  report({kind: 'log', line});
-}
-
-/** The last words have to arrive before the process may go. */
-function leaveWith(code: number, line: string): void {
-  const report: ServerReport = {kind: 'ending', line};
-  if (!process.connected) process.exit(code);
-  process.send?.(report, () => process.exit(code));
-}
-
-function sentenceOf({text, file, line}: Fault): string {
-  const at = file === null ? '' : `${file}${line === null ? '' : `:${line}`}: `;
-  return `its code stopped. ${at}${text}`;
-}
-
-/** Something is in the way, and nothing was begun. */
-function isRefusal(error: unknown): error is Error {
-  return error instanceof PortTaken || error instanceof RecordFileError ||
-    error instanceof FolderInUse;
-}
-
-function main(): void {
-  const options = JSON.parse(process.argv[2] ?? '{}') as ServerOptions;
-  const server = new ServerProcess(options);
-  // A Ctrl-C, or the end of the terminal, reaches the whole group of processes. The cluster decides
-  // what it means, and no server may die of it before it has closed its files.
-  for (const signal of ['SIGINT', 'SIGHUP', 'SIGBREAK'] as const) {
-    process.on(signal, () => undefined);
-  }
-  process.on('SIGTERM', () => void server.stop());
-  process.on('message', order => server.obey(order as ServerOrder));
-  // A file that may not grow is an error of a write (EFBIG), like a full disk.
-  process.on('SIGXFSZ', () => undefined);
-  process.on('disconnect', () => process.exit(EXIT.failed));
-  process.on('uncaughtException', error => server.end(EXIT.failed, describeStray(error, options)));
-  watchForOrphanhood();
-  server.start().catch((error: unknown) => {
-    if (isRefusal(error)) server.end(EXIT.refused, error.message);
-    else server.end(EXIT.failed, describeStray(error, options));
-  });
-}
-
-main();
+const shell = new ProcessShell();
+shell.run(new ServerProcess(shell));

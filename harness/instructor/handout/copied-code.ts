@@ -35,7 +35,7 @@ const QUOTED_FILE = /['"`]([\w./-]+\.\w+)['"`]/g;
 
 export function partsInCopy(labs: readonly Lab[]): readonly Part[] {
   const fits = ({audience, onlyWithLab}: Part): boolean => audience === 'students' &&
-    (onlyWithLab === undefined || labs.some(({number}) => number === onlyWithLab));
+    (onlyWithLab === undefined || labs.some(({number}) => [onlyWithLab].flat().includes(number)));
   return allParts().filter(part => [part, ...neededParts(part)].every(fits));
 }
 

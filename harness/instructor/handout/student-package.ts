@@ -62,7 +62,7 @@ export function studentPackage(choice: Choice, packages: readonly string[]): Jso
       '#solution/*': './skeleton/*.ts',
       ...Object.fromEntries(givenImports(choice.labs).map(name => [name, imports[name]])),
     },
-    scripts: only(scripts, SCRIPTS.filter(name => name !== 'cluster' || hasCluster(choice))),
+    scripts: only(scripts, SCRIPTS.filter(name => name !== 'cluster' || hasSupervisor(choice))),
     nyc,
     dependencies: only(dependencies, packages),
     // The script of core-js only prints a banner, and npm would ask about it.
@@ -70,9 +70,13 @@ export function studentPackage(choice: Choice, packages: readonly string[]): Jso
   };
 }
 
-/** Whether the lab is there whose servers `npm run cluster` runs. */
-export function hasCluster({labs}: Choice): boolean {
+function hasSupervisor({labs}: Choice): boolean {
   return partsInCopy(labs).some(({name}) => name === 'runtime');
+}
+
+/** Whether lab 7 is there, whose servers `npm run cluster` runs by default. */
+export function hasCluster({labs}: Choice): boolean {
+  return partsInCopy(labs).some(({name}) => name === 'kv-servers');
 }
 
 /** The kit must know which lab a file belongs to, and what it is called, though it is not here. */

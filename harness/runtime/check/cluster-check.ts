@@ -12,6 +12,8 @@ import {modulesOfProcess} from '../../scenario/subject';
 import {Cluster} from '../cluster';
 import type {ClusterEvent, ClusterOptions} from '../cluster';
 import {leaderOf} from '../who-leads';
+import {KV_ADVICE} from './advice';
+import type {FaultName} from './advice';
 import {Answers} from './answers';
 import {contradictionInRaft, historyText} from './contradiction';
 import type {Contradiction} from './contradiction';
@@ -31,7 +33,7 @@ export interface LeastSeen {
 }
 
 export interface CheckOptions extends Pick<ClusterOptions, 'servers' | 'data' | 'port'
-  | 'serverPort'> {
+  | 'serverPort' | 'own'> {
   readonly subject: Subject;
   readonly seed: number;
   /** The kit's own tests ask for less than the command does. */
@@ -48,8 +50,6 @@ export type CheckResult =
   | {readonly kind: 'ended'; readonly line: string}
   | {readonly kind: 'unknown'; readonly reason: string};
 
-type FaultName = keyof typeof FAULTS;
-
 export interface ClusterCheckOptions extends CheckOptions {
   /** These faults come first, however long they take. */
   readonly firstFaults?: readonly FaultName[];
@@ -64,9 +64,11 @@ const READ_ALL_WITHIN_MS = 60_000;
 const RESTART_AFTER_MS = 200;
 /** In the second part: a snapshot after every fifty writes or so. */
 const SMALL_SNAPSHOT_BYTES = 8_000;
+/** A correct server of lab 12 may write its whole state for each command. */
+const OWN_VALUE_LENGTH_MOST = 2_000;
 const SESSIONS = ['K1', 'K2'];
 /** With long values, and no snapshots. */
-const FIRST_PART: readonly FaultName[] = ['behind', 'deposed', 'behind', 'all'];
+const FIRST_PART: readonly FaultName[] = ['behind', 'alone', 'deposed', 'behind', 'all'];
 /** Again and again, with many snapshots. */
 const SECOND_PART: readonly FaultName[] = ['all', 'all', 'deposed', 'all', 'behind', 'leader'];
 
@@ -84,20 +86,21 @@ export class ClusterCheck {
   private result: CheckResult | undefined;
 
   constructor(private readonly options: ClusterCheckOptions) {
-    const {subject, seed, servers, data, port, serverPort} = options;
+    const {subject, seed, servers, data, port, serverPort, own} = options;
     const {answers} = this;
     const cluster = this.cluster = new Cluster({
       servers, data, port, serverPort, subject: subject.named ?? subject.name, holdUnsynced: true,
-      isShortLived: true, restartAfterMs: RESTART_AFTER_MS,
+      own, isShortLived: true, restartAfterMs: RESTART_AFTER_MS,
       receive: (to, from, message) =>
         this.sessions.find(({name}) => name === to)?.receive(from, message),
     }, event => this.hear(event));
     const values = new PaddedValues();
-    const questions = this.questions = new Questions(seed, values);
-    const modules = modulesOfProcess(subject);
+    const questions = this.questions = new Questions(seed, values, own && OWN_VALUE_LENGTH_MOST);
     const {addresses} = cluster;
-    const sessions = this.sessions = SESSIONS.map((name, n) => new SessionClient(name, {
-      modules, servers: Object.keys(addresses), seed: seed + n, answers,
+    // The clients of lab 7c ask again, which the service of lab 12 would take for a new request.
+    const sessionNames = own === undefined ? SESSIONS : [];
+    const sessions = this.sessions = sessionNames.map((name, n) => new SessionClient(name, {
+      modules: modulesOfProcess(subject), servers: Object.keys(addresses), seed: seed + n, answers,
       send: (to, from, message) => cluster.send(to, from, message),
       failed: line => { this.result ??= {kind: 'ended', line}; },
     }));
@@ -169,10 +172,11 @@ export class ClusterCheck {
     const isRead = await load.askAll(questions.everything(), READ_ALL_WITHIN_MS);
     const verdict = this.answers.judge();
     if (verdict.verdict === 'violation') {
+      const advice = this.options.own?.advice ?? KV_ADVICE;
       this.result = {
         kind: 'contradiction',
         contradiction: contradictionInRaft(verdict, {
-          answers: this.answers, happenings: this.happenings, lastFault: fault.lookAt,
+          answers: this.answers, happenings: this.happenings, lastFault: advice[name], advice,
         }),
       };
     } else if (!isRead) {

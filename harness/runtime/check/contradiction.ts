@@ -11,6 +11,8 @@ import {kvModel} from '../../linearizability/kv-model';
 import type {KvInput, KvOutput} from '../../linearizability/kv-model';
 import {Words} from '../../linearizability/words';
 import {alignColumns} from '../../world/text-layout';
+import {KV_ADVICE} from './advice';
+import type {Advice} from './advice';
 import type {Answers} from './answers';
 import type {Happening} from './faults';
 
@@ -29,13 +31,6 @@ export interface Contradiction {
   readonly lookAt: string;
 }
 
-const READS = 'Nothing was lost: later reads show it. So a server answered a read from the past. ' +
-  'A leader may answer one only when it has applied an entry of its own term, and when a ' +
-  'majority has confirmed, after the question, that it still leads (reads.ts, lab 7c).';
-const REPEATED = 'The store has carried out something again. After a restart and a snapshot, ' +
-  'too, it must know which questions of a client it has answered, and a snapshot must hold ' +
-  'nothing of the entries that follow it (kv-store.ts, lab 7c; compaction.ts, lab 7b).';
-
 /** Signs of a mistake in the operations that contradict each other. */
 export interface Signs {
   /** The few that show it, the latest one last. */
@@ -48,9 +43,10 @@ export interface Signs {
 
 /** For servers of one cluster. @param lastFault where to look if nothing tells more. */
 export function whereToLookInRaft(
-  {areOnlyReadsWrong, repeated}: Signs, lastFault: string,
+  {areOnlyReadsWrong, repeated}: Signs, lastFault: string, advice: Advice = KV_ADVICE,
 ): string {
-  return areOnlyReadsWrong ? READS : repeated === undefined ? lastFault : REPEATED;
+  if (areOnlyReadsWrong) return advice.staleRead;
+  return repeated === undefined ? lastFault : advice.repeatedWrite;
 }
 
 interface Line {
@@ -93,13 +89,14 @@ export function contradictionIn(verdict: Violation, {answers, happenings, lookAt
  * A loss breaks many keys, and timing decides which one the verdict names. On a key that is written
  * again, the loss can look like a stale read, or like a write that was done twice.
  */
-export function contradictionInRaft(verdict: Violation, {answers, happenings, lastFault}: {
+export function contradictionInRaft(verdict: Violation, {answers, happenings, lastFault, advice}: {
   readonly answers: Answers; readonly happenings: readonly Happening[];
   /** The advice that belongs to the latest fault. */
   readonly lastFault: string;
+  readonly advice?: Advice;
 }): Contradiction {
   return contradictionIn(findLostWrite(answers.operations()) ?? verdict, {
-    answers, happenings, lookAt: signs => whereToLookInRaft(signs, lastFault),
+    answers, happenings, lookAt: signs => whereToLookInRaft(signs, lastFault, advice),
   });
 }
 

@@ -10,6 +10,7 @@ import type {ServerId} from '../../raft/messages';
 import {Chance} from '../../world/chance';
 import type {Cluster} from '../cluster';
 import {isWith, leaderOf} from '../who-leads';
+import type {FaultName} from './advice';
 import type {Load} from './load';
 import type {SessionClient} from './session-client';
 
@@ -20,6 +21,8 @@ const FEW_WRITES = 20;
 /** Writes while clients of lab 7c get no answers: enough for a snapshot to hold theirs. */
 const UNHEARD_WRITES = 150;
 const WRITES_WITHIN_MS = 4_000;
+/** A correct leader confirms nothing without its followers, so all of this time passes. */
+const ALONE_MS = 1_000;
 const ELECTION_WITHIN_MS = 8_000;
 /** A server that starts on a busy machine may take ten seconds. */
 const WHOLE_WITHIN_MS = 45_000;
@@ -42,38 +45,18 @@ export interface FaultParts {
 }
 
 export interface FaultKind {
-  /** The weakness that it tries, and where to look if an answer is wrong after it. */
-  readonly lookAt: string;
   /** How many servers it takes. */
   readonly serversLeast: number;
   run(faults: Faults): Promise<void>;
 }
 
-export const FAULTS = {
-  behind: {
-    serversLeast: 3, run: faults => faults.killLeaderBehindWhichOneIs(),
-    lookAt: 'A server had missed many writes and caught up before the leader fell. Compare its ' +
-      'records with those of the others. AppendEntries and its results (lab 3) and ' +
-      'InstallSnapshot (lab 7b) must leave no gap.',
-  },
-  deposed: {
-    serversLeast: 3, run: faults => faults.deposeLeader(),
-    lookAt: 'A leader stood still until another one led, and clients that had stayed with it ' +
-      'were answered when it went on. A leader must not answer a read before a majority has ' +
-      'confirmed, after the question, that it still leads (reads.ts, lab 7c).',
-  },
-  all: {
-    serversLeast: 1, run: faults => faults.killAll(),
-    lookAt: 'All servers had been killed at once, and only what was synced was still there. What ' +
-      'a client is told must be on the disks of a majority before (persistence.ts, lab 7a; ' +
-      'driver.ts, lab 7d), and a snapshot must hold the whole state and nothing later (lab 7c).',
-  },
-  leader: {
-    serversLeast: 1, run: faults => faults.killLeader(),
-    lookAt: 'The leader had been killed, and clients asked the next one again. It must know ' +
-      'all committed entries (labs 4 and 5) and whom the store has answered already (lab 7c).',
-  },
-} as const satisfies Readonly<Record<string, FaultKind>>;
+export const FAULTS: Readonly<Record<FaultName, FaultKind>> = {
+  behind: {serversLeast: 3, run: faults => faults.killLeaderBehindWhichOneIs()},
+  deposed: {serversLeast: 3, run: faults => faults.deposeLeader()},
+  alone: {serversLeast: 3, run: faults => faults.leaveLeaderAlone()},
+  all: {serversLeast: 1, run: faults => faults.killAll()},
+  leader: {serversLeast: 1, run: faults => faults.killLeader()},
+};
 
 export class Faults {
   private readonly chance: Chance;
@@ -110,6 +93,24 @@ export class Faults {
     cluster.wake(leader);
     this.tell(`${leader} went on`);
     await load.moreWrites(FEW_WRITES, WRITES_WITHIN_MS);
+  }
+
+  /** The followers never get what the leader has sent them last, and one of them leads next. */
+  async leaveLeaderAlone(): Promise<void> {
+    const {cluster, load} = this.parts;
+    const leader = await this.leader();
+    const followers = this.servers.filter(id => id !== leader);
+    for (const id of followers) cluster.standStill(id);
+    this.tell(`${followers.join(' and ')} stood still, and left ${leader} alone`);
+    await load.moreWrites(MISSED_WRITES, ALONE_MS);
+    cluster.standStill(leader);
+    this.tell(`${leader} stood still`);
+    this.kill(followers);
+    for (const id of followers) cluster.wake(id);
+    await within(WHOLE_WITHIN_MS, () => ![undefined, leader].includes(cluster.leader()));
+    await load.moreWrites(FEW_WRITES, WRITES_WITHIN_MS);
+    this.kill([leader]);
+    cluster.wake(leader);
   }
 
   async killAll(): Promise<void> {

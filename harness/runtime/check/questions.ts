@@ -38,7 +38,9 @@ export class Questions {
   private keys = 0;
   private writes = 0;
 
-  constructor(seed: number, private readonly values: PaddedValues) {
+  constructor(
+    seed: number, private readonly values: PaddedValues, private readonly lengthMost = Infinity,
+  ) {
     this.chance = new Chance(seed, 'questions');
   }
 
@@ -64,9 +66,8 @@ export class Questions {
     const key = `once${++this.keys}`;
     this.once.add(key);
     const value = this.value();
-    return {
-      op: 'set', key, value: this.hasLongValues ? this.values.pad(value, this.length()) : value,
-    };
+    if (this.hasLongValues) this.values.pad(value, Math.min(this.length(), this.lengthMost));
+    return {op: 'set', key, value};
   }
 
   /** An append that was lost, or done twice, is seen in each length from then on. */

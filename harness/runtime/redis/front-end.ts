@@ -29,7 +29,7 @@ export interface FrontEndParts {
   readonly self: ServerId;
   readonly addresses: Readonly<Record<ServerId, ServerAddress>>;
   readonly clusterId: string;
-  readonly status: ServerStatus;
+  readonly status: Pick<ServerStatus, 'role' | 'leaderId' | 'currentTerm' | 'now'>;
   readonly answerWithinMs?: number;
   file(): {readonly bytes: number; readonly syncs: number};
   /** Something that a person at the terminal should know. */

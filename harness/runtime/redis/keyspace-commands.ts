@@ -16,6 +16,8 @@ import type {Reply} from './resp-replies';
 const ONLY_LEADER: HowToAsk = {throughLeader: false};
 /** As in Redis, if nobody says how many. */
 const KEYS_A_SCAN = 10;
+/** A follower passes this count on to its leader, which takes at most 15 digits. */
+const ALL_KEYS = 10 ** 14;
 /** As Redis tells them. */
 const [NO_EXPIRY, NO_KEY] = [-1, -2];
 
@@ -75,7 +77,7 @@ async function scan(call: CommandCall): Promise<Reply> {
 }
 
 async function keysLike(call: CommandCall): Promise<Reply> {
-  const {keys} = await listKeys(call, 0, Number.MAX_SAFE_INTEGER);
+  const {keys} = await listKeys(call, 0, ALL_KEYS);
   return keys.filter(fitsPattern(call.words[0] ?? ''));
 }
 

@@ -9,7 +9,7 @@ export const part: Part = {
   name: 'groups',
   audience: 'students',
   layers: [['harness/runtime/shards']],
-  needs: ['runtime', 'shards'],
+  needs: ['kv-servers', 'shards'],
   addCommands: program => (require('./commands') as typeof import('./commands'))
     .addGroupsCommands(program),
 };

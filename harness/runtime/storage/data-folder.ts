@@ -12,6 +12,7 @@ import type {ServerId} from '../../raft/messages';
 import {namesInUse} from '../../system/folder-entries';
 import {rename} from '../../system/held-files.js';
 import {syncFolder} from '../../system/sync-folder';
+import {KV_LAB} from '../own-servers';
 import type {ClusterGeneration, GenerationParts} from './generation';
 import {FORMAT_VERSION, RecordFileError, WHAT_NOW} from './record-format';
 import {createRecordFile} from './record-file';
@@ -26,6 +27,8 @@ interface ClusterFile extends ClusterGeneration {
   readonly version: number;
   readonly cluster: string;
   readonly servers: readonly ServerId[];
+  /** The lab whose servers wrote the records. It is absent for lab 7. */
+  readonly lab?: number | undefined;
 }
 
 export function folderOfServer(data: string, server: ServerId): string {
@@ -36,12 +39,15 @@ export function folderOfServer(data: string, server: ServerId): string {
  * Makes the folder ready, or finds it ready, and returns the cluster's id.
  * @throws RecordFileError, one line for a person.
  */
-export function prepareDataFolder(data: string, servers: readonly ServerId[]): string {
+export function prepareDataFolder(
+  data: string, servers: readonly ServerId[], lab?: number,
+): string {
   try {
     makeFolder(path.resolve(data));
     fs.accessSync(data, fs.constants.W_OK);
     const file = path.join(data, CLUSTER_FILE);
-    return fs.existsSync(file) ? checkCluster(data, file, servers) : makeCluster(data, servers);
+    if (!fs.existsSync(file)) return makeCluster(data, {servers, lab});
+    return checkCluster(data, file, {servers, lab});
   } catch (error) {
     if (error instanceof RecordFileError) throw error;
     throw new RecordFileError(`cannot keep data in ${data}: ${(error as Error).message}`);
@@ -59,8 +65,8 @@ export function generationOf(data: string, servers: readonly ServerId[]): Genera
   return {
     servers, read, folderOf: server => folderOfServer(data, server),
     write: generation => {
-      const {format, version, cluster, servers: all} = read();
-      writeCluster(file, {format, version, cluster, servers: all, ...generation});
+      const {format, version, cluster, servers: all, lab} = read();
+      writeCluster(file, {format, version, cluster, servers: all, lab, ...generation});
     },
   };
 }
@@ -72,7 +78,9 @@ export function makeFolder(folder: string): void {
   fs.mkdirSync(folder);
 }
 
-function checkCluster(data: string, file: string, servers: readonly ServerId[]): string {
+type Members = Pick<ClusterFile, 'servers' | 'lab'>;
+
+function checkCluster(data: string, file: string, {servers, lab}: Members): string {
   const found = parse(fs.readFileSync(file, 'utf8'));
   if (found?.format !== FORMAT) {
     throw new RecordFileError(damaged(file));
@@ -80,6 +88,11 @@ function checkCluster(data: string, file: string, servers: readonly ServerId[]):
   if (found.version !== FORMAT_VERSION) {
     throw new RecordFileError(`${file} has format version ${found.version}, and this kit reads ` +
       `only version ${FORMAT_VERSION}`);
+  }
+  if (found.lab !== lab) {
+    const foundLab = found.lab ?? KV_LAB;
+    throw new RecordFileError(`${data} holds a cluster of lab ${foundLab}: give another folder ` +
+      `with --data, or --lab ${foundLab}`);
   }
   if (found.servers.length !== servers.length) {
     const {length} = found.servers;
@@ -113,7 +126,7 @@ function parse(text: string): ClusterFile | undefined {
 }
 
 /** The cluster's own file comes last: until it is there, nothing was promised to anybody. */
-function makeCluster(data: string, servers: readonly ServerId[]): string {
+function makeCluster(data: string, {servers, lab}: Members): string {
   if (fs.existsSync(path.join(data, GROUPS_FILE))) {
     throw new RecordFileError(`${data} holds a cluster of groups: give another folder with ` +
       '--data, or say how many groups with --groups');
@@ -128,8 +141,8 @@ function makeCluster(data: string, servers: readonly ServerId[]): string {
     refuseUsed(folderOfServer(data, server));
     createRecordFile(folderOfServer(data, server), {cluster, server});
   }
-  writeCluster(
-    path.join(data, CLUSTER_FILE), {format: FORMAT, version: FORMAT_VERSION, cluster, servers});
+  writeCluster(path.join(data, CLUSTER_FILE),
+    {format: FORMAT, version: FORMAT_VERSION, cluster, servers, lab});
   return cluster;
 }
 

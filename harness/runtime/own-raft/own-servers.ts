@@ -1,0 +1,52 @@
+/**
+ * Prepares a student's server of lab 12 for a real cluster: it finds, builds and tries the program.
+ *
+ * Promises: a program that cannot start is reported once, before any data folder is made.
+ * Read next: own-process.ts, which runs one server.
+ */
+import path from 'node:path';
+import {startProgramHost, withOwnProgram} from '../../programs/home-program';
+import type {ServerProgram} from '../../scenario/subject';
+import type {Advice} from '../check/advice';
+import type {PrepareOwnServers} from '../own-servers';
+
+const ADVICE: Advice = {
+  behind: 'A server had missed many commands, and caught up before the leader fell. Does it get ' +
+    'every entry, and may only a server with all committed entries win? See what ' +
+    '`npx flotilla test 12b` and `12d` say.',
+  deposed: 'A leader stood still until another one led, and then went on. It must not apply a ' +
+    'command that no majority has taken in its own term. See what `npx flotilla test 12b` says.',
+  alone: 'A leader had confirmed writes while its followers stood still, and one of those led ' +
+    'next. A client gets its answer when you call apply, so call it only when a majority has the ' +
+    'entry. See what `npx flotilla test 12b` says.',
+  all: 'All servers had been killed at once, and only what was synced was still there. Sync the ' +
+    'term, the vote, entries and snapshots before any message that depends on them. See what ' +
+    '`npx flotilla test 12c` and `12d` say.',
+  leader: 'The leader had been killed. The next one must have all committed entries (§5.4). See ' +
+    'what `npx flotilla test 12b` and `12c` say.',
+  staleRead: 'Nothing was lost: later reads show it. So a server answered a read from the past. ' +
+    'Reads are commands here, so it applied a command that was not committed, or skipped earlier ' +
+    'ones. See what `npx flotilla test 12b` says.',
+  repeatedWrite: 'A command was carried out twice, although the kit never sends one again. Is it ' +
+    'in the log twice, or was a snapshot restored with too low an index? See what ' +
+    '`npx flotilla test 12b` and `12d` say.',
+};
+
+export const prepareOwnServers: PrepareOwnServers = async (subject, named) => {
+  const {program} = withOwnProgram(subject, named);
+  if (program !== undefined) {
+    const host = await startProgramHost(program);
+    await host.close();
+  }
+  return {
+    processFile: path.join(__dirname, 'own-process.ts'),
+    program,
+    language: languageOf(program),
+    advice: ADVICE,
+  };
+};
+
+function languageOf(program: ServerProgram | undefined): string {
+  if (program === undefined) return 'typescript';
+  return program.language ?? 'program';
+}
