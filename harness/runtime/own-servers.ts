@@ -1,5 +1,5 @@
 /**
- * What the command, the supervisor and the check need to know about the servers of lab 12.
+ * The servers of lab 12, as the command, the supervisor and the check know them.
  *
  * A copy may have the cluster without lab 12, so these files reach its code through a declaration.
  * Read next: own-raft/own-servers.ts, which makes this.

@@ -13,6 +13,7 @@ import {variablesOfProcess} from '../../programs/languages';
 import {ProgramHost} from '../../programs/program-host';
 import {findSubject, inGuests, modulesOf} from '../../scenario/subject';
 import type {ServerProgram} from '../../scenario/subject';
+import {endOwnGroup} from '../../system/process-group';
 import {OWN_LAB} from '../own-servers';
 import type {ServerOptions} from '../server-options';
 
@@ -49,7 +50,7 @@ function startProgram(program: ServerProgram, died: (error: unknown) => void): P
   const env = {...process.env, ...variablesOfProcess(1)};
   const child = spawn(file, words, {cwd: program.folder, env, windowsHide: true});
   child.once('exit', (_code, signal) => {
-    if (!child.killed && SIGNALS_OF_PEOPLE.has(signal)) process.kill(process.pid, 'SIGKILL');
+    if (!child.killed && SIGNALS_OF_PEOPLE.has(signal)) endOwnGroup();
   });
   const kill = (): void => {
     child.kill('SIGKILL');

@@ -21,7 +21,7 @@ import {OwnMachine} from './own-machine';
 import {SeenStatus} from './seen-status';
 import {ServerStopped} from './server-stopped';
 
-/** A snapshot is due after commands of this length. Some designs write their whole log each time. */
+/** A snapshot is due after commands of this length. Some designs save their whole log at once. */
 const SNAPSHOT_CHARACTERS = 100_000;
 const PRINTS_SHOWN = 12;
 

@@ -7,6 +7,8 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import {loadOwnServers} from '../../../harness/runtime/own-servers';
+import {findSubject} from '../../../harness/scenario/subject';
 import {casesToTest} from '../full-size';
 import {RealCluster} from '../runtime/real-cluster';
 import {releasesWith, unpacked} from './fixtures';
@@ -39,6 +41,23 @@ for (const [n, release] of releasesWith('data').entries()) {
     }
   });
 }
+
+describe('a data folder of lab 12', () => {
+  const stored = unpacked('own-data-1', 'data');
+
+  it('opens with every value of its snapshot and of its commands', async () => {
+    const at = (name: string): string => path.join(stored.folder, name);
+    const expected = JSON.parse(fs.readFileSync(at('answers.json'), 'utf8')) as Answers[string];
+    const own = await loadOwnServers(findSubject(at('subject')));
+    const real = await RealCluster.make({own, servers: 1, subject: at('subject'), data: at('data')});
+    try {
+      await real.start();
+      expect(await valuesOf(real, Object.keys(expected))).to.deep.equal(expected);
+    } finally {
+      await real.remove();
+    }
+  });
+});
 
 function valuesOf(
   real: RealCluster, keys: readonly string[],

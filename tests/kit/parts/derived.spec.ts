@@ -22,10 +22,11 @@ const labsNamed = (...numbers: readonly number[]) => numbers.map(number => findL
 describe('a students\' copy', () => {
   const rows = [
     {labs: [1, 2], parts: []},
-    {labs: [1, 7], parts: ['runtime']},
+    {labs: [1, 7], parts: ['runtime', 'kv-servers']},
+    {labs: [12], parts: ['runtime', 'own-raft', 'own-servers']},
     {labs: [10], parts: ['mapreduce']},
     {labs: [11], parts: ['shards']},
-    {labs: [7, 11], parts: ['runtime', 'shards', 'groups']},
+    {labs: [7, 11], parts: ['runtime', 'kv-servers', 'shards', 'groups']},
   ];
   for (const {labs, parts} of rows) {
     it(`with labs ${labs.join(' and ')} adds these parts: ${parts.join(', ') || 'none'}`, () => {

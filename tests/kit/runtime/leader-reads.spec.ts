@@ -82,6 +82,15 @@ describe('a server that does not lead', () => {
       .to.deep.equal({kind: 'noLeader', wasAsked: true});
   });
 
+  it('asks for all keys in words that its leader takes', async () => {
+    const server = new FakeFrontEnd();
+    server.send('KEYS', '*');
+    await server.replies();
+    store.perform({op: 'set', key: 'listed', value: ''});
+    const asked = await follower.ask(server.questions[0]!.operation, THROUGH);
+    expect(asked).to.have.property('outcome').that.includes('"listed"');
+  });
+
   it('sends on who did not say READONLY, and every write', async () => {
     const moved = {kind: 'moved', leader: 'S1'};
     expect(await follower.ask(get(KEY), {throughLeader: false})).to.deep.equal(moved);

@@ -10,7 +10,7 @@ import {GroupsCheck} from '../../../harness/runtime/shards/check/groups-check';
 import {findSubject} from '../../../harness/scenario/subject';
 
 const SERVERS = 3;
-const EACH_FAULT = ['behind', 'deposed', 'all', 'leader'] as const;
+const EACH_FAULT = ['behind', 'alone', 'deposed', 'all', 'leader'] as const;
 /** The first moves of a check have a mover that crashes, a killed leader and repeated requests. */
 const MOVES = 3;
 const WRITES = 300;

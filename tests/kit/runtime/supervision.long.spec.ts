@@ -2,8 +2,7 @@
  * The command as a person uses it: what it says when something is in the way, and how it ends.
  */
 import {expect} from 'chai';
-import {spawn, spawnSync} from 'node:child_process';
-import type {ChildProcess} from 'node:child_process';
+import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import net from 'node:net';
 import os from 'node:os';
@@ -17,6 +16,7 @@ import {FEW_SERVERS, SEVERAL_SERVERS} from './cluster-sizes';
 import {eventually} from '../waiting';
 import {skipBecause} from '../skip';
 import {isRunning} from './real-cluster';
+import {Running} from './running-command';
 
 const KILLS = bySize({usual: 2, full: 3});
 
@@ -60,6 +60,10 @@ describe('npm run cluster', function () {
       [['--subject', 'nowhere'], /there is no folder "nowhere"/],
       [['--data', path.join(file, 'none')], /cannot keep data in .*file\/none/],
       [['--data', folder], /holds no cluster, and is not empty/],
+      [['--lab', '5'], /runs the servers of lab 7 or of lab 12, not those of lab 5/],
+      [['--lab', '7', '--program', 'x'], /only lab 12 runs a program/],
+      [['--lab', '12', '--groups', '2'], /--groups runs on the Raft of labs 1 to 7/],
+      [['--program', 'no-such-program'], /there is no "no-such-program" here, or on the PATH/],
     ];
     for (const [more, line] of cases) {
       const {code, err} = await one.flotilla(words(...more));
@@ -213,49 +217,4 @@ async function withClient(port: string, use: (client: Redis) => Promise<void>): 
   client.on('error', () => undefined);
   await use(client);
   client.disconnect();
-}
-
-/** The command in a process of its own. */
-class Running {
-  readonly child: ChildProcess;
-  out = '';
-  private err = '';
-  private code: number | null | undefined;
-
-  /** @param within a program that runs it, with its own words. */
-  constructor(words: readonly string[], within: readonly string[] = []) {
-    const [first = '', ...others] = [...within, process.execPath, program, ...words];
-    this.child = spawn(first, others, {stdio: ['pipe', 'pipe', 'pipe']});
-    this.child.stdout?.setEncoding('utf8').on('data', (text: string) => { this.out += text; });
-    this.child.stderr?.setEncoding('utf8').on('data', (text: string) => { this.err += text; });
-    this.child.once('close', code => { this.code = code; });
-  }
-
-  type(line: string): void {
-    this.child.stdin?.write(`${line}\n`);
-  }
-
-  async says(text: RegExp): Promise<void> {
-    await eventually(`the command says ${text}`, () => {
-      if (this.code !== undefined) throw new Error(`it has ended: ${this.out}${this.err}`);
-      return text.test(this.out);
-    });
-  }
-
-  /** The table is printed once, and on a slow machine before there is a leader. */
-  async showsLeader(): Promise<void> {
-    await this.says(/S\d leads term/);
-    await this.says(/^S1 +\d+ +\d+ /m);
-  }
-
-  async ended(): Promise<{code: number | null; readonly out: string; readonly err: string}> {
-    await eventually('the command ends', () => this.code !== undefined);
-    return {code: this.code ?? null, out: this.out, err: this.err};
-  }
-
-  /** As the lines of the servers show them, and then the story. */
-  get pids(): readonly number[] {
-    const rows = /(?:^S\d +\d+ +|(?:was killed|is up again) \(process )(\d+)/gm;
-    return [...new Set([...this.out.matchAll(rows)].map(([, pid]) => Number(pid)))];
-  }
 }

@@ -56,7 +56,8 @@ translate="no">${one!}</bdi> and <bdi translate="no">${other!}</bdi></b>${place}
     labs.length === 1 ? 'Lab' : 'Labs'} ${labs.join(', ')} · ${sharePercent(pair.shareOfOne)} % of
 the first, ${sharePercent(pair.shareOfOther)} % of the second · ${
     countOf(pair.shared, 'shared fingerprint')}</span></summary>
-${isRepeat ? REPEATED_CODE : stretches}<p class="quiet small">If this pair is harmless, delete <code>${FINDINGS}/${
+${isRepeat ? REPEATED_CODE : stretches}
+<p class="quiet small">If this pair is harmless, delete <code>${FINDINGS}/${
     pair.file}</code> in the results.</p></details>\n`;
 }
 
