@@ -7,8 +7,7 @@ import type {Part} from '../../parts/declaration';
 
 const FILES = [
   'kv', 'outbox.ts', 'real-environment.ts', 'redis/counting-program.ts', 'server-kind.ts',
-  'server-process.ts', 'storage/filed-snapshots.ts', 'storage/snapshot-exchange.ts',
-  'stray-error.ts', 'student-parts.ts',
+  'server-process.ts', 'stray-error.ts', 'student-parts.ts',
 ];
 
 export const part: Part = {

@@ -23,7 +23,7 @@ describe('a students\' copy', () => {
   const rows = [
     {labs: [1, 2], parts: []},
     {labs: [1, 7], parts: ['runtime', 'kv-servers']},
-    {labs: [12], parts: ['runtime', 'own-raft', 'own-servers']},
+    {labs: [12], parts: ['runtime', 'own-raft', 'own-servers', 'go-labs']},
     {labs: [10], parts: ['mapreduce']},
     {labs: [11], parts: ['shards']},
     {labs: [7, 11], parts: ['runtime', 'kv-servers', 'shards', 'groups']},
