@@ -10,7 +10,7 @@ import path from 'node:path';
 import {ClusterCheck} from './check/cluster-check';
 import type {CheckOptions, CheckResult} from './check/cluster-check';
 import {ClusterRefused} from './cluster';
-import {describeSubject} from './own-servers';
+import {describeServers} from './own-servers';
 import type {OwnServers} from './own-servers';
 import {optimizeLittle} from '../host/inline-little';
 import type {Subject} from '../scenario/subject';
@@ -60,7 +60,7 @@ export async function checkCluster(
   const interrupted = interrupts.first.then(() => 'interrupted' as const);
   try {
     const check = kind.make({...chosen, data: path.join(folder, 'data'), tell: print});
-    print(`Subject: ${describeSubject(subject, own)}, seed ${seed}`);
+    print(`Subject: ${describeServers(subject, own)}, seed ${seed}`);
     print(`${kind.introduction}\n${WORTH}`);
     const result = await Promise.race([check.run(), interrupted]);
     if (result === 'interrupted') {

@@ -12,8 +12,8 @@ import {Cluster, ClusterRefused} from './cluster';
 import type {ClusterEvent, ClusterOptions} from './cluster';
 import {FaultInjector} from './fault-injector';
 import {freePorts} from './free-ports';
-import {chooseLab} from './lab-choice';
-import {describeSubject, loadOwnServers, OWN_LAB} from './own-servers';
+import {adviseOwnLab, chooseLab} from './lab-choice';
+import {describeServers, loadOwnServers, OWN_LAB} from './own-servers';
 import type {OwnServers} from './own-servers';
 import {StatusLines} from './status-lines';
 import {ordersInTurn} from './typed-orders';
@@ -92,7 +92,7 @@ export async function runCluster(given: ClusterFlags, loadGroups: LoadGroups): P
     lines.tell(event);
   });
   const lines: StatusLines = new StatusLines(process.stdout, () => cluster.view(), isLive);
-  print(`Subject: ${describeSubject(subject, own)}\n` +
+  print(`Subject: ${describeServers(subject, own)}\n` +
     'Starting; the first time takes longer, because the code is compiled');
   let isInterrupted = false;
   const interrupts = new Interrupts(() => cluster.killAll()).listen();
@@ -102,7 +102,7 @@ export async function runCluster(given: ClusterFlags, loadGroups: LoadGroups): P
     await Promise.race([cluster.start(), interrupted]);
   } catch (error) {
     if (!(error instanceof ClusterRefused)) throw error;
-    process.stderr.write(`flotilla: ${error.message}\n`);
+    process.stderr.write(`flotilla: ${error.message}${adviseOwnLab(error.message)}\n`);
     return leave(error.exitCode);
   }
   if (!isInterrupted) {

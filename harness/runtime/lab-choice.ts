@@ -29,3 +29,10 @@ export function chooseLab({lab: named, program, groups}: LabFlags): number {
   }
   return number;
 }
+
+/** Returns a sentence for somebody who has skipped lab 7, and may have meant lab 12. */
+export function adviseOwnLab(refusal: string): string {
+  const isUnwritten = /is not written yet \(lab [1-7]\)$/.test(refusal);
+  if (!isUnwritten || labNumbered(OWN_LAB) === undefined) return '';
+  return `. To run your own Raft, add --lab ${OWN_LAB}`;
+}

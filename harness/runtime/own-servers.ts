@@ -30,7 +30,7 @@ export function loadOwnServers(subject: Subject, named?: string): Promise<OwnSer
   return prepare(subject, named);
 }
 
-export function describeSubject(subject: Subject, own: OwnServers | undefined): string {
+export function describeServers(subject: Subject, own: OwnServers | undefined): string {
   if (own === undefined) return subject.name;
   const code = own.program === undefined ? subject.name : describeProgram(own.program);
   return `${code}, lab ${OWN_LAB}`;

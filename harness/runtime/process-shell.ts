@@ -55,7 +55,7 @@ export class ProcessShell {
   }
 
   ready(frontEnd: RespFrontEnd): void {
-    report({kind: 'ready'});
+    tellCluster({kind: 'ready'});
     let last = '';
     let lastAtMs = 0;
     setInterval(() => {
@@ -65,7 +65,7 @@ export class ProcessShell {
       if (text === last && performance.now() - lastAtMs < STATUS_AT_LEAST_EVERY_MS) return;
       last = text;
       lastAtMs = performance.now();
-      report({kind: 'status', status, writes});
+      tellCluster({kind: 'status', status, writes});
     }, STATUS_EVERY_MS).unref();
   }
 
@@ -99,16 +99,16 @@ export class ProcessShell {
 }
 
 /** Tells the cluster. When that has gone, this process ends soon, too. */
-export function report(what: ServerReport): void {
+export function tellCluster(what: ServerReport): void {
   if (process.connected) process.send?.(what);
 }
 
 export function log(line: string): void {
-  report({kind: 'log', line});
+  tellCluster({kind: 'log', line});
 }
 
 export function notice(line: string): void {
-  report({kind: 'notice', line});
+  tellCluster({kind: 'notice', line});
 }
 
 export function describeFault({text, file, line}: Fault): string {

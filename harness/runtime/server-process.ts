@@ -18,7 +18,7 @@ import type {RespFrontEnd} from './redis/front-end';
 import {BoxMachine} from './machine';
 import type {CallAnswer} from './machine';
 import {Outbox} from './outbox';
-import {describeFault, log, notice, ProcessShell, report} from './process-shell';
+import {describeFault, log, notice, ProcessShell, tellCluster} from './process-shell';
 import type {ShellServer} from './process-shell';
 import {Door, RealSockets} from './real-sockets';
 import type {RecordFile} from './storage/record-file';
@@ -64,7 +64,7 @@ class ServerProcess implements ShellServer {
 
   constructor(private readonly shell: ProcessShell) {
     this.options = shell.options;
-    this.kind = makeServerKind(this.options, news => report({kind: 'news', news}));
+    this.kind = makeServerKind(this.options, news => tellCluster({kind: 'news', news}));
   }
 
   /** Ports first, then the disk, then the code: what is in the way is found before it can harm. */
@@ -123,7 +123,7 @@ class ServerProcess implements ShellServer {
       },
       send: (to, message) => {
         if (Object.hasOwn(addresses, to)) outbox.send(to, message);
-        else report({kind: 'message', to, message});
+        else tellCluster({kind: 'message', to, message});
       },
       answer: (callId, value) =>
         this.frontEnd.answered(callId, value as CallAnswer & {readonly [key: string]: Json}),

@@ -48,8 +48,9 @@ describe('a data folder of lab 12', () => {
   it('opens with every value of its snapshot and of its commands', async () => {
     const at = (name: string): string => path.join(stored.folder, name);
     const expected = JSON.parse(fs.readFileSync(at('answers.json'), 'utf8')) as Answers[string];
-    const own = await loadOwnServers(findSubject(at('subject')));
-    const real = await RealCluster.make({own, servers: 1, subject: at('subject'), data: at('data')});
+    const subject = at('subject');
+    const own = await loadOwnServers(findSubject(subject));
+    const real = await RealCluster.make({own, servers: 1, subject, data: at('data')});
     try {
       await real.start();
       expect(await valuesOf(real, Object.keys(expected))).to.deep.equal(expected);

@@ -9,7 +9,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {Redis} from 'ioredis';
 import {OneProcess} from '../cli/one-process';
-import {copyOf, edit, flotilla, program} from '../cli/run-flotilla';
+import {copyOf, edit, flotilla} from '../cli/run-flotilla';
 import {freePorts} from '../../../harness/runtime/free-ports';
 import {bySize} from '../full-size';
 import {FEW_SERVERS, SEVERAL_SERVERS} from './cluster-sizes';

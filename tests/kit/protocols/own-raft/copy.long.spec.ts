@@ -30,6 +30,14 @@ describe('a copy with lab 12', () => {
         .map(file => `${STARTERS}/${file}`));
   });
 
+  it('has the real cluster, and none of the kit\'s Raft', () => {
+    const files = [...copy.keys()];
+    expect(files).to.include.members(
+      ['own-raft/own-process.ts', 'check/cluster-check.ts'].map(file => `harness/runtime/${file}`));
+    const ofRaft = /^harness\/(raft\/given\/server|guests\/(server|model)|runtime\/server-process)/;
+    expect(files.filter(file => ofRaft.test(file))).to.deep.equal([]);
+  });
+
   it('has no leak but the planted pieces of both solutions and of the adapters', () => {
     const planted = Object.entries(SOURCES_BY_PLANTED_FILE).map(([file, source]) =>
       [file, fs.readFileSync(path.join(root, source)).subarray(-1_500)] as const);

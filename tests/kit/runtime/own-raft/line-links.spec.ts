@@ -1,16 +1,15 @@
 /** The lines between the servers of lab 12, however TCP cuts them. */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import type net from 'node:net';
-import {PassThrough} from 'node:stream';
-import {setImmediate as nextTurn} from 'node:timers/promises';
+import {once} from 'node:events';
+import net from 'node:net';
 import {LineLinks} from '../../../../harness/runtime/own-raft/line-links';
 
 const ADDRESS = {host: '127.0.0.1', port: 1, serverPort: 1};
 
 async function hear(pieces: readonly Buffer[]): Promise<{heard: string[]; isClosed: boolean}> {
   const heard: string[] = [];
-  const socket = new PassThrough();
+  const socket = new net.Socket();
   new LineLinks({
     self: 'S1', addresses: {S1: ADDRESS, S2: ADDRESS}, clusterId: 'c0ffee',
     status: {
@@ -18,12 +17,11 @@ async function hear(pieces: readonly Buffer[]): Promise<{heard: string[]; isClos
       heard: (sender, term) => heard.push(`${sender} leads ${term}`),
     },
     deliver: (_from, message) => heard.push(message),
-  }).accept(socket as object as net.Socket);
-  for (const piece of pieces) {
-    if (!socket.destroyed) socket.write(piece);
-    await nextTurn();
-  }
-  return {heard, isClosed: socket.destroyed};
+  }).accept(socket);
+  for (const piece of [...pieces, null]) socket.push(piece);
+  const isClosed = await Promise.race(
+    [once(socket, 'end').then(() => false), once(socket, 'close').then(() => true)]);
+  return {heard, isClosed};
 }
 
 describe('the links between servers of lab 12', () => {

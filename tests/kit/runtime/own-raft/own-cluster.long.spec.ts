@@ -122,6 +122,10 @@ describe('cluster --lab 12', () => {
     await expectEnd(await startTypeScript(body), /raft\.ts:3: threw TypeError.* delete the data/);
   });
 
+  it('is offered to somebody who has not written lab 7', async () => {
+    await expectEnd(await start('--subject', 'skeleton'), /\(lab 7\)\. To run .* add --lab 12\n$/);
+  });
+
   it('keeps the data of labs 7 and 12 apart', () => {
     for (const [made, opened] of [[undefined, 12], [12, undefined]] as const) {
       const data = path.join(folder, String(made));

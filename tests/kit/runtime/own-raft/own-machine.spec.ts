@@ -1,6 +1,5 @@
 /** The order of a real server's inputs and effects, with a box and a disk that the test plays. */
 import {expect} from 'chai';
-import {setImmediate as nextTurn} from 'node:timers/promises';
 import type {Effect, Input} from '../../../../harness/host/box';
 import {OwnMachine} from '../../../../harness/runtime/own-raft/own-machine';
 import {SeenStatus} from '../../../../harness/runtime/own-raft/seen-status';
@@ -51,7 +50,7 @@ class PlayedServer {
   /** Waits for this step, and for some turns in which nothing more may happen. */
   async reaches(step: string): Promise<readonly string[]> {
     await eventually(step, () => this.done.some(text => text.startsWith(step)));
-    for (let turn = 0; turn < 5; turn++) await nextTurn();
+    for (let turn = 0; turn < 5; turn++) await new Promise(setImmediate);
     return this.done.splice(0);
   }
 
