@@ -18,9 +18,10 @@ async function hear(pieces: readonly Buffer[]): Promise<{heard: string[]; isClos
     },
     deliver: (_from, message) => heard.push(message),
   }).accept(socket);
+  let isClosed = false;
+  socket.on('data', () => { isClosed = socket.destroyed; });
   for (const piece of [...pieces, null]) socket.push(piece);
-  const isClosed = await Promise.race(
-    [once(socket, 'end').then(() => false), once(socket, 'close').then(() => true)]);
+  await Promise.race([once(socket, 'end'), once(socket, 'close')]);
   return {heard, isClosed};
 }
 
