@@ -96,8 +96,8 @@ describe('a copy with labs 1 and 2', () => {
   for (const [labs, example, hasFinale] of [
     ['1,2', 'network --step 2', false],
     ['7', '7a --step 2', false],
-    ['9,12', 'paxos --step 2', true],
-    ['12', '12a', true],
+    ['9,12', '12a --step 2', true],
+    ['12', '12a --step 2', true],
   ] as const) {
     it(`shows a step that exists, and the finale only if it is there: labs ${labs}`, () => {
       const page = handoutPage(choose(labs));
