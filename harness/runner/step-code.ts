@@ -98,7 +98,9 @@ export function digestProgramSteps(unit: Unit, files: DigestsByFile): CodesBySte
 
 /** Lists the files that a unit asks the student to write or to extend. */
 export function listWorkFiles({lab, part}: Unit): readonly string[] {
-  return [...part?.files ?? lab.files.map(({file}) => file), ...part?.goesOnIn ?? []];
+  // All parts of a lab that is written from scratch work on the same server.
+  if (part === undefined || lab.isFromScratch === true) return lab.files.map(({file}) => file);
+  return [...part.files, ...part.goesOnIn ?? []];
 }
 
 /** A student's own tests run on the kit's code, so the lab's other files do not matter. */

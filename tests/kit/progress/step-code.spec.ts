@@ -96,6 +96,14 @@ describe('the code of a step', () => {
     expect(findFirstChange('1', stage(findUnit('7b'), []), {})).to.equal(undefined);
   });
 
+  it('changes in every part of lab 12 with the server, but not with its comments', () => {
+    const file = 'own-raft/raft.ts';
+    const server = readKitFile(`reference/${file}`);
+    const edited = server.replace('servers.length / 2', 'servers.length / 3');
+    for (const id of ['12a', '12e']) expect(findFirstChange(id, {}, {[file]: edited})).to.equal(1);
+    expect(findFirstChange('12a', {}, {[file]: `${server}// Done.\n`})).to.equal(undefined);
+  });
+
   it('keeps the student\'s own tests apart from the log', () => {
     const log = readKitFile('reference/log.ts').replace('lastIncludedTerm = 0', '$& + 1');
     expect(findFirstChange('1', {}, {'tests/log.test.ts': ''})).to.equal(6);
