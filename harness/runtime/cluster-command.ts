@@ -191,6 +191,8 @@ async function choose(given: ClusterFlags): Promise<Chosen> {
   if (raft !== undefined && groups === undefined) {
     throw new WrongUse('--raft is for --groups: without groups all files are the subject\'s');
   }
+  const program = text('program', 'program');
+  const lab = chooseLab({lab: text('lab', 'lab'), program, groups});
   const all = servers * (groups ?? 1);
   const portMost = PORT_MOST - all + 1;
   const port = wholeNumber(text('port', 'port') ?? '7001', '--port', 1, portMost);
@@ -205,8 +207,6 @@ async function choose(given: ClusterFlags): Promise<Chosen> {
   }
   const killEvery = text('killEvery', 'kill-every');
   const killEveryMs = killEvery === undefined ? undefined : duration(killEvery);
-  const program = text('program', 'program');
-  const lab = chooseLab({lab: text('lab', 'lab'), program, groups});
   const own = lab === OWN_LAB ? await loadOwnServers(subject, program) : undefined;
   const name = own === undefined ? subject.name : `${subject.name}-lab${lab}-${own.language}`;
   return {
