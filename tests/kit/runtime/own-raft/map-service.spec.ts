@@ -81,6 +81,15 @@ describe('the service above a server of lab 12', () => {
         .to.deep.equal(reads.map(read => ({ok: true, outcome: store.perform(read)})));
     }), {seed: 1, numRuns: 50}));
 
+  it('forgets a key that a restored snapshot lacks', async () => {
+    const log = new PlayedLog();
+    await log.request(SET, {op: 'get', key: SET.key});
+    log.service.apply(1, log.commands[0]);
+    log.service.restore(2, '[]');
+    log.service.apply(3, log.commands[1]);
+    expect(log.answers[1]![1].answer).to.deep.equal({ok: true, outcome: null});
+  });
+
   it('puts requests that wait together into one command', async () => {
     const log = new PlayedLog();
     await log.request(...Array.from({length: 100}, () => SET));
