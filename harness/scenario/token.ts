@@ -25,7 +25,8 @@ const CHANGED_STORIES: ReadonlySet<string> = new Set([
   'vote-twice', 'late-requests', 'asks-again', 'votes-again', 'leader-crashes', 'overwritten-tail',
   'first-of-many', 'earlier-term', 'overwritten-after-snapshot', 'snapshot-again', 'snapshot-late',
   'snapshot-over-tail', 'snapshot-to-candidate', 'snapshot-answer', 'snapshot-of-old',
-  'snapshot-first', 'snapshot-and-terms', 'install-crashes',
+  'snapshot-first', 'snapshot-and-terms', 'install-crashes', 'figure-8', 'figure-8-long',
+  'late-answers', 'stale-tail', 'learns-later', 'follower-crashes',
 ]);
 
 export interface Token {

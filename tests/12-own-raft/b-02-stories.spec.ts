@@ -10,8 +10,9 @@ import {deposedByCandidate} from './deposed-leaders';
 import {directedWorld} from './directed-world';
 import {figure8} from './figure-8';
 import {answersForShorterLog, lateRequests} from './late-requests';
-import {padded, storeCommand} from './long-mail';
+import {S1_TO_S2, padded, replicateCommands, sendCommands, storeCommand} from './long-mail';
 import {sendAgain} from './snapshot-verbs';
+import {tailAndHeartbeats, tailAndShortBatches} from './stale-tails';
 import {expectToWin} from './staying';
 import {
   beginWithLeader, commit, endInAgreement, endWithoutCommands, give, numbered, takeTheLead,
@@ -133,7 +134,7 @@ lab('12b', 'own-replication', () => {
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
-      const {index} = await storeCommand(scene, {leader: 'S1', follower: 'S2'}, padded('a'));
+      const {index} = await storeCommand(scene, S1_TO_S2, padded('a'));
       await director.runClocks(['S1'], scene.cluster.settings.heartbeatIntervalMs);
       await director.deliver('S1', 'S3');
       for (const follower of ['S2', 'S3']) director.lose(follower);
@@ -145,7 +146,7 @@ lab('12b', 'own-replication', () => {
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
-      await give(scene, 'S1', numbered('lost', 6));
+      await sendCommands(scene, S1_TO_S2, {name: 'lost', count: 6});
       // A remote call takes only its first answer, so in the second case that one is late.
       if (scene.seed === 1) await director.replicate('S1', ['S2']);
       else await sendAgain(scene, 'S1', 'S2');
@@ -165,21 +166,8 @@ lab('12b', 'own-replication', () => {
     });
 
     scenario('a follower with entries of an old leader hears only heartbeats of the new one', {
-      points: 0.125, servers: 5, name: 'stale-tail',
-    }, async scene => {
-      const {director} = scene;
-      await beginWithLeader(scene);
-      await give(scene, 'S1', numbered('lost', 4));
-      await director.replicate('S1', ['S2']);
-      director.lose('S1');
-      await director.elect('S3', ['S4', 'S5']);
-      await commit(scene, 'S3', ['S4', 'S5'], ['kept']);
-      await give(scene, 'S3', ['on one']);
-      director.lose('S3');
-
-      for (let beat = 0; beat < 3; beat++) await director.heartbeat('S3', ['S1', 'S2']);
-      await endInAgreement(scene);
-    });
+      points: 0.125, servers: 5, name: 'stale-tail', cases: 2,
+    }, scene => (scene.seed === 1 ? tailAndHeartbeats(scene) : tailAndShortBatches(scene)));
   });
 
   section('§5.3', 'commands and followers of all kinds', () => {
@@ -229,8 +217,7 @@ lab('12b', 'own-replication', () => {
       const {cluster, director} = scene;
       await beginWithLeader(scene);
       // S3 gets one entry more than S2, and does not hear that any of them is committed.
-      const index = await give(scene, 'S1', ['a']);
-      await director.replicate('S1', ['S2']);
+      const index = await replicateCommands(scene, S1_TO_S2, {name: 'a', count: 1});
       await give(scene, 'S1', ['lost']);
       await sendAgain(scene, 'S1', 'S3');
       await director.deliver('S3', 'S1');

@@ -8,7 +8,7 @@ import {scenario} from '../../harness/protocols/own-raft';
 import {lab, section, seedsUpTo} from '../../harness/scenario';
 import {directedWorld} from './directed-world';
 import {REPEAT_CASES, crashOverRepeat} from './late-requests';
-import {awaitLongMessage, padded, sendCommand} from './long-mail';
+import {S1_TO_S2, awaitLongMessage, padded, sendCommand, sendCommands} from './long-mail';
 import {overwrittenTail} from './overwritten-tail';
 import {
   beginWithLeader, commit, endInAgreement, give, numbered, takeTheLead, tryToCommit, tryToLead,
@@ -16,7 +16,6 @@ import {
 import {BAD_NETWORK, timedWorld} from './timed-world';
 
 const DISK = {needsDisk: true} as const;
-const TO_S2 = {leader: 'S1', follower: 'S2'};
 
 lab('12c', 'own-persistence', () => {
   section('§5.2', 'votes and terms survive', () => {
@@ -88,7 +87,7 @@ lab('12c', 'own-persistence', () => {
       await beginWithLeader(scene);
       // A leader may send an entry before it has saved it.
       director.crashAtStep('S1', 1, 'send');
-      await sendCommand(scene, TO_S2, padded('a'));
+      await sendCommand(scene, S1_TO_S2, padded('a'));
       for (const follower of ['S2', 'S3']) await director.deliver('S1', follower);
       await director.reboot('S1');
       for (const voter of ['S2', 'S3']) await director.repeat(voter, 'S1');
@@ -116,7 +115,7 @@ lab('12c', 'own-persistence', () => {
     }, async scene => {
       const {director, seed} = scene;
       await beginWithLeader(scene);
-      await give(scene, 'S1', numbered('a', 3));
+      await sendCommands(scene, S1_TO_S2, {name: 'a', count: 3});
       director.crashAtStep('S2', Math.ceil(seed / 2), seed % 2 === 1 ? 'send' : 'append');
       await director.replicate('S1', ['S2']);
       director.lose('S1');
@@ -136,7 +135,7 @@ lab('12c', 'own-persistence', () => {
       const {director, seed} = scene;
       await beginWithLeader(scene);
       if (seed < 6) director.crashAtStep('S1', seed);
-      await sendCommand(scene, TO_S2, padded('a'));
+      await sendCommand(scene, S1_TO_S2, padded('a'));
       await director.exchange('S1', ['S2']);
       director.lose('S1');
       await director.reboot('S1');

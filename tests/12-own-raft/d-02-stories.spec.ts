@@ -11,7 +11,7 @@ import {directedWorld} from './directed-world';
 import {
   ownSnapshotBeforeEntries, snapshotAfterEntries, snapshotCopyAfterEntries,
 } from './late-snapshots';
-import {LONG} from './long-mail';
+import {LONG, S1_TO_S3} from './long-mail';
 import {overwrittenTail} from './overwritten-tail';
 import {
   awaitSnapshot, expectLogGone, leaveBehindSnapshot, sendAgain, sendOnlySnapshot, snapshotNow,
@@ -26,7 +26,6 @@ import {giveTimeToEnter} from './timers';
 const THREE = {needsDisk: true, servers: 3, points: 0.2} as const;
 const TAKING = {...THREE, points: 0.175} as const;
 const INSTALLING = {...THREE, snapshotLength: LONG} as const;
-const S1_TO_S3 = {leader: 'S1', follower: 'S3'};
 const S2_TO_S3 = {leader: 'S2', follower: 'S3'};
 
 lab('12d', 'own-snapshots', () => {
@@ -135,6 +134,7 @@ lab('12d', 'own-snapshots', () => {
       const {director} = scene;
       await leaveBehindSnapshot(scene);
       await commit(scene, 'S1', ['S3'], numbered('b', 2));
+      director.needs(scene.cluster.view('S3').restoredIndex > 0, 'make S3 install a snapshot');
       director.lose('S1');
       if (scene.seed >= 2) {
         await snapshotNow(scene, 'S3');

@@ -31,7 +31,7 @@ export async function answersAfterVictory({cluster, director, seed}: Scene): Pro
   await director.exchange('S1', ['S2', 'S3']);
   director.needs(cluster.leads('S1'), 'make S1 the leader');
 
-  await director.elect('S2', ['S1', 'S3']);
+  await director.elect('S2', ['S3', 'S4']);
   await director.replicate('S2', ['S1', 'S3']);
   if (standsAgain) {
     await director.stand('S1', ['S2', 'S3']);

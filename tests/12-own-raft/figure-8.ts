@@ -6,7 +6,8 @@
  * heartbeat and not that entry.
  * Read next: b-02-stories.spec.ts.
  */
-import {beginWithLeader, endInAgreement, give, numbered, tryToLead} from './story-verbs';
+import {S1_TO_S2, replicateCommands} from './long-mail';
+import {beginWithLeader, endInAgreement, give, tryToLead} from './story-verbs';
 import type {Scene} from './story-verbs';
 
 export interface Figure8 {
@@ -21,8 +22,7 @@ export async function figure8(scene: Scene, {count, hasNewEntry}: Figure8): Prom
   await beginWithLeader(scene);
 
   // (a) Only S1 and S2 get the entries.
-  const index = await give(scene, 'S1', numbered('a', count));
-  await director.replicate('S1', ['S2']);
+  const index = await replicateCommands(scene, S1_TO_S2, {name: 'a', count});
   director.lose('S1');
 
   // (b) S5 leads a later term, and nobody gets its entry.

@@ -8,11 +8,10 @@
  */
 import {expectNotApplied} from '../6-timing/agreement';
 import {MOMENT_COUNT, withCrash} from './crash-moments';
-import {GROWTH, LONG, awaitLongMessage, padded, storeCommand} from './long-mail';
+import {GROWTH, LONG, S1_TO_S2, awaitLongMessage, padded, storeCommand} from './long-mail';
 import {beginWithLeader, endInAgreement, give, takeTheLead} from './story-verbs';
 import type {Scene} from './story-verbs';
 
-const TO_S2 = {leader: 'S1', follower: 'S2'};
 const A = padded('a');
 const B = padded('b', GROWTH * LONG);
 const C = padded('c', GROWTH * B.length);
@@ -27,9 +26,9 @@ export async function lateRequests(scene: Scene): Promise<void> {
   const {cluster, director, seed} = scene;
   await beginWithLeader(scene);
   await director.heartbeat('S1', ['S2']);
-  await storeCommand(scene, TO_S2, A);
+  await storeCommand(scene, S1_TO_S2, A);
   await director.deliver('S2', 'S1');
-  const {index} = await storeCommand(scene, TO_S2, B);
+  const {index} = await storeCommand(scene, S1_TO_S2, B);
   await commitWithS3(scene, index);
   if (seed === 2) {
     const hasApplied = (): boolean => cluster.lastApplied('S2') >= index;
@@ -45,13 +44,13 @@ export async function crashOverRepeat(scene: Scene): Promise<void> {
   const {director, seed} = scene;
   const repeat = REPEATS[Math.floor((seed - 1) / MOMENT_COUNT) % REPEATS.length]!;
   await beginWithLeader(scene);
-  const older = await storeCommand(scene, TO_S2, A);
+  const older = await storeCommand(scene, S1_TO_S2, A);
   await director.deliver('S2', 'S1');
-  const newer = await storeCommand(scene, TO_S2, B);
+  const newer = await storeCommand(scene, S1_TO_S2, B);
   let mail = repeat === 'older' ? older.mail : newer.mail;
   if (repeat === 'overlapping') {
     await give(scene, 'S1', [C]);
-    mail = await awaitLongMessage(scene, TO_S2,
+    mail = await awaitLongMessage(scene, S1_TO_S2,
       {content: 'an unanswered command again, with a new one', lengthMin: B.length + C.length});
   }
   await commitWithS3(scene, newer.index);

@@ -8,7 +8,7 @@
  */
 import type {ServerId} from '../../harness/raft/messages';
 import type {HeldMessage} from '../../harness/world/mail';
-import {give} from './story-verbs';
+import {give, numbered} from './story-verbs';
 import type {Scene} from './story-verbs';
 
 /** A message without a command or a snapshot is shorter than this. */
@@ -16,7 +16,7 @@ export const LONG = 1_000;
 /** No usual encoding makes a text this many times as long. */
 export const GROWTH = 4;
 /** Most leaders have sent an unanswered request again after so many heartbeats. */
-const HEARTBEATS_MAX = 8;
+const HEARTBEATS_MAX = 12;
 
 export interface Link {
   readonly leader: ServerId;
@@ -29,6 +29,15 @@ export interface Wanted {
   readonly lengthMin: number;
   readonly lengthMax?: number;
 }
+
+/** The commands are numbered: a1, a2 and so on. */
+export interface Batch {
+  readonly name: string;
+  readonly count: number;
+}
+
+export const S1_TO_S2: Link = {leader: 'S1', follower: 'S2'};
+export const S1_TO_S3: Link = {leader: 'S1', follower: 'S3'};
 
 export function padded(name: string, length = LONG): string {
   return `${name}, a long command `.padEnd(length, '.');
@@ -81,6 +90,22 @@ export async function storeCommand(scene: Scene, link: Link, command: string): P
   const sent = await sendCommand(scene, link, command);
   await scene.director.deliverThese(sent.mail);
   return sent;
+}
+
+/** Gives the leader so many commands, and waits until the last is on its way. Only it is long. */
+export async function sendCommands(
+  scene: Scene, link: Link, {name, count}: Batch,
+): Promise<number> {
+  await give(scene, link.leader, numbered(name, count - 1));
+  const {index} = await sendCommand(scene, link, padded(`${name}${count}`));
+  return index;
+}
+
+/** Like sendCommands, but the follower gets them all, and the leader gets its answers. */
+export async function replicateCommands(scene: Scene, link: Link, batch: Batch): Promise<number> {
+  const index = await sendCommands(scene, link, batch);
+  await scene.director.replicate(link.leader, [link.follower]);
+  return index;
 }
 
 /** The follower's held answers let the leader commit an index. The follower is not told of that. */

@@ -4,9 +4,9 @@
  * Paper: §5.3; Figure 8 shows how an earlier term can overwrite a later one.
  * Read next: c-02-stories.spec.ts; d-02-stories.spec.ts.
  */
-import {LONG, awaitLongMessage, padded} from './long-mail';
+import {LONG, awaitLongMessage, padded, replicateCommands} from './long-mail';
 import {snapshotNow} from './snapshot-verbs';
-import {beginWithLeader, endInAgreement, give, numbered, tryToLead} from './story-verbs';
+import {beginWithLeader, endInAgreement, give, tryToLead} from './story-verbs';
 import type {Scene} from './story-verbs';
 
 export async function overwrittenTail(scene: Scene, {hasSnapshot = false} = {}): Promise<void> {
@@ -18,8 +18,7 @@ export async function overwrittenTail(scene: Scene, {hasSnapshot = false} = {}):
 
   // S5 leads a later term, and only S4 gets its entries.
   await director.elect('S5', ['S3', 'S4']);
-  await give(scene, 'S5', numbered('b', 4));
-  await director.replicate('S5', ['S4']);
+  await replicateCommands(scene, {leader: 'S5', follower: 'S4'}, {name: 'b', count: 4});
   director.lose('S5');
 
   // S1 leads again, and replaces them on S5 by its one entry.

@@ -49,23 +49,20 @@ export function mutantAtPace({design, edits}: PacedMutant, pace: Pace): string {
   return edited(designAtPace(design, pace), ...edits);
 }
 
-/** At this pace, every request has all entries that the follower has not confirmed. */
-const HARMLESS_AT_HEARTBEATS: Readonly<Record<PacedDesign, readonly string[]>> = {
-  'empty-entry': [
-    // Every answer confirms the leader's empty entry, so no older entry is ever counted by itself.
-    'W-counts-old-terms', 'counts entries of old terms',
-    // Every accepted request replaces a stale tail, because it has or follows the empty entry.
-    'answers with its own last index',
-    // An empty request goes only to a follower that has confirmed the leader's whole log.
-    'does not check a heartbeat',
-    // Every request reaches the end of the leader's log, so leaderCommit is never beyond it.
-    'W-commits-its-own-tail', 'commits its own tail',
-  ],
-  'group-commit': ['commits its own tail'],
-  'remote-calls': [],
-};
+/** At heartbeats, each request of the design with an empty entry reaches the end of the log. */
+const HARMLESS_IN_FULL_REQUESTS: readonly string[] = [
+  // Every answer confirms the leader's empty entry, so no older entry is ever counted by itself.
+  'W-counts-old-terms', 'counts entries of old terms',
+  // Every accepted request replaces a stale tail, because it has or follows the empty entry.
+  'answers with its own last index',
+  // An empty request goes only to a follower that has confirmed the leader's whole log.
+  'does not check a heartbeat',
+  // No leaderCommit is beyond the end of its request.
+  'W-commits-its-own-tail', 'commits its own tail',
+];
 
 /** Some mistakes change nothing at one pace, so no test can find them there. */
 export function isHarmlessAt({design, mistake}: PacedMutant, pace: Pace): boolean {
-  return pace === 'at heartbeats' && HARMLESS_AT_HEARTBEATS[design].includes(mistake);
+  const hasFullRequests = design === 'empty-entry' && pace === 'at heartbeats';
+  return hasFullRequests && HARMLESS_IN_FULL_REQUESTS.includes(mistake);
 }

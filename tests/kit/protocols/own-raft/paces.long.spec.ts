@@ -20,6 +20,11 @@ import {PACED_DESIGNS, PACES, designAtPace} from './paces';
 import type {Pace} from './paces';
 import {allScenarios, claimsOf, scenariosNamed} from './programs';
 
+/** These common bugs show only if the story waits for a slow leader. */
+const BUGS_THAT_NEED_PATIENCE = [
+  ['counts entries of old terms', 'figure-8'], ['commits its own tail', 'stale-tail'],
+] as const;
+
 function nameOf({mistake, design}: PacedMutant): string {
   return `${mistake} (${design})`;
 }
@@ -75,6 +80,15 @@ for (const pace of PACES) {
         const isAboutTimers = stories.some(story => story.startsWith('deposed-'));
         expect(caught?.claim).to.match(isAboutTimers ? /made it step down/ : / is broken: /);
         expect(caught?.isGuarantee).to.equal(!isAboutTimers);
+      });
+    }
+
+    for (const [mistake, story] of BUGS_THAT_NEED_PATIENCE) {
+      it(`fails in ${story} a server that ${mistake} (group-commit)`, async () => {
+        const mutant = PACED_MUTANTS.find(candidate =>
+          candidate.design === 'group-commit' && candidate.mistake === mistake)!;
+        const caught = await firstCatch(mutantAtPace(mutant, pace), scenariosNamed(story), host);
+        expect(caught?.claim).to.match(/ is broken: /);
       });
     }
 

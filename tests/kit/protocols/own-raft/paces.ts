@@ -51,6 +51,24 @@ ${SEND_HEARTBEATS}`],
   ],
 };
 
+/** A batch waits for longer than a heartbeat interval, and heartbeats meanwhile are empty. */
+const SLOW_BATCHES: readonly Edit[] = [
+  ['this.sendBatches(), 20)', 'this.sendBatches(), 120)'],
+  ['    const {nextIndex, unanswered} = progress;', `
+    const {nextIndex, unanswered} = progress;
+    if (this.batchTimer !== undefined) return false;`],
+];
+
+/** A heartbeat carries at most 16 entries. */
+const SHORT_HEARTBEATS: readonly Edit[] = [
+  ['durable.entriesFrom(nextIndex));', 'durable.entriesFrom(nextIndex).slice(0, 16));'],
+];
+
+/** The design with group commits has the more extreme form of each slow pace. */
+const EXTREMES: Readonly<Record<Pace, readonly Edit[]>> = {
+  'at once': [], 'at heartbeats': SHORT_HEARTBEATS, 'in batches': SLOW_BATCHES,
+};
+
 const SEND_SOON = '    void this.sendSoon();';
 
 const PACES_WITH_CALLS: Readonly<Record<Pace, readonly Edit[]>> = {
@@ -68,5 +86,6 @@ const PACES_WITH_CALLS: Readonly<Record<Pace, readonly Edit[]>> = {
 
 export function designAtPace(design: PacedDesign, pace: Pace): string {
   const editsByPace = design === 'remote-calls' ? PACES_WITH_CALLS : PACES_WITH_MESSAGES;
-  return edited(DESIGNS[design], ...editsByPace[pace]);
+  const extremes = design === 'group-commit' ? EXTREMES[pace] : [];
+  return edited(DESIGNS[design], ...editsByPace[pace], ...extremes);
 }
