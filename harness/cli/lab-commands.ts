@@ -90,7 +90,8 @@ function addHandIn(program: Command): void {
     .action(lazily(() => require('./hand-in') as typeof import('./hand-in'), 'handInCommand'));
   program.command('unpack')
     .description('put the files of a hand-in.zip into skeleton/, and keep those that it replaces')
-    .argument('<zip>', 'a zip from hand-in, or from the labs\' site')
+    .argument('<zip>',
+      'a zip from hand-in or the labs\' site; or python or go, for lab 12\'s starter')
     .option('--subject <subject>', 'the folder to unpack into (default: skeleton)')
     .action(lazily(() => require('./unpack') as typeof import('./unpack'), 'unpackCommand'));
   program.command('update')

@@ -1,5 +1,6 @@
 /**
  * `flotilla unpack`: brings the files of a hand-in.zip into a copy, for example from the site.
+ * The name of a language, in place of a zip, brings its starter for lab 12.
  *
  * Promises: no text is lost. Files that would change are first saved in a zip of their own, which
  * the same command brings back. The grader could mistake loose copies for the submission.
@@ -8,6 +9,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {kitBuild} from '../parts/build';
+import {languageLine} from '../programs/home-language';
+import {findProgramLab} from '../programs/own-language';
+import {isStarterName, readStarterFiles} from '../programs/starter-files';
 import {findSubject} from '../scenario/subject';
 import {checksumOf, submissionDigest} from '../submission/checksum';
 import {gradedText} from '../submission/file-rule';
@@ -26,13 +30,29 @@ export async function unpackCommand(
   zip: string, options: {readonly subject?: string},
 ): Promise<void> {
   const {folder} = findSubject(options.subject ?? 'skeleton');
-  for (const line of await unpackInto(folder, zip)) print(escapeControls(line));
+  const isStarter = isStarterName(zip) && !isFile(zip);
+  const lines = isStarter ? unpackStarter(folder, zip) : await unpackInto(folder, zip);
+  for (const line of lines) print(escapeControls(line));
   await leave(EXIT.passed);
 }
 
 /** Returns lines for the student. @throws WrongUse */
 export async function unpackInto(folder: string, zip: string): Promise<readonly string[]> {
-  const {texts: files, remarks} = await readZip(zip);
+  const {texts, remarks} = await readZip(zip);
+  const lines = writeKeepingBackup(folder, texts, 'Your files are already the same as in the zip.');
+  return [...lines, ...remarks];
+}
+
+function unpackStarter(folder: string, language: string): readonly string[] {
+  const files = readStarterFiles(folder, language);
+  const lines = writeKeepingBackup(folder, files, 'You have this starter already.');
+  const grading = languageLine({folder}, findProgramLab()!);
+  return [...lines, ...grading === undefined ? [] : [grading], 'Next: npx flotilla test 12a'];
+}
+
+function writeKeepingBackup(
+  folder: string, files: ReadonlyMap<string, Buffer>, nothingNew: string,
+): readonly string[] {
   const changed = new Map(files);
   const replaced = new Map<string, Buffer>();
   for (const [name, bytes] of files) {
@@ -43,14 +63,14 @@ export async function unpackInto(folder: string, zip: string): Promise<readonly 
     if (own.equals(bytes)) changed.delete(name);
     else replaced.set(name, own);
   }
-  const lines = [changed.size === 0 ? 'Your files are already the same as in the zip.'
+  const lines = [changed.size === 0 ? nothingNew
     : `Unpacked ${counted(changed.size, 'file')}: ${[...changed.keys()].join(', ')}`];
   if (replaced.size > 0) {
     const backup = saveBackup(path.join(folder, '../replaced'), packBackup(folder, replaced));
     lines.push(`To get the replaced files back: npx flotilla unpack "${backup}"`);
   }
   writeFilesInto(folder, changed);
-  return [...lines, ...remarks];
+  return lines;
 }
 
 async function readZip(file: string): Promise<TakenZip> {

@@ -269,10 +269,18 @@ export class KitDamaged extends Error {
 
 /** A program in another language was ended. The message has the form "did this — the rule". */
 export class ProgramDied extends HostDied {
+  /** The student's frames, innermost first, if the program has printed a traceback. */
+  stackOfProgram: readonly string[] = [];
+
   /** @param errorLines its last lines on standard error. */
   constructor(
     message: string, cause: DeathCause | undefined, readonly errorLines: readonly string[],
   ) {
     super(message, cause);
+  }
+
+  withStack(frames: readonly string[]): this {
+    this.stackOfProgram = frames;
+    return this;
   }
 }

@@ -73,6 +73,8 @@ async function feed(
 /** A program's error output and its own fields of the state are only shown, and may differ. */
 function judgedPart(effect: Effect): readonly Effect[] {
   if (effect.kind === 'log') return [];
+  // The callers may come from the error output.
+  if (effect.kind === 'fault') return [{...effect, stack: []}];
   if (effect.kind !== 'changed') return [effect];
   const {term, isLeader, chosenTiming} = JSON.parse(effect.fields) as Record<string, unknown>;
   const fields = JSON.stringify({term, isLeader, chosenTiming});

@@ -57,7 +57,7 @@ export class EntryStore {
 export function readDrawnLog(drawn: string): {
   readonly snapshotIndex: number; readonly from: number; readonly terms: readonly number[];
 } {
-  const snapshotIndex = Number(/^\[(\d+)\//.exec(drawn)?.[1] ?? 0);
+  const snapshotIndex = Number(/^\[(?:to )?(\d+)[/\]]/.exec(drawn)?.[1] ?? 0);
   const terms = drawn.split(' ').filter(word => /^\d+$/.test(word)).map(Number);
   const count = Number(/\((\d+) entries\)$/.exec(drawn)?.[1] ?? terms.length);
   return {snapshotIndex, from: snapshotIndex + count - terms.length + 1, terms};

@@ -33,6 +33,9 @@ const BUILDS_FOLDER = path.join(buildFolder, 'programs');
 /** Another command may still be running an earlier build. */
 const BUILDS_KEPT = 20;
 const ERROR_LINES_SHOWN = 12;
+const GO_LOOP = 'flotilla.go';
+const FIRST_PANIC_ANSWER =
+  'answer = encode(fields{"error": fmt.Sprintf("panic: %v (%s)", cause, placeOfPanic())})';
 
 /** @throws WrongUse if the build fails. */
 export function buildProgram(subject: Subject, lab: Lab, language: NamedLanguage): ServerProgram {
@@ -80,10 +83,19 @@ function copySources({sources, language}: Build, copy: string): void {
     const isFile = fs.statSync(file, {throwIfNoEntry: false})?.isFile() === true;
     if (isFile) texts.set(name, gradedText(fs.readFileSync(file)));
   }
+  const loop = texts.get(GO_LOOP);
+  if (loop !== undefined) texts.set(GO_LOOP, withPrintedPanics(loop));
   writeFilesInto(copy, texts);
   if (language.kitFolder !== undefined) {
     copyFolder(path.join(root, language.kitFolder), path.join(copy, KIT_FOLDER));
   }
+}
+
+/** The first Go starter names only one line of a panic. Its copy prints the callers too. */
+function withPrintedPanics(loop: Buffer): Buffer {
+  const printStack = 'stack := make([]byte, 1<<16); ' +
+    'os.Stderr.Write(stack[:runtime.Stack(stack, false)]); ';
+  return Buffer.from(loop.toString().replace(FIRST_PANIC_ANSWER, answer => printStack + answer));
 }
 
 /** A folder may be shared with another system, as Windows shares it with WSL. */

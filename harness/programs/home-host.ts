@@ -11,6 +11,10 @@ import {ProgramDied} from '../host/box';
 import type {BatchEffects, BoxInput, CheckedRun, Host} from '../host/box';
 import {RecordingHost} from '../host/recording-host';
 import {firstDifference} from '../host/same-again';
+import {findQuote} from '../report/code-quote';
+import {PLAIN} from '../report/look';
+import {ownCodeReader} from '../report/own-code';
+import {paintQuote} from '../report/report-quotes';
 import type {ServerProgram} from '../scenario/subject';
 import {IN_GROUP, endGroup} from '../system/process-group';
 import {WrongUse} from '../system/wrong-use';
@@ -53,6 +57,7 @@ export class HomeHost implements Host {
       throw new WrongUse([
         `the program "${command}", run in ${shownFolder}, ${error.message}`,
         ...error.errorLines.slice(0, ERROR_LINES_SHOWN).map(line => `  ${line}`),
+        ...error.stackOfProgram.flatMap(frame => describeFrame(frame, this.program)),
       ].map(escapeControls).join('\n'));
     }
   }
@@ -96,6 +101,12 @@ export class HomeHost implements Host {
   private start(number: number): ProgramHost {
     return new ProgramHost(startAtHome(this.program, variablesOfProcess(number)), this.patience);
   }
+}
+
+function describeFrame(frame: string, program: ServerProgram): readonly string[] {
+  const quote = findQuote([frame], ownCodeReader({name: '', folder: program.folder, program}));
+  const code = paintQuote(quote, {...PLAIN, hasShortQuotes: true}, {indent: 6});
+  return [`   at ${frame}`, ...code];
 }
 
 /** `go run` and `cargo run` compile first, and the first time also the standard library. */

@@ -23,6 +23,7 @@ import {HomeHost} from './home-host';
 import {findLanguage} from './languages';
 import {defaultLanguage, findProgramLab, listLabFolder, programFolder} from './own-language';
 import {onThisSystem} from './python-command';
+import {isStarterName} from './starter-files';
 
 export {onThisSystem};
 
@@ -58,7 +59,8 @@ function findNamedProgram(subject: Subject, lab: Lab, named: string): ServerProg
     findLanguage([named], languagesOfCourse(lab.number)) ?? findLanguage([named], undefined);
   if (language === undefined) return programOfCommand(subject, lab, named);
   if (!listLabFolder(subject, lab).includes(named)) {
-    throw new WrongUse(`there is no ${named} in ${subject.name}/${lab.elective}`);
+    const advice = isStarterName(language.name) ? `: run npx flotilla unpack ${language.name}` : '';
+    throw new WrongUse(`there is no ${named} in ${subject.name}/${lab.elective}${advice}`);
   }
   return buildProgram(subject, lab, language);
 }

@@ -10,6 +10,8 @@ import {ProgramDied} from '../host/box';
 import type {DeathCause} from '../host/box';
 import {Deadline} from '../host/deadline';
 import {counted, cut} from '../world/text-layout';
+import {readErrorOutput} from './tracebacks';
+import type {Traceback} from './tracebacks';
 
 /** A process that has been started, with pipes for all three streams. */
 export interface StartedProgram {
@@ -39,6 +41,7 @@ const ERROR_OUTPUT_MAX = 4 * MB;
 /** The first and the last so many lines are kept by default, each so long. */
 const ERROR_LINES_KEPT = 10;
 const ERROR_LINE_WIDTH = 500;
+const FRAMES_KEPT = 6;
 /** A process that the program has started may keep the pipes open. */
 const CLOSE_WAIT_MS = 200;
 
@@ -94,7 +97,7 @@ export class LinePipe {
   /** Takes the lines of error output since the last call, at most `endLines` from each end. */
   takeErrorLines(endLines = ERROR_LINES_KEPT): readonly string[] {
     if (this.errorOutput === '') return [];
-    const lines = this.errorOutput.split(/\r?\n/).filter(line => line.trim() !== '');
+    const lines = this.listErrorLines();
     this.errorOutput = '';
     const leftOut = lines.length - 2 * endLines;
     const kept = leftOut <= 1 ? lines : [
@@ -104,10 +107,20 @@ export class LinePipe {
     return kept.map(line => cut(line, ERROR_LINE_WIDTH));
   }
 
+  /** Takes the tracebacks out of the error output, and leaves its other lines. */
+  takeTracebacks(): readonly Traceback[] {
+    const {tracebacks, otherLines} = readErrorOutput(this.listErrorLines());
+    this.errorOutput = otherLines.map(line => `${line}\n`).join('');
+    return tracebacks;
+  }
+
   /** Ends the program. @param said the claim about it, after "The program". */
-  die(said: string, cause?: DeathCause, errorLines = this.takeErrorLines()): ProgramDied {
+  die(said: string, cause?: DeathCause): ProgramDied {
     if (this.death !== undefined) return this.death;
-    this.death = new ProgramDied(said, cause, errorLines);
+    const {text, stack = []} = this.takeTracebacks().at(-1) ?? {};
+    const errorLines = [...this.takeErrorLines()];
+    if (text !== undefined) errorLines.push(cut(text, ERROR_LINE_WIDTH));
+    this.death = new ProgramDied(said, cause, errorLines).withStack(stack.slice(0, FRAMES_KEPT));
     this.deadline.stop();
     this.started.kill();
     this.asking?.reject(this.death);
@@ -118,6 +131,10 @@ export class LinePipe {
   close(): Promise<void> {
     this.die('was ended — its tests are over');
     return this.ended;
+  }
+
+  private listErrorLines(): readonly string[] {
+    return this.errorOutput.split(/\r?\n/).filter(line => line.trim() !== '');
   }
 
   private get handled(): string {

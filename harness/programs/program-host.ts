@@ -7,7 +7,7 @@
  * Read next: wire.ts, the lines; line-pipe.ts, the process; home-host.ts.
  */
 import {setImmediate as nextTurn} from 'node:timers/promises';
-import {StateChanges} from '../guests/state-changes';
+import {StateReports} from '../guests/own-raft/state-reports';
 import {ProgramDied, isPrint} from '../host/box';
 import type {BatchEffects, BoxId, BoxInput, Effect, Host} from '../host/box';
 import {fieldsOf} from '../world/notation';
@@ -15,6 +15,8 @@ import {cut} from '../world/text-layout';
 import type {Timing} from './chosen-timing';
 import {LinePipe} from './line-pipe';
 import type {Patience, StartedProgram} from './line-pipe';
+import {withCallers} from './thrown-errors';
+import type {Traceback} from './tracebacks';
 import {BadAnswer, HELLO, checkGreeting, endLine, inputLine, readAnswer, readObject} from './wire';
 
 /** So many inputs go one by one, to see whether the program writes to standard error. */
@@ -24,7 +26,7 @@ const PRINTED_END_LINES = 500;
 
 interface Life {
   readonly self: BoxId;
-  readonly changes: StateChanges;
+  readonly reports: StateReports;
 }
 
 export class ProgramHost implements Host {
@@ -97,7 +99,8 @@ export class ProgramHost implements Host {
       // The effects of the batch are lost, so its earlier lines go with the last ones.
       const earlier = effects.flat().filter(isPrint).map(({line}) => line);
       if (earlier.length === 0) throw error;
-      throw new ProgramDied(error.message, error.cause, [...earlier, ...error.errorLines]);
+      const errorLines = [...earlier, ...error.errorLines];
+      throw new ProgramDied(error.message, error.cause, errorLines).withStack(error.stackOfProgram);
     }
     return effects;
   }
@@ -109,7 +112,7 @@ export class ProgramHost implements Host {
     this.ended = [];
     for (const {box, spec} of batch) {
       if (spec === undefined) continue;
-      lives.set(box, {self: spec.id, changes: new StateChanges({chosenTiming})});
+      lives.set(box, {self: spec.id, reports: new StateReports({chosenTiming})});
     }
     // The ends come last: a box may have been dropped while its input waited for its turn.
     const lines = [
@@ -118,13 +121,15 @@ export class ProgramHost implements Host {
       ...ended.map(endLine),
     ];
     const answers = await pipe.ask(lines, position => this.nameOf(batch[position]));
-    if (waitsForErrors) await nextTurn();
     const effects = this.reading(() => {
       answers.slice(batch.length).forEach(readObject);
       return batch.map(({box, input}, n) =>
-        readAnswer(answers[n]!, input, lives.get(box)?.changes ?? new StateChanges()));
+        readAnswer(answers[n]!, input, lives.get(box)?.reports ?? new StateReports()));
     });
     for (const box of ended) lives.delete(box);
+    const hasThrown = effects.some(([first]) => first?.kind === 'fault');
+    if (waitsForErrors || hasThrown) await nextTurn();
+    if (hasThrown) addCallers(effects, pipe.takeTracebacks());
     const printed = pipe.takeErrorLines(PRINTED_END_LINES);
     effects.at(-1)?.unshift(...printed.map(line => ({kind: 'log', line} as const)));
     return effects;
@@ -151,5 +156,15 @@ export class ProgramHost implements Host {
         return `${type} from ${input.from} to ${self}`;
       }
     }
+  }
+}
+
+/** Earlier starters print a traceback for each error, and answer only with its last line. */
+function addCallers(effects: readonly Effect[][], tracebacks: readonly Traceback[]): void {
+  for (const ofInput of effects) {
+    const [fault] = ofInput;
+    if (fault?.kind !== 'fault' || fault.stack.length > 1) continue;
+    const candidates = tracebacks.map(traceback => withCallers(fault, traceback));
+    ofInput[0] = candidates.find(candidate => candidate !== fault) ?? fault;
   }
 }

@@ -13,10 +13,13 @@ interface ShownLog {
   readonly entries: readonly LogEntry[];
 }
 
-export function isShownLog(change: unknown): change is ShownLog {
+export function isLogChange(change: unknown): change is ShownLog {
   const {from = 0, entries} = Object(change) as Partial<ShownLog>;
-  const isIndex = Number.isInteger(from) && from >= 1 && from <= LOG_INDEX_MAX;
-  return isIndex && Array.isArray(entries) && entries.every(hasTerm);
+  return Number.isInteger(from) && from >= 1 && Array.isArray(entries) && entries.every(hasTerm);
+}
+
+export function isShownLog(change: unknown): change is ShownLog {
+  return isLogChange(change) && change.from <= LOG_INDEX_MAX;
 }
 
 function hasTerm(entry: unknown): boolean {

@@ -5,7 +5,7 @@
  * is named in the protocol's own words.
  * Read next: labs/12-own-raft/programs.md, which describes the protocol; program-host.ts.
  */
-import type {StateChanges} from '../guests/state-changes';
+import type {StateReports} from '../guests/own-raft/state-reports';
 import type {BoxId, Effect, Input} from '../host/box';
 import {refuseCrowd, refuseDepth} from '../host/effect-shape';
 import {isRecord} from '../host/json';
@@ -13,7 +13,8 @@ import type {Fields} from '../world/notation';
 import {cut} from '../world/text-layout';
 import {TIMING_FIELDS, TIMING_RULE, readTiming} from './chosen-timing';
 import type {Timing} from './chosen-timing';
-import {isShownLog} from './shown-log';
+import {isLogChange, isShownLog} from './shown-log';
+import {readErrorText, readPlacedError} from './thrown-errors';
 
 export const PROTOCOL_VERSION = 1;
 export const HELLO = JSON.stringify({type: 'hello', protocol: PROTOCOL_VERSION});
@@ -24,7 +25,6 @@ const ERROR_SHOWN = 300;
 /** Thirty years. */
 const DELAY_MAX_MS = 1e12;
 const ANSWER_FIELDS = ['effects', 'state', 'index', 'error', 'log'];
-const FRAMES_SHOWN = 6;
 
 /** An answer breaks the protocol. The message has the form "did this — the rule". */
 export class BadAnswer extends Error {
@@ -99,15 +99,12 @@ export function readObject(line: string): Fields {
 }
 
 /** @throws BadAnswer */
-export function readAnswer(line: string, input: Input, changes: StateChanges): Effect[] {
+export function readAnswer(line: string, input: Input, reports: StateReports): Effect[] {
   const answer = readObject(line);
   const {state, error, index = null} = answer;
-  if (typeof error === 'string') {
-    const text = `threw ${cut(error, ERROR_SHOWN)}`;
-    return [{kind: 'fault', fault: 'throw', text, file: null, line: null, stack: []}];
-  }
+  if (typeof error === 'string') return [readErrorText(error)];
   if (isRecord(error) && typeof error['text'] === 'string') {
-    return [placedFault(error['text'], error)];
+    return [readPlacedError(error['text'], error)];
   }
   const unknown = Object.keys(answer).find(field => !ANSWER_FIELDS.includes(field));
   if (unknown !== undefined || !isRecord(state)) {
@@ -120,10 +117,14 @@ export function readAnswer(line: string, input: Input, changes: StateChanges): E
       `they are a list of at most ${EFFECTS_MAX}`);
   }
   const effects = listed.map((effect: unknown) => readEffect(effect, input.nowMs));
-  const changed = changes.since(state);
-  const log = readLogChange(answer['log']);
-  if (changed !== undefined || log !== null) {
-    effects.push({kind: 'changed', fields: JSON.stringify(changed ?? {}), log});
+  if (input.kind === 'call' && input.method === 'snapshot') reports.noteSnapshotCall();
+  for (const effect of effects) {
+    if (effect.kind === 'restore') reports.noteRestore(effect.index);
+  }
+  const news = reports.since(state);
+  const log = readLogChange(answer['log'] === undefined ? news?.log : answer['log']);
+  if (news !== undefined || log !== null) {
+    effects.push({kind: 'changed', fields: JSON.stringify(news?.fields ?? {}), log});
   }
   if (input.kind === 'call') {
     const value = input.method === 'start' ? JSON.stringify(index) : 'null';
@@ -132,20 +133,11 @@ export function readAnswer(line: string, input: Input, changes: StateChanges): E
   return effects;
 }
 
-function placedFault(text: string, {stack: frames, isStuck}: Fields): Effect {
-  const stack = [frames].flat().filter(frame => typeof frame === 'string')
-    .slice(0, FRAMES_SHOWN).map(frame => cut(frame, ERROR_SHOWN));
-  const [, file = null, line] = / \((.+):(\d{1,9})\)$/.exec(stack[0] ?? '') ?? [];
-  return {
-    kind: 'fault', fault: isStuck === true ? 'stuck' : 'throw',
-    text: cut(text, ERROR_SHOWN), stack, file,
-    line: line === undefined ? null : Number(line),
-  };
-}
-
 function readLogChange(change: unknown): string | null {
   if (change === undefined) return null;
   if (isShownLog(change)) return JSON.stringify({from: change.from, entries: change.entries});
+  // The log of a real cluster grows beyond what a picture keeps.
+  if (isLogChange(change)) return null;
   throw new BadAnswer(`answered with the log ${cut(JSON.stringify(change), LINE_SHOWN)} — it has ` +
     '"from", an index, and "entries", each with a "term"');
 }

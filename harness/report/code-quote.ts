@@ -20,6 +20,8 @@ export interface CodeQuote extends QuotedPlace {
   /** The number of the first of `lines`. */
   readonly firstLine: number;
   readonly lines: readonly string[];
+  /** The lines that called this one, innermost first. */
+  readonly callers?: readonly CodeQuote[];
 }
 
 export interface QuoteLayout {

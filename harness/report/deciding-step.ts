@@ -19,7 +19,8 @@ export type TracedFailure =
 
 export function findDecidingTurn(turns: readonly Turn[], failure: TracedFailure): Turn | undefined {
   const {parts, servers = [], experiments} = failure;
-  if (parts.kind === 'progress') return stuckExchange(turns, servers);
+  const isStall = parts.kind === 'progress' && parts.stateSteps === undefined;
+  if (isStall) return stuckExchange(turns, servers);
   const candidates = candidateTurns(turns, parts);
   const needed = candidates.find(turn => isNeeded(turn, failure) === true);
   if (needed !== undefined) return needed;

@@ -8,6 +8,7 @@
  * Read next: problem-lines.ts; scenario/protection.ts.
  */
 import {RULE_TABLE} from '../rules/table';
+import {labNumbered} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
 import {protectedBy} from '../scenario/protection';
 import {formOf, ruleOf} from '../world/broken-rule';
@@ -64,8 +65,21 @@ export function groupIntoProblems<Failure>(
 /** The problems of a run. Results that did not fail are ignored. */
 export function findProblems(results: readonly ScenarioResult[]): readonly Problem[] {
   const failures = results.filter(({verdict}) => verdict === 'failed');
-  return groupIntoProblems(failures,
-    result => failureSymptom(String(result.lab), result.shown.failure!.parts));
+  return withWidestCrashFirst(groupIntoProblems(failures,
+    result => failureSymptom(String(result.lab), result.shown.failure!.parts)));
+}
+
+/** In a lab from scratch, a crash that fails more tests than the worst problem hides the most. */
+function withWidestCrashFirst(problems: readonly Problem[]): readonly Problem[] {
+  let [first] = problems;
+  if (first === undefined) return problems;
+  const {lab} = first.failures[0];
+  if (labNumbered(lab)?.isFromScratch !== true) return problems;
+  for (const problem of problems) {
+    const isCrash = problem.harm === 'crash' && problem.failures[0].lab === lab;
+    if (isCrash && problem.failures.length > first.failures.length) first = problem;
+  }
+  return [...new Set([first, ...problems])];
 }
 
 export function failureSymptom(lab: string, parts: FailureParts): Symptom {

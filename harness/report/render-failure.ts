@@ -36,6 +36,9 @@ const WHO_WIDTH_MAX = 60;
 const LONG_STORIES = [12, 10];
 /** The tightest room has so many steps. There, a wrapped line takes the place of a step. */
 const STEPS_MIN = 3;
+const QUOTE_LAYOUT = {indent: 4, width: FAILURE_WIDTH};
+/** The callers are all that leads from a program's exception to its mistake. */
+const PROGRAM_FRAMES_MIN = 4;
 
 export interface FailureOptions extends QuoteLook {
   /** The student's code at the line that the failure names. */
@@ -119,13 +122,24 @@ export function withQuote(
   lines: readonly string[], quote: CodeQuote | undefined, look: QuoteLook,
 ): string[] {
   if (quote === undefined) return [...lines];
+  const quoted = [...lines];
+  for (const caller of quote.callers ?? []) {
+    const position = findFrameLine(quoted, caller, look);
+    const row = paintQuote(caller, {...look, hasShortQuotes: true}, QUOTE_LAYOUT);
+    if (position !== -1) quoted.splice(position + 1, 0, ...row);
+  }
+  const rows = paintQuote(quote, look, QUOTE_LAYOUT);
+  const position = findFrameLine(quoted, quote, look);
+  if (position !== -1) return quoted.toSpliced(position + 1, 0, ...rows);
   const place = tidy(`${quote.file}:${quote.line}`, look);
-  const rows = paintQuote(quote, look, {indent: 4, width: FAILURE_WIDTH});
+  return [...quoted, paintFor(look).dim(cut(` at ${place}`, FAILURE_WIDTH)), ...rows];
+}
+
+function findFrameLine(lines: readonly string[], quote: CodeQuote, look: Look): number {
+  const place = tidy(`${quote.file}:${quote.line}`, look);
   const namesPlace = (line: string): boolean => line.includes(place) &&
     !/^\d/.test(line.slice(line.indexOf(place) + place.length));
-  const position = lines.findIndex(line => isFrameLine(line) && namesPlace(line));
-  if (position !== -1) return lines.toSpliced(position + 1, 0, ...rows);
-  return [...lines, paintFor(look).dim(cut(` at ${place}`, FAILURE_WIDTH)), ...rows];
+  return lines.findIndex(line => isFrameLine(line) && namesPlace(line));
 }
 
 /** A frame may be dimmed. */
@@ -299,7 +313,9 @@ class FailureWriter {
     ));
   }
 
-  private frames(most: number): string[] {
+  private frames(room: number): string[] {
+    const isOfProgram = this.options.quote?.callers !== undefined;
+    const most = isOfProgram ? Math.max(room, PROGRAM_FRAMES_MIN) : room;
     return chooseFrames(this.report.parts.stack ?? [], most).map(frame => (
       this.paint.dim(cut(` at ${tidy(frame, this.options)}`, FAILURE_WIDTH))
     ));

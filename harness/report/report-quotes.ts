@@ -7,6 +7,7 @@
  */
 import type {FixFirst} from '../scenario/diagnosis';
 import type {ScenarioResult} from '../scenario/outcome';
+import {isTypeScriptSource} from '../system/source-names';
 import type {FailureParts} from '../world/lab-failure';
 import {findQuote, isSamePlace, quoteLines, quotePlace} from './code-quote';
 import type {CodeQuote, CodeReader, QuotedPlace} from './code-quote';
@@ -87,7 +88,11 @@ export function chooseQuotes(named: NamedLines, read: CodeReader): ReportQuotes 
 export function quoteFailure(
   {kind, claim, stack = []}: FailureParts, read: CodeReader,
 ): CodeQuote | undefined {
-  return kind === 'kit' ? undefined : findQuote([...stack, claim], read);
+  const quote = kind === 'kit' ? undefined : findQuote([...stack, claim], read);
+  if (quote === undefined || isTypeScriptSource(quote.file)) return quote;
+  // A program gets no search for the function to fix, so its callers show their code.
+  const ofFrames = stack.flatMap(frame => findQuote([frame], read) ?? []);
+  return {...quote, callers: ofFrames.filter(caller => !isSamePlace(caller, quote))};
 }
 
 /** The head of a function adds nothing to the line in which the code has stopped. */

@@ -23,7 +23,7 @@ const COLUMN_GAP = 2;
 export function markLegend(steps: readonly ShownStep[], parts: FailureParts): string {
   const deciding = steps.find(({isDeciding}) => isDeciding);
   if (deciding === undefined) return '';
-  if (parts.kind === 'progress') {
+  if (parts.kind === 'progress' && parts.stateSteps === undefined) {
     return ` (${MARK} marks the last exchange of ${deciding.boxes[0]}, which makes no progress)`;
   }
   // State that no check sees may have been wrong before the last input.

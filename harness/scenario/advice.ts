@@ -8,6 +8,7 @@ import {LabFailure, dropGuess} from '../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
 import type {Step} from '../world/trace';
 import type {ServerRow} from './outcome';
+import type {ServerProgram} from './subject';
 
 export interface FailedRun {
   readonly parts: FailureParts;
@@ -16,6 +17,8 @@ export interface FailedRun {
   /** The last steps of the run, oldest first. */
   readonly steps: readonly Step[];
   readonly servers: readonly ServerRow[];
+  /** The program that was the server in lab 12, if it was not TypeScript. */
+  readonly program?: ServerProgram | undefined;
 }
 
 export interface Advice extends Pick<FailureParts, 'why' | 'hint' | 'functions'> {

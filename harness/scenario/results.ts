@@ -7,7 +7,7 @@
  */
 import {LabFailure} from '../world/lab-failure';
 import type {Host} from '../host/box';
-import {partNamed} from './labs';
+import {labNumbered, partNamed} from './labs';
 import {hasCases, protocolOf} from './definition';
 import type {ScenarioDefinition} from './definition';
 import {explainSafely} from './diagnosis';
@@ -135,8 +135,10 @@ async function withEarlySteps(
   const {subject, host, budget, explain} = options;
   const {failure, seed, events} = outcome;
   if (failure === undefined || explain === false) return outcome;
-  const {rule, stateSteps} = failure.parts;
-  if (rule !== 'client-gets-an-answer' && stateSteps?.length !== 0) return outcome;
+  const {kind, rule, stateSteps} = failure.parts;
+  // Lab 12 knows a server's log only from its boot on.
+  const needsLogs = kind === 'progress' && labNumbered(definition.lab)?.isFromScratch === true;
+  if (rule !== 'client-gets-an-answer' && stateSteps === undefined && !needsLogs) return outcome;
   const isWhole = failure.trace.length === failure.trace.steps.length;
   if (isWhole || events > WHOLE_EVENTS_MAX || budget?.allows(events) === false) return outcome;
   const whole = await runSeed(definition, {subject, host, seed, budget, wholeTrace: true});

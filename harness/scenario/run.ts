@@ -223,7 +223,7 @@ function explainParts(thrown: FailureParts, {definition, rig, subject}: FailedRi
   const {lab, options} = definition;
   const parts = explainBrokenFileSafely(thrown, {steps, subject, lab});
   if (parts.namesItsMistake === true) return parts;
-  const failedRun = {parts, lab, atMs: nowMs, steps, servers};
+  const failedRun = {parts, lab, atMs: nowMs, steps, servers, program: subject.program};
   const found = rig.withOrigin(protocolOf(options).advise?.(failedRun, options) ?? parts);
   return {...explainSafely({...failedRun, parts: found, definition, subject, scene}), ...found};
 }

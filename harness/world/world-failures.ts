@@ -17,7 +17,8 @@ export function hostFailure(error: HostDied): LabFailure {
   });
 }
 
-export function programFailure({message, cause, errorLines}: ProgramDied): LabFailure {
+export function programFailure(death: ProgramDied): LabFailure {
+  const {message, cause, errorLines, stackOfProgram: stack} = death;
   // Python names its error last, and most other languages name it first.
   const half = ERROR_LINES_SHOWN / 2;
   const shown = errorLines.length <= ERROR_LINES_SHOWN ? errorLines
@@ -26,6 +27,7 @@ export function programFailure({message, cause, errorLines}: ProgramDied): LabFa
     kind: 'contract', rule: 'program-speaks-the-protocol', cause,
     form: message.split(' — ').at(-1) ?? '', claim: `The program ${message}.`,
     facts: shown.map(what => ({who: 'stderr', what})),
+    ...stack.length > 0 && {stack},
     why: {
       source: 'labs/12-own-raft/programs.md',
       text: 'The kit knows a program only by its answers: one line of JSON for each line of input.',

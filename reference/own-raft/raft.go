@@ -207,8 +207,8 @@ func (r *Raft) Snapshot(index int, data string) {
 
 func (r *Raft) GetState() map[string]any {
 	return map[string]any{
-		"term": r.currentTerm, "isLeader": r.role == "leader", "votedFor": r.votedFor,
-		"commitIndex": r.commitIndex, "lastIndex": r.lastIndex(),
+		"term": r.currentTerm, "isLeader": r.role == "leader", "role": r.role, "votedFor": r.votedFor,
+		"commitIndex": r.commitIndex, "log": r.entries, "lastIndex": r.lastIndex(),
 	}
 }
 

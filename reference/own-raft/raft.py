@@ -134,8 +134,8 @@ class Server:
     def get_state(self):
         durable = self.durable
         return {"term": durable.current_term, "isLeader": self.role == "leader",
-                "votedFor": durable.voted_for, "commitIndex": self.commit_index,
-                "lastIndex": durable.last_index}
+                "role": self.role, "votedFor": durable.voted_for, "commitIndex": self.commit_index,
+                "log": durable.entries, "lastIndex": durable.last_index}
 
     def finish_input(self):
         """Saves, then sends, then applies. So a crash never takes back what anybody was told."""

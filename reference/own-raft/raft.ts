@@ -4,6 +4,7 @@
  * Paper: Figures 2 and 13.
  * Promises: all servers apply the same commands in the same order, whichever messages are lost and
  * whoever crashes. They make progress while a majority can talk.
+ * For Python or Go, leave this file as it is, and see labs/12-own-raft/programs.md.
  * Read next: labs/12-own-raft/README.md; harness/guests/own-raft/contract.ts.
  */
 import type {Environment, Server, ServerId, ServerState} from '#own-raft';
@@ -213,8 +214,10 @@ class RaftServer implements Server<Message> {
   }
 
   getState(): ServerState {
-    const {role, commitIndex, durable: {currentTerm, votedFor, lastIndex}} = this;
-    return {term: currentTerm, isLeader: role.name === 'leader', votedFor, commitIndex, lastIndex};
+    const {role: {name: role}, commitIndex, durable} = this;
+    const {currentTerm: term, votedFor, lastIndex} = durable;
+    const log = durable.entriesFrom(durable.snapshot.lastIncludedIndex + 1);
+    return {term, isLeader: role === 'leader', role, votedFor, commitIndex, log, lastIndex};
   }
 
   /** Saves, then sends, then applies. So a crash never takes back what anybody was told. */

@@ -58,7 +58,16 @@ export interface ChosenTiming {
   readonly electionTimeoutMaxMs?: number;
 }
 
-/** A server says this about itself. Further fields are shown in traces and failures. */
+/**
+ * A server says this about itself. Further fields are shown in traces and failures, and change no
+ * verdict. With these, a failure also marks the step that went wrong:
+ *
+ * - `role`: 'follower', 'candidate' or 'leader'.
+ * - `votedFor`: a server's name, or null.
+ * - `commitIndex`.
+ * - `log`: your array of entries, each with a `term` and a `command`. You need not copy it.
+ * - `lastIndex`: the index of its last entry. Add this once snapshots shorten the log.
+ */
 export interface ServerState {
   readonly term: number;
   readonly isLeader: boolean;

@@ -8,8 +8,8 @@
 import * as raft from '#solution/own-raft/raft';
 import {ContractError} from '../../host/guest';
 import type {Guest, GuestContext} from '../../host/guest';
-import {StateChanges} from '../state-changes';
 import type {AnyMessage, ChosenTiming, Environment, Server} from './contract';
+import {StateReports} from './state-reports';
 
 type Settings = Pick<Environment, 'heartbeatIntervalMs' | 'electionTimeoutMs'>;
 type Context = GuestContext<AnyMessage, Settings>;
@@ -21,14 +21,17 @@ const METHODS = ['receive', 'start', 'snapshot', 'getState'] as const;
 const {chosenTiming} = raft as {readonly chosenTiming?: ChosenTiming};
 
 export function boot(context: Context): Guest<AnyMessage> {
-  const server = createServer(context);
-  const changes = new StateChanges({chosenTiming});
+  const reports = new StateReports({chosenTiming});
+  const server = createServer(environmentOf(context, reports));
   const answers: {readonly callId: number; readonly value: unknown}[] = [];
   return {
     receive: (from, message) => server.receive(from, message),
     call: (callId, method, given) => {
       const {command, index, data} = given as CallArguments;
-      if (method === 'snapshot') server.snapshot(index, data);
+      if (method === 'snapshot') {
+        reports.noteSnapshotCall();
+        server.snapshot(index, data);
+      }
       const value = method === 'start' ? server.start(command) : null;
       if (value !== null && !Number.isInteger(value)) {
         refuse('start', `returned ${String(value)}: it returns an index, or null`);
@@ -40,25 +43,25 @@ export function boot(context: Context): Guest<AnyMessage> {
       if (typeof state !== 'object' || state === null) {
         refuse('getState', `returned ${String(state)}: it returns {term, isLeader}`);
       }
-      const changed = changes.since(state);
-      if (changed !== undefined) context.changed(changed);
+      const news = reports.since(state);
+      if (news !== undefined) context.changed(news.fields, news.log);
       for (const {callId, value} of answers.splice(0)) context.result(callId, value);
     },
   };
 }
 
-function createServer(context: Context): Server {
+function createServer(environment: Environment): Server {
   // The student's file chooses its own types of messages and records.
   const create: unknown = raft.createServer;
   if (typeof create !== 'function') refuse('createServer', 'is not exported: the kit calls it');
-  const server = create(environmentOf(context)) as Server | undefined;
+  const server = create(environment) as Server | undefined;
   const missing = METHODS.find(method => typeof server?.[method] !== 'function');
   if (server !== undefined && missing === undefined) return server;
   return refuse(
     'createServer', `returned no method ${missing}: a server has ${METHODS.join(', ')}`);
 }
 
-function environmentOf(context: Context): Environment {
+function environmentOf(context: Context, reports: StateReports): Environment {
   const {self, servers, disk: records} = context;
   const settings = chosenTiming ?? context.settings;
   return {
@@ -71,7 +74,10 @@ function environmentOf(context: Context): Environment {
     rewrite: all => { context.rewrite(all); },
     // An entry's term is not visible from outside.
     apply: (index, command) => context.apply(index, 0, command),
-    restore: (index, data) => context.restore(index, data),
+    restore: (index, data) => {
+      context.restore(index, data);
+      reports.noteRestore(index);
+    },
   };
 }
 

@@ -54,12 +54,34 @@ export function followEntry(
       showsCommands = true;
     }
     if (handled.endsInCrash) continue;
+    // A leader that applies within `start` is interrupted before it shows its log.
+    if (handled === start && handled === inputs.at(-1)) {
+      holdsByInput.set(handled, true);
+      continue;
+    }
     const isInSnapshot = typeof lastIncludedIndex === 'number' &&
       lastIncludedIndex >= applied.index;
     if (showsCommands) holdsByInput.set(handled, isInSnapshot || indexesByServer.has(server));
     else if (typeof lastIndex === 'number') holdsByInput.set(handled, lastIndex >= applied.index);
   }
   return holdsByInput;
+}
+
+/** A log that is shown at the wrong indexes would lead to wrong hints. */
+export function logsFitApplies(inputs: readonly HandledInput[]): boolean {
+  // The last input was interrupted, so its log is outdated.
+  return inputs.slice(0, -1).every(({effects, log, endsInCrash}) => {
+    const applied = effects.findLast(effect => effect.kind === 'apply');
+    if (log === undefined || applied === undefined || endsInCrash) return true;
+    if (applied.index > log.lastIndex) return false;
+    const command: unknown = JSON.parse(applied.command);
+    if (typeof command !== 'string') return true;
+    const shown = log.entryAt(applied.index)?.command;
+    if (typeof shown === 'string') return command.startsWith(shown);
+    // The entry shows no command. Its neighbour has this one if the log is off by one.
+    const neighbours = [applied.index - 1, applied.index + 1].map(index => log.entryAt(index));
+    return !neighbours.some(entry => isShownAs(command, entry?.command));
+  });
 }
 
 function isShownAs(command: string, shown: unknown): boolean {

@@ -8,6 +8,7 @@ import type {BoxId, Effect, Input} from '../../host/box';
 import {fieldsOf} from '../../world/notation';
 import type {Fields} from '../../world/notation';
 import type {Step} from '../../world/trace';
+import {LogView} from './log-view';
 
 export interface HandledInput {
   readonly server: BoxId;
@@ -20,6 +21,8 @@ export interface HandledInput {
   /** The latest input during which this message was sent. */
   readonly sender: HandledInput | undefined;
   state: Fields;
+  /** Undefined if the server shows no log, or if the steps do not reach back to its boot. */
+  log: LogView | undefined;
   /** The server crashed at the same instant, so `state` may be outdated. */
   endsInCrash: boolean;
 }
@@ -31,10 +34,21 @@ export interface Symptom {
   readonly inputs: readonly HandledInput[];
 }
 
+/** A breach is an input in which a server's shown state went against a rule of the paper. */
+export interface Breach {
+  /** Breaches of one kind come from the same mistake. */
+  readonly kind: string;
+  readonly input: HandledInput;
+  /** The indexes of the entries that it has put at risk. */
+  readonly indexes: readonly number[];
+  readonly hint: string;
+}
+
 export function readHandledInputs(steps: readonly Step[]): HandledInput[] {
   const inputs: HandledInput[] = [];
   const latestByServer = new Map<BoxId, HandledInput>();
   const sendersByMessage = new Map<string, HandledInput>();
+  const bootedServers = new Set<BoxId>();
   for (const step of steps) {
     if (step.kind !== 'input' && step.kind !== 'effect' && step.kind !== 'crash') continue;
     const {box: server, sequence, atMs} = step;
@@ -47,7 +61,9 @@ export function readHandledInputs(steps: readonly Step[]): HandledInput[] {
         previous: latest,
         sender: sendersByMessage.get(key),
         state: input.kind === 'boot' ? {} : latest?.state ?? {},
+        log: input.kind === 'boot' ? undefined : latest?.log,
       };
+      if (input.kind === 'boot') bootedServers.add(server);
       inputs.push(handled);
       latestByServer.set(server, handled);
       continue;
@@ -59,11 +75,20 @@ export function readHandledInputs(steps: readonly Step[]): HandledInput[] {
     }
     const {effect} = step;
     latest.effects.push(effect);
-    if (effect.kind === 'changed') latest.state = {...latest.state, ...fieldsOf(effect.fields)};
+    if (effect.kind === 'changed') takeChange(latest, effect, bootedServers.has(server));
     if (effect.kind !== 'send') continue;
     sendersByMessage.set(`${server} ${effect.to} ${effect.message}`, latest);
   }
   return inputs;
+}
+
+/** A change of a log says nothing without the log's beginning, which is shown at the boot. */
+function takeChange(
+  handled: HandledInput, {fields, log}: Extract<Effect, {kind: 'changed'}>, isBootSeen: boolean,
+): void {
+  handled.state = {...handled.state, ...fieldsOf(fields)};
+  if (log !== null && isBootSeen) handled.log = (handled.log ?? new LogView()).withChange(log);
+  handled.log = handled.log?.withSnapshot(handled.state['lastIncludedIndex']);
 }
 
 /** Searches the inputs of one server backwards, beginning with `start` itself. */
@@ -84,6 +109,12 @@ export function lastArrival(start: HandledInput | undefined): HandledInput | und
 export function shownTerm(handled: HandledInput | undefined): number {
   const term = handled?.state['term'];
   return typeof term === 'number' ? term : NaN;
+}
+
+/** Returns NaN if the server does not show it. */
+export function shownCommitIndex(handled: HandledInput | undefined): number {
+  const commitIndex = handled?.state['commitIndex'];
+  return typeof commitIndex === 'number' ? commitIndex : NaN;
 }
 
 export function isElectionWin({state, previous}: HandledInput): boolean {

@@ -15,7 +15,7 @@ const DEPTH_MAX = 3;
 
 export const notation: Notation = {
   ...plainNotation,
-  legend: ['L says that it leads', '| anyone else'],
+  legend: ['L says that it leads', 'C candidate', '| anyone else'],
   printLabel: 'prints',
   message: ({type, ...fields}) =>
     typeof type === 'string' ? [type, ...fieldTexts(fields, 0)].join(' ') : null,
@@ -24,8 +24,11 @@ export const notation: Notation = {
   blankState: () => ({term: 0, isLeader: false}),
   lane: ({state}) => {
     const term = shortValue(state['term']);
-    return state['isLeader'] === true
-      ? {mark: 'L', band: `leader, term ${term}`, look: 'leading'}
+    if (state['isLeader'] === true) {
+      return {mark: 'L', band: `leader, term ${term}`, look: 'leading'};
+    }
+    return state['role'] === 'candidate'
+      ? {mark: 'C', band: `candidate, term ${term}`, look: 'rising'}
       : {mark: '|', band: `term ${term}`, look: 'quiet'};
   },
 };

@@ -18,10 +18,12 @@ import {drawLogEnd} from '../raft/cluster/server-view';
 /** A failure's table has room for so many of a student's own fields, each so wide. */
 const FIELDS_SHOWN = 5;
 const FIELD_WIDTH = 16;
+/** A drawn log shows these fields, so they need no column. */
+const SHOWN_BY_LOG = ['lastIncludedIndex', 'lastIndex'];
 
 export class OutsideWatch extends RaftWatch {
   private readonly statesByServer = new Map<ServerId, Fields>();
-  /** A program may show its log. No check reads it. */
+  /** A server may show its log. No check reads it. */
   private readonly logsByServer = new Map<ServerId, LogEntry[]>();
   /** Servers get strings. Tests get back the value that they offered. */
   private readonly offeredByWireText = new Map<WireText, WireText>();
@@ -82,7 +84,7 @@ export class OutsideWatch extends RaftWatch {
     const log = ownLog ?? this.drawnLog(id, own['lastIncludedIndex']);
     const shown = (value: unknown): string => cut(shortValue(value), FIELD_WIDTH);
     const cells = Object.entries(rest)
-      .filter(([name]) => name !== 'lastIncludedIndex' || !this.logsByServer.has(id))
+      .filter(([name]) => !SHOWN_BY_LOG.includes(name) || !this.logsByServer.has(id))
       .slice(0, FIELDS_SHOWN);
     return {
       id, currentTerm, lastApplied: appliedIndex,
@@ -98,7 +100,7 @@ export class OutsideWatch extends RaftWatch {
   private drawnLog(server: ServerId, snapshotIndex: unknown): string | undefined {
     const log = this.logsByServer.get(server);
     if (log === undefined) return undefined;
-    if (typeof snapshotIndex !== 'number') return drawLogEnd(log);
+    if (typeof snapshotIndex !== 'number' || snapshotIndex === 0) return drawLogEnd(log);
     return `[to ${snapshotIndex}] ${drawLogEnd(log.slice(snapshotIndex))}`.trimEnd();
   }
 

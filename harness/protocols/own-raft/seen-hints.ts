@@ -1,16 +1,22 @@
 /**
  * Adds a hint to a failure whose rule can break in many ways, if the run shows which way it was.
  *
- * Promises: without a symptom there is no hint, and no step is called the deciding one.
- * Read next: election-symptoms.ts, entry-symptoms.ts.
+ * Promises: without a symptom no step is called the deciding one. The hint then asks for the fields
+ * of the state that would have shown one.
+ * Read next: log-breaches.ts; election-symptoms.ts; entry-symptoms.ts; missing-fields.ts.
  */
 import type {FailedRun} from '../../scenario/advice';
 import type {FailureParts, RuleId} from '../../world/lab-failure';
 import {withDecidingVotes} from './deciding-votes';
 import {findElectionSymptom} from './election-symptoms';
+import {logsFitApplies} from './entry-history';
 import {EntrySymptoms, appliesDuring} from './entry-symptoms';
 import {readHandledInputs, searchBack} from './handled-inputs';
-import type {HandledInput, Symptom} from './handled-inputs';
+import type {Breach, HandledInput, Symptom} from './handled-inputs';
+import {findLogBreaches} from './log-breaches';
+import {askForFields, askForLogPlace} from './missing-fields';
+import type {StateField} from './missing-fields';
+import {findUnsafeVotes, findWithheldVotes} from './vote-breaches';
 
 type SymptomFinder = (
   inputs: readonly HandledInput[], servers: readonly string[], parts: FailureParts,
@@ -26,13 +32,69 @@ const FINDERS: {readonly [rule in RuleId]?: SymptomFinder} = {
   'restores-what-was-handed-over': findBadRestart,
 };
 
+/** The mistake behind these rules is in the votes. Any other rule with a finder is about logs. */
+const ELECTION_RULES: readonly unknown[] = ['one-leader', 'leader-has-a-majority-in-its-term'];
+/** A damaged log may break these too, but they have simpler causes as well. */
+const FURTHER_LOG_RULES: readonly unknown[] =
+  ['applies-where-it-was-promised', 'leader-gives-out-new-indexes'];
+/** These rules say only that something did not happen, and have no hint of their own. */
+const STALL_RULES: readonly unknown[] = ['gets-there-in-time', 'agreement-in-time'];
+
 export function withSeenHint(run: FailedRun): FailureParts {
   const parts = withDecidingVotes(run);
   const findSymptom = parts.rule && FINDERS[parts.rule];
-  if (findSymptom === undefined) return parts;
-  const symptom = findSymptom(readHandledInputs(run.steps), run.servers.map(({id}) => id), parts);
-  if (symptom === undefined) return {...parts, stateSteps: []};
-  return {...parts, hint: symptom.hint, stateSteps: symptom.inputs.map(({sequence}) => sequence)};
+  const mayHaveBreach = parts.kind === 'progress' || FURTHER_LOG_RULES.includes(parts.rule);
+  if (findSymptom === undefined && !mayHaveBreach) return parts;
+
+  const inputs = readHandledInputs(run.steps);
+  const servers = run.servers.map(({id}) => id);
+  const areLogsUsable = logsFitApplies(inputs);
+  const breaches = areLogsUsable ? findBreaches(inputs, run) : [];
+  const ofEntry = breaches.filter(({indexes}) => indexes.some(index => index === parts.logIndex));
+  const symptom = chooseBreach(ofEntry) ?? findSymptom?.(inputs, servers, parts) ??
+    chooseBreach(breaches);
+  if (symptom !== undefined) {
+    return {...parts, hint: symptom.hint, stateSteps: symptom.inputs.map(({sequence}) => sequence)};
+  }
+  if (findSymptom === undefined && !STALL_RULES.includes(parts.rule)) return parts;
+  const request = areLogsUsable ? askForFields(listUsefulFields(run), run.servers, run.program)
+    : askForLogPlace(run.program);
+  return {
+    ...parts,
+    ...request !== undefined && {hint: [parts.hint, request].join(' ').trim()},
+    // A stall has its own search for a step to mark.
+    ...findSymptom !== undefined && {stateSteps: []},
+  };
+}
+
+function findBreaches(inputs: readonly HandledInput[], run: FailedRun): readonly Breach[] {
+  if (ELECTION_RULES.includes(run.parts.rule)) return [];
+  if (lacksLeader(run)) return findWithheldVotes(inputs);
+  const servers = run.servers.map(({id}) => id);
+  const breaches = [...findUnsafeVotes(inputs), ...findLogBreaches(inputs, servers)];
+  return breaches.sort((a, b) => a.input.sequence - b.input.sequence);
+}
+
+/** The first mistake causes the later ones. Its last occurrence is the one that was not undone. */
+function chooseBreach(breaches: readonly Breach[]): Symptom | undefined {
+  const chosen = breaches.findLast(({kind}) => kind === breaches[0]!.kind);
+  return chosen && {hint: chosen.hint, inputs: [chosen.input]};
+}
+
+function lacksLeader({parts, servers}: FailedRun): boolean {
+  if (parts.kind !== 'progress') return false;
+  const newestTerm = Math.max(...servers.map(({currentTerm = 0}) => currentTerm));
+  return !servers.some(({role, currentTerm}) => role === 'leader' && currentTerm === newestTerm);
+}
+
+function listUsefulFields(run: FailedRun): readonly StateField[] {
+  const hasElections = run.servers.some(({currentTerm = 0}) => currentTerm > 0);
+  if (!hasElections) return [];
+  if (ELECTION_RULES.includes(run.parts.rule) || lacksLeader(run)) return ['votedFor'];
+  const hasCommands = run.servers.some(({lastApplied = 0}) => lastApplied > 0) ||
+    run.steps.some(step => step.kind === 'input' && step.input.kind === 'call');
+  const isAboutLogs = run.parts.kind !== 'progress' || hasCommands;
+  return isAboutLogs ? ['votedFor', 'commitIndex', 'log'] : [];
 }
 
 function findEarlyApply(

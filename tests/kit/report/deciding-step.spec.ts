@@ -29,7 +29,8 @@ const CASES = [{
   hint: /S3 answered without storing it/,
 }, {
   name: 'a cut log', test: 'reigns-five', text: commonBug('cuts its log at every request'),
-  marked: /AppendEntries .*leaderCommit=.* lastIndex \d+ -> \d+/, hint: /removed it from its log/,
+  marked: /AppendEntries .*leaderCommit=.* lastIndex \d+ -> \d+/,
+  hint: /removed entry \d+, which its leader has too/,
 }, {
   name: 'half of the votes', test: 'half', text: HALF,
   marked: /voteGranted=true/, hint: /2 of 4 servers in term 1, and a majority is 3. How many/,
@@ -65,7 +66,7 @@ const CASES = [{
 }, {
   name: 'a cut that the server does not show', test: 'snapshot-late',
   text: commonBug('drops its whole log for the leader\'s snapshot', 'remote-calls'),
-  marked: /^$/, hint: /^$/,
+  marked: /^$/, hint: /^Add votedFor, commitIndex and log \(an array of .*\) to getState\(\)\./,
 }];
 
 function commonBug(mistake: string, design?: string): string {

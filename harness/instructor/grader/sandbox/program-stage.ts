@@ -73,8 +73,8 @@ export class ProgramStage {
     this.folder = language.build === undefined ? this.sources : path.join(stage.folder, 'built');
     const words = onThisSystem(splitCommand(language.run, `"run" of ${language.name}`));
     const shownFolder = `skeleton/${labFolder}`;
-    this.subject =
-      {...stage.subject, program: {command: language.run, words, folder: this.folder, shownFolder}};
+    const program = {command: language.run, words, folder: this.folder, shownFolder};
+    this.subject = {...stage.subject, program: {...program, language: language.name}};
   }
 
   /** Undefined if the program is ready to run. @throws Error if this machine lacks a tool. */
@@ -144,7 +144,8 @@ export class ProgramStage {
     } catch (error) {
       if (!(error instanceof ProgramDied)) throw error;
       const reason = `"${this.language.run}" ${error.message}`;
-      return {reason, output: error.errorLines.join('\n')};
+      const frames = error.stackOfProgram.map(frame => ` at ${frame}`);
+      return {reason, output: [...error.errorLines, ...frames].join('\n')};
     } finally {
       await host.close();
     }

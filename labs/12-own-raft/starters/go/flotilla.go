@@ -10,7 +10,9 @@ import (
 	"math/rand"
 	"os"
 	"path/filepath"
+	"reflect"
 	"runtime"
+	kitdebug "runtime/debug" // Your own files may have something called debug.
 	"strings"
 )
 
@@ -28,6 +30,9 @@ type Server interface {
 	GetState() map[string]any
 }
 
+// NotWrittenYet is the value to panic with in a function that you have not written yet.
+const NotWrittenYet = "not written yet"
+
 // AnswerToHello takes your own timing, such as "electionTimeoutMs", before you call Serve.
 var AnswerToHello = map[string]int{"protocol": 1}
 
@@ -41,6 +46,7 @@ type Environment struct {
 	NowMs               int               // The only clock that a server may use.
 	Random              *rand.Rand        // The only source of chance that it may use.
 	effects             []json.RawMessage
+	shownLog            kitLogReport
 }
 
 // Send sends a copy of a message, whose JSON must have a string in the field "type".
@@ -67,6 +73,9 @@ func (e *Environment) Apply(index int, command string) {
 // Restore replaces the service's state by a snapshot.
 func (e *Environment) Restore(index int, data string) {
 	e.add(fields{"type": "restore", "index": index, "data": data})
+	if index > e.shownLog.guessedBase {
+		e.shownLog.guessedBase = index
+	}
 }
 
 // SetTimer sets the server's one timer, in place of the one before.
@@ -74,6 +83,8 @@ func (e *Environment) SetTimer(afterMs int) { e.add(fields{"type": "setTimer", "
 
 // StopTimer stops that timer.
 func (e *Environment) StopTimer() { e.add(fields{"type": "setTimer", "afterMs": nil}) }
+
+// The rest of this file talks to the kit. You need not read it.
 
 type fields = map[string]any
 
@@ -104,6 +115,8 @@ type life struct {
 func Serve(createServer func(*Environment) Server) {
 	answers := os.Stdout
 	os.Stdout = os.Stderr
+	// Endless recursion then ends soon, and not after a gigabyte.
+	kitdebug.SetMaxStack(64 << 20)
 	lives := map[int]life{}
 	for lines := bufio.NewReader(os.Stdin); ; {
 		line, err := lines.ReadBytes('\n')
@@ -119,7 +132,7 @@ func Serve(createServer func(*Environment) Server) {
 func handle(line []byte, lives map[int]life, create func(*Environment) Server) (answer []byte) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			answer = encode(fields{"error": fmt.Sprintf("panic: %v (%s)", cause, placeOfPanic())})
+			answer = encode(fields{"error": kitDescribePanic(cause)})
 		}
 	}()
 	var given input
@@ -155,21 +168,219 @@ func (l life) answer(given input) []byte {
 	case "snapshot":
 		l.server.Snapshot(given.Index, given.Data)
 	}
-	answer["effects"], answer["state"] = l.environment.effects, l.server.GetState()
+	state, log := kitWholeState(l.server)
+	if change := l.environment.shownLog.change(log, state, given.Type == "snapshot"); change != nil {
+		answer["log"] = change
+	}
+	answer["effects"], answer["state"] = l.environment.effects, state
 	l.environment.effects = nil
 	return encode(answer)
 }
 
-// placeOfPanic finds the innermost line of your own files.
-func placeOfPanic() string {
-	for depth := 0; ; depth++ {
-		caller, file, line, ok := runtime.Caller(depth)
-		if !ok {
-			return "flotilla.go"
-		}
-		name := filepath.Base(file)
-		if name != "flotilla.go" && strings.HasPrefix(runtime.FuncForPC(caller).Name(), "main.") {
-			return fmt.Sprintf("%s:%d", name, line)
+// kitDescribePanic names a panic and the lines of your files that led to it, innermost first.
+func kitDescribePanic(cause any) fields {
+	counters := make([]uintptr, 200)
+	frames := runtime.CallersFrames(counters[:runtime.Callers(0, counters)])
+	tidy := strings.NewReplacer("(", "", "*", "", ")", "", "[...]", "")
+	stack, isListed := []string{}, map[string]bool{}
+	for hasMore := true; hasMore; {
+		var frame runtime.Frame
+		frame, hasMore = frames.Next()
+		file, name := filepath.Base(frame.File), strings.TrimPrefix(frame.Function, "main.")
+		isOwn := name != frame.Function && name != "main" && file != "flotilla.go"
+		place := fmt.Sprintf("%s (%s:%d)", tidy.Replace(name), file, frame.Line)
+		if isOwn && strings.HasSuffix(file, ".go") && !isListed[place] {
+			stack, isListed[place] = append(stack, place), true
 		}
 	}
+	text := fmt.Sprintf("panicked: %v", cause)
+	return fields{"text": text, "stack": stack, "isNotWritten": cause == NotWrittenYet}
+}
+
+// kitWholeState adds the server's fields with the paper's names to the answer of GetState.
+// It returns the log apart from the rest.
+func kitWholeState(server Server) (state fields, log reflect.Value) {
+	state, own := fields{}, reflect.ValueOf(server)
+	for _, name := range []string{"state", "role"} {
+		switch role := strings.ToLower(kitText(kitField(own, name))); role {
+		case "follower", "candidate", "leader":
+			state["role"] = role
+		}
+	}
+	if vote := kitField(own, "votedFor"); vote.IsValid() {
+		if vote.Kind() == reflect.String || vote.Type() == reflect.TypeOf(new(string)) {
+			state["votedFor"] = kitText(vote)
+		}
+	}
+	for _, name := range []string{"commitIndex", "lastIncludedIndex"} {
+		if count, isCount := kitCount(kitField(own, name)); isCount {
+			state[name] = count
+		}
+	}
+	log = kitField(own, "log")
+	for name, value := range server.GetState() {
+		if given := reflect.ValueOf(value); name == "log" && given.Kind() == reflect.Slice {
+			log = given
+		} else {
+			state[name] = value
+		}
+	}
+	if state["votedFor"] == "" {
+		state["votedFor"] = nil
+	}
+	return state, log
+}
+
+// kitFieldPaths remembers where a type has a field, because the search is slow.
+var kitFieldPaths = map[[2]any][]int{}
+
+// kitField finds a field of a struct by its name, in any case. It returns the zero Value otherwise.
+func kitField(value reflect.Value, name string) reflect.Value {
+	value = kitTarget(value)
+	if value.Kind() != reflect.Struct {
+		return reflect.Value{}
+	}
+	key := [2]any{value.Type(), name}
+	path, isKnown := kitFieldPaths[key]
+	if !isKnown {
+		found, _ := value.Type().FieldByNameFunc(func(own string) bool { return strings.EqualFold(own, name) })
+		path, kitFieldPaths[key] = found.Index, found.Index
+	}
+	if path == nil {
+		return reflect.Value{}
+	}
+	field, _ := value.FieldByIndexErr(path)
+	return field
+}
+
+func kitTarget(value reflect.Value) reflect.Value {
+	for value.Kind() == reflect.Pointer || value.Kind() == reflect.Interface {
+		value = value.Elem()
+	}
+	return value
+}
+
+func kitCount(value reflect.Value) (count int, isCount bool) {
+	if value = kitTarget(value); value.CanInt() {
+		count = int(value.Int())
+	} else if value.CanUint() {
+		count = int(value.Uint())
+	} else {
+		return 0, false
+	}
+	return count, count >= 0 && int64(count) < 1<<53
+}
+
+// kitText reads a string, or a number whose type has a String method.
+func kitText(value reflect.Value) (text string) {
+	if value = kitTarget(value); value.Kind() == reflect.String {
+		return value.String()
+	}
+	count, isCount := kitCount(value)
+	if !isCount {
+		return ""
+	}
+	// A String method that panics must not fail a test.
+	defer func() { _ = recover() }()
+	if named, hasName := reflect.ValueOf(count).Convert(value.Type()).Interface().(fmt.Stringer); hasName {
+		return named.String()
+	}
+	return ""
+}
+
+type kitEntry struct {
+	Term    int    `json:"term"`
+	Command string `json:"command,omitempty"`
+}
+
+// kitReadEntry reads a struct with a term. The beginning of its command tells it from others.
+func kitReadEntry(entry reflect.Value) (shown kitEntry, isEntry bool) {
+	shown.Term, isEntry = kitCount(kitField(entry, "term"))
+	for _, name := range []string{"command", "cmd", "data"} {
+		if command := kitTarget(kitField(entry, name)); command.Kind() == reflect.String {
+			if shown.Command = command.String(); len(shown.Command) > 40 {
+				shown.Command = fmt.Sprintf("%.40s", shown.Command)
+			}
+			break
+		}
+	}
+	return shown, isEntry
+}
+
+// kitPlaceholderCount is 1 if logs begin with an unused entry. After a snapshot, that does not show.
+var kitPlaceholderCount int
+
+// kitLogReport tells the kit of one server's log, from the first entry that has changed.
+type kitLogReport struct {
+	entries     []kitEntry // These were reported last. The first of them follows the index in base.
+	base        int
+	guessedBase int // Snapshots have replaced the log up to here, as far as the server's calls show.
+	hasReported bool
+}
+
+// change returns nil if the log is the same as before, or cannot be read.
+func (r *kitLogReport) change(log reflect.Value, state fields, isSnapshot bool) fields {
+	if log.Kind() != reflect.Slice {
+		return nil
+	}
+	if log.Len() > 0 && !r.hasReported {
+		first, isEntry := kitReadEntry(log.Index(0))
+		if isEntry && first.Term == 0 || !kitTarget(log.Index(0)).IsValid() {
+			kitPlaceholderCount = 1
+		}
+	}
+	if log.Len() >= kitPlaceholderCount {
+		log = log.Slice(kitPlaceholderCount, log.Len())
+	}
+	if isSnapshot && log.Len() < len(r.entries) {
+		r.guessedBase += len(r.entries) - log.Len()
+	}
+	base := r.findBase(state, log.Len())
+	var before []kitEntry
+	if dropped := base - r.base; dropped >= 0 && dropped <= len(r.entries) {
+		before = r.entries[dropped:]
+	}
+	same := kitCountSame(before, log)
+	news := []kitEntry{}
+	for position := same; position < log.Len(); position++ {
+		entry, isEntry := kitReadEntry(log.Index(position))
+		if !isEntry {
+			return nil
+		}
+		news = append(news, entry)
+	}
+	endsAsBefore := r.hasReported && r.base+len(r.entries) == base+log.Len()
+	r.entries, r.base, r.hasReported = append(before[:same], news...), base, true
+	if _, isGiven := state["lastIncludedIndex"]; base > 0 && !isGiven {
+		state["lastIncludedIndex"] = base
+	}
+	if endsAsBefore && len(news) == 0 {
+		return nil
+	}
+	return fields{"from": base + same + 1, "entries": news}
+}
+
+func (r *kitLogReport) findBase(state fields, entryCount int) int {
+	if last, isCount := kitCount(reflect.ValueOf(state["lastIndex"])); isCount && last >= entryCount {
+		return last - entryCount
+	}
+	if index, isCount := kitCount(reflect.ValueOf(state["lastIncludedIndex"])); isCount {
+		return index
+	}
+	return r.guessedBase
+}
+
+// kitCountSame searches from the end, and stops after a run of equal entries, so long logs stay fast.
+func kitCountSame(before []kitEntry, log reflect.Value) int {
+	const runLength = 16
+	same := len(before)
+	if log.Len() < same {
+		same = log.Len()
+	}
+	for position := same - 1; position >= 0 && same-position <= runLength; position-- {
+		if entry, _ := kitReadEntry(log.Index(position)); entry != before[position] {
+			same = position
+		}
+	}
+	return same
 }

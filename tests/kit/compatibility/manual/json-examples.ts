@@ -8,7 +8,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
 import {COURSE_FILE, readRules} from '../../../../harness/instructor/points/policy-file';
-import {StateChanges} from '../../../../harness/guests/state-changes';
+import {StateReports} from '../../../../harness/guests/own-raft/state-reports';
 import type {Input} from '../../../../harness/host/box';
 import {
   HELLO, checkGreeting, endLine, inputLine, readAnswer, readObject,
@@ -69,7 +69,7 @@ function expectWireFields(fields: Fields): void {
     };
     expect(JSON.parse(inputLine(1, 'S1', boot, timing))).to.include(fields);
   } else {
-    const effects = readAnswer(JSON.stringify(wholeAnswer(fields)), TIMER, new StateChanges());
+    const effects = readAnswer(JSON.stringify(wholeAnswer(fields)), TIMER, new StateReports());
     expect(effects).to.not.deep.equal([]);
   }
 }
@@ -77,7 +77,8 @@ function expectWireFields(fields: Fields): void {
 function wholeAnswer(fields: Fields): Fields {
   if ('isLeader' in fields) return {state: fields};
   if ('entries' in fields) return {state: {term: 2, isLeader: false}, log: fields};
-  if ('stack' in fields || 'isStuck' in fields) return {error: {text: 'failed', ...fields}};
+  const isError = ['stack', 'isStuck', 'isNotWritten'].some(name => name in fields);
+  if (isError) return {error: {text: 'failed', ...fields}};
   return fields;
 }
 
@@ -93,7 +94,7 @@ interface ShownInput {
 
 /** The kit must write each "→" line as it is shown, and accept the "←" line after it. */
 export function expectSameDialogue(dialogue: string): void {
-  const changes = new StateChanges();
+  const reports = new StateReports();
   for (const exchange of dialogue.split(/^→ /m).slice(1)) {
     const [sent = '', answer = ''] = exchange.split('\n← ');
     const shown = JSON.parse(sent) as ShownInput;
@@ -106,7 +107,7 @@ export function expectSameDialogue(dialogue: string): void {
     } else {
       const input = toInput(shown);
       expect(inputLine(shown.id, shown.self, input)).to.equal(sent);
-      readAnswer(answer, input, changes);
+      readAnswer(answer, input, reports);
     }
   }
 }

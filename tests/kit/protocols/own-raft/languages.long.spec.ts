@@ -64,9 +64,8 @@ describe('lab 12', () => {
     needs(this, 'python3', '--version');
     expect(claimsOf(await resultsOn('python3 raft.py', sampledScenarios()))).to.deep.equal([]);
     const starter = `python3 "${path.join(STARTERS, 'python/raft.py')}"`;
-    const claims = claimsOf(await resultsOn(starter, sampledScenarios()));
-    expect(claims).to.have.length(sampledScenarios().length);
-    expect(claims[0]).to.include('No leader among S1 S2 S3');
+    const results = await resultsOn(starter, sampledScenarios());
+    expect([...new Set(results.map(({verdict}) => verdict))]).to.deep.equal(['not written']);
   });
 
   it('gives the solution in Go full points, and has a starter that builds', async function () {
@@ -74,7 +73,8 @@ describe('lab 12', () => {
     const solution = buildGo('solution', path.join(SOLUTIONS, 'raft.go'));
     expect(claimsOf(await resultsOn(solution, sampledScenarios()))).to.deep.equal([]);
     const starter = buildGo('starter', path.join(STARTERS, 'go/raft.go'));
-    expect(claimsOf(await resultsOn(starter, scenariosNamed('calm')))[0]).to.include('No leader');
+    const [result] = await resultsOn(starter, scenariosNamed('calm'));
+    expect(result!.shown.notWritten).to.include({functionName: 'NewRaft', file: 'raft.go'});
   });
 
   itAtFullSize('gives etcd full points, also with PreVote', async function (this: Mocha.Context) {

@@ -1,0 +1,50 @@
+/**
+ * Turns the `error` of a program's answer into a fault with its place and its callers.
+ *
+ * Read next: wire.ts; tracebacks.ts.
+ */
+import type {Fault} from '../host/box';
+import type {Fields} from '../world/notation';
+import {cut} from '../world/text-layout';
+import {findProgramLab} from './own-language';
+import type {Traceback} from './tracebacks';
+
+/** A list of problems has three lines for a claim, and the place must fit in them too. */
+const TEXT_SHOWN = 160;
+const FRAME_SHOWN = 300;
+const FRAMES_SHOWN = 6;
+/** This matches 'vote (raft.go:7)', and 'raft.go:7' alone. */
+const FRAME = /^(?:(.*) \((.+):(\d{1,9})\)|([^\s()]+):(\d{1,9}))$/;
+/** Earlier starters end the text of an error with its place. */
+const PLACE_AT_END = / \(([^\s()]+\.\w+:\d{1,9})\)$/;
+
+/** Reads an error that is only a text. */
+export function readErrorText(error: string): Fault {
+  const place = PLACE_AT_END.exec(error)?.[1];
+  const stack = place === undefined ? [] : [place];
+  return readPlacedError(`threw ${error.replace(PLACE_AT_END, '')}`, {stack});
+}
+
+export function readPlacedError(text: string, error: Fields): Fault {
+  const frames = [error['stack']].flat().filter(frame => typeof frame === 'string');
+  const stack = frames.slice(0, FRAMES_SHOWN).map(frame => cut(frame, FRAME_SHOWN));
+  const [, name = '?', ...groups] = FRAME.exec(stack[0] ?? '') ?? [];
+  const [file = null, line] = groups.filter(group => group !== undefined);
+  const fault: Fault = {
+    kind: 'fault',
+    fault: error['isStuck'] === true ? 'stuck' : 'throw',
+    text: cut(text, TEXT_SHOWN),
+    stack,
+    file,
+    line: line === undefined ? null : Number(line),
+  };
+  if (error['isNotWritten'] !== true) return fault;
+  const todo = {lab: findProgramLab()?.number ?? 0, functionName: name};
+  return {...fault, fault: 'not written', todo};
+}
+
+/** Adds the callers from a traceback that the program has printed for this fault. */
+export function withCallers(fault: Fault, {stack}: Traceback): Fault {
+  const isSamePlace = stack[0]?.endsWith(`(${fault.file}:${fault.line})`) === true;
+  return isSamePlace ? {...fault, stack: stack.slice(0, FRAMES_SHOWN)} : fault;
+}
