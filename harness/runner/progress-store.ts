@@ -5,7 +5,6 @@
  * Read next: progress/records.ts; run-progress.ts.
  */
 import {fileSystem, hexDigest, notes, path, root} from '../host/surroundings';
-import {defaultLanguage, programFolder} from '../programs/own-language';
 import {nextOf} from '../progress/next';
 import type {Next} from '../progress/next';
 import {brokenStepLines, closingLines} from '../progress/progress-lines';
@@ -134,7 +133,10 @@ export class ProgressStore {
 
   /** A record is compared with the code that its command would test today, in any language. */
   private findProgramSources({lab}: Unit, record: StoredRecord): ProgramSources | undefined {
+    if (lab.isFromScratch !== true) return undefined;
     if (findNamedProgram(record) !== undefined) return record.program;
+    const {defaultLanguage, programFolder} =
+      require('../programs/own-language') as typeof import('../programs/own-language');
     if (defaultLanguage(this.subject, lab) === undefined) return undefined;
     return {folder: programFolder(this.subject, lab)};
   }
