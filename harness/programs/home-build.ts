@@ -13,11 +13,11 @@ import {buildFolder} from '../host/folders.js';
 import {root} from '../host/register.js';
 import type {Lab} from '../scenario/labs';
 import type {ServerProgram, Subject} from '../scenario/subject';
-import {gradedText} from '../submission/file-rule';
 import {copyFolder} from '../system/copy-folder';
 import {rename} from '../system/held-files.js';
 import {progress} from '../system/progress';
 import {removeFolder} from '../system/remove-folder.js';
+import {decodeSavedText} from '../system/saved-text';
 import {isProgramSource} from '../system/source-names';
 import {writeFilesInto} from '../system/write-files';
 import {WrongUse} from '../system/wrong-use';
@@ -81,7 +81,7 @@ function copySources({sources, language}: Build, copy: string): void {
   for (const name of fs.readdirSync(sources).filter(isProgramSource)) {
     const file = path.join(sources, name);
     const isFile = fs.statSync(file, {throwIfNoEntry: false})?.isFile() === true;
-    if (isFile) texts.set(name, gradedText(fs.readFileSync(file)));
+    if (isFile) texts.set(name, Buffer.from(decodeSavedText(fs.readFileSync(file))));
   }
   const loop = texts.get(GO_LOOP);
   if (loop !== undefined) texts.set(GO_LOOP, withPrintedPanics(loop));

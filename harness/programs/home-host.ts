@@ -6,29 +6,30 @@
  * Read next: program-host.ts; host/same-again.ts, which compares.
  */
 import {spawn} from 'node:child_process';
+import fs from 'node:fs';
 import {constants} from 'node:os';
+import path from 'node:path';
 import {ProgramDied} from '../host/box';
 import type {BatchEffects, BoxInput, CheckedRun, Host} from '../host/box';
 import {RecordingHost} from '../host/recording-host';
 import {firstDifference} from '../host/same-again';
-import {findQuote} from '../report/code-quote';
-import {PLAIN} from '../report/look';
-import {ownCodeReader} from '../report/own-code';
-import {paintQuote} from '../report/report-quotes';
 import type {ServerProgram} from '../scenario/subject';
 import {IN_GROUP, endGroup} from '../system/process-group';
+import {decodeSavedText} from '../system/saved-text';
 import {WrongUse} from '../system/wrong-use';
-import {escapeControls} from '../world/text-layout';
+import {cut, escapeControls} from '../world/text-layout';
 import {BUILD_MINUTES, variablesOfProcess} from './languages';
 import type {Patience, StartedProgram} from './line-pipe';
 import {notRepeated} from './not-repeated';
 import {ProgramHost} from './program-host';
+import {readFrame} from './thrown-errors';
 
 /** A program's work cannot be counted. These limits are the grader's, so both agree. */
 const PATIENCE: Patience = {startMs: 60_000, answerMs: 20_000};
 const SILENCES_MAX = 2;
 /** A compiler names its first mistake first. */
 const ERROR_LINES_SHOWN = 12;
+const CODE_WIDTH = 85;
 
 export class HomeHost implements Host {
   readonly name = 'process';
@@ -103,10 +104,21 @@ export class HomeHost implements Host {
   }
 }
 
-function describeFrame(frame: string, program: ServerProgram): readonly string[] {
-  const quote = findQuote([frame], ownCodeReader({name: '', folder: program.folder, program}));
-  const code = paintQuote(quote, {...PLAIN, hasShortQuotes: true}, {indent: 6});
-  return [`   at ${frame}`, ...code];
+/** Names a frame, and quotes its line if the file can be read. */
+function describeFrame(frame: string, {folder, sources}: ServerProgram): readonly string[] {
+  const {file, line} = readFrame(frame);
+  const code = file === null || line === null ? undefined
+    : readLines(path.join(sources ?? folder, file))[line - 1];
+  if (code === undefined) return [`   at ${frame}`];
+  return [`   at ${frame}`, `      > ${line} | ${cut(code.replaceAll('\t', '  '), CODE_WIDTH)}`];
+}
+
+function readLines(file: string): readonly string[] {
+  try {
+    return decodeSavedText(fs.readFileSync(file)).split(/\r?\n/);
+  } catch {
+    return [];
+  }
 }
 
 /** `go run` and `cargo run` compile first, and the first time also the standard library. */

@@ -7,7 +7,7 @@
  * Read next: wire.ts, the lines; line-pipe.ts, the process; home-host.ts.
  */
 import {setImmediate as nextTurn} from 'node:timers/promises';
-import {StateReports} from '../guests/own-raft/state-reports';
+import {StateReports} from '../guests/state-reports';
 import {ProgramDied, isPrint} from '../host/box';
 import type {BatchEffects, BoxId, BoxInput, Effect, Host} from '../host/box';
 import {fieldsOf} from '../world/notation';

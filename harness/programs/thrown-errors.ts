@@ -28,19 +28,24 @@ export function readErrorText(error: string): Fault {
 export function readPlacedError(text: string, error: Fields): Fault {
   const frames = [error['stack']].flat().filter(frame => typeof frame === 'string');
   const stack = frames.slice(0, FRAMES_SHOWN).map(frame => cut(frame, FRAME_SHOWN));
-  const [, name = '?', ...groups] = FRAME.exec(stack[0] ?? '') ?? [];
-  const [file = null, line] = groups.filter(group => group !== undefined);
+  const {name, file, line} = readFrame(stack[0] ?? '');
   const fault: Fault = {
     kind: 'fault',
     fault: error['isStuck'] === true ? 'stuck' : 'throw',
     text: cut(text, TEXT_SHOWN),
     stack,
     file,
-    line: line === undefined ? null : Number(line),
+    line,
   };
   if (error['isNotWritten'] !== true) return fault;
   const todo = {lab: findProgramLab()?.number ?? 0, functionName: name};
   return {...fault, fault: 'not written', todo};
+}
+
+export function readFrame(frame: string): Pick<Fault, 'file' | 'line'> & {readonly name: string} {
+  const [, name = '?', ...groups] = FRAME.exec(frame) ?? [];
+  const [file = null, line] = groups.filter(group => group !== undefined);
+  return {name, file, line: line === undefined ? null : Number(line)};
 }
 
 /** Adds the callers from a traceback that the program has printed for this fault. */

@@ -5,7 +5,7 @@
  * is named in the protocol's own words.
  * Read next: labs/12-own-raft/programs.md, which describes the protocol; program-host.ts.
  */
-import type {StateReports} from '../guests/own-raft/state-reports';
+import type {StateReports} from '../guests/state-reports';
 import type {BoxId, Effect, Input} from '../host/box';
 import {refuseCrowd, refuseDepth} from '../host/effect-shape';
 import {isRecord} from '../host/json';

@@ -8,8 +8,8 @@
 import * as raft from '#solution/own-raft/raft';
 import {ContractError} from '../../host/guest';
 import type {Guest, GuestContext} from '../../host/guest';
+import {StateReports} from '../state-reports';
 import type {AnyMessage, ChosenTiming, Environment, Server} from './contract';
-import {StateReports} from './state-reports';
 
 type Settings = Pick<Environment, 'heartbeatIntervalMs' | 'electionTimeoutMs'>;
 type Context = GuestContext<AnyMessage, Settings>;

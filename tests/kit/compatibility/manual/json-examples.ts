@@ -8,7 +8,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
 import {COURSE_FILE, readRules} from '../../../../harness/instructor/points/policy-file';
-import {StateReports} from '../../../../harness/guests/own-raft/state-reports';
+import {StateReports} from '../../../../harness/guests/state-reports';
 import type {Input} from '../../../../harness/host/box';
 import {
   HELLO, checkGreeting, endLine, inputLine, readAnswer, readObject,

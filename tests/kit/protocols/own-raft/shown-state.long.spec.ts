@@ -4,7 +4,7 @@ import {execFileSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {StateReports} from '../../../../harness/guests/own-raft/state-reports';
+import {StateReports} from '../../../../harness/guests/state-reports';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {STARTERS, needs} from './programs';
 

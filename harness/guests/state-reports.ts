@@ -1,12 +1,11 @@
 /**
- * Turns each state that a server returns into the news for the kit: its changed fields, and its
- * log from the first entry that has changed.
+ * Turns each state that a server of lab 12 returns into the news for the kit: its changed
+ * fields, and its log from the first entry that has changed.
  *
  * Promises: it never throws because of a log. One that it cannot read stays an ordinary field.
- * Given. You need not change this file.
- * Read next: server.ts; contract.ts, which describes the fields.
+ * Read next: own-raft/server.ts; own-raft/contract.ts, which describes the fields.
  */
-import {StateChanges} from '../state-changes';
+import {StateChanges} from './state-changes';
 
 /** The beginning of a command is enough to tell it from others. */
 const COMMAND_SHOWN = 40;
