@@ -2,7 +2,8 @@
  * Turns each state that a server of lab 12 returns into the news for the kit: its changed
  * fields, and its log from the first entry that has changed.
  *
- * Promises: it never throws because of a log. One that it cannot read stays an ordinary field.
+ * Promises: it never throws because of a log. A value that never held entries stays an ordinary
+ * field, and a damaged log is left out.
  * Read next: own-raft/server.ts; own-raft/contract.ts, which describes the fields.
  */
 import {StateChanges} from './state-changes';
@@ -33,6 +34,7 @@ export class StateReports {
   /** These entries were reported last. The first of them follows `reportedBase`. */
   private reported: readonly unknown[] | undefined;
   private reportedBase = 0;
+  private hasShownEntries = false;
   /** Snapshots have replaced the log up to this index, as far as the server's calls show. */
   private guessedBase = 0;
   private isTakingSnapshot = false;
@@ -57,7 +59,8 @@ export class StateReports {
     const {log, ...others} = state as State;
     const read = Array.isArray(log) ? this.readLog(log, others) : undefined;
     this.isTakingSnapshot = false;
-    const shown = read === undefined ? state : withBase(others, this.reportedBase);
+    const isOrdinaryField = read === undefined && !this.hasShownEntries;
+    const shown = isOrdinaryField ? state : withBase(others, this.reportedBase);
     const fields = this.changes.since(shown);
     if (fields === undefined && read?.change === undefined) return undefined;
     return {fields: fields ?? {}, log: read?.change};
@@ -72,9 +75,11 @@ export class StateReports {
     const before = reported === undefined || base < reportedBase ? []
       : reported.slice(base - reportedBase);
     const sameCount = countSameEntries(before, entries);
-    const news = entries.slice(sameCount).map(readEntry);
+    // Array.from visits the holes of a sparse log, which map would skip.
+    const news = Array.from(entries.slice(sameCount), readEntry);
     if (!news.every(entry => entry !== undefined)) return undefined;
 
+    this.hasShownEntries ||= news.length > 0;
     this.reported = entries;
     this.reportedBase = base;
     const endsAsBefore = reportedBase + (reported?.length ?? NaN) === base + entries.length;

@@ -103,7 +103,7 @@ describe('a shown state', () => {
     expectReports('go', 'run', '.');
   });
 
-  it('has the same changes in TypeScript, where an odd log stays a field', () => {
+  it('has the same changes in TypeScript, and ignores a log with holes', () => {
     const reports = new StateReports();
     const log = [{term: 0, command: ''}];
     const edits = [
@@ -122,8 +122,13 @@ describe('a shown state', () => {
       return reports.since({log})?.log;
     });
     expect(changes).to.deep.equal(CHANGES.slice(0, -1));
+    log.length += 2;
+    expect(reports.since({log})).to.equal(undefined);
+  });
+
+  it('keeps a list that holds no entries as an ordinary field', () => {
     const odd = {log: ['no entry', 'at all']};
-    expect(reports.since(odd)).to.deep.equal({fields: odd, log: undefined});
+    expect(new StateReports().since(odd)).to.deep.equal({fields: odd, log: undefined});
   });
 
   it('ends at lastIndex, if the server says it', () => {
