@@ -82,7 +82,8 @@ const ROWS: readonly Row[] = [
     ['replaceFrom(prevLogIndex + 1 + firstNew,',
     'replaceFrom(pick(prevLogIndex + 1 + firstNew, durable.lastIndex + 1),']],
   ['answers with its own last index', 'stale-tail', /at most 1 of 5/,
-    ['\'Stored\', {matchIndex});', '\'Stored\', {matchIndex: pick(matchIndex, durable.lastIndex)});']],
+    ['\'Stored\', {matchIndex});',
+      '\'Stored\', {matchIndex: pick(matchIndex, durable.lastIndex)});']],
   ['commits with one copy too few', 'basic-agree', /at most 1 of 3/,
     ['held.sort((a, b) => b - a)[this.majority - 1]!',
     'pick(held.sort((a, b) => b - a)[this.majority - 1]!, ' +
