@@ -6,7 +6,6 @@
 import {paintFor, tidy} from '../report/look';
 import type {Look} from '../report/look';
 import {alignColumns, wrap} from '../world/text-layout';
-import {earlyClusterLines, congratulationLines, isFinaleDone} from './finale-lines';
 import type {FinaleSetting} from './finale-lines';
 import type {Next} from './next';
 import {sumPoints} from './standing';
@@ -106,6 +105,10 @@ export function closingLines(
   all: readonly Standing[], look: Look, setting: FinaleSetting & {readonly next: Next | undefined},
 ): readonly string[] {
   const {next} = setting;
+  const hasPassedPart = all.some(({unit, state}) => isFinale(unit) && state === 'done');
+  if (!hasPassedPart) return nextLines(all, look, next);
+  const {earlyClusterLines, congratulationLines, isFinaleDone} =
+    require('./finale-lines') as typeof import('./finale-lines');
   if (next === undefined && isFinaleDone(all)) return congratulationLines(all, look, setting);
   return [...earlyClusterLines(all, look, setting), ...nextLines(all, look, next)];
 }
