@@ -111,10 +111,11 @@ export function notice(line: string): void {
   tellCluster({kind: 'notice', line});
 }
 
-export function describeFault({text, file, line}: Fault): string {
+export function describeFault({text, file, line, stack}: Fault): string {
   if (file === null) return `its code stopped. ${text}`;
   const place = line === null ? file : `${file}:${line}`;
-  return `its code stopped. ${place}: ${text}`;
+  const callers = stack.slice(1).map(frame => `, called by ${frame}`).join('');
+  return `its code stopped. ${place}: ${text}${callers}`;
 }
 
 /** The last words have to arrive before the process may go. */

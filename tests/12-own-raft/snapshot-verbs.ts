@@ -60,7 +60,8 @@ export async function sendOnlySnapshot(scene: Scene, {leader, follower}: Link): 
   const mail = scene.director.heldMail(leader, follower);
   const hasSnapshot = mail.some(({message}) => message.length >= LONG);
   await scene.director.deliverOne(leader, follower, 'longest');
-  scene.director.needs(hasSnapshot, `make ${leader} send ${follower} its snapshot unasked`);
+  const step = `make ${leader} send its snapshot before ${follower} had refused a request`;
+  scene.director.needs(hasSnapshot, step);
 }
 
 /** @param coveredBytes the bytes of the commands that the server's snapshot covers. */

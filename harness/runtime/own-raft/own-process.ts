@@ -59,8 +59,8 @@ class OwnProcess implements ShellServer {
   describeStray(error: unknown): string {
     const line = escapeControls(explain(error));
     if (this.isBooted || !this.file?.records.length) return line;
-    return `${line}. It was starting from the records of an earlier run. If you have changed ` +
-      'their form since, delete the data folder, or give another one with --data';
+    return `${line}. It was starting from the records of an earlier run. To see whether they are ` +
+      'the cause, name an empty folder with --data';
   }
 
   private connect(
@@ -100,10 +100,14 @@ function explain(error: unknown): string {
   if (error instanceof ServerStopped) return error.message;
   if (error instanceof ProgramDied) {
     for (const line of error.errorLines.slice(-PRINTS_SHOWN)) log(escapeControls(line));
-    return `its program ${error.message}`;
+    return `its program ${error.message}${describeStack(error.stackOfProgram)}`;
   }
   const stack = error instanceof Error ? error.stack ?? error.message : String(error);
   return `this is a bug in the kit, not in your Raft: ${stack.replace(/\s*\n\s*/g, ' | ')}`;
+}
+
+function describeStack(stack: readonly string[]): string {
+  return stack.length === 0 ? '' : `. It was in ${stack.join(', called by ')}`;
 }
 
 const shell = new ProcessShell();

@@ -18,7 +18,7 @@ const ADVICE: Advice = {
     'command that no majority has taken in its own term. See what `npx flotilla test 12b` says.',
   alone: 'A leader had confirmed writes while its followers stood still, and one of those led ' +
     'next. A client gets its answer when you call apply, so call it only when a majority has the ' +
-    'entry. See what `npx flotilla test 12b` says.',
+    'entry on its disks. See what `npx flotilla test 12b` and `12c` say.',
   all: 'All servers had been killed at once, and only what was synced was still there. Sync the ' +
     'term, the vote, entries and snapshots before any message that depends on them. See what ' +
     '`npx flotilla test 12c` and `12d` say.',

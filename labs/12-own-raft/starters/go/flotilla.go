@@ -14,6 +14,8 @@ import (
 	"runtime"
 	kitdebug "runtime/debug" // Your own files may have something called debug.
 	"strings"
+	kitatomic "sync/atomic"
+	kittime "time"
 )
 
 // Server is one life of one server. The loop makes one call at a time.
@@ -113,19 +115,48 @@ type life struct {
 
 // Serve answers the kit until its input ends. From here on, fmt.Println writes into the trace.
 func Serve(createServer func(*Environment) Server) {
-	answers := os.Stdout
-	os.Stdout = os.Stderr
 	// Endless recursion then ends soon, and not after a gigabyte.
 	kitdebug.SetMaxStack(64 << 20)
+	go kitWatchLoops()
 	lives := map[int]life{}
 	for lines := bufio.NewReader(os.Stdin); ; {
 		line, err := lines.ReadBytes('\n')
 		if err != nil {
 			return
 		}
-		if _, err := answers.Write(append(handle(line, lives, createServer), '\n')); err != nil {
+		kitatomic.AddInt32(&kitProgress, 1)
+		answer := handle(line, lives, createServer)
+		kitatomic.AddInt32(&kitProgress, 1)
+		if _, err := kitAnswers.Write(append(answer, '\n')); err != nil {
 			return
 		}
+	}
+}
+
+// kitAnswers is the real standard output. Your prints go to standard error.
+var kitAnswers = func() (answers *os.File) {
+	answers, os.Stdout = os.Stdout, os.Stderr
+	return answers
+}()
+
+// kitProgress counts the beginnings and ends of inputs, so it is odd while one is handled.
+var kitProgress int32
+
+// kitWatchLoops prints where an input is stuck. The kit shows that place if no answer ever comes.
+func kitWatchLoops() {
+	var reported int32
+	for {
+		progress := kitatomic.LoadInt32(&kitProgress)
+		kittime.Sleep(3 * kittime.Second)
+		if progress%2 == 0 || progress == reported || progress != kitatomic.LoadInt32(&kitProgress) {
+			continue
+		}
+		reported = progress
+		dump := make([]byte, 1<<20)
+		_, stack, _ := strings.Cut(string(dump[:runtime.Stack(dump, true)]), "\ngoroutine 1 ")
+		stack, _, _ = strings.Cut(stack, "\n\n")
+		const text = "fatal error: this input is stuck. Is there a loop or a wait that does not end?"
+		fmt.Fprintf(os.Stderr, "\n%s\ngoroutine 1 %s\n", text, stack)
 	}
 }
 

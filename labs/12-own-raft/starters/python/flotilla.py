@@ -7,7 +7,12 @@ import json
 import os
 import random
 import sys
+import threading
+import time
 import traceback
+
+# Standard output carries the answers to the kit, so print() goes to standard error.
+_answers, sys.stdout = sys.stdout, sys.stderr
 
 _encode = json.JSONEncoder(separators=(",", ":"), allow_nan=False).encode
 # A state is only shown, so it may hold values that JSON lacks.
@@ -77,6 +82,8 @@ _ATTRIBUTES = {
 }
 # The beginning of a command is enough to tell it from others.
 _COMMAND_SHOWN = 40
+# An input that takes so long is probably in an endless loop.
+_STUCK_SECONDS = 3
 
 
 def _is_count(value):
@@ -225,17 +232,43 @@ def _describe(error):
     return {"text": text, "stack": stack, "isNotWritten": isinstance(error, NotImplementedError)}
 
 
+class _LoopWatch(threading.Thread):
+    """Prints where an input is stuck. The kit shows that place if no answer ever comes."""
+
+    def __init__(self):
+        super().__init__(daemon=True)
+        self.watched_id = threading.get_ident()
+        # This is the input that is being handled, or None.
+        self.line = None
+
+    def run(self):
+        reported = None
+        while True:
+            line = self.line
+            time.sleep(_STUCK_SECONDS)
+            if line is None or line is not self.line or line is reported:
+                continue
+            reported = line
+            frames = traceback.format_stack(sys._current_frames()[self.watched_id])
+            sys.stderr.write("\nTraceback (most recent call last):\n" + "".join(frames) +
+                             "This input is stuck. Is there a loop that does not end?\n")
+
+
 def serve(create_server, **timing):
-    """Answers the kit until its input ends. From here on, print() writes into the trace.
+    """Answers the kit until its input ends.
 
     To choose your own timing, add heartbeatIntervalMs=100, electionTimeoutMs=300.
     """
-    answers, sys.stdout = sys.stdout.buffer, sys.stderr
+    answers = _answers.buffer
     servers = {}
+    watch = _LoopWatch()
+    watch.start()
     for line in sys.stdin:
+        watch.line = line
         try:
             answer = _handle(json.loads(line), servers, create_server, timing)
         except Exception as error:
             answer = _encode({"error": _describe(error)})
+        watch.line = None
         answers.write(answer.encode() + b"\n")
         answers.flush()

@@ -1,13 +1,26 @@
 /** The commands run lab 12 in the student's language, and report its errors with their callers. */
 import {expect} from 'chai';
+import {spawn} from 'node:child_process';
+import {once} from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
+import {withOwnProgram} from '../../../../harness/programs/home-program';
+import {readErrorOutput} from '../../../../harness/programs/tracebacks';
+import {findSubject} from '../../../../harness/scenario/subject';
 import {OneProcess} from '../../cli/one-process';
 import {copyOf, edit} from '../../cli/run-flotilla';
+import {eventually} from '../../waiting';
 import {SOLUTIONS, needs} from './programs';
 
 const FIRST_STARTERS = path.join(__dirname, 'fixtures/first-starters');
 const ALONE = ['test', '12a', '--id', 'alone'];
+const BOOT_AND_TIMER = [
+  {
+    type: 'boot', id: 0, now: 0, self: 'S1', servers: ['S1'], seed: 1, records: [],
+    heartbeatIntervalMs: 50, electionTimeoutMs: 500,
+  },
+  {type: 'timer', id: 0, now: 1000},
+];
 
 describe('lab 12 in the student\'s language', () => {
   let mine: ReturnType<typeof copyOf>;
@@ -27,6 +40,24 @@ describe('lab 12 in the student\'s language', () => {
 
   function copyIn(folder: string, ...names: readonly string[]): void {
     for (const name of names) fs.copyFileSync(path.join(folder, name), fileOf(name));
+  }
+
+  /** Returns the frames that the starter prints, long before the kit's patience would end. */
+  async function findStuckFrames(): Promise<readonly string[]> {
+    const {words: [command, ...words], folder} =
+      withOwnProgram(findSubject(mine.path), undefined).program!;
+    const child = spawn(command, words, {cwd: folder});
+    let errors = '';
+    child.stderr.on('data', chunk => { errors += String(chunk); });
+    for (const input of BOOT_AND_TIMER) child.stdin.write(`${JSON.stringify(input)}\n`);
+    try {
+      await eventually('the starter reports a stuck input', () => errors.includes('is stuck'));
+    } finally {
+      child.kill();
+      await once(child, 'close');
+    }
+    const lines = errors.split(/\r?\n/).filter(line => line !== '');
+    return readErrorOutput(lines).tracebacks[0]!.stack;
   }
 
   describe('Python', () => {
@@ -85,6 +116,20 @@ describe('lab 12 in the student\'s language', () => {
       expect(text).to.match(/SyntaxError: .*\n +at log\.py:1\n +> 1 \| def broken\(:/);
     });
 
+    it('names the place of an endless loop', async () => {
+      copyIn(SOLUTIONS, 'raft.py');
+      fs.writeFileSync(fileOf('spin.py'), 'def spin():\n    while True: pass\n');
+      edit(mine.path, 'own-raft/raft.py', 'self.votes.add(voter)', '__import__("spin").spin()');
+      const frames = await findStuckFrames();
+      expect(frames.join()).to.match(/^spin \(spin\.py:2\),on_vote \(raft\.py:\d+\)/);
+    });
+
+    it('may print while it is imported', async () => {
+      copyIn(SOLUTIONS, 'raft.py');
+      edit(mine.path, 'own-raft/raft.py', 'import flotilla', 'import flotilla; print("hello")');
+      expect((await run(...ALONE)).code).to.equal(0);
+    });
+
     it('asks for missing fields by their names in Python', async () => {
       copyIn(SOLUTIONS, 'raft.py');
       edit(mine.path, 'own-raft/raft.py', '"log": durable.entries, ', '');
@@ -109,6 +154,20 @@ describe('lab 12 in the student\'s language', () => {
       const {code, text} = await run(...ALONE);
       expect(code).to.equal(2);
       expect(text).to.match(/"go build .*" failed in .*own-raft:\n +\S*raft\.go:\d+/);
+    });
+
+    it('names the place of an endless loop, and may print in init', async () => {
+      fs.writeFileSync(fileOf('spin.go'), [
+        'package main',
+        'import "fmt"',
+        'func spin() { for { _ = fmt.Sprint(1) } }',
+        'func init() { fmt.Print(1) }',
+      ].join('\n'));
+      expect((await run(...ALONE)).code).to.equal(0);
+      const head = 'func (r *Raft) OnTimer() {';
+      edit(mine.path, 'own-raft/raft.go', head, `${head}\n\tspin()`);
+      const frames = await findStuckFrames();
+      expect(frames.join()).to.match(/^spin \(spin\.go:3\),Raft\.OnTimer \(raft\.go:\d+\)/);
     });
 
     for (const starter of ['today\'s', 'the first']) {

@@ -112,6 +112,12 @@ describe('cluster --lab 12', () => {
     await expectEnd(command, /S1 has ended: it sent a message to "2" — the servers are S1/);
   });
 
+  it('names the callers of a function that throws', async () => {
+    const body = 'function fail() { throw new Error("no"); }\nfunction caller() { fail(); }\n' +
+      'setTimeout(caller, 5);';
+    await expectEnd(await startTypeScript(body), /threw Error: no, called by caller \(.*raft\.ts:/);
+  });
+
   it('points to the data folder if a server cannot read its earlier records', async () => {
     const body = 'for (const record of environment.records) record.absent.field;\n' +
       'environment.append({}); environment.sync();';
@@ -119,7 +125,7 @@ describe('cluster --lab 12', () => {
     await first.showsLeader();
     first.type('stop');
     expect((await first.ended()).code).to.equal(0);
-    await expectEnd(await startTypeScript(body), /raft\.ts:3: threw TypeError.* delete the data/);
+    await expectEnd(await startTypeScript(body), /raft\.ts:3: threw TypeError.* empty folder/);
   });
 
   it('is offered to somebody who has not written lab 7', async () => {
