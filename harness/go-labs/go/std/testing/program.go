@@ -47,8 +47,12 @@ func init() {
 	flags.StringVar(&options.test, "test", "", "")
 	flags.Uint64Var(&options.seed, "seed", 1, "")
 	flags.StringVar(&options.resultFile, "result", "", "")
+	isFormer := flags.Bool("former", false, "")
 	run := flags.String("run", "", "")
 	check(flags.Parse(os.Args[1:]))
+	if !*isFormer {
+		sim.Vary(options.seed)
+	}
 	var err error
 	options.pattern, err = parsePattern(*run)
 	check(err)

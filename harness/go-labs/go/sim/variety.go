@@ -1,0 +1,45 @@
+package sim
+
+// This file lets go-test vary what Go leaves open. go-labs does not vary it, and neither does a
+// seed of kit 0.4, because their stored runs must stay the same.
+
+import (
+	"hash/fnv"
+	"math/rand/v2"
+)
+
+var variety struct {
+	isOn bool
+	seed uint64
+}
+
+// Vary must be called before the solution's packages are initialized.
+func Vary(seed uint64) {
+	variety.isOn = true
+	variety.seed = seed
+}
+
+// IsVaried reports whether Vary was called.
+func IsVaried() bool {
+	return variety.isOn
+}
+
+// Trait returns a number below count, which depends only on the name and the run's seed.
+// It decides what stays the same for a whole run, such as the number of cores.
+// It is 0 if nothing is varied.
+func Trait(name string, count int) int {
+	if !variety.isOn {
+		return 0
+	}
+	digest := fnv.New64a()
+	digest.Write([]byte(name))
+	return rand.New(rand.NewPCG(variety.seed, digest.Sum64())).IntN(count)
+}
+
+// Interleave comes before an operation on shared state that never blocks, such as Signal or close.
+// Other goroutines may get ahead there. Only a goroutine may call it, and never an alarm.
+func Interleave() {
+	if variety.isOn && Active.pace != nil {
+		Yield()
+	}
+}
