@@ -27,7 +27,7 @@ function addTest(program: Command): void {
     .option('--grep <text>', 'run only tests with this text in their title or group')
     .option('--id <name>', 'run only this test; reports and replay tokens have its name')
     .option('--seed <number>', 'run random tests with this seed only')
-    .option('--seeds <count>', 'run random tests with seeds 1 to <count>')
+    .option('--seeds <count>', 'run random tests with seeds 1 to <count>, or 201-400')
     .option('--list', 'list the tests and their points, without running them')
     .option('--watch', 'run again at each save, and move on when the tests pass')
     .option('--verbose', 'show every test and every problem, with values')

@@ -10,6 +10,7 @@ import type {Subject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
 
 const SEED_MOST = 2 ** 31 - 1;
+const SEED_COUNT_MAX = 1_000_000;
 
 /** An option that npm swallowed, or undefined. */
 export function swallowed(name: string): string | undefined {
@@ -31,15 +32,19 @@ export function wholeNumber(text: string, option: string, least: number, most: n
   return value;
 }
 
-/** The seeds that --seed N or --seeds N ask for; undefined for the default ones. */
+/** Returns the seeds of --seed 7, --seeds 200 or --seeds 201-400, or undefined for the default. */
 export function seedsAsked(seed?: string, seeds?: string): readonly number[] | undefined {
   if (seed !== undefined && seeds !== undefined) {
-    throw new WrongUse('--seed names one seed and --seeds counts many: give one of them');
+    throw new WrongUse('--seed names one seed and --seeds counts many: give one of them. To ' +
+      'begin at a later seed, write --seeds 201-400');
   }
   if (seed !== undefined) return [wholeNumber(seed, '--seed', 0, SEED_MOST)];
   if (seeds === undefined) return undefined;
-  const count = wholeNumber(seeds, '--seeds', 1, 1_000_000);
-  return Array.from({length: count}, (_, n) => n + 1);
+  const [, from, to] = /^(\d+)(?:-|\.\.)(\d+)$/.exec(seeds) ?? [];
+  const first = wholeNumber(from ?? '1', '--seeds', 0, SEED_MOST);
+  const lastMax = Math.min(SEED_MOST, first + SEED_COUNT_MAX - 1);
+  const last = wholeNumber(to ?? seeds, '--seeds', first, lastMax);
+  return Array.from({length: last - first + 1}, (_, n) => first + n);
 }
 
 /**

@@ -18,26 +18,37 @@ export const part: Part = {
 
 function addCommands(program: Command): void {
   const {lazily} = require('../cli/command-words') as typeof import('../cli/command-words');
-  program.command('go-labs')
+  const {acceptGoFlags} = require('./go-flags') as typeof import('./go-flags');
+  const goLabs = program.command('go-labs')
     .description('test your Raft from MIT\'s Go labs (6.5840, 6.824), unchanged')
     .argument('<folder>', 'your checkout, or its Raft package')
     .argument('[parts...]', '3A to 3D, or 2A to 2D (default: all)')
     .option('--grep <text>', 'run only tests with this text in their title or group')
     .option('--seed <number>', 'run random tests with this seed only')
-    .option('--seeds <count>', 'run random tests with seeds 1 to <count>')
+    .option('--seeds <count>', 'run random tests with seeds 1 to <count>, or 201-400')
     .option('--watch', 'run again whenever you save a file')
     .option('--verbose', 'show every test')
     .option('--plain', 'no colours, ASCII only')
     .action(lazily(() => require('./command') as typeof import('./command'), 'goLabsCommand'));
-  program.command('go-test')
+  acceptGoFlags(goLabs, {optionsByGoName: {run: 'grep', count: 'seeds', v: 'verbose'}});
+
+  const goTest = program.command('go-test')
     .description('run the tests of MIT\'s Go labs by seed, so that every failure comes back')
     .argument('<package>', 'the folder in which you would run go test')
+    .argument('[flags...]', 'the package\'s own flags, such as -debug')
     .option('--run <pattern>', 'run only the tests that match, as go test -run does')
     .option('--test <name>', 'run only the test with this whole name')
     .option('--seed <number>', 'run with this seed (default: 1)')
-    .option('--seeds <count>', 'run with seeds 1 to <count>')
+    .option('--seeds <count>', 'run with seeds 1 to <count>, or a range such as 201-400')
+    .option('--count <count>', 'run with so many seeds, beginning at --seed')
+    .option('--failfast', 'stop at the first failure')
+    .option('--short', 'make testing.Short() true')
+    .option('--timeout <time>', 'end a test after so much virtual time (default: 10m)')
+    .option('--kit <version>', 'give each seed the run that it had in kit 0.4.0')
     .option('--jobs <count>', 'tests at a time (default: one per core)')
     .option('-v, --verbose', 'print what go test -v prints')
+    .addHelpText('after', '\nGo\'s spellings work too: -run 3B -count=200')
     .action(lazily(
       () => require('./go-test/command') as typeof import('./go-test/command'), 'goTestCommand'));
+  acceptGoFlags(goTest, {optionsByGoName: {v: 'verbose'}, passesOthers: true});
 }

@@ -9,71 +9,123 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {EXIT} from '../../cli/exit-codes';
-import {leave} from '../../cli/leave';
-import {seedsAsked, wholeNumber} from '../../cli/options';
+import {leave, print} from '../../cli/leave';
+import {wholeNumber} from '../../cli/options';
 import {buildFolder} from '../../host/folders.js';
 import {hexDigest} from '../../host/surroundings';
 import {buildGoTests} from '../../programs/go-labs-build';
 import {progress} from '../../system/progress';
 import {removeFolder} from '../../system/remove-folder.js';
 import {WrongUse} from '../../system/wrong-use';
-import {resolveTypedFolder} from '../typed-folder';
+import {describeDelays} from './delay-lines';
+import {failureGroupLines, failureReason, groupFailures} from './failure-groups';
+import {findNeededDelays} from './needed-delays';
+import {cleanHuntLines} from './next-steps';
 import {runAllSeeds} from './seeded-runs';
 import type {SeededRuns} from './seeded-runs';
+import {programFlags, readAskedTests, readSeeds} from './test-flags';
+import type {AskedTests, GoTestOptions} from './test-flags';
 import {TestOutput} from './test-output';
 import {TestProgram} from './test-program';
+import type {GoTestRun} from './test-program';
 import {expectTestedPackage} from './tested-package';
-
-interface GoTestOptions {
-  readonly run?: string;
-  readonly test?: string;
-  readonly seed?: string;
-  readonly seeds?: string;
-  readonly jobs?: string;
-  readonly verbose?: boolean;
-}
 
 const JOBS_MAX = 1024;
 const RUNS_FOLDER = path.join(buildFolder, 'go-test');
+/** The experiments take some dozen runs, so only the most frequent failures get them. */
+const EXPLAINED_GROUPS_MAX = 3;
 
-export async function goTestCommand(typedFolder: string, options: GoTestOptions): Promise<void> {
-  const packageFolder = resolveTypedFolder(typedFolder);
-  const seeds = seedsAsked(options.seed, options.seeds) ?? [1];
+export async function goTestCommand(
+  firstWord: string, otherWords: readonly string[], options: GoTestOptions,
+): Promise<void> {
+  const asked = readAskedTests([firstWord, ...otherWords], options);
+  const {packageFolder} = asked;
+  const seeds = readSeeds(options);
   const jobs = wholeNumber(options.jobs ?? `${os.availableParallelism()}`, '--jobs', 1, JOBS_MAX);
   expectTestedPackage(packageFolder);
 
   fs.mkdirSync(RUNS_FOLDER, {recursive: true});
   const scratch = fs.mkdtempSync(path.join(RUNS_FOLDER, 'running-'));
-  const signal = stopAtExit();
+  const interruption = stopAtExit();
   process.on('exit', () => removeFolder(scratch));
   const file = path.join(scratch, 'tests.exe');
   buildGoTests(packageFolder, file);
-  const program = new TestProgram(file, goFlags(options), scratch);
+  const program = new TestProgram(file, programFlags(options), asked.ownFlags, scratch);
   const tests = chooseTests(program, options);
   // Two checkouts may have packages of the same name.
   const mark = hexDigest('sha1', [packageFolder]).slice(0, 6);
   const keptFolder = path.join(RUNS_FOLDER, `${path.basename(packageFolder)}-${mark}`);
-  const output = new TestOutput({packageFolder, pattern: options.run, tests, seeds, keptFolder});
-  try {
-    await runAllSeeds(withProgress({
-      tests, seeds, jobs,
-      run: job => program.run(job, signal),
-      report: run => output.add(run),
-    }));
-  } catch (error) {
-    if (!signal.aborted) throw error;
-  }
+  const output = new TestOutput({...asked, tests, seeds, keptFolder});
+
+  const hunt = new AbortController();
+  interruption.addEventListener('abort', () => hunt.abort());
+  setMaxListeners(JOBS_MAX, hunt.signal);
+  await unlessAborted(hunt.signal, runAllSeeds(withProgress({
+    tests, seeds, jobs,
+    run: job => program.run(job, hunt.signal),
+    async report(run) {
+      hunt.signal.throwIfAborted();
+      if (run.kind === 'kit') throw new Error(`${run.test}, seed ${run.seed}: ${run.message}`);
+      await output.add(run);
+      if (options.failfast === true && run.verdict === 'fail') hunt.abort();
+    },
+  })));
   progress.hide();
   output.printSummary();
-  if (signal.aborted) return leave(EXIT.interrupted);
-  await leave(output.failures.length === 0 ? EXIT.passed : EXIT.failed);
+  await printFailures(output.failures, asked, {program, signal: interruption});
+  if (interruption.aborted) return leave(EXIT.interrupted);
+  const isClean = output.failures.length === 0;
+  const isReplay = options.seed !== undefined && seeds.length === 1;
+  if (isClean && !isReplay) print(...cleanHuntLines(asked, seeds));
+  await leave(isClean ? EXIT.passed : EXIT.failed);
 }
 
-function goFlags({run, verbose}: GoTestOptions): readonly string[] {
-  const flags: string[] = [];
-  if (run !== undefined) flags.push('-run', run);
-  if (verbose === true) flags.push('-v');
-  return flags;
+interface Runner {
+  readonly program: TestProgram;
+  readonly signal: AbortSignal;
+}
+
+async function printFailures(
+  failures: readonly GoTestRun[], asked: AskedTests, runner: Runner,
+): Promise<void> {
+  const {signal} = runner;
+  for (const [position, runs] of groupFailures(failures).entries()) {
+    // The delays of kit 0.4.0 cannot be switched off one by one.
+    const explains = asked.options.kit === undefined;
+    const isInTime = position < EXPLAINED_GROUPS_MAX && !signal.aborted;
+    const lines = explains && isInTime
+      ? await unlessAborted(signal, explainDelays(runs[0]!, runner)) : undefined;
+    progress.hide();
+    const otherwise = explains ? ['The Repeat command lists the delays that it needs.'] : [];
+    print(...failureGroupLines(runs, asked, lines ?? otherwise));
+  }
+}
+
+/** Returns no line if the run ends without a result, or does not repeat. */
+async function explainDelays(
+  failed: GoTestRun, {program, signal}: Runner,
+): Promise<readonly string[]> {
+  const isSame = (run: GoTestRun): boolean =>
+    run.verdict === 'fail' && failureReason(run) === failureReason(failed);
+  progress.show(`Finding the delays that ${failed.test} needs to fail (Ctrl-C skips this)`);
+  const described = await program.describe({test: failed.test, seed: failed.seed}, signal);
+  const {delays = [], work} = described;
+  if (work === undefined || !isSame(described)) return [];
+  return describeDelays(await findNeededDelays({
+    delays, work,
+    failsAgain: async experiment => isSame(await program.repeat(failed, experiment, signal)),
+  }));
+}
+
+async function unlessAborted<Result>(
+  signal: AbortSignal, work: Promise<Result>,
+): Promise<Result | undefined> {
+  try {
+    return await work;
+  } catch (error) {
+    if (!signal.aborted) throw error;
+    return undefined;
+  }
 }
 
 /** @throws WrongUse if there is none. */
@@ -88,7 +140,6 @@ function chooseTests(program: TestProgram, {run, test}: GoTestOptions): readonly
 /** No test's process may outlive the command. */
 function stopAtExit(): AbortSignal {
   const stopper = new AbortController();
-  setMaxListeners(JOBS_MAX, stopper.signal);
   for (const event of ['SIGINT', 'SIGTERM', 'SIGHUP', 'exit']) {
     process.on(event, () => stopper.abort());
   }

@@ -4,8 +4,10 @@
  * Read next: test-output.ts.
  */
 import {groupedBy} from '../../system/grouped-by';
-import {shellOption, shellWord} from '../../system/shell-option';
+import {shellOption} from '../../system/shell-option';
 import {counted, cut, escapeControls} from '../../world/text-layout';
+import {writeCommand} from './test-flags';
+import type {AskedTests} from './test-flags';
 import type {GoTestRun} from './test-program';
 
 /** The rest of a message tends to hold keys and values, which differ by seed. */
@@ -15,12 +17,6 @@ const VALUE = /\(.*?\)|\[.*?\]|\{.*?\}|".*?"|\S*\d\S*/g;
 const SEEDS_SHOWN = 8;
 const MESSAGE_WIDTH = 200;
 
-export interface AskedTests {
-  readonly packageFolder: string;
-  /** The text after --run. */
-  readonly pattern?: string | undefined;
-}
-
 export function failureReason({kind, place, message = ''}: GoTestRun): string {
   const withoutValues = message.replace(VALUE, ' ');
   const words = withoutValues.match(/\p{L}+/gu) ?? [];
@@ -28,16 +24,23 @@ export function failureReason({kind, place, message = ''}: GoTestRun): string {
 }
 
 /** The most frequent reason comes first. */
-export function failureGroupLines(failures: readonly GoTestRun[], asked: AskedTests): string[] {
+export function groupFailures(failures: readonly GoTestRun[]): (readonly GoTestRun[])[] {
   const groups = [...groupedBy(failures, failureReason).values()];
-  groups.sort((a, b) => b.length - a.length);
-  return groups.flatMap(runs => [
+  return groups.sort((a, b) => b.length - a.length);
+}
+
+/** @param delayLines are about the first of the runs. */
+export function failureGroupLines(
+  runs: readonly GoTestRun[], asked: AskedTests, delayLines: readonly string[] = [],
+): string[] {
+  return [
     '',
     `${counted(runs.length, 'run')}: ${headline(runs[0]!)}`,
     ...[...groupedBy(runs, ({test}) => test).values()].map(seedsLine),
+    ...delayLines.map((line, n) => `  ${n === 0 ? 'Delays' : '      '}  ${line}`),
     `  Output  ${runs[0]!.folder}`,
     `  Repeat  ${repeatCommand(runs[0]!, asked)}`,
-  ]);
+  ];
 }
 
 function headline({kind = 'test', place = '', message = ''}: GoTestRun): string {
@@ -54,9 +57,10 @@ function seedsLine(runs: readonly GoTestRun[]): string {
   return `  ${runs[0]!.test}, ${noun} ${seeds}${more}`;
 }
 
-function repeatCommand({test, seed}: GoTestRun, {packageFolder, pattern = ''}: AskedTests): string {
-  const words = ['npx flotilla go-test', shellWord(packageFolder), '--test', test];
+function repeatCommand({test, seed}: GoTestRun, asked: AskedTests): string {
+  const {run: pattern = ''} = asked.options;
+  const words = ['--test', test];
   // A slash chooses subtests, and the run depends on which of them came before.
   if (pattern.includes('/')) words.push(shellOption('--run', pattern));
-  return [...words, '--seed', seed].join(' ');
+  return writeCommand(asked, [...words, `--seed ${seed}`]);
 }

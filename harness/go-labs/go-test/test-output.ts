@@ -12,8 +12,9 @@ import {print} from '../../cli/leave';
 import {rename} from '../../system/held-files.js';
 import {removeFolder, removeNow} from '../../system/remove-folder.js';
 import {counted} from '../../world/text-layout';
-import {failureGroupLines, failureReason} from './failure-groups';
-import type {AskedTests} from './failure-groups';
+import {failureReason} from './failure-groups';
+import {goOnCommand} from './next-steps';
+import type {AskedTests} from './test-flags';
 import {OUTPUT_FILE} from './test-program';
 import type {GoTestRun} from './test-program';
 
@@ -57,7 +58,6 @@ export class TestOutput {
     counts.push(`${failed} failed`);
     if (this.skipCount > 0) counts.push(`${this.skipCount} skipped`);
     print('', counts.join(', '), ...this.unfinishedLines());
-    print(...failureGroupLines(this.failures, this.plan));
   }
 
   private unfinishedLines(): readonly string[] {
@@ -65,7 +65,10 @@ export class TestOutput {
     const seed = seeds[Math.floor(this.runCount / tests.length)];
     if (seed === undefined) return [];
     const left = counted(tests.length * seeds.length - this.runCount, 'run');
-    return [`Stopped in ${tests[this.runsOfSeed.length]}, seed ${seed}, with ${left} to go.`];
+    return [
+      `Stopped in ${tests[this.runsOfSeed.length]}, seed ${seed}, with ${left} to go. To go on:`,
+      `  ${goOnCommand(this.plan, seed, seeds.at(-1)!)}`,
+    ];
   }
 
   private keepFiles({folder, test, seed}: GoTestRun): string {

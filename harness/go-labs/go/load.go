@@ -38,6 +38,7 @@ type loader struct {
 	archivesByPath map[string]string
 	// isForTests is true if the checkout's own tests and tester are part of the copy.
 	isForTests bool
+	placeFinder
 	// requirements is nil until a package imports another module.
 	requirements *requirements
 	// ranksByValue has the order in which a package initializes its variables.

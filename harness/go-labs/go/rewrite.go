@@ -26,6 +26,8 @@ type rewriter struct {
 	*loader
 	file  *sourceFile
 	edits []edit
+	// marksPlaces is true for the student's code in go-test.
+	marksPlaces bool
 	// function is the name of the declaration that is being visited.
 	function string
 	// closers holds, for each open node, the edits that follow those of its children.
@@ -44,7 +46,11 @@ func rewrite(l *loader, file *sourceFile) string {
 	r := &rewriter{loader: l, file: file, isSelectCase: map[ast.Node]bool{}}
 	r.wrappers = map[ast.Node]wrapper{}
 	r.followsDot = map[*ast.Ident]bool{}
+	r.marksPlaces = l.isForTests && !l.isGivenWithLabs(file)
 	r.walk(file.tree)
+	if l.isForTests && !r.marksPlaces {
+		r.declareTesterFile()
+	}
 	// The package sim redirects standard output, so it must be initialized first.
 	addOnce(&r.imports, `; import _ "flotilla/sim"`)
 	if l.isForTests {
@@ -66,6 +72,9 @@ func (r *rewriter) walk(root ast.Node) {
 		} else {
 			r.closers = append(r.closers, nil)
 			r.keepRepeatable(node)
+			if r.marksPlaces {
+				r.markPlaces(node)
+			}
 			r.visit(node)
 			r.closeWrapper(node)
 		}
@@ -302,7 +311,7 @@ func (r *rewriter) rewriteLabgob(node ast.Node) {
 // rewriteCall shows channels, atomics and the places of locks to the scheduler.
 //
 //	before: close(ch); len(ch)
-//	after:  sim.Close(ch); sim.Len(ch)
+//	after:  sim.InterleavedClose(ch); sim.InterleavedLen(ch)
 //
 //	before: dead.Load()
 //	after:  sim.Atomic(dead.Load)()
@@ -313,13 +322,13 @@ func (r *rewriter) rewriteCall(call *ast.CallExpr) {
 	switch callee := r.info.Uses[calleeName(call)].(type) {
 	case *types.Builtin:
 		if callee.Name() == "close" {
-			r.replace(call.Fun.Pos(), call.Fun.End(), r.sim("Close"))
+			r.replace(call.Fun.Pos(), call.Fun.End(), r.sim("InterleavedClose"))
 		}
 		if callee.Name() != "len" {
 			return
 		}
 		if _, isChannel := r.shapeOf(call.Args[0]).(*types.Chan); isChannel {
-			r.replace(call.Fun.Pos(), call.Fun.End(), r.sim("Len"))
+			r.replace(call.Fun.Pos(), call.Fun.End(), r.sim("InterleavedLen"))
 		}
 	case *types.Func:
 		if callee.Pkg() != nil && callee.Pkg().Path() == "sync/atomic" {

@@ -37,7 +37,7 @@ func (r *rewriter) isFunctionValue(function ast.Expr) bool {
 	case *ast.Ident:
 		_, isGeneric := r.info.Instances[f]
 		_, isBuiltIn := r.info.Uses[f].(*types.Builtin)
-		// A call of close becomes one of sim.Close, which is a value.
+		// A call of close becomes one of sim.InterleavedClose, which is a value.
 		return !isGeneric && (!isBuiltIn || f.Name == "close")
 	}
 	return true

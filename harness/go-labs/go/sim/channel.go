@@ -149,10 +149,12 @@ func EndSelect(hasDefault bool) <-chan struct{} {
 	if hasDefault {
 		Poll()
 	}
-	// A receiver is never late on its way in. Solutions rely on that when they send without
-	// blocking, and a real goroutine is back at its select within microseconds.
+	// Only go-test lets a receiver be late. The delays of go-labs are so frequent that a solution
+	// which sends without blocking would lose far more signals than in real Go.
 	if slices.ContainsFunc(cases, func(c *selectCase) bool { return c.isSend }) {
 		Yield()
+	} else {
+		Interleave()
 	}
 	shuffle(cases)
 	for _, c := range cases {
@@ -219,12 +221,24 @@ func Drain(realChannel any) {
 	stateOf(realChannel).values = nil
 }
 
-// Len replaces the built-in function for channels.
+// InterleavedLen replaces the built-in function for channels.
+func InterleavedLen(realChannel any) int {
+	Interleave()
+	return Len(realChannel)
+}
+
+// InterleavedClose replaces the built-in function.
+func InterleavedClose(realChannel any) {
+	Interleave()
+	Close(realChannel)
+}
+
+// Len counts the values in a channel's buffer.
 func Len(realChannel any) int {
 	return len(stateOf(realChannel).values)
 }
 
-// Close replaces the built-in function.
+// Close wakes all that wait on a channel. An alarm may call it.
 func Close(realChannel any) {
 	if reflect.ValueOf(realChannel).IsNil() {
 		panic("close of nil channel")

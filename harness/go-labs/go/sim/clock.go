@@ -95,6 +95,7 @@ func (a *Alarm) Cancel() bool {
 
 // Sleep blocks the running goroutine.
 func Sleep(delay time.Duration) {
+	Interleave()
 	SetAlarm(delay, Self().Wake)
 	Wait(endOfSleep)
 }

@@ -95,7 +95,7 @@ func (l *Lock) RLock() {
 	if !l.approach() {
 		return
 	}
-	if !l.TryRLock() {
+	if !l.takeForReading() {
 		l.waitIn(&l.readers, len(l.readers.waiting))
 	}
 }
@@ -126,6 +126,7 @@ func (l *Lock) isHeldAcrossInputs() bool {
 }
 
 func (l *Lock) TryLock() bool {
+	Interleave()
 	if len(l.holders) > 0 || l.isClaimed || l.isStarving {
 		return false
 	}
@@ -135,8 +136,13 @@ func (l *Lock) TryLock() bool {
 	return true
 }
 
-// TryRLock gives way to a waiting writer, as in Go. So a nested RLock can deadlock.
 func (l *Lock) TryRLock() bool {
+	Interleave()
+	return l.takeForReading()
+}
+
+// takeForReading gives way to a waiting writer, as in Go. So a nested RLock can deadlock.
+func (l *Lock) takeForReading() bool {
 	if l.isClaimed {
 		return false
 	}

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"maps"
+	"sync"
 	"time"
 )
 
@@ -110,9 +112,16 @@ func (g *Goroutine) countOrRest(count *int, limit int) {
 // RangeMap visits a map in a seeded order. `for k, v := range m` becomes
 // `for next, k, v := RangeMap(m); next(&k, &v);`, so the variables keep their scope.
 func RangeMap[K comparable, V any](entries map[K]V) (next func(*K, *V) bool, _ K, _ V) {
-	keys := ShuffledKeys(entries)
+	firstKeys := ShuffledKeys(entries)
+	keys := firstKeys
+	visitsAdded := visitsAddedKeys()
 	next = func(key *K, value *V) bool {
-		for len(keys) > 0 {
+		for len(keys) > 0 || visitsAdded {
+			if len(keys) == 0 {
+				keys = addedKeys(entries, firstKeys)
+				visitsAdded = false
+				continue
+			}
 			candidate := keys[0]
 			keys = keys[1:]
 			if found, exists := entries[candidate]; exists {
@@ -124,6 +133,17 @@ func RangeMap[K comparable, V any](entries map[K]V) (next func(*K, *V) bool, _ K
 		return false
 	}
 	return
+}
+
+// visitsAddedKeys decides what Go leaves open: whether a loop meets the keys that came meanwhile.
+var visitsAddedKeys = sync.OnceValue(func() bool { return Trait("loops meet added keys", 3) == 2 })
+
+func addedKeys[K comparable, V any](entries map[K]V, firstKeys []K) []K {
+	added := maps.Clone(entries)
+	for _, key := range firstKeys {
+		delete(added, key)
+	}
+	return ShuffledKeys(added)
 }
 
 // RangeChannel is used like RangeMap. Its second variable is always blank.

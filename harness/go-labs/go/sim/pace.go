@@ -38,8 +38,6 @@ const (
 	pollingSteps      = 50
 	pollingRest       = time.Millisecond
 
-	// A goroutine is no longer held back after so many steps without a wait.
-	lateStepsMax = busySteps / 10
 	// A shuffled schedule switches goroutines at one in so many yields, on average.
 	yieldsPerSwitch = 8
 
@@ -55,36 +53,17 @@ const (
 	timePerWork   = 10 * time.Nanosecond
 )
 
-// A Schedule says how late goroutines are. The zero value is calm, like an idle computer.
-type Schedule struct {
-	// Lateness is the probability that a goroutine is held back where it could be.
-	Lateness float64
-	LateMax  time.Duration
-	// SlowsUnderLoad makes new goroutines start later while there is much work.
-	SlowsUnderLoad bool
-	// IsShuffled runs goroutines in any order, as several cores may.
-	IsShuffled bool
-}
-
-var schedules = []Schedule{
-	{SlowsUnderLoad: true, Lateness: 0.002, LateMax: 25 * time.Millisecond},
-	{SlowsUnderLoad: true},
-	{SlowsUnderLoad: true, IsShuffled: true, Lateness: 0.05, LateMax: 300 * time.Microsecond},
-	{SlowsUnderLoad: true, IsShuffled: true, Lateness: 0.01, LateMax: 4 * time.Millisecond},
-}
-
-// ScheduleForSeed lets consecutive seeds take turns with the schedules.
-func ScheduleForSeed(seed uint64) Schedule {
-	return schedules[seed%uint64(len(schedules))]
-}
-
 type pace struct {
 	Schedule
+	delayer
 	seed uint64
 	// workedUntil is when a computer that needs sustainedGap per switch would have caught up.
 	workedUntil time.Duration
 	lastReading time.Duration
-	isStopped   bool
+	// lastReadingStep is the moment of that reading, as a coarse clock tells moments apart.
+	lastReadingStep step
+	hasCoarseClock  bool
+	isStopped       bool
 	// queued is the number of goroutines that were left runnable at the last switch.
 	queued int
 	work   int64
@@ -93,10 +72,14 @@ type pace struct {
 // NewPacedMachine makes a machine for Run.
 func NewPacedMachine(seed uint64, schedule Schedule) *Machine {
 	m := NewMachine(seed)
-	m.pace = &pace{Schedule: schedule, seed: seed}
+	m.pace = &pace{Schedule: schedule, delayer: newDelayer(seed), seed: seed}
+	m.pace.hasCoarseClock = Trait("the clock is coarse", 4) == 3
 	// Package variables may hold timers.
 	m.clock = startup.clock
 	m.offset = m.randomTime(time.Second)
+	if IsVaried() {
+		m.offset += startup.offset
+	}
 	return m
 }
 
@@ -118,6 +101,7 @@ func (m *Machine) Run(limit time.Duration) bool {
 			m.Now = limit
 			return false
 		}
+		m.reseedIfDue()
 		m.ringDue()
 		if len(m.runnable) > 0 {
 			m.run(m.takeRunnable())
@@ -133,6 +117,11 @@ func (m *Machine) Run(limit time.Duration) bool {
 func (m *Machine) IsOverworked() bool {
 	affordableWork := int64(m.Now / timePerWork)
 	return m.pace.work-affordableWork >= excessWorkMax
+}
+
+// Work is counted in encoded bytes, and a switch counts as workPerSwitch of them.
+func (m *Machine) Work() int64 {
+	return m.pace.work
 }
 
 // Stop ends Run. It does not return.
@@ -207,10 +196,9 @@ func (m *Machine) yieldPaced() {
 	if g.printDepth > 0 || g.isBusy {
 		return
 	}
-	mayBeLate := g.lockCount == 0 && !g.IsPunctual && g.steps < lateStepsMax
 	maySwitch := m.pace.IsShuffled && len(m.runnable) > 0
-	if mayBeLate && m.Random.Float64() < m.pace.Lateness {
-		m.rest(m.randomTime(m.pace.LateMax))
+	if duration, isHeld := m.chooseDelay(); isHeld {
+		m.rest(duration)
 	} else if maySwitch && m.Random.IntN(yieldsPerSwitch) == 0 {
 		g.Wake()
 		pause()
@@ -268,11 +256,23 @@ type effort struct {
 	isBusy      bool
 }
 
+// A step lasts until a goroutine's next switch, lock or atomic.
+type step struct {
+	at     time.Duration
+	number int
+}
+
 // readClock is later at each call. A few more readings change no time after the next switches.
+// A coarse clock, as macOS and Windows have, gives the same reading within one step.
 func (m *Machine) readClock() time.Duration {
+	now := step{m.Now, m.running.steps}
+	if m.pace.hasCoarseClock && now == m.pace.lastReadingStep {
+		return m.pace.lastReading
+	}
 	reading := max(m.Now, m.pace.lastReading+time.Microsecond)
 	if m.running.printDepth == 0 {
 		m.pace.lastReading = reading
+		m.pace.lastReadingStep = now
 		m.Now = max(m.Now, reading-timerLagMin)
 	}
 	return reading

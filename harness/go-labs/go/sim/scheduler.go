@@ -79,7 +79,9 @@ type Goroutine struct {
 	waitingSince time.Duration
 	printDepth   int
 	busyRests    int
+	waitCount    int
 	effort
+	trail
 }
 
 // startup is the machine on which package variables are initialized. It never runs.
@@ -222,6 +224,8 @@ func Go[F any](function F) F {
 			call(arguments)
 		})
 		child.HasReply = Self().HasReply
+		Active.handTrailTo(child)
+		Interleave()
 		for n := range value.Type().NumOut() {
 			results = append(results, reflect.Zero(value.Type().Out(n)))
 		}
@@ -257,6 +261,9 @@ func Wait(reason string) {
 		g.loops = loopCounts{}
 		g.HasReply = false
 		g.effort = effort{}
+		g.heldFor = 0
+		g.isJustAfterPlace = false
+		g.waitCount++
 	}
 	pause()
 	g.waitsFor = ""

@@ -6,6 +6,7 @@ package sim
 import (
 	"hash/fnv"
 	"math/rand/v2"
+	"time"
 )
 
 var variety struct {
@@ -17,6 +18,9 @@ var variety struct {
 func Vary(seed uint64) {
 	variety.isOn = true
 	variety.seed = seed
+	// Solutions seed their generators with the date.
+	const secondsPerYear = 365 * 24 * 60 * 60
+	startup.offset = time.Duration(Trait("the date", secondsPerYear)) * time.Second
 }
 
 // IsVaried reports whether Vary was called.
@@ -42,4 +46,10 @@ func Interleave() {
 	if variety.isOn && Active.pace != nil {
 		Yield()
 	}
+}
+
+// Interleaved wraps a function that reads the clock.
+func Interleaved[F any](function F) F {
+	Interleave()
+	return function
 }

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"flag"
 	"fmt"
-	"io"
 	"os"
 	"regexp"
 	"runtime"
@@ -15,21 +14,9 @@ import (
 	"flotilla/sim"
 )
 
-// timeLimit is the default timeout of go test.
-const timeLimit = 10 * time.Minute
-
 // measuringTest matches the labs' tests of speed, counts and sizes. They get a calm schedule.
 var measuringTest = regexp.MustCompile(
 	`(Speed|Counts?|Bytes|Size|Mem|Benchmark|Challenge1Delete)($|\P{Ll})`)
-
-var options struct {
-	isListing  bool
-	isVerbose  bool
-	pattern    pattern
-	test       string
-	seed       uint64
-	resultFile string
-}
 
 var (
 	// root is the parent of the one test that runs.
@@ -37,42 +24,6 @@ var (
 	// begun holds that test and its subtests.
 	begun []*T
 )
-
-// The command line is taken before the solution's packages start, because they may parse flags.
-func init() {
-	flags := flag.NewFlagSet("", flag.ContinueOnError)
-	flags.SetOutput(io.Discard)
-	flags.BoolVar(&options.isListing, "list", false, "")
-	flags.BoolVar(&options.isVerbose, "v", false, "")
-	flags.StringVar(&options.test, "test", "", "")
-	flags.Uint64Var(&options.seed, "seed", 1, "")
-	flags.StringVar(&options.resultFile, "result", "", "")
-	isFormer := flags.Bool("former", false, "")
-	run := flags.String("run", "", "")
-	check(flags.Parse(os.Args[1:]))
-	if !*isFormer {
-		sim.Vary(options.seed)
-	}
-	var err error
-	options.pattern, err = parsePattern(*run)
-	check(err)
-	os.Args = []string{"test"}
-	time.Local = time.UTC
-	if !options.isListing {
-		// go test merges the two streams as well.
-		os.Stdout = sim.Answers
-		os.Stderr = sim.Answers
-	}
-}
-
-var complaints = os.Stderr
-
-func check(err error) {
-	if err != nil {
-		fmt.Fprintln(complaints, err)
-		os.Exit(2)
-	}
-}
 
 // An M holds the tests of a package.
 type M struct {
@@ -88,6 +39,9 @@ func (m *M) Add(name string, body func(*T)) {
 }
 
 func (m *M) Run() (exitCode int) {
+	if !flag.Parsed() {
+		flag.Parse()
+	}
 	root.Run(options.test, m.bodies[slices.Index(m.names, options.test)])
 	root.subtests.Wait()
 	if root.hasFailed {
@@ -97,9 +51,6 @@ func (m *M) Run() (exitCode int) {
 }
 
 // RunProgram is the main function. It exits with 0 whenever it has reached a verdict.
-//
-//	<program> -list [-run PATTERN]
-//	<program> -test NAME -seed N -result FILE [-v] [-run PATTERN]
 func RunProgram(m *M) {
 	if options.isListing {
 		m.list()
@@ -112,6 +63,10 @@ func RunProgram(m *M) {
 	runtime.GOMAXPROCS(1)
 	debug.SetGCPercent(400)
 	m.simulate()
+	writeResult()
+}
+
+func writeResult() {
 	if options.resultFile != "" {
 		text, err := json.Marshal(outcome)
 		check(err)
@@ -133,6 +88,12 @@ func (m *M) simulate() {
 		schedule = sim.Schedule{}
 	}
 	machine := sim.NewPacedMachine(options.seed, schedule)
+	if options.experiment != nil {
+		machine.BeginExperiment(*options.experiment)
+	}
+	if options.isDescribing {
+		machine.DescribeDelays()
+	}
 	machine.Activate()
 	root.goroutine = sim.Start(func() {
 		if m.Main != nil {
@@ -148,4 +109,6 @@ func (m *M) simulate() {
 		outcome.judgeHang(machine)
 	}
 	outcome.Seconds = float64(machine.Now.Round(10*time.Millisecond).Milliseconds()) / 1000
+	outcome.Work = machine.Work()
+	outcome.Delays = machine.DescribedDelays()
 }

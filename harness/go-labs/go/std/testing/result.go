@@ -14,6 +14,9 @@ type result struct {
 	Message string  `json:"message"`
 	Place   string  `json:"place"`
 	Seconds float64 `json:"seconds"`
+	// Work measures the run's cost, and is the same on every computer.
+	Work   int64       `json:"work"`
+	Delays []sim.Delay `json:"delays,omitempty"`
 }
 
 // outcome stays a skip if TestMain never runs the test.

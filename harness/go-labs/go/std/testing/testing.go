@@ -1,5 +1,5 @@
 // Package testing replaces the whole standard package. It runs one test with one seed.
-// This file has what tests call, program.go the command line, and result.go the verdict.
+// This file has what tests call, options.go the command line, and result.go the verdict.
 package testing
 
 import (
@@ -44,7 +44,7 @@ type T struct {
 // helpers holds the functions that have called Helper.
 var helpers = map[string]bool{}
 
-func Short() bool   { return false }
+func Short() bool   { return options.isShort }
 func Testing() bool { return true }
 func Verbose() bool { return options.isVerbose }
 func Init()         {}

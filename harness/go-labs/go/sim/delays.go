@@ -1,0 +1,175 @@
+package sim
+
+// This file decides which goroutines go-test holds back. Rare bugs live in code that seldom runs,
+// so a goroutine is more likely to be held after it has reached such a place.
+//
+// The decisions have a generator of their own. So an experiment can replace them by a list, and its
+// run is the same up to the first delay that the list leaves out.
+
+import (
+	"math/rand/v2"
+	"time"
+)
+
+const (
+	// A goroutine is no longer held back after so many steps without a wait.
+	lateStepsMax = busySteps / 10
+	// holderDelayMax is short, because the holder of a mutex stops its whole server.
+	holderDelayMax = 4 * time.Millisecond
+	// A goroutine that has waited more often is taken for a loop, such as that of the heartbeats.
+	shortJobWaitsMax = 3
+)
+
+// A Chance is a moment at which a goroutine could be held: the nth one after a place.
+type Chance struct {
+	Place  int `json:"place"`
+	Number int `json:"number"`
+}
+
+// A Delay holds one goroutine back.
+type Delay struct {
+	Chance
+	At       time.Duration `json:"atNs"`
+	Duration time.Duration `json:"durationNs"`
+	// Moment says how the delay relates to the first of the frames: "at", "after" or "start".
+	Moment string `json:"moment,omitempty"`
+	// Frames are the student's, the innermost first. A delay within the tester has none.
+	Frames []string `json:"frames,omitempty"`
+}
+
+// An Experiment repeats a run with only some of its delays.
+type Experiment struct {
+	Delays []Delay `json:"delays"`
+	// ReseedAt is the time from which all random choices are new. It is 0 if they stay.
+	ReseedAt time.Duration `json:"reseedAtNs"`
+	NewSeed  uint64        `json:"newSeed"`
+}
+
+// A place is a statement of the student's code. Place 0 stands for all other code.
+type place struct {
+	name       string
+	visits     int
+	chances    int
+	isSelected bool
+}
+
+// A trail is what a goroutine has passed.
+type trail struct {
+	lastPlace int
+	// isJustAfterPlace is true until the goroutine next waits.
+	isJustAfterPlace bool
+	// rarestVisit is the lowest visit number of the selected places since the goroutine last
+	// could have been held. It is 0 if there was none.
+	rarestVisit int
+	// heldFor sums the delays since the last wait. It keeps a chain of them from growing long.
+	heldFor time.Duration
+	// origin has the frames of its go statement, if delays are described.
+	origin []string
+}
+
+type delayer struct {
+	random *rand.Rand
+	places []place
+	// durationsByChance is nil unless the run is an experiment.
+	durationsByChance map[Chance]time.Duration
+	reseedAt          time.Duration
+	newSeed           uint64
+	isDescribing      bool
+	described         []Delay
+}
+
+func newDelayer(seed uint64) delayer {
+	return delayer{random: rand.New(rand.NewPCG(seed, 1)), places: make([]place, 1)}
+}
+
+// Reach comes before each statement of the student's code that acts on shared state.
+func Reach(number int, name string) {
+	m := Active
+	g := m.running
+	if m.pace == nil || g.printDepth > 0 {
+		return
+	}
+	d := &m.pace.delayer
+	if number >= len(d.places) {
+		d.places = append(d.places, make([]place, number+1-len(d.places))...)
+	}
+	reached := &d.places[number]
+	if reached.visits == 0 {
+		reached.name = name
+		reached.isSelected = d.random.Float64() < m.pace.focus.share
+	}
+	reached.visits++
+	g.lastPlace = number
+	g.isJustAfterPlace = true
+	if reached.isSelected && (g.rarestVisit == 0 || reached.visits < g.rarestVisit) {
+		g.rarestVisit = reached.visits
+	}
+}
+
+// handTrailTo lets a new goroutine be late for the rare place that started it.
+func (m *Machine) handTrailTo(child *Goroutine) {
+	child.trail = m.running.trail
+	if m.pace != nil && m.pace.isDescribing {
+		child.origin = studentFrames()
+	}
+}
+
+// chooseDelay reports false if the running goroutine goes on at once.
+func (m *Machine) chooseDelay() (duration time.Duration, isHeld bool) {
+	g := m.running
+	p := m.pace
+	if g.IsPunctual || g.steps >= lateStepsMax {
+		return 0, false
+	}
+	if !IsVaried() {
+		return m.chooseFormerDelay()
+	}
+	p.places[g.lastPlace].chances++
+	chance := Chance{g.lastPlace, p.places[g.lastPlace].chances}
+	if p.durationsByChance != nil {
+		duration = p.durationsByChance[chance]
+	} else if limit := p.drawLimit(g); limit > 0 {
+		duration = 1 + time.Duration(p.random.Int64N(int64(limit)))
+	}
+	if duration > 0 && p.isDescribing {
+		p.described = append(p.described, m.describe(chance, duration))
+	}
+	g.heldFor += duration
+	return duration, duration > 0
+}
+
+// chooseFormerDelay keeps the seeds of kit 0.4, which treat all places alike.
+func (m *Machine) chooseFormerDelay() (duration time.Duration, isHeld bool) {
+	if m.running.lockCount > 0 || m.Random.Float64() >= m.pace.Lateness {
+		return 0, false
+	}
+	return m.randomTime(m.pace.LateMax), true
+}
+
+// drawLimit returns the longest time for which the goroutine is held now, or 0.
+func (p *pace) drawLimit(g *Goroutine) time.Duration {
+	if g.lockCount > 0 {
+		if p.delaysHolders && (p.drawRarePlace(g) || p.random.Float64() < p.Lateness) {
+			return holderDelayMax
+		}
+		return 0
+	}
+	isAtRarePlace := p.drawRarePlace(g)
+	g.rarestVisit = 0
+	switch {
+	case isAtRarePlace && p.focus.hasLongDelays && g.waitCount <= shortJobWaitsMax:
+		return longDelayMax
+	case isAtRarePlace:
+		return briefDelayMax
+	case p.random.Float64() < p.Lateness:
+		return p.LateMax
+	}
+	return 0
+}
+
+func (p *pace) drawRarePlace(g *Goroutine) bool {
+	if g.rarestVisit == 0 || g.heldFor >= briefDelayMax {
+		return false
+	}
+	return p.random.Float64() < min(p.focus.chanceMax, p.focus.eagerness/float64(g.rarestVisit))
+}
