@@ -40,14 +40,12 @@ import (
 	"io"
 
 	"flotilla/server"
-	"flotilla/std/time"
 	disk %q
 	raft %q
 	labgob %q
 )
 
 func main() {
-	time.KeepsStaleTicks = %t
 	server.Serve(server.Lab{
 		Make: raft.Make,
 		MakePersister: func() server.Persister { return disk.MakePersister() },
@@ -108,6 +106,7 @@ func build(folder, program string, compile func(l *loader, program string)) {
 	work := workspace(temporary)
 	own := findModule(folder)
 	work.copyKit()
+	work.writeSettings(own)
 	work.write("go.mod", fmt.Sprintf(mainModule, strings.TrimPrefix(installedVersion(), "go")))
 	work.write("solution/go.mod", "module solution\n\ngo "+strings.TrimPrefix(own.language(), "go"))
 	compile(newLoader(own, work), program)
@@ -121,11 +120,10 @@ func buildServer(l *loader, program string) {
 	for _, file := range l.files {
 		work.write("solution/"+file.name, rewrite(l, file))
 	}
-	keepsStaleTicks := own.keepsStaleTicks()
 	disk := l.persisterPackage(raft)
 	ways := l.findTesterWays(disk)
 	work.write("main.go", fmt.Sprintf(mainProgram, disk.Path(), raft.Path(), labgob.Path(),
-		keepsStaleTicks, ways.ReadsDuringMake, ways.ChecksSnapshots, ways.OnOtherArgumentType))
+		ways.ReadsDuringMake, ways.ChecksSnapshots, ways.OnOtherArgumentType))
 	work.runGo("build", "-ldflags=-s -w", "-o", program, ".")
 	fmt.Println(unwrittenParts(l, raft))
 }

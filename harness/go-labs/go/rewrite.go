@@ -209,7 +209,7 @@ func (r *rewriter) rewriteImport(spec *ast.ImportSpec) {
 func (r *rewriter) rewriteMember(selector *ast.SelectorExpr) {
 	prefix, _ := selector.X.(*ast.Ident)
 	if _, isPackage := r.info.Uses[prefix].(*types.PkgName); !isPackage {
-		r.guardUnsupported(selector)
+		r.rewriteMethod(selector)
 		return
 	}
 	member := r.info.Uses[selector.Sel]

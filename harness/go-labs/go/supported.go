@@ -12,24 +12,32 @@ import (
 
 // purePackages of the standard library give the same results in every run.
 var purePackages = strings.Fields(`
-	bufio bytes cmp compress/flate compress/gzip compress/zlib container/heap container/list
-	container/ring crypto/hmac crypto/md5 crypto/sha1 crypto/sha256 crypto/sha512
-	database/sql/driver embed encoding encoding/base32 encoding/base64 encoding/binary
-	encoding/csv encoding/hex encoding/json encoding/xml errors flag fmt hash hash/adler32
-	hash/crc32 hash/crc64 hash/fnv html html/template io io/fs iter log/slog math math/big
-	math/bits math/cmplx net/netip net/url path path/filepath reflect regexp slices
-	sort strconv strings sync/atomic text/tabwriter text/template unicode unicode/utf16
-	unicode/utf8 unsafe`)
+	archive/tar archive/zip bufio bytes cmp compress/bzip2 compress/flate compress/gzip
+	compress/lzw compress/zlib container/heap container/list container/ring crypto crypto/aes
+	crypto/cipher crypto/des crypto/hkdf crypto/hmac crypto/md5 crypto/pbkdf2 crypto/rc4
+	crypto/sha1 crypto/sha256 crypto/sha3 crypto/sha512 crypto/subtle database/sql/driver embed
+	encoding encoding/ascii85 encoding/asn1 encoding/base32 encoding/base64 encoding/binary
+	encoding/csv encoding/hex encoding/json encoding/pem encoding/xml errors flag fmt go/ast
+	go/constant go/format go/parser go/printer go/scanner go/token go/version hash hash/adler32
+	hash/crc32 hash/crc64 hash/fnv html html/template image image/color image/color/palette
+	image/draw image/gif image/jpeg image/png index/suffixarray io io/fs iter log/slog math
+	math/big math/bits math/cmplx mime/quotedprintable net/netip net/url path path/filepath reflect
+	regexp regexp/syntax slices sort strconv strings structs sync/atomic text/scanner
+	text/tabwriter text/template text/template/parse time/tzdata unicode unicode/utf16 unicode/utf8
+	unique unsafe`)
 
-// keptFunctions has a row for each package under std/. A function of the standard package must be
-// replaced there, or listed here.
+// amendedPackages are pure, except for the few members that their folders under std/ replace.
+var amendedPackages = []string{"io", "log/slog", "reflect"}
+
+// keptFunctions has a row for each other package under std/. A function of the standard package
+// must be replaced there, or listed here.
 var keptFunctions = map[string]string{
 	"context":       "Background TODO WithValue WithoutCancel",
 	"crypto/rand":   "",
 	"encoding/gob":  "",
 	"io/ioutil":     "NopCloser ReadAll",
-	"log":           "Default Flags Output Panic Panicf Panicln Print Printf Println SetPrefix Writer",
-	"maps":          "Clone Collect Copy DeleteFunc Equal EqualFunc Insert",
+	"log":           "",
+	"maps":          "Clone Collect Copy Equal EqualFunc Insert",
 	"math/rand":     "NewSource NewZipf",
 	"math/rand/v2":  "NewChaCha8 NewPCG NewZipf",
 	"net":           "JoinHostPort ParseIP SplitHostPort",
@@ -38,18 +46,21 @@ var keptFunctions = map[string]string{
 	"os/signal":     "",
 	"runtime":       "Caller Callers CallersFrames FuncForPC Goexit KeepAlive ReadMemStats Stack",
 	"runtime/debug": "FreeOSMemory ReadBuildInfo SetGCPercent SetMaxStack SetMaxThreads SetMemoryLimit SetTraceback",
-	"sync":          "",
-	"time":          "Date FixedZone Parse ParseDuration Unix UnixMicro UnixMilli",
+	"runtime/pprof": `Do ForLabels Label Labels SetGoroutineLabels StartCPUProfile StopCPUProfile
+		WithLabels WriteHeapProfile`,
+	"sync": "",
+	"time": `Date FixedZone LoadLocation LoadLocationFromTZData Parse ParseDuration ParseInLocation
+		Unix UnixMicro UnixMilli`,
 }
 
-// blockingFunctions of pure packages would wait behind the scheduler's back.
-var blockingFunctions = strings.Fields(`
-	io.Pipe iter.Pull iter.Pull2 reflect.Select (reflect.Value).Close (reflect.Value).Recv
-	(reflect.Value).Send (reflect.Value).TryRecv (reflect.Value).TrySend`)
+// channelMethods of reflect.Value would wait behind the scheduler's back. See rewriteMethod.
+var channelMethods = strings.Fields(`
+	(reflect.Value).Close (reflect.Value).Recv (reflect.Value).Send (reflect.Value).TryRecv
+	(reflect.Value).TrySend`)
 
 func hasStandIn(importPath string) bool {
 	_, exists := keptFunctions[importPath]
-	return exists
+	return exists || slices.Contains(amendedPackages, importPath)
 }
 
 func isSupportedPackage(importPath string) bool {
@@ -78,7 +89,7 @@ func isSupportedFunction(function *types.Func) bool {
 	if function.Pkg() == nil || !isStandardPackage(function.Pkg().Path()) {
 		return true
 	}
-	if slices.Contains(blockingFunctions, function.FullName()) {
+	if slices.Contains(channelMethods, function.FullName()) {
 		return false
 	}
 	importPath := function.Pkg().Path()
@@ -91,6 +102,48 @@ func isSupportedFunction(function *types.Func) bool {
 		return slices.Contains(strings.Fields(kept), function.Name())
 	}
 	return isSupportedPackage(importPath)
+}
+
+// rewriteMethod replaces the methods of reflect.Value that std/reflect has.
+//
+//	before: value.Recv()
+//	after:  _std_reflect.ValueMethods(value).Recv()
+func (r *rewriter) rewriteMethod(selector *ast.SelectorExpr) {
+	method, isMethod := r.info.Uses[selector.Sel].(*types.Func)
+	if !isMethod || !r.isReplacedMethod(method) || !r.info.Types[selector.X].IsValue() {
+		r.guardUnsupported(selector)
+		return
+	}
+	receiver := r.info.TypeOf(selector.X)
+	_, steps, _ := types.LookupFieldOrMethod(receiver, true, method.Pkg(), method.Name())
+	// A promoted method is reached through the embedded fields.
+	fields := ""
+	for _, step := range steps[:len(steps)-1] {
+		field := withoutPointer(receiver).Underlying().(*types.Struct).Field(step)
+		fields += "." + field.Name()
+		receiver = field.Type()
+	}
+	conversion := r.qualifier("std/reflect") + "ValueMethods("
+	if withoutPointer(receiver) != receiver {
+		conversion += "*"
+	}
+	r.wrap(selector.X, conversion, fields+")")
+}
+
+func (r *rewriter) isReplacedMethod(method *types.Func) bool {
+	if !strings.HasPrefix(method.FullName(), "(reflect.Value).") {
+		return false
+	}
+	standIn := r.loadCompiled("flotilla/std/reflect").Scope().Lookup("ValueMethods")
+	replacement, _, _ := types.LookupFieldOrMethod(standIn.Type(), false, nil, method.Name())
+	return replacement != nil
+}
+
+func withoutPointer(t types.Type) types.Type {
+	if pointer, isPointer := t.Underlying().(*types.Pointer); isPointer {
+		return pointer.Elem()
+	}
+	return t
 }
 
 // guardUnsupported lets a function stop the run, but only if it is called.

@@ -19,12 +19,10 @@ const testProgram = `package main
 
 import (
 	"flotilla/std/testing"
-	"flotilla/std/time"
 	%s
 )
 
 func main() {
-	time.KeepsStaleTicks = %t
 	var m testing.M
 	%s
 	testing.RunProgram(&m)
@@ -37,7 +35,6 @@ var testName = regexp.MustCompile(`^Test($|\P{Ll})`)
 // testStandIns take the place of the stand-ins that are made for lab 12's trace.
 var testStandIns = map[string]string{
 	"encoding/gob": "std/testing/gob",
-	"log":          "std/testing/log",
 }
 
 // buildTests compiles a package with its own tests and tester. See std/testing for the program.
@@ -70,9 +67,8 @@ func buildTests(l *loader, program string) {
 	}
 	moduleName := fmt.Sprintf("package gob\n\nfunc init() { moduleName = %q }\n", l.originalRoot())
 	l.work.write("std/testing/gob/module.go", moduleName)
-	keepsStaleTicks := l.module.keepsStaleTicks()
 	l.work.write("main.go", fmt.Sprintf(testProgram,
-		strings.Join(imports, "\n"), keepsStaleTicks, strings.Join(statements, "\n")))
+		strings.Join(imports, "\n"), strings.Join(statements, "\n")))
 	l.work.runGo("build", "-ldflags=-s -w", "-o", program, ".")
 }
 

@@ -10,6 +10,7 @@ type channel struct {
 	capacity  int
 	values    []any
 	isClosed  bool
+	hidesLen  bool
 	senders   []*selectCase
 	receivers []*selectCase
 }
@@ -224,7 +225,15 @@ func Drain(realChannel any) {
 // InterleavedLen replaces the built-in function for channels.
 func InterleavedLen(realChannel any) int {
 	Interleave()
+	if stateOf(realChannel).hidesLen {
+		return 0
+	}
 	return Len(realChannel)
+}
+
+// HideLen makes a channel look empty to the solution, as a timer's does since Go 1.23.
+func HideLen(realChannel any) {
+	stateOf(realChannel).hidesLen = true
 }
 
 // InterleavedClose replaces the built-in function.

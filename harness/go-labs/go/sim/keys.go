@@ -69,8 +69,8 @@ func sortingText(key any) string {
 	return fmt.Sprintf("%s%T", text, key)
 }
 
-// ShuffledKeys returns an order that depends only on the keys and the seed.
-func ShuffledKeys[K comparable, V any](entries map[K]V) []K {
+// sortedKeys returns an order that depends only on the keys.
+func sortedKeys[K comparable, V any](entries map[K]V) []K {
 	type sortable struct {
 		key  K
 		text string
@@ -84,6 +84,20 @@ func ShuffledKeys[K comparable, V any](entries map[K]V) []K {
 	for n := range sorted {
 		keys[n] = sorted[n].key
 	}
+	return keys
+}
+
+// ShuffledKeys returns an order that depends only on the keys and the seed.
+func ShuffledKeys[K comparable, V any](entries map[K]V) []K {
+	keys := sortedKeys(entries)
 	Active.mapRandom().Shuffle(len(keys), reflect.Swapper(keys))
 	return keys
+}
+
+// VariedKeys shuffles only in a varied run, because a draw would change the stored runs.
+func VariedKeys[K comparable, V any](entries map[K]V) []K {
+	if IsVaried() {
+		return ShuffledKeys(entries)
+	}
+	return sortedKeys(entries)
 }

@@ -277,7 +277,7 @@ func pause() {
 	}
 	if !m.isShutDown {
 		m.paused <- struct{}{}
-		<-g.turn
+		g.awaitTurn()
 	}
 	if m.isShutDown {
 		runtime.Goexit()

@@ -1,7 +1,29 @@
 package runtime
 
-// cores is the same on every computer, so that a seed is too.
-const cores = 4
+import "flotilla/sim"
 
-func NumCPU() int        { return cores }
-func GOMAXPROCS(int) int { return cores }
+// coreCounts are those of common computers. A run that varies nothing gets the first.
+var coreCounts = []int{4, 2, 8, 12, 16, 1, 10, 64}
+
+// limitsByProcess holds the last argument of GOMAXPROCS. It does not change the schedule.
+var limitsByProcess = map[*sim.Process]int{}
+
+// NumCPU depends on the seed, and not on the real computer.
+func NumCPU() int {
+	return coreCounts[sim.Trait("cores", len(coreCounts))]
+}
+
+func GOMAXPROCS(limit int) int {
+	previous, isSet := limitsByProcess[sim.CurrentProcess]
+	if !isSet {
+		previous = NumCPU()
+	}
+	if limit > 0 && sim.IsVaried() {
+		limitsByProcess[sim.CurrentProcess] = limit
+	}
+	return previous
+}
+
+func SetDefaultGOMAXPROCS() {
+	delete(limitsByProcess, sim.CurrentProcess)
+}

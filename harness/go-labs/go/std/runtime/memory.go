@@ -1,5 +1,11 @@
 package runtime
 
-import "flotilla/sim"
+import (
+	"flotilla/sim"
+	"flotilla/std/sync"
+)
 
-func GC() { sim.CollectGarbage() }
+func GC() {
+	sync.EmptyPools()
+	sim.CollectGarbage()
+}

@@ -22,32 +22,58 @@ func (r readLocker) Lock()   { r.mutex.RLock() }
 func (r readLocker) Unlock() { r.mutex.RUnlock() }
 
 type Cond struct {
-	L     sync.Locker
-	queue sim.Queue
+	L sync.Locker
+	// tickets has one counter for each waiting goroutine, the oldest first.
+	tickets []*sim.Counter
+	// original is the address at the first use.
+	original *Cond
 }
 
 func NewCond(locker sync.Locker) *Cond { return &Cond{L: locker} }
-func (c *Cond) Signal()                { c.queue.WakeOne() }
-func (c *Cond) Broadcast()             { c.queue.WakeAll() }
 
+func (c *Cond) approach() {
+	if c.original == nil {
+		c.original = c
+	}
+	if c.original != c {
+		panic("sync.Cond is copied")
+	}
+	sim.Interleave()
+}
+
+func (c *Cond) Signal() {
+	c.approach()
+	if len(c.tickets) > 0 {
+		c.tickets[0].Done()
+		c.tickets = c.tickets[1:]
+	}
+}
+
+func (c *Cond) Broadcast() {
+	c.approach()
+	for _, ticket := range c.tickets {
+		ticket.Done()
+	}
+	c.tickets = nil
+}
+
+// Wait takes its ticket before it unlocks. So only a signal that is sent without the lock is lost.
 func (c *Cond) Wait() {
+	c.approach()
+	ticket := &sim.Counter{Pending: 1}
+	c.tickets = append(c.tickets, ticket)
 	c.L.Unlock()
-	c.queue.Wait("a sync.Cond")
+	ticket.WaitFor("a sync.Cond")
 	c.L.Lock()
 }
 
-type WaitGroup struct {
-	pending int
-	queue   sim.Queue
-}
+type WaitGroup struct{ tasks sim.Counter }
 
 func (w *WaitGroup) Add(delta int) {
-	w.pending += delta
-	if w.pending < 0 {
+	sim.Interleave()
+	w.tasks.Add(delta)
+	if w.tasks.Pending < 0 {
 		panic("sync: negative WaitGroup counter")
-	}
-	if w.pending == 0 {
-		w.queue.WakeAll()
 	}
 }
 
@@ -55,90 +81,29 @@ func (w *WaitGroup) Done() {
 	w.Add(-1)
 }
 
+// Go counts a task as done after runtime.Goexit, but not after a panic.
 func (w *WaitGroup) Go(task func()) {
 	w.Add(1)
+	callback := sim.Callback(task)
 	sim.Start(func() {
-		task()
-		w.Done()
+		defer func() {
+			if cause := recover(); cause != nil {
+				panic(cause)
+			}
+			w.Done()
+		}()
+		callback()
 	})
 }
 
 func (w *WaitGroup) Wait() {
-	if w.pending > 0 {
-		w.queue.Wait("a sync.WaitGroup")
-	}
-}
-
-type Once struct {
-	hasBegun bool
-	running  WaitGroup
-}
-
-func (o *Once) Do(action func()) {
-	if o.hasBegun {
-		o.running.Wait()
+	sim.Interleave()
+	if w.tasks.Pending == 0 {
 		return
 	}
-	o.hasBegun = true
-	o.running.Add(1)
-	defer o.running.Done()
-	action()
-}
-
-func OnceFunc(action func()) func() {
-	var once Once
-	return func() { once.Do(action) }
-}
-
-func OnceValue[T any](compute func() T) func() T {
-	var once Once
-	var value T
-	return func() T {
-		once.Do(func() { value = compute() })
-		return value
-	}
-}
-
-func OnceValues[A, B any](compute func() (A, B)) func() (A, B) {
-	var once Once
-	var first A
-	var second B
-	return func() (A, B) {
-		once.Do(func() { first, second = compute() })
-		return first, second
-	}
-}
-
-// A Pool keeps nothing, which the standard one is free to do too.
-type Pool struct{ New func() any }
-
-func (p *Pool) Put(any) {}
-
-func (p *Pool) Get() any {
-	if p.New == nil {
-		return nil
-	}
-	return p.New()
-}
-
-type Map struct{ sync.Map }
-
-func (m *Map) Store(key, value any)            { m.Map.Store(sim.Key(key), value) }
-func (m *Map) Swap(key, value any) (any, bool) { return m.Map.Swap(sim.Key(key), value) }
-
-func (m *Map) LoadOrStore(key, value any) (any, bool) {
-	return m.Map.LoadOrStore(sim.Key(key), value)
-}
-
-func (m *Map) Range(visit func(key, value any) bool) {
-	entries := map[any]any{}
-	m.Map.Range(func(key, value any) bool {
-		entries[key] = value
-		return true
-	})
-	for _, key := range sim.ShuffledKeys(entries) {
-		if !visit(key, entries[key]) {
-			return
-		}
+	w.tasks.Wait()
+	sim.Interleave()
+	if w.tasks.Pending > 0 && sim.IsVaried() {
+		panic("sync: WaitGroup is reused before previous Wait has returned")
 	}
 }

@@ -13,7 +13,7 @@ import (
 
 	"flotilla/sim"
 	simcontext "flotilla/std/context"
-	"flotilla/std/sync"
+	"flotilla/std/log"
 )
 
 const indentation = "    "
@@ -30,35 +30,50 @@ type T struct {
 	context    context.Context
 	cancel     func()
 
-	hasFailed  bool
-	isSkipped  bool
-	isParallel bool
-	hasEnded   bool
+	hasFailed    bool
+	isSkipped    bool
+	isParallel   bool
+	isCleaningUp bool
+	hasEnded     bool
 
 	// Run waits for sequentialPart. Parallel subtests wait for their parent's body.
-	sequentialPart sync.WaitGroup
-	body           sync.WaitGroup
-	subtests       sync.WaitGroup
+	sequentialPart sim.Counter
+	body           sim.Counter
+	subtests       sim.Counter
 }
 
 // helpers holds the functions that have called Helper.
 var helpers = map[string]bool{}
+
+func init() {
+	log.PrepareForTests()
+}
 
 func Short() bool   { return options.isShort }
 func Testing() bool { return true }
 func Verbose() bool { return options.isVerbose }
 func Init()         {}
 
-func (t *T) Name() string             { return t.name }
-func (t *T) Failed() bool             { return t.hasFailed }
-func (t *T) Skipped() bool            { return t.isSkipped }
-func (t *T) Context() context.Context { return t.context }
-func (t *T) Cleanup(cleanup func())   { t.cleanups = append(t.cleanups, cleanup) }
+func (t *T) Name() string           { return t.name }
+func (t *T) Failed() bool           { return t.hasFailed }
+func (t *T) Skipped() bool          { return t.isSkipped }
+func (t *T) Cleanup(cleanup func()) { t.cleanups = append(t.cleanups, cleanup) }
 
 func (t *T) Logf(format string, values ...any)   { t.Log(fmt.Sprintf(format, values...)) }
 func (t *T) Errorf(format string, values ...any) { t.Error(fmt.Sprintf(format, values...)) }
 func (t *T) Fatalf(format string, values ...any) { t.Fatal(fmt.Sprintf(format, values...)) }
 func (t *T) Skipf(format string, values ...any)  { t.Skip(fmt.Sprintf(format, values...)) }
+
+// Context is made on demand, because a goroutine may be delayed when it cancels one.
+func (t *T) Context() context.Context {
+	if t.context == nil {
+		t.context, t.cancel = simcontext.WithCancel(context.Background())
+	}
+	if t.isCleaningUp {
+		t.cancel()
+	}
+	return t.context
+}
 
 func (t *T) Deadline() (time.Time, bool) {
 	return sim.Date().Add(timeLimit - sim.Active.Now), true
@@ -184,7 +199,6 @@ func (t *T) Run(name string, body func(*T)) bool {
 	if t != root && !options.pattern.matches(child.name) {
 		return true
 	}
-	child.context, child.cancel = simcontext.WithCancel(context.Background())
 	child.announce("RUN")
 	child.sequentialPart.Add(1)
 	child.body.Add(1)
@@ -220,7 +234,10 @@ func (t *T) finish() {
 	defer t.release()
 	t.body.Done()
 	t.subtests.Wait()
-	t.cancel()
+	t.isCleaningUp = true
+	if t.cancel != nil {
+		t.cancel()
+	}
 	t.cleanUp()
 }
 

@@ -9,7 +9,7 @@ import (
 
 type machineSource struct{}
 
-func (machineSource) Uint64() uint64 { return sim.Active.Random.Uint64() }
+func (machineSource) Uint64() uint64 { return sim.Entropy().Uint64() }
 
 var shared = rand.New(machineSource{})
 
@@ -34,16 +34,24 @@ var (
 )
 
 type integer interface {
-	~int | ~int8 | ~int16 | ~int32 | ~int64 | ~uint | ~uint8 | ~uint16 | ~uint32 | ~uint64
+	~int | ~int8 | ~int16 | ~int32 | ~int64 |
+		~uint | ~uint8 | ~uint16 | ~uint32 | ~uint64 | ~uintptr
+}
+
+func Uint() uint {
+	return uint(shared.Uint64())
 }
 
 func N[T integer](limit T) T {
-	return T(shared.Int64N(int64(limit)))
+	if limit <= 0 {
+		panic("invalid argument to N")
+	}
+	return T(shared.Uint64N(uint64(limit)))
 }
 
-// New ignores the source of a package variable, because all servers would share its state.
+// New ignores the source of a package variable in go-labs, because all servers would share it.
 func New(source rand.Source) *rand.Rand {
-	if sim.IsStartingUp() {
+	if sim.IsStartingUp() && !sim.IsVaried() {
 		return shared
 	}
 	return rand.New(source)

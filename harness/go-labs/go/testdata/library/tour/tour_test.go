@@ -1,0 +1,7 @@
+package tour
+
+import "testing"
+
+func TestTour(t *testing.T) {
+	Run()
+}
