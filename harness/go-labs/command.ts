@@ -4,76 +4,81 @@
  * Promises: exit 0 if Raft's guarantees held, and every part that was named is written.
  * Read next: programs/go-labs-build.ts; verdict.ts.
  */
+import {EXIT} from '../cli/exit-codes';
 import {leave, print} from '../cli/leave';
 import {seedsAsked} from '../cli/options';
 import {watchAndRun} from '../cli/watch';
-import {buildGoLabs, findGoSolution} from '../programs/go-labs-build';
+import {buildGoLabs} from '../programs/go-labs-build';
+import {describePackage, findGoSolution} from '../programs/go-labs-layout';
 import type {TestOptions} from '../runner/test-options';
 import {runTests} from '../runner/test-run';
 import type {LastRun} from '../runner/test-run';
 import {findAllNamed} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
 import {progress} from '../system/progress';
-import {WrongUse} from '../system/wrong-use';
+import {chooseParts, readPartName} from './lab-parts';
 import {resolveTypedFolder} from './typed-folder';
-import {judgeGuarantees} from './verdict';
+import {isKitBug, judgeGuarantees} from './verdict';
 import {WarningFile} from './warnings';
 
-const MISSING_BY_PART: Readonly<Record<string, string>> = {
-  a: 'no RPC handler has a body',
-  b: 'nothing sends an ApplyMsg',
-  c: 'nothing saves to the Persister',
-  d: 'Snapshot(index, snapshot) is empty or missing',
-};
+interface RunStart {
+  readonly beganMs: number;
+  readonly lastRun?: LastRun | undefined;
+}
 
 export async function goLabsCommand(
   typedFolder: string, parts: readonly string[], options: TestOptions,
 ): Promise<void> {
   const folder = resolveTypedFolder(typedFolder);
-  const words = [folder, ...parts.map(partLetter)];
-  if (options.watch !== true) return leave(await testGoLabs(words, options) ? 0 : 1);
+  const words = [folder, ...parts.flatMap(readPartName)];
+  if (options.watch !== true) return leave(await judgeGoLabs(words, options, {beganMs: 0}));
   const {sources} = findGoSolution(folder);
   progress.hide();
   const runner = {module: __filename, name: testGoLabs.name};
   return watchAndRun({name: sources, folder: sources}, {words, options, runner});
 }
 
-function partLetter(word: string): string {
-  const letter = /^(?:2|3|12)?([a-d])$/.exec(word.toLowerCase())?.[1];
-  if (letter !== undefined) return letter;
-  throw new WrongUse(`there is no part "${word}": name 3A to 3D, or 2A to 2D`);
-}
-
 /** `--watch` calls this after each save, as it calls `runOnce` of cli/test.ts. */
 export async function testGoLabs(
-  [folder = '', ...named]: readonly string[], options: TestOptions, beganMs = 0, lastRun?: LastRun,
+  words: readonly string[], options: TestOptions, beganMs = 0, lastRun?: LastRun,
 ): Promise<boolean> {
+  return await judgeGoLabs(words, options, {beganMs, lastRun}) === EXIT.passed;
+}
+
+/** Returns the exit code. */
+async function judgeGoLabs(
+  [folder = '', ...named]: readonly string[], options: TestOptions, {beganMs, lastRun}: RunStart,
+): Promise<number> {
   const seeds = seedsAsked(options.seed, options.seeds);
-  const {program, unwrittenParts} = buildGoLabs(folder);
-  const words: string[] = [];
-  const notes: string[] = [];
-  for (const [letter, missing] of Object.entries(MISSING_BY_PART)) {
-    if (named.length > 0 && !named.includes(letter)) continue;
-    if (!unwrittenParts.includes(letter)) {
-      words.push(`12${letter}`);
-    } else if (unwrittenParts.startsWith(letter)) {
-      notes.push(`Part ${letter.toUpperCase()} is not written yet: ${missing}.`);
-    } else {
-      notes.push(`Part ${letter.toUpperCase()} waits for the parts before it.`);
-    }
-  }
-  if (words.length === 0) {
+  const {program, ...parts} = buildGoLabs(folder);
+  const {letters, notes: partNotes} = chooseParts(named, parts);
+  const notes = [...describeChosenPackage(folder), ...partNotes];
+  if (letters.length === 0) {
     print(notes.join('\n'));
-    return false;
+    return EXIT.failed;
   }
+  const words = letters.map(letter => `12${letter}`);
   const warnings = new WarningFile(program);
+  let hasKitFailed = false;
   const hasPassed = await runTests({
     words, seeds, options, lastRun,
     named: findAllNamed(words),
     subject: {...findSubject(undefined), program: warnings.program, namedProgram: program.command},
     typesChecked: Promise.resolve([]),
     clockMs: () => performance.now() - beganMs,
-    judge: results => judgeGuarantees(results, [...notes, ...warnings.read()]),
+    judge(results) {
+      hasKitFailed = [...results.values()].some(isKitBug);
+      return judgeGuarantees(results, [...notes, ...warnings.read()]);
+    },
   }).finally(() => warnings.remove());
-  return hasPassed && (named.length === 0 || notes.length === 0);
+  if (hasKitFailed) return EXIT.kitBug;
+  const lacksNamedPart = named.length > 0 && partNotes.length > 0;
+  return hasPassed && !lacksNamedPart ? EXIT.passed : EXIT.failed;
+}
+
+function describeChosenPackage(folder: string): readonly string[] {
+  const {raftPackage, earlierPackages} = findGoSolution(folder);
+  if (earlierPackages.length === 0) return [];
+  const name = describePackage(folder, raftPackage);
+  return [`This is the Raft in ${name}. To test an earlier one, name its assignment's folder.`];
 }

@@ -20,9 +20,9 @@ function addCommands(program: Command): void {
   const {lazily} = require('../cli/command-words') as typeof import('../cli/command-words');
   const {acceptGoFlags} = require('./go-flags') as typeof import('./go-flags');
   const goLabs = program.command('go-labs')
-    .description('test your Raft from MIT\'s Go labs (6.5840, 6.824), unchanged')
+    .description('test your Raft from MIT\'s Go labs (6.5840, 6.824) or COS 418, unchanged')
     .argument('<folder>', 'your checkout, or its Raft package')
-    .argument('[parts...]', '3A to 3D, or 2A to 2D (default: all)')
+    .argument('[parts...]', '3A to 3D, 2A to 2D, or COS 418\'s A3 or A4 (default: all)')
     .option('--grep <text>', 'run only tests with this text in their title or group')
     .option('--seed <number>', 'run random tests with this seed only')
     .option('--seeds <count>', 'run random tests with seeds 1 to <count>, or 201-400')

@@ -20,19 +20,29 @@ export function judgeGuarantees(results: ResultsByTest, notes: readonly string[]
       extras.push(`  - ${result.title} (${result.name})`);
       continue;
     }
-    if (result.verdict !== 'passed') failedCount++;
+    if (result.verdict !== 'passed' && !isKitBug(result)) failedCount++;
     // The points of some tests would mislead.
     reported.set(test, {...result, points: 0});
   }
-  const tests = counted(reported.size, 'test');
-  const lines = [
-    failedCount === 0 ? `Raft's guarantees held in ${tests}.`
-      : `Raft's guarantees did not hold in ${failedCount} of ${tests}.`,
-    ...notes,
-  ];
+  const kitBugCount = [...reported.values()].filter(isKitBug).length;
+  const tests = counted(reported.size - kitBugCount, 'test');
+  const lines: string[] = [];
+  if (kitBugCount > 0) {
+    lines.push(`A bug in the lab kit left ${counted(kitBugCount, 'test')} without a verdict.`);
+  }
+  if (failedCount > 0) {
+    lines.push(`Raft's guarantees did not hold in ${failedCount} of ${tests}.`);
+  } else if (kitBugCount === 0 || kitBugCount < reported.size) {
+    lines.push(`Raft's guarantees held in ${tests}.`);
+  }
+  lines.push(...notes);
   if (failedCount > 0) lines.push('Below, 12a to 12d are your parts A to D, and S1 is server 0.');
   if (extras.length > 0) {
     lines.push('', 'Not met, but only lab 12 asks for these, so they fail nothing:', ...extras);
   }
   return {lines: [...lines, ''], reported};
+}
+
+export function isKitBug(result: ScenarioResult): boolean {
+  return result.shown.failure?.parts.kind === 'kit';
 }

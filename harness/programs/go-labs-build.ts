@@ -1,5 +1,5 @@
 /**
- * Finds a solution of MIT's Go labs in a folder, and builds a program of lab 12 from it.
+ * Builds a program of lab 12 from a solution of the Go labs.
  *
  * Promises: it writes only into the kit's build folder, and uses no network.
  * Read next: labs/12-own-raft/go-labs.md.
@@ -12,17 +12,16 @@ import path from 'node:path';
 import {buildFolder} from '../host/folders.js';
 import {root} from '../host/register.js';
 import type {ServerProgram} from '../scenario/subject';
-import {isFolder, rename} from '../system/held-files.js';
+import {rename} from '../system/held-files.js';
 import {progress} from '../system/progress';
 import {removeFolder, removeNow} from '../system/remove-folder.js';
 import {WrongUse} from '../system/wrong-use';
 import {escapeControls} from '../world/text-layout';
+import {findGoSolution} from './go-labs-layout';
 import {hostGoTarget} from './go-target';
-import {BUILD_VARIABLES, GO_LABS} from './languages';
+import {BUILD_VARIABLES, GO_LABS, throwIfBuilderPanicked} from './languages';
 import {isNewer, versionIn} from './versions';
 
-/** The package is raft1 since 2025, and was raft before. */
-const PACKAGE_PLACES = ['.', 'src/raft1', 'src/raft', 'raft1', 'raft'];
 /** Another command may still be running an earlier program. */
 const PROGRAMS_KEPT = 20;
 /** A person's settings for their own module must not reach the copy. */
@@ -30,30 +29,16 @@ const GO_VARIABLES = {
   ...BUILD_VARIABLES, GO111MODULE: 'on', GOWORK: 'off', GOFLAGS: '-trimpath',
 };
 
-interface GoSolution {
-  readonly raftPackage: string;
-  /** This folder also holds the helper packages. */
-  readonly sources: string;
-}
-
-interface GoLabsBuild {
-  readonly program: ServerProgram;
+/** The builder prints this as JSON. */
+export interface GoLabsParts {
   /** Their letters: 'cd'. */
   readonly unwrittenParts: string;
+  /** It is false for the labs before 2021 and for COS 418, which have no part D. */
+  readonly hasSnapshots: boolean;
 }
 
-/** @throws WrongUse */
-export function findGoSolution(folder: string): GoSolution {
-  if (!isFolder(folder)) throw new WrongUse(`there is no folder ${folder}`);
-  const raftPackage = PACKAGE_PLACES.map(place => path.join(folder, place))
-    .find(place => fs.existsSync(path.join(place, GO_LABS.file)));
-  if (raftPackage === undefined) {
-    throw new WrongUse(`${folder} has no src/raft1/raft.go or src/raft/raft.go: name your ` +
-      'checkout of the Go labs, or the folder of your raft.go');
-  }
-  const parent = path.dirname(raftPackage);
-  const isInModule = ['go.mod', 'labrpc'].some(name => fs.existsSync(path.join(parent, name)));
-  return {raftPackage, sources: isInModule ? parent : raftPackage};
+interface GoLabsBuild extends GoLabsParts {
+  readonly program: ServerProgram;
 }
 
 /** @throws WrongUse with one line. */
@@ -67,7 +52,7 @@ export function buildGoLabs(folder: string): GoLabsBuild {
     command: folder, words: [keepProgram(fresh)], folder: programs, sources,
     shownFolder: path.basename(raftPackage),
   };
-  return {program, unwrittenParts: stdout.trim()};
+  return {program, ...JSON.parse(stdout) as GoLabsParts};
 }
 
 /** Writes the program that runs a package's own tests. @throws WrongUse with one line. */
@@ -80,6 +65,7 @@ function runBuilder(...words: readonly string[]): string {
   progress.show('Building (the first time takes up to a minute)');
   const {status, stdout, stderr} = runGo('run', '-C', GO_LABS.kitFolder, '.', ...words);
   if (status === 0) return stdout;
+  throwIfBuilderPanicked(stderr);
   const cause = stderr.split(/\r?\n/).find(line => /^[^#]/.test(line));
   throw new WrongUse(escapeControls(cause ?? 'the build was stopped'));
 }
@@ -117,3 +103,6 @@ function keepProgram(fresh: string): string {
 function builtAtMs(file: string): number {
   return fs.statSync(file, {throwIfNoEntry: false})?.mtimeMs ?? 0;
 }
+
+// Earlier releases exported this name from here.
+export {findGoSolution};

@@ -47,6 +47,14 @@ export const BUILD_MINUTES = 5;
 /** A grader may have no C compiler, and cannot download another Go. */
 export const BUILD_VARIABLES = {CGO_ENABLED: '0', GOTOOLCHAIN: 'local'} as const;
 
+/**
+ * A panic of the Go labs' builder is a bug of the kit, and says nothing about the solution.
+ * @param output that of `go run`, which ends with the builder's exit code.
+ */
+export function throwIfBuilderPanicked(output: string): void {
+  if (/^the builder panicked: [^]*^exit status 70$/m.test(output)) throw new Error(output.trim());
+}
+
 export interface NamedLanguage extends Language {
   readonly name: string;
 }

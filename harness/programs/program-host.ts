@@ -44,7 +44,11 @@ export class ProgramHost implements Host {
   /** Worlds that run at the same time take turns. */
   private lastStep: Promise<unknown>;
 
-  constructor(started: StartedProgram, patience: Patience) {
+  /** @param trust a graded program may report a bug of the kit only if it has the kit's code. */
+  constructor(
+    started: StartedProgram, patience: Patience,
+    private readonly trust: {readonly mayBlameKit: boolean} = {mayBlameKit: true},
+  ) {
     this.pipe = new LinePipe(started, patience);
     this.greeted = this.greet();
     this.lastStep = this.greeted.catch(() => undefined);
@@ -127,6 +131,7 @@ export class ProgramHost implements Host {
         readAnswer(answers[n]!, input, lives.get(box)?.reports ?? new StateReports()));
     });
     for (const box of ended) lives.delete(box);
+    if (!this.trust.mayBlameKit) takeBlameFromKit(effects);
     const hasThrown = effects.some(([first]) => first?.kind === 'fault');
     if (waitsForErrors || hasThrown) await nextTurn();
     if (hasThrown) addCallers(effects, pipe.takeTracebacks());
@@ -156,6 +161,13 @@ export class ProgramHost implements Host {
         return `${type} from ${input.from} to ${self}`;
       }
     }
+  }
+}
+
+function takeBlameFromKit(effects: readonly Effect[][]): void {
+  for (const ofInput of effects) {
+    const [fault] = ofInput;
+    if (fault?.kind === 'fault' && fault.fault === 'kit') ofInput[0] = {...fault, fault: 'throw'};
   }
 }
 

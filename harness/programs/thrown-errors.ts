@@ -37,6 +37,7 @@ export function readPlacedError(text: string, error: Fields): Fault {
     file,
     line,
   };
+  if (error['isKitBug'] === true) return {...fault, fault: 'kit'};
   if (error['isNotWritten'] !== true) return fault;
   const todo = {lab: findProgramLab()?.number ?? 0, functionName: name};
   return {...fault, fault: 'not written', todo};

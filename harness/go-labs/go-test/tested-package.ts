@@ -5,11 +5,13 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {listLabCopies} from '../../programs/go-labs-layout';
 import {listFolder} from '../../system/folder-entries';
 import {isFolder} from '../../system/held-files.js';
 import {WrongUse} from '../../system/wrong-use';
+import {escapeControls} from '../../world/text-layout';
 
-/** These are all the packages that the labs have had since 2020. */
+/** These are all the packages that the labs have had since 2016. */
 const LAB_PACKAGES = [
   'kvsrv', 'kvsrv1', 'kvsrv1/lock', 'raft', 'raft1', 'kvraft1/rsm', 'kvraft', 'kvraft1',
   'shardmaster', 'shardctrler', 'shardkv', 'shardkv1',
@@ -22,10 +24,17 @@ export function expectTestedPackage(folder: string): void {
     throw new WrongUse('MapReduce needs real plugins and files, so run its tests as the lab says');
   }
   if (hasTests(folder)) return;
-  const packages = LAB_PACKAGES.flatMap(name => [name, `src/${name}`])
-    .filter(name => hasTests(path.join(folder, name)));
+  let packages = listTestedPackages(folder, '');
+  if (packages.length === 0) {
+    packages = listLabCopies(folder).flatMap(name => listTestedPackages(folder, `${name}/`));
+  }
   if (packages.length === 0) throw new WrongUse(`${folder} has no _test.go file`);
-  throw new WrongUse(`name one package in ${folder}: ${packages.join(', ')}`);
+  throw new WrongUse(`name one package in ${folder}: ${escapeControls(packages.join(', '))}`);
+}
+
+function listTestedPackages(checkout: string, prefix: string): readonly string[] {
+  return LAB_PACKAGES.flatMap(name => [`${prefix}${name}`, `${prefix}src/${name}`])
+    .filter(name => hasTests(path.join(checkout, name)));
 }
 
 function isMapReduce(folder: string): boolean {

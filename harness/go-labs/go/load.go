@@ -224,19 +224,3 @@ func needsPersister(file *sourceFile) bool {
 		return name.Name == "Persister"
 	})
 }
-
-// persisterPackage finds the package of Make's third parameter.
-func (l *loader) persisterPackage(raft *types.Package) *types.Package {
-	makeRaft, exists := raft.Scope().Lookup("Make").(*types.Func)
-	if !exists {
-		refuse("the package %s has no function Make, as the Go labs have", raft.Name())
-	}
-	if parameters := makeRaft.Type().(*types.Signature).Params(); parameters.Len() == 4 {
-		reader, _, _ := types.LookupFieldOrMethod(parameters.At(2).Type(), true, raft, "ReadRaftState")
-		if reader != nil {
-			return reader.Pkg()
-		}
-	}
-	l.refuseAt(makeRaft.Pos(), "Make must keep the four parameters that the labs give it")
-	return nil
-}

@@ -4,14 +4,16 @@
 //	go run . test <folder of any package> <program to write>
 //
 // It type-checks the solution (load.go), rewrites a copy (rewrite.go), and compiles that with the
-// packages below this folder. It prints the letters of the parts that are not written yet.
+// packages below this folder. It prints a summary of the solution's parts, as JSON.
 // With "test", the program runs the package's own tests instead (tests.go).
 // A problem with the solution is one line on standard error, and exit code 2.
+// A panic of the builder itself ends with exit code 70.
 package main
 
 import (
 	"bytes"
 	"embed"
+	"encoding/json"
 	"fmt"
 	"go/version"
 	"io/fs"
@@ -19,11 +21,15 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"strings"
 )
 
 //go:embed codec given server sim std
 var kitFiles embed.FS
+
+// kitBugExitCode is the one of cli/exit-codes.ts.
+const kitBugExitCode = 70
 
 const mainModule = `module flotilla
 
@@ -42,7 +48,7 @@ import (
 	"flotilla/server"
 	disk %q
 	raft %q
-	labgob %q
+	gob %q
 )
 
 func main() {
@@ -50,8 +56,10 @@ func main() {
 		Make: raft.Make,
 		MakePersister: func() server.Persister { return disk.MakePersister() },
 		NewStream: func(wire io.ReadWriter) server.Stream {
-			return server.Stream{labgob.NewEncoder(wire).Encode, labgob.NewDecoder(wire).Decode}
+			return server.Stream{gob.NewEncoder(wire).Encode, gob.NewDecoder(wire).Decode}
 		},
+		HasOldMessages: %t,
+		NeedsInts: %t,
 		ReadsDuringMake: %t,
 		ChecksSnapshots: %t,
 		OnOtherArgumentType: server.%s,
@@ -80,7 +88,8 @@ func main() {
 			fmt.Fprintln(os.Stderr, strings.Join(strings.Fields(string(cause)), " "))
 			os.Exit(2)
 		default:
-			panic(cause)
+			fmt.Fprintf(os.Stderr, "the builder panicked: %v\n%s", cause, debug.Stack())
+			os.Exit(kitBugExitCode)
 		}
 	}()
 	arguments := os.Args[1:]
@@ -112,20 +121,25 @@ func build(folder, program string, compile func(l *loader, program string)) {
 	compile(newLoader(own, work), program)
 }
 
+// A summary tells the command which tests can run.
+type summary struct {
+	UnwrittenParts string `json:"unwrittenParts"`
+	HasSnapshots   bool   `json:"hasSnapshots"`
+}
+
 func buildServer(l *loader, program string) {
-	own := l.module
-	work := l.work
-	raft := l.load(own.raftPackage)
-	labgob := l.loadLabgob()
+	raft := l.load(l.module.raftPackage)
+	found := l.checkShape(raft)
+	gobPath := l.loadWireFormat(found)
 	for _, file := range l.files {
-		work.write("solution/"+file.name, rewrite(l, file))
+		l.work.write("solution/"+file.name, rewrite(l, file))
 	}
-	disk := l.persisterPackage(raft)
-	ways := l.findTesterWays(disk)
-	work.write("main.go", fmt.Sprintf(mainProgram, disk.Path(), raft.Path(), labgob.Path(),
+	ways := l.findTesterWays(found.disk)
+	l.work.write("main.go", fmt.Sprintf(mainProgram, found.disk.Path(), raft.Path(), gobPath,
+		found.hasOldMessages, l.needsInts(found),
 		ways.ReadsDuringMake, ways.ChecksSnapshots, ways.OnOtherArgumentType))
-	work.runGo("build", "-ldflags=-s -w", "-o", program, ".")
-	fmt.Println(unwrittenParts(l, raft))
+	l.work.runGo("build", "-ldflags=-s -w", "-o", program, ".")
+	check(json.NewEncoder(os.Stdout).Encode(summary{unwrittenParts(l, raft), found.hasSnapshots}))
 }
 
 func installedVersion() string {

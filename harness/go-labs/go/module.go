@@ -19,6 +19,8 @@ const (
 var (
 	moduleLine  = regexp.MustCompile(`(?m)^\W*module\s+"?([^\s"]+)`)
 	versionLine = regexp.MustCompile(`(?m)^\s*go\s+(1\.\d+)`)
+	// labrpcImport finds the prefix in "github.com/someone/labs/labrpc".
+	labrpcImport = regexp.MustCompile(`"(\w[^"\s]*/)labrpc"`)
 )
 
 // A module is the solution's tree of packages. Packages are named by their paths from its root.
@@ -27,6 +29,8 @@ type module struct {
 	name        string
 	version     string
 	raftPackage string
+	// gopathPrefix is the root's own import path, if the checkout lies deeper in a GOPATH.
+	gopathPrefix string
 }
 
 func findModule(raftFolder string) module {
@@ -44,18 +48,38 @@ func findModule(raftFolder string) module {
 		if match := versionLine.FindSubmatch(text); match != nil {
 			m.version = "go" + string(match[1])
 		}
+		if siblings := sideBySide(raftFolder, m.version); m.name == siblings.raftPackage && siblings.has("go.work") {
+			// Each package is a module of a workspace, and is imported by its folder's name.
+			return siblings
+		}
 		return m
 	}
-	// The labs of 2020 have no go.mod. Their packages lie side by side.
-	old := module{
-		root:        filepath.Dir(raftFolder),
-		version:     oldestLanguage,
-		raftPackage: filepath.Base(raftFolder),
-	}
-	if old.has("labrpc") {
+	// The labs until 2020 have no go.mod.
+	if old := sideBySide(raftFolder, oldestLanguage); old.has("labrpc") {
+		old.gopathPrefix = findGopathPrefix(raftFolder)
 		return old
 	}
 	return module{root: raftFolder, version: currentLabsVersion, raftPackage: "."}
+}
+
+// sideBySide makes a module of a package and the folders beside it.
+func sideBySide(folder, version string) module {
+	return module{root: filepath.Dir(folder), version: version, raftPackage: filepath.Base(folder)}
+}
+
+func findGopathPrefix(folder string) string {
+	entries, _ := os.ReadDir(folder)
+	for _, entry := range entries {
+		if path.Ext(entry.Name()) != ".go" {
+			continue
+		}
+		// The loader reports a file that cannot be read.
+		text, _ := os.ReadFile(filepath.Join(folder, entry.Name()))
+		if match := labrpcImport.FindSubmatch(text); match != nil {
+			return string(match[1])
+		}
+	}
+	return ""
 }
 
 func (m module) has(name string) bool {
@@ -88,6 +112,9 @@ func (m module) resolve(importPath, importer string) (name string, isOwn bool) {
 	}
 	// Without a go.mod, the whole checkout may lie in a GOPATH.
 	if _, below, isBelow := strings.Cut(importPath, "/src/"); isBelow && m.name == "" {
+		return below, m.has(below)
+	}
+	if below, isBelow := strings.CutPrefix(importPath, m.gopathPrefix); isBelow && m.name == "" {
 		return below, m.has(below)
 	}
 	name, hasPrefix := strings.CutPrefix(importPath, m.name+"/")

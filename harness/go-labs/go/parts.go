@@ -21,10 +21,7 @@ type partFinder struct {
 // It reads the code, because in a run a bug can look like a missing part.
 func unwrittenParts(l *loader, raft *types.Package) string {
 	parameters := raft.Scope().Lookup("Make").Type().(*types.Signature).Params()
-	applyCh, isChannel := parameters.At(3).Type().Underlying().(*types.Chan)
-	if !isChannel {
-		l.refuseAt(parameters.At(3).Pos(), "Make's fourth parameter must be a channel")
-	}
+	applyCh := parameters.At(3).Type().Underlying().(*types.Chan)
 	finder := partFinder{info: l.info, persister: parameters.At(2).Type(), message: applyCh.Elem()}
 	isWritten := map[rune]bool{}
 	for _, file := range l.files {
@@ -61,10 +58,12 @@ func (f partFinder) partsShownBy(node ast.Node) string {
 		if n.Recv == nil || n.Body == nil || len(n.Body.List) == 0 || n.Type.Params.NumFields() != 2 {
 			return ""
 		}
-		if n.Name.Name == "Snapshot" {
+		if n.Name.Name != "Snapshot" {
+			return "a"
+		}
+		if hasSignature(f.info.Defs[n.Name], tuple(intType, bytesType), tuple()) {
 			return "d"
 		}
-		return "a"
 	case *ast.SendStmt:
 		if f.mayBeApplyCh(f.info.TypeOf(n.Chan)) {
 			return "b"

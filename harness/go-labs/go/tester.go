@@ -97,6 +97,65 @@ func (l *loader) loadLabgob() *types.Package {
 	return l.load(name)
 }
 
+// loadWireFormat returns the path of the package that encodes RPCs. The labs with the old ApplyMsg
+// have no labgob, so its warnings and panics must not reach their solutions.
+func (l *loader) loadWireFormat(found shape) string {
+	if found.hasOldMessages && !l.module.has(path.Join(l.module.raftPackage, "../labgob")) {
+		return "flotilla/std/encoding/gob"
+	}
+	return l.loadLabgob().Path()
+}
+
+// testerSelects reports whether the checkout's tester uses a field or method of this name.
+func (l *loader) testerSelects(name string) (isSelected bool) {
+	for _, file := range l.testerFiles(l.module.raftPackage) {
+		visitSelectors(file.tree, func(selector *ast.SelectorExpr) {
+			isSelected = isSelected || selector.Sel.Name == name
+		})
+	}
+	return isSelected
+}
+
+// needsInts reports whether the solution may rely on a tester whose commands are all ints, as
+// those of COS 418 and of MIT until 2018 are. Others get strings, which are easier to read in prints.
+func (l *loader) needsInts(found shape) bool {
+	return (found.hasOldMessages || l.testerKeepsInts()) && l.assertsInt()
+}
+
+// testerKeepsInts looks for the field in which those testers keep the applied commands.
+func (l *loader) testerKeepsInts() (isFound bool) {
+	for _, file := range l.testerFiles(l.module.raftPackage) {
+		ast.Inspect(file.tree, func(node ast.Node) bool {
+			if field, isField := node.(*ast.Field); isField && len(field.Names) == 1 {
+				isLogs := field.Names[0].Name == "logs"
+				isFound = isFound || isLogs && types.ExprString(field.Type) == "[]map[int]int"
+			}
+			return true
+		})
+	}
+	return isFound
+}
+
+// assertsInt looks for x.(int), and for "case int" in a type switch.
+func (l *loader) assertsInt() (isFound bool) {
+	isInt := func(expression ast.Expr) bool {
+		known := l.info.Types[expression]
+		return known.IsType() && types.Identical(known.Type, intType)
+	}
+	for _, file := range l.files {
+		ast.Inspect(file.tree, func(node ast.Node) bool {
+			switch n := node.(type) {
+			case *ast.TypeAssertExpr:
+				isFound = isFound || isInt(n.Type)
+			case *ast.CaseClause:
+				isFound = isFound || slices.ContainsFunc(n.List, isInt)
+			}
+			return true
+		})
+	}
+	return isFound
+}
+
 // testerWays become the fields of server.Lab that have the same names.
 type testerWays struct {
 	ReadsDuringMake     bool

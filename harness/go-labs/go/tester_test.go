@@ -45,6 +45,7 @@ func TestAPartIsSkippedOnlyIfItCannotWork(t *testing.T) {
 		{"d", applies + "func f(disk interface{ Save(_, _ []byte) }) { disk.Save(nil, nil) }"},
 		{"d", applies + "func (p *Persister) keep() { p.Save(nil, nil) }; var f = (*Persister).keep"},
 		{"d", applies + "var f = (*Persister).Save; func (*Raft) Snapshot(int, []byte) {}"},
+		{"d", applies + "var f = (*Persister).Save; func (*Raft) Snapshot([]byte, int) { return }"},
 		{"", applies + "var f = (*Persister).Save; func (*Raft) Snapshot(int, []byte) { return }"},
 	} {
 		got := unwrittenParts(load(map[string]string{"raft/more.go": "package raft;" + c.code}))

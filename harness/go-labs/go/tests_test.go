@@ -64,6 +64,7 @@ func TestTheOutputIsThatOfGoTest(t *testing.T) {
 func TestSeededRuns(t *testing.T) {
 	program := buildSeeded(t, "faults")
 	t.Run("a failure names its line", program.checkFailures)
+	t.Run("a panic of the kit is not the test's", program.checkKitPanics)
 	t.Run("a seed repeats with prints added", program.checkRepetition)
 	t.Run("goroutines are late unless a test measures", program.checkSchedules)
 }
@@ -87,6 +88,15 @@ func (p seededProgram) checkFailures(t *testing.T) {
 			strings.Contains(result.output, row.output)
 		if result.Verdict != "fail" || result.Kind != row.kind || result.Place != place || !hasTexts {
 			t.Errorf("%s: %+v", row.test, result)
+		}
+	}
+}
+
+func (p seededProgram) checkKitPanics(t *testing.T) {
+	for _, test := range []string{"TestKitPanicsInTheScheduler", "TestKitPanicsInTheTest"} {
+		result := p.run(test, 1)
+		if result.Kind != "kit" || result.Place != "" || !strings.Contains(result.Message, " at sim/") {
+			t.Errorf("%s: %+v", test, result)
 		}
 	}
 }

@@ -26,7 +26,9 @@ import {
   ENDLESS_PATIENCE, claimsOf, resultsOn, scenariosNamed,
 } from '../protocols/own-raft/programs';
 import {eventually} from '../waiting';
-import {SOLUTION, editedSolution, makeCheckout, placeOfText, useRecentGo} from './checkouts';
+import {
+  SOLUTION, editedSolution, makeCheckout, makeCos418Checkout, placeOfText, useRecentGo,
+} from './checkouts';
 import {
   CAREFUL_GOROUTINES, FURTHER_MUTANTS, GOROUTINE_MUTANTS, RENAMED_TERM, UNSAVED_VOTE,
 } from './mutants';
@@ -131,6 +133,34 @@ describe('the Go labs', () => {
     expect(out)
       .to.match(/^Raft's guarantees held in \d tests\.\nPart D is not written yet: .*\n\n/);
     expect(out).to.include('fail nothing:\n  - a server alone leads by its own vote');
+  });
+
+  it('pass a solution of COS 418 that relies on ints, from the root of its checkout', () => {
+    const checkout = makeCos418Checkout(folder);
+    const {code, out} = flotilla(['go-labs', checkout, 'A4', '--grep', 'Persist1']);
+    expect(code, out).to.equal(0);
+    expect(out).to.match(/^Raft's guarantees held in 1 test\.\nThis is the Raft in assignment4\//);
+  });
+
+  it('refuse an unknown layout in one line', () => {
+    const checkout = makeCos418Checkout(folder, [[') GetState(', ') State(']]);
+    const {code, out, err} = flotilla(['go-labs', checkout]);
+    expect([code, out]).to.deep.equal([2, '']);
+    expect(err).to.match(/^flotilla: raft\/raft.go:\d+:\d+: .* no method GetState.*\n$/);
+  });
+
+  it('give no verdict after a panic of the kit', () => {
+    // The kit's clock panics when the solution has overwritten a timer's alarm.
+    const text = editedSolution([
+      ['"slices"', '"slices"; "reflect"; "unsafe"'],
+      ['\trf.load()', `rf.load()
+        alarm := reflect.ValueOf(time.NewTimer(time.Millisecond)).Elem().FieldByName("alarm").Elem()
+        *(*func())(unsafe.Pointer(alarm.FieldByName("ring").UnsafeAddr())) = nil`],
+    ]);
+    const {code, out} = flotilla(['go-labs', makeCheckout(folder, text), '--grep', 'BasicAgree']);
+    expect(code, out).to.equal(70);
+    expect(out).to.match(/^A bug in the lab kit left 1 test without a verdict\.\n/)
+      .and.include('This is a bug in the lab kit').and.not.include('guarantees');
   });
 
   it('keep the meaning of Go\'s constructs, and let only the seed decide', () => {

@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strconv"
 	"unicode/utf8"
+
+	"flotilla/sim"
 )
 
 // exactDigitsMax is the length up to which the kit reads a whole number exactly.
@@ -73,6 +75,9 @@ func Encode(value reflect.Value) []byte {
 	case value.CanComplex():
 		return quote(fmt.Sprint(value.Complex()))
 	case value.CanInt():
+		if text, isCommand := Commands.Text(value); isCommand {
+			return quote(commandMark + text)
+		}
 		return encodeDigits(strconv.FormatInt(value.Int(), 10))
 	case value.CanUint():
 		return encodeDigits(strconv.FormatUint(value.Uint(), 10))
@@ -98,7 +103,8 @@ func Encode(value reflect.Value) []byte {
 	case reflect.Map:
 		return encodeMap(value)
 	}
-	panic("gob cannot encode a " + value.Type().String())
+	sim.Panic("gob cannot encode a " + value.Type().String())
+	return nil
 }
 
 func encodeDigits(digits string) []byte {
@@ -109,12 +115,15 @@ func encodeDigits(digits string) []byte {
 }
 
 func encodeInterface(value reflect.Value) []byte {
-	if !value.IsValid() || value.Type() == typesByName["string"] {
+	if !value.IsValid() {
 		return Encode(value)
+	}
+	if text, isCommand := Commands.Text(value); isCommand && value.Type() == reflect.TypeOf(Commands.Command(text)) {
+		return Encode(reflect.ValueOf(text))
 	}
 	name := nameOf(value.Type())
 	if typesByName[name] == nil {
-		panic("gob: type not registered for interface: " + name)
+		sim.Panic("gob: type not registered for interface: " + name)
 	}
 	return list(quote(name), Encode(value))
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 	"strconv"
+	"strings"
 )
 
 // DecodeText reads the result of Encode. It returns an error if the text is of another type.
@@ -41,7 +42,8 @@ func Decode(parsed any, into reflect.Value) {
 		if typed, hasType := parsed.([]any); hasType {
 			into.Set(DecodeNew(typed[1], typesByName[typed[0].(string)]))
 		} else {
-			into.Set(DecodeNew(parsed, typesByName["string"]))
+			text := DecodeNew(parsed, typesByName["string"]).String()
+			into.Set(reflect.ValueOf(Commands.Command(text)))
 		}
 	case reflect.Struct:
 		decodeStruct(parsed, into)
@@ -69,6 +71,8 @@ func decodeScalar(parsed any, into reflect.Value) {
 		parsed = string(decodeBytes(binary["bytes"].(string)))
 	case isText && into.CanComplex():
 		parsed, _ = strconv.ParseComplex(digits, 128)
+	case isText && into.CanInt() && strings.HasPrefix(digits, commandMark):
+		parsed = Commands.Command(strings.TrimPrefix(digits, commandMark))
 	case isText && into.CanInt():
 		parsed, _ = strconv.ParseInt(digits, 10, 64)
 	case isText && into.CanUint():

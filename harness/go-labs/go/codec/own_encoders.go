@@ -4,6 +4,8 @@ import (
 	"encoding"
 	"encoding/gob"
 	"reflect"
+
+	"flotilla/sim"
 )
 
 var hasOwnEncoderByType = map[reflect.Type]bool{}
@@ -37,7 +39,7 @@ func encodeOwn(value reflect.Value) []byte {
 		data, err = encoder.MarshalBinary()
 	}
 	if err != nil {
-		panic(err)
+		sim.Panic(err)
 	}
 	return encodeBytes(data)
 }
@@ -54,9 +56,9 @@ func decodeOwn(parsed any, into reflect.Value) {
 	case encoding.BinaryUnmarshaler:
 		err = decoder.UnmarshalBinary(decodeBytes(text))
 	default:
-		panic("gob: " + into.Type().String() + " has its own encoder, but no decoder")
+		sim.Panic("gob: " + into.Type().String() + " has its own encoder, but no decoder")
 	}
 	if err != nil {
-		panic(err)
+		sim.Panic(err)
 	}
 }

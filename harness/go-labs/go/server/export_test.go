@@ -3,17 +3,23 @@ package server
 import "encoding/json"
 
 // Play boots one server and gives it some inputs. Its messages come back to it.
-// Then it is killed. The result is the text of the first failure.
+// Then it is killed. The result is the text of the first failure, after "kit: " if it is the kit's.
 func Play(checkout Lab, inputTypes ...string) string {
 	lab = checkout
 	inputs := []input{{Type: "boot", Self: "S1", Servers: []string{"S1"}}}
 	for _, inputType := range inputTypes {
-		inputs = append(inputs, input{Type: inputType, Index: 1})
+		inputs = append(inputs, input{Type: inputType, Index: 1, Now: int64(len(inputs))})
 	}
-	s := newServer(inputs[0], startRaft)
-	defer s.shutDown()
+	servers := serverTable{makeRaft: startRaft, byID: map[int]*server{}}
+	defer func() {
+		servers.byID[0].shutDown()
+		rehearsalBug = nil
+	}()
 	for n := 0; n < len(inputs); n++ {
-		result := s.handle(inputs[n])
+		result, _ := servers.answer(inputs[n]).(answer)
+		if result.Error != nil && result.Error.IsKitBug {
+			return "kit: " + result.Error.Text
+		}
 		if result.Error != nil {
 			return result.Error.Text
 		}
@@ -24,5 +30,5 @@ func Play(checkout Lab, inputTypes ...string) string {
 			}
 		}
 	}
-	return s.tryKill()
+	return servers.byID[0].tryKill()
 }

@@ -25,6 +25,9 @@ func (s *server) tryKill() string {
 	for s.machine.RingNext(end) {
 	}
 	failure := s.machine.Failure
+	if failure != nil && failure.IsKitBug {
+		return ""
+	}
 	// The rehearsal must not take this for a failure of a live server.
 	s.machine.Failure = nil
 	if failure == nil || failure.IsStuck && hasReturned {

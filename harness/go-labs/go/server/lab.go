@@ -7,9 +7,13 @@ type Lab struct {
 	// Make is called by reflection, because its types differ between solutions.
 	Make          any
 	MakePersister func() Persister
-	// NewStream uses the checkout's labgob.
+	// NewStream uses the checkout's labgob, or plain gob in the years before labgob.
 	NewStream func(io.ReadWriter) Stream
-	// ReadsDuringMake is true if the tester reads applyCh before Make returns, as in 2020.
+	// HasOldMessages is true if an ApplyMsg has Index and UseSnapshot.
+	HasOldMessages bool
+	// NeedsInts is true if the solution relies on a tester whose commands are all ints.
+	NeedsInts bool
+	// ReadsDuringMake is true if the tester reads applyCh before Make returns, as until 2020.
 	ReadsDuringMake bool
 	// ChecksSnapshots is true if the tester decodes each snapshot, as it does since 2022.
 	ChecksSnapshots     bool

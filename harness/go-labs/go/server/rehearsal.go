@@ -6,6 +6,8 @@ import (
 	"reflect"
 	"slices"
 	"time"
+
+	"flotilla/sim"
 )
 
 const (
@@ -49,13 +51,27 @@ type actor struct {
 // heartbeatInterval is known after the rehearsal.
 var heartbeatInterval time.Duration
 
+// rehearsalBug answers all later inputs, because a test with the wrong timing would be unfair.
+var rehearsalBug *sim.Failure
+
 var actorNames = []string{"S1", "S2", "S3"}
 
-func rehearse(makeRaft maker) greeting {
+func rehearse(makeRaft maker) (result greeting) {
 	defer muteOutput()()
+	defer func() {
+		if cause := recover(); cause != nil {
+			rehearsalBug = sim.KitFailure(cause)
+			result = greeting{Protocol: 1}
+		}
+	}()
 	r := &rehearsal{}
 	for round := range rounds {
 		r.playRound(makeRaft, round)
+		for _, a := range r.actors {
+			if failure := a.machine.Failure; failure != nil && failure.IsKitBug {
+				rehearsalBug = failure
+			}
+		}
 		// An endless loop would take its time in every round.
 		if slices.ContainsFunc(r.actors, isStuck) {
 			break

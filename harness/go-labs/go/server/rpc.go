@@ -51,6 +51,9 @@ func (e *Endpoint) Call(method string, arguments, reply any) bool {
 	sim.Self().HasReply = false
 	sim.Yield()
 	request := s.packArguments(method, arguments)
+	if e == nil {
+		sim.Panic("Call on a nil *labrpc.ClientEnd")
+	}
 	s.noteRequest(name)
 	s.calls.count++
 	e.lastSent = s.calls.count

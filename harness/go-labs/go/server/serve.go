@@ -85,9 +85,13 @@ func startRaft(s *server) Raft {
 	if lab.ReadsDuringMake {
 		s.startService(applyCh.Interface())
 	}
-	raft := makeRaft.Call([]reflect.Value{
+	made := makeRaft.Call([]reflect.Value{
 		reflect.ValueOf(s.endpoints), reflect.ValueOf(s.me), reflect.ValueOf(persister), applyCh,
-	})[0].Interface().(Raft)
+	})[0]
+	if made.Kind() == reflect.Interface && made.IsNil() {
+		sim.Fail("returned nil from Make")
+	}
+	raft := made.Interface().(Raft)
 	if !lab.ReadsDuringMake {
 		s.startService(applyCh.Interface())
 	}
@@ -98,7 +102,7 @@ func startRaft(s *server) Raft {
 func answerInputs(makeRaft maker) {
 	inputs := json.NewDecoder(os.Stdin)
 	answers := json.NewEncoder(sim.Answers)
-	serversByID := map[int]*server{}
+	servers := serverTable{makeRaft: makeRaft, byID: map[int]*server{}}
 	for {
 		var in input
 		if err := inputs.Decode(&in); err == io.EOF {
@@ -106,21 +110,35 @@ func answerInputs(makeRaft maker) {
 		} else if err != nil {
 			log.Fatal(err)
 		}
-		var result any = answer{}
-		switch in.Type {
-		case "hello":
-			result = rehearse(makeRaft)
-		case "boot":
-			serversByID[in.ID] = newServer(in, makeRaft)
-			result = serversByID[in.ID].handle(in)
-		case "end":
-			serversByID[in.ID].shutDown()
-			delete(serversByID, in.ID)
-		default:
-			result = serversByID[in.ID].handle(in)
-		}
-		if err := answers.Encode(result); err != nil {
+		if err := answers.Encode(servers.answer(in)); err != nil {
 			log.Fatal(err)
 		}
 	}
+}
+
+type serverTable struct {
+	makeRaft maker
+	byID     map[int]*server
+}
+
+func (t serverTable) answer(in input) (result any) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			result = answer{Error: sim.KitFailure(cause)}
+		}
+	}()
+	if rehearsalBug != nil {
+		return answer{Error: rehearsalBug}
+	}
+	switch in.Type {
+	case "hello":
+		return rehearse(t.makeRaft)
+	case "boot":
+		t.byID[in.ID] = newServer(in, t.makeRaft)
+	case "end":
+		t.byID[in.ID].shutDown()
+		delete(t.byID, in.ID)
+		return answer{}
+	}
+	return t.byID[in.ID].handle(in)
 }

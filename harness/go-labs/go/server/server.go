@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"flotilla/codec"
 	"flotilla/sim"
 )
 
@@ -25,6 +26,7 @@ type server struct {
 	disk      disk
 	service   service
 	view      view
+	commands  *codec.CommandTable
 	answer    answer
 	// lead is the time by which the machine's clock has run ahead of the kit's.
 	lead    time.Duration
@@ -49,6 +51,9 @@ func newServer(boot input, makeRaft maker) *server {
 	if len(boot.Records) > 0 {
 		s.disk.saved = boot.Records[0]
 	}
+	if lab.NeedsInts {
+		s.commands = codec.NewCommandTable(s.disk.saved.Commands)
+	}
 	if boot.MayBeLate {
 		s.machine.Lateness = latenesses[s.machine.Random.IntN(len(latenesses))]
 	}
@@ -60,6 +65,7 @@ func newServer(boot input, makeRaft maker) *server {
 
 func (s *server) activate() {
 	active = s
+	codec.Commands = s.commands
 	s.machine.Activate()
 }
 
@@ -157,7 +163,7 @@ func startPunctual(body func()) *sim.Goroutine {
 }
 
 func (s *server) start(command string) {
-	if index, _, isLeader := s.raft.Start(command); isLeader {
+	if index, _, isLeader := s.raft.Start(s.commands.Command(command)); isLeader {
 		s.answer.Index = &index
 	}
 }

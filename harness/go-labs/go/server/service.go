@@ -13,18 +13,6 @@ import (
 // snapshotDelayMax limits how long a late service keeps a snapshot to itself.
 const snapshotDelayMax = 200 * time.Millisecond
 
-// An ApplyMsg has the fields that the labs' tester reads. A solution's own may have others.
-type ApplyMsg struct {
-	CommandValid bool
-	Command      any
-	CommandIndex int
-
-	SnapshotValid bool
-	Snapshot      []byte
-	SnapshotTerm  int
-	SnapshotIndex int
-}
-
 type snapshotTaker interface {
 	Snapshot(index int, snapshot []byte)
 }
@@ -69,22 +57,11 @@ func (s *server) startService(applyCh any) {
 			if !isOpen {
 				return
 			}
-			s.apply(toApplyMsg(reflect.Indirect(reflect.ValueOf(message))))
+			s.apply(toApplyMsg(message))
 			s.takeSnapshot()
 			s.machine.ServiceStall.Pass()
 		}
 	})
-}
-
-func toApplyMsg(own reflect.Value) (message ApplyMsg) {
-	common := reflect.ValueOf(&message).Elem()
-	for n := range common.NumField() {
-		field := own.FieldByName(common.Type().Field(n).Name)
-		if field.IsValid() && field.CanConvert(common.Field(n).Type()) {
-			common.Field(n).Set(field.Convert(common.Field(n).Type()))
-		}
-	}
-	return message
 }
 
 func (s *server) apply(message ApplyMsg) {
@@ -109,7 +86,7 @@ func (s *server) apply(message ApplyMsg) {
 		return
 	}
 	command := []byte("null")
-	if text, isFromKit := message.Command.(string); isFromKit {
+	if text, isFromKit := s.commands.Text(reflect.ValueOf(message.Command)); isFromKit {
 		command, _ = json.Marshal(text)
 	}
 	s.emit(effect{Type: "apply", Index: &message.CommandIndex, Command: command})

@@ -140,8 +140,9 @@ func readLog(entries reflect.Value, snapshotIndex int) (log logChange, isReadabl
 	for n := placeholderCount; n < entries.Len(); n++ {
 		term, _ := number(findField(entries.Index(n), "term"))
 		shown := entry{Term: term}
-		if command := findField(entries.Index(n), "command cmd"); command.Kind() == reflect.String {
-			shown.Command = command.String()[:min(command.Len(), commandBytesShown)]
+		command := findField(entries.Index(n), "command cmd")
+		if text, isFromKit := codec.Commands.Text(command); isFromKit {
+			shown.Command = text[:min(len(text), commandBytesShown)]
 		}
 		log.Entries = append(log.Entries, shown)
 	}

@@ -132,7 +132,7 @@ func SendCase[T any](to chan<- T) func(T) <-chan struct{} {
 		c := &selectCase{channel: stateOf(to), isSend: true, value: value}
 		c.publish = func() {
 			if c.hasMetClose {
-				panic("send on closed channel")
+				Panic("send on closed channel")
 			}
 			close(sent)
 		}
@@ -250,11 +250,11 @@ func Len(realChannel any) int {
 // Close wakes all that wait on a channel. An alarm may call it.
 func Close(realChannel any) {
 	if reflect.ValueOf(realChannel).IsNil() {
-		panic("close of nil channel")
+		Panic("close of nil channel")
 	}
 	ch := stateOf(realChannel)
 	if ch.isClosed {
-		panic("close of closed channel")
+		Panic("close of closed channel")
 	}
 	ch.isClosed = true
 	for _, queue := range []*[]*selectCase{&ch.receivers, &ch.senders} {

@@ -25,20 +25,26 @@ type Failure struct {
 	Stack []string `json:"stack"`
 	// IsStuck is true for a deadlock or an endless loop.
 	IsStuck bool `json:"isStuck"`
+	// IsKitBug is true after a panic of the kit's own code. Text is then a whole sentence.
+	IsKitBug bool `json:"isKitBug,omitempty"`
 }
 
 // Fail ends the machine at the running goroutine's place. It does not return.
 func Fail(text string) {
 	if Active == startup {
-		panic(text)
+		Panic(text)
 	}
 	Active.fail(text, currentFrames())
 	pause()
 }
 
 func (m *Machine) fail(text string, stack []string) {
-	if m.Failure == nil {
-		m.Failure = &Failure{Text: text, Stack: stack}
+	if m.Failure != nil {
+		return
+	}
+	m.Failure = &Failure{Text: text, Stack: stack}
+	if place, isFound := findKitPanic(); isFound {
+		m.Failure = newKitFailure(text, place)
 	}
 }
 

@@ -194,7 +194,7 @@ func Start(body func()) *Goroutine {
 	w.job = func() {
 		defer m.finish(g)
 		if !m.isShutDown {
-			body()
+			callBody(body)
 		}
 		w.retire()
 	}
@@ -221,7 +221,7 @@ func Go[F any](function F) F {
 	starter := func(arguments []reflect.Value) (results []reflect.Value) {
 		child := Start(func() {
 			Yield()
-			call(arguments)
+			callValue(call, arguments)
 		})
 		child.HasReply = Self().HasReply
 		Active.handTrailTo(child)
@@ -273,7 +273,7 @@ func pause() {
 	m := Active
 	g := m.running
 	if m == startup {
-		panic("a package waits while it is initialized, which is not supported")
+		Panic("a package waits while it is initialized, which is not supported")
 	}
 	if !m.isShutDown {
 		m.paused <- struct{}{}

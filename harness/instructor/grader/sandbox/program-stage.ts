@@ -15,7 +15,9 @@ import {root} from '../../../host/register.js';
 import {splitCommand} from '../../../programs/command-line';
 import type {Words} from '../../../programs/command-line';
 import {onThisSystem} from '../../../programs/python-command';
-import {BUILD_MINUTES, KIT_FOLDER, variablesOfProcess} from '../../../programs/languages';
+import {
+  BUILD_MINUTES, KIT_FOLDER, throwIfBuilderPanicked, variablesOfProcess,
+} from '../../../programs/languages';
 import type {NamedLanguage} from '../../../programs/languages';
 import {ProgramHost} from '../../../programs/program-host';
 import {versionCommand} from '../../../programs/versions';
@@ -87,6 +89,7 @@ export class ProgramStage {
     const cache = {outside, inside: CACHE_INSIDE, isWritable: emptyCache !== undefined};
     const {reason, output, built} = await this.runTool(
       splitCommand(build, `"build" of ${name}`), files, fs.existsSync(outside) ? cache : undefined);
+    if (kitFolder) throwIfBuilderPanicked(output);
     if (reason !== undefined) return {reason, output};
     if (this.takeBuilt(built)) return undefined;
     return {reason: `"${build}" left no files that the grader can take`, output};
@@ -175,7 +178,8 @@ export class ProgramStage {
     const tooMuch = {said, cause: 'memory'} as const;
     return new ProgramHost(
       {...started, endedByLimit: () => (started.tookTooMuch() ? tooMuch : undefined)},
-      {startMs: 3 * deadlineMs, answerMs: deadlineMs});
+      {startMs: 3 * deadlineMs, answerMs: deadlineMs},
+      {mayBlameKit: this.language.kitFolder !== undefined});
   }
 
   private writableFolder(name: string, copied?: string): string {

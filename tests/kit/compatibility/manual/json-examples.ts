@@ -77,7 +77,7 @@ function expectWireFields(fields: Fields): void {
 function wholeAnswer(fields: Fields): Fields {
   if ('isLeader' in fields) return {state: fields};
   if ('entries' in fields) return {state: {term: 2, isLeader: false}, log: fields};
-  const isError = ['stack', 'isStuck', 'isNotWritten'].some(name => name in fields);
+  const isError = ['stack', 'isStuck', 'isNotWritten', 'isKitBug'].some(name => name in fields);
   if (isError) return {error: {text: 'failed', ...fields}};
   return fields;
 }

@@ -14,6 +14,7 @@ import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox
 import type {Sandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
 import {changesOfLab} from '../../../../harness/instructor/handout/next-release';
 import {root} from '../../../../harness/host/register.js';
+import {GO_LABS} from '../../../../harness/programs/languages';
 import type {Language, Languages} from '../../../../harness/programs/languages';
 import {findLab} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
@@ -78,6 +79,27 @@ describe('the grader\'s machine for lab 12', () => {
     const go = installedLanguage(this, 'go');
     const versions = await tried({python, go});
     expect(versions, String(versions)).to.be.an('object').with.keys('python', 'go');
+  });
+
+  it('lets only a program with the kit\'s code blame the kit', async function () {
+    await needsNamespaces(this);
+    const error = '{"error":{"text":"panicked","isKitBug":true}}';
+    const text = `read a; echo '{"protocol":1}'; read b; echo '${error}'; cat > /dev/null`;
+    const rows = [[SHELL, 'throw'], [{...SHELL, kitFolder: GO_LABS.sample}, 'kit']] as const;
+    for (const [language, fault] of rows) {
+      const host = stageOf(text, language).newHost();
+      const effects = await host.step([{box: 0, input: {kind: 'timer', nowMs: 0}}])
+        .finally(() => host.close());
+      expect(effects[0]![0]).to.include({fault});
+    }
+  });
+
+  it('takes a panic of the kit\'s builder for its own error', async function () {
+    await needsNamespaces(this);
+    const text = 'echo "the builder panicked: nil map"; echo "exit status 70"; exit 1';
+    const language = {...SHELL, build: 'sh raft.py', kitFolder: GO_LABS.sample};
+    const outcome = await stageOf(text, language).build().catch((error: unknown) => error);
+    expect(outcome).to.be.an('error').with.property('message').that.includes('nil map');
   });
 
   it('needs a language only if lab 12 is graded', async () => {

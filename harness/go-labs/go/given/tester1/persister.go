@@ -18,6 +18,7 @@ func (p *Persister) Save(state, snapshot []byte) {
 
 func (p *Persister) SaveStateAndSnapshot(state, snapshot []byte) { p.Save(state, snapshot) }
 func (p *Persister) SaveRaftState(state []byte)                  { p.Save(state, p.snapshot) }
+func (p *Persister) SaveSnapshot(snapshot []byte)                { p.Save(p.raftstate, snapshot) }
 
 func (p *Persister) ReadRaftState() []byte { return append([]byte{}, p.raftstate...) }
 func (p *Persister) ReadSnapshot() []byte  { return append([]byte{}, p.snapshot...) }

@@ -83,6 +83,7 @@ func (m *M) list() {
 }
 
 func (m *M) simulate() {
+	defer outcome.catchKitPanic()
 	schedule := sim.ScheduleForSeed(options.seed)
 	if measuringTest.MatchString(options.test) {
 		schedule = sim.Schedule{}

@@ -42,8 +42,26 @@ func (r *result) failWithStack(kind, message string, stack []string) {
 	printStack(message, stack)
 }
 
+// blameKit replaces an earlier reason, because the run cannot be trusted.
+func (r *result) blameKit(failure *sim.Failure) {
+	*r = result{}
+	r.fail("kit", failure.Text, "")
+	fmt.Fprintln(sim.Answers, r.Message)
+}
+
+// catchKitPanic must be deferred by the goroutine that runs the scheduler.
+func (r *result) catchKitPanic() {
+	if cause := recover(); cause != nil {
+		r.blameKit(sim.KitFailure(cause))
+	}
+}
+
 func (r *result) judgeEnd(machine *sim.Machine) {
 	failure := machine.Failure
+	if failure != nil && failure.IsKitBug {
+		r.blameKit(failure)
+		return
+	}
 	if failure != nil && !isExitOfTestMain(failure) {
 		failOpenTests()
 		kind, message := describe(failure)

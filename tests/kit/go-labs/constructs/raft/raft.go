@@ -18,7 +18,11 @@ import (
 	"../labrpc"
 )
 
-type ApplyMsg struct{ CommandValid bool }
+type ApplyMsg struct {
+	CommandValid bool
+	Command      interface{}
+	CommandIndex int
+}
 
 type Raft struct{ sync.Mutex }
 
