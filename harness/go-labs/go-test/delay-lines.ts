@@ -3,7 +3,7 @@
  *
  * Read next: needed-delays.ts; failure-groups.ts.
  */
-import {counted, escapeControls} from '../../world/text-layout';
+import {escapeControls} from '../../world/text-layout';
 import type {NeededDelays} from './needed-delays';
 import type {Delay} from './test-program';
 
@@ -26,7 +26,7 @@ export function describeDelays({delays, isSettled, needsLuck}: NeededDelays): re
     shown.length === 1 ? 'It needs this goroutine to be late:' : 'It needs these to be late:',
     ...shown.flatMap(describeDelay),
   ];
-  if (!isShort) lines.push(`${counted(delays.length - 1, 'earlier delay')} lead up to that moment.`);
+  if (!isShort) lines.push(`${delays.length - 1} earlier delays lead up to that moment.`);
   if (needsLuck) {
     lines.push('It also needs later random choices, so a delay may only have steered it there.');
   }

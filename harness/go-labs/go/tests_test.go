@@ -25,7 +25,7 @@ func buildSeeded(t *testing.T, name string) seededProgram {
 
 func (p seededProgram) run(test string, seed int, flags ...string) (result seededResult) {
 	file := string(p) + ".json"
-	flags = append(flags, "-test", test, "-seed", fmt.Sprint(seed), "-result", file)
+	flags = append([]string{"-test", test, "-seed", fmt.Sprint(seed), "-result", file}, flags...)
 	output, err := exec.Command(string(p), flags...).CombinedOutput()
 	check(err)
 	text, err := os.ReadFile(file)

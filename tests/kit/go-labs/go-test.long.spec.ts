@@ -70,6 +70,27 @@ describe('go-test', () => {
     expect(out).to.include('--test TestReset1B --seed 1').and.match(/^Stopped in Test\w+, seed/m);
   });
 
+  it('names the delay that a failure needs, and stops there with -failfast', () => {
+    const {code, out} = goTest('-run', 'Journal', '-count=1000', '-failfast');
+    expect(code, out).to.equal(1);
+    expect(out).to.match(/ passed, 1 failed\nStopped in .*\n.* --seeds \d+-1000\n/);
+    const [, delayLine] = /It needs this goroutine to be late:\n(.*)/.exec(out)!;
+    expect(delayLine).to.match(/held for [\d.]+ ms/).and.include(placeInCounter('// overtaken'));
+    expect(out).to.not.include('earlier delay');
+  });
+
+  it('gives the package its flags, and ends a clean hunt with what it cannot see', () => {
+    const {code, out} = goTest('-run', 'Reliable', '--seeds', '201-202', '-label', 'mine');
+    expect(code, out).to.equal(0);
+    expect(out).to.include('label: mine').and.include('seed 202')
+      .and.include('--run Reliable --seeds 203-204 -args -label mine')
+      .and.include('go test -race -run Reliable').and.include('npx flotilla go-labs');
+    expect(goTest('-lable')).to.include({
+      code: 2,
+      err: 'flotilla: flag provided but not defined: -lable. See flotilla go-test --help\n',
+    });
+  });
+
   it('refuses a pattern that matches no test', () => {
     expect(goTest('--run', '9Z'))
       .to.include({code: 2, err: 'flotilla: no test matches --run "9Z"\n'});

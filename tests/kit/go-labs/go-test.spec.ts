@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {failureGroupLines} from '../../../harness/go-labs/go-test/failure-groups';
+import {failureGroupLines, groupFailures} from '../../../harness/go-labs/go-test/failure-groups';
 import {runAllSeeds} from '../../../harness/go-labs/go-test/seeded-runs';
 import type {GoTestRun} from '../../../harness/go-labs/go-test/test-program';
 import {expectTestedPackage} from '../../../harness/go-labs/go-test/tested-package';
@@ -31,11 +31,12 @@ describe('go-test without Go', () => {
   });
 
   it('groups failures that differ only in their values, the most frequent first', () => {
-    const lines = failureGroupLines([
+    const asked = {packageFolder: '/my labs/kv', options: {}, ownFlags: []};
+    const lines = groupFailures([
       {...FAILED, message: 'no leader\u001b[2J'},
       {...FAILED, seed: 2, message: 'Get(xyz) gave "a" at index 7'},
       {...FAILED, seed: 3, message: 'Get(k) gave "b c" at index 81', test: 'TestB'},
-    ], {packageFolder: '/my labs/kv'});
+    ]).flatMap(runs => failureGroupLines(runs, asked));
     expect(lines.slice(1, 6)).to.deep.equal([
       '2 runs: test.go:9: Get(xyz) gave "a" at index 7', '  TestA, seed 2', '  TestB, seed 3',
       '  Output  kept', '  Repeat  npx flotilla go-test "/my labs/kv" --test TestA --seed 2',

@@ -63,6 +63,8 @@ type trail struct {
 	rarestVisit int
 	// heldFor sums the delays since the last wait. It keeps a chain of them from growing long.
 	heldFor time.Duration
+	// isStudentsOwn is true if the student's code started the goroutine. An RPC handler's is not.
+	isStudentsOwn bool
 	// origin has the frames of its go statement, if delays are described.
 	origin []string
 }
@@ -109,6 +111,7 @@ func Reach(number int, name string) {
 // handTrailTo lets a new goroutine be late for the rare place that started it.
 func (m *Machine) handTrailTo(child *Goroutine) {
 	child.trail = m.running.trail
+	child.isStudentsOwn = m.running.isJustAfterPlace
 	if m.pace != nil && m.pace.isDescribing {
 		child.origin = studentFrames()
 	}
@@ -156,8 +159,9 @@ func (p *pace) drawLimit(g *Goroutine) time.Duration {
 	}
 	isAtRarePlace := p.drawRarePlace(g)
 	g.rarestVisit = 0
+	isShortJob := g.isStudentsOwn && g.waitCount <= shortJobWaitsMax
 	switch {
-	case isAtRarePlace && p.focus.hasLongDelays && g.waitCount <= shortJobWaitsMax:
+	case isAtRarePlace && p.focus.hasLongDelays && isShortJob:
 		return longDelayMax
 	case isAtRarePlace:
 		return briefDelayMax

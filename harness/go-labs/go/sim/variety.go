@@ -30,9 +30,9 @@ func IsVaried() bool {
 
 // Trait returns a number below count, which depends only on the name and the run's seed.
 // It decides what stays the same for a whole run, such as the number of cores.
-// It is 0 if nothing is varied.
+// It is 0 if nothing is varied, and for seed 1, which shows the most usual run.
 func Trait(name string, count int) int {
-	if !variety.isOn {
+	if !variety.isOn || variety.seed == 1 {
 		return 0
 	}
 	digest := fnv.New64a()

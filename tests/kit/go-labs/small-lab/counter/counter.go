@@ -42,3 +42,9 @@ func (c *Counter) Reset() {
 	c.mu.Lock()
 	c.mu.Lock() // again
 }
+
+// Report sends from a goroutine, so a later report may arrive first.
+func (c *Counter) Report(journal chan<- int) {
+	total := c.total
+	go func() { journal <- total }() // overtaken
+}

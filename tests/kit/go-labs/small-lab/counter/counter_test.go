@@ -1,6 +1,7 @@
 package counter
 
 import (
+	"flag"
 	"fmt"
 	"smalllab/wire"
 	"testing"
@@ -8,6 +9,8 @@ import (
 )
 
 const requestCount = 5
+
+var label = flag.String("label", "", "")
 
 func countRequests(t *testing.T, duplicates bool) {
 	counter := &Counter{seen: map[int]bool{}}
@@ -24,6 +27,9 @@ func countRequests(t *testing.T, duplicates bool) {
 }
 
 func TestReliable1A(t *testing.T) {
+	if *label != "" {
+		fmt.Println("label:", *label)
+	}
 	countRequests(t, false)
 }
 
@@ -37,6 +43,19 @@ func TestWithoutMap1B(t *testing.T) {
 
 func TestReset1B(t *testing.T) {
 	new(Counter).Reset()
+}
+
+func TestJournal1C(t *testing.T) {
+	counter := &Counter{seen: map[int]bool{}}
+	journal := make(chan int, 2)
+	for id := range 2 {
+		counter.Add(id)
+		counter.Report(journal)
+		time.Sleep(10 * time.Millisecond)
+	}
+	if <-journal > <-journal {
+		t.Fatal("the journal went backwards")
+	}
 }
 
 func TestLater1B(t *testing.T) {
