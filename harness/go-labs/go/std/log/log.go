@@ -80,52 +80,55 @@ func (l *Logger) SetOutput(out io.Writer) {
 
 func (l *Logger) Print(values ...any) {
 	if l.out != io.Discard {
-		l.write(fmt.Sprint(values...))
+		_ = l.write(1, fmt.Sprint(values...))
 	}
 }
 
 func (l *Logger) Println(values ...any) {
 	if l.out != io.Discard {
-		l.write(fmt.Sprintln(values...))
+		_ = l.write(1, fmt.Sprintln(values...))
 	}
 }
 
 func (l *Logger) Printf(format string, values ...any) {
 	if l.out != io.Discard {
-		l.write(fmt.Sprintf(format, values...))
+		_ = l.write(1, fmt.Sprintf(format, values...))
 	}
 }
 
 func (l *Logger) Fatal(values ...any)   { l.exit(fmt.Sprint(values...)) }
 func (l *Logger) Fatalln(values ...any) { l.exit(fmt.Sprintln(values...)) }
-func (l *Logger) Panic(values ...any)   { panic(l.write(fmt.Sprint(values...))) }
-func (l *Logger) Panicln(values ...any) { panic(l.write(fmt.Sprintln(values...))) }
+func (l *Logger) Panic(values ...any)   { l.raise(fmt.Sprint(values...)) }
+func (l *Logger) Panicln(values ...any) { l.raise(fmt.Sprintln(values...)) }
 
 func (l *Logger) Fatalf(format string, values ...any) {
 	l.exit(fmt.Sprintf(format, values...))
 }
 
 func (l *Logger) Panicf(format string, values ...any) {
-	panic(l.write(fmt.Sprintf(format, values...)))
+	l.raise(fmt.Sprintf(format, values...))
 }
-
-// callerDepth skips Output, then write or exit, and then a method such as Print.
-const callerDepth = 3
 
 func (l *Logger) exit(text string) {
 	// The trace of go-labs shows the text as the failure.
 	if isForTests || l != standard {
-		_ = l.Output(callerDepth, text)
+		_ = l.write(2, text)
 	}
 	sim.Fail("called log.Fatal: " + strings.TrimSpace(text))
 }
 
-func (l *Logger) write(text string) string {
-	_ = l.Output(callerDepth, text)
-	return text
+func (l *Logger) raise(text string) {
+	_ = l.write(2, text)
+	panic(text)
 }
 
 func (l *Logger) Output(depth int, text string) error {
+	return l.write(depth, text)
+}
+
+// write names the line that is so many frames above its caller. It is the only frame between Print
+// and the output, as in Go, because outputs such as zap's count frames to find the line themselves.
+func (l *Logger) write(depth int, text string) error {
 	sim.BeginPrint()
 	defer sim.EndPrint()
 	header := ""
@@ -133,7 +136,7 @@ func (l *Logger) Output(depth int, text string) error {
 		header = sim.Date().Format(l.timeLayout())
 	}
 	if l.flags&(log.Lshortfile|log.Llongfile) != 0 {
-		_, file, line, _ := runtime.Caller(depth)
+		_, file, line, _ := runtime.Caller(depth + 1)
 		_, file, _ = strings.Cut(file, "/")
 		if l.flags&log.Lshortfile != 0 {
 			file = path.Base(file)
@@ -145,7 +148,7 @@ func (l *Logger) Output(depth int, text string) error {
 	} else {
 		header = l.prefix + header
 	}
-	_, err := io.WriteString(l.out, header+strings.TrimSuffix(text, "\n")+"\n")
+	_, err := l.out.Write([]byte(header + strings.TrimSuffix(text, "\n") + "\n"))
 	return err
 }
 

@@ -9,3 +9,6 @@ func GC() {
 	sync.EmptyPools()
 	sim.CollectGarbage()
 }
+
+// SetFinalizer never runs the finalizer, which Go does not promise either.
+func SetFinalizer(object, finalizer any) {}

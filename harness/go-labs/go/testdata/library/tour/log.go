@@ -5,6 +5,7 @@ import (
 	"log"
 	"log/slog"
 	"os"
+	"runtime"
 	"runtime/debug"
 	"runtime/pprof"
 	"strings"
@@ -23,6 +24,15 @@ func withoutTime(_ []string, attribute slog.Attr) slog.Attr {
 	return attribute
 }
 
+// A callerFinder counts frames to find the line that has logged, as logging libraries do.
+type callerFinder struct{}
+
+func (callerFinder) Write(text []byte) (int, error) {
+	_, _, line, _ := runtime.Caller(3)
+	fmt.Println("logged in line", line)
+	return len(text), nil
+}
+
 func loggers() {
 	fmt.Printf("%d %q\n", log.Flags(), log.Prefix())
 	var logger *log.Logger = log.New(os.Stdout, "raft: ", log.Lshortfile)
@@ -30,6 +40,8 @@ func loggers() {
 	logger.SetFlags(logger.Flags() | log.Lmsgprefix)
 	logger.Output(1, "two")
 	fmt.Println(panicOf(func() { logger.Panicf("%d", 3) }))
+	runtime.SetFinalizer(logger, func(*log.Logger) {})
+	log.New(callerFinder{}, "", 0).Print()
 	handler := slog.NewTextHandler(os.Stdout, &slog.HandlerOptions{ReplaceAttr: withoutTime})
 	logger = slog.NewLogLogger(handler, slog.LevelWarn)
 	logger.Print("four")
