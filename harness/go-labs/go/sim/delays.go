@@ -12,12 +12,14 @@ import (
 )
 
 const (
-	// A goroutine is no longer held back after so many steps without a wait.
+	// After so many steps without a wait, a goroutine is held back only at rare places.
 	lateStepsMax = busySteps / 10
 	// holderDelayMax is short, because the holder of a mutex stops its whole server.
 	holderDelayMax = 4 * time.Millisecond
 	// A goroutine that has waited more often is taken for a loop, such as that of the heartbeats.
 	shortJobWaitsMax = 3
+	// A chain of delays ends with a wait, or when the goroutine has gone on so many times.
+	chainGapMax = 20
 )
 
 // A Chance is a moment at which a goroutine could be held: the nth one after a place.
@@ -61,8 +63,9 @@ type trail struct {
 	// rarestVisit is the lowest visit number of the selected places since the goroutine last
 	// could have been held. It is 0 if there was none.
 	rarestVisit int
-	// heldFor sums the delays since the last wait. It keeps a chain of them from growing long.
-	heldFor time.Duration
+	// heldFor sums a chain of delays, which must not grow long. chainGap counts the chances since.
+	heldFor  time.Duration
+	chainGap int
 	// isStudentsOwn is true if the student's code started the goroutine. An RPC handler's is not.
 	isStudentsOwn bool
 	// origin has the frames of its go statement, if delays are described.
@@ -121,7 +124,7 @@ func (m *Machine) handTrailTo(child *Goroutine) {
 func (m *Machine) chooseDelay() (duration time.Duration, isHeld bool) {
 	g := m.running
 	p := m.pace
-	if g.IsPunctual || g.steps >= lateStepsMax {
+	if g.IsPunctual {
 		return 0, false
 	}
 	if !IsVaried() {
@@ -137,13 +140,28 @@ func (m *Machine) chooseDelay() (duration time.Duration, isHeld bool) {
 	if duration > 0 && p.isDescribing {
 		p.described = append(p.described, m.describe(chance, duration))
 	}
-	g.heldFor += duration
+	g.extendChain(duration)
 	return duration, duration > 0
+}
+
+func (t *trail) extendChain(duration time.Duration) {
+	t.heldFor += duration
+	t.chainGap++
+	if duration > 0 {
+		t.chainGap = 0
+	} else if t.chainGap == chainGapMax {
+		t.heldFor = 0
+	}
+}
+
+// isPolling is true for a goroutine that has done much since its last wait.
+func (g *Goroutine) isPolling() bool {
+	return g.isBusy || g.steps >= lateStepsMax
 }
 
 // chooseFormerDelay keeps the seeds of kit 0.4, which treat all places alike.
 func (m *Machine) chooseFormerDelay() (duration time.Duration, isHeld bool) {
-	if m.running.lockCount > 0 || m.Random.Float64() >= m.pace.Lateness {
+	if g := m.running; g.lockCount > 0 || g.isPolling() || m.Random.Float64() >= m.pace.Lateness {
 		return 0, false
 	}
 	return m.randomTime(m.pace.LateMax), true
@@ -152,7 +170,7 @@ func (m *Machine) chooseFormerDelay() (duration time.Duration, isHeld bool) {
 // drawLimit returns the longest time for which the goroutine is held now, or 0.
 func (p *pace) drawLimit(g *Goroutine) time.Duration {
 	if g.lockCount > 0 {
-		if p.delaysHolders && (p.drawRarePlace(g) || p.random.Float64() < p.Lateness) {
+		if p.delaysHolders && (p.drawRarePlace(g) || p.drawAnyPlace(g)) {
 			return holderDelayMax
 		}
 		return 0
@@ -165,10 +183,14 @@ func (p *pace) drawLimit(g *Goroutine) time.Duration {
 		return longDelayMax
 	case isAtRarePlace:
 		return briefDelayMax
-	case p.random.Float64() < p.Lateness:
+	case p.drawAnyPlace(g):
 		return p.LateMax
 	}
 	return 0
+}
+
+func (p *pace) drawAnyPlace(g *Goroutine) bool {
+	return !g.isPolling() && p.random.Float64() < p.Lateness
 }
 
 func (p *pace) drawRarePlace(g *Goroutine) bool {

@@ -193,10 +193,10 @@ func (m *Machine) rest(duration time.Duration) {
 
 func (m *Machine) yieldPaced() {
 	g := m.running
-	if g.printDepth > 0 || g.isBusy {
+	if g.printDepth > 0 {
 		return
 	}
-	maySwitch := m.pace.IsShuffled && len(m.runnable) > 0
+	maySwitch := m.pace.IsShuffled && !g.isBusy && len(m.runnable) > 0
 	if duration, isHeld := m.chooseDelay(); isHeld {
 		m.rest(duration)
 	} else if maySwitch && m.Random.IntN(yieldsPerSwitch) == 0 {

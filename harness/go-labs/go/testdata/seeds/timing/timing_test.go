@@ -188,3 +188,22 @@ func TestKeyAddedInALoop(t *testing.T) {
 		t.Fatal("the loop met a new key")
 	}
 }
+
+func TestRareStepOfAPoller(t *testing.T) {
+	var isDue, isSent atomic.Bool
+	var turns atomic.Int32
+	go func() {
+		for !isDue.Load() {
+			turns.Add(1)
+		}
+		isSent.Store(true)
+	}()
+	for turns.Load() < 5000 {
+		time.Sleep(50 * time.Millisecond)
+	}
+	isDue.Store(true)
+	time.Sleep(10 * time.Millisecond)
+	if !*isFixed && !isSent.Load() {
+		t.Fatal("the poller is late")
+	}
+}
