@@ -6,6 +6,7 @@
  * them. Everything that crosses is plain data; what student code made is JSON text, made once.
  * Read next: in-process-host.ts, process-host.ts (the two hosts), world/world.ts (who drives them).
  */
+import type {DelayReport} from './reported-delays';
 
 export type BoxId = string;
 
@@ -165,6 +166,7 @@ export type Effect =
   /** Both are JSON text: an object of the fields that changed; `{from, entries}` of the log. */
   | {readonly kind: 'changed'; readonly fields: WireText; readonly log: WireText | null}
   | {readonly kind: 'log'; readonly line: string}
+  | DelayReport
   | Fault;
 
 /** The given half of a server writes these lines into the trace. */

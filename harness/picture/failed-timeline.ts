@@ -7,6 +7,7 @@
  */
 import {withClientNames} from '../report/client-names';
 import {stepsThatMatter} from '../report/causal-steps';
+import {withDelaySteps} from '../report/deciding-delay';
 import type {FailureReport, ScenarioResult} from '../scenario/outcome';
 import type {Trace} from '../world/trace';
 import {WEIGHT, cursorAtTime} from './timeline';
@@ -28,7 +29,7 @@ export function timelineOfResult({shown: {failure}}: ScenarioResult, trace: Trac
 /** @param trace the same run as the failure's. It may have kept more steps. */
 export function failedTimeline(failure: FailureReport, trace: Trace): Timeline {
   const {parts: {facts = [], brokeAtMs}, servers, atMs} = failure;
-  const recorder = new TimelineRecorder(withClientNames(trace), servers);
+  const recorder = new TimelineRecorder(withClientNames(withDelaySteps(trace, failure)), servers);
   const timeline = recorder.record(atMs);
   const {events, boxes} = timeline;
   const operations = blamedOperations(timeline, failure);

@@ -8,6 +8,7 @@ import type {Effect, Input} from '../host/box';
 import {usual} from '../protocols';
 import {StepDescriber, changesTold} from '../report/describe-step';
 import type {StepLine} from '../report/describe-step';
+import {MARK} from '../report/step-table';
 import type {ServerRow} from '../scenario/outcome';
 import {OBJECT} from '../scenario/scripted-object';
 import {boxesAtEnd} from '../world/circumstances';
@@ -146,7 +147,7 @@ export class TimelineRecorder {
         const event = this.continued(step, step.box ?? '');
         event.isBlamed = true;
         event.weight = WEIGHT.key;
-        this.open.results.unshift(line.text);
+        this.open.results.unshift(step.isDeciding === true ? `${MARK} ${line.text}` : line.text);
       }
     }
   }

@@ -17,7 +17,9 @@ import {LinePipe} from './line-pipe';
 import type {Patience, StartedProgram} from './line-pipe';
 import {withCallers} from './thrown-errors';
 import type {Traceback} from './tracebacks';
-import {BadAnswer, HELLO, checkGreeting, endLine, inputLine, readAnswer, readObject} from './wire';
+import {
+  BadAnswer, HELLO, checkGreeting, endLine, inputLine, readAnswer, readObject, withDelayRequest,
+} from './wire';
 
 /** So many inputs go one by one, to see whether the program writes to standard error. */
 const INPUTS_TO_LISTEN = 300;
@@ -39,6 +41,7 @@ export class ProgramHost implements Host {
   private readonly lives = new Map<number, Life>();
   private ended: number[] = [];
   private chosenTiming: Timing | undefined;
+  private reportsDelays = false;
   private boxCount = 0;
   private inputCount = 0;
   /** Worlds that run at the same time take turns. */
@@ -88,6 +91,7 @@ export class ProgramHost implements Host {
   private async greet(): Promise<void> {
     const [line = ''] = await this.pipe.ask([HELLO], () => 'hello');
     this.chosenTiming = this.reading(() => checkGreeting(line));
+    this.reportsDelays = readObject(line)['reportsDelays'] === true;
     await nextTurn();
     // A banner belongs to no server.
     this.startLines = this.pipe.takeErrorLines();
@@ -120,8 +124,10 @@ export class ProgramHost implements Host {
     }
     // The ends come last: a box may have been dropped while its input waited for its turn.
     const lines = [
-      ...batch.map(({box, input}) =>
-        inputLine(box, lives.get(box)?.self ?? '', input, chosenTiming)),
+      ...batch.map(({box, input}) => {
+        const line = inputLine(box, lives.get(box)?.self ?? '', input, chosenTiming);
+        return this.reportsDelays ? withDelayRequest(line, input) : line;
+      }),
       ...ended.map(endLine),
     ];
     const answers = await pipe.ask(lines, position => this.nameOf(batch[position]));

@@ -26,8 +26,7 @@ export function readErrorText(error: string): Fault {
 }
 
 export function readPlacedError(text: string, error: Fields): Fault {
-  const frames = [error['stack']].flat().filter(frame => typeof frame === 'string');
-  const stack = frames.slice(0, FRAMES_SHOWN).map(frame => cut(frame, FRAME_SHOWN));
+  const stack = readStack(error['stack']);
   const {name, file, line} = readFrame(stack[0] ?? '');
   const fault: Fault = {
     kind: 'fault',
@@ -41,6 +40,11 @@ export function readPlacedError(text: string, error: Fields): Fault {
   if (error['isNotWritten'] !== true) return fault;
   const todo = {lab: findProgramLab()?.number ?? 0, functionName: name};
   return {...fault, fault: 'not written', todo};
+}
+
+export function readStack(field: unknown): string[] {
+  const frames = [field].flat().filter(frame => typeof frame === 'string');
+  return frames.slice(0, FRAMES_SHOWN).map(frame => cut(frame, FRAME_SHOWN));
 }
 
 export function readFrame(frame: string): Pick<Fault, 'file' | 'line'> & {readonly name: string} {

@@ -9,10 +9,12 @@ import type {StateReports} from '../guests/state-reports';
 import type {BoxId, Effect, Input} from '../host/box';
 import {refuseCrowd, refuseDepth} from '../host/effect-shape';
 import {isRecord} from '../host/json';
+import type {DelayRequest} from '../host/reported-delays';
 import type {Fields} from '../world/notation';
 import {cut} from '../world/text-layout';
 import {TIMING_FIELDS, TIMING_RULE, readTiming} from './chosen-timing';
 import type {Timing} from './chosen-timing';
+import {readDelayReport} from './delay-fields';
 import {isLogChange, isShownLog} from './shown-log';
 import {readErrorText, readPlacedError} from './thrown-errors';
 
@@ -24,7 +26,7 @@ const LINE_SHOWN = 60;
 const ERROR_SHOWN = 300;
 /** Thirty years. */
 const DELAY_MAX_MS = 1e12;
-const ANSWER_FIELDS = ['effects', 'state', 'index', 'error', 'log'];
+const ANSWER_FIELDS = ['effects', 'state', 'index', 'error', 'log', 'delays'];
 
 /** An answer breaks the protocol. The message has the form "did this — the rule". */
 export class BadAnswer extends Error {
@@ -47,6 +49,13 @@ export function inputLine(id: number, self: BoxId, input: Input, timing?: Timing
       return toAscii(`{"type":${JSON.stringify(input.method)},${head}${fields}`);
     }
   }
+}
+
+/** Adds an input's request for delays to its line. Only a program that reports them gets this. */
+export function withDelayRequest(
+  line: string, {delays}: Input & {readonly delays?: DelayRequest},
+): string {
+  return delays === undefined ? line : `${line.slice(0, -1)},"delays":${JSON.stringify(delays)}}`;
 }
 
 /** A program that chooses no timing may be older than `mayBeLate`, and does not get it. */
@@ -101,6 +110,14 @@ export function readObject(line: string): Fields {
 /** @throws BadAnswer */
 export function readAnswer(line: string, input: Input, reports: StateReports): Effect[] {
   const answer = readObject(line);
+  const effects = readEffects(answer, line, {input, reports});
+  const report = 'delays' in input ? readDelayReport(answer['delays']) : undefined;
+  return report === undefined ? effects : [...effects, report];
+}
+
+function readEffects(
+  answer: Fields, line: string, {input, reports}: {input: Input; reports: StateReports},
+): Effect[] {
   const {state, error, index = null} = answer;
   if (typeof error === 'string') return [readErrorText(error)];
   if (isRecord(error) && typeof error['text'] === 'string') {

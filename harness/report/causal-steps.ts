@@ -32,6 +32,8 @@ const LIKELY = 2;
 const BACKGROUND = 4;
 /** The deciding step is nearer than any witness. */
 const DECIDING = -1;
+/** A delay that the failure needs is shown before all else. */
+const DELAY = -3;
 /** Experiments take their messages from so many of the nearest steps. */
 const STEPS_TO_TEST = 40;
 /** These acts explain why a message never came. */
@@ -48,8 +50,9 @@ export interface ShownStep extends StepLine {
 /** Returns at most `most` steps, in the order of the trace. */
 export function stepsThatMatter(failure: TracedFailure, most: number): ShownStep[] {
   const run = readTurns(failure);
+  const {delaySteps} = failure;
   const deciding = findDecidingTurn(run.turns, failure);
-  const decidingSteps = new Set(deciding && stepsDuring(deciding));
+  const decidingSteps = new Set(delaySteps ?? (deciding && stepsDuring(deciding)));
   const needed = run.turns.filter(turn => isNeeded(turn, failure));
   const lines = new StepRanking(run, failure).nearest(most, deciding);
   lines.sort((a, b) => a.step.sequence - b.step.sequence);
@@ -113,6 +116,7 @@ class StepRanking {
     this.offerActs(isAboutTraffic);
     this.offerLatest(this.turns.flatMap(turn => effectsOf(turn, 'log')), DIRECT, DIRECT);
     if (deciding !== undefined) this.offerDeciding(deciding);
+    this.offerDelay();
     this.followCauses(most * BACKGROUND);
     this.applyExperiments(deciding);
     const ranked = [...this.ranked.values()];
@@ -136,6 +140,25 @@ class StepRanking {
     if (next?.kind !== 'crash') return;
     this.offer(next.start, DECIDING);
     this.offerLatest(effectsOf(turn, 'append', 'sync', 'rewrite').slice(-2), DECIDING, 0);
+  }
+
+  /** Offers the deciding delay, the turn that began it, and the last turn that overtook it. */
+  private offerDelay(): void {
+    const {delaySteps = []} = this.failure;
+    const [held, resumed] = delaySteps;
+    if (held?.kind !== 'note') return;
+    for (const step of delaySteps) this.offer(this.run.describer.describe(step), DELAY);
+    const own = this.turns.filter(({box}) => box === held.box);
+    const beginning = own.findLast(({sequence}) => sequence < held.sequence);
+    if (beginning?.kind !== 'timer' && beginning?.start.step.atMs === held.atMs) {
+      this.offer(beginning.start, 0);
+    }
+    const untilStep = resumed?.sequence ?? Infinity;
+    const during = own.filter(({sequence}) => sequence > held.sequence && sequence < untilStep);
+    const overtaking = during.find(({kind}) => kind === 'crash') ?? during.findLast(hasNews);
+    if (overtaking === undefined) return;
+    if (overtaking.kind !== 'timer') this.offer(overtaking.start, 0);
+    this.offerLatest(resultLines(overtaking), 0, 0);
   }
 
   /** A message that is not needed stays only if it changed something, or is a witness. */

@@ -14,8 +14,8 @@ import type {Turn} from './trace-turns';
 /** A server is stuck if it has answered so many messages since its last change. */
 const IDLE_EXCHANGES_MIN = 3;
 
-export type TracedFailure =
-  Pick<FailureReport, 'trace' | 'parts' | 'experiments'> & Partial<Pick<FailureReport, 'servers'>>;
+export type TracedFailure = Pick<FailureReport, 'trace' | 'parts' | 'experiments' | 'delaySteps'> &
+  Partial<Pick<FailureReport, 'servers'>>;
 
 export function findDecidingTurn(turns: readonly Turn[], failure: TracedFailure): Turn | undefined {
   const {parts, servers = [], experiments} = failure;

@@ -142,6 +142,7 @@ export class StepDescriber {
       case 'changed': return this.change(box, effect.fields, effect.log);
       case 'log':
         return line('other', box, `${this.notation.printLabel ?? 'console.log'}: ${effect.line}`);
+      case 'delays': return line('dull', box, 'reports its delays');
       case 'fault': return line('fault', box, `error (${effect.fault}): ${effect.text}`);
     }
   }

@@ -46,8 +46,9 @@ function findOwnFile(shownAs: string, subject: Subject): string | undefined {
   return subject.overlay?.[name] ?? place;
 }
 
-/** A program names its files without their folder. */
+/** A program names its files from the folder of its sources, and cannot lead out of that. */
 function findProgramFile(name: string, {folder, sources}: ServerProgram): string | undefined {
-  if (!isProgramSource(name) || /[\\/]/.test(name)) return undefined;
+  const leavesFolder = name.split('/').some(part => part === '' || part === '..');
+  if (!isProgramSource(name) || leavesFolder || /[\\:]/.test(name)) return undefined;
   return path.join(sources ?? folder, name);
 }

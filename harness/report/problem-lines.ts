@@ -9,6 +9,7 @@ import {handoutOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {replayCommandFor} from '../scenario/token';
 import {counted, wrap} from '../world/text-layout';
+import {hasDelay} from './deciding-delay';
 import type {LabReportOptions} from './lab-report';
 import {paintFor, tidy} from './look';
 import type {Look} from './look';
@@ -131,13 +132,16 @@ function briefFailureLines(
   {problems, short, fixFirst}: ExplainedProblems, options: ProblemOptions, linesMax: number,
 ): readonly string[] {
   const hasFixFirst = fixFirst !== undefined;
-  const quote = options.quotes?.ofFailures.get(problems[0]!.failures[0]);
+  const [told] = problems[0]!.failures;
+  const quote = options.quotes?.ofFailures.get(told);
   const brief = {...options, hasFixFirst, quote, linesAtMost: linesMax - 1};
-  if (short !== undefined) {
-    const lines = failureLines(short.result, {...brief, ...short.options});
+  // A simpler run that lacks the deciding delay would not lead to the student's line.
+  if (short !== undefined && (hasDelay(short.result) || !hasDelay(told))) {
+    const ownQuote = options.quotes?.ofFailures.get(short.result) ?? quote;
+    const lines = failureLines(short.result, {...brief, ...short.options, quote: ownQuote});
     if (lines.length <= linesMax) return lines;
   }
-  return failureLines(problems[0]!.failures[0], brief);
+  return failureLines(told, brief);
 }
 
 function failureLines(

@@ -11,6 +11,7 @@ import {isTypeScriptSource} from '../system/source-names';
 import type {FailureParts} from '../world/lab-failure';
 import {findQuote, isSamePlace, quoteLines, quotePlace} from './code-quote';
 import type {CodeQuote, CodeReader, QuotedPlace} from './code-quote';
+import {hasDelay} from './deciding-delay';
 import type {LabReportOptions} from './lab-report';
 import {paintFor} from './look';
 import type {Look} from './look';
@@ -50,6 +51,8 @@ export function quotingLooks(
   const told = named.problems.map(({failures}) => failures[0]);
   const isFitted = brief && told.length > 0;
   const failures = told.slice(0, isFitted ? 1 : undefined);
+  const {short} = named;
+  if (isFitted && short !== undefined && hasDelay(short.result)) failures.push(short.result);
   const typeErrors = named.typeErrors.slice(0, isFitted ? 1 : undefined);
   const quotes = chooseQuotes({failures, typeErrors, fixFirst: named.fixFirst}, readCode);
   const ofFailureOnly = {ofFailures: quotes.ofFailures, ofTypeErrors: new Map()};

@@ -11,7 +11,7 @@ import {namedSteps} from './deciding-step';
 import {paintFor, tidy} from './look';
 import type {Look} from './look';
 
-const MARK = '▶';
+export const MARK = '▶';
 /** A huge message must not push all else out of the report. */
 const STEP_LINES_MAX = 4;
 const TEXT_WIDTH_MIN = 20;
@@ -23,6 +23,7 @@ const COLUMN_GAP = 2;
 export function markLegend(steps: readonly ShownStep[], parts: FailureParts): string {
   const deciding = steps.find(({isDeciding}) => isDeciding);
   if (deciding === undefined) return '';
+  if (deciding.kind === 'note') return ` (${MARK} marks the deciding delay)`;
   if (parts.kind === 'progress' && parts.stateSteps === undefined) {
     return ` (${MARK} marks the last exchange of ${deciding.boxes[0]}, which makes no progress)`;
   }

@@ -15,6 +15,7 @@ import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
 import type {Flights} from './message-flights';
 import {findFlights, neverArrived, whatBecameOf} from './message-flights';
+import {MARK} from './step-table';
 import {alignColumns} from '../world/text-layout';
 import {boxesOf, isShown} from './trace-story';
 
@@ -34,7 +35,8 @@ export function renderTrace(trace: Trace, look: Look): string[] {
   for (const step of steps) {
     const line = describer.describe(step);
     if (!isShown(line, flights)) continue;
-    const text = `${line.text}${becameOf(line, flights)}`;
+    const mark = step.kind === 'note' && step.isDeciding === true ? `${MARK} ` : '';
+    const text = `${mark}${line.text}${becameOf(line, flights)}`;
     const lanes = lanesOf({line, boxes, describer, flights, look});
     rows.push([`t=${step.atMs}ms`, lanes, tidy(line.who, look), tidy(text, look)]);
     kinds.push(line.kind);

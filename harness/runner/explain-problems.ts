@@ -25,6 +25,7 @@ import type {ScenarioResult} from '../scenario/outcome';
 import {explained} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
 import {codeForLab} from '../scenario/run';
+import {withNeededDelay} from './needed-delay';
 import {withNeededInputs} from './needed-inputs';
 import {withObjectTestsFirst} from './object-tests-first';
 import {shrinkFailure} from './told-in-short';
@@ -122,7 +123,8 @@ async function withTrace(
 ): Promise<Problem> {
   const definition = run.definitionsByResult.get(told)!;
   const shown = await explained(definition, told.shown, {...run.running, explain: true});
-  const whole = {...told, shown: await withNeededInputs(definition, shown, run.running)};
+  const tested = await withNeededInputs(definition, shown, run.running);
+  const whole = {...told, shown: await withNeededDelay(definition, tested, run.running)};
   await run.traces.write(definition, whole);
   return {harm, failures: [whole, ...others]};
 }

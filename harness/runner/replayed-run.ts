@@ -5,6 +5,7 @@
  */
 import {isPrint} from '../host/box';
 import type {Guard} from '../host/watchdog';
+import {withDelaySteps} from '../report/deciding-delay';
 import {tidy} from '../report/look';
 import type {Look} from '../report/look';
 import type {DrawnRun} from '../report/output';
@@ -24,6 +25,7 @@ import {crashedAfterPrints, kitVersion, replaysExactly} from '../scenario/token'
 import type {Token} from '../scenario/token';
 import {passedOverLines} from '../stories/passed-over-acts';
 import type {AnyAct, Story} from '../stories/story';
+import {withNeededDelay} from './needed-delay';
 import {withNeededInputs} from './needed-inputs';
 import {shrinkFailure} from './told-in-short';
 import type {StaffRun} from './told-in-short';
@@ -108,9 +110,11 @@ export async function printRun(
     subject, host, seed: token.seed, wholeTrace: true, ...sparedBy(token, definition),
     ...servedTests && {servedTests},
   });
-  const {outcome, trace, prints} = run;
+  const {trace, prints} = run;
+  const outcome = await withNeededDelay(definition, run.outcome, {subject, host});
+  const listed = withDelaySteps(trace, outcome.failure);
   // Tests of the student's own tests happen in no world: there are no steps to show.
-  const steps = await listSteps?.() ?? (trace.steps.length === 0 ? [] : renderTrace(trace, look));
+  const steps = await listSteps?.() ?? (trace.steps.length === 0 ? [] : renderTrace(listed, look));
   print('', ...steps.length === 0 ? [] : [steps.join('\n'), '']);
   const shownSteps = listSteps === undefined ? trace.steps : [];
   const shownPrints = shownSteps.filter(step => step.kind === 'effect' && isPrint(step.effect));
@@ -126,7 +130,7 @@ export async function printRun(
     const name = tidy(outcome.notWritten.functionName, look);
     print(`${definition.title}: ${name}() is not written yet`);
   } else {
-    await printFailure(replay, run, {...code, look});
+    await printFailure(replay, {...run, outcome}, {...code, look});
   }
   return {result: resultOfRun(definition, outcome), trace, token: text};
 }

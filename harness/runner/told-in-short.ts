@@ -18,6 +18,7 @@ import {calmedRunOf, shortRunOf} from '../scenario/short-run';
 import type {Subject} from '../scenario/subject';
 import {ranHere} from '../scenario/diagnosis';
 import {replayCommandFor} from '../scenario/token';
+import {withNeededDelay} from './needed-delay';
 import {withNeededInputs} from './needed-inputs';
 import {keepStory} from './story-file';
 import {digestOf, noteDigest} from './subject-digest';
@@ -90,7 +91,8 @@ async function calmedFailure(
   if (calmed === undefined || failure === undefined) return undefined;
   const {trace} = calmed;
   const budget = run.reportBudget ?? run.budget;
-  const outcome = await withNeededInputs(definition, calmed.outcome, {...run, budget});
+  const tested = await withNeededInputs(definition, calmed.outcome, {...run, budget});
+  const outcome = await withNeededDelay(definition, tested, run);
   const name = `${definition.lab}-${definition.name}-s${run.seed}`;
   const files = staff?.files ?? output;
   // The seed's own token brings back the same failure, with all that was around it.

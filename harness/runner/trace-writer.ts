@@ -65,8 +65,11 @@ export class TraceWriter {
     const {renderTrace} =
       require('../report/trace-columns') as typeof import('../report/trace-columns');
     const asText = (kept: Trace): string => `${renderTrace(kept, PLAIN).join('\n')}\n`;
+    const {withDelaySteps} =
+      require('../report/deciding-delay') as typeof import('../report/deciding-delay');
+    const listed = withDelaySteps(trace, result.shown.failure);
     const written = output.keepTrace(`${token}.txt`,
-      this.options.all ? asText(trace) : fitted(trace, asText));
+      this.options.all ? asText(listed) : fitted(listed, asText));
     const drawn = trace.steps.length <= STEPS_IN_PICTURE ? trace : trace.last(STEPS_IN_PICTURE);
     const picture = output.keepPicture(`${token}.html`, {result, trace: drawn});
     const shown = picture ?? written;

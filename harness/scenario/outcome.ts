@@ -6,7 +6,7 @@
  * Read next: report/render-failure.ts.
  */
 import type {FailureParts} from '../world/lab-failure';
-import type {Trace} from '../world/trace';
+import type {Step, Trace} from '../world/trace';
 import type {FoundSchedule} from './every-schedule';
 import type {RunPrints} from './print-log';
 import {isWarmUp, labHeading} from '../stories/lab-words';
@@ -45,6 +45,8 @@ export interface FailureReport {
   readonly needs: readonly string[];
   /** The run was repeated without each of these inputs, to see whether the failure needs it. */
   readonly experiments?: readonly {readonly sequence: number; readonly isNeeded: boolean}[];
+  /** These notes tell of a delay that the failure needs. They are not in `trace`. */
+  readonly delaySteps?: readonly Step[];
   /** What replays it: '5-random-five-s7-v0.2.0'. */
   readonly token: string;
   /** What --subject must say when it is replayed; absent for the default. */

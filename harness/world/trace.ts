@@ -42,7 +42,11 @@ export type Step = {readonly sequence: number; readonly atMs: number} & (
   /** Something the test did: 'isolate S1'. Tests of earlier versions say it in words alone. */
   | {readonly kind: 'act'; readonly text: string; readonly act?: Act}
   /** Something a check noticed: 'State Machine Safety broke here'. `box` may be null. */
-  | {readonly kind: 'note'; readonly box: BoxId | null; readonly text: string}
+  | {
+    readonly kind: 'note'; readonly box: BoxId | null; readonly text: string;
+    /** True if an experiment has shown that the failure needs what the note tells. */
+    readonly isDeciding?: true;
+  }
 );
 
 type Unnumbered<S> = S extends Step ? Omit<S, 'sequence'> : never;
@@ -109,6 +113,18 @@ export class Trace {
     changed.notation = this.notation;
     changed.circumstances = this.circumstances;
     return changed;
+  }
+
+  /** Returns a copy with further steps at the places of their numbers, unless those are lost. */
+  withSteps(added: readonly Step[]): Trace {
+    const longer = this.map(step => step);
+    for (const step of added) {
+      const before = longer.kept.findLastIndex(({sequence}) => sequence < step.sequence);
+      if (before === -1) continue;
+      longer.kept.splice(before + 1, 0, step);
+      longer.count++;
+    }
+    return longer;
   }
 
   /** The same trace, of which no more than the last steps are kept. */

@@ -12,6 +12,8 @@ import {splitCommand} from '../../../harness/programs/command-line';
 import {buildGoLabs} from '../../../harness/programs/go-labs-build';
 import {HomeHost} from '../../../harness/programs/home-host';
 import {BUILD_VARIABLES, GO_LABS} from '../../../harness/programs/languages';
+import {stepsThatMatter} from '../../../harness/report/causal-steps';
+import {withNeededDelay} from '../../../harness/runner/needed-delay';
 import {findLab} from '../../../harness/scenario/labs';
 import type {FailureReport} from '../../../harness/scenario/outcome';
 import {resultOf} from '../../../harness/scenario/results';
@@ -30,7 +32,8 @@ import {
   SOLUTION, editedSolution, makeCheckout, makeCos418Checkout, placeOfText, useRecentGo,
 } from './checkouts';
 import {
-  CAREFUL_GOROUTINES, FURTHER_MUTANTS, GOROUTINE_MUTANTS, RENAMED_TERM, UNSAVED_VOTE,
+  CAREFUL_GOROUTINES, FURTHER_MUTANTS, GOROUTINE_MUTANTS, LATE_HEARTBEAT_WITH_HELPER,
+  LATE_SNAPSHOT, RENAMED_TERM, UNSAVED_VOTE,
 } from './mutants';
 
 describe('the Go labs', () => {
@@ -42,9 +45,13 @@ describe('the Go labs', () => {
     const {program} = buildGoLabs(makeCheckout(folder, raftText));
     const subject = {...findSubject('reference'), program};
     const host = new HomeHost(program, ENDLESS_PATIENCE);
-    const result = await resultOf(scenariosNamed(test)[0]!, {subject, host, explain: false})
-      .finally(() => host.close());
-    return result.shown.failure;
+    const scenario = scenariosNamed(test)[0]!;
+    try {
+      const {shown} = await resultOf(scenario, {subject, host, explain: false});
+      return (await withNeededDelay(scenario, shown, {subject, host})).failure;
+    } finally {
+      await host.close();
+    }
   }
 
   it('pass a correct solution with a BOM and CRLF, and leave its folder as it was', async () => {
@@ -89,14 +96,50 @@ describe('the Go labs', () => {
   const all = [...GOROUTINE_MUTANTS, ...FURTHER_MUTANTS];
   // The sample has a race and a deadlock. The next test has a panic.
   const usual = GOROUTINE_MUTANTS.slice(0, 2);
-  for (const {name, edits, test, says, at} of casesToTest({usual, full: all})) {
+  for (const {name, edits, test, says, at, heldAt} of casesToTest({usual, full: all})) {
     it(`fail a solution that ${name}`, async () => {
       const text = editedSolution(edits);
       const failure = await failureOf(text, test);
       expect(failure?.parts.claim).to.match(says);
       if (at !== undefined) expect(failure?.parts.claim).to.include(`(${placeOfText(text, at)})`);
+      if (heldAt === undefined) expect(failure?.delaySteps).to.equal(undefined);
+      else expect(failure?.parts.stack?.[0]).to.include(`(${placeOfText(text, heldAt)})`);
     });
   }
+
+  it('mark the go statement of a snapshot that starts late, in place of a wrong hint', async () => {
+    const text = editedSolution(LATE_SNAPSHOT);
+    const failure = (await failureOf(text, 'search-snapshots-five'))!;
+    const place = `InstallSnapshot (${placeOfText(text, 'Starts late')})`;
+    const step = `a new goroutine is held before it starts in ${place}`;
+    const marked = stepsThatMatter(failure, 3).filter(({isDeciding}) => isDeciding);
+    expect(marked.map(line => line.text)).to.deep.equal([step]);
+    expect(failure.parts.stack).to.deep.equal([place]);
+    expect(failure.parts.hint).to.include(place).and.not.include('after a boot');
+    const blamed = failedTimeline(failure, failure.trace).events.filter(({isBlamed}) => isBlamed);
+    expect(blamed.map(({result}) => result).join()).to.include(`▶ ${step}`);
+  });
+
+  itAtFullSize('quote the line of a deciding delay, and mark it in the replay', () => {
+    const text = editedSolution(LATE_SNAPSHOT);
+    const checkout = makeCheckout(folder, text);
+    const {out} = flotilla(['go-labs', checkout, '--grep', 'any moment, on five', '--seed', '2']);
+    const step = 'a goroutine is held in InstallSnapshot.func1 ' +
+      `(${placeOfText(text, 'rf.service <-')})`;
+    const marked = out.split('\n').filter(line => line.trimStart().startsWith('▶'));
+    expect(marked, out).to.have.length(1);
+    expect(marked[0]).to.include(step);
+    expect(out).to.match(/> \d+ \| +rf.service <- message/);
+    const replay = flotilla(splitCommand(/npx flotilla (replay .*)/.exec(out)![1]!, 'Replay'));
+    expect(replay.out).to.include(`▶ ${step}`);
+  });
+
+  itAtFullSize('name the caller of a helper in which a goroutine is held', async () => {
+    const text = editedSolution(LATE_HEARTBEAT_WITH_HELPER);
+    const failure = await failureOf(text, 'search-busy-leaders');
+    expect(failure?.parts.hint).to.include(`in lock (${placeOfText(text, ') lock()')}), called by`)
+      .and.include(placeOfText(text, 'Calls the helper'));
+  });
 
   it('draw roles, votes, and entries that are not committed', async () => {
     const text = editedSolution([

@@ -9,6 +9,8 @@ export interface GoMutant {
   readonly says: RegExp;
   /** The failure names the line that has this text. */
   readonly at?: string;
+  /** The failure needs a delay at the line that has this text. Without it, it needs none. */
+  readonly heldAt?: string;
 }
 
 export const UNSAVED_VOTE: Edit = ['args.CandidateId\n\t\trf.persist()', 'args.CandidateId'];
@@ -20,14 +22,15 @@ export const RENAMED_TERM: readonly Edit[] = [
     'args.Epoch)\n\treply.Term = rf.currentTerm\n\tlastTerm'],
   ['args.Term == rf.currentTerm && isFree', 'args.Epoch == rf.currentTerm && isFree'],
 ];
-const LOCK = '\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n';
+const HELD = '// Held.';
+const HELD_LOCK = `\trf.mu.Lock() ${HELD}\n\tdefer rf.mu.Unlock()\n`;
 
 /** Each heartbeat gets a goroutine, which locks again and then runs this code. */
 function heartbeatsInGoroutines(code: string): Edit {
   return ['\t\trf.replicateToAll()\n\t\trf.mu.Unlock()\n', `rf.mu.Unlock()
     for server := range rf.servers {
       if server == rf.me { continue }
-      go func() {\n${LOCK}${code} }()
+      go func() {\n${HELD_LOCK}${code} }()
     }\n`];
 }
 
@@ -44,11 +47,32 @@ export const CAREFUL_GOROUTINES: readonly Edit[] = [
   APPLIES_BATCHES, heartbeatsInGoroutines('if rf.is(leader, term) { rf.replicate(server) }'),
 ];
 
+/** A snapshot goes to the service in a goroutine of its own, which the next entry can overtake. */
+export const LATE_SNAPSHOT: readonly Edit[] = [
+  ['type Raft struct {', 'type Raft struct { service chan raftapi.ApplyMsg'],
+  ['&Raft{', '&Raft{service: applyCh, '],
+  ['rf.commit(args.LastIncludedIndex)', `rf.commitIndex = args.LastIncludedIndex
+    message := rf.nextToApply()
+    go func() { // Starts late.
+      rf.service <- message
+    }()`],
+  // This edit is harmless: the entries follow a snapshot at once, and not with the next heartbeat.
+  ['\t\trf.advanceCommitIndex()', `rf.advanceCommitIndex()
+    if method == "Raft.InstallSnapshot" { rf.replicate(server) }`],
+];
+
+/** A heartbeat is sent after its leader has lost office, and a helper takes the lock for it. */
+export const LATE_HEARTBEAT_WITH_HELPER: readonly Edit[] = [
+  heartbeatsInGoroutines('rf.replicate(server)'),
+  [`rf.mu.Lock() ${HELD}`, 'rf.lock() // Calls the helper.'],
+  ['type Raft struct {', 'func (rf *Raft) lock() { rf.mu.Lock() }\ntype Raft struct {'],
+];
+
 /** Only the scheduler finds or explains these. */
 export const GOROUTINE_MUTANTS: readonly GoMutant[] = [{
   name: 'checks the term of a vote, unlocks, and then leads',
-  edits: [['\t\t\trf.becomeLeader()\n', `go func() {\n${LOCK}rf.becomeLeader()\n}()\n`]],
-  test: 'search-elections-three', says: /Election Safety is broken|leads/,
+  edits: [['\t\t\trf.becomeLeader()\n', `go func() {\n${HELD_LOCK}rf.becomeLeader()\n}()\n`]],
+  test: 'search-elections-three', says: /Election Safety is broken|leads/, heldAt: HELD,
 }, {
   name: 'holds the mutex while it applies',
   edits: [['rf.mu.Unlock()\n\t\tapplyCh <- message\n\t\trf.mu.Lock()', 'applyCh <- message']],
@@ -66,7 +90,7 @@ export const GOROUTINE_MUTANTS: readonly GoMutant[] = [{
 }, {
   name: 'sends a heartbeat after it has lost office',
   edits: [heartbeatsInGoroutines('rf.replicate(server)')],
-  test: 'search-busy-leaders', says: /is broken|panicked/,
+  test: 'search-busy-leaders', says: /is broken|panicked/, heldAt: HELD,
 }, {
   name: 'lets a snapshot overtake a batch of commands',
   edits: [
@@ -77,13 +101,15 @@ export const GOROUTINE_MUTANTS: readonly GoMutant[] = [{
       message := rf.nextToApply()
       go func() { rf.service <- message }()`],
   ],
-  test: 'search-busy-services', says: /after index|skipped index/,
+  test: 'search-busy-services', says: /after index|skipped index/, heldAt: 'applyCh <- message',
 }];
 
 export const FURTHER_MUTANTS: readonly GoMutant[] = [{
   name: 'sends a new command after it has lost office',
-  edits: [['rf.replicateToAll()\n\treturn', `go func() {\n${LOCK}rf.replicateToAll() }()\nreturn`]],
-  test: 'search-busy-leaders', says: /is broken|panicked/,
+  edits: [
+    ['rf.replicateToAll()\n\treturn', `go func() {\n${HELD_LOCK}rf.replicateToAll() }()\nreturn`],
+  ],
+  test: 'search-busy-leaders', says: /is broken|panicked/, heldAt: HELD,
 }, {
   name: 'applies each batch in a goroutine of its own',
   edits: [
@@ -91,7 +117,7 @@ export const FURTHER_MUTANTS: readonly GoMutant[] = [{
     ['for _, message := range', 'go func() { for _, message := range'],
     ['<- message }', '<- message } }()'],
   ],
-  test: 'search-busy-leaders', says: /after index|skipped index/,
+  test: 'search-busy-leaders', says: /after index|skipped index/, heldAt: 'applyCh <- message',
 }, {
   name: 'sets lastApplied after a send, although a snapshot has come meanwhile',
   edits: [
@@ -99,7 +125,7 @@ export const FURTHER_MUTANTS: readonly GoMutant[] = [{
       rf.mu.Lock()
       rf.lastApplied = max(rf.lastApplied, rf.lastIncludedIndex)`],
   ],
-  test: 'search-busy-services', says: /after index|skipped index/,
+  test: 'search-busy-services', says: /after index|skipped index/, heldAt: 'applyCh <- message',
 }, {
   name: 'locks twice',
   edits: [['\trf.role = leader\n', '\trf.role = leader\nrf.mu.Lock() // Again.\n']],
@@ -116,6 +142,10 @@ export const FURTHER_MUTANTS: readonly GoMutant[] = [{
   name: 'counts a vote of an earlier term',
   edits: [['rf.is(candidate, args.Term)', 'rf.role == candidate']],
   test: 'late-vote', says: /leader|leads/,
+}, {
+  name: 'counts a vote of an earlier term, among delays that do not matter',
+  edits: [['rf.is(candidate, args.Term)', 'rf.role == candidate']],
+  test: 'search-elections-three', says: /leader|leads/,
 }, {
   name: 'believes a reply of an earlier term',
   edits: [['if !rf.is(leader, term) {\n\t\treturn', 'if rf.role != leader {\n\t\treturn']],

@@ -157,6 +157,14 @@ describe('the code that may be quoted at home', () => {
     expect(read('../own-raft/raft.py')).to.equal(undefined);
   });
 
+  it('may be in a folder of a program\'s sources, but not outside them', () => {
+    const program = {command: 'x', words: ['x'] as const, folder: copy.path, shownFolder: ''};
+    const read = ownCodeReader({...subject, program});
+    expect(findQuote(['vote (own-raft/raft.py:4)'], read)?.line).to.equal(4);
+    expect(read('own-raft/../own-raft/raft.py')).to.equal(undefined);
+    expect(read('/own-raft/raft.py')).to.equal(undefined);
+  });
+
   it('appears under plain mocha, for a scenario and for a unit test', () => {
     const lines = explainForMocha(thrownAt(10), {plain: true}, subject);
     expect(lines.slice(-4, -3)).to.deep.equal(['In vote (skeleton/a.ts:10):']);

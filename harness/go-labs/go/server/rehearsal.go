@@ -28,6 +28,7 @@ type greeting struct {
 	HeartbeatIntervalMs  int64 `json:"heartbeatIntervalMs,omitempty"`
 	ElectionTimeoutMs    int64 `json:"electionTimeoutMs,omitempty"`
 	ElectionTimeoutMaxMs int64 `json:"electionTimeoutMaxMs,omitempty"`
+	ReportsDelays        bool  `json:"reportsDelays,omitempty"`
 }
 
 // A rehearsal runs three servers on an instant network, and then cuts all links.
@@ -86,6 +87,7 @@ func rehearse(makeRaft maker) (result greeting) {
 	longest := max(slices.Max(r.timeouts), shortest+1)
 	return greeting{
 		Protocol:            1,
+		ReportsDelays:       true,
 		HeartbeatIntervalMs: heartbeat,
 		ElectionTimeoutMs:   shortest,
 		// A sample rarely holds the longest timeout there can be.

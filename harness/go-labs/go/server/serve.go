@@ -40,6 +40,8 @@ type input struct {
 	MayBeLate bool
 	// MayStall is set in the tests that interrupt unfinished work.
 	MayStall bool
+	// Delays is set in the runs that explain a failure.
+	Delays *delayRequest
 }
 
 type answer struct {
@@ -48,6 +50,7 @@ type answer struct {
 	Log     *logChange   `json:"log,omitempty"`
 	Index   *int         `json:"index,omitempty"`
 	Error   *sim.Failure `json:"error,omitempty"`
+	Delays  *delayReport `json:"delays,omitempty"`
 }
 
 type effect struct {

@@ -33,6 +33,8 @@ type server struct {
 	timerAt time.Duration
 	// stallProbability is 0 unless the test allows stalls.
 	stallProbability float64
+	// delayWatch is nil unless the kit has asked to hear of delays.
+	delayWatch *sim.DelayWatch
 }
 
 // active is the server that handles an input.
@@ -53,6 +55,9 @@ func newServer(boot input, makeRaft maker) *server {
 	}
 	if lab.NeedsInts {
 		s.commands = codec.NewCommandTable(s.disk.saved.Commands)
+	}
+	if boot.Delays != nil {
+		s.watchDelays(boot.Delays)
 	}
 	if boot.MayBeLate {
 		s.machine.Lateness = latenesses[s.machine.Random.IntN(len(latenesses))]
@@ -81,6 +86,7 @@ func (s *server) emit(e effect) {
 func (s *server) handle(in input) answer {
 	s.activate()
 	s.answer = answer{}
+	s.beginDelayReport(in.Delays)
 	now := time.Duration(in.Now)*time.Millisecond + s.lead
 	s.moveClock(now, in.Type == "timer")
 	switch in.Type {
@@ -100,7 +106,7 @@ func (s *server) handle(in input) answer {
 	s.machine.CheckLocks()
 	if s.machine.Failure != nil {
 		s.machine.Failure.Stack = withoutLabgob(s.machine.Failure.Stack)
-		return answer{Error: s.machine.Failure}
+		return answer{Error: s.machine.Failure, Delays: s.answer.Delays}
 	}
 	s.noteLeader(in)
 	s.show()

@@ -51,6 +51,7 @@ func (s *server) noteObjection(fault string) {
 }
 
 func (s *server) startService(applyCh any) {
+	s.machine.ServiceStall.Channel = applyCh
 	startPunctual(func() {
 		for {
 			message, isOpen := sim.ReceiveAny(applyCh)

@@ -26,6 +26,8 @@ type selectCase struct {
 	choose func()
 	// publish makes the real select statement take this case.
 	publish func()
+	// waitingAt has the frames of a send that blocks, if delays are watched.
+	waitingAt []string
 }
 
 func stateOf(realChannel any) *channel {
@@ -174,6 +176,9 @@ func waitForAny(cases []*selectCase) (chosen *selectCase) {
 	g := Self()
 	for _, c := range cases {
 		*c.queue() = append(*c.queue(), c)
+		if c.isSend {
+			c.waitingAt = watchedFrames()
+		}
 		c.choose = func() {
 			chosen = c
 			for _, other := range cases {

@@ -59,9 +59,7 @@ func (m *Machine) failWithPanic(cause any) {
 // Await lets a goroutine finish within the current input, even if the clock has to run ahead.
 // If it does not finish, the machine fails with a deadlock.
 func (m *Machine) Await(g *Goroutine) {
-	lateness := m.Lateness
-	m.Lateness = 0
-	m.isAwaiting = true
+	allowDelays := m.forbidDelays()
 	if !g.HasEnded {
 		wakeAll(&m.late)
 		m.LockStall.Release()
@@ -74,8 +72,7 @@ func (m *Machine) Await(g *Goroutine) {
 			m.failWithDeadlock(g)
 		}
 	}
-	m.Lateness = lateness
-	m.isAwaiting = false
+	allowDelays()
 }
 
 // CheckLocks fails the machine if goroutines wait for mutexes in a circle.

@@ -46,7 +46,10 @@ type Machine struct {
 	channels   map[any]*channel
 	variables  []reflect.Value
 	isShutDown bool
-	isAwaiting bool
+
+	forbidsStalls bool
+	// delayWatch is nil except in the runs that explain a failure.
+	delayWatch *DelayWatch
 }
 
 // A Goroutine is a real goroutine that runs only when it is its turn.
@@ -73,6 +76,8 @@ type Goroutine struct {
 	loops        loopCounts
 	laps         lapCount
 	selects      [][]*selectCase
+	// startedAt has the frames of its go statement, if delays are watched.
+	startedAt []string
 
 	hasBegun     bool
 	wokenAt      time.Duration
@@ -151,6 +156,7 @@ func (m *Machine) runAll() {
 		m.runnable = slices.Delete(m.runnable, position, position+1)
 		m.run(next)
 	}
+	m.resumeSkipped()
 }
 
 func (m *Machine) run(g *Goroutine) {
@@ -218,12 +224,14 @@ func Go[F any](function F) F {
 	if value.Type().IsVariadic() {
 		call = value.CallSlice
 	}
+	startedAt := watchedFrames()
 	starter := func(arguments []reflect.Value) (results []reflect.Value) {
 		child := Start(func() {
 			Yield()
 			callValue(call, arguments)
 		})
 		child.HasReply = Self().HasReply
+		child.startedAt = startedAt
 		Active.handTrailTo(child)
 		Interleave()
 		for n := range value.Type().NumOut() {
@@ -305,7 +313,7 @@ func Yield() {
 		if g.HasReply && m.Random.IntN(2) == 0 {
 			limit = lateReplyTimeMax
 		}
-		g.restIn(&m.late, limit)
+		g.holdIn(&m.late, limit, nil)
 	} else if len(m.runnable) > 0 && m.Random.IntN(3) == 0 {
 		g.Wake()
 		pause()
@@ -325,9 +333,13 @@ func Atomic[F any](function F) F {
 
 // restIn waits in a list until somebody calls wakeFrom, or the time is over.
 func (g *Goroutine) restIn(list *[]*Goroutine, limit time.Duration) {
+	g.enterRest(list, limit)
+	pause()
+}
+
+func (g *Goroutine) enterRest(list *[]*Goroutine, limit time.Duration) {
 	*list = append(*list, g)
 	g.alarm = SetAlarm(limit, func() { g.wakeFrom(list) })
-	pause()
 }
 
 func (g *Goroutine) wakeFrom(list *[]*Goroutine) {

@@ -10,6 +10,8 @@ const stallsMax = 20
 type Stall struct {
 	Probability float64
 	Duration    time.Duration
+	// Channel is set for the stall of the service, which reads it.
+	Channel any
 
 	count int
 	held  []*Goroutine
@@ -17,12 +19,12 @@ type Stall struct {
 
 // Pass may hold the running goroutine until Release, or until the duration is over.
 func (s *Stall) Pass() {
-	if s.Probability == 0 || s.count == stallsMax || Active.isAwaiting {
+	if s.Probability == 0 || s.count == stallsMax || Active.forbidsStalls {
 		return
 	}
 	if Active.Random.Float64() < s.Probability {
 		s.count++
-		Self().restIn(&s.held, s.Duration)
+		Self().holdIn(&s.held, s.Duration, s.Channel)
 	}
 }
 

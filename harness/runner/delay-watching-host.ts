@@ -1,0 +1,104 @@
+/**
+ * Asks a program for its delays during one run, and may have it skip one.
+ *
+ * Promises: the world gets the same effects as without this host. In an experiment, an input that
+ * the failing run had too gets the same random numbers, so that skipping changes little else.
+ * Read next: needed-delay.ts; host/reported-delays.ts.
+ */
+import type {BatchEffects, BoxInput, CheckedRun, Effect, Host, Input} from '../host/box';
+import type {DelayEvent, DelayRequest} from '../host/reported-delays';
+
+export interface DelayId {
+  /** A run numbers the boots of all its servers from 0. */
+  readonly life: number;
+  readonly number: number;
+}
+
+export interface InputDelays {
+  readonly life: number;
+  readonly events: readonly DelayEvent[];
+}
+
+interface Experiment {
+  readonly skipped: DelayId;
+  /** This host has watched the failing run. */
+  readonly control: DelayWatchingHost;
+}
+
+export class DelayWatchingHost implements Host {
+  readonly name: Host['name'];
+  readonly delaysByInput = new Map<Input, InputDelays>();
+  private readonly livesByBox = new Map<number, number>();
+  private readonly drawsByKey = new Map<string, number>();
+  private readonly countsByOccasion = new Map<string, number>();
+
+  constructor(private readonly host: Host, private readonly experiment?: Experiment) {
+    this.name = host.name;
+  }
+
+  /** The host replaces a process that has died. An experiment needs no second process. */
+  checkedRun(): CheckedRun {
+    this.host.checkedRun?.();
+    return {host: this, check: () => Promise.resolve()};
+  }
+
+  newBox(): number {
+    return this.host.newBox();
+  }
+
+  /** @throws Error at a boot that reports no delays, because the run would then be in vain. */
+  async step(batch: readonly BoxInput[]): Promise<BatchEffects> {
+    if (batch.some(({spec}) => spec !== undefined && spec.isProgram !== true)) {
+      throw new Error('only a program reports delays');
+    }
+    const keys = batch.map(item => this.makeKey(item));
+    const asking = batch.map((item, position) => {
+      const delays = this.makeRequest(item, keys[position]!);
+      return {...item, input: {...item.input, delays}};
+    });
+    const answers = await this.host.step(asking);
+    return batch.map((item, position) =>
+      this.takeReport(item, keys[position]!, answers[position] ?? []));
+  }
+
+  drop(box: number): void {
+    this.host.drop(box);
+  }
+
+  /** The host is shared, so its maker closes it. */
+  close(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  /** Returns a name that the input also has in another run of the same seed. */
+  private makeKey({box, input}: BoxInput): string {
+    if (input.kind === 'boot') this.livesByBox.set(box, this.livesByBox.size);
+    const sender = input.kind === 'receive' ? input.from : '';
+    const occasion = [this.livesByBox.get(box), input.nowMs, input.kind, sender].join(' ');
+    const count = (this.countsByOccasion.get(occasion) ?? 0) + 1;
+    this.countsByOccasion.set(occasion, count);
+    return `${occasion} ${count}`;
+  }
+
+  private makeRequest({box, input}: BoxInput, key: string): DelayRequest {
+    if (this.experiment === undefined) return {};
+    const {skipped, control} = this.experiment;
+    if (input.kind === 'boot') {
+      return this.livesByBox.get(box) === skipped.life ? {skipFrom: skipped.number} : {};
+    }
+    const draws = control.drawsByKey.get(key);
+    return draws === undefined ? {} : {draws};
+  }
+
+  /** Returns the effects without the report. */
+  private takeReport({box, input}: BoxInput, key: string, effects: readonly Effect[]): Effect[] {
+    const report = effects.find(effect => effect.kind === 'delays');
+    if (report !== undefined) {
+      this.drawsByKey.set(key, report.draws);
+      this.delaysByInput.set(input, {life: this.livesByBox.get(box)!, events: report.events});
+    } else if (input.kind === 'boot') {
+      throw new Error('the program does not report delays');
+    }
+    return effects.filter(effect => effect !== report);
+  }
+}
