@@ -17,7 +17,7 @@ func SelectUntyped(cases []UntypedCase, hasDefault bool) (chosen int, received a
 		c.value = untyped.Value
 		c.publish = func() {
 			if c.isSend && c.hasMetClose {
-				panic("send on closed channel")
+				Panic("send on closed channel")
 			}
 			chosen = position
 			if !c.isSend && !c.hasMetClose {
