@@ -4,7 +4,6 @@
  * Promises: exit 0 if Raft's guarantees held, and every part that was named is written.
  * Read next: programs/go-labs-build.ts; verdict.ts.
  */
-import {EXIT} from '../cli/exit-codes';
 import {leave, print} from '../cli/leave';
 import {seedsAsked} from '../cli/options';
 import {watchAndRun} from '../cli/watch';
@@ -18,20 +17,15 @@ import {findSubject} from '../scenario/subject';
 import {progress} from '../system/progress';
 import {chooseParts, readPartName} from './lab-parts';
 import {resolveTypedFolder} from './typed-folder';
-import {isKitBug, judgeGuarantees} from './verdict';
+import {judgeGuarantees} from './verdict';
 import {WarningFile} from './warnings';
-
-interface RunStart {
-  readonly beganMs: number;
-  readonly lastRun?: LastRun | undefined;
-}
 
 export async function goLabsCommand(
   typedFolder: string, parts: readonly string[], options: TestOptions,
 ): Promise<void> {
   const folder = resolveTypedFolder(typedFolder);
   const words = [folder, ...parts.flatMap(readPartName)];
-  if (options.watch !== true) return leave(await judgeGoLabs(words, options, {beganMs: 0}));
+  if (options.watch !== true) return leave(await testGoLabs(words, options) ? 0 : 1);
   const {sources} = findGoSolution(folder);
   progress.hide();
   const runner = {module: __filename, name: testGoLabs.name};
@@ -40,40 +34,27 @@ export async function goLabsCommand(
 
 /** `--watch` calls this after each save, as it calls `runOnce` of cli/test.ts. */
 export async function testGoLabs(
-  words: readonly string[], options: TestOptions, beganMs = 0, lastRun?: LastRun,
+  [folder = '', ...named]: readonly string[], options: TestOptions, beganMs = 0, lastRun?: LastRun,
 ): Promise<boolean> {
-  return await judgeGoLabs(words, options, {beganMs, lastRun}) === EXIT.passed;
-}
-
-/** Returns the exit code. */
-async function judgeGoLabs(
-  [folder = '', ...named]: readonly string[], options: TestOptions, {beganMs, lastRun}: RunStart,
-): Promise<number> {
   const seeds = seedsAsked(options.seed, options.seeds);
   const {program, ...parts} = buildGoLabs(folder);
   const {letters, notes: partNotes} = chooseParts(named, parts);
   const notes = [...describeChosenPackage(folder), ...partNotes];
   if (letters.length === 0) {
     print(notes.join('\n'));
-    return EXIT.failed;
+    return false;
   }
   const words = letters.map(letter => `12${letter}`);
   const warnings = new WarningFile(program);
-  let hasKitFailed = false;
   const hasPassed = await runTests({
     words, seeds, options, lastRun,
     named: findAllNamed(words),
     subject: {...findSubject(undefined), program: warnings.program, namedProgram: program.command},
     typesChecked: Promise.resolve([]),
     clockMs: () => performance.now() - beganMs,
-    judge(results) {
-      hasKitFailed = [...results.values()].some(isKitBug);
-      return judgeGuarantees(results, [...notes, ...warnings.read()]);
-    },
+    judge: results => judgeGuarantees(results, [...notes, ...warnings.read()]),
   }).finally(() => warnings.remove());
-  if (hasKitFailed) return EXIT.kitBug;
-  const lacksNamedPart = named.length > 0 && partNotes.length > 0;
-  return hasPassed && !lacksNamedPart ? EXIT.passed : EXIT.failed;
+  return hasPassed && (named.length === 0 || partNotes.length === 0);
 }
 
 function describeChosenPackage(folder: string): readonly string[] {

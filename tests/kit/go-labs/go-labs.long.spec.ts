@@ -200,10 +200,10 @@ describe('the Go labs', () => {
         alarm := reflect.ValueOf(time.NewTimer(time.Millisecond)).Elem().FieldByName("alarm").Elem()
         *(*func())(unsafe.Pointer(alarm.FieldByName("ring").UnsafeAddr())) = nil`],
     ]);
-    const {code, out} = flotilla(['go-labs', makeCheckout(folder, text), '--grep', 'BasicAgree']);
-    expect(code, out).to.equal(70);
-    expect(out).to.match(/^A bug in the lab kit left 1 test without a verdict\.\n/)
-      .and.include('This is a bug in the lab kit').and.not.include('guarantees');
+    const checkout = makeCheckout(folder, text);
+    const {code, out, err} = flotilla(['go-labs', checkout, '--grep', 'BasicAgree']);
+    expect([code, out]).to.deep.equal([70, '']);
+    expect(err).to.match(/^This is a bug in the lab kit[^]*12-basic-agree.* at sim\/\w+\.go:/);
   });
 
   it('keep the meaning of Go\'s constructs, and let only the seed decide', () => {
