@@ -19,6 +19,13 @@ export interface InputDelays {
   readonly events: readonly DelayEvent[];
 }
 
+export interface WatchedAnswer extends InputDelays {
+  /** The input has this name in every run of the same seed that has it. */
+  readonly key: string;
+  readonly draws: number;
+  readonly effects: readonly Effect[];
+}
+
 interface Experiment {
   readonly skipped: DelayId;
   /** This host has watched the failing run. */
@@ -28,8 +35,9 @@ interface Experiment {
 export class DelayWatchingHost implements Host {
   readonly name: Host['name'];
   readonly delaysByInput = new Map<Input, InputDelays>();
+  /** The answers are in the order of their inputs. */
+  readonly answersByKey = new Map<string, WatchedAnswer>();
   private readonly livesByBox = new Map<number, number>();
-  private readonly drawsByKey = new Map<string, number>();
   private readonly countsByOccasion = new Map<string, number>();
 
   constructor(private readonly host: Host, private readonly experiment?: Experiment) {
@@ -86,19 +94,22 @@ export class DelayWatchingHost implements Host {
     if (input.kind === 'boot') {
       return this.livesByBox.get(box) === skipped.life ? {skipFrom: skipped.number} : {};
     }
-    const draws = control.drawsByKey.get(key);
+    const draws = control.answersByKey.get(key)?.draws;
     return draws === undefined ? {} : {draws};
   }
 
   /** Returns the effects without the report. */
   private takeReport({box, input}: BoxInput, key: string, effects: readonly Effect[]): Effect[] {
     const report = effects.find(effect => effect.kind === 'delays');
+    const others = effects.filter(effect => effect !== report);
     if (report !== undefined) {
-      this.drawsByKey.set(key, report.draws);
-      this.delaysByInput.set(input, {life: this.livesByBox.get(box)!, events: report.events});
+      const {draws, events} = report;
+      const answer = {life: this.livesByBox.get(box)!, key, draws, events, effects: others};
+      this.answersByKey.set(key, answer);
+      this.delaysByInput.set(input, answer);
     } else if (input.kind === 'boot') {
       throw new Error('the program does not report delays');
     }
-    return effects.filter(effect => effect !== report);
+    return others;
   }
 }

@@ -18,6 +18,7 @@ import {readToken} from '../scenario/token';
 import type {World} from '../world/world';
 import {DelayWatchingHost} from './delay-watching-host';
 import type {InputDelays} from './delay-watching-host';
+import {onlyMovesMessages} from './moved-messages';
 import {findSuspectDelays} from './suspect-delays';
 import type {SuspectDelay} from './suspect-delays';
 import {sparedBy} from './token-run';
@@ -68,8 +69,9 @@ class DelayExperiments {
     for (const suspect of withoutCovered(suspects).slice(0, EXPERIMENTS_MAX)) {
       if (!this.budget.allows(eventsPerRun)) break;
       const experiment = {skipped: suspect.id, control: this.control};
-      const without = await this.repeat(new DelayWatchingHost(this.options.host, experiment));
-      if (without === undefined) return suspect;
+      const skipping = new DelayWatchingHost(this.options.host, experiment);
+      if (await this.repeat(skipping) !== undefined) continue;
+      if (!onlyMovesMessages(suspect.id, this.control, skipping)) return suspect;
     }
     return undefined;
   }

@@ -41,13 +41,15 @@ describe('the Go labs', () => {
   after(() => removeFolder(folder));
   useRecentGo();
 
-  async function failureOf(raftText: string, test: string): Promise<FailureReport | undefined> {
+  async function failureOf(
+    raftText: string, test: string, seeds?: readonly number[],
+  ): Promise<FailureReport | undefined> {
     const {program} = buildGoLabs(makeCheckout(folder, raftText));
     const subject = {...findSubject('reference'), program};
     const host = new HomeHost(program, ENDLESS_PATIENCE);
     const scenario = scenariosNamed(test)[0]!;
     try {
-      const {shown} = await resultOf(scenario, {subject, host, explain: false});
+      const {shown} = await resultOf(scenario, {subject, host, seeds, explain: false});
       return (await withNeededDelay(scenario, shown, {subject, host})).failure;
     } finally {
       await host.close();
@@ -132,6 +134,12 @@ describe('the Go labs', () => {
     expect(out).to.match(/> \d+ \| +rf.service <- message/);
     const replay = flotilla(splitCommand(/npx flotilla (replay .*)/.exec(out)![1]!, 'Replay'));
     expect(replay.out).to.include(`▶ ${step}`);
+  });
+
+  itAtFullSize('mark no delay that only loses a message, and keep the hint', async () => {
+    const failure = await failureOf(editedSolution([UNSAVED_VOTE]), 'search-crashes-three', [47]);
+    expect(failure?.parts.claim).to.include('Election Safety');
+    expect(failure?.delaySteps).to.equal(undefined);
   });
 
   itAtFullSize('name the caller of a helper in which a goroutine is held', async () => {
