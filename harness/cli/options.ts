@@ -42,6 +42,7 @@ export function seedsAsked(seed?: string, seeds?: string): readonly number[] | u
   if (seeds === undefined) return undefined;
   const [, from, to] = /^(\d+)(?:-|\.\.)(\d+)$/.exec(seeds) ?? [];
   const first = wholeNumber(from ?? '1', '--seeds', 0, SEED_MOST);
+  if (Number(to) < first) throw new WrongUse(`--seeds takes the lower seed first: ${to}-${from}`);
   const lastMax = Math.min(SEED_MOST, first + SEED_COUNT_MAX - 1);
   const last = wholeNumber(to ?? seeds, '--seeds', first, lastMax);
   return Array.from({length: last - first + 1}, (_, n) => first + n);

@@ -96,7 +96,7 @@ async function printFailures(
     const lines = explains && isInTime
       ? await unlessAborted(signal, explainDelays(runs[0]!, runner)) : undefined;
     progress.hide();
-    const otherwise = explains ? ['The Repeat command lists the delays that it needs.'] : [];
+    const otherwise = explains ? ['The Repeat command finds out whether it needs any.'] : [];
     print(...failureGroupLines(runs, asked, lines ?? otherwise));
   }
 }
@@ -129,12 +129,15 @@ async function unlessAborted<Result>(
 }
 
 /** @throws WrongUse if there is none. */
-function chooseTests(program: TestProgram, {run, test}: GoTestOptions): readonly string[] {
+function chooseTests(program: TestProgram, options: GoTestOptions): readonly string[] {
+  const {run, skip, test} = options;
   const tests = program.listTests().filter(name => test === undefined || name === test);
   if (tests.length > 0) return tests;
-  if (test !== undefined) throw new WrongUse(`there is no test "${test}"`);
+  if (test !== undefined) {
+    throw new WrongUse(`there is no test "${test}". -run takes a part of a name`);
+  }
   if (run !== undefined) throw new WrongUse(`no test matches --run "${run}"`);
-  throw new WrongUse('the package has no tests');
+  throw new WrongUse(skip === undefined ? 'the package has no tests' : '-skip leaves no test');
 }
 
 /** No test's process may outlive the command. */

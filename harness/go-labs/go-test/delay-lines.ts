@@ -7,7 +7,7 @@ import {escapeControls} from '../../world/text-layout';
 import type {NeededDelays} from './needed-delays';
 import type {Delay} from './test-program';
 
-const DELAYS_SHOWN = 4;
+const EARLIER_SHOWN = 3;
 const CALLERS_SHOWN = 2;
 const NS_PER_MS = 1e6;
 const NS_PER_SECOND = 1e9;
@@ -19,19 +19,27 @@ const PHRASES_BY_MOMENT = {at: 'in', after: 'after', start: 'before it began, st
 /** The first line sums up, and the others are indented below it. */
 export function describeDelays({delays, isSettled, needsLuck}: NeededDelays): readonly string[] {
   if (!isSettled) return ['The run is too long to find out which of its delays it needs.'];
-  if (delays.length === 0) return ['It needs no delay of a goroutine.'];
-  const isShort = delays.length <= DELAYS_SHOWN;
-  const shown = isShort ? delays : delays.slice(-1);
-  const lines = [
-    shown.length === 1 ? 'It needs this goroutine to be late:' : 'It needs these to be late:',
-    ...shown.flatMap(describeDelay),
-  ];
-  if (!isShort) lines.push(`${delays.length - 1} earlier delays lead up to that moment.`);
+  const last = delays.at(-1);
+  if (last === undefined) {
+    return [
+      'It needs no delay. Look at what else Go leaves open: the order of goroutines, timers,',
+      'select cases and map keys, the clock\'s readings, and random numbers.',
+    ];
+  }
+  const earlier = delays.slice(0, -1);
+  const lines = ['It needs this goroutine to be late:', ...describeDelay(last)];
+  if (earlier.length > EARLIER_SHOWN) {
+    lines.push(`${earlier.length} earlier delays lead up to that moment.`);
+  } else if (earlier.length > 0) {
+    lines.push('Before that it needs these, which may only set the scene:');
+    lines.push(...earlier.flatMap(describeDelay));
+  }
   if (needsLuck) {
     lines.push('It also needs later random choices, so a delay may only have steered it there.');
   }
-  if (shown.some(({durationNs}) => durationNs > BUSY_NS_MAX)) {
-    lines.push('Only an overloaded machine is that late, and then a test may fail correct code.');
+  if (last.durationNs > BUSY_NS_MAX) {
+    lines.push('Only an overloaded machine is that late. That can excuse a missed deadline or a');
+    lines.push('lost leader, but never a wrong result.');
   }
   return lines;
 }

@@ -8,11 +8,11 @@
  */
 import type {Delay, Experiment} from './test-program';
 
-const RUNS_MAX = 48;
+const RUNS_MAX = 52;
 /** This is about a minute's work for one core. */
 const WORK_MAX = 6_000_000_000;
 /** A failure that does not come back with so many new seeds also depends on chance. */
-const RESEEDINGS = 2;
+const RESEEDINGS = 3;
 /** If no such fraction of the earlier delays can go, all of them steer the run. */
 const CHUNKS_MAX = 8;
 
@@ -50,7 +50,7 @@ class DelaySearch {
   /** Returns undefined if the budget is too small. */
   async findShortestPrefix(): Promise<readonly Delay[] | undefined> {
     const {delays} = this.run;
-    if (delays.length === 0 || await this.fails({delays: []})) return [];
+    if (delays.length === 0 || await this.failsWithoutDelays()) return [];
     if (this.runsLeft < Math.log2(delays.length) + RESEEDINGS) return undefined;
     let passingLength = 0;
     let failingLength = delays.length;
@@ -60,6 +60,15 @@ class DelaySearch {
       else passingLength = length;
     }
     return delays.slice(0, failingLength);
+  }
+
+  /** A frequent failure may vanish with the delays by chance, so other choices are tried too. */
+  private async failsWithoutDelays(): Promise<boolean> {
+    if (await this.fails({delays: []})) return true;
+    for (let newSeed = 1; newSeed <= RESEEDINGS && this.runsLeft > RUNS_MAX / 2; newSeed++) {
+      if (await this.fails({delays: [], reseedAtNs: 1, newSeed})) return true;
+    }
+    return false;
   }
 
   async needsLuck(delays: readonly Delay[]): Promise<boolean> {

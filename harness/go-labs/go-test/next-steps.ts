@@ -15,10 +15,12 @@ const RAFT_PLACES = ['.', '../raft1', '../raft', '../../raft1', '../../raft'];
 
 /** Writes the command for the seeds from `first` to `last`. */
 export function goOnCommand(asked: AskedTests, first: number, last: number): string {
-  const {run, test} = asked.options;
+  const {run, test, failfast, jobs} = asked.options;
   return writeCommand(asked, [
     ...run === undefined ? [] : [shellOption('--run', run)],
     ...test === undefined ? [] : ['--test', test],
+    ...failfast === true ? ['--failfast'] : [],
+    ...jobs === undefined ? [] : ['--jobs', jobs],
     `--seeds ${first}-${last}`,
   ]);
 }

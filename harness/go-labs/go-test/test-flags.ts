@@ -13,9 +13,13 @@ import {resolveTypedFolder} from '../typed-folder';
 const COUNT_MAX = 1_000_000;
 /** `go-test` came with this version, whose seeds gave other runs. */
 const FORMER_KIT = /^v?0\.4(?:\.0)?$/;
+/** A package's flag with one of these names must follow -args. */
+const OPTION_NAME =
+  /^--?(?:run|skip|test|seeds?|count|failfast|short|timeout|kit|jobs|v|verbose|h|help)\b/;
 const MEASURES = 'measures real runs, so use go test for it';
 const REASONS_BY_REFUSED_FLAG = new Map([
   ['race', 'cannot work here, because one goroutine runs at a time. Run go test -race as well'],
+  ['list', 'runs no test, so use go test for it'],
   ['bench', MEASURES],
   ['cover', MEASURES],
   ['coverprofile', MEASURES],
@@ -27,6 +31,7 @@ const REASONS_BY_REFUSED_FLAG = new Map([
 
 export interface GoTestOptions {
   readonly run?: string;
+  readonly skip?: string;
   readonly test?: string;
   readonly seed?: string;
   readonly seeds?: string;
@@ -60,7 +65,9 @@ export function readAskedTests(words: readonly string[], options: GoTestOptions)
   if (options.kit !== undefined && !FORMER_KIT.test(options.kit)) {
     throw new WrongUse(`--kit takes only 0.4.0, not "${escapeControls(options.kit)}"`);
   }
-  return {packageFolder: resolveTypedFolder(typed), options, ownFlags};
+  // Go's pattern for a folder and all below it names the folder here.
+  const packageFolder = resolveTypedFolder(typed.replace(/[/\\]\.\.\.$/, ''));
+  return {packageFolder, options, ownFlags};
 }
 
 function refuseFlagOfGo(word: string): void {
@@ -78,9 +85,11 @@ export function readSeeds({seed, seeds, count}: GoTestOptions): readonly number[
 }
 
 /** Returns the words for the test program, which go/std/testing/options.go reads. */
-export function programFlags({run, verbose, short, timeout, kit}: GoTestOptions): string[] {
+export function programFlags(options: GoTestOptions): string[] {
+  const {run, skip, verbose, short, timeout, kit} = options;
   const flags: string[] = [];
   if (run !== undefined) flags.push('-run', run);
+  if (skip !== undefined) flags.push('-skip', skip);
   if (timeout !== undefined) flags.push('-timeout', timeout);
   if (verbose === true) flags.push('-v');
   if (short === true) flags.push('-short');
@@ -93,9 +102,10 @@ export function writeCommand(
   {packageFolder, options, ownFlags}: AskedTests, choice: readonly string[],
 ): string {
   const words = ['npx flotilla go-test', shellWord(packageFolder), ...choice];
+  if (options.skip !== undefined) words.push(shellOption('--skip', options.skip));
   if (options.timeout !== undefined) words.push(shellOption('--timeout', options.timeout));
   if (options.short === true) words.push('--short');
   if (options.kit !== undefined) words.push('--kit 0.4.0');
-  if (ownFlags.length > 0) words.push('-args', ...ownFlags.map(shellWord));
-  return words.join(' ');
+  if (ownFlags.some(word => OPTION_NAME.test(word))) words.push('-args');
+  return [...words, ...ownFlags.map(shellWord)].join(' ');
 }

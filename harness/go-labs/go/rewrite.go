@@ -14,6 +14,8 @@ import (
 
 var lockingMethod = regexp.MustCompile(`^\(\*?sync\..*(Lock|Wait)$`)
 
+var channelMeasures = map[string]string{"len": "InterleavedLen", "cap": "Cap"}
+
 // An edit replaces the text between two positions.
 type edit struct {
 	from, to token.Pos
@@ -324,11 +326,12 @@ func (r *rewriter) rewriteCall(call *ast.CallExpr) {
 		if callee.Name() == "close" {
 			r.replace(call.Fun.Pos(), call.Fun.End(), r.sim("InterleavedClose"))
 		}
-		if callee.Name() != "len" {
+		standIn, isMeasure := channelMeasures[callee.Name()]
+		if !isMeasure {
 			return
 		}
 		if _, isChannel := r.shapeOf(call.Args[0]).(*types.Chan); isChannel {
-			r.replace(call.Fun.Pos(), call.Fun.End(), r.sim("InterleavedLen"))
+			r.replace(call.Fun.Pos(), call.Fun.End(), r.sim(standIn))
 		}
 	case *types.Func:
 		if callee.Pkg() != nil && callee.Pkg().Path() == "sync/atomic" {

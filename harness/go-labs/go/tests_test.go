@@ -61,6 +61,21 @@ func TestTheOutputIsThatOfGoTest(t *testing.T) {
 	}
 }
 
+func TestSkipChoosesWhatGoTestDoes(t *testing.T) {
+	program := buildSeeded(t, "plain")
+	listed, err := exec.Command(string(program), "-list", "-skip", "External|Subtests/01").Output()
+	check(err)
+	if names := string(listed); strings.Contains(names, "External") || !strings.Contains(names, "Subtests") {
+		t.Error(names)
+	}
+	for pattern, isRun := range map[string]bool{"Subtests/01": false, "Other/01": true} {
+		output := program.run("TestSubtests", 1, "-v", "-skip", pattern).output
+		if strings.Contains(output, "#01") != isRun {
+			t.Errorf("-skip %s printed\n%s", pattern, output)
+		}
+	}
+}
+
 func TestSeededRuns(t *testing.T) {
 	program := buildSeeded(t, "faults")
 	t.Run("a failure names its line", program.checkFailures)

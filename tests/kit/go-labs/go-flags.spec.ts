@@ -47,7 +47,7 @@ describe('the flags of go-test', () => {
     '-debug': 'name the folder',
     'DIR -count 0': '-count takes a whole number',
     'DIR -count 2 --seeds 3': 'give only one',
-    'DIR --seeds 9-3': 'from 9 to',
+    'DIR --seeds 9-3': 'the lower seed first: 3-9',
     'DIR --seed 201 --seeds 5': '--seeds 201-400',
     'DIR --kit 0.3.0': 'only 0.4.0',
     'DIR -v=maybe': 'true or false',

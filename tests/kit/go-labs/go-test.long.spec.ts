@@ -83,7 +83,7 @@ describe('go-test', () => {
     const {code, out} = goTest('-run', 'Reliable', '--seeds', '201-202', '-label', 'mine');
     expect(code, out).to.equal(0);
     expect(out).to.include('label: mine').and.include('seed 202')
-      .and.include('--run Reliable --seeds 203-204 -args -label mine')
+      .and.include('--run Reliable --seeds 203-204 -label mine')
       .and.include('go test -race -run Reliable').and.include('npx flotilla go-labs');
     expect(goTest('-lable')).to.include({
       code: 2,

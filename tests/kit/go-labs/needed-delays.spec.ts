@@ -36,12 +36,17 @@ describe('the delays that a failure of go-test needs', () => {
     const {text, runCount} = await search(delays, run => run.delays[700] === delays[700]);
     expect(text).to.include('t=700.000s  held for 2.5 ms in the tester')
       .and.include('700 earlier delays').and.not.include('random choices');
-    expect(runCount).to.be.below(32);
+    expect(runCount).to.be.below(35);
   });
 
   it('are doubted if other random choices end the failure', async () => {
     const {text} = await search(makeDelays(5), run => run.delays.length > 0 && !run.reseedAtNs);
     expect(text).to.include('It also needs later random choices');
+  });
+
+  it('are none if the failure also comes from other random choices alone', async () => {
+    const {text} = await search(makeDelays(5), run => run.delays.length > 0 || run.newSeed === 2);
+    expect(text).to.include('It needs no delay');
   });
 
   it('are not sought in a run that costs too much', async () => {

@@ -236,7 +236,15 @@ func InterleavedLen(realChannel any) int {
 	return Len(realChannel)
 }
 
-// HideLen makes a channel look empty to the solution, as a timer's does since Go 1.23.
+// Cap replaces the built-in function for channels.
+func Cap(realChannel any) int {
+	if state := stateOf(realChannel); !state.hidesLen {
+		return state.capacity
+	}
+	return 0
+}
+
+// HideLen makes a channel look unbuffered to the solution, as a timer's does since Go 1.23.
 func HideLen(realChannel any) {
 	stateOf(realChannel).hidesLen = true
 }

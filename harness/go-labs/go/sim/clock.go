@@ -59,11 +59,16 @@ func (h *alarmHeap) Pop() any {
 
 // Date is later at each call, as on a real machine. The step shows in UnixMicro, too.
 func Date() time.Time {
+	reading := Active.Now
 	if Active.pace != nil {
-		return epoch.Add(Active.readClock() + Active.offset)
+		reading = Active.readClock()
+	} else {
+		Active.offset += time.Microsecond
 	}
-	Active.offset += time.Microsecond
-	return epoch.Add(Active.Now + Active.offset)
+	if IsVaried() {
+		return withMonotonicReading(reading+Active.offset, reading+Active.offset-variety.date)
+	}
+	return epoch.Add(reading + Active.offset)
 }
 
 // SetAlarm rounds the delay up to the kit's unit, the millisecond. A paced machine adds a lag.

@@ -41,9 +41,10 @@ func (m *Machine) WatchDelays(watch *DelayWatch) {
 	m.delayWatch = watch
 }
 
-// watchedFrames returns nil unless delays are watched, because reading the stack is slow.
+// watchedFrames returns nil unless delays are watched or described, because reading the stack is slow.
 func watchedFrames() []string {
-	if Active.delayWatch == nil {
+	isDescribing := Active.pace != nil && Active.pace.isDescribing
+	if Active.delayWatch == nil && !isDescribing {
 		return nil
 	}
 	return currentFrames()

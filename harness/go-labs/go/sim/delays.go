@@ -68,8 +68,6 @@ type trail struct {
 	chainGap int
 	// isStudentsOwn is true if the student's code started the goroutine. An RPC handler's is not.
 	isStudentsOwn bool
-	// origin has the frames of its go statement, if delays are described.
-	origin []string
 }
 
 type delayer struct {
@@ -115,9 +113,6 @@ func Reach(number int, name string) {
 func (m *Machine) handTrailTo(child *Goroutine) {
 	child.trail = m.running.trail
 	child.isStudentsOwn = m.running.isJustAfterPlace
-	if m.pace != nil && m.pace.isDescribing {
-		child.origin = studentFrames()
-	}
 }
 
 // chooseDelay reports false if the running goroutine goes on at once.

@@ -47,11 +47,12 @@ func (m *Machine) DescribedDelays() []Delay {
 func (m *Machine) describe(chance Chance, duration time.Duration) Delay {
 	g := m.running
 	delay := Delay{Chance: chance, At: m.Now, Duration: duration}
-	switch frames := studentFrames(); {
+	origin := withoutTester(g.startedAt)
+	switch frames := withoutTester(currentFrames()); {
 	case len(frames) > 0:
 		delay.Moment, delay.Frames = "at", frames
-	case len(currentFrames()) == 0 && len(g.origin) > 0:
-		delay.Moment, delay.Frames = "start", g.origin
+	case len(currentFrames()) == 0 && len(origin) > 0:
+		delay.Moment, delay.Frames = "start", origin
 	case g.isJustAfterPlace:
 		// An RPC handler has returned, for example, and its reply is held in labrpc.
 		delay.Moment, delay.Frames = "after", []string{m.pace.places[chance.Place].name}
@@ -59,8 +60,8 @@ func (m *Machine) describe(chance Chance, duration time.Duration) Delay {
 	return delay
 }
 
-func studentFrames() []string {
-	return slices.DeleteFunc(currentFrames(), func(frame string) bool {
+func withoutTester(frames []string) []string {
+	return slices.DeleteFunc(slices.Clone(frames), func(frame string) bool {
 		return slices.ContainsFunc(testerFiles, func(file string) bool {
 			return strings.Contains(frame, file)
 		})

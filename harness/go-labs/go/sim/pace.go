@@ -132,7 +132,10 @@ func Stop() {
 
 func (m *Machine) takeRunnable() *Goroutine {
 	position := 0
-	if m.pace.IsShuffled {
+	// A delay of the only goroutine must not change its later random numbers.
+	if IsVaried() && len(m.runnable) == 1 {
+		position = 0
+	} else if m.pace.IsShuffled {
 		position = m.Random.IntN(len(m.runnable))
 	} else if len(m.runnable) > m.pace.queued && m.Now-m.runnable[0].wokenAt < stealingTime {
 		// Go runs the goroutine that was just woken, and otherwise the oldest.

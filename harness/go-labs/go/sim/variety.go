@@ -12,6 +12,8 @@ import (
 var variety struct {
 	isOn bool
 	seed uint64
+	// date is the time from the epoch to the start of the program.
+	date time.Duration
 }
 
 // Vary must be called before the solution's packages are initialized.
@@ -20,7 +22,8 @@ func Vary(seed uint64) {
 	variety.seed = seed
 	// Solutions seed their generators with the date.
 	const secondsPerYear = 365 * 24 * 60 * 60
-	startup.offset = time.Duration(Trait("the date", secondsPerYear)) * time.Second
+	variety.date = time.Duration(Trait("the date", secondsPerYear)) * time.Second
+	startup.offset = variety.date
 }
 
 // IsVaried reports whether Vary was called.

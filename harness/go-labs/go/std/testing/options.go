@@ -2,9 +2,9 @@ package testing
 
 // This file reads the test program's command line:
 //
-//	<program> -list [-run PATTERN] [-- the package's flags]
+//	<program> -list [-run PATTERN] [-skip PATTERN] [-- the package's flags]
 //	<program> -test NAME -seed N -result FILE [-run PATTERN] [-v] [-short] [-timeout D] [-former]
-//	          [-describe] [-experiment FILE] [-- the package's flags]
+//	          [-skip PATTERN] [-describe] [-experiment FILE] [-- the package's flags]
 
 import (
 	"bytes"
@@ -26,10 +26,12 @@ const usualTimeLimit = 10 * time.Minute
 var timeLimit time.Duration
 
 var options struct {
-	isListing  bool
-	isVerbose  bool
-	isShort    bool
-	pattern    pattern
+	isListing bool
+	isVerbose bool
+	isShort   bool
+	pattern   pattern
+	// skipped is nil if no test is skipped.
+	skipped    pattern
 	test       string
 	seed       uint64
 	resultFile string
@@ -54,6 +56,10 @@ func init() {
 	timeout := flags.String("timeout", usualTimeLimit.String(), "")
 	isFormer := flags.Bool("former", false, "")
 	run := flags.String("run", "", "")
+	flags.Func("skip", "", func(text string) (err error) {
+		options.skipped, err = parsePattern(text)
+		return err
+	})
 	check(flags.Parse(os.Args[1:]))
 	if !*isFormer {
 		sim.Vary(options.seed)

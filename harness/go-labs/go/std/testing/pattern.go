@@ -45,6 +45,15 @@ func splitOutsideBrackets(text string, separator byte) (parts []string) {
 	return append(parts, text[start:])
 }
 
+// isChosen skips a test only if -skip has no further level, which would be for its subtests.
+func isChosen(name string) bool {
+	depth := strings.Count(name, "/") + 1
+	applicable := slices.DeleteFunc(slices.Clone(options.skipped), func(levels []*regexp.Regexp) bool {
+		return len(levels) > depth
+	})
+	return options.pattern.matches(name) && !applicable.matches(name)
+}
+
 func (p pattern) matches(name string) bool {
 	parts := strings.Split(name, "/")
 	return slices.ContainsFunc(p, func(levels []*regexp.Regexp) bool {

@@ -76,7 +76,7 @@ func writeResult() {
 
 func (m *M) list() {
 	for _, name := range m.names {
-		if options.pattern.matches(name) {
+		if isChosen(name) {
 			fmt.Fprintln(sim.Answers, name)
 		}
 	}

@@ -196,7 +196,7 @@ func (t *T) announce(event string) {
 
 func (t *T) Run(name string, body func(*T)) bool {
 	child := &T{name: t.subtestName(name), parent: t, began: sim.Active.Now}
-	if t != root && !options.pattern.matches(child.name) {
+	if t != root && !isChosen(child.name) {
 		return true
 	}
 	child.announce("RUN")

@@ -207,3 +207,11 @@ func TestRareStepOfAPoller(t *testing.T) {
 		t.Fatal("the poller is late")
 	}
 }
+
+func TestEqualTimes(t *testing.T) {
+	sent := time.Now()
+	received := time.Unix(0, sent.UnixNano())
+	if !sent.Equal(received) || !*isFixed && sent != received {
+		t.Fatal("the times differ")
+	}
+}
