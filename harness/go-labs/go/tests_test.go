@@ -80,6 +80,7 @@ func TestSeededRuns(t *testing.T) {
 	program := buildSeeded(t, "faults")
 	t.Run("a failure names its line", program.checkFailures)
 	t.Run("a panic of the kit is not the test's", program.checkKitPanics)
+	t.Run("a test that is locked out ends after a minute", program.checkEarlyEnd)
 	t.Run("a seed repeats with prints added", program.checkRepetition)
 	t.Run("goroutines are late unless a test measures", program.checkSchedules)
 }
@@ -113,6 +114,15 @@ func (p seededProgram) checkKitPanics(t *testing.T) {
 		if result.Kind != "kit" || result.Place != "" || !strings.Contains(result.Message, " at sim/") {
 			t.Errorf("%s: %+v", test, result)
 		}
+	}
+}
+
+func (p seededProgram) checkEarlyEnd(t *testing.T) {
+	if output := p.run("TestLockedOut", 1).output; !strings.Contains(output, "TestLockedOut (61.") {
+		t.Error(output)
+	}
+	if result := p.run("TestSlowHolder", 1); result.Verdict != "pass" {
+		t.Error(result.output)
 	}
 }
 

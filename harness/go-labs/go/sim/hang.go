@@ -9,6 +9,26 @@ import (
 // longWait is the time after which a wait for a mutex is worth explaining.
 const longWait = 2 * time.Second
 
+// lockedOutTime is half of the time that the labs allow for a whole test.
+const lockedOutTime = time.Minute
+
+// IsLockedOut reports whether a goroutine has long waited for a mutex whose holder stands still.
+// A test need not go on then, and would become ever slower, because its servers' goroutines pile up.
+func (m *Machine) IsLockedOut(g *Goroutine) bool {
+	if g == nil || g.wantedLock == nil || m.Now-g.waitingSince < lockedOutTime {
+		return false
+	}
+	// The mutex may just have been released.
+	if len(g.wantedLock.holders) == 0 {
+		return false
+	}
+	chain := g.blockers()
+	culprit := chain[len(chain)-1]
+	isWaiting := culprit.waitsFor != "" && culprit.waitsFor != endOfSleep &&
+		!slices.Contains(m.runnable, culprit)
+	return culprit.HasEnded || isWaiting && m.Now-culprit.waitingSince >= lockedOutTime
+}
+
 // Waiters are goroutines that wait for the same thing at the same place.
 type Waiters struct {
 	Count int

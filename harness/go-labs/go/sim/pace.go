@@ -84,10 +84,10 @@ func NewPacedMachine(seed uint64, schedule Schedule) *Machine {
 }
 
 // Run goes on until Stop or a failure. It reports false if the limit comes first,
-// if the machine is overworked, or if nothing can happen anymore.
-func (m *Machine) Run(limit time.Duration) bool {
+// if the machine is overworked, if nothing can happen anymore, or if isHopeless says so.
+func (m *Machine) Run(limit time.Duration, isHopeless func() bool) bool {
 	for !m.pace.isStopped && m.Failure == nil {
-		if m.IsOverworked() {
+		if m.IsOverworked() || isHopeless() {
 			return false
 		}
 		if len(m.runnable) == 0 {

@@ -213,7 +213,7 @@ func (m *Machine) finish(g *Goroutine) {
 		close(g.turn)
 	}
 	g.HasEnded = true
-	remove(&m.goroutines, g)
+	m.goroutines = withoutRecent(m.goroutines, g)
 	m.paused <- struct{}{}
 }
 
@@ -352,6 +352,16 @@ func wakeAll(list *[]*Goroutine) {
 	for len(*list) > 0 {
 		(*list)[0].wakeFrom(list)
 	}
+}
+
+// withoutRecent searches from the end, because thousands of stuck goroutines may come first.
+func withoutRecent(goroutines []*Goroutine, g *Goroutine) []*Goroutine {
+	for position := len(goroutines) - 1; position >= 0; position-- {
+		if goroutines[position] == g {
+			return slices.Delete(goroutines, position, position+1)
+		}
+	}
+	return goroutines
 }
 
 // remove reports whether the item was in the list.

@@ -104,7 +104,10 @@ func (m *M) simulate() {
 		}
 		sim.Stop()
 	})
-	if machine.Run(timeLimit) {
+	isHopeless := func() bool {
+		return sim.IsVaried() && machine.IsLockedOut(innermostOpenTest().goroutine)
+	}
+	if machine.Run(timeLimit, isHopeless) {
 		outcome.judgeEnd(machine)
 	} else {
 		outcome.judgeHang(machine)

@@ -63,3 +63,18 @@ func (own tester) giveUp(format string, values ...any) {
 func TestOwnFatal(t *testing.T) {
 	tester{t}.giveUp("%d leaders", 2) // TestOwnFatal
 }
+
+func waitForHolder(hold func()) {
+	var mutex sync.Mutex
+	go func() {
+		mutex.Lock()
+		defer mutex.Unlock()
+		hold()
+	}()
+	time.NewTicker(100 * time.Millisecond)
+	time.Sleep(time.Second)
+	mutex.Lock()
+}
+
+func TestLockedOut(t *testing.T)  { waitForHolder(func() { <-make(chan int) }) }
+func TestSlowHolder(t *testing.T) { waitForHolder(func() { time.Sleep(2 * time.Minute) }) }
