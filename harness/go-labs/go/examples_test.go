@@ -33,7 +33,7 @@ func Sprintf(string, ...any) string { return "" }
 
 func TestTheExamplesInCommentsAreTrue(t *testing.T) {
 	load := raftLoader(t)
-	for _, example := range readExamples(t, "statements.go", "repeatable.go", "places.go") {
+	for _, example := range readExamples(t, "statements.go", "repeatable.go", "places.go", "loop_starts.go") {
 		before := example[1]
 		after := strings.ReplaceAll(example[2], "//", "")
 		l, _ := load(map[string]string{"raft/example.go": fmt.Sprintf(exampleFile, before)})

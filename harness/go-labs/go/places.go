@@ -75,6 +75,7 @@ func (r *rewriter) markBlock(statements []ast.Stmt) {
 		name := fmt.Sprintf("%s (%s:%d)", r.function, r.file.name, line)
 		r.insert(statement.Pos(), r.sim(fmt.Sprintf("Reach(%d, %q); ", r.placeCount, name)))
 		r.markUnlock(statement)
+		r.markLoopStart(statement)
 	}
 }
 
@@ -178,17 +179,22 @@ func (r *rewriter) callActs(call *ast.CallExpr) bool {
 }
 
 func (r *rewriter) functionActs(function *types.Func) bool {
-	if r.bodiesByFunction == nil {
-		r.findBodies()
-	}
+	body := r.findBody(function)
 	if answer, isKnown := r.actsByFunction[function]; isKnown {
 		return answer
 	}
 	// This answer serves a recursive call.
 	r.actsByFunction[function] = false
-	body := r.bodiesByFunction[function]
 	r.actsByFunction[function] = body != nil && r.acts(body, true)
 	return r.actsByFunction[function]
+}
+
+// findBody returns nil for a function that the checkout does not declare.
+func (l *loader) findBody(function *types.Func) *ast.BlockStmt {
+	if l.bodiesByFunction == nil {
+		l.findBodies()
+	}
+	return l.bodiesByFunction[function]
 }
 
 func (l *loader) findBodies() {
@@ -197,8 +203,9 @@ func (l *loader) findBodies() {
 	for _, file := range l.files {
 		for _, declaration := range file.tree.Decls {
 			if declared, isFunction := declaration.(*ast.FuncDecl); isFunction {
-				function, _ := l.info.Defs[declared.Name].(*types.Func)
-				l.bodiesByFunction[function] = declared.Body
+				if function, isDefined := l.info.Defs[declared.Name].(*types.Func); isDefined {
+					l.bodiesByFunction[function] = declared.Body
+				}
 			}
 		}
 	}

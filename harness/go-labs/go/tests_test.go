@@ -81,6 +81,7 @@ func TestSeededRuns(t *testing.T) {
 	t.Run("a failure names its line", program.checkFailures)
 	t.Run("a panic of the kit is not the test's", program.checkKitPanics)
 	t.Run("a test that is locked out ends after a minute", program.checkEarlyEnd)
+	t.Run("a lasting loop gets no long delay", program.checkLoopStarts)
 	t.Run("a seed repeats with prints added", program.checkRepetition)
 	t.Run("goroutines are late unless a test measures", program.checkSchedules)
 }
@@ -123,6 +124,15 @@ func (p seededProgram) checkEarlyEnd(t *testing.T) {
 	}
 	if result := p.run("TestSlowHolder", 1); result.Verdict != "pass" {
 		t.Error(result.output)
+	}
+}
+
+func (p seededProgram) checkLoopStarts(t *testing.T) {
+	// These seeds have long delays.
+	for seed := 4; seed < 400; seed += 5 {
+		if result := p.run("TestFirstHeartbeat", seed); result.Verdict != "pass" {
+			t.Fatalf("seed %d: %s", seed, result.output)
+		}
 	}
 }
 

@@ -75,7 +75,7 @@ func Date() time.Time {
 func SetAlarm(delay time.Duration, ring func()) *Alarm {
 	delay = min(max(delay, 1), delayMax)
 	if Active.pace != nil {
-		delay += timerLagMin + Active.randomTime(min(delay, timerLagMax))
+		delay += Active.timerLag(delay)
 	} else {
 		delay = (delay + time.Millisecond - 1).Truncate(time.Millisecond)
 	}

@@ -16,7 +16,7 @@ const (
 	lateStepsMax = busySteps / 10
 	// holderDelayMax is short, because the holder of a mutex stops its whole server.
 	holderDelayMax = 4 * time.Millisecond
-	// A goroutine that has waited more often is taken for a loop, such as that of the heartbeats.
+	// A goroutine that has waited more often no longer does a short job.
 	shortJobWaitsMax = 3
 	// A chain of delays ends with a wait, or when the goroutine has gone on so many times.
 	chainGapMax = 20
@@ -66,8 +66,11 @@ type trail struct {
 	// heldFor sums a chain of delays, which must not grow long. chainGap counts the chances since.
 	heldFor  time.Duration
 	chainGap int
-	// isStudentsOwn is true if the student's code started the goroutine. An RPC handler's is not.
-	isStudentsOwn bool
+	// isJob is true if the student's code started the goroutine, and it has no lasting loop.
+	// An RPC handler is started by the tester.
+	isJob bool
+	// startsLoop is about the goroutine that this one starts next.
+	startsLoop bool
 }
 
 type delayer struct {
@@ -109,10 +112,18 @@ func Reach(number int, name string) {
 	}
 }
 
+// StartsLoop comes before a go statement whose goroutine has a lasting loop.
+func StartsLoop() {
+	Self().startsLoop = true
+}
+
 // handTrailTo lets a new goroutine be late for the rare place that started it.
 func (m *Machine) handTrailTo(child *Goroutine) {
-	child.trail = m.running.trail
-	child.isStudentsOwn = m.running.isJustAfterPlace
+	parent := m.running
+	isJob := parent.isJustAfterPlace && !parent.startsLoop
+	parent.startsLoop = false
+	child.trail = parent.trail
+	child.isJob = isJob
 }
 
 // chooseDelay reports false if the running goroutine goes on at once.
@@ -172,7 +183,7 @@ func (p *pace) drawLimit(g *Goroutine) time.Duration {
 	}
 	isAtRarePlace := p.drawRarePlace(g)
 	g.rarestVisit = 0
-	isShortJob := g.isStudentsOwn && g.waitCount <= shortJobWaitsMax
+	isShortJob := g.isJob && g.waitCount <= shortJobWaitsMax
 	switch {
 	case isAtRarePlace && p.focus.hasLongDelays && isShortJob:
 		return longDelayMax

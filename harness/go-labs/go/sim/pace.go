@@ -63,6 +63,7 @@ type pace struct {
 	// lastReadingStep is the moment of that reading, as a coarse clock tells moments apart.
 	lastReadingStep step
 	hasCoarseClock  bool
+	batchesTimers   bool
 	isStopped       bool
 	// queued is the number of goroutines that were left runnable at the last switch.
 	queued int
@@ -74,6 +75,7 @@ func NewPacedMachine(seed uint64, schedule Schedule) *Machine {
 	m := NewMachine(seed)
 	m.pace = &pace{Schedule: schedule, delayer: newDelayer(seed), seed: seed}
 	m.pace.hasCoarseClock = Trait("the clock is coarse", 4) == 3
+	m.pace.batchesTimers = Trait("timers ring in batches", 2) == 1
 	// Package variables may hold timers.
 	m.clock = startup.clock
 	m.offset = m.randomTime(time.Second)
@@ -162,6 +164,15 @@ func ChargeEncoding(byteCount int) {
 
 func (m *Machine) randomTime(limit time.Duration) time.Duration {
 	return time.Duration(m.Random.Int64N(int64(limit)))
+}
+
+// timerLag is random, unless timers ring in batches. An idle Go program looks at its timers once per
+// millisecond, which keeps two servers with the same timeout in step.
+func (m *Machine) timerLag(delay time.Duration) time.Duration {
+	if m.pace.batchesTimers && delay >= timerLagMax {
+		return timerLagMax - (m.Now+delay)%timerLagMax
+	}
+	return timerLagMin + m.randomTime(min(delay, timerLagMax))
 }
 
 // admit makes a new goroutine runnable, at once or after the lag that the load causes.

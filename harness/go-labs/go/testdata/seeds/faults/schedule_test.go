@@ -94,3 +94,19 @@ func TestMemIsFreed(t *testing.T) {
 		t.Fatal(statistics.HeapAlloc)
 	}
 }
+
+func sendHeartbeats(beats chan<- bool) {
+	for {
+		beats <- true
+		time.Sleep(100 * time.Millisecond)
+	}
+}
+
+func TestFirstHeartbeat(t *testing.T) {
+	beats := make(chan bool, 10)
+	go func() { sendHeartbeats(beats) }()
+	time.Sleep(150 * time.Millisecond)
+	if len(beats) == 0 {
+		t.Fatal("the leader was silent")
+	}
+}

@@ -215,3 +215,26 @@ func TestEqualTimes(t *testing.T) {
 		t.Fatal("the times differ")
 	}
 }
+
+func TestLockstep(t *testing.T) {
+	var wakeUps [2]time.Time
+	var group sync.WaitGroup
+	for server := range 2 {
+		period := 20 * time.Millisecond
+		if *isFixed {
+			period += time.Duration(server) * 100 * time.Millisecond
+		}
+		group.Add(1)
+		go func() {
+			defer group.Done()
+			for range 2000 {
+				time.Sleep(period)
+			}
+			wakeUps[server] = time.Now()
+		}()
+	}
+	group.Wait()
+	if wakeUps[0].Sub(wakeUps[1]).Abs() < 50*time.Microsecond {
+		t.Fatal("two servers time out together for ever")
+	}
+}
