@@ -23,8 +23,8 @@ export interface CommandSample extends Sample {
 export const commandSamples: readonly CommandSample[] = [
   {
     page: 'README.md', behind: /^```\n(?=Problem 1)/m,
-    words: ['test', 'commit', '--id', 'random'], mutant: 'R9-counts-old-terms',
-    shown: [['Problem 1', 'The commit rule'], ['The failure in', 'lost its write'], 'Fix first'],
+    words: ['test', 'election'], mutant: 'E1-votes-twice',
+    shown: [['Problem 1', 'each get a majority'], ['other problem', 'One vote per'], 'Fix first'],
   },
   {
     page: 'HANDOUT.md', behind: /^```\n(?=Fix first)/m,

@@ -45,9 +45,22 @@ export const CODE_FRAMES: readonly CodeFrame[] = [
   {
     fits: /^scenario\([^]*checkOneLeader/,
     ...TIMING_TEST,
+    // The README shows one of the kit's own tests, whose name is taken.
     complete: example => `
       import {lab, scenario, section} from 'flotilla/scenario';
-      lab(6, 'timing', () => section('§5.2', 'my tests', () => {${example}}));`,
+      lab(6, 'timing', () => section('§5.2', 'my tests', () => {
+        ${example.replace('one-still-hears', 'from-the-readme')}
+      }));`,
+  },
+  {
+    fits: /^export function handleRequestVote/,
+    complete: example => `
+      import {todo} from '#raft';
+      import type {RaftServer, RequestVoteArguments, RequestVoteResults} from '#raft';
+      ${example}
+      console.log(typeof handleRequestVote);`,
+    command: RUN_ON_REFERENCE,
+    prints: /^function$/m,
   },
   {
     fits: /^scenario\(.*isSearched/,
