@@ -95,6 +95,18 @@ export function makeClass(folder: string, size: number): void {
     if (kind === 'hostile') {
       writeFilesInto(made, Object.entries(hostile[n % hostile.length]!.files));
     }
+    signBegunFiles(made, n);
+  }
+}
+
+/** Real students share no code. Equal files would get cached verdicts, which cost no time. */
+function signBegunFiles(folder: string, student: number): void {
+  for (const {file} of allLabs().flatMap(lab => lab.files)) {
+    const own = path.join(folder, file);
+    const given = path.join(root, 'skeleton', file);
+    if (!fs.existsSync(own) || !fs.existsSync(given)) continue;
+    const isBegun = !fs.readFileSync(own).equals(fs.readFileSync(given));
+    if (isBegun) fs.appendFileSync(own, `\nexport const STUDENT_${student} = ${student};\n`);
   }
 }
 

@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {coreLabs} from '../../../harness/scenario/labs';
 import {gradeClass, makeClass} from '../../../harness/tools/bench/bench-grade';
 import {WrongUse} from '../../../harness/system/wrong-use';
 import {root} from '../../../harness/host/register.js';
@@ -14,6 +15,8 @@ function textsOf(folder: string): ReadonlyMap<string, string> {
     .filter(file => fs.statSync(path.join(folder, file)).isFile())
     .map(file => [file, fs.readFileSync(path.join(folder, file), 'utf8')]));
 }
+
+const SIGNATURE = /\nexport const STUDENT_\d+ = \d+;\n$/;
 
 describe('bench grade', () => {
   let folder: string;
@@ -28,7 +31,8 @@ describe('bench grade', () => {
     const skeleton = textsOf(path.join(root, 'skeleton'));
     const hostile = new Set(allAttacks().flatMap(({files}) => Object.values(files)));
     const kinds = fs.readdirSync(folder).sort().map(student => {
-      const files = [...textsOf(path.join(folder, student))];
+      const files = [...textsOf(path.join(folder, student))]
+        .map(([file, text]) => [file, text.replace(SIGNATURE, '')] as const);
       const changed = files.filter(([file, text]) => reference.get(file) !== text);
       if (changed.length === 0) return 'complete';
       if (changed.every(([, text]) => hostile.has(text))) return 'hostile';
@@ -40,6 +44,19 @@ describe('bench grade', () => {
       'complete', 'broken', 'half-done', 'hostile', 'skeleton',
       'broken', 'broken', 'broken', 'complete', 'broken',
     ]);
+  });
+
+  it('gives no two students the same begun file', () => {
+    makeClass(folder, 20);
+    const skeleton = textsOf(path.join(root, 'skeleton'));
+    const graded = new Set(coreLabs().flatMap(lab => lab.files.map(({file}) => file)));
+    const begun = fs.readdirSync(folder)
+      .flatMap(student => [...textsOf(path.join(folder, student))])
+      .filter(([file]) => graded.has(file) && skeleton.has(file))
+      .filter(([file, text]) => skeleton.get(file) !== text)
+      .map(([, text]) => text);
+    expect(begun).to.have.length.above(100);
+    expect(new Set(begun).size).to.equal(begun.length);
   });
 
   it('says why nothing was graded', () => {
