@@ -25,22 +25,23 @@ function addTest(program: Command): void {
     .option('--program <command>', PROGRAM)
     .option('--step <number>', 'run only the tests of this step of the lab\'s page')
     .option('--grep <text>', 'run only tests with this text in their title or group')
-    .option('--id <name>', 'run only this test; reports and replay tokens have its name')
+    .option('--id <name>', 'run only the test with this name, as reports and replay tokens show it')
     .option('--seed <number>', 'run random tests with this seed only')
-    .option('--seeds <count>', 'run random tests with seeds 1 to <count>, or 201-400')
+    .option('--seeds <count>',
+      'run random tests with seeds 1 to <count>, or a range such as 201-400')
     .option('--list', 'list the tests and their points, without running them')
-    .option('--watch', 'run again at each save, and move on when the tests pass')
+    .option('--watch', 'run again whenever you save, and move on when the tests pass')
     .option('--verbose', 'show every test and every problem, with values')
     .option('--trace', 'write every test\'s full trace to traces/')
     .option('--plain', 'no colours, ASCII only')
-    .option('--reporter <name>', 'print with a reporter of mocha, such as dot, json or xunit')
+    .option('--reporter <name>', 'print with a mocha reporter, such as dot, json or xunit')
     .option('--reporter-option <key=value>', 'an option of that reporter, such as output=lab.xml',
       (text: string, former: readonly string[] = []) => [...former, text])
     .addHelpText('after', '\nWith npm: npm test -- election --seed 7')
     .action(lazily(() => require('./test') as typeof import('./test'), 'testCommand'));
   if (HAS_REFERENCE) {
-    test.option('--all', 'also run electives, hidden and long tests')
-      .option('--rest', 'run only what --all adds');
+    test.option('--all', 'also run the electives, the hidden tests and the long tests')
+      .option('--rest', 'run only the tests that --all adds');
   }
 }
 
@@ -50,7 +51,8 @@ function addReplay(program: Command): void {
     .argument('<token>', 'a token such as 5-random-five-s7-v0.5.0, or a .story file')
     .option('--subject <subject>', SUBJECT)
     .option('--program <command>', PROGRAM)
-    .option('--values <function>', 'print each call of this function with its values instead')
+    .option('--values <function>',
+      'print each call of this function with its values, instead of the steps')
     .option('--plain', 'no colours, ASCII only')
     .action(lazily(() => require('./replay') as typeof import('./replay'), 'replayCommand'));
   program.command('explore')
@@ -81,7 +83,7 @@ function addStatus(program: Command): void {
 
 function addHandIn(program: Command): void {
   program.command('hand-in')
-    .description('write the zip to hand in, and show your points on the public tests')
+    .description('write the zip to submit, and show your points on the public tests')
     .argument('[labs...]', 'the labs to test (default: all except electives)')
     .option('--out <file>', 'the zip to write (default: hand-in.zip)')
     .option('--subject <subject>', 'the folder to pack (default: skeleton)')
@@ -89,7 +91,7 @@ function addHandIn(program: Command): void {
     .addHelpText('after', '\nThe zip always holds all graded files, whichever labs you name.')
     .action(lazily(() => require('./hand-in') as typeof import('./hand-in'), 'handInCommand'));
   program.command('unpack')
-    .description('put the files of a hand-in.zip into skeleton/, and keep those that it replaces')
+    .description('unpack a hand-in.zip into skeleton/, and back up the files that it replaces')
     .argument('<zip>',
       'a zip from hand-in or the labs\' site; or python or go, for lab 12\'s starter')
     .option('--subject <subject>', 'the folder to unpack into (default: skeleton)')
@@ -102,7 +104,7 @@ function addHandIn(program: Command): void {
 
 function addRun(program: Command): void {
   program.command('coverage')
-    .description('run a lab, and show which of your lines its tests reached')
+    .description('run a lab\'s tests, and show which of your lines they reached')
     .argument('[labs...]', 'a lab\'s number, name or file')
     .option('--subject <subject>', SUBJECT)
     .action(lazily(() => require('./coverage') as typeof import('./coverage'), 'coverageCommand'));

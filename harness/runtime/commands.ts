@@ -15,7 +15,8 @@ export function addClusterCommand(program: Command): void {
       'of your language)')
     .option('--servers <count>', 'number of servers, 1 to 9 (default: 3)')
     .option('--subject <subject>', SUBJECT)
-    .option('--data <folder>', 'where records are kept (default: cluster-data/<subject>-<count>)')
+    .option('--data <folder>',
+      'the folder for the servers\' data (default: cluster-data/<subject>-<count>)')
     .option('--port <port>',
       'port of the first server; the others use the next ones (default: 7001; with --check, ' +
       'free ones)')

@@ -21,15 +21,16 @@ function addPlay(program: Command): void {
     .argument('[what]', 'a lab, a replay token, a .story file, a lecture such as figure-8, ' +
       'model (a small Raft that needs no code), or break-RULE (what that rule prevents)')
     .option('--off <rules>',
-      `switch off rules of the model: ${MODEL_RULES.map(rule => rule.name).join(', ')}`,
+      `rules to switch off in the model: ${MODEL_RULES.map(rule => rule.name).join(', ')}`,
       (rules: string, earlier: readonly string[] = []) => [...earlier, rules])
     .option('--subject <subject>', SUBJECT)
     .option('--program <command>', PROGRAM)
     .option('--servers <count>', 'number of servers, 1 to 9 (default: 3)')
     .option('--port <port>', 'the local port for the page (default: any free one)')
-    .option('--mine', 'run a lecture or a story of the model on your code, even if it goes wrong')
+    .option('--mine',
+      'run a lecture, or a story saved from the model, on your code even if it fails')
     .option('--recorded', 'show the recording of a lecture, even if your code can play it')
-    .option('--at <ms>', 'start the run or story at this virtual time')
+    .option('--at <ms>', 'start the run or story at this simulated time')
     .option('--plain', 'play in the terminal, one action per line')
     .action(lazily(() =>
       require('./play/play-command') as typeof import('./play/play-command'), 'playCommand'));
@@ -54,7 +55,7 @@ function addHunt(program: Command): void {
     .argument('[lab]', 'a number or name, such as 3 or commit')
     .argument('[what...]', 'the number of a mistake (default: the first that you have not ' +
       'caught), and a .story file')
-    .option('--subject <subject>', 'the folder whose tests/ keeps your successful stories')
+    .option('--subject <subject>', 'save the stories that catch a mistake in this folder\'s tests/')
     .option('--plain', 'play in the terminal, one action per line')
     .option('--port <port>', 'the local port for the page (default: any free one)')
     .action(lazily(() =>

@@ -46,11 +46,13 @@ function addExam(program: Command): void {
   const questions = quiz.options.find(({long}) => long === '--questions');
   if (questions !== undefined) questions.description += '; with --exam, 1 to 20 (default: 4)';
   quiz.optionsGroup('For exams:')
-    .option('--exam <folder>', 'make exam sheets for this folder (in a course: course exam)')
+    .option('--exam <folder>',
+      'make exam sheets for the submissions in this folder (in a course: course exam)')
     .option('--roster <file>', 'with --exam: a CSV file with names, ids and groups')
     .option('--file-names <pattern>', `with --exam: ${FILE_NAMES}`)
     .option('--labs <labs>', 'with --exam: ask about these labs only: 3-5, or log,election')
-    .option('--secret <text>', 'with --exam: recreate an exam, or add a late student')
+    .option('--secret <text>',
+      'with --exam: an earlier exam\'s secret, to recreate it or add a late student')
     .option('--answers <file>', 'score exam answers from a CSV file, or a folder of them')
     .option('--out <folder>', 'with --exam or --answers: the exam\'s folder (default: exam)')
     .action(lazily(() => require('./exam') as typeof import('./exam'), 'examCommand'));
@@ -62,7 +64,7 @@ function addHunts(program: Command): void {
     ?.option('--grade <folder>', 'count the mistakes that each submission\'s stories catch')
     .option('--file-names <pattern>', `with --grade: ${FILE_NAMES}`)
     .option('--out <folder>', 'with --grade: the folder for the points (default: hunt)')
-    .option('--require-sandbox', 'with --grade: always met, because no code of a student runs')
+    .option('--require-sandbox', 'with --grade: has no effect, because no student\'s code runs')
     .action(lazily(() =>
       require('./hunt-in-kit') as typeof import('./hunt-in-kit'), 'huntInKitCommand'));
 }
@@ -82,15 +84,17 @@ function addHandoutCommand(program: Command): void {
     .option('--labs <labs>', 'the labs to include: 1-3, or 1,2,5, or log,network')
     .option('--unlock <labs...>', 'include the solutions of these labs: log, 3, 7a')
     .option('--comments <length>', 'comments in the skeleton: brief or full (default: brief)')
-    .option('--guidance <amount>', 'less omits folded rules and trial lines (default: full)')
+    .option('--guidance <amount>',
+      'full, or less: no folded rules on the pages, and failures name no line to fix ' +
+        '(default: full)')
     .option('--assistant <part>',
       'the instructions for coding assistants: tutor, free or none (default: tutor)')
     .option('--answers', 'include the answers to the pages\' Questions')
-    .option('--no-answers', 'take them out of the next release')
-    .option('--hunts', 'include hunts, which use compiled builds of the reference')
+    .option('--no-answers', 'leave those answers out of the next release')
+    .option('--hunts', 'include the bug hunts, which contain compiled copies of the solution')
     .option('--policy <file>', 'show the points and due dates of this policy')
-    .option('--proof <extent>', 'how much of the copy to test: all or quick', 'all')
-    .option('--no-proof', 'skip the checks of the copy')
+    .option('--proof <extent>', 'how thoroughly to check the students\' copy: all or quick', 'all')
+    .option('--no-proof', 'do not check the students\' copy')
     .option('--anyway', DROP_TEXT)
     .addHelpText('after', '\nWith npm: npm run handout -- --out ../student-kit')
     .addHelpText('after', 'In a course folder, use: course release')
@@ -101,20 +105,22 @@ function addGradeCommand(program: Command): void {
   const grade = program.command('grade').enablePositionalOptions()
     .description('grade a folder of submissions (default: the sample class)')
     .argument('[folder]', 'a folder with one folder, zip or tarball per submission')
-    .option('--jobs <count>', 'submissions to grade at once (default: by cores and memory)')
-    .option('--policy <file>', `points and dates, see ${POLICY_PAGE} (default: as in the last run)`)
-    .option('--roster <file>', 'the class as CSV: file, id, name, email, section, submitted_at, ' +
-      'excused')
+    .option('--jobs <count>',
+      'number of submissions to grade at once (default: depends on cores and memory)')
+    .option('--policy <file>',
+      `points and due dates, see ${POLICY_PAGE} (default: as in the last run)`)
+    .option('--roster <file>',
+      'the class list as CSV: file, id, name, email, section, submitted_at, excused')
     .option('--require-times', REQUIRE_TIMES)
     .option('--file-names <pattern>', FILE_NAMES)
     .option('--only <name>', 'grade only this submission; can be repeated', collect)
     .option('--lab <lab>', 'grade only this lab; can be repeated', collect)
     .option('--dry-run', 'run no code: only list who would be graded, and on which files')
-    .option('--force', 'also grade unchanged submissions, and ignore cached verdicts')
-    .option('--verdicts <folder>', 'cache verdicts here, to share them between results folders')
+    .option('--force', 'also grade unchanged submissions, and ignore cached test results')
+    .option('--verdicts <folder>', 'cache test results here, to share them between results folders')
     .option('--similarity', 'also list pairs that share code, for you to review')
     .option('--past <folders...>', 'with --similarity: submissions of earlier classes')
-    .option('--questions', 'add three questions to ask in person to each submission\'s page')
+    .option('--questions', 'add three questions for an oral check to each submission\'s page')
     .option('--shard <i/n>', 'grade part i of n; combine the parts with grade merge')
     .action(lazily(() => require('./grade') as typeof import('./grade'), 'gradeCommand'));
   addSandboxOptions(grade);
@@ -124,13 +130,13 @@ function addGradeCommand(program: Command): void {
   const merge = grade.command('merge')
     .description('merge the results of shards, or of runs over different labs')
     .argument('<folders...>', 'folders of results, or their journals', addNamed)
-    .option('--policy <file>', 'points and dates (default: as in the last run)')
+    .option('--policy <file>', 'points and due dates (default: as in the last run)')
     .option('--roster <file>', 'a corrected roster, in the format that grade takes')
     .option('--lab <lab>', 'the lab that the roster corrects (default: the last graded)', collect)
     .action(lazily(() =>
       require('./grade-merge') as typeof import('./grade-merge'), 'gradeMergeCommand'));
   grade.command('compact')
-    .description('shrink journals by removing outdated grades')
+    .description('shrink the journals (the records of grades) by removing outdated grades')
     .argument('<folders...>', 'folders of results, or their journals', addNamed)
     .action(lazily(() =>
       require('./grade-compact') as typeof import('./grade-compact'), 'gradeCompactCommand'));
@@ -157,7 +163,7 @@ function addUndoCommands(grade: Command): void {
     .action(lazily(load, 'gradeHistoryCommand'));
   addReportingOptions(grade.command('undo'))
     .description('undo the last grading or merge')
-    .argument('[number]', 'the entry of grade history to undo (default: the last)')
+    .argument('[number]', 'the change to undo, by its number in grade history (default: the last)')
     .action(lazily(load, 'gradeUndoCommand'));
   addReportingOptions(grade.command('forget'))
     .description('permanently remove a student from a folder of results')
@@ -175,7 +181,8 @@ function addReportingOptions(command: Command): Command {
     .option('--canvas-column <title>',
       'the column for the total; use 5=title, quiz=title or hunt=title for one item', collect)
     .option('--moodle <file>', 'fill in this grading worksheet exported from Moodle')
-    .option('--moodle-lab <lab>', 'use this lab (or quiz, or hunt) instead of the total')
+    .option('--moodle-lab <lab>',
+      'fill the worksheet with this lab (or quiz, or hunt) instead of the total')
     .option('--compare <folder>', 'list submissions whose points differ from these results')
     .option('--plain', 'no colours or progress bar, ASCII only');
 }

@@ -9,25 +9,28 @@ import {collect} from '../../cli/options';
 import {addNamed} from '../../cli/star-names';
 import {addSandboxOptions} from './sandbox-options';
 
-export const FILE_NAMES = 'another platform\'s file names: "{email}_{version}_{file}"';
-export const REQUIRE_TIMES = 'stop if the dates of files would decide who is charged for lateness';
-export const DROP_TEXT = 'release even if that drops text from another clone';
+export const FILE_NAMES = 'how your platform names files, such as "{email}_{version}_{file}"';
+export const REQUIRE_TIMES = 'stop if late penalties would depend on file dates, which ' +
+  'students can set';
+export const DROP_TEXT = 'release even if that drops page edits that were released from ' +
+  'another clone';
 const STUDENT = 'an id, an e-mail, a login, a name, or a submission';
 
 export function addCourseFolderCommands(program: Command): void {
   const course = program.command('course')
-    .description('run a term from one folder, also with exams and assistants');
+    .description('run a semester from one folder: release labs, grade them and handle exceptions');
   course.command('new')
     .description('create a course folder')
     .argument('<folder>', 'a new or empty folder')
     .option('--name <text>', 'the course\'s name (default: the folder\'s)')
     .option('--zone <zone>', 'the time zone of due dates (default: this machine\'s)')
     .option('--platform <name>', 'canvas, moodle, gradescope or other')
-    .option('--students <file>', 'the class as CSV, such as the platform\'s export')
+    .option('--students <file>', 'the class list as CSV, such as your platform\'s export')
     .option('--due <lab=date>',
       'a due date, such as "1=2026-10-16 23:59"; can be repeated', collect)
     .option('--policy <file>', 'start with the settings of this policy')
-    .option('--from <folder>', 'start from last year\'s course, or import the results of grade')
+    .option('--from <folder>',
+      'start from last year\'s course, or import a results folder of the grade command')
     .action(lazily(() =>
       require('./course-new') as typeof import('./course-new'), 'courseNewCommand'));
   addReleaseCommand(course);
@@ -44,9 +47,9 @@ function addReleaseCommand(course: Command): void {
     .description('give students new labs, corrected tests and new dates, in student-kit/')
     .argument('[labs...]', 'labs to add, such as 1-2; labs released earlier stay')
     .option('--unlock <labs...>', 'give students the solutions of these labs: log, 3, 7a')
-    .option('--hunts', 'include hunts, which use compiled builds of the reference')
-    .option('--proof <extent>', 'how much of the copy to test: all or quick', 'all')
-    .option('--no-proof', 'skip the checks of the copy')
+    .option('--hunts', 'include the bug hunts, which contain compiled copies of the solution')
+    .option('--proof <extent>', 'how thoroughly to check the students\' copy: all or quick', 'all')
+    .option('--no-proof', 'do not check the students\' copy')
     .option('--anyway', DROP_TEXT)
     .action(lazily(() =>
       require('./course-release') as typeof import('./course-release'), 'courseReleaseCommand'));
@@ -54,8 +57,8 @@ function addReleaseCommand(course: Command): void {
     .description('copy a page into the course\'s pages/, to edit it there')
     .argument('[page]', 'a lab such as 3 or 7a, handout, or a path such as labs/1-log/chapter.md ' +
       '(default: merge a newer kit\'s changes into all your pages)')
-    .option('--chapter', 'take the lab\'s chapter')
-    .option('--from-release', 'also take the edits that the last release has')
+    .option('--chapter', 'edit the lab\'s chapter instead of its page')
+    .option('--from-release', 'also copy the page edits that are in the last release')
     .action(lazily(() =>
       require('./course-edit') as typeof import('./course-edit'), 'courseEditCommand'));
 }
@@ -64,27 +67,29 @@ function addGradingCommands(course: Command): void {
   const load = (): typeof import('./course-grade') =>
     require('./course-grade') as typeof import('./course-grade');
   addRunOptions(addCourseCommand(course, 'grade'))
-    .description('grade a download, and write the reports and the gradebook')
+    .description('grade downloaded submissions, and write the reports and the gradebook')
     .argument('<labs>', 'the lab or labs to grade, such as 3 or 1-2')
     .argument('<download>', 'a zip or a folder: the platform\'s download, or one submission')
-    .option('--roster <file>', 'groups and times of this download, as CSV: file, id, submitted_at')
-    .option('--at <time>', 'when this was handed in, such as "2026-11-30 18:05"')
-    .option('--moodle <file>', 'fill in this grading worksheet, and take the times from it')
+    .option('--roster <file>',
+      'a CSV file with groups and submission times: file, id, submitted_at')
+    .option('--at <time>', 'the time of submission, such as "2026-11-30 18:05"')
+    .option('--moodle <file>',
+      'fill in this Moodle grading worksheet, and take submission times from it')
     .option('--require-times', REQUIRE_TIMES)
     .option('--file-names <pattern>', FILE_NAMES)
     .option('--only <name>', 'grade only this submission; can be repeated', collect)
     .option('--dry-run', 'only show who would get which points, and on which files')
-    .option('--force', 'also grade unchanged submissions, and ignore cached verdicts')
+    .option('--force', 'also grade unchanged submissions, and ignore cached test results')
     .option('--shard <i/n>', 'grade part i of n; combine the parts with course merge')
-    .option('--verdicts <folder>', 'cache verdicts here instead of in results/')
+    .option('--verdicts <folder>', 'cache test results here instead of in results/')
     .option('--similarity', 'also list pairs that share code, for you to review')
     .option('--past <downloads...>', 'with --similarity: submissions of earlier classes')
     .action(lazily(load, 'courseGradeCommand'));
   addRunOptions(addCourseCommand(course, 'regrade'))
-    .description('grade the kept hand-ins again, after a change of the tests or the kit')
+    .description('grade the stored submissions again, after the tests or the kit have changed')
     .argument('[labs]', 'such as 3 or 1-2 (default: all)')
     .option('--student <student>', 'run this student\'s tests again, even if nothing has changed')
-    .option('--dry-run', 'only show whose points would move')
+    .option('--dry-run', 'only show whose points would change')
     .action(lazily(() =>
       require('./course-regrade') as typeof import('./course-regrade'), 'courseRegradeCommand'));
   addCourseCommand(course, 'merge')
@@ -92,14 +97,15 @@ function addGradingCommands(course: Command): void {
     .argument('[folders...]', 'copies of the course, or their results', addNamed, [])
     .action(lazily(load, 'courseMergeCommand'));
   addCourseCommand(course, 'report')
-    .description('rewrite the reports, such as after editing course.json or students.csv')
+    .description('rewrite the reports, for example after you edit course.json or students.csv')
     .action(lazily(load, 'courseReportCommand'));
 }
 
 function addRunOptions(command: Command): Command {
   return addSandboxQuestion(command)
-    .option('--jobs <count>', 'submissions to grade at once (default: by cores and memory)')
-    .option('--anyway', 'grade even if the run seems to be a mistake')
+    .option('--jobs <count>',
+      'number of submissions to grade at once (default: depends on cores and memory)')
+    .option('--anyway', 'grade even if the kit suspects a mistake, such as the wrong download')
     .option('--plain', 'no colours or progress bar, ASCII only');
 }
 
@@ -110,7 +116,7 @@ function addSandboxQuestion(command: Command): Command {
 
 function addReplayCommand(course: Command): void {
   addReplayArguments(addCourseCommand(course, 'replay'))
-    .description('replay a student\'s failure on their kept files, in the sandbox')
+    .description('replay a student\'s failure on their stored submission, in the sandbox')
     .action(lazily(() =>
       require('./course-replay') as typeof import('./course-replay'), 'courseReplayCommand'));
 }
@@ -120,7 +126,8 @@ export function addReplayArguments(command: Command): Command {
   return addSandboxQuestion(command)
     .argument('<student>', `${STUDENT}; or a submission's checksum`)
     .argument('[token]', 'a replay token, a .story file, or a lab (default: their first problem)')
-    .option('--stand-ins', 'replace their failing earlier labs, as the grader\'s second run does')
+    .option('--stand-ins',
+      'replace their failing earlier labs with correct ones, as the grader\'s second run does')
     .option('--plain', 'no colours, ASCII only');
 }
 
@@ -130,7 +137,7 @@ function addExamCommand(course: Command): void {
     .argument('<download>', 'a zip or a folder with the submissions')
     .option('--labs <labs>', 'ask about these labs only: 3-5, or log,election')
     .option('--questions <count>', 'questions on a sheet, 1 to 20 (default: 4)')
-    .option('--roster <file>', 'groups of this download, as CSV: file, id')
+    .option('--roster <file>', 'a CSV file that lists the members of each group: file, id')
     .option('--file-names <pattern>', FILE_NAMES)
     .option('--out <folder>', 'the exam\'s folder (default: exam/ in the course)')
     .action(lazily(() =>
@@ -139,11 +146,12 @@ function addExamCommand(course: Command): void {
 
 function addMarkingCommands(course: Command): void {
   addCourseCommand(course, 'sheet')
-    .description('write a lab\'s marking sheet, for marks and comments')
+    .description('write a spreadsheet in which you enter a lab\'s marks and comments')
     .argument('<lab>', 'the lab')
     .option('--section <name>', 'only the students of this tutor group')
     .option('--out <file>', 'the sheet\'s file (default: marking/lab-N.csv in the course)')
-    .option('--separator <name>', 'comma or semicolon (default: by this machine\'s language)')
+    .option('--separator <name>',
+      'comma or semicolon (default: depends on this machine\'s language)')
     .action(lazily(() =>
       require('./course-sheet') as typeof import('./course-sheet'), 'courseSheetCommand'));
   addCourseCommand(course, 'mark')
@@ -157,11 +165,12 @@ function addCorrectingCommands(course: Command): void {
   const load = (): typeof import('./course-adjust') =>
     require('./course-adjust') as typeof import('./course-adjust');
   addCourseCommand(course, 'adjust')
-    .description('add or remove points, or fill in a column of your own')
+    .description('add or remove points, or fill in one of the course\'s own columns')
     .argument('<student>', `${STUDENT}; or a CSV file with id, points and reason`)
-    .argument('<lab>', 'a lab, or a column of course.json')
+    .argument('<lab>', 'a lab, or one of the course\'s own columns in course.json')
     .argument('[points]', 'a change such as +2 or -0.5; for a column, a value such as 8')
-    .argument('[reason...]', 'the reason, which the student sees; after 0 points, a comment')
+    .argument('[reason...]',
+      'the reason, which the student sees; with 0 points, it is only a comment')
     .action(lazily(load, 'courseAdjustCommand'));
   addCourseCommand(course, 'extend')
     .description('give a student, and their group, more time for a lab')
@@ -170,10 +179,10 @@ function addCorrectingCommands(course: Command): void {
     .argument('<time...>', '3d, 12h, or a date such as 2026-11-30 23:59')
     .action(lazily(load, 'courseExtendCommand'));
   addCourseCommand(course, 'withdraw')
-    .description('take one hand-in out of a lab\'s grades')
+    .description('remove one submission from a lab\'s grades')
     .argument('<student>', STUDENT)
     .argument('<lab>', 'the lab')
-    .argument('[checksum]', 'the hand-in (default: the one that counts)')
+    .argument('[checksum]', 'the submission\'s checksum (default: the submission that counts)')
     .action(lazily(() =>
       require('./course-withdraw') as typeof import('./course-withdraw'), 'courseWithdrawCommand'));
 }
@@ -191,7 +200,7 @@ function addHistoryCommands(course: Command): void {
     .action(lazily(status, 'courseHistoryCommand'));
   addCourseCommand(course, 'undo')
     .description('undo the last grading, merge, marking, adjustment or extension')
-    .argument('[number]', 'the entry of course history to undo (default: the last)')
+    .argument('[number]', 'the change to undo, by its number in course history (default: the last)')
     .action(lazily(undo, 'courseUndoCommand'));
   addCourseCommand(course, 'forget')
     .description('permanently remove a student\'s data from the course')
@@ -200,7 +209,8 @@ function addHistoryCommands(course: Command): void {
     .option('--readmit', 'let a forgotten student be listed and graded again')
     .action(lazily(undo, 'courseForgetCommand'));
   addCourseCommand(course, 'compact')
-    .description('shrink the journal; earlier gradings can then no longer be undone')
+    .description('shrink the journal (the record of grades); earlier gradings cannot be ' +
+      'undone afterwards')
     .action(lazily(() =>
       require('./course-compact') as typeof import('./course-compact'), 'courseCompactCommand'));
 }

@@ -17,10 +17,10 @@ export function addPlatformCommands(program: Command): void {
     .option('--lab <lab>', 'grade only this lab; can be repeated', collect)
     .option('--name <name>', 'the name of the submission')
     .option('--policy <file>', 'points, dates, and what students see')
-    .option('--roster <file>', 'the class as CSV, as for grade')
+    .option('--roster <file>', 'the class list as CSV, in the format that grade takes')
     .option('--seconds <count>', 'stop after this many seconds; finished labs still count')
     .option('--metadata <file>', 'Gradescope\'s submission_metadata.json, with student and dates')
-    .option('--settings <file>', 'autograder.json of a Gradescope autograder')
+    .option('--settings <file>', 'the autograder.json of a Gradescope autograder')
     .addHelpText('after', '\nThe format classroom also writes the step output "result", if ' +
       'GITHUB_OUTPUT is set.')
     .action(lazily(() =>
@@ -36,14 +36,14 @@ export function addPlatformCommands(program: Command): void {
     .action(lazily(() =>
       require('./gradescope') as typeof import('./gradescope'), 'gradescopeCommand'));
   program.command('languages')
-    .description('try the languages of lab 12 in the sandbox, and print their versions')
-    .option('--policy <file>', 'names the languages (in a course: course.json)')
-    .option('--settings <file>', 'autograder.json of a Gradescope autograder')
+    .description('check that lab 12\'s languages run in the sandbox, and print their versions')
+    .option('--policy <file>', 'the policy that names the languages (in a course: course.json)')
+    .option('--settings <file>', 'the autograder.json of a Gradescope autograder')
     .option('--packages', 'only list their packages, for apt-get install')
     .action(lazily(() =>
       require('./languages') as typeof import('./languages'), 'languagesCommand'));
   program.command('hand-in-times')
-    .description('print a roster that says when each lab\'s files in a clone were first pushed')
+    .description('print a roster of submission times: when each student pushed each lab\'s files')
     .argument('<clones>', 'a folder with a clone per student')
     .argument('<pushes>', 'the folder that docs/examples/github-pushes.sh wrote')
     .action(lazily(() =>

@@ -18,7 +18,7 @@ export function addSandboxOptions(command: Command, condition = ''): Command {
   return command
     .option('--require-sandbox', `${condition}run no code unless the sandbox is secure`)
     .option('--sandbox-at-most <tier>',
-      `${condition}use no better sandbox than this tier, 1 (best) to 4`);
+      `${condition}limit the sandbox to this tier, from 1 (strongest) to 4 (weakest)`);
 }
 
 /** @throws WrongUse */

@@ -30,7 +30,7 @@ const RARE_COMMANDS = [
   'hand-in-times',
 ];
 
-const TERM_HEADING = 'To run a term (docs/first-term.md):';
+const TERM_HEADING = 'To run a semester (docs/first-term.md):';
 const RARE_HEADING = 'Rarely needed:';
 
 export function leadHelpWithTerm(program: Command): void {

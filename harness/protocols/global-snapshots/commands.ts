@@ -8,7 +8,7 @@ import {lazily, SUBJECT} from '../../cli/command-words';
 
 export function addSnapshotCommand(program: Command): void {
   program.command('snapshot')
-    .description('run a story of your own, and print its global snapshots (lab 8)')
+    .description('run your own script of events, and print its global snapshots (lab 8)')
     .argument('<servers>', 'a .top file: servers, their tokens, and the links between them')
     .argument('<events>', 'an .events file: token transfers and snapshot requests')
     .option('--subject <subject>', SUBJECT)

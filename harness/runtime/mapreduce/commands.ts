@@ -12,7 +12,8 @@ export function addMapReduceCommand(program: Command): void {
     .description('count or index words, with one process per worker (lab 10)')
     .argument('<files...>', 'the text files to read', addNamed)
     .option('--workers <count>', 'number of workers, 1 to 64 (default: 4)')
-    .option('--job <name>', 'words counts them, index lists each word\'s files (default: words)')
+    .option('--job <name>',
+      '"words" counts the words, "index" lists each word\'s files (default: words)')
     .option('--out <file>', 'the file for the result (default: print it)')
     .option('--subject <subject>', SUBJECT)
     .action(lazily(() =>
