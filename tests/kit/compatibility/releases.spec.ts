@@ -7,19 +7,30 @@ import {EXIT_LINES} from './exit-lines';
 import {RELEASES} from './fixtures';
 import {commandNames, commandOfLine, programIn} from './taken-lines';
 
+const RELEASE_ROW = /^\| (\S+) \| (\S+) \| ([0-9a-f]{7,8}) \|$/gm;
+
 describe('the record of releases', () => {
   const changelog = readKitFile('CHANGELOG.md');
+  const rows = [...changelog.matchAll(RELEASE_ROW)]
+    .map(([, version = '', date = '', commit = '']) => ({version, date, commit}));
 
-  it('has the commits that the changelog names', () => {
-    const commits = new Set(changelog.match(/(?<=\(commit |^\| )[0-9a-f]{7,8}\b/gm));
-    expect(RELEASES, 'run: npm run fixtures -- <commit>').to.include.members([...commits]);
-    expect([...commits], 'add (commit <hash>) to a heading').to.include.members(RELEASES);
+  it('has the commits in the changelog\'s table of releases', () => {
+    const commits = rows.map(({commit}) => commit);
+    expect(RELEASES, 'run: npm run fixtures -- <commit>').to.include.members(commits);
+    expect(commits, 'add a row to "Releases" in CHANGELOG.md').to.include.members(RELEASES);
   });
 
   it('has a commit of every version but the newest', () => {
-    const [, , ...sections] = changelog.split(/^## /m);
-    const unrecorded = sections.filter(text => !RELEASES.some(commit => text.includes(commit)));
-    expect(unrecorded.map(text => text.split('\n')[0])).to.deep.equal([]);
+    const [, ...versions] = changelog.match(/(?<=^## )\d\S*/gm) ?? [];
+    expect(versions).to.include('0.1.0');
+    expect(rows.map(({version}) => version)).to.include.members(versions);
+  });
+
+  it('has each release\'s date in the heading of its version', () => {
+    for (const {version, date} of rows) {
+      const heading = changelog.split('\n').find(line => line.startsWith(`## ${version} (`));
+      expect(heading ?? '', `the heading of ${version}`).to.include(date);
+    }
   });
 
   it('will have an exit code of every command', () => {

@@ -136,7 +136,7 @@ async function make(named: string, kinds: readonly string[], {checkout}: Options
   }
   if (isNew) fs.writeFileSync(RELEASES_FILE, `${JSON.stringify([...RELEASES, name], null, 2)}\n`);
   process.stdout.write(`The fixtures are in ${path.relative('.', path.join(FIXTURES, name))}.\n`);
-  if (isNew) process.stdout.write(`Name commit ${name} in CHANGELOG.md, and commit both.\n`);
+  if (isNew) process.stdout.write(`Add ${name} to "Releases" in CHANGELOG.md, and commit both.\n`);
 }
 
 async function runMakers(
