@@ -26,7 +26,7 @@ describe('the worked example of docs/policy.md', () => {
   }
 
   it('says what public and hidden tests are worth together', () => {
-    expect(page).to.include(`15 × 0.8 × 2 = ${worth(({isHidden}) => !isHidden)} |`);
+    expect(page).to.include(`30 × 0.8 = ${worth(({isHidden}) => !isHidden)} |`);
     expect(page).to.include(`30 × 0.2 = ${worth(({isHidden}) => isHidden)} |`);
   });
 
