@@ -9,6 +9,14 @@ import {root} from '../../../harness/host/register.js';
 import {RELEASES} from './fixtures';
 import {lostFrom} from './kept-fields';
 import {keptCommands, programIn, scriptsIn, takenFrom} from './taken-lines';
+import type {TakenLine} from './taken-lines';
+
+/** A command may gain a list of optional arguments, as long as an old line leaves it empty. */
+function withoutAddedLists(today: TakenLine, former: TakenLine): TakenLine {
+  const kept = today.arguments.filter((value, position) =>
+    position < former.arguments.length || !Array.isArray(value) || value.length > 0);
+  return {...today, arguments: kept};
+}
 
 for (const release of RELEASES) {
   describe(`commands of ${release}`, () => {
@@ -17,8 +25,8 @@ for (const release of RELEASES) {
     for (const command of new Set(kept.lines.map(line => line.command))) {
       it(`take what they took: ${command}`, () => {
         for (const former of kept.lines.filter(line => line.command === command)) {
-          expect(lostFrom(former, takenFrom(programIn(root), former.line)), former.line)
-            .to.deep.equal([]);
+          const today = withoutAddedLists(takenFrom(programIn(root), former.line), former);
+          expect(lostFrom(former, today), former.line).to.deep.equal([]);
         }
       });
     }
