@@ -45,15 +45,9 @@ func (r *rewriter) declareTesterFile() {
 }
 
 func (r *rewriter) markPlaces(node ast.Node) {
-	switch n := node.(type) {
-	case *ast.BlockStmt:
-		r.markBlock(n.List)
-	case *ast.CaseClause:
-		r.markBlock(n.Body)
-	case *ast.CommClause:
-		r.markBlock(n.Body)
-	case *ast.CallExpr:
-		r.markClockReading(n)
+	r.markBlock(listStatements(node))
+	if call, isCall := node.(*ast.CallExpr); isCall {
+		r.markClockReading(call)
 	}
 }
 

@@ -14,13 +14,8 @@ import (
 var printerName = regexp.MustCompile(`(?i)print|debug|dump|trace`)
 
 func (r *rewriter) keepRepeatable(node ast.Node) {
+	r.markPrints(listStatements(node))
 	switch n := node.(type) {
-	case *ast.BlockStmt:
-		r.markPrints(n.List)
-	case *ast.CaseClause:
-		r.markPrints(n.Body)
-	case *ast.CommClause:
-		r.markPrints(n.Body)
 	case *ast.AssignStmt:
 		for _, target := range n.Lhs {
 			r.markAssignedKey(target)

@@ -345,6 +345,19 @@ func (r *rewriter) rewriteCall(call *ast.CallExpr) {
 	}
 }
 
+// listStatements returns nil unless the node is a block, or a case of a switch or a select.
+func listStatements(node ast.Node) []ast.Stmt {
+	switch n := node.(type) {
+	case *ast.BlockStmt:
+		return n.List
+	case *ast.CaseClause:
+		return n.Body
+	case *ast.CommClause:
+		return n.Body
+	}
+	return nil
+}
+
 func calleeName(call *ast.CallExpr) *ast.Ident {
 	callee := ast.Unparen(call.Fun)
 	if selector, isSelector := callee.(*ast.SelectorExpr); isSelector {
