@@ -6,12 +6,14 @@
  * Read next: copied-words.long.spec.ts, which looks at what they import.
  */
 import {expect} from 'chai';
-import {spawn} from 'node:child_process';
+import {spawn, spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {json} from 'node:stream/consumers';
 import {root} from '../../../harness/host/register.js';
 import {folderOf} from '../../../harness/scenario/labs';
+import {copyOf, edit} from '../cli/run-flotilla';
+import {allMutants} from '../mutants/lay-over';
 import {filesBelow} from './archive';
 import {RELEASES, labsOf} from './fixtures';
 import {replaceTests, wholeKitWithTests} from './kit-with-tests';
@@ -22,6 +24,9 @@ const SAMPLE_HOOK = 'tests/kit/compatibility/scenario-sample.ts';
 const SAMPLE = IS_FULL_SIZE ? [] : [
   '--require', './harness/host/register.js', '--require', `./${SAMPLE_HOOK}`,
 ];
+
+/** This release's test takes the guest's answer as an array, and later ones as an object. */
+const FIRST_WITH_WAITING_READS = 'f6ca0da4';
 
 /** Of what mocha's reporter `json` prints. */
 interface Report {
@@ -61,6 +66,13 @@ function describeRelease(release: string, sharedKit: () => string): void {
         .to.deep.equal([]);
     });
 
+    if (RELEASES.indexOf(release) >= RELEASES.indexOf(FIRST_WITH_WAITING_READS)) {
+      it('tell a student about a read that is never answered', () => {
+        expect(testWithMutant(sharedKit(), 'forgets-who-must-wait'))
+          .to.include('No answer to 1 of 2 reads');
+      });
+    }
+
     for (const lab of labsOf(release)) {
       it(`have all run: lab ${lab.number}`, () => {
         const isOfLab = (file: string): boolean => file.split(/[\\/]/).includes(folderOf(lab));
@@ -74,6 +86,18 @@ function describeRelease(release: string, sharedKit: () => string): void {
 function isOfNewLab(file: string, release: string): boolean {
   const olderLabs = RELEASES.slice(0, RELEASES.indexOf(release)).flatMap(labsOf);
   return !olderLabs.some(lab => file.split('/').includes(folderOf(lab)));
+}
+
+/** Runs the first test that catches one of today's mutants, and returns the output. */
+function testWithMutant(kit: string, mutantId: string): string {
+  const {lab, file, edits, caughtBy} = allMutants().find(({id}) => id === mutantId)!;
+  const draft = copyOf('reference');
+  for (const {find, replace} of edits) edit(draft.path, file, find, replace);
+  const program = path.join(kit, 'harness/cli/flotilla.js');
+  const words = [program, 'test', String(lab), '--id', caughtBy[0]!, '--subject', draft.path];
+  const {stdout} = spawnSync(process.execPath, words, {cwd: kit, encoding: 'utf8'});
+  draft.clean();
+  return stdout;
 }
 
 async function run(kit: string, files: readonly string[]): Promise<Report> {
