@@ -39,7 +39,9 @@ describe('a draft with several mistakes', () => {
     const {out} = flotilla(['test', '1', '4', '--grep', 'Figure', '--subject', draft.path]);
     draft.clean();
 
-    expect(out).to.match(/^Problem 1 \(lab 1,/m).and.match(/^! .* flotilla test 4 --id /m);
+    const unwrapped = out.replace(/\n {4}/g, ' ');
+    expect(out).to.match(/^Problem 1 \(lab 1,/m);
+    expect(unwrapped).to.match(/^! .* flotilla test 4 --id /m);
   });
 
   it('refuses an id that no test has', () => {

@@ -146,7 +146,8 @@ describe('a failure', () => {
   before(() => {
     mine = copyOf('reference');
     edit(mine.path, 'commit.ts', 'state.log.termAt(index) === state.currentTerm', 'true');
-    first = flotilla(['test', 'commit', '--subject', mine.path, ...only('which terms a leader')]);
+    // These tests run clusters. In the whole lab, a direct test of the function fails first.
+    first = flotilla(['test', 'commit', '--subject', mine.path, '--grep', 'which terms a leader']);
   });
   after(() => mine.clean());
 
