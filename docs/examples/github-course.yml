@@ -8,8 +8,8 @@
 #   tar -czf raft26/downloads/lab1.tgz --exclude node_modules -C ../lab1 .
 #
 # Commit the whole course with `git add -A`, push, and start the workflow. Each part leaves its
-# journal and the hand-ins as an artifact. Bring them into your own course folder, which has the rest
-# of the term. RUN is the number that `gh run watch` shows:
+# journal and the submissions as an artifact. Bring them into your own course folder, which has the
+# rest of the semester. RUN is the number that `gh run watch` shows:
 #
 #   gh workflow run github-course.yml -f labs=1 -f download=raft26/downloads/lab1.tgz -f roster=lab1.csv
 #   gh run watch

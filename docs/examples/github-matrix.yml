@@ -6,7 +6,7 @@
 #
 #   tar -czf downloads/lab1.tgz --exclude node_modules -C ../lab1 .
 #
-# Push, start the workflow, and merge its results into your own, which have the rest of the term.
+# Push, start the workflow, and merge its results into your own, which have the earlier labs.
 # RUN is the number that `gh run watch` shows:
 #
 #   gh workflow run github-matrix.yml -f lab=1 -f download=downloads/lab1.tgz -f roster=lab1.csv

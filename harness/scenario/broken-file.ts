@@ -75,7 +75,7 @@ function missingFileTexts(file: string, subject: Subject): Texts {
   const advice = adviseOnMissingFile(file, subject);
   return {
     claim: `The file ${subject.name}/${file} is missing — these tests need it.`,
-    why: {source: 'HANDOUT.md', text: 'A file is found by its exact name, here and in a hand-in.'},
+    why: {source: 'HANDOUT.md', text: 'The tests and the grader find a file by its exact name.'},
     hint: `${advice.charAt(0).toUpperCase()}${advice.slice(1)}.`,
   };
 }

@@ -32,11 +32,11 @@ export function actInWords(act: ActLine, history: readonly HistoryEntry[] = []):
     case 'readmit': return 'Readmitted a forgotten student';
     case 'withdraw': {
       const students = act.entries.map(({who}) => whoInWords(who)).join(', ');
-      return `Withdrew hand-in ${checksumOf(act.digest)} of ${students} from lab ${act.lab}`;
+      return `Withdrew submission ${checksumOf(act.digest)} of ${students} from lab ${act.lab}`;
     }
     case 'undo': {
       const number = history.findLast(entry => entry.act.id === act.undoes)?.number;
-      return number === undefined ? 'Undid an earlier act' : `Undid act ${number}`;
+      return number === undefined ? 'Undid an earlier change' : `Undid change ${number}`;
     }
   }
 }
@@ -44,7 +44,7 @@ export function actInWords(act: ActLine, history: readonly HistoryEntry[] = []):
 export function historyLines(
   history: readonly HistoryEntry[], timeZone: string | undefined,
 ): readonly string[] {
-  if (history.length === 0) return ['No act has been recorded yet.'];
+  if (history.length === 0) return ['No change has been recorded yet.'];
   return alignColumns(history.map(({number, act, isUndone}) => {
     const ms = Date.parse(act.at);
     return [

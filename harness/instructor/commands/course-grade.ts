@@ -112,7 +112,7 @@ export function gradeCourse(
     const notes = [
       ...notesOnClass(grades, gradedNames(setup)), ...notesOnDownload(grades, setup),
       ...notesOnOutdated(findOutdated(grades, run), grades),
-      ...naming('Another hand-in counts, by its time or its points (--at corrects a time)',
+      ...naming('Another submission counts, by its time or its points (--at corrects a time)',
         [...gradedNames(setup)].filter(name => isOutranked(name, labs, grades))),
     ];
     for (const note of notes) change.say(note);

@@ -116,7 +116,7 @@ function findOwnHandIns(grades: ClassGrades, student: string, today: Today): rea
   // Every hand-in is outdated for a kit that has graded none.
   const all = findOutdated(grades, {...today, kitDigest: 'none'});
   const own = all.filter(({handIn}) => grades.people.owners.get(handIn)?.includes(person));
-  if (own.length === 0) throw new WrongUse(`${label} has no graded hand-in in these labs`);
+  if (own.length === 0) throw new WrongUse(`${label} has no graded submission in these labs`);
   return own;
 }
 
@@ -146,7 +146,7 @@ export async function gradeOutdated(
   const {act = newAct({type: 'regrade', labs: labs.map(({number}) => number)})} = run;
   const {only: _only, missing: _missing, listed: _listed, ...orders} = run;
   const why = run.force === true ? '' : ', because the tests, the seeds or the kit have changed';
-  change.say(`Grading ${counted(regrades.size, 'kept hand-in')} again${why}`);
+  change.say(`Grading ${counted(regrades.size, 'kept submission')} again${why}`);
   return grade({
     ...change.reporting, submissions: [...regrades.keys()], run: {...orders, labs, act, regrades},
   });

@@ -75,14 +75,14 @@ function chooseHandIn(
   const grade = grades.find(other => rowOf(other)?.people.includes(person));
   const row = grade && rowOf(grade);
   const handIns = row?.handIns.filter(({assignment}) => assignment.includes(lab)) ?? [];
-  if (handIns.length === 0) throw new WrongUse(`${label} has no hand-in for lab ${lab}`);
+  if (handIns.length === 0) throw new WrongUse(`${label} has no submission for lab ${lab}`);
   const checksums = handIns.map(({digest}) => (digest === '' ? 'refused' : checksumOf(digest)));
   const counted = grade?.labs.find(graded => graded.lab === lab)?.checksum;
   // If no hand-in counts, the default is the newest one.
   const defaultChecksum = counted ?? checksums.at(-1)!;
   const chosen = handIns[checksums.lastIndexOf(asked ?? defaultChecksum)];
   if (chosen !== undefined) return chosen;
-  throw new WrongUse(`name one of the hand-ins of ${label} for lab ${lab}: ` +
+  throw new WrongUse(`name one of the submissions of ${label} for lab ${lab}: ` +
     [...new Set(checksums)].join(', '));
 }
 
@@ -105,7 +105,7 @@ function notesOnLacking(grades: ClassGrades, setup: Setup): readonly string[] {
       .filter(row => row.handIns.some(({assignment}) => assignment.includes(lab)))
       .flatMap(row => row.people.filter(person => !present.has(person))
         .map(person => studentLabel(person, row.names)));
-    return naming(`Not in this download, but an earlier hand-in for lab ${lab} still counts ` +
+    return naming(`Not in this download, but an earlier submission for lab ${lab} still counts ` +
       '(course withdraw takes it out)', lacking);
   });
 }

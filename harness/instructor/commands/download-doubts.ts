@@ -111,7 +111,7 @@ function nextLab(lab: Lab, {arrivals, people, run}: Download): string | undefine
   const aheadOwners = ahead.flatMap(({owners}) => owners());
   if (ahead.length < 2 || !isMost(aheadOwners, [...done])) return undefined;
   return `This looks like the download of lab ${next.number}: ${ahead.length} submissions have ` +
-    `work on it, and would replace hand-ins of lab ${lab.number}.`;
+    `work on it, and would replace those of lab ${lab.number}.`;
 }
 
 /** After a lab's first grading, a download of latecomers is to be expected. */

@@ -65,9 +65,9 @@ export function notesOnOffsets(policy: Policy): readonly string[] {
 export function notesOnFreeTime({late: {daysFree, hoursFree = 0}}: Policy): readonly string[] {
   if (daysFree + hoursFree === 0) return [];
   const unit = hoursFree > 0 ? 'hours' : 'days';
-  return [`Free late ${unit} cannot be counted across assignments here, because each hand-in is ` +
-    'graded by itself: a student gets them all again in every assignment. To count them, export ' +
-    'the submissions and grade the term into one folder with flotilla grade.'];
+  return [`Free late ${unit} cannot be counted across assignments here, because each submission ` +
+    'is graded by itself: a student gets them all again in every assignment. To count them, ' +
+    'export the submissions and grade the whole semester into one folder with flotilla grade.'];
 }
 
 /** A lab has one grade: its parts have none of their own. @throws WrongUse for a part of a lab. */

@@ -84,7 +84,7 @@ export function undoIn({journal, isEditedSince, finish}: Results, asked: number 
       const undone = history.findLast(({act}) => undo.type === 'undo' && act.id === undo.undoes)!;
       const {number} = history.findLast(({act}) => act.id === undo.id)!;
       print(`To take this back, give the number ${number} to undo.`);
-      finish(`Undid act ${undone.number} (${actInWords(undone.act, history)}).`);
+      finish(`Undid change ${undone.number} (${actInWords(undone.act, history)}).`);
     },
   });
 }

@@ -44,8 +44,9 @@ export function recordOnce(journal: string, steps: Steps): void {
       syncFolder(path.dirname(mark));
       steps.record(id);
     } else {
-      print(`This was recorded as act ${unfinished.number} by a command that did not finish, and ` +
-        'counts once: its points moved then. For a second one, run the command once more.');
+      print(`A command that did not finish has recorded this as change ${unfinished.number}. ` +
+        'It counts once, and the points already include it. To make the same change a second ' +
+        'time, run the command again.');
     }
     steps.finish(findEntry()!.act);
     removeNow(mark);
@@ -73,8 +74,8 @@ export async function adviseOnFailure<Result>(
 function withAdvice(error: unknown, journal: string, entry: HistoryEntry | undefined): unknown {
   if (entry === undefined || !(error instanceof Error)) return error;
   const words = escapeControls(actInWords(entry.act, historyIn(journal)));
-  const advice = `Act ${entry.number} is recorded (${words}), but the reports may not show it. ` +
-    'Fix the cause, and repeat the command to finish: nothing counts twice.';
+  const advice = `Change ${entry.number} is recorded (${words}), but the reports may not show ` +
+    'it. Fix the cause, and repeat the command to finish: nothing counts twice.';
   return Object.assign(error, {advice});
 }
 

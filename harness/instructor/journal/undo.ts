@@ -46,13 +46,13 @@ export function undoAct(
     const history = historyIn(file);
     const entry = chooseEntry(history, number);
     const {by = authorIn(path.dirname(file))} = entry.act;
-    const ifMeant = `If you mean that act, give its number: undo ${entry.number}`;
+    const ifMeant = `If you mean that change, give its number: undo ${entry.number}`;
     if (number === undefined && by !== authorIn(path.dirname(file))) {
-      throw new WrongUse(`the newest act is by ${by}. ${ifMeant}`);
+      throw new WrongUse(`the newest change is by ${by}. ${ifMeant}`);
     }
     if (number === undefined && isEditedSince?.(entry.act) === true) {
-      throw new WrongUse('undo takes back no edit, and course.json or students.csv was edited ' +
-        `after the newest act. ${ifMeant}`);
+      throw new WrongUse('course.json or students.csv was edited after the newest change, and ' +
+        `undo cannot reverse an edit. ${ifMeant}`);
     }
     const undo = {...newAct({type: 'undo', undoes: entry.act.id}), id};
     const handIns = new HandIns();
@@ -83,9 +83,9 @@ function chooseEntry(history: readonly HistoryEntry[], number: number | undefine
     : history.find(one => one.number === number);
   if (entry === undefined) {
     throw new WrongUse(number === undefined
-      ? 'there is nothing to undo' : `there is no act ${number}: history lists them`);
+      ? 'there is nothing to undo' : `there is no change ${number}: history lists them`);
   }
-  if (entry.isUndone) throw new WrongUse(`act ${entry.number} is undone already`);
+  if (entry.isUndone) throw new WrongUse(`change ${entry.number} is already undone`);
   if (entry.act.type === 'forget') {
     throw new WrongUse('forget cannot be undone. To undo earlier points by hand or an extension, ' +
       'give its number from history');
@@ -94,7 +94,7 @@ function chooseEntry(history: readonly HistoryEntry[], number: number | undefine
     throw new WrongUse('--readmit cannot be undone: forget the student again');
   }
   if (entry.act.isFinal !== true) return entry;
-  throw new WrongUse(`act ${entry.number} cannot be undone, because forget or compact has ` +
+  throw new WrongUse(`change ${entry.number} cannot be undone, because forget or compact has ` +
     'rewritten the journal since');
 }
 
@@ -113,7 +113,7 @@ function refuseIfBuiltOn(
     if (lab === undefined) continue;
     const later = history.find(({act}) => act.id === (run.merge ?? run.act));
     throw new WrongUse(`lab ${lab} was graded again since: undo ` +
-      `${later === undefined ? 'that' : `act ${later.number}`} first`);
+      `${later === undefined ? 'that' : `change ${later.number}`} first`);
   }
 }
 

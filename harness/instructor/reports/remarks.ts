@@ -97,7 +97,7 @@ export function remarksOn(grade: Grade): readonly string[] {
   const {renamedFiles = [], unclearFiles = [], fileOrigins = []} = grade;
   return [
     ...handedInNothing === true && withdrawn.length === 0 ? ['Nothing was handed in.'] : [],
-    ...withdrawn.map(lab => `The staff withdrew a hand-in for lab ${lab}.`),
+    ...withdrawn.map(lab => `The staff withdrew a submission for lab ${lab}.`),
     ...refusalSentences(grade),
     ...unclearFiles.map(text => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`),
     ...[...renamedFiles, ...fileOrigins].map(text => `${text}.`),
@@ -141,7 +141,7 @@ export function unfinishedLines({unfinished, slips}: Grade): readonly string[] {
   return [
     `Grading ${stopped} before it had finished ${labsInWords(labs)}. All finished labs count.`,
     loop === undefined
-      ? 'If your tests are slow at home too, speed up your code. Otherwise tell your instructor.'
+      ? 'If your tests are slow locally too, speed up your code. Otherwise tell your instructor.'
       : `Your code has an endless loop in ${loop}. Fix it, and hand in again.`,
   ];
 }
@@ -153,7 +153,7 @@ export function checksumLines({digest, labs}: Pick<Grade, 'digest' | 'labs'>): r
   const others = new Set(labs.map(({checksum = newest}) => checksum).filter(one => one !== newest));
   return [
     `Checksum ${newest}: npx flotilla hand-in prints the same for the same files.`,
-    ...[...others].map(other => `The hand-in with checksum ${other} counts for ${
+    ...[...others].map(other => `The submission with checksum ${other} counts for ${
       labsInWords(labs.filter(({checksum}) => checksum === other).map(({lab}) => lab))}.`),
   ];
 }

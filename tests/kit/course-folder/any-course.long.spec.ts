@@ -327,7 +327,7 @@ const CORRECTIONS = [
     }
     const {number} = term.history().findLast(({act, isUndone}) =>
       !isUndone && act.type !== 'undo' && act.merge === undefined)!;
-    expect(undo).to.throw('was edited after the newest act');
+    expect(undo).to.throw('was edited after the newest change');
     term.check(await printedBy(() => undo(number)));
   }, ({model}) => model.steps.length > 0),
 

@@ -199,7 +199,7 @@ describe('a decision of a course', () => {
     await forget('cleo');
     expect(trial.gradebook()).to.include({s100: '7,,,7', s103: '0,,,0'});
     expect(currentGrades(trial.open()).grades.flatMap(grade => remarksOn(grade)))
-      .to.include('The staff withdrew a hand-in for lab 1.');
+      .to.include('The staff withdrew a submission for lab 1.');
     await printedBy(() => undoInCourse(trial.open(), 2));
     expect(trial.gradebook()).to.include({s103: '6,,,6'});
   });
@@ -210,7 +210,7 @@ describe('a decision of a course', () => {
     await withdraw('ada');
     expect(trial.gradebook()).to.include({s100: '8,9,,17'});
     expect(await withdraw('ada', 'abc').catch(String)).to.match(/for lab 1: [\da-f]{12}$/);
-    expect(await withdraw('eve').catch(String)).to.include('has no hand-in for lab 1');
+    expect(await withdraw('eve').catch(String)).to.include('has no submission for lab 1');
   });
 
   it('to withdraw holds when only the files of another lab have changed', async () => {
@@ -291,7 +291,7 @@ describe('a decision of a course', () => {
   it('to adjust counts once after other commands, and twice if that is meant', async () => {
     await onFullDisk(isNoGradebook, () => adjust('ada'));
     await adjust('ben');
-    expect(await adjust('s100')).to.include('recorded as act 2');
+    expect(await adjust('s100')).to.include('recorded this as change 2');
     expect(trial.gradebook()).to.include({s100: '9,,,9'});
     await adjust('ada');
     expect(trial.gradebook()).to.include({s100: '10,,,10'});

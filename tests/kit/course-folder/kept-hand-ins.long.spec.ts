@@ -96,8 +96,8 @@ describe('the hand-ins of a course', () => {
     trial.handIn('lab1/s100', 2, {day: 1});
     trial.handIn('mail/s100', 8, {day: 4});
     await trial.grade(1, 'lab1/s100');
-    expect(await trial.grade(1, 'mail/s100')).to.not.include('Another hand-in counts');
-    expect(await trial.grade(1, 'lab1/s100')).to.match(/^Another hand-in counts.*: s100$/m);
+    expect(await trial.grade(1, 'mail/s100')).to.not.include('Another submission counts');
+    expect(await trial.grade(1, 'lab1/s100')).to.match(/^Another submission counts.*: s100$/m);
     expect(trial.gradebook()['s100']).to.equal('8,,,8');
   });
 
@@ -119,7 +119,7 @@ describe('the hand-ins of a course', () => {
     trial.handIn('lab1/s101', 5, {day: 1});
     trial.handIn('mail/s100', 8, {day: 4});
     for (const download of ['lab1', 'mail/s100', 'lab1']) await trial.grade(1, download);
-    expect(() => undoInCourse(trial.open(), 1)).to.throw('undo act 3 first');
+    expect(() => undoInCourse(trial.open(), 1)).to.throw('undo change 3 first');
     await printedBy(() => undoInCourse(trial.open(), 2));
     expect(trial.gradebook()).to.include({s100: '2,,,2', s101: '5,,,5'});
   });
@@ -215,9 +215,9 @@ describe('the hand-ins of a course', () => {
     trial.handIn('lab1/s100', 5);
     await trial.grade(1, 'lab1/s100');
     trial.edit({late: {penaltyPerDay: 0.2}});
-    expect(() => undoInCourse(trial.open())).to.throw(/takes back no edit.* undo 1$/);
+    expect(() => undoInCourse(trial.open())).to.throw(/cannot reverse an edit.* undo 1$/);
     await report();
-    expect(() => undoInCourse(trial.open())).to.throw(/takes back no edit/);
+    expect(() => undoInCourse(trial.open())).to.throw(/cannot reverse an edit/);
     expect(gradeOf('s100').total).to.equal(5);
   });
 

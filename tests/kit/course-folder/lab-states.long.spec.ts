@@ -176,11 +176,11 @@ describe('a course with one graded lab', () => {
   });
 
   it('regrades one student, whether or not the tests have changed', async () => {
-    expect(await trial.regrade({student: 'ben'})).to.include('Grading 1 kept hand-in again');
+    expect(await trial.regrade({student: 'ben'})).to.include('Grading 1 kept submission again');
     trial.corrections[1] = 2;
     await trial.regrade({student: 'ben'});
     expect(trial.gradebook()).to.include({s100: '10,,,10', s101: '5,,,5'});
-    expect(await trial.regrade({student: 'eve'}).catch(String)).to.include('no graded hand-in');
+    expect(await trial.regrade({student: 'eve'}).catch(String)).to.include('no graded submission');
   });
 
   it('asks for a look at a bonus only if it was entered twice', async () => {

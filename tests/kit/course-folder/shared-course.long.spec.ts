@@ -100,7 +100,7 @@ describe('a shared course', () => {
     await printedBy(() => undoInCourse(trial.open(), 3));
     const lines = historyLines(historyIn(journalFile(trial.open().resultsFolder)), 'UTC');
     expect(lines[2]).to.match(/Grace Hopper +Adjusted lab 1 for Ada/);
-    expect(lines[3]).to.match(/Alan Kay +Undid act 3/);
+    expect(lines[3]).to.match(/Alan Kay +Undid change 3/);
   });
 
   for (const name of COPY_NAMES) {

@@ -183,7 +183,7 @@ describe('a matter of a course', () => {
     trial.handIn('first/s100', 8);
     trial.handIn('late/s100', 8, {day: 3, version: 'late'});
     await trial.grade(1, 'first/s100');
-    expect(await trial.grade(1, 'late/s100')).to.include('Another hand-in counts');
+    expect(await trial.grade(1, 'late/s100')).to.include('Another submission counts');
     await expectStanding('1 newer submission does not count', 's100 (lab 1)');
   });
 

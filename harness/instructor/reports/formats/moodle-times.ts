@@ -49,7 +49,7 @@ export function withMoodleTimes(
     };
   } catch (error) {
     if (!(error instanceof ListMistake)) throw error;
-    return {submissions, notes: [`Times of hand-ins are not taken from ${error.message}`]};
+    return {submissions, notes: [`Submission times are not taken from ${error.message}`]};
   }
 }
 

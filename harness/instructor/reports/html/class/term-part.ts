@@ -17,8 +17,8 @@ import {scrolling} from '../page';
 
 export function termSection(view: ClassView): Content {
   const {entries, labs} = view;
-  return html`<section aria-labelledby="term"><h2 id="term">Over the term</h2>
-${scrolling('Each lab over the term', html`<table><thead><tr><th scope="col">Lab</th>
+  return html`<section aria-labelledby="term"><h2 id="term">Over the semester</h2>
+${scrolling('Each lab over the semester', html`<table><thead><tr><th scope="col">Lab</th>
 <th scope="col">Due</th><th scope="col">Students</th>
 <th scope="col" class="number">Average</th><th scope="col" class="number">Late</th>
 <th scope="col" class="number">Handed in again</th></tr></thead>

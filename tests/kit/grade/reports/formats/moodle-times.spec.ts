@@ -53,7 +53,7 @@ describe('times of a Moodle worksheet', () => {
     const labs = {1: {due: '2026-10-20T23:59:00+02:00'}, 2: {due: '2026-11-20T23:59:00+01:00'}};
     const found = timed([ada], {labs});
     expect(timesOf(found)).to.deep.equal([undefined]);
-    expect(found.notes.join()).to.match(/^Times of hand-ins are not taken from the Moodle works/)
+    expect(found.notes.join()).to.match(/^Submission times are not taken from the Moodle works/)
       .and.to.match(/heet, line 2: Last modified \(submission\) takes .* timeZone in the policy$/);
     expect(timed([ada], {}).notes, 'nothing is due').to.deep.equal([]);
   });

@@ -94,7 +94,7 @@ describe('the page of the class', () => {
 
   it('has the figures of the term below the table of all labs', () => {
     expect(text)
-      .to.match(/All submissions .*How each lab went .*Over the term .*How it was graded/);
+      .to.match(/All submissions .*How each lab went .*Over the semester .*How it was graded/);
     expect(text).to.include('1 submission met an error of the grader Trent Trusted')
       .and.include('1 submission passed, but was not confirmed Mallory Malicious');
   });
