@@ -9,11 +9,12 @@ import {output} from '../report/output';
 import {ProgressStore} from '../runner/progress-store';
 import {defaultSubjectName, findSubject} from '../scenario/subject';
 import {leave, print} from './leave';
+import {manualPage} from './manual-page';
 
 const IN_KIT = [
   'This is the whole kit, with the solutions. Students work in a copy of it.', '',
   'To do the labs:   npx flotilla learn ../my-raft',
-  'To teach them:    read docs/first-term.md',
+  `To teach them:    read ${manualPage('first-term.md')}`,
   'To see progress:  npx flotilla status --subject skeleton',
   'All commands:     npx flotilla --help',
 ];

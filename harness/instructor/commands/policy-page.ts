@@ -4,7 +4,6 @@
  * Promises: the path is right for an installed kit, too, whose pages are in node_modules.
  * Read next: docs/policy.md.
  */
-import path from 'node:path';
-import {root} from '../../host/register.js';
+import {manualPage} from '../../cli/manual-page';
 
-export const POLICY_PAGE = path.relative(process.cwd(), path.join(root, 'docs/policy.md'));
+export const POLICY_PAGE = manualPage('policy.md');

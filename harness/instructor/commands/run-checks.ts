@@ -7,6 +7,7 @@
 import path from 'node:path';
 import readline from 'node:readline/promises';
 import {print} from '../../cli/leave';
+import {manualPage} from '../../cli/manual-page';
 import type {SandboxOptions} from '../grader/engine/grade-submission';
 import {tasksOf} from '../grader/engine/tasks';
 import {gradeClass} from '../grader/grade-class';
@@ -70,7 +71,7 @@ export async function checkSandbox(
   print(...sandboxLines(report));
   if (!mayAsk || !isAtTerminal()) return;
   if (await isConfirmed('Run the students\' code?')) return;
-  throw new WrongUse(`nothing was ${verb}. docs/grading.md says how to get a sandbox`);
+  throw new WrongUse(`nothing was ${verb}. ${manualPage('grading.md')} says how to get a sandbox`);
 }
 
 export function warn(doubts: readonly string[]): void {

@@ -5,6 +5,7 @@
  * in advance, beside its edit. No line is longer than 100 columns.
  * Read next: grade.ts; grader/make-samples.ts.
  */
+import {manualPage} from '../../cli/manual-page';
 import {plantedMistake} from '../grader/make-samples';
 import type {Grade, LabGrade, SandboxReport} from '../points/grade';
 import {NEW_COURSE_CAP} from '../points/policy';
@@ -25,10 +26,10 @@ export function tourIntroduction(count: number, folder: string): readonly string
 }
 
 export const TOUR_PROGRESS: ProgressWords = {
-  sandbox: ({isSecure}: SandboxReport) => isSecure ? ['Their code runs in a secure sandbox.'] : [
-    'This machine has no secure sandbox. The samples are harmless, but read docs/grading.md before',
-    'you grade real students here.',
-  ],
+  sandbox: ({isSecure}: SandboxReport) => isSecure
+    ? ['Their code runs in a secure sandbox.']
+    : wrap('This machine has no secure sandbox. The samples are harmless, but read ' +
+      `${manualPage('grading.md')} before you grade real students here.`, WIDTH),
   grade: grade => `${pointsInWords(grade)} points`,
 };
 
@@ -53,10 +54,12 @@ export function tourEnding(page: string): readonly string[] {
     '',
     'Try next:',
     ...alignColumns([
-      ['  npm test -- election', 'run one lab\'s tests on the kit\'s own solution'],
+      ['  npx flotilla test election', 'run one lab\'s tests on the kit\'s own solution'],
       ['  npx flotilla learn ../my-raft', 'get your own copy of the labs, without solutions'],
-      ['  docs/first-term.md', 'read how to set up a course and grade a real class'],
     ]),
+    '',
+    'To set up a course and grade a real class, read:',
+    `  ${manualPage('first-term.md')}`,
   ];
 }
 

@@ -6,6 +6,7 @@
  */
 import {Help} from 'commander';
 import type {Command, Option} from 'commander';
+import {manualPage} from '../../cli/manual-page';
 
 /** The commands are in the order in which a term needs them. */
 const FLAGS_BY_TERM_COMMAND: ReadonlyMap<string, readonly string[]> = new Map([
@@ -30,7 +31,7 @@ const RARE_COMMANDS = [
   'hand-in-times',
 ];
 
-const TERM_HEADING = 'To run a semester (docs/first-term.md):';
+const TERM_HEADING = `To run a semester (${manualPage('first-term.md')}):`;
 const RARE_HEADING = 'Rarely needed:';
 
 export function leadHelpWithTerm(program: Command): void {
@@ -48,7 +49,8 @@ export function leadHelpWithTerm(program: Command): void {
     subcommandTerm: command =>
       (command.parent === course ? `course ${command.name()}` : new Help().subcommandTerm(command)),
   });
-  program.addHelpText('after', '\nWithout a course folder, or rarely needed (docs/commands.md):\n' +
+  program.addHelpText('after',
+    `\nWithout a course folder, or rarely needed (${manualPage('commands.md')}):\n` +
     `  ${RARE_COMMANDS.join(', ')}`);
 }
 

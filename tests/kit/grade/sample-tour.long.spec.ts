@@ -59,4 +59,9 @@ describe('npm start', () => {
     expect(started.out).to.include(`  ${page}\n\nTry next:`);
     expect(read(page)).not.to.include('was confirmed');
   });
+
+  it('names the guide by its path from the folder in which it ran', () => {
+    const guide = started.out.trimEnd().split('\n').at(-1)!.trim();
+    expect(read(guide)).to.match(/^# Your first semester/);
+  });
 });
