@@ -18,9 +18,8 @@ import {itAtFullSize} from '../full-size';
 import {labsToInstrument} from './instrumented-labs';
 import {readsWith} from './other-designs';
 
-function valuesOf(id: string, right: string, wrong: string): string {
-  const {folder} = readsWith(id, right, wrong);
-  const {out} = flotilla(['test', '6', '--grep', 'reads', '--verbose', '--subject', folder]);
+function valuesOf(folder: string, ...selection: readonly string[]): string {
+  const {out} = flotilla(['test', '6', ...selection, '--verbose', '--subject', folder]);
   return out.slice(out.indexOf('Values in problem 1:')).replace(/\s+(?:\/\/ )?/g, ' ');
 }
 
@@ -30,16 +29,19 @@ function replay(test: string, ...options: readonly string[]) {
 
 describe('the values in a report', () => {
   it('come from the unedited code, even if a trial edit has worked', () => {
-    const text = valuesOf('needs-one-more', 'head.index > this', 'head.index >= this');
+    const {folder} = readsWith('needs-one-more', 'head.index > this', 'head.index >= this');
+    const text = valuesOf(folder, '--grep', 'reads');
 
     expect(text).to.match(/head\.index = (\d+), state\.lastApplied = \1, condition true/);
     expect(text).to.match(/All calls: npx flotilla replay .* --values reads\.entriesApplied /);
   });
 
   itAtFullSize('begin with the line that wrote a field', () => {
-    const text = valuesOf('old-answers-count', 'this.answered.clear();', '');
+    const {folder} = readsWith('old-answers-count', 'this.answered.clear();', '');
+    const [writes, decidingCall] = valuesOf(folder, '--id', 'read').split(/entriesApplied on S\d/);
 
-    expect(text).to.match(/part of tally on S\d.* this\.confirmed = this\.round;.* read on S\d/);
+    expect(writes).to.match(/part of tally on S\d.* this\.confirmed = this\.round; \S+ 2/);
+    expect(decidingCall).to.include('this.confirmed = 2');
   });
 });
 
