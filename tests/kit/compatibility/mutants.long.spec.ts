@@ -26,8 +26,12 @@ const SURVIVORS_BY_RELEASE: Readonly<Record<string, readonly string[]>> = {
   '25e3bf6': [
     '1 L-T-imports', '1 L-nameless-error', '2 names-the-wrong-argument', '2 refuses-without-a-name',
   ],
-  // The mistake is harmless, so only lab 3 looks for it.
-  '86a432e': ['5 late-refusal-unmatches'],
+  '86a432e': [
+    // The mistake is harmless, so only lab 3 looks for it.
+    '5 late-refusal-unmatches',
+    // This release has these two in another form.
+    '2 names-the-wrong-argument', '2 refuses-without-a-name',
+  ],
   // The page allows a candidate to ask again.
   f6ca0da4: ['5 asks-those-who-voted'],
 };
