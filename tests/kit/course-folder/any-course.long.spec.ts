@@ -167,6 +167,13 @@ const hasTeams = (term: Readonly<Term>, drawn: Teams): boolean =>
 const isInClass = ({model}: Readonly<Term>, {who}: {readonly who: number}): boolean =>
   model.students.includes(who);
 
+/** A point more may leave a cell at 0. The gradebook is then not written, and fills no disk. */
+function movesGradebook(
+  term: Readonly<Term>, drawn: {readonly who: number; readonly lab: number},
+): boolean {
+  return isInClass(term, drawn) && term.model.points(drawn.who, drawn.lab) !== 0;
+}
+
 /** The downloads whose gradings can still be undone, each with its right roster. */
 function earlierDownloads({model, gradings}: Readonly<Term>): readonly Grading[] {
   return model.steps.flatMap(step => gradings.get(step) ?? []);
@@ -281,7 +288,7 @@ const CORRECTIONS = [
     expect(await onFullDisk(isNoGradebook, adjust)).to.have.property('advice');
     expect(await printedBy(adjust)).to.include('counts once');
     term.check(undefined);
-  }, isInClass),
+  }, movesGradebook),
 
   command('withdraw', upTo(99), async (term, drawn) => {
     const all = countingHandIns(term);
