@@ -7,6 +7,7 @@
  * Read next: near-names.ts; choose.ts, which takes files by their names.
  */
 import {splitPath} from '../file-rule';
+import {groupedBy} from '../../system/grouped-by';
 import {isProgramSource} from '../../system/source-names';
 import {isSkipped} from './file-tree';
 import type {HandedIn} from './file-tree';
@@ -55,7 +56,7 @@ export function withLabNames(
   items: readonly HandedIn[], labFiles: ReadonlySet<string>, isFixed: (item: HandedIn) => boolean,
 ): {readonly items: readonly Named[]; readonly gaps: readonly Gap[]} {
   const labs = [...labFiles].map(splitPath);
-  const byKey = new Map(labs.map(lab => [nearName(lab.file)?.key, lab]));
+  const labsByKey = groupedBy(labs, lab => nearName(lab.file)?.key);
   const folderOf = labFolders(items, new Set(labs.map(({folder}) => folder)));
   const named = items.map(item => {
     const {folder, file} = splitPath(item.name);
@@ -66,7 +67,7 @@ export function withLabNames(
   for (const {item, name} of named) {
     const {folder, file} = splitPath(name);
     const near = nearName(file);
-    const lab = byKey.get(near?.key);
+    const lab = meantFile({folder, file}, labsByKey.get(near?.key) ?? []);
     if (near === undefined || lab === undefined || item.not !== undefined || isSkipped(name) ||
       isFixed(item) || exact.has(folder + lab.file) ||
       isInFolderBeside(folder, lab, exact)) continue;
@@ -77,6 +78,13 @@ export function withLabNames(
   gaps.push(...programGaps(named.filter(({item}) => !isFixed(item)), exact));
   const names = new Map(gaps.map(({name, chosen}) => [chosen, name]));
   return {gaps, items: named.map(({item, name}) => ({item, name: names.get(item) ?? name}))};
+}
+
+/** Labs may have similar files, such as 'log.ts' and 'journal/log-2.ts'. The folder then decides. */
+function meantFile({folder, file}: LabFile, similar: readonly LabFile[]): LabFile | undefined {
+  if (similar.some(lab => lab.file === file)) return undefined;
+  const ofFolder = similar.find(lab => lab.folder !== '' && folder.endsWith(lab.folder));
+  return ofFolder ?? similar[0];
 }
 
 /** Finds 'raft-1.py' for 'raft.py'. 'part-1.go' and 'part-2.go' are two files, and no copies. */
@@ -111,16 +119,15 @@ export function electiveFileNamed(file: string, labFiles: ReadonlySet<string>): 
 function labFolders(
   items: readonly HandedIn[], labFolderNames: ReadonlySet<string>,
 ): (folder: string) => string {
-  const own = new Map([...labFolderNames].filter(one => one !== '')
-    .map(one => [nearFolder(one), one]));
+  const namesByKey = groupedBy([...labFolderNames].filter(name => name !== ''), nearFolder);
   const folders = new Set(items.map(({name}) => splitPath(name).folder)
     .filter(folder => !isSkipped(folder)));
   const renamed = new Map<string, string>();
   const counts = new Map<string, number>();
   for (const folder of folders) {
     const {folder: parent, file: last} = splitPath(folder.slice(0, -1));
-    const known = own.get(nearFolder(last));
-    if (known === undefined) continue;
+    const [known, ...similar] = namesByKey.get(nearFolder(last)) ?? [];
+    if (known === undefined || similar.length > 0) continue;
     renamed.set(folder, parent + known);
     counts.set(parent + known, (counts.get(parent + known) ?? 0) + 1);
   }
