@@ -49,11 +49,19 @@ function inNextTask(work: () => void): void {
   void Promise.reject(new NextTask(work));
 }
 
+function inBackground(work: () => void): void {
+  scope.scheduler?.postTask(work, {priority: 'background'});
+}
+
+/** Only Firefox has this name. It may run a background task before it reports a rejection. */
+const IS_FIREFOX = 'InternalError' in scope;
+
 export const eventLoop: EventLoop = {
   later(work) {
     // The first task may come before the rejections of microtasks that have yet to run.
     if (scope.scheduler === undefined) inNextTask(() => inNextTask(work));
-    else scope.scheduler.postTask(work, {priority: 'background'});
+    else if (IS_FIREFOX) inBackground(() => inBackground(work));
+    else inBackground(work);
   },
   watchRejections(listener) {
     listeners.add(listener);

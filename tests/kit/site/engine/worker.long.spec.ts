@@ -328,12 +328,16 @@ async function expectSameReport(
 
 function testReports(shared: Shared): void {
   it('with a short run that replays, and the function to fix', async () => {
-    const choice = bySize({usual: {lab: '5', grep: 'random'}, full: {lab: '5'}});
-    const text = await expectSameReport(shared, choice, forgetfulVoter());
+    const text = await expectSameReport(shared, {lab: '5', grep: 'random'}, forgetfulVoter());
     expect(text).to.include('Fix first: handleRequestVote');
     const [token] = /traces\/\S+\.story/.exec(text)!;
     const {done} = await shared.worker.ask({kind: 'replay', token}, forgetfulVoter());
     expect(done?.hasPassed).to.equal(false);
+  });
+
+  itAtFullSize('for a whole lab that fails', async () => {
+    const text = await expectSameReport(shared, {lab: '5'}, forgetfulVoter());
+    expect(text).to.include('Fix first: handleRequestVote');
   });
 
   itAtFullSize('for a lab that passes', async () => {
