@@ -16,9 +16,10 @@ export const KV_ADVICE: Advice = {
   deposed: 'A leader stood still until another one led, and clients that had stayed with it ' +
     'were answered when it went on. A leader must not answer a read before a majority has ' +
     'confirmed, after the question, that it still leads (reads.ts, lab 7c).',
-  alone: 'A leader had confirmed writes while its followers stood still, and one of those led ' +
-    'next. An entry is committed only when a majority has it (commit.ts, lab 4), and a client is ' +
-    'answered only when its entry is applied (kv-server.ts, lab 7c).',
+  alone: 'The followers stood still and were then killed, and one of them led next. An entry is ' +
+    'committed only when a majority has it (commit.ts, lab 4), and a client is answered only ' +
+    'when its entry is applied (kv-server.ts, lab 7c). If the lost write was sent before they ' +
+    'stood still, a follower may have confirmed it without a sync (persistence.ts, lab 7a).',
   all: 'All servers had been killed at once, and only what was synced was still there. What ' +
     'a client is told must be on the disks of a majority before (persistence.ts, lab 7a; ' +
     'driver.ts, lab 7d), and a snapshot must hold the whole state and nothing later (lab 7c).',
