@@ -1,9 +1,12 @@
 /** For the same files, the site has the command line's verdicts, type errors and points. */
 import {expect} from 'chai';
 import {zipSync} from 'fflate';
+import {choose} from '../../../../harness/instructor/handout/choice';
+import {unlockedFile} from '../../../../harness/instructor/handout/finished-files';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import type {Texts} from '../../../../harness/site/site-data';
 import {itAtFullSize} from '../../full-size';
+import {eventually} from '../../waiting';
 import {REFERENCE} from '../engine/worker-page';
 import {BothPlaces} from './both-places';
 
@@ -18,8 +21,8 @@ const CASES: readonly (readonly [string, Texts, string])[] = [
     'terms.ts': 'import "#solution/tools";',
     'tools.ts': WRONG_TYPE, 'log.ts': WRONG_TYPE, 'scratch.ts': WRONG_TYPE, 'reads.ts': WRONG_TYPE,
   }, '2 type errors'],
-  ['a syntax error in an earlier lab\'s tests',
-    {'tests/log.test.ts': 'let a = ;', 'terms.ts': WRONG_TYPE}, 'TS1109'],
+  ['a syntax error in an earlier lab\'s tests, which are not checked',
+    {'tests/log.test.ts': 'let a = ;', 'terms.ts': WRONG_TYPE}, '\n1 type error'],
   ['code that only the former options accept', {
     'terms.ts': `let first = [1][0]; first = undefined; ${WRONG_TYPE}`,
   }, '1 type error'],
@@ -65,27 +68,34 @@ describe('the site and the command line agree on', () => {
 
 async function testPoints(places: BothPlaces): Promise<void> {
   const findPoints = async (files: Texts): Promise<string> => {
-    await places.command(['test', 'log', 'replication'], files);
+    // The site tests every lab whose files were edited, and lab 7b extends log.ts.
+    await places.command(['test', 'log', 'replication', '7b'], files);
     const {output} = await places.command(['status'], files);
     return /[\d.]+ of 100 points/.exec(output)![0];
   };
   const emptyLog = readKitFile('skeleton/log.ts');
-  const solvedPoints = await findPoints(SOLVED);
+  // Lab 7b's functions stay unwritten, because one of their tests cannot run in a browser.
+  const solved = {...SOLVED, 'log.ts': unlockedFile('log.ts', choose('1-7', ['log']))};
+  const solvedPoints = await findPoints(solved);
   const resetPoints = await findPoints({...SOLVED, 'log.ts': emptyLog});
   expect(solvedPoints).to.not.equal(resetPoints);
 
   const student = await places.visit('warm-up', {});
-  const entries = Object.entries(SOLVED).map(([name, text]) => [name, Buffer.from(text)] as const);
+  const entries = Object.entries(solved).map(([name, text]) => [name, Buffer.from(text)] as const);
   await student.openZip(Buffer.from(zipSync({skeleton: Object.fromEntries(entries)})));
-  await student.press(solvedPoints);
-  expect(await student.page.innerText('#map')).to.not.include('changed since');
-  await student.press('Close');
+  const readMap = async (): Promise<string> => {
+    await student.press(solvedPoints);
+    const text = await student.page.innerText('#map');
+    await student.press('Close');
+    return text;
+  };
+  await eventually('all labs are tested',
+    async () => !(await readMap()).includes('waiting to be tested'));
 
   // While the clock stands, no test can run.
   await student.page.clock.pauseAt('2100-01-01');
   await student.write('log.ts', emptyLog);
-  await student.press(solvedPoints);
-  expect((await student.page.innerText('#map')).match(/changed since/g)).to.have.length(2);
+  expect((await readMap()).match(/waiting to be tested/g)).to.have.length(3);
   await student.page.clock.resume();
   await student.sees('#progress', new RegExp(`^${resetPoints}`));
 }
