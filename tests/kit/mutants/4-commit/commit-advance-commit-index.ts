@@ -186,7 +186,7 @@ const most = replicated[Math.floor(servers.length / 2)] ?? 0;
   const index = Math.min(most, state.commitIndex + 20);`],
     ],
     caughtBy: ['long-tail', 'much-to-apply'],
-    says: /S1 has commitIndex 0, but it must be 81|applied 0 of the/,
+    says: /S1 has commitIndex 0, but it must be 81|applied 0 of \d+ committed/,
   },
   'R9-counts-old-terms': {
     mistake: 'commits entries of earlier terms by counting their replicas',
