@@ -9,22 +9,26 @@ export type FaultName = 'behind' | 'deposed' | 'alone' | 'all' | 'leader';
 /** The answers may show a stale read or a repeated write. Otherwise the last fault decides. */
 export type Advice = Readonly<Record<FaultName | 'staleRead' | 'repeatedWrite', string>>;
 
+/** Any fault that kills a server can expose a missing sync. */
+const MISSING_SYNC = 'A killed server also loses all that it has not synced, so it must sync ' +
+  'before it confirms an entry (persistence.ts, lab 7a).';
+
 export const KV_ADVICE: Advice = {
   behind: 'A server had missed many writes and caught up before the leader fell. Compare its ' +
     'records with those of the others. AppendEntries and its results (lab 3) and ' +
-    'InstallSnapshot (lab 7b) must leave no gap.',
+    `InstallSnapshot (lab 7b) must leave no gap. ${MISSING_SYNC}`,
   deposed: 'A leader stood still until another one led, and clients that had stayed with it ' +
     'were answered when it went on. A leader must not answer a read before a majority has ' +
     'confirmed, after the question, that it still leads (reads.ts, lab 7c).',
   alone: 'The followers stood still and were then killed, and one of them led next. An entry is ' +
     'committed only when a majority has it (commit.ts, lab 4), and a client is answered only ' +
-    'when its entry is applied (kv-server.ts, lab 7c). If the lost write was sent before they ' +
-    'stood still, a follower may have confirmed it without a sync (persistence.ts, lab 7a).',
+    `when its entry is applied (kv-server.ts, lab 7c). ${MISSING_SYNC}`,
   all: 'All servers had been killed at once, and only what was synced was still there. What ' +
     'a client is told must be on the disks of a majority before (persistence.ts, lab 7a; ' +
     'driver.ts, lab 7d), and a snapshot must hold the whole state and nothing later (lab 7c).',
   leader: 'The leader had been killed, and clients asked the next one again. It must know ' +
-    'all committed entries (labs 4 and 5) and whom the store has answered already (lab 7c).',
+    'all committed entries (labs 4 and 5) and whom the store has answered already (lab 7c). ' +
+    MISSING_SYNC,
   staleRead: 'Nothing was lost: later reads show it. So a server answered a read from the past. ' +
     'A leader may answer one only when it has applied an entry of its own term, and when a ' +
     'majority has confirmed, after the question, that it still leads (reads.ts, lab 7c).',

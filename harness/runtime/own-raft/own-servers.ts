@@ -12,8 +12,8 @@ import type {PrepareOwnServers} from '../own-servers';
 
 const ADVICE: Advice = {
   behind: 'A server had missed many commands, and caught up before the leader fell. Does it get ' +
-    'every entry, and may only a server with all committed entries win? See what ' +
-    '`npx flotilla test 12b` and `12d` say.',
+    'every entry, and may only a server with all committed entries win? Are entries synced ' +
+    'before they are confirmed? See what `npx flotilla test 12b`, `12c` and `12d` say.',
   deposed: 'A leader stood still until another one led, and then went on. It must not apply a ' +
     'command that no majority has taken in its own term. See what `npx flotilla test 12b` says.',
   alone: 'A leader had confirmed writes while its followers stood still, and one of those led ' +

@@ -35,9 +35,8 @@ describe('cluster --check', () => {
     copy.clean();
     const [, kept] = /What each server has on its disk is in (.*)\/data/.exec(out) ?? [];
     if (kept !== undefined) fs.rmSync(kept, {recursive: true});
-    const killed = FEW_SERVERS === 1 ? 'was killed' : 'were killed';
-    expect(out, out).to.match(
-      new RegExp(`Two answers contradict each other: [^]*${killed}[^]*persistence\\.ts`));
+    // Real time decides which of the kills is the first to lose a write.
+    expect(out, out).to.match(/Two answers contradict each other: [^]*killed[^]*persistence\.ts/);
     expect(code).to.equal(1);
   });
 
