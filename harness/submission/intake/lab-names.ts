@@ -80,7 +80,7 @@ export function withLabNames(
   return {gaps, items: named.map(({item, name}) => ({item, name: names.get(item) ?? name}))};
 }
 
-/** Labs may have similar files, such as 'log.ts' and 'journal/log-2.ts'. The folder then decides. */
+/** Labs may have similar files, like 'log.ts' and 'journal/log-2.ts'. Then the folder decides. */
 function meantFile({folder, file}: LabFile, similar: readonly LabFile[]): LabFile | undefined {
   if (similar.some(lab => lab.file === file)) return undefined;
   const ofFolder = similar.find(lab => lab.folder !== '' && folder.endsWith(lab.folder));
