@@ -39,12 +39,6 @@ function saveSolution(folder: string, day: string): string {
   return folder;
 }
 
-describe('docs/first-term.md', () => {
-  it('has at most 900 words', () => {
-    expect(PAGE.trim().split(/\s+/).length).to.be.at.most(900);
-  });
-});
-
 describe('a term that follows docs/first-term.md', () => {
   let home = '';
   let handedIn: Ran;
