@@ -16,7 +16,7 @@ const ADVICE: Advice = {
     'before they are confirmed? See what `npx flotilla test 12b`, `12c` and `12d` say.',
   deposed: 'A leader stood still until another one led, and then went on. It must not apply a ' +
     'command that no majority has taken in its own term. See what `npx flotilla test 12b` says.',
-  alone: 'A leader had confirmed writes while its followers stood still, and one of those led ' +
+  alone: 'The followers stood still and were then killed, and one of them led ' +
     'next. A client gets its answer when you call apply, so call it only when a majority has the ' +
     'entry on its disks. See what `npx flotilla test 12b` and `12c` say.',
   all: 'All servers had been killed at once, and only what was synced was still there. Sync the ' +
