@@ -53,7 +53,7 @@ function inBackground(work: () => void): void {
   scope.scheduler?.postTask(work, {priority: 'background'});
 }
 
-/** Only Firefox has this name. It may run a background task before it reports a rejection. */
+/** Firefox may run a background task before it reports a rejection. Only it has InternalError. */
 const IS_FIREFOX = 'InternalError' in scope;
 
 export const eventLoop: EventLoop = {
