@@ -364,7 +364,7 @@ class ClassRun {
     const {found, key} = answer.kind === 'graded' ? answer
       : {found: this.notGraded(answer.why), key: 'slipped'};
     journal.append(
-      {kind: 'found', schema: 5, ...about, labs, key, runDigest, kitDigest: digest, found});
+      {kind: 'found', schema: 8, ...about, labs, key, runDigest, kitDigest: digest, found});
     watcher?.onGraded?.(this.gradeSoFar(found, submission));
   }
 
@@ -384,7 +384,7 @@ class ClassRun {
       const intake = {labFiles, passedOver, renamedFiles, unclearFiles, fileOrigins, release};
       found = {...answer.found, ...intake} as SubmissionFound;
       journal.append({
-        kind: 'found', schema: 5, at: at!, regradedAt: new Date().toISOString(), origin: actIds,
+        kind: 'found', schema: 8, at: at!, regradedAt: new Date().toISOString(), origin: actIds,
         submission, stated, labs: assignment, key: answer.key, runDigest,
         kitDigest: digestOfKit, found,
       });
@@ -401,7 +401,7 @@ class ClassRun {
     const {journal, known} = this.means;
     const labs = labsOfSubmission(about.submission, this.options);
     if (!isNews(known.of(about.submission), labs, {...bytes, ...about})) return;
-    journal.append({kind: 'seen', schema: 5, ...about, labs, ...bytes});
+    journal.append({kind: 'seen', schema: 8, ...about, labs, ...bytes});
   }
 
   /** Not graded, and not for anything its student did. */

@@ -154,7 +154,7 @@ function lineOf(handIn: HandIn, isNewest: boolean): JournalLine {
     };
   }
   return {
-    kind: 'seen', ...handIn.isOldFormat ? {} : {schema: handIn.isDated ? 5 : 4},
+    kind: 'seen', ...handIn.schema === undefined ? {} : {schema: handIn.schema},
     ...at === undefined ? {} : {at},
     submission, stated, labs: asked, digest, labFiles, ...refused === undefined ? {} : {refused},
   };

@@ -27,6 +27,8 @@ import {wholeDigest} from './schema-1';
 
 /** What grading a submission came to, its labs apart; `slips` are those of its labs, too. */
 export interface Grading extends Omit<SubmissionFound, 'labs' | 'labFiles'> {
+  /** The schema of its line, which says by which rules it counts. */
+  readonly schema?: FoundLine['schema'];
   readonly key: string;
   readonly kitDigest: string;
   readonly runDigest: string;
@@ -39,6 +41,7 @@ export interface Grading extends Omit<SubmissionFound, 'labs' | 'labFiles'> {
 }
 
 export interface HandIn {
+  readonly schema?: FoundLine['schema'];
   readonly submission: string;
   /** Among all that were read. */
   readonly position: number;
@@ -207,7 +210,7 @@ export class HandIns {
   }
 
   private add(line: FoundLine | SeenLine, source: Source, former: FormerRun | undefined): void {
-    const {submission} = line;
+    const {submission, schema} = line;
     const run = this.runs.at(-1);
     // Schema 1 does not say when a run began.
     if (run !== undefined && run.at === undefined && line.at !== undefined) {
@@ -216,9 +219,10 @@ export class HandIns {
     const submittedAt = former?.times.get(submission);
     const stated = submittedAt === undefined ? line.stated : {submittedAt, ...line.stated};
     const graded = line.kind === 'found' ? line.found.labs.map(({lab}) => lab) : [];
-    const isDated = line.schema === 5;
+    const isDated = schema !== undefined && schema >= 5;
     const about = {
-      isDated, actIds: line.origin ?? [line.act, line.merge].filter(id => id !== undefined),
+      schema, isDated,
+      actIds: line.origin ?? [line.act, line.merge].filter(id => id !== undefined),
       submission, position: this.count++, ...line.at === undefined ? {} : {at: line.at}, stated,
       assignment: graded.length > 0 && !isDated ? graded : line.labs ?? run?.labs ?? [],
       isOldFormat: line.schema === undefined, isSample: run !== undefined && isSampleRun(run),
@@ -244,7 +248,7 @@ export class HandIns {
       asked: about.isDated && found.digest !== '' ? about.assignment : labs.map(({lab}) => lab),
       grading: {
         ...rest, slips: [...found.slips, ...labs.flatMap(({slips = []}) => slips)],
-        key, kitDigest, runDigest, place,
+        schema: line.schema, key, kitDigest, runDigest, place,
         files: isInline ? this.common.share(found.files) : found.files,
         at: writtenAt(line), failures,
         inlineHash: isInline ? `${text.length} ${crc32(text)}` : undefined,

@@ -98,9 +98,10 @@ export interface FoundLine extends ActStamps {
   readonly kind: 'found';
   /**
    * Absent in earlier schemas, where names and times counted for all labs. Before 5, the hand-in
-   * that was graded last counted as the newest.
+   * that was graded last counted as the newest. Before 8, a later result on a lab's unchanged files
+   * replaced the earlier result, and kept its time.
    */
-  readonly schema?: 4 | 5;
+  readonly schema?: 4 | 5 | 8;
   /** The labs of its run. Absent in earlier schemas. */
   readonly labs?: readonly number[];
   /** ISO 8601: when its grading was over. */
@@ -121,7 +122,7 @@ export interface FoundLine extends ActStamps {
 /** Written when somebody handed in, or is said to have handed in, what was graded before. */
 export interface SeenLine extends ActStamps {
   readonly kind: 'seen';
-  readonly schema?: 4 | 5;
+  readonly schema?: 4 | 5 | 8;
   readonly at?: string;
   readonly submission: string;
   readonly stated: Stated;
@@ -144,7 +145,7 @@ export interface PeopleLine extends ActStamps {
 }
 
 /** The newest schema that this kit reads. */
-export const SCHEMA_MOST = 7;
+export const SCHEMA_MOST = 8;
 
 export type JournalLine = RunLine | FoundLine | SeenLine | PeopleLine | ActLine;
 
