@@ -12,8 +12,9 @@ import {openCourse} from '../../../harness/instructor/course-folder/course';
 import type {CourseFolder} from '../../../harness/instructor/course-folder/course';
 import {writeNewCourse} from '../../../harness/instructor/course-folder/new-course';
 import {labFilesOf} from '../../../harness/instructor/grader/engine/lab-files';
-import type {LabFound} from '../../../harness/instructor/grader/found';
+import type {LabFound, SubmissionFound} from '../../../harness/instructor/grader/found';
 import {Refused, takenOrRefused} from '../../../harness/instructor/grader/intake/submission';
+import type {Taken} from '../../../harness/instructor/grader/intake/submission';
 import {runDigestOf} from '../../../harness/instructor/points/policy';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
 import type {ClassOptions, GradedClass} from '../../../harness/instructor/grader/grade-class';
@@ -42,8 +43,14 @@ export const emailOf = (student: number): string =>
 export const dueOn = (day: number): string => `2020-11-${10 + day}T12:00:00+01:00`;
 export const handedInOn = (day: number): string => `2020-11-${10 + day}T11:00:00+01:00`;
 
-/** @param corrections counts the corrected tests by lab. Each costs every submission a point. */
-export function fakePool(corrections: Corrections): NonNullable<ClassOptions['grader']>['pool'] {
+/**
+ * @param corrections counts the corrected tests by lab. Each costs every submission a point.
+ * @param judge replaces findings, for a test in which the first line does not decide the points.
+ */
+export function fakePool(
+  corrections: Corrections,
+  judge?: (taken: Taken, labs: readonly number[]) => Partial<SubmissionFound>,
+): NonNullable<ClassOptions['grader']>['pool'] {
   return {
     prepare: () => undefined, stop: () => undefined,
     async run(tasks, {labs: labsOfRun, policy, kitDigest}, onAnswer) {
@@ -71,7 +78,7 @@ export function fakePool(corrections: Corrections): NonNullable<ClassOptions['gr
         const foundLabs = labs.map(lab =>
           withBrokenRule(foundLab(lab, earned(lab), {checksum}), taken.texts));
         const {found} = foundLine('', foundLabs,
-          {found: {...bytes, ...release === undefined ? {} : {release}}});
+          {found: {...bytes, ...release === undefined ? {} : {release}, ...judge?.(taken, labs)}});
         onAnswer(task,
           task.keysDone.includes(key) ? {kind: 'known', ...bytes} : {kind: 'graded', found, key});
       }
