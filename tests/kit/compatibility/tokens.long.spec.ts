@@ -20,6 +20,7 @@ const VERSIONS = [
   {release: '94adf01a', archive: 'reference', folder: ''},
   {release: 'tokens-0.3.0', archive: 'reference', folder: ''},
   {release: 'tokens-0.4.0', archive: 'reference', folder: ''},
+  {release: '4b0f9c97', archive: 'reference', folder: ''},
 ];
 
 const labOf = ({token}: KeptRun): number => readToken(token)!.lab;
