@@ -18,9 +18,12 @@ const CHANGED_LABS = new Map<string, readonly number[]>([
   ['0.2.0', [12]],
   ['0.3.0', []],
   ['0.4.0', []],
+  ['0.5.0', []],
 ]);
 
-/** These stories of lab 12 take other steps than in any earlier version. */
+const BEFORE_VERSION_0_5 = /^0\.[1-4]\./;
+
+/** These stories of lab 12 took other steps before version 0.5.0. */
 const CHANGED_STORIES: ReadonlySet<string> = new Set([
   'vote-twice', 'late-requests', 'asks-again', 'votes-again', 'leader-crashes', 'overwritten-tail',
   'first-of-many', 'earlier-term', 'overwritten-after-snapshot', 'snapshot-again', 'snapshot-late',
@@ -44,14 +47,14 @@ export function replaysExactly(
   {version, lab, name}: Pick<Token, 'version' | 'lab' | 'name'>,
 ): boolean {
   if (version === kitVersion()) return true;
-  if (lab === 12 && CHANGED_STORIES.has(name)) return false;
+  if (lab === 12 && CHANGED_STORIES.has(name) && BEFORE_VERSION_0_5.test(version)) return false;
   const changedLabs = CHANGED_LABS.get(version);
   return changedLabs !== undefined && !changedLabs.includes(lab);
 }
 
 /** Up to version 0.4.0 a print counted among the effects after which a server crashes. */
 export function crashedAfterPrints({version}: Pick<Token, 'version'>): boolean {
-  return /^0\.[1-4]\./.test(version);
+  return BEFORE_VERSION_0_5.test(version);
 }
 
 export function writeToken({lab, name, seed, off, version, spared}: Token): string {
