@@ -10,7 +10,7 @@
  */
 import path from 'node:path';
 import type {CourseFolder} from '../course-folder/course';
-import {conflictedCopies, notesOnConflictedFiles} from '../course-folder/sharing';
+import {conflictedCopies, notesOnConflictedFiles, notesOnSize} from '../course-folder/sharing';
 import {OwnPages, PAGES_FOLDER} from '../handout/own-pages';
 import {dueDatesIn, worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
@@ -56,6 +56,7 @@ export function courseMatters(course: CourseFolder, grades: ClassGrades): readon
     ...listingMatter(`Damaged in ${FINDINGS}/, or from a newer kit (restore or delete them)`,
       findings.damaged.map(shown => ({shown})),
       ['finding cannot be read', 'findings cannot be read']),
+    ...joinedMatter(notesOnSize(journalFile(course.resultsFolder)), 'the size of the journal'),
   ];
 }
 
