@@ -67,6 +67,8 @@ export interface ClassGrades {
   readonly marks: StaffMarks;
   /** The row that one of the grades was made from. */
   rowOf(grade: Grade): Row | undefined;
+  /** The grade that a row would have if it had only these submissions. */
+  gradeFrom(row: Row, handIns: readonly HandIn[]): Grade;
   /** One of the grades with all there is to know, read from its journal. */
   whole(grade: Grade): Grade;
   /** A text that changes whenever `whole` may add other texts to this lab. */
@@ -134,6 +136,7 @@ export function classGradesOf(
     run, labs, people, grades, acts: handIns.acts, marks: of.marks, waiting: of.waiting,
     lastDownload: runs.findLast(one => one.members.some(({uploads}) => uploads)),
     rowOf: ({submission}) => rowOf.get(submission),
+    gradeFrom: (row, some) => gradeOfRow({...row, handIns: some}, of),
     isOutdatedAt: ms => grades
       .flatMap(({submission, notGraded = []}) => deadlinesMs(rowOf.get(submission)!, notGraded, of))
       .some(deadline => of.nowMs <= deadline && deadline < ms),
@@ -146,6 +149,10 @@ export function classGradesOf(
     filesGraded: ({submission}, lab) => gradedFiles(known.get(submission)?.handIns ?? [], lab),
     namesOf: ({submission}) => rowOf.get(submission)?.names ?? [],
   };
+}
+
+function gradeOfRow(row: Row, of: Class): Grade {
+  return hasHandIns(row) ? gradeOf(row, of) : gradeOfNobody(row, of);
 }
 
 function textsOfRows(

@@ -29,6 +29,8 @@ export interface ColumnGrade {
   readonly points: number;
   readonly pointsMost: number;
   readonly reason: string;
+  /** Absent if the column belongs to the whole course. */
+  readonly lab?: number;
 }
 
 export type ExtraGrades = {readonly [kind in ExtraKind]?: ExtraGrade} & {

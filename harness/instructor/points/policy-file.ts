@@ -196,7 +196,20 @@ function strangersIn(found: unknown, labs: readonly Lab[]): readonly string[] {
     return `${place}: there is no such scenario; one is named as in its replay token, such as ` +
       `"${isScenario(ofCourse, labs) ? ofCourse : '5-random-five'}"`;
   });
-  return [...noLabs, ...noScenarios, ...excusedFromNone(found, numbers), ...tooMuchIn(found, labs)];
+  return [
+    ...noLabs, ...noScenarios, ...excusedFromNone(found, numbers),
+    ...findUnknownColumnLabs(found, numbers), ...tooMuchIn(found, labs),
+  ];
+}
+
+function findUnknownColumnLabs(found: unknown, numbers: readonly number[]): readonly string[] {
+  const columns = recordAt(found, 'columns');
+  return Object.keys(columns).flatMap(name => {
+    const {lab} = recordAt(columns, name);
+    if (!Number.isInteger(lab) || numbers.includes(Number(lab))) return [];
+    return `columns.${name}.lab: there is no lab ${Number(lab)}; the labs are ` +
+      numbers.join(', ');
+  });
 }
 
 /** Settings by lab: those of the class, of each tutor group and of each student. */

@@ -136,7 +136,14 @@ export interface Policy {
   readonly quiz?: ExtraPolicy;
   readonly hunt?: ExtraPolicy;
   /** The course's own columns by name. `course adjust` fills them. */
-  readonly columns?: Readonly<Record<string, {readonly points: number; readonly title?: string}>>;
+  readonly columns?: Readonly<Record<string, ColumnPolicy>>;
+}
+
+export interface ColumnPolicy {
+  readonly points: number;
+  readonly title?: string;
+  /** Only this lab's sheet and pages show the column. By default those of every lab do. */
+  readonly lab?: number;
 }
 
 /** `course new` sets `safety.labAtMost` to this. Without a policy there is no cap. */
