@@ -8,6 +8,7 @@ import {sourcesOfModule} from '../host/definition-line';
 import {originalName} from '../host/joined-exports';
 import {fileSystem, path, root} from '../host/surroundings';
 import {PLACEHOLDERS, RAFT_FILES} from '../protocols/given-files';
+import {listTodos} from '../host/parsed-source';
 import {compiledSources, importName, modulesOf} from './subject';
 import type {Subject} from './subject';
 
@@ -55,8 +56,6 @@ export function hasRaft(modules: Modules): boolean {
     firstUnwritten(modules, name => names.includes(name)) === undefined;
 }
 
-const UNWRITTEN = /\btodo\((\d+), '([\w.]+)'/;
-
 /** The first function among these files that is not written yet: 'restore() in skeleton/…'. */
 export function firstUnwritten(
   modules: Modules, isNeeded: (name: string) => boolean,
@@ -65,7 +64,7 @@ export function firstUnwritten(
     .filter(name => name.startsWith('#solution/') && isNeeded(name));
   for (const {file, shownAs} of needed.flatMap(name => sourcesOfModule(name, modules))) {
     if (!fileSystem.exists(file)) continue;
-    const [, , missing] = UNWRITTEN.exec(fileSystem.readText(file)) ?? [];
+    const [missing] = listTodos(fileSystem.readText(file));
     if (missing !== undefined) return `${shownAs}: ${missing}() is not written yet`;
   }
   return undefined;

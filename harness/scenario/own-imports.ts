@@ -1,13 +1,15 @@
 /**
- * Follows the imports between a student's files, by reading their text.
+ * Follows the imports between a student's files.
  *
  * Import tables, the names of cached verdicts and hand-in times all use this one search. So a box
  * cannot load a file that the other two have overlooked.
  * Promises: nothing is compiled or run. A doubtful import counts as an import of every export.
- * Read next: subject.ts.
+ * Read next: host/parsed-imports.ts; subject.ts.
  */
 import {allLabs, labsUsedBy} from './labs';
 import type {Lab} from './labs';
+import {parseImports} from '../host/parsed-imports';
+import type {ParsedImport} from '../host/parsed-imports';
 
 /** Paths are within the skeleton: 'commit.ts', 'shards/lock.ts'. */
 export interface OwnFiles {
@@ -15,19 +17,9 @@ export interface OwnFiles {
   read(file: string): string;
 }
 
-interface SolutionImport {
-  readonly file: string;
-  /** The imported names. Undefined means that the importer may use any export. */
-  readonly names: readonly string[] | undefined;
-}
-
-const CLAUSE = /\b(?:import|export)\s*(?<isType>type\s*)?/.source +
-  /(?:\{(?<list>[^{}]*)\}|\*\s*as\s+(?<namespace>\w+))\s*from\s*/.source;
-const SPECIFIER = /(?<quote>['"`])#solution\/(?<stem>.{1,250}?)\k<quote>/.source;
-const IMPORT = new RegExp(`(?:${CLAUSE})?${SPECIFIER}`, 'g');
-/** This matches a `require(…)` or `import(…)` of anything but a plain text in quotes. */
-const COMPUTED_IMPORT = /\b(?:require|import)\s*\(\s*(?!(['"])[^'"\n]*\1\s*\))/;
-const COMMENT_LINE = /^[ \t]*(?:\/\/|\/?\*).*$/gm;
+const SOLUTION = '#solution/';
+/** A text needs one of these to compute an import. Prose such as "we require a term" has none. */
+const LOADING_WORDS = /\brequire\b(?! (?!as\b|satisfies\b)\w)|\bimport\s*[(/]/;
 
 /**
  * Returns the roots that exist, and every file that they import, directly or not.
@@ -43,10 +35,13 @@ export function followImports(
   // Iterating over a set also visits the items that are added meanwhile.
   for (const importer of reached) {
     const text = files.read(importer);
-    if (COMPUTED_IMPORT.test(text)) return new Set(files.paths);
-    for (const imported of findImports(text)) {
-      const file = pathsByName.get(imported.file);
-      if (file === undefined || isProvided(file) && usesOnlyGivenExports(imported)) continue;
+    if (!mayImport(text, files.paths.filter(file => !reached.has(file)))) continue;
+    const {imports, mayImportAnything} = parseImports(text);
+    if (mayImportAnything) return new Set(files.paths);
+    for (const {specifier, isTypeOnly, names} of imports) {
+      if (isTypeOnly || !specifier.startsWith(SOLUTION)) continue;
+      const file = pathsByName.get(`${specifier.slice(SOLUTION.length)}.ts`.normalize('NFC'));
+      if (file === undefined || isProvided(file) && areGivenExports(file, names)) continue;
       reached.add(file);
     }
   }
@@ -60,33 +55,15 @@ export function entryFiles(lab: Lab): readonly string[] {
   return [...lab.files, ...importable].map(({file}) => file);
 }
 
-function findImports(text: string): readonly SolutionImport[] {
-  return [...text.matchAll(IMPORT)].flatMap(match => {
-    const {isType, list, namespace, stem} = match.groups!;
-    if (isType !== undefined) return [];
-    const file = `${stem}.ts`.normalize('NFC');
-    if (list !== undefined) return {file, names: namesInList(list)};
-    if (namespace === undefined) return {file, names: undefined};
-    return {file, names: usedMembers(namespace, text.replace(match[0], ''))};
-  });
+/** Returns false if the text cannot import any of these files, so that it need not be parsed. */
+export function mayImport(text: string, files: readonly string[]): boolean {
+  if (LOADING_WORDS.test(text)) return true;
+  const normalText = text.normalize('NFC');
+  return files.some(file =>
+    normalText.includes(SOLUTION + file.slice(0, -'.ts'.length).normalize('NFC')));
 }
 
-/** The list 'a, b as c, type D' imports the values a and b. */
-function namesInList(list: string): readonly string[] {
-  const items = list.split(',').map(item => item.trim().split(/\s+/));
-  const isType = ([first, second = 'as']: readonly string[]): boolean =>
-    first === 'type' && second !== 'as';
-  return items.filter(words => !isType(words)).flatMap(([name]) => name || []);
-}
-
-/** Returns undefined if the text also uses the namespace as a whole. */
-function usedMembers(namespace: string, text: string): readonly string[] | undefined {
-  const use = new RegExp(`\\b${namespace}\\b(?:\\.([\\w$]+))?`, 'g');
-  const members = [...text.replace(COMMENT_LINE, '').matchAll(use)].map(([, member]) => member);
-  return members.every(member => member !== undefined) ? members : undefined;
-}
-
-function usesOnlyGivenExports({file, names}: SolutionImport): boolean {
+function areGivenExports(file: string, names: ParsedImport['names']): boolean {
   const labFile = allLabs().flatMap(lab => lab.files).find(one => one.file === file);
   // A lab lists a method with its class: 'RaftLog.append'.
   const given = labFile?.functions.map(name => name.split('.')[0]) ?? [];

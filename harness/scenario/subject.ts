@@ -15,7 +15,7 @@ import {FINISHED, GIVEN_MODULES, PLACEHOLDERS} from '../protocols/given-files';
 import {isTypeScriptSource, withAddedFiles} from '../system/source-names';
 import {absentFiles, allLabs, findLab, labNumbered, needsOf, warmUp} from './labs';
 import type {Lab} from './labs';
-import {followImports} from './own-imports';
+import {followImports, mayImport} from './own-imports';
 
 export interface Subject {
   /** What a person calls it: 'skeleton', 'reference', or the folder's name. */
@@ -225,8 +225,13 @@ export function withOriginals(
   const files = {
     paths: [...sources.keys()], read: (file: string) => readImports(sources.get(file)!.file),
   };
-  const reached = followImports(roots.filter(file => !isReplaced(file)), files, isReplaced);
-  const originals = [...reached].filter(file => !isOwn(file) && !isLoadedTest(file))
+  const unlisted = files.paths.filter(file => !isOwn(file) && !isLoadedTest(file));
+  const ownRoots = roots.filter(file => !isReplaced(file));
+  const loaded = files.paths.filter(file => isOwn(file) || ownRoots.includes(file));
+  // Most students import only files that the table has. Their runs need not load the parser.
+  const needsSearch = loaded.some(file => mayImport(files.read(file), unlisted));
+  const reached = needsSearch ? followImports(ownRoots, files, isReplaced) : new Set(ownRoots);
+  const originals = [...reached].filter(file => unlisted.includes(file))
     .map(file => [originalName(importName(file)), sources.get(file)!] as const);
   return withBothAccents({...modules, ...Object.fromEntries(originals)});
 }

@@ -14,6 +14,7 @@ import {switchedFiles} from '../../tutor/quiz/own-code';
 import type {SwitchedFiles} from '../../tutor/quiz/own-code';
 import {allLabs, needsOf} from '../../scenario/labs';
 import {followImports} from '../../scenario/own-imports';
+import {pathsImportedBy} from '../../submission/intake/imported-names';
 import {compileNatively} from '../../system/native-compiler.js';
 import type {MarkingOrder} from './marking-thread';
 
@@ -105,24 +106,13 @@ function nameOfCode(name: string): string {
   return name.replace(/\.ts$/, '.js');
 }
 
-const IMPORT = /['"]#solution\/([^'"]+)['"]/g;
-
 /** Files that a server's program or an object needs, with their own imports. No other ever runs. */
 function filesLoaded(
   texts: ReadonlyMap<string, string>, objects: readonly string[],
 ): ReadonlySet<string> {
-  const loaded = new Set<string>();
-  const follow = (text: string): void => {
-    for (const [, name] of text.matchAll(IMPORT)) {
-      const file = `${name}.ts`;
-      if (loaded.has(file)) continue;
-      loaded.add(file);
-      follow(texts.get(file) ?? '');
-    }
-  };
-  follow(fs.readFileSync(PROGRAM, 'utf8'));
-  for (const name of objects) follow(`'#solution/${name}'`);
-  return loaded;
+  const ofProgram = pathsImportedBy(path.basename(PROGRAM), fs.readFileSync(PROGRAM));
+  const roots = [...ofProgram, ...objects.map(name => `${name}.ts`)];
+  return followImports(roots, {paths: [...texts.keys()], read: name => texts.get(name)!});
 }
 
 /** 'x.js' of each 'x.ts', or 'x.ts.error'. */

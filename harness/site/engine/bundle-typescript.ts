@@ -10,11 +10,13 @@ import assert from 'node:assert';
 import fs from 'node:fs';
 import type TypeScript from 'typescript';
 import {cachedOnDisk} from '../../host/register.js';
+import {PARSER_NAMES} from '../../host/parsed-source';
 
 export const TYPESCRIPT = require.resolve('typescript');
 
-const USED_NAMES =
-  ['convertCompilerOptionsFromJson', 'formatDiagnostics', 'transpileModule'] as const;
+const USED_NAMES = [
+  'convertCompilerOptionsFromJson', 'formatDiagnostics', 'transpileModule', ...PARSER_NAMES,
+] as const;
 
 export type Transpiler = Pick<typeof TypeScript, (typeof USED_NAMES)[number]>;
 

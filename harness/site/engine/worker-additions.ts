@@ -11,7 +11,10 @@ import type {Additions} from './messages';
 import {textsByFile} from './worker-surroundings';
 
 export function takeAdditions({transpiler, labs, nodeModules, mocha}: Additions): void {
-  if (transpiler !== undefined) image.transpiler = evaluateModule(transpiler) as Transpiler;
+  if (transpiler !== undefined) {
+    image.transpiler = evaluateModule(transpiler) as Transpiler;
+    image.loadersByName['typescript'] = () => image.transpiler;
+  }
   if (labs !== undefined) addFiles(evaluateModule(labs) as ImageFiles);
   if (nodeModules !== undefined) addNodeModules(nodeModules);
   if (mocha !== undefined) image.loadersByName['mocha'] = () => evaluateModule(mocha);

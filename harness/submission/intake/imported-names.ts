@@ -8,8 +8,9 @@
  * Read next: taken.ts, which calls it; near-names.ts, for the files of labs.
  */
 import {path} from '../../host/surroundings';
+import {parseImports} from '../../host/parsed-imports';
 import type {GradedTexts} from '../checksum';
-import {LAB_FILES, splitPath, whyPassedOver} from '../file-rule';
+import {isProgramFile, LAB_FILES, splitPath, whyPassedOver} from '../file-rule';
 import {shownName} from './choose';
 import type {Choice} from './choose';
 import type {HandedIn} from './file-tree';
@@ -21,11 +22,15 @@ export interface NamedFiles extends Pick<Choice, 'taken' | 'renamed' | 'unclear'
 }
 
 /** An import of types may be relative, because it is gone when the code runs. */
-const IMPORT = /(['"`])(#solution\/|\.\.?\/)((?:(?!\1).){1,250})\1/g;
+const OWN_SPECIFIER = /^(#solution\/|\.\.?\/)(.{1,250})$/;
 
 /** Lists the paths within the skeleton that a file imports: 'tools.ts', 'shards/waits.ts'. */
 export function pathsImportedBy(importer: string, text: Buffer): readonly string[] {
-  return [...text.toString('utf8').matchAll(IMPORT)].map(([, , start = '', name = '']) => {
+  const mayNameFile = text.includes('#solution/') || text.includes('./');
+  if (!mayNameFile || isProgramFile(importer)) return [];
+  return parseImports(text.toString('utf8')).imports.flatMap(({specifier}) => {
+    const [, start, name] = OWN_SPECIFIER.exec(specifier) ?? [];
+    if (start === undefined || name === undefined) return [];
     const folder = start.startsWith('#') ? '' : splitPath(importer).folder + start;
     const file = path.join(`${folder}${name.replace(/\.[jt]s$/, '')}.ts`);
     return file.replaceAll(path.sep, '/').normalize('NFC');
