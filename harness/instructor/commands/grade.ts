@@ -133,7 +133,7 @@ export async function runGrading(setup: Grading, words?: ProgressWords): Promise
   try {
     const earlier = await earlierRounds(setup.submissions, setup.run);
     if (earlier.length > 0) {
-      await checkSandbox(setup.run.sandbox);
+      if (setup.run.grader === undefined) await checkSandbox(setup.run.sandbox);
       print('Earlier attempts are graded first, because a later one is late or unreadable: ' +
         nameList([...earlier.at(-1)!.only]));
     }

@@ -8,10 +8,9 @@
 import type {Lab} from '../../scenario/labs';
 import {isPushed, Refused, take} from './intake/submission';
 import type {Attempt, Submission} from './intake/submission';
-import {daysLate} from '../points/calendar';
 import {dueDatesIn} from '../points/policy';
 import type {Policy} from '../points/policy';
-import {pushedVersions, readPushes} from './push-history';
+import {asOfAttempt, isBeforeDueDates, pushesToGrade, readPushes} from './push-history';
 
 /** A class as it was before some students handed in again. */
 export interface EarlierRound {
@@ -45,8 +44,10 @@ export async function earlierRounds(
     }));
     return {
       only: new Set(attempts.keys()),
-      submissions: submissions.map(submission =>
-        ({...submission, ...attempts.get(submission.name)})),
+      submissions: submissions.map(submission => {
+        const attempt = attempts.get(submission.name);
+        return attempt === undefined ? submission : asOfAttempt(submission, attempt);
+      }),
     };
   });
 }
@@ -55,31 +56,24 @@ async function countingBeforeLast(
   submission: Submission, {labs, policy}: Rules,
 ): Promise<readonly Attempt[]> {
   const {attempts = []} = submission;
+  if (attempts.length < 2) return [];
+  if (isPushed(submission)) return pushesBeforeLast(submission, {labs, policy});
   const dueDates = labs.flatMap(({number}) => dueDatesIn(policy, number));
   const isInTime = ({submittedAt}: Attempt): boolean =>
     submittedAt === undefined || isBeforeDueDates(submittedAt, dueDates, policy);
   let first = Math.max(0, attempts.findLastIndex(isInTime));
   // An attempt that cannot be read replaces none.
   while (first > 0 && !await canBeRead({...submission, ...attempts[first]})) first--;
-  const counting = attempts.slice(first, -1);
-  return isPushed(submission) ? pushesThatChange(labs, submission, counting) : counting;
+  return attempts.slice(first, -1);
 }
 
-/** The grace period counts as before. */
-export function isBeforeDueDates(
-  submittedAt: string, dueDates: readonly string[], {late: {graceMinutes}, timeZone}: Policy,
-): boolean {
-  return dueDates.every(dueAt => daysLate(submittedAt, {dueAt, graceMinutes, timeZone}) === 0);
-}
-
-/** Most pushes after a lab's due date are work on later labs, and need no grading. */
-async function pushesThatChange(
-  labs: readonly Lab[], repository: Submission, attempts: readonly Attempt[],
+async function pushesBeforeLast(
+  repository: Submission, {labs, policy}: Rules,
 ): Promise<readonly Attempt[]> {
-  const pushes = await readPushes({...repository, attempts});
-  const versions = labs.flatMap(({number}) => pushedVersions(pushes, number));
-  const changing = new Set(versions.map(({first}) => first.submission.path));
-  return attempts.filter(attempt => changing.has(attempt.path));
+  const pushes = await readPushes(repository);
+  const needed = labs.flatMap(({number}) => pushesToGrade(pushes, number, policy));
+  const paths = new Set(needed.map(({submission}) => submission.path));
+  return repository.attempts!.slice(0, -1).filter(attempt => paths.has(attempt.path));
 }
 
 async function canBeRead(submission: Submission): Promise<boolean> {
@@ -91,3 +85,6 @@ async function canBeRead(submission: Submission): Promise<boolean> {
     throw error;
   }
 }
+
+// Earlier releases exported this name from here.
+export {isBeforeDueDates};

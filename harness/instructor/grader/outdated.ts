@@ -10,9 +10,9 @@ import {groupedBy} from '../../system/grouped-by';
 import {runDigestOf} from '../points/policy';
 import type {Policy} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
-import {filesOf} from '../journal/hand-ins';
 import type {HandIn} from '../journal/hand-ins';
 import {readKeptFiles} from '../journal/kept-files';
+import {labInputsKey} from '../journal/lab-inputs';
 import {isComplete} from './known';
 import {nameList} from '../people/name-list';
 
@@ -43,7 +43,8 @@ export function findOutdated({people, labs}: ClassGrades, today: Today): readonl
         if (current.some(({digest}) => digest === handIn.digest)) continue;
         const isKept = handIn.isDated &&
           readKeptFiles(today.keptFolder, checksumOf(handIn.digest)) !== undefined;
-        const isReplaced = current.some(other => filesOf(other, lab) === filesOf(handIn, lab));
+        const inputs = labInputsKey(handIn, lab);
+        const isReplaced = current.some(other => labInputsKey(other, lab) === inputs);
         if (isKept || !isReplaced) outdated.set(`${lab} ${handIn.position}`, {handIn, lab, isKept});
       }
     }

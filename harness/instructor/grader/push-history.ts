@@ -1,19 +1,27 @@
 /**
- * Finds the versions of each lab in the pushes to a repository.
+ * Chooses the pushes to a repository that need grading, both for a class and for one student.
  *
- * Promises: a push that leaves a lab's files alone makes no new version of that lab.
+ * Promises: grading any further push would not change the total, whatever the student's deadline.
  * Read next: intake/platforms/pushes.ts; engine/lab-files.ts, which says what a lab's files are.
  */
+import {labInputsKey} from '../journal/lab-inputs';
+import {daysLate} from '../points/calendar';
+import {dueDatesIn} from '../points/policy';
+import type {Policy} from '../points/policy';
+import type {LabHandIn} from '../points/settle';
+import {chargesTypeErrors} from '../points/type-penalty';
 import {labFilesOf} from './engine/lab-files';
 import type {SubmissionFound} from './found';
 import {isPushed, Refused, takenOrRefused} from './intake/submission';
-import type {Submission} from './intake/submission';
+import type {Attempt, Submission} from './intake/submission';
 
 export interface Push {
   /** The repository as this push left it. */
   readonly submission: Submission;
   /** ISO 8601. */
   readonly pushedAt: string;
+  /** The digest of all its files. */
+  readonly digest: string;
   readonly labFiles: SubmissionFound['labFiles'];
 }
 
@@ -30,13 +38,61 @@ export interface PushedVersion {
 export async function readPushes(repository: Submission): Promise<readonly Push[]> {
   if (!isPushed(repository)) return [];
   const pushes: Push[] = [];
-  for (const attempt of repository.attempts ?? [repository]) {
-    const submission = {...repository, ...attempt};
+  const states = repository.attempts?.map(attempt => asOfAttempt(repository, attempt));
+  for (const submission of states ?? [repository]) {
     const taken = await takenOrRefused(submission);
     if (taken instanceof Refused) continue;
-    pushes.push({submission, pushedAt: attempt.attemptAt!, labFiles: labFilesOf(taken)});
+    const {digest} = taken;
+    pushes.push({submission, pushedAt: submission.attemptAt!, digest, labFiles: labFilesOf(taken)});
   }
   return pushes;
+}
+
+/** Returns a submission as one attempt left it. A roster's times are those of the last attempt. */
+export function asOfAttempt(submission: Submission, attempt: Attempt): Submission {
+  if (attempt.path === submission.path) return submission;
+  if (attempt.submittedAt === undefined) return {...submission, ...attempt};
+  const {submittedAtByLab: _ofLastAttempt, ...undated} = submission;
+  return {...undated, ...attempt};
+}
+
+/**
+ * Lists the last push before all due dates of a lab, and each later one that may earn other points
+ * than the push before it. The oldest is first.
+ */
+export function pushesToGrade(
+  pushes: readonly Push[], lab: number, policy: Policy,
+): readonly Push[] {
+  const dueDates = dueDatesIn(policy, lab);
+  const inOrder = pushes.toSorted((a, b) =>
+    Date.parse(pushTime(a, lab)) - Date.parse(pushTime(b, lab)));
+  const lastInTime =
+    inOrder.findLastIndex(push => isBeforeDueDates(pushTime(push, lab), dueDates, policy));
+  const candidates = inOrder.slice(Math.max(0, lastInTime));
+  // A type error may be in any file.
+  if (chargesTypeErrors(policy)) return candidates;
+  const keys = candidates.map(push => labInputsKey(push, lab));
+  return candidates.filter((_, n) => keys[n] !== keys[n - 1]);
+}
+
+/** Returns undefined if the grader has no result for this lab. */
+export function pushedHandIn(
+  push: Push, {labs, typeErrors}: SubmissionFound, lab: number,
+): LabHandIn | undefined {
+  const found = labs.find(graded => graded.lab === lab);
+  const dated = {files: push.labFiles[lab]!.digest, writtenAt: undefined, hasOwnResult: true};
+  return found && {found, submittedAt: pushTime(push, lab), dated, typeErrors};
+}
+
+export function pushTime({submission, pushedAt}: Push, lab: number): string {
+  return submission.submittedAtByLab?.[lab] ?? submission.submittedAt ?? pushedAt;
+}
+
+/** The grace period counts as before. */
+export function isBeforeDueDates(
+  submittedAt: string, dueDates: readonly string[], {late: {graceMinutes}, timeZone}: Policy,
+): boolean {
+  return dueDates.every(dueAt => daysLate(submittedAt, {dueAt, graceMinutes, timeZone}) === 0);
 }
 
 /** Returns the oldest version first. Files that come back later are there a second time. */

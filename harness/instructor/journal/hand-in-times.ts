@@ -28,6 +28,8 @@ export interface HandInTime {
     readonly files: string;
     /** ISO 8601: the time of the newest of them. */
     readonly writtenAt: string | undefined;
+    /** True since schema 8: hand-ins with the same files of a lab may differ in their results. */
+    readonly hasOwnResult?: boolean;
   };
 }
 

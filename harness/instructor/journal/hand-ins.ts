@@ -321,7 +321,10 @@ function withNewer(known: readonly HandIn[], newer: HandIn): readonly HandIn[] {
     if (JSON.stringify(other.stated.students) !== students) continue;
     for (const lab of newer.labs) {
       const former = other.labs.find(one => one.lab === lab.lab);
-      if (former === undefined || filesOf(other, lab.lab) !== filesOf(newer, lab.lab)) continue;
+      // Schema 8 has other digests for some labs of the very same submission.
+      const isSame = filesOf(other, lab.lab) === filesOf(newer, lab.lab) ||
+        other.schema === 8 || newer.schema === 8;
+      if (former === undefined || !isSame) continue;
       const isNewer = newer.grading!.at >= other.grading!.at || newer.at === undefined;
       const isReplaced = isNewer ? replaces(lab, former) : !replaces(former, lab);
       const loser = isReplaced ? other : newer;

@@ -22,7 +22,9 @@ export function identifyHandIn(handIn: HandIn, lab: number): Withdrawal {
 export function isWithdrawnBy(handIn: HandIn, withdrawal: Withdrawal): boolean {
   if (!handIn.assignment.includes(withdrawal.lab)) return false;
   const {digest, files} = identifyHandIn(handIn, withdrawal.lab);
-  return digest === withdrawal.digest || files === withdrawal.files;
+  // A withdrawal before schema 8 names only the lab's own files.
+  const ownFiles = handIn.labFiles[withdrawal.lab]?.ownDigest;
+  return digest === withdrawal.digest || [files, ownFiles].includes(withdrawal.files);
 }
 
 /** Returns undefined if the hand-in was for no other lab. */

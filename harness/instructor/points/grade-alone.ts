@@ -3,6 +3,7 @@
  *
  * Read next: settle.ts; class-grades.ts, where earlier grades stand.
  */
+import {definedFields} from '../../host/json';
 import type {Lab} from '../../scenario/labs';
 import type {LabFound, SubmissionFound} from '../grader/found';
 import {listedSections} from '../people/listed-sections';
@@ -36,7 +37,7 @@ export function gradeAlone(
   {labs: asked, policy, dueFor, handInsOf}: AloneOptions,
 ): Grade {
   const {name, student, students, submittedAt, submittedAtByLab, excused} = submission;
-  const {labs, labFiles, slips, ...rest} = found;
+  const {labs, labFiles, slips, typeErrorQuote, ...rest} = found;
   const named = {names: [name], students: studentsOf(submission)};
   const sections = named.students.flatMap(member =>
     (member.section === undefined ? NO_SECTION : listedSections(member)));
@@ -49,12 +50,15 @@ export function gradeAlone(
       const stated = submittedAtByLab?.[lab.lab] ?? submittedAt;
       const time = stated === undefined
         ? timeWithoutList([submission.isMarkedLate], [labFiles[lab.lab]]) : {submittedAt: stated};
-      return handInsOf?.(lab) ?? [{found: lab, ...time}];
+      const {digest: files = found.digest, writtenAt} = labFiles[lab.lab] ?? {};
+      const dated = {files, writtenAt, hasOwnResult: true};
+      return handInsOf?.(lab) ?? [{found: lab, ...time, dated, typeErrors: found.typeErrors}];
     }),
   }, policy);
   return {
     schema: 1, ...rest, policy: digestOf(policy), submission: name,
     ...student === undefined ? {} : {student}, ...students === undefined ? {} : {students},
+    ...settled.typeErrors === found.typeErrors ? definedFields({typeErrorQuote}) : {},
     slips: [...slips, ...labs.flatMap(lab => lab.slips ?? [])], ...settled,
     pointsMost: labs.length > 0 && found.unfinished === undefined ? settled.pointsMost
       : roundPoints(asked.reduce(

@@ -5,7 +5,8 @@
  * the student has more points with it, lateness taken off. So a late hand-in never costs points.
  * Promises: late days are used up in the order of labs, excused ones before free ones; of all
  * choices the student gets the one with the most points, and of equal ones the one that leaves the
- * most days. With `"spend": "best"` a lab may also leave free time to a later one.
+ * most days. With `"spend": "best"` a lab may also leave free time to a later one. A lab that came
+ * only late may be forfeited, so that its arrival never takes days from a lab that is worth more.
  * Read next: ./late-rule.ts; ./calendar.ts; docs/policy.md.
  */
 import {roundPoints} from './grade';
@@ -19,6 +20,12 @@ import type {HandInTime} from '../journal/hand-in-times';
 /** A lab as it was handed in at one time. Without a time it is not late. */
 export interface HandedIn extends HandInTime {
   readonly grade: LabGrade;
+  /** The type errors of the whole submission. */
+  readonly typeErrors?: readonly string[];
+  /** The time of the last punctual hand-in that repeated this one. */
+  readonly repeatedMs?: number;
+  /** The sum of the lab's adjustments. A deduction may leave nothing for a free day to save. */
+  readonly adjustment?: number;
 }
 
 /** Time that costs nothing, in the unit of the course's rule. */
@@ -66,13 +73,22 @@ export function countLateDays(
 /** The newest that was in time, and whatever came too late. Without a due date: the newest. */
 function worthChoosing(lab: readonly HandedIn[], policy: Policy): readonly HandedIn[] {
   const newestFirst = lab.toReversed();
-  const inTime = lastOf(newestFirst.filter(one => daysLateOf(one, policy) === 0));
+  const inTime = lastPunctual(lab, policy);
   // Where there is nothing to lose, the newest attempt tells its student most.
   if (inTime === undefined || inTime.grade.points === 0) {
     return newestFirst.filter(one => one === inTime || daysLateOf(one, policy) > 0);
   }
   return [inTime, ...newestFirst.filter(one =>
     one.grade.points > inTime.grade.points && daysLateOf(one, policy) > 0)];
+}
+
+/** @param lab has the newest hand-in last. */
+export function lastPunctual(lab: readonly HandedIn[], policy: Policy): HandedIn | undefined {
+  return lastOf(lab.filter(handIn => !isHandInLate(handIn, policy)).reverse());
+}
+
+export function isHandInLate(handIn: HandedIn, policy: Policy): boolean {
+  return daysLateOf(handIn, policy) > 0;
 }
 
 /** A hand-in without a time may have come before or after one with a time. The better counts. */
@@ -103,14 +119,19 @@ function bestOf(
     const key = `${first} ${left.excused} ${left.free}`;
     let best = known.get(key);
     if (best !== undefined) return best;
-    for (const handedIn of lab) {
-      for (const {late, ...after} of waysToPay(delays.get(handedIn), left, rule)) {
-        const rest = from(first + 1, after.left);
-        const points = roundPoints(handedIn.grade.points - (late?.points ?? 0) + rest.points);
-        const choice = {handedIn, ...late === undefined ? {} : {late}};
-        const chosen = {choices: [choice, ...rest.choices], points, left: rest.left};
-        if (best === undefined || isBetter(chosen, best)) best = chosen;
-      }
+    const options = lab.flatMap(handedIn =>
+      waysToPay(delays.get(handedIn), left, rule).map(payment => ({handedIn, ...payment})));
+    const isOnlyLate = lab.every(handedIn => delays.get(handedIn) !== undefined);
+    if (isOnlyLate && lab.some(({dated}) => dated?.hasOwnResult)) {
+      options.push({handedIn: lab[0]!, late: forfeit(delays.get(lab[0]!)!, rule), left});
+    }
+    for (const {handedIn, late, ...after} of options) {
+      const rest = from(first + 1, after.left);
+      const earned = handedIn.grade.points - (late?.points ?? 0) + (handedIn.adjustment ?? 0);
+      const points = roundPoints(Math.max(0, earned) + rest.points);
+      const choice = {handedIn, ...late === undefined ? {} : {late}};
+      const chosen = {choices: [choice, ...rest.choices], points, left: rest.left};
+      if (best === undefined || isBetter(chosen, best)) best = chosen;
     }
     known.set(key, best!);
     return best!;
@@ -175,6 +196,12 @@ function waysToPay(delay: Delay | undefined, left: TimeLeft, rule: LateRule): re
     late: lateness(delay, {covered: excused + free, share: rule.shareAfter(owed - free)}, rule),
     left: {excused: left.excused - excused, free: left.free - free},
   }));
+}
+
+/** The lab earns nothing and uses no free time, as if it had never been handed in. */
+function forfeit(delay: Delay, rule: LateRule): Lateness {
+  const unpaid = lateness(delay, {covered: 0, share: 0}, rule);
+  return {...unpaid, points: delay.grade.points, isForfeited: true};
 }
 
 interface Cost {

@@ -16,10 +16,15 @@ const WITH_OFFSET = /T.*(?:Z|[+-]\d\d:?\d\d)$/;
 const MINUTE_MS = 60_000;
 
 /** '2 days late, 1 of them free', or '30 hours late, which costs 20% of the points earned'. */
-export function daysInWords({daysLate, daysFree, daysMost, hours, penalty}: Lateness): string {
+export function daysInWords(lateness: Lateness): string {
+  const {daysLate, daysFree, daysMost, hours, penalty, isForfeited} = lateness;
   const unit = hours === undefined ? 'day' : 'hour';
   const {late: count, free, most} = hours ?? {late: daysLate, free: daysFree, most: daysMost};
   const late = `${counted(count, unit)} late`;
+  if (isForfeited === true) {
+    return `${late}; it earns nothing, because spending free ${unit}s on it would not raise the ` +
+      'total';
+  }
   if (most !== undefined) {
     return `${late}; later than ${counted(most, unit)} (excused ones apart) a lab is worth ` +
       'nothing';

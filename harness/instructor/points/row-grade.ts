@@ -81,7 +81,7 @@ export function gradeOfNobody(row: Row, of: Class): Grade {
   return {
     ...aboutRow(row, of), kit: of.run.kit, digest: '', handedInNothing: true,
     sandbox: {tier: 1, name: 'nothing was run', isSecure: true},
-    files: [], passedOver: [], typeErrors: [], slips: [], ...settledFor(row, {labs: []}, of),
+    files: [], passedOver: [], slips: [], ...settledFor(row, {labs: []}, of),
   };
 }
 
@@ -92,14 +92,18 @@ function gradeWith(
   const withoutTypeErrors = settledFor(row, {labs}, of);
   const {kit, sandbox, digest, files, passedOver, typeErrors, times, ...about} =
     lastThatCounts(labs, withoutTypeErrors) ?? describedBy(row.handIns);
-  const {renamedFiles, unclearFiles, fileOrigins, release, typeErrorQuote} = about;
+  const {renamedFiles, unclearFiles, fileOrigins, release} = about;
   const settled =
     typeErrors.length === 0 ? withoutTypeErrors : settledFor(row, {labs, typeErrors}, of);
+  const hasCountedErrors = ({grading}: HandIn): boolean =>
+    grading?.typeErrors === settled.typeErrors;
+  const typeErrorQuote = settled.typeErrors === typeErrors
+    ? about.typeErrorQuote : row.handIns.find(hasCountedErrors)?.grading?.typeErrorQuote;
   const why = newest?.refused;
   return {
     ...aboutRow(row, of), kit, sandbox, digest,
     ...why === undefined ? {} : settled.labs.length > 0 ? {newestRefused: why} : {refused: why},
-    files, passedOver, typeErrors,
+    files, passedOver,
     ...definedFields({release, renamedFiles, unclearFiles, fileOrigins, typeErrorQuote}),
     slips: [...new Set([
       ...newest?.grading?.slips ?? [], ...labs.flatMap(lab => lab.at(-1)?.found.slips ?? []),
@@ -200,8 +204,9 @@ function settledFor(
     .filter(lab => isHandedIn(row, lab, of) && refusals.every(refusal => refusal.lab !== lab));
   const withdrawn = of.withdrawnLabs(row);
   const comments = of.comments.forRow(row, settled.labs);
-  // Where nothing was graded, only the class says what there was to earn.
-  const unearned = settled.labs.length === 0 ? missing : overdue;
+  // A student without any grade also counts the labs that can never become overdue.
+  const undated = missing.filter((_, n) => deadlines[n] === Infinity);
+  const unearned = settled.labs.length === 0 ? [...overdue, ...undated] : overdue;
   return {
     ...settled, ...notGraded.length === 0 ? {} : {notGraded},
     ...missed.length === 0 ? {} : {missed},

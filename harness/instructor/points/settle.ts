@@ -19,8 +19,11 @@ import type {AnswersByKind} from './extra-results';
 import {inOrderOfTime} from '../journal/hand-in-order';
 import {withMoment} from '../journal/hand-in-times';
 import {countLateDays} from './late-days';
-import type {HandedIn} from './late-days';
+import type {HandedIn, LateDays} from './late-days';
+import {joinRepeatedHandIns} from './repeated-hand-ins';
 import {sharedLabGrade} from './settled-labs';
+import {chargesTypeErrors, chargeTypeErrors, chooseWithTypeErrors} from './type-penalty';
+import type {ChargedChoice} from './type-penalty';
 
 /** What one hand-in of a lab came to. */
 export interface LabHandIn extends Omit<HandedIn, 'grade'> {
@@ -34,6 +37,7 @@ export interface Unsettled {
   sectionsFor(lab: number): readonly string[];
   /** By lab, in order; its hand-ins, the newest last. */
   readonly labs: readonly (readonly LabHandIn[])[];
+  /** These count, unless errors cost points and the hand-ins have their own. */
   readonly typeErrors: readonly string[];
   readonly isCourse?: boolean;
   /** Numbers of labs from which the roster excuses the student; the policy may name others. */
@@ -46,38 +50,74 @@ export interface Unsettled {
 
 export type Settled = Pick<Grade,
   'labs' | 'excused' | 'points' | 'pointsMost' | ExtraKind | 'typePenalty' | 'late' | 'daysLeft' |
-  'hoursLeft' | 'ownDueDates' | 'held' | 'override' | 'total' | 'columns' | 'adjustments'>;
+  'hoursLeft' | 'ownDueDates' | 'held' | 'override' | 'total' | 'columns' | 'adjustments' |
+  'typeErrors'>;
 
 export function settle(unsettled: Unsettled, policy: Policy): Settled {
-  const {entries, sectionsFor, labs, typeErrors, excused: byRoster = [], answers = {}} = unsettled;
+  const {entries, sectionsFor, labs, excused: byRoster = [], answers = {}} = unsettled;
   const {excused: byPolicy = [], excusedDays = 0, override, held} = together(entries);
   const excused = [...new Set([...byRoster, ...byPolicy])].sort((a, b) => a - b);
   const own = ownDueDates({entries, sectionsFor}, policy,
     labs.flatMap(([first]) => first?.found.lab ?? []).filter(lab => !excused.includes(lab)));
-  const graded = labs.map(handIns => inOrderOfTime(handIns.map(({found, ...when}) =>
-    ({...withMoment(when, found.lab, {policy, own}), grade: sharedLabGrade(found, policy)})),
-  unsettled));
-  const {counted, late, ...timeLeft} = countLateDays(
-    graded.filter(([first]) => first !== undefined && !excused.includes(first.grade.lab)),
-    withDueDates(policy, own), excusedDays);
-  const settled = counted.map(one => withHistory(one, graded));
+  const ownPolicy = withDueDates(policy, own);
+  const graded = labs.map(handIns => {
+    const timed = handIns.map(({found, ...when}) =>
+      ({...withMoment(when, found.lab, {policy, own}), grade: sharedLabGrade(found, policy)}));
+    return joinRepeatedHandIns(inOrderOfTime(timed, unsettled), ownPolicy);
+  }).filter(([first]) => first !== undefined && !excused.includes(first.grade.lab));
   const extras = {
     ...settleExtras(answers, policy), ...settleByHand(unsettled.adjustments ?? [], excused, policy),
   };
+  const {adjustments = []} = extras;
+  const adjusted = graded.map(handIns => withAdjustment(handIns, adjustments));
+  const {choice, typeErrors, typePenalty} = chooseHandIns(adjusted, ownPolicy,
+    {excusedDays, adjustments, typeErrors: unsettled.typeErrors});
+  const {counted, late, ...timeLeft} = choice;
+  const settled = counted.map(one => withHistory(one, adjusted));
   const parts = [...settled, ...gradedExtras(extras)];
   const points = roundPoints(sumOf(parts, 'points'));
-  const {each, most} = policy.typeErrors;
-  const typePenalty = roundPoints(Math.min(typeErrors.length * each, most));
   const lost = sumOf(late, 'points') + typePenalty;
   return {
     labs: settled, ...excused.length === 0 ? {} : {excused},
     points, pointsMost: roundPoints(sumOf(parts, 'pointsMost')),
-    ...extras, typePenalty, late,
+    ...extras, typeErrors, typePenalty, late,
     ...timeLeft,
     ...own.length === 0 ? {} : {ownDueDates: own}, ...definedFields({held, override}),
     total: override?.points ??
       Math.max(0, roundPoints(points - lost + pointsByHand({labs: settled, late, ...extras}))),
   };
+}
+
+type LabAdjustments = NonNullable<Grade['adjustments']>;
+
+interface ChoiceTerms extends Pick<Unsettled, 'typeErrors'> {
+  readonly excusedDays: number;
+  readonly adjustments: LabAdjustments;
+}
+
+function chooseHandIns(
+  labs: readonly (readonly HandedIn[])[], policy: Policy,
+  {excusedDays, adjustments, typeErrors}: ChoiceTerms,
+): ChargedChoice {
+  const choose = (allowed: typeof labs): LateDays => countLateDays(allowed, policy, excusedDays);
+  if (!chargesTypeErrors(policy) || !labs.flat().some(({dated}) => dated?.hasOwnResult)) {
+    return chargeTypeErrors(choose(labs), typeErrors, policy);
+  }
+  const pointsAfter = ({counted, late}: LateDays): number => {
+    const grades = counted.map(({grade}) => grade);
+    const byHand = pointsByHand({labs: grades, late, adjustments});
+    return roundPoints(sumOf(grades, 'points') - sumOf(late, 'points') + byHand);
+  };
+  return chooseWithTypeErrors(labs, {policy, choose, pointsAfter});
+}
+
+/** Gradings before schema 8 are chosen without regard to adjustments. */
+function withAdjustment(
+  handIns: readonly HandedIn[], adjustments: LabAdjustments,
+): readonly HandedIn[] {
+  if (!handIns.some(({dated}) => dated?.hasOwnResult)) return handIns;
+  const ofLab = adjustments.filter(({lab}) => lab === handIns[0]!.grade.lab);
+  return handIns.map(handIn => ({...handIn, adjustment: sumOf(ofLab, 'points')}));
 }
 
 /** A column counts for a student once they have points in it. */

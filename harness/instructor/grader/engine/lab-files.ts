@@ -2,8 +2,9 @@
  * Which of a submission's files matter for a lab, so that nobody is late for a lab by what was
  * handed in for another.
  *
- * A lab's own files matter, and those files of the student's own making which they name. A file of
- * another lab matters only if the lab imports a name from it that no stand-in or placeholder has.
+ * A lab's own files matter, with the student's further files that they import, and so do the files
+ * of earlier labs in which it continues. Any other file of a lab matters only if this lab imports a
+ * name from it that no stand-in or placeholder has.
  * Promises: a file that is taken in by a name which is only made up while code runs matters too.
  * Read next: ../../journal/hand-ins.ts.
  */
@@ -20,26 +21,33 @@ import type {LabFiles} from '../found';
 import {pathsImportedBy} from '../../../submission/intake/imported-names';
 import type {Taken} from '../intake/submission';
 
-const LABS: readonly {readonly number: number; readonly files: readonly string[]}[] =
-  allLabs().map(({number, files}) => ({number, files: files.map(({file}) => file)}));
-const OF_LABS: ReadonlySet<string> = new Set(LABS.flatMap(({files}) => files));
+const OF_LABS: ReadonlySet<string> =
+  new Set(allLabs().flatMap(({files}) => files.map(({file}) => file)));
 const LAB_OF: ReadonlyMap<string, number> =
   new Map(coreLabs().flatMap(({number, files}) => files.map(({file}) => [file, number])));
-const QUOTED = /(['"`])([^'"`\n]+)\1/g;
 
 /** By the lab's number. */
 export function labFilesOf(
   {texts, writtenAt}: Pick<Taken, 'texts' | 'writtenAt'>,
 ): Readonly<Record<string, LabFiles>> {
-  return Object.fromEntries(LABS.map(({number, files}) => {
+  return Object.fromEntries(allLabs().map(({number, files: labFiles, parts = []}) => {
+    const files = labFiles.map(({file}) => file);
     const ofProgram = [...texts.keys()].filter(name => isProgramFile(name) &&
       files.some(file => path.posix.dirname(file) === path.posix.dirname(name)));
-    const names = [...reachedFrom(importedBy({number, files}, texts), texts), ...ofProgram];
-    const hash = crypto.createHash('sha256');
-    for (const name of names) hash.update(`${name}\0`).update(texts.get(name) ?? '').update('\0');
+    const withImports = (roots: readonly string[]): readonly string[] =>
+      [...reachedFrom(importedBy(number, roots, texts), texts), ...ofProgram];
+    const continued = parts.flatMap(({goesOnIn = []}) => goesOnIn);
+    const names = withImports([...files, ...continued]);
+    const own = continued.length === 0 ? {} : {ownDigest: digestFiles(withImports(files), texts)};
     const newest = names.flatMap(name => writtenAt.get(name) ?? []).sort().at(-1);
-    return [number, {digest: hash.digest('hex').slice(0, 16), ...timeWritten(newest)}];
+    return [number, {digest: digestFiles(names, texts), ...own, ...timeWritten(newest)}];
   }));
+}
+
+function digestFiles(names: readonly string[], texts: Taken['texts']): string {
+  const hash = crypto.createHash('sha256');
+  for (const name of names) hash.update(`${name}\0`).update(texts.get(name) ?? '').update('\0');
+  return hash.digest('hex').slice(0, 16);
 }
 
 function timeWritten(newest: string | undefined): Omit<LabFiles, 'digest'> {
@@ -73,7 +81,7 @@ export function asOwnFiles(texts: ReadonlyMap<string, Buffer>): OwnFiles {
 }
 
 function importedBy(
-  {number, files}: typeof LABS[number], texts: ReadonlyMap<string, Buffer>,
+  number: number, files: readonly string[], texts: ReadonlyMap<string, Buffer>,
 ): readonly string[] {
   const isOfCore = files.some(file => LAB_OF.has(file));
   const isProvided = (file: string): boolean => needsOf(number).labs.includes(firstLabWith(file)) ||
@@ -81,23 +89,17 @@ function importedBy(
   return [...followImports(files, asOwnFiles(texts), isProvided)];
 }
 
-/** Adds the student's further files whose names are quoted, as in an import of types. */
+/** Adds the student's further files that are imported in any way, even for types only. */
 function reachedFrom(
   files: readonly string[], texts: ReadonlyMap<string, Buffer>,
 ): readonly string[] {
   const further = [...texts.keys()].filter(name => !OF_LABS.has(name) && !isProgramFile(name));
+  if (further.length === 0) return files.toSorted();
   const reached = new Set(files);
   // A set hands out what is added to it on the way.
   for (const file of reached) {
-    const text = texts.get(file)?.toString('utf8') ?? '';
-    const named = new Set([...text.matchAll(QUOTED)].map(([, , quoted = '']) => stemOf(quoted)));
-    for (const name of pathsImportedBy(file, Buffer.from(text))) named.add(stemOf(name));
-    for (const name of further) if (named.has(stemOf(name))) reached.add(name);
+    const imported = pathsImportedBy(file, texts.get(file)!);
+    for (const name of further) if (imported.includes(name.normalize('NFC'))) reached.add(name);
   }
   return [...reached].sort();
-}
-
-/** 'mine' of './mine', '#solution/mine' and 'mine.ts'. */
-function stemOf(file: string): string {
-  return path.posix.basename(file).replace(/\.[jt]s$/, '');
 }
