@@ -132,6 +132,7 @@ function settleByHand(
     const own = all.filter(one => one.column === name);
     return own.length === 0 ? [] : [{
       name, title: column.title ?? name, pointsMost: column.points,
+      ...definedFields({lab: column.lab}),
       points: Math.max(0, roundPoints(sumOf(own, 'points'))),
       reason: own.map(({reason}) => reason).filter(reason => reason !== '').join('; '),
     }];
