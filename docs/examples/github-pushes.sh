@@ -7,6 +7,8 @@
 # Each push to the default branch that changes skeleton/ becomes an archive. Its name has the time
 # at which GitHub received the push, which no student can set. A forced push hides no earlier one.
 # Run it again on the same folder to add new pushes. It prints each repository's newest commit.
+# A push whose files are lost becomes an empty file, so that the grader can report it.
+# Set PUSHES_BRANCH to download another branch, such as a former default branch.
 #
 # It needs git and gh. classroom/README.md says more.
 set -euo pipefail
@@ -34,31 +36,84 @@ list_pushes() {
     --jq '.[] | select(.activity_type != "branch_deletion") | "\(.timestamp) \(.after)"'
 }
 
-# A clone lacks the commits that a forced push replaced, but GitHub still hands them out.
-fetch_commit() {
-  git -C "$clone" cat-file -e "$1" 2> /dev/null || signed_in_git -C "$clone" fetch -q origin "$1"
+# GitHub lists a push under the name that its branch had at the time.
+report_former_branch() {
+  local repository=$1 branch=$2 first
+  first=$(gh api --method GET "repos/$repository/activity" -f direction=asc -f per_page=1 \
+    --jq '.[0].ref // ""')
+  if [[ $first == refs/heads/* && $first != "refs/heads/$branch" ]]; then
+    echo "$repository: the first push went to ${first#refs/heads/}, but only $branch was" \
+      'downloaded. If that branch counts too, run this again with PUSHES_BRANCH set to it' >&2
+  fi
 }
 
-# Writes an archive of the commit, unless its files equal those of the push before.
-write_archive() {
-  local archive=$1 before=$2 commit=$3 paths=$skeleton
-  if git -C "$clone" diff --quiet "$empty_tree" "$commit" -- "$skeleton"; then paths=.; fi
-  if git -C "$clone" diff --quiet "$before" "$commit" -- "$paths"; then return; fi
-  git -C "$clone" -c core.autocrlf=false archive -o "$work/push.tgz" "$commit" -- "$paths"
-  mv "$work/push.tgz" "$archive"
+# A clone lacks the commits that a forced push replaced, but GitHub still hands them out.
+fetch_commit() {
+  git -C "$clone" cat-file -e "$1" 2> /dev/null ||
+    LC_ALL=C signed_in_git -C "$clone" fetch -q origin "$1" 2> "$work/fetch-error"
+}
+
+# Only these answers mean that the commit is gone. Any other error may be the network's.
+is_commit_gone() {
+  grep -Eq "not our ref|unadvertised object|(find|no such) remote ref" "$work/fetch-error"
+}
+
+# An archive from an earlier download stays as it is.
+mark_as_lost() {
+  touch "$1"
+}
+
+# With --worktree-attributes, git ignores invalid names outside the given paths.
+pack() {
+  git -C "$clone" -c core.autocrlf=false archive --worktree-attributes --format=tgz "$1" -- "$2"
+}
+
+have_same_files() {
+  git -C "$clone" diff --quiet "$1" "$2" -- "$3" 2> /dev/null
+}
+
+# Writes an archive of a push, unless its files equal those of the commit $archived.
+download_push() {
+  local repository=$1 time=$2 commit=$3 paths=$skeleton
+  local archive=$folder/${repository#*/}_pushed_${time//:/-}.tgz
+  if ! fetch_commit "$commit"; then
+    if is_commit_gone; then
+      echo "$repository: GitHub no longer has the commit that was pushed at $time" >&2
+    else
+      cat "$work/fetch-error" >&2
+      echo "$repository: the push of $time could not be fetched" >&2
+      is_complete=false
+    fi
+    mark_as_lost "$archive"
+    archived=$empty_tree
+    return
+  fi
+  newest=$commit
+  if have_same_files "$empty_tree" "$commit" "$skeleton"; then paths=.; fi
+  if have_same_files "$empty_tree" "$commit" . || have_same_files "$archived" "$commit" "$paths"
+  then
+    # An earlier download may have marked this push as lost.
+    if [ ! -s "$archive" ]; then rm -f "$archive"; fi
+  elif pack "$commit" "$paths" > "$work/push.tgz"; then
+    mv "$work/push.tgz" "$archive"
+    archived=$commit
+  elif pack "$commit" "$paths" > /dev/null 2>&1; then
+    # The commit is sound, so the disk is at fault.
+    return 1
+  else
+    echo "$repository: git cannot pack the files that were pushed at $time" >&2
+    mark_as_lost "$archive"
+  fi
 }
 
 download() {
-  local repository=$1 name=${1#*/} facts address branch head pushes time commit before
+  local repository=$1 facts address branch head pushes time commit
   facts=$(gh api "repos/$repository" --jq '"\(.clone_url) \(.default_branch)"')
   address=${facts% *}
-  branch=${facts##* }
+  branch=${PUSHES_BRANCH:-${facts##* }}
   rm -rf "$clone"
   signed_in_git clone -q --bare "$address" "$clone"
-  if ! head=$(git -C "$clone" rev-parse -q --verify "refs/heads/$branch"); then
-    echo "$repository: nothing was pushed yet" >&2
-    return
-  fi
+  head=$(git -C "$clone" rev-parse -q --verify "refs/heads/$branch") || head=
   # A student's .gitattributes must not change what the archives hold.
   mkdir -p "$clone/info"
   echo '* -export-ignore -export-subst -text -ident -filter -working-tree-encoding' \
@@ -69,21 +124,22 @@ download() {
   if [[ $pushes != *"$head"* ]]; then
     pushes+=$'\n'"$(gh api "repos/$repository" --jq .pushed_at) $head"
   fi
+  report_former_branch "$repository" "$branch"
+  if [ -z "$pushes" ]; then
+    echo "$repository: nothing was pushed yet" >&2
+    return
+  fi
 
   empty_tree=$(git -C "$clone" hash-object -t tree --stdin < /dev/null)
-  before=$empty_tree
+  archived=$empty_tree
+  newest=$head
+  is_complete=true
   while read -r time commit <&3; do
-    if [ -z "$commit" ]; then continue; fi
-    if ! fetch_commit "$commit"; then
-      # This fails too if the connection was lost, and then ends the download.
-      signed_in_git -C "$clone" ls-remote -q origin > /dev/null
-      echo "$repository: GitHub no longer has the commit that was pushed at $time" >&2
-      continue
-    fi
-    write_archive "$folder/${name}_pushed_${time//:/-}.tgz" "$before" "$commit"
-    before=$commit
+    # A commit of zeros means that the branch was deleted.
+    if [[ $commit == *[!0]* ]]; then download_push "$repository" "$time" "$commit"; fi
   done 3<<< "$pushes"
-  echo "$repository $before"
+  if [ "$is_complete" = false ]; then return 1; fi
+  echo "$repository $newest"
 }
 
 failed=0

@@ -106,6 +106,19 @@ export class MockGitHub {
     this.record(name, at);
   }
 
+  /** Pushes the last commit's files, and a further one with a name that `git add` refuses. */
+  pushInvalidName(name: string, at: string): void {
+    const cwd = this.addressOf(name);
+    const blob = execFileSync('git', ['hash-object', '-w', '--stdin'], {cwd, input: ''});
+    const input = `${runGit(cwd, 'ls-tree', 'main')}\n100644 blob ${String(blob).trim()}\t.GIT\n`;
+    const tree = execFileSync('git', ['mktree'], {cwd, input, encoding: 'utf8'}).trim();
+    const after = runGit(cwd, 'commit-tree', '-m', at, tree);
+    const ref = 'refs/heads/main';
+    runGit(cwd, 'update-ref', ref, after);
+    this.activityByName.get(name)!.push({ref, after, timestamp: at, activity_type: 'force_push'});
+    this.record(name, at);
+  }
+
   /** Deletes the commits that forced pushes have replaced. */
   collectGarbage(name: string): void {
     runGit(this.addressOf(name), 'prune', '--expire=now');

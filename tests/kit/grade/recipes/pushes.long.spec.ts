@@ -21,24 +21,30 @@ const october = (day: number): string => `2026-10-${day}T10:00:00Z`;
 describe('the pushes to GitHub', () => {
   let folder = '';
   let github: MockGitHub;
+  let variables: NodeJS.ProcessEnv;
   const at = (file: string): string => path.join(folder, file);
   before(function needs() { skipWithout(this, 'jq'); });
   beforeEach(() => {
     folder = makeTemporaryFolder('flotilla pushes-');
     github = new MockGitHub(at('github'));
+    variables = {};
   });
   afterEach(() => removeFolder(folder));
 
   function runScript(name: string, ...words: readonly string[]): Ran {
     const {status, stdout, stderr} = spawnSync(path.join(root, 'docs/examples', name), words,
-      {cwd: folder, encoding: 'utf8', env: {...github.env, GH_TOKEN: 'READ'}});
+      {cwd: folder, encoding: 'utf8', env: {...github.env, GH_TOKEN: 'READ', ...variables}});
     return {code: status, out: stdout, err: stderr};
   }
 
   const download = (...names: readonly string[]): Ran =>
     runScript('github-pushes.sh', 'pushes', ...names.map(name => `my-course/${name}`));
-  const daysDownloaded = (): readonly number[] =>
-    fs.readdirSync(at('pushes')).sort().map(name => Number(/-10-(\d\d)T/.exec(name)?.[1]));
+  const listDays = (hasSize: (bytes: number) => boolean): readonly number[] =>
+    fs.readdirSync(at('pushes')).sort()
+      .filter(name => hasSize(fs.statSync(at(`pushes/${name}`)).size))
+      .map(name => Number(/-10-(\d\d)T/.exec(name)?.[1]));
+  const daysDownloaded = (): readonly number[] => listDays(bytes => bytes > 0);
+  const daysLost = (): readonly number[] => listDays(bytes => bytes === 0);
 
   it('are downloaded if they change the skeleton on the default branch', async () => {
     const attributes = {'.gitattributes': 'skeleton/log.ts export-ignore\n'};
@@ -65,6 +71,53 @@ describe('the pushes to GitHub', () => {
       .and.include('raft-eve: nothing was pushed yet')
       .and.include(`raft-ada: GitHub no longer has the commit that was pushed at ${october(11)}`);
     expect(daysDownloaded()).to.deep.equal([12]);
+    expect(daysLost()).to.deep.equal([11]);
+  });
+
+  it('are downloaded around a push without files, and one with an invalid name', () => {
+    github.push('raft-ada', {'skeleton/log.ts': 'one'}, {at: october(11)});
+    github.push('raft-ada', {'skeleton/log.ts': ''}, {at: october(12)});
+    github.push('raft-ada', {'skeleton/log.ts': 'two'}, {at: october(13), isListed: false});
+    github.pushInvalidName('raft-ada', october(13));
+    github.push('raft-ada', {'skeleton/log.ts': 'three'}, {at: october(14)});
+    github.push('raft-ada', {'skeleton/log.ts': ''}, {at: october(15)});
+    const head = runGit(github.addressOf('raft-ada'), 'rev-parse', 'main');
+    expect(download('raft-ada')).to.include({code: 0, out: `my-course/raft-ada ${head}\n`});
+    expect(daysDownloaded()).to.deep.equal([11, 13, 14]);
+  });
+
+  it('keep the copy of a deleted commit, and notice the return to earlier files', () => {
+    github.push('raft-ada', {'log.ts': 'one'}, {at: october(11)});
+    github.push('raft-ada', {'log.ts': 'two'}, {at: october(12)});
+    download('raft-ada');
+    github.push('raft-ada', {'log.ts': 'one'}, {at: october(13), isForced: true});
+    github.collectGarbage('raft-ada');
+    expect(download('raft-ada').code).to.equal(0);
+    expect(daysDownloaded()).to.deep.equal([11, 12, 13]);
+  });
+
+  it('do not take a lost connection for a deleted commit', () => {
+    github.push('raft-ada', {'log.ts': 'one'}, {at: october(11)});
+    github.push('raft-ada', {'log.ts': 'two'}, {at: october(12), isForced: true});
+    fs.writeFileSync(at('no-fetch.sh'), 'git() { [[ $* != *" fetch "* ]] && command git "$@"; }');
+    variables = {BASH_ENV: at('no-fetch.sh')};
+    const {code, err} = download('raft-ada');
+    expect(code).to.equal(1);
+    expect(err).to.include('run this again').and.not.include('no longer has');
+    expect([daysLost(), daysDownloaded()]).to.deep.equal([[11], [12]]);
+    variables = {};
+    expect(download('raft-ada').code).to.equal(0);
+    expect(daysDownloaded()).to.deep.equal([11, 12]);
+  });
+
+  it('name a former branch, and download it on request after it was deleted', () => {
+    github.push('raft-ada', {'log.ts': 'one'}, {at: october(11), branch: 'master'});
+    github.push('raft-ada', {'log.ts': 'two'}, {at: october(18)});
+    runGit(github.addressOf('raft-ada'), 'branch', '-D', 'master');
+    expect(download('raft-ada').err).to.include('the first push went to master');
+    variables = {PUSHES_BRANCH: 'master'};
+    expect(download('raft-ada')).to.include({code: 0, err: ''});
+    expect(daysDownloaded()).to.deep.equal([11, 18]);
   });
 
   it('date each lab of a clone by its files and helpers, and never by a commit', () => {
