@@ -18,6 +18,12 @@ const CRC_POLYNOMIAL = 0xedb88320;
 const END = {signature: 0x06054b50, count: 8, directory: 16, bytes: 22};
 const HEADER = {crc: 16, nameBytes: 28, extraBytes: 30, commentBytes: 32, local: 42, name: 46};
 const LOCAL_NAME = 30;
+const LOCATOR_64 = {signature: 0x07064b50, end: 8, bytes: 20};
+const END_64 = {count: 24, directory: 48};
+const HEADER_SIZES = [20, 24];
+const EXTRA = {zip64Id: 1, dataBytes: 2, data: 4, numberBytes: 8};
+/** A header has this value in place of a number that is in its Zip64 field. */
+const IN_ZIP_64 = 0xffffffff;
 
 export type Entries = ReadonlyMap<string, Uint8Array>;
 
@@ -62,13 +68,12 @@ export function isZipIntact(zip: Uint8Array, entries: Entries): boolean {
   const readLong = (at: number): number => view.getUint32(at, true);
   const crcs = new Set<number>();
   try {
-    let end = zip.length - END.bytes;
-    while (readLong(end) !== END.signature) end--;
-    let header = readLong(end + END.directory);
-    for (let left = readShort(end + END.count); left > 0; left--) {
+    const {start, end, count} = findDirectory(view);
+    let header = start;
+    for (let left = count; left > 0; left--) {
       const nameBytes = readShort(header + HEADER.nameBytes);
       const readName = (at: number): string => String(zip.subarray(at, at + nameBytes));
-      const localName = readName(readLong(header + HEADER.local) + LOCAL_NAME);
+      const localName = readName(findLocalHeader(view, header) + LOCAL_NAME);
       if (localName !== readName(header + HEADER.name)) return false;
       crcs.add(readLong(header + HEADER.crc));
       header += HEADER.name + nameBytes + readShort(header + HEADER.extraBytes) +
@@ -79,6 +84,33 @@ export function isZipIntact(zip: Uint8Array, entries: Entries): boolean {
     return false;
   }
   return [...entries.values()].every(bytes => crcs.has(computeCrc(bytes)));
+}
+
+/** @throws RangeError */
+function findDirectory(view: DataView): {start: number; end: number; count: number} {
+  let end = view.byteLength - END.bytes;
+  while (view.getUint32(end, true) !== END.signature) end--;
+  const locator = end - LOCATOR_64.bytes;
+  if (view.getUint32(locator, true) !== LOCATOR_64.signature) {
+    const start = view.getUint32(end + END.directory, true);
+    return {start, end, count: view.getUint16(end + END.count, true)};
+  }
+  const read64 = (at: number): number => Number(view.getBigUint64(at, true));
+  const end64 = read64(locator + LOCATOR_64.end);
+  return {start: read64(end64 + END_64.directory), end: end64, count: read64(end64 + END_64.count)};
+}
+
+/** @throws RangeError */
+function findLocalHeader(view: DataView, header: number): number {
+  const position = view.getUint32(header + HEADER.local, true);
+  if (position !== IN_ZIP_64) return position;
+  let field = header + HEADER.name + view.getUint16(header + HEADER.nameBytes, true);
+  while (view.getUint16(field, true) !== EXTRA.zip64Id) {
+    field += EXTRA.data + view.getUint16(field + EXTRA.dataBytes, true);
+  }
+  const sizesBefore = HEADER_SIZES.filter(at => view.getUint32(header + at, true) === IN_ZIP_64);
+  const start = field + EXTRA.data + sizesBefore.length * EXTRA.numberBytes;
+  return Number(view.getBigUint64(start, true));
 }
 
 /** @throws Error */
