@@ -21,7 +21,7 @@ export function withElectiveFolders(
   const unclear = [...files.unclear];
   const flat = [...texts.keys()].filter(name => !name.includes('/'));
   const all = new Map([...earlier, ...texts]);
-  const ofCore = reachedFrom([...labFiles].filter(name => !name.includes('/')), all);
+  const ofCore = withImportedPaths([...labFiles].filter(name => !name.includes('/')), all);
   const copy = (file: string, name: string): void => {
     texts.set(name, files.texts.get(file)!);
     taken.set(name, files.taken.get(file)!);
@@ -56,7 +56,9 @@ export function withElectiveFolders(
 }
 
 /** Collects these files and all that they import, directly or not. */
-function reachedFrom(first: readonly string[], texts: GradedTexts): ReadonlySet<string> {
+export function withImportedPaths(
+  first: readonly string[], texts: GradedTexts,
+): ReadonlySet<string> {
   const reached = new Set(first);
   for (const name of reached) {
     const text = texts.get(name);

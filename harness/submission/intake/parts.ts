@@ -13,7 +13,15 @@ import {NoCode, Refused} from './refused';
 import {takeFrom, takenOf} from './taken';
 import type {Taken} from './taken';
 
+export interface OpenedTree {
+  readonly tree: FileTree;
+  /** The archive's name, or '' for a folder and for single files. */
+  readonly archive: string;
+}
+
 interface PartOptions {
+  /** Each part that is opened is added to this list. */
+  readonly opened?: OpenedTree[] | undefined;
   readonly allowance: Allowance;
   readonly openWithin: (tree: FileTree, name: string, allowance: Allowance) => Promise<FileTree>;
   /** The files of earlier attempts, if the parts add to them. */
@@ -85,6 +93,7 @@ export async function takeParts(parts: readonly Part[], options: PartOptions): P
   for (const part of parts) {
     try {
       const tree = await part.open();
+      options.opened?.push({tree, archive: part.archive});
       if (part.isShallow) taken.push({...part, taken: await takeFrom(tree, options.earlier)});
       else taken.push({...part, taken: await takeWithArchives(tree, options)});
     } catch (error) {

@@ -10,6 +10,7 @@
 import type {GradedTexts} from '../../../submission/checksum';
 import {isFileOfLab, splitPath} from '../../../submission/file-rule';
 import {listOf, shownName} from '../../../submission/intake/choose';
+import type {OpenedTree} from '../../../submission/intake/parts';
 import {NoCode, Refused} from '../../../submission/intake/refused';
 import type {Attempt} from './submission';
 import {takenOf} from '../../../submission/intake/taken';
@@ -17,14 +18,16 @@ import type {Taken} from '../../../submission/intake/taken';
 import {takeUploads} from './uploads';
 
 /** @param attempts the oldest first. @throws Refused if the last one cannot be read. */
-export async function takeAttempts(attempts: readonly Attempt[]): Promise<Taken> {
+export async function takeAttempts(
+  attempts: readonly Attempt[], opened?: OpenedTree[],
+): Promise<Taken> {
   const attemptsByFile = new Map<string, Attempt>();
   const unread: string[] = [];
   let sum: Taken | undefined;
   for (const attempt of attempts) {
     let own: Taken;
     try {
-      own = await takeAttempt(attempt, sum?.texts);
+      own = await takeAttempt(attempt, sum?.texts, opened);
     } catch (error) {
       const isHarmless =
         attempt !== attempts.at(-1) || error instanceof NoCode && sum !== undefined;
@@ -52,9 +55,11 @@ export async function takeAttempts(attempts: readonly Attempt[]): Promise<Taken>
 }
 
 /** Even the first attempt may hold only a helper or the tests. */
-async function takeAttempt({uploads}: Attempt, earlier: GradedTexts | undefined): Promise<Taken> {
+async function takeAttempt(
+  {uploads}: Attempt, earlier: GradedTexts | undefined, opened: OpenedTree[] | undefined,
+): Promise<Taken> {
   try {
-    return await takeUploads(uploads, earlier);
+    return await takeUploads(uploads, earlier, opened);
   } catch (error) {
     if (error instanceof NoCode && earlier === undefined) return takeUploads(uploads, new Map());
     throw error;
@@ -66,11 +71,16 @@ function addedUp(earlier: Taken, later: Taken): Taken {
     new Map([...pick(earlier), ...[...pick(later)].map(([name, value]) =>
       [placeAmong(name, earlier), value] as const)]);
   const {texts: _texts, digest: _digest, isComplete: _whole, ...about} = {...earlier, ...later};
+  const replaced = [...later.texts.keys()].map(name => splitPath(name).file);
+  // A remark names the file that it is about.
+  const stillUnclear = earlier.unclear
+    .filter(remark => !remark.split(/[ ,:]/).some(word => replaced.includes(word)));
   return takenOf(merged(({texts}) => texts), {
     ...about, writtenAt: merged(({writtenAt}) => writtenAt),
     release: later.release ?? earlier.release,
     passedOver: listOf(new Set([...earlier.passedOver, ...later.passedOver])),
     renamed: [...new Set([...earlier.renamed, ...later.renamed])],
+    unclear: [...new Set([...stillUnclear, ...later.unclear])],
   });
 }
 

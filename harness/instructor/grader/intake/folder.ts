@@ -8,8 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {FILE_BYTES_MOST} from '../../../submission/file-rule';
-import {isProgramSource} from '../../../system/source-names';
-import {EntryCount, isSkipped} from '../../../submission/intake/file-tree';
+import {EntryCount, isArchive, isSkipped} from '../../../submission/intake/file-tree';
 import type {HandedIn, FileTree} from '../../../submission/intake/file-tree';
 import {isNearCode} from '../../../submission/intake/near-names';
 import {Refused, refusalFrom} from '../../../submission/intake/refused';
@@ -63,8 +62,8 @@ export class Folder implements FileTree {
 
   private describe(name: string, entry: fs.Dirent): HandedIn {
     if (!entry.isFile()) return {name, bytes: 0, not: kindOf(entry)};
-    // What is passed over for its name need not be looked at.
-    return name.endsWith('.ts') || isNearCode(name) || isProgramSource(name)
+    // An archive is checked when it is opened.
+    return isNearCode(name) || !isArchive(name)
       ? describeFile(path.join(this.folder, name), name) : {name, bytes: 0};
   }
 }

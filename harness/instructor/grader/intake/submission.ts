@@ -6,10 +6,13 @@
  * taken is refused with a reason, and only that submission is marked.
  * Read next: submission/intake/choose.ts.
  */
+import fs from 'node:fs';
 import {writeFilesInto} from '../../../system/write-files';
 import type {Student} from '../../points/grade';
 import {takeAttempts} from './attempts';
+import {describeMisplacedWork} from './misplaced-work';
 import {openFileTree} from './open-file-tree';
+import type {OpenedTree} from '../../../submission/intake/parts';
 import {Refused} from '../../../submission/intake/refused';
 import type {Taken} from '../../../submission/intake/taken';
 import {takeTree, takeUploads} from './uploads';
@@ -75,10 +78,24 @@ export function isPushed({platformName, attemptAt}: Submission): boolean {
 
 /** Reads what counts of a submission, with the attempts before `path`. @throws Refused */
 export async function take(submission: Submission): Promise<Taken> {
+  const opened: OpenedTree[] = [];
+  const taken = await takeGradedFiles(submission, opened);
+  // The name of a push's archive means nothing to the student.
+  const trees = isPushed(submission) ? opened.map(({tree}) => ({tree, archive: ''})) : opened;
+  const misplaced = await describeMisplacedWork(taken, trees);
+  return {...taken, unclear: [...taken.unclear, ...misplaced]};
+}
+
+function takeGradedFiles(submission: Submission, opened: OpenedTree[]): Promise<Taken> {
   const {path: place, uploads, attempts = []} = submission;
   const count = attempts.findIndex(attempt => attempt.path === place) + 1;
-  if (count > 1 && !isPushed(submission)) return takeAttempts(attempts.slice(0, count));
-  return uploads === undefined ? takeTree(openFileTree(place)) : takeUploads(uploads);
+  if (count > 1 && !isPushed(submission)) return takeAttempts(attempts.slice(0, count), opened);
+  if (uploads === undefined) return takeTree(openFileTree(place), opened);
+  // docs/examples/github-pushes.sh leaves an empty file for such a push.
+  if (isPushed(submission) && fs.statSync(place, {throwIfNoEntry: false})?.size === 0) {
+    throw new Refused('its commit could not be downloaded from GitHub');
+  }
+  return takeUploads(uploads, undefined, opened);
 }
 
 export async function takenOrRefused(submission: Submission): Promise<Taken | Refused> {

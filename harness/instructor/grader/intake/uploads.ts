@@ -16,7 +16,7 @@ import {Refused, refusalFrom} from '../../../submission/intake/refused';
 import {
   Allowance, ARCHIVES_MOST, takeParts, takeWithArchives,
 } from '../../../submission/intake/parts';
-import type {Part} from '../../../submission/intake/parts';
+import type {OpenedTree, Part} from '../../../submission/intake/parts';
 import type {Taken} from '../../../submission/intake/taken';
 
 export interface Upload {
@@ -28,13 +28,16 @@ export interface Upload {
 }
 
 /** @param earlier the files of earlier attempts, if these add to them. @throws Refused */
-export function takeUploads(uploads: readonly Upload[], earlier?: GradedTexts): Promise<Taken> {
-  return takeParts(partsOf(uploads), {allowance: new Allowance(), openWithin, earlier});
+export function takeUploads(
+  uploads: readonly Upload[], earlier?: GradedTexts, opened?: OpenedTree[],
+): Promise<Taken> {
+  return takeParts(partsOf(uploads), {allowance: new Allowance(), openWithin, earlier, opened});
 }
 
 /** Takes the files that count from a folder, an archive, or archives within it. @throws Refused */
-export function takeTree(tree: FileTree): Promise<Taken> {
-  return takeWithArchives(tree, {allowance: new Allowance(), openWithin});
+export function takeTree(tree: FileTree, opened?: OpenedTree[]): Promise<Taken> {
+  opened?.push({tree, archive: ''});
+  return takeWithArchives(tree, {allowance: new Allowance(), openWithin, opened});
 }
 
 async function openWithin(
