@@ -15,12 +15,16 @@ const BAR_WIDTH = 24;
 
 export interface ProgressWords {
   sandbox(report: SandboxReport): readonly string[];
-  grade(grade: Grade): string;
+  grade(grade: Grade, hasRivals: boolean): string;
 }
 
 const USUAL_WORDS: ProgressWords = {
   sandbox: sandboxLines,
-  grade: grade => `${grade.total} of ${grade.pointsMost} points${knownIn(grade)}`,
+  grade: (grade, hasRivals) => {
+    const outOf = `of ${grade.pointsMost} points${knownIn(grade)}`;
+    if (!hasRivals) return `${grade.total} ${outOf}`;
+    return `${grade.points} ${outOf} (before lateness and other submissions)`;
+  },
 };
 
 export class GradeProgress implements RunWatcher {
@@ -65,13 +69,13 @@ export class GradeProgress implements RunWatcher {
     else print(`  ${this.position()}  ${tidy(name, this.look)}  graded before, unchanged`);
   }
 
-  onGraded(grade: Grade): void {
+  onGraded(grade: Grade, hasRivals = false): void {
     this.graded++;
     const trouble = troubleOf(grade);
     if (trouble !== undefined) this.failed++;
     if (!this.isWatched || trouble !== undefined) {
       print(`  ${this.position()}  ${tidy(grade.submission, this.look)}  ` +
-        tidy(trouble ?? this.words.grade(grade), this.look));
+        tidy(trouble ?? this.words.grade(grade, hasRivals), this.look));
     }
     this.draw();
   }

@@ -19,7 +19,7 @@ import {studentsOf} from '../points/grade';
 import type {Grade, SandboxReport} from '../points/grade';
 import {Refused, take} from './intake/submission';
 import type {Submission} from './intake/submission';
-import type {People} from '../people/people';
+import {People} from '../people/people';
 import type {Absent} from '../people/lists/roster';
 import {DEFAULT_POLICY, digestOf} from '../points/policy';
 import type {Policy} from '../points/policy';
@@ -46,10 +46,11 @@ import type {MovedPoints} from '../points/moved-points';
 import {
   isSameRun, labsOfSubmission, labsWorthPoints, listOf, policyForWorkers, runLineOf,
 } from '../journal/run-line';
+import {hasRivalHandIns} from './rival-hand-ins';
 import {sandboxReport} from './sandbox-tier';
 import type {Shard} from './shards';
 import {shareOf} from './shards';
-import {inTime, policyThatStands} from '../journal/telling-runs';
+import {inTime, policyThatStands, runsWithMembers} from '../journal/telling-runs';
 import type {LastAnswer, WorkerOrders, WorkerTask} from './worker-messages';
 import {WorkerPool} from './worker-pool';
 
@@ -113,7 +114,8 @@ export interface RunWatcher {
   onControl?(): void;
   /** Once, before anything is graded. */
   onStart?(start: RunStart): void;
-  onGraded?(grade: Grade): void;
+  /** @param hasRivals is true if the student's other submissions may change this grade. */
+  onGraded?(grade: Grade, hasRivals?: boolean): void;
   /** It was graded before, and has not changed. */
   onKnown?(name: string): void;
   /** The run was told to stop; what is done is in the journal. */
@@ -328,8 +330,12 @@ interface Means {
 }
 
 class ClassRun {
+  private readonly people = computedOnce(() => {
+    const {people, known, run} = this.means;
+    return people ?? new People([...runsWithMembers(known.runs), run], known);
+  });
   private readonly dueDates = computedOnce(() =>
-    knownDueDates(this.means.known, this.means.run, this.means.people));
+    knownDueDates(this.means.known, this.means.run, this.people()));
 
   constructor(private readonly means: Means, private readonly options: ClassOptions) {}
 
@@ -365,11 +371,18 @@ class ClassRun {
       : {found: this.notGraded(answer.why), key: 'slipped'};
     journal.append(
       {kind: 'found', schema: 8, ...about, labs, key, runDigest, kitDigest: digest, found});
-    watcher?.onGraded?.(this.gradeSoFar(found, submission));
+    this.tellGraded(found, submission);
   }
 
-  private gradeSoFar(found: SubmissionFound, submission: Submission): Grade {
-    return gradeAlone(found, submission, {...this.options, dueFor: this.dueDates()(submission)});
+  private tellGraded(found: SubmissionFound, submission: Submission): void {
+    const {watcher} = this.options;
+    if (watcher?.onGraded === undefined) return;
+    const dueFor = this.dueDates()(submission);
+    const grade = gradeAlone(found, submission, {...this.options, dueFor});
+    const owners = this.people().behind(submission, this.means.run);
+    const rows = this.people().rows.filter(row => row.people.some(who => owners.includes(who)));
+    const others = [...this.means.known.of(submission.name), ...rows.flatMap(row => row.handIns)];
+    watcher.onGraded(grade, hasRivalHandIns(grade, others));
   }
 
   /** The line says of the hand-in what the journal says already. Only the verdicts are new. */
@@ -390,7 +403,7 @@ class ClassRun {
       });
     }
     const alone = {...stated, name: submission, path: ''};
-    this.options.watcher?.onGraded?.(this.gradeSoFar(found, alone));
+    this.tellGraded(found, alone);
   }
 
   /** A student may hand in again what was graded before, and a roster may be corrected. */

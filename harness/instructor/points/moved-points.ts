@@ -14,8 +14,9 @@ import {removeNow} from '../../system/remove-folder.js';
 import {plainCell} from '../reports/formats/plain-text';
 import {classGradesOf} from './class-grades';
 import type {ClassGrades} from './class-grades';
-import {filesOf, HandIns} from '../journal/hand-ins';
+import {HandIns} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
+import {ownFilesKey} from '../journal/lab-inputs';
 import {pairGrades, reasonsForChange} from './point-changes';
 import {writeWhole} from '../reports/report-writer';
 import {MOVED_POINTS} from '../reports/reports';
@@ -72,8 +73,8 @@ function hasGradedOldFiles({people}: ClassGrades, since: string): boolean {
   const fresh = handIns.filter(({grading}) => grading !== undefined && grading.at >= since);
   const labs = new Set(fresh.flatMap(handIn => handIn.labs.map(({lab}) => lab)));
   return [...labs].some(lab => {
-    const byFiles = groupedBy(handIns, handIn => filesOf(handIn, lab));
-    return fresh.some(handIn => byFiles.get(filesOf(handIn, lab))!.length > 1);
+    const byFiles = groupedBy(handIns, handIn => ownFilesKey(handIn, lab));
+    return fresh.some(handIn => byFiles.get(ownFilesKey(handIn, lab))!.length > 1);
   });
 }
 

@@ -78,7 +78,7 @@ export function watchedBy(...watchers: readonly RunWatcher[]): RunWatcher {
   return {
     onControl: () => watchers.forEach(one => one.onControl?.()),
     onStart: start => watchers.forEach(one => one.onStart?.(start)),
-    onGraded: grade => watchers.forEach(one => one.onGraded?.(grade)),
+    onGraded: (grade, hasRivals) => watchers.forEach(one => one.onGraded?.(grade, hasRivals)),
     onKnown: name => watchers.forEach(one => one.onKnown?.(name)),
     onStopped: () => watchers.forEach(one => one.onStopped?.()),
   };

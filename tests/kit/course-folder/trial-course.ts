@@ -66,9 +66,7 @@ export function fakePool(
           onAnswer(task, isKnown ? {kind: 'known', ...refusal} : {kind: 'graded', found, key});
           continue;
         }
-        const all = labFilesOf(taken);
-        const labFiles = Object.fromEntries(labs.map(lab => [lab, all[lab]!]));
-        const bytes = {digest: taken.digest, labFiles};
+        const bytes = {digest: taken.digest, labFiles: labFilesOf(taken)};
         const key = keyOf(taken.digest, by);
         const [, points = 0] = /^\/\/ (\d+)/.exec(String([...taken.texts.values()][0])) ?? [];
         const {release} = taken;

@@ -1,0 +1,165 @@
+/** The two laws of lateness, on random submissions and policies. No code of a lab is run. */
+import {expect} from 'chai';
+import fc from 'fast-check';
+import {labFilesOf} from '../../../../harness/instructor/grader/engine/lab-files';
+import {pushedHandIn, pushesToGrade} from '../../../../harness/instructor/grader/push-history';
+import type {FoundLine} from '../../../../harness/instructor/journal/journal';
+import {HandIns} from '../../../../harness/instructor/journal/hand-ins';
+import {versionsOf} from '../../../../harness/instructor/journal/versions';
+import {daysInWords} from '../../../../harness/instructor/points/lateness';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {LatePolicy, Policy} from '../../../../harness/instructor/points/policy';
+import {settle} from '../../../../harness/instructor/points/settle';
+import type {Settled, Unsettled} from '../../../../harness/instructor/points/settle';
+import {bySize} from '../../full-size';
+import {foundLab, foundLine, writtenJournal} from './made-grades';
+
+interface Work {
+  /** Every lab is due on day 0. */
+  readonly day: number;
+  readonly labs: readonly number[];
+  /** The version of each of FILES. */
+  readonly versions: readonly number[];
+}
+
+interface Rules {
+  readonly late: Partial<LatePolicy>;
+  readonly errorCost?: number;
+  readonly excusedDays?: number;
+  readonly extraDays?: number;
+  readonly adjustment?: number;
+}
+
+const LABS = [1, 4, 7];
+const FILES = ['log.ts', 'commit.ts', 'compaction.ts', 'unused.ts'];
+const RUNS = {seed: 1, numRuns: bySize(300, 10_000)};
+
+const noonOf = (day: number): string => new Date(Date.UTC(2026, 10, 10 + day, 12)).toISOString();
+
+/** A lab's points depend on its own file and on those of the earlier labs. */
+function pointsOf({versions}: Work, lab: number): number {
+  const used = versions.slice(0, LABS.indexOf(lab) + 1);
+  return used.reduce((mixed, version) => mixed * 3 + version * 5, 1) % 11;
+}
+
+function lineFor(work: Work): FoundLine {
+  const {day, labs, versions} = work;
+  const texts = new Map(FILES.map((file, n) => [file, Buffer.from(`// ${versions[n]}`)]));
+  const line = foundLine('kim', labs.map(lab => foundLab(lab, pointsOf(work, lab))), {
+    stated: {submittedAt: noonOf(day), attemptAt: noonOf(day)},
+    found: {
+      digest: versions.join(),
+      labFiles: labFilesOf({texts, writtenAt: new Map()}),
+      typeErrors: Array.from({length: versions.at(-1)!}, () => 'an error'),
+    },
+  });
+  return {...line, schema: 8, labs};
+}
+
+function policyWith({late, errorCost = 0}: Rules): Policy {
+  return {
+    ...DEFAULT_POLICY,
+    labs: Object.fromEntries(LABS.map(lab => [lab, {due: noonOf(0)}])),
+    late: {...DEFAULT_POLICY.late, ...late},
+    typeErrors: {each: errorCost, most: 5},
+  };
+}
+
+function settleLabs(labs: Unsettled['labs'], rules: Rules): Settled {
+  const {excusedDays = 0, extraDays = 0, adjustment = 0} = rules;
+  return settle({
+    labs,
+    entries: [{excusedDays, labs: Object.fromEntries(LABS.map(lab => [lab, {extraDays}]))}],
+    adjustments: [{who: {submission: 'kim'}, lab: 1, points: adjustment, reason: 'by hand'}],
+    sectionsFor: () => [],
+    typeErrors: [],
+  }, policyWith(rules));
+}
+
+function gradeInOrder(works: readonly Work[], rules: Rules, schema: 5 | 8 = 8): Settled {
+  const handIns = new HandIns();
+  handIns.read(writtenJournal(
+    works.map((work, n) => ({...lineFor(work), schema, at: noonOf(30 + n)}))));
+  return settleLabs(versionsOf(handIns.all), rules);
+}
+
+const anyWorks = fc.uniqueArray(fc.record({
+  day: fc.integer({min: -2, max: 7}),
+  labs: fc.subarray(LABS, {minLength: 1}),
+  versions: fc.tuple(fc.nat(2), fc.nat(1), fc.nat(1), fc.nat(2)),
+}), {selector: work => work.day, minLength: 2, maxLength: 5});
+
+const anyRules = fc.record({
+  late: fc.tuple(
+    fc.constantFrom<Partial<LatePolicy>[]>({penaltyPerDay: 0.1}, {penaltyPerDay: 0.4},
+      {penaltyPerHour: 0.01}, {steps: [{days: 1, penalty: 0.2}, {days: 4, penalty: 0.5}]}),
+    fc.record({
+      daysFree: fc.nat(3),
+      daysMost: fc.constantFrom(0, 3, 100),
+      of: fc.constantFrom('worth', 'earned'),
+      spend: fc.constantFrom('in order', 'best'),
+    }),
+  ).map(([rate, others]) => ({...rate, ...others})),
+  errorCost: fc.constantFrom(0, 2),
+  excusedDays: fc.nat(2),
+  extraDays: fc.nat(2),
+  adjustment: fc.constantFrom(0, -10, 2),
+});
+
+describe('the laws of lateness', () => {
+  it('never let a late submission lower the total', () => {
+    fc.assert(fc.property(anyWorks, anyRules, (works, rules) => {
+      const {total} = gradeInOrder(works, rules);
+      for (const late of works.filter(({day}) => day > rules.extraDays)) {
+        const without = gradeInOrder(works.filter(work => work !== late), rules);
+        expect(total).to.be.at.least(without.total);
+      }
+    }), RUNS);
+  });
+
+  it('charge each gain by the time of the submission that brought it', () => {
+    fc.assert(fc.property(anyWorks, anyRules, (works, rules) => {
+      const punctual = gradeInOrder(works.filter(({day}) => day <= rules.extraDays), rules);
+      const {labs, late, total} = gradeInOrder(works, rules);
+      if (late.length === 0) expect(total).to.equal(punctual.total);
+      for (const {lab, points} of labs) {
+        const charge = late.find(entry => entry.lab === lab);
+        if (charge === undefined) {
+          expect(points).to.equal(punctual.labs.find(graded => graded.lab === lab)?.points);
+          continue;
+        }
+        const work = works.find(({day}) => day === rules.extraDays + charge.daysLate)!;
+        expect(points).to.equal(pointsOf(work, lab));
+        if (points > 0) expect(charge.points + charge.daysFree).to.be.above(0);
+      }
+    }), RUNS);
+  });
+
+  it('give the same total for the chosen pushes as for all, graded in any order', () => {
+    fc.assert(fc.property(anyWorks, anyRules, (some, rules) => {
+      const works = some.map(work => ({...work, labs: LABS}));
+      const findings = new Map(works.map(work => [noonOf(work.day), lineFor(work).found]));
+      const pushes = [...findings].map(([pushedAt, {digest, labFiles}]) =>
+        ({submission: {name: 'kim', path: pushedAt}, pushedAt, digest, labFiles}));
+      const chosen = LABS.map(lab => pushesToGrade(pushes, lab, policyWith(rules))
+        .map(push => pushedHandIn(push, findings.get(push.pushedAt)!, lab)!));
+      expect(settleLabs(chosen, rules).total).to.equal(gradeInOrder(works, rules).total);
+    }), RUNS);
+  });
+
+  it('forfeit a lab whose free day is worth more elsewhere, except in older gradings', () => {
+    const works = [{day: 1, labs: [1, 4], versions: [0, 0, 0, 0]}];
+    const rules = {late: {daysFree: 1, penaltyPerDay: 0.4}};
+    // Lab 1 earns 3 points and lab 4 earns 9. A day costs 4.
+    const {total, late} = gradeInOrder(works, rules);
+    expect(total).to.equal(9);
+    expect(daysInWords(late[0]!)).to.include('would not raise the total');
+    expect(gradeInOrder(works, rules, 5).total).to.equal(8);
+  });
+
+  it('give no free day to a lab that a deduction has emptied', () => {
+    const works = [{day: 1, labs: [1, 4], versions: [1, 1, 0, 0]}];
+    const rules = {late: {daysFree: 1, penaltyPerDay: 0.4}, adjustment: -10};
+    expect(gradeInOrder(works, rules).total).to.equal(pointsOf(works[0]!, 4));
+  });
+});
