@@ -76,6 +76,8 @@ export interface FormerLab {
 export interface LabFiles {
   /** Of their names and bytes. */
   readonly digest: string;
+  /** The digest without the earlier labs' files in which this lab continues, if it has any. */
+  readonly ownDigest?: string;
   /** ISO 8601: when the newest of them was written, if that is known. */
   readonly writtenAt?: string;
   /** True if that is the time on the student's clock, written as if it were UTC. */

@@ -181,6 +181,8 @@ export interface Lateness {
   readonly isByFileTimes?: boolean;
   /** True if Canvas marks it late and gives no time. `submittedAt` is then the earliest one. */
   readonly isTimeUnknown?: boolean;
+  /** True if the lab earns nothing, because spending free days on it would not raise the total. */
+  readonly isForfeited?: boolean;
   /** The course's time zone, by which days are counted; absent if the policy names none. */
   readonly timeZone?: string;
 }

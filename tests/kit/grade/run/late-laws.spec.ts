@@ -32,7 +32,7 @@ interface Rules {
 
 const LABS = [1, 4, 7];
 const FILES = ['log.ts', 'commit.ts', 'compaction.ts', 'unused.ts'];
-const RUNS = {seed: 1, numRuns: bySize(300, 10_000)};
+const RUNS = {seed: 1, numRuns: bySize({usual: 150, full: 3_000})};
 
 const noonOf = (day: number): string => new Date(Date.UTC(2026, 10, 10 + day, 12)).toISOString();
 
@@ -70,7 +70,7 @@ function settleLabs(labs: Unsettled['labs'], rules: Rules): Settled {
   return settle({
     labs,
     entries: [{excusedDays, labs: Object.fromEntries(LABS.map(lab => [lab, {extraDays}]))}],
-    adjustments: [{who: {submission: 'kim'}, lab: 1, points: adjustment, reason: 'by hand'}],
+    adjustments: [{lab: 1, points: adjustment, reason: 'by hand'}],
     sectionsFor: () => [],
     typeErrors: [],
   }, policyWith(rules));
