@@ -12,12 +12,13 @@ import type {Student} from '../points/grade';
 import {momentInWords} from '../points/lateness';
 import {CourseClock} from '../points/course-clock';
 import {readMoments} from '../people/lists/moments';
+import type {Table} from '../people/lists/table';
 import {
   areSimilarIds, EQUAL_IDS_ADVICE, isNumericId, isRoundedId,
 } from '../people/lists/saved-ids';
 import {dueDatesIn, worthOf} from '../points/policy';
 import type {Extension, Policy} from '../points/policy';
-import {newAct} from '../journal/acts';
+import {newAct, newActAfter} from '../journal/acts';
 import type {ActLine, AdjustEntry} from '../journal/acts';
 import {findStudent} from '../people/find-student';
 import type {FoundStudent} from '../people/find-student';
@@ -27,6 +28,7 @@ import type {Person} from '../people/register';
 import {pointsByStudent, studentLabel} from '../points/point-changes';
 import {cleanStaffText, STAFF_TEXT_LENGTH_MAX} from '../points/staff-text';
 import {makeAdjustEntries} from '../marking/adjust-entries';
+import type {AdjustLine} from '../marking/adjust-entries';
 import {TITLES} from '../marking/sheet-cells';
 import {naming} from '../people/who-is-who';
 import {plainKey} from '../reports/formats/name-keys';
@@ -70,7 +72,7 @@ export function adjustPoints(course: CourseFolder, request: AdjustRequest): void
   const lines = /\.csv$/i.test(request.student) ? linesInList(request, people, target)
     : [{...findInClass(people, request.student), points: pointsFrom(request, target)}];
   const {entries, warnings} = makeAdjustEntries(lines, before, reportedCourse(course).readFiles);
-  const act = newAct({type: 'adjust', entries});
+  const act = newActAfter(before.acts, {type: 'adjust', entries});
   const cell = 'lab' in target ? `lab ${target.lab}` : target.column;
   recordOnce(change.journal.file, {
     request: lines.map(({label, points}) => [label, points]),
@@ -138,7 +140,7 @@ function pointsFrom(
 
 function linesInList(
   {student: file, points: extra}: AdjustRequest, people: People, target: Target,
-): readonly (FoundStudent & {readonly points: Omit<AdjustEntry, 'who'>})[] {
+): readonly AdjustLine[] {
   if (extra !== undefined) throw new WrongUse(`${file} has the points: leave out "${extra}"`);
   const table = readStudentTable(file);
   if (table.columnOf(TITLES.key) >= 0) {
@@ -152,7 +154,9 @@ function linesInList(
     // Spreadsheets drop a plus sign.
     const signed = 'lab' in target && /^\d/.test(text) ? `+${text}` : text;
     try {
+      refuseSplitNumber(table, row, points);
       return [{
+        isFromList: true,
         ...findListed(people, {student, accounts}),
         points: pointsFrom({points: signed, reason: table.cell(row, reason)}, target),
       }];
@@ -164,6 +168,16 @@ function linesInList(
   if (twice !== undefined) throw new WrongUse(`${file} has two lines for ${twice.label}`);
   if (lines.length > 0) return lines;
   throw new WrongUse(`${file} has no points: it needs the columns id, points and reason`);
+}
+
+/** Without quotes, a decimal comma makes two cells of 7,5. @throws WrongUse */
+function refuseSplitNumber(table: Table, row: number, column: number): void {
+  if (table.rows[row]!.cells.length <= table.header.length) return;
+  const whole = table.cell(row, column);
+  const fraction = table.cell(row, column + 1);
+  if (!/^[+−-]?\d+$/.test(whole) || !/^\d{1,2}$/.test(fraction)) return;
+  throw new WrongUse(`the line has more cells than the header. If you mean ${whole}.${fraction} ` +
+    'points, write them with a dot');
 }
 
 /** @throws WrongUse */
@@ -213,7 +227,8 @@ export async function courseExtendCommand(
 /** @throws WrongUse */
 export function extendDueDate(course: CourseFolder, request: ExtendRequest): void {
   const change = new CourseChange(course);
-  const {who, label} = findInClass(change.journal.currentGrades().people, request.student);
+  const {people, acts} = change.journal.currentGrades();
+  const {who, label} = findInClass(people, request.student);
   const {number: lab} = wholeLab(request.lab, 'extend');
   const dates = dueDatesIn(course.policy, lab);
   if (dates.length === 0) {
@@ -224,7 +239,10 @@ export function extendDueDate(course: CourseFolder, request: ExtendRequest): voi
   if (due !== undefined && dates.every(date => Date.parse(due) < Date.parse(date))) {
     throw new WrongUse(`lab ${lab} is due later anyway: ${momentInWords(dates[0]!)}`);
   }
-  const act = newAct({type: 'extend', who, lab, extension});
+  const after = acts
+    .filter(({type, at}) => type === 'extend' && Date.parse(at) > Date.now())
+    .map(({id}) => id);
+  const act = newAct({type: 'extend', who, lab, extension, ...after.length > 0 && {after}});
   recordOnce(change.journal.file, {
     request: ['extend', label, lab, extension],
     record: id => change.record({...act, id}),

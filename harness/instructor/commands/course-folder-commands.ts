@@ -157,6 +157,11 @@ function addMarkingCommands(course: Command): void {
   addCourseCommand(course, 'mark')
     .description('record the cells that you have changed in a marking sheet')
     .argument('<file>', 'the sheet, saved as CSV')
+    .option('--correction', 'it corrects the file that was given from this path: remove the ' +
+      'values that you have emptied')
+    .option('--copy', 'it is a colleague\'s copy: keep the values that it lacks')
+    .option('--remove-missing', 'remove the values that it lacks, whichever copy of the sheet ' +
+      'gave them')
     .action(lazily(() =>
       require('./course-mark') as typeof import('./course-mark'), 'courseMarkCommand'));
 }

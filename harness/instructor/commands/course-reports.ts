@@ -11,7 +11,7 @@ import type {LabColumn} from '../course-folder/canvas-columns';
 import {readStudentTable} from '../course-folder/class-list';
 import type {CourseFolder} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
-import {findDisputedMarks, findMarkingMatters, findUnmarked} from '../marking/marking-matters';
+import {findMarkingMatters, findUnmarked, findUnsettledMarks} from '../marking/marking-matters';
 import {columnsOfClass} from '../points/extras';
 import {gradebookPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
@@ -207,7 +207,8 @@ export class CourseChange {
     if (upload === 'moodle-worksheet.csv') {
       for (const {text} of findWorksheetGaps(grades)) this.say(text);
     }
-    for (const {text} of findDisputedMarks(grades)) this.say(text);
+    const unsettled = findUnsettledMarks(grades);
+    for (const {text} of unsettled) this.say(text);
     const unfinished = [
       ...notesOnUnfinished(grades),
       ...naming('Graded by other tests than the rest (run: course regrade)', grades.others),
@@ -215,6 +216,7 @@ export class CourseChange {
     for (const note of unfinished) this.say(note);
     let advice = 'Upload';
     if (findUnmarked(grades).length > 0) advice = 'Collect the missing marks before you upload';
+    if (unsettled.length > 0) advice = 'Settle the marks above before you upload';
     if (unfinished.length > 0) advice = 'Finish the grading before you upload';
     const next =
       upload === undefined ? `See ${outShown}/grades.csv` : `${advice} ${outShown}/${upload}`;

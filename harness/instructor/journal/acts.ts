@@ -50,13 +50,23 @@ export interface Adjustment {
   readonly anchors?: readonly CommentAnchor[];
 }
 
+/** The work that a mark was given on. Acts before schema 8 do not record it. */
+export interface MarkBasis {
+  readonly lab: number;
+  /** The submission's checksum. It is empty if there was none, and absent if nobody could tell. */
+  readonly checksum?: string;
+  /** An adjustment records how many points the lab lacked to its maximum. More is a bonus. */
+  readonly pointsLacking?: number;
+}
+
 export interface AdjustEntry extends Adjustment {
+  readonly basis?: MarkBasis;
   readonly who: StudentReference;
   /** True if the points replace the column's earlier ones. Otherwise they are added. */
   readonly replaces?: true;
 }
 
-/** A cell that staff fill in. A course's own column belongs to no lab. */
+/** A cell that staff fill in. A student has one cell in each of the course's own columns. */
 export type CellName = 'adjustment' | 'reason' | 'comment' | `column:${string}`;
 
 /** The new value of one cell, in the row of either a student or a mistake. */
@@ -68,6 +78,7 @@ export interface MarkEntry {
   readonly value: string;
   /** The acts that had set the cell before. Any other one was recorded in another clone. */
   readonly after?: readonly string[];
+  readonly basis?: MarkBasis;
   readonly anchors?: readonly CommentAnchor[];
 }
 
@@ -89,6 +100,8 @@ export interface ExtendEntry {
   readonly who: StudentReference;
   readonly lab: number;
   readonly extension: Extension;
+  /** The extensions that were known already, although another machine's clock dated them later. */
+  readonly after?: readonly string[];
 }
 
 export interface Withdrawal {
@@ -122,7 +135,7 @@ export type ActDetails =
 
 export type ActLine = ActDetails & Pick<ActStamps, 'merge'> & {
   readonly kind: 'act';
-  readonly schema: 4 | 5 | 6 | 7;
+  readonly schema: 4 | 5 | 6 | 7 | 8;
   readonly id: string;
   /** ISO 8601. */
   readonly at: string;
@@ -139,7 +152,7 @@ export type NumberedAct = ActLine & {readonly number: number};
 const ID_BYTES = 6;
 /** An older kit would not obey these acts, so it must refuse their journal. */
 const SCHEMA_BY_TYPE: Partial<Record<ActDetails['type'], ActLine['schema']>> =
-  {withdraw: 6, forget: 6, readmit: 6, mark: 7};
+  {withdraw: 6, forget: 6, readmit: 6, adjust: 8, mark: 8};
 
 /** Readers find an act's line by this start, without parsing the other lines. */
 export const ACT_START = Buffer.from('{"kind":"act"');
@@ -147,6 +160,13 @@ export const ACT_START = Buffer.from('{"kind":"act"');
 export function newAct(details: ActDetails): ActLine {
   const schema = SCHEMA_BY_TYPE[details.type] ?? 5;
   return {kind: 'act', schema, id: newActId(), at: new Date().toISOString(), ...details};
+}
+
+/** A mark must be newer than every value that it replaces, even if another clock was ahead. */
+export function newActAfter(known: readonly ActLine[], details: ActDetails): ActLine {
+  const act = newAct(details);
+  const newestMs = known.reduce((newest, {at}) => Math.max(newest, Date.parse(at)), 0);
+  return Date.parse(act.at) > newestMs ? act : {...act, at: new Date(newestMs + 1).toISOString()};
 }
 
 /** The students whose points or dates an act changes. */

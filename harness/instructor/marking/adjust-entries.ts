@@ -4,18 +4,23 @@
  * Read next: commands/course-adjust.ts.
  */
 import type {GradedTexts} from '../../submission/checksum';
-import type {AdjustEntry, Adjustment} from '../journal/acts';
+import type {AdjustEntry, Adjustment, CellName, MarkBasis} from '../journal/acts';
 import type {FoundStudent} from '../people/find-student';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
-import {isComment} from '../points/staff-marks';
+import {roundPoints} from '../points/grade';
+import {columnCell, isComment} from '../points/staff-marks';
 import {oneLine} from '../reports/formats/plain-text';
 import {signed} from '../reports/remarks';
 import {anchorComments} from './comment-anchors';
+import {makeBasis} from './mark-basis';
+import {describeMark} from './marking-words';
+import {findOutdatedMark} from './outdated-marks';
 import {countingChecksum, listSheetStudents} from './sheet-students';
 
 export interface AdjustLine extends FoundStudent {
   readonly points: Omit<AdjustEntry, 'who'>;
+  readonly isFromList?: boolean;
 }
 
 export interface AdjustEntries {
@@ -31,21 +36,47 @@ export function makeAdjustEntries(
   const studentByPerson = new Map(listSheetStudents(grades).map(own => [own.person, own]));
   const entries: AdjustEntry[] = [];
   const warnings: string[] = [];
-  for (const {person, who, label, points} of lines) {
+  for (const {person, who, label, points, isFromList} of lines) {
     const student = studentByPerson.get(person);
-    if (student === undefined || !isComment(points)) {
+    const lab = points.lab ?? grades.run.policy.columns?.[points.column!]?.lab;
+    if (student === undefined || lab === undefined) {
       entries.push({who, ...points});
       continue;
     }
-    const checksum = countingChecksum(student.grade, points.lab!);
+    const address = {lab, cell: findAdjustedCell(points)};
+    const basis = makeBasis(grades, student.grade, address);
+    if (!isComment(points)) {
+      const outdated = points.replaces ? undefined : findOutdatedMark(grades, student, address);
+      if (outdated !== undefined && isFromList) {
+        entries.push({who, ...points, basis: keepOutdated(outdated.basis, points)});
+        continue;
+      }
+      entries.push({who, ...points, basis});
+      if (outdated === undefined) continue;
+      warnings.push(`This adds to an older mark, and settles it: ${
+        describeMark(grades, outdated)}`);
+      continue;
+    }
+    const checksum = countingChecksum(student.grade, lab);
     const code = {checksum, currentChecksum: checksum, readFiles};
     const {anchors, warnings: faults} = anchorComments(points.reason, code);
-    entries.push({who, ...points, ...anchors.length === 0 ? {} : {anchors}});
+    entries.push({who, ...points, basis, ...anchors.length === 0 ? {} : {anchors}});
     for (const fault of faults) {
       warnings.push(`${label}: ${fault}. The comment is shown, but not at that line.`);
     }
   }
   return {entries, warnings: [...warnings, ...warnOfRepeats(lines, grades)]};
+}
+
+function findAdjustedCell(adjustment: Adjustment): CellName {
+  if (adjustment.column !== undefined) return columnCell(adjustment.column);
+  return isComment(adjustment) ? 'comment' : 'adjustment';
+}
+
+/** A point for the whole class neither settles one student's old mark nor makes it a bonus. */
+function keepOutdated(basis: MarkBasis, {points}: Adjustment): MarkBasis {
+  if (basis.pointsLacking === undefined) return basis;
+  return {...basis, pointsLacking: roundPoints(basis.pointsLacking + points)};
 }
 
 function warnOfRepeats(lines: readonly AdjustLine[], {marks}: ClassGrades): readonly string[] {

@@ -25,6 +25,8 @@ export interface AnchoredText {
   readonly warnings: readonly string[];
 }
 
+const SPACED_LINE = /([\w/-]+\.ts)(?: :|: | : )(\d+)/g;
+
 /** @param earlier the cell before this edit. Its unchanged comments stay with their own code. */
 export function anchorComments(
   text: string, code: MarkedCode, earlier?: CellVersion,
@@ -40,6 +42,9 @@ export function anchorComments(
     }
     const found = findNamedLines(comment).map(named => lookUpLine(named, code));
     warnings.push(...found.flatMap(({warning}) => warning ?? []));
+    for (const [written, file, line] of found.length === 0 ? comment.matchAll(SPACED_LINE) : []) {
+      warnings.push(`"${written}" names a line only without the space, as ${file}:${line}`);
+    }
     const place = found.find(result => result.place !== undefined)?.place;
     if (place !== undefined) anchors.push({index, ...place});
   }

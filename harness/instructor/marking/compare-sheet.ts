@@ -15,7 +15,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {readSheet} from './read-sheet';
 import type {GivenSheet} from './read-sheet';
 import {findChanges} from './sheet-changes';
-import type {SheetChanges} from './sheet-changes';
+import type {SheetChanges, SheetReading} from './sheet-changes';
 
 export interface ComparedSheet extends SheetChanges {
   readonly sheet: GivenSheet;
@@ -24,12 +24,12 @@ export interface ComparedSheet extends SheetChanges {
 
 /** @throws WrongUse, ListMistake */
 export function compareSheet(
-  file: string, course: CourseFolder, grades: ClassGrades,
+  file: string, course: CourseFolder, grades: ClassGrades, reading?: SheetReading,
 ): ComparedSheet {
   const sheet = readSheet(file, grades);
   const whereAndWho = JSON.stringify([fs.realpathSync.native(file), authorIn(course.folder)]);
   const location = crypto.hash('sha256', whereAndWho).slice(0, 12);
   const filter = computedOnce(() => new ForgottenFilter([journalFile(course.resultsFolder)]));
   const filterText = (text: string): string => filter().filterText(text);
-  return {sheet, location, ...findChanges(sheet, {grades, location, filterText})};
+  return {sheet, location, ...findChanges(sheet, {grades, location, reading, filterText})};
 }

@@ -13,9 +13,11 @@ import type {ClassGrades} from '../points/class-grades';
 import {findNamedLines, STAFF_TEXT_LENGTH_MAX} from '../points/staff-text';
 import {oneLine} from '../reports/formats/plain-text';
 import {anchorComments} from './comment-anchors';
+import {makeBasis} from './mark-basis';
 import {describeSubject} from './marking-words';
 import type {GivenSheet, SheetCell} from './read-sheet';
 import {isFormulaError} from './sheet-cells';
+import type {ChangedCell} from './sheet-changes';
 import {countingChecksum, referToStudent} from './sheet-students';
 
 export interface EntrySource {
@@ -36,9 +38,11 @@ const FAULTS_TOLD_MAX = 5;
 const STRAY_QUESTION_MARK = /(?:^|\s)\?|\p{L}\?\p{L}/u;
 
 /** @throws WrongUse */
-export function makeMarkEntries(changed: readonly SheetCell[], source: EntrySource): MarkEntries {
+export function makeMarkEntries(cells: readonly ChangedCell[], source: EntrySource): MarkEntries {
+  // A value that counts already may be beyond a sheet's limits, such as a sum of adjustments.
+  const changed = cells.filter(cell => cell.value !== source.grades.marks.value(cell));
   refuseWrongCells(changed, source);
-  const made = changed.map(cell => makeEntry(cell, source));
+  const made = cells.map(cell => makeEntry(cell, source));
   return {
     entries: made.map(({entry}) => entry),
     warnings: [...made.flatMap(({warnings}) => warnings), ...warnOfLostSigns(changed, source)],
@@ -93,12 +97,13 @@ function findTextFault(text: string): string | undefined {
   return `the text has ${text.length} characters, and the limit is ${STAFF_TEXT_LENGTH_MAX}`;
 }
 
-function makeEntry(changed: SheetCell, {sheet, grades, readFiles}: EntrySource): {
+function makeEntry(changed: ChangedCell, {sheet, grades, readFiles}: EntrySource): {
   readonly entry: MarkEntry; readonly warnings: readonly string[];
 } {
   const {subject, lab, cell, value, key, row} = changed;
   const history = grades.marks.history(changed);
-  const after = history.map(({act}) => act.id);
+  const seen = changed.isDoubtful === true ? history.slice(0, -1) : history;
+  const after = seen.map(({act}) => act.id);
   const stated = {cell, value, ...after.length === 0 ? {} : {after}};
   const warn = (text: string): string =>
     `Row ${row} (${describeSubject(grades, subject)}): ${text}.`;
@@ -108,7 +113,10 @@ function makeEntry(changed: SheetCell, {sheet, grades, readFiles}: EntrySource):
     return {entry: {mistake: subject, ...stated}, warnings};
   }
   const student = sheet.subjects.studentByPerson.get(subject)!;
-  const entry = {who: referToStudent(student, lab), ...stated};
+  // A row that was added by hand has no key, and so names no submission.
+  const checksum = key.subject === '' ? undefined : key.checksum;
+  const basis = makeBasis(grades, student.grade, {lab, cell, checksum});
+  const entry = {who: referToStudent(student, lab), ...stated, basis};
   if (cell !== 'comment') return {entry, warnings: []};
 
   const currentChecksum = countingChecksum(student.grade, lab);

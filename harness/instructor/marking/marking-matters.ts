@@ -3,34 +3,81 @@
  *
  * Read next: commands/course-reports.ts, which collects all matters.
  */
+import {findLab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 import {counted} from '../../world/text-layout';
+import {isTextCell} from '../journal/acts';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
 import {columnPoints, columnsOfClass} from '../points/extras';
+import {settledPoints} from '../points/grade';
+import {worthOf} from '../points/policy';
+import {columnOfCell} from '../points/staff-marks';
 import type {Dispute} from '../points/staff-marks';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
+import {listingMatter} from '../reports/matters';
+import type {MatterItem} from '../reports/matters';
 import {describeCell, quoteVersion} from './marking-words';
+import {findOutdatedMarks} from './outdated-marks';
+import type {OutdatedMark} from './outdated-marks';
 import {listOpenColumns} from './sheet-cells';
 import {listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
 
 export function findMarkingMatters(grades: ClassGrades): readonly Matter[] {
-  return [...findUnmarked(grades), ...findDisputedMarks(grades), ...findOwnerlessMarks(grades)];
+  return [...findUnmarked(grades), ...findUnsettledMarks(grades), ...findOwnerlessMarks(grades)];
+}
+
+/** No command advises an upload while one of these is open. */
+export function findUnsettledMarks(grades: ClassGrades): readonly Matter[] {
+  const outdated = findOutdatedMarks(grades);
+  const listItems = (cause: OutdatedMark['cause']): readonly MatterItem[] => {
+    const marks = outdated.filter(mark => mark.cause === cause);
+    return [...groupedBy(marks, ({student, lab}) => `${lab} ${student.label}`).values()]
+      .map(own => describeOutdatedRow(grades, own));
+  };
+  const advice = 'write a new sheet, change or keep them there, and give it back';
+  return [
+    ...findDisputedMarks(grades),
+    ...listingMatter(`These marks still count, but were given on another submission (${advice})`,
+      listItems('other submission'),
+      ['grade has marks from another submission', 'grades have marks from another submission']),
+    ...listingMatter(`These adjustments now take a lab above its maximum (${advice})`,
+      listItems('above maximum'),
+      ['grade has gone above the maximum', 'grades have gone above the maximum']),
+  ];
+}
+
+/** @param marks those of one student in one lab. */
+function describeOutdatedRow(grades: ClassGrades, marks: readonly OutdatedMark[]): MatterItem {
+  const {lab, student: {grade, label}} = marks[0]!;
+  const cells = marks.map(({cell, value}) => {
+    if (isTextCell(cell)) return cell;
+    const name = columnOfCell(cell);
+    if (name !== undefined) return `${grades.run.policy.columns?.[name]?.title ?? name} ${value}`;
+    const pointsMax = worthOf(grades.run.policy, findLab(String(lab)));
+    return `adjustment ${value}, which makes ${settledPoints(grade, lab)} of ${pointsMax}`;
+  });
+  const shown = oneLine(`${label} in lab ${lab} (${cells.join('; ')})`, Infinity);
+  return {shown, submission: grade.submission, labs: [lab]};
 }
 
 /** A column has been begun once anybody has a mark in it. */
 export function findUnmarked(grades: ClassGrades): readonly Matter[] {
   return columnsOfClass(grades.grades).flatMap(({name, title}) => {
+    const lab = grades.run.policy.columns?.[name]?.lab;
     const unmarked = listSheetStudents(grades)
+      .filter(({grade}) => lab === undefined || grade.excused?.includes(lab) !== true)
       .filter(({grade}) => columnPoints(grade, name) === undefined);
     if (unmarked.length === 0) return [];
     const verb = unmarked.length === 1 ? 'has' : 'have';
-    const headline = `${counted(unmarked.length, 'student')} ${verb} no mark for ${oneLine(title)}`;
+    const column = lab === undefined ? oneLine(title) : `lab ${lab}'s ${oneLine(title)}`;
+    const headline = `${counted(unmarked.length, 'student')} ${verb} no mark for ${column}`;
     const text = `${headline}, so it is not in their maximum (enter a mark or 0 with course ` +
       `sheet): ${nameBySection(unmarked)}`;
-    return {text, headline, submissions: listSubmissions(unmarked)};
+    const matter = {text, headline, submissions: listSubmissions(unmarked)};
+    return lab === undefined ? matter : {...matter, labs: [lab]};
   });
 }
 
@@ -45,15 +92,15 @@ function nameBySection(students: readonly SheetStudent[]): string {
 
 export function findDisputedMarks(grades: ClassGrades): readonly Matter[] {
   const {removed} = grades.people;
-  const openCells = listOpenColumns(grades.run.policy).map(({cell}) => cell);
+  const labByCell = new Map(listOpenColumns(grades.run.policy).map(({cell, lab}) => [cell, lab]));
   const disputes = grades.marks.disputes()
     .filter(({counting: {subject}}) => typeof subject === 'string' || !removed.has(subject))
-    .filter(({counting}) => openCells.includes(counting.cell));
+    .filter(({counting}) => labByCell.has(counting.cell));
   if (disputes.length === 0) return [];
   const describe = ({counting, replaced}: Dispute): string =>
     `${describeCell(grades, counting)} is ${quoteVersion(counting)} and not ${
       quoteVersion(replaced)}`;
-  const labs = [...new Set(disputes.map(({counting}) => counting.lab))];
+  const labs = [...new Set(disputes.map(({counting: {cell, lab}}) => labByCell.get(cell) ?? lab))];
   const students = listSheetStudents(grades)
     .filter(({person}) => disputes.some(({counting}) => counting.subject === person));
   const headline = `Two people changed the same ${

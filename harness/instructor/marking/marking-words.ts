@@ -18,10 +18,18 @@ export function describeSubject({people}: ClassGrades, subject: Subject): string
 
 /** Returns a text such as 'Code review for Ada Lovelace (s17)'. */
 export function describeCell(grades: ClassGrades, {subject, lab, cell}: CellAddress): string {
-  const column = columnOfCell(cell);
-  const title = column === undefined ? `lab ${lab}'s ${cell}`
-    : grades.run.policy.columns?.[column]?.title ?? column;
+  const name = columnOfCell(cell);
+  const column = name === undefined ? {lab, title: cell} : grades.run.policy.columns?.[name];
+  const owner = column?.lab === undefined ? '' : `lab ${column.lab}'s `;
+  const title = `${owner}${column?.title ?? name}`;
   return `${oneLine(title)} for ${describeSubject(grades, subject)}`;
+}
+
+/** Returns a text such as 'Code review for Ada Lovelace (s17): 4'. */
+export function describeMark(
+  grades: ClassGrades, mark: CellAddress & Pick<CellVersion, 'value'>,
+): string {
+  return `${describeCell(grades, mark)}: ${quoteValue(mark)}`;
 }
 
 export function quoteValue(

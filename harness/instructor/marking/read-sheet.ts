@@ -11,14 +11,16 @@ import {isTextCell} from '../journal/acts';
 import {readGivenFile} from '../people/lists/given-file';
 import {Table} from '../people/lists/table';
 import type {ClassGrades} from '../points/class-grades';
-import type {CellAddress} from '../points/staff-marks';
+import type {CellAddress, Subject} from '../points/staff-marks';
 import {oneLine} from '../reports/formats/plain-text';
 import {describeSubject} from './marking-words';
 import {KEY_VERSION, parseRowKey, wasWritten} from './row-key';
 import type {RowKey} from './row-key';
 import {RowSubjects} from './row-subjects';
 import type {VisibleNames} from './row-subjects';
-import {headerKey, listOpenColumns, readNumber, readText, TITLES} from './sheet-cells';
+import {
+  headerKey, listColumnsOfLab, listOpenColumns, readNumber, readText, TITLES,
+} from './sheet-cells';
 import type {OpenColumn} from './sheet-cells';
 
 export interface SheetCell extends CellAddress {
@@ -43,6 +45,9 @@ export interface GivenSheet {
   readonly unread: readonly string[];
 }
 
+/** Depending on the language, 1,200 is a little more than one, or more than a thousand. */
+const GROUPED_DIGITS = /^[1-9]\d{0,2}[.,]\d{3}$/;
+
 /** @throws WrongUse, ListMistake */
 export function readSheet(file: string, grades: ClassGrades): GivenSheet {
   const isKeyTitle = (title: string): boolean => headerKey(title) === headerKey(TITLES.key);
@@ -63,7 +68,9 @@ function isUnicode(bytes: Buffer): boolean {
 
 class SheetReader {
   private readonly headerKeys: readonly string[];
-  private readonly columns: readonly OpenColumn[];
+  private columns: readonly OpenColumn[] = [];
+  private readonly keyedSubjects = new Set<Subject>();
+  private readonly positionByTitle = new Map<string, number>();
   private readonly unread: string[] = [];
 
   constructor(
@@ -71,23 +78,29 @@ class SheetReader {
     private readonly grades: ClassGrades,
   ) {
     this.headerKeys = table.header.map(headerKey);
-    this.columns = listOpenColumns(grades.run.policy)
-      .filter(({title}) => this.position(title) >= 0);
   }
 
   read(): Omit<GivenSheet, 'isUnicode'> {
     const {file, table, unread} = this;
-    this.checkColumns();
     const keys = table.rows.map((_, index) => this.readKey(index));
     const {lab, sheet} = this.findOnlySheet(keys);
+    this.columns = listColumnsOfLab(this.grades.run.policy, lab)
+      .filter(({title}) => this.position(title) >= 0);
+    this.checkColumns();
     const subjects = new RowSubjects(this.grades, {lab, sheet});
-    const blank = {lab, sheet, subject: '', checksum: '', hashByCell: new Map(), disputed: []};
-    const cells = keys.flatMap((key, index) => this.readRow(index, key ?? blank, subjects));
+    const blank: RowKey =
+      {lab, sheet, subject: '', checksum: '', hashByCell: new Map(), disputed: [], outdated: []};
+    const written = keys.flatMap((key, index) => (key ? this.readRow(index, key, subjects) : []));
+    for (const {subject} of written) this.keyedSubjects.add(subject);
+    const added = keys.flatMap((key, index) => (key ? [] : this.readRow(index, blank, subjects)));
+    const cells = [...written, ...added];
     return {file, lab, sheet, cells, subjects, notes: table.notes, unread};
   }
 
   private position(title: string): number {
-    return this.headerKeys.indexOf(headerKey(title));
+    const position = this.positionByTitle.get(title) ?? this.headerKeys.indexOf(headerKey(title));
+    this.positionByTitle.set(title, position);
+    return position;
   }
 
   private checkColumns(): void {
@@ -104,7 +117,10 @@ class SheetReader {
       if (table.rows.every((_, index) => table.cell(index, position) === '')) continue;
       const title = oneLine(table.header[position] ?? '');
       const name = title === '' ? `column ${position + 1}` : `the column "${title}"`;
-      this.unread.push(`${name} is not one of the sheet's, or of course.json`);
+      const {lab} = listOpenColumns(this.grades.run.policy)
+        .find(column => this.position(column.title) === position) ?? {};
+      if (lab !== undefined) this.unread.push(`${name} belongs to lab ${lab}'s sheet`);
+      else this.unread.push(`${name} is not one of the sheet's, or of course.json`);
     }
   }
 
@@ -137,15 +153,22 @@ class SheetReader {
     const cells = this.columns.map(column =>
       ({cell: column.cell, value: this.readValue(index, column), column, key, row, lab: key.lab}));
     const isAdded = key.subject === '';
+    const isEdited = cells.some(({cell, value}) => !wasWritten(key, cell, value));
     const owners = isAdded ? subjects.findByNames(visible) : subjects.findByKey(key, visible);
     const shown = oneLine(visible.name || visible.id || visible.submission);
-    if (owners.length === 0 && cells.some(({cell, value}) => !wasWritten(key, cell, value))) {
+    if (owners.length === 0 && isEdited) {
       this.unread.push(`row ${row} ("${shown}") fits no student of the class`);
     }
-    for (const owner of isAdded ? [] : owners) {
+    for (const owner of owners) {
+      if (isAdded && this.keyedSubjects.has(owner) && subjects.hasOnlyShortName(visible)) {
+        const student = describeSubject(this.grades, owner);
+        if (isEdited) this.unread.push(`row ${row} ("${shown}") needs an id if it is ${student}`);
+        return [];
+      }
       if (!subjects.showsAnother(owner, visible)) continue;
-      throw new WrongUse(`${this.place(index)} shows "${shown}", but has the key of ` +
-        `${describeSubject(this.grades, owner)}. Sort or copy only whole rows`);
+      throw new WrongUse(`${this.place(index)} shows "${shown}", but has the ${
+        isAdded ? 'id' : 'key'} of ${describeSubject(this.grades, owner)}. Sort or copy only ` +
+        'whole rows');
     }
     if (!isAdded) this.checkTestPoints(index, key);
     return owners.flatMap(subject => cells.map(cell => ({...cell, subject})));
@@ -169,10 +192,15 @@ class SheetReader {
     };
   }
 
-  private readValue(index: number, {cell, title}: OpenColumn): string {
+  private readValue(index: number, {cell, title, pointsMax = 0}: OpenColumn): string {
     const text = this.table.cell(index, this.position(title));
     if (isTextCell(cell)) return readText(text);
     const number = readNumber(text);
+    const digits = text.replace(/[.,]/, '');
+    if (GROUPED_DIGITS.test(text) && Number(digits) <= pointsMax) {
+      throw new WrongUse(`${this.place(index)}: "${text}" may mean ${digits} or ${number}. Write ` +
+        'one of these');
+    }
     return cell === 'adjustment' && number === '0' ? '' : number;
   }
 

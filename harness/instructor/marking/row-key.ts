@@ -4,6 +4,7 @@
  * So a sheet carries its own starting point, and can be given back from any clone or under any
  * name. A key looks like `v1/4/9f2c01ab/s5d41402abc4b/3e25960a79db/comment=a87ff679`:
  * the format, the lab, the sheet, the subject, the submission, and a hash for each filled cell.
+ * A hash is followed by `!` if the cell was disputed, and by `~` if it was outdated.
  * Promises: no spreadsheet takes a key for a number, a date or a formula. It holds no name.
  * Read next: write-sheet.ts; read-sheet.ts.
  */
@@ -20,11 +21,13 @@ export interface RowKey {
   readonly hashByCell: ReadonlyMap<string, string>;
   /** The cells that the sheet showed as disputed. */
   readonly disputed: readonly string[];
+  /** The cells that it showed as given on work that has changed since. */
+  readonly outdated: readonly string[];
 }
 
 export const KEY_VERSION = 1;
 
-const KEY = /^v1\/(\d+)\/(\w+)\/([ms][\da-f]{12})\/(\w*)((?:\/[\w:]+=[\da-f]{8}!?)*)\/?$/;
+const KEY = /^v1\/(\d+)\/(\w+)\/([ms][\da-f]{12})\/(\w*)((?:\/[\w:]+=[\da-f]{8}!?~?)*)\/?$/;
 
 /** @param identity a key of a student such as 'id s17', or the id of a mistake. */
 export function subjectToken(kind: 'student' | 'mistake', sheet: string, identity: string): string {
@@ -42,8 +45,10 @@ export function wasWritten({hashByCell}: RowKey, cell: string, value: string): b
 
 export function formatRowKey(key: RowKey): string {
   const cells = [...key.hashByCell].flatMap(([cell, hash]) => {
-    if (key.disputed.includes(cell)) return `${cell}=${hash}!`;
-    return hash === hashCell('') ? [] : `${cell}=${hash}`;
+    let flags = '';
+    if (key.disputed.includes(cell)) flags += '!';
+    if (key.outdated.includes(cell)) flags += '~';
+    return hash === hashCell('') && flags === '' ? [] : `${cell}=${hash}${flags}`;
   });
   return [`v${KEY_VERSION}`, key.lab, key.sheet, key.subject, key.checksum, ...cells].join('/');
 }
@@ -55,9 +60,11 @@ export function parseRowKey(text: string): RowKey | undefined {
   const [, lab, sheet = '', subject = '', checksum = '', cells = ''] = match;
   const hashByCell = new Map<string, string>();
   const disputed: string[] = [];
-  for (const [, cell = '', hash = '', flag] of cells.matchAll(/([\w:]+)=(\w+)(!)?/g)) {
+  const outdated: string[] = [];
+  for (const [, cell = '', hash = '', flags = ''] of cells.matchAll(/([\w:]+)=(\w+)([!~]*)/g)) {
     hashByCell.set(cell, hash);
-    if (flag !== undefined) disputed.push(cell);
+    if (flags.includes('!')) disputed.push(cell);
+    if (flags.includes('~')) outdated.push(cell);
   }
-  return {lab: Number(lab), sheet, subject, checksum, hashByCell, disputed};
+  return {lab: Number(lab), sheet, subject, checksum, hashByCell, disputed, outdated};
 }

@@ -6,10 +6,11 @@
  * Read next: read-sheet.ts.
  */
 import {computedOnce} from '../../system/computed-once';
-import {WrongUse} from '../../system/wrong-use';
-import {findStudent} from '../people/find-student';
 import {areSimilarIds} from '../people/lists/saved-ids';
 import {ANONYMOUS} from '../people/people';
+import type {Person} from '../people/register';
+import {CERTAIN, StudentIndex} from '../people/student-index';
+import type {Ranks} from '../people/student-index';
 import type {ClassGrades} from '../points/class-grades';
 import type {Subject} from '../points/staff-marks';
 import {plainKey} from '../reports/formats/name-keys';
@@ -26,6 +27,9 @@ export interface VisibleNames {
   readonly submission: string;
 }
 
+const WHOLE_NAMES: Ranks = [...CERTAIN, ['submission'], ['number'], ['name']];
+const SHORT_NAMES: Ranks = [['mailbox'], ['part of name']];
+
 export class RowSubjects {
   readonly studentByPerson: ReadonlyMap<Subject, SheetStudent>;
   private readonly mistakes: readonly string[];
@@ -34,6 +38,8 @@ export class RowSubjects {
     ...this.mistakes.map(plainKey),
     ...[...this.studentByPerson.values()].flatMap(listVisibleWords),
   ]));
+  private readonly index = computedOnce(() => new StudentIndex<Person>(
+    [...this.grades.people.everybody].map(([who, names]) => [who, who.student ?? {}, names])));
 
   constructor(private readonly grades: ClassGrades, {lab, sheet}: Pick<RowKey, 'lab' | 'sheet'>) {
     const students = listSheetStudents(grades);
@@ -67,13 +73,16 @@ export class RowSubjects {
 
   findByNames({id, name}: VisibleNames): readonly Subject[] {
     if (this.mistakes.includes(id)) return [id];
-    try {
-      const {person} = findStudent(this.grades.people, id || name);
-      return this.studentByPerson.has(person) ? [person] : [];
-    } catch (error) {
-      if (error instanceof WrongUse) return [];
-      throw error;
-    }
+    const word = id || name;
+    const exact = this.index().find(word, [...WHOLE_NAMES, ...SHORT_NAMES]);
+    const found = exact.length > 0 ? exact : this.index().findSimilar(word);
+    return found.length === 1 && this.studentByPerson.has(found[0]!) ? found : [];
+  }
+
+  /** True for a row such as "Max", which may be a student's or hold the highest marks. */
+  hasOnlyShortName({id, name}: VisibleNames): boolean {
+    const fits = (ranks: Ranks): boolean => this.index().find(id || name, ranks).length > 0;
+    return !fits(WHOLE_NAMES) && fits(SHORT_NAMES);
   }
 
   /** True if the row shows somebody else, as it does after only some columns were sorted. */

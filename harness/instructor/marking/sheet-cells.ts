@@ -32,6 +32,8 @@ export interface OpenColumn {
   readonly title: string;
   /** Only the course's own columns have a maximum of their own. */
   readonly pointsMax?: number;
+  /** The only lab whose sheet has the column. */
+  readonly lab?: number | undefined;
 }
 
 const LAB_COLUMNS: readonly OpenColumn[] = [
@@ -50,17 +52,22 @@ const FORMULA_ERROR = /^(?:#(?:[\p{Lu}/\d]+[?!]|N\/A|NV)|#[¿¡]\p{Lu}+[?!]|(?:E
 
 export function listOpenColumns({columns = {}}: Policy): readonly OpenColumn[] {
   const own = Object.entries(columns)
-    .map(([name, {title = name, points}]) => ({name, title, points}));
+    .map(([name, {title = name, points, lab}]) => ({name, title, points, lab}));
   const allTitles = [...own, ...LAB_COLUMNS].map(({title}) => title).concat(Object.values(TITLES));
-  const ownColumns = own.map(({name, title, points}) => {
+  const ownColumns = own.map(({name, title, points, lab}) => {
     const isShared = allTitles.filter(other => titleKey(other) === titleKey(title)).length > 1;
     return {
       cell: columnCell(name),
       title: isShared ? `${title} [${name}]` : title,
       pointsMax: points,
+      lab,
     };
   });
   return [...ownColumns, ...LAB_COLUMNS];
+}
+
+export function listColumnsOfLab(policy: Policy, lab: number): readonly OpenColumn[] {
+  return listOpenColumns(policy).filter(column => (column.lab ?? lab) === lab);
 }
 
 export function titleWithMaximum(title: string, pointsMax: number | undefined): string {

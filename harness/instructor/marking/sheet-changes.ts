@@ -3,74 +3,116 @@
  *
  * A cell's starting point is the value that this very file last gave it, or else the value that it
  * was written with. Only a cell that differs from its starting point is a change.
- * Promises: a file that is given twice has no changes the second time. A copy of a sheet never
- * takes back what another copy has given.
- * Read next: mark-entries.ts, which turns the changes into an act.
+ * Promises: a file that is given twice has no changes the second time. A copy of a sheet takes back
+ * what another copy has given only if the user says so.
+ * Read next: sheet-copies.ts; mark-entries.ts, which turns the changes into an act.
  */
 import {groupedBy} from '../../system/grouped-by';
 import {WrongUse} from '../../system/wrong-use';
+import {counted} from '../../world/text-layout';
 import {isTextCell} from '../journal/acts';
 import type {Marking} from '../journal/acts';
+import {nameList} from '../people/name-list';
+import {naming} from '../people/who-is-who';
 import type {ClassGrades} from '../points/class-grades';
 import type {CellVersion, Subject} from '../points/staff-marks';
-import {describeCell, quoteValue, quoteVersion} from './marking-words';
+import {describeCell, describeMark, quoteValue, quoteVersion} from './marking-words';
+import {findOutdatedMark, isReplaced} from './outdated-marks';
 import type {GivenSheet, SheetCell} from './read-sheet';
-import {wasWritten} from './row-key';
 import {hasLostLetters} from './sheet-cells';
+import {
+  findEarlierFile, isAsWritten, isCurrentValue, isInherited, isNewInCopy, isStartingValue,
+  repeatsOtherCopy,
+} from './sheet-copies';
+import type {ComparedCell} from './sheet-copies';
+
+export interface ChangedCell extends SheetCell {
+  /** True if the value may be older than the one that it replaces. It then opens a dispute. */
+  readonly isDoubtful?: boolean;
+}
 
 export interface SheetChanges {
-  readonly changed: readonly SheetCell[];
+  readonly changed: readonly ChangedCell[];
+  /** The cells that the sheet showed under "to settle", and that have kept their values. */
+  readonly confirmed: readonly SheetCell[];
+  /** The values that `changed` would remove, although the file may be a colleague's copy. */
+  readonly ambiguous: readonly CellVersion[];
   /** The id of the earlier versions of this file; undefined if it is given for the first time. */
   readonly copy: string | undefined;
-  /** These lines are about cells that a colleague has set, too. */
+  /** These lines are about cells that had been set before. */
   readonly notes: readonly string[];
+}
+
+/** The options of `course mark`, for a file that lacks values which its sheet has given before. */
+export interface SheetReading {
+  /** Removes the values that the earlier version of this file gave. */
+  readonly correction?: boolean;
+  /** Removes none. */
+  readonly copy?: boolean;
+  /** Removes the values that any copy gave. */
+  readonly removeMissing?: boolean;
 }
 
 export interface Comparison {
   readonly grades: ClassGrades;
   readonly location: Marking['location'];
+  readonly reading?: SheetReading | undefined;
   /** Removes forgotten students from a text, as the journal does. */
   filterText(text: string): string;
 }
 
-interface ComparedCell extends SheetCell {
-  readonly history: readonly CellVersion[];
-  /** The versions that any copy of this sheet has given. */
-  readonly given: readonly (CellVersion & {readonly act: Marking})[];
-}
-
-/** A file that takes back so many rows, and keeps none, has been replaced by a colleague's. */
-const REPLACED_FILE_ROWS_MIN = 3;
-
 /** @throws WrongUse */
 export function findChanges(sheet: GivenSheet, comparison: Comparison): SheetChanges {
-  const {grades} = comparison;
+  const {grades, location, reading = {}} = comparison;
   const cells = withoutRepeats(sheet, grades).map(cell => withHistory(cell, comparison));
-  const copy = findOwnCopy(cells, comparison.location);
+  const earlier = findEarlierFile(cells, location);
+  const isColleagues = reading.copy === true && earlier !== undefined && earlier.lacking.length > 0;
+  const {copy, lacking = [], isAmbiguous = false} = (isColleagues ? undefined : earlier) ?? {};
+  const isAnswered = reading.correction === true || reading.removeMissing === true;
+
+  const edits = findEdits(cells, copy, grades);
+  const untouched = cells.filter(cell => isStartingValue(cell, copy, cell.value));
+  const missing = untouched.filter(lacksValueOfOtherCopy);
+  const removed = reading.removeMissing === true ? missing : [];
+  const confirmed = untouched
+    .filter(cell => isNewInCopy(cell, copy) && confirmsValue(cell, sheet, grades));
+  const describe = (cell: ComparedCell): string => describeMark(grades, cell.history.at(-1)!);
+  return {
+    changed: [...edits.changed, ...removed],
+    confirmed,
+    ambiguous: isAmbiguous && !isAnswered ? lacking.map(({history}) => history.at(-1)!) : [],
+    copy,
+    notes: [
+      ...edits.notes,
+      ...naming('Taken back', [...lacking, ...removed].map(describe)),
+      ...naming('Confirmed', confirmed.map(describe)),
+      ...removed.length === 0 ? notesOnOtherCopies(missing, grades) : [],
+    ],
+  };
+}
+
+function findEdits(
+  cells: readonly ComparedCell[], copy: string | undefined, grades: ClassGrades,
+): Pick<SheetChanges, 'changed' | 'notes'> {
   const isRepeated = repeatsOtherCopy(cells, copy);
-  const changed: SheetCell[] = [];
+  const changed: ChangedCell[] = [];
   const notes: string[] = [];
   for (const cell of cells) {
-    const own = cell.given.findLast(({act}) => act.copy === copy);
+    if (isStartingValue(cell, copy, cell.value)) continue;
     const current = cell.history.at(-1);
-    const isStart = (value: string): boolean =>
-      (own === undefined ? wasWritten(cell.key, cell.cell, value) : own.value === value);
-    if (isStart(cell.value)) {
-      if (own === undefined && settlesDispute(cell, grades)) changed.push(cell);
-      continue;
-    }
-    const isNewValue = cell.value !== (current?.value ?? '');
-    if (own === undefined && isRepeated && wasGivenByOtherCopy(cell, copy)) {
+    const isNewValue = !isCurrentValue(cell);
+    const mayBeOld = isInherited(cell, copy);
+    if (mayBeOld && isRepeated) {
       if (isNewValue) notes.push(noteOnOutdatedCell(cell, grades));
       continue;
     }
-    changed.push(cell);
-    if (isNewValue && current !== undefined && !isStart(current.value)) {
+    changed.push({...cell, isDoubtful: mayBeOld && isNewValue});
+    if (isNewValue && current !== undefined && !isStartingValue(cell, copy, current.value)) {
       notes.push(`Two people changed ${describeCell(grades, cell)}: ${quoteValue(cell)} from ` +
         `this sheet replaces ${quoteVersion(current)}.`);
     }
   }
-  return {changed, copy, notes: [...notes, ...notesOnOtherCopies(cells, copy)]};
+  return {changed, notes};
 }
 
 /** @throws WrongUse if two rows of one student disagree. */
@@ -90,10 +132,6 @@ function withoutRepeats({file, cells}: GivenSheet, grades: ClassGrades): readonl
   return [...cellsBySubject.values()].flatMap(own => [...own.values()]);
 }
 
-function isAsWritten({key, cell, value}: SheetCell): boolean {
-  return wasWritten(key, cell, value);
-}
-
 function withHistory(cell: SheetCell, {grades, filterText}: Comparison): ComparedCell {
   const history = grades.marks.history(cell);
   const given = history.flatMap(({act, ...version}) =>
@@ -103,56 +141,20 @@ function withHistory(cell: SheetCell, {grades, filterText}: Comparison): Compare
   return {...cell, value: original?.value ?? filterText(cell.value), history, given};
 }
 
-/** A file is a later version of one that the same person has given from the same path. */
-function findOwnCopy(cells: readonly ComparedCell[], location: string): string | undefined {
-  const acts = cells.flatMap(({given}) => given.map(({act}) => act))
-    .filter(act => act.location === location)
-    .sort((a, b) => b.at.localeCompare(a.at));
-  const [best] = [...new Set(acts.map(({copy}) => copy))]
-    .map(copy => compareWithCopy(cells, copy))
-    .sort((a, b) => b.keptCount - a.keptCount);
-  if (best === undefined) return undefined;
-  const isReplaced = best.keptCount === 0 && best.takenBackRowCount >= REPLACED_FILE_ROWS_MIN &&
-    cells.some(cell => !isAsWritten(cell));
-  return isReplaced ? undefined : best.copy;
+/** A sheet settles only the doubts that it has shown. */
+function confirmsValue(cell: ComparedCell, {subjects}: GivenSheet, grades: ClassGrades): boolean {
+  const {key} = cell;
+  if (!isCurrentValue(cell)) return false;
+  if (grades.marks.dispute(cell) !== undefined) return key.disputed.includes(cell.cell);
+  const student = subjects.studentByPerson.get(cell.subject);
+  if (student === undefined || !key.outdated.includes(cell.cell)) return false;
+  return findOutdatedMark(grades, student, cell) !== undefined && !isReplaced(grades, student, key);
 }
 
-/** True for a file that was renamed or passed on. Colleagues agree on few cells by chance. */
-function repeatsOtherCopy(cells: readonly ComparedCell[], copy: string | undefined): boolean {
-  const edited = cells.filter(cell => !isAsWritten(cell))
-    .filter(({given}) => given.every(({act}) => act.copy !== copy));
-  const repeated = edited.filter(cell => wasGivenByOtherCopy(cell, copy));
-  return 2 * repeated.length > edited.length;
-}
-
-function wasGivenByOtherCopy(cell: ComparedCell, copy: string | undefined): boolean {
-  return cell.given.some(({act, value}) => act.copy !== copy && value === cell.value);
-}
-
-interface Likeness {
-  readonly copy: string;
-  /** The cells that still have the value which the copy gave them. */
-  readonly keptCount: number;
-  /** The rows in which such a cell has its first value again. */
-  readonly takenBackRowCount: number;
-}
-
-function compareWithCopy(cells: readonly ComparedCell[], copy: string): Likeness {
-  let keptCount = 0;
-  const takenBackRows = new Set<number>();
-  for (const cell of cells) {
-    const last = cell.given.findLast(({act}) => act.copy === copy);
-    if (last === undefined || wasWritten(cell.key, cell.cell, last.value)) continue;
-    if (last.value === cell.value) keptCount++;
-    else if (isAsWritten(cell)) takenBackRows.add(cell.row);
-  }
-  return {copy, keptCount, takenBackRowCount: takenBackRows.size};
-}
-
-/** A sheet that has shown a dispute confirms the value that counts. */
-function settlesDispute(cell: SheetCell, {marks}: ClassGrades): boolean {
-  if (!cell.key.disputed.includes(cell.cell)) return false;
-  return marks.dispute(cell)?.counting.value === cell.value;
+function lacksValueOfOtherCopy(cell: ComparedCell): boolean {
+  if (!isAsWritten(cell) || isCurrentValue(cell)) return false;
+  const last = cell.given.at(-1);
+  return last !== undefined && last.act === cell.history.at(-1)!.act;
 }
 
 function noteOnOutdatedCell(cell: ComparedCell, grades: ClassGrades): string {
@@ -162,14 +164,12 @@ function noteOnOutdatedCell(cell: ComparedCell, grades: ClassGrades): string {
 
 /** A marker who has renamed the file may expect an emptied cell to take a mark back. */
 function notesOnOtherCopies(
-  cells: readonly ComparedCell[], copy: string | undefined,
+  missing: readonly ComparedCell[], grades: ClassGrades,
 ): readonly string[] {
-  const staying = cells.filter(isAsWritten).flatMap(({given, history, value}) => {
-    const last = given.at(-1);
-    const isOthers = last !== undefined && given.every(({act}) => act.copy !== copy);
-    return isOthers && last.act === history.at(-1)!.act && last.value !== value ? [last] : [];
-  });
-  return [...groupedBy(staying, ({act}) => act.source)].map(([source, {length}]) =>
-    `Another copy of this sheet (${source}) has filled in ${length} more of its cells. They stay ` +
-    'as they are: to change them, write a new sheet.');
+  if (missing.length === 0) return [];
+  const staying = missing.map(({given}) => given.at(-1)!);
+  const lines = [...groupedBy(staying, ({act}) => act.source)].map(([source, own]) =>
+    `Another copy of this sheet (${source}) has changed ${counted(own.length, 'more cell')}: ${
+      nameList(own.map(version => describeMark(grades, version)))}`);
+  return [...lines, 'Those values stay. To remove them, give this file with --remove-missing.'];
 }

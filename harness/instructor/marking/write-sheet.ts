@@ -19,8 +19,10 @@ import {oneLine} from '../reports/formats/plain-text';
 import {countStudents, labState} from '../reports/lab-states';
 import {findMistakes, rankClassMistakes} from '../reports/mistakes';
 import {quoteVersion} from './marking-words';
+import {findOutdatedMark} from './outdated-marks';
+import type {OutdatedMark} from './outdated-marks';
 import {formatRowKey, hashCell, subjectToken} from './row-key';
-import {listOpenColumns, protectText, TITLES, titleWithMaximum} from './sheet-cells';
+import {listColumnsOfLab, protectText, TITLES, titleWithMaximum} from './sheet-cells';
 import type {OpenColumn} from './sheet-cells';
 import {countingChecksum, listIdentities, listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
@@ -46,6 +48,7 @@ type ContextColumn = Exclude<keyof typeof TITLES, 'key'>;
 
 interface SheetRow {
   readonly subject: Subject;
+  readonly student?: SheetStudent;
   readonly token: string;
   readonly checksum: string;
   readonly context: Partial<Record<ContextColumn, Cell>>;
@@ -54,9 +57,14 @@ interface SheetRow {
 const CONTEXT_COLUMNS: readonly ContextColumn[] =
   ['kind', 'id', 'name', 'section', 'submission', 'madeBy', 'tests', 'problem', 'dispute'];
 
+const OUTDATED_WORDS: Readonly<Record<OutdatedMark['cause'], string>> = {
+  'other submission': 'was given on another submission',
+  'above maximum': 'now takes the lab above its maximum',
+};
+
 /** @throws WrongUse */
 export function makeSheet(grades: ClassGrades, plan: SheetPlan): WrittenSheet {
-  const columns = listOpenColumns(grades.run.policy);
+  const columns = listColumnsOfLab(grades.run.policy, plan.lab);
   const mistakes = makeMistakeRows(grades, plan);
   const titleById = new Map(mistakes.map(({subject, context}) => [subject, context.name]));
   const students = chooseStudents(grades, plan.section)
@@ -130,6 +138,7 @@ function makeStudentRow(
   const {id, email, name, section} = person.student ?? {};
   return {
     subject: person,
+    student,
     token: subjectToken('student', sheet, listIdentities(student)[0]!),
     checksum: countingChecksum(grade, lab),
     context: {
@@ -166,25 +175,32 @@ interface FilledRow extends Pick<SheetRow, 'context'> {
   readonly cells: readonly Cell[];
 }
 
-function fillRow(row: SheetRow, {grades: {marks}, plan, columns}: Filling): FilledRow {
-  const {subject, token, checksum, context} = row;
+function fillRow(row: SheetRow, {grades, plan, columns}: Filling): FilledRow {
+  const {marks} = grades;
+  const {subject, student, token, checksum, context} = row;
   const {lab, sheet} = plan;
   const hashByCell = new Map([['tests', hashCell(String(context.tests ?? ''))]]);
   const cells: Cell[] = [];
   const disputed: string[] = [];
-  const rivals: string[] = [];
+  const outdated: string[] = [];
+  const doubts: string[] = [];
   for (const {cell, title} of columns) {
     const value = marks.value({subject, lab, cell});
     hashByCell.set(cell, hashCell(value));
     cells.push(isTextCell(cell) || value === '' ? value : Number(value));
+    const mark = student && findOutdatedMark(grades, student, {lab, cell});
+    if (mark !== undefined) {
+      outdated.push(cell);
+      doubts.push(`${title} ${OUTDATED_WORDS[mark.cause]}`);
+    }
     const dispute = marks.dispute({subject, lab, cell});
     if (dispute === undefined) continue;
     disputed.push(cell);
-    rivals.push(`${title} was also set to ${quoteVersion(dispute.replaced, Infinity)}`);
+    doubts.push(`${title} was also set to ${quoteVersion(dispute.replaced, Infinity)}`);
   }
-  const key = formatRowKey({lab, sheet, subject: token, checksum, hashByCell, disputed});
+  const key = formatRowKey({lab, sheet, subject: token, checksum, hashByCell, disputed, outdated});
   return {
-    context: rivals.length === 0 ? context : {...context, dispute: rivals.join('\n')},
+    context: doubts.length === 0 ? context : {...context, dispute: doubts.join('\n')},
     cells: [...cells, key],
   };
 }

@@ -219,6 +219,9 @@ export interface StaffComment {
   readonly mistake?: string;
   /** The line that it is about, in the submission that counts: 'commit.ts' and 31. */
   readonly place?: {readonly file: string; readonly line: number};
+  /** Present if its author saw another submission than the one that counts. */
+  readonly writtenOn?:
+    'an earlier submission' | 'a submission that does not count' | 'a missing submission';
 }
 
 export interface LabRefusal {

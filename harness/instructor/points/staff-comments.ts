@@ -6,14 +6,17 @@
  * Read next: staff-marks.ts, which has the texts; marking/comment-anchors.ts.
  */
 import crypto from 'node:crypto';
+import {definedFields} from '../../host/json';
 import type {GradedTexts} from '../../submission/checksum';
-import type {CommentAnchor} from '../journal/acts';
+import type {CommentAnchor, MarkBasis} from '../journal/acts';
 import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
 import type {Row} from '../people/people';
 import type {Person} from '../people/register';
 import {findMistakes} from '../reports/mistakes';
 import type {LabGrade, StaffComment} from './grade';
-import {isComment} from './staff-marks';
+import {describeReplacedSubmission} from './marked-submission';
+import type {StudentWork} from './marked-submission';
+import {isComment, listPassages} from './staff-marks';
 import type {CellVersion, StaffMarks} from './staff-marks';
 import {splitComments} from './staff-text';
 
@@ -21,6 +24,7 @@ interface OwnText {
   readonly lab: number;
   readonly text: string;
   readonly anchors: readonly CommentAnchor[];
+  readonly checksum: MarkBasis['checksum'];
 }
 
 export function digestOfFile(bytes: Buffer): string {
@@ -39,10 +43,10 @@ export class StaffComments {
   }
 
   /** The members of a shared row have equal comments, so the first one stands for all. */
-  forRow({people: [person]}: Row, labs: readonly LabGrade[]): readonly StaffComment[] {
+  forRow({people: [person], handIns}: Row, labs: readonly LabGrade[]): readonly StaffComment[] {
     const own = person === undefined ? [] : this.ownTexts(person);
     const comments = [
-      ...own.flatMap(text => this.placeComments(text, labs)),
+      ...own.flatMap(text => this.placeComments(text, {handIns, labs})),
       ...labs.flatMap(lab => this.answerMistakes(lab)),
     ];
     const distinct = new Map(comments.map(comment => [JSON.stringify(comment), comment]));
@@ -54,22 +58,30 @@ export class StaffComments {
   }
 
   private ownTexts(person: Person): readonly OwnText[] {
-    const cells = this.marks.commentCells(person)
-      .map(({lab, value, anchors = []}) => ({lab, text: value, anchors}));
+    const cells = this.marks.commentCells(person).flatMap(version => listPassages(version)
+      .map(({value, anchors = [], basis}) =>
+        ({lab: version.lab, text: value, anchors, checksum: basis?.checksum})));
     // A sheet may give a reason and no points.
     const reasons = this.marks.adjustmentsFor({people: [person]})
       .filter(isComment)
-      .map(({lab, reason}) => ({lab: lab!, text: reason, anchors: []}));
+      .map(({lab, reason}) => {
+        const version = this.marks.history({subject: person, lab: lab!, cell: 'reason'}).at(-1);
+        return {lab: lab!, text: reason, anchors: [], checksum: version?.basis?.checksum};
+      });
     return [...cells, ...reasons].sort((a, b) => a.lab - b.lab);
   }
 
-  private placeComments(own: OwnText, labs: readonly LabGrade[]): readonly StaffComment[] {
+  private placeComments(own: OwnText, work: StudentWork): readonly StaffComment[] {
     const {lab, anchors} = own;
-    const checksum = labs.find(graded => graded.lab === lab)?.checksum;
+    const counting = work.labs.find(graded => graded.lab === lab)?.checksum;
     return splitComments(own.text).map((text, position) => {
       const anchor = anchors.find(({index}) => index === position);
-      if (anchor === undefined || !this.holds(anchor, checksum)) return {lab, text};
-      return {lab, text, place: {file: anchor.file, line: anchor.line}};
+      const isPlaced = anchor !== undefined && this.holds(anchor, counting);
+      const place = isPlaced ? {file: anchor.file, line: anchor.line} : undefined;
+      // A line number stays that of the old file, even if the cell was confirmed since.
+      const {checksum} = anchor === undefined || isPlaced ? own : anchor;
+      const writtenOn = describeReplacedSubmission({lab, ...definedFields({checksum})}, work);
+      return {lab, text, ...definedFields({place, writtenOn})};
     });
   }
 

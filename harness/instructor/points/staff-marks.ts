@@ -7,7 +7,7 @@
  * Read next: staff-comments.ts; settle.ts; marking/sheet-changes.ts.
  */
 import type {
-  ActLine, AdjustEntry, Adjustment, CellName, CommentAnchor, MarkEntry,
+  ActLine, AdjustEntry, Adjustment, CellName, CommentAnchor, MarkBasis, MarkEntry,
 } from '../journal/acts';
 import type {People, Row} from '../people/people';
 import type {Person} from '../people/register';
@@ -23,12 +23,18 @@ export interface CellAddress {
   readonly cell: CellName;
 }
 
-/** A value that an act has left in a cell. */
-export interface CellVersion extends CellAddress {
-  readonly act: ActLine;
+export interface CellContent {
   readonly value: string;
-  readonly after?: readonly string[] | undefined;
   readonly anchors?: readonly CommentAnchor[] | undefined;
+  readonly basis?: MarkBasis | undefined;
+}
+
+/** A value that an act has left in a cell. */
+export interface CellVersion extends CellAddress, CellContent {
+  readonly act: ActLine;
+  readonly after?: readonly string[] | undefined;
+  /** `course adjust` appends comments, so a cell may have a passage for each submission. */
+  readonly passages?: readonly CellContent[];
 }
 
 /** Two people have set one cell in separate clones, and neither has seen the other's value. */
@@ -51,6 +57,10 @@ export function columnOfCell(cell: CellName): string | undefined {
 /** In a column of the course, 0 is a mark like any other. */
 export function isComment({lab, points}: Adjustment): boolean {
   return lab !== undefined && points === 0;
+}
+
+export function listPassages(version: CellVersion): readonly CellContent[] {
+  return version.passages ?? [version];
 }
 
 export class StaffMarks {
@@ -81,11 +91,16 @@ export class StaffMarks {
     return this.history(address).at(-1)?.value ?? '';
   }
 
-  /** The comment cells that have a text, one for each lab. */
-  commentCells(subject: Subject): readonly CellVersion[] {
+  /** The newest version of each cell that is not empty. */
+  filledCells(subject: Subject): readonly CellVersion[] {
     return [...this.histories.get(subject)?.values() ?? []]
       .map(history => history.at(-1)!)
-      .filter(({cell, value}) => cell === 'comment' && value !== '');
+      .filter(({value}) => value !== '');
+  }
+
+  /** The comment cells that have a text, one for each lab. */
+  commentCells(subject: Subject): readonly CellVersion[] {
+    return this.filledCells(subject).filter(({cell}) => cell === 'comment');
   }
 
   mistakeComments(): readonly CellVersion[] {
@@ -104,11 +119,12 @@ export class StaffMarks {
       .flatMap(history => findDispute(history) ?? []);
   }
 
-  private adjust(act: ActLine, {who, replaces, ...adjustment}: AdjustEntry): void {
-    const {lab = 0, column} = adjustment;
+  private adjust(act: ActLine, {who, replaces, basis, ...adjustment}: AdjustEntry): void {
+    const {lab = basis?.lab ?? 0, column, anchors} = adjustment;
     for (const person of this.people.find(who)) {
       if (isComment(adjustment)) {
-        this.appendComment(act, {subject: person, lab, cell: 'comment'}, adjustment);
+        const added = {value: cleanStaffText(adjustment.reason), anchors, basis};
+        this.appendComment(act, {subject: person, lab, cell: 'comment'}, added);
         continue;
       }
       const earlier = this.adjustmentsFor({people: [person]});
@@ -117,7 +133,7 @@ export class StaffMarks {
 
       const own = [...staying, adjustment].filter(other => isSamePart(other, adjustment));
       const sum = roundPoints(sumOf(own, 'points'));
-      const about = {subject: person, lab, act};
+      const about = {subject: person, lab, act, basis};
       if (column !== undefined) {
         this.addVersion({...about, cell: columnCell(column), value: String(Math.max(0, sum))});
         continue;
@@ -128,15 +144,17 @@ export class StaffMarks {
     }
   }
 
-  private appendComment(act: ActLine, address: CellAddress, added: Adjustment): void {
-    const {value: earlier = '', anchors = []} = this.history(address).at(-1) ?? {};
-    const text = cleanStaffText(added.reason);
-    if (`\n${earlier}\n`.includes(`\n${text}\n`)) return;
-    const value = `${earlier}\n\n${text}`.trim();
-    // Two comments without a place become one, so the shift is counted from the end.
-    const shift = splitComments(value).length - splitComments(text).length;
-    const shifted = (added.anchors ?? []).map(anchor => ({...anchor, index: anchor.index + shift}));
-    this.addVersion({...address, act, value, anchors: [...anchors, ...shifted]});
+  private appendComment(act: ActLine, address: CellAddress, added: CellContent): void {
+    const earlier = this.history(address).at(-1);
+    if (earlier === undefined || earlier.value === '') {
+      this.addVersion({...address, ...added, act});
+      return;
+    }
+    if (`\n${earlier.value}\n`.includes(`\n${added.value}\n`)) return;
+    const passages = [...listPassages(earlier)];
+    const isSameSubmission = passages.at(-1)!.basis?.checksum === added.basis?.checksum;
+    passages.push(isSameSubmission ? joinComments(passages.pop()!, added) : added);
+    this.addVersion({...address, ...joinComments(earlier, added), act, passages});
   }
 
   private mark(act: ActLine, lab: number, {who, mistake, ...entry}: MarkEntry): void {
@@ -165,6 +183,14 @@ export class StaffMarks {
     this.histories.set(version.subject, cells);
     cells.set(cellKey(version), [...this.history(version), version]);
   }
+}
+
+function joinComments(earlier: CellContent, added: CellContent): CellContent {
+  const value = `${earlier.value}\n\n${added.value}`.trim();
+  // Two comments without a place become one, so the shift is counted from the end.
+  const shift = splitComments(value).length - splitComments(added.value).length;
+  const shifted = (added.anchors ?? []).map(anchor => ({...anchor, index: anchor.index + shift}));
+  return {value, anchors: [...earlier.anchors ?? [], ...shifted], basis: added.basis};
 }
 
 type Part = Pick<Adjustment, 'lab' | 'column'>;

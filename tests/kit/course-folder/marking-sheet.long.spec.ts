@@ -173,6 +173,7 @@ describe('a marking sheet', () => {
       ['s101', {[KEY]: 'v1/1'}, 'its key has been changed'],
       ['s101', {[KEY]: 'v2/1'}, 'newer version of the kit'],
       ['s101', {id: 's102', name: 'Cleo Ash'}, 'has the key of Ben Moog (s101)'],
+      ['s101', {name: 'Cleo Ash', [KEY]: ''}, 'has the id of Ben Moog (s101)'],
       ['mistake', {adjustment: '-1'}, 'a mistake takes only a comment'],
     ] as const) {
       it(`is refused whole, with "${message}"`, async () => {
@@ -191,6 +192,34 @@ describe('a marking sheet', () => {
         'Participant 1,Ada Lovelace,ada@school.example,\n');
       expect(await trial.grade(1, 'lab1/s100', {moodle}))
         .to.include('import them from moodle.csv: "Code review"');
+    });
+
+    it('names only the first of many unknown rows', async () => {
+      for (let row = 0; row < 500; row++) sheet.rows.push({id: `x${row}`, [REVIEW]: '1'});
+      const printed = await sheet.set('s100', {[REVIEW]: '4'}).give();
+      expect(printed.match(/^Not recorded/gm)).to.have.length(11);
+      expect(printed).to.include('490 more').and.include(': 1 cell');
+    });
+
+    it('takes a short name for a student only if they have no other row', async () => {
+      trial.write('course/students.csv', trial.read('students.csv').replace('Ben ', 'Max '));
+      sheet.rows.push({name: 'Max', [REVIEW]: '5'});
+      expect(await sheet.give()).to.include('("Max") needs an id if it is Max Moog');
+      expect(readReviews(trial)).to.deep.equal({});
+      sheet.rows = sheet.rows.filter(row => row['id'] !== 's101');
+      await sheet.give();
+      expect(readReviews(trial)).to.deep.equal({s101: 5});
+    });
+
+    it('asks about a number only if both of its readings are possible', async () => {
+      await sheet.set('s100', {[REVIEW]: '1,500'}).give();
+      expect(readReviews(trial)).to.deep.equal({s100: 1.5});
+      trial.edit({columns: {review: {points: 2000, title: 'Code review'}}});
+      expect(await refusalOf(sheet.give())).to.include('may mean 1500 or 1.5');
+    });
+
+    it('warns of a line number after a space', async () => {
+      expect(await sheet.set('s100', {comment: 'log.ts: 2 Why?'}).give()).to.include('as log.ts:2');
     });
 
     it('names what it has not recorded', async () => {
@@ -260,6 +289,27 @@ describe('a marking sheet', () => {
     });
   });
 
+  describe('with a column for each lab', () => {
+    beforeEach(() => trial.edit({
+      columns: {review: {points: 5, title: 'Code review', lab: 1}, style: {points: 3, lab: 2}},
+      students: {s104: {excused: [2]}},
+    }));
+
+    it('has only its own lab\'s column, and misses no mark of an excused student', async () => {
+      await sheet.set('s100', {[REVIEW]: '4'}).give();
+      const second = await TrialSheet.write(trial, {}, 2);
+      expect(second.row('s100')).to.include({'style (of 3)': ''}).and.not.have.property(REVIEW);
+      expect(await second.set('s100', {'style (of 3)': '2', [REVIEW]: '1'}).give())
+        .to.include('belongs to lab 1').and.include('3 students have no mark for lab 2\'s style');
+      expect(trial.gradebook()['s100']).to.equal('8,,,14');
+    });
+
+    it('refuses a lab that does not exist', () => {
+      trial.edit({columns: {review: {points: 5, lab: 99}}});
+      expect(status).to.throw('columns.review.lab: there is no lab 99');
+    });
+  });
+
   describe('shared by two assistants', () => {
     it('keeps the cells of both copies, however often each is given', async () => {
       const other = sheet.copyTo('kim.csv');
@@ -292,7 +342,8 @@ describe('a marking sheet', () => {
       const other = sheet.copyTo('kim.csv').set('s103', {[REVIEW]: '1'});
       for (const id of ['s100', 's101', 's102']) sheet.set(id, {[REVIEW]: '5'});
       await sheet.give();
-      await sheet.give(other.text());
+      expect(await refusalOf(sheet.give(other.text()))).to.include('lacks 3 values');
+      await sheet.giveAs({copy: true});
       await sheet.give(other.set('s104', {[REVIEW]: '2'}).text());
       expect(readReviews(trial)).to.deep.equal({s100: 5, s101: 5, s102: 5, s103: 1, s104: 2});
     });
@@ -306,7 +357,8 @@ describe('a marking sheet', () => {
       await expectClonesToMerge(trial, () => markOwnSheet('s101', '1'),
         () => markOwnSheet('s102', '2'));
       expect(await printedBy(() => reportCourse(trial.open())))
-        .to.match(/Two people changed the same cell.*is 2 by .* and not 1 by/);
+        .to.match(/Two people changed the same cell.*is 2 by .* and not 1 by/)
+        .and.not.include('Upload');
       expect(readReviews(trial)).to.deep.equal({s100: 2, s101: 5, s102: 5});
       await new TrialSheet(trial, trial.at('assistant/marking/lab-1.csv')).give();
       expect(status()).to.include('Two people');

@@ -50,6 +50,14 @@ describe('the status of a course', () => {
   const adjust = (): Promise<string> => printedBy(() =>
     adjustPoints(trial.open(), {student: 'ada', part: '1', points: '+1', reason: 'why'}));
 
+  it('advises compacting a journal that nears the limits of git\'s hosts', async () => {
+    await grade('1', 'lab1');
+    expect(status()).not.to.include('course compact');
+    const padded = trial.read('results/journal.jsonl').replace(/}\n$/, `${' '.repeat(45e6)}}\n`);
+    trial.write('course/results/journal.jsonl', padded);
+    expect(status()).to.include('course compact');
+  });
+
   it('is calm after a whole grading, as is the page, which opens on that lab', async () => {
     await grade('1', 'lab1');
     for (const student of CLASS) trial.handIn(`lab2/${student}`, 8, {version: `${student} again`});

@@ -6,6 +6,7 @@ import {markFromSheet} from '../../../harness/instructor/commands/course-mark';
 import {writeSheet} from '../../../harness/instructor/commands/course-sheet';
 import type {SheetOptions} from '../../../harness/instructor/commands/course-sheet';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import type {SheetReading} from '../../../harness/instructor/marking/sheet-changes';
 import type {Grade} from '../../../harness/instructor/points/grade';
 import {printedBy, TrialCourse} from './trial-course';
 
@@ -46,10 +47,10 @@ export class TrialSheet {
     this.rows = parse<SheetRow>(fs.readFileSync(file), {columns: true, bom: true});
   }
 
-  static async write(trial: TrialCourse, options: SheetOptions = {}): Promise<TrialSheet> {
+  static async write(trial: TrialCourse, options: SheetOptions = {}, lab = 1): Promise<TrialSheet> {
     let file = '';
     await printedBy(() => {
-      file = writeSheet(trial.open(), '1', {separator: 'comma', ...options});
+      file = writeSheet(trial.open(), String(lab), {separator: 'comma', ...options});
     });
     return new TrialSheet(trial, file);
   }
@@ -81,6 +82,11 @@ export class TrialSheet {
   give(content: string | Buffer = this.text()): Promise<string> {
     fs.writeFileSync(this.file, content);
     return printedBy(() => markFromSheet(this.trial.open(), this.file));
+  }
+
+  /** Gives back the file as it was last saved, with an option. */
+  giveAs(reading: SheetReading): Promise<string> {
+    return printedBy(() => markFromSheet(this.trial.open(), this.file, reading));
   }
 }
 

@@ -97,7 +97,8 @@ const BY_HAND: readonly Column[] = [
 const REFUSALS: Column = ['refusals', grade => refusalSentences(grade).join(' ')];
 
 const COMMENTS: Column = ['comments', ({comments = []}) =>
-  comments.map(({lab, text}) => `Lab ${lab}: ${text}`).join(' ')];
+  comments.map(({lab, text, writtenOn}) =>
+    `Lab ${lab}${writtenOn === undefined ? '' : `, on ${writtenOn}`}: ${text}`).join(' ')];
 
 const STAFF_TEXTS = ['reasons', 'comments'];
 /** Excel cuts a cell off at 32,767 characters. */

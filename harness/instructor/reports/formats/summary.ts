@@ -7,7 +7,7 @@
 import {groupedBy} from '../../../system/grouped-by';
 import {alignColumns, counted} from '../../../world/text-layout';
 import {gradedExtras} from '../../points/extras';
-import type {Grade, LabGrade, Lateness} from '../../points/grade';
+import type {Grade, LabGrade, Lateness, StaffComment} from '../../points/grade';
 import {datesInWords, daysInWords} from '../../points/lateness';
 import {STAFF_TEXT_LENGTH_MAX} from '../../points/staff-text';
 import {
@@ -112,7 +112,12 @@ function remarks(grade: Grade): readonly string[] {
 
 function commentLines({comments = []}: Grade): readonly string[] {
   return [...groupedBy(comments, ({lab}) => String(lab))].flatMap(([lab, own]) =>
-    ['', `Comments from the staff on lab ${lab}:`, ...own.map(({text}) => `  ${paragraph(text)}`)]);
+    ['', `Comments from the staff on lab ${lab}:`, ...own.map(commentLine)]);
+}
+
+function commentLine({text, writtenOn}: StaffComment): string {
+  const about = writtenOn === undefined ? '' : `(On ${writtenOn}) `;
+  return `  ${about}${paragraph(text)}`;
 }
 
 /** The indent keeps a further line of somebody's text from passing for a line of the summary. */

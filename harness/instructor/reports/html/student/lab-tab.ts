@@ -46,7 +46,7 @@ export function labTab(grade: Grade, lab: LabGrade, {reader, code}: LabSetting):
 <p class="over">Lab ${lab.lab} · ${brief(lab.title, 80)}</p>
 <h2><bdi translate="no">${nameOf(grade)}</bdi>: <span class="count">${pointsText(points)} of ${
   pointsText(lab.pointsMost)}</span></h2>
-<p class="lead">${summarise(lab, mistakes)} ${columnsInWords(grade)}</p>
+<p class="lead">${summarise(lab, mistakes)} ${columnsInWords(grade, lab)}</p>
 ${pointNotes(grade, lab)}${staffComments(ofStudent, pane)}${cards}${unwrittenCard(lab, pane)}
 ${testList(lab, {reader, pane})}${labArithmetic(grade, lab)}
 ${isHidden ? html`<p class="quiet">The code is not shown while names are hidden.</p>` : NOTHING}
@@ -64,19 +64,21 @@ function summarise({scenarios}: LabGrade, mistakes: readonly OwnMistake[]): stri
   return `${subject} ${failedCount} of ${tests}.`;
 }
 
-function columnsInWords({columns = []}: Grade): string {
-  return columns.map(({title, points, pointsMost}) =>
+function columnsInWords({columns = []}: Grade, {lab}: LabGrade): string {
+  const shown = columns.filter(column => (column.lab ?? lab) === lab);
+  return shown.map(({title, points, pointsMost}) =>
     `${brief(title, 60)}: ${pointsText(points)} of ${pointsText(pointsMost)}.`).join(' ');
 }
 
 function staffComments(comments: readonly StaffComment[], pane: CodePane): Content {
   const notes: Content[] = [];
   const links: Content[] = [];
-  for (const {text, place} of comments) {
-    const link = place && pane.addNote(place, staffNote('Comment', withoutPlace(text)));
+  for (const {text, place, writtenOn} of comments) {
+    const about = writtenOn === undefined ? '' : `, on ${writtenOn}`;
+    const link = place && pane.addNote(place, staffNote(`Comment${about}`, withoutPlace(text)));
     if (link !== undefined) links.push(link);
-    else if (place === undefined) notes.push(staffNote('From your instructor', text));
-    else notes.push(staffNote(`On ${brief(place.file, 200)}:${place.line}`, text));
+    else if (place === undefined) notes.push(staffNote(`From your instructor${about}`, text));
+    else notes.push(staffNote(`On ${brief(place.file, 200)}:${place.line}${about}`, text));
   }
   if (links.length === 0) return notes;
   return html`${notes}<p class="comment"><b>${countOf(links.length, 'comment')} in the code:</b>

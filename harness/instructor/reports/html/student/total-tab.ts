@@ -46,8 +46,10 @@ function notesWithoutTab({labs, adjustments = [], comments = []}: Grade): Conten
   return [
     adjustments.filter(hasNoTab).map(({lab, points, reason}) =>
       staffNote(`Lab ${lab}: ${signedText(points)} from your instructor`, reason)),
-    comments.filter(hasNoTab).map(({lab, text}) =>
-      staffNote(`From your instructor, on lab ${lab}`, text)),
+    comments.filter(hasNoTab).map(({lab, text, writtenOn}) => {
+      const submission = writtenOn === undefined ? '' : ` (${writtenOn})`;
+      return staffNote(`From your instructor, on lab ${lab}${submission}`, text);
+    }),
   ];
 }
 

@@ -1,0 +1,85 @@
+/**
+ * Tells a later version of a sheet's file from a colleague's copy that was saved over it.
+ *
+ * The two differ only if the file lacks values that were given from its path. A correction removes
+ * those, and a copy leaves them.
+ * Promises: pure. Without an option, values are taken back only in one row, and only if no other
+ * row was edited.
+ * Read next: sheet-changes.ts.
+ */
+import type {Marking} from '../journal/acts';
+import type {CellVersion} from '../points/staff-marks';
+import type {SheetCell} from './read-sheet';
+import {wasWritten} from './row-key';
+
+export interface ComparedCell extends SheetCell {
+  readonly history: readonly CellVersion[];
+  /** The versions that any copy of this sheet has given. */
+  readonly given: readonly (CellVersion & {readonly act: Marking})[];
+}
+
+export interface EarlierFile {
+  readonly copy: string;
+  /** The cells that it gave a value, and that are now as the sheet was written. */
+  readonly lacking: readonly ComparedCell[];
+  /** True if only the user can say whether those values should go. */
+  readonly isAmbiguous: boolean;
+}
+
+/** If this person has given several copies from this path, it returns the most similar one. */
+export function findEarlierFile(
+  cells: readonly ComparedCell[], location: string,
+): EarlierFile | undefined {
+  const acts = cells.flatMap(({given}) => given.map(({act}) => act))
+    .filter(act => act.location === location)
+    .sort((a, b) => b.at.localeCompare(a.at));
+  const [best, next] = [...new Set(acts.map(({copy}) => copy))]
+    .map(copy => ({copy, keptCount: countKeptEdits(cells, copy)}))
+    .sort((a, b) => b.keptCount - a.keptCount);
+  if (best === undefined) return undefined;
+
+  const {copy} = best;
+  const edited = cells.filter(cell => !isStartingValue(cell, copy, cell.value));
+  const lacking = edited.filter(cell => isAsWritten(cell) && !isCurrentValue(cell));
+  const editedRows = new Set(edited.map(({row}) => row));
+  const isTied = best.keptCount === next?.keptCount;
+  return {copy, lacking, isAmbiguous: lacking.length > 0 && (editedRows.size > 1 || isTied)};
+}
+
+function countKeptEdits(cells: readonly ComparedCell[], copy: string): number {
+  return cells.filter(cell => !isAsWritten(cell) && isStartingValue(cell, copy, cell.value)).length;
+}
+
+export function isAsWritten({key, cell, value}: SheetCell): boolean {
+  return wasWritten(key, cell, value);
+}
+
+export function isCurrentValue({history, value}: ComparedCell): boolean {
+  return value === (history.at(-1)?.value ?? '');
+}
+
+/** A cell starts from the value that this copy last gave it, or else from the written one. */
+export function isStartingValue(
+  {given, key, cell}: ComparedCell, copy: string | undefined, value: string,
+): boolean {
+  const own = given.findLast(({act}) => act.copy === copy);
+  return own === undefined ? wasWritten(key, cell, value) : own.value === value;
+}
+
+export function isNewInCopy({given}: ComparedCell, copy: string | undefined): boolean {
+  return given.every(({act}) => act.copy !== copy);
+}
+
+/** True if the cell's value may have come from another copy, along with the file. */
+export function isInherited(cell: ComparedCell, copy: string | undefined): boolean {
+  return isNewInCopy(cell, copy) && cell.given.some(({value}) => value === cell.value);
+}
+
+/** True for a file that was renamed or passed on. Colleagues agree on few cells by chance. */
+export function repeatsOtherCopy(
+  cells: readonly ComparedCell[], copy: string | undefined,
+): boolean {
+  const edited = cells.filter(cell => !isAsWritten(cell) && isNewInCopy(cell, copy));
+  const repeated = edited.filter(cell => isInherited(cell, copy));
+  return 2 * repeated.length > edited.length;
+}

@@ -1,0 +1,96 @@
+/** The kit asks where a sheet could be a correction or a colleague's copy. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import sinon from 'sinon';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {skipUsualReports} from './trial-course';
+import type {TrialCourse} from './trial-course';
+import {
+  gradeOfStudent, makeGradedTrial, readReviews, refusalOf, REVIEW, TrialSheet,
+} from './trial-sheet';
+
+describe('a sheet that lacks values which it has given', () => {
+  let trial: TrialCourse;
+  let sheet: TrialSheet;
+  let blank: TrialSheet;
+  const MARKS = {s100: 5, s101: 3, s104: 0};
+
+  beforeEach(async () => {
+    skipUsualReports(() => true);
+    trial = await makeGradedTrial();
+    sheet = await TrialSheet.write(trial);
+    blank = sheet.copyTo('blank.csv');
+    for (const [id, points] of Object.entries(MARKS)) sheet.set(id, {[REVIEW]: String(points)});
+    await sheet.set('mistake', {comment: 'Count from 1.'}).give();
+  });
+  afterEach(() => {
+    sinon.restore();
+    trial.remove();
+  });
+
+  it('asks, and records nothing, if two copies agree in a cell', async () => {
+    const journal = trial.read('results/journal.jsonl');
+    blank.set('s102', {[REVIEW]: '2'}).set('s104', {[REVIEW]: '0'});
+    expect(await refusalOf(sheet.give(blank.text())))
+      .to.match(/^.*"Count from 1.".*\(s100\): 5.*\(s101\): 3.*--copy.*--correction$/);
+    expect(trial.read('results/journal.jsonl')).to.equal(journal);
+    expect(await refusalOf(TrialSheet.write(trial))).to.include('run course mark on it first');
+
+    await sheet.giveAs({copy: true});
+    expect(await sheet.giveAs({copy: true})).to.include('Nothing is new');
+    expect(await sheet.give()).to.include('Nothing is new');
+    expect(readReviews(trial)).to.deep.equal({...MARKS, s102: 2});
+  });
+
+  it('is a correction if one row was emptied, and no other was edited', async () => {
+    expect(await sheet.set('mistake', {comment: ''}).give()).to.match(/Taken back.*Count from/);
+    expect(gradeOfStudent(trial, 's100').comments).to.equal(undefined);
+  });
+
+  for (const [id, value, after] of [
+    ['s101', '', {s104: 0}],
+    ['s101', '4', {s101: 4, s104: 0}],
+    ['s102', '5', {s101: 3, s102: 5, s104: 0}],
+  ] as const) {
+    it(`needs --correction if a row was emptied, and ${id} was set to "${value}"`, async () => {
+      await blank.set('s103', {[REVIEW]: '1'}).give();
+      sheet.set('s100', {[REVIEW]: ''}).set(id, {[REVIEW]: value});
+      expect(await refusalOf(sheet.give())).to.include('--correction').and.not.include('s103');
+      await sheet.giveAs({correction: true});
+      expect(await sheet.giveAs({correction: true})).to.include('Nothing is new');
+      expect(readReviews(trial)).to.deep.equal({...after, s103: 1});
+    });
+  }
+
+  it('asks if it fits two copies from its path equally', async () => {
+    fs.writeFileSync(sheet.file, blank.set('s102', {[REVIEW]: '2'}).text());
+    await sheet.giveAs({copy: true});
+    blank.set('s102', {[REVIEW]: ''});
+    expect(await refusalOf(sheet.give(blank.text()))).to.include('lacks 1 value');
+  });
+
+  it('lists the values that stay after it was renamed, and can remove them', async () => {
+    const renamed = sheet.copyTo('final.csv').set('s100', {[REVIEW]: ''});
+    expect(await renamed.set('s102', {[REVIEW]: '1'}).give())
+      .to.include('Code review for Ada Lovelace (s100): 5').and.include('--remove-missing');
+    expect(readReviews(trial)).to.deep.equal({...MARKS, s102: 1});
+    expect(await refusalOf(renamed.giveAs({removeMissing: true, copy: true})))
+      .to.include('only one of');
+    await renamed.giveAs({removeMissing: true});
+    await sheet.give();
+    expect(readReviews(trial)).to.deep.equal({s101: 3, s102: 1, s104: 0});
+  });
+
+  it('asks nothing about a new sheet', async () => {
+    const fresh = await TrialSheet.write(trial);
+    for (const id of Object.keys(MARKS)) fresh.set(id, {[REVIEW]: ''});
+    await fresh.set('s102', {[REVIEW]: '1'}).give();
+    expect(readReviews(trial)).to.deep.equal({s102: 1});
+  });
+
+  it('opens a dispute if it brings back a value that was corrected', async () => {
+    await sheet.set('s100', {[REVIEW]: '2'}).give();
+    await blank.set('s100', {[REVIEW]: '5'}).set('s102', {[REVIEW]: '1'}).give();
+    expect(statusLines(trial.open()).join('\n')).to.match(/Two people.*is 5 by .* and not 2 by/);
+  });
+});
