@@ -14,7 +14,7 @@ export function hasRivalHandIns(grade: Grade, others: readonly HandIn[]): boolea
   return others.some(({asked, digest}) => {
     const sharesLab = grade.labs.some(({lab}) => asked.includes(lab));
     if (!sharesLab) return usesFreeTime || grade.typePenalty > 0;
-    // The same files may have come earlier.
+    // A late submission may repeat files that came on time.
     return digest !== grade.digest || isLate;
   });
 }
