@@ -39,6 +39,7 @@ import {reportMoved} from './grade-report';
 import {setUpReporting} from './grade-reporting';
 import {workersAsked} from './grade-setup';
 import type {GradeOptions} from './grade-setup';
+import {notesOnLostReaders} from './lost-readers';
 import {checkRun} from './run-checks';
 import {adviseOnFailure} from './unfinished-acts';
 import {releasedVersions} from './unreleased';
@@ -147,7 +148,11 @@ export async function gradeOutdated(
   const {only: _only, missing: _missing, listed: _listed, ...orders} = run;
   const why = run.force === true ? '' : ', because the tests, the seeds or the kit have changed';
   change.say(`Grading ${counted(regrades.size, 'kept submission')} again${why}`);
-  return grade({
+  const before = change.journal.currentGrades().grades;
+  const graded = await grade({
     ...change.reporting, submissions: [...regrades.keys()], run: {...orders, labs, act, regrades},
   });
+  const after = change.journal.currentGrades().grades;
+  for (const note of notesOnLostReaders(before, after, run)) change.say(note);
+  return graded;
 }

@@ -11,7 +11,7 @@ import type {FunctionToFix, Grade, LabGrade, ScenarioGrade} from '../points/grad
 /** What a scenario came to in one run. */
 export interface RunFound extends Pick<ScenarioGrade,
   'seedsRun' | 'seedsPassed' | 'seedFailed' | 'cause' | 'broke' | 'rule' | 'form' | 'reason' |
-  'token' | 'text' | 'card' | 'picture' | 'recording'> {
+  'token' | 'text' | 'card' | 'picture' | 'recording' | 'isLucky'> {
   readonly verdict: Verdict;
 }
 
@@ -38,6 +38,15 @@ export interface Weights {
   readonly hidden: number;
 }
 
+/** A lab, or a part of one, that fails its own tests, so that stand-ins replace its files. */
+export interface BrokenLabFound {
+  readonly lab: number;
+  readonly part?: string;
+  readonly files: readonly string[];
+  /** One test that it fails, a public one if possible. */
+  readonly test: Pick<ScenarioGrade, 'name' | 'isHidden'>;
+}
+
 export interface LabFound extends Pick<LabGrade, 'pastedCode'> {
   readonly lab: number;
   readonly name: string;
@@ -53,6 +62,11 @@ export interface LabFound extends Pick<LabGrade, 'pastedCode'> {
    * to win. 'left out': the policy wanted none.
    */
   readonly standIns: 'judged' | 'not needed' | 'left out';
+  /**
+   * Present if stand-ins were judged. Gradings before schema 8 lack it, and their runs on stand-ins
+   * name no rule.
+   */
+  readonly brokenEarlier?: readonly BrokenLabFound[];
   /**
    * True if each part is capped and stood in by itself. Older journals lack it, so their labs keep
    * the points that they had.

@@ -51,6 +51,10 @@ export interface ScenarioGrade {
   readonly rule?: string;
   /** Which of the rule's claims it was: those with the same form say the same, names aside. */
   readonly form?: string;
+  /** True if the broken rule protects data, but nothing can be lost in the run that is told. */
+  readonly isLucky?: true;
+  /** True for a failure on stand-ins that the student's own run does not show. */
+  readonly isRuleOnly?: true;
   /** The claim that broke, or what is not written yet. */
   readonly reason?: string;
   /** What a student runs at home to see it; absent where they have no such scenario. */
@@ -86,6 +90,8 @@ export interface LabGrade {
    * many as on their own, without a run.
    */
   readonly standInPoints: number | null;
+  /** The labs that stand-ins replaced. Absent if none ran, and in gradings of earlier kits. */
+  readonly brokenEarlier?: readonly BrokenLab[];
   readonly scenarios: readonly ScenarioGrade[];
   /** The rules that protect data and broke in its scenarios; absent if none. */
   readonly safetyBroken?: readonly string[];
@@ -97,6 +103,13 @@ export interface LabGrade {
   readonly pastedCode?: readonly PastedCode[];
   /** All graded hand-ins of this lab, the earliest first; absent if there was only one. */
   readonly handIns?: readonly HandInGrade[];
+}
+
+export interface BrokenLab {
+  /** The lab or its part: '1', '7a'. */
+  readonly name: string;
+  /** Naming it gives away failures of tests with these visibilities. */
+  readonly visibilities: readonly Visibility[];
 }
 
 /** The function that most likely has the mistake, found by what ran in the tests that failed. */

@@ -11,16 +11,20 @@ import {scorePart} from '../../scenario/points';
 import type {Told} from '../grader/engine/finding';
 import type {FormerLab, LabFound, RunFound, ScenarioFound} from '../grader/found';
 import {exactPoints, roundPoints} from './grade';
-import type {Capped, FunctionToFix, LabGrade, ScenarioGrade} from './grade';
+import type {BrokenLab, Capped, FunctionToFix, LabGrade, ScenarioGrade} from './grade';
 import {revealOf, visibilityOf, worthOf} from './policy';
 import type {Policy} from './policy';
 import {inSafetyOrder} from './safety';
 import {sharesOf} from './shares';
+import {
+  comesBefore, explainStandInRuns, findRepeatedFailures, namesReplacedFile, standInsMatter,
+} from './stand-in-runs';
+import type {ExplainedRun} from './stand-in-runs';
 
 /** One run of some scenarios, counted up. */
 interface Counted {
   /** In the order of the scenarios. */
-  readonly runs: readonly RunFound[];
+  readonly runs: readonly ExplainedRun[];
   /** What the scenarios that passed are worth. */
   readonly shares: number;
   /** The same, but from schema 1 as it was counted then. */
@@ -31,7 +35,7 @@ interface Counted {
 }
 
 /** @param points if they are known, and not to be counted up. */
-type Count = (runs: readonly RunFound[], points?: number) => Counted;
+type Count = (runs: readonly ExplainedRun[], points?: number) => Counted;
 
 interface BothRuns {
   readonly own: Counted;
@@ -70,7 +74,7 @@ export function labGrade(found: LabFound, policy: Policy): LabGrade {
     })] as const);
   }));
   const tests = found.scenarios.map(scenario => grades.get(scenario)!);
-  const fixFirst = isOwn ? found.fixFirst : stillToFix(found.fixFirst, tests);
+  const fixFirst = isOwn ? found.fixFirst : stillToFix(found, tests);
   return {
     lab: found.lab, name: found.name, title: found.title,
     points: earnedIn(({better}) => better), pointsMost: worth,
@@ -81,17 +85,37 @@ export function labGrade(found: LabFound, policy: Policy): LabGrade {
       ? null : earnedIn(({own, standIns}) => standIns ?? own),
     scenarios: tests,
     ...broke.length === 0 ? {} : {safetyBroken: broke},
-    ...definedFields({fixFirst, capped}),
+    ...definedFields({fixFirst, capped, brokenEarlier: nameBrokenLabs(found, policy)}),
   };
 }
 
-/** Stand-ins may have made the tests pass for which a function was named. */
-function stillToFix(
-  named: FunctionToFix | undefined, scenarios: readonly ScenarioGrade[],
-): FunctionToFix | undefined {
-  const failing = named?.scenarios.filter(name =>
-    scenarios.some(test => test.name === name && test.verdict === 'failed')) ?? [];
-  return named === undefined || failing.length === 0 ? undefined : {...named, scenarios: failing};
+/** Stand-ins may have cured or changed the failures for which a function was named. */
+function stillToFix(found: LabFound, tests: readonly ScenarioGrade[]): FunctionToFix | undefined {
+  const {fixFirst} = found;
+  if (fixFirst === undefined) return undefined;
+  const repeated = findRepeatedFailures(found);
+  const remaining = found.scenarios.filter((own, n) => {
+    if (tests[n]!.verdict !== 'failed') return false;
+    if (own.stoodIn === undefined) return true;
+    return repeated.has(own) && !namesReplacedFile(fixFirst.place, own, found);
+  });
+  const scenarios = fixFirst.scenarios.filter(name => remaining.some(test => test.name === name));
+  return scenarios.length === 0 ? undefined : {...fixFirst, scenarios};
+}
+
+function nameBrokenLabs(
+  {lab, scenarios, brokenEarlier}: LabFound, policy: Policy,
+): readonly BrokenLab[] | undefined {
+  return brokenEarlier?.flatMap(broken => {
+    const rerun =
+      scenarios.find(test => test.stoodIn !== undefined && comesBefore(broken, lab, test));
+    if (rerun === undefined) return [];
+    const visibilities = [
+      visibilityOf(policy, broken.lab, broken.test.name, broken.test.isHidden),
+      visibilityOf(policy, lab, rerun.name, rerun.isHidden),
+    ];
+    return [{name: `${broken.lab}${broken.part ?? ''}`, visibilities}];
+  });
 }
 
 function splitIntoParts(
@@ -124,8 +148,11 @@ function settlePart(
     ? bothRuns({...found, scenarios}, count) : formerRuns(found, found.former, {count, worth});
   const {own} = both;
   const standIns = policy.standIns === false ? undefined : both.standIns;
-  const better = standIns === undefined || standIns.earned <= own.earned ? own : standIns;
-  return {...part, own, standIns, better};
+  const settled = {...part, own, standIns, better: own};
+  if (standIns === undefined || standIns.earned < own.earned) return settled;
+  // With equal points, the run on stand-ins still says better what is wrong in this lab.
+  const isBetter = standIns.earned > own.earned || standInsMatter({...found, scenarios});
+  return isBetter ? {...settled, better: standIns} : settled;
 }
 
 /** Undefined if no cap has taken anything. */
@@ -143,21 +170,11 @@ function capOver(parts: readonly SettledPart[], {isByPart}: LabFound): Capped | 
   };
 }
 
-function bothRuns({scenarios, standIns}: LabFound, count: Count): BothRuns {
+function bothRuns(found: LabFound, count: Count): BothRuns {
   return {
-    own: count(scenarios),
-    standIns: standIns === 'judged' ? count(scenarios.map(withStandIns)) : undefined,
+    own: count(found.scenarios),
+    standIns: found.standIns === 'judged' ? count(explainStandInRuns(found)) : undefined,
   };
-}
-
-/** What failed in both runs failed for a reason that the student's own run may tell. */
-function withStandIns(own: ScenarioFound): RunFound {
-  const {stoodIn} = own;
-  if (stoodIn === undefined) return own;
-  if (own.verdict !== 'failed' || stoodIn.verdict !== 'failed') return stoodIn;
-  const {verdict, seedsRun, seedsPassed, broke} = stoodIn;
-  const {broke: _onOwn, ...told} = toldBy(own);
-  return {verdict, seedsRun, seedsPassed, ...told, ...definedFields({broke})};
 }
 
 /** Schema 1 kept the points of both runs, and the scenarios of the one that counted. */
@@ -174,18 +191,19 @@ function formerRuns(
 }
 
 function scenarioGrade(
-  {name, part, section, group, title, isHidden}: ScenarioFound, run: RunFound,
+  {name, part, section, group, title, isHidden}: ScenarioFound, run: ExplainedRun,
   {lab, policy, pointsMost, factor}: {
     readonly lab: number; readonly policy: Policy; readonly pointsMost: number;
     /** Of the points, what the lab may keep. */
     readonly factor: number;
   },
 ): ScenarioGrade {
-  const {verdict, seedsRun, seedsPassed} = run;
+  const {verdict, seedsRun, seedsPassed, isRuleOnly, isLucky} = run;
   return {
     name, ...part !== undefined && {part}, section, group, title, isHidden,
     points: verdict === 'passed' ? exactPoints(pointsMost * factor) : 0,
     pointsMost: exactPoints(pointsMost), verdict, seedsRun, seedsPassed, ...toldBy(run),
+    ...definedFields({isRuleOnly, isLucky}),
     reveal: revealOf(policy, lab, name, isHidden),
     visibility: visibilityOf(policy, lab, name, isHidden),
   };

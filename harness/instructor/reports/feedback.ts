@@ -68,7 +68,7 @@ export function revealed(whole: Grade, seen: ReadonlySet<Visibility> = AT_ONCE):
   return {
     ...comments.length === 0 ? {} : {comments},
     ...grade, slips: grade.slips.map(() => GRADER_FAILED),
-    labs: grade.labs.map(({pastedCode: _forStaff, ...lab}) => withBroken(lab,
+    labs: grade.labs.map(({pastedCode: _forStaff, ...lab}) => withBroken(withSeenLabs(lab, seen),
       lab.scenarios.map(one => toldOf(one, one.isHidden ? ++hidden : 0)))),
   };
 }
@@ -83,6 +83,13 @@ export function mayShowComment(
     .filter(({id}) => id === mistake)
     .flatMap(({failures}) => failures)
     .some(({reveal, visibility}) => reveal !== 'nothing' && seen.has(visibility));
+}
+
+/** An earlier lab is called broken only if the student may see a test that says so. */
+function withSeenLabs(lab: LabGrade, seen: ReadonlySet<Visibility>): LabGrade {
+  const brokenEarlier = lab.brokenEarlier
+    ?.filter(({visibilities}) => visibilities.every(visibility => seen.has(visibility)));
+  return {...lab, ...definedFields({brokenEarlier})};
 }
 
 /** Names only those broken rules that the scenarios tell of. */
@@ -147,11 +154,12 @@ function worthIfPassed({verdict, pointsMost}: ScenarioGrade): number {
 /** @param number of a hidden test, among the submission's. */
 function toldOf(scenario: ScenarioGrade, number: number): ScenarioGrade {
   const {
-    text, card, picture, recording, token, seedFailed, cause, broke, rule, form, reason, ...verdict
+    text, card, picture, recording, token, seedFailed, cause, broke, rule, form, reason, isRuleOnly,
+    isLucky, ...verdict
   } = scenario;
   if (scenario.reveal === 'nothing') return bare(verdict, number);
   const claim = {
-    ...verdict, ...definedFields({cause, reason, broke, rule, form}),
+    ...verdict, ...definedFields({cause, reason, broke, rule, form, isRuleOnly, isLucky}),
     ...token === undefined || scenario.isHidden ? {} : {token},
     ...seedFailed === undefined || scenario.isHidden ? {} : {seedFailed},
   };

@@ -42,7 +42,7 @@ export function gradeTable(grades: readonly Grade[], all: readonly Lab[]): reado
       ['left', ...[...labs, ...extras, ...columns].map(() => 'right' as const), 'right', 'left',
         'left']),
     ...grades.some(grade => grade.labs.some(isWithStandIns))
-      ? ['* with stand-ins for earlier labs, which gave more points'] : [],
+      ? ['* with stand-ins for earlier labs, which gave at least as many points'] : [],
     ...grades.some(grade =>
       grade.labs.length > 0 && grade.notGraded?.length !== grade.missed?.length)
       ? [`${NEVER} was never graded, and adds no points`] : [],

@@ -8,6 +8,7 @@ import type {Symptom} from '../../report/problems';
 import {listedProtection} from '../../scenario/protection';
 import {withoutNames} from '../../world/broken-rule';
 import type {ScenarioGrade} from '../points/grade';
+import {gradedForm} from '../points/safety';
 
 type GradedFailure =
   Pick<ScenarioGrade, 'name' | 'part' | 'rule' | 'form' | 'cause' | 'broke' | 'reason'>;
@@ -23,9 +24,5 @@ export function gradedSymptom(lab: number, failure: GradedFailure): Symptom {
   return {...symptom, harm: rankHarm('progress', {rule, hasStopped: cause !== 'rule'})};
 }
 
-/** The stored form of a table's row ends with the row's name, which this leaves out. */
-export function gradedForm({name, form = ''}: GradedFailure): string {
-  const words = form.split(' ');
-  if (words.at(-1) === name) words.pop();
-  return words.join(' ');
-}
+// Earlier releases exported this name from here.
+export {gradedForm};

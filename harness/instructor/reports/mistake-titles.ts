@@ -42,3 +42,14 @@ export const MISTAKE_TITLES: Readonly<Record<KitRuleId, string>> = {
   ...SHARD_TITLES,
   ...OWN_RAFT_TITLES,
 };
+
+/** These cover several mistakes each. A form's first word, such as a field, says which. */
+export const BROAD_RULES: ReadonlySet<string> = new Set([
+  'answers-follow-from-entries', 'consistency-check', 'holds-what-it-must', 'keeps-the-contract',
+  'log-gives-the-right-answer', 'never-goes-back', 'state-is-well-formed',
+] satisfies KitRuleId[]);
+
+/** Returns undefined for a rule that is not the kit's. */
+export function titleOfRule(rule: string): string | undefined {
+  return Object.hasOwn(MISTAKE_TITLES, rule) ? MISTAKE_TITLES[rule as KitRuleId] : undefined;
+}

@@ -8,12 +8,12 @@
  */
 import {groupIntoProblems} from '../../report/problems';
 import type {Problem} from '../../report/problems';
-import type {KitRuleId} from '../../rules/table';
 import {UNREADABLE} from '../../scenario/fault-watch';
 import {groupedBy} from '../../system/grouped-by';
 import type {Cause, Grade, LabGrade, ScenarioGrade} from '../points/grade';
-import {gradedForm, gradedSymptom} from './graded-problems';
-import {MISTAKE_TITLES} from './mistake-titles';
+import {gradedForm} from '../points/safety';
+import {gradedSymptom} from './graded-problems';
+import {BROAD_RULES, titleOfRule} from './mistake-titles';
 import {notLoaded} from './not-loaded';
 import {shareOfCap} from './remarks';
 
@@ -59,11 +59,6 @@ const TITLES_BY_CAUSE: Partial<Record<Cause, string>> = {
   process: 'The code ends its process',
   unconfirmed: 'A server behaves differently in a process of its own',
 };
-/** These cover several mistakes each. A form's first word, such as a field, says which. */
-const BROAD_RULES: ReadonlySet<string> = new Set([
-  'answers-follow-from-entries', 'consistency-check', 'holds-what-it-must', 'keeps-the-contract',
-  'log-gives-the-right-answer', 'never-goes-back', 'state-is-well-formed',
-] satisfies KitRuleId[]);
 const FIRST_WORD = /^[A-Za-z]\w{0,40}/;
 
 /** The result depends on this lab's failures alone. The worst mistake comes first. */
@@ -74,11 +69,11 @@ export function findMistakes(lab: LabGrade): readonly OwnMistake[] {
   if (failures.length === 0) return [];
   const firstWithoutRule = failures.find(test => nameByRule(test) === undefined);
   const named = worstFirst(lab, failures).map(({test, harm}) =>
-    ({test, harm, ...nameByRule(test) ?? nameByTest(firstWithoutRule!)}));
+    ({test, harm, ...nameAmong(test, failures) ?? nameByTest(firstWithoutRule!)}));
   return [...groupedBy(named, ({name}) => name)].map(([name, own]) => ({
     id: `${lab.lab}/${name}`,
     title: own[0]!.title,
-    harm: own[0]!.harm,
+    harm: (own.find(({harm}) => harm === 'data') ?? own[0]!).harm,
     failures: own.map(({test}) => test),
   }));
 }
@@ -131,6 +126,17 @@ function worstFirst(
     .sort((a, b) => Number(a.test.isHidden) - Number(b.test.isHidden));
 }
 
+/** A failure on stand-ins has no form. It joins the student's only other mistake of its rule. */
+function nameAmong(
+  test: ScenarioGrade, failures: readonly ScenarioGrade[],
+): MistakeName | undefined {
+  if (test.isRuleOnly !== true) return nameByRule(test);
+  const others = failures.filter(({rule, isRuleOnly}) => rule === test.rule && isRuleOnly !== true)
+    .map(nameByRule);
+  const isClear = new Set(others.map(other => other?.name)).size === 1;
+  return isClear ? others[0] : nameByRule(test);
+}
+
 function nameByRule(test: ScenarioGrade): MistakeName | undefined {
   const {cause = 'rule'} = test;
   const rule = notLoaded(test) === undefined ? test.rule : UNREADABLE;
@@ -138,16 +144,15 @@ function nameByRule(test: ScenarioGrade): MistakeName | undefined {
     const title = TITLES_BY_CAUSE[cause];
     return title === undefined ? undefined : {name: cause, title};
   }
-  const titles: Readonly<Record<string, string>> = MISTAKE_TITLES;
-  const title = Object.hasOwn(titles, rule) ? titles[rule]! : nameByTest(test).title;
+  const title = titleOfRule(rule) ?? nameByTest(test).title;
   const [word] = BROAD_RULES.has(rule) ? FIRST_WORD.exec(gradedForm(test)) ?? [] : [];
   if (word === undefined) return {name: rule, title};
   return {name: `${rule}/${word}`, title: `${title} (${word})`};
 }
 
 /**
- * A run on the kit's earlier labs tells no rule, and neither do results of the first version. All
- * such failures of a lab are one mistake, which is named after the first test's table.
+ * Some failures name no rule: those of older kits, and a course's own rules on stand-ins. All such
+ * failures of a lab are one mistake, which is named after the first test's table.
  */
 function nameByTest({name, title}: ScenarioGrade): MistakeName {
   // 'a server votes once in a term: it voted for nobody' is one row of a table.

@@ -2,15 +2,17 @@
  * What running one task came to, as far as a grade tells it.
  *
  * Promises: where a run had access to what stands in for earlier labs, nothing its code said is
- * kept: only the verdict, and which section of the paper it is about.
+ * kept. Such a failure has only its seed, its cause, and ids from the kit's table of rules.
  * Read next: lab-found.ts.
  */
 import {definedFields} from '../../../host/json';
 import {describeDifference} from '../../../host/same-again';
+import {RULE_TABLE} from '../../../rules/table';
 import {cut, escapeControls} from '../../../world/text-layout';
 import type {FailureReport, ScenarioResult, Verdict} from '../../../scenario/outcome';
 import {formOf, ruleOf} from '../../../world/broken-rule';
 import type {Cause, ScenarioGrade} from '../../points/grade';
+import {withListedNames} from '../../points/safety';
 import type {Difference} from './confirm';
 import {safeFeedback} from './failure-feedback';
 import type {Pictured} from './failure-feedback';
@@ -22,7 +24,7 @@ const REASON_MOST = 1_000;
 /** What a failure tells. */
 export type Told = Pick<ScenarioGrade,
   'seedFailed' | 'cause' | 'broke' | 'rule' | 'form' | 'reason' | 'token' | 'text' | 'card' |
-  'picture' | 'recording'>;
+  'picture' | 'recording' | 'isLucky'>;
 
 /** What a run may tell, and what the grader itself saw in it. */
 export interface Seen {
@@ -46,8 +48,9 @@ export function findingOf(
   task: Task, result: ScenarioResult, {mayTell, picture, broke = []}: Seen,
 ): Finding {
   const {verdict, seedsRun, seedsPassed} = result;
+  const names = mayTell ? broke : withListedNames(broke);
   const told = {
-    ...toldBy(result, mayTell), ...broke.length === 0 ? {} : {broke}, ...picture,
+    ...toldBy(result, mayTell), ...names.length === 0 ? {} : {broke: names}, ...picture,
   };
   return {task, verdict, seedsRun, seedsPassed, told};
 }
@@ -93,11 +96,15 @@ function toldBy({section, shown, ...result}: ScenarioResult, mayTell: boolean): 
   const cause = causeOf(failure);
   const seed = result.seedsRun > 1 || shown.seed !== 1 ? {seedFailed: shown.seed} : {};
   if (!mayTell) {
-    return {...seed, cause, reason: `failed, also with stand-ins for earlier labs (${section})`};
+    const {rule = ''} = failure.parts;
+    return {
+      ...seed, cause, ...RULE_TABLE.has(rule) && {rule},
+      reason: `failed, also with stand-ins for earlier labs (${section})`,
+    };
   }
   return {
     ...seed, cause, ...brokenBy(failure, result.name), reason: oneLine(failure.parts.claim),
-    token: failure.token,
+    token: failure.token, ...definedFields({isLucky: failure.parts.isLucky}),
     text: safeFeedback.text({section, shown, ...result}),
     ...definedFields({card: safeFeedback.card({section, shown, ...result})}),
   };

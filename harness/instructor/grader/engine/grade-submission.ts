@@ -29,7 +29,7 @@ import {kitBuild} from '../../../parts/build';
 import {checksumOf} from '../../../submission/checksum';
 import {computedOnce} from '../../../system/computed-once';
 import {removeFolder} from '../../../system/remove-folder.js';
-import type {SubmissionFound} from '../found';
+import type {BrokenLabFound, SubmissionFound} from '../found';
 import type {SandboxReport} from '../../points/grade';
 import {Refused, takeInto} from '../intake/submission';
 import type {Submission, Taken} from '../intake/submission';
@@ -56,7 +56,8 @@ import {findOnProgram, languageOfLab} from './program-findings';
 import {runTasks} from './run-tasks';
 import type {Grounds} from './run-tasks';
 import {
-  failingFiles, findingsInPart, followsFailedPart, isToRepeat, partsInOrder, withUsedLabs,
+  failingFiles, findingsInPart, followsFailedPart, isToRepeat, listBroken, partsInOrder,
+  withUsedLabs,
 } from './stand-ins';
 import {onFirstSeed, tasksOf, testsSeed} from './tasks';
 import type {Task} from './tasks';
@@ -181,8 +182,9 @@ class Grading {
     const subject = this.compiledLabs.addTo(stage);
     const compile = computedOnce(() => stage.compile());
     for (const {lab, own, standIns} of open) {
+      const bothRuns = labFound({lab, own, standIns, brokenEarlier: this.brokenBefore(lab)});
       await this.fixFirst.search(stage, own,
-        {lab, standIns, compile, subject, known: this.known?.advice});
+        {lab, bothRuns, compile, subject, known: this.known?.advice});
     }
     await stage.close();
   }
@@ -281,6 +283,15 @@ class Grading {
   private failingFilesIn(lab: Lab): readonly string[] {
     const {own = [], standIns = own} = this.findingsByLab.get(lab) ?? {};
     return failingFiles(standIns);
+  }
+
+  /** A lab's own broken parts are listed too, because they come before its later parts. */
+  private brokenBefore(lab: Lab): readonly BrokenLabFound[] {
+    const earlier = labsUsedBy(lab).filter(used => !this.compiledLabs.covers(used));
+    return [...earlier, lab].flatMap(used => {
+      const {own = [], standIns = own} = this.findingsByLab.get(used) ?? {};
+      return listBroken(used, standIns).filter(({part}) => used !== lab || part !== undefined);
+    });
   }
 
   /** The labs that this one uses have had their turn. Its own parts follow one another. */
@@ -412,7 +423,9 @@ class Grading {
       passedOver: taken?.passedOver ?? [], labFiles: taken === undefined ? {} : labFilesOf(taken),
       ...remarksOnFiles(taken),
       labs: findings.map(lab => ({
-        ...labFound({...lab, fixFirst: this.fixFirst.get(lab.lab)}),
+        ...labFound({
+          ...lab, fixFirst: this.fixFirst.get(lab.lab), brokenEarlier: this.brokenBefore(lab.lab),
+        }),
         checksum: checksumOf(taken?.digest ?? ''),
         ...pastedCode.length === 0 ? {} : {pastedCode},
       })),

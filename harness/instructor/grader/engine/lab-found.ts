@@ -8,7 +8,7 @@
 import type {Lab} from '../../../scenario/labs';
 import {registry} from '../../../scenario/registry';
 import {withoutText} from '../found';
-import type {LabFound, RunFound, ScenarioFound, Weights} from '../found';
+import type {BrokenLabFound, LabFound, RunFound, ScenarioFound, Weights} from '../found';
 import type {FunctionToFix} from '../../points/grade';
 import {worthByDefault} from '../../points/policy';
 import type {Finding} from './finding';
@@ -21,14 +21,15 @@ export interface LabFindings {
    * What failed there, with earlier labs stood in; the rest as it was, and all of it where nobody
    * could have won anything. Absent if nothing was to be won.
    */
-  readonly standIns?: readonly Finding[];
+  readonly standIns?: readonly Finding[] | undefined;
+  readonly brokenEarlier?: readonly BrokenLabFound[];
   /** Whether something was to be won, and the policy wants no stand-ins. */
   readonly isLeftOut?: boolean;
   readonly fixFirst?: FunctionToFix | undefined;
 }
 
 export function labFound({
-  lab, own, standIns, isLeftOut = false, fixFirst,
+  lab, own, standIns, isLeftOut = false, fixFirst, brokenEarlier,
 }: LabFindings): LabFound {
   const slips = graderErrorsIn(lab, [...own, ...standIns ?? []]);
   return {
@@ -37,6 +38,7 @@ export function labFound({
     points: worthByDefault(lab), weights: weightsOf(lab),
     scenarios: own.map((finding, n) => scenarioFound(finding, standIns?.[n])),
     standIns: isLeftOut ? 'left out' : standIns === undefined ? 'not needed' : 'judged',
+    ...standIns === undefined || brokenEarlier === undefined ? {} : {brokenEarlier},
     ...lab.parts === undefined ? {} : {isByPart: true},
     ...fixFirst === undefined ? {} : {fixFirst},
     ...slips.length === 0 ? {} : {slips},

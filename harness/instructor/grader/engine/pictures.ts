@@ -1,34 +1,49 @@
 /**
- * Which failures of a lab get a picture: the first of each rule, for the first few rules.
+ * Chooses the failures of a lab that get a picture: the clearest of each rule, for a few rules.
  *
- * Promises: the same ones, however many runs a lab was found in.
+ * Promises: the choice is the same, however many runs a lab was found in.
  * Read next: run-tasks.ts, which has them drawn.
  */
+import {isRandom} from '../../../scenario/definition';
+import {putsDataAtRisk} from '../../points/safety';
 import type {Finding} from './finding';
-import type {Task} from './tasks';
 
 const PICTURES_A_LAB = 4;
+const ROW_NUMBER = /-\d+$/;
 
-/** Asked for one failure after the other. */
-export class Pictures {
-  private readonly pictured = new Set<string>();
-
-  isNext({lab}: Task, rule: string): boolean {
-    const mistake = `${lab.number} ${rule}`;
-    const drawn = [...this.pictured].filter(one => one.startsWith(`${lab.number} `)).length;
-    if (drawn >= PICTURES_A_LAB || this.pictured.has(mistake)) return false;
-    this.pictured.add(mistake);
-    return true;
+export function choosePictured(findings: readonly Finding[]): ReadonlySet<Finding> {
+  const chosen: Finding[] = [];
+  // Only a failure whose text may be told has a picture.
+  const failures = findings.filter(({told}) => told.text !== undefined);
+  for (const failure of failures.sort(clearerFirst)) {
+    const inLab = chosen.filter(({task}) => task.lab === failure.task.lab);
+    const isNewRule = inLab.every(({told}) => told.rule !== failure.told.rule);
+    if (isNewRule && inLab.length < PICTURES_A_LAB) chosen.push(failure);
   }
+  return new Set(chosen);
 }
 
-/** Runs of a part of a lab each draw their first failures. */
+export function clearerFirst(first: Finding, second: Finding): number {
+  return Number(first.task.isHidden) - Number(second.task.isHidden) ||
+    rankRun(first) - rankRun(second);
+}
+
+/**
+ * Runs that put data at risk come first. Among them a story is best, because it shows how the risk
+ * came about. A table's row only sets it up, and a random run buries it in other events.
+ */
+function rankRun({task: {definition}, told}: Finding): number {
+  const failure = {...told, name: definition.name};
+  if (!putsDataAtRisk(failure)) return 3;
+  if (isRandom(definition)) return 2;
+  return ROW_NUMBER.test(definition.name) ? 1 : 0;
+}
+
+/** Runs of a part of a lab each draw their own choice. */
 export function withFewPictures(findings: readonly Finding[]): readonly Finding[] {
-  const pictures = new Pictures();
+  const pictured = choosePictured(findings);
   return findings.map(finding => {
-    const {picture: _picture, recording: _recording, ...told} = finding.told;
-    // Only a failure whose text may be told has a picture.
-    if (told.text === undefined) return finding;
-    return pictures.isNext(finding.task, told.rule ?? '') ? finding : {...finding, told};
+    const {picture, recording: _recording, ...told} = finding.told;
+    return picture === undefined || pictured.has(finding) ? finding : {...finding, told};
   });
 }

@@ -18,12 +18,10 @@ import {runSeed} from '../../../scenario/run';
 import type {SeedRun} from '../../../scenario/run';
 import type {ServedStudentTests} from '../../../scenario/student-tests';
 import type {Subject} from '../../../scenario/subject';
-import {ruleOf} from '../../../world/broken-rule';
 import {safetyBrokenBy} from '../../points/safety';
 import {confirm} from './confirm';
 import type {RecordedWorld} from './confirm';
 import {safeFeedback} from './failure-feedback';
-import type {Pictured} from './failure-feedback';
 import {findingOf, unconfirmed} from './finding';
 import type {Finding} from './finding';
 import {FreshHost} from './fresh-host';
@@ -31,7 +29,7 @@ import {KnownLoops} from './known-loops';
 import {hasFailedEnough, isStopped, runsOf} from './lab-runs';
 import type {Ran} from './lab-runs';
 import type {LimitWatch} from './limit-watch';
-import {Pictures} from './pictures';
+import {choosePictured} from './pictures';
 import type {ProcessBudget} from './process-budget';
 import {RecordingHost} from '../../../host/recording-host';
 import {RenewableHost} from './renewable-host';
@@ -85,7 +83,6 @@ interface JudgedTask {
 
 class TaskRun {
   private readonly recorded = new Map<Task, Map<number, RecordingHost>>();
-  private readonly pictures = new Pictures();
   /** Labs in which a world has ended in a loop. */
   private readonly withLoops = new Set<Task['lab']>();
   /** Those that ran tests of the student's own. */
@@ -128,12 +125,17 @@ class TaskRun {
     for (const one of longFailuresLast(ran)) {
       judgedByTask.set(one.task, await this.judge(one, host));
     }
-    return ran.map(({task}) => {
+    const {mayTell} = this.grounds;
+    const findings = ran.map(({task}): Finding => {
       const {result, broke, isByLimit} = judgedByTask.get(task)!;
-      const finding = findingOf(task, result, {
-        mayTell: this.grounds.mayTell, picture: this.pictureOf(task, result), broke,
-      });
+      const finding = findingOf(task, result, {mayTell, picture: null, broke});
       return isByLimit ? {...finding, isByLimit} : finding;
+    });
+    const pictured = choosePictured(findings);
+    return findings.map(finding => {
+      if (!pictured.has(finding)) return finding;
+      const picture = safeFeedback.picture(judgedByTask.get(finding.task)!.result);
+      return {...finding, told: {...finding.told, ...picture}};
     });
   }
 
@@ -151,13 +153,6 @@ class TaskRun {
       last.some(({outcome}) => endedInTimeout(outcome)) ||
       this.withTests.has(task) && (limits?.tests.count ?? 0) > 0;
     return {result, broke: brokenIn(result, last), isByLimit};
-  }
-
-  private pictureOf(task: Task, result: ScenarioResult): Pictured | null {
-    const {verdict, shown: {failure}} = result;
-    if (verdict !== 'failed' || failure === undefined || !this.grounds.mayTell) return null;
-    const isNext = this.pictures.isNext(task, ruleOf(failure.parts));
-    return isNext ? safeFeedback.picture(result) : null;
   }
 
   /** A seed that a neighbour's end left without a run gets one, if nothing of its own ends it. */

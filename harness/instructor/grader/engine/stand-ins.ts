@@ -8,6 +8,7 @@
 import {protocolOf} from '../../../scenario/definition';
 import {labsUsedBy, needsOf} from '../../../scenario/labs';
 import type {Lab, LabPart} from '../../../scenario/labs';
+import type {BrokenLabFound} from '../found';
 import type {Finding} from './finding';
 import {firstLabWith} from './lab-files';
 
@@ -38,6 +39,19 @@ export function failingFiles(findings: readonly Finding[]): readonly string[] {
   });
   // Nothing imports a student's tests, or the files of an elective.
   return [...new Set(files)].filter(file => !file.includes('/'));
+}
+
+/** Lists the parts of a lab, or the lab itself, whose files these findings show to be broken. */
+export function listBroken(lab: Lab, findings: readonly Finding[]): readonly BrokenLabFound[] {
+  return partsInOrder(lab).flatMap(part => {
+    const failures = findingsInPart(findings, part)
+      .filter(finding => blamesCode(finding) && finding.told.cause !== 'grader');
+    const files = failingFiles(failures);
+    if (files.length === 0) return [];
+    const {task} = failures.find(failure => !failure.task.isHidden) ?? failures[0]!;
+    const test = {name: task.definition.name, isHidden: task.isHidden};
+    return [{lab: lab.number, ...part !== undefined && {part: part.letter}, files, test}];
+  });
 }
 
 /** Weak tests of a student's own say nothing about the code that later labs use. */

@@ -22,7 +22,9 @@ import type {Lab} from '../../../scenario/labs';
 import type {Subject} from '../../../scenario/subject';
 import {computedOnce} from '../../../system/computed-once';
 import type {FunctionToFix} from '../../points/grade';
+import {findRepeatedFailures} from '../../points/stand-in-runs';
 import {gradedSymptom} from '../../reports/graded-problems';
+import type {LabFound} from '../found';
 import type {Stage} from '../sandbox/stage';
 import type {KnownAdvice, SearchedAdvice} from '../verdicts/known-advice';
 import {mayBeKept} from '../verdicts/known-verdicts';
@@ -38,8 +40,8 @@ export interface FixFirstOptions {
   readonly subject?: Subject;
   /** The default is the lab with the worst problem. */
   readonly lab?: Lab;
-  /** The lab's findings with stand-ins. A failure that these repeat is the lab's own. */
-  readonly standIns?: readonly Finding[] | undefined;
+  /** The lab after its run on stand-ins. A failure that these repeat is the lab's own. */
+  readonly bothRuns?: LabFound;
   readonly known?: KnownAdvice | undefined;
 }
 
@@ -61,12 +63,13 @@ export const digestOfSearchCode = computedOnce((): string =>
 /**
  * Undefined if nobody can be named.
  *
- * @param findings of all labs that were run, on the student's own files.
+ * @param all the findings of all labs that were run, on the student's own files.
  */
 export async function functionToFixOn(
-  stage: Stage, findings: readonly Finding[], options: FixFirstOptions,
+  stage: Stage, all: readonly Finding[], options: FixFirstOptions,
 ): Promise<{readonly lab: Lab; readonly found: FunctionToFix} | undefined> {
-  const {subject = stage.subject, standIns, known} = options;
+  const {subject = stage.subject, bothRuns, known} = options;
+  const findings = bothRuns === undefined ? all : withoutEarlierBugs(all, bothRuns);
   const problem = problemToExplain(findings, {...options, subject})?.failures;
   if (problem === undefined) return undefined;
   const {lab} = problem[0].task;
@@ -75,9 +78,11 @@ export async function functionToFixOn(
   const search = (): Promise<SearchedAdvice> => searchOn(stage, question, options);
   const {found} = await (known?.answer(lab, questionName(question), search) ?? search());
   if (found === undefined) return undefined;
+  if (bothRuns === undefined) return {lab, found};
   // The failure does not need the earlier labs' mistakes, so their functions are not to blame.
-  if (standIns !== undefined && isInEarlierLab(found.place, lab)) return undefined;
-  return {lab, found};
+  if (isInEarlierLab(found.place, lab)) return undefined;
+  const otherPlaces = found.otherPlaces?.filter(place => !isInEarlierLab(place, lab));
+  return {lab, found: {...found, ...definedFields({otherPlaces})}};
 }
 
 async function searchOn(
@@ -117,7 +122,7 @@ function questionName({problem, tests}: Question): string {
 
 /** The worst problem whose mistake can only be in the files of its own lab or part. */
 function problemToExplain(
-  findings: readonly Finding[], {subject, lab, standIns}: FixFirstOptions,
+  findings: readonly Finding[], {subject, lab, bothRuns}: FixFirstOptions,
 ): Problem<Finding> | undefined {
   const failures = findings.filter(({verdict, told, task: {isHidden, definition}}) => (
     verdict === 'failed' && !isHidden && told.cause !== 'grader' && testsCode(definition)
@@ -126,10 +131,8 @@ function problemToExplain(
   const endedLabs = failures.filter(wasEnded).map(({task}) => task.lab);
   const isWanted = ({failures: [{task}]}: Problem<Finding>): boolean =>
     (lab === undefined || task.lab === lab) && !endedLabs.includes(task.lab);
-  if (standIns !== undefined) {
-    return findProblems(failures.filter(failure => failsAlike(failure, standIns))).find(isWanted);
-  }
   const problems = findProblems(failures);
+  if (bothRuns !== undefined) return problems.find(isWanted);
   const harmfulTests = problems.filter(({harm}) => harm !== 'nothing')
     .map(problem => problem.failures[0].task.definition);
   const compiledLabs = Object.keys(subject?.compiled ?? {}).map(firstLabWith);
@@ -149,11 +152,11 @@ function findProblems(failures: readonly Finding[]): readonly Problem<Finding>[]
     ({task, told}) => gradedSymptom(task.lab.number, {...task.definition, ...told}));
 }
 
-/** True if the test failed again with stand-ins. Such a run tells only its cause and its seed. */
-function failsAlike(own: Finding, standIns: readonly Finding[]): boolean {
-  const again = standIns.find(({task}) => task === own.task);
-  if (again === undefined || again === own || again.verdict !== 'failed') return false;
-  return again.told.cause === own.told.cause && again.told.seedFailed === own.told.seedFailed;
+/** A failure that an earlier lab has caused would make the wrong functions look suspicious. */
+function withoutEarlierBugs(findings: readonly Finding[], bothRuns: LabFound): readonly Finding[] {
+  const repeated = new Set([...findRepeatedFailures(bothRuns)].map(({name}) => name));
+  return findings.filter(({verdict, task}) =>
+    verdict !== 'failed' || repeated.has(task.definition.name));
 }
 
 function isInEarlierLab(place: string, lab: Lab): boolean {

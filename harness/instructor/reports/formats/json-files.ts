@@ -18,11 +18,13 @@ export const jsonFiles = makerInTurn('json', function* write(grades, context) {
   }
 });
 
-/** Quotes, cards and recordings are left out, because earlier releases' schemas refuse them. */
+/** Fields that only feedback needs are left out, because earlier schemas refuse them. */
 export function resultJson({typeErrorQuote: _quote, ...grade}: Grade): string {
-  const labs = grade.labs.map(lab => ({
+  const labs = grade.labs.map(({brokenEarlier: _brokenEarlier, ...lab}) => ({
     ...lab,
-    scenarios: lab.scenarios.map(({card: _card, recording: _recording, ...test}) => test),
+    scenarios: lab.scenarios.map(({
+      card: _card, recording: _recording, isRuleOnly: _isRuleOnly, isLucky: _isLucky, ...test
+    }) => test),
     fixFirst: lab.fixFirst && {...lab.fixFirst, quote: undefined},
   }));
   return jsonOf({...grade, labs});

@@ -10,6 +10,7 @@ import {gradedExtras} from '../../points/extras';
 import type {Grade, LabGrade, Lateness, StaffComment} from '../../points/grade';
 import {datesInWords, daysInWords} from '../../points/lateness';
 import {STAFF_TEXT_LENGTH_MAX} from '../../points/staff-text';
+import {noticesOnBrokenLabs} from '../broken-earlier';
 import {
   CLAIM_LENGTH_MAX, adjustmentsInWords, checksumLines, findWorstProblem, remarksOn, suspectLabel,
   unfinishedLines,
@@ -36,6 +37,7 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
     ...unfinishedLines(grade).flatMap(line => [oneLine(line), '']),
     ...showsTotal ? pointsByLab(grade) : ['Points are shown later, because some tests are not ' +
       'shown yet.'],
+    ...brokenLabLines(grade),
     ...whereToBegin(grade),
     ...override === undefined ? penalties(grade) : [],
     ...showsTotal ? remarks(grade) : [],
@@ -66,6 +68,12 @@ function pointsByLab(grade: Grade): readonly string[] {
     `${grade.total} of ${grade.pointsMost} points`, '',
     ...alignColumns(rows, ['left', 'left', 'right', 'left']),
   ];
+}
+
+/** An older grading names no lab, and the table of points says all that it knows. */
+function brokenLabLines({labs}: Grade): readonly string[] {
+  return noticesOnBrokenLabs(labs.filter(({brokenEarlier}) => brokenEarlier !== undefined))
+    .flatMap(({headline, advice}) => ['', oneLine(headline), oneLine(advice)]);
 }
 
 /** Speaks only of tests that are shown by now. */

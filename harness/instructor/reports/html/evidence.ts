@@ -3,21 +3,28 @@
  *
  * Read next: student/problem-card.ts; class/run-page.ts.
  */
+import {definedFields} from '../../../host/json';
 import type {FailureCard} from '../../../report/failure-card';
-import type {ScenarioGrade} from '../../points/grade';
+import {packExample} from '../example-runs';
+import type {ExampleRun} from '../example-runs';
 import type {Content} from './markup';
 import {NOTHING, brief, briefLines, html} from './markup';
 import {factList} from './page';
 import {markedText} from './prose';
 import {runFigure} from './run-figure';
+import type {DrawnRun} from './run-figure';
 
 const SNIPPET_MAX = {lines: 40, columns: 200};
 
 /** A test of a single object has no run to play, but values and a few calls. */
-export function showFailure(test: ScenarioGrade, size: 'small' | 'large'): Content {
+export function showFailure(test: DrawnRun, size: 'small' | 'large'): Content {
   const {card, recording} = test;
   const hasValues = card !== undefined && (card.facts.length > 0 || card.snippet !== undefined);
   return recording === undefined && hasValues ? listValues(card) : runFigure(test, size);
+}
+
+export function drawnExample(example: ExampleRun): DrawnRun {
+  return {...example, ...definedFields({recording: packExample(example)})};
 }
 
 function listValues({facts, snippet}: FailureCard): Content {

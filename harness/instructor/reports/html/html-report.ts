@@ -11,6 +11,7 @@ import {makerInTurn, wholeOf} from '../formats/report-maker';
 import type {LazyFile, ReportContext} from '../formats/report-maker';
 import {rankClassMistakes} from '../mistakes';
 import type {ClassMistake, MadeMistake} from '../mistakes';
+import {findExampleRun} from '../shown-run';
 import {nameOf, viewOf} from './class-view';
 import type {ClassView, Entry} from './class-view';
 import {sectionsOf} from './class/class-filters';
@@ -19,7 +20,7 @@ import type {ClassScope} from './class/class-page';
 import {findComment, mistakeFile} from './class/mistake-list';
 import {mistakePage} from './class/mistake-page';
 import type {Progress} from './class/progress-part';
-import {listPublicCases, runPage} from './class/run-page';
+import {hasRunForClass, runPage} from './class/run-page';
 import {SubmittedCode} from './code/submitted-code';
 import {feedbackPage, staffPage} from './student/student-page';
 import type {PageSetting} from './student/student-page';
@@ -96,7 +97,7 @@ function* mistakeFiles(mistake: ClassMistake, {view, context, setting}: {
   const file = (kind: 'code' | 'run', write: typeof runPage): ReportFile =>
     [`report/${mistakeFile(mistake, kind)}`, {inputs, make: () => write(mistake, parts)}];
   yield file('code', mistakePage);
-  if (listPublicCases(mistake).length > 0) yield file('run', runPage);
+  if (hasRunForClass(mistake)) yield file('run', runPage);
 }
 
 function describeInputs(mistake: ClassMistake, view: ClassView, {stampLab}: ReportContext): string {
@@ -108,7 +109,9 @@ function describeInputs(mistake: ClassMistake, view: ClassView, {stampLab}: Repo
       [name, title, reason, token, reveal, visibility]),
   ]);
   const labs = view.labs.map(({lab, name}) => [lab, name]);
-  return JSON.stringify([view.courseName, labs, mistake.harm, findComment(mistake), cases]);
+  const example = findExampleRun(mistake, mistake.cases[0]!.lab)?.name;
+  return JSON.stringify(
+    [view.courseName, labs, mistake.harm, findComment(mistake), cases, example]);
 }
 
 /** Neighbours follow tutor groups and names, so a change of points changes nobody else's page. */

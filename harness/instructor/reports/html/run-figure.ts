@@ -13,8 +13,10 @@ import {scrolling} from './page';
 const PICTURE_BYTES_MAX = 250_000;
 const RECORDING = /^[A-Za-z0-9+/=]{1,250000}$/;
 
+export type DrawnRun = Pick<ScenarioGrade, 'title' | 'reason' | 'card' | 'picture' | 'recording'>;
+
 export function runFigure(
-  {picture, recording = '', reason = '', title}: ScenarioGrade, size: 'small' | 'large',
+  {picture, recording = '', reason = '', title}: DrawnRun, size: 'small' | 'large',
 ): Content {
   if (picture === undefined) return NOTHING;
   const bytes = Buffer.byteLength(picture);

@@ -15,6 +15,7 @@ export interface Why {
   /** The finding, where this says more than the rule. */
   readonly found?: string;
   readonly logIndex?: number;
+  readonly isLucky?: true;
   readonly source: string;
   readonly text: string;
   /** Where to look, 'persistence.answer', if not in what ran last. */

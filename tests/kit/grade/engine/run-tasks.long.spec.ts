@@ -80,7 +80,7 @@ describe('scenarios', () => {
     }
   });
 
-  it('tell nothing of a failure where the code could read what stands in', async () => {
+  it('tell only the rule of a failure where the code could read what stands in', async () => {
     const mutant = allMutants().find(({lab}) => lab === 3)!;
     const task = replication.find(({definition: {name}}) => name === mutant.caughtBy[0])!;
     const host = new InProcessHost();
@@ -93,8 +93,15 @@ describe('scenarios', () => {
 
     expect(open.told).to.include.keys('text', 'token', 'reason');
     expect(Object.keys(shut.told).filter(key => key !== 'seedFailed').sort())
-      .to.deep.equal(['cause', 'reason']);
+      .to.deep.equal(['cause', 'reason', 'rule']);
     expect(shut.told.reason).to.equal(
       `failed, also with stand-ins for earlier labs (${task.definition.section})`);
+
+    const failure = result.shown.failure!;
+    const parts = {...failure.parts, rule: 'smuggled-text'} as const;
+    const forged = {...result, shown: {...result.shown, failure: {...failure, parts}}};
+    const {told} = findingOf(task, forged, {mayTell: false, picture: null, broke: [parts.rule]});
+    expect(JSON.stringify(told)).to.not.include('smuggled');
+    expect(told.broke, 'the cap still applies').to.have.length(1);
   });
 });

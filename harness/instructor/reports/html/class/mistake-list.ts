@@ -11,7 +11,7 @@ import {fileNamesOf} from '../file-names';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, joined, pointsText} from '../markup';
 import type {ClassScope} from './class-page';
-import {listPublicCases} from './run-page';
+import {hasRunForClass} from './run-page';
 
 const MISTAKES_SHOWN = 4;
 /** A larger cost is rounded to whole points. */
@@ -73,7 +73,7 @@ ${view.progress === undefined ? buttons(mistake) : NOTHING}</li>\n`;
 }
 
 function buttons(mistake: ClassMistake): Content {
-  const run = listPublicCases(mistake).length === 0 ? NOTHING
+  const run = !hasRunForClass(mistake) ? NOTHING
     : html`<a class="button" href="${mistakeFile(mistake, 'run')}">Show in class</a>`;
   return html`<div class="row"><a class="button" href="${mistakeFile(mistake, 'code')}"
 >Their code</a> ${run}</div>`;

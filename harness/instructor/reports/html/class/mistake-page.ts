@@ -9,6 +9,7 @@ import {groupedBy} from '../../../../system/grouped-by';
 import {countStudents} from '../../lab-states';
 import type {ClassMistake, MadeMistake} from '../../mistakes';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
+import {showsMistake} from '../../shown-run';
 import {linkTo} from '../class-view';
 import type {ClassView} from '../class-view';
 import {CODE_STYLE} from '../code/code-style';
@@ -21,7 +22,7 @@ import {markedText, staffNote} from '../prose';
 import {classHeader} from './class-page';
 import {CLASS_STYLE} from './class-style';
 import {findComment, mistakeFile} from './mistake-list';
-import {listPublicCases} from './run-page';
+import {hasRunForClass} from './run-page';
 
 /** Each excerpt costs a parse, so further students are only named. */
 const EXCERPTS_MAX = 150;
@@ -52,12 +53,13 @@ export function mistakePage(mistake: ClassMistake, setting: MistakeSetting): str
   const articles = groups.map(group => html`<article class="excerpt"><p>${
     joined(group.map(({entry}) => linkTo(entry, {up: '../', lab})), ', ')}</p>
 ${group[0]!.content}</article>\n`);
-  const example = cases[0]!.failures[0]!;
+  const failures = cases.flatMap(made => made.failures);
+  const example = failures.find(test => showsMistake(test, mistake)) ?? failures[0]!;
   return page({
     kit: view.kit, ...classHeader(view, {up: '../'}),
     title: brief(title, 200),
     style: CLASS_STYLE + CODE_STYLE,
-    controls: listPublicCases(mistake).length === 0 ? NOTHING
+    controls: !hasRunForClass(mistake) ? NOTHING
       : html`<a class="button" href="../${mistakeFile(mistake, 'run')}">Show in class</a>`,
     main: html`<h1>${brief(title, 200)}</h1>
 <p class="lead">${countOf(countStudents(grades), 'student')} made this mistake in lab ${lab}.${

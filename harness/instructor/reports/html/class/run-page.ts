@@ -2,29 +2,29 @@
  * One run of a mistake for the projector.
  *
  * Promises: the run comes from a public test that students may see in full. The page has no name,
- * no code of a student, and no link, so nothing on it leads to a student.
- * Read next: ../run-figure.ts.
+ * no code of a student, and no link, so nothing on it leads to a student. A mutant's run says so.
+ * Read next: ../../shown-run.ts; ../run-figure.ts.
  */
 import {studentsOf} from '../../../points/grade';
 import type {Grade, ScenarioGrade} from '../../../points/grade';
 import {isNotCompiling} from '../../mistakes';
 import type {ClassMistake, MadeMistake} from '../../mistakes';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
-import {showFailure, whyItMatters} from '../evidence';
+import {bestRecorded, findExampleRun, showsMistake} from '../../shown-run';
+import {drawnExample, showFailure, whyItMatters} from '../evidence';
 import type {Content} from '../markup';
 import {NOTHING, brief, html} from '../markup';
 import {folded, page} from '../page';
 import {markedText} from '../prose';
+import type {DrawnRun} from '../run-figure';
 import {CLASS_STYLE} from './class-style';
 import type {MistakeSetting} from './mistake-page';
 
 /** Only the first few mistakes of a student have a recording, so several students are tried. */
 const CASES_TRIED = 5;
 const NO_RUN = html`<p>There is no run to show, because each one quotes its student's name.</p>`;
-
-function isPublic({isHidden, reveal, visibility, token}: ScenarioGrade): boolean {
-  return !isHidden && reveal === 'full' && visibility !== 'hidden' && token !== undefined;
-}
+const OF_MUTANT = html`<p><b>This is not a student's run.</b> It comes from a mutant, a solution
+with a planted mistake that breaks the same rule.</p>`;
 
 /** An error's message and a file's name are the student's own words, and may name them. */
 function namesStudent({reason, text, card}: ScenarioGrade, grade: Grade): boolean {
@@ -41,26 +41,34 @@ function splitWords(text: string): readonly string[] {
 /** The plainest cases come first: it is the student's worst mistake, and fails few tests. */
 export function listPublicCases(mistake: ClassMistake): readonly MadeMistake[] {
   if (isNotCompiling(mistake)) return [];
-  return mistake.cases.filter(({failures}) => failures.some(isPublic))
+  return mistake.cases.filter(({failures}) => failures.some(test => showsMistake(test, mistake)))
     .sort((a, b) => Number(b.isFirst) - Number(a.isFirst) || a.failures.length - b.failures.length);
+}
+
+export function hasRunForClass(mistake: ClassMistake): boolean {
+  return listPublicCases(mistake).length > 0 ||
+    findExampleRun(mistake, mistake.cases[0]!.lab) !== undefined;
 }
 
 export function runPage(mistake: ClassMistake, {view, withTexts}: MistakeSetting): string {
   const tests = listPublicCases(mistake).slice(0, CASES_TRIED)
     .flatMap(made => withTexts(made).failures
-      .filter(test => isPublic(test) && !namesStudent(test, made.grade)));
-  const test = tests.find(({recording}) => recording !== undefined) ??
-    tests.find(({picture}) => picture !== undefined) ?? tests[0];
+      .filter(test => showsMistake(test, mistake) && !namesStudent(test, made.grade)));
+  const test = bestRecorded(tests);
+  const example = findExampleRun(mistake, mistake.cases[0]!.lab, test);
+  let run: Content = NO_RUN;
+  if (example !== undefined) run = [OF_MUTANT, showRun(drawnExample(example), example.lab)];
+  else if (test !== undefined) run = showRun(test, mistake.lab);
   return page({
     kit: view.kit,
     title: `In class: ${brief(mistake.title, 200)}`,
     style: CLASS_STYLE,
     main: html`<h1>${brief(mistake.title, 200)}</h1>
-${test === undefined ? NO_RUN : showRun(test, mistake.lab)}`,
+${run}`,
   });
 }
 
-function showRun(test: ScenarioGrade, lab: number): Content {
+function showRun(test: DrawnRun, lab: number): Content {
   const {card, recording, reason = '', title} = test;
   const explanation = html`<p>${markedText(brief(reason, CLAIM_LENGTH_MAX))}</p>${
     card === undefined ? NOTHING : whyItMatters(card)}`;

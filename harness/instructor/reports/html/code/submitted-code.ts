@@ -74,7 +74,8 @@ export interface Suspects {
 
 /** @param failures of one mistake. The first one is the one that the page tells. */
 export function findSuspects({fixFirst}: LabGrade, failures: readonly ScenarioGrade[]): Suspects {
-  const {card, reason = '', cause, text = ''} = failures[0]!;
+  const failure = failures.find(({isRuleOnly}) => isRuleOnly !== true) ?? failures[0]!;
+  const {card, reason = '', cause, text = ''} = failure;
   // Results of earlier kits have no card, and a file that does not load has no stack.
   const told = card === undefined ? `${reason}\n${text}` : reason;
   const named = readPlaces(told.match(NAMED_PLACE) ?? []);

@@ -16,13 +16,18 @@ export function replayPart(lab: LabGrade, test: ScenarioGrade, reader: Reader): 
   const facts = [seedsInWords(test), reader.isStaff ? whatStudentsSee(test) : ''].join(' ').trim();
   const note = facts === '' ? NOTHING : html`<p class="quiet small">${facts}</p>`;
   if (command === undefined) {
-    const why = test.isHidden ? 'Your copy does not have this test.' : 'This run has no command.';
-    return html`<p>${why}</p>${note}`;
+    return html`<p>${whyNoCommand(test)}</p>${note}`;
   }
   const purpose = reader.isStaff ? 'This runs the submitted files in the sandbox:'
     : 'Run this in your copy:';
   return html`<p>${purpose}</p>
 <p><code class="command" translate="no">${command}</code></p>${note}`;
+}
+
+function whyNoCommand({isHidden, isRuleOnly}: ScenarioGrade): string {
+  if (isHidden) return 'Your copy does not have this test.';
+  if (isRuleOnly === true) return 'Fix the earlier labs, and then run this lab\'s tests again.';
+  return 'This run has no command.';
 }
 
 export function terminalText(

@@ -5,9 +5,11 @@
  * the page has that, and otherwise below the heading.
  * Read next: problem-card.ts; code-pane.ts; test-list.ts; lab-points.ts.
  */
+import {checksumOf} from '../../../../submission/checksum';
 import {groupedBy} from '../../../../system/grouped-by';
 import {settledPoints} from '../../../points/grade';
 import type {Grade, LabGrade, StaffComment} from '../../../points/grade';
+import {noticesOnBrokenLabs} from '../../broken-earlier';
 import {findMistakes} from '../../mistakes';
 import type {OwnMistake} from '../../mistakes';
 import {nameOf} from '../class-view';
@@ -41,16 +43,27 @@ export function labTab(grade: Grade, lab: LabGrade, {reader, code}: LabSetting):
   const ofStudent = comments.filter(comment => !mistakes.some(({id}) => id === comment.mistake));
   const points = settledPoints(grade, lab.lab) ?? lab.points;
   const isHidden = reader.isStaff && hidesCode(grade);
+  // The top of the page has this notice for the newest submission.
+  const broken = isOfNewest(grade, lab) ? [] : brokenLabNotices([lab]);
   // The pane comes last, because the other parts mark its lines.
   return html`<div class="story">
 <p class="over">Lab ${lab.lab} · ${brief(lab.title, 80)}</p>
 <h2><bdi translate="no">${nameOf(grade)}</bdi>: <span class="count">${pointsText(points)} of ${
   pointsText(lab.pointsMost)}</span></h2>
 <p class="lead">${summarise(lab, mistakes)} ${columnsInWords(grade, lab)}</p>
+${broken.map(notice => html`<p>${notice}</p>`)}
 ${pointNotes(grade, lab)}${staffComments(ofStudent, pane)}${cards}${unwrittenCard(lab, pane)}
 ${testList(lab, {reader, pane})}${labArithmetic(grade, lab)}
 ${isHidden ? html`<p class="quiet">The code is not shown while names are hidden.</p>` : NOTHING}
 </div>${pane.write()}`;
+}
+
+export function isOfNewest({digest}: Grade, {checksum}: LabGrade): boolean {
+  return checksum === checksumOf(digest);
+}
+
+export function brokenLabNotices(labs: readonly LabGrade[]): readonly Content[] {
+  return noticesOnBrokenLabs(labs).map(({headline, advice}) => html`<b>${headline}</b> ${advice}`);
 }
 
 function summarise({scenarios}: LabGrade, mistakes: readonly OwnMistake[]): string {

@@ -7,13 +7,16 @@
  */
 import type {CodePlace, FailureCard} from '../../../../report/failure-card';
 import type {LabGrade, ScenarioGrade, StaffComment} from '../../../points/grade';
+import {putsDataAtRisk} from '../../../points/safety';
+import type {ExampleRun} from '../../example-runs';
 import {isNotCompiling} from '../../mistakes';
 import type {OwnMistake} from '../../mistakes';
 import {notLoaded} from '../../not-loaded';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
+import {bestRecorded, findExampleRun, showsMistake} from '../../shown-run';
 import {findSuspects} from '../code/submitted-code';
 import type {Suspects} from '../code/submitted-code';
-import {showFailure, whyItMatters} from '../evidence';
+import {drawnExample, showFailure, whyItMatters} from '../evidence';
 import type {Content} from '../markup';
 import {NOTHING, brief, briefLines, constant, countOf, html, joined} from '../markup';
 import {folded} from '../page';
@@ -24,6 +27,8 @@ import type {Reader} from './reader';
 
 const QUOTE_MAX = {lines: 5, columns: 200};
 const LOSES_DATA = html` <span class="failed">This can lose data.</span>`;
+const RULE_ONLY = 'The run that found this is not shown, because it contains the solution of an ' +
+  'earlier lab. The mistake happens even with that correct code.';
 
 export interface CardSetting {
   readonly lab: LabGrade;
@@ -37,7 +42,8 @@ export interface CardSetting {
 export function problemCard(mistake: OwnMistake, setting: CardSetting): Content {
   const {isFirst, comments} = setting;
   const notes = comments.map(({text}) => staffNote('From your instructor', text));
-  const writeBody = isNotCompiling(mistake) ? compileErrorBody : failureBody;
+  const hasCompilerLine = isNotCompiling(mistake) && mistake.failures[0]!.isRuleOnly !== true;
+  const writeBody = hasCompilerLine ? compileErrorBody : failureBody;
   const isOpen = isFirst || comments.length > 0;
   return html`<details class="card"${constant(isOpen ? ' open' : '')}><summary><h3><span
 class="failed" aria-hidden="true">✕</span> ${brief(mistake.title, 200)}</h3></summary>
@@ -54,15 +60,19 @@ ${notes}${suspectLine(findSuspects(lab, failures), setting)}
 ${folded('Repeat this run', replayPart(lab, test, reader))}`;
 }
 
-function failureBody({harm, failures}: OwnMistake, setting: CardSetting, notes: Content): Content {
+function failureBody(mistake: OwnMistake, setting: CardSetting, notes: Content): Content {
+  const {harm, failures} = mistake;
   const {lab, reader, pane} = setting;
-  const told = chooseToldFailure(failures);
+  const own = bestRecorded(failures.filter(test => showsMistake(test, mistake)));
+  const example = findExampleRun(mistake, lab, own);
+  const told = own ?? chooseOtherFailure(failures, example);
+  const isHarmless = example !== undefined && !putsDataAtRisk(told);
   const {card, reason = 'What failed is not shown.'} = told;
   const suspects = findSuspects(lab, [told, ...failures]);
   const more = failures.length > 1 ? `, and ${countOf(failures.length - 1, 'other')}` : '';
-  const claim = markedText(brief(reason, CLAIM_LENGTH_MAX));
+  const claim = told.isRuleOnly === true ? RULE_ONLY : markedText(brief(reason, CLAIM_LENGTH_MAX));
   return html`<p>${claim}${harm === 'data' ? LOSES_DATA : ''}</p>
-${showFailure(told, 'small')}
+${isHarmless ? NOTHING : showFailure(told, 'small')}${showExample(example, told)}
 ${notes}${suspectLine(suspects, setting)}${card === undefined ? NOTHING : advice(card)}
 ${card === undefined ? terminalText(told, {reader, pane}) : NOTHING}
 <p class="quiet small">Found by the ${told.isHidden ? 'hidden ' : ''}test “${
@@ -71,11 +81,24 @@ ${folded('Repeat this run', html`${replayPart(lab, told, reader)}${
     card === undefined ? NOTHING : terminalText(told, {reader, pane})}`)}`;
 }
 
-/** Only one failure of a rule has a picture. */
-function chooseToldFailure(failures: readonly ScenarioGrade[]): ScenarioGrade {
-  const first = failures[0]!;
-  const alike = failures.filter(({isHidden}) => isHidden === first.isHidden);
-  return alike.find(({picture}) => picture !== undefined) ?? first;
+/** Chooses the failure to tell if the student has no public run that shows the mistake. */
+function chooseOtherFailure(
+  failures: readonly ScenarioGrade[], example: ExampleRun | undefined,
+): ScenarioGrade {
+  const risky = failures.filter(putsDataAtRisk);
+  const inSameTest = risky.find(({title}) => title === example?.title);
+  if (inSameTest !== undefined) return inSameTest;
+  const candidates = risky.length > 0 ? risky : failures;
+  return bestRecorded(candidates.filter(({isHidden}) => isHidden === candidates[0]!.isHidden))!;
+}
+
+function showExample(example: ExampleRun | undefined, told: ScenarioGrade): Content {
+  if (example === undefined) return NOTHING;
+  const {lab, title, reason = '', card} = example;
+  const why = told.card === undefined && card !== undefined ? whyItMatters(card) : NOTHING;
+  return html`<p><b>The run below is not from your code.</b> It comes from a mutant, a solution with
+a planted mistake that breaks the same rule.</p>${showFailure(drawnExample(example), 'small')}
+<p>The mutant fails lab ${lab}'s test “${brief(title, 300)}”. ${markedText(reason)}</p>${why}`;
 }
 
 function advice(card: FailureCard): Content {

@@ -6,7 +6,6 @@
  * Read next: lab-tab.ts; total-tab.ts; student-style.ts.
  */
 import {replayCommandFor} from '../../../../scenario/token';
-import {checksumOf} from '../../../../submission/checksum';
 import type {AskedAbout} from '../../../exams/ask-submission';
 import {settledPoints} from '../../../points/grade';
 import type {Grade, LabGrade} from '../../../points/grade';
@@ -24,7 +23,7 @@ import type {Content} from '../markup';
 import {NOTHING, brief, html, pointsText} from '../markup';
 import {page} from '../page';
 import {interviewPart} from './interview-part';
-import {labTab} from './lab-tab';
+import {brokenLabNotices, isOfNewest, labTab} from './lab-tab';
 import type {Reader} from './reader';
 import {STUDENT_SCRIPT} from './student-script';
 import {STUDENT_STYLE} from './student-style';
@@ -121,9 +120,9 @@ ${notices.length === 0 ? NOTHING : html`<ul class="notices">${notices}</ul>`}
 }
 
 /** The page opens on the newest submission: on its worst problem, or else its last begun lab. */
-function findOpeningLab({labs, digest}: Grade): LabGrade | undefined {
-  const ofNewest = labs.filter(({checksum}) => checksum === checksumOf(digest));
-  const candidates = ofNewest.length > 0 ? ofNewest : labs;
+function findOpeningLab(grade: Grade): LabGrade | undefined {
+  const ofNewest = grade.labs.filter(lab => isOfNewest(grade, lab));
+  const candidates = ofNewest.length > 0 ? ofNewest : grade.labs;
   const lastBegun = candidates.findLast(({scenarios}) =>
     scenarios.some(({verdict}) => verdict !== 'not written'));
   return findWorstProblem({labs: candidates})?.lab ?? lastBegun ?? candidates[0];
@@ -157,5 +156,6 @@ ${brief(grade.slips.join('; '), 1000)}</li>`);
     notices.push(html`<li><b>Set by the instructor:</b> ${pointsText(grade.override.points)} points.
 ${brief(grade.override.why, 600)}</li>`);
   }
-  return notices;
+  const broken = brokenLabNotices(grade.labs.filter(lab => isOfNewest(grade, lab)));
+  return [...notices, ...broken.map(notice => html`<li>${notice}</li>`)];
 }

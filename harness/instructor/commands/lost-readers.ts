@@ -1,0 +1,56 @@
+/**
+ * Lists the comments on mistakes that reach fewer students after a regrade.
+ *
+ * Read next: course-regrade.ts; points/staff-comments.ts.
+ */
+import {groupedBy} from '../../system/grouped-by';
+import {counted} from '../../world/text-layout';
+import type {Grade, StaffComment} from '../points/grade';
+import {mayShowComment} from '../reports/feedback';
+import {oneLine} from '../reports/formats/plain-text';
+import {countStudents} from '../reports/lab-states';
+import {findMistakes} from '../reports/mistakes';
+import {gradeLabel} from './replay-choice';
+
+const QUOTE_LENGTH_MAX = 80;
+
+interface Loss {
+  readonly comment: StaffComment;
+  /** The student's grade after the regrade. */
+  readonly grade: Grade;
+}
+
+export function notesOnLostReaders(
+  before: readonly Grade[], after: readonly Grade[], {isPreview = false} = {},
+): readonly string[] {
+  const formerBySubmission = new Map(before.map(grade => [grade.submission, grade]));
+  const losses = after.flatMap(grade => {
+    const kept = new Set(readableComments(grade).map(({mistake}) => mistake));
+    return readableComments(formerBySubmission.get(grade.submission))
+      .filter(({mistake}) => !kept.has(mistake))
+      .map(comment => ({comment, grade}));
+  });
+  const verb = isPreview ? 'would no longer reach' : 'no longer reaches';
+  return [...groupedBy(losses, ({comment}) => comment.mistake!)].flatMap(([mistake, lost]) => {
+    const quote = oneLine(lost[0]!.comment.text, QUOTE_LENGTH_MAX);
+    const readers = counted(countStudents(lost.map(({grade}) => grade)), 'student');
+    return [
+      `The comment on ${oneLine(mistake)} ("${quote}") ${verb} ${readers}:`,
+      ...lost.map(describeReader),
+    ];
+  });
+}
+
+function readableComments(grade: Grade | undefined): readonly StaffComment[] {
+  return grade?.comments
+    ?.filter(comment => comment.mistake !== undefined && mayShowComment(grade, comment)) ?? [];
+}
+
+function describeReader({comment, grade}: Loss): string {
+  const ids = grade.labs.filter(({lab}) => lab === comment.lab)
+    .flatMap(findMistakes)
+    .map(({id}) => id);
+  const now = ids.length === 0 ? `with no mistake in lab ${comment.lab}`
+    : `under ${ids.join(', ')}`;
+  return `  ${oneLine(`${gradeLabel(grade)}, now ${now}`)}`;
+}

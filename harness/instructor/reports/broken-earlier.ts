@@ -1,0 +1,39 @@
+/**
+ * Tells a student which earlier labs are still broken in the files of a later one.
+ *
+ * Promises: a sentence speaks only of the files that were graded, because a newer submission may
+ * have the fix. It names no lab if the grading has not recorded one.
+ * Read next: points/stand-in-runs.ts.
+ */
+import {groupedBy} from '../../system/grouped-by';
+import type {LabGrade} from '../points/grade';
+
+const LIST = new Intl.ListFormat('en-GB');
+
+export interface BrokenNotice {
+  readonly headline: string;
+  readonly advice: string;
+}
+
+export function noticesOnBrokenLabs(labs: readonly LabGrade[]): readonly BrokenNotice[] {
+  const affected = labs.filter(({brokenEarlier, counted}) =>
+    (brokenEarlier === undefined ? counted === 'stand-ins' : brokenEarlier.length > 0));
+  const groups = groupedBy(affected, lab => `${brokenInWords(lab)} ${lab.counted}`);
+  return [...groups.values()].map(group => {
+    const first = group[0]!;
+    const numbers = LIST.format(group.map(({lab}) => String(lab)));
+    const later = `${group.length === 1 ? 'lab' : 'labs'} ${numbers}`;
+    const points = first.counted === 'own' ? ''
+      : `The points of ${later} come from a run with a correct version of that code. `;
+    return {
+      headline: `${brokenInWords(first)} still broken in the files that were graded for ${later}.`,
+      advice: `${points}Fix the earlier mistake first, because your own test runs still have it.`,
+    };
+  });
+}
+
+function brokenInWords({brokenEarlier}: LabGrade): string {
+  if (brokenEarlier === undefined) return 'An earlier lab or part is';
+  const names = brokenEarlier.map(({name}) => name);
+  return names.length === 1 ? `Lab ${names[0]} is` : `Labs ${LIST.format(names)} are`;
+}

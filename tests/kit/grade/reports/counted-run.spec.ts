@@ -1,0 +1,142 @@
+/** Feedback explains the run that counts, and shows a loss of data by a run that risks one. */
+import {expect} from 'chai';
+import type {LabFound, RunFound, ScenarioFound} from '../../../../harness/instructor/grader/found';
+import type {Grade} from '../../../../harness/instructor/points/grade';
+import {gradeAlone} from '../../../../harness/instructor/points/grade-alone';
+import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {Policy} from '../../../../harness/instructor/points/policy';
+import {readExampleRuns} from '../../../../harness/instructor/reports/example-runs';
+import {resultJson} from '../../../../harness/instructor/reports/formats/json-files';
+import {htmlReport, studentPage} from '../../../../harness/instructor/reports/html/html-report';
+import {findMistakes} from '../../../../harness/instructor/reports/mistakes';
+import {foundLab, foundLine} from '../run/made-grades';
+
+type Test = RunFound & Partial<ScenarioFound>;
+
+const OWN_TERM = 'counts-its-own-term';
+const BROAD = 'holds-what-it-must';
+const PASSED: RunFound = {verdict: 'passed', seedsRun: 1, seedsPassed: 1};
+const BROKEN_LOG = {lab: 1, files: ['log.ts'], test: {name: 'append', isHidden: false}};
+const TODAY = {brokenEarlier: [BROKEN_LOG]};
+const UNSAFE = {broke: [OWN_TERM]};
+
+function onStandIns(rule: string, more: Partial<RunFound> = {}): RunFound {
+  return {verdict: 'failed', seedsRun: 1, seedsPassed: 0, cause: 'rule', rule, ...more};
+}
+
+function onOwn(rule: string, more: Partial<Test> = {}): Test {
+  return {...onStandIns(rule), reason: `own ${rule}`, token: 'token', picture: '<svg/>', ...more};
+}
+
+function gradeOf(
+  tests: readonly Test[], more: Partial<LabFound> = TODAY, policy: Policy = DEFAULT_POLICY,
+): Grade {
+  const {name} = readExampleRuns(4).find(({mistake}) => mistake === OWN_TERM)!;
+  const scenarios = [...tests, {...PASSED, name}].map((test, n) => ({
+    name: `t${n}`, title: `title ${n}`, section: '§5', group: 'g', isHidden: false, weight: 1,
+    ...test,
+  }));
+  const weights = {public: scenarios.length, hidden: 1};
+  const lab = foundLab(4, 0, {scenarios, weights, standIns: 'judged', ...more});
+  const options = {policy, labs: []};
+  return gradeAlone(foundLine('kim', [lab]).found, {name: 'kim', path: ''}, options);
+}
+
+function mistakeIds(grade: Grade): readonly string[] {
+  return findMistakes(grade.labs[0]!).map(({id}) => id);
+}
+
+function runForClass(grade: Grade): string {
+  const files = htmlReport.write([grade], {kit: 'kit', policy: DEFAULT_POLICY, tell: () => {}});
+  return String([...files].find(([name]) => name.endsWith('.run.html'))?.[1]);
+}
+
+describe('a lab on top of a broken one', () => {
+  const cured = onOwn('log-matching', {stoodIn: PASSED});
+  const masked = onOwn('log-matching', {stoodIn: onStandIns(OWN_TERM, UNSAFE)});
+
+  it('has the mistakes of the run on stand-ins, also if that wins no points', () => {
+    expect(mistakeIds(gradeOf([cured, masked]))).to.deep.equal([`4/${OWN_TERM}`]);
+    expect(mistakeIds(gradeOf([masked]))).to.deep.equal([`4/${OWN_TERM}`]);
+    expect(resultJson(gradeOf([masked]))).to.not.match(/log-matching|isRuleOnly|brokenEarlier/);
+  });
+
+  it('keeps its ids and its points if an earlier kit graded it, and names no lab', () => {
+    const {rule: _rule, ...stoodIn} = masked.stoodIn!;
+    const older = gradeOf([cured, {...masked, stoodIn}], {});
+    expect(mistakeIds(older)).to.deep.equal(['4/log-matching']);
+    expect(older.total).to.equal(gradeOf([cured, masked]).total);
+    expect(studentPage(older, 'kit')).to.include('An earlier lab or part is still broken');
+  });
+
+  it('takes details from the student\'s own run only if that failed in the same way', () => {
+    const stoodIn = onStandIns(OWN_TERM);
+    const {labs: [lab]} = gradeOf([
+      onOwn(OWN_TERM, {stoodIn}),
+      onOwn(OWN_TERM, {stoodIn, seedFailed: 7}),
+      onOwn(OWN_TERM, {stoodIn, reason: 'It threw at skeleton/log.ts:3'}),
+    ]);
+    expect(lab!.scenarios.filter(({token}) => token !== undefined).map(({name}) => name))
+      .to.deep.equal(['t0']);
+  });
+
+  it('does not name a broad rule by the earlier bug\'s form', () => {
+    const ofLog = [PASSED, onStandIns(BROAD)].map(stoodIn => onOwn(BROAD, {form: 'log', stoodIn}));
+    const ofCommit = onOwn(BROAD, {form: 'commitIndex', stoodIn: onStandIns(BROAD)});
+    expect(mistakeIds(gradeOf(ofLog))).to.deep.equal([`4/${BROAD}`]);
+    expect(mistakeIds(gradeOf([...ofLog, ofCommit]))).to.deep.equal([`4/${BROAD}/commitIndex`]);
+  });
+
+  it('drops a suspect that was found for the earlier bug\'s failure', () => {
+    const fixFirst = {place: 'innocent (skeleton/replication.ts:3)', scenarios: ['t1']};
+    expect(gradeOf([cured, masked], {...TODAY, fixFirst}).labs[0]).to.not.have.property('fixFirst');
+  });
+
+  it('names only the parts before one that ran again', () => {
+    const brokenEarlier = ['a', 'b'].map(part => ({...BROKEN_LOG, lab: 4, part}));
+    expect(studentPage(gradeOf([{...masked, part: 'b'}], {brokenEarlier}), 'kit'))
+      .to.include('Lab 4a is still broken');
+  });
+
+  it('does not give away the failure of a test that the policy hides', () => {
+    const visibility = {...DEFAULT_POLICY.visibility, scenarios: {'1-append': 'hidden'}} as const;
+    const policy = {...DEFAULT_POLICY, visibility};
+    expect(studentPage(gradeOf([cured]), 'kit')).to.include('Lab 1 is still broken');
+    expect(studentPage(gradeOf([cured], TODAY, policy), 'kit')).to.not.include('still broken');
+  });
+});
+
+describe('the run that shows a mistake which can lose data', () => {
+  const harmless = onOwn(OWN_TERM, {form: 'stored on all', recording: 'HARMLESS'});
+  const risky = onOwn(OWN_TERM, {...UNSAFE, recording: 'RISKYRUN'});
+
+  function bothPages(...tests: readonly Test[]): readonly string[] {
+    const grade = gradeOf(tests);
+    return [studentPage(grade, 'kit'), runForClass(grade)];
+  }
+
+  it('is the student\'s own, if a public one puts data at risk', () => {
+    for (const page of bothPages(harmless, risky)) {
+      expect(page).to.include('RISKYRUN').and.not.match(/HARMLESS|from a mutant/);
+    }
+  });
+
+  for (const [where, test] of Object.entries({
+    'in a hidden test': {...risky, isHidden: true},
+    'on stand-ins': onOwn('log-matching', {stoodIn: onStandIns(OWN_TERM, UNSAFE)}),
+    'with less luck': onOwn(OWN_TERM, {...UNSAFE, isLucky: true, recording: 'HARMLESS'}),
+    'on a later seed': {...harmless, ...UNSAFE},
+  })) {
+    it(`is a mutant's, and says so, if data is at risk only ${where}`, () => {
+      for (const page of bothPages(harmless, test)) {
+        expect(page).to.include('from a mutant').and.include('data-recording="eJ');
+        expect(page).to.not.match(/HARMLESS|RISKYRUN/);
+      }
+    });
+  }
+
+  it('is left out if the policy shows students only claims', () => {
+    const policy: Policy = {...DEFAULT_POLICY, reveal: {...DEFAULT_POLICY.reveal, public: 'claim'}};
+    expect(studentPage(gradeOf([risky], TODAY, policy), 'kit')).to.not.include('data-recording="');
+  });
+});
