@@ -37,6 +37,7 @@ import {findDownloadMatters, findTestMatters} from './download-findings';
 import {notesOnExtras} from './extra-notes';
 import {notesOnOffsets} from './grade-options';
 import {notesOnDoubts} from './grade-report';
+import {findGuessMatters} from './guess-matters';
 import {unreleasedChanges} from './unreleased';
 
 export function courseMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
@@ -49,7 +50,7 @@ export function courseMatters(course: CourseFolder, grades: ClassGrades): readon
     ...findTimeMatters(grades), ...findOutranked(grades),
     ...joinedMatter(notesOnOffsets(course.policy), 'due dates'),
     ...joinedMatter(course.classList().notes, 'students.csv'),
-    ...findClassMatters(grades), ...findPointMatters(grades),
+    ...findClassMatters(grades), ...findPointMatters(grades), ...findGuessMatters(grades),
     ...findPairMatters(listStandingPairs(findings, grades)),
     ...listingMatter('Held back', held.map(({submission}) => ({submission})),
       ['grade is held back', 'grades are held back']),

@@ -9,13 +9,14 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {EXTRAS} from '../points/extras';
 import type {Extra} from '../points/extras';
-import {namesWithoutPoints} from '../exams/extra-points';
+import {namesWithoutPoints, namesWithSplitNumbers} from '../exams/extra-points';
 import {ListMistake} from '../people/lists/list-mistake';
 import type {Policy, ExtraPolicy} from '../points/policy';
 import {withLines} from '../points/policy-file';
 import type {ClassGrades} from '../points/class-grades';
 import {hasCountedExtra} from '../journal/last-policy';
 import {nameList} from '../people/name-list';
+import {naming} from '../people/who-is-who';
 import {WrongUse} from '../../system/wrong-use';
 
 /** @param outFolder with the results that this policy is for. @throws WrongUse */
@@ -28,7 +29,7 @@ export function refuseLostPoints(policy: Policy, policyFile: string, outFolder: 
   }
 }
 
-type Counted = Pick<ClassGrades, 'run' | 'extraStrangers'>;
+type Counted = Pick<ClassGrades, 'run' | 'extraStrangers' | 'extraConflicts'>;
 
 /** A line each. */
 export function notesOnExtras(classGrades: Counted): readonly string[] {
@@ -36,13 +37,14 @@ export function notesOnExtras(classGrades: Counted): readonly string[] {
 }
 
 function notesOnList(
-  {kind, heading, handedIn}: Extra, {run: {policy, policyFile}, extraStrangers}: Counted,
+  {kind, heading, handedIn}: Extra,
+  {run: {policy, policyFile}, extraStrangers, extraConflicts}: Counted,
 ): readonly string[] {
   const list = policy[kind];
   if (list === undefined) return [];
   const {file, lines} = list;
   const strangers = extraStrangers[kind] ?? [];
-  const unfilled = unfilledNames(list, policyFile);
+  const unfilled = namesInFile(list, policyFile, namesWithoutPoints);
   const whyEmpty = lines === undefined ? `there is no ${file} in the policy's folder yet`
     : `${file} has no ${handedIn} yet`;
   return [
@@ -55,6 +57,9 @@ function notesOnList(
     ...unfilled.length === 0 ? [] : [
       `In ${file}, but without points, because "right" is empty: ${nameList(unfilled)}`,
     ],
+    ...naming(`In ${file}, lines to correct`, extraConflicts?.[kind] ?? []),
+    ...naming(`In ${file}, lines with more cells than columns (write 2.5, because 2,5 is read as ` +
+      'two cells)', namesInFile(list, policyFile, namesWithSplitNumbers)),
   ];
 }
 
@@ -66,10 +71,13 @@ function howToCount(policyFile: string | undefined): string {
 }
 
 /** Results do not keep such lines, so they are looked up in the file while it can be read. */
-function unfilledNames({file}: ExtraPolicy, policyFile: string | undefined): readonly string[] {
+function namesInFile(
+  {file}: ExtraPolicy, policyFile: string | undefined,
+  findNames: (file: string) => readonly string[],
+): readonly string[] {
   if (policyFile === undefined) return [];
   try {
-    return namesWithoutPoints(path.resolve(path.dirname(policyFile), file));
+    return findNames(path.resolve(path.dirname(policyFile), file));
   } catch (error) {
     if (error instanceof ListMistake) return [];
     throw error;

@@ -115,7 +115,7 @@ export function policyHere(file: string | undefined, outFolder: string): PolicyH
 
 /** The last policy's file as it is now; undefined unless it was edited. */
 export function policyEditedSince(last: PolicyFrom, outFolder: string): PolicyHere | undefined {
-  const edited = editedPolicy(last);
+  const edited = editedPolicy(last, outFolder);
   if (edited?.policyFile === undefined) return undefined;
   const file = path.relative(process.cwd(), edited.policyFile);
   refuseLostPoints(edited.policy, file, outFolder);

@@ -21,6 +21,7 @@ import {counted} from '../../world/text-layout';
 import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {notesOnExtras} from './extra-notes';
+import {findGuessMatters} from './guess-matters';
 import {OPEN_SEEDS} from './grade-options';
 import {troubleOf} from './grade-progress';
 import type {Reporting} from './grade-reporting';
@@ -155,7 +156,10 @@ export function remarksOnClass(classGrades: ClassGrades): readonly string[] {
 
 export function notesOnPoints(classGrades: ClassGrades): readonly string[] {
   const {grades} = classGrades;
-  return [...notesOnLost(grades), ...notesOnDoubts(grades), ...notesOnExtras(classGrades)];
+  return [
+    ...notesOnLost(grades), ...notesOnDoubts(grades), ...notesOnExtras(classGrades),
+    ...findGuessMatters(classGrades).map(({text}) => text),
+  ];
 }
 
 /** Names alone never make two students one, so a person has to say it. */

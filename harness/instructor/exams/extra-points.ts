@@ -68,6 +68,14 @@ export function namesWithoutPoints(file: string): readonly string[] {
     .filter(names => !names.some(name => withPoints.has(name))).flatMap(names => names[0] ?? []);
 }
 
+/** Finds lines such as 'ada,2,5,8', in which a decimal comma may have split a number. */
+export function namesWithSplitNumbers(file: string): readonly string[] {
+  const {table: {rows, header}, columns} = readExtraTable(file);
+  const isSplit = ({cells}: Row): boolean => cells.length > header.length &&
+    COUNT.test(cells[Math.max(columns.right, columns.questions) + 1] ?? '');
+  return rows.filter(isSplit).flatMap(row => namesIn(row, columns)[0] ?? []);
+}
+
 function namesIn({cells}: Row, {who}: Columns): readonly string[] {
   return who.map(at => withoutFormulaMark(cells[at] ?? '')).filter(name => name !== '');
 }

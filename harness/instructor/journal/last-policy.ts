@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {allLabs} from '../../scenario/labs';
+import {stemOf} from '../grader/intake/open-file-tree';
 import type {ExtraKind} from '../points/extras';
 import {DEFAULT_POLICY, digestOf, withoutSecret} from '../points/policy';
 import type {Policy} from '../points/policy';
@@ -53,23 +54,42 @@ export function lastPolicyIn(folder: string): PolicyFrom | undefined {
  *
  * @throws PolicyMistakes, ListMistake
  */
-export function editedPolicy({policy, policyFile}: PolicyFrom): PolicyFrom | undefined {
+export function editedPolicy(
+  {policy, policyFile}: PolicyFrom, resultsFolder?: string,
+): PolicyFrom | undefined {
   if (policyFile === undefined || !fs.existsSync(policyFile)) return undefined;
-  const edited = withRecordedNames(readPolicy(policyFile, allLabs()), policy);
+  const edited = withRecordedNames(readPolicy(policyFile, allLabs()), policy, resultsFolder);
   const isSame = digestOf(withoutSecret(edited)) === digestOf(withoutSecret(policy));
   return isSame ? undefined : {policy: edited, policyFile};
 }
 
 /** A run records 'ada' for the policy's 'ada.zip', and that difference is no edit. */
-function withRecordedNames(edited: Policy, recorded: Policy): Policy {
-  const renamed = Object.keys(recorded.students).filter(name => !(name in edited.students));
+function withRecordedNames(edited: Policy, recorded: Policy, folder: string | undefined): Policy {
+  const gone = Object.keys(recorded.students).filter(name => !(name in edited.students));
+  if (gone.length === 0) return edited;
+  const known = readSubmissionNames(folder);
+  const renamed = gone.filter(name => known.size === 0 || known.has(name));
   const partsOf = (name: string): readonly string[] => name.split(/[^\p{L}\p{N}]+/u);
-  const students = Object.entries(edited.students).map(([file, entry]) => [
-    file in recorded.students || file.includes('@') ? file
-      : renamed.find(name => partsOf(name).every(part => partsOf(file).includes(part))) ?? file,
-    entry,
-  ]);
+  const recordedName = (file: string): string => {
+    if (file in recorded.students || file.includes('@') || known.has(file)) return file;
+    const stem = stemOf(file);
+    if (known.has(stem)) return stem in edited.students ? file : stem;
+    return renamed.find(name => partsOf(name).every(part => partsOf(file).includes(part))) ?? file;
+  };
+  const students = Object.entries(edited.students)
+    .map(([file, entry]) => [recordedName(file), entry]);
   return {...edited, students: Object.fromEntries(students)};
+}
+
+function readSubmissionNames(folder: string | undefined): ReadonlySet<string> {
+  const names = new Set<string>();
+  if (folder === undefined || !fs.existsSync(folder)) return names;
+  for (const file of journalsIn(folder)) {
+    readLines(file, line => {
+      if (line.kind === 'run') for (const {name} of line.members) names.add(name);
+    });
+  }
+  return names;
 }
 
 /** Whether the results in a folder have points of this kind. */

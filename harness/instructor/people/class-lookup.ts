@@ -9,14 +9,18 @@ import type {Student} from '../points/grade';
 import type {Member} from '../journal/journal';
 import {plainKey} from '../reports/formats/name-keys';
 import {CERTAIN, StudentIndex} from './student-index';
+import type {Ranks} from './student-index';
 
 export interface ClassMatch {
   readonly students: readonly Student[];
   readonly isSuggested: boolean;
 }
 
+const JOINED_NAMES: Ranks = [['joined name', 'joined mailbox']];
+const GROUP_SIGN = /\s*[+&,]\s*/;
+
 /** A group may hand in as 's17+s18'. Ids may contain the later separators themselves. */
-export const SEPARATORS = [/\s*[+&,]\s*/, /[\s_]+/, /-/];
+export const SEPARATORS = [GROUP_SIGN, /[\s_]+/, /-/];
 
 export function withLogins({student = {}, accounts}: Member): Student {
   return accounts === undefined ? student : {...student, logins: accounts};
@@ -34,13 +38,20 @@ export function findInClassLists(
     for (const words of wordsInName(submission)) {
       const students = words.map(word => list.findOne(word, CERTAIN));
       if (students.every(student => student !== undefined)) {
-        return {students: [...new Set(students)], isSuggested: false};
+        return {students: [...new Set(students)], isSuggested: mayBeNoGroup(submission, list)};
       }
     }
-    const students = list.find(submission, [['joined name', 'joined mailbox']]);
+    const students = list.find(submission, JOINED_NAMES);
     if (students.length > 0) return students.length > 1 ? undefined : {students, isSuggested: true};
   }
   return undefined;
+}
+
+/** 'anna-lee' may be Anna Lee and not two logins, and '17-2' may be 17's second attempt. */
+function mayBeNoGroup(submission: string, list: StudentIndex<Student>): boolean {
+  if (GROUP_SIGN.test(submission) || list.findOne(submission, CERTAIN) !== undefined) return false;
+  const hasLoneDigit = submission.split(/[\s_-]/).some(word => /^\d$/.test(word));
+  return hasLoneDigit || list.find(submission, JOINED_NAMES).length > 0;
 }
 
 /**

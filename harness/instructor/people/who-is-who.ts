@@ -20,7 +20,7 @@ import {withPlatformExport} from './lists/platform-export';
 import {withRoster} from './lists/roster';
 import type {Listed} from './lists/roster';
 import {dueDatesIn} from '../points/policy';
-import type {Policy} from '../points/policy';
+import type {Policy, StudentPolicy} from '../points/policy';
 import {withMoodleTimes} from '../reports/formats/moodle-times';
 import type {Timed} from '../reports/formats/moodle-times';
 import type {MoodleWorksheet} from '../reports/formats/report-maker';
@@ -132,9 +132,19 @@ export function notesOnLost(
 
 /** An instructor may name a submission by any of its files; results name it in one way. */
 export function withOwnNames(policy: Policy, submissions: readonly Submission[]): Policy {
-  const students = Object.entries(policy.students).map(([named, rules]) =>
-    [submissionCalled(named, submissions)?.name ?? named, rules]);
+  const students = new Map<string, StudentPolicy>();
+  for (const [named, rules] of Object.entries(policy.students)) {
+    const name = submissionCalled(named, submissions)?.name ?? named;
+    const earlier = students.get(name);
+    students.set(name, earlier === undefined ? rules : joinEntries(earlier, rules));
+  }
   return {...policy, students: Object.fromEntries(students)};
+}
+
+/** Entries for 'ada' and for 'ada.zip' both count. The later one wins in the same setting. */
+function joinEntries(earlier: StudentPolicy, later: StudentPolicy): StudentPolicy {
+  const excused = [...new Set([...earlier.excused ?? [], ...later.excused ?? []])];
+  return {...earlier, ...later, excused, labs: {...earlier.labs, ...later.labs}};
 }
 
 function submissionCalled(

@@ -57,6 +57,8 @@ export interface ClassGrades {
   readonly others: readonly string[];
   /** Names in the lists of an exam or a hunt that fit nobody, or several students. */
   readonly extraStrangers: ExtraResults['strangers'];
+  /** Lines of those lists that contradict themselves or each other. */
+  readonly extraConflicts?: ExtraResults['conflicts'];
   readonly people: People;
   /** Submissions that a stopped run, or one with --only, has left out. */
   readonly waiting: readonly Waiting[];
@@ -144,7 +146,7 @@ export function classGradesOf(
       .filter(name => run.shard === undefined || mine.has(name)),
     unreached: unknown.filter(row => !isNobody(row)).map(row => gradeOfNobody(row, of)),
     others: [...known.values()].filter(row => isByOthers(row, runs)).map(({name}) => name),
-    extraStrangers: of.extras.strangers,
+    extraStrangers: of.extras.strangers, extraConflicts: of.extras.conflicts,
     ...textsOfRows(known, of),
     filesGraded: ({submission}, lab) => gradedFiles(known.get(submission)?.handIns ?? [], lab),
     namesOf: ({submission}) => rowOf.get(submission)?.names ?? [],
@@ -214,12 +216,14 @@ function classOf(runs: readonly RunLine[], {handIns, people, teams}: {
   const run = runs.at(-1)!;
   const policy = new PolicyNames(teams, people.currentIds).rename(run.policy);
   const marks = new StaffMarks(handIns.acts, people);
+  const rules = new StudentRules(policy, teams);
   return {
     marks, comments: new StaffComments(marks, handIns.home),
     run, labs: labsOf(runs, handIns, run.policy),
     excused: excusedByStudent([...runs, ...handIns.lists], teams),
-    rules: new StudentRules(policy, teams), extras: new ExtraResults(policy, teams),
-    acts: new PersonalActs(handIns.acts, people), waiting: findWaiting(runs, handIns, people),
+    rules, extras: new ExtraResults(policy, teams),
+    acts: new PersonalActs(handIns.acts, people, rules),
+    waiting: findWaiting(runs, handIns, people),
     isCourse: runs.some(({isClassList}) => isClassList),
     nowMs: Date.parse(run.at ?? ''), strictLabs: findStrictLabs(handIns, people),
     withdrawnLabs: row => people.withdrawnLabs(row),

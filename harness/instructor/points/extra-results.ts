@@ -21,6 +21,8 @@ export type AnswersByKind = {readonly [kind in ExtraKind]?: ExtraAnswers};
 export class ExtraResults {
   /** Names that fit nobody, or several students. */
   readonly strangers: {[kind in ExtraKind]?: readonly string[]} = {};
+  /** Descriptions of the lines that contradict themselves or each other. */
+  readonly conflicts: {[kind in ExtraKind]?: readonly string[]} = {};
   private readonly answers = new Map<Named | Student, AnswersByKind>();
 
   /** @param all everybody in the class: only they show whether a name is one student's. */
@@ -33,6 +35,7 @@ export class ExtraResults {
       this.strangers[kind] = lines
         .filter(line => !this.give(kind, line, findOwners(index, line.names)))
         .map(({names}) => names[0] ?? '');
+      this.conflicts[kind] = [...findMixedLines(index, lines), ...findRivalLines(index, lines)];
     }
   }
 
@@ -57,6 +60,39 @@ export class ExtraResults {
     }
     return rows.length > 0;
   }
+}
+
+/** A line names two students if one column was sorted without the others. */
+function findMixedLines(
+  index: StudentIndex<Named>, lines: readonly ExtraLine[],
+): readonly string[] {
+  return lines.flatMap(({names}) => {
+    const owners = findOwners(index, names);
+    const students = owners.flatMap(owner => ('students' in owner ? owner.students : owner));
+    const isOwner = (row: Named): boolean =>
+      owners.includes(row) || row.students.some(student => students.includes(student));
+    const stranger = names.find(name => {
+      if (students.some(({id = ''}) => areSimilarIds(id, name))) return false;
+      const rows = findRows(index, name);
+      return rows.length > 0 && !rows.some(isOwner);
+    });
+    if (stranger === undefined) return [];
+    return `the line of ${names[0]} also names ${stranger}, who gets nothing from it`;
+  });
+}
+
+/** A group may have several lines, but one student should have one result. */
+function findRivalLines(
+  index: StudentIndex<Named>, lines: readonly ExtraLine[],
+): readonly string[] {
+  const firstLines = new Map<Named | Student, ExtraLine>();
+  return lines.flatMap(line => findOwners(index, line.names).flatMap(owner => {
+    if ('students' in owner && owner.students.length > 1) return [];
+    const first = firstLines.get(owner) ?? line;
+    firstLines.set(owner, first);
+    if (first.right / first.questions === line.right / line.questions) return [];
+    return `${first.names[0]} and ${line.names[0]} are one student, whose better line counts`;
+  }));
 }
 
 function findOwners(

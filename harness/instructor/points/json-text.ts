@@ -48,6 +48,31 @@ export function readJson(bytes: Buffer): unknown {
   }
 }
 
+/**
+ * Finds the names that one object has twice, such as 'students.kim'. JSON keeps only the last one.
+ *
+ * @throws JsonMistake
+ */
+export function findRepeatedNames(bytes: Buffer): readonly string[] {
+  readJson(bytes);
+  const open: {readonly names: Set<string>; current?: string}[] = [];
+  const repeated = new Set<string>();
+  let previous = '';
+  for (const [token] of decodeSavedText(bytes).matchAll(new RegExp(TOKEN, 'g'))) {
+    if (token === '{') open.push({names: new Set()});
+    if (token === '}') open.pop();
+    if (token === ':') {
+      const object = open.at(-1)!;
+      object.current = JSON.parse(previous) as string;
+      const path = open.map(({current}) => current).join('.');
+      if (object.names.has(object.current)) repeated.add(path);
+      object.names.add(object.current);
+    }
+    previous = token;
+  }
+  return [...repeated];
+}
+
 /** @throws TooDeep */
 function refuseDeepNesting(text: string): void {
   let depth = 0;

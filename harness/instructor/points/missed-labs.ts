@@ -33,7 +33,7 @@ export function findStrictLabs({runs, acts}: HandIns, {owners, listed}: People):
   const hidden = [...owners]
     .filter(([{submission}, people]) => ANONYMOUS.test(submission) && !listed.has(people[0]!))
     .flatMap(([{assignment}]) => assignment);
-  return acts.flatMap(act => (act.type === 'grade' && act.schema === 5 ? act.labs : []))
+  return acts.flatMap(act => (act.type === 'grade' && act.schema >= 5 ? act.labs : []))
     .filter(lab => !hidden.includes(lab));
 }
 

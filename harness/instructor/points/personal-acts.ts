@@ -9,12 +9,16 @@ import type {StudentPolicy} from './policy';
 import type {ActLine, ExtendEntry} from '../journal/acts';
 import type {People, Row} from '../people/people';
 import type {Person} from '../people/register';
+import type {StudentRules} from './student-rules';
 
 export class PersonalActs {
   private readonly extensions = new Map<Person, readonly ExtendEntry[]>();
   private readonly kept = new Map<Person, readonly ExtendEntry[]>();
 
-  constructor(acts: readonly ActLine[], private readonly people: People) {
+  constructor(
+    acts: readonly ActLine[], private readonly people: People,
+    private readonly rules?: StudentRules,
+  ) {
     for (const act of acts.toSorted((a, b) => Number(a.at > b.at) - Number(a.at < b.at))) {
       if (act.type === 'extend') this.extend(act, this.extensions);
       else if (act.type === 'forget') for (const entry of act.kept) this.extend(entry, this.kept);
@@ -29,15 +33,29 @@ export class PersonalActs {
 
   /** The extensions of one lab, in the form of a policy's entries. */
   extensionsFor(row: Row, lab: number): readonly StudentPolicy[] {
-    return [
+    const ofActs = [
       ...this.partnersIn(row, lab).flatMap(person => this.extensions.get(person) ?? []),
       ...row.people.flatMap(person => this.kept.get(person) ?? []),
     ].filter(entry => entry.lab === lab).map(({extension}) => ({labs: {[lab]: extension}}));
+    return [...ofActs, ...this.partnersPolicyExtensions(row, lab)];
   }
 
-  private extend(entry: ExtendEntry, byPerson: Map<Person, readonly ExtendEntry[]>): void {
+  /** Gradings before schema 8 missed these extensions, and keep their totals until a regrade. */
+  private partnersPolicyExtensions(row: Row, lab: number): readonly StudentPolicy[] {
+    const handIns = row.handIns.filter(({schema = 0}) => schema >= 8);
+    return this.partnersIn({...row, handIns}, lab)
+      .filter(partner => !row.people.includes(partner))
+      .flatMap(({student = {}}) => this.rules?.extensionsUnderOwnName(student, lab) ?? []);
+  }
+
+  private extend(
+    entry: ExtendEntry & {readonly id?: string}, byPerson: Map<Person, readonly ExtendEntry[]>,
+  ): void {
     for (const person of this.people.find(entry.who)) {
-      const others = (byPerson.get(person) ?? []).filter(({lab}) => lab !== entry.lab);
+      const known = byPerson.get(person) ?? [];
+      const standing = known.find(({lab}) => lab === entry.lab);
+      if (standing?.after?.some(id => id === entry.id)) continue;
+      const others = known.filter(other => other !== standing);
       byPerson.set(person, [...others, entry]);
     }
   }

@@ -7,6 +7,7 @@
  * is nobody's, and `unclearNames` tells it.
  * Read next: due-dates.ts; settle.ts, which asks; docs/policy.md, "Due dates and late days".
  */
+import {isDeepStrictEqual} from 'node:util';
 import type {Student} from './grade';
 import type {Policy, StudentPolicy} from './policy';
 
@@ -20,10 +21,13 @@ export interface Named {
 export class StudentRules {
   private readonly keysOfSubmissions: ReadonlySet<string>;
   private readonly peopleByKey = new Map<string, Student[]>();
+  private readonly namesByStudent: ReadonlyMap<Student, readonly string[]>;
 
   /** @param all everybody in the class: only they show whether a name is one student's. */
   constructor(private readonly policy: Policy, all: readonly Named[]) {
     this.keysOfSubmissions = new Set(all.flatMap(({names}) => names));
+    this.namesByStudent = new Map(all.flatMap(({names, students}) =>
+      students.map(student => [student, names] as const)));
     for (const student of all.flatMap(({students}) => students)) {
       for (const key of keysOf(student)) {
         this.peopleByKey.set(key, [...this.peopleByKey.get(key) ?? [], student]);
@@ -32,14 +36,31 @@ export class StudentRules {
   }
 
   /** The entry of the submission first, then those of its students. */
-  entriesFor({names, students}: Named): readonly StudentPolicy[] {
+  entriesFor(row: Named): readonly StudentPolicy[] {
+    return this.entryNames(row).map(name => this.policy.students[name]!);
+  }
+
+  /** Finds the entries that lose a setting to another entry for the same row. */
+  overruledNames(row: Named): readonly string[] {
+    const {students} = this.policy;
+    const used = this.entryNames(row);
+    const counted = used.flatMap(name => Object.entries(students[name]!));
+    // An extension counts under the name that its lab was handed in with.
+    const isLost = (setting: readonly [string, unknown]): boolean =>
+      setting[0] !== 'labs' && !counted.some(other => isDeepStrictEqual(other, setting));
+    const unused = row.names.filter(name => Object.entries(students[name] ?? {}).some(isLost));
+    const overriding = used.filter(name => students[name]!.override !== undefined);
+    const totals = overriding.map(name => students[name]!.override!.points);
+    return [...unused, ...overriding.filter((_, index) => totals[index] !== totals[0])];
+  }
+
+  private entryNames({names, students}: Named): readonly string[] {
     const own = names.find(name => Object.hasOwn(this.policy.students, name));
     const keys = new Set(students.flatMap(keysOf));
     // In a course, each member's id is also one of the row's names.
     const ofStudents = Object.keys(this.policy.students).filter(name => name !== own &&
       keys.has(keyOf(name)) && (names.includes(name) || this.isOneStudent(name)));
-    return [...own === undefined ? [] : [own], ...ofStudents]
-      .flatMap(name => this.policy.students[name] ?? []);
+    return [...own === undefined ? [] : [own], ...ofStudents];
   }
 
   /**
@@ -51,6 +72,13 @@ export class StudentRules {
       ...names.flatMap(name => this.entriesFor({names: [name], students: []})),
       ...this.entriesFor({names: [], students}),
     ].flatMap(({labs = {}}) => (labs[lab] === undefined ? [] : [{labs: {[lab]: labs[lab]}}]));
+  }
+
+  /** The extensions under a student's id, e-mail or login that is also a name of their row. */
+  extensionsUnderOwnName(student: Student, lab: number): readonly StudentPolicy[] {
+    const keys = keysOf(student);
+    const names = this.namesByStudent.get(student)?.filter(name => keys.includes(keyOf(name)));
+    return this.extensionsFor({names: names ?? [], students: []}, lab);
   }
 
   /** Names in the policy that fit several students, and so change nothing. */

@@ -123,10 +123,11 @@ function textOf(value: unknown): string | undefined {
   return typeof value === 'string' || typeof value === 'number' ? String(value) : undefined;
 }
 
-/** `2026-11-20 21:04:11.123456000 Z`, as Ruby writes it, or ISO 8601. */
+/** `2026-11-20 21:04:11.123456000 Z`, as Ruby writes it, or ISO 8601. YAML's default is UTC. */
 function momentOf(value: unknown): string | undefined {
   if (typeof value !== 'string') return undefined;
-  const iso = value.replace(/^(\S+) (\S+) ?(Z|UTC|[+-]\d\d:?\d\d)$/, '$1T$2$3')
+  const iso = value.replace(/[ T]\d\d:[\d:.]+$/, '$&Z')
+    .replace(/^(\S+) (\S+) ?(Z|UTC|[+-]\d\d:?\d\d)$/, '$1T$2$3')
     .replace(/UTC$/, 'Z').replace(/(\.\d{3})\d+/, '$1');
   const ms = Date.parse(iso);
   return Number.isNaN(ms) ? undefined : new Date(ms).toISOString();

@@ -21,11 +21,13 @@ import type {CourseClock} from '../../points/course-clock';
 import {groupedBy} from '../../../system/grouped-by';
 import {haveNoNameInCommon} from '../../reports/formats/name-keys';
 import {mayHaveSameName} from '../id-history';
+import {PLACEHOLDER} from '../identity-keys';
+import {nameList} from '../name-list';
 import {readGivenFile} from './given-file';
 import {ListMistake} from './list-mistake';
 import {readMoments} from './moments';
 import type {Moments} from './moments';
-import {EQUAL_IDS_ADVICE, isNumericId, SimilarIds} from './saved-ids';
+import {areSimilarIds, EQUAL_IDS_ADVICE, isNumericId, SimilarIds} from './saved-ids';
 import {Table} from './table';
 import {rosterColumn} from './titles';
 import type {RosterColumn, RosterTitle} from './titles';
@@ -87,11 +89,7 @@ export function withRoster(
     return withEntry(submission, entry);
   });
   const without = [...entries.values()].filter(entry => !used.has(entry));
-  const here = new Set(listed.flatMap(studentsOf).flatMap(keysOf));
-  const isHere = (entry: Entry): boolean => {
-    const students = studentsOf(entry);
-    return students.length > 0 && students.every(one => keysOf(one).some(key => here.has(key)));
-  };
+  const isHere = presenceTest(listed);
   const about = ({name, student, students, excused}: Entry): Absent => ({
     name: stemOf(name), ...definedFields({student, students, excused}),
   });
@@ -99,8 +97,46 @@ export function withRoster(
     submissions: listed, unknown, missing: without.map(({name}) => name),
     absent: without.filter(entry => !isHere(entry)).map(about),
     elsewhere: without.filter(isHere).map(about),
-    notes: [...table.notes, ...notes, ...notesOnSeveral(roster, listed)],
+    notes: [
+      ...table.notes, ...notes, ...notesOnSeveral(roster, listed),
+      ...notesOnSecondNames(roster, without, listed),
+    ],
   };
+}
+
+/** Returns a test of whether all students of a line have one of these submissions. */
+function presenceTest(submissions: readonly Submission[]): (entry: Entry) => boolean {
+  const keyed = submissions.flatMap(studentsOf)
+    .flatMap(student => keysOf(student).map(key => ({key, student})));
+  const byKey = groupedBy(keyed, ({key}) => key);
+  const isPresent = (sought: Student): boolean => keysOf(sought)
+    .flatMap(key => byKey.get(key) ?? [])
+    .some(({student}) => !areNamesakes(student, sought));
+  return entry => studentsOf(entry).length > 0 && studentsOf(entry).every(isPresent);
+}
+
+function areNamesakes(one: Student, other: Student): boolean {
+  if (one.id === undefined || other.id === undefined) return false;
+  return !hasSameKey(one, other) && !areSimilarIds(one.id, other.id);
+}
+
+/** Lines for 'team1' and for 'team1.zip' may be one group, or belong to two assignments. */
+function notesOnSecondNames(
+  roster: string, unused: readonly Entry[], submissions: readonly Submission[],
+): readonly string[] {
+  const byName = new Map(submissions.flatMap(submission =>
+    callNames(submission).map(name => [name, submission] as const)));
+  const isHere = presenceTest(submissions);
+  const ignored = unused.filter(entry => {
+    const submission = byName.get(entry.name) ?? byName.get(stemOf(entry.name));
+    if (submission === undefined) return false;
+    if (entry.student !== undefined && !isHere(entry)) return true;
+    const {submittedAt = submission.submittedAt} = entry;
+    return byName.has(entry.name) && submittedAt !== submission.submittedAt;
+  });
+  if (ignored.length === 0) return [];
+  return [`${roster}: these lines were ignored, because other lines call the same submission by ` +
+    `another name (use one name for it): ${nameList(ignored.map(({name}) => name))}`];
 }
 
 /**
@@ -155,7 +191,8 @@ function withEntry(submission: Submission, {name: _file, ...about}: Entry): Subm
   if (own === undefined || about.students !== undefined || submission.students === undefined) {
     return whole;
   }
-  const same = submission.students.find(one => isSameStudent(one, own));
+  const same = submission.students.find(one => hasSameKey(one, own)) ??
+    submission.students.find(one => isSameStudent(one, own));
   const first = {...same, ...own};
   return {
     ...whole, student: first,
@@ -226,6 +263,8 @@ class Roster {
       notes: [
         ...this.unused.length === 0 ? []
           : [`${this.file}: these columns are not used: ${this.unused.join(', ')}`],
+        ...times.filter(({lab}) => lab !== undefined && !isLabNumber(lab)).map(({title, lab}) =>
+          `${this.file}: the times in "${title}" were ignored, because there is no lab ${lab}`),
         ...!times.some(({isByClock}) => isByClock) ? []
           : [`${this.file}: times without an offset are those of ${this.clock?.name}`],
         ...times.flatMap(({serials}) => serials ?? []).slice(0, 1)
@@ -265,8 +304,10 @@ class Roster {
 
   private studentIn(row: number): Pick<Submission, 'student'> {
     const parts = [this.cell(row, 'firstName'), this.cell(row, 'lastName')];
+    const filled = (column: RosterColumn): string =>
+      this.cell(row, column).replace(PLACEHOLDER, '');
     return studentFrom({
-      id: this.cell(row, 'id'), email: this.cell(row, 'email'), section: this.cell(row, 'section'),
+      id: filled('id'), email: filled('email'), section: this.cell(row, 'section'),
       name: this.cell(row, 'name') || parts.filter(part => part !== '').join(' '),
     });
   }
@@ -276,7 +317,7 @@ class Roster {
     if (!this.columns.some(({column}) => column === 'excused')) return {};
     const known = allLabs().map(({number}) => number);
     const words = this.cell(row, 'excused').split(/[\s,;]+/).filter(word => word !== '');
-    const wrong = words.find(word => !known.includes(Number(word)));
+    const wrong = words.find(word => !isLabNumber(word));
     if (wrong === undefined) return {excused: words.map(Number)};
     return this.fail(line, 'excused takes numbers of labs, such as "3" or "3 5", not ' +
       `"${wrong}"; the labs are ${known.join(', ')}`);
@@ -297,7 +338,12 @@ class Roster {
         this.fail(number, `the group of "${entry.name}" has another time, or other excused labs, ` +
           `on line ${first.number}`);
       }
-      students.set(key, inSections(students.get(key), student));
+      const known = students.get(key);
+      if (haveNoNameInCommon(known?.name ?? '', student.name ?? '')) {
+        this.fail(number, `"${key}" is both ${known!.name} and ${student.name}: give each member ` +
+          `of "${entry.name}" their own id, or write one name for one student`);
+      }
+      students.set(key, inSections(known, student));
     }
     const [student, ...members] = [...students.values()] as [Student, ...Student[]];
     return {
@@ -308,6 +354,10 @@ class Roster {
   private fail(line: number, why: string): never {
     throw new ListMistake(`${this.file}:${line}: ${why}`);
   }
+}
+
+function isLabNumber(word: string): boolean {
+  return allLabs().some(({number}) => number === Number(word));
 }
 
 /** A class list has a line for each section that a student is in. */

@@ -47,5 +47,5 @@ export function rosterColumn(title: string): RosterTitle | undefined {
   if (column !== undefined) return {column};
   const [, own, lab] = /^(.+?)(?:lab)?(\d+)$/.exec(key) ?? [];
   return lab !== undefined && COLUMNS.get(own ?? '') === 'submittedAt'
-    ? {column: 'submittedAt', lab} : undefined;
+    ? {column: 'submittedAt', lab: String(Number(lab))} : undefined;
 }

@@ -1,9 +1,9 @@
 /**
  * Finds the rows of a gradebook that a submission belongs to: one a student, so several a group.
  *
- * Promises: never guesses. The surest key that both sides have decides. A key that two rows share,
- * or a row that two submissions claim, decides nothing. Who has no row, and whose row got nothing,
- * is told.
+ * Promises: the surest key that both sides have decides. A key that two rows share, or a row that
+ * two submissions claim, decides nothing. Students without a row, rows without points, and rows
+ * with another id than their student's are reported.
  * Read next: ../../people/student-index.ts; canvas.ts, moodle.ts.
  */
 import {counted} from '../../../world/text-layout';
@@ -11,7 +11,9 @@ import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {gradebookPoints} from '../../points/grade';
 import type {Grade, Student} from '../../points/grade';
 import {summarizeItems} from '../matters';
-import {SimilarIds} from '../../people/lists/saved-ids';
+import type {MatterItem} from '../matters';
+import {isAddress} from '../../people/identity-keys';
+import {areSimilarIds, isRoundedId, SimilarIds} from '../../people/lists/saved-ids';
 import {StudentIndex} from '../../people/student-index';
 import type {WordKind} from '../../people/student-index';
 import {haveNoNameInCommon, plainKey} from './name-keys';
@@ -41,6 +43,8 @@ export interface Matched<One extends HandedIn = Grade> {
   /** Submissions, or members of a group, as a person is told of them. */
   readonly unmatched: readonly string[];
   readonly withoutGrade: readonly StudentRow[];
+  /** These submissions got a row that has another id or e-mail than their students. */
+  readonly doubtful?: readonly MatterItem[];
 }
 
 export function matchStudents<One extends HandedIn>(
@@ -75,6 +79,38 @@ export function matchStudents<One extends HandedIn>(
   return {
     grades: matched, unmatched: [...new Set(unmatched)],
     withoutGrade: rows.filter(({row}) => !matched.has(row)),
+    doubtful: findDoubtfulRows(matched, rows),
+  };
+}
+
+/** A gradebook may use other ids than the course. They count only if some student's id agrees. */
+function findDoubtfulRows(
+  matched: ReadonlyMap<number, HandedIn>, rows: readonly StudentRow[],
+): readonly MatterItem[] {
+  const pairs = rows.flatMap(row => {
+    const grade = matched.get(row.row);
+    return grade === undefined ? [] : {row, grade, agrees: compareKeys(row, grade)};
+  });
+  const kinds = (['id', 'email'] as const).filter(kind => pairs.some(({agrees}) => agrees[kind]));
+  return pairs
+    .filter(({agrees}) => !agrees.id && !agrees.email && kinds.some(kind => agrees[kind] === false))
+    .map(({row, grade: {submission}}) => ({submission, shown: `${submission} as ${row.shown}`}));
+}
+
+/** A result is undefined if one side has no such key. */
+function compareKeys(
+  {student, number}: StudentRow, grade: HandedIn,
+): Record<'id' | 'email', boolean | undefined> {
+  const {id = '', email = '', logins = []} = student;
+  const words = [id, email, number, ...logins];
+  const compare = (kind: 'id' | 'email', isInRow: boolean): boolean | undefined => {
+    const keys = membersOf(grade).map(member => member?.[kind] ?? '');
+    if (keys.some(key => words.some(word => areSimilarIds(key, word)))) return true;
+    return isInRow && !keys.includes('') ? false : undefined;
+  };
+  return {
+    id: compare('id', id !== '' && !isRoundedId(id)),
+    email: compare('email', words.some(isAddress)),
   };
 }
 
@@ -137,10 +173,19 @@ function rowSearch(
   const ofStudent = byId(grades.flatMap(membersOf).map(student => student?.id ?? ''), ID_KINDS);
   const ofSubmission = byId(grades.map(({submission}) => submission), [...ID_KINDS, 'submission']);
   const bySimilarId = similarIdSearch(grades, rows);
-  return (grade, {id = '', email = '', name = ''} = {}) => {
-    const row = ofStudent(email, name) ?? ofStudent(id, name) ?? index.findOne(name, [['name']]);
+  const byKey = ({id = '', email = '', name = ''}: Student = {}): StudentRow | undefined =>
+    ofStudent(email, name) ?? ofStudent(id, name);
+  const ownedRows = new Set(grades.flatMap(membersOf).map(byKey));
+  return (grade, student = {}) => {
+    const {id = '', email = '', name = ''} = student;
+    const byName = (word: string): StudentRow | undefined => {
+      const named = index.findOne(word, [['name']]);
+      const belongsToNamesake = (id !== '' || email !== '') && ownedRows.has(named);
+      return belongsToNamesake ? undefined : named;
+    };
+    const row = byKey(student) ?? byName(name);
     if (row !== undefined || membersOf(grade).length > 1) return row ?? bySimilarId(id, name);
-    return ofSubmission(grade.submission, name) ?? index.findOne(grade.submission, [['name']]) ??
+    return ofSubmission(grade.submission, name) ?? byName(grade.submission) ??
       bySimilarId(id, name) ?? bySimilarId(grade.submission, name);
   };
 }
@@ -171,7 +216,7 @@ const TOLD_MOST = 20;
 
 /** Lines for the instructor: nobody is left out silently. */
 export function tellUnmatched(
-  {unmatched, withoutGrade}: Matched, where: string, tell: ReportContext['tell'],
+  {unmatched, withoutGrade, doubtful = []}: Matched, where: string, tell: ReportContext['tell'],
 ): void {
   if (unmatched.length > 0) {
     // A member of a group is shown behind the submission's name.
@@ -180,6 +225,12 @@ export function tellUnmatched(
       [`submission has no row in ${where}`, `submissions have no row in ${where}`]);
     tell(`${where}: no row, or more than one, for ${counted(unmatched.length, 'submission')}: ` +
       listed(unmatched), gist);
+  }
+  if (doubtful.length > 0) {
+    const gist = summarizeItems(doubtful,
+      [`row of ${where} may be a namesake's`, `rows of ${where} may be namesakes'`]);
+    tell(`${where}: these points went into a row with another id or e-mail, which may be a ` +
+      `namesake's (make the lists agree): ${listed(doubtful.map(({shown}) => shown!))}`, gist);
   }
   if (withoutGrade.length > 0) {
     tell(`${where}: no submission for ${counted(withoutGrade.length, 'student')}: ` +

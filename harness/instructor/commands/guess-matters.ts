@@ -1,0 +1,76 @@
+/**
+ * Lists the times, settings and changes that may not count as staff meant them to.
+ *
+ * Promises: no points change. A matter stays until its roster, policy or change is corrected.
+ * Read next: points/doubtful-times.ts; course-matters.ts, which collects all matters.
+ */
+import path from 'node:path';
+import {namedStudents} from '../journal/acts';
+import {readGivenFile, UnreadableFile} from '../people/lists/given-file';
+import type {ClassGrades} from '../points/class-grades';
+import {findDoubtfulTimes} from '../points/doubtful-times';
+import type {DoubtfulTime} from '../points/doubtful-times';
+import {findRepeatedNames, JsonMistake} from '../points/json-text';
+import {momentInWords} from '../points/lateness';
+import {PolicyNames} from '../points/policy-names';
+import {StudentRules} from '../points/student-rules';
+import type {Matter} from '../reports/formats/report-maker';
+import {listingMatter} from '../reports/matters';
+import type {MatterItem} from '../reports/matters';
+
+export function findGuessMatters(grades: ClassGrades): readonly Matter[] {
+  return [
+    ...findGivenTimeMatters(grades), ...findRepeatedSettings(grades.run.policyFile),
+    ...findOverruledEntries(grades), ...findOwnerlessChanges(grades),
+  ];
+}
+
+function findGivenTimeMatters(grades: ClassGrades): readonly Matter[] {
+  const times = findDoubtfulTimes(grades);
+  const listItems = (doubt: DoubtfulTime['doubt']): readonly MatterItem[] =>
+    times.filter(time => time.doubt === doubt).map(({submission, lab, submittedAt}) => ({
+      shown: `${submission} (lab ${lab}, ${momentInWords(submittedAt)})`, submission, labs: [lab],
+    }));
+  return [
+    ...listingMatter('These new files were given the time of an earlier submission, so the ' +
+      'roster may be an old one (grade them again with a time of their own)', listItems('reused'),
+    ['submission has the time of an earlier one', 'submissions have the time of earlier ones']),
+    ...listingMatter('These times are over half a year from the due date (write them as ' +
+      '2026-11-30 23:59 in the roster, and grade again)', listItems('other semester'),
+    ['time is far from its due date', 'times are far from their due dates']),
+  ];
+}
+
+function findRepeatedSettings(policyFile: string | undefined): readonly Matter[] {
+  if (policyFile === undefined) return [];
+  try {
+    const names = findRepeatedNames(readGivenFile(policyFile, 'json'));
+    return listingMatter(`${path.basename(policyFile)} has these settings twice, and only the ` +
+      'last one counts (join them)', names.map(shown => ({shown})),
+    ['setting is written twice', 'settings are written twice']);
+  } catch (error) {
+    // The results keep their policy after its file is gone or broken.
+    if (error instanceof UnreadableFile || error instanceof JsonMistake) return [];
+    throw error;
+  }
+}
+
+function findOverruledEntries({run, people: {rows, currentIds}}: ClassGrades): readonly Matter[] {
+  if (Object.keys(run.policy.students).length < 2) return [];
+  const rules = new StudentRules(new PolicyNames(rows, currentIds).rename(run.policy), rows);
+  const items = rows.flatMap(row => rules.overruledNames(row).map(shown => ({shown})));
+  return listingMatter('In the policy\'s students, another entry for the same student or group ' +
+    'overrules these (join them)', items,
+  ['entry of the policy is overruled', 'entries of the policy are overruled']);
+}
+
+function findOwnerlessChanges({acts, people}: ClassGrades): readonly Matter[] {
+  const items = acts.filter(({type}) => type === 'adjust' || type === 'extend')
+    .flatMap(namedStudents)
+    .filter(who => who.checksum !== undefined && people.find(who).length === 0)
+    .map(({submission}) => ({shown: submission}));
+  return listingMatter('Adjustments or extensions of these anonymous submissions count for ' +
+    'nobody, because their files do not identify one student (undo those changes, and enter them ' +
+    'under the real names)', items,
+  ['anonymous submission has lost its changes', 'anonymous submissions have lost their changes']);
+}

@@ -1,0 +1,282 @@
+/** Where a list or a policy has two readings, the kit knows the right one, asks, or says so. */
+import {expect} from 'chai';
+import sinon from 'sinon';
+import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {policyEditedSince} from '../../../harness/instructor/commands/grade-options';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {HandIns} from '../../../harness/instructor/journal/hand-ins';
+import {withPlatformExport} from '../../../harness/instructor/people/lists/platform-export';
+import {withRoster} from '../../../harness/instructor/people/lists/roster';
+import {withOwnNames} from '../../../harness/instructor/people/who-is-who';
+import {wholeClassGrades} from '../../../harness/instructor/points/class-grades';
+import type {Grade} from '../../../harness/instructor/points/grade';
+import {findRepeatedNames} from '../../../harness/instructor/points/json-text';
+import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {useVariables} from '../variables';
+import {dueOn, handedInOn, printedBy, skipUsualReports, TrialCourse} from './trial-course';
+
+describe('an input with two readings', () => {
+  let trial: TrialCourse;
+  beforeEach(() => {
+    skipUsualReports(() => true);
+    const labs = {1: {points: 10, due: dueOn(0)}, 2: {points: 10, due: dueOn(7)}};
+    trial = new TrialCourse({formats: [], labs});
+  });
+  afterEach(() => {
+    sinon.restore();
+    trial.remove();
+  });
+
+  const status = (): string => statusLines(trial.open()).join('\n');
+  const roster = (...lines: readonly string[]): {roster: string} =>
+    ({roster: trial.write('roster.csv', lines.join('\n'))});
+  const timeRoster = (time: string, title = 'submitted_at'): {roster: string} =>
+    roster(`file,${title}`, `s100,${time}`);
+  const gradeFor = (id: string, {grades} = currentGrades(trial.open())): Grade =>
+    grades.find(({student, students = [student]}) => students.some(member => member?.id === id))!;
+
+  describe('in a roster\'s times', () => {
+    const REUSED = 'the time of an earlier submission';
+    beforeEach(() => trial.handIn('first/s100', 8));
+
+    it('reads a lab\'s number with a leading zero', async () => {
+      await trial.grade(1, 'first', timeRoster(handedInOn(3), 'Submitted at, lab 01'));
+      expect(gradeFor('s100').total).to.equal(5);
+    });
+
+    it('lists a column for a lab that does not exist', async () => {
+      await trial.grade(1, 'first', timeRoster(handedInOn(3), 'submitted_at_2020'));
+      expect(status()).to.include('there is no lab 2020');
+    });
+
+    for (const time of ['20-11-13 11:00', '11.03.2020 11:00', '2220-11-13 11:00']) {
+      it(`lists ${time} until it is corrected`, async () => {
+        expect(await trial.grade(1, 'first', timeRoster(time))).to.include('over half a year');
+        expect(status()).to.include('over half a year');
+        await trial.grade(1, 'first', timeRoster(handedInOn(3)));
+        expect(status()).not.to.include('over half a year');
+      });
+    }
+
+    for (const lab of [1, 2]) {
+      it(`lists new files of lab ${lab} that an old roster dates`, async () => {
+        await trial.grade(1, 'first', timeRoster(handedInOn(0)));
+        trial.handIn('second/s100', 10, {day: 9});
+        await trial.grade(lab, 'second', timeRoster(handedInOn(0)));
+        expect(status()).to.include(REUSED).and.include(`s100 (lab ${lab}, 10 November`);
+        await trial.grade(lab, 'second', timeRoster(handedInOn(1)));
+        expect(status()).not.to.include(REUSED);
+      });
+    }
+
+    it('accepts one time for one submission of two labs', async () => {
+      for (const lab of [1, 2]) await trial.grade(lab, 'first', timeRoster(handedInOn(0)));
+      expect(status()).not.to.include(REUSED);
+    });
+  });
+
+  describe('in a roster\'s students', () => {
+    const TEAM = {name: 'team', path: 'team'};
+    const pairWithId = (id: string): {roster: string} => roster('file,id,name,email',
+      `team,${id},Ben Moog,ben@school.example`, `team,${id},Ada Lovelace,ada@school.example`);
+    beforeEach(() => trial.handIn('first/team', 8));
+
+    it('keeps both partners whose ids are placeholders', async () => {
+      await trial.grade(1, 'first', pairWithId('n/a'));
+      expect([gradeFor('s100').total, gradeFor('s101').total]).to.deep.equal([8, 8]);
+    });
+
+    it('asks about partners with the same id', () => {
+      expect(() => withRoster([TEAM], pairWithId('s100').roster))
+        .to.throw(':3: "s100" is both Ben Moog and Ada Lovelace');
+    });
+
+    it('lists a partner whose line has another name for the submission', async () => {
+      await trial.grade(1, 'first', roster('file,id', 'team,s100', 'team.zip,s101'));
+      expect(status()).to.include('(use one name for it): team.zip');
+      await trial.grade(1, 'first', roster('file,id', 'team,s100', 'team,s101'));
+      expect(status()).not.to.include('team.zip');
+    });
+
+    it('reports a missing student whose namesake has submitted', () => {
+      const list = roster('file,id,name', 'team,s1,Kim Lee', ',s2,Kim Lee');
+      expect(withRoster([TEAM], list.roster).absent.map(({name}) => name)).to.deep.equal(['s2']);
+    });
+
+    it('keeps two namesakes in a platform\'s group', () => {
+      const students = [{id: 's1', name: 'Kim Lee'}, {id: 's2', name: 'Kim Lee'}];
+      const list = roster('file,id,name', 'team,s2,Kim Lee');
+      const {submissions} = withRoster([{...TEAM, students}], list.roster);
+      expect(submissions[0]!.students).to.have.deep.members(students);
+    });
+  });
+
+  describe('in a gradebook', () => {
+    async function gradeKimAndAl(...classList: readonly string[]): Promise<void> {
+      trial.write('course/students.csv', ['id,name,login', ...classList].join('\n'));
+      trial.write('course/book.csv', 'Student,ID,SIS User ID,SIS Login ID,Section,Lab 1 (91)\n' +
+        'Points Possible,,,,,10\n"Lee, Kim",42,s2,k2,Raft,\nAl Bo,43,s3,a3,Raft,\n');
+      trial.edit({gradebook: {file: 'book.csv'}});
+      trial.handIn('first/kim', 8);
+      trial.handIn('first/al', 7);
+      await trial.grade(1, 'first');
+    }
+
+    it('gives no points to a namesake who submitted nothing', async () => {
+      await gradeKimAndAl('s1,Kim Lee,kim', 's2,Kim Lee,', 's3,Al Bo,al');
+      expect(trial.read('results/canvas.csv')).to.include('s2,k2,Raft,0');
+      expect(status()).to.include('no row, or more than one, for 1 submission: kim');
+    });
+
+    it('lists a row with the right name and another id', async () => {
+      await gradeKimAndAl('s1,Kim Lee,kim', 's3,Al Bo,al');
+      expect(status()).to.include('(make the lists agree): kim as Lee, Kim');
+    });
+
+    it('goes by names if the gradebook has another kind of id', async () => {
+      await gradeKimAndAl('m1,Kim Lee,kim', 'm3,Al Bo,al');
+      expect(trial.read('results/canvas.csv')).to.include('s2,k2,Raft,8');
+      expect(status()).not.to.include('namesake');
+    });
+  });
+
+  describe('in a policy', () => {
+    it('lists a student who is written twice', () => {
+      const students = '"students": {"s100": {"excusedDays": 3}, "s100": {"excused": [2]}},';
+      trial.write('course/course.json', trial.read('course.json').replace('{', `{${students}`));
+      expect(status()).to.include('only the last one counts (join them): students.s100');
+    });
+
+    it('takes neither a text nor another object for a repeated name', () => {
+      const text = String.raw`{"a": "\"a\": {", "b": [{"a": 1}, {"a": 2, "c": 3, "\u0063": 4}]}`;
+      expect(findRepeatedNames(Buffer.from(text))).to.deep.equal(['b.c']);
+    });
+
+    it('lists the entries that another one overrules', async () => {
+      const fixed = (points: number): object => ({override: {points, why: 'oral exam'}});
+      trial.edit({students: {
+        'old': {excusedDays: 2}, 'young': {excused: [3]},
+        's101': fixed(1), 'ben@school.example': fixed(2),
+        's102': fixed(1), 'cleo@school.example': {excusedDays: 1},
+      }});
+      for (const [lab, name] of [[1, 'old'], [2, 'young']] as const) {
+        trial.handIn(`lab${lab}/${name}`, lab);
+        await trial.grade(lab, `lab${lab}`, roster('file,id', `${name},s100`));
+      }
+      expect(status()).to.match(/overrules these \(join them\): ben@school.example, old$/m);
+    });
+
+    it('counts the entries under both names of one submission', () => {
+      const students = {'ada': {excusedDays: 2, excused: [1]}, 'ada.zip': {excused: [3]}};
+      const policy = withOwnNames({...DEFAULT_POLICY, students}, [{name: 'ada', path: 'ada.zip'}]);
+      expect(policy.students['ada']).to.deep.include({excusedDays: 2, excused: [1, 3]});
+    });
+
+    it('notices that an entry has moved to a student with a longer name', async () => {
+      for (const name of ['kim', 'kim-lee']) trial.handIn(`first/${name}`, 8);
+      trial.edit({students: {kim: {excusedDays: 2}}});
+      await trial.grade(1, 'first');
+      const {policy, file: policyFile, resultsFolder} = trial.open();
+      const readAs = (name: string): object | undefined => {
+        trial.edit({students: {[name]: {excusedDays: 2}}});
+        return policyEditedSince({policy, policyFile}, resultsFolder)?.policy.students;
+      };
+      expect(readAs('kim.zip')).to.equal(undefined);
+      expect(readAs('kim-lee')).to.have.keys('kim-lee');
+      expect(readAs('kim-lee.zip')).to.have.keys('kim-lee');
+    });
+  });
+
+  describe('in an extension', () => {
+    beforeEach(() => trial.handIn('first/s100', 8));
+
+    it('leaves the lab out of the maximum of a student without any grade', async () => {
+      trial.edit({students: {s101: {labs: {1: {due: '2220-01-01'}}}}});
+      await trial.grade(1, 'first');
+      expect([gradeFor('s101').pointsMost, gradeFor('s102').pointsMost]).to.deep.equal([0, 10]);
+    });
+
+    it('covers a new partner, except in the gradings of older kits', async () => {
+      trial.edit({students: {s100: {labs: {1: {extraDays: 3}, 2: {extraDays: 3}}}}});
+      trial.handIn('first/s101', 8);
+      await trial.grade(1, 'first', {at: handedInOn(1)});
+      trial.handIn('second/s100+s101', 9);
+      await trial.grade(2, 'second', {at: handedInOn(9)});
+      expect(trial.gradebook()).to.include({s100: '8,9,,17', s101: '7,9,,16'});
+
+      const older = new HandIns();
+      older.read(trial.at('course/results/journal.jsonl'), {
+        filter: {filterLine: line => (line.kind === 'found' ? {...line, schema: 5} : line)},
+      });
+      expect(gradeFor('s101', wholeClassGrades(older)).total).to.equal(14);
+    });
+
+    it('replaces one from a machine whose clock was ahead', async () => {
+      const extend = (time: string): Promise<string> =>
+        printedBy(() => extendDueDate(trial.open(), {student: 'ada', lab: '1', time}));
+      const clock = sinon.useFakeTimers({now: Date.parse('2021-01-01'), toFake: ['Date']});
+      await trial.grade(1, 'first', {at: handedInOn(4)});
+      clock.setSystemTime(Date.parse('2021-01-03'));
+      await extend('1d');
+      clock.setSystemTime(Date.parse('2021-01-02'));
+      await extend('5d');
+      expect(gradeFor('s100').total).to.equal(8);
+    });
+  });
+
+  describe('in an adjustment of an anonymous submission', () => {
+    async function adjustAndReveal(otherPoints: number): Promise<void> {
+      for (const name of ['hidden/anon_A1', 'shown/s100']) trial.handIn(name, 8);
+      for (const name of ['hidden/anon_B2', 'shown/s101']) trial.handIn(name, otherPoints);
+      await trial.grade(1, 'hidden');
+      await printedBy(() =>
+        adjustPoints(trial.open(), {student: 'anon_A1', part: '1', points: '+1', reason: 'Neat'}));
+      await trial.grade(1, 'shown');
+    }
+
+    it('follows the files to their student', async () => {
+      await adjustAndReveal(5);
+      expect([gradeFor('s100').total, gradeFor('s101').total]).to.deep.equal([9, 5]);
+    });
+
+    it('is listed until it is undone, if two students have those files', async () => {
+      await adjustAndReveal(8);
+      expect(status()).to.include('under the real names): anon_A1');
+      await printedBy(() => undoInCourse(trial.open(), 2));
+      expect(status()).not.to.include('anon_A1');
+    });
+  });
+
+  it('lists a group\'s name that may be one student\'s', async () => {
+    trial.edit({gradebook: {}});
+    trial.write('course/students.csv', 'id,name,login\n11,,anna\n12,,lee\n13,Anna Lee,\n' +
+      ['14', '15', '16', '2', '3', '4', '5'].join('\n'));
+    for (const name of ['anna-lee', '14-2', '15-16', '3+4', '5']) trial.handIn(`first/${name}`, 8);
+    await trial.grade(1, 'first');
+    expect(status()).to.match(/by name alone .*: 14-2 as 14, 2, anna-lee as 11, 12$/m);
+  });
+
+  it('lists the lines of an exam that contradict each other or the header', () => {
+    trial.write('course/exam/points.csv', [
+      'id,email,right,questions', 's100,,8,8', ',ada@school.example,2,8',
+      's101,cleo@school.example,4,8', 's103,,2,5,8', 's104,eve@school.example,"2,5",8,',
+    ].join('\n'));
+    trial.edit({quiz: {points: 8}});
+    expect(status()).to.include('s100 and ada@school.example are one student')
+      .and.include('the line of cleo@school.example also names s101')
+      .and.match(/two cells\): s103$/m)
+      .and.not.include('eve@');
+  });
+
+  describe('on a machine in Tokyo', () => {
+    useVariables({TZ: 'Asia/Tokyo'});
+
+    it('reads a time of Gradescope without an offset as UTC', () => {
+      trial.write('export/submission_metadata.yml', 'one:\n  :created_at: 2020-11-10 21:04:11\n');
+      const [submission] = withPlatformExport([{name: 'one', path: 'one'}], trial.at('export'));
+      expect(submission!.submittedAt).to.equal('2020-11-10T21:04:11.000Z');
+    });
+  });
+});
