@@ -121,7 +121,7 @@ function datedAnew({submission, all, labs}: RosterLine, at: string): readonly Se
     const about = {stated, digest, labFiles, ...definedFields({refused})};
     if (!isNews([handIn], own, about)) return [];
     return [{
-      kind: 'seen', schema: handIn.isDated ? 5 : 4, at, submission: submission.name, labs: own,
+      kind: 'seen', schema: handIn.schema ?? 4, at, submission: submission.name, labs: own,
       ...about,
     }];
   });

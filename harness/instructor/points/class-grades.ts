@@ -16,10 +16,11 @@ import {studentsOf} from './grade';
 import type {Grade} from './grade';
 import {worthByDefault, worthOf} from './policy';
 import type {Policy} from './policy';
-import {filesOf, HandIns} from '../journal/hand-ins';
+import {HandIns} from '../journal/hand-ins';
 import type {HandIn} from '../journal/hand-ins';
 import {journalFile} from '../journal/journal';
 import type {Member, RunLine} from '../journal/journal';
+import {ownFilesKey} from '../journal/lab-inputs';
 import {findStrictLabs, findWaiting} from './missed-labs';
 import type {Waiting} from './missed-labs';
 import {People, splitRow} from '../people/people';
@@ -247,7 +248,7 @@ function labsOf(
 function gradedFiles(handIns: readonly HandIn[], lab: number): string {
   // A run with a roster and one without it may have graded the same files.
   return [...new Set(handIns.filter(({labs}) => labs.some(one => one.lab === lab))
-    .map(handIn => filesOf(handIn, lab)))].sort().join();
+    .map(handIn => ownFilesKey(handIn, lab)))].sort().join();
 }
 
 /** The members of a group share a row only while nothing is one member's own. */
