@@ -120,23 +120,34 @@ jobs:
             node kit/harness/cli/flotilla.js grade-one pushes \
             --format classroom --out result.json --name "$REPOSITORY" "${options[@]}"
 
+      - name: Look for the result
+        id: report
+        # Even a grader that was killed leaves the points that it had found.
+        if: always()
+        run: if [ -f result.json ]; then echo 'exists=yes' >> "$GITHUB_OUTPUT"; fi
+
       - name: Show the result
-        if: always() && steps.flotilla.outputs.result != ''
+        if: always() && steps.report.outputs.exists != ''
         run: jq --raw-output '.tests[] | .name, .message, .test_code | select(. != "")' result.json
 
       - name: Tell the student
         # The status names the version that graded the commit. Without that, the next run tries again.
-        if: always() && steps.flotilla.outputs.result != ''
+        if: always() && steps.report.outputs.exists != ''
         env:
           GH_TOKEN: ${{ secrets.CLASSROOM_STATUS }}
           REPOSITORY: ${{ matrix.repository }}
           COMMIT: ${{ steps.pushes.outputs.commit }}
           OUTCOME: ${{ steps.flotilla.outcome }}
+          LAST_OUTPUT: ${{ steps.flotilla.outputs.result }}
         run: |
           points="$(jq '[.tests[].score] | add // 0 | . * 100 | round / 100' result.json)"
           most="$(jq '.max_score' result.json)"
           state="$(jq --raw-output '{pass: "success", fail: "failure"}[.status] // "error"' result.json)"
-          if [ "$most" != 0 ]; then
+          if [ "$most" != 0 ] && [ -z "$LAST_OUTPUT" ]; then
+            description="$points of $most points so far. The grader was stopped, and will try again"
+          elif [ "$most" != 0 ] && [ "$OUTCOME" != success ]; then
+            description="$points of $most points, but grading did not finish (kit ${GITHUB_SHA:0:7})"
+          elif [ "$most" != 0 ]; then
             description="$points of $most points (kit ${GITHUB_SHA:0:7})"
           elif [ "$OUTCOME" = success ]; then
             state=pending

@@ -3,7 +3,8 @@
  * by itself.
  *
  * Promises: the report is written whole, and is valid even when grading fails or takes too long.
- * With a time limit it is written after each lab, so finished labs count however the run ends.
+ * With a time limit or with pushes, it is written after each lab. So finished labs count however
+ * the run ends.
  * Exit 0 when there is a whole grade, whatever it is. Without one the report says so.
  * Read next: grade-one-setup.ts; reports/formats/formats.ts.
  */
@@ -17,6 +18,7 @@ import {unfinishedLines} from '../reports/remarks';
 import {CannotWrite} from '../journal/journal';
 import {NeedsOtherNode} from '../grader/engine/gap-watch';
 import {ControlFailed} from '../grader/control-result';
+import {isPushed} from '../grader/intake/submission';
 import {gradeSubmission} from '../grader/one-submission';
 import {sandboxLines} from '../grader/sandbox-tier';
 import {timed} from '../grader/timed';
@@ -86,11 +88,12 @@ class Progress {
 
 async function gradedIn(workFolder: string, setup: OneSetup, progress: Progress): Promise<Grade> {
   const {submission, labs, policy, sandbox, seconds} = setup;
+  const savesProgress = seconds !== undefined || isPushed(submission);
   await tryLanguages(setup);
   return timed(() => gradeSubmission(submission, {
     labs, policy, workFolder, slot: 0, sandbox, needsControl: true,
     onSandbox: report => sandboxLines(report).forEach(print),
-    ...seconds === undefined ? {} : {onGrade: grade => progress.note(grade)},
+    ...savesProgress ? {onGrade: grade => progress.note(grade)} : {},
   }));
 }
 
@@ -125,6 +128,7 @@ function tell(grade: Grade): void {
   if (held === undefined) print(`${submission}: ${total} of ${pointsMost} points` +
     (refused === undefined ? '' : ` (refused: ${refused})`));
   for (const line of unfinishedLines(grade)) print(line);
+  for (const remark of grade.unclearFiles ?? []) print(`Needs a look: ${remark}`);
   for (const line of pastedCodeLines([grade])) print(line);
   for (const error of slips) print(`Error of the grader: ${error}`);
 }

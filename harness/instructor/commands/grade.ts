@@ -34,6 +34,7 @@ import {leave, print} from '../../cli/leave';
 import {nameList} from '../people/name-list';
 import {WrongUse} from '../../system/wrong-use';
 import {adviseOnFailure} from './unfinished-acts';
+import {withUnreadPushes} from './unread-pushes';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
@@ -42,7 +43,7 @@ type Comparison = Pick<GradeOptions, 'similarity' | 'past'>;
 export async function gradeCommand(
   named: string | undefined, options: GradeOptions,
 ): Promise<void> {
-  const setup = setUp(named, options);
+  const setup = await withUnreadPushes(setUp(named, options));
   await adviseOnFailure(journalFile(setup.outFolder), () => gradeAndLeave(setup, options));
 }
 

@@ -3,13 +3,14 @@
  *
  * Read next: points/grade-alone.ts; commands/grade-one.ts, which asks for it.
  */
+import {definedFields} from '../../host/json';
 import {expectControls, findWithControl} from './control';
 import type {GradingOptions} from './engine/grade-submission';
 import type {Grade, SandboxReport} from '../points/grade';
 import type {Submission} from './intake/submission';
 import {openSandbox} from './sandbox-tier';
 import type {SandboxOptions as FindingOptions} from './sandbox/sandbox';
-import {gradeReplacedPushes} from './replaced-pushes';
+import {gradeWithPushes} from './replaced-pushes';
 
 export interface OneOptions extends GradingOptions, Pick<FindingOptions, 'slot'> {
   /** Told before anything of the submission runs. */
@@ -29,14 +30,12 @@ export async function gradeSubmission(submission: Submission, options: OneOption
     if (options.needsControl === true) {
       await expectControls(sandbox, {...options, onProgress: onGrade});
     }
-    const {submission: newest, gradeOf} =
-      await gradeReplacedPushes(submission, options, async (replaced, lab) => {
-        const found = await findWithControl(sandbox, replaced, {...options, labs: [lab]});
-        await sandbox.clear();
-        return found;
-      });
-    return gradeOf(await findWithControl(sandbox, newest, onGrade === undefined ? options
-      : {...options, onProgress: found => onGrade(gradeOf(found))}));
+    let isUsed = false;
+    return await gradeWithPushes(submission, options, async (version, labs, onProgress) => {
+      if (isUsed) await sandbox.clear();
+      isUsed = true;
+      return findWithControl(sandbox, version, {...options, labs, ...definedFields({onProgress})});
+    });
   } finally {
     await sandbox.close();
   }

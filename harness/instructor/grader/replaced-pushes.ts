@@ -1,114 +1,160 @@
 /**
- * Grades the versions of labs that later pushes have replaced, for a grader that has no journal.
+ * Grades the pushes to one repository, for a grader that has no journal.
  *
- * The last version before a due date counts, unless a later one earns more after its penalty.
- * Promises: a late version is not run if it could not count even with full points.
+ * Promises: the punctual push of every lab is graded and reported before any late one. A replaced
+ * late push is not run if it could not count even with full points.
  * Read next: push-history.ts; earlier-attempts.ts, which does this for a class.
  */
+import {definedFields} from '../../host/json';
 import type {Lab} from '../../scenario/labs';
-import {gradeAlone} from '../points/grade-alone';
+import {dueDateAlone, gradeAlone} from '../points/grade-alone';
 import type {AloneOptions} from '../points/grade-alone';
-import type {Grade} from '../points/grade';
-import {dueDatesIn} from '../points/policy';
+import type {Grade, Unfinished} from '../points/grade';
 import type {LabHandIn} from '../points/settle';
-import {isBeforeDueDates} from './earlier-attempts';
+import {chargesTypeErrors} from '../points/type-penalty';
 import type {LabFound, SubmissionFound} from './found';
 import type {Submission} from './intake/submission';
-import {pushedVersions, readPushes} from './push-history';
-import type {Push, PushedVersion} from './push-history';
+import {isBeforeDueDates, pushedHandIn, pushesToGrade, pushTime, readPushes} from './push-history';
+import type {Push} from './push-history';
+import {describeUnreadPushes} from './unread-pushes';
 
-type LabGrader = (submission: Submission, lab: Lab) => Promise<SubmissionFound>;
+type LabsGrader = (
+  submission: Submission, labs: readonly Lab[], onProgress?: (found: SubmissionFound) => void,
+) => Promise<SubmissionFound>;
 
-export interface GradedPushes {
-  /** The last push that can be read, which is still to be graded. */
-  readonly submission: Submission;
-  /** Settles the findings in that push together with the earlier versions. */
-  readonly gradeOf: (found: SubmissionFound) => Grade;
+export interface PushOptions extends AloneOptions {
+  /** This is called with the grade so far, whenever a lab is finished. */
+  readonly onGrade?: (grade: Grade) => void;
 }
 
-interface LabHistory {
-  readonly earlier: readonly LabHandIn[];
-  /** When the lab's current files were pushed. */
-  readonly currentAt: string;
+/** A run is the grading of one lab in one push. */
+interface LabRun {
+  readonly push: Push;
+  readonly lab: Lab;
+  readonly kind: (typeof KINDS_IN_ORDER)[number];
+  found?: SubmissionFound;
 }
+
+/** The last late push is the most likely to count. */
+const KINDS_IN_ORDER = ['punctual', 'last late', 'replaced late'] as const;
 
 /** A submission that is no list of pushes is graded as it is. */
-export async function gradeReplacedPushes(
-  given: Submission, options: AloneOptions, gradeLab: LabGrader,
-): Promise<GradedPushes> {
+export async function gradeWithPushes(
+  given: Submission, options: PushOptions, gradeLabs: LabsGrader,
+): Promise<Grade> {
+  const {labs, onGrade} = options;
   const pushes = await readPushes(given);
-  const isTimeStated = given.submittedAt !== given.attemptAt;
-  if (pushes.length === 0 || isTimeStated) {
-    return {submission: given, gradeOf: found => gradeAlone(found, given, options)};
+  if (pushes.length === 0 || labs.length === 0) {
+    const settle = (found: SubmissionFound): Grade => gradeAlone(found, given, options);
+    return settle(await gradeLabs(given, labs, onGrade && (found => onGrade(settle(found)))));
   }
-  const {submission} = pushes.at(-1)!;
-  const slips: string[] = [];
-  const historiesByLab = new Map<number, LabHistory>();
-  for (const lab of options.labs) {
-    if (given.submittedAtByLab?.[lab.number] !== undefined) continue;
-    const versions = versionsThatMayCount(pushes, lab, options);
-    const earlier = await gradeVersions(versions.slice(0, -1), options, async version => {
-      const found = await gradeLab(version.last.submission, lab);
-      slips.push(...found.slips, ...found.labs.flatMap(graded => graded.slips ?? []));
-      return found;
+  const unread = await describeUnreadPushes(given, options);
+  return new PushGrading(pushes, options, unread).run(gradeLabs);
+}
+
+class PushGrading {
+  /** The runs of each lab are in the order of their times. */
+  private readonly runs: readonly LabRun[];
+
+  constructor(
+    private readonly pushes: readonly Push[],
+    private readonly options: PushOptions,
+    private readonly remarks: readonly string[],
+  ) {
+    this.runs = options.labs.flatMap(lab => this.planRuns(lab));
+  }
+
+  async run(gradeLabs: LabsGrader): Promise<Grade> {
+    const {onGrade} = this.options;
+    for (const kind of KINDS_IN_ORDER) {
+      for (const push of this.pushes) {
+        const batch =
+          this.runs.filter(run => run.kind === kind && run.push === push && this.isOpen(run));
+        if (batch.length === 0) continue;
+        const note = (found: SubmissionFound): void => {
+          for (const run of batch) run.found = found;
+          onGrade?.(this.gradeSoFar());
+        };
+        note(await gradeLabs(push.submission, batch.map(({lab}) => lab), onGrade && note));
+      }
+    }
+    return this.gradeSoFar();
+  }
+
+  private planRuns(lab: Lab): readonly LabRun[] {
+    const {policy} = this.options;
+    const pushes = pushesToGrade(this.pushes, lab.number, policy);
+    const due = dueDateAlone(pushes[0]!.submission, lab.number, this.options);
+    const dueDates = due === undefined ? [] : [due];
+    const punctual =
+      pushes.findLastIndex(push => isBeforeDueDates(pushTime(push, lab.number), dueDates, policy));
+    return pushes.flatMap((push, n): readonly LabRun[] => {
+      if (n < punctual) return [];
+      if (n === punctual) return [{push, lab, kind: 'punctual'}];
+      return [{push, lab, kind: push === pushes.at(-1) ? 'last late' : 'replaced late'}];
     });
-    historiesByLab.set(lab.number, {earlier, currentAt: versions.at(-1)!.first.pushedAt});
   }
-  const handInsOf = (found: LabFound): readonly LabHandIn[] | undefined => {
-    const history = historiesByLab.get(found.lab);
-    return history && [...history.earlier, {found, submittedAt: history.currentAt}];
-  };
-  const unread = submission.path === given.path ? []
-    : [`The push of ${given.attemptAt} cannot be read, so an earlier one was graded`];
-  return {
-    submission,
-    gradeOf: found => gradeAlone({
-      ...found, slips: [...found.slips, ...slips],
-      ...unread.length === 0 ? {} : {unclearFiles: [...found.unclearFiles ?? [], ...unread]},
-    }, submission, {...options, handInsOf}),
-  };
-}
 
-function versionsThatMayCount(
-  pushes: readonly Push[], {number}: Lab, {policy}: AloneOptions,
-): readonly PushedVersion[] {
-  const versions = pushedVersions(pushes, number);
-  const dueDates = dueDatesIn(policy, number);
-  const lastInTime =
-    versions.findLastIndex(({first}) => isBeforeDueDates(first.pushedAt, dueDates, policy));
-  return versions.slice(Math.max(0, lastInTime));
-}
-
-async function gradeVersions(
-  versions: readonly PushedVersion[], options: AloneOptions,
-  grade: (version: PushedVersion) => Promise<SubmissionFound>,
-): Promise<readonly LabHandIn[]> {
-  const handIns: LabHandIn[] = [];
-  let previous: SubmissionFound | undefined;
-  for (const version of versions) {
-    if (previous !== undefined && isHopeless(version, {previous, handIns, options})) continue;
-    const found = await grade(version);
-    const [lab] = found.labs;
-    if (lab === undefined) continue;
-    handIns.push({found: lab, submittedAt: version.first.pushedAt});
-    previous = found;
+  private isOpen(run: LabRun): boolean {
+    if (run.found === undefined) return !this.isHopeless(run);
+    return run.found.unfinished?.labs.includes(run.lab.number) === true;
   }
-  return handIns;
+
+  /** A late rival with fewer than full points proves nothing, because labs share free days. */
+  private isHopeless(run: LabRun): boolean {
+    if (run.kind !== 'replaced late' || chargesTypeErrors(this.options.policy)) return false;
+    const earlier = this.runs.slice(0, this.runs.indexOf(run)).filter(({lab}) => lab === run.lab);
+    return earlier.some(rival => {
+      const result = handInOfRun(rival)?.found;
+      if (result === undefined || this.isOpen(rival)) return false;
+      if (rival.kind !== 'punctual') return result.scenarios.every(isPassed);
+      const flawless = {...run, found: {...rival.found!, labs: [withAllPassed(result)]}};
+      return this.pointsAlone(flawless) <= this.pointsAlone(rival);
+    });
+  }
+
+  private pointsAlone(run: LabRun): number {
+    const handIn = handInOfRun(run)!;
+    const found = {...run.found!, labs: [handIn.found]};
+    const {points, late} =
+      gradeAlone(found, run.push.submission, {...this.options, handInsOf: () => [handIn]});
+    return points - (late[0]?.points ?? 0);
+  }
+
+  private gradeSoFar(): Grade {
+    const begun = this.pushes.flatMap(push =>
+      this.runs.filter(run => run.push === push && run.found !== undefined));
+    const {push, found} = begun.at(-1)!;
+    const handIns = (lab: number): readonly LabHandIn[] =>
+      this.runs.filter(run => run.lab.number === lab).flatMap(run => handInOfRun(run) ?? []);
+    const unclearFiles = [...found!.unclearFiles ?? [], ...this.remarks];
+    const grade = gradeAlone({
+      ...found!,
+      labs: this.options.labs.flatMap(({number}) => handIns(number).at(-1)?.found ?? []),
+      ...unclearFiles.length === 0 ? {} : {unclearFiles},
+      ...definedFields({unfinished: this.unfinished()}),
+    }, push.submission, {...this.options, handInsOf: ({lab}) => handIns(lab)});
+    const findings = begun.flatMap(run => [run.found!, ...run.found!.labs]);
+    return {...grade, slips: [...new Set(findings.flatMap(({slips = []}) => slips))]};
+  }
+
+  private unfinished(): Unfinished | undefined {
+    const open = this.runs.filter(run => this.isOpen(run));
+    if (open.length === 0) return undefined;
+    const labs = [...new Set(open.map(({lab}) => lab.number))];
+    const [loop] = open.flatMap(({found}) => found?.unfinished?.loop ?? []);
+    const unfinished = {labs, ...definedFields({loop})};
+    if (open.some(({kind}) => kind === 'punctual')) return unfinished;
+    return {...unfinished, latePushes: new Set(open.map(({push}) => push)).size};
+  }
 }
 
-interface Rivals {
-  /** The findings of an earlier version, which name the lab's tests. */
-  readonly previous: SubmissionFound;
-  readonly handIns: readonly LabHandIn[];
-  readonly options: AloneOptions;
+function handInOfRun({push, lab, found}: LabRun): LabHandIn | undefined {
+  return found && pushedHandIn(push, found, lab.number);
 }
 
-function isHopeless({first}: PushedVersion, {previous, handIns, options}: Rivals): boolean {
-  const settle = (chosen: readonly LabHandIn[]): Grade =>
-    gradeAlone(previous, first.submission, {...options, handInsOf: () => chosen});
-  const flawless = {found: withAllPassed(previous.labs[0]!), submittedAt: first.pushedAt};
-  const isLate = settle([flawless]).late.length > 0;
-  return isLate && settle([...handIns, flawless]).total <= settle(handIns).total;
+function isPassed({verdict, broke}: LabFound['scenarios'][number]): boolean {
+  return verdict === 'passed' && broke === undefined;
 }
 
 function withAllPassed(lab: LabFound): LabFound {

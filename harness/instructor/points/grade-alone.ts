@@ -7,7 +7,7 @@ import {definedFields} from '../../host/json';
 import type {Lab} from '../../scenario/labs';
 import type {LabFound, SubmissionFound} from '../grader/found';
 import {listedSections} from '../people/listed-sections';
-import {NO_SECTION} from './due-dates';
+import {NO_SECTION, ownDueDates} from './due-dates';
 import type {DueFor} from './due-dates';
 import {worthOfExtras} from './extras';
 import {roundPoints, studentsOf} from './grade';
@@ -39,11 +39,8 @@ export function gradeAlone(
   const {name, student, students, submittedAt, submittedAtByLab, excused} = submission;
   const {labs, labFiles, slips, typeErrorQuote, ...rest} = found;
   const named = {names: [name], students: studentsOf(submission)};
-  const sections = named.students.flatMap(member =>
-    (member.section === undefined ? NO_SECTION : listedSections(member)));
   const settled = settle({
-    entries: new StudentRules(policy, [named]).entriesFor(named), sectionsFor: () => sections,
-    ...dueFor,
+    ...dueFor ?? dueRulesAlone(submission, policy),
     answers: new ExtraResults(policy, [named]).of(named), typeErrors: found.typeErrors,
     ...excused === undefined ? {} : {excused},
     labs: labs.map(lab => {
@@ -64,4 +61,20 @@ export function gradeAlone(
       : roundPoints(asked.reduce(
         (sum, lab) => sum + worthOf(policy, lab), worthOfExtras([settled]))),
   };
+}
+
+/** Returns the student's own due date for a lab, with their tutor group and extensions. */
+export function dueDateAlone(
+  submission: Submission, lab: number, {policy, dueFor}: AloneOptions,
+): string | undefined {
+  const [own] = ownDueDates(dueFor ?? dueRulesAlone(submission, policy), policy, [lab]);
+  return own?.dueAt ?? policy.labs[lab]?.due;
+}
+
+function dueRulesAlone(submission: Submission, policy: Policy): DueFor {
+  const named = {names: [submission.name], students: studentsOf(submission)};
+  const sections = named.students.flatMap(member =>
+    (member.section === undefined ? NO_SECTION : listedSections(member)));
+  const entries = new StudentRules(policy, [named]).entriesFor(named);
+  return {entries, sectionsFor: () => sections};
 }

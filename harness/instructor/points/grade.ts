@@ -336,6 +336,8 @@ export interface Unfinished {
   readonly labs: readonly number[];
   /** The place of an endless loop: 'takeCommitted (skeleton/commit.ts:75)'. */
   readonly loop?: string;
+  /** The number of late pushes that are left. It is present once all punctual ones are graded. */
+  readonly latePushes?: number;
   /** The time limit, if that stopped the grading. */
   readonly seconds?: number;
 }

@@ -132,12 +132,19 @@ function remarksOnUngraded(grade: Grade): readonly string[] {
 /** Says which labs a stopped grading lacks, and why. */
 export function unfinishedLines({unfinished, slips}: Grade): readonly string[] {
   if (unfinished === undefined) return [];
-  const {labs, loop, seconds} = unfinished;
+  const {labs, loop, seconds, latePushes} = unfinished;
   if (seconds === undefined && slips.length > 0) {
     return [`The grader failed before it had finished ${labsInWords(labs)}. That is not your ` +
       'fault: tell your instructor. All finished labs count.'];
   }
   const stopped = seconds === undefined ? 'was stopped' : `reached its limit of ${seconds} seconds`;
+  if (latePushes !== undefined) {
+    const pushes = latePushes === 1 ? '1 late push' : `${latePushes} late pushes`;
+    return [
+      `Grading ${stopped} with ${pushes} left to try for ${labsInWords(labs)}.`,
+      'Everything that was on time is graded. If a late push may earn more, tell your instructor.',
+    ];
+  }
   return [
     `Grading ${stopped} before it had finished ${labsInWords(labs)}. All finished labs count.`,
     loop === undefined

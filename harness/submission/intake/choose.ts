@@ -93,11 +93,25 @@ export function choose(
   const refusal = whyRefused(chosen.map(([name, {bytes}]) => ({name, bytes})));
   if (refusal !== undefined) throw new Refused(refusal);
   const own = gaps.filter(({name}) => name.startsWith(root));
+  const {renamed, unclear} =
+    remarksOnGaps(own.filter(({chosen}) => chosen === undefined || !left.includes(chosen)));
   return {
     taken: new Map(chosen), passedOver: described(left, {root, folders: GRADED_FOLDERS}),
     farther: fartherNames(items.filter(({item}) => !isFixed(item)), labFiles, root),
-    ...remarksOnGaps(own.filter(({chosen}) => chosen === undefined || !left.includes(chosen))),
+    renamed, unclear: [...unclear, ...describeRivalRoots(items, labFiles, root)],
   };
+}
+
+/** Only the number of files has decided against such a folder. */
+function describeRivalRoots(
+  items: readonly Named[], labFiles: ReadonlySet<string>, root: string,
+): readonly string[] {
+  const folders = new Set(items.flatMap(({name}) => rootBy(name, labFiles) ?? []));
+  const rivals = [...folders].filter(folder => preferred(folder) === preferred(root) &&
+    depthOf(folder) === depthOf(root) && folder !== root && !isSkipped(folder));
+  if (rivals.length === 0) return [];
+  return [`files of the labs are also in ${listOf(rivals.map(shownName)).join(' and ')}, but ` +
+    `only those in ${shownName(root)} were graded`];
 }
 
 /** A compiler would take 'raft-1.go' together with the 'raft-2.go' that replaces it. */

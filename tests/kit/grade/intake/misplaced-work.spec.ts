@@ -67,6 +67,11 @@ describe('misplaced work', () => {
     expect(await remarksOnDownload(uploads, 'ada_1234_56')).to.include('in work.zip/commit.ts');
   });
 
+  it('is named in a folder that lost only by its number of files', async () => {
+    const files = {'first/commit.ts': solved, 'first/log.ts': ';', 'second/commit.ts': ';'};
+    expect(await remarksOnDownload(files, 'ada/')).to.include('also in second/');
+  });
+
   it('stays named until a later attempt replaces that file', async () => {
     const first = {'00_commit (1).ts': solved, '00_commit (2).ts': `${solved};`};
     const prefix = 'Lab 4_ada_attempt_2026-11-03-12-00-';

@@ -77,6 +77,15 @@ describe('the workflows for students\' repositories', () => {
     expect(grade()).to.have.all.keys('raft-kim');
   });
 
+  itAtFullSize('show the saved points of a grader that ended without its output', () => {
+    staff.github.push('raft-max', LAB_1, {at: '2026-10-15T10:00:00Z'});
+    const silenced = JSON.stringify(GRADING).replace('=$GITHUB_OUTPUT', '=');
+    staff.runnerFor(JSON.parse(silenced)).run({only: 'raft-max'});
+    const {description} = staff.github.statusOf('raft-max');
+    expect(description).to.include('so far').and.not.include('(kit');
+    expect(parseFloat(description)).to.be.above(0);
+  });
+
   itAtFullSize('let a student practise, and keep the zip of hand-in out of the repository', () => {
     staff.type('npx flotilla handout --labs 1 --no-proof --out ../student');
     const repository = path.join(staff.top, 'student');

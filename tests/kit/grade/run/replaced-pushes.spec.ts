@@ -2,16 +2,19 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import {setUp} from '../../../../harness/instructor/commands/grade-setup';
+import {withUnreadPushes} from '../../../../harness/instructor/commands/unread-pushes';
 import {earlierRounds} from '../../../../harness/instructor/grader/earlier-attempts';
 import type {SubmissionFound} from '../../../../harness/instructor/grader/found';
 import {submissionAt} from '../../../../harness/instructor/grader/intake/class-folder';
 import {take} from '../../../../harness/instructor/grader/intake/submission';
 import type {Submission} from '../../../../harness/instructor/grader/intake/submission';
-import {gradeReplacedPushes} from '../../../../harness/instructor/grader/replaced-pushes';
+import {gradeWithPushes} from '../../../../harness/instructor/grader/replaced-pushes';
 import {withAttemptTimes} from '../../../../harness/instructor/people/lists/attempt-times';
 import type {Grade} from '../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import type {Policy} from '../../../../harness/instructor/points/policy';
+import {unfinishedLines} from '../../../../harness/instructor/reports/remarks';
 import {findLab} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
@@ -43,7 +46,7 @@ const CASES: readonly Case[] = [
   {pushes: {14: '9', 15: '4'}, total: 4, run: ['4'], because: 'the last punctual push counts'},
   {pushes: {15: '9', 28: '10'}, total: 9, run: ['9', '10'], because: 'a late push costs nothing'},
   {
-    pushes: {15: '4', 17: '9', 28: '10'}, total: 8, run: ['4', '9', '10'],
+    pushes: {15: '4', 17: '9', 28: '10'}, total: 8, run: ['4', '10', '9'],
     because: 'a late push may earn more, though it was replaced too',
   },
   {
@@ -51,8 +54,12 @@ const CASES: readonly Case[] = [
     because: 'a push that cannot win is not run',
   },
   {
+    pushes: {17: '10', 18: '9', 19: '5'}, total: 9, run: ['5', '10'],
+    because: 'nothing beats an earlier late push with full points',
+  },
+  {
     pushes: {15: '10', 18: '4', 28: '10 again'}, extraDays: 3, total: 4,
-    run: ['10', '4', '10 again'], because: 'an extension moves the last punctual push',
+    run: ['4', '10 again'], because: 'an extension moves the last punctual push',
   },
   {
     pushes: {14: '9', 15: '4', 18: '9'}, total: 7, run: ['4', '9'],
@@ -85,8 +92,7 @@ describe('replaced pushes', () => {
       run.push(text);
       return foundLine('raft-ada', [foundLab(1, parseInt(text))]).found;
     };
-    const {submission, gradeOf} = await gradeReplacedPushes(given, {labs: LABS, policy}, find);
-    return gradeOf(await find(submission));
+    return gradeWithPushes(given, {labs: LABS, policy}, find);
   }
 
   for (const {because, pushes, extraDays, ...expected} of CASES) {
@@ -101,6 +107,34 @@ describe('replaced pushes', () => {
   it('are reported if the last one cannot be read', async () => {
     const {unclearFiles} = await grade(await pushed({15: '9', 16: UNREADABLE}), POLICY);
     expect(unclearFiles?.join()).to.include('2026-10-16T10:00:00Z cannot be read');
+  });
+
+  it('are reported if an unreadable one might have counted', async () => {
+    const repository = await pushed({13: UNREADABLE, 14: '4', 15: UNREADABLE, 18: '9'});
+    fs.truncateSync(repository.attempts![2]!.path);
+    const remark = 'the push of 2026-10-15T10:00:00Z cannot be read (its commit could not be ' +
+      'downloaded from GitHub), so it was not graded';
+    expect((await grade(repository, POLICY)).unclearFiles).to.deep.equal([remark]);
+    const setup = setUp(folder, {out: path.join(folder, 'results')});
+    const {warnings} = await withUnreadPushes({...setup, run: {...setup.run, policy: POLICY}});
+    expect(warnings).to.deep.equal([`raft-ada: ${remark}`]);
+  });
+
+  it('report the punctual grade of every lab before a late push is run', async () => {
+    const repository = await pushed({15: '4', 17: '9', 18: '6'});
+    const grades: Grade[] = [];
+    const onGrade = (soFar: Grade): void => void grades.push(soFar);
+    const options = {labs: [...LABS, findLab('2')], policy: POLICY, onGrade};
+    await gradeWithPushes(repository, options, async (push, labs) => {
+      const points = parseInt(String((await take(push)).texts.get('log.ts')));
+      return foundLine('raft-ada', labs.map(({number}) => foundLab(number, points))).found;
+    });
+    expect(grades.map(({total, unfinished}) => [total, unfinished])).to.deep.equal([
+      [4, {labs: [1, 2]}], [10, {labs: [1], latePushes: 2}], [10, {labs: [1], latePushes: 1}],
+      [14, undefined],
+    ]);
+    expect(unfinishedLines(grades[1]!)[0])
+      .to.equal('Grading was stopped with 2 late pushes left to try for lab 1.');
   });
 
   it('give way to a time that the instructor states', async () => {

@@ -270,6 +270,15 @@ function testOtherTasks(shared: Shared): void {
     expect((await shared.worker.ask(lecture, {})).last.kind).to.equal('refused');
   });
 
+  it('follows an import into a later lab\'s file', async () => {
+    const files = {
+      ...withEdit('log.ts', /$/, 'import * as later from "#solution/terms"; later.ring();'),
+      'terms.ts': 'export function ring(): void { throw new Error("rang " + 2 * 21); }',
+    };
+    const {text} = await shared.worker.ask({kind: 'test', lab: '1', grep: 'append'}, files);
+    expect(text).to.include('rang 42');
+  });
+
   it('refuses an unknown lab, and a file outside skeleton/', async () => {
     expect((await shared.worker.ask({kind: 'test', lab: '99'}, {})).last.kind).to.equal('refused');
     expect((await shared.worker.ask(ONE_ELECTION, {'../a.ts': ''})).last.kind).to.equal('refused');

@@ -1,4 +1,5 @@
 /** A download comes back after it was unpacked, as a folder or zipped again by any tool. */
+import {Uint8ArrayReader, Uint8ArrayWriter, ZipWriter} from '@zip.js/zip.js';
 import {expect} from 'chai';
 import {strToU8, unzipSync, zipSync} from 'fflate';
 import fs from 'node:fs';
@@ -89,6 +90,18 @@ describe('a download that was unpacked', () => {
       await expectGradedFiles(handIn);
     });
   }
+
+  it('comes back from a Zip64 file without its checksum, unless a byte is damaged', async () => {
+    const options = {zip64: true, level: 0, useWebWorkers: false};
+    const writer = new ZipWriter(new Uint8ArrayWriter(), options);
+    for (const [name, bytes] of Object.entries(without('flotilla-backup-1.sha256'))) {
+      await writer.add(name, new Uint8ArrayReader(bytes));
+    }
+    const zip = Buffer.from(await writer.close());
+    expect(unzipBackup(zip)).to.deep.include(BACKUP);
+    zip.write('M', zip.indexOf('my vote'));
+    expect(() => unzipBackup(zip)).to.throw('damaged');
+  });
 
   it('is called a folder by the command line', async () => {
     const refusal = await unpackInto(folder, folder).catch((error: Error) => error.message);
