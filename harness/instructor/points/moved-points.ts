@@ -9,14 +9,17 @@
  */
 import {stringify} from 'csv-stringify/sync';
 import path from 'node:path';
+import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
 import {removeNow} from '../../system/remove-folder.js';
 import {plainCell} from '../reports/formats/plain-text';
 import {classGradesOf} from './class-grades';
 import type {ClassGrades} from './class-grades';
+import type {LabGrade} from './grade';
 import {HandIns} from '../journal/hand-ins';
+import type {HandIn} from '../journal/hand-ins';
 import type {RunLine} from '../journal/journal';
-import {ownFilesKey} from '../journal/lab-inputs';
+import {labInputsKey, ownFilesKey} from '../journal/lab-inputs';
 import {pairGrades, reasonsForChange} from './point-changes';
 import {writeWhole} from '../reports/report-writer';
 import {MOVED_POINTS} from '../reports/reports';
@@ -63,8 +66,17 @@ export function movedPointsIn(
   if (!isNews) return undefined;
   return comparable.filter(({old, lab}) => old.points !== lab.points).map(({grade, old, lab}) => ({
     submission: grade.submission, lab: lab.lab, before: old.points, now: lab.points,
-    because: reasonsForChange(old, lab).map(({text}) => text),
+    because: explainMove(old, lab, now.rowOf(grade)!.handIns),
   }));
+}
+
+/** Tests explain nothing if the two results are of different code. */
+function explainMove(old: LabGrade, now: LabGrade, handIns: readonly HandIn[]): readonly string[] {
+  const counted = handIns.filter(({digest}) =>
+    [old.checksum, now.checksum].includes(checksumOf(digest)));
+  const inputs = new Set(counted.map(handIn => labInputsKey(handIn, now.lab)));
+  if (inputs.size > 1) return ['another submission counts now'];
+  return reasonsForChange(old, now).map(({text}) => text);
 }
 
 /** This spares a run with only new files a second reading of the whole journal. */

@@ -46,6 +46,7 @@ describe('late work in an earlier lab\'s file', () => {
     const lines: JournalLine[] = [];
     readLines(journal(), line => lines.push(line));
     writeJournal(journal(), lines.map(line => {
+      if (line.kind === 'run') return {...line, kitDigest: 'old'};
       if (line.kind !== 'found') return line;
       const labFiles = {...line.found.labFiles, 7: {digest: line.found.labFiles[7]!.ownDigest!}};
       return {...line, schema: 5, kitDigest: 'old', key: 'old', found: {...line.found, labFiles}};
@@ -83,6 +84,13 @@ describe('late work in an earlier lab\'s file', () => {
     expect(await course.regrade()).to.match(/s100.*lab 7.* 9 .* 7/);
     compactJournal(journal());
     expect(total()).to.equal(7);
+  });
+
+  it('gives back the punctual points in a regrade, which blames no test', async () => {
+    await course.grade(7, download(0, 5), {at: handedInOn(0)});
+    await course.grade(7, download(2, 1), {at: handedInOn(2)});
+    ageJournal();
+    expect(await course.regrade()).to.match(/lab 7: 1 .* 5 +another submission counts now/);
   });
 
   it('is not seen in a new copy of files that an old journal has as punctual', async () => {

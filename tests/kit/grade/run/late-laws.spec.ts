@@ -157,6 +157,18 @@ describe('the laws of lateness', () => {
     expect(gradeInOrder(works, rules, 5).total).to.equal(8);
   });
 
+  it('charge type errors up to the gain of late work, and charge their late removal', () => {
+    const rules = {late: {penaltyPerDay: 0.1}, errorCost: 2};
+    const work = (day: number, lab: number, errors: number): Work =>
+      ({day, labs: [lab], versions: [0, 0, 0, errors]});
+    const total = (...works: Work[]): number => gradeInOrder(works, rules).total;
+    expect(total(work(0, 4, 2))).to.equal(9 - 4);
+    expect(total(work(0, 4, 2), work(1, 4, 0))).to.equal(9 - 1);
+    expect(total(work(0, 4, 2), work(20, 1, 0))).to.equal(9 - 4);
+    expect(total(work(0, 4, 0), work(1, 1, 2))).to.equal(9);
+    expect(total(work(0, 1, 0), work(1, 4, 2))).to.equal(3 + 9 - 1 - 4);
+  });
+
   it('give no free day to a lab that a deduction has emptied', () => {
     const works = [{day: 1, labs: [1, 4], versions: [1, 1, 0, 0]}];
     const rules = {late: {daysFree: 1, penaltyPerDay: 0.4}, adjustment: -10};
