@@ -31,6 +31,7 @@ import {courseMatters, notesOnUnfinished} from './course-matters';
 import {
   describeRemoval, findUploadMatters, findWorksheetGaps, MADE_BY_GRADING, rememberAnswers,
 } from './gradebook-matters';
+import {findGuessMatters} from './guess-matters';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
@@ -215,6 +216,7 @@ export class CourseChange {
     ];
     for (const note of unfinished) this.say(note);
     let advice = 'Upload';
+    if (findGuessMatters(grades).length > 0) advice = 'Check course status before you upload';
     if (findUnmarked(grades).length > 0) advice = 'Collect the missing marks before you upload';
     if (unsettled.length > 0) advice = 'Settle the marks above before you upload';
     if (unfinished.length > 0) advice = 'Finish the grading before you upload';

@@ -42,7 +42,7 @@ describe('an input with two readings', () => {
     beforeEach(() => trial.handIn('first/s100', 8));
 
     it('reads a lab\'s number with a leading zero', async () => {
-      await trial.grade(1, 'first', timeRoster(handedInOn(3), 'Submitted at, lab 01'));
+      await trial.grade(1, 'first', timeRoster(handedInOn(3), 'Submitted at lab 01'));
       expect(gradeFor('s100').total).to.equal(5);
     });
 
@@ -53,7 +53,8 @@ describe('an input with two readings', () => {
 
     for (const time of ['20-11-13 11:00', '11.03.2020 11:00', '2220-11-13 11:00']) {
       it(`lists ${time} until it is corrected`, async () => {
-        expect(await trial.grade(1, 'first', timeRoster(time))).to.include('over half a year');
+        expect(await trial.grade(1, 'first', timeRoster(time))).to.include('over half a year')
+          .and.include('Check course status before you upload');
         expect(status()).to.include('over half a year');
         await trial.grade(1, 'first', timeRoster(handedInOn(3)));
         expect(status()).not.to.include('over half a year');
