@@ -4,11 +4,10 @@
  * Read next: commands/course-adjust.ts.
  */
 import type {GradedTexts} from '../../submission/checksum';
-import type {AdjustEntry, Adjustment, CellName, MarkBasis} from '../journal/acts';
+import type {AdjustEntry, Adjustment, CellName} from '../journal/acts';
 import type {FoundStudent} from '../people/find-student';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
-import {roundPoints} from '../points/grade';
 import {columnCell, isComment} from '../points/staff-marks';
 import {oneLine} from '../reports/formats/plain-text';
 import {signed} from '../reports/remarks';
@@ -48,7 +47,8 @@ export function makeAdjustEntries(
     if (!isComment(points)) {
       const outdated = points.replaces ? undefined : findOutdatedMark(grades, student, address);
       if (outdated !== undefined && isFromList) {
-        entries.push({who, ...points, basis: keepOutdated(outdated.basis, points)});
+        // A point for the whole class is no second look at this student's mark.
+        entries.push({who, ...points, basis: outdated.basis});
         continue;
       }
       entries.push({who, ...points, basis});
@@ -71,12 +71,6 @@ export function makeAdjustEntries(
 function findAdjustedCell(adjustment: Adjustment): CellName {
   if (adjustment.column !== undefined) return columnCell(adjustment.column);
   return isComment(adjustment) ? 'comment' : 'adjustment';
-}
-
-/** A point for the whole class neither settles one student's old mark nor makes it a bonus. */
-function keepOutdated(basis: MarkBasis, {points}: Adjustment): MarkBasis {
-  if (basis.pointsLacking === undefined) return basis;
-  return {...basis, pointsLacking: roundPoints(basis.pointsLacking + points)};
 }
 
 function warnOfRepeats(lines: readonly AdjustLine[], {marks}: ClassGrades): readonly string[] {

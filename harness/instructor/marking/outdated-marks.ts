@@ -2,7 +2,7 @@
  * Finds the marks that need a second look, because the work has changed since they were given.
  *
  * Promises: such a mark still counts. Every mark that is listed can be settled in its lab's sheet.
- * A bonus that was above the maximum from the start is not listed for being there.
+ * A bonus is not listed for exceeding the maximum by as much as its author saw.
  * Read next: marking-matters.ts, which lists them; sheet-changes.ts, where a sheet confirms them.
  */
 import type {MarkBasis} from '../journal/acts';
@@ -30,19 +30,19 @@ export function findOutdatedMark(
 ): OutdatedMark | undefined {
   const version = grades.marks.history({subject: student.person, lab, cell}).at(-1);
   if (version?.lab !== lab || !isInForce(grades, student, version)) return undefined;
-  const replaced = listPassages(version).find(({basis}) => isReplaced(grades, student, basis));
+  const replaced = listPassages(version).find(({basis}) => isOnOtherWork(grades, student, basis));
   if (replaced !== undefined) {
     return {...version, student, cause: 'other submission', basis: replaced.basis!};
   }
   if (cell !== 'adjustment') return undefined;
-  const points = Number(version.value);
-  if (points <= countLackingPoints(grades, student.grade, lab)) return undefined;
+  const pointsLacking = countLackingPoints(grades, student.grade, lab);
+  if (Number(version.value) <= pointsLacking) return undefined;
   const basis = version.basis ?? recoverBasis(grades, student.grade, version);
-  const wasBonus = points > (basis.pointsLacking ?? 0);
-  return wasBonus ? undefined : {...version, student, cause: 'above maximum', basis};
+  const hasRisen = pointsLacking < (basis.pointsLacking ?? 0);
+  return hasRisen ? {...version, student, cause: 'above maximum', basis} : undefined;
 }
 
-export function isReplaced(
+export function isOnOtherWork(
   grades: ClassGrades, {grade}: SheetStudent, basis: MarkBasis | undefined,
 ): boolean {
   const {handIns = []} = grades.rowOf(grade) ?? {};

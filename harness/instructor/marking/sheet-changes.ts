@@ -17,7 +17,7 @@ import {naming} from '../people/who-is-who';
 import type {ClassGrades} from '../points/class-grades';
 import type {CellVersion, Subject} from '../points/staff-marks';
 import {describeCell, describeMark, quoteValue, quoteVersion} from './marking-words';
-import {findOutdatedMark, isReplaced} from './outdated-marks';
+import {findOutdatedMark, isOnOtherWork} from './outdated-marks';
 import type {GivenSheet, SheetCell} from './read-sheet';
 import {hasLostLetters} from './sheet-cells';
 import {
@@ -148,7 +148,8 @@ function confirmsValue(cell: ComparedCell, {subjects}: GivenSheet, grades: Class
   if (grades.marks.dispute(cell) !== undefined) return key.disputed.includes(cell.cell);
   const student = subjects.studentByPerson.get(cell.subject);
   if (student === undefined || !key.outdated.includes(cell.cell)) return false;
-  return findOutdatedMark(grades, student, cell) !== undefined && !isReplaced(grades, student, key);
+  if (isOnOtherWork(grades, student, key)) return false;
+  return findOutdatedMark(grades, student, cell) !== undefined;
 }
 
 function lacksValueOfOtherCopy(cell: ComparedCell): boolean {
@@ -159,7 +160,8 @@ function lacksValueOfOtherCopy(cell: ComparedCell): boolean {
 
 function noteOnOutdatedCell(cell: ComparedCell, grades: ClassGrades): string {
   return `Two people changed ${describeCell(grades, cell)}: ${quoteValue(cell)} was given ` +
-    `before, and the newer ${quoteVersion(cell.history.at(-1)!)} stays.`;
+    `before, and the newer ${quoteVersion(cell.history.at(-1)!)} stays. To change it, write a ` +
+    'new sheet.';
 }
 
 /** A marker who has renamed the file may expect an emptied cell to take a mark back. */

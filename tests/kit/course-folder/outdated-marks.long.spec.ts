@@ -183,7 +183,7 @@ describe('a mark', () => {
 
     it('is the only kind of older mark that is listed, unless it was a bonus', async () => {
       for (const [id, points, result] of [
-        ['s100', 1, 9], ['s101', 4, 10], ['s102', 2, 10], ['s103', 5, 10],
+        ['s100', 1, 9], ['s101', 4.5, 10], ['s102', 2, 10], ['s103', 5, 10],
       ] as const) {
         adjustInOldKit(id, points);
         await resubmit(id, result);
