@@ -8,6 +8,7 @@
  */
 import {zipSync} from 'fflate';
 import type {Zippable} from 'fflate';
+import {isUtf8} from 'node:buffer';
 import fs from 'node:fs';
 import path from 'node:path';
 import {allCourseTests} from '../../../handout/course-test-files';
@@ -56,5 +57,6 @@ function filesBelow(folder: string): readonly string[] {
 /** Scripts must have Unix line ends, whatever the checkout has. */
 function bytesOf(file: string): Uint8Array {
   const bytes = fs.readFileSync(file);
-  return bytes.includes(0) ? bytes : Buffer.from(bytes.toString('utf8').replaceAll('\r\n', '\n'));
+  if (bytes.includes(0) || !isUtf8(bytes)) return bytes;
+  return Buffer.from(bytes.toString('utf8').replaceAll('\r\n', '\n'));
 }
