@@ -63,7 +63,7 @@ export interface ScenarioGrade {
   readonly text?: string;
   /** The same in parts, for a page. Results of earlier kits lack it. */
   readonly card?: FailureCard;
-  /** The picture of the failing run: an SVG element. Only the first failures have one. */
+  /** The picture of the failing run: an SVG element. Only a few failures have one. */
   readonly picture?: string;
   /** The end of the failing run for the player, as picture/packed-run.ts packs it. */
   readonly recording?: string;

@@ -70,7 +70,7 @@ function shortenEarlierLabs(tests: string): void {
 
 /**
  * A new grade names today's kit, and so do its replay tokens. Its pictures are drawn by today's
- * views, and only for the first failure of each rule. It has no second score with stand-ins unless
+ * views, and only for one failure of each rule. It has no second score with stand-ins unless
  * an earlier lab is known to fail.
  */
 function comparable(grade: Value): Value {
@@ -82,10 +82,10 @@ function comparable(grade: Value): Value {
   return JSON.parse(text) as Value;
 }
 
-/** Keeps the start of a lab's first picture, which is at the same failure in every release. */
+/** Moves the start of a lab's first picture to its first test, because releases draw other runs. */
 function withOnePicture(scenarios: readonly Value[]): readonly unknown[] {
   const tests = scenarios as readonly {readonly picture?: string}[];
   const first = tests.find(({picture}) => picture !== undefined);
   const start = first?.picture?.slice(0, '<svg'.length);
-  return tests.map(test => ({...test, picture: test === first ? start : undefined}));
+  return tests.map((test, n) => ({...test, picture: n === 0 ? start : undefined}));
 }

@@ -30,8 +30,14 @@ describe('a finding', () => {
     expect(toldOf(parts).rule).to.match(/^claim-[0-9a-f]{8}$/);
   });
 
-  it('names none where the run had access to stand-ins, nor where nothing failed', () => {
-    expect(toldOf(VOTED_TWICE, false).rule).to.equal(undefined);
+  it('names only a rule of the kit, and no form, where the run had access to stand-ins', () => {
+    const {rule: _rule, ...unnamed} = VOTED_TWICE;
+    expect(toldOf({...VOTED_TWICE, isOfRow: true}, false))
+      .to.deep.equal({rule: 'one-vote', form: undefined});
+    expect(toldOf(unnamed, false).rule).to.equal(undefined);
+  });
+
+  it('names none where nothing failed', () => {
     expect(findingOf({} as Task, passed(), {mayTell: true, picture: null}).told)
       .to.not.have.property('rule');
   });

@@ -14,7 +14,8 @@ import {problemsOf, schema, validatorFor} from './grade-schema';
 import {interfacesOf} from './type-fields';
 
 /** The JSON result leaves these out, so that it still fits the schemas of earlier releases. */
-const ONLY_IN_FEEDBACK = ['quote', 'typeErrorQuote', 'card', 'recording'];
+const ONLY_IN_FEEDBACK =
+  ['quote', 'typeErrorQuote', 'card', 'recording', 'brokenEarlier', 'isRuleOnly', 'isLucky'];
 
 function changed(changes: Readonly<Record<string, unknown>>): unknown {
   return {...PLAIN, ...changes};
@@ -37,7 +38,7 @@ describe('the schema of a grade', () => {
     });
 
     it(`allows the same words as ${name}`, () => {
-      const fields = fieldsOf(name);
+      const fields = fieldsOf(name).filter(field => !ONLY_IN_FEEDBACK.includes(field.name));
       for (const field of fields.filter(({words}) => words.length > 0)) {
         const allowed = definition.properties?.[field.name]?.enum ?? [];
         expect([...allowed].map(String).sort(), field.name).to.deep.equal([...field.words].sort());
