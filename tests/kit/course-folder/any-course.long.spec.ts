@@ -1,10 +1,10 @@
 /**
  * Draws whole terms. After each command, the gradebook must equal the model's, and each grade that
- * moved must have been printed. FULL_SIZE=1 draws more terms. Add TERM_SEED=2 for others.
+ * moved must have been printed. random-runs.ts says how to draw more.
  *
  * A release here does what it does to grades: it moves a due date or corrects a test, and later
  * submissions name it. handout/releases.long.spec.ts has the students' side.
- * Read next: term-model.ts.
+ * Read next: term-model.ts; any-pushes.long.spec.ts and any-sheets.long.spec.ts.
  */
 import {expect} from 'chai';
 import fc from 'fast-check';
@@ -20,9 +20,9 @@ import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {checksumOf} from '../../../harness/submission/checksum';
-import {bySize} from '../full-size';
 import {useVariables} from '../variables';
 import {isNoGradebook, onFullDisk} from './full-disk';
+import {randomRuns, SEED} from './random-runs';
 import {TermModel} from './term-model';
 import type {ModelAct, Submitted} from './term-model';
 import {
@@ -30,8 +30,6 @@ import {
   TrialCourse,
 } from './trial-course';
 
-const TERMS = bySize({usual: 8, full: 500});
-const SEED = Number(process.env['TERM_SEED'] ?? 36);
 /** One term in so many writes all reports. The others write only the gradebook. */
 const WHOLE_EVERY = 40;
 
@@ -377,7 +375,7 @@ describe('any term of a course', () => {
       } finally {
         term.trial.remove();
       }
-    }), {seed: SEED, numRuns: TERMS, includeErrorInReport: true, endOnFailure: true});
+    }), {...randomRuns({usual: 8, full: 500}), seed: SEED, unbiased: false});
     expect([...kindsRun]).to.have.length(GRADINGS.length + CORRECTIONS.length);
   });
 });

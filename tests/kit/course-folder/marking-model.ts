@@ -1,0 +1,162 @@
+/**
+ * The marks of one lab by the rules of docs/marking.md.
+ *
+ * It imports nothing of the kit. It says which values a cell may have after `course mark`, and
+ * allows two only where several files have given that cell, or several copies share a path.
+ * Read next: any-sheets.long.spec.ts.
+ */
+export const STUDENTS = [0, 1, 2, 3];
+export const COLUMNS = ['adjustment', 'review', 'comment'] as const;
+
+export interface Cell {
+  /** A student's number, or the row of the class's one mistake. */
+  readonly row: number | 'mistake';
+  readonly column: typeof COLUMNS[number];
+}
+
+export const CELLS: readonly Cell[] = [
+  ...STUDENTS.flatMap(row => COLUMNS.map(column => ({row, column}))),
+  {row: 'mistake', column: 'comment'},
+];
+
+export type Values = ReadonlyMap<Cell, string>;
+export type Option = 'correction' | 'copy' | 'removeMissing';
+
+/** A sheet as `course sheet` wrote it. All its copies share this object. */
+export interface WrittenSheet {
+  readonly values: Values;
+  readonly submissions: readonly number[];
+}
+
+export interface GivenFile {
+  readonly sheet: WrittenSheet;
+  readonly path: string;
+  readonly values: Values;
+  readonly option?: Option;
+}
+
+interface Mark {
+  readonly value: string;
+  readonly from: GivenFile;
+  readonly submission: number | undefined;
+}
+
+export class MarkingModel {
+  /** For each student, how often a new submission has come to count. */
+  readonly submissions = STUDENTS.map(() => 0);
+  private marks = new Map<Cell, Mark>();
+  private given: readonly GivenFile[] = [];
+
+  values(): Values {
+    return new Map(CELLS.map(cell => [cell, this.value(cell)]));
+  }
+
+  writeSheet(): WrittenSheet {
+    return {values: this.values(), submissions: [...this.submissions]};
+  }
+
+  /** Returns a function that brings back today's marks. */
+  save(): () => void {
+    const {given} = this;
+    const marks = new Map(this.marks);
+    return () => {
+      this.given = given;
+      this.marks = marks;
+    };
+  }
+
+  mustAsk(file: GivenFile): boolean {
+    const lacking = CELLS.filter(cell => this.lacksMarkFromPath(file, cell));
+    const filled = CELLS.filter(cell => this.isNewEdit(file, cell))
+      .filter(cell => file.values.get(cell) !== this.value(cell));
+    return !this.isPathShared(file) && lacking.length > 0 && countRows([...lacking, ...filled]) > 1;
+  }
+
+  mayAsk(file: GivenFile): boolean {
+    if (!CELLS.some(cell => this.lacksEditFromPath(file, cell))) return false;
+    if (this.isPathShared(file)) return true;
+    const last = this.givenAtPath(file).at(-1)!;
+    return countRows(CELLS.filter(cell => last.values.get(cell) !== file.values.get(cell))) > 1;
+  }
+
+  allowedValues(file: GivenFile, cell: Cell): readonly string[] {
+    const [current, typed] = [this.value(cell), file.values.get(cell)!];
+    const isShared = this.isPathShared(file) || file.option === 'copy';
+    if (this.isNewEdit(file, cell)) return [typed];
+    if (isEdited(file, cell)) {
+      const isRepeated = this.givenAtPath(file).at(-1)?.values.get(cell) === typed;
+      return isRepeated && !isShared ? [current] : [current, typed];
+    }
+    if (file.option === 'copy') return [current];
+    if (file.option === 'removeMissing' && this.lacksMark(file, cell)) return [typed];
+    if (this.lacksMarkFromPath(file, cell) && !isShared) return [typed];
+    return this.lacksEditFromPath(file, cell) ? [current, typed] : [current];
+  }
+
+  /** True if a copy of the sheet gave the cell its value, and this file has the written one. */
+  lacksMark(file: GivenFile, cell: Cell): boolean {
+    const from = this.marks.get(cell)?.from;
+    return from?.sheet === file.sheet && isEdited(from, cell) && !isEdited(file, cell);
+  }
+
+  record(file: GivenFile, outcome: Values): void {
+    for (const [cell, value] of outcome) {
+      const submission = submissionOf(cell, file.sheet);
+      const isCurrent = submission === submissionOf(cell, this);
+      const isConfirmed = this.isOutdated(cell) && isCurrent && value === file.values.get(cell);
+      if (value !== this.value(cell) || isConfirmed) {
+        this.marks.set(cell, {value, from: file, submission});
+      }
+    }
+    this.given = [...this.given, file];
+  }
+
+  studentsWithOutdatedMarks(): readonly number[] {
+    const outdated = CELLS.filter(cell => this.isOutdated(cell));
+    return STUDENTS.filter(student => outdated.some(({row}) => row === student));
+  }
+
+  private isOutdated(cell: Cell): boolean {
+    return this.value(cell) !== '' && this.marks.get(cell)!.submission !== submissionOf(cell, this);
+  }
+
+  private value(cell: Cell): string {
+    return this.marks.get(cell)?.value ?? '';
+  }
+
+  private isNewEdit(file: GivenFile, cell: Cell): boolean {
+    const isKnown = this.given.some(({sheet, values}) =>
+      sheet === file.sheet && values.get(cell) === file.values.get(cell));
+    return isEdited(file, cell) && !isKnown;
+  }
+
+  private lacksMarkFromPath(file: GivenFile, cell: Cell): boolean {
+    return this.lacksMark(file, cell) && this.marks.get(cell)!.from.path === file.path;
+  }
+
+  private lacksEditFromPath(file: GivenFile, cell: Cell): boolean {
+    return !isEdited(file, cell) && this.givenAtPath(file).some(other => isEdited(other, cell));
+  }
+
+  private isPathShared(file: GivenFile): boolean {
+    return this.givenAtPath(file).some(({option}) => option === 'copy');
+  }
+
+  private givenAtPath(file: GivenFile): readonly GivenFile[] {
+    return this.given.filter(({sheet, path}) => sheet === file.sheet && path === file.path);
+  }
+}
+
+export function isEdited({sheet, values}: GivenFile, cell: Cell): boolean {
+  return values.get(cell) !== sheet.values.get(cell);
+}
+
+export function countRows(cells: readonly Cell[]): number {
+  return new Set(cells.map(({row}) => row)).size;
+}
+
+function submissionOf(
+  {row}: Cell, {submissions}: Pick<WrittenSheet, 'submissions'>,
+): number | undefined {
+  return row === 'mistake' ? undefined : submissions[row];
+}

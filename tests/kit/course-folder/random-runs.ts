@@ -1,0 +1,22 @@
+/**
+ * Settings for the tests that draw semesters.
+ *
+ * FULL_SIZE=1 draws many more, TERM_COUNT=50 draws that many, and TERM_SEED=2 draws other ones.
+ * TERM_SHRINK=1 shrinks a failing semester, which can take minutes.
+ */
+import type {Parameters} from 'fast-check';
+import {bySize} from '../full-size';
+
+type Settings = Pick<Parameters, 'numRuns' | 'unbiased' | 'includeErrorInReport' | 'endOnFailure'>;
+
+export const SEED = Number(process.env['TERM_SEED'] ?? 36);
+
+export function randomRuns(counts: {usual: number; full: number}): Settings {
+  return {
+    numRuns: Number(process.env['TERM_COUNT'] ?? bySize(counts)),
+    // A bias would make the first runs tiny, and the usual size has only those.
+    unbiased: true,
+    includeErrorInReport: true,
+    endOnFailure: process.env['TERM_SHRINK'] !== '1',
+  };
+}
