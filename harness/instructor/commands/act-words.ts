@@ -24,8 +24,10 @@ export function actInWords(act: ActLine, history: readonly HistoryEntry[] = []):
     case 'regrade': return `Graded lab ${act.labs.join(', ')} again`;
     case 'merge': return 'Merged results';
     case 'adjust': return adjustmentInWords(act.entries);
-    case 'mark':
-      return `Marked lab ${act.lab} from ${act.source}: ${counted(act.entries.length, 'cell')}`;
+    case 'mark': {
+      const cellCount = act.entries.filter(({isRepeat}) => !isRepeat).length;
+      return `Marked lab ${act.lab} from ${act.source}: ${counted(cellCount, 'cell')}`;
+    }
     case 'extend':
       return `Extended lab ${act.lab} for ${whoInWords(act.who)} ${timeInWords(act.extension)}`;
     case 'forget': return 'Forgot a student';

@@ -17,7 +17,7 @@ import {conflictedCopies} from '../course-folder/sharing';
 import {newActAfter, newActId} from '../journal/acts';
 import {journalFile} from '../journal/journal';
 import {compareSheet} from '../marking/compare-sheet';
-import {makeMarkEntries} from '../marking/mark-entries';
+import {makeMarkEntries, makeRepeatEntry} from '../marking/mark-entries';
 import {notesOnMarking} from '../marking/mark-notes';
 import {findUnmarked} from '../marking/marking-matters';
 import {describeMark} from '../marking/marking-words';
@@ -61,7 +61,7 @@ export function markFromSheet(
   // A file sync may have left a colleague's acts in a conflicted copy, which this takes in.
   if (conflictedCopies(change.journal.file).length > 0) change.journal.record();
   const before = change.journal.currentGrades();
-  const {sheet, changed, confirmed, ambiguous, copy = newActId(), location, notes} =
+  const {sheet, changed, repeated, confirmed, ambiguous, copy = newActId(), location, notes} =
     compareSheet(file, course, before, reading);
   if (ambiguous.length > 0) throw new WrongUse(askWhoseSheet(file, ambiguous, before));
   const {lab} = sheet;
@@ -71,8 +71,9 @@ export function markFromSheet(
     makeMarkEntries([...changed, ...confirmed], {sheet, grades: before, pointsMax, readFiles});
 
   const marking = {lab, source: path.basename(file), sheet: sheet.sheet, location, copy, entries};
-  const act = entries.length === 0 ? undefined
-    : newActAfter(before.acts, {type: 'mark', ...marking});
+  const allEntries = [...entries, ...repeated.map(cell => makeRepeatEntry(cell, sheet))];
+  const act = allEntries.length === 0 ? undefined
+    : newActAfter(before.acts, {type: 'mark', ...marking, entries: allEntries});
   const grades = change.record(act);
   const lines = [
     ...sheet.notes,

@@ -78,6 +78,8 @@ export interface MarkEntry {
   readonly value: string;
   /** The acts that had set the cell before. Any other one was recorded in another clone. */
   readonly after?: readonly string[];
+  /** True if the file only repeats what another copy gave. Such a value never counts. */
+  readonly isRepeat?: true;
   readonly basis?: MarkBasis;
   readonly anchors?: readonly CommentAnchor[];
 }

@@ -8,10 +8,12 @@ import type {MarkBasis} from '../journal/acts';
 import type {HandIn} from '../journal/hand-ins';
 import {lineAt} from '../journal/journal-lines';
 import type {ClassGrades} from '../points/class-grades';
-import {roundPoints, settledPoints} from '../points/grade';
+import {earnedPoints, roundPoints, settledPoints} from '../points/grade';
 import type {Grade} from '../points/grade';
 import {worthOf} from '../points/policy';
 import type {CellAddress, CellVersion} from '../points/staff-marks';
+import type {SheetCell} from './read-sheet';
+import {wasWritten} from './row-key';
 import {countingChecksum} from './sheet-students';
 
 interface NewMark extends Pick<CellAddress, 'lab' | 'cell'> {
@@ -28,6 +30,19 @@ export function makeBasis(grades: ClassGrades, grade: Grade, mark: NewMark): Mar
   const basis = isUnknown ? {lab} : {lab, checksum};
   if (cell !== 'adjustment') return basis;
   return {...basis, pointsLacking: countLackingPoints(grades, grade, lab)};
+}
+
+/** A sheet shows the work as it was when the sheet was written. */
+export function makeSheetBasis(
+  grades: ClassGrades, grade: Grade, {lab, cell, value, key}: SheetCell,
+): MarkBasis {
+  // A row that was added by hand has no key, and so names no submission.
+  if (key.subject === '') return makeBasis(grades, grade, {lab, cell});
+  const basis = makeBasis(grades, grade, {lab, cell, checksum: key.checksum});
+  const showsCurrentPoints = wasWritten(key, 'tests', String(earnedPoints(grade, lab) ?? ''));
+  if (showsCurrentPoints || basis.pointsLacking === undefined) return basis;
+  // The marker saw other points, so an excess over the maximum may not be meant as a bonus.
+  return {...basis, pointsLacking: Math.max(basis.pointsLacking, Number(value))};
 }
 
 /** The largest adjustment that keeps the lab within its maximum. */

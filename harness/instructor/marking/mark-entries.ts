@@ -13,7 +13,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {findNamedLines, STAFF_TEXT_LENGTH_MAX} from '../points/staff-text';
 import {oneLine} from '../reports/formats/plain-text';
 import {anchorComments} from './comment-anchors';
-import {makeBasis} from './mark-basis';
+import {makeSheetBasis} from './mark-basis';
 import {describeSubject} from './marking-words';
 import type {GivenSheet, SheetCell} from './read-sheet';
 import {isFormulaError} from './sheet-cells';
@@ -97,6 +97,14 @@ function findTextFault(text: string): string | undefined {
   return `the text has ${text.length} characters, and the limit is ${STAFF_TEXT_LENGTH_MAX}`;
 }
 
+export function makeRepeatEntry(
+  {subject, lab, cell, value}: SheetCell, {subjects}: GivenSheet,
+): MarkEntry {
+  const owner = typeof subject === 'string' ? {mistake: subject}
+    : {who: referToStudent(subjects.studentByPerson.get(subject)!, lab)};
+  return {...owner, cell, value, isRepeat: true};
+}
+
 function makeEntry(changed: ChangedCell, {sheet, grades, readFiles}: EntrySource): {
   readonly entry: MarkEntry; readonly warnings: readonly string[];
 } {
@@ -113,9 +121,7 @@ function makeEntry(changed: ChangedCell, {sheet, grades, readFiles}: EntrySource
     return {entry: {mistake: subject, ...stated}, warnings};
   }
   const student = sheet.subjects.studentByPerson.get(subject)!;
-  // A row that was added by hand has no key, and so names no submission.
-  const checksum = key.subject === '' ? undefined : key.checksum;
-  const basis = makeBasis(grades, student.grade, {lab, cell, checksum});
+  const basis = makeSheetBasis(grades, student.grade, changed);
   const entry = {who: referToStudent(student, lab), ...stated, basis};
   if (cell !== 'comment') return {entry, warnings: []};
 

@@ -2,7 +2,7 @@
  * Finds the marks that need a second look, because the work has changed since they were given.
  *
  * Promises: such a mark still counts. Every mark that is listed can be settled in its lab's sheet.
- * A bonus is not listed for exceeding the maximum by as much as its author saw.
+ * A bonus is listed as above the maximum only if the lab's points have risen since.
  * Read next: marking-matters.ts, which lists them; sheet-changes.ts, where a sheet confirms them.
  */
 import type {MarkBasis} from '../journal/acts';

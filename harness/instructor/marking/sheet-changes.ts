@@ -33,6 +33,8 @@ export interface ChangedCell extends SheetCell {
 
 export interface SheetChanges {
   readonly changed: readonly ChangedCell[];
+  /** The values from another copy. They are recorded as this file's starting points. */
+  readonly repeated: readonly SheetCell[];
   /** The cells that the sheet showed under "to settle", and that have kept their values. */
   readonly confirmed: readonly SheetCell[];
   /** The values that `changed` would remove, although the file may be a colleague's copy. */
@@ -66,8 +68,10 @@ export function findChanges(sheet: GivenSheet, comparison: Comparison): SheetCha
   const {grades, location, reading = {}} = comparison;
   const cells = withoutRepeats(sheet, grades).map(cell => withHistory(cell, comparison));
   const earlier = findEarlierFile(cells, location);
-  const isColleagues = reading.copy === true && earlier !== undefined && earlier.lacking.length > 0;
-  const {copy, lacking = [], isAmbiguous = false} = (isColleagues ? undefined : earlier) ?? {};
+  const isColleagues = reading.copy === true && earlier !== undefined &&
+    earlier.lacking.length + earlier.replaced.length > 0;
+  const {copy, lacking = [], replaced = [], isAmbiguous = false} =
+    (isColleagues ? undefined : earlier) ?? {};
   const isAnswered = reading.correction === true || reading.removeMissing === true;
 
   const edits = findEdits(cells, copy, grades);
@@ -77,14 +81,17 @@ export function findChanges(sheet: GivenSheet, comparison: Comparison): SheetCha
   const confirmed = untouched
     .filter(cell => isNewInCopy(cell, copy) && confirmsValue(cell, sheet, grades));
   const describe = (cell: ComparedCell): string => describeMark(grades, cell.history.at(-1)!);
+  const changed = [...edits.changed, ...removed];
   return {
-    changed: [...edits.changed, ...removed],
+    changed,
+    repeated: changed.length > 0 || isColleagues ? edits.repeated : [],
     confirmed,
     ambiguous: isAmbiguous && !isAnswered ? lacking.map(({history}) => history.at(-1)!) : [],
     copy,
     notes: [
       ...edits.notes,
       ...naming('Taken back', [...lacking, ...removed].map(describe)),
+      ...naming('Replaced', replaced.map(describe)),
       ...naming('Confirmed', confirmed.map(describe)),
       ...removed.length === 0 ? notesOnOtherCopies(missing, grades) : [],
     ],
@@ -93,9 +100,10 @@ export function findChanges(sheet: GivenSheet, comparison: Comparison): SheetCha
 
 function findEdits(
   cells: readonly ComparedCell[], copy: string | undefined, grades: ClassGrades,
-): Pick<SheetChanges, 'changed' | 'notes'> {
+): Pick<SheetChanges, 'changed' | 'repeated' | 'notes'> {
   const isRepeated = repeatsOtherCopy(cells, copy);
   const changed: ChangedCell[] = [];
+  const repeated: SheetCell[] = [];
   const notes: string[] = [];
   for (const cell of cells) {
     if (isStartingValue(cell, copy, cell.value)) continue;
@@ -103,6 +111,7 @@ function findEdits(
     const isNewValue = !isCurrentValue(cell);
     const mayBeOld = isInherited(cell, copy);
     if (mayBeOld && isRepeated) {
+      repeated.push(cell);
       if (isNewValue) notes.push(noteOnOutdatedCell(cell, grades));
       continue;
     }
@@ -112,7 +121,7 @@ function findEdits(
         `this sheet replaces ${quoteVersion(current)}.`);
     }
   }
-  return {changed, notes};
+  return {changed, repeated, notes};
 }
 
 /** @throws WrongUse if two rows of one student disagree. */

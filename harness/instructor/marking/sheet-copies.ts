@@ -1,8 +1,8 @@
 /**
  * Tells a later version of a sheet's file from a colleague's copy that was saved over it.
  *
- * The two differ only if the file lacks values that were given from its path. A correction removes
- * those, and a copy leaves them.
+ * The file may lack values that were given from its path. A correction removes those, and a copy
+ * leaves them.
  * Promises: pure. Without an option, values are taken back only in one row, and only if no other
  * row was edited.
  * Read next: sheet-changes.ts.
@@ -22,6 +22,8 @@ export interface EarlierFile {
   readonly copy: string;
   /** The cells that it gave a value, and that are now as the sheet was written. */
   readonly lacking: readonly ComparedCell[];
+  /** The cells that it gave a value, and that now hold another one. */
+  readonly replaced: readonly ComparedCell[];
   /** True if only the user can say whether those values should go. */
   readonly isAmbiguous: boolean;
 }
@@ -41,9 +43,12 @@ export function findEarlierFile(
   const {copy} = best;
   const edited = cells.filter(cell => !isStartingValue(cell, copy, cell.value));
   const lacking = edited.filter(cell => isAsWritten(cell) && !isCurrentValue(cell));
+  const replaced = edited
+    .filter(cell => !isAsWritten(cell) && !isCurrentValue(cell) && !isNewInCopy(cell, copy));
   const editedRows = new Set(edited.map(({row}) => row));
   const isTied = best.keptCount === next?.keptCount;
-  return {copy, lacking, isAmbiguous: lacking.length > 0 && (editedRows.size > 1 || isTied)};
+  const isAmbiguous = lacking.length > 0 && (editedRows.size > 1 || isTied);
+  return {copy, lacking, replaced, isAmbiguous};
 }
 
 function countKeptEdits(cells: readonly ComparedCell[], copy: string): number {

@@ -33,11 +33,12 @@ export interface CellContent {
 export interface CellVersion extends CellAddress, CellContent {
   readonly act: ActLine;
   readonly after?: readonly string[] | undefined;
+  readonly isRepeat?: true;
   /** `course adjust` appends comments, so a cell may have a passage for each submission. */
   readonly passages?: readonly CellContent[];
 }
 
-/** Two people have set one cell in separate clones, and neither has seen the other's value. */
+/** Two clones, or two copies of a sheet, disagree about a cell, and nobody has settled it. */
 export interface Dispute {
   readonly counting: CellVersion;
   readonly replaced: CellVersion;
@@ -161,7 +162,7 @@ export class StaffMarks {
     if (mistake !== undefined) this.addVersion({...entry, subject: mistake, lab, act});
     for (const person of who === undefined ? [] : this.people.find(who)) {
       this.addVersion({...entry, subject: person, lab, act});
-      if (entry.cell !== 'comment') this.restate(person, lab, entry.cell);
+      if (entry.cell !== 'comment' && !entry.isRepeat) this.restate(person, lab, entry.cell);
     }
   }
 
@@ -178,10 +179,15 @@ export class StaffMarks {
     this.adjustments.set(person, [...others, ...stated]);
   }
 
+  /** The last version counts, so a repeated value goes before it. */
   private addVersion(version: CellVersion): void {
+    const history = this.history(version);
+    const position = version.isRepeat ? history.length - 1 : history.length;
+    // The act that it repeats has been undone.
+    if (position < 0) return;
     const cells = this.histories.get(version.subject) ?? new Map<string, CellVersion[]>();
     this.histories.set(version.subject, cells);
-    cells.set(cellKey(version), [...this.history(version), version]);
+    cells.set(cellKey(version), history.toSpliced(position, 0, version));
   }
 }
 
@@ -209,9 +215,12 @@ function cellKey({lab, cell}: CellAddress): string {
 
 function findDispute(history: readonly CellVersion[]): Dispute | undefined {
   const counting = history.at(-1);
-  if (counting?.act.type !== 'mark') return undefined;
+  if (counting === undefined) return undefined;
   const seen = [counting.act.id, ...counting.after ?? []];
-  const replaced = history.findLast(({act}) => !seen.includes(act.id));
+  const replaced = history.findLast(({act, value, isRepeat}) => {
+    if (isRepeat) return value !== counting.value && act.at > counting.act.at;
+    return counting.act.type === 'mark' && !seen.includes(act.id);
+  });
   if (replaced === undefined || replaced.value === counting.value) return undefined;
   return {counting, replaced};
 }

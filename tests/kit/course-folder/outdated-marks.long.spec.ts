@@ -205,5 +205,17 @@ describe('a mark', () => {
       expect(await trial.regrade()).to.include('above its maximum').and.not.include('Upload');
       expect(listed()).to.deep.equal(['s100 adjustment', 's102 adjustment']);
     });
+
+    it('is listed if a regrade came between writing its sheet and giving it back', async () => {
+      trial.corrections[1] = 3;
+      await trial.regrade();
+      const sheet = await newSheet();
+      Object.assign(trial.corrections, {1: 0, 2: 5});
+      await trial.regrade();
+      await sheet.set('s102', {adjustment: '3', [REASON]: 'Our test was wrong.'}).give();
+      expect(listed()).to.deep.equal(['s102 adjustment']);
+      const fresh = (await newSheet()).set('s100', {adjustment: '4', [REASON]: 'A bonus.'});
+      expect(await fresh.give()).to.include('Upload');
+    });
   });
 });

@@ -2,8 +2,9 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import sinon from 'sinon';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
-import {skipUsualReports} from './trial-course';
+import {printedBy, skipUsualReports} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {
   gradeOfStudent, makeGradedTrial, readReviews, refusalOf, REVIEW, TrialSheet,
@@ -92,5 +93,58 @@ describe('a sheet that lacks values which it has given', () => {
     await sheet.set('s100', {[REVIEW]: '2'}).give();
     await blank.set('s100', {[REVIEW]: '5'}).set('s102', {[REVIEW]: '1'}).give();
     expect(statusLines(trial.open()).join('\n')).to.match(/Two people.*is 5 by .* and not 2 by/);
+  });
+
+  it('lists a corrected value that stays, however the other file grows', async () => {
+    const other = sheet.copyTo('kim.csv');
+    await sheet.set('s100', {[REVIEW]: '2'}).give();
+    expect(await other.set('s102', {[REVIEW]: '1'}).give()).to.match(/: 1 cell.*Settle the marks/);
+    expect(await other.give()).to.include('Nothing is new');
+    for (const id of Object.keys(MARKS)) other.set(id, {comment: 'Tidy.'});
+    await other.set('s103', {[REVIEW]: '1'}).give();
+    expect(readReviews(trial)).to.include({s100: 2});
+    expect(statusLines(trial.open()).join('\n')).to.match(/Two people.*is 2 by .* and not 5 by/);
+    expect(await (await TrialSheet.write(trial)).give()).to.include('Upload');
+  });
+
+  it('lists an old value that course adjust has corrected', async () => {
+    await printedBy(() =>
+      adjustPoints(trial.open(), {student: 's100', part: 'review', points: '2', reason: 'Oral.'}));
+    expect(await sheet.copyTo('kim.csv').set('s102', {[REVIEW]: '1'}).give())
+      .to.match(/is 2 by .* and not 5 by/);
+  });
+
+  it('can be corrected once it was given under its new name', async () => {
+    const renamed = sheet.copyTo('final.csv').set('s102', {[REVIEW]: '1'});
+    expect(await renamed.give()).not.to.include('Two people');
+    await renamed.set('s100', {[REVIEW]: ''}).give();
+    expect(readReviews(trial)).to.deep.equal({s101: 3, s102: 1, s104: 0});
+  });
+
+  it('remembers --copy for a file that mostly agrees with the earlier one', async () => {
+    await sheet.set('s100', {[REVIEW]: ''}).set('s102', {[REVIEW]: '1'}).save()
+      .giveAs({copy: true});
+    expect(await sheet.give()).to.include('Nothing is new');
+  });
+
+  it('keeps the first copy\'s mark if the second one empties its own', async () => {
+    await sheet.set('s100', {[REVIEW]: ''}).set('s102', {[REVIEW]: '1'}).save()
+      .giveAs({copy: true});
+    expect(await refusalOf(sheet.set('s102', {[REVIEW]: ''}).give())).to.include('(s102): 1');
+    await sheet.giveAs({correction: true});
+    expect(readReviews(trial)).to.deep.equal(MARKS);
+  });
+
+  it('obeys --copy if the file has an older value, and no empty cell', async () => {
+    await sheet.set('s100', {[REVIEW]: '2'}).give();
+    await sheet.set('s100', {[REVIEW]: '5'}).set('s102', {[REVIEW]: '1'}).save()
+      .giveAs({copy: true});
+    expect(await sheet.give()).to.include('Nothing is new');
+    expect(readReviews(trial)).to.deep.equal({...MARKS, s100: 2, s102: 1});
+  });
+
+  it('names a comment that it has replaced', async () => {
+    expect(await sheet.set('mistake', {comment: 'See the paper.'}).give())
+      .to.match(/Replaced.*Count from 1/);
   });
 });
