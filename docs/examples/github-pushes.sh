@@ -8,6 +8,7 @@
 # at which GitHub received the push, which no student can set. A forced push hides no earlier one.
 # Run it again on the same folder to add new pushes. It prints each repository's newest commit.
 # A push whose files are lost becomes an empty file, so that the grader can report it.
+# If the time of a push is only an estimate, a hidden file beside its archive says so.
 # Set PUSHES_BRANCH to download another branch, such as a former default branch.
 #
 # It needs git and gh. classroom/README.md says more.
@@ -63,6 +64,25 @@ mark_as_lost() {
   touch "$1"
 }
 
+archive_name() {
+  local repository=$1 time=$2
+  echo "${repository#*/}_pushed_${time//:/-}.tgz"
+}
+
+mark_as_estimated() {
+  local repository=$1 time=$2 commit=$3
+  echo "$commit" > "$folder/.$(archive_name "$repository" "$time").estimated"
+  echo "$repository: GitHub lists no push of the newest commit. It is dated $time, the time of" \
+    'the last push to any branch, but it may have been earlier' >&2
+}
+
+unmark_listed_commits() {
+  local repository=$1 pushes=$2 mark
+  for mark in "$folder/.${repository#*/}"_pushed_*.estimated; do
+    if [[ -f $mark && $pushes == *"$(< "$mark")"* ]]; then rm "$mark"; fi
+  done
+}
+
 # With --worktree-attributes, git ignores invalid names outside the given paths.
 pack() {
   git -C "$clone" -c core.autocrlf=false archive --worktree-attributes --format=tgz "$1" -- "$2"
@@ -74,8 +94,8 @@ have_same_files() {
 
 # Writes an archive of a push, unless its files equal those of the commit $archived.
 download_push() {
-  local repository=$1 time=$2 commit=$3 paths=$skeleton
-  local archive=$folder/${repository#*/}_pushed_${time//:/-}.tgz
+  local repository=$1 time=$2 commit=$3 paths=$skeleton archive
+  archive=$folder/$(archive_name "$repository" "$time")
   if ! fetch_commit "$commit"; then
     if is_commit_gone; then
       echo "$repository: GitHub no longer has the commit that was pushed at $time" >&2
@@ -120,9 +140,12 @@ download() {
     > "$clone/info/attributes"
 
   pushes=$(list_pushes "$repository" "$branch")
+  unmark_listed_commits "$repository" "$pushes"
   # The list may lack a template's first commit, or a push of a moment ago.
   if [[ $pushes != *"$head"* ]]; then
-    pushes+=$'\n'"$(gh api "repos/$repository" --jq .pushed_at) $head"
+    time=$(gh api "repos/$repository" --jq .pushed_at)
+    pushes+=$'\n'"$time $head"
+    mark_as_estimated "$repository" "$time" "$head"
   fi
   report_former_branch "$repository" "$branch"
   if [ -z "$pushes" ]; then

@@ -1,8 +1,10 @@
 /**
- * Describes the pushes that might have counted, but whose files are lost or rejected.
+ * Describes the pushes that might have counted, but are unreadable or have an estimated time.
  *
- * Read next: push-history.ts, which leaves such pushes out.
+ * Read next: push-history.ts, which leaves unreadable pushes out.
  */
+import fs from 'node:fs';
+import path from 'node:path';
 import {NoCode} from '../../submission/intake/refused';
 import type {AloneOptions} from '../points/grade-alone';
 import {dueDatesIn} from '../points/policy';
@@ -17,14 +19,27 @@ export async function describeUnreadPushes(
   if (!isPushed(repository)) return [];
   const dueDates = labs.flatMap(({number}) => dueDatesIn(policy, number));
   const remarks: string[] = [];
-  for (const attempt of repository.attempts?.toReversed() ?? []) {
-    const taken = await takenOrRefused(asOfAttempt(repository, attempt));
+  const pushes = repository.attempts?.map(attempt => asOfAttempt(repository, attempt));
+  for (const push of pushes?.toReversed() ?? [repository]) {
+    const taken = await takenOrRefused(push);
     if (!(taken instanceof Refused)) {
-      if (isBeforeDueDates(attempt.attemptAt, dueDates, policy)) break;
-    } else if (!(taken instanceof NoCode) || attempt.path === repository.path) {
-      remarks.unshift(`the push of ${attempt.attemptAt} cannot be read (${taken.message}), so ` +
+      if (isBeforeDueDates(push.attemptAt!, dueDates, policy)) break;
+      if (!hasEstimatedTime(push)) continue;
+      remarks.unshift(`the push of ${push.attemptAt} may have been earlier, because GitHub did ` +
+        'not list it (that is the time of the last push to any branch)');
+    } else if (!(taken instanceof NoCode) || push === repository) {
+      // A repository with no other push is reported as refused.
+      if (pushes === undefined) break;
+      remarks.unshift(`the push of ${push.attemptAt} cannot be read (${taken.message}), so ` +
         'it was not graded');
     }
   }
   return remarks;
+}
+
+/** docs/examples/github-pushes.sh leaves the mark. A roster's time replaces the estimate. */
+function hasEstimatedTime(push: Submission): boolean {
+  const {path: archive, attemptAt, submittedAt = attemptAt} = push;
+  const mark = path.join(path.dirname(archive), `.${path.basename(archive)}.estimated`);
+  return submittedAt === attemptAt && fs.existsSync(mark);
 }

@@ -40,7 +40,7 @@ describe('the pushes to GitHub', () => {
   const download = (...names: readonly string[]): Ran =>
     runScript('github-pushes.sh', 'pushes', ...names.map(name => `my-course/${name}`));
   const listDays = (hasSize: (bytes: number) => boolean): readonly number[] =>
-    fs.readdirSync(at('pushes')).sort()
+    fs.readdirSync(at('pushes')).filter(name => name.endsWith('.tgz')).sort()
       .filter(name => hasSize(fs.statSync(at(`pushes/${name}`)).size))
       .map(name => Number(/-10-(\d\d)T/.exec(name)?.[1]));
   const daysDownloaded = (): readonly number[] => listDays(bytes => bytes > 0);
@@ -54,10 +54,28 @@ describe('the pushes to GitHub', () => {
     github.push('raft-ada', {}, {at: october(14)});
     github.push('raft-ada', {'skeleton/gone.ts': ''}, {at: october(15), isForced: true});
     github.push('raft-ada', {'skeleton/log.ts': 'two'}, {at: october(16), isListed: false});
-    expect(download('raft-ada')).to.include({code: 0, err: ''});
+    expect(download('raft-ada').code).to.equal(0);
     expect(daysDownloaded()).to.deep.equal([11, 14, 15, 16]);
     const {texts} = await take(submissionAt(at('pushes')));
     expect([...texts].join()).to.equal('log.ts,two');
+  });
+
+  it('mark an estimated time until GitHub lists that commit', () => {
+    const mark = at('pushes/.raft-ada_pushed_2026-10-18T10-00-00Z.tgz.estimated');
+    github.push('raft-ada', {'log.ts': 'one'}, {at: october(11)});
+    github.push('raft-ada', {'log.ts': 'two'}, {at: october(18), isListed: false});
+    expect(download('raft-ada').err).to.include('may have been earlier');
+    const head = runGit(github.addressOf('raft-ada'), 'rev-parse', 'main');
+    expect(fs.readFileSync(mark, 'utf8')).to.equal(`${head}\n`);
+
+    github.push('raft-ada', {'log.ts': 'three'}, {at: october(19)});
+    expect(download('raft-ada')).to.include({code: 0, err: ''});
+    expect(fs.existsSync(mark)).to.equal(true);
+
+    const listedCommit = runGit(github.addressOf('raft-ada'), 'rev-parse', 'main');
+    fs.writeFileSync(mark, listedCommit);
+    download('raft-ada');
+    expect(fs.existsSync(mark)).to.equal(false);
   });
 
   it('name a commit that GitHub has deleted, an empty repository and a missing one', () => {
