@@ -9,6 +9,7 @@ import {print} from '../../cli/leave';
 import {asksForOtherNode} from '../grader/engine/gap-watch';
 import type {Grade} from '../points/grade';
 import {hasOpenSeeds} from '../points/policy';
+import {oneLine} from '../reports/formats/plain-text';
 import {gradeTable} from '../reports/grade-table';
 import {pastedCodeLines} from '../reports/pasted-code';
 import type {ClassGrades} from '../points/class-grades';
@@ -30,6 +31,7 @@ import {notesOnLost} from '../people/who-is-who';
 
 /** Lines of a list, and tests on one of them. */
 const [MOVED_TOLD, TESTS_TOLD] = [12, 3];
+const UNCLEAR_FILES_TOLD = 10;
 
 export interface ReportOn {
   /** Whose rows are shown, if not everybody's. */
@@ -60,7 +62,7 @@ export function report(
   // A course has its own words for these, at the end.
   const left = reporting.files.course === undefined ? {} : {others: [], absent: []};
   for (const line of remarksOnClass({...classGrades, ...left})) say(line);
-  for (const line of pastedCodeLines(shown)) say(line);
+  for (const line of [...pastedCodeLines(shown), ...unclearFileLines(shown)]) say(line);
   if (classGrades.run.shard === undefined) {
     const written = writeAll(classGrades, reporting, say);
     if (countsFiles) say(written);
@@ -73,6 +75,17 @@ export function report(
   }
   if (notGraded.some(({slips}) => slips.some(asksForOtherNode))) return EXIT.wrongUse;
   return notGraded.length > 0 ? 1 : 0;
+}
+
+function unclearFileLines(grades: readonly Grade[]): readonly string[] {
+  const lines = grades.flatMap(({submission, unclearFiles = []}) =>
+    unclearFiles.map(remark => `  ${oneLine(`${submission}: ${remark}`)}`));
+  if (lines.length === 0) return [];
+  const more = lines.length - UNCLEAR_FILES_TOLD;
+  return [
+    'Files that need a look:', ...lines.slice(0, UNCLEAR_FILES_TOLD),
+    ...more > 0 ? [`  and ${more} more on the class page`] : [],
+  ];
 }
 
 /** Whose points a corrected test has moved, in a few lines; all of them are in a file. */
@@ -119,7 +132,8 @@ function writeAll(
   classGrades: ClassGrades, {outFolder, outShown, makers, files}: Reporting,
   tell: (line: string) => void,
 ): string {
-  const context = {...files, tell};
+  const matters = [...files.matters ?? [], ...findGuessMatters(classGrades)];
+  const context = {...files, matters, tell};
   const {counts, setAside} = writeReports(classGrades, {outFolder, makers, context});
   if (setAside.length > 0) {
     tell(`Not in these results: ${nameList(setAside)}. What an earlier run had of them is in ` +

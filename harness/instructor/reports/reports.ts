@@ -81,7 +81,8 @@ export function writeReports(
   const {run, grades, whole, namesOf, acts} = classGrades;
   const memory = new ReportMemory(outFolder);
   const pairs = listStandingPairs(new Findings(outFolder), classGrades);
-  const matters = context.course?.findMatters(classGrades, context) ?? findPairMatters(pairs);
+  const matters = context.course?.findMatters(classGrades, context) ??
+    [...context.matters ?? [], ...findPairMatters(pairs)];
   const remembered = context.course && {
     written: new WrittenFiles(outFolder),
     digests: new InputDigests(classGrades, outFolder, context.course.name),

@@ -23,8 +23,6 @@ import type {Upload} from './uploads';
 
 export interface Download extends Submission {
   readonly uploads: readonly Upload[];
-  /** The student's uploads in attempts without code. */
-  readonly ignored?: readonly Upload[];
 }
 
 /** Canvas is the last, because its names say the least. */
@@ -58,6 +56,7 @@ function downloadOf(folder: string, own: readonly PlatformEntry[]): Download {
     (entry.isDirectory() ? mayHoldCode(path.join(folder, entry.name)) : holdsCode(file))));
   const counted = withCode.length === 0 ? all : withCode;
   const ignored = all.filter(entries => !counted.includes(entries)).flat().map(uploadOf);
+  const ignoredLast = all.slice(all.indexOf(counted.at(-1)!) + 1).flat().map(uploadOf);
   const attempts = counted.map((entries): Attempt => {
     const [{attemptAt = '', version}] = entries as readonly [PlatformEntry];
     const uploads = entries.map(uploadOf);
@@ -69,6 +68,7 @@ function downloadOf(folder: string, own: readonly PlatformEntry[]): Download {
     ...student === undefined ? {} : {student}, ...attemptAt === '' ? {} : {attemptAt},
     ...attempts.length === 1 ? {} : {attempts}, ...isMarkedLate === undefined ? {} : {isMarkedLate},
     ...ignored.length === 0 ? {} : {ignored},
+    ...ignoredLast.length === 0 ? {} : {ignoredLast},
   };
 }
 

@@ -65,14 +65,30 @@ export async function describeMisplacedWork(
   return remarks.length > 0 ? remarks : describeArchives(graded, unopened);
 }
 
+/** The student may have meant such an attempt to correct a file that is already finished. */
+export async function describeIgnoredWork(
+  trees: readonly OpenedTree[],
+): Promise<readonly string[]> {
+  const files = (await Promise.all(trees.map(readOwnFiles))).flat();
+  const labFiles = allLabs().flatMap(lab => lab.files);
+  const isLike = (other: OtherFile, labFile: LabFile): boolean => isVersionOfFile(other, labFile) ||
+    firstWord(other.name).replace(/[^a-z]+$/, '') === firstWord(labFile.file);
+  return files.flatMap(other => {
+    const labFile = labFiles.find(candidate => isLike(other, candidate));
+    if (labFile === undefined) return [];
+    return `the attempt with ${shownName(other.name)} was ignored (if that file is the ` +
+      `student's ${labFile.file}, rename it and grade again)`;
+  });
+}
+
 async function readOwnFiles({tree, archive}: OpenedTree): Promise<readonly OtherFile[]> {
-  const items = withoutKitFiles(await tree.list().catch(ignoreRefusal) ?? []);
+  const items = withoutKitFiles(await unlessRefused(() => tree.list()) ?? []);
   const readable = items
     .filter(({name, bytes}) => bytes <= FILE_BYTES_MOST && !NO_SOURCE.test(name))
     .map(({name}) => name)
     .filter(name => !isArchive(name))
     .sort((a, b) => Number(b.includes('.ts')) - Number(a.includes('.ts')));
-  const texts = await tree.read(new Set(readable.slice(0, READ_FILES_MAX))).catch(ignoreRefusal);
+  const texts = await unlessRefused(() => tree.read(new Set(readable.slice(0, READ_FILES_MAX))));
   return items.map(({name}) => {
     const saved = texts?.get(name);
     const text = saved && gradedText(saved);
@@ -81,9 +97,13 @@ async function readOwnFiles({tree, archive}: OpenedTree): Promise<readonly Other
 }
 
 /** A damaged file that is not graded must not cost the grade. */
-function ignoreRefusal(error: unknown): undefined {
-  if (error instanceof Refused) return undefined;
-  throw error;
+async function unlessRefused<Result>(read: () => Promise<Result>): Promise<Result | undefined> {
+  try {
+    return await read();
+  } catch (error) {
+    if (error instanceof Refused) return undefined;
+    throw error;
+  }
 }
 
 function withoutKitFiles(items: readonly HandedIn[]): readonly HandedIn[] {

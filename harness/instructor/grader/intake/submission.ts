@@ -10,12 +10,13 @@ import fs from 'node:fs';
 import {writeFilesInto} from '../../../system/write-files';
 import type {Student} from '../../points/grade';
 import {takeAttempts} from './attempts';
+import {describeComputedImports} from './computed-imports';
 import {describeMisplacedWork} from './misplaced-work';
 import {openFileTree} from './open-file-tree';
 import type {OpenedTree} from '../../../submission/intake/parts';
 import {Refused} from '../../../submission/intake/refused';
 import type {Taken} from '../../../submission/intake/taken';
-import {takeTree, takeUploads} from './uploads';
+import {openLooseUploads, takeTree, takeUploads} from './uploads';
 import type {Upload} from './uploads';
 
 export {Refused};
@@ -54,6 +55,10 @@ export interface Submission {
   readonly uploads?: readonly Upload[];
   /** In the order of time, the last one too, which is `uploads`; absent if there is only one. */
   readonly attempts?: readonly Attempt[];
+  /** The student's uploads in attempts without code. */
+  readonly ignored?: readonly Upload[];
+  /** The ignored uploads that came after the last attempt with code. */
+  readonly ignoredLast?: readonly Upload[];
   /** The platform's clock at the last attempt, without an offset. */
   readonly attemptAt?: string;
   readonly student?: Student;
@@ -82,8 +87,10 @@ export async function take(submission: Submission): Promise<Taken> {
   const taken = await takeGradedFiles(submission, opened);
   // The name of a push's archive means nothing to the student.
   const trees = isPushed(submission) ? opened.map(({tree}) => ({tree, archive: ''})) : opened;
-  const misplaced = await describeMisplacedWork(taken, trees);
-  return {...taken, unclear: [...taken.unclear, ...misplaced]};
+  const ignored = openLooseUploads(submission.ignored ?? []);
+  const misplaced = await describeMisplacedWork(taken, [...trees, ...ignored]);
+  const computed = describeComputedImports(taken.texts);
+  return {...taken, unclear: [...taken.unclear, ...misplaced, ...computed]};
 }
 
 function takeGradedFiles(submission: Submission, opened: OpenedTree[]): Promise<Taken> {

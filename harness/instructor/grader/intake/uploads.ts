@@ -40,6 +40,16 @@ export function takeTree(tree: FileTree, opened?: OpenedTree[]): Promise<Taken> 
   return takeWithArchives(tree, {allowance: new Allowance(), openWithin, opened});
 }
 
+/** Opens uploads that have no archive among them. */
+export function openLooseUploads(uploads: readonly Upload[]): readonly OpenedTree[] {
+  return uploads.map(upload =>
+    ({tree: isFolder(upload) ? new Folder(upload.path) : new SingleFiles([upload]), archive: ''}));
+}
+
+function isFolder(upload: Upload): boolean {
+  return fs.lstatSync(upload.path, {throwIfNoEntry: false})?.isDirectory() === true;
+}
+
 async function openWithin(
   tree: FileTree, name: string, allowance: Allowance,
 ): Promise<FileTree> {
@@ -65,8 +75,6 @@ function entriesOf(folder: string): readonly fs.Dirent[] {
 }
 
 function partsOf(uploads: readonly Upload[]): readonly Part[] {
-  const isFolder = (upload: Upload): boolean =>
-    fs.lstatSync(upload.path, {throwIfNoEntry: false})?.isDirectory() === true;
   const folders = uploads.filter(isFolder);
   const files = uploads.filter(upload => !folders.includes(upload));
   const single = files.filter(({name}) => !isArchive(name));

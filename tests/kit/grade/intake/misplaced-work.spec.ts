@@ -1,7 +1,9 @@
 /** Staff are told about a file that seems to have the work which the graded files lack. */
 import {expect} from 'chai';
 import {zipSync} from 'fflate';
+import fs from 'node:fs';
 import path from 'node:path';
+import sinon from 'sinon';
 import {compile, root} from '../../../../harness/host/register.js';
 import {submissionsIn} from '../../../../harness/instructor/grader/intake/class-folder';
 import {take} from '../../../../harness/instructor/grader/intake/submission';
@@ -77,6 +79,23 @@ describe('misplaced work', () => {
     const prefix = 'Lab 4_ada_attempt_2026-11-03-12-00-';
     expect(await remarksOnDownload({...first, '30_log.ts': ';'}, prefix)).to.include('commit (1)');
     expect(await remarksOnDownload({...first, '30_commit.ts': solved}, prefix)).to.equal('');
+  });
+
+  it('is named in an attempt that was ignored', async () => {
+    const uploads = {'00_answer.txt': solved, '30_commit.ts': given};
+    expect(await remarksOnDownload(uploads, 'Lab 4_ada_attempt_2026-11-03-12-00-'))
+      .to.include('may be in answer.txt');
+  });
+
+  it('costs no grade if an ungraded upload cannot be read', async () => {
+    const open = sinon.stub(fs, 'openSync').callThrough();
+    open.withArgs(sinon.match(/notes\.txt$/), sinon.match.number).throws(new Error('EACCES'));
+    try {
+      const uploads = {'71_commit.ts': solved, '72_notes.txt': 'Notes.'};
+      expect(await remarksOnDownload(uploads, 'ada_1234_56')).to.equal('');
+    } finally {
+      open.restore();
+    }
   });
 
   it('is not seen in a backup, a compiled file or an imported helper', async () => {

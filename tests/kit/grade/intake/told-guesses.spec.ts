@@ -1,0 +1,89 @@
+/** Plain `grade` tells staff what intake had to assume, in the terminal and on the class page. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {report} from '../../../../harness/instructor/commands/grade-report';
+import {setUp} from '../../../../harness/instructor/commands/grade-setup';
+import {withUnreadPushes} from '../../../../harness/instructor/commands/unread-pushes';
+import {gradeClass} from '../../../../harness/instructor/grader/grade-class';
+import {REPORT_PAGE} from '../../../../harness/instructor/reports/reports';
+import {readKitFile} from '../../../../harness/parts/kit-files';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
+import {writeFilesInto} from '../../../../harness/system/write-files';
+import {fakePool, printedBy} from '../../course-folder/trial-course';
+import {gzip, tarOfFiles} from './archives';
+
+type Files = Readonly<Record<string, string | Uint8Array>>;
+
+const POLICY = {timeZone: 'UTC', labs: {1: {due: '2026-10-16T23:59:00Z'}}};
+const GRADER = {
+  sandbox: {tier: 1, name: 'fake', isSecure: true},
+  pool: fakePool({}, ({unclear}) => ({unclearFiles: unclear})),
+} as const;
+
+/** Returns the printed text and the class page. */
+async function grade(files: Files): Promise<readonly string[]> {
+  const folder = makeTemporaryFolder('flotilla-told-');
+  const at = (name: string): string => path.join(folder, name);
+  try {
+    writeFilesInto(at('class'),
+      new Map(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)])));
+    fs.writeFileSync(at('policy.json'), JSON.stringify(POLICY));
+    const options = {out: at('results'), policy: at('policy.json'), lab: ['1']};
+    const setup = await withUnreadPushes(setUp(at('class'), options));
+    const grades = await gradeClass(setup.submissions, {...setup.run, grader: GRADER});
+    const printed = await printedBy(() => report(grades, setup));
+    return [setup.notes.join() + printed, fs.readFileSync(at(`results/${REPORT_PAGE}`), 'utf8')];
+  } finally {
+    removeFolder(folder);
+  }
+}
+
+describe('the guesses of intake', () => {
+  it('include misplaced work', async () => {
+    const files = {'ada/log.ts': '', 'ada/mine.ts': readKitFile('reference/log.ts')};
+    for (const told of await grade(files)) expect(told).to.include('may be in mine.ts');
+  });
+
+  it('include a computed import, unless no lab loads its file', async () => {
+    const files = {
+      'ada/log.ts': 'import "#solution/tools"; // We require (a).',
+      'ada/tools.ts': 'require(name);',
+      'ada/scratch.ts': 'require(name);',
+    };
+    for (const told of await grade(files)) {
+      expect(told).to.include('tools.ts may import any file').and.not.match(/(log|scratch).ts may/);
+    }
+  });
+
+  it('include an ignored attempt with a lab\'s file, unless it was corrected', async () => {
+    const attempt = (who: string, day: number): string =>
+      `Lab 1_${who}_attempt_2026-10-${day}-12-00-00`;
+    const files = {
+      [`${attempt('ada', 11)}_log.ts`]: '// 1',
+      [`${attempt('ada', 12)}_Log (1).txt`]: '// 9',
+      [`${attempt('ada', 13)}_report.pdf`]: 'A report.',
+      [`${attempt('ada', 13)}.txt`]: 'A receipt.',
+      [`${attempt('ben', 11)}_log.txt`]: '// 9',
+      [`${attempt('ben', 12)}_log.ts`]: '// 9',
+    };
+    for (const told of await grade(files)) {
+      expect(told).to.include('ada: the attempt with Log (1).txt was ignored')
+        .and.not.include('report.pdf').and.not.include('ben: the attempt');
+    }
+  });
+
+  it('include the estimated time of a push, if that time is late', async () => {
+    const archive = gzip(await tarOfFiles({'skeleton/log.ts': '// 9'}));
+    const files: Record<string, Uint8Array | string> = {};
+    for (const push of ['ada_pushed_2026-10-18', 'ben_pushed_2026-10-15']) {
+      files[`${push}T10-00-00Z.tgz`] = archive;
+      files[`.${push}T10-00-00Z.tgz.estimated`] = '';
+    }
+    for (const told of await grade(files)) {
+      expect(told).to.include('ada: the push of 2026-10-18T10:00:00Z may have been earlier')
+        .and.not.include('ben: the push');
+    }
+  });
+});
