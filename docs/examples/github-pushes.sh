@@ -127,7 +127,7 @@ download_push() {
 }
 
 download() {
-  local repository=$1 facts address branch head pushes time commit
+  local repository=$1 facts address branch head pushes time commit estimate=
   facts=$(gh api "repos/$repository" --jq '"\(.clone_url) \(.default_branch)"')
   address=${facts% *}
   branch=${PUSHES_BRANCH:-${facts##* }}
@@ -143,9 +143,8 @@ download() {
   unmark_listed_commits "$repository" "$pushes"
   # The list may lack a template's first commit, or a push of a moment ago.
   if [[ $pushes != *"$head"* ]]; then
-    time=$(gh api "repos/$repository" --jq .pushed_at)
-    pushes+=$'\n'"$time $head"
-    mark_as_estimated "$repository" "$time" "$head"
+    estimate=$(gh api "repos/$repository" --jq .pushed_at)
+    pushes+=$'\n'"$estimate $head"
   fi
   report_former_branch "$repository" "$branch"
   if [ -z "$pushes" ]; then
@@ -161,6 +160,9 @@ download() {
     # A commit of zeros means that the branch was deleted.
     if [[ $commit == *[!0]* ]]; then download_push "$repository" "$time" "$commit"; fi
   done 3<<< "$pushes"
+  if [ -n "$estimate" ] && [ "$archived" = "$head" ]; then
+    mark_as_estimated "$repository" "$estimate" "$head"
+  fi
   if [ "$is_complete" = false ]; then return 1; fi
   echo "$repository $newest"
 }

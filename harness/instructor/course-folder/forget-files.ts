@@ -10,6 +10,7 @@ import {Zip, ZipDeflate} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
 import {downloadsIn} from '../grader/intake/downloads';
+import {estimateMarkOf} from '../grader/intake/platforms/pushes';
 import {readJson} from '../points/json-text';
 import type {Policy} from '../points/policy';
 import {writeExam} from '../exams/exam';
@@ -123,6 +124,7 @@ function forgetUploads(folder: string, {student, fileNames}: Forgetting): readon
     .flatMap(({uploads, ignored = [], attempts = []}) =>
       [...uploads, ...ignored, ...attempts.flatMap(one => one.uploads)])
     .map(upload => upload.path);
+  files.push(...files.map(estimateMarkOf).filter(mark => fs.existsSync(mark)));
   for (const file of files) removeNow(file);
   return [...new Set(files)];
 }

@@ -4,10 +4,10 @@
  * Read next: push-history.ts, which leaves unreadable pushes out.
  */
 import fs from 'node:fs';
-import path from 'node:path';
 import {NoCode} from '../../submission/intake/refused';
 import type {AloneOptions} from '../points/grade-alone';
 import {dueDatesIn} from '../points/policy';
+import {estimateMarkOf} from './intake/platforms/pushes';
 import {isPushed, Refused, takenOrRefused} from './intake/submission';
 import type {Submission} from './intake/submission';
 import {asOfAttempt, isBeforeDueDates} from './push-history';
@@ -37,9 +37,8 @@ export async function describeUnreadPushes(
   return remarks;
 }
 
-/** docs/examples/github-pushes.sh leaves the mark. A roster's time replaces the estimate. */
+/** A roster's time replaces the estimate. */
 function hasEstimatedTime(push: Submission): boolean {
   const {path: archive, attemptAt, submittedAt = attemptAt} = push;
-  const mark = path.join(path.dirname(archive), `.${path.basename(archive)}.estimated`);
-  return submittedAt === attemptAt && fs.existsSync(mark);
+  return submittedAt === attemptAt && fs.existsSync(estimateMarkOf(archive));
 }

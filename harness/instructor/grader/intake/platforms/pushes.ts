@@ -5,10 +5,16 @@
  * Promises: a repository has the same name and account here as in a folder of clones.
  * Read next: platform.ts; ../../push-history.ts.
  */
+import path from 'node:path';
 import {sharedStart} from './platform';
 import type {Platform} from './platform';
 
 const PUSH = /^(.+)_pushed_(\d{4}-\d\d-\d\d)T(\d\d)-(\d\d)-(\d\d)Z\.tgz$/s;
+
+/** The script writes this file if the time in the archive's name is an estimate. */
+export function estimateMarkOf(archive: string): string {
+  return path.join(path.dirname(archive), `.${path.basename(archive)}.estimated`);
+}
 
 export const PUSHES: Platform = {
   title: 'github-pushes.sh', example: 'raft-ada_pushed_2026-11-03T21-04-00Z.tgz',
