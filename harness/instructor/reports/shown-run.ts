@@ -13,10 +13,14 @@ import type {OwnMistake} from './mistakes';
 
 type Mistake = Pick<OwnMistake, 'id' | 'harm'>;
 
-/** True for a public run on the student's own files that does justice to the mistake. */
+/** True for a run on the student's own files that every student may see in full. */
+export function isPublicRun(test: ScenarioGrade): boolean {
+  return isShownInFull(test) && test.token !== undefined;
+}
+
+/** True for a public run. If the mistake can lose data, the run must put data at risk too. */
 export function showsMistake(test: ScenarioGrade, {harm}: Mistake): boolean {
-  if (!isShownInFull(test) || test.token === undefined) return false;
-  return harm !== 'data' || putsDataAtRisk(test);
+  return isPublicRun(test) && (harm !== 'data' || putsDataAtRisk(test));
 }
 
 export function bestRecorded(tests: readonly ScenarioGrade[]): ScenarioGrade | undefined {

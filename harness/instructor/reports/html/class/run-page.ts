@@ -10,7 +10,7 @@ import type {Grade, ScenarioGrade} from '../../../points/grade';
 import {isNotCompiling} from '../../mistakes';
 import type {ClassMistake, MadeMistake} from '../../mistakes';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
-import {bestRecorded, findExampleRun, showsMistake} from '../../shown-run';
+import {bestRecorded, findExampleRun, isPublicRun, showsMistake} from '../../shown-run';
 import {drawnExample, showFailure, whyItMatters} from '../evidence';
 import type {Content} from '../markup';
 import {NOTHING, brief, html} from '../markup';
@@ -41,7 +41,7 @@ function splitWords(text: string): readonly string[] {
 /** The plainest cases come first: it is the student's worst mistake, and fails few tests. */
 export function listPublicCases(mistake: ClassMistake): readonly MadeMistake[] {
   if (isNotCompiling(mistake)) return [];
-  return mistake.cases.filter(({failures}) => failures.some(test => showsMistake(test, mistake)))
+  return mistake.cases.filter(({failures}) => failures.some(isPublicRun))
     .sort((a, b) => Number(b.isFirst) - Number(a.isFirst) || a.failures.length - b.failures.length);
 }
 
@@ -50,22 +50,32 @@ export function hasRunForClass(mistake: ClassMistake): boolean {
     findExampleRun(mistake, mistake.cases[0]!.lab) !== undefined;
 }
 
-export function runPage(mistake: ClassMistake, {view, withTexts}: MistakeSetting): string {
-  const tests = listPublicCases(mistake).slice(0, CASES_TRIED)
-    .flatMap(made => withTexts(made).failures
-      .filter(test => showsMistake(test, mistake) && !namesStudent(test, made.grade)));
-  const test = bestRecorded(tests);
-  const example = findExampleRun(mistake, mistake.cases[0]!.lab, test);
-  let run: Content = NO_RUN;
-  if (example !== undefined) run = [OF_MUTANT, showRun(drawnExample(example), example.lab)];
-  else if (test !== undefined) run = showRun(test, mistake.lab);
+export function runPage(mistake: ClassMistake, setting: MistakeSetting): string {
   return page({
-    kit: view.kit,
+    kit: setting.view.kit,
     title: `In class: ${brief(mistake.title, 200)}`,
     style: CLASS_STYLE,
     main: html`<h1>${brief(mistake.title, 200)}</h1>
-${run}`,
+${showBestRun(mistake, setting)}`,
   });
+}
+
+function showBestRun(mistake: ClassMistake, setting: MistakeSetting): Content {
+  const own = findStudentRun(mistake, setting, test => showsMistake(test, mistake));
+  const example = findExampleRun(mistake, mistake.cases[0]!.lab, own);
+  if (example !== undefined) return [OF_MUTANT, showRun(drawnExample(example), example.lab)];
+  const run = own ?? findStudentRun(mistake, setting, isPublicRun);
+  return run === undefined ? NO_RUN : showRun(run, mistake.lab);
+}
+
+function findStudentRun(
+  mistake: ClassMistake, {withTexts}: MistakeSetting, isWanted: (test: ScenarioGrade) => boolean,
+): ScenarioGrade | undefined {
+  const tests = listPublicCases(mistake).filter(({failures}) => failures.some(isWanted))
+    .slice(0, CASES_TRIED)
+    .flatMap(made => withTexts(made).failures
+      .filter(test => isWanted(test) && !namesStudent(test, made.grade)));
+  return bestRecorded(tests);
 }
 
 function showRun(test: DrawnRun, lab: number): Content {
