@@ -12,13 +12,16 @@ import type {CommentAnchor, MarkBasis} from '../journal/acts';
 import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
 import type {Row} from '../people/people';
 import type {Person} from '../people/register';
-import {findMistakes} from '../reports/mistakes';
+import {findAnswered, findMistakes} from '../reports/mistakes';
 import type {LabGrade, StaffComment} from './grade';
 import {describeReplacedSubmission} from './marked-submission';
 import type {StudentWork} from './marked-submission';
 import {isComment, listPassages} from './staff-marks';
-import type {CellVersion, StaffMarks} from './staff-marks';
+import type {StaffMarks} from './staff-marks';
 import {splitComments} from './staff-text';
+
+const MAY_NOT_APPLY = '(This comment may not apply to you. Your code breaks the same rule, but a ' +
+  'bug in an earlier lab hides the details.)';
 
 interface OwnText {
   readonly lab: number;
@@ -32,14 +35,15 @@ export function digestOfFile(bytes: Buffer): string {
 }
 
 export class StaffComments {
-  private readonly onMistakes: readonly CellVersion[];
+  private readonly onMistakes: readonly StaffComment[];
   private readonly digestsByChecksum = new Map<string, ReadonlyMap<string, string>>();
 
   /** @param resultsFolder leads to the kept files, which only a new submission makes necessary. */
   constructor(
     private readonly marks: StaffMarks, private readonly resultsFolder: string | undefined,
   ) {
-    this.onMistakes = marks.mistakeComments();
+    this.onMistakes = marks.mistakeComments()
+      .map(({lab, subject, value}) => ({lab, text: value, mistake: subject as string}));
   }
 
   /** The members of a shared row have equal comments, so the first one stands for all. */
@@ -47,7 +51,7 @@ export class StaffComments {
     const own = person === undefined ? [] : this.ownTexts(person);
     const comments = [
       ...own.flatMap(text => this.placeComments(text, {handIns, labs})),
-      ...labs.flatMap(lab => this.answerMistakes(lab)),
+      ...labs.flatMap(lab => answerMistakes(lab, this.onMistakes)),
     ];
     const distinct = new Map(comments.map(comment => [JSON.stringify(comment), comment]));
     return [...distinct.values()].sort((a, b) => a.lab - b.lab);
@@ -105,12 +109,19 @@ export class StaffComments {
     if (this.resultsFolder === undefined) return undefined;
     return readKeptFiles(keptFolderBeside(this.resultsFolder), checksum);
   }
+}
 
-  private answerMistakes(graded: LabGrade): readonly StaffComment[] {
-    const cells = this.onMistakes.filter(({lab}) => lab === graded.lab);
-    if (cells.length === 0) return [];
-    return findMistakes(graded).flatMap(({id}) => cells
-      .filter(({subject}) => subject === id)
-      .map(({lab, value}) => ({lab, text: value, mistake: id})));
-  }
+/** Returns those comments on mistakes that the student gets for this lab. */
+export function answerMistakes(
+  graded: LabGrade, onMistakes: readonly StaffComment[],
+): readonly StaffComment[] {
+  const comments = onMistakes.filter(({lab}) => lab === graded.lab);
+  if (comments.length === 0) return [];
+  const mistakes = findMistakes(graded);
+  return mistakes.flatMap(made => {
+    const exact = comments.filter(({mistake}) => mistake === made.id);
+    if (exact.length > 0) return exact;
+    return comments.filter(comment => findAnswered(comment, mistakes) === made)
+      .map(comment => ({...comment, text: `${comment.text}\n${MAY_NOT_APPLY}`}));
+  });
 }

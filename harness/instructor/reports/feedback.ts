@@ -12,7 +12,7 @@ import {exactPoints, pointsByHand, roundPoints, sumOf} from '../points/grade';
 import type {CappedPart, Grade, LabGrade, ScenarioGrade, StaffComment} from '../points/grade';
 import type {Visibility} from '../points/policy';
 import {inSafetyOrder} from '../points/safety';
-import {findMistakes} from './mistakes';
+import {findAnswered, findMistakes} from './mistakes';
 
 /** What is visible once the course is over: all but what stays hidden. */
 export const IN_THE_END: ReadonlySet<Visibility> =
@@ -75,13 +75,11 @@ export function revealed(whole: Grade, seen: ReadonlySet<Visibility> = AT_ONCE):
 
 /** A comment on a mistake names its failure, so the student must be allowed to read one. */
 export function mayShowComment(
-  {labs}: Grade, {lab, mistake}: StaffComment, seen: ReadonlySet<Visibility> = IN_THE_END,
+  {labs}: Grade, comment: StaffComment, seen: ReadonlySet<Visibility> = IN_THE_END,
 ): boolean {
-  if (mistake === undefined) return true;
-  return labs.filter(graded => graded.lab === lab)
-    .flatMap(findMistakes)
-    .filter(({id}) => id === mistake)
-    .flatMap(({failures}) => failures)
+  if (comment.mistake === undefined) return true;
+  return labs.filter(({lab}) => lab === comment.lab)
+    .flatMap(lab => findAnswered(comment, findMistakes(lab))?.failures ?? [])
     .some(({reveal, visibility}) => reveal !== 'nothing' && seen.has(visibility));
 }
 

@@ -10,7 +10,7 @@ import {groupIntoProblems} from '../../report/problems';
 import type {Problem} from '../../report/problems';
 import {UNREADABLE} from '../../scenario/fault-watch';
 import {groupedBy} from '../../system/grouped-by';
-import type {Cause, Grade, LabGrade, ScenarioGrade} from '../points/grade';
+import type {Cause, Grade, LabGrade, ScenarioGrade, StaffComment} from '../points/grade';
 import {gradedForm} from '../points/safety';
 import {gradedSymptom} from './graded-problems';
 import {BROAD_RULES, titleOfRule} from './mistake-titles';
@@ -102,6 +102,18 @@ export function rankClassMistakes(
 
 export function isNotCompiling({id}: Pick<OwnMistake, 'id'>): boolean {
   return id.endsWith(`/${UNREADABLE}`);
+}
+
+/**
+ * Returns the student's mistake that a comment answers. A run on stand-ins does not tell a broad
+ * rule's field, so a comment on any field may answer it.
+ */
+export function findAnswered(
+  {mistake = ''}: StaffComment, mistakes: readonly OwnMistake[],
+): OwnMistake | undefined {
+  const lacksField = ({id, failures}: OwnMistake): boolean =>
+    mistake.startsWith(`${id}/`) && failures.some(({isRuleOnly}) => isRuleOnly === true);
+  return mistakes.find(({id}) => id === mistake) ?? mistakes.find(lacksField);
 }
 
 function mistakesMadeIn(grade: Grade, lab: LabGrade): readonly MadeMistake[] {

@@ -1,10 +1,11 @@
 /** Feedback explains the run that counts, and shows a loss of data by a run that risks one. */
 import {expect} from 'chai';
 import type {LabFound, RunFound, ScenarioFound} from '../../../../harness/instructor/grader/found';
-import type {Grade} from '../../../../harness/instructor/points/grade';
+import type {Grade, StaffComment} from '../../../../harness/instructor/points/grade';
 import {gradeAlone} from '../../../../harness/instructor/points/grade-alone';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import type {Policy} from '../../../../harness/instructor/points/policy';
+import {answerMistakes} from '../../../../harness/instructor/points/staff-comments';
 import {readExampleRuns} from '../../../../harness/instructor/reports/example-runs';
 import {resultJson} from '../../../../harness/instructor/reports/formats/json-files';
 import {htmlReport, studentPage} from '../../../../harness/instructor/reports/html/html-report';
@@ -106,6 +107,34 @@ describe('a lab on top of a broken one', () => {
   });
 });
 
+describe('a comment on one field of a broad rule', () => {
+  const ON_FIELD = {lab: 4, mistake: `4/${BROAD}/commitIndex`, text: 'Count the leader too.'};
+  const masked = onOwn('log-matching', {stoodIn: onStandIns(BROAD)});
+
+  function pageWith(test: Test, ...written: readonly StaffComment[]): string {
+    const grade = gradeOf([test]);
+    const comments = answerMistakes(grade.labs[0]!, written);
+    return studentPage({...grade, comments}, 'kit');
+  }
+
+  it('reaches a student whose field is unknown, and says that it may not apply', () => {
+    const [aboveCard, card] = pageWith(masked, ON_FIELD).split('<details class="card"');
+    expect(card).to.include(ON_FIELD.text).and.include('may not apply');
+    expect(aboveCard).to.not.include(ON_FIELD.text);
+  });
+
+  it('gives way to a comment on the rule without a field', () => {
+    expect(pageWith(masked, ON_FIELD, {lab: 4, mistake: `4/${BROAD}`, text: 'Come and see me.'}))
+      .to.include('Come and see me.').and.not.match(/Count the leader|may not apply/);
+  });
+
+  it('does not reach a student whose own run shows something else', () => {
+    for (const form of ['lastApplied', '']) {
+      expect(pageWith(onOwn(BROAD, {form}), ON_FIELD)).to.not.include(ON_FIELD.text);
+    }
+  });
+});
+
 describe('the run that shows a mistake which can lose data', () => {
   const harmless = onOwn(OWN_TERM, {form: 'stored on all', recording: 'HARMLESS'});
   const risky = onOwn(OWN_TERM, {...UNSAFE, recording: 'RISKYRUN'});
@@ -134,6 +163,12 @@ describe('the run that shows a mistake which can lose data', () => {
       }
     });
   }
+
+  it('is any public run, if no student and no mutant has a better one', () => {
+    // Another seed of this test broke a rule that protects data.
+    const stalled = onOwn(BROAD, {...UNSAFE, form: 'commitIndex', recording: 'STALLED'});
+    for (const page of bothPages(stalled)) expect(page).to.include('STALLED');
+  });
 
   it('is left out if the policy shows students only claims', () => {
     const policy: Policy = {...DEFAULT_POLICY, reveal: {...DEFAULT_POLICY.reveal, public: 'claim'}};

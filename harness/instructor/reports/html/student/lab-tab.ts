@@ -10,7 +10,7 @@ import {groupedBy} from '../../../../system/grouped-by';
 import {settledPoints} from '../../../points/grade';
 import type {Grade, LabGrade, StaffComment} from '../../../points/grade';
 import {noticesOnBrokenLabs} from '../../broken-earlier';
-import {findMistakes} from '../../mistakes';
+import {findAnswered, findMistakes} from '../../mistakes';
 import type {OwnMistake} from '../../mistakes';
 import {nameOf} from '../class-view';
 import {hidesCode} from '../code/submitted-code';
@@ -38,9 +38,9 @@ export function labTab(grade: Grade, lab: LabGrade, {reader, code}: LabSetting):
   const cards = mistakes.map((mistake, position) => problemCard(mistake, {
     lab, reader, pane,
     isFirst: position === 0,
-    comments: comments.filter(comment => comment.mistake === mistake.id),
+    comments: comments.filter(comment => findAnswered(comment, mistakes) === mistake),
   }));
-  const ofStudent = comments.filter(comment => !mistakes.some(({id}) => id === comment.mistake));
+  const ofStudent = comments.filter(comment => findAnswered(comment, mistakes) === undefined);
   const points = settledPoints(grade, lab.lab) ?? lab.points;
   const isHidden = reader.isStaff && hidesCode(grade);
   // The top of the page has this notice for the newest submission.
