@@ -7,13 +7,15 @@
  */
 import crypto from 'node:crypto';
 import type {Withdrawal} from './acts';
-import {filesOf} from './hand-ins';
 import type {HandIn} from './hand-ins';
+import {labInputsKey, ownFilesKey} from './lab-inputs';
 
 /** A refused hand-in has no files, so the reason of its refusal identifies it. */
 export function identifyHandIn(handIn: HandIn, lab: number): Withdrawal {
   if (handIn.refused === undefined) {
-    return {lab, digest: handIn.digest, files: filesOf(handIn, lab)};
+    // Before schema 8, all hand-ins with the same files of a lab had one result.
+    const files = (handIn.schema ?? 0) >= 8 ? labInputsKey(handIn, lab) : ownFilesKey(handIn, lab);
+    return {lab, digest: handIn.digest, files};
   }
   const digest = crypto.hash('sha256', handIn.refused);
   return {lab, digest, files: digest};
@@ -21,10 +23,10 @@ export function identifyHandIn(handIn: HandIn, lab: number): Withdrawal {
 
 export function isWithdrawnBy(handIn: HandIn, withdrawal: Withdrawal): boolean {
   if (!handIn.assignment.includes(withdrawal.lab)) return false;
-  const {digest, files} = identifyHandIn(handIn, withdrawal.lab);
+  const {digest} = identifyHandIn(handIn, withdrawal.lab);
   // A withdrawal before schema 8 names only the lab's own files.
-  const ownFiles = handIn.labFiles[withdrawal.lab]?.ownDigest;
-  return digest === withdrawal.digest || [files, ownFiles].includes(withdrawal.files);
+  const keys = [labInputsKey(handIn, withdrawal.lab), ownFilesKey(handIn, withdrawal.lab)];
+  return digest === withdrawal.digest || keys.includes(withdrawal.files);
 }
 
 /** Returns undefined if the hand-in was for no other lab. */
