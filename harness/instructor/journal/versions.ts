@@ -86,7 +86,7 @@ function datedVersions(
 ): readonly Version[] {
   const files = filesOf(submitted.lines.at(-1)!, lab);
   // A submission for another lab may date the same files, by their dates or by this lab's column.
-  const isWitness = (handIn: HandIn): boolean =>
+  const isWitness = (handIn: HandIn): boolean => mayDate(handIn, submitted, lab) &&
     filesOf(handIn, lab) === files && all.every(({digest}) => digest !== handIn.digest);
   const lines = handIns.filter(handIn => handIn.digest === submitted.digest || isWitness(handIn));
   let first = cameIn(lab, lines);
@@ -103,6 +103,12 @@ function datedVersions(
   const dated = {files, writtenAt, hasOwnResult: true};
   const times = [first, ...cameAgain(lab, lines, first)];
   return times.map(time => ({...submitted.result!, ...time, dated}));
+}
+
+/** A stated time yields only to this lab's column, or to an earlier copy of all the same code. */
+function mayDate(witness: HandIn, {lines, inputs}: Submitted, lab: number): boolean {
+  return lines.every(({stated}) => stated.submittedAt === undefined) ||
+    witness.stated.submittedAtByLab?.[lab] !== undefined || labInputsKey(witness, lab) === inputs;
 }
 
 function isEarlier(moment: string | undefined, other: string | undefined): boolean {
