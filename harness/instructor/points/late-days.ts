@@ -61,7 +61,8 @@ export function countLateDays(
 ): LateDays {
   const rule = lateRuleFrom(policy.late);
   const given = {excused: excusedDays * rule.unitsPerDay, free: rule.free};
-  const {choices, left} = bestOf(labs.map(lab => worthChoosing(lab, policy)), given, policy);
+  const candidates = labs.map(lab => dropOutdone(worthChoosing(lab, policy), policy));
+  const {choices, left} = bestOf(candidates, given, policy);
   return {
     counted: choices.map(({handedIn}) => handedIn),
     late: choices.flatMap(({late}) => late ?? []),
@@ -76,10 +77,26 @@ function worthChoosing(lab: readonly HandedIn[], policy: Policy): readonly Hande
   const inTime = lastPunctual(lab, policy);
   // Where there is nothing to lose, the newest attempt tells its student most.
   if (inTime === undefined || inTime.grade.points === 0) {
-    return newestFirst.filter(one => one === inTime || daysLateOf(one, policy) > 0);
+    return newestFirst.filter(one => one === inTime || isHandInLate(one, policy));
   }
   return [inTime, ...newestFirst.filter(one =>
-    one.grade.points > inTime.grade.points && daysLateOf(one, policy) > 0)];
+    one.grade.points > inTime.grade.points && isHandInLate(one, policy))];
+}
+
+/**
+ * Drops each late hand-in that earns no more than an earlier one, so many pushes cost little time.
+ * The newest one stays, because it wins a tie.
+ */
+function dropOutdone(candidates: readonly HandedIn[], policy: Policy): readonly HandedIn[] {
+  if (!candidates.some(({dated}) => dated?.hasOwnResult)) return candidates;
+  const oldestFirst = candidates.filter(handIn => isHandInLate(handIn, policy)).reverse();
+  const outdone = new Set<HandedIn>();
+  let mostPoints = -Infinity;
+  for (const handIn of oldestFirst.slice(0, -1)) {
+    if (handIn.grade.points <= mostPoints) outdone.add(handIn);
+    mostPoints = Math.max(mostPoints, handIn.grade.points);
+  }
+  return candidates.filter(handIn => !outdone.has(handIn));
 }
 
 /** @param lab has the newest hand-in last. */
@@ -87,8 +104,11 @@ export function lastPunctual(lab: readonly HandedIn[], policy: Policy): HandedIn
   return lastOf(lab.filter(handIn => !isHandInLate(handIn, policy)).reverse());
 }
 
-export function isHandInLate(handIn: HandedIn, policy: Policy): boolean {
-  return daysLateOf(handIn, policy) > 0;
+/** This needs no time zone, so it is much faster than counting the days. */
+export function isHandInLate({grade, submittedAt}: HandedIn, {labs, late}: Policy): boolean {
+  const dueAt = labs[grade.lab]?.due;
+  if (dueAt === undefined || submittedAt === undefined) return false;
+  return hoursLate(submittedAt, {dueAt, graceMinutes: late.graceMinutes}) > 0;
 }
 
 /** A hand-in without a time may have come before or after one with a time. The better counts. */
@@ -119,16 +139,17 @@ function bestOf(
     const key = `${first} ${left.excused} ${left.free}`;
     let best = known.get(key);
     if (best !== undefined) return best;
-    const options = lab.flatMap(handedIn =>
-      waysToPay(delays.get(handedIn), left, rule).map(payment => ({handedIn, ...payment})));
+    const options = lab.flatMap(handedIn => waysToPay(delays.get(handedIn), left, rule)
+      .map(payment => ({handedIn, late: payment.late, left: payment.left})));
     const isOnlyLate = lab.every(handedIn => delays.get(handedIn) !== undefined);
     if (isOnlyLate && lab.some(({dated}) => dated?.hasOwnResult)) {
       options.push({handedIn: lab[0]!, late: forfeit(delays.get(lab[0]!)!, rule), left});
     }
-    for (const {handedIn, late, ...after} of options) {
-      const rest = from(first + 1, after.left);
+    for (const {handedIn, late, left: after} of options) {
+      const rest = from(first + 1, after);
       const earned = handedIn.grade.points - (late?.points ?? 0) + (handedIn.adjustment ?? 0);
       const points = roundPoints(Math.max(0, earned) + rest.points);
+      if (best !== undefined && points < best.points) continue;
       const choice = {handedIn, ...late === undefined ? {} : {late}};
       const chosen = {choices: [choice, ...rest.choices], points, left: rest.left};
       if (best === undefined || isBetter(chosen, best)) best = chosen;
@@ -151,6 +172,8 @@ interface Delay {
   /** Days or hours, as the rule counts. */
   readonly units: number;
   readonly facts: Omit<Lateness, 'daysFree' | 'points'>;
+  /** The search asks for the same costs many times. The key is the time that is covered. */
+  readonly knownCosts: Map<number, Lateness>;
 }
 
 interface Payment {
@@ -166,6 +189,7 @@ function delayOf(handedIn: HandedIn, policy: Policy, {unit}: LateRule): Delay | 
   const {timeZone, late: {graceMinutes}} = policy;
   return {
     grade, units: unit === 'hour' ? hoursLate(submittedAt, {dueAt, graceMinutes}) : days,
+    knownCosts: new Map(),
     facts: {
       lab: grade.lab, submittedAt, dueAt, daysLate: days, ...isTimeUnknown ? {isTimeUnknown} : {},
       ...isByFileTimes ? {isByFileTimes} : {}, ...timeZone === undefined ? {} : {timeZone},
@@ -193,9 +217,16 @@ function waysToPay(delay: Delay | undefined, left: TimeLeft, rule: LateRule): re
   const amounts = rule.spend === 'in order' ? [usable]
     : Array.from({length: usable + 1}, (_, fewer) => usable - fewer).filter(savesPoints);
   return amounts.map(free => ({
-    late: lateness(delay, {covered: excused + free, share: rule.shareAfter(owed - free)}, rule),
+    late: costAfter(excused + free, delay, rule),
     left: {excused: left.excused - excused, free: left.free - free},
   }));
+}
+
+function costAfter(covered: number, delay: Delay, rule: LateRule): Lateness {
+  const cost = delay.knownCosts.get(covered) ??
+    lateness(delay, {covered, share: rule.shareAfter(delay.units - covered)}, rule);
+  delay.knownCosts.set(covered, cost);
+  return cost;
 }
 
 /** The lab earns nothing and uses no free time, as if it had never been handed in. */
