@@ -22,8 +22,8 @@ export function daysInWords(lateness: Lateness): string {
   const {late: count, free, most} = hours ?? {late: daysLate, free: daysFree, most: daysMost};
   const late = `${counted(count, unit)} late`;
   if (isForfeited === true) {
-    return `${late}; it earns nothing, because spending free ${unit}s on it would not raise the ` +
-      'total';
+    return `${late}; it earns nothing and uses no free ${unit}s. To count, it would have to use ` +
+      'them, and that would not raise the total';
   }
   if (most !== undefined) {
     return `${late}; later than ${counted(most, unit)} (excused ones apart) a lab is worth ` +

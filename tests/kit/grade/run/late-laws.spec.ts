@@ -157,6 +157,12 @@ describe('the laws of lateness', () => {
     expect(gradeInOrder(works, rules, 5).total).to.equal(8);
   });
 
+  it('let a lab pay its penalty instead, if free days are spent best', () => {
+    const works = [{day: 1, labs: [1, 4], versions: [0, 0, 0, 0]}];
+    const late = {daysFree: 1, penaltyPerDay: 0.5, of: 'earned', spend: 'best'} as const;
+    expect(gradeInOrder(works, {late}).total).to.equal(1.5 + 9);
+  });
+
   it('charge type errors up to the gain of late work, and charge their late removal', () => {
     const rules = {late: {penaltyPerDay: 0.1}, errorCost: 2};
     const work = (day: number, lab: number, errors: number): Work =>

@@ -80,6 +80,9 @@ function notesOnTerm(grade: Grade): readonly string[] {
     if (safetyBroken !== undefined) notes.push(`Lab ${lab} can lose data`);
   }
   if (lateLoss > 0) notes.push(`late: −${pointsText(lateLoss)}`);
+  for (const {lab, isForfeited} of grade.late) {
+    if (isForfeited === true) notes.push(`Lab ${lab} earns nothing, which saves its ${unit}s`);
+  }
   const rest = left === undefined ? '' : `, ${left} left`;
   if (used > 0) notes.push(`${countOf(used, unit)} used${rest}`);
   if (grade.typePenalty > 0) notes.push(`type errors: −${pointsText(grade.typePenalty)}`);
