@@ -11,6 +11,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {findDoubtfulTimes} from '../points/doubtful-times';
 import type {DoubtfulTime} from '../points/doubtful-times';
 import {findRepeatedNames, JsonMistake} from '../points/json-text';
+import {findLateInputs} from '../points/late-inputs';
 import {momentInWords} from '../points/lateness';
 import {PolicyNames} from '../points/policy-names';
 import {StudentRules} from '../points/student-rules';
@@ -22,6 +23,7 @@ export function findGuessMatters(grades: ClassGrades): readonly Matter[] {
   return [
     ...findGivenTimeMatters(grades), ...findRepeatedSettings(grades.run.policyFile),
     ...findOverruledEntries(grades), ...findOwnerlessChanges(grades),
+    ...findLateInputMatters(grades),
   ];
 }
 
@@ -39,6 +41,15 @@ function findGivenTimeMatters(grades: ClassGrades): readonly Matter[] {
       '2026-11-30 23:59 in the roster, and grade again)', listItems('other semester'),
     ['time is far from its due date', 'times are far from their due dates']),
   ];
+}
+
+function findLateInputMatters(grades: ClassGrades): readonly Matter[] {
+  const items = findLateInputs(grades).map(({submission, lab}) =>
+    ({shown: `${submission} (lab ${lab})`, submission, labs: [lab]}));
+  return listingMatter('These labs have the time of their own files, but ran on an earlier ' +
+    'lab\'s file that changed after the deadline (grade the earlier submission too, or give ' +
+    'this one a single time)', items,
+  ['submission may have late work for free', 'submissions may have late work for free']);
 }
 
 function findRepeatedSettings(policyFile: string | undefined): readonly Matter[] {

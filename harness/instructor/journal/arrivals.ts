@@ -28,7 +28,7 @@ export function inputsWrittenAt(lab: number, handIns: readonly HandIn[]): string
 export function inputsCameAt(lab: number, handIns: readonly HandIn[]): string | undefined {
   const {submittedAt, isByFileTimes} = cameIn(lab, handIns);
   if (isByFileTimes) return inputsWrittenAt(lab, handIns);
-  const columns = handIns.map(({stated}) => stated.submittedAtByLab)
+  const columns = uncorrected(handIns).map(({stated}) => stated.submittedAtByLab)
     .findLast(times => times?.[lab] !== undefined);
   if (columns === undefined || columns[lab] !== submittedAt) return submittedAt;
   return latestMoment(listInputLabs(lab).map(input => columns[input]));

@@ -5,8 +5,9 @@
  * Read next: commands/guess-matters.ts, which lists them.
  */
 import {checksumOf} from '../../submission/checksum';
-import {filesOf} from '../journal/hand-ins';
+import {inputsCameAt} from '../journal/arrivals';
 import type {HandIn} from '../journal/hand-ins';
+import {labInputsKey, ownFilesKey} from '../journal/lab-inputs';
 import type {ClassGrades} from './class-grades';
 import {lateRuleInWords} from './late-rule';
 import type {Policy} from './policy';
@@ -86,5 +87,12 @@ function reusesTime(time: GivenTime, earlier: GivenTime, {labs}: Policy): boolea
   if (handIn.digest === earlier.handIn.digest || gradedMs(earlier) >= gradedMs(time)) return false;
   if (lab !== earlier.lab) return labs[lab]?.due !== labs[earlier.lab]?.due;
   const isSameRun = handIn.actIds[0] === earlier.handIn.actIds[0];
-  return !isSameRun && filesOf(handIn, lab) !== filesOf(earlier.handIn, lab);
+  return !isSameRun && hasUndatedChange(handIn, earlier.handIn, lab);
+}
+
+/** A change to an earlier lab's file may have its time in that lab's column. */
+function hasUndatedChange(handIn: HandIn, earlier: HandIn, lab: number): boolean {
+  if (ownFilesKey(handIn, lab) !== ownFilesKey(earlier, lab)) return true;
+  return labInputsKey(handIn, lab) !== labInputsKey(earlier, lab) &&
+    inputsCameAt(lab, [handIn]) === inputsCameAt(lab, [earlier]);
 }

@@ -3,7 +3,9 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import sinon from 'sinon';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
+import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {runGrading} from '../../../harness/instructor/commands/grade';
+import {findGuessMatters} from '../../../harness/instructor/commands/guess-matters';
 import {handInTimesCommand} from '../../../harness/instructor/commands/hand-in-times';
 import {compactJournal, writeJournal} from '../../../harness/instructor/journal/compact';
 import {journalFile} from '../../../harness/instructor/journal/journal';
@@ -17,8 +19,9 @@ import {
 
 describe('late work in an earlier lab\'s file', () => {
   let course: TrialCourse;
+  let clock: sinon.SinonFakeTimers;
   beforeEach(() => {
-    tickOnEachLook();
+    clock = tickOnEachLook();
     skipUsualReports(() => true);
     const lab = {points: 10, due: dueOn(0)};
     course = new TrialCourse({labs: {3: lab, 7: lab}});
@@ -30,6 +33,9 @@ describe('late work in an earlier lab\'s file', () => {
 
   const journal = (): string => journalFile(course.open().resultsFolder);
   const total = (): number => Math.max(...classGradesIn(journal()).grades.map(row => row.total));
+  const matters = (): string => JSON.stringify(findGuessMatters(classGradesIn(journal())));
+  const withdraw = (lab: number): Promise<string> =>
+    printedBy(() => withdrawHandIn(course.open(), {student: 's100', lab: String(lab)}));
 
   /** Writes a download in which only log.ts, which decides the points, is from this day. */
   function download(day: number, points: number): string {
@@ -70,9 +76,59 @@ describe('late work in an earlier lab\'s file', () => {
         expect(total()).to.equal(5);
         await course.grade(lab, download(2, 9), timeOf(2));
         expect(total()).to.equal(7);
+        expect(matters()).to.equal('[]');
       });
     }
   }
+
+  for (const source of ['the dates of files', 'a column for each lab'] as const) {
+    it(`is listed until the punctual code is graded, by ${source}`, async () => {
+      await course.grade(3, download(2, 9), timeSources[source](2));
+      expect(total()).to.equal(9);
+      expect(matters()).to.include('changed after the deadline');
+      await course.grade(3, download(0, 5), {at: handedInOn(0)});
+      expect([total(), matters()]).to.deep.equal([7, '[]']);
+    });
+
+    it(`is listed until the submission has one time, by ${source}`, async () => {
+      await course.grade(3, download(2, 9), timeSources[source](2));
+      await course.grade(3, 'day2', {at: handedInOn(0)});
+      expect([total(), matters()]).to.deep.equal([9, '[]']);
+    });
+  }
+
+  it('is listed if it is given the time of the punctual submission', async () => {
+    await course.grade(3, download(0, 5), {at: handedInOn(0)});
+    await course.grade(3, download(2, 9), {at: handedInOn(0)});
+    expect(matters()).to.include('the time of an earlier submission');
+  });
+
+  it('does not borrow the time of a submission for another lab', async () => {
+    clock.setSystemTime(Date.parse(dueOn(0)));
+    await course.grade(7, download(0, 5), {at: handedInOn(0)});
+    clock.setSystemTime(Date.parse(dueOn(3)));
+    await course.grade(3, download(2, 9), {at: handedInOn(2)});
+    expect(total()).to.equal(5 + 7);
+  });
+
+  it('is withdrawn without the punctual submission', async () => {
+    await course.grade(3, download(0, 5), {at: handedInOn(0)});
+    await course.grade(3, download(2, 9), {at: handedInOn(2)});
+    await withdraw(3);
+    expect(total()).to.equal(5);
+    course.write('day2/s100/election.ts', '// Lab 3 does not run this.');
+    await course.grade(3, 'day2', {at: handedInOn(3)});
+    expect(total()).to.equal(5);
+  });
+
+  it('stays withdrawn from lab 7 when an old journal is graded again', async () => {
+    await course.grade(7, download(2, 9), {at: handedInOn(2)});
+    ageJournal();
+    await withdraw(7);
+    course.write('day2/s100/unused.ts', '// Lab 7 does not run this.');
+    await course.grade(7, 'day2', {at: handedInOn(3)});
+    expect(total()).to.equal(0);
+  });
 
   it('stays free in an old journal, until a regrade prints the move', async () => {
     await course.grade(7, download(0, 5), {at: handedInOn(0)});
