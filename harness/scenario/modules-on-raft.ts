@@ -8,7 +8,6 @@ import {sourcesOfModule} from '../host/definition-line';
 import {originalName} from '../host/joined-exports';
 import {fileSystem, path, root} from '../host/surroundings';
 import {PLACEHOLDERS, RAFT_FILES} from '../protocols/given-files';
-import {listTodos} from '../host/parsed-source';
 import {compiledSources, importName, modulesOf} from './subject';
 import type {Subject} from './subject';
 
@@ -60,6 +59,7 @@ export function hasRaft(modules: Modules): boolean {
 export function firstUnwritten(
   modules: Modules, isNeeded: (name: string) => boolean,
 ): string | undefined {
+  const {listTodos} = require('../host/parsed-source') as typeof import('../host/parsed-source');
   const needed = Object.keys(modules)
     .filter(name => name.startsWith('#solution/') && isNeeded(name));
   for (const {file, shownAs} of needed.flatMap(name => sourcesOfModule(name, modules))) {

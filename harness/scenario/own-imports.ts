@@ -8,7 +8,6 @@
  */
 import {allLabs, labsUsedBy} from './labs';
 import type {Lab} from './labs';
-import {parseImports} from '../host/parsed-imports';
 import type {ParsedImport} from '../host/parsed-imports';
 
 /** Paths are within the skeleton: 'commit.ts', 'shards/lock.ts'. */
@@ -36,6 +35,8 @@ export function followImports(
   for (const importer of reached) {
     const text = files.read(importer);
     if (!mayImport(text, files.paths.filter(file => !reached.has(file)))) continue;
+    const {parseImports} =
+      require('../host/parsed-imports') as typeof import('../host/parsed-imports');
     const {imports, mayImportAnything} = parseImports(text);
     if (mayImportAnything) return new Set(files.paths);
     for (const {specifier, isTypeOnly, names} of imports) {
