@@ -14,6 +14,7 @@ import {classGradesIn} from '../../../harness/instructor/points/class-grades';
 import type {ClassGrades} from '../../../harness/instructor/points/class-grades';
 import {journalFile} from '../../../harness/instructor/journal/journal';
 import {historyIn} from '../../../harness/instructor/journal/undo';
+import {findOutdatedMarks} from '../../../harness/instructor/marking/outdated-marks';
 import {reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {markFromSheet} from '../../../harness/instructor/commands/course-mark';
 import {makeCourse} from '../../../harness/instructor/commands/course-new';
@@ -106,6 +107,20 @@ describe('a course whose journal has schema 7', () => {
     const sheet = path.join(stored.folder, 'marking/lab-1.csv');
     expect(await printedBy(() => markFromSheet(course, sheet))).to.include(': 1 cell.');
     expect(totalsById(currentGrades(course))).to.deep.equal({s100: 9, s101: 8, s103: 8.5});
+  });
+});
+
+describe('a course whose journal has schema 8', () => {
+  const stored = unpacked('schema-8', 'course');
+  const grades = () => currentGrades(openCourse({course: stored.folder}));
+
+  it('charges for the late work in an earlier lab\'s file', () => {
+    expect(totalsById(grades())).to.deep.equal({s100: 9, s101: 11, s103: 12.5});
+  });
+
+  it('knows which marks were given on an earlier submission', () => {
+    const values = findOutdatedMarks(grades()).map(({value}) => value);
+    expect(values).to.have.members(['4', 'log.ts:1 Say more.']);
   });
 });
 

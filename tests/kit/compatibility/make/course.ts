@@ -4,7 +4,8 @@
  * Its journal has a grading, points by hand, an extension, and more points that were undone. Since
  * schema 5 it also has a resubmission, a regrade and a forgotten student, and hand-ins/ is there.
  * Schema 6 adds a withdrawal and a readmitted student. Schema 7 adds a failure's text, and a
- * marking sheet that was given back and then edited once more.
+ * marking sheet that was given back and then edited once more. Schema 8 adds a resubmission after
+ * marking, and late work that changes lab 3 only through lab 2's file.
  * Read next: ../README.md, which says how to call it; ../courses.long.spec.ts, which reads it.
  */
 import fs from 'node:fs';
@@ -12,7 +13,7 @@ import path from 'node:path';
 import {adjustPoints, extendDueDate} from '../../../../harness/instructor/commands/course-adjust';
 import {forgetInCourse, undoInCourse} from '../../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../../harness/instructor/commands/course-withdraw';
-import {TrialCourse} from '../../course-folder/trial-course';
+import {handedInOn, TrialCourse} from '../../course-folder/trial-course';
 import {BREAKS, REASON, REVIEW, TrialSheet} from '../../course-folder/trial-sheet';
 import {filesBelow, pack} from '../archive';
 import {fixture} from '../fixtures';
@@ -27,6 +28,15 @@ async function markBySheet(trial: TrialCourse): Promise<void> {
   sheet.set('s103', {adjustment: '-0.5', [REASON]: 'Long functions.\nSplit them.'});
   await sheet.give();
   sheet.set('s103', {[REVIEW]: '3'}).save();
+}
+
+async function handInAfterMarking(trial: TrialCourse): Promise<void> {
+  trial.handIn('repair/s101', 10, {day: 3});
+  await trial.grade(1, 'repair/s101', {at: handedInOn(3)});
+  trial.handIn('lab3/s103', 5);
+  await trial.grade(3, 'lab3/s103', {at: handedInOn(0)});
+  trial.write('lab3/s103/framing.ts', '// 9\n');
+  await trial.grade(3, 'lab3/s103', {at: handedInOn(2)});
 }
 
 async function makeCourseFixture(archive: string): Promise<void> {
@@ -48,6 +58,7 @@ async function makeCourseFixture(archive: string): Promise<void> {
   undoInCourse(trial.open());
   withdrawHandIn(trial.open(), {student: 'ada', lab: '1'});
   await markBySheet(trial);
+  await handInAfterMarking(trial);
   for (const name of filesBelow(trial.folder)) {
     const isKept = KEPT.includes(name) || KEPT_FOLDERS.some(folder => name.startsWith(folder));
     if (!isKept) fs.rmSync(path.join(trial.folder, name));
