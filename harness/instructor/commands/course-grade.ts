@@ -27,6 +27,7 @@ import {findOutdated, notesOnOutdated} from '../grader/outdated';
 import type {Today} from '../grader/outdated';
 import {areReportsBehind, hasStamp} from '../reports/report-stamp';
 import {labsWorthPoints} from '../journal/run-line';
+import {notesOnDateOrder} from '../people/lists/date-order';
 import {naming} from '../people/who-is-who';
 import {VERDICTS} from '../grader/verdicts/store';
 import {labNamesIn} from '../handout/choice';
@@ -199,8 +200,9 @@ async function setUpCourse(
     ...setup.run, keptFolder: keptFolderBeside(course.resultsFolder),
     releasedVersions: releasedVersions(course.studentKitFolder),
   };
-  const warnings = [...ofZip, ...setup.warnings];
-  return {...setup, run, warnings, notes: [...notes, ...ofZip, ...setup.notes]};
+  const ofDate = notesOnDateOrder([{cells: [{place: '--at', text: at ?? ''}]}], asked, run.policy);
+  const warnings = [...ofZip, ...ofDate, ...setup.warnings];
+  return {...setup, run, warnings, notes: [...notes, ...ofZip, ...ofDate, ...setup.notes]};
 }
 
 function isOutranked(name: string, labs: readonly number[], grades: ClassGrades): boolean {

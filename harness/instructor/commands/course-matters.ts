@@ -38,6 +38,7 @@ import {notesOnExtras} from './extra-notes';
 import {notesOnOffsets} from './grade-options';
 import {notesOnDoubts} from './grade-report';
 import {findGuessMatters} from './guess-matters';
+import {findIgnoredSectionColumns} from './section-matters';
 import {unreleasedChanges} from './unreleased';
 
 export function courseMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
@@ -49,7 +50,7 @@ export function courseMatters(course: CourseFolder, grades: ClassGrades): readon
     ...findOutdatedMatters(course, grades), ...findUngradedLabs(course, grades),
     ...findTimeMatters(grades), ...findOutranked(grades),
     ...joinedMatter(notesOnOffsets(course.policy), 'due dates'),
-    ...joinedMatter(course.classList().notes, 'students.csv'),
+    ...joinedMatter(course.classList().notes, 'students.csv'), ...findIgnoredSectionColumns(course),
     ...findClassMatters(grades), ...findPointMatters(grades), ...findGuessMatters(grades),
     ...findPairMatters(listStandingPairs(findings, grades)),
     ...listingMatter('Held back', held.map(({submission}) => ({submission})),

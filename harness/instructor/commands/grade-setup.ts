@@ -35,10 +35,12 @@ import type {PolicyHere} from './grade-options';
 import {makeWritableFolder, setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {nameList} from '../people/name-list';
+import {definedFields} from '../../host/json';
 import {wholeNumber} from '../../cli/options';
+import {notesOnDateOrder} from '../people/lists/date-order';
 import {
-  namedAs, naming, notesOnCopies, notesOnStudents, notesOnTimes, whoIsWho, withOwnNames,
-  withWorksheet,
+  namedAs, naming, notesOnCopies, notesOnLostSettings, notesOnStudents, notesOnTimes, whoIsWho,
+  withOwnNames, withWorksheet,
 } from '../people/who-is-who';
 import {refuseFileTimes} from './required-times';
 import {sandboxAsked} from './sandbox-options';
@@ -121,12 +123,14 @@ export function setUp(
   const listed = filter.filterList(inGradebooks);
   refuseContradictions(known, listed, 'the gradebook');
   refuseContradictions(known, course?.classList ?? [], 'students.csv');
+  const ofEntries = course ? [] : notesOnLostSettings(filter.filterPolicy(asked), known);
+  const ofDates = notesOnDateOrder(all.timeColumns ?? [], labs, policy);
+  const ofDownload = [...listing.notes, ...notesOnOwners(download), ...ofDates];
   const said = [
     ...shard === undefined ? [] : [`Shard ${shard.index} of ${shard.count}`],
-    ...ofPolicy, ...notesOnWorth(options.lab, policy), ...notesOnOffsets(policy), ...listing.notes,
-    ...notesOnOwners(download),
+    ...ofPolicy, ...notesOnWorth(options.lab, policy), ...notesOnOffsets(policy), ...ofDownload,
     ...course ? [] : notesOnStudents(policy, [...submissions, ...listed].map(namedAs)),
-    ...ofTimes, ...notesOnTimes(submissions, labs, policy),
+    ...ofEntries, ...ofTimes, ...notesOnTimes(submissions, labs, policy),
   ];
   return {
     ...reporting, submissions, folder, isOneSubmission: course?.alone !== undefined,
@@ -134,16 +138,21 @@ export function setUp(
     run: {
       ...from, labs, policy, outFolder: reporting.outFolder, ...workers, listed, isSample,
       act: gradingAct(course?.shown ?? folder, labs.filter(lab => worthOf(policy, lab) > 0)),
-      ...isSample && options.lab === undefined
-        ? {isGradedOn: isSampleGradedOn, hasOneSeed: from.policyFile === undefined} : {},
+      ...isSample ? sampleSettings(options, from.policyFile) : {},
       ...options.roster === undefined ? {} : {missing: [...absent, ...elsewhere]},
       ...verdictsAsked(options), keepsCopies: true,
-      ...shard === undefined ? {} : {shard},
-      ...only === undefined ? {} : {only: withAliases(only, filter)},
+      ...definedFields({shard, only: only && withAliases(only, filter)}),
     },
     notes: said.map(line => tidy(line, reporting.look)),
-    warnings: chooseWarnings([...listing.notes, ...notesOnOwners(download), ...ofTimes], filter),
+    warnings: chooseWarnings([...ofDownload, ...ofEntries, ...ofTimes], filter),
   };
+}
+
+function sampleSettings(
+  {lab}: GradeOptions, policyFile: string | undefined,
+): Pick<ClassOptions, 'isGradedOn' | 'hasOneSeed'> {
+  if (lab !== undefined) return {};
+  return {isGradedOn: isSampleGradedOn, hasOneSeed: policyFile === undefined};
 }
 
 /** A course keeps its warnings, so none may name a forgotten student. */

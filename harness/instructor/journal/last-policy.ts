@@ -12,6 +12,7 @@ import {stemOf} from '../grader/intake/open-file-tree';
 import type {ExtraKind} from '../points/extras';
 import {DEFAULT_POLICY, digestOf, withoutSecret} from '../points/policy';
 import type {Policy} from '../points/policy';
+import {withRenamedEntries} from '../points/policy-entries';
 import {readPolicy, readRules} from '../points/policy-file';
 import type {ActLine} from './acts';
 import {HandIns} from './hand-ins';
@@ -65,20 +66,18 @@ export function editedPolicy(
 
 /** A run records 'ada' for the policy's 'ada.zip', and that difference is no edit. */
 function withRecordedNames(edited: Policy, recorded: Policy, folder: string | undefined): Policy {
+  if (Object.keys(edited.students).every(name => name in recorded.students)) return edited;
   const gone = Object.keys(recorded.students).filter(name => !(name in edited.students));
-  if (gone.length === 0) return edited;
   const known = readSubmissionNames(folder);
   const renamed = gone.filter(name => known.size === 0 || known.has(name));
   const partsOf = (name: string): readonly string[] => name.split(/[^\p{L}\p{N}]+/u);
   const recordedName = (file: string): string => {
     if (file in recorded.students || file.includes('@') || known.has(file)) return file;
     const stem = stemOf(file);
-    if (known.has(stem)) return stem in edited.students ? file : stem;
+    if (known.has(stem)) return stem;
     return renamed.find(name => partsOf(name).every(part => partsOf(file).includes(part))) ?? file;
   };
-  const students = Object.entries(edited.students)
-    .map(([file, entry]) => [recordedName(file), entry]);
-  return {...edited, students: Object.fromEntries(students)};
+  return withRenamedEntries(edited, recordedName);
 }
 
 function readSubmissionNames(folder: string | undefined): ReadonlySet<string> {

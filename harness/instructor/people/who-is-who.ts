@@ -7,6 +7,7 @@
  * Read next: lists/roster.ts; lists/platform-export.ts.
  */
 import path from 'node:path';
+import {isDeepStrictEqual} from 'node:util';
 import {studentsOf} from '../points/grade';
 import type {Grade} from '../points/grade';
 import {isCalled} from '../grader/intake/class-folder';
@@ -19,6 +20,7 @@ import {CourseClock} from '../points/course-clock';
 import {withPlatformExport} from './lists/platform-export';
 import {withRoster} from './lists/roster';
 import type {Listed} from './lists/roster';
+import {withRenamedEntries} from '../points/policy-entries';
 import {dueDatesIn} from '../points/policy';
 import type {Policy, StudentPolicy} from '../points/policy';
 import {withMoodleTimes} from '../reports/formats/moodle-times';
@@ -34,6 +36,7 @@ import {nameList} from './name-list';
 
 export interface WhoIsWho extends Pick<Listed, 'submissions' | 'unknown' | 'absent' | 'elsewhere'> {
   readonly notes: readonly string[];
+  readonly timeColumns?: Listed['timeColumns'];
 }
 
 export interface Sources {
@@ -132,19 +135,30 @@ export function notesOnLost(
 
 /** An instructor may name a submission by any of its files; results name it in one way. */
 export function withOwnNames(policy: Policy, submissions: readonly Submission[]): Policy {
-  const students = new Map<string, StudentPolicy>();
-  for (const [named, rules] of Object.entries(policy.students)) {
-    const name = submissionCalled(named, submissions)?.name ?? named;
-    const earlier = students.get(name);
-    students.set(name, earlier === undefined ? rules : joinEntries(earlier, rules));
-  }
-  return {...policy, students: Object.fromEntries(students)};
+  return withRenamedEntries(policy, named => submissionCalled(named, submissions)?.name ?? named);
 }
 
-/** Entries for 'ada' and for 'ada.zip' both count. The later one wins in the same setting. */
-function joinEntries(earlier: StudentPolicy, later: StudentPolicy): StudentPolicy {
-  const excused = [...new Set([...earlier.excused ?? [], ...later.excused ?? []])];
-  return {...earlier, ...later, excused, labs: {...earlier.labs, ...later.labs}};
+/** Lists the settings that have one value under 'ada' and another under 'ada.zip'. */
+export function notesOnLostSettings(
+  policy: Policy, submissions: readonly Submission[],
+): readonly string[] {
+  const joined = withOwnNames(policy, submissions).students;
+  const lost = Object.entries(policy.students).flatMap(([named, entry]) => {
+    const counted = singleSettings(joined[submissionCalled(named, submissions)?.name ?? named]!);
+    return [...singleSettings(entry)]
+      .filter(([setting, value]) => !isDeepStrictEqual(value, counted.get(setting)))
+      .map(([setting]) => `${setting} of ${named}`);
+  });
+  return naming('In the policy\'s students, a later entry for the same submission overrules ' +
+    'these settings (keep only one)', lost);
+}
+
+/** Excused labs are left out, because those of all entries count. */
+function singleSettings(
+  {labs = {}, excused: _excused, ...others}: StudentPolicy,
+): ReadonlyMap<string, unknown> {
+  const extensions = Object.entries(labs).map(([lab, value]) => [`labs.${lab}`, value] as const);
+  return new Map<string, unknown>([...Object.entries(others), ...extensions]);
 }
 
 function submissionCalled(

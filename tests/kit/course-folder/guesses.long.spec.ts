@@ -4,7 +4,9 @@ import sinon from 'sinon';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {policyEditedSince} from '../../../harness/instructor/commands/grade-options';
+import {setUp} from '../../../harness/instructor/commands/grade-setup';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {HandIns} from '../../../harness/instructor/journal/hand-ins';
 import {withPlatformExport} from '../../../harness/instructor/people/lists/platform-export';
@@ -72,6 +74,50 @@ describe('an input with two readings', () => {
       });
     }
 
+    it('accepts the time of repaired files once the broken ones are withdrawn', async () => {
+      for (const lab of [1, 2]) await trial.grade(lab, 'first', {at: handedInOn(0)});
+      const {checksum} = gradeFor('s100').labs[0]!;
+      trial.handIn('repaired/s100', 10);
+      await trial.grade(1, 'repaired', {at: handedInOn(0)});
+      const advice = status();
+      await printedBy(() => withdrawHandIn(trial.open(), {student: 's100', lab: '1', checksum}));
+      expect(status()).not.to.include(REUSED);
+      expect(advice).to.include('withdraw the earlier');
+    });
+
+    it('accepts punctual work of a student with a very long extension', async () => {
+      trial.edit({students: {s100: {labs: {1: {due: '2021-09-01'}}}}});
+      await trial.grade(1, 'first', timeRoster(handedInOn(3)));
+      expect(status()).not.to.include('over half a year');
+    });
+
+    it('accepts early work in a course that lasts a year', async () => {
+      trial.edit({labs: {1: {points: 10, due: dueOn(0)}, 2: {points: 10, due: '2021-07-01'}}});
+      await trial.grade(2, 'first', timeRoster(handedInOn(3)));
+      expect(status()).not.to.include('over half a year');
+    });
+
+    for (const [day, readings] of [
+      ['11.12.2020', '11 December 2020, but may mean 12 November 2020'],
+      ['20-11-21', '20 November 2021, but may mean 21 November 2020'],
+    ]) {
+      it(`lists ${day}, whose other reading is closer to the due date`, async () => {
+        await trial.grade(1, 'first', timeRoster(`${day} 11:00`));
+        expect(status()).to.include(readings);
+        await trial.grade(1, 'first', timeRoster('2020-12-11 11:00'));
+        expect(status()).not.to.include('may mean');
+        await trial.grade(1, 'first', {at: `${day} 11:00`});
+        expect(status()).to.include(readings);
+      });
+    }
+
+    it('accepts a date that is plausible, punctual either way, or settled by another', async () => {
+      for (const time of ['12.11.20 11:00', '10.09.2020 11:00',
+        '11.12.2020 11:00\ns101,13.11.2020 11:00']) {
+        expect(await trial.grade(1, 'first', timeRoster(time))).not.to.include('may mean');
+      }
+    });
+
     it('accepts one time for one submission of two labs', async () => {
       for (const lab of [1, 2]) await trial.grade(lab, 'first', timeRoster(handedInOn(0)));
       expect(status()).not.to.include(REUSED);
@@ -87,6 +133,13 @@ describe('an input with two readings', () => {
     it('keeps both partners whose ids are placeholders', async () => {
       await trial.grade(1, 'first', pairWithId('n/a'));
       expect([gradeFor('s100').total, gradeFor('s101').total]).to.deep.equal([8, 8]);
+    });
+
+    it('skips the placeholder for a partner who does not exist', () => {
+      const list = roster('file,id', 'team,-', 'team,s100', ',n/a');
+      const {submissions, absent} = withRoster([TEAM], list.roster);
+      expect(submissions).to.deep.equal([{...TEAM, student: {id: 's100'}}]);
+      expect(absent).to.deep.equal([]);
     });
 
     it('asks about partners with the same id', () => {
@@ -111,6 +164,30 @@ describe('an input with two readings', () => {
       const list = roster('file,id,name', 'team,s2,Kim Lee');
       const {submissions} = withRoster([{...TEAM, students}], list.roster);
       expect(submissions[0]!.students).to.have.deep.members(students);
+    });
+  });
+
+  describe('in the tutor groups', () => {
+    const sections = {Tuesday: {labs: {1: {due: dueOn(3)}}}};
+    const writeClass = (...lines: readonly string[]): string =>
+      trial.write('course/students.csv', lines.join('\n'));
+    beforeEach(() => trial.edit({gradebook: {}}));
+
+    it('lists a group of one student, until the policy names it', () => {
+      writeClass('id,section', 's1,tuesday', 's2,Teusday', 's3,Monday', 's4,MONDAY', 's5,');
+      expect(status()).not.to.include('misspelled');
+      trial.edit({sections});
+      expect(status()).to.match(/misspelled.*\): Teusday \(s2\)$/m);
+      trial.edit({sections: {...sections, Teusday: {labs: {}}}});
+      expect(status()).not.to.include('misspelled');
+    });
+
+    it('lists a second column only if it would change a due date', () => {
+      trial.edit({sections});
+      writeClass('id,section,tutorial', 's1,Tuesday,Tuesday', 's2,,Tuesday');
+      expect(status()).to.include('come from the column "section", but "tutorial"');
+      writeClass('id,section,tutorial,group', 's1,Tuesday,tuesday,otters', 's2,Tuesday,,owls');
+      expect(status()).not.to.include('come from the column');
     });
   });
 
@@ -173,6 +250,27 @@ describe('an input with two readings', () => {
       const students = {'ada': {excusedDays: 2, excused: [1]}, 'ada.zip': {excused: [3]}};
       const policy = withOwnNames({...DEFAULT_POLICY, students}, [{name: 'ada', path: 'ada.zip'}]);
       expect(policy.students['ada']).to.deep.include({excusedDays: 2, excused: [1, 3]});
+    });
+
+    it('lists a setting that differs under two names of one submission', () => {
+      trial.write('first/ada.zip', '');
+      const same = {1: {extraDays: 1}};
+      const policy = trial.write('policy.json', JSON.stringify({students: {
+        'ada': {excusedDays: 2, excused: [3], labs: {...same, 2: {extraDays: 1}}},
+        'ada.zip': {excusedDays: 1, excused: [4], labs: {...same, 2: {extraDays: 2}}},
+      }}));
+      const {notes, warnings} = setUp(trial.at('first'), {policy, out: trial.at('results')});
+      expect(notes.join()).to.include('overrules');
+      expect(warnings.join()).to.match(/\): excusedDays of ada, labs.2 of ada$/);
+    });
+
+    it('keeps the entries under both names when it reads the policy again', async () => {
+      trial.handIn('first/kim', 8);
+      await trial.grade(1, 'first');
+      trial.edit({students: {'kim': {excusedDays: 2}, 'kim.zip': {excused: [3]}}});
+      const {policy: written, file: policyFile, resultsFolder} = trial.open();
+      const policy = withOwnNames(written, [{name: 'kim', path: 'kim.zip'}]);
+      expect(policyEditedSince({policy, policyFile}, resultsFolder)).to.equal(undefined);
     });
 
     it('notices that an entry has moved to a student with a longer name', async () => {

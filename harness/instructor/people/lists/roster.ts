@@ -23,10 +23,11 @@ import {haveNoNameInCommon} from '../../reports/formats/name-keys';
 import {mayHaveSameName} from '../id-history';
 import {PLACEHOLDER} from '../identity-keys';
 import {nameList} from '../name-list';
+import type {TimeColumn} from './date-order';
 import {readGivenFile} from './given-file';
 import {ListMistake} from './list-mistake';
 import {readMoments} from './moments';
-import type {Moments} from './moments';
+import type {TimeCell} from './moments';
 import {areSimilarIds, EQUAL_IDS_ADVICE, isNumericId, SimilarIds} from './saved-ids';
 import {Table} from './table';
 import {rosterColumn} from './titles';
@@ -44,6 +45,7 @@ export interface Listed {
   readonly elsewhere: readonly Absent[];
   /** What an instructor should know of the list itself, a line each. */
   readonly notes: readonly string[];
+  readonly timeColumns: readonly TimeColumn[];
 }
 
 export type Absent = Pick<Submission, 'name' | 'student' | 'students' | 'excused'>;
@@ -54,6 +56,8 @@ type Entry = Absent & Pick<Submission, 'submittedAt' | 'submittedAtByLab'>;
 interface Line {
   readonly number: number;
   readonly entry: Entry;
+  /** True if the line has a placeholder such as '-' instead of a student. */
+  readonly isPlaceholder: boolean;
 }
 
 /** Between the sections of one student. */
@@ -70,7 +74,7 @@ export function withRoster(
   const table = Table.read(readGivenFile(roster, 'list'), {
     what: roster, isHeader: titles => titles.some(title => rosterColumn(title)?.column === 'file'),
   });
-  const {entries, notes} = new Roster(roster, table, clock).read();
+  const {entries, notes, timeColumns} = new Roster(roster, table, clock).read();
   const unknown: string[] = [];
   const entryOf = new Map(submissions.map(submission => [submission,
     callNames(submission).flatMap(name => entries.get(name) ?? [])[0]]));
@@ -94,7 +98,7 @@ export function withRoster(
     name: stemOf(name), ...definedFields({student, students, excused}),
   });
   return {
-    submissions: listed, unknown, missing: without.map(({name}) => name),
+    submissions: listed, unknown, timeColumns, missing: without.map(({name}) => name),
     absent: without.filter(entry => !isHere(entry)).map(about),
     elsewhere: without.filter(isHere).map(about),
     notes: [
@@ -236,7 +240,7 @@ class Roster {
     this.unused = found.filter(one => one.title !== '' && !isFirst(one)).map(({title}) => title);
   }
 
-  read(): {readonly entries: ReadonlyMap<string, Entry>; readonly notes: readonly string[]} {
+  read(): {readonly entries: ReadonlyMap<string, Entry>} & Pick<Listed, 'notes' | 'timeColumns'> {
     if (!this.columns.some(({column}) => column === 'file')) {
       throw new ListMistake(`${this.file}: it needs a column "file" or "submission"; it has ` +
         `${this.table.header.filter(title => title !== '').join(', ') || 'no columns'}`);
@@ -244,22 +248,28 @@ class Roster {
     const idColumns = this.columns.filter(({column}) => ID_COLUMNS.includes(column));
     this.table.refuseRoundedIds(this.file, idColumns.map(({at}) => at));
     this.refuseSharedIds();
-    const times = this.columns.filter(({column}) => column === 'submittedAt')
-      .map(column => ({...column, ...this.momentsIn(column)}));
+    const timeColumns = this.columns.filter(({column}) => column === 'submittedAt')
+      .map(column => ({...column, cells: this.timeCells(column)}));
+    const times =
+      timeColumns.map(column => ({...column, ...readMoments(column.cells, this.clock)}));
     const lines = new Map<string, Line[]>();
     this.table.rows.forEach(({line}, row) => {
       const about = this.studentIn(row);
       const {id, email, name: called} = about.student ?? {};
       const name = (this.cell(row, 'file') || (id ?? email ?? called ?? '')).normalize('NFC');
+      const isPlaceholder = (id ?? email ?? called) === undefined &&
+        this.cell(row, 'id') + this.cell(row, 'email') !== '';
+      if (name === '' && isPlaceholder) return;
       if (name === '') this.fail(line, NOBODY);
       const timesOf = times.map(({lab, moments}) => [lab, moments[row]!] as const);
       const entry = {
         name, ...about, ...submittedFrom(timesOf), ...this.excusedIn(row, line),
       };
-      lines.set(name, [...lines.get(name) ?? [], {number: line, entry}]);
+      lines.set(name, [...lines.get(name) ?? [], {number: line, entry, isPlaceholder}]);
     });
     return {
       entries: new Map([...lines].map(([name, own]) => [name, this.together(own)])),
+      timeColumns,
       notes: [
         ...this.unused.length === 0 ? []
           : [`${this.file}: these columns are not used: ${this.unused.join(', ')}`],
@@ -273,9 +283,9 @@ class Roster {
     };
   }
 
-  private momentsIn({title, at}: Column): Moments {
-    return readMoments(this.table.rows.map(({line, cells}) =>
-      ({place: `${this.file}:${line}: ${title}`, text: cells[at] ?? ''})), this.clock);
+  private timeCells({title, at}: Column): readonly TimeCell[] {
+    return this.table.rows.map(({line, cells}) =>
+      ({place: `${this.file}:${line}: ${title}`, text: cells[at] ?? ''}));
   }
 
   private cell(row: number, column: RosterColumn): string {
@@ -324,8 +334,9 @@ class Roster {
   }
 
   /** Different students with one file are a group; a student may be in several sections. */
-  private together(lines: readonly Line[]): Entry {
-    const [first, ...others] = lines as [Line, ...Line[]];
+  private together(all: readonly Line[]): Entry {
+    const lines = all.filter(({isPlaceholder}) => !isPlaceholder);
+    const [first = all[0]!, ...others] = lines;
     if (others.length === 0) return first.entry;
     const students = new Map<string, Student>();
     for (const {number, entry} of lines) {

@@ -1,0 +1,47 @@
+/**
+ * Lists the signs that a student lacks the due dates of their real tutor group.
+ *
+ * Promises: no points change. Nothing is listed unless the policy has tutor groups.
+ * Read next: points/due-dates.ts.
+ */
+import type {CourseFolder} from '../course-folder/course';
+import {listedSections} from '../people/listed-sections';
+import {rosterColumn} from '../people/lists/titles';
+import type {ClassGrades} from '../points/class-grades';
+import {isSameSection} from '../points/due-dates';
+import type {Policy} from '../points/policy';
+import type {Matter} from '../reports/formats/report-maker';
+import {joinedMatter, listingMatter} from '../reports/matters';
+
+export function findLoneSections({run: {policy}, people}: ClassGrades): readonly Matter[] {
+  if (Object.keys(policy.sections ?? {}).length === 0) return [];
+  const members = people.rows.flatMap(({name, students}) =>
+    students.flatMap(listedSections).map(section => ({section, submission: name})));
+  const items = members.filter(({section}) => !isInPolicy(section, policy))
+    .filter(member =>
+      !members.some(other => other !== member && isSameSection(other.section, member.section)))
+    .map(({section, submission}) => ({shown: `${section} (${submission})`, submission}));
+  return listingMatter('These tutor groups have only one student and no dates of their own, so ' +
+    'they may be misspelled (correct them, or add "NAME": {"labs": {}} to the policy\'s sections)',
+  items, ['tutor group may be misspelled', 'tutor groups may be misspelled']);
+}
+
+/** Only the first column of tutor groups counts, but the policy may mean another one. */
+export function findIgnoredSectionColumns(course: CourseFolder): readonly Matter[] {
+  const {table} = course.classList();
+  const {header} = table;
+  const [used = -1, ...ignored] =
+    [...header.keys()].filter(column => rosterColumn(header[column]!)?.column === 'section');
+  const disagrees = (column: number): boolean => table.rows.some((_, row) => {
+    const section = table.cell(row, column);
+    return isInPolicy(section, course.policy) && !isSameSection(section, table.cell(row, used));
+  });
+  const notes = ignored.filter(disagrees).map(column =>
+    `students.csv: tutor groups come from the column "${header[used]}", but "${header[column]}" ` +
+    'also names groups of course.json. Rename the column that you do not mean');
+  return joinedMatter(notes, 'tutor groups');
+}
+
+function isInPolicy(section: string, {sections = {}}: Policy): boolean {
+  return Object.keys(sections).some(name => isSameSection(name, section));
+}
