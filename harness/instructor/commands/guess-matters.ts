@@ -18,11 +18,12 @@ import {StudentRules} from '../points/student-rules';
 import type {Matter} from '../reports/formats/report-maker';
 import {listingMatter} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
+import {findLoneSections} from './section-matters';
 
 export function findGuessMatters(grades: ClassGrades): readonly Matter[] {
   return [
     ...findGivenTimeMatters(grades), ...findRepeatedSettings(grades.run.policyFile),
-    ...findOverruledEntries(grades), ...findOwnerlessChanges(grades),
+    ...findOverruledEntries(grades), ...findOwnerlessChanges(grades), ...findLoneSections(grades),
     ...findLateInputMatters(grades),
   ];
 }
@@ -35,7 +36,8 @@ function findGivenTimeMatters(grades: ClassGrades): readonly Matter[] {
     }));
   return [
     ...listingMatter('These new files were given the time of an earlier submission, so the ' +
-      'roster may be an old one (grade them again with a time of their own)', listItems('reused'),
+      'roster may be an old one (grade them again with a time of their own; if you repaired ' +
+      'them, add a second to the time, or withdraw the earlier files)', listItems('reused'),
     ['submission has the time of an earlier one', 'submissions have the time of earlier ones']),
     ...listingMatter('These times are over half a year from the due date (write them as ' +
       '2026-11-30 23:59 in the roster, and grade again)', listItems('other semester'),

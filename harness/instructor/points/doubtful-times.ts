@@ -10,6 +10,7 @@ import type {HandIn} from '../journal/hand-ins';
 import {labInputsKey, ownFilesKey} from '../journal/lab-inputs';
 import type {ClassGrades} from './class-grades';
 import {lateRuleInWords} from './late-rule';
+import {dueDatesIn} from './policy';
 import type {Policy} from './policy';
 
 export interface DoubtfulTime {
@@ -33,6 +34,9 @@ export function findDoubtfulTimes(classGrades: ClassGrades): readonly DoubtfulTi
   const {grades, rowOf, people, run: {policy}} = classGrades;
   if (lateRuleInWords(policy.late).length === 0) return [];
   const isCourse = people.listed.size > 0;
+  const isWithdrawn = ({digest, submission}: HandIn, lab: number): boolean =>
+    [...people.owners.keys()].some(handIn => handIn.digest === digest &&
+      handIn.submission === submission && people.isWithdrawn(handIn, lab));
   return grades.flatMap(grade => {
     const times = listGivenTimes(rowOf(grade)?.handIns ?? []);
     return grade.labs.flatMap(({lab, checksum}): readonly DoubtfulTime[] => {
@@ -42,11 +46,12 @@ export function findDoubtfulTimes(classGrades: ClassGrades): readonly DoubtfulTi
       const dueAt = ownDate?.dueAt ?? policy.labs[lab]?.due;
       if (counted === undefined || dueAt === undefined) return [];
       const about = {submission: grade.submission, lab, submittedAt: counted.submittedAt};
-      if (isOfOtherSemester(counted, dueAt)) return [{...about, doubt: 'other semester'}];
+      if (isOfOtherSemester(counted, dueAt, policy)) return [{...about, doubt: 'other semester'}];
       if (gradedMs(counted) <= Date.parse(dueAt)) return [];
       // Without a course, staff repair a student's files in place and keep the roster.
       const others = times.filter(time => isCourse || time.lab !== lab);
-      const isReused = others.some(other => reusesTime(counted, other, policy));
+      const isReused = others.some(other =>
+        reusesTime(counted, other, policy) && !isWithdrawn(other.handIn, lab));
       return isReused ? [{...about, doubt: 'reused'}] : [];
     });
   });
@@ -73,10 +78,12 @@ function gradedMs({handIn}: GivenTime): number {
 }
 
 /** Work can really be a semester late, but then it was graded after it came. */
-function isOfOtherSemester(time: GivenTime, dueAt: string): boolean {
+function isOfOtherSemester(time: GivenTime, dueAt: string, policy: Policy): boolean {
   const submittedMs = Date.parse(time.submittedAt);
   const lateMs = submittedMs - Date.parse(dueAt);
-  return lateMs < -SEMESTER_MS || lateMs > SEMESTER_MS && submittedMs > gradedMs(time);
+  const firstDueMs = Math.min(...[dueAt, ...dueDatesIn(policy)].map(Date.parse));
+  if (submittedMs < firstDueMs - SEMESTER_MS) return true;
+  return lateMs > SEMESTER_MS && submittedMs > gradedMs(time);
 }
 
 /** One time is plausible for the same files, and for labs that are due together. */
