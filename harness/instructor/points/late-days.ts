@@ -26,10 +26,13 @@ export interface HandedIn extends HandInTime {
   readonly repeatedMs?: number;
   /** The sum of the lab's adjustments. A deduction may leave nothing for a free day to save. */
   readonly adjustment?: number;
+  /** The excused days that its partners have beyond the student's own. */
+  readonly partnerDays?: number;
 }
 
 /** Time that costs nothing, in the unit of the course's rule. */
 interface TimeLeft {
+  /** This is negative once a partner's days have been used. */
   readonly excused: number;
   readonly free: number;
 }
@@ -67,7 +70,7 @@ export function countLateDays(
     counted: choices.map(({handedIn}) => handedIn),
     late: choices.flatMap(({late}) => late ?? []),
     ...given.excused + given.free === 0 ? {}
-      : {[rule.unit === 'hour' ? 'hoursLeft' : 'daysLeft']: left.excused + left.free},
+      : {[rule.unit === 'hour' ? 'hoursLeft' : 'daysLeft']: Math.max(0, left.excused) + left.free},
   };
 }
 
@@ -91,10 +94,11 @@ function dropOutdone(candidates: readonly HandedIn[], policy: Policy): readonly 
   if (!candidates.some(({dated}) => dated?.hasOwnResult)) return candidates;
   const oldestFirst = candidates.filter(handIn => isHandInLate(handIn, policy)).reverse();
   const outdone = new Set<HandedIn>();
-  let mostPoints = -Infinity;
+  const mostByPartnerDays = new Map<number | undefined, number>();
   for (const handIn of oldestFirst.slice(0, -1)) {
+    const mostPoints = mostByPartnerDays.get(handIn.partnerDays) ?? -Infinity;
     if (handIn.grade.points <= mostPoints) outdone.add(handIn);
-    mostPoints = Math.max(mostPoints, handIn.grade.points);
+    mostByPartnerDays.set(handIn.partnerDays, Math.max(mostPoints, handIn.grade.points));
   }
   return candidates.filter(handIn => !outdone.has(handIn));
 }
@@ -171,6 +175,7 @@ interface Delay {
   readonly grade: LabGrade;
   /** Days or hours, as the rule counts. */
   readonly units: number;
+  readonly partnerDays: number;
   readonly facts: Omit<Lateness, 'daysFree' | 'points'>;
   /** The search asks for the same costs many times. The key is the time that is covered. */
   readonly knownCosts: Map<number, Lateness>;
@@ -189,6 +194,7 @@ function delayOf(handedIn: HandedIn, policy: Policy, {unit}: LateRule): Delay | 
   const {timeZone, late: {graceMinutes}} = policy;
   return {
     grade, units: unit === 'hour' ? hoursLate(submittedAt, {dueAt, graceMinutes}) : days,
+    partnerDays: handedIn.partnerDays ?? 0,
     knownCosts: new Map(),
     facts: {
       lab: grade.lab, submittedAt, dueAt, daysLate: days, ...isTimeUnknown ? {isTimeUnknown} : {},
@@ -204,7 +210,8 @@ function waysToPay(delay: Delay | undefined, left: TimeLeft, rule: LateRule): re
   const unpaid = (cost: Cost): readonly Payment[] => [{late: lateness(delay, cost, rule), left}];
   // Nobody spends a free day on a lab that has no points to save.
   if (grade.points === 0) return unpaid({covered: 0, share: 0});
-  const excused = Math.min(left.excused, units);
+  const excusable = Math.max(0, left.excused + delay.partnerDays * rule.unitsPerDay);
+  const excused = Math.min(excusable, units);
   const owed = units - excused;
   // Excused days do not count towards the most there may be; days of one's own do.
   if (owed > rule.most) return unpaid({covered: 0, share: 1, isOverLimit: true});

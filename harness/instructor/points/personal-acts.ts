@@ -7,6 +7,7 @@
  */
 import type {StudentPolicy} from './policy';
 import type {ActLine, ExtendEntry} from '../journal/acts';
+import type {Version} from '../journal/versions';
 import type {People, Row} from '../people/people';
 import type {Person} from '../people/register';
 import type {StudentRules} from './student-rules';
@@ -38,6 +39,34 @@ export class PersonalActs {
       ...row.people.flatMap(person => this.kept.get(person) ?? []),
     ].filter(entry => entry.lab === lab).map(({extension}) => ({labs: {[lab]: extension}}));
     return [...ofActs, ...this.partnersPolicyExtensions(row, lab)];
+  }
+
+  /** The excused days that the partners in this version have beyond the row's own. */
+  partnerDaysFor(row: Row, {found, grading}: Version): number {
+    const {people, rules} = this;
+    if (rules === undefined) return 0;
+    const team = row.team ?? row;
+    const groups = row.handIns
+      .filter(({digest, asked}) => digest === grading.digest && asked.includes(found.lab))
+      .map(handIn => people.ownersOf(handIn))
+      .filter(group => group.some(person => !team.people.includes(person)));
+    return Math.max(0, ...groups.map(group => {
+      const names = row.handIns
+        .filter(handIn => group.every(person => people.ownersOf(handIn).includes(person)))
+        .map(({submission}) => submission).reverse();
+      const students = group.flatMap(({student}) => student ?? []);
+      const days = rules.excusedDaysFor({names, students}) - rules.excusedDaysFor(team);
+      const {schema = 0} = grading;
+      return days > 0 && (schema >= 8 || this.hasSplitSinceSchema8(group)) ? days : 0;
+    }));
+  }
+
+  /** A group that split earlier lost its shared days, and keeps those totals until a regrade. */
+  private hasSplitSinceSchema8(group: readonly Person[]): boolean {
+    const apart = [...this.people.owners].filter(([, owners]) =>
+      group.some(person => owners.includes(person)) &&
+      group.some(person => !owners.includes(person)));
+    return apart.length > 0 && apart.every(([{schema = 0}]) => schema >= 8);
   }
 
   /** Gradings before schema 8 missed these extensions, and keep their totals until a regrade. */

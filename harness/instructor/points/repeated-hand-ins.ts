@@ -35,6 +35,7 @@ export function joinRepeatedHandIns(
 function isRepetition(handIn: HandedIn, previous: HandedIn, policy: Policy): boolean {
   if (handIn.dated?.files !== previous.dated?.files) return false;
   if (handIn.grade.points !== previous.grade.points) return false;
+  if (handIn.partnerDays !== previous.partnerDays && isHandInLate(handIn, policy)) return false;
   // Any late hand-in may become the one whose type errors count.
   return !chargesTypeErrors(policy) || !isHandInLate(handIn, policy);
 }

@@ -86,8 +86,10 @@ export function gradeOfNobody(row: Row, of: Class): Grade {
 }
 
 function gradeWith(
-  row: Row, labs: readonly (readonly Version[])[], of: Class,
+  row: Row, versions: readonly (readonly Version[])[], of: Class,
 ): Grade {
+  const labs = versions.map(lab =>
+    lab.map(version => ({...version, partnerDays: of.acts.partnerDaysFor(row, version)})));
   const newest = row.handIns.at(-1);
   const withoutTypeErrors = settledFor(row, {labs}, of);
   const {kit, sandbox, digest, files, passedOver, typeErrors, times, ...about} =

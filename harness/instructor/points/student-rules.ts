@@ -76,9 +76,19 @@ export class StudentRules {
 
   /** The extensions under a student's id, e-mail or login that is also a name of their row. */
   extensionsUnderOwnName(student: Student, lab: number): readonly StudentPolicy[] {
+    return this.extensionsFor({names: this.ownNames(student), students: []}, lab);
+  }
+
+  /** The most excused days that a group or any of its members has. */
+  excusedDaysFor({names, students}: Named): number {
+    const ofMembers = students.flatMap(student => this.ownNames(student));
+    const entries = this.entriesFor({names: [...names, ...ofMembers], students});
+    return Math.max(0, ...entries.map(({excusedDays = 0}) => excusedDays));
+  }
+
+  private ownNames(student: Student): readonly string[] {
     const keys = keysOf(student);
-    const names = this.namesByStudent.get(student)?.filter(name => keys.includes(keyOf(name)));
-    return this.extensionsFor({names: names ?? [], students: []}, lab);
+    return this.namesByStudent.get(student)?.filter(name => keys.includes(keyOf(name))) ?? [];
   }
 
   /** Names in the policy that fit several students, and so change nothing. */

@@ -65,14 +65,16 @@ function policyWith({late, errorCost = 0}: Rules): Policy {
   };
 }
 
-function settleLabs(labs: Unsettled['labs'], rules: Rules): Settled {
+function settleLabs(
+  labs: Unsettled['labs'], rules: Rules, typeErrors: readonly string[] = [],
+): Settled {
   const {excusedDays = 0, extraDays = 0, adjustment = 0} = rules;
   return settle({
     labs,
     entries: [{excusedDays, labs: Object.fromEntries(LABS.map(lab => [lab, {extraDays}]))}],
     adjustments: [{lab: 1, points: adjustment, reason: 'by hand'}],
     sectionsFor: () => [],
-    typeErrors: [],
+    typeErrors,
   }, policyWith(rules));
 }
 
@@ -114,6 +116,20 @@ describe('the laws of lateness', () => {
         const without = gradeInOrder(works.filter(work => work !== late), rules);
         expect(total).to.be.at.least(without.total);
       }
+    }), RUNS);
+  });
+
+  it('never let it lower the total of an older punctual grading with type errors', () => {
+    fc.assert(fc.property(anyWorks, anyRules, (works, drawn) => {
+      const rules = {...drawn, errorCost: 2};
+      const old = {...lineFor({...works[0]!, day: 0}), schema: 5, at: noonOf(30)} as const;
+      const late = {...lineFor({...works[1]!, day: 3}), at: noonOf(31)};
+      const total = (...lines: FoundLine[]): number => {
+        const handIns = new HandIns();
+        handIns.read(writtenJournal(lines));
+        return settleLabs(versionsOf(handIns.all), rules, lines.at(-1)!.found.typeErrors).total;
+      };
+      expect(total(old, late)).to.be.at.least(total(old));
     }), RUNS);
   });
 

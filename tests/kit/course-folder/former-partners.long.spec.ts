@@ -1,0 +1,73 @@
+/** A student hands in late and alone, after sharing a partner's settings. */
+import {expect} from 'chai';
+import sinon from 'sinon';
+import {writeJournal} from '../../../harness/instructor/journal/compact';
+import {journalFile} from '../../../harness/instructor/journal/journal';
+import type {JournalLine} from '../../../harness/instructor/journal/journal';
+import {readLines} from '../../../harness/instructor/journal/journal-lines';
+import {classGradesIn} from '../../../harness/instructor/points/class-grades';
+import {dueOn, handedInOn, skipUsualReports, tickOnEachLook, TrialCourse} from './trial-course';
+
+describe('a late submission without the partner', () => {
+  let course: TrialCourse;
+  beforeEach(() => {
+    tickOnEachLook();
+    skipUsualReports(() => true);
+    course = new TrialCourse({students: {s101: {excusedDays: 5}}});
+  });
+  afterEach(() => {
+    sinon.restore();
+    course.remove();
+  });
+
+  const journal = (): string => journalFile(course.open().resultsFolder);
+  const adasTotal = (): number => Number(course.gradebook()['s100']!.split(',').at(-1));
+
+  async function handInTogether(): Promise<void> {
+    course.handIn('joint/pair', 9);
+    const roster = course.write('roster.csv', 'file,id\npair,s100\npair,s101\n');
+    await course.grade(1, 'joint', {roster, at: handedInOn(3)});
+  }
+
+  async function handInAlone(lab = 1): Promise<void> {
+    course.handIn('solo/s100', 10);
+    await course.grade(lab, 'solo', {at: handedInOn(4)});
+  }
+
+  function ageJournal(): void {
+    const lines: JournalLine[] = [];
+    readLines(journal(), line => lines.push(line));
+    writeJournal(journal(), lines.map(line => (line.schema === 8 ? {...line, schema: 5} : line)));
+  }
+
+  for (const name of ['s101', 'ben@school.example', 'pair']) {
+    it(`keeps the excused days of ${name} for the joint work only`, async () => {
+      course.edit({students: {[name]: {excusedDays: 5}}});
+      await handInTogether();
+      expect(adasTotal()).to.equal(9);
+      await handInAlone();
+      expect(adasTotal()).to.equal(9);
+      await handInAlone(2);
+      expect(adasTotal()).to.equal(9 + 6);
+    });
+  }
+
+  it('keeps the total of an older grading, whether the group had split or not', async () => {
+    await handInTogether();
+    ageJournal();
+    await handInAlone();
+    expect(adasTotal()).to.equal(9);
+    ageJournal();
+    const ada = classGradesIn(journal()).grades.find(({student}) => student?.id === 's100');
+    expect(ada?.total).to.equal(6);
+  });
+
+  it('keeps the date of the partner\'s tutor group', async () => {
+    course.edit({students: {}, sections: {Friday: {labs: {1: {due: dueOn(3)}}}}});
+    const list = course.read('students.csv').replace(/(?<=ben@school.example,)Raft/, 'Friday');
+    course.write('course/students.csv', list);
+    await handInTogether();
+    await handInAlone();
+    expect(adasTotal()).to.equal(9);
+  });
+});
