@@ -12,6 +12,7 @@ import {findDoubtfulTimes} from '../points/doubtful-times';
 import type {DoubtfulTime} from '../points/doubtful-times';
 import {findRepeatedNames, JsonMistake} from '../points/json-text';
 import {findLateInputs} from '../points/late-inputs';
+import {findLateSplits} from '../points/late-splits';
 import {momentInWords} from '../points/lateness';
 import {PolicyNames} from '../points/policy-names';
 import {StudentRules} from '../points/student-rules';
@@ -24,7 +25,7 @@ export function findGuessMatters(grades: ClassGrades): readonly Matter[] {
   return [
     ...findGivenTimeMatters(grades), ...findRepeatedSettings(grades.run.policyFile),
     ...findOverruledEntries(grades), ...findOwnerlessChanges(grades), ...findLoneSections(grades),
-    ...findLateInputMatters(grades),
+    ...findLateInputMatters(grades), ...findLateSplitMatters(grades),
   ];
 }
 
@@ -52,6 +53,14 @@ function findLateInputMatters(grades: ClassGrades): readonly Matter[] {
     'lab\'s file that changed after the deadline (grade the earlier submission too, or give ' +
     'this one a single time)', items,
   ['submission may have late work for free', 'submissions may have late work for free']);
+}
+
+function findLateSplitMatters(grades: ClassGrades): readonly Matter[] {
+  const items = findLateSplits(grades).map(({submission, lost}) =>
+    ({shown: `${submission} (${lost.join(', ')})`, submission}));
+  return listingMatter('Late work has split a group, so these students do not share what their ' +
+    'partner has (if it was meant for both, give it to each, or withdraw the late work)', items,
+  ['student lacks what a former partner has', 'students lack what a former partner has']);
 }
 
 function findRepeatedSettings(policyFile: string | undefined): readonly Matter[] {

@@ -1,6 +1,7 @@
 /** A student hands in late and alone, after sharing a partner's settings. */
 import {expect} from 'chai';
 import sinon from 'sinon';
+import {findGuessMatters} from '../../../harness/instructor/commands/guess-matters';
 import {writeJournal} from '../../../harness/instructor/journal/compact';
 import {journalFile} from '../../../harness/instructor/journal/journal';
 import type {JournalLine} from '../../../harness/instructor/journal/journal';
@@ -21,6 +22,7 @@ describe('a late submission without the partner', () => {
   });
 
   const journal = (): string => journalFile(course.open().resultsFolder);
+  const matters = (): string => JSON.stringify(findGuessMatters(classGradesIn(journal())));
   const adasTotal = (): number => Number(course.gradebook()['s100']!.split(',').at(-1));
 
   async function handInTogether(): Promise<void> {
@@ -69,5 +71,14 @@ describe('a late submission without the partner', () => {
     await handInTogether();
     await handInAlone();
     expect(adasTotal()).to.equal(9);
+  });
+
+  it('is listed if it ends a shared override or shared exam points', async () => {
+    course.write('course/exam/points.csv', 'student,right,questions\ns101,3,4\n');
+    course.edit({quiz: {points: 4}, students: {s101: {override: {points: 20, why: 'oral'}}}});
+    await handInTogether();
+    expect(matters()).to.not.include('split');
+    await handInAlone();
+    expect(matters()).to.include('s100 (override, quiz points)');
   });
 });
