@@ -1,10 +1,11 @@
 /**
- * Lists the times, settings and changes that may not count as staff meant them to.
+ * Lists the times, settings, changes and points that may not count as staff meant them to.
  *
- * Promises: no points change. A matter stays until its roster, policy or change is corrected.
+ * Promises: no points change. A matter stays until staff correct or confirm it.
  * Read next: points/doubtful-times.ts; course-matters.ts, which collects all matters.
  */
 import path from 'node:path';
+import {countOf} from '../../report/markup';
 import {namedStudents} from '../journal/acts';
 import {readGivenFile, UnreadableFile} from '../people/lists/given-file';
 import type {ClassGrades} from '../points/class-grades';
@@ -16,6 +17,7 @@ import {findLateSplits} from '../points/late-splits';
 import {momentInWords} from '../points/lateness';
 import {PolicyNames} from '../points/policy-names';
 import {StudentRules} from '../points/student-rules';
+import {findSuppliedWork} from '../points/supplied-work';
 import type {Matter} from '../reports/formats/report-maker';
 import {listingMatter} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
@@ -26,6 +28,7 @@ export function findGuessMatters(grades: ClassGrades): readonly Matter[] {
     ...findGivenTimeMatters(grades), ...findRepeatedSettings(grades.run.policyFile),
     ...findOverruledEntries(grades), ...findOwnerlessChanges(grades), ...findLoneSections(grades),
     ...findLateInputMatters(grades), ...findLateSplitMatters(grades),
+    ...findSuppliedWorkMatters(grades),
   ];
 }
 
@@ -61,6 +64,21 @@ function findLateSplitMatters(grades: ClassGrades): readonly Matter[] {
   return listingMatter('Late work has split a group, so these students do not share what their ' +
     'partner has (if it was meant for both, give it to each, or withdraw the late work)', items,
   ['student lacks what a former partner has', 'students lack what a former partner has']);
+}
+
+function findSuppliedWorkMatters(grades: ClassGrades): readonly Matter[] {
+  const items = findSuppliedWork(grades).map(work => {
+    const {submission, checksum, lab, part, files, gain, notRerunCount} = work;
+    const notRerun =
+      notRerunCount === 0 ? [] : [`${countOf(notRerunCount, 'failed test')} not rerun`];
+    const facts =
+      [`lab ${lab}${part}`, ...files, `won ${gain}`, ...notRerun, `checksum ${checksum}`];
+    return {shown: `${submission} (${facts.join(', ')})`, submission, labs: [lab]};
+  });
+  return listingMatter('A stand-in replaced some of these parts\' own code, so their points may ' +
+    'be too high or too low (read the files, then run course adjust with 0 or a correction, and ' +
+    'put the checksum in the reason)', items,
+  ['score on stand-ins needs a check', 'scores on stand-ins need a check']);
 }
 
 function findRepeatedSettings(policyFile: string | undefined): readonly Matter[] {

@@ -1,0 +1,100 @@
+/** Staff hear of points that lab 7b won or lost in a file that it shares with a broken lab. */
+import {expect} from 'chai';
+import sinon from 'sinon';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
+import {courseMatters} from '../../../harness/instructor/commands/course-matters';
+import type {BrokenLabFound, ScenarioFound} from '../../../harness/instructor/grader/found';
+import {gradeClass} from '../../../harness/instructor/grader/grade-class';
+import {journalFile} from '../../../harness/instructor/journal/journal';
+import {classGradesIn} from '../../../harness/instructor/points/class-grades';
+import type {ClassGrades} from '../../../harness/instructor/points/class-grades';
+import {checksumOf} from '../../../harness/submission/checksum';
+import {foundLab, foundScenario} from '../grade/run/made-grades';
+import {
+  dueOn, fakePool, handedInOn, printedBy, skipUsualReports, tickOnEachLook, TrialCourse,
+} from './trial-course';
+
+type Broken = Omit<BrokenLabFound, 'test'>;
+type Test = Partial<ScenarioFound>;
+
+const LOG: Broken = {lab: 1, files: ['log.ts']};
+const PASSED = {verdict: 'passed', seedsRun: 1, seedsPassed: 1} as const;
+const CURED = {stoodIn: PASSED};
+
+describe('a stand-in for a file in which a later part continues', () => {
+  let course: TrialCourse;
+  beforeEach(() => {
+    tickOnEachLook();
+    skipUsualReports(() => true);
+    course = new TrialCourse({labs: {7: {points: 10, due: dueOn(5)}}});
+  });
+  afterEach(() => {
+    sinon.restore();
+    course.remove();
+  });
+
+  const read = (): ClassGrades => classGradesIn(journalFile(course.open().resultsFolder));
+  const checksum = (): string => read().grades.flatMap(({labs}) => labs)[0]!.checksum!;
+  const listed = (): string => courseMatters(course.open(), read())
+    .map(({text}) => text).filter(text => text.includes('stand-in')).join();
+  const adjust = (points: string, reason: string): Promise<string> =>
+    printedBy(() => adjustPoints(course.open(), {student: 's100', part: '7', points, reason}));
+
+  function grade(broken: Broken, change: Test = CURED, day = 0): Promise<string> {
+    const scenarios = [
+      foundScenario({name: 'fine', part: 'b', weight: 7}),
+      foundScenario({part: 'b', weight: 3, verdict: 'failed', ...change}),
+    ];
+    const brokenEarlier = [{...broken, test: {name: 'any', isHidden: false}}];
+    const lab = foundLab(7, 0, {scenarios, brokenEarlier, standIns: 'judged', isByPart: true});
+    const pool = fakePool({}, ({digest}) => ({labs: [{...lab, checksum: checksumOf(digest)}]}));
+    const grader = {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool} as const;
+    course.write(`day${day}/s100/compaction.ts`, `// Day ${day}.\n`);
+    course.handIn(`day${day}/s100`, 10, {day});
+    const download = course.at(`day${day}`);
+    const request = {labs: '7', download, at: handedInOn(day), anyway: true};
+    return printedBy(() => gradeCourse(course.open(), request,
+      ({submissions, run}) => gradeClass(submissions, {...run, kitDigest: 'code 1', grader})));
+  }
+
+  for (const broken of [
+    LOG, {lab: 3, files: ['replication.ts', 'terms.ts']}, {lab: 6, files: ['timing.ts']},
+    {lab: 7, part: 'a', files: ['persistence.ts']},
+  ]) {
+    it(`is listed with the points that it won, which still count: ${broken.files[0]}`, async () => {
+      expect(await grade(broken)).to.include('before you upload');
+      expect(listed()).to.include(`(lab 7b, ${broken.files[0]}, won 3, checksum ${checksum()})`);
+      expect(Math.max(...read().grades.map(({total}) => total))).to.equal(10);
+    });
+  }
+
+  it('is listed if a failed test could not run on it', async () => {
+    await grade(LOG, {});
+    expect(listed()).to.include('log.ts, won 0, 1 failed test not rerun');
+  });
+
+  for (const [why, broken, change] of [
+    ['the part has no code in the file', {lab: 4, files: ['commit.ts']}, CURED],
+    ['only the part itself is broken', {...LOG, lab: 7, part: 'b'}, CURED],
+    ['only another part gains', LOG, {...CURED, part: 'c'}],
+    ['it wins nothing', LOG, {stoodIn: {...PASSED, verdict: 'failed'}}],
+  ] as const) {
+    it(`is not listed if ${why}`, async () => {
+      await grade(broken, change);
+      expect(listed()).to.equal('');
+    });
+  }
+
+  for (const points of ['0', '-2']) {
+    it(`is settled by ${points} points with the checksum, until other files count`, async () => {
+      await grade(LOG);
+      await adjust(points, 'Something else.');
+      expect(listed()).to.include('s100');
+      await adjust(points, `Checked ${checksum()}.`);
+      expect(listed()).to.equal('');
+      await grade(LOG, CURED, 1);
+      expect(listed()).to.include('s100');
+    });
+  }
+});
