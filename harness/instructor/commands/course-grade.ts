@@ -52,7 +52,7 @@ import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, mergedScope, movesSince} from './moved-elsewhere';
 import {checkRun, warn} from './run-checks';
 import {adviseOnFailure} from './unfinished-acts';
-import {withUnreadPushes} from './unread-pushes';
+import {withDownloadWarnings} from './download-warnings';
 import {releasedVersions} from './unreleased';
 import type {CheckOptions} from './run-checks';
 
@@ -82,7 +82,7 @@ export function gradeCourse(
   course: CourseFolder, request: GradeRequest, grade = runGrading,
 ): Promise<number> {
   return withScratchFolder(async scratch => {
-    const setup = await withUnreadPushes(await setUpCourse(course, request, scratch));
+    const setup = await withDownloadWarnings(await setUpCourse(course, request, scratch));
     checkComparison(request, setup);
     const change = new CourseChange(course, {reporting: setup});
     change.say(`${counted(setup.submissions.length, 'submission')} in ${request.download}`);

@@ -119,9 +119,11 @@ export function findOutranked({grades}: ClassGrades): readonly Matter[] {
   const items = grades.flatMap(({submission, labs}) => labs
     .filter(({handIns}) => handIns?.at(-1)?.isCounted === false)
     .map(({lab}) => ({shown: `${submission} (lab ${lab})`, submission, labs: [lab]})));
-  return listingMatter('An earlier submission counts, by its time or its points (--at corrects a ' +
-    'time, and course withdraw takes one out)', items,
-  ['newer submission does not count', 'newer submissions do not count']);
+  const what = 'An earlier submission counts, by its time or its points. If the times are right, ' +
+    'there is nothing to do (--at corrects a time; course withdraw without a checksum would ' +
+    'remove the one that counts)';
+  return listingMatter(what, items,
+    ['newer submission does not count', 'newer submissions do not count']);
 }
 
 /** More than a lab's points may be a bonus, or an adjustment that was entered twice. */

@@ -80,6 +80,30 @@ export class GradeProgress implements RunWatcher {
     this.draw();
   }
 
+  /** The watcher shows no points, because a later attempt may replace them. */
+  watchEarlierRound(round: number, roundCount: number): RunWatcher {
+    let count = 0;
+    let done = 0;
+    const show = (suffix = ''): void => {
+      const line = `Earlier attempts, round ${round} of ${roundCount}: ${done} of ${count} done`;
+      if (this.isWatched) progress.show(line);
+      else print(`  ${line}${suffix}`);
+    };
+    const advance = (name: string): void => {
+      done++;
+      show(` (${tidy(name, this.look)})`);
+    };
+    return {
+      onControl: () => this.onControl(),
+      onStart: start => {
+        count = start.count;
+        show();
+      },
+      onKnown: advance,
+      onGraded: ({submission}) => advance(submission),
+    };
+  }
+
   private position(): string {
     return `${this.done} of ${this.count}`;
   }

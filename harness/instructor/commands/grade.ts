@@ -34,7 +34,7 @@ import {leave, print} from '../../cli/leave';
 import {nameList} from '../people/name-list';
 import {WrongUse} from '../../system/wrong-use';
 import {adviseOnFailure} from './unfinished-acts';
-import {withUnreadPushes} from './unread-pushes';
+import {withDownloadWarnings} from './download-warnings';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
@@ -43,7 +43,7 @@ type Comparison = Pick<GradeOptions, 'similarity' | 'past'>;
 export async function gradeCommand(
   named: string | undefined, options: GradeOptions,
 ): Promise<void> {
-  const setup = await withUnreadPushes(setUp(named, options));
+  const setup = await withDownloadWarnings(setUp(named, options));
   await adviseOnFailure(journalFile(setup.outFolder), () => gradeAndLeave(setup, options));
 }
 
@@ -138,8 +138,9 @@ export async function runGrading(setup: Grading, words?: ProgressWords): Promise
       print('Earlier attempts are graded first, because a later one is late or unreadable: ' +
         nameList([...earlier.at(-1)!.only]));
     }
-    for (const {submissions, only} of earlier) {
-      await gradeClass(submissions, {...setup.run, only, signal: stopper.signal});
+    for (const [index, {submissions, only}] of earlier.entries()) {
+      const watcher = progress.watchEarlierRound(index + 1, earlier.length);
+      await gradeClass(submissions, {...setup.run, only, watcher, signal: stopper.signal});
     }
     return await gradeClass(setup.submissions, {
       ...setup.run, signal: stopper.signal,

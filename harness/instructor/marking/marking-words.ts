@@ -41,5 +41,10 @@ export function quoteValue(
 
 /** Returns a text such as '4 by Kim'. */
 export function quoteVersion(version: CellVersion, lengthMax = QUOTE_LENGTH_MAX): string {
-  return `${quoteValue(version, lengthMax)} by ${oneLine(version.act.by ?? 'somebody')}`;
+  if (version.value === '') return `blank (emptied by ${nameMarker(version)})`;
+  return `${quoteValue(version, lengthMax)} by ${nameMarker(version)}`;
+}
+
+export function nameMarker({act}: CellVersion): string {
+  return oneLine(act.by ?? 'somebody');
 }

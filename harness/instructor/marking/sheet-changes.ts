@@ -15,8 +15,9 @@ import type {Marking} from '../journal/acts';
 import {nameList} from '../people/name-list';
 import {naming} from '../people/who-is-who';
 import type {ClassGrades} from '../points/class-grades';
+import {listPassages} from '../points/staff-marks';
 import type {CellVersion, Subject} from '../points/staff-marks';
-import {describeCell, describeMark, quoteValue, quoteVersion} from './marking-words';
+import {describeCell, describeMark, nameMarker, quoteValue, quoteVersion} from './marking-words';
 import {findOutdatedMark, isOnOtherWork} from './outdated-marks';
 import type {GivenSheet, SheetCell} from './read-sheet';
 import {hasLostLetters} from './sheet-cells';
@@ -78,10 +79,11 @@ export function findChanges(sheet: GivenSheet, comparison: Comparison): SheetCha
   const untouched = cells.filter(cell => isStartingValue(cell, copy, cell.value));
   const missing = untouched.filter(lacksValueOfOtherCopy);
   const removed = reading.removeMissing === true ? missing : [];
-  const confirmed = untouched
-    .filter(cell => isNewInCopy(cell, copy) && confirmsValue(cell, sheet, grades));
-  const describe = (cell: ComparedCell): string => describeMark(grades, cell.history.at(-1)!);
   const changed = [...edits.changed, ...removed];
+  const confirmed = untouched.filter(cell => isNewInCopy(cell, copy)).filter(cell =>
+    confirmsValue(cell, sheet, grades) ||
+    becomesComment(cell, changed) && isKeptOnNewWork(cell, sheet, grades));
+  const describe = (cell: ComparedCell): string => describeMark(grades, cell.history.at(-1)!);
   return {
     changed,
     repeated: changed.length > 0 || isColleagues ? edits.repeated : [],
@@ -161,6 +163,22 @@ function confirmsValue(cell: ComparedCell, {subjects}: GivenSheet, grades: Class
   return findOutdatedMark(grades, student, cell) !== undefined;
 }
 
+/** A reason becomes a mark of its own when its adjustment loses its points. */
+function becomesComment(reason: SheetCell, changed: readonly SheetCell[]): boolean {
+  if (reason.cell !== 'reason' || reason.value === '') return false;
+  return changed.some(({subject, cell, value}) =>
+    subject === reason.subject && cell === 'adjustment' && Number(value) === 0);
+}
+
+/** The value was given on another submission, and the sheet shows the one that counts. */
+function isKeptOnNewWork(cell: ComparedCell, {subjects}: GivenSheet, grades: ClassGrades): boolean {
+  const student = subjects.studentByPerson.get(cell.subject);
+  if (student === undefined || isOnOtherWork(grades, student, cell.key)) return false;
+  if (!isCurrentValue(cell) || grades.marks.dispute(cell) !== undefined) return false;
+  const passages = listPassages(cell.history.at(-1)!);
+  return passages.some(({basis}) => isOnOtherWork(grades, student, basis));
+}
+
 function lacksValueOfOtherCopy(cell: ComparedCell): boolean {
   if (!isAsWritten(cell) || isCurrentValue(cell)) return false;
   const last = cell.given.at(-1);
@@ -168,9 +186,12 @@ function lacksValueOfOtherCopy(cell: ComparedCell): boolean {
 }
 
 function noteOnOutdatedCell(cell: ComparedCell, grades: ClassGrades): string {
+  const newer = cell.history.at(-1)!;
+  const outcome = newer.value === ''
+    ? `but ${nameMarker(newer)} has emptied the cell since, and it stays empty`
+    : `and the newer ${quoteVersion(newer)} stays`;
   return `Two people changed ${describeCell(grades, cell)}: ${quoteValue(cell)} was given ` +
-    `before, and the newer ${quoteVersion(cell.history.at(-1)!)} stays. To change it, write a ` +
-    'new sheet.';
+    `before, ${outcome}. To change it, write a new sheet.`;
 }
 
 /** A marker who has renamed the file may expect an emptied cell to take a mark back. */
@@ -182,5 +203,9 @@ function notesOnOtherCopies(
   const lines = [...groupedBy(staying, ({act}) => act.source)].map(([source, own]) =>
     `Another copy of this sheet (${source}) has changed ${counted(own.length, 'more cell')}: ${
       nameList(own.map(version => describeMark(grades, version)))}`);
-  return [...lines, 'Those values stay. To remove them, give this file with --remove-missing.'];
+  return [
+    ...lines,
+    'Those values stay. If they are a colleague\'s, there is nothing to do. Use --remove-missing ' +
+      'only if all of them are your own, and you meant to remove them.',
+  ];
 }

@@ -153,15 +153,18 @@ export function unfinishedLines({unfinished, slips}: Grade): readonly string[] {
   ];
 }
 
-/** Names the checksum of the graded files, and that of each lab which counts from other files. */
+/** The first line has a checksum that counts. Labs that count from other files follow. */
 export function checksumLines({digest, labs}: Pick<Grade, 'digest' | 'labs'>): readonly string[] {
   if (digest === '') return [];
   const newest = checksumOf(digest);
-  const others = new Set(labs.map(({checksum = newest}) => checksum).filter(one => one !== newest));
+  const counting = labs.map(({checksum = newest}) => checksum);
+  const leading = counting.includes(newest) ? newest : counting.at(-1) ?? newest;
+  const others = new Set(counting.filter(checksum => checksum !== leading));
   return [
-    `Checksum ${newest}: npx flotilla hand-in prints the same for the same files.`,
+    `Checksum ${leading}: npx flotilla hand-in prints the same for the same files.`,
     ...[...others].map(other => `The submission with checksum ${other} counts for ${
       labsInWords(labs.filter(({checksum}) => checksum === other).map(({lab}) => lab))}.`),
+    ...leading === newest ? [] : [`The submission with checksum ${newest} does not count.`],
   ];
 }
 

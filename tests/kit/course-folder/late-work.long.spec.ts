@@ -167,6 +167,19 @@ describe('late work in an earlier lab\'s file', () => {
     expect(printed).to.include('1 of 10 points (before lateness and other submissions)');
   });
 
+  it('shows progress while the earlier attempts are graded', async () => {
+    for (const day of [10, 12]) {
+      const archive = gzip(await tarOfFiles({'skeleton/log.ts': `// ${day - 5}`}));
+      course.write(`pushes/s100_pushed_2020-11-${day}T10-00-00Z.tgz`, archive);
+    }
+    const request = {labs: '7', download: course.at('pushes'), anyway: true};
+    const grader = {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool: fakePool({})} as const;
+    sinon.stub(process, 'on');
+    const printed = await printedBy(() => gradeCourse(course.open(), request,
+      setup => runGrading({...setup, run: {...setup.run, grader, kitDigest: 'code 1'}})));
+    expect(printed).to.include('Earlier attempts, round 1 of 1: 1 of 1 done (s100)');
+  });
+
   it('dates lab 7 in a roster of clones, and is pointed out for lab 3', async () => {
     for (const day of [10, 12]) {
       const files = {'log.ts': `// Day ${day}.`, 'replication.ts': '// Lab 3.'};

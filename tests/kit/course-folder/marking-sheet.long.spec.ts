@@ -319,6 +319,13 @@ describe('a marking sheet', () => {
       expect(readReviews(trial)).to.deep.equal({s100: 4, s101: 2});
     });
 
+    it('says who has emptied a cell that an old copy still has', async () => {
+      await sheet.set('s100', {[REVIEW]: '4'}).give();
+      const other = await TrialSheet.write(trial, {out: trial.at('kim.csv')});
+      await other.set('s100', {[REVIEW]: ''}).give();
+      expect(await sheet.copyTo('again.csv').give()).to.include('has emptied the cell since');
+    });
+
     it('says once that both have changed a cell, and keeps the newer value', async () => {
       const other = await TrialSheet.write(trial, {out: trial.at('kim.csv')});
       await sheet.set('s100', {[REVIEW]: '4'}).give();

@@ -72,6 +72,23 @@ describe('a mark', () => {
     expect(listed()).to.deep.equal(['s101 adjustment']);
   });
 
+  it('keeps its reason as a confirmed comment when a new sheet removes its points', async () => {
+    await (await newSheet()).set('s101', {adjustment: '3', [REASON]: 'A stray bracket.'}).give();
+    await adjust('cleo', '+1');
+    const old = (await newSheet()).copyTo('old.csv');
+    await resubmit('s101');
+    await resubmit('s102');
+    const fresh = (await newSheet()).set('s101', {adjustment: ''}).set('s102', {adjustment: '0'});
+    await fresh.give();
+    expect(listed()).to.deep.equal([]);
+    expect(labels('s101')).to.deep.equal([undefined]);
+    expect(await fresh.give()).to.include('Nothing is new');
+
+    await undo();
+    await old.set('s101', {adjustment: ''}).give();
+    expect(listed()).to.deep.equal(['s101 reason', 's102 adjustment']);
+  });
+
   it('belongs to the submission of its sheet, also if there was none', async () => {
     const sheet = await newSheet();
     await resubmit('s101');

@@ -73,7 +73,8 @@ describe('a sheet that lacks values which it has given', () => {
   it('lists the values that stay after it was renamed, and can remove them', async () => {
     const renamed = sheet.copyTo('final.csv').set('s100', {[REVIEW]: ''});
     expect(await renamed.set('s102', {[REVIEW]: '1'}).give())
-      .to.include('Code review for Ada Lovelace (s100): 5').and.include('--remove-missing');
+      .to.include('Code review for Ada Lovelace (s100): 5').and.include('--remove-missing')
+      .and.include('If they are a colleague\'s, there is nothing to do');
     expect(readReviews(trial)).to.deep.equal({...MARKS, s102: 1});
     expect(await refusalOf(renamed.giveAs({removeMissing: true, copy: true})))
       .to.include('only one of');

@@ -184,7 +184,19 @@ describe('a matter of a course', () => {
     trial.handIn('late/s100', 8, {day: 3, version: 'late'});
     await trial.grade(1, 'first/s100');
     expect(await trial.grade(1, 'late/s100')).to.include('Another submission counts');
-    await expectStanding('1 newer submission does not count', 's100 (lab 1)');
+    const {text} = await expectStanding('1 newer submission does not count', 's100 (lab 1)');
+    expect(text).to.include('nothing to do').and.include('would remove the one that counts');
+  });
+
+  it('keeps a lookalike that was added to files which are graded already', async () => {
+    trial.handIn('lab1/s100', 8);
+    await trial.grade(1, 'lab1');
+    trial.write('lab1/s100/log.txt', readKitFile('reference/log.ts'));
+    expect(await trial.grade(1, 'lab1')).to.include('may be in log.txt');
+    await expectStanding('1 warning about the download', 'may be in log.txt');
+    fs.rmSync(trial.at('lab1/s100/log.txt'));
+    await trial.grade(1, 'lab1');
+    expect(find('1 warning about the download')).to.equal(undefined);
   });
 
   it('keeps the warnings of the gradebook, until the export changes', async () => {

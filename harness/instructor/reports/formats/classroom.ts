@@ -17,7 +17,7 @@ import {adjustmentsInWords, unfinishedLines} from '../remarks';
 import {groupText, groupsOf, reasonOf} from './groups';
 import type {ScenarioGroup} from './groups';
 import {oneLine, plainText, TEXT_MOST, withoutCommands} from './plain-text';
-import {lateLine} from './summary';
+import {lateLine, typePenaltyLines} from './summary';
 
 export interface ClassroomResult {
   readonly version: 1;
@@ -125,14 +125,14 @@ function testOf(group: ScenarioGroup, textMost: number): ClassroomTest {
 
 /** What stands between the sum of the tests and what counts. */
 function adjustments(feedback: Grade, groups: readonly ScenarioGroup[]): readonly ClassroomTest[] {
-  const {late, typePenalty, typeErrors, override, total} = feedback;
+  const {late, override, total} = feedback;
   const change = roundPoints(total - sum(partsOf(feedback, groups), 'points'));
   if (change === 0) return [];
   const why = override !== undefined
     ? [`Your instructor has set ${override.points} points: ${oneLine(override.why)}`]
     : [
       ...late.map(lateLine), ...adjustmentsInWords(feedback).map(line => oneLine(line)),
-      ...typePenalty === 0 ? [] : [`${typeErrors.length} type errors: ${typePenalty} points off`],
+      ...typePenaltyLines(feedback),
     ];
   return [test({
     name: `What else counts: ${change} points`, status: change > 0 ? 'pass' : 'fail', score: change,

@@ -104,12 +104,13 @@ function countedRun({counted: run, ownPoints, standInPoints}: LabGrade): string 
     ? '' : `with stand-ins for earlier labs (with your own: ${ownPoints})`;
 }
 
-function penalties({late, typePenalty, typeErrors}: Grade): readonly string[] {
-  const lines = [
-    ...late.map(lateLine),
-    ...typePenalty === 0
-      ? [] : [`${counted(typeErrors.length, 'type error')}: ${typePenalty} points off`],
-  ];
+export function typePenaltyLines({typePenalty, typeErrors}: Grade): readonly string[] {
+  if (typePenalty === 0) return [];
+  return [`${counted(typeErrors.length, 'type error')}: ${counted(typePenalty, 'point')} off`];
+}
+
+function penalties(grade: Grade): readonly string[] {
+  const lines = [...grade.late.map(lateLine), ...typePenaltyLines(grade)];
   return lines.length === 0 ? [] : ['', ...lines];
 }
 
@@ -134,7 +135,7 @@ function paragraph(text: string): string {
 }
 
 export function lateLine(late: Lateness): string {
-  return oneLine(`Lab ${late.lab}: ${daysInWords(late)}; ${late.points} points off ` +
+  return oneLine(`Lab ${late.lab}: ${daysInWords(late)}; ${counted(late.points, 'point')} off ` +
     `(${datesInWords(late)})`);
 }
 

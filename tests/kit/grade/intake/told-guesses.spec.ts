@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {report} from '../../../../harness/instructor/commands/grade-report';
 import {setUp} from '../../../../harness/instructor/commands/grade-setup';
-import {withUnreadPushes} from '../../../../harness/instructor/commands/unread-pushes';
+import {withDownloadWarnings} from '../../../../harness/instructor/commands/download-warnings';
 import {gradeClass} from '../../../../harness/instructor/grader/grade-class';
 import {REPORT_PAGE} from '../../../../harness/instructor/reports/reports';
 import {readKitFile} from '../../../../harness/parts/kit-files';
@@ -31,7 +31,7 @@ async function grade(files: Files): Promise<readonly string[]> {
       new Map(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)])));
     fs.writeFileSync(at('policy.json'), JSON.stringify(POLICY));
     const options = {out: at('results'), policy: at('policy.json'), lab: ['1']};
-    const setup = await withUnreadPushes(setUp(at('class'), options));
+    const setup = await withDownloadWarnings(setUp(at('class'), options));
     const grades = await gradeClass(setup.submissions, {...setup.run, grader: GRADER});
     const printed = await printedBy(() => report(grades, setup));
     return [setup.notes.join() + printed, fs.readFileSync(at(`results/${REPORT_PAGE}`), 'utf8')];
@@ -44,6 +44,16 @@ describe('the guesses of intake', () => {
   it('include misplaced work', async () => {
     const files = {'ada/log.ts': '', 'ada/mine.ts': readKitFile('reference/log.ts')};
     for (const told of await grade(files)) expect(told).to.include('may be in mine.ts');
+  });
+
+  it('include a lookalike that is all that a late push adds', async () => {
+    const first = {'skeleton/log.ts': '// 1'};
+    const second = {...first, 'skeleton/my log.ts': String(readKitFile('reference/log.ts'))};
+    const [, page] = await grade({
+      'ada_pushed_2026-10-15T10-00-00Z.tgz': gzip(await tarOfFiles(first)),
+      'ada_pushed_2026-10-18T10-00-00Z.tgz': gzip(await tarOfFiles(second)),
+    });
+    expect(page).to.match(/1 warning about the download.*my log\.ts/);
   });
 
   it('include a computed import, unless no lab loads its file', async () => {

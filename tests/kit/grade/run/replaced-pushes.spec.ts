@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {setUp} from '../../../../harness/instructor/commands/grade-setup';
-import {withUnreadPushes} from '../../../../harness/instructor/commands/unread-pushes';
+import {withDownloadWarnings} from '../../../../harness/instructor/commands/download-warnings';
 import {earlierRounds} from '../../../../harness/instructor/grader/earlier-attempts';
 import type {SubmissionFound} from '../../../../harness/instructor/grader/found';
 import {submissionAt} from '../../../../harness/instructor/grader/intake/class-folder';
@@ -118,7 +118,7 @@ describe('replaced pushes', () => {
       'downloaded from GitHub), so it was not graded';
     expect((await grade(repository, POLICY)).unclearFiles).to.deep.equal([remark]);
     const setup = setUp(folder, {out: path.join(folder, 'results')});
-    const {warnings} = await withUnreadPushes({...setup, run: {...setup.run, policy: POLICY}});
+    const {warnings} = await withDownloadWarnings({...setup, run: {...setup.run, policy: POLICY}});
     expect(warnings).to.deep.equal([`raft-ada: ${remark}`]);
   });
 

@@ -42,6 +42,16 @@ describe('the page of a run that is under way', () => {
     expect(linksOf(page()).filter(link => !link.startsWith('#'))).to.deep.equal([]);
   });
 
+  it('gives no all-clear for an upload, also after a stop', () => {
+    clock.ms += 10_000;
+    grade('ada');
+    const underWay = page();
+    running.onStopped();
+    for (const text of [underWay, page()]) {
+      expect(text).to.include('Do not upload yet').and.not.match(/Nothing needs|box settled/);
+    }
+  });
+
   it('leaves the class page alone for a single late submission', () => {
     const before = page();
     const late = new RunningPage(path.dirname(journal), () => clock.ms);

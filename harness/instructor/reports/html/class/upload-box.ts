@@ -47,13 +47,22 @@ export function uploadBox(view: ClassView, {lab}: ClassScope): Content {
       html`<p>In each case ${text}. A hostile one could have meddled with its score.</p>`)),
     ...view.matters.filter(concernsPage).map(matter => matterItem(matter, view, lab)),
   ];
+  if (view.progress !== undefined) {
+    // The course's matters are collected only when the run ends.
+    return box('open', html`<p>Do not upload yet. The full list of what needs a look appears when
+grading has finished.</p>${items}`);
+  }
   const elsewhere = [...flagged, ...view.matters].filter(thing => !concernsPage(thing)).length;
-  const more = elsewhere === 0 || view.progress !== undefined ? NOTHING
+  const more = elsewhere === 0 ? NOTHING
     : html`<p><a href="all.html">${countOf(elsewhere, 'matter')} in other labs</a></p>`;
   const nothing = html`<p><span class="passed" aria-hidden="true">✓</span> Nothing needs a look${
     elsewhere === 0 ? '' : ' in this lab'}.</p>`;
-  return html`<section class="box ${items.length === 0 ? 'settled' : 'open'}" aria-labelledby="look"
-><h2 id="look">Before you upload</h2>${items.length === 0 ? nothing : items}${more}</section>`;
+  return items.length === 0 ? box('settled', [nothing, more]) : box('open', [...items, more]);
+}
+
+function box(state: 'open' | 'settled', content: Content): Content {
+  return html`<section class="box ${state}" aria-labelledby="look"
+><h2 id="look">Before you upload</h2>${content}</section>`;
 }
 
 function matterItem(matter: Matter, {entries}: ClassView, lab: number | undefined): Content {

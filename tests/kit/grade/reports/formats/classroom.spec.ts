@@ -67,7 +67,7 @@ describe('GitHub Classroom', () => {
     expect([sum(late), late.max_score]).to.deep.equal([0.4, 2]);
     expect(late.tests.at(-1)).to.include({name: 'What else counts: -0.6 points', status: 'fail'});
     expect(late.tests.at(-1)?.test_code).to.include('Lab 7: 2 days late')
-      .and.to.include('1 type errors: 0.5 points off');
+      .and.to.include('1 type error: 0.5 points off');
 
     const set = classroomResult({...all, ...override === undefined ? {} : {override}});
     expect(sum(set)).to.equal(15);

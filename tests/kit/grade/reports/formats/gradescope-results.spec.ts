@@ -46,6 +46,20 @@ describe('Gradescope results', () => {
     ].join('\n'));
   });
 
+  it('lead with the checksum that counts', () => {
+    const labs = PLAIN.labs.map(graded => ({...graded, checksum: 'bbbbbbbbbbbb'}));
+    expect(gradescopeResults({...PLAIN, labs}).output.split('\n').slice(-2)).to.deep.equal([
+      'Checksum bbbbbbbbbbbb: npx flotilla hand-in prints the same for the same files.',
+      'The submission with checksum aaaaaaaaaaaa does not count.',
+    ]);
+  });
+
+  it('take off one point in the singular', () => {
+    const late = [{...WHOLE.late[0]!, points: 1}];
+    const {output} = gradescopeResults({...PLAIN, late, typePenalty: 1});
+    expect(output.match(/1 point off/g)).to.have.length(2);
+  });
+
   it('have only what Gradescope documents, in its types', () => {
     for (const each of [PLAIN, REFUSED, WHOLE, ...Object.values(HOSTILE).map(hostile)]) {
       const results = gradescopeResults(each);

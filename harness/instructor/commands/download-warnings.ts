@@ -1,0 +1,61 @@
+/**
+ * Warns of doubtful pushes, ignored attempts and newly added lookalikes in a class's download.
+ *
+ * Read next: grader/unread-pushes.ts; download-findings.ts, which keeps a course's warnings.
+ */
+import {computedOnce} from '../../system/computed-once';
+import {earlierRounds} from '../grader/earlier-attempts';
+import {describeIgnoredWork} from '../grader/intake/misplaced-work';
+import {Refused, takenOrRefused} from '../grader/intake/submission';
+import type {Submission} from '../grader/intake/submission';
+import {openLooseUploads} from '../grader/intake/uploads';
+import {describeUnreadPushes} from '../grader/unread-pushes';
+import {HandIns} from '../journal/hand-ins';
+import {journalFile} from '../journal/journal';
+import {oneLine} from '../reports/formats/plain-text';
+import {joinedMatter} from '../reports/matters';
+import type {Setup} from './grade-setup';
+
+export async function withDownloadWarnings(setup: Setup): Promise<Setup> {
+  const readHandIns = computedOnce(() => {
+    const handIns = new HandIns();
+    handIns.read(journalFile(setup.outFolder));
+    return handIns;
+  });
+  const lines: string[] = [];
+  for (const submission of setup.submissions) {
+    if (setup.run.only?.has(submission.name) === false) continue;
+    const remarks = [
+      ...await describeUnreadPushes(submission, setup.run),
+      ...await describeIgnoredWork(openLooseUploads(submission.ignoredLast ?? [])),
+      ...await findNewRemarks(submission, setup, readHandIns),
+    ];
+    lines.push(...remarks.map(remark => oneLine(`${submission.name}: ${remark}`)));
+  }
+  return {
+    ...setup,
+    notes: [...setup.notes, ...lines],
+    warnings: [...setup.warnings, ...lines],
+    files: {...setup.files, matters: joinedMatter(lines, 'the download')},
+  };
+}
+
+/**
+ * Finds the remarks of intake that an earlier submission lacks. A grade has only the remarks of one
+ * grading, and an earlier one may be reused or may still count.
+ */
+async function findNewRemarks(
+  submission: Submission, {run}: Setup, readHandIns: () => HandIns,
+): Promise<readonly string[]> {
+  const taken = await takenOrRefused(submission);
+  if (taken instanceof Refused || taken.unclear.length === 0) return [];
+  const earlierLists = readHandIns().of(submission.name)
+    .filter(({asked}) => run.labs.some(({number}) => asked.includes(number)))
+    .flatMap(({grading}) => grading ?? [])
+    .map(({unclearFiles = []}) => unclearFiles);
+  for (const {submissions} of await earlierRounds([submission], run)) {
+    const earlier = await takenOrRefused(submissions[0]!);
+    if (!(earlier instanceof Refused)) earlierLists.push(earlier.unclear);
+  }
+  return taken.unclear.filter(remark => earlierLists.some(list => !list.includes(remark)));
+}
