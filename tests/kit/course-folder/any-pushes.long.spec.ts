@@ -33,25 +33,25 @@ function checkSemesters(usual: number, check: Check, drawn = semesters): Promise
   }), {...randomRuns({usual, full: 500}), seed: SEED});
 }
 
-/** The model does not know whose type errors count, so it allows for their whole penalty. */
 function expectModelTotal(
   {total}: Grade, semester: Semester, pushesFor: (lab: number) => readonly Push[],
+  correctedTests = 0,
 ): void {
-  const results = semester.labs.map(lab => semester.results(lab, pushesFor(lab)));
-  const best = semester.model.total(results);
-  const least = best - semester.greatestTypePenalty();
-  expect(total, 'the model\'s total').to.be.within(least - ROUNDING, best + ROUNDING);
+  const results = semester.labs.map(lab => semester.results(lab, pushesFor(lab), correctedTests));
+  expect(total, 'the model\'s total').to.be.closeTo(semester.model.total(results), ROUNDING);
 }
 
 /** The most that a late push can add, if each lab had all free and excused days to itself. */
 function greatestGain(semester: Semester, push: Push): number {
   const {model, labs, pushes} = semester;
-  const typePenalty = semester.greatestTypePenalty();
+  const worstTypePenalty = Math.max(...pushes.map(other => semester.typePenalty(other)));
+  const savedTypePenalty = worstTypePenalty - semester.typePenalty(push);
   let gain = 0;
   for (const lab of labs) {
-    const afterPenalty = model.total([semester.results(lab, [push])]);
+    const alone = semester.results(lab, [push]);
+    const afterPenalty = model.latePoints(alone.results[0]!, alone);
     const punctual = model.punctualPoints(semester.results(lab, pushes));
-    if (afterPenalty > 0) gain += Math.max(0, afterPenalty + typePenalty - punctual);
+    if (afterPenalty > 0) gain += Math.max(0, afterPenalty + savedTypePenalty - punctual);
   }
   return gain;
 }
@@ -67,6 +67,9 @@ function summarize({total, labs, late}: Grade): string {
 const withLatePush = semesters
   .filter(semester => semester.pushes.length > 1 && semester.isLate(semester.pushes.at(-1)!));
 
+const withChangingTypeErrors = semesters
+  .filter(semester => new Set(semester.pushes.map(push => semester.typePenalty(push))).size > 1);
+
 describe('any list of pushes', () => {
   // Each act would otherwise start git to ask for its author.
   useVariables({GIT_AUTHOR_NAME: 'Kim'});
@@ -77,7 +80,7 @@ describe('any list of pushes', () => {
   afterEach(() => sinon.restore());
 
   it('loses nothing by a late push, and pays for all that it gains', async () => {
-    const gains: number[] = [];
+    let paidGainCount = 0;
     await checkSemesters(12, async (semester, trial, choose) => {
       const {pushes} = semester;
       const late = pushes.filter(push => semester.isLate(push));
@@ -89,11 +92,18 @@ describe('any list of pushes', () => {
       const gain = after.total - before.total;
       expect(gain, 'a late push lowered the total').to.be.at.least(0);
       expect(gain, 'late work was free').to.be.at.most(greatestGain(semester, added) + ROUNDING);
+      expectModelTotal(before, semester, () => others);
       expectModelTotal(after, semester, () => pushes);
-      gains.push(gain);
+      if (gain > 0 && after.late.some(({points}) => points > 0)) paidGainCount++;
     }, withLatePush);
-    expect(Math.max(...gains), 'some late push must count').to.be.above(0);
+    expect(paidGainCount, 'late pushes that gained despite a penalty').to.be.above(0);
   });
+
+  it('pays for the type errors of the newest push that counts', () =>
+    checkSemesters(6, async (semester, trial) => {
+      const grade = await trial.gradeOne(await trial.download(semester.pushes));
+      expectModelTotal(grade, semester, () => semester.pushes);
+    }, withChangingTypeErrors));
 
   it('gets the model\'s total from grade, course grade and grade-one', () =>
     checkSemesters(3, async (semester, trial) => {
@@ -117,7 +127,8 @@ describe('any list of pushes', () => {
       expectModelTotal(grades.at(-1)!, semester, () => pushes);
       const expected = summarize(await trial.gradeOne(whole));
       expect(summarize(grades.at(-1)!), 'lab by lab').to.equal(expected);
-      expect(summarize(await trial.regrade()), 'regrade').to.equal(expected);
+      expectModelTotal(await trial.regrade(1), semester, () => pushes, 1);
+      expect(summarize(await trial.regrade(0)), 'regrade').to.equal(expected);
     }));
 
   it('obeys the laws as uploads for single labs, graded in any order', () =>

@@ -20,6 +20,7 @@ import type {TrialCourse} from './trial-course';
 import {BREAKS, makeGradedTrial, readReviews, REASON, REVIEW, TrialSheet} from './trial-sheet';
 
 const STEPS_MAX = 14;
+const ADVICE = /Upload|Settle the marks|Collect the missing marks/g;
 const TITLES = {adjustment: 'adjustment', review: REVIEW, comment: 'comment'};
 
 /** Adjustments are drawn most, so that assistants often agree or disagree in a cell. */
@@ -174,26 +175,41 @@ class MarkedLab {
     }
   }
 
-  private check(printed: string): void {
+  private checkPoints(): void {
     const gradebook = this.trial.gradebook();
     const reviews = readReviews(this.trial);
     for (const [{row, column}, value] of this.model.values()) {
       if (row === 'mistake') continue;
       if (column === 'review') expect(String(reviews[idOf(row)] ?? '')).to.equal(value);
-      if (column !== 'adjustment') continue;
-      expect(parseFloat(gradebook[idOf(row)]!)).to.equal(this.testPoints[row]! + Number(value));
     }
+    for (const student of STUDENTS) {
+      const cells = gradebook[idOf(student)]!.split(',').map(parseFloat);
+      const labPoints = this.testPoints[student]! + this.model.points(student, 'adjustment');
+      const review = this.model.points(student, 'review');
+      expect(cells[0], 'the lab\'s points').to.equal(labPoints);
+      expect(cells.at(-1), 'the total').to.equal(labPoints + review);
+      if (review > 0) this.events.add('review');
+    }
+  }
+
+  private check(printed: string): void {
+    this.checkPoints();
     const status = statusLines(this.trial.open());
     const items = status.filter(line => line.includes('another submission')).join();
     const outdated = this.model.studentsWithOutdatedMarks();
     const listed = STUDENTS.filter(student => items.includes(NAMES[student]!));
     expect(listed, `outdated marks in:\n${status.join('\n')}\n`).to.deep.equal(outdated);
-    if (printed.includes('Upload')) this.events.add('upload');
-    const isSettled = !status.some(line => line.includes('new sheet'));
-    if (isSettled) expect(printed).to.not.include('Settle the marks');
-    if (outdated.length === 0) return;
-    expect(printed).to.not.include('Upload');
-    this.events.add('outdated mark');
+    if (outdated.length > 0) this.events.add('outdated mark');
+    const advice = this.expectedAdvice(status);
+    expect(printed.match(ADVICE), `the advice in:\n${printed}`).to.deep.equal([advice]);
+    if (advice === 'Upload') this.events.add('upload');
+  }
+
+  private expectedAdvice(status: readonly string[]): string {
+    if (status.some(line => line.includes('new sheet'))) return 'Settle the marks';
+    // The fifth student gets no marks, so a review that has begun is never complete.
+    const hasReviewBegun = STUDENTS.some(student => this.model.points(student, 'review') > 0);
+    return hasReviewBegun ? 'Collect the missing marks' : 'Upload';
   }
 
   private async writeSheet(): Promise<Copy> {
@@ -225,7 +241,7 @@ describe('any marking of a lab', () => {
         trial.remove();
       }
     }), {...randomRuns({usual: 3, full: 300}), seed: SEED});
-    expect([...events])
-      .to.have.members(['upload', 'question', 'correction', 'kept mark', 'outdated mark']);
+    expect([...events]).to.have.members(
+      ['upload', 'review', 'question', 'correction', 'kept mark', 'outdated mark']);
   });
 });

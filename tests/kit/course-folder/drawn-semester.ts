@@ -64,16 +64,19 @@ export class Semester {
     }
   }
 
-  results(lab: number, pushes: readonly Push[]): LabResults {
+  /** @param correctedTests is the number of further tests that every push fails. */
+  results(lab: number, pushes: readonly Push[], correctedTests = 0): LabResults {
     const {worth, dueDay, extraDays} = this.drawn.labs.find(one => one.lab === lab)!;
-    const results = pushes.map(({at, sources}) =>
-      ({at, points: worth * countPassedTests(sources, lab) / TESTS_PER_LAB}));
+    const results = pushes.map(one => {
+      const passed = Math.max(0, countPassedTests(one.sources, lab) - correctedTests);
+      const points = worth * passed / TESTS_PER_LAB;
+      return {at: one.at, points, typePenalty: this.typePenalty(one)};
+    });
     return {worth, due: (dueDay + extraDays) * DAY, results};
   }
 
-  greatestTypePenalty(): number {
-    const sources = this.pushes.flatMap(one => [...one.sources.values()]);
-    return sources.some(({code}) => code === TYPE_ERROR) ? this.drawn.typePenalty : 0;
+  typePenalty({sources}: Push): number {
+    return [...sources.values()].some(({code}) => code === TYPE_ERROR) ? this.drawn.typePenalty : 0;
   }
 
   isLate({at}: Push, labs = this.labs): boolean {

@@ -22,6 +22,8 @@ export interface LateRules {
 export interface Result {
   readonly at: number;
   readonly points: number;
+  /** It applies if this is the newest submission that counts. */
+  readonly typePenalty: number;
 }
 
 export interface LabResults {
@@ -37,6 +39,7 @@ interface Allowance {
 }
 
 interface Choice {
+  readonly result: Result | undefined;
   readonly points: number;
   readonly left: Allowance;
 }
@@ -52,22 +55,36 @@ export class LateModel {
     return at > due + this.rules.graceMinutes;
   }
 
-  total(labs: readonly LabResults[], allowance = this.allowance): number {
+  total(
+    labs: readonly LabResults[], allowance = this.allowance, chosen: readonly Choice[] = [],
+  ): number {
     const [lab, ...laterLabs] = labs;
-    if (lab === undefined) return 0;
-    const choices: Choice[] = [{points: this.punctualPoints(lab), left: allowance}];
+    if (lab === undefined) return addUp(chosen);
+    const choices: Choice[] =
+      [{result: this.lastPunctual(lab), points: this.punctualPoints(lab), left: allowance}];
     for (const result of lab.results) {
-      if (this.isLate(result.at, lab.due)) choices.push(...this.waysToPay(result, lab, allowance));
+      if (!this.isLate(result.at, lab.due) || this.latePoints(result, lab) === 0) continue;
+      choices.push(...this.waysToPay(result, lab, allowance));
     }
-    return Math.max(...choices.map(({points, left}) => points + this.total(laterLabs, left)));
+    const totals = choices.map(choice => this.total(laterLabs, choice.left, [...chosen, choice]));
+    return Math.max(...totals);
   }
 
-  punctualPoints({due, results}: LabResults): number {
-    const inOrder = results.toSorted((a, b) => a.at - b.at);
-    return inOrder.findLast(({at}) => !this.isLate(at, due))?.points ?? 0;
+  punctualPoints(lab: LabResults): number {
+    return this.lastPunctual(lab)?.points ?? 0;
   }
 
-  private waysToPay({at, points}: Result, lab: LabResults, allowance: Allowance): Choice[] {
+  /** The points of a late result, if it has all free and excused days to itself. */
+  latePoints(result: Result, lab: LabResults): number {
+    return Math.max(0, ...this.waysToPay(result, lab, this.allowance).map(({points}) => points));
+  }
+
+  private lastPunctual({due, results}: LabResults): Result | undefined {
+    return findNewest(results.filter(({at}) => !this.isLate(at, due)));
+  }
+
+  private waysToPay(result: Result, lab: LabResults, allowance: Allowance): Choice[] {
+    const {at, points} = result;
     const {unit, limit = Infinity, spend, of} = this.rules;
     const delay = Math.ceil((at - lab.due) / unit);
     const excused = Math.min(delay, allowance.excused);
@@ -78,7 +95,7 @@ export class LateModel {
     for (let free = spend === 'best' ? 0 : usable; free <= usable; free++) {
       const penalty = this.share(owed - free) * (of === 'worth' ? lab.worth : points);
       const left = {excused: allowance.excused - excused, free: allowance.free - free};
-      ways.push({points: Math.max(0, points - penalty), left});
+      ways.push({result, points: Math.max(0, points - penalty), left});
     }
     return ways;
   }
@@ -89,4 +106,14 @@ export class LateModel {
     if (typeof penalty === 'number') return penalty * delay;
     return penalty.find(({upTo = Infinity}) => delay <= upTo)?.share ?? 1;
   }
+}
+
+function findNewest(results: readonly Result[]): Result | undefined {
+  return results.toSorted((a, b) => a.at - b.at).at(-1);
+}
+
+function addUp(chosen: readonly Choice[]): number {
+  const earned = chosen.reduce((sum, {points}) => sum + points, 0);
+  const newest = findNewest(chosen.flatMap(({result}) => result ?? []));
+  return Math.max(0, earned - (newest?.typePenalty ?? 0));
 }

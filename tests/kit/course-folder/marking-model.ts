@@ -51,6 +51,10 @@ export class MarkingModel {
     return new Map(CELLS.map(cell => [cell, this.value(cell)]));
   }
 
+  points(student: number, column: 'adjustment' | 'review'): number {
+    return Number(this.value(CELLS.find(cell => cell.row === student && cell.column === column)!));
+  }
+
   writeSheet(): WrittenSheet {
     return {values: this.values(), submissions: [...this.submissions]};
   }

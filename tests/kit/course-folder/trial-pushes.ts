@@ -4,7 +4,6 @@
  * The commands' own code decides which pushes are graded, and which of them count.
  * Read next: any-pushes.long.spec.ts.
  */
-import {expect} from 'chai';
 import fs from 'node:fs';
 import sinon from 'sinon';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
@@ -35,11 +34,13 @@ import {gradeOfStudent} from './trial-sheet';
 
 const STUDENT = idOf(0);
 
-function judge(taken: Taken, labs: readonly number[]): Partial<SubmissionFound> {
+function judge(
+  taken: Taken, labs: readonly number[], correctedTests: number,
+): Partial<SubmissionFound> {
   const {texts, digest} = taken;
   const sources = new Map([...texts].map(([file, text]) => [file, parseSource(String(text))]));
   const foundLabs = labs.map(lab => {
-    const passed = countPassedTests(sources, lab);
+    const passed = Math.max(0, countPassedTests(sources, lab) - correctedTests);
     const scenarios = Array.from({length: TESTS_PER_LAB}, (_, n) =>
       foundScenario({name: `test-${n}`, weight: 1, verdict: n < passed ? 'passed' : 'failed'}));
     return foundLab(lab, passed, {scenarios, checksum: checksumOf(digest)});
@@ -51,7 +52,7 @@ function judge(taken: Taken, labs: readonly number[]): Partial<SubmissionFound> 
 }
 
 async function findAlone(submission: Submission, labs: readonly Lab[]): Promise<SubmissionFound> {
-  const found = judge(await take(submission), labs.map(({number}) => number));
+  const found = judge(await take(submission), labs.map(({number}) => number), 0);
   return foundLine(submission.name, [], {found}).found;
 }
 
@@ -60,6 +61,7 @@ export class TrialPushes {
   private readonly options: {readonly policy: string; readonly lab: readonly string[]};
   private folderCount = 0;
   private kitDigest = 'code 1';
+  private correctedTests = 0;
 
   constructor(private readonly semester: Semester) {
     const policy = semester.policy(STUDENT);
@@ -117,13 +119,12 @@ export class TrialPushes {
     return gradeOfStudent(this.trial, STUDENT);
   }
 
-  /** Regrades after an update of the kit that changes no verdict. */
-  async regrade(): Promise<Grade> {
+  /** Regrades after an update of the kit in which every push fails this many further tests. */
+  async regrade(correctedTests: number): Promise<Grade> {
+    this.correctedTests = correctedTests;
     this.kitDigest += ', updated';
     const request = {kitDigest: this.kitDigest};
-    const grade = sinon.spy((setup: Grading) => this.runWithFake(setup));
-    await printedBy(() => regradeCourse(this.trial.open(), request, grade));
-    expect(grade.called, 'the regrade graded something').to.equal(true);
+    await printedBy(() => regradeCourse(this.trial.open(), request, one => this.runWithFake(one)));
     return gradeOfStudent(this.trial, STUDENT);
   }
 
@@ -137,7 +138,8 @@ export class TrialPushes {
 
   private runWithFake(setup: Grading): Promise<GradedClass> {
     const sandbox = {tier: 1, name: 'fake', isSecure: true} as const;
-    const grader = {sandbox, pool: fakePool({}, judge)};
+    const pool = fakePool({}, (taken, labs) => judge(taken, labs, this.correctedTests));
+    const grader = {sandbox, pool};
     // The command begins by catching signals for good, but Ctrl-C must still stop the tests.
     const listening = sinon.stub(process, 'on').callThrough();
     listening.withArgs(sinon.match(/^SIG/)).returnsThis();
