@@ -10,6 +10,8 @@ import {setUp} from '../../../harness/instructor/commands/grade-setup';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {HandIns} from '../../../harness/instructor/journal/hand-ins';
 import {withPlatformExport} from '../../../harness/instructor/people/lists/platform-export';
+import {describeIgnoredWork} from '../../../harness/instructor/grader/intake/misplaced-work';
+import {openLooseUploads} from '../../../harness/instructor/grader/intake/uploads';
 import {withRoster} from '../../../harness/instructor/people/lists/roster';
 import {withOwnNames} from '../../../harness/instructor/people/who-is-who';
 import {wholeClassGrades} from '../../../harness/instructor/points/class-grades';
@@ -142,6 +144,12 @@ describe('an input with two readings', () => {
       expect(absent).to.deep.equal([]);
     });
 
+    it('asks about a time that is only on the line of a placeholder', () => {
+      const list = roster('file,id,submitted_at', 'team,s100,', `team,-,${handedInOn(3)}`);
+      expect(() => withRoster([TEAM], list.roster))
+        .to.throw(':3: the group of "team" has another time');
+    });
+
     it('asks about partners with the same id', () => {
       expect(() => withRoster([TEAM], pairWithId('s100').roster))
         .to.throw(':3: "s100" is both Ben Moog and Ada Lovelace');
@@ -165,6 +173,12 @@ describe('an input with two readings', () => {
       const {submissions} = withRoster([{...TEAM, students}], list.roster);
       expect(submissions[0]!.students).to.have.deep.members(students);
     });
+  });
+
+  it('names each lab file that an ignored upload may be', async () => {
+    const upload = {name: 'log.test.txt', path: trial.write('log.test.txt', '// My tests.')};
+    const [remark] = await describeIgnoredWork(openLooseUploads([upload]));
+    expect(remark).to.include('log.ts or tests/log.test.ts');
   });
 
   describe('in the tutor groups', () => {

@@ -74,10 +74,10 @@ export async function describeIgnoredWork(
   const isLike = (other: OtherFile, labFile: LabFile): boolean => isVersionOfFile(other, labFile) ||
     firstWord(other.name).replace(/[^a-z]+$/, '') === firstWord(labFile.file);
   return files.flatMap(other => {
-    const labFile = labFiles.find(candidate => isLike(other, candidate));
-    if (labFile === undefined) return [];
+    const alike = labFiles.filter(labFile => isLike(other, labFile)).map(({file}) => file);
+    if (alike.length === 0) return [];
     return `the attempt with ${shownName(other.name)} was ignored (if that file is the ` +
-      `student's ${labFile.file}, rename it and grade again)`;
+      `student's ${[...new Set(alike)].join(' or ')}, rename it and grade again)`;
   });
 }
 

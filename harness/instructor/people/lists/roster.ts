@@ -337,6 +337,10 @@ class Roster {
   private together(all: readonly Line[]): Entry {
     const lines = all.filter(({isPlaceholder}) => !isPlaceholder);
     const [first = all[0]!, ...others] = lines;
+    for (const {number, entry} of all.filter(({isPlaceholder}) => isPlaceholder)) {
+      const statesNothing = sharedIn(entry) === sharedIn({name: entry.name});
+      if (!statesNothing) this.refuseOtherTime(number, entry, first);
+    }
     if (others.length === 0) return first.entry;
     const students = new Map<string, Student>();
     for (const {number, entry} of lines) {
@@ -345,10 +349,7 @@ class Roster {
       if (student === undefined || key === undefined) {
         this.fail(others[0]!.number, `"${entry.name}" is already on line ${first.number}`);
       }
-      if (sharedIn(entry) !== sharedIn(first.entry)) {
-        this.fail(number, `the group of "${entry.name}" has another time, or other excused labs, ` +
-          `on line ${first.number}`);
-      }
+      this.refuseOtherTime(number, entry, first);
       const known = students.get(key);
       if (haveNoNameInCommon(known?.name ?? '', student.name ?? '')) {
         this.fail(number, `"${key}" is both ${known!.name} and ${student.name}: give each member ` +
@@ -360,6 +361,12 @@ class Roster {
     return {
       ...first.entry, student, ...members.length === 0 ? {} : {students: [student, ...members]},
     };
+  }
+
+  private refuseOtherTime(line: number, entry: Entry, first: Line): void {
+    if (sharedIn(entry) === sharedIn(first.entry)) return;
+    this.fail(line, `the group of "${entry.name}" has another time, or other excused labs, ` +
+      `on line ${first.number}`);
   }
 
   private fail(line: number, why: string): never {
