@@ -106,13 +106,15 @@ function stillToFix(found: LabFound, tests: readonly ScenarioGrade[]): FunctionT
 function nameBrokenLabs(
   {lab, scenarios, brokenEarlier}: LabFound, policy: Policy,
 ): readonly BrokenLab[] | undefined {
+  // An earlier lab explains nothing about a test whose own functions are not written.
+  const failures = scenarios.filter(own =>
+    own.verdict !== 'passed' && (own.stoodIn ?? own).verdict !== 'not written');
   return brokenEarlier?.flatMap(broken => {
-    const rerun =
-      scenarios.find(test => test.stoodIn !== undefined && comesBefore(broken, lab, test));
-    if (rerun === undefined) return [];
+    const failure = failures.find(test => comesBefore(broken, lab, test));
+    if (failure === undefined) return [];
     const visibilities = [
       visibilityOf(policy, broken.lab, broken.test.name, broken.test.isHidden),
-      visibilityOf(policy, lab, rerun.name, rerun.isHidden),
+      visibilityOf(policy, lab, failure.name, failure.isHidden),
     ];
     return [{name: `${broken.lab}${broken.part ?? ''}`, visibilities}];
   });
