@@ -122,6 +122,8 @@ function peek(owner: unknown, name: string): unknown {
 
 function defineOnFirstUse({owner, key}: Place, files: readonly string[]): void {
   const load = (): void => {
+    // The polyfill of isRawJSON reads rawJSON, whose own polyfill must not load in the middle.
+    if (key === 'isRawJSON') Reflect.get(JSON, 'rawJSON');
     Reflect.deleteProperty(owner, key);
     loadPolyfills(files);
     supplyNewerBuiltIns();

@@ -45,6 +45,19 @@ describe('a newer built-in', () => {
     expect(here.filter(name => !known.has(name))).to.deep.equal([]);
   });
 
+  for (const name of casesToTest({usual: ['JSON.isRawJSON'], full: Object.keys(USES)})) {
+    it(`works if the code uses no other one: ${name}`, async () => {
+      const host = new ProcessHost();
+      const text = `export async function run() { return ${USES[name]}; }`;
+      try {
+        const boxes = new StudentBoxes({host, id: 'one-built-in', text});
+        expect(await boxes.call('S1', 'run')).to.equal(true);
+      } finally {
+        await host.close();
+      }
+    });
+  }
+
   for (const seed of casesToTest({usual: [1, 2], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]})) {
     it(`works in both realms of a new process, in the order of seed ${seed}`, async () => {
       const names = new Chance(seed, 'built-ins').shuffle(Object.keys(USES));
