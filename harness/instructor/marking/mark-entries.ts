@@ -91,7 +91,7 @@ function findFault({subject, cell, value, column}: SheetCell, labMax: number): s
 function findTextFault(text: string): string | undefined {
   if (isFormulaError(text)) {
     return `the spreadsheet took the text for a formula, and saved ${text}. Type it again, with ` +
-      'an apostrophe in front';
+      'a word in front';
   }
   if (text.length <= STAFF_TEXT_LENGTH_MAX) return undefined;
   return `the text has ${text.length} characters, and the limit is ${STAFF_TEXT_LENGTH_MAX}`;
