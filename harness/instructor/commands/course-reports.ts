@@ -217,6 +217,10 @@ export class CourseChange {
     for (const note of unfinished) this.say(note);
     let advice = 'Upload';
     if (findGuessMatters(grades).length > 0) advice = 'Check course status before you upload';
+    const ofImport = upload === 'moodle.csv' ? findGradebookMatters(this.course, grades) : [];
+    if (ofImport.some(({stopsImport}) => stopsImport)) {
+      advice = 'Check the grades above the maximum before you upload';
+    }
     if (findUnmarked(grades).length > 0) advice = 'Collect the missing marks before you upload';
     if (unsettled.length > 0) advice = 'Settle the marks above before you upload';
     if (unfinished.length > 0) advice = 'Finish the grading before you upload';

@@ -216,6 +216,17 @@ describe('a matter of a course', () => {
     expect([find('1 mark'), find('1 column')]).to.deep.equal([undefined, undefined]);
   });
 
+  it('names a mark for which Moodle would refuse the whole file', async () => {
+    trial.write('course/students.csv', 'id,name\ns100,Ada Lovelace\ns104,Eve Stone\n');
+    trial.edit({platform: 'moodle', gradebook: undefined});
+    trial.handIn('lab1/s100', 10);
+    expect(await trial.grade(1, 'lab1')).to.match(/Upload \S+moodle\.csv/);
+    const bonus = {student: 'ada', part: '1', points: '+1', reason: 'a bonus'};
+    expect(await printedBy(() => adjustPoints(trial.open(), bonus)))
+      .to.include('refuses the whole file').and.not.include('Upload');
+    await expectStanding('2 grades are above Moodle', '11 of 10 in lab 1 of s100');
+  });
+
   it('keeps the warnings of Moodle\'s worksheet, and then its removal', async () => {
     const REMOVED = '1 file for upload was removed: moodle-worksheet.csv';
     trial.write('lab1/Ada Lovelace_11_assignsubmission_file/log.ts', '// 8');

@@ -36,6 +36,8 @@ const IDENTITY_TITLES =
   ['Student', 'LastName', 'FirstName', ...ID_TITLES, 'Root Account', 'Section'];
 const ASSIGNMENT = /^(.*)\((\d+)\)$/s;
 const TEST_STUDENT = /^(?:Student, Test|Test Student)$/;
+/** Canvas takes a column with these words for one of its own totals. */
+const TITLE_OF_TOTAL = /(?:Current|Final) (?:Score|Points|Grade)|Override (?:Score|Grade|Status)/;
 
 export const canvas: ReportMaker = {
   name: 'canvas',
@@ -71,6 +73,7 @@ function filledIn(
       tell(`canvas.csv: ${why}`, {headline: '1 column in Canvas gets no points'});
       continue;
     }
+    warnOfIgnoredTitle(upload, {...column, title: table.header[position]!});
     const excused: string[] = [];
     const unassigned: MatterItem[] = [];
     for (const student of students) {
@@ -101,6 +104,14 @@ function filledIn(
   }
   tellWhoIsLeftOut(matched, students, tell);
   return upload.write(students, IDENTITY_TITLES);
+}
+
+function warnOfIgnoredTitle(upload: Upload, column: CanvasColumn): void {
+  const [words] = TITLE_OF_TOTAL.exec(column.title) ?? [];
+  if (words === undefined) return;
+  const text = `Canvas ignores "${column.title}" in an import, because its title contains ` +
+    `"${words}". Rename the assignment, and export the gradebook again`;
+  upload.warn(text, {headline: '1 column would be ignored by Canvas', ...labsOfPart(column)});
 }
 
 function tellWhoIsLeftOut(

@@ -107,13 +107,19 @@ function importTable(
   const tooHigh = parts.flatMap(part => {
     const pointsMost = mostOf(graded, part);
     return rows.filter(({grade}) => (surePoints(grade, part) ?? 0) > pointsMost)
-      .map(({grade: {submission}}) =>
-        ({shown: `${partInWords(part)} of ${submission}`, submission, ...labsOfPart(part)}));
+      .map(({grade}) => {
+        const {submission} = grade;
+        const points = `${surePoints(grade, part)} of ${pointsMost}`;
+        const shown = `${points} in ${partInWords(part)} of ${submission}`;
+        return {shown, submission, ...labsOfPart(part)};
+      });
   });
   if (tooHigh.length > 0) {
     const names = listed(tooHigh.map(({shown}) => shown));
-    warn(`Moodle may refuse points above an item's maximum: ${names}`,
-      summarizeItems(tooHigh, ABOVE_MAXIMUM));
+    const text = 'Moodle refuses the whole file if one grade is above its item\'s maximum, ' +
+      'unless your site allows unlimited grades. Lower these, or raise the maximum in Moodle: ' +
+      names;
+    warn(text, {...summarizeItems(tooHigh, ABOVE_MAXIMUM), stopsImport: true});
   }
   return stringify([
     ['Email address', 'ID number', 'Full name', ...parts.map(({title}) => plainCell(title))],

@@ -68,6 +68,8 @@ export interface Matter {
   readonly submissions?: readonly (readonly string[])[];
   /** A page that tells more, as a path below results/report/. */
   readonly page?: string;
+  /** The platform may refuse the whole gradebook for this. */
+  readonly stopsImport?: true;
 }
 
 export type MatterGist = Omit<Matter, 'text'>;

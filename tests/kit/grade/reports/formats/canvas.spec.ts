@@ -57,6 +57,20 @@ describe('Canvas gradebooks', () => {
       .to.match(/^canvas\.csv: otters_11 \(Lovelace, Ada\): these look like groups.*$/);
   });
 
+  for (const name of ['Raft Final Score', 'Final Grade for Raft', 'Current Points']) {
+    it(`warn that Canvas ignores a column called "${name}"`, () => {
+      const title = `${name} (901)`;
+      const {warned} = fill([of('11')], EXPORT.replace('Raft (901)', title), [{title}]);
+      expect(warned.join()).to.include(`Canvas ignores "${title}"`);
+    });
+  }
+
+  it('do not warn of a column that only has the word "Final"', () => {
+    const title = 'Final Project (901)';
+    const {warned} = fill([of('11')], EXPORT.replace('Raft (901)', title), [{title}]);
+    expect(warned.join()).to.not.include('ignores');
+  });
+
   it('take the points of each student, and leave out all other marks', () => {
     const {text, told} = fill([
       of('one', {id: 'ada@example.org'}), of('two', {id: 'u-george'}), of('13'),

@@ -44,7 +44,9 @@ describe('Moodle', () => {
       'moodle.csv: fills in: "Lab 5 Election"; "Lab 7 Key/value"; "Total"',
       'moodle.csv: "-" marks points that are not there. Importing it deletes the grade that ' +
         'Moodle has: see lab 5; lab 7',
-      'moodle.csv: Moodle may refuse points above an item\'s maximum: total of ada',
+      'moodle.csv: Moodle refuses the whole file if one grade is above its item\'s maximum, ' +
+        'unless your site allows unlimited grades. Lower these, or raise the maximum in Moodle: ' +
+        '15 of 3 in total of ada',
     ]);
   });
 
@@ -104,7 +106,7 @@ describe('Moodle', () => {
   it('reports points that Moodle would skip', () => {
     const bonus = {...of('501', {id: '7'}, 4), adjustments: [{lab: 5, points: 2, reason: 'oral'}]};
     const {warned} = files([bonus], SHEET);
-    expect(warned[1]).to.match(/above an item's maximum: lab 5 of 501; total of 501$/);
+    expect(warned[1]).to.match(/whole file.* in lab 5 of 501; .* in total of 501$/);
     expect(warned[2]).to.match(/skips points above its maximum, .*: 4 of Ada Lovelace$/);
     expect(files([of('501')], SHEET.replace('Maximum Grade', 'Scale')).warned[1])
       .to.include('uses a scale');
