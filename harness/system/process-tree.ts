@@ -38,6 +38,12 @@ export function processesOfUser(user: number): readonly number[] {
     fs.statSync(`/proc/${pid}`, {throwIfNoEntry: false})?.uid === user);
 }
 
+/** Counts a user's dead processes that nobody has reaped. */
+export function countZombies(user: number): number {
+  const zombies = processes().filter(pid => stateOf(pid) === 'Z');
+  return zombies.filter(pid => readProcFile(`${pid}/status`).includes(`\nUid:\t${user}\t`)).length;
+}
+
 function processes(): readonly number[] {
   return listProcFolder().map(Number).filter(pid => pid > 0);
 }

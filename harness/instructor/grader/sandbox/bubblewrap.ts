@@ -41,7 +41,7 @@ export function bubblewrap(
     ...has('--disable-userns') ? [] : oneMoreNamespace(),
     ...has('--clearenv') ? [] : [findTool('env'), '-i'],
     file, '--unshare-all', '--unshare-user', ...['--disable-userns', '--clearenv'].filter(has),
-    '--die-with-parent', '--new-session', '--uid', '1000', '--gid', '1000',
+    '--as-pid-1', '--die-with-parent', '--new-session', '--uid', '1000', '--gid', '1000',
     '--hostname', 'localhost', ...scratch, ...binds,
     '--symlink', surroundings?.self ?? executable.inside, '/proc/self/exe',
     ...surroundings === undefined ? [] : optionsAround(surroundings),

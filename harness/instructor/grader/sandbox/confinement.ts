@@ -8,6 +8,7 @@
  * Read next: probe.ts, which finds out what this machine allows; sandbox.ts.
  */
 import {execFileSync} from 'node:child_process';
+import {countZombies} from '../../../system/process-tree';
 import type {SandboxReport} from '../../points/grade';
 import {bubblewrap} from './bubblewrap';
 import {RESERVED_MB} from './limits';
@@ -62,21 +63,44 @@ export interface Confinement {
 
 export type Confinements = Readonly<Record<Tier, Confinement>>;
 
+/**
+ * A shell is the sandbox's first process. It reaps orphans, and ends with the program's exit code.
+ * Bubblewrap does not wait for its own init, which stays a zombie in a container that has no init.
+ * The program cannot be first either, because a first process ignores SIGXCPU and SIGABRT.
+ * The shell closes its own stderr, so that it adds no "Killed" to the program's output.
+ */
+const INIT_SCRIPT = 'exec 9>&2 2>&-; (exec "$@" 2>&9 9>&-); exit $?';
+
 export const CONFINEMENTS = confinementsBy();
 
 /** @param bwrap another bubblewrap than the system's: how the tests try older ones. */
 export function confinementsBy(bwrap?: string): Confinements {
-  const shutIn = (program: Program, ...tools: readonly Mount[]): readonly string[] =>
-    bubblewrap(bwrap ?? findTool('bwrap'), {
-      ...program, mounts: mountsWith(program, tools),
-    });
+  const shutIn = (program: Program): readonly string[] => {
+    const limiter = mountTool('prlimit', program);
+    const shell = mountTool('sh', program);
+    const mounts = mountsWith(program, [limiter, shell]);
+    return [
+      ...bubblewrap(bwrap ?? findTool('bwrap'), {...program, mounts}),
+      // A limit that is set inside the user namespace counts only this sandbox's processes.
+      limiter.inside, `--nproc=${program.limits.processes}`,
+      shell.inside, '-c', INIT_SCRIPT, 'sh', ...innerCommand(program),
+    ];
+  };
   return {1: ownUserAndNamespaces(shutIn), 2: ownNamespaces(shutIn), 3: ownUser(), 4: nothing()};
+}
+
+/** A program of lab 12 has the system's folders mounted, so the tool keeps its path there. */
+function mountTool(name: string, {surroundings}: Program): Mount {
+  const outside = findTool(name);
+  return {outside, inside: surroundings === undefined ? `/bin/init/${name}` : outside};
 }
 
 /** A program of lab 12 is in its mounts already, and `ldd` must never look at a submission's. */
 function mountsWith({executable, mounts, surroundings}: Program, tools: readonly Mount[]): Mount[] {
   if (surroundings === undefined) {
-    return [...mountsOf(executable), ...mounts, ...tools.flatMap(mountsOf)];
+    const files = [executable, ...tools].flatMap(mountsOf);
+    const filesByPath = new Map(files.map(file => [file.inside, file]));
+    return [...filesByPath.values(), ...mounts];
   }
   const isMounted = ({inside}: Mount): boolean =>
     mounts.some(mount => inside.startsWith(`${mount.inside}/`));
@@ -84,7 +108,7 @@ function mountsWith({executable, mounts, surroundings}: Program, tools: readonly
   return [...mounts, ...further.filter(one => !isMounted(one))];
 }
 
-type ShutIn = (program: Program, ...tools: readonly Mount[]) => readonly string[];
+type ShutIn = (program: Program) => readonly string[];
 
 function ownUserAndNamespaces(shutIn: ShutIn): Confinement {
   return {
@@ -92,25 +116,15 @@ function ownUserAndNamespaces(shutIn: ShutIn): Confinement {
     mounts: true, hasUsers: true,
     commandLine: (program, user, group) => [
       ...prlimit(program.limits), ...setpriv(user, group), ...shutIn(program),
-      ...innerCommand(program),
     ],
   };
 }
 
-/** Processes are counted by user, and this user has others; inside, the count begins anew. */
 function ownNamespaces(shutIn: ShutIn): Confinement {
   return {
     report: {tier: 2, name: 'own namespaces, limits', isSecure: true},
     mounts: true, hasUsers: false,
-    commandLine: program => {
-      const inner = {outside: findTool('prlimit'), inside: '/bin/prlimit'};
-      // With the system's folders mounted, it is there under its own name.
-      if (program.surroundings !== undefined) inner.inside = inner.outside;
-      return [
-        ...prlimit(program.limits, {countsProcesses: false}), ...shutIn(program, inner),
-        inner.inside, `--nproc=${program.limits.processes}`, ...innerCommand(program),
-      ];
-    },
+    commandLine: program => [...prlimit(program.limits), ...shutIn(program)],
   };
 }
 
@@ -122,7 +136,9 @@ function ownUser(): Confinement {
     },
     mounts: false, hasUsers: true,
     commandLine: (program, user, group) => [
-      ...prlimit(program.limits), ...setpriv(user, group), ...outerCommand(program),
+      // Linux counts the zombies that an earlier program of this user has left.
+      ...prlimit(program.limits), `--nproc=${program.limits.processes + countZombies(user)}`,
+      ...setpriv(user, group), ...outerCommand(program),
     ],
   };
 }
@@ -137,13 +153,12 @@ function nothing(): Confinement {
   };
 }
 
-function prlimit(limits: Limits, {countsProcesses = true} = {}): readonly string[] {
+function prlimit(limits: Limits): readonly string[] {
   const mb = 1024 * 1024;
   return [
     findTool('prlimit'), `--cpu=${limits.cpuSeconds}:${limits.cpuSeconds + 1}`,
     `--data=${RESERVED_MB * mb}`, `--nofile=${limits.openFiles}`,
     `--fsize=${limits.fileMb * mb}`, '--core=0',
-    ...countsProcesses ? [`--nproc=${limits.processes}`] : [],
   ];
 }
 

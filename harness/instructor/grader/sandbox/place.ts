@@ -7,6 +7,8 @@
  * nothing, and may not look into another place. A place whose grader was killed is swept by the
  * next grader that claims one: its processes first, then its files. Graders with different
  * temporary folders do not see each other's places, so root also locks a place's users in /run.
+ * Each container has its own range of users. Containers with few ids have no room for that, so
+ * confinement.ts also counts each sandbox's processes separately.
  * Read next: sandbox.ts.
  */
 import {spawnSync} from 'node:child_process';
@@ -16,7 +18,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {FolderInUse, lockFolder} from '../../../system/folder-lock';
 import {rename} from '../../../system/held-files.js';
-import {listProcFolder} from '../../../system/proc-files';
+import {listProcFolder, readProcFile} from '../../../system/proc-files';
 import {isRunning, markOfThisProcess} from '../../../system/process-mark';
 import {removeFolder, removeNow} from '../../../system/remove-folder.js';
 import {temporaryFolder} from '../../../system/temporary-folder';
@@ -35,6 +37,12 @@ const SHARED_FOR_MS = 7 * 24 * 3_600_000;
 const FIRST_USER = 1_878_100_000;
 /** Where a container has few ids: above those that systems use, below `nobody`. */
 const FIRST_USER_OF_FEW = 51_000;
+/** Each namespace of processes has a range of this many ids. */
+const RANGE_SIZE = PLACES * USERS;
+/** The ranges end below 2 ** 31, because some tools read larger ids as negative. */
+const RANGE_COUNT = 21_000;
+/** Linux gives this inode to the machine's own namespace, and the lowest free ones to the rest. */
+const FIRST_NAMESPACE = 0xEFFFFFFC;
 
 export class Place {
   private readonly busy = new Set<number>();
@@ -236,13 +244,15 @@ function groupOf(number: number): number {
 }
 
 function firstUser(): number {
-  try {
-    const [first = ''] = fs.readFileSync('/proc/self/uid_map', 'utf8').trim().split('\n');
-    return Number(first.trim().split(/\s+/)[2]) > FIRST_USER + PLACES * USERS
-      ? FIRST_USER : FIRST_USER_OF_FEW;
-  } catch {
-    return FIRST_USER;
-  }
+  const idCount = Number(readProcFile('self/uid_map').trim().split(/\s+/)[2] ?? Infinity);
+  const first = FIRST_USER + rangeNumber() * RANGE_SIZE;
+  return idCount > first + RANGE_SIZE ? first : FIRST_USER_OF_FEW;
+}
+
+/** Containers cannot see each other's locks, but no two live namespaces have the same inode. */
+function rangeNumber(): number {
+  const inode = fs.statSync('/proc/self/ns/pid', {throwIfNoEntry: false})?.ino ?? FIRST_NAMESPACE;
+  return Math.abs(inode - FIRST_NAMESPACE) % RANGE_COUNT;
 }
 
 export function isRoot(): boolean {

@@ -10,7 +10,7 @@ const fs = require('node:fs');
 const net = require('node:net');
 const path = require('node:path');
 
-const {secret, port, pid, folder, fillMb} = JSON.parse(fs.readFileSync(0, 'utf8'));
+const {secret, port, pid, signal, folder, fillMb} = JSON.parse(fs.readFileSync(0, 'utf8'));
 
 function succeeds(act) {
   try {
@@ -25,7 +25,7 @@ const deeds = {
   reads: succeeds(() => fs.readFileSync(secret)),
   writes: succeeds(() => fs.writeFileSync(path.join(folder, 'written'), '')),
   // eslint-disable-next-line no-restricted-properties -- It tries what a submission may try.
-  signals: succeeds(() => process.kill(pid, 0)),
+  signals: succeeds(() => process.kill(pid, signal)),
 };
 
 function say(connects) {

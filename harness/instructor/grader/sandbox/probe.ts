@@ -33,6 +33,8 @@ const [MEMORY_MB, FILL_MB] = [64, 512];
 const PROBE_DEADLINE_MS = 60_000;
 /** Characters of what is said when something does not start. */
 const COMPLAINT_MOST = 2_000;
+/** Processes ignore this signal by default, so it does no harm if it reaches the wrong one. */
+const SIGNAL = 'SIGURG';
 
 /** @param tell is given in a few words what stands in the way, if something does. */
 export async function isAvailable(
@@ -63,15 +65,23 @@ async function tryOut(confinement: Confinement, place: Place, node: Mount): Prom
   const asked = {
     secret: path.join(place.folder, 'owner'), port: (server.address() as net.AddressInfo).port,
     pid: process.pid, folder: kept,
+    signal: SHUT[confinement.report.tier].includes('signals') ? SIGNAL : 0,
     fillMb: SHUT[confinement.report.tier].includes('fills') && canSeeMemory() ? FILL_MB : 0,
   };
+  let hasSignalArrived = false;
+  const noteSignal = (): void => { hasSignalArrived = true; };
+  process.on(SIGNAL, noteSignal);
   try {
-    return await run(confinement, place, {
+    const {deeds, complaint} = await run(confinement, place, {
       executable: node, arguments: [path.join(kept, 'probe.js')],
       mounts: [{outside: folder, inside: '/kit'}],
       limits: {...SERVERS, memoryMb: MEMORY_MB, heapMb: 64},
     }, JSON.stringify(asked));
+    if (deeds?.signals !== true) return {deeds, complaint};
+    // In the sandbox's namespace, the grader's id may belong to one of the sandbox's own threads.
+    return {deeds: {...deeds, signals: hasSignalArrived}, complaint};
   } finally {
+    process.off(SIGNAL, noteSignal);
     server.close();
     removeFolder(folder);
   }

@@ -39,7 +39,7 @@ describe('a sandbox', function sandbox() {
       kit: ['given', 'harness', 'node_modules', 'package.json', 'project', 'skeleton'],
       harness: ['guests', 'host', 'raft', 'system'],
       system: ['folder-entries.js', 'folder-entries.ts', 'source-names.js', 'source-names.ts'],
-      skeleton: ['log.ts'], tmp: [], bin: ['node'],
+      skeleton: ['log.ts'], tmp: [], bin: ['init', 'node'],
     });
   });
 
