@@ -2,6 +2,8 @@
 /** The program `flotilla`. It finishes an update and makes TypeScript run; the rest is main.ts. */
 'use strict';
 require('../host/node-version.js').refuseOldNode();
+// Linux drops a signal to a container's first process unless that process has a handler.
+if (process.pid === 1) require('./exit-on-signals.js').exitOnSignals();
 const root = require('node:path').resolve(__dirname, '../..');
 for (const line of require('./finish-update.js').finishUpdate(root)) {
   require('node:fs').writeSync(2, `${line}\n`);

@@ -45,6 +45,7 @@ export const part: Part = {
     'tests/kit/similarity',
   ],
   nondeterministic: {
+    'harness/instructor/commands/grade.ts': 'It limits the time that stopping may take.',
     'harness/instructor/course-folder/course-journal.ts': 'It dates the journal.',
     'harness/instructor/course-folder/new-course.ts': 'It draws the secret of a new course.',
     'harness/instructor/grader/engine/renewable-host.ts':

@@ -12,6 +12,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder, packageFolder, TYPES} from '../host/folders.js';
 import {root} from '../host/register.js';
+import {uniqueName} from '../system/held-files.js';
 import {compilerEnvironment, typeCheckers} from '../system/native-compiler.js';
 import type {TypeChecker} from '../system/native-compiler.js';
 import {removeFolder} from '../system/remove-folder.js';
@@ -118,8 +119,8 @@ function runChecker({program, words}: TypeChecker, project: string): Promise<Che
 /** A tsconfig of its own: any folder may be the subject, and `#solution` must lead into it. */
 function writeProject(subject: Subject, options: object, onlyFiles?: readonly string[]): string {
   fs.mkdirSync(buildFolder, {recursive: true});
-  const name = `${process.pid}.${path.basename(subject.folder)}`;
-  const project = path.join(buildFolder, `tsconfig.${name}.json`);
+  const name = `${uniqueName('tsconfig')}.${path.basename(subject.folder)}`;
+  const project = path.join(buildFolder, `${name}.json`);
   const files = onlyFiles === undefined
     ? {include: [asPattern(path.join(subject.folder, '*.ts'))]}
     // Without `include` the kit's own would be inherited: all of its files.

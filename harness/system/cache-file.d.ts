@@ -6,4 +6,4 @@ export function useCacheEntry(file: string): Buffer | undefined;
 /** Never throws. */
 export function writeCacheFile(file: string, content: string | Buffer): void;
 /** Writes a plain file, unless it has this text already. A reader never sees half of it. */
-export function writeSharedFile(file: string, text: string): void;
+export function writeSharedFile(file: string, text: string, mode?: number): void;

@@ -8,7 +8,7 @@
 const fs = require('node:fs');
 const path = require('node:path');
 const {crc32} = require('node:zlib');
-const {isFolder, rename} = require('./held-files.js');
+const {isFolder, rename, uniqueName} = require('./held-files.js');
 const {removeFolder} = require('./remove-folder.js');
 
 const CHECKSUM_BYTES = 4;
@@ -58,21 +58,23 @@ function writeCacheFile(file, content) {
 /**
  * @param {string} file
  * @param {string} text
+ * @param {number} [mode]
  */
-function writeSharedFile(file, text) {
+function writeSharedFile(file, text, mode) {
   const isFile = fs.statSync(file, {throwIfNoEntry: false})?.isFile();
-  if (!isFile || fs.readFileSync(file, 'utf8') !== text) replaceFile(file, text);
+  if (!isFile || fs.readFileSync(file, 'utf8') !== text) replaceFile(file, text, mode);
 }
 
 /**
  * @param {string} file
  * @param {string | Buffer} content
+ * @param {number} [mode]
  */
-function replaceFile(file, content) {
-  const beside = `${file}.${process.pid}`;
+function replaceFile(file, content, mode = 0o666) {
+  const beside = uniqueName(file);
   fs.mkdirSync(path.dirname(file), {recursive: true});
   try {
-    fs.writeFileSync(beside, content);
+    fs.writeFileSync(beside, content, {mode});
     if (isFolder(file)) removeFolder(file);
     rename(beside, file);
   } catch (error) {

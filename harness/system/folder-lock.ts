@@ -2,11 +2,14 @@
  * One process per folder: a file that says which process uses it.
  *
  * Promises: the file of a process that is gone, however it went, is no hindrance.
- * Read next: process-mark.ts; ../runtime/storage/record-file.ts.
+ * Read next: process-mark.ts; kernel-lock.ts, for a holder in another container;
+ * ../runtime/storage/record-file.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {rename} from './held-files.js';
+import {rename, uniqueName} from './held-files.js';
+import {holdKernelLock, testKernelLock} from './kernel-lock';
+import {ownPidNamespace, readProcFile} from './proc-files';
 import {isRunning, markOfThisProcess} from './process-mark';
 import {removeFolder} from './remove-folder.js';
 
@@ -27,41 +30,68 @@ export class FolderInUse extends Error {
  */
 export function lockFolder(folder: string, name = LOCK_FILE): () => void {
   const file = path.join(folder, name);
-  const mine = `${markOfThisProcess()}\n`;
-  while (!tryToCreate(file, mine)) {
+  const mine = `${markOfThisProcess()} ${pidScope()}`.trim() + '\n';
+  let release = tryToCreate(file, mine);
+  while (release === undefined) {
     const theirs = contentOf(file);
-    if (theirs === undefined) continue;
-    if (isRunning(theirs)) {
-      throw new FolderInUse(`${folder} is in use by process ${Number.parseInt(theirs, 10)}`);
+    if (theirs !== undefined) {
+      const holder = describeLiveHolder(file, theirs);
+      if (holder !== undefined) throw new FolderInUse(`${folder} is in use by ${holder}`);
+      removeStale(file, theirs);
     }
-    removeStale(file, theirs);
+    release = tryToCreate(file, mine);
   }
   return () => {
+    if (release === undefined) return;
     if (contentOf(file) === mine) removeFolder(file);
+    release();
+    release = undefined;
   };
 }
 
-/** All of it or nothing: a lock without its text would be nobody's. */
-function tryToCreate(file: string, text: string): boolean {
-  const beside = `${file}.${process.pid}`;
-  fs.writeFileSync(beside, text);
+/** Names the running kernel and the container. A process id means nothing outside them. */
+function pidScope(): string {
+  return readProcFile('sys/kernel/random/boot_id').trim() + ownPidNamespace();
+}
+
+/** Returns undefined if the holder is gone. Older kits and other systems write no scope. */
+function describeLiveHolder(file: string, text: string): string | undefined {
+  const holder = `process ${Number.parseInt(text, 10)}`;
+  const [, , scope] = text.trim().split(' ');
+  if (scope !== undefined && scope !== pidScope()) {
+    const outcome = testKernelLock(file);
+    if (outcome === 'held') return `${holder} of another container or machine`;
+    if (outcome === 'free') return undefined;
+  }
+  return isRunning(text) ? holder : undefined;
+}
+
+/** Returns a function that ends the kernel's lock, or undefined if the file exists. */
+function tryToCreate(file: string, text: string): (() => void) | undefined {
+  if (contentOf(file) !== undefined) return undefined;
+  const beside = uniqueName(file);
   try {
-    linkOrCreate(beside, file, text);
-    return true;
+    fs.writeFileSync(beside, text);
+    return linkOrCreate(beside, file, text);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
+    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return undefined;
     throw error;
   } finally {
     removeFolder(beside);
   }
 }
 
-function linkOrCreate(beside: string, file: string, text: string): void {
+/** A link makes the file appear with its text and the kernel's lock, so it never looks stale. */
+function linkOrCreate(beside: string, file: string, text: string): () => void {
+  const release = holdKernelLock(beside);
   try {
     fs.linkSync(beside, file);
+    return release;
   } catch (error) {
+    release();
     if (!NO_LINKS.has((error as NodeJS.ErrnoException).code)) throw error;
     fs.writeFileSync(file, text, {flag: 'wx'});
+    return holdKernelLock(file);
   }
 }
 
@@ -77,7 +107,8 @@ function contentOf(file: string): string | undefined {
 
 /** Two may find the same stale lock: whoever moves away a fresh one by mistake puts it back. */
 function removeStale(file: string, stale: string): void {
-  const aside = `${file}.stale.${process.pid}`;
+  if (contentOf(file) !== stale) return;
+  const aside = uniqueName(`${file}.stale`);
   try {
     rename(file, aside);
   } catch {

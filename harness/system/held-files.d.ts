@@ -10,3 +10,5 @@ export function isFolder(place: string): boolean;
 export function repeatWhile(
   mayPass: (error: NodeJS.ErrnoException) => boolean, work: () => void, patienceMs: number,
 ): void;
+/** Appends a dot and a random number, so that no other process uses the same name. */
+export function uniqueName(name: string): string;

@@ -7,6 +7,7 @@
  * Read next: remove-folder.js.
  */
 'use strict';
+const crypto = require('node:crypto');
 const fs = require('node:fs');
 
 /** Error codes of Windows for a file that another program holds. */
@@ -53,4 +54,12 @@ function isFolder(place) {
   return fs.statSync(place, {throwIfNoEntry: false})?.isDirectory() === true;
 }
 
-module.exports = {isFolder, rename, repeatWhile};
+/**
+ * Appends a random number to a name. A process id would not do, because containers have equal ones.
+ * @param {string} name
+ */
+function uniqueName(name) {
+  return `${name}.${crypto.randomInt(2 ** 47)}`;
+}
+
+module.exports = {isFolder, rename, repeatWhile, uniqueName};

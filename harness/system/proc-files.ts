@@ -27,3 +27,12 @@ export function listProcFolder(name = ''): readonly string[] {
     return [];
   }
 }
+
+/** Returns a text such as 'pid:[4026531836]', or an empty one if the system has no namespaces. */
+export function ownPidNamespace(): string {
+  try {
+    return HAS_PROC ? fs.readlinkSync('/proc/self/ns/pid') : '';
+  } catch {
+    return '';
+  }
+}

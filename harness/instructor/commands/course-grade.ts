@@ -6,6 +6,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {exitOnSignals} from '../../cli/exit-on-signals.js';
 import {leave} from '../../cli/leave';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
@@ -72,6 +73,7 @@ type Grader = typeof runGrading;
 export async function courseGradeCommand(
   labs: string, download: string, options: CourseGradeOptions,
 ): Promise<void> {
+  exitOnSignals();
   const course = openCourse(options);
   await leave(await adviseOnFailure(journalFile(course.resultsFolder),
     () => gradeCourse(course, {...options, labs, download, controlAhead})));

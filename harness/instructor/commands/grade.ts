@@ -9,7 +9,7 @@
 import os from 'node:os';
 import {classGradesInFolder} from '../points/class-grades';
 import {earlierRounds} from '../grader/earlier-attempts';
-import {gradeClass, Stopped} from '../grader/grade-class';
+import {gradeClass} from '../grader/grade-class';
 import type {GradedClass} from '../grader/grade-class';
 import {journalFile} from '../journal/journal';
 import {pointsByStudent} from '../points/point-changes';
@@ -30,13 +30,15 @@ import {checkSandbox, doubtsAboutOwnTests, warn} from './run-checks';
 import {TOUR_PROGRESS, tourEnding, tourIntroduction, tourTable} from './sample-tour';
 import {definedFields} from '../../host/json';
 import {tidy} from '../../report/look';
+import {exitOnSignals, STOP_SIGNALS} from '../../cli/exit-on-signals.js';
 import {leave, print} from '../../cli/leave';
 import {nameList} from '../people/name-list';
 import {WrongUse} from '../../system/wrong-use';
 import {adviseOnFailure} from './unfinished-acts';
 import {withDownloadWarnings} from './download-warnings';
 
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+/** A step that cannot be cut short, such as a trial build, gets this long after a signal. */
+const STOPPING_MS = 5_000;
 
 type Comparison = Pick<GradeOptions, 'similarity' | 'past'>;
 
@@ -123,14 +125,19 @@ export type Grading = Pick<Setup, 'submissions' | 'run' | keyof Reporting>;
 /** Ends the process when the run was stopped or could not write. */
 export async function runGrading(setup: Grading, words?: ProgressWords): Promise<GradedClass> {
   const stopper = new AbortController();
-  const caught = {signal: undefined as NodeJS.Signals | undefined};
-  for (const signal of SIGNALS) {
-    process.on(signal, () => {
-      caught.signal ??= signal;
-      stopper.abort();
-    });
-  }
   const progress = new GradeProgress(setup.look, setup.isWatched, words);
+  const leaveStopped = (): Promise<never> => {
+    const kept = `What is done (${progress.done}) is kept in ${setup.outShown}/: the same ` +
+      'command goes on from there.';
+    print(`Stopped. ${setup.run.isPreview ? 'This was a dry run: nothing is recorded.' : kept}`);
+    return leave(128 + os.constants.signals[stopper.signal.reason as NodeJS.Signals]);
+  };
+  const stop = (signal: NodeJS.Signals): void => {
+    stopper.abort(signal);
+    setTimeout(() => void leaveStopped(), STOPPING_MS);
+  };
+  exitOnSignals();
+  for (const signal of STOP_SIGNALS) process.on(signal, stop);
   try {
     const earlier = await earlierRounds(setup.submissions, setup.run);
     if (earlier.length > 0) {
@@ -149,15 +156,12 @@ export async function runGrading(setup: Grading, words?: ProgressWords): Promise
         ? watchedBy(progress, new RunningPage(setup.outFolder)) : progress,
     });
   } catch (error) {
-    if (error instanceof Stopped) {
-      const kept = `What is done (${progress.done}) is kept in ${setup.outShown}/: the same ` +
-        'command goes on from there.';
-      print(`Stopped. ${setup.run.isPreview ? 'This was a dry run: nothing is recorded.' : kept}`);
-      return await leave(128 + os.constants.signals[caught.signal ?? 'SIGINT']);
-    }
+    if (stopper.signal.aborted) return await leaveStopped();
     if (error instanceof FolderInUse) {
       throw new WrongUse(`another run is writing to ${setup.outShown}/ (${error.message})`);
     }
     throw error;
+  } finally {
+    for (const signal of STOP_SIGNALS) process.off(signal, stop);
   }
 }

@@ -26,9 +26,7 @@ export function refreshKitLink(courseFolder: string): void {
   try {
     fs.mkdirSync(folder, {recursive: true});
     for (const [name, text] of Object.entries(contents)) {
-      const file = path.join(folder, name);
-      if (fs.existsSync(file) && fs.readFileSync(file, 'utf8') === text) continue;
-      fs.writeFileSync(file, text, {mode: name.endsWith('.js') ? 0o755 : 0o644});
+      writeSharedFile(path.join(folder, name), text, name.endsWith('.js') ? 0o755 : 0o644);
     }
   } catch (error) {
     // A read-only course can still be looked at.

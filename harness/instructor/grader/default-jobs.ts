@@ -5,6 +5,7 @@
  * Read next: worker-pool.ts.
  */
 import os from 'node:os';
+import {readCgroupLimits} from './cgroup-limits';
 
 export const JOBS_MAX = 64;
 
@@ -17,19 +18,22 @@ const USABLE_SHARE = 0.75;
 export interface MachineSize {
   readonly cores: number;
   readonly memoryBytes: number;
-  /** The limit of a container or of a Slurm job. Node.js reports none as 0, or as a huge number. */
+  /** The limit of a container or of a Slurm job. Both 0 and a huge number mean no limit. */
   readonly limitBytes?: number | undefined;
+  /** The CPU quota, which may be a fraction. */
+  readonly quotaCores?: number;
 }
 
-export function defaultJobs({cores, memoryBytes, limitBytes}: MachineSize = thisMachine()): number {
+export function defaultJobs(machine: MachineSize = thisMachine()): number {
+  const {cores, memoryBytes, limitBytes, quotaCores = Infinity} = machine;
   const bytes = Math.min(memoryBytes, limitBytes || Infinity);
   const jobsThatFit = Math.floor(bytes * USABLE_SHARE / BYTES_PER_JOB);
-  return Math.max(1, Math.min(cores, jobsThatFit, JOBS_MAX));
+  return Math.max(1, Math.min(cores, Math.ceil(quotaCores), jobsThatFit, JOBS_MAX));
 }
 
 function thisMachine(): MachineSize {
   return {
     cores: os.availableParallelism(), memoryBytes: os.totalmem(),
-    limitBytes: process.constrainedMemory(),
+    ...readCgroupLimits(),
   };
 }

@@ -50,11 +50,13 @@ export class WorkerPool {
   private isStopped = false;
   /** Workers: each has a folder of its own, since a former one's may be left. */
   private started = 0;
+  private readonly stopAtExit = (): void => this.stop();
 
   constructor(private readonly options: PoolOptions) {
     this.workFolder = makeTemporaryFolder(`flotilla-grade-${process.pid}-`);
     // Users of the sandbox pass through to their own folder, and see no other's.
     fs.chmodSync(this.workFolder, 0o711);
+    process.once('exit', this.stopAtExit);
   }
 
   /**
@@ -118,6 +120,7 @@ export class WorkerPool {
   /** At once, whatever is under way. */
   stop(): void {
     this.isStopped = true;
+    process.off('exit', this.stopAtExit);
     for (const worker of this.workers.values()) worker.kill();
     removeFolder(this.workFolder, {patienceMs: PARTING_MS});
   }

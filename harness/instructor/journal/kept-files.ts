@@ -11,13 +11,15 @@ import path from 'node:path';
 import {checksumOf, RECEIPT_FILE, sortedByName, submissionDigest} from '../../submission/checksum';
 import type {GradedTexts} from '../../submission/checksum';
 import {whyPassedOver} from '../../submission/file-rule';
-import {removeNow} from '../../system/remove-folder.js';
+import {rename, uniqueName} from '../../system/held-files.js';
+import {removeFolder, removeNow} from '../../system/remove-folder.js';
 import {writeFilesInto} from '../../system/write-files';
 import {HandIns} from './hand-ins';
 import {CannotWrite, journalsIn} from './journal';
 import {readLines} from './journal-lines';
 
 const CHECKSUM = /^[\da-f]{12}$/;
+const DRAFT = /^[\da-f]{12}\.\d+$/;
 
 export function keptFolderBeside(resultsFolder: string): string {
   return path.join(resultsFolder, '..', 'hand-ins');
@@ -30,14 +32,19 @@ export function keptFolderWithin(resultsFolder: string): string {
 /** Also repairs a folder that was damaged, or only half written. @throws CannotWrite */
 export function keepFiles(keptFolder: string, texts: GradedTexts): void {
   const checksum = checksumOf(submissionDigest(texts));
-  if (readKeptFiles(keptFolder, checksum) !== undefined) return;
+  const isKept = (): boolean => readKeptFiles(keptFolder, checksum) !== undefined;
+  if (isKept()) return;
   const folder = path.join(keptFolder, checksum);
   const receipt = Buffer.from(`${JSON.stringify({checksum})}\n`);
+  const draft = uniqueName(folder);
   try {
-    removeNow(folder);
-    writeFilesInto(folder, [...texts, [RECEIPT_FILE, receipt] as const]);
+    writeFilesInto(draft, [...texts, [RECEIPT_FILE, receipt] as const]);
+    if (fs.existsSync(folder) && !isKept()) removeNow(folder);
+    rename(draft, folder);
   } catch (error) {
-    throw new CannotWrite(`cannot write ${folder}`, error);
+    removeFolder(draft);
+    // Another shard may have kept the same files meanwhile.
+    if (!isKept()) throw new CannotWrite(`cannot write ${folder}`, error);
   }
 }
 
@@ -67,6 +74,7 @@ export function copyKeptFiles(from: string, to: string, only?: ReadonlySet<strin
 /** Removes the files that no line of the journal names. Returns true if there were any. */
 export function removeUnnamedFiles(journal: string): boolean {
   const keptFolder = keptFolderBeside(path.dirname(journal));
+  removeDrafts(keptFolder);
   const handIns = new HandIns();
   handIns.read(journal);
   const named = new Set(handIns.all.map(({digest}) => checksumOf(digest)));
@@ -78,6 +86,7 @@ export function removeUnnamedFiles(journal: string): boolean {
 /** Removes the files inside results without a course that none of their journals names. */
 export function tidyKeptWithin(resultsFolder: string): void {
   const keptFolder = keptFolderWithin(resultsFolder);
+  removeDrafts(keptFolder);
   const present = listChecksums(keptFolder);
   if (present.length === 0) return;
   const named = readNamedChecksums(journalsIn(resultsFolder));
@@ -99,7 +108,16 @@ export function readNamedChecksums(journals: readonly string[]): ReadonlySet<str
   return new Set(named.filter(checksum => CHECKSUM.test(checksum)));
 }
 
+/** A killed grader may have left a draft, which holds a student's code. */
+function removeDrafts(keptFolder: string): void {
+  for (const name of listMatching(keptFolder, DRAFT)) removeNow(path.join(keptFolder, name));
+}
+
 function listChecksums(keptFolder: string): readonly string[] {
+  return listMatching(keptFolder, CHECKSUM);
+}
+
+function listMatching(keptFolder: string, pattern: RegExp): readonly string[] {
   const names = fs.existsSync(keptFolder) ? fs.readdirSync(keptFolder) : [];
-  return names.filter(name => CHECKSUM.test(name));
+  return names.filter(name => pattern.test(name));
 }

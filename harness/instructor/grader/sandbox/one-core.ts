@@ -7,18 +7,29 @@
  * Read next: ../worker.ts.
  */
 import {spawnSync} from 'node:child_process';
-import {readProcFile} from '../../../system/proc-files';
+import os from 'node:os';
+import {ownPidNamespace, readProcFile} from '../../../system/proc-files';
+import {readCgroupLimits} from '../cgroup-limits';
 import {findTool} from './tools';
 
 /** As they were when this process started, whatever it was kept to since. */
 const CORES = coresAllowed();
+/** Linux gives this fixed number to the namespace outside all containers. */
+const HOST_NAMESPACE = 'pid:[4026531836]';
 
 /** @param number of the place that the worker has: two workers of a machine have different ones. */
-export function stayOnOneCore(number: number): void {
+export function stayOnOneCore(number: number, mayPin = hasWholeMachine()): void {
+  if (!mayPin) return;
   const core = CORES[number % CORES.length];
   if (CORES.length < 2 || core === undefined) return;
   spawnSync(findTool('taskset'), ['--pid', '--cpu-list', String(core), String(process.pid)],
     {stdio: 'ignore'});
+}
+
+/** A grader with a share of a machine cannot know which cores are idle, so Linux must choose. */
+function hasWholeMachine(): boolean {
+  if (ownPidNamespace() !== HOST_NAMESPACE) return false;
+  return Math.min(CORES.length, readCgroupLimits().quotaCores) >= os.cpus().length;
 }
 
 /** None where the system does not say: 'Cpus_allowed_list: 0-3,8'. */

@@ -13,8 +13,8 @@ function coresOf(place: number): string {
     require(${JSON.stringify(path.join(root, 'harness/host/register.js'))});
     const {stayOnOneCore} =
       require(${JSON.stringify(path.join(root, 'harness/instructor/grader/sandbox/one-core.ts'))});
-    stayOnOneCore(${place + 100});
-    stayOnOneCore(${place});
+    stayOnOneCore(${place + 100}, true);
+    stayOnOneCore(${place}, true);
     process.stdout.write(require('node:child_process')
       .execFileSync('grep', ['Cpus_allowed_list', '/proc/self/status'], {encoding: 'utf8'}));
   `], {encoding: 'utf8'});

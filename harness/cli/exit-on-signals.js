@@ -1,0 +1,23 @@
+/**
+ * Ends the process on a signal that no command is handling, and runs its 'exit' listeners.
+ *
+ * This file is JavaScript because a container's first process needs it before TypeScript can run.
+ * Read next: flotilla.js; ../instructor/commands/grade.ts.
+ */
+'use strict';
+const os = require('node:os');
+
+const STOP_SIGNALS = /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']);
+
+function exitOnSignals() {
+  for (const signal of STOP_SIGNALS) {
+    if (!process.listeners(signal).includes(exitIfUnhandled)) process.on(signal, exitIfUnhandled);
+  }
+}
+
+/** @param {NodeJS.Signals} signal */
+function exitIfUnhandled(signal) {
+  if (process.listenerCount(signal) === 1) process.exit(128 + os.constants.signals[signal]);
+}
+
+module.exports = {exitOnSignals, STOP_SIGNALS};
