@@ -1,14 +1,17 @@
-# The image for kubernetes.yaml. Build it in the kit's folder, and again after each change of the kit:
+# The image for kubernetes.yaml, and for the `docker run` line in docs/grading.md.
+# Build it in the kit's folder, and again after each change of the kit:
 #
 #   docker build --file docs/examples/Dockerfile --tag registry.example.org/flotilla-kit:1 .
 #   docker push registry.example.org/flotilla-kit:1
 #
 # The image has the solutions and the hidden tests, so keep it private.
 # For lab 12, pass the packages of your languages: --build-arg PACKAGES="python3 golang-go"
+# That installs Go 1.19, which suits the starter. `go-labs` and `go-test` need Go 1.22 or later.
 FROM node:24-bookworm-slim
 ARG PACKAGES=""
+# bubblewrap is the sandbox, procps has kill and ps, and tini is an init.
 RUN apt-get update && \
-    apt-get install --yes --no-install-recommends bubblewrap $PACKAGES && \
+    apt-get install --yes --no-install-recommends bubblewrap git procps tini $PACKAGES && \
     rm -rf /var/lib/apt/lists/*
 
 # The files are named one by one, so that a course beside the kit stays out of the image.
@@ -20,3 +23,5 @@ COPY reference reference
 COPY skeleton skeleton
 COPY tests tests
 RUN npm ci --ignore-scripts --no-audit --no-fund
+
+ENTRYPOINT ["tini", "--"]

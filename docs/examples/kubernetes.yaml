@@ -16,7 +16,8 @@
 #   npx flotilla course merge --course /volume/raft26
 #
 # Without a course, the words of `command` after flotilla.js are: grade, /volume/submissions, --out,
-# /volume/parts, and options such as --lab and --policy. Then merge with:
+# /volume/parts, and options such as --lab and --policy. Create /volume/parts first, so that the
+# results belong to you and not to root. Then merge with:
 #
 #   npm run grade -- merge /volume/parts --out /volume/results
 apiVersion: batch/v1
@@ -36,7 +37,8 @@ spec:
         - name: grade
           image: registry.example.org/flotilla-kit:1
           workingDir: /kit
-          command: [node, harness/cli/flotilla.js, course, grade, "1", /volume/lab1.zip,
+          # A command replaces the image's entry point, so it names the init again.
+          command: [tini, --, node, harness/cli/flotilla.js, course, grade, "1", /volume/lab1.zip,
                     --course, /volume/raft26, --jobs, "2", --require-sandbox, --require-times]
           env:
             # The same as completions above: Kubernetes sets JOB_COMPLETION_INDEX, but not this.
@@ -45,8 +47,9 @@ spec:
           resources:
             requests: {cpu: "2", memory: 4Gi}
             limits: {cpu: "2", memory: 6Gi}
-          # The sandbox makes users and namespaces of its own. Where a cluster forbids this, leave
-          # these two lines and --require-sandbox out, and grade only code of people you trust.
+          # The sandbox makes users and namespaces of its own. If your cluster forbids privileged
+          # pods, grade elsewhere. Without the sandbox, students' code could read the solutions and
+          # the volume, and reach the cluster's network.
           securityContext:
             privileged: true
           volumeMounts:

@@ -20,6 +20,7 @@ import {ALWAYS, REPORT_MAKERS} from '../reports/reports';
 import {chooseLook} from '../../report/look';
 import type {Look} from '../../report/look';
 import {wholeLab} from './grade-options';
+import {returnToOwnerAtExit} from '../../system/folder-owner';
 import {WrongUse} from '../../system/wrong-use';
 
 export interface ReportingOptions {
@@ -60,6 +61,7 @@ export function setUpReporting(options: ReportingOptions): Reporting {
     checksum => readKeptFiles(keptFolderWithin(out), checksum);
   const files = {...filesFrom(options), course: options.reportedCourse, readFiles};
   const former = compare === undefined ? undefined : formerFrom(compare);
+  returnToOwnerAtExit(out);
   const outFolder = options.dryRun === true ? path.resolve(out)
     : makeWritableFolder(out, 'write results to');
   return {

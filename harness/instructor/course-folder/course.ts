@@ -12,6 +12,7 @@ import type {Policy} from '../points/policy';
 import {COURSE_FILE, readPolicy} from '../points/policy-file';
 import {allLabs} from '../../scenario/labs';
 import {computedOnce} from '../../system/computed-once';
+import {returnToOwnerAtExit} from '../../system/folder-owner';
 import {WrongUse} from '../../system/wrong-use';
 import {readStudentsFile} from './class-list';
 import type {ClassList} from './class-list';
@@ -90,6 +91,7 @@ export function openCourse({course}: CourseOption = {}): CourseFolder {
   }
   const paths = coursePaths(folder);
   if (!fs.existsSync(paths.file)) throw new WrongUse(`there is no ${COURSE_FILE} in "${folder}"`);
+  returnToOwnerAtExit(paths.folder);
   refreshKitLink(paths.folder);
   const policy = readPolicy(path.relative(process.cwd(), paths.file), allLabs());
   const settings = readJson(fs.readFileSync(paths.file)) as CourseSettings;

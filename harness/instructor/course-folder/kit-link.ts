@@ -47,6 +47,9 @@ function kitPaths(courseFolder: string): readonly string[] {
   const file = path.join(courseFolder, LINK_FOLDER, PATHS_FILE);
   const earlier = fs.existsSync(file) ? fs.readFileSync(file, 'utf8').split(/\r?\n/) : [];
   // The first path survives a move of both folders, the second a move of the course alone.
-  return [...new Set([path.relative(courseFolder, KIT), KIT, ...earlier])]
+  const current = [path.relative(courseFolder, KIT), KIT];
+  // A container's path from /volume to /kit would lead to an unrelated folder on its host.
+  if (path.dirname(KIT) === '/') current.shift();
+  return [...new Set([...current, ...earlier])]
     .filter(line => line !== '').slice(0, PATHS_MAX);
 }

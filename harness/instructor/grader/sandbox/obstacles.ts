@@ -13,6 +13,7 @@ import {findTool} from './tools';
 /** What this module asks a machine. */
 export interface Machine {
   readonly platform: string;
+  readonly isKubernetesPod?: boolean;
   hasTool(name: string): boolean;
   /** The text of a file; undefined if there is none. */
   read(file: string): string | undefined;
@@ -20,6 +21,7 @@ export interface Machine {
 
 export const thisMachine: Machine = {
   platform: process.platform,
+  isKubernetesPod: process.env['KUBERNETES_SERVICE_HOST'] !== undefined,
   hasTool: name => path.isAbsolute(findTool(name)),
   read: file => {
     try {
@@ -49,6 +51,9 @@ const SWITCHES = [
 /** How bubblewrap and unshare complain when they get no namespace, or one without its rights. */
 const NO_NAMESPACE = /new namespace|uid.?map|RTM_NEW|unshare failed/;
 
+/** A container may allow namespaces, and still forbid a mount or a change of user. */
+const NOT_PERMITTED = /^(?:bwrap|setpriv|unshare): .*(?:not permitted|Permission denied)/m;
+
 /** Files that container engines leave in what they run. */
 const CONTAINER_MARKS = ['/.dockerenv', '/run/.containerenv'];
 
@@ -76,8 +81,12 @@ export function obstacleIn({complaint, open}: Trouble, machine = thisMachine): s
   if (tool !== undefined) return notInstalled(tool, machine);
   if (NO_NAMESPACE.test(complaint)) return noNamespaces(machine);
   const last = complaint.trim().split('\n').at(-1) ?? '';
-  return last === '' ? 'a program that was shut in did not answer'
-    : `a program did not start: ${last}`;
+  if (last === '') return 'a program that was shut in did not answer';
+  const advice = adviseOnPrivileges(machine);
+  if (advice !== undefined && NOT_PERMITTED.test(complaint)) {
+    return `this container forbids a step of the sandbox (${last}): ${advice}`;
+  }
+  return `a program did not start: ${last}`;
 }
 
 function notInstalled(tool: string, machine: Machine): string {
@@ -89,10 +98,19 @@ function notInstalled(tool: string, machine: Machine): string {
 function noNamespaces(machine: Machine): string {
   const off = SWITCHES.find(({name, forbids}) =>
     machine.read(`/proc/sys/${name.replace('.', '/')}`) === forbids);
-  if (off !== undefined) {
-    return `user namespaces are forbidden here: sysctl -w ${off.name}=${off.allows}`;
+  const advice = adviseOnPrivileges(machine);
+  const setting = off && `sysctl -w ${off.name}=${off.allows}`;
+  if (advice !== undefined) {
+    const onHost = setting === undefined ? '' : `. Its host may also need: ${setting}`;
+    return `user namespaces are forbidden in this container: ${advice}${onHost}`;
   }
-  return CONTAINER_MARKS.some(file => machine.read(file) !== undefined)
-    ? 'user namespaces are forbidden in this container: start it with --privileged'
-    : 'user namespaces are forbidden here';
+  if (setting === undefined) return 'user namespaces are forbidden here';
+  return `user namespaces are forbidden here: ${setting}`;
+}
+
+/** Returns undefined outside a container. */
+function adviseOnPrivileges(machine: Machine): string | undefined {
+  if (machine.isKubernetesPod === true) return 'set "privileged: true" in its securityContext';
+  const isContainer = CONTAINER_MARKS.some(file => machine.read(file) !== undefined);
+  return isContainer ? 'start it with --privileged' : undefined;
 }

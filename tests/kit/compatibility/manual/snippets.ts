@@ -25,7 +25,8 @@ export type BlockKind =
 export const OWN_LAB_PAGE = 'docs/own-lab.md';
 
 /** A line for a shell. */
-export const SHELL_LINE = /^(\w+=\S+ )*(npm|npx|node|git|gh|cd|kill -9|docs\/examples\/\S+) /;
+export const SHELL_LINE =
+  /^(\w+=\S+ )*(npm|npx|node|git|gh|cd|kill -9|docker run --rm|docs\/examples\/\S+) /;
 /** A line for a running cluster or job. */
 export const ORDER_LINE = /^(redis-cli |(S\d )?(set|get) |(kill|pause) \w)/;
 

@@ -3,25 +3,14 @@ import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import {parse} from 'yaml';
 import {root} from '../../../../harness/host/register.js';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {itAtFullSize} from '../../full-size';
 import {skipBecause} from '../../skip';
+import {readJob} from './container-recipes';
 import {skipWithout, solved, TERM_POLICY} from './mock-github';
 import {skipUnlessLikeRunner, StaffRepository} from './staff-repository';
 import {commandInComments} from './workflow-file';
-
-interface KubernetesJob {
-  readonly spec: {
-    readonly completions: number;
-    readonly template: {readonly spec: {readonly containers: readonly [{
-      readonly workingDir: string;
-      readonly command: readonly string[];
-      readonly env: readonly {readonly name: string; readonly value: string}[];
-    }]}};
-  };
-}
 
 const WITH_SLURM = path.join(__dirname, 'fixtures/with-slurm.sh');
 const STUDENTS = ['ada', 'ben', 'cem'];
@@ -79,9 +68,10 @@ describe('the examples for clusters', () => {
   });
 
   itAtFullSize('grade by the Job\'s command and image', async function (this: Mocha.Context) {
+    skipWithout(this, 'tini');
     await skipUnlessLikeRunner(this);
     startCourse('../volume/raft26');
-    const {spec} = parse(readKitFile('docs/examples/kubernetes.yaml')) as KubernetesJob;
+    const spec = readJob();
     const [{workingDir, command, env}] = spec.template.spec.containers;
     const dockerfile = readKitFile('docs/examples/Dockerfile');
     expect(dockerfile).to.include(`\nWORKDIR ${workingDir}\n`);

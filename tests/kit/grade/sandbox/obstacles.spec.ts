@@ -19,6 +19,7 @@ const REFUSED = 'bwrap: No permissions to create new namespace, likely because t
   'not allow non-privileged user namespaces.\n';
 const NO_RIGHTS = 'bwrap: setting up uid map: Permission denied\n';
 const NO_NETWORK = 'bwrap: loopback: Failed RTM_NEWADDR: Operation not permitted\n';
+const NO_MOUNT = 'bwrap: Failed to make / slave: Permission denied';
 const UNKNOWN = 'a line before\nbwrap: Can\'t find source path /x: No such file or directory\n';
 
 interface Row {
@@ -46,6 +47,13 @@ const ROWS: readonly Row[] = [
       'sysctl -w kernel.apparmor_restrict_unprivileged_userns=0'},
   {seen: {complaint: NO_NETWORK}, on: machine([], {'/.dockerenv': ''}),
     said: 'user namespaces are forbidden in this container: start it with --privileged'},
+  {seen: {complaint: REFUSED},
+    on: machine([], {'/.dockerenv': '', '/proc/sys/user/max_user_namespaces': '0'}),
+    said: 'user namespaces are forbidden in this container: start it with --privileged. ' +
+      'Its host may also need: sysctl -w user.max_user_namespaces=10000'},
+  {seen: {complaint: NO_MOUNT}, on: {...machine(), isKubernetesPod: true},
+    said: `this container forbids a step of the sandbox (${NO_MOUNT}): ` +
+      'set "privileged: true" in its securityContext'},
   {seen: {complaint: UNKNOWN},
     said: 'a program did not start: bwrap: Can\'t find source path /x: No such file or directory'},
   {seen: {}, said: 'a program that was shut in did not answer'},
