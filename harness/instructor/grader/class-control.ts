@@ -9,7 +9,8 @@ import {runDigestOf} from '../points/policy';
 import {ControlFailed, CONTROLS} from './control-result';
 import {Refused, takenOrRefused} from './intake/submission';
 import {keyOf} from './known';
-import type {WorkerOrders, WorkerTask} from './worker-messages';
+import {ProcessShortage, makeCgroupCheck, watchForShortage} from './sandbox/process-shortage';
+import type {ControlAnswer, WorkerOrders, WorkerTask} from './worker-messages';
 import type {WorkerPool} from './worker-pool';
 
 /** One command may grade several times: earlier attempts, the download, and outdated hand-ins. */
@@ -29,8 +30,8 @@ export async function controlClass(
   if (labKeys.every(key => controlledLabs.has(key))) return;
   if (tasks !== undefined && !await startsCode(tasks, orders)) return;
   onStart?.();
-  const controls = CONTROLS.map(control => ({kind: 'control' as const, control}));
-  for (const answer of await pool.control(controls, orders)) {
+  for (const answer of await runControls(pool, orders)) {
+    if (answer.kind === 'no processes') throw new ProcessShortage(answer.why);
     if (answer.kind === 'no room') {
       throw new CannotWrite('cannot unpack submissions', new Error(answer.why));
     }
@@ -38,6 +39,20 @@ export async function controlClass(
     if (problem !== undefined) throw new ControlFailed(problem);
   }
   for (const key of labKeys) controlledLabs.add(key);
+}
+
+/** A worker that was refused its own threads cannot report that, so the run watches too. */
+function runControls(pool: WorkerPool, orders: WorkerOrders): Promise<readonly ControlAnswer[]> {
+  const controls = CONTROLS.map(control => ({kind: 'control' as const, control}));
+  const check = makeCgroupCheck();
+  return new Promise((resolve, reject) => {
+    const stopWatching = watchForShortage(check, reject);
+    pool.control(controls, orders).finally(stopWatching).then(answers => {
+      const shortage = check();
+      if (shortage === undefined) resolve(answers);
+      else reject(shortage);
+    }, reject);
+  });
 }
 
 async function startsCode(

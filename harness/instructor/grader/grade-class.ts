@@ -47,6 +47,7 @@ import {
   isSameRun, labsOfSubmission, labsWorthPoints, listOf, policyForWorkers, runLineOf,
 } from '../journal/run-line';
 import {hasRivalHandIns} from './rival-hand-ins';
+import {ProcessShortage} from './sandbox/process-shortage';
 import {sandboxReport} from './sandbox-tier';
 import type {Shard} from './shards';
 import {shareOf} from './shards';
@@ -352,6 +353,7 @@ class ClassRun {
 
   private note(task: WorkerTask, answer: LastAnswer): void {
     const {watcher} = this.options;
+    if (answer.kind === 'no processes') throw new ProcessShortage(answer.why);
     if (answer.kind === 'no room') {
       throw new CannotWrite('cannot unpack submissions', new Error(answer.why));
     }

@@ -76,5 +76,7 @@ export type LastAnswer =
 export type Trouble =
   /** The grader itself failed. */
   | {readonly kind: 'failed'; readonly why: string}
+  /** The machine has too few processes even for the kit's own solution. */
+  | {readonly kind: 'no processes'; readonly why: string}
   /** There is no room to work in: no submission's fault, and no other would fare better. */
   | {readonly kind: 'no room'; readonly why: string};

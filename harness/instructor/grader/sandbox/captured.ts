@@ -52,7 +52,8 @@ export function capture(
     };
     child.on('error', error => {
       clearTimeout(timer);
-      if (child.pid === undefined) reject(new Error(`no process can be started: ${error.message}`));
+      if (child.pid !== undefined) return;
+      reject(new Error(`no process can be started: ${error.message}`, {cause: error}));
     });
     // Whatever else may hold the other end, it has nothing to say.
     child.on('exit', () => setTimeout(() => child.stdout.destroy(), LEFTOVERS_MS).unref());

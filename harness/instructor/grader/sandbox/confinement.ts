@@ -13,6 +13,7 @@ import type {SandboxReport} from '../../points/grade';
 import {bubblewrap} from './bubblewrap';
 import {RESERVED_MB} from './limits';
 import type {Limits} from './limits';
+import {parseShortage} from './process-shortage';
 import {findTool} from './tools';
 
 /** Tests written for 25e3bf6 import it from here. */
@@ -198,10 +199,12 @@ function librariesOf(executable: string): readonly string[] {
   if (known === undefined) {
     let listed = '';
     try {
-      const stdio = ['ignore', 'pipe', 'ignore'] as const;
+      const stdio = ['ignore', 'pipe', 'pipe'] as const;
       listed = execFileSync('ldd', [executable], {encoding: 'utf8', stdio: [...stdio]});
-    } catch {
-      // It is linked to nothing.
+    } catch (error) {
+      const shortage = parseShortage((error as Error).message);
+      // Any other failure means that the executable is linked to nothing.
+      if (shortage !== undefined) throw shortage;
     }
     const found = [...listed.matchAll(/(?:=>\s+|^\s+)(\/\S+)/gm)].map(([, file = '']) => file);
     libraries.set(executable, known = [...new Set(found)]);

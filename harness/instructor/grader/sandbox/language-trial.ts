@@ -55,7 +55,8 @@ export async function tryLanguages(trial: Trial): Promise<Versions> {
   try {
     for (const language of languages) {
       const {name, version: promised = trial.releasedVersions?.[name]} = language;
-      const version = await tryLanguage(sandbox, language, promised).catch((error: Error) => {
+      const version = await tryLanguage(sandbox, language, promised).catch(async (error: Error) => {
+        await sandbox.expectSound();
         throw new WrongUse(`lab 12 takes ${name}, which does not work in this machine's ` +
           `sandbox: ${error.message}\nFix that, or change "languages" in the policy ` +
           '(docs/policy.md).');

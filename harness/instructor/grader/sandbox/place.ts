@@ -227,7 +227,8 @@ export function endUser(user: number): void {
   const {error} = spawnSync(findTool('setpriv'), [
     `--reuid=${user}`, `--regid=${user}`, '--clear-groups', findTool('kill'), '-KILL', '-1',
   ], {stdio: 'ignore', timeout: 10_000, env: {}, cwd: '/'});
-  if (error !== undefined) throw new Error(`cannot end a user's processes: ${error.message}`);
+  if (error === undefined) return;
+  throw new Error(`cannot end a user's processes: ${error.message}`, {cause: error});
 }
 
 /** Ends every process of a place's users. */

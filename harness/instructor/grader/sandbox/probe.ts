@@ -17,6 +17,7 @@ import {canSeeMemory} from './memory-used';
 import {obstacleIn} from './obstacles';
 import {endUser, makeReadable} from './place';
 import type {Place} from './place';
+import {parseShortage} from './process-shortage';
 import {startProgram} from './start-program';
 
 /** What a program got done that it should not: see probe-inside.js. */
@@ -91,7 +92,7 @@ async function run(
   confinement: Confinement, place: Place, program: Program, asked: string,
 ): Promise<Outcome> {
   const user = confinement.hasUsers ? place.takeUser() : 0;
-  const {child, tookTooMuch} = startProgram(
+  const {child, tookTooMuch, findShortage} = startProgram(
     confinement, program, {user, group: place.group}, ['pipe', 'pipe', 'pipe']);
   let complaint = '';
   (child.stdio[2] as Readable | null)?.setEncoding('utf8').on('data', (text: string) => {
@@ -109,6 +110,9 @@ async function run(
     if (output !== '') endUser(user);
     place.giveBack(user);
   }
+  // A shortage must not lead to a weaker tier.
+  const shortage = findShortage() ?? parseShortage(complaint);
+  if (shortage !== undefined) throw shortage;
   try {
     const deeds = JSON.parse(output) as Partial<Record<Deed, unknown>>;
     return {deeds: {...deeds, fills: !tookTooMuch()}, complaint};

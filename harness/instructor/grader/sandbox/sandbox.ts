@@ -24,6 +24,7 @@ import {packagesIn} from './guest-package';
 import {claimPlace, isOpenTo, isRoot, sweepPlaces} from './place';
 import type {Place} from './place';
 import {isAvailable} from './probe';
+import {asShortage} from './process-shortage';
 import {sharedFolder} from './shared-folder';
 import {Stage} from './stage';
 import type {Equipment} from './stage';
@@ -51,6 +52,10 @@ export async function findSandbox(
   const place = claimPlace(slot);
   const node = nodeFor(place);
   const obstacles = new Set<string>();
+  const giveUp = (error: unknown): never => {
+    place.leave();
+    throw asShortage(error) ?? error;
+  };
   for (const tier of isRoot() ? TIERS_OF_ROOT : TIERS_OF_OTHERS) {
     if (tier < atMost) {
       obstacles.add('--sandbox-at-most rules it out');
@@ -58,7 +63,8 @@ export async function findSandbox(
     }
     const confinement = confinements[tier];
     const isThere = tier === known ||
-      await isAvailable(confinement, place, node, obstacle => obstacles.add(obstacle));
+      await isAvailable(confinement, place, node, obstacle => obstacles.add(obstacle))
+        .catch(giveUp);
     if (isThere) {
       if (tier === 2) obstacles.add('only root can give each process a user of its own');
       return new Sandbox(equip(confinement, place, node), [...obstacles]);
@@ -137,6 +143,7 @@ export class Sandbox {
    * @throws Error if it is: then nothing that was seen here says anything about the submission.
    */
   async expectSound(): Promise<void> {
+    for (const stage of this.stages) stage.expectNoShortage();
     if (!this.hadSilentEnd) return;
     const {confinement, place, node} = this.equipment;
     if (await isAvailable(confinement, place, node)) return;

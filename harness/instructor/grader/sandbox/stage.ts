@@ -24,6 +24,7 @@ import {SERVERS} from './limits';
 import {killTree} from '../../../system/kill-tree';
 import {endUser, makeReadable} from './place';
 import type {Place} from './place';
+import type {ShortageCheck} from './process-shortage';
 import {startProgram} from './start-program';
 import type {Child, Stdio} from './start-program';
 import {typeErrorsOf} from './type-errors';
@@ -52,6 +53,7 @@ export class Stage {
   private readonly paths = new Map<string, string>();
   /** Whether a program has ended by itself, and not well, before it said anything. */
   hadSilentEnd = false;
+  private readonly shortageChecks: ShortageCheck[] = [];
   private isClosed = false;
 
   /**
@@ -161,14 +163,24 @@ export class Stage {
     return this.inside(this.equipment.packages.kit, '/kit', path.relative(root, file));
   }
 
+  /** @throws ProcessShortage if the machine refused a process or thread while a program ran. */
+  expectNoShortage(): void {
+    for (const findShortage of this.shortageChecks) {
+      const shortage = findShortage();
+      if (shortage !== undefined) throw shortage;
+    }
+  }
+
   /** Starts a program as a user that nothing else runs as. */
   start(program: Program, stdio: Stdio = ['pipe', 'pipe', 'ignore']): Started {
     if (this.isClosed) throw new Error('the stage is closed, and nothing more starts in it');
+    this.expectNoShortage();
     const {confinement, place} = this.equipment;
     const user = confinement.hasUsers ? place.takeUser() : 0;
     makeReadable(this.folder);
-    const {child, tookTooMuch} =
+    const {child, tookTooMuch, findShortage} =
       startProgram(confinement, program, {user, group: place.group}, stdio);
+    this.shortageChecks.push(findShortage);
     let hasSpoken = false;
     child.stdout.once('data', () => { hasSpoken = true; });
     const gone = new Promise<number | null>(resolve => {

@@ -7,9 +7,14 @@
 import {spawn} from 'node:child_process';
 import type {ChildProcessByStdio} from 'node:child_process';
 import type {Readable, Writable} from 'node:stream';
+import {killTree} from '../../../system/kill-tree';
 import type {Confinement, Program} from './confinement';
 import {withoutInherited} from './inherited-files';
 import {memoryWatch} from './memory-watch';
+import {
+  makeCgroupCheck, makeThreadCheck, parseShortage, watchForShortage,
+} from './process-shortage';
+import type {ProcessShortage, ShortageCheck} from './process-shortage';
 
 export type Child = ChildProcessByStdio<Writable, Readable, null>;
 
@@ -20,6 +25,8 @@ export interface StartedProgram {
   readonly child: Child;
   /** Whether it was ended since it used too much memory. Known once it is gone. */
   tookTooMuch(): boolean;
+  /** Reports whether the machine refused a process or thread while the program ran. */
+  readonly findShortage: ShortageCheck;
 }
 
 export interface Identity {
@@ -33,6 +40,7 @@ export function startProgram(
   const [command = '', ...rest] = confinement.commandLine(program, user, group);
   // Bubblewrap sets these itself, inside.
   const {surroundings: around, variables}: Partial<Program> = confinement.mounts ? {} : program;
+  const checkCgroup = makeCgroupCheck();
   const child = withoutInherited(stdio, all => spawn(command, rest, {
     stdio: all, env: {...variables, ...around?.variables}, cwd: around?.folder?.outside ?? '/',
   }) as Child);
@@ -47,5 +55,32 @@ export function startProgram(
     });
     child.on('exit', () => { tookTooMuch = watched.end(); });
   }
-  return {child, tookTooMuch: () => tookTooMuch};
+  const checks = [checkCgroup];
+  const isNode = program.limits.heapMb !== undefined;
+  if (isNode && child.pid !== undefined) {
+    const {inside, outside} = program.executable;
+    checks.push(makeThreadCheck(child.pid, confinement.mounts ? inside : outside));
+  }
+  return {child, tookTooMuch: () => tookTooMuch, findShortage: endOnShortage(child, checks)};
+}
+
+function endOnShortage(child: Child, checks: readonly ShortageCheck[]): ShortageCheck {
+  let shortage: ProcessShortage | undefined;
+  let isGone = false;
+  const findShortage: ShortageCheck = () => {
+    if (isGone) return shortage;
+    for (const check of checks) shortage ??= check();
+    return shortage;
+  };
+  const stopWatching = watchForShortage(findShortage, () => killTree(child));
+  const finish = (): void => {
+    stopWatching();
+    findShortage();
+    isGone = true;
+  };
+  child.on('exit', finish).on('error', error => {
+    finish();
+    shortage ??= parseShortage(error.message);
+  });
+  return findShortage;
 }
