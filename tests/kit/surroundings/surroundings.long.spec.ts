@@ -7,7 +7,8 @@ import {isRoot} from '../../../harness/instructor/grader/sandbox/place';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';
 import {casesToTest} from '../full-size';
-import {Machine, shareTools} from './machine';
+import {skipBecause} from '../skip';
+import {canUnshare, Machine, shareTools} from './machine';
 import type {Tools} from './machine';
 import {doMainJob, LAB} from './main-job';
 import type {JobResults} from './main-job';
@@ -61,7 +62,10 @@ describe('the main job', () => {
   const cases = casesToTest<readonly [string, readonly SurroundingsName[]]>(
     {usual: machines, full: [...machines, ...rows]});
   for (const [title, names] of cases) {
-    it(`gives the same results with ${title}`, () => {
+    it(`gives the same results with ${title}`, function (this: Mocha.Context) {
+      if (combine(names).isFirstProcess === true && !canUnshare()) {
+        skipBecause(this, 'needs root and namespaces');
+      }
       const results = doJobIn(names);
       // Mocha shows no difference between large values, so each part is compared alone.
       for (const part of ['release', 'testReport', 'handInReport', 'grade'] as const) {

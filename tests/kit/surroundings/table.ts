@@ -11,6 +11,8 @@ export interface Surroundings {
   /** The names of all folders end with this. */
   readonly nameEnding?: string;
   readonly isPlainUser?: boolean;
+  /** Each command is process 1, with a /run of its own and no network. This needs root. */
+  readonly isFirstProcess?: boolean;
   readonly tier?: 1 | 2 | 3 | 4;
   /** Every folder has the files that Finder leaves. */
   readonly hasFinderFiles?: boolean;
@@ -31,6 +33,7 @@ export const SURROUNDINGS = {
   'sandbox tier 2': {tier: 2, isPlainUser: true},
   'sandbox tier 3': {tier: 3},
   'sandbox tier 4': {tier: 4},
+  'the first process of a container': {isFirstProcess: true, tier: 1},
   '.DS_Store files': {hasFinderFiles: true},
   'a strict umask': {umask: '077'},
   // Turkish has its own upper and lower case of i, and a decimal comma.
@@ -54,6 +57,7 @@ export const MACHINES: Readonly<Record<string, readonly SurroundingsName[]>> = {
     'a temporary folder behind a link', 'punctuation in folders', 'sandbox tier 3',
     'a strict umask',
   ],
+  'a privileged container': ['the first process of a container'],
 };
 
 /** All other results are compared with those of this row. */
