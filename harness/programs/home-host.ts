@@ -142,7 +142,8 @@ function startAtHome(
     if (process.listenerCount(signal) === 0) process.exit(128 + constants.signals[signal]);
   };
   process.on('exit', kill);
-  for (const signal of SIGNALS) process.on(signal, passOn);
+  // This listener goes first, so that cli/exit-on-signals.js does not count it as a handler.
+  for (const signal of SIGNALS) process.prependListener(signal, passOn);
   return {child, kill};
 }
 

@@ -63,6 +63,16 @@ describe('the first process of a container', () => {
     expect(status).to.equal(143);
   });
 
+  it('ends on SIGTERM while a student\'s program runs', () => {
+    const {status} = runAsFirstProcess(`
+      require('./harness/cli/exit-on-signals.js').exitOnSignals();
+      const {HomeHost} = require('./harness/programs/home-host');
+      new HomeHost({command: 'cat', words: ['cat'], folder: '.'});
+      process.emit('SIGTERM', 'SIGTERM');
+      process.exit(0);`);
+    expect(status).to.equal(143);
+  });
+
   it('ends on SIGTERM in a step of grading that never ends', () => {
     const {status, stdout} = runAsFirstProcess(`
       const {runGrading} = require('./harness/instructor/commands/grade');
