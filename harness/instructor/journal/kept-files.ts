@@ -37,8 +37,11 @@ export function keepFiles(keptFolder: string, texts: GradedTexts): void {
   const folder = path.join(keptFolder, checksum);
   const receipt = Buffer.from(`${JSON.stringify({checksum})}\n`);
   const draft = uniqueName(folder);
+  const files = [...texts, [RECEIPT_FILE, receipt] as const];
   try {
-    writeFilesInto(draft, [...texts, [RECEIPT_FILE, receipt] as const]);
+    writeFilesInto(draft, files);
+    // Another command may have taken the draft for a killed grader's, and removed it.
+    writeFilesInto(draft, files.filter(([name]) => !fs.existsSync(path.join(draft, name))));
     if (fs.existsSync(folder) && !isKept()) removeNow(folder);
     rename(draft, folder);
   } catch (error) {

@@ -3,7 +3,9 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
-import {keepFiles, readKeptFiles} from '../../../../harness/instructor/journal/kept-files';
+import {
+  keepFiles, keptFolderWithin, readKeptFiles, tidyKeptWithin,
+} from '../../../../harness/instructor/journal/kept-files';
 import {writeSharedFile} from '../../../../harness/system/cache-file.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeScratchFolder} from '../../submission/scratch-folder';
@@ -29,6 +31,15 @@ describe('two graders that write at once', () => {
     writeSharedFile(file, 'text');
     expect(fs.readdirSync(folder)).to.deep.equal(['shared']);
     expect(fs.readFileSync(file, 'utf8')).to.equal('text');
+  });
+
+  it('leave one whole hand-in if the second removes the draft', () => {
+    const keptFolder = keptFolderWithin(folder);
+    const texts = new Map([['a.ts', Buffer.from('a')], ['b.ts', Buffer.from('b')]]);
+    afterNextWrite(() => tidyKeptWithin(folder));
+    keepFiles(keptFolder, texts);
+    const kept = fs.readdirSync(keptFolder).map(name => readKeptFiles(keptFolder, name));
+    expect(kept).to.deep.equal([texts]);
   });
 
   for (const isRivalFailing of [false, true]) {
