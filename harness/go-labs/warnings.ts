@@ -6,6 +6,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type {ServerProgram} from '../scenario/subject';
+import {uniqueName} from '../system/held-files.js';
 import {removeNow} from '../system/remove-folder.js';
 import {escapeControls} from '../world/text-layout';
 
@@ -15,7 +16,7 @@ export class WarningFile {
   private readonly file: string;
 
   constructor(program: ServerProgram) {
-    this.file = path.join(program.folder, `${process.pid}.warnings`);
+    this.file = path.join(program.folder, uniqueName('warnings'));
     fs.writeFileSync(this.file, '');
     this.program = {...program, words: [...program.words, `-warnings=${this.file}`]};
   }

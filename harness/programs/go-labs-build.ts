@@ -12,7 +12,7 @@ import path from 'node:path';
 import {buildFolder} from '../host/folders.js';
 import {root} from '../host/register.js';
 import type {ServerProgram} from '../scenario/subject';
-import {rename} from '../system/held-files.js';
+import {rename, uniqueName} from '../system/held-files.js';
 import {progress} from '../system/progress';
 import {removeFolder, removeNow} from '../system/remove-folder.js';
 import {WrongUse} from '../system/wrong-use';
@@ -46,7 +46,7 @@ export function buildGoLabs(folder: string): GoLabsBuild {
   const {raftPackage, sources} = findGoSolution(folder);
   const programs = path.join(buildFolder, 'go-labs');
   fs.mkdirSync(programs, {recursive: true});
-  const fresh = path.join(programs, `${process.pid}.new`);
+  const fresh = path.join(programs, uniqueName('new'));
   const stdout = runBuilder(raftPackage, fresh);
   const program: ServerProgram = {
     command: folder, words: [keepProgram(fresh)], folder: programs, sources,
