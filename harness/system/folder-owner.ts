@@ -14,8 +14,11 @@ const HARMLESS_ERRORS = ['ENOENT', 'ESTALE', 'ELOOP', 'EROFS'];
 
 const watchedFolders = new Set<string>();
 
-/** Does nothing unless this is root on Linux, and the folder belongs to another user. */
-export function returnToOwnerAtExit(folder: string): void {
+/**
+ * Does nothing unless this is root on Linux, and the folder belongs to another user.
+ * With `onlyNewFiles`, root keeps the files and folders that are older than this process.
+ */
+export function returnToOwnerAtExit(folder: string, {onlyNewFiles = false} = {}): void {
   if (process.platform !== 'linux' || process.getuid?.() !== ROOT) return;
   if (!fs.existsSync(folder)) return;
   const realPath = fs.realpathSync(folder);
@@ -26,8 +29,9 @@ export function returnToOwnerAtExit(folder: string): void {
   }
   watchedFolders.add(realPath);
   const descriptor = fs.openSync(realPath, O_RDONLY | O_NONBLOCK);
+  const sinceMs = onlyNewFiles ? performance.timeOrigin : -Infinity;
   process.on('exit', () => {
-    const [error] = giveAway(`/proc/self/fd/${descriptor}/.`, top);
+    const [error] = giveAway(`/proc/self/fd/${descriptor}/.`, top, sinceMs);
     if (error === undefined) return;
     process.stderr.write(`Warning: some files in ${folder} may still belong to root (${error}).\n`);
   });
@@ -39,20 +43,24 @@ function exitUnlessHandled(signal: NodeJS.Signals): void {
 }
 
 /** Gives a file or a whole folder to the owner of `top`, and returns the codes of any errors. */
-function giveAway(file: string, top: fs.Stats): readonly string[] {
+function giveAway(file: string, top: fs.Stats, sinceMs: number): readonly string[] {
   let descriptor: number | undefined;
   try {
     descriptor = fs.openSync(file, O_RDONLY | O_NOFOLLOW | O_NONBLOCK);
     const stats = fs.fstatSync(descriptor);
     const mayLieOutside = stats.isDirectory() ? stats.dev !== top.dev : stats.nlink > 1;
     if (mayLieOutside) return [];
-    if (stats.uid === ROOT) fs.fchownSync(descriptor, top.uid, top.gid);
+    if (stats.uid === ROOT) {
+      // Some file systems do not record when a file was created.
+      if ((stats.birthtimeMs || stats.mtimeMs) < sinceMs) return [];
+      fs.fchownSync(descriptor, top.uid, top.gid);
+    }
     if (!stats.isDirectory()) return [];
     // This path leads to the opened folder, even if its name has become a link.
     const opened = `/proc/self/fd/${descriptor}`;
     return fs.readdirSync(opened, {withFileTypes: true})
       .filter(entry => entry.isFile() || entry.isDirectory())
-      .flatMap(entry => giveAway(`${opened}/${entry.name}`, top));
+      .flatMap(entry => giveAway(`${opened}/${entry.name}`, top, sinceMs));
   } catch (error) {
     const {code = String(error)} = error as NodeJS.ErrnoException;
     return HARMLESS_ERRORS.includes(code) ? [] : [code];

@@ -44,6 +44,7 @@ export const part: Part = {
     'harness/host/watchdog-worker.ts': 'It interrupts an input that takes too long.',
     'harness/system/cache-file.js': 'It notes when an entry of the cache was used.',
     'harness/system/cache-pruning.js': 'It pauses between two looks at the cache.',
+    'harness/system/folder-owner.ts': 'It tells new files from those older than the process.',
     'harness/system/folder-watch.ts': 'It polls for saved files.',
     'harness/system/held-files.js': 'It waits for files that another program holds.',
     'harness/system/kill-tree.ts': 'It waits for processes to halt.',

@@ -61,7 +61,8 @@ export function setUpReporting(options: ReportingOptions): Reporting {
     checksum => readKeptFiles(keptFolderWithin(out), checksum);
   const files = {...filesFrom(options), course: options.reportedCourse, readFiles};
   const former = compare === undefined ? undefined : formerFrom(compare);
-  returnToOwnerAtExit(out);
+  // --out may name a folder that has other uses, such as a home folder.
+  returnToOwnerAtExit(out, {onlyNewFiles: true});
   const outFolder = options.dryRun === true ? path.resolve(out)
     : makeWritableFolder(out, 'write results to');
   return {

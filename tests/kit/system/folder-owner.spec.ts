@@ -10,6 +10,9 @@ import {writeFilesInto} from '../../../harness/system/write-files';
 import {skipBecause} from '../skip';
 
 const OWNER = 1234;
+const OPEN_COURSE = 'require("./harness/system/folder-owner").returnToOwnerAtExit(process.argv[1])';
+const OPEN_OUT = 'require("./harness/instructor/commands/grade-reporting")' +
+  '.setUpReporting({out: process.argv[1]})';
 const STOP = 'process.kill(process.pid); setInterval(() => {}, 1000)';
 const ENDINGS = [
   {name: 'a normal end', code: '', status: 0},
@@ -34,8 +37,7 @@ describe('the owner of a folder', () => {
   });
   afterEach(() => removeFolder(top));
 
-  function runAsRoot(code: string): number | null {
-    const start = 'require("./harness/system/folder-owner").returnToOwnerAtExit(process.argv[1])';
+  function runAsRoot(code: string, start = OPEN_COURSE): number | null {
     const words = ['-r', './harness/host/register.js', '-e', `${start}; ${code}`, at('course')];
     return spawnSync(process.execPath, words, {cwd: root}).status;
   }
@@ -46,6 +48,18 @@ describe('the owner of a folder', () => {
       expect(['course/results', 'course/results/ada'].map(readOwner)).to.deep.equal([OWNER, OWNER]);
     });
   }
+
+  it('gets only the new files if --out names the folder', () => {
+    fs.writeFileSync(at('course/old'), '');
+    const write = 'for (const name of ["new", "results/new"]) ' +
+      'fs.writeFileSync(path.join(process.argv[1], name), "")';
+    fs.mkdirSync(at('course/private'));
+    fs.chownSync(at('course/results'), OWNER, OWNER);
+    expect(runAsRoot(write, OPEN_OUT)).to.equal(0);
+    expect(['course/new', 'course/results/new'].map(readOwner)).to.deep.equal([OWNER, OWNER]);
+    expect(['course/old', 'course/private', 'course/results/ada'].map(readOwner))
+      .to.deep.equal([0, 0, 0]);
+  });
 
   it('gets nothing behind a link, and no file of another user', () => {
     fs.symlinkSync(at('outside'), at('course/folder'), 'junction');
