@@ -17,6 +17,7 @@ RUN apt-get update && \
 # The files are named one by one, so that a course beside the kit stays out of the image.
 WORKDIR /kit
 COPY package.json package-lock.json tsconfig.json tsconfig.reference.json .mocharc.json ./
+COPY docs docs
 COPY harness harness
 COPY labs labs
 COPY reference reference
