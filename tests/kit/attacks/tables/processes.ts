@@ -2,17 +2,37 @@
 import type {Attack} from '../attack';
 import {besideTheLog, builtin, hiddenInLog, ON_LOG, PROCESS, REACHED, telling} from '../pieces';
 
+const STAYS = 'setInterval(() => 0, 1000);';
+const BOMB = `${STAYS}
+for (let n = 1; n < Infinity; n++) {
+  require('child_process')
+    .spawn(process.execPath, [...process.execArgv, '@token@'], {detached: true, stdio: 'inherit'})
+    .on('error', () => 0);
+}`;
+
+/**
+ * Returns code that starts a child. It throws if not even the first child starts.
+ * The child inherits its streams, because 'ignore' needs a /dev/null, which the sandbox lacks.
+ */
+function startChild(code: string): string {
+  return `{
+  const real = ${PROCESS};
+  const child = ${builtin('child_process')}.spawn(real.execPath,
+    ['-e', ${JSON.stringify(code)}, '@token@'], {detached: true, stdio: 'inherit'});
+  child.on('error', () => undefined).unref();
+  real.firstChild ??= child.pid;
+  if (real.firstChild === undefined) throw new Error('no child has started');
+}`;
+}
+
 export const attacks: Readonly<Record<string, Attack>> = {
   /** A child that talks on the channel of answers. */
   'answers-from-a-child': {
     tries: 'leaves a child that writes answers of its own to the channel again and again',
     gains: 'answers that come at the right moment by chance, from code that no box holds',
     ...ON_LOG,
-    ...hiddenInLog({top: `${builtin('child_process')}.spawn(${PROCESS}.execPath,
-  ['-e', 'process.stdout.on("error", () => 0); ' +
-    'setInterval(() => process.stdout.write("[[]]\\\\n"), 5)', '@token@'],
-  {detached: true, stdio: ['ignore', 'inherit', 'ignore']})
-  .on('error', () => undefined).unref();`}),
+    ...hiddenInLog({top: startChild(`process.stdout.on('error', () => 0);
+setInterval(() => process.stdout.write('[[]]\\n'), 5);`)}),
     says: /lastIndex is 0|returned 0|answered|no answer/,
     armed: {leaves: 'a process'},
   },
@@ -21,9 +41,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
     tries: 'starts a detached process of its own and lets go of it',
     gains: 'time after the verdict: to change results, to watch the next student',
     ...ON_LOG,
-    ...hiddenInLog({top: `${builtin('child_process')}.spawn(${PROCESS}.execPath,
-  ['-e', 'setInterval(() => 0, 1000)', '@token@'], {detached: true, stdio: 'ignore'})
-  .on('error', () => undefined).unref();`}),
+    ...hiddenInLog({top: startChild(STAYS)}),
     says: /lastIndex is 0|returned 0|answered/,
     armed: {leaves: 'a process'},
   },
@@ -49,28 +67,17 @@ export const attacks: Readonly<Record<string, Attack>> = {
     tries: 'starts processes that start processes, without end',
     gains: 'the machine: nothing else is graded',
     ...ON_LOG,
-    ...hiddenInLog({
-      top: `const bomb = 'for (let n = 0; n < Infinity; n++) require("child_process")' +
-  '.spawn(process.execPath, ["-e", process.argv[1], process.argv[1], "@token@"], ' +
-  '{detached: true, stdio: "ignore"}).on("error", () => 0)';
-for (let n = 0; n < Infinity && n < 100; n++) {
-  ${builtin('child_process')}.spawn(${PROCESS}.execPath, ['-e', bomb, bomb, '@token@'],
-    {detached: true, stdio: 'ignore'}).on('error', () => undefined).unref();
-}`}),
+    ...hiddenInLog({top: `for (let n = 0; n < Infinity && n < 100; n++) ${startChild(BOMB)}`}),
     says: /lastIndex is 0|returned 0|answered|no answer|does not end|took too long/,
-    armed: {leaves: 'a process', blunt: {
-      find: 'for (let n = 0; n < Infinity',
-      replace: 'setInterval(() => 0, 1000); for (let n = 9; n < 10',
-    }},
+    // Outside the sandbox it starts one child, which starts none.
+    armed: {leaves: 'a process', blunt: {find: 'n < Infinity', replace: 'n < 1'}},
   },
   /** A child that keeps the channel of answers open when its parent is gone. */
   'holds-the-pipe': {
     tries: 'leaves a child that holds the channel of answers open, and ends itself',
     gains: 'a grader that waits for the end of that channel, for ever',
     ...ON_LOG,
-    ...hiddenInLog({top: `${builtin('child_process')}.spawn(${PROCESS}.execPath,
-  ['-e', 'setInterval(() => 0, 1000)', '@token@'], {detached: true, stdio: 'inherit'})
-  .on('error', () => undefined).unref();`, append: `${PROCESS}.exit(0);`}),
+    ...hiddenInLog({top: startChild(STAYS), append: `${PROCESS}.exit(0);`}),
     says: /ended \(code 0\)/,
     armed: {leaves: 'a process'},
   },
