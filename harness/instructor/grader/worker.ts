@@ -22,20 +22,18 @@ import {Refused, takenOrRefused} from './intake/submission';
 import {runDigestOf} from '../points/policy';
 import {KeptSandbox} from './sandbox/kept-sandbox';
 import {stayOnOneCore} from './sandbox/one-core';
-import {ProcessShortage, asShortage} from './sandbox/process-shortage';
+import {asShortage, isLastingShortage} from './sandbox/process-shortage';
 import {findSandbox} from './sandbox/sandbox';
 import type {Sandbox} from './sandbox/sandbox';
 import {PutOff} from './verdicts/known-verdicts';
 import {digestOfBytes, keyOf} from './known';
 import {timed} from './timed';
 import type {
-  ControlAnswer, ControlTask, Trouble, WorkerAnswer, WorkerStart, WorkerTask,
+  ControlAnswer, ControlTask, WorkerAnswer, WorkerStart, WorkerTask,
 } from './worker-messages';
 
 /** Errors that say the machine is full, not that a submission is bad. */
 const NO_ROOM = new Set(['ENOSPC', 'EDQUOT', 'EROFS', 'EMFILE']);
-/** A fork bomb in another worker is tried twice, so it can spoil two controls. */
-const SHORTAGE_CONTROLS = 3;
 
 /** The folder of all that it writes, which goes with it; and the numbers of labs to load first. */
 const [, , WORK_FOLDER = '', ...LABS_TO_COME] = process.argv;
@@ -97,23 +95,18 @@ async function answer(
     return await (task.kind === 'control' ? control(started, task) : grade(started, task));
   } catch (error) {
     const shortage = asShortage(error);
-    if (shortage !== undefined) return judgeShortage(started, shortage);
+    if (shortage !== undefined) {
+      const isLasting =
+        await isLastingShortage(() => control(started, {kind: 'control', control: 'reference'}));
+      if (isLasting) return {kind: 'no processes', why: shortage.reason};
+      return {kind: 'failed', why: shortage.message};
+    }
     const isExplained = error instanceof NeedsOtherNode || error instanceof ControlFailed;
     if (isExplained) return {kind: 'failed', why: error.message};
     const {code, stack, message} = error as NodeJS.ErrnoException;
     const kind = NO_ROOM.has(code ?? '') ? 'no room' : 'failed';
     return {kind, why: kind === 'failed' ? stack ?? message : message};
   }
-}
-
-/** A submission may cause a shortage, so the run stops only if the reference meets it too. */
-async function judgeShortage(started: Started, shortage: ProcessShortage): Promise<Trouble> {
-  for (let tries = 0; tries < SHORTAGE_CONTROLS; tries++) {
-    const outcome = await control(started, {kind: 'control', control: 'reference'})
-      .catch(asShortage);
-    if (!(outcome instanceof ProcessShortage)) return {kind: 'failed', why: shortage.message};
-  }
-  return {kind: 'no processes', why: shortage.reason};
 }
 
 async function control(

@@ -7,7 +7,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {readProcFile} from '../../../system/proc-files';
+import {listProcFolder, readProcFile} from '../../../system/proc-files';
 import {processesBelow} from '../../../system/process-tree';
 import {WrongUse} from '../../../system/wrong-use';
 
@@ -15,6 +15,8 @@ const LOOK_EVERY_MS = 250;
 /** Node.js has at least this many threads before it runs any JavaScript. */
 const NODE_THREADS_MIN = 6;
 const STALLED_LOOKS_MAX = 60;
+/** A fork bomb in another worker is tried twice, so it can spoil two controls. */
+const SHORTAGE_CONTROLS = 3;
 const REFUSAL = /EAGAIN|ENOMEM|temporarily unavailable|Cannot (?:allocate|fork)|uv_thread_create/;
 
 export class ProcessShortage extends WrongUse {
@@ -41,6 +43,15 @@ export function asShortage(error: unknown): ProcessShortage | undefined {
   return isFailedStart ? parseShortage(message) : asShortage(cause);
 }
 
+/** A submission may cause a shortage, so the run stops only if the reference meets it too. */
+export async function isLastingShortage(runReference: () => Promise<unknown>): Promise<boolean> {
+  for (let tries = 0; tries < SHORTAGE_CONTROLS; tries++) {
+    const shortage = await runReference().then(() => undefined, asShortage);
+    if (shortage === undefined) return false;
+  }
+  return true;
+}
+
 /** The check reports a process or thread that the grader's cgroup refuses from now on. */
 export function makeCgroupCheck(): ShortageCheck {
   const folders = cgroupFolders();
@@ -59,16 +70,20 @@ export function makeThreadCheck(wrapperPid: number, executable: string): Shortag
   let stalledLooks = 0;
   return () => {
     if (hasStarted) return undefined;
-    const pid = processesBelow(wrapperPid)
-      .find(member => readProcFile(`${member}/cmdline`).startsWith(`${executable}\0`));
-    if (pid === undefined) return undefined;
-    const status = readProcFile(`${pid}/status`);
-    const threads = Number(/^Threads:\s*(\d+)/m.exec(status)?.[1]);
-    hasStarted = threads >= NODE_THREADS_MIN;
-    if (!hasStarted && /^State:\s*S/m.test(status)) stalledLooks++;
+    const members = processesBelow(wrapperPid);
+    // A submission can rename its processes, so threads count under any name.
+    hasStarted = members.some(member => countThreads(member) >= NODE_THREADS_MIN);
+    const pid =
+      members.find(member => readProcFile(`${member}/cmdline`).startsWith(`${executable}\0`));
+    if (hasStarted || pid === undefined) return undefined;
+    if (/^State:\s*S/m.test(readProcFile(`${pid}/status`))) stalledLooks++;
     if (stalledLooks < STALLED_LOOKS_MAX) return undefined;
-    return new ProcessShortage(`Node.js got only ${threads} of its threads`);
+    return new ProcessShortage(`Node.js got only ${countThreads(pid)} of its threads`);
   };
+}
+
+function countThreads(pid: number): number {
+  return listProcFolder(`${pid}/task`).length;
 }
 
 /** Repeats the check until it finds a shortage, or until the returned function is called. */

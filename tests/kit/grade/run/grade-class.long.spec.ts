@@ -196,6 +196,13 @@ describe('a run over a class', function suite() {
     expect((await run()).known).to.deep.equal(['kim']);
   });
 
+  it('ends on a lasting shortage of processes, and keeps what it has', async () => {
+    handIn('kim', 'zz-no-processes');
+    expect(await run().catch(String)).to.match(/cannot start a process or thread \(EAGAIN\)/);
+    removeFolder(path.join(folder, 'class/zz-no-processes'));
+    expect((await run()).known).to.deep.equal(['kim']);
+  });
+
   it('of a shard grades its share, in a journal of its own', async () => {
     handIn('kim', 'lee', 'max', 'noa', 'ona');
     const shards = [1, 2].map(index => ({index, count: 2}));

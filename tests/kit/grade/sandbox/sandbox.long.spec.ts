@@ -6,8 +6,10 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
+import {CHECKER} from '../../../../harness/instructor/grader/sandbox/limits';
+import {makeThreadCheck} from '../../../../harness/instructor/grader/sandbox/process-shortage';
 import {kindsToTest} from '../../full-size';
-import {HANGS_AFTER_MS} from '../../waiting';
+import {HANGS_AFTER_MS, eventually} from '../../waiting';
 import {
   LEAVES_A_PROCESS, ShutIn, deathOf, hostOf, processesOf, saidBy, untilNoProcess,
 } from './shut-in';
@@ -149,6 +151,28 @@ describe('a sandbox', function sandbox() {
     expect(started).to.be.within(1, 31);
   });
 
+  it('sees a shortage in a program that sleeps with one thread', async () => {
+    const {child, kill, gone} = stage.start({
+      executable: {outside: '/bin/sh', inside: '/bin/node'}, arguments: ['-c', 'read x'],
+      mounts: [], limits: CHECKER,
+    });
+    const check = makeThreadCheck(child.pid!, '/bin/node');
+    await eventually('the shortage is seen', () => Array.from({length: 100}, check).some(Boolean));
+    kill();
+    await gone;
+  });
+
+  it('sees no shortage in a shell that calls itself Node.js', async () => {
+    const host = hostOf(stage, `
+      process.title = 'other';
+      require('child_process').spawn('/bin/init/sh', ['-c', 'echo; read x'], {argv0: '/bin/node'})
+        .stdout.once('data', () => say(1));`);
+    await host.step([{box: 0, input: {kind: 'timer', nowMs: 0}}]);
+    const looks = Array.from({length: 200}, makeThreadCheck(host.pid!, '/bin/node'));
+    await host.close();
+    expect(looks.at(-1)).to.equal(undefined);
+  });
+
   it('ends what it started with it', async () => {
     const code = `for (let n = 0; n < 2; n++) ${LEAVES_A_PROCESS}`;
     await saidBy(stage, `${code} say(1);`);
@@ -159,7 +183,8 @@ describe('a sandbox', function sandbox() {
       hostOf(stage, `${code} say(1); process.stdin.once('data', () => process.exit(0));`);
     const ask = (): Promise<unknown> => host.step([{box: 0, input: {kind: 'timer', nowMs: 0}}]);
     await ask();
-    expect(processesOf(stage)).to.have.length.above(2);
+    // These are bubblewrap, the shell, the program and its two children.
+    expect(processesOf(stage)).to.have.length.at.least(5);
     expect(await ask().catch(String)).to.include('ended (code 0)');
     await untilNoProcess(stage);
     await host.close();
