@@ -3,7 +3,7 @@
 'use strict';
 require('../host/node-version.js').refuseOldNode();
 // Linux drops a signal to a container's first process unless that process has a handler.
-if (process.pid === 1) require('./exit-on-signals.js').exitOnSignals();
+if (process.pid === 1) require('../system/exit-on-signals.js').exitOnSignals();
 const root = require('node:path').resolve(__dirname, '../..');
 for (const line of require('./finish-update.js').finishUpdate(root)) {
   require('node:fs').writeSync(2, `${line}\n`);

@@ -142,7 +142,7 @@ function startAtHome(
     if (process.listenerCount(signal) === 0) process.exit(128 + constants.signals[signal]);
   };
   process.on('exit', kill);
-  // This listener goes first, so that cli/exit-on-signals.js does not count it as a handler.
+  // This listener goes first, so that system/exit-on-signals.js does not count it as a handler.
   for (const signal of SIGNALS) process.prependListener(signal, passOn);
   return {child, kill};
 }

@@ -6,7 +6,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {exitOnSignals} from '../../cli/exit-on-signals.js';
+import {exitOnSignals} from '../../system/exit-on-signals.js';
 import {leave} from '../../cli/leave';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';

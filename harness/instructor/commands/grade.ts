@@ -30,7 +30,7 @@ import {checkSandbox, doubtsAboutOwnTests, warn} from './run-checks';
 import {TOUR_PROGRESS, tourEnding, tourIntroduction, tourTable} from './sample-tour';
 import {definedFields} from '../../host/json';
 import {tidy} from '../../report/look';
-import {exitOnSignals, STOP_SIGNALS} from '../../cli/exit-on-signals.js';
+import {exitOnSignals, STOP_SIGNALS} from '../../system/exit-on-signals.js';
 import {leave, print} from '../../cli/leave';
 import {nameList} from '../people/name-list';
 import {WrongUse} from '../../system/wrong-use';

@@ -65,7 +65,7 @@ describe('the first process of a container', () => {
 
   it('ends on SIGTERM while a student\'s program runs', () => {
     const {status} = runAsFirstProcess(`
-      require('./harness/cli/exit-on-signals.js').exitOnSignals();
+      require('./harness/system/exit-on-signals.js').exitOnSignals();
       const {HomeHost} = require('./harness/programs/home-host');
       new HomeHost({command: 'cat', words: ['cat'], folder: '.'});
       process.emit('SIGTERM', 'SIGTERM');

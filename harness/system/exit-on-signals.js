@@ -2,7 +2,7 @@
  * Ends the process on a signal that no command is handling, and runs its 'exit' listeners.
  *
  * This file is JavaScript because a container's first process needs it before TypeScript can run.
- * Read next: flotilla.js; ../instructor/commands/grade.ts.
+ * Read next: ../cli/flotilla.js; ../instructor/commands/grade.ts.
  */
 'use strict';
 const os = require('node:os');
