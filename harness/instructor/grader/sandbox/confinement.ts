@@ -84,10 +84,18 @@ export function confinementsBy(bwrap?: string): Confinements {
       ...bubblewrap(bwrap ?? findTool('bwrap'), {...program, mounts}),
       // A limit that is set inside the user namespace counts only this sandbox's processes.
       limiter.inside, `--nproc=${program.limits.processes}`,
-      shell.inside, '-c', INIT_SCRIPT, 'sh', ...innerCommand(program),
+      shell.inside, '-c', INIT_SCRIPT, 'sh', ...restoreVariables(program), ...innerCommand(program),
     ];
   };
   return {1: ownUserAndNamespaces(shutIn), 2: ownNamespaces(shutIn), 3: ownUser(), 4: nothing()};
+}
+
+/** A shell drops variables with names such as `a.b`, which a language in the policy may have. */
+function restoreVariables({surroundings}: Program): readonly string[] {
+  const assignments = Object.entries(surroundings?.variables ?? {})
+    .filter(([name]) => !/^[A-Za-z_]\w*$/.test(name))
+    .map(([name, value]) => `${name}=${value}`);
+  return assignments.length === 0 ? [] : [findTool('env'), '--', ...assignments];
 }
 
 /** A program of lab 12 has the system's folders mounted, so the tool keeps its path there. */

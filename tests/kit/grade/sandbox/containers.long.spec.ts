@@ -7,7 +7,9 @@ import path from 'node:path';
 import sinon from 'sinon';
 import {root} from '../../../../harness/host/register.js';
 import {CONFINEMENTS} from '../../../../harness/instructor/grader/sandbox/confinement';
+import {PROGRAM} from '../../../../harness/instructor/grader/sandbox/limits';
 import {isAvailable} from '../../../../harness/instructor/grader/sandbox/probe';
+import {findCommand, toolchainOf} from '../../../../harness/instructor/grader/sandbox/toolchain';
 import {skipBecause} from '../../skip';
 import {within} from '../../waiting';
 import {ShutIn, hostOf} from './shut-in';
@@ -57,6 +59,18 @@ describe('a grader in a container', () => {
 
   it('does not count one program\'s zombies against the next on tier 3', async () => {
     expect(await startContainer(3)).to.deep.include({tier: 3, exitCodes: [0, 0]});
+  });
+
+  it('passes on a language\'s variable whose name a shell would drop', async () => {
+    const {place, confinement} = (await shutIn!.stageOf({})).equipment;
+    const language = {file: 'raft.sh', run: 'printenv', variables: {'a.b-c': 'kept'}};
+    const toolchain = toolchainOf(language, false);
+    const self = findCommand('printenv', toolchain);
+    const [command, ...words] = confinement.commandLine({
+      executable: {outside: self, inside: self}, arguments: ['a.b-c'], limits: PROGRAM,
+      mounts: toolchain.mounts, surroundings: {...toolchain, self, scratchMb: 1},
+    }, place.group + 1, place.group);
+    expect(spawnSync(command!, words, {encoding: 'utf8'}).stdout).to.equal('kept\n');
   });
 
   it('gives each sandbox its own limit of processes, even with equal users', async () => {
