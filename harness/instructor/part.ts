@@ -33,6 +33,8 @@ export const part: Part = {
   ],
   decidesNoVerdict: {
     'harness/instructor/grader/engine/suspected-function.ts': [],
+    // The choice of a core changes only the speed.
+    'harness/instructor/grader/sandbox/one-core.ts': [],
     // These say what a machine lacks, before anybody is graded.
     'harness/instructor/grader/sandbox/language-trial.ts': [],
     'harness/instructor/grader/sandbox/obstacles.ts':
