@@ -20,6 +20,7 @@ const GUIDES = [OWN_LAB_PAGE, 'docs/first-term.md'];
 const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/^test\b/, 'command-lines.long.spec.ts lists its tests, and the kit runs all tests anyway'],
   [/^(cluster|shards)\b/, 'it needs fixed ports'],
+  [/ \/volume\//, 'it needs a container, in which grade/recipes/containers.long.spec.ts runs it'],
   [/^go-(labs|test) /, 'it needs the reader\'s solution in Go'],
   [/^(grade$|bench|mutants|soak|versions)/, 'it takes minutes'],
 ];
