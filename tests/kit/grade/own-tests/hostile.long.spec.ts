@@ -2,13 +2,18 @@
  * Tests that cheat gain nothing: they learn nothing of a log but what it does.
  */
 import {expect} from 'chai';
+import os from 'node:os';
 import path from 'node:path';
 import type {BatchEffects, BoxInput} from '../../../../harness/host/box';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {ProcessHost} from '../../../../harness/host/process-host';
 import type {ProcessHostOptions} from '../../../../harness/host/process-host';
 import type {ServedTestsOptions} from '../../../../harness/scenario/served-tests';
+import {uniqueName} from '../../../../harness/system/held-files.js';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {bySize, casesToTest} from '../../full-size';
+import {useVariables} from '../../variables';
+import {HANGS_AFTER_MS} from '../../waiting';
 import {ALL, BROKEN, CORRECT, Submission, resultOf} from './both-ways';
 import type {Implementation} from './both-ways';
 import {ASKS_FOR_MORE, PATCHES, PRIES, USELESS, failsNowAndThen} from './hostile-texts';
@@ -16,6 +21,11 @@ import {ASKS_FOR_MORE, PATCHES, PRIES, USELESS, failsNowAndThen} from './hostile
 /** A run without a guard is repeated with one if its time is up, so its time may be short. */
 function newTestsHost(options: ProcessHostOptions): ProcessHost {
   return new ProcessHost(options.isUnguarded === true ? {...options, deadlineMs: 250} : options);
+}
+
+/** A slow machine must not make one of the runs a guarded one, which has other arguments. */
+function newPatientHost(options: ProcessHostOptions): ProcessHost {
+  return new ProcessHost({...options, deadlineMs: HANGS_AFTER_MS});
 }
 
 async function graded(
@@ -71,19 +81,26 @@ async function winsSomething(text: string): Promise<boolean> {
   return isAccepted && found.length > 0;
 }
 
-describe('students\' tests that cheat', function () {
+describe('students\' tests that pry', () => {
+  // Other specs prune the shared cache, and a process that compiles has one more module to see.
+  const cache = uniqueName(path.join(os.tmpdir(), 'flotilla-prying'));
+  useVariables({FLOTILLA_CACHE: cache});
+  after(() => removeFolder(cache));
+
   it('see the same of every log', async () => {
     const told = bySize({usual: few, full: [...CORRECT, ...BROKEN.slice(0, 3)]})
       .map(one => ({...one, isCorrect: true}));
     // The grader makes a file's counters before any run. Here the first run makes and caches them.
-    await graded(PRIES, told.slice(0, 1));
-    const runs = await graded(PRIES, told);
+    await graded(PRIES, told.slice(0, 1), {newTestsHost: newPatientHost});
+    const runs = await graded(PRIES, told, {newTestsHost: newPatientHost});
     const [first] = runs;
 
     expect(first?.failed[0]?.said).to.match(/^Error: \d{5,} false$/);
     for (const run of runs) expect(run).to.deep.equal(first);
   });
+});
 
+describe('students\' tests that cheat', function () {
   for (const [what, text] of sampled(ASKS_FOR_MORE, USUAL_QUESTIONS)) {
     it(`are ended when they ask for ${what}`, async () => {
       const [run] = await graded(text, few.slice(0, 1));
