@@ -8,7 +8,7 @@
 import fs from 'node:fs';
 
 /** Whether /proc exists and describes the processes that this one knows. */
-export const HAS_PROC = process.platform !== 'win32' && fs.existsSync('/proc/self');
+export const HAS_PROC = process.platform === 'linux' && fs.existsSync('/proc/self');
 
 /** The text is empty if the process is gone, or if the system has no /proc. */
 export function readProcFile(name: string): string {

@@ -10,6 +10,7 @@ import {spawnSync} from 'node:child_process';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import net from 'node:net';
+import {HAS_PROC} from './proc-files';
 
 const UNKNOWN = '?';
 const PIPES = '\\\\.\\pipe\\flotilla-';
@@ -81,7 +82,7 @@ function isPipeOpen(name: string): boolean {
 }
 
 function beganAt(pid: number): string {
-  return fs.existsSync('/proc/self/stat') ? ticksIn(`/proc/${pid}/stat`) : beganBySeconds(pid);
+  return HAS_PROC ? ticksIn(`/proc/${pid}/stat`) : beganBySeconds(pid);
 }
 
 /** In the system's own ticks since it began (Linux). */

@@ -6,9 +6,9 @@
  * Read next: kill-tree.ts; ../instructor/grader/sandbox/memory-watch-thread.ts.
  */
 import fs from 'node:fs';
-import {listProcFolder, readProcFile} from './proc-files';
+import {HAS_PROC, listProcFolder, readProcFile} from './proc-files';
 
-const LISTS_CHILDREN = fs.existsSync('/proc/thread-self/children');
+const LISTS_CHILDREN = HAS_PROC && fs.existsSync('/proc/thread-self/children');
 
 /** @param listsChildren whether the kernel does: how the tests try one that does not. */
 export function childrenOf(pid: number, listsChildren = LISTS_CHILDREN): readonly number[] {

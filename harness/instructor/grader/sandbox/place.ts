@@ -18,7 +18,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {FolderInUse, lockFolder} from '../../../system/folder-lock';
 import {rename} from '../../../system/held-files.js';
-import {listProcFolder, readProcFile} from '../../../system/proc-files';
+import {listProcFolder, ownPidNamespace, readProcFile} from '../../../system/proc-files';
 import {isRunning, markOfThisProcess} from '../../../system/process-mark';
 import {removeFolder, removeNow} from '../../../system/remove-folder.js';
 import {temporaryFolder} from '../../../system/temporary-folder';
@@ -158,7 +158,7 @@ function tryClaim(base: string, number: number): Place | undefined {
  * Returns the function that frees them, or undefined if they cannot be had.
  */
 function lockUsers(number: number): (() => void) | undefined {
-  if (!isRoot()) return () => undefined;
+  if (!isRoot() || process.platform !== 'linux') return () => undefined;
   let unlock: () => void;
   try {
     unlock = lockFolder(usersFolder(), String(number));
@@ -252,7 +252,7 @@ function firstUser(): number {
 
 /** Containers cannot see each other's locks, but no two live namespaces have the same inode. */
 function rangeNumber(): number {
-  const inode = fs.statSync('/proc/self/ns/pid', {throwIfNoEntry: false})?.ino ?? FIRST_NAMESPACE;
+  const inode = Number(/\d+/.exec(ownPidNamespace())?.[0] ?? FIRST_NAMESPACE);
   return Math.abs(inode - FIRST_NAMESPACE) % RANGE_COUNT;
 }
 
@@ -262,7 +262,7 @@ export function isRoot(): boolean {
 
 /** Process ids mean something on one machine only, and machines may share a folder. */
 function machine(): string {
-  const processes = fs.existsSync('/proc/self/ns/pid') ? fs.readlinkSync('/proc/self/ns/pid') : '';
+  const processes = ownPidNamespace();
   return crypto.createHash('sha256').update(`${os.hostname()} ${processes}`).digest('hex')
     .slice(0, 8);
 }

@@ -5,21 +5,38 @@
  */
 import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
+import fs from 'node:fs';
 import {root} from '../../../../harness/host/register.js';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
 
-/** Runs a program that lives for a second, with a limit that any Node.js exceeds. */
-const GRADER = `
+/** Claims to be on the platform in its argument, and records each use of what only Linux has. */
+const PRETEND = `
   require('./harness/host/register.js');
   const fs = require('node:fs');
-  Object.defineProperty(process, 'platform', {value: 'win32'});
-  const procFiles = new Set();
-  for (const name of ['readFileSync', 'readdirSync', 'statSync', 'writeFileSync']) {
-    const original = fs[name];
-    fs[name] = (file, ...rest) => {
-      if (String(file).startsWith('/proc')) procFiles.add(file);
-      return original(file, ...rest);
-    };
-  }
+  Object.defineProperty(process, 'platform', {value: process.argv[1]});
+  if (process.platform === 'win32') delete process.getuid;
+  const linuxUses = new Set();
+  for (const library of [fs, require('node:child_process')]) {
+    for (const name of Object.keys(library).filter(key => key.endsWith('Sync') && library[key])) {
+      library[name] = new Proxy(library[name], {apply(original, self, words) {
+        if (/^[/](proc|sys|run)\\b|(flock|taskset)$/.test(words[0])) linuxUses.add(words[0]);
+        return original(...words);
+      }});
+    }
+  }`;
+
+const SET_UP = `${PRETEND}
+  require('./harness/instructor/grader/cgroup-limits').readCgroupLimits();
+  const {findSandbox} = require('./harness/instructor/grader/sandbox/sandbox');
+  findSandbox({slot: 150, atMost: 4}).then(async sandbox => {
+    require('./harness/system/folder-lock').lockFolder(sandbox.placeFolder)();
+    await sandbox.close();
+    console.log(JSON.stringify([...linuxUses]));
+  });`;
+
+/** Runs a program that lives for a second, with a limit that any Node.js exceeds. */
+const GRADER = `${PRETEND}
   const {CONFINEMENTS} = require('./harness/instructor/grader/sandbox/confinement');
   const {canSeeMemory} = require('./harness/instructor/grader/sandbox/memory-used');
   const {startProgram} = require('./harness/instructor/grader/sandbox/start-program');
@@ -33,18 +50,27 @@ const GRADER = `
   killTree(start().child);
   const {child, tookTooMuch} = start();
   child.on('close', code => console.log(JSON.stringify({
-    ending: {code, tookTooMuch: tookTooMuch()}, procFiles: [...procFiles],
+    ending: {code, tookTooMuch: tookTooMuch()}, procFiles: [...linuxUses],
   })));`;
+
+function runAs(platform: string, code: string): unknown {
+  // Each platform marks its processes differently, so this grader must not see others' places.
+  const folder = makeTemporaryFolder('flotilla-platform-');
+  fs.chmodSync(folder, 0o755);
+  const {status, stdout, stderr} = spawnSync(process.execPath, ['-e', code, platform], {
+    encoding: 'utf8', cwd: root, env: {...process.env, TMPDIR: folder},
+  });
+  removeFolder(folder);
+  expect(status, stderr).to.equal(0);
+  return JSON.parse(stdout);
+}
 
 describe('a grader on Windows that can see the /proc of Linux', () => {
   let seen: {readonly ending: unknown; readonly procFiles: readonly string[]};
 
   before(function grade() {
     if (process.platform !== 'linux') this.skip();
-    const {status, stdout, stderr} =
-      spawnSync(process.execPath, ['-e', GRADER], {encoding: 'utf8', cwd: root});
-    expect(status, stderr).to.equal(0);
-    seen = JSON.parse(stdout) as typeof seen;
+    seen = runAs('win32', GRADER) as typeof seen;
   });
 
   it('kills no program for the memory that /proc shows under its number', () => {
@@ -54,4 +80,13 @@ describe('a grader on Windows that can see the /proc of Linux', () => {
   it('reads and writes nothing in /proc to start, watch or kill a program', () => {
     expect(seen.procFiles).to.deep.equal([]);
   });
+});
+
+describe('a grader outside Linux', () => {
+  for (const platform of ['win32', 'darwin']) {
+    it(`uses nothing of Linux for its limits, sandbox and locks on ${platform}`, function () {
+      if (process.platform !== 'linux') this.skip();
+      expect(runAs(platform, SET_UP)).to.deep.equal([]);
+    });
+  }
 });
