@@ -5,8 +5,7 @@
  * A program that reaches its own limit of processes is no shortage: Linux does not count that here.
  * Read next: start-program.ts, which watches each program; ../worker.ts, which may stop the run.
  */
-import fs from 'node:fs';
-import path from 'node:path';
+import {listCgroupFolders, readCgroupFile} from '../../../system/cgroup-folders';
 import {listProcFolder, readProcFile} from '../../../system/proc-files';
 import {processesBelow} from '../../../system/process-tree';
 import {WrongUse} from '../../../system/wrong-use';
@@ -101,17 +100,9 @@ export function watchForShortage(
 
 /** Lists the grader's own cgroup, and those above it that have a limit. */
 function cgroupFolders(): readonly string[] {
-  const memberships = readProcFile('self/cgroup');
-  const nameInV1 = /^\d+:pids:(.*)$/m.exec(memberships)?.[1];
-  const name = nameInV1 ?? /^0::(.*)$/m.exec(memberships)?.[1];
-  if (name === undefined) return [];
-  const top = nameInV1 === undefined ? '/sys/fs/cgroup' : '/sys/fs/cgroup/pids';
-  const folders: string[] = [];
-  for (let folder = path.join(top, name); folder.startsWith(top); folder = path.dirname(folder)) {
-    if (readSetting(folder, 'pids.max') === '') continue;
-    if (folders.length === 0 || readLimit(folder) > 0) folders.push(folder);
-  }
-  return folders;
+  return listCgroupFolders('pids')
+    .filter(folder => readSetting(folder, 'pids.max') !== '')
+    .filter((folder, n) => n === 0 || readLimit(folder) > 0);
 }
 
 /** Newer kernels add the refusals of all cgroups below to pids.events. */
@@ -126,9 +117,5 @@ function readLimit(folder: string): number {
 }
 
 function readSetting(folder: string, name: string): string {
-  try {
-    return fs.readFileSync(path.join(folder, name), 'utf8');
-  } catch {
-    return '';
-  }
+  return readCgroupFile(`${folder}/${name}`);
 }

@@ -2,6 +2,7 @@
 import {expect} from 'chai';
 import {readCgroupLimits} from '../../../../harness/instructor/grader/cgroup-limits';
 import {defaultJobs} from '../../../../harness/instructor/grader/default-jobs';
+import {listCgroupFolders} from '../../../../harness/system/cgroup-folders';
 
 const V2_MOUNT = '46 36 0:42 / /cg rw shared:9 - cgroup2 cgroup2 rw\n';
 
@@ -52,6 +53,13 @@ describe('the limits of cgroups', () => {
       expect(limits).to.deep.equal({quotaCores: 1.5, limitBytes: 4096});
     });
   }
+
+  it('lie in folders that are listed once each, innermost first', () => {
+    const listFor = (layout: string): readonly string[] =>
+      listCgroupFolders('cpu', file => FILES_BY_LAYOUT[layout]![file] ?? '');
+    expect(listFor('a parent in v2')).to.deep.equal(['/cg/job/step', '/cg/job', '/cg']);
+    expect(listFor('a container in v1')).to.deep.equal(['/cpu']);
+  });
 
   it('are infinite on a system without cgroups', () => {
     expect(readCgroupLimits(() => '')).to.deep.equal({quotaCores: Infinity, limitBytes: Infinity});
