@@ -14,6 +14,7 @@ import type {BatchEffects, BoxInput, CheckedRun, Host} from '../host/box';
 import {RecordingHost} from '../host/recording-host';
 import {firstDifference} from '../host/same-again';
 import type {ServerProgram} from '../scenario/subject';
+import {STOP_SIGNALS} from '../system/exit-on-signals.js';
 import {IN_GROUP, endGroup} from '../system/process-group';
 import {decodeSavedText} from '../system/saved-text';
 import {WrongUse} from '../system/wrong-use';
@@ -133,7 +134,7 @@ function startAtHome(
   const child = spawn(file, rest, {cwd: folder, env: {...process.env, ...variables}, ...IN_GROUP});
   const kill = (): void => {
     process.off('exit', kill);
-    for (const signal of SIGNALS) process.off(signal, passOn);
+    for (const signal of STOP_SIGNALS) process.off(signal, passOn);
     endGroup(child);
   };
   // The program has a group of its own, which Ctrl+C does not reach.
@@ -143,8 +144,6 @@ function startAtHome(
   };
   process.on('exit', kill);
   // This listener goes first, so that system/exit-on-signals.js does not count it as a handler.
-  for (const signal of SIGNALS) process.prependListener(signal, passOn);
+  for (const signal of STOP_SIGNALS) process.prependListener(signal, passOn);
   return {child, kill};
 }
-
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;

@@ -11,7 +11,9 @@ const STOP_SIGNALS = /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']);
 
 function exitOnSignals() {
   for (const signal of STOP_SIGNALS) {
-    if (!process.listeners(signal).includes(exitIfUnhandled)) process.on(signal, exitIfUnhandled);
+    if (process.listeners(signal).includes(exitIfUnhandled)) continue;
+    // This listener goes first, because a handler from `once` no longer counts after it has run.
+    process.prependListener(signal, exitIfUnhandled);
   }
 }
 

@@ -4,10 +4,9 @@
  * Promises: no link is followed, even if somebody puts it in place of a file during the walk.
  */
 import fs from 'node:fs';
-import os from 'node:os';
+import {exitOnSignals} from './exit-on-signals.js';
 
 const ROOT = 0;
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const {O_NOFOLLOW, O_NONBLOCK, O_RDONLY} = fs.constants;
 /** Another shard may remove or replace a file meanwhile. A read-only folder got no new files. */
 const HARMLESS_ERRORS = ['ENOENT', 'ESTALE', 'ELOOP', 'EROFS'];
@@ -24,9 +23,7 @@ export function returnToOwnerAtExit(folder: string, {onlyNewFiles = false} = {})
   const realPath = fs.realpathSync(folder);
   const top = fs.statSync(realPath);
   if (top.uid === ROOT || watchedFolders.has(realPath)) return;
-  if (watchedFolders.size === 0) {
-    for (const signal of SIGNALS) process.prependOnceListener(signal, exitUnlessHandled);
-  }
+  exitOnSignals();
   watchedFolders.add(realPath);
   const descriptor = fs.openSync(realPath, O_RDONLY | O_NONBLOCK);
   const sinceMs = onlyNewFiles ? performance.timeOrigin : -Infinity;
@@ -35,11 +32,6 @@ export function returnToOwnerAtExit(folder: string, {onlyNewFiles = false} = {})
     if (error === undefined) return;
     process.stderr.write(`Warning: some files in ${folder} may still belong to root (${error}).\n`);
   });
-}
-
-/** A signal without a listener would end the process with no 'exit' event. */
-function exitUnlessHandled(signal: NodeJS.Signals): void {
-  if (process.listenerCount(signal) === 0) process.exit(128 + os.constants.signals[signal]);
 }
 
 /** Gives a file or a whole folder to the owner of `top`, and returns the codes of any errors. */

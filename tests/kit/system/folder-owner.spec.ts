@@ -49,6 +49,11 @@ describe('the owner of a folder', () => {
     });
   }
 
+  it('waits for a handler of SIGTERM that was there first', () => {
+    const handle = 'process.once("SIGTERM", () => setImmediate(() => process.exit(7)))';
+    expect(runAsRoot(STOP, `${handle}; ${OPEN_COURSE}`)).to.equal(7);
+  });
+
   it('gets only the new files if --out names the folder', () => {
     fs.writeFileSync(at('course/old'), '');
     const write = 'for (const name of ["new", "results/new"]) ' +
