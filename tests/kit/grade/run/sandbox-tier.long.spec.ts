@@ -15,6 +15,7 @@ import {skipBecause} from '../../skip';
 import {useShortGrading} from './short-grading';
 
 const WITHOUT_TOOLS = path.join(__dirname, 'fixtures/worker-without-tools.js');
+const WITH_SHORTAGE = path.join(__dirname, 'fixtures/worker-with-shortage.js');
 
 describe('the sandbox of a run', function suite() {
   let folder = '';
@@ -43,6 +44,17 @@ describe('the sandbox of a run', function suite() {
       workerFile: WITHOUT_TOOLS, outFolder: path.join(folder, 'other')});
     expect(again).to.deep.include({slips: []});
     expect(again?.sandbox.tier).to.equal(4);
+  });
+
+  it('stops the run if it has no processes for the reference either', async () => {
+    expect(await run({workerFile: WITH_SHORTAGE}).then(() => 'finished', String))
+      .to.include('cannot start a process or thread (EAGAIN)');
+  });
+
+  it('leaves a submission ungraded if only that one is short of processes', async () => {
+    fs.renameSync(path.join(folder, 'class/kim'), path.join(folder, 'class/once'));
+    const {grades: [grade]} = await run({workerFile: WITH_SHORTAGE});
+    expect(grade?.slips[0]).to.match(/^not graded: the grader cannot start a process or thread/);
   });
 
   it('is secure, if that was asked for, or nothing is graded at all', async () => {

@@ -4,6 +4,7 @@
  * The packages are those of this kit and not a fresh `npm ci`, and the root is a temporary folder.
  */
 import {expect} from 'chai';
+import {unzipSync} from 'fflate';
 import {spawn, spawnSync} from 'node:child_process';
 import {once} from 'node:events';
 import fs from 'node:fs';
@@ -109,6 +110,18 @@ describe('the Gradescope autograder', () => {
 
   const logOf = (folder: string): string =>
     fs.readFileSync(path.join(kit, folder, 'log.ts'), 'utf8');
+
+  it('keeps a binary file whole, even if it has no zero byte', () => {
+    const bytes = [0xff, 0x0d, 0x0a];
+    const read = sinon.stub(fs, 'readFileSync').callThrough();
+    read.withArgs(path.join(kit, 'LICENSE')).returns(Buffer.from(bytes));
+    try {
+      const files = unzipSync(zipWithCourseTests(at('course')));
+      expect([...files['LICENSE']!]).to.deep.equal(bytes);
+    } finally {
+      read.restore();
+    }
+  });
 
   it('has its two scripts at the root, runnable, and nothing that is not the kit\'s', () => {
     const runnable = entries.filter(({mode}) => (mode & 0o111) !== 0).map(({name}) => name);
