@@ -20,6 +20,8 @@ import {readLines} from './journal-lines';
 
 const CHECKSUM = /^[\da-f]{12}$/;
 const DRAFT = /^[\da-f]{12}\.\d+$/;
+/** A draft is written again if another command has removed it. */
+const DRAFT_TRIES = 3;
 
 export function keptFolderBeside(resultsFolder: string): string {
   return path.join(resultsFolder, '..', 'hand-ins');
@@ -30,7 +32,7 @@ export function keptFolderWithin(resultsFolder: string): string {
 }
 
 /** Also repairs a folder that was damaged, or only half written. @throws CannotWrite */
-export function keepFiles(keptFolder: string, texts: GradedTexts): void {
+export function keepFiles(keptFolder: string, texts: GradedTexts, tries = DRAFT_TRIES): void {
   const checksum = checksumOf(submissionDigest(texts));
   const isKept = (): boolean => readKeptFiles(keptFolder, checksum) !== undefined;
   if (isKept()) return;
@@ -46,6 +48,8 @@ export function keepFiles(keptFolder: string, texts: GradedTexts): void {
     rename(draft, folder);
   } catch (error) {
     removeFolder(draft);
+    const isDraftGone = (error as NodeJS.ErrnoException).code === 'ENOENT';
+    if (isDraftGone && tries > 1) return keepFiles(keptFolder, texts, tries - 1);
     // Another shard may have kept the same files meanwhile.
     if (!isKept()) throw new CannotWrite(`cannot write ${folder}`, error);
   }

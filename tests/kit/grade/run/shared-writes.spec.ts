@@ -42,6 +42,30 @@ describe('two graders that write at once', () => {
     expect(kept).to.deep.equal([texts]);
   });
 
+  it('leave one whole hand-in if the second removes the finished draft', () => {
+    const keptFolder = keptFolderWithin(folder);
+    const texts = new Map([['a.ts', Buffer.from('a')]]);
+    const stub = sinon.stub(fs, 'renameSync').callsFake((from, to) => {
+      stub.restore();
+      tidyKeptWithin(folder);
+      fs.renameSync(from, to);
+    });
+    keepFiles(keptFolder, texts);
+    const kept = fs.readdirSync(keptFolder).map(name => readKeptFiles(keptFolder, name));
+    expect(kept).to.deep.equal([texts]);
+  });
+
+  it('write a hand-in into different drafts', () => {
+    const texts = new Map([['a.ts', Buffer.from('a')]]);
+    let drafts: readonly string[] = [];
+    afterNextWrite(() => {
+      afterNextWrite(() => { drafts = fs.readdirSync(folder); });
+      keepFiles(folder, texts);
+    });
+    keepFiles(folder, texts);
+    expect(drafts).to.have.length(2);
+  });
+
   for (const isRivalFailing of [false, true]) {
     it(`leave one whole hand-in if the second ${isRivalFailing ? 'fails' : 'wins'}`, () => {
       const texts = new Map([['a.ts', Buffer.from('a')], ['b.ts', Buffer.from('b')]]);
