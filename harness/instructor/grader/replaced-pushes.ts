@@ -52,36 +52,9 @@ export async function gradeWithPushes(
   return new PushGrading(pushes, options, unread).run(gradeLabs);
 }
 
-export interface GradedPushes {
-  /** The last push that can be read, which is still to be graded. */
-  readonly submission: Submission;
-  readonly gradeOf: (found: SubmissionFound) => Grade;
-}
-
-/** Earlier releases exported this function. It leaves the last push to its caller. */
-export async function gradeReplacedPushes(
-  given: Submission, options: AloneOptions,
-  gradeLab: (submission: Submission, lab: Lab) => Promise<SubmissionFound>,
-): Promise<GradedPushes> {
-  const pushes = await readPushes(given);
-  const last = pushes.at(-1);
-  if (last === undefined || options.labs.length === 0) {
-    return {submission: given, gradeOf: found => gradeAlone(found, given, options)};
-  }
-  const grading = new PushGrading(pushes, options, await describeUnreadPushes(given, options));
-  for (const run of grading.runs.filter(({push}) => push !== last)) {
-    run.found = await gradeLab(run.push.submission, run.lab);
-  }
-  const gradeOf = (found: SubmissionFound): Grade => {
-    for (const run of grading.runs.filter(({push}) => push === last)) run.found = found;
-    return grading.gradeSoFar();
-  };
-  return {submission: last.submission, gradeOf};
-}
-
 class PushGrading {
   /** The runs of each lab are in the order of their times. */
-  readonly runs: readonly LabRun[];
+  private readonly runs: readonly LabRun[];
 
   constructor(
     private readonly pushes: readonly Push[],
@@ -148,7 +121,7 @@ class PushGrading {
     return points - (late[0]?.points ?? 0);
   }
 
-  gradeSoFar(): Grade {
+  private gradeSoFar(): Grade {
     const begun = this.pushes.flatMap(push =>
       this.runs.filter(run => run.push === push && run.found !== undefined));
     const {push, found} = begun.at(-1)!;

@@ -9,9 +9,7 @@ import type {SubmissionFound} from '../../../../harness/instructor/grader/found'
 import {submissionAt} from '../../../../harness/instructor/grader/intake/class-folder';
 import {take} from '../../../../harness/instructor/grader/intake/submission';
 import type {Submission} from '../../../../harness/instructor/grader/intake/submission';
-import {
-  gradeReplacedPushes, gradeWithPushes,
-} from '../../../../harness/instructor/grader/replaced-pushes';
+import {gradeWithPushes} from '../../../../harness/instructor/grader/replaced-pushes';
 import {withAttemptTimes} from '../../../../harness/instructor/people/lists/attempt-times';
 import type {Grade} from '../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
@@ -137,16 +135,6 @@ describe('replaced pushes', () => {
     ]);
     expect(unfinishedLines(grades[1]!)[0])
       .to.equal('Grading was stopped with 2 late pushes left to try for lab 1.');
-  });
-
-  it('can be graded apart from the last one, as in earlier releases', async () => {
-    const earning = (points: number): SubmissionFound =>
-      foundLine('raft-ada', [foundLab(1, points)]).found;
-    const repository = await pushed({15: '4', 17: '9'});
-    const {submission, gradeOf} = await gradeReplacedPushes(
-      repository, {labs: LABS, policy: POLICY}, () => Promise.resolve(earning(4)));
-    expect(submission).to.equal(repository);
-    expect([2, 9].map(points => gradeOf(earning(points)).total)).to.deep.equal([4, 8]);
   });
 
   it('give way to a time that the instructor states', async () => {
