@@ -5,6 +5,7 @@
  * Read next: commands/guess-matters.ts, which lists them.
  */
 import {versionsOf} from '../journal/versions';
+import {hoursLate} from './calendar';
 import type {ClassGrades} from './class-grades';
 import {EXTRAS} from './extras';
 import type {Grade} from './grade';
@@ -30,20 +31,24 @@ export function findLateSplits(classGrades: ClassGrades): readonly LateSplit[] {
 }
 
 function listUnshared(grade: Grade, partner: Grade): readonly string[] {
-  const settings = (['override', 'held', 'excused'] as const)
+  const settings = (['override', 'held'] as const)
     .filter(setting => partner[setting] !== undefined && grade[setting] === undefined);
+  const excuses = (partner.excused ?? [])
+    .filter(lab => grade.excused?.includes(lab) !== true)
+    .map(lab => `excused from lab ${lab}`);
   const extras =
     EXTRAS.filter(({kind}) => (partner[kind]?.points ?? 0) > (grade[kind]?.points ?? 0));
-  return [...settings, ...extras.map(({kind}) => `${kind} points`)];
+  return [...settings, ...excuses, ...extras.map(({kind}) => `${kind} points`)];
 }
 
 function isSplitByLateWork(grade: Grade, partner: Grade, {rowOf, run}: ClassGrades): boolean {
+  const {graceMinutes} = run.policy.late;
   const areLate = (own: Grade, other: Grade): readonly boolean[] => {
     const apart = rowOf(own)!.handIns.filter(handIn => !rowOf(other)!.handIns.includes(handIn));
     return versionsOf(apart).flat().map(({found: {lab}, submittedAt = '', isTimeUnknown}) => {
       const ownDate = own.ownDueDates?.find(date => date.lab === lab);
       const dueAt = ownDate?.dueAt ?? run.policy.labs[lab]?.due ?? '';
-      return isTimeUnknown === true || Date.parse(submittedAt) > Date.parse(dueAt);
+      return isTimeUnknown === true || hoursLate(submittedAt, {dueAt, graceMinutes}) > 0;
     });
   };
   const verdicts = [...areLate(grade, partner), ...areLate(partner, grade)];

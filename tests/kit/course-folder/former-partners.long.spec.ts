@@ -54,6 +54,31 @@ describe('a late submission without the partner', () => {
     });
   }
 
+  it('leaves no debt of days to the student who used the partner\'s', async () => {
+    course.edit({late: {penaltyPerDay: 0.1, daysFree: 1}});
+    await handInTogether();
+    await handInAlone();
+    const ada = classGradesIn(journal()).grades.find(({student}) => student?.id === 's100');
+    expect(ada).to.include({total: 9, daysLeft: 1});
+  });
+
+  it('is listed if it ends a shared excuse, also for a student with another one', async () => {
+    course.edit({students: {s100: {excused: [2]}, s101: {excused: [2, 3]}}});
+    await handInTogether();
+    await handInAlone();
+    expect(matters()).to.include('s100 (excused from lab 3)').and.not.include('s101');
+  });
+
+  it('is not listed if it is within the grace period', async () => {
+    const late = {penaltyPerDay: 0.1, graceMinutes: 30};
+    course.edit({late, students: {s101: {excused: [3]}}});
+    await handInTogether();
+    course.handIn('solo/s100', 10);
+    const at = new Date(Date.parse(course.open().policy.labs[2]!.due!) + 60_000).toISOString();
+    await course.grade(2, 'solo', {at});
+    expect(matters()).to.not.include('split');
+  });
+
   it('keeps the total of an older grading, whether the group had split or not', async () => {
     await handInTogether();
     ageJournal();
