@@ -99,6 +99,13 @@ describe('a lab on top of a broken one', () => {
       .to.include('Lab 4a is still broken');
   });
 
+  it('names a broken lab without a rerun, unless the test\'s functions are not written', () => {
+    const page = (test: Test): string => studentPage(gradeOf([test]), 'kit');
+    expect(page(onOwn(BROAD))).to.include('Lab 1 is still broken');
+    const stoodIn = {...PASSED, verdict: 'not written'} as const;
+    expect(page(onOwn(BROAD, {stoodIn}))).to.not.include('is still broken');
+  });
+
   it('does not give away the failure of a test that the policy hides', () => {
     const visibility = {...DEFAULT_POLICY.visibility, scenarios: {'1-append': 'hidden'}} as const;
     const policy = {...DEFAULT_POLICY, visibility};

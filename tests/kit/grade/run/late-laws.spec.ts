@@ -119,17 +119,20 @@ describe('the laws of lateness', () => {
     }), RUNS);
   });
 
-  it('never let it lower the total of an older punctual grading with type errors', () => {
+  it('hold after an older punctual grading with type errors', () => {
     fc.assert(fc.property(anyWorks, anyRules, (works, drawn) => {
       const rules = {...drawn, errorCost: 2};
       const old = {...lineFor({...works[0]!, day: 0}), schema: 5, at: noonOf(30)} as const;
       const late = {...lineFor({...works[1]!, day: 3}), at: noonOf(31)};
-      const total = (...lines: FoundLine[]): number => {
+      const grade = (...lines: FoundLine[]): Settled => {
         const handIns = new HandIns();
         handIns.read(writtenJournal(lines));
-        return settleLabs(versionsOf(handIns.all), rules, lines.at(-1)!.found.typeErrors).total;
+        return settleLabs(versionsOf(handIns.all), rules, lines.at(-1)!.found.typeErrors);
       };
-      expect(total(old, late)).to.be.at.least(total(old));
+      const before = grade(old);
+      const after = grade(old, late);
+      expect(after.total).to.be.at.least(before.total);
+      if (after.late.length === 0) expect(after.total).to.equal(before.total);
     }), RUNS);
   });
 
@@ -189,6 +192,15 @@ describe('the laws of lateness', () => {
     expect(total(work(0, 4, 2), work(20, 1, 0))).to.equal(9 - 4);
     expect(total(work(0, 4, 0), work(1, 1, 2))).to.equal(9);
     expect(total(work(0, 1, 0), work(1, 4, 2))).to.equal(3 + 9 - 1 - 4);
+  });
+
+  it('use a partner\'s days for joint work that repeats an earlier submission', () => {
+    const handIns = new HandIns();
+    const works = [1, 2, 3].map(day => ({day, labs: [4], versions: [0, 0, 0, day]}));
+    handIns.read(writtenJournal(works.map(lineFor)));
+    const versions = versionsOf(handIns.all).flat().map(version =>
+      ({...version, partnerDays: version.submittedAt === noonOf(2) ? 2 : 0}));
+    expect(settleLabs([versions], {late: {penaltyPerDay: 0.1}}).total).to.equal(9);
   });
 
   it('give no free day to a lab that a deduction has emptied', () => {
