@@ -1,7 +1,7 @@
 /**
  * `flotilla course grade`, `course merge` and `course report`: `grade` with a course's settings.
  *
- * Promises: a shard writes only its own journal, so any number of them may share the folder.
+ * Promises: a shard writes only its own journal and findings, so many may share the folder.
  * Read next: grade.ts, which does the grading; course-reports.ts.
  */
 import fs from 'node:fs';
@@ -98,9 +98,10 @@ export function gradeCourse(
     }
     const aboutTests = await checkRun(setup.run, request, doubts);
     if (setup.run.shard !== undefined) {
-      const {grades} = await grade(setup);
+      const graded = await grade(setup);
+      keepDownloadFindings(setup, graded, {doubts, warnings: setup.warnings, leftBehind: []});
       change.say('This shard is done. When all are: npx flotilla course merge');
-      return grades.some(({slips}) => slips.length > 0) ? 1 : 0;
+      return graded.grades.some(({slips}) => slips.length > 0) ? 1 : 0;
     }
     if (change.journal.hasUnrecordedEdits()) {
       await request.controlAhead?.(setup.run, setup.submissions);

@@ -28,6 +28,7 @@ import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
 import {courseMatters, notesOnUnfinished} from './course-matters';
+import {hasDownloadWarnings} from './download-findings';
 import {
   describeRemoval, findUploadMatters, findWorksheetGaps, MADE_BY_GRADING, rememberAnswers,
 } from './gradebook-matters';
@@ -216,7 +217,9 @@ export class CourseChange {
     ];
     for (const note of unfinished) this.say(note);
     let advice = 'Upload';
-    if (findGuessMatters(grades).length > 0) advice = 'Check course status before you upload';
+    const hasDoubts = findGuessMatters(grades).length > 0 ||
+      hasDownloadWarnings(this.course.resultsFolder, grades);
+    if (hasDoubts) advice = 'Check course status before you upload';
     const ofImport = upload === 'moodle.csv' ? findGradebookMatters(this.course, grades) : [];
     if (ofImport.some(({stopsImport}) => stopsImport)) {
       advice = 'Check the grades above the maximum before you upload';

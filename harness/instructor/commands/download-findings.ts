@@ -4,7 +4,9 @@
  * Promises: they stay until that grading is undone, or the lab's download is graded again.
  * Read next: reports/findings.ts; download-doubts.ts.
  */
+import {definedFields} from '../../host/json';
 import {countOf} from '../../report/markup';
+import {groupedBy} from '../../system/grouped-by';
 import {kitDigest} from '../grader/kit-digest';
 import type {ActLine} from '../journal/acts';
 import {labsWorthPoints} from '../journal/run-line';
@@ -34,11 +36,16 @@ export function keepDownloadFindings(
   if (act === undefined) return;
   const findings = new Findings(outFolder);
   findings.remove(finding => finding.kind === 'download' && finding.act === act.id);
-  const finding: DownloadFinding =
-    {kind: 'download', act: act.id, submissionCount: submissions.length, ...notes};
+  const finding: DownloadFinding = {
+    kind: 'download', act: act.id, submissionCount: submissions.length, ...notes,
+    ...definedFields({shard: run.shard}),
+  };
   const hasNotes = Object.values(notes).some(list => list.length > 0);
   const earlier = listDownloads(findings, grades);
-  if (hasNotes || earlier.some(other => replaces({act, finding}, other))) findings.add(finding);
+  // A shard's journal lacks the earlier gradings.
+  const mayReplace =
+    run.shard !== undefined || earlier.some(other => replaces({act, finding}, other));
+  if (hasNotes || mayReplace) findings.add(finding);
 }
 
 export function keepDoubtsAboutTests(
@@ -50,9 +57,7 @@ export function keepDoubtsAboutTests(
 }
 
 export function findDownloadMatters(findings: Findings, grades: ClassGrades): readonly Matter[] {
-  const downloads = listDownloads(findings, grades);
-  const standing = downloads.filter((download, position) =>
-    !downloads.slice(position + 1).some(later => replaces(later, download)));
+  const standing = listStanding(findings, grades);
   return standing.flatMap(({act, finding: {doubts, warnings, leftBehind}}) => {
     const {labs, source} = act;
     const download = `the download of ${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}`;
@@ -66,6 +71,26 @@ export function findDownloadMatters(findings: Findings, grades: ClassGrades): re
     return [...overruled, ...warned, ...findLeftBehind(act, leftBehind, grades)]
       .map(matter => ({...matter, labs}));
   });
+}
+
+export function hasDownloadWarnings(resultsFolder: string, grades: ClassGrades): boolean {
+  return listStanding(new Findings(resultsFolder), grades)
+    .some(({finding}) => finding.warnings.length > 0);
+}
+
+function listStanding(findings: Findings, grades: ClassGrades): readonly Download[] {
+  const downloads = listDownloads(findings, grades);
+  const standing = downloads.filter((download, position) =>
+    !downloads.slice(position + 1).some(later => replaces(later, download)));
+  const byDownload = groupedBy(standing, ({act}) => `${act.labs.join()} ${act.source}`);
+  return [...byDownload.values()].map(joinShards);
+}
+
+function joinShards(shards: readonly Download[]): Download {
+  const join = (notes: 'doubts' | 'warnings'): readonly string[] =>
+    [...new Set(shards.flatMap(shard => shard.finding[notes]))];
+  const {act, finding} = shards[0]!;
+  return {act, finding: {...finding, doubts: join('doubts'), warnings: join('warnings')}};
 }
 
 function findLeftBehind(
@@ -103,6 +128,9 @@ function listDownloads(findings: Findings, grades: ClassGrades): readonly Downlo
 /** A few latecomers do not replace the download of a class. */
 function replaces(later: Download, earlier: Download): boolean {
   if (String(later.act.labs) !== String(earlier.act.labs)) return false;
+  const {shard} = later.finding;
+  const other = earlier.finding.shard;
+  if (shard?.count === other?.count && shard?.index !== other?.index) return false;
   const count = later.finding.submissionCount;
   return later.act.source === earlier.act.source ||
     count > 1 && 2 * count > earlier.finding.submissionCount;

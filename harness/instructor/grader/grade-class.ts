@@ -260,7 +260,7 @@ export function isPolicyGone(
   return former !== undefined && former.policyDigest !== defaults && digestOf(policy) === defaults;
 }
 
-function chosenOf(
+export function chosenOf(
   submissions: readonly Submission[], {shard, only}: ClassOptions,
 ): readonly Submission[] {
   const mine = new Set(shareOf(submissions.map(({name}) => name), shard));

@@ -12,6 +12,7 @@ import {isRecord} from '../../host/json';
 import {writeSharedFile} from '../../system/cache-file.js';
 import {removeNow} from '../../system/remove-folder.js';
 import {checksumOf} from '../../submission/checksum';
+import type {Shard} from '../grader/shards';
 import {CannotWrite} from '../journal/journal';
 import type {SoughtStudent} from '../people/forgotten-student';
 import type {ClassGrades} from '../points/class-grades';
@@ -57,6 +58,8 @@ export interface DownloadFinding {
   /** The id of the grading. */
   readonly act: string;
   readonly submissionCount: number;
+  /** Each shard of a grading has a finding of its own. */
+  readonly shard?: Shard;
   /** These would have stopped the grading without --anyway. */
   readonly doubts: readonly string[];
   readonly warnings: readonly string[];

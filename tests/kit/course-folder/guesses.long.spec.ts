@@ -2,6 +2,7 @@
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
+import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
@@ -112,6 +113,32 @@ describe('an input with two readings', () => {
         expect(status()).to.include(readings);
       });
     }
+
+    it('advises no upload while a date or a column is in doubt', async () => {
+      const twoColumns = (day: number): string =>
+        `file,submitted_at,Submission time\ns100,${handedInOn(0)},${handedInOn(day)}`;
+      for (const list of ['file,submitted_at\ns100,11.12.2020 11:00', twoColumns(3)]) {
+        expect(await trial.grade(1, 'first', roster(list))).to.include('Check course status');
+        expect(await trial.grade(1, 'first', roster(twoColumns(0)))).to.include('. Upload');
+      }
+    });
+
+    it('lists the warnings of all shards once, until they are corrected', async () => {
+      trial.handIn('first/s101', 7);
+      const gradeInShards = async (...times: readonly string[]): Promise<string> => {
+        for (const [index, time] of times.entries()) {
+          const list = roster('file,submitted_at', `s100,${time}`, `s101,${time}`);
+          await trial.grade(1, 'first', {...list, shard: `${index + 1}/2`});
+        }
+        return printedBy(() => mergeIntoCourse(trial.open(), []));
+      };
+      const doubtful = '11.12.2020 11:00';
+      for (const second of [doubtful, handedInOn(1)]) {
+        expect(await gradeInShards(doubtful, second)).to.include('Check course status');
+        expect(status().match(/may mean/g)).to.have.length(1);
+      }
+      expect(await gradeInShards(handedInOn(0), handedInOn(0))).to.include('. Upload');
+    });
 
     it('accepts a date that is plausible, punctual either way, or settled by another', async () => {
       for (const time of ['12.11.20 11:00', '10.09.2020 11:00',

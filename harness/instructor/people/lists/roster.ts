@@ -275,12 +275,24 @@ class Roster {
           : [`${this.file}: these columns are not used: ${this.unused.join(', ')}`],
         ...times.filter(({lab}) => lab !== undefined && !isLabNumber(lab)).map(({title, lab}) =>
           `${this.file}: the times in "${title}" were ignored, because there is no lab ${lab}`),
+        ...timeColumns.flatMap(column => this.notesOnRivalTimes(column)),
         ...!times.some(({isByClock}) => isByClock) ? []
           : [`${this.file}: times without an offset are those of ${this.clock?.name}`],
         ...times.flatMap(({serials}) => serials ?? []).slice(0, 1)
           .map(serials => `${this.file}: ${serials}`),
       ],
     };
+  }
+
+  private notesOnRivalTimes(used: Column): readonly string[] {
+    const {header, rows} = this.table;
+    const rivals = header.filter((title, at) => {
+      const {column, lab} = rosterColumn(title) ?? {};
+      if (column !== used.column || lab !== used.lab) return false;
+      return rows.some(({cells}) => (cells[at] ?? '') !== '' && cells[at] !== cells[used.at]);
+    });
+    return rivals.map(title => `${this.file}: the times in "${used.title}" count, but "${title}" ` +
+      'has other ones. Remove one of the two columns, and grade again');
   }
 
   private timeCells({title, at}: Column): readonly TimeCell[] {

@@ -2,8 +2,10 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import sinon from 'sinon';
 import {report} from '../../../../harness/instructor/commands/grade-report';
 import {setUp} from '../../../../harness/instructor/commands/grade-setup';
+import type {Setup} from '../../../../harness/instructor/commands/grade-setup';
 import {withDownloadWarnings} from '../../../../harness/instructor/commands/download-warnings';
 import {gradeClass} from '../../../../harness/instructor/grader/grade-class';
 import {REPORT_PAGE} from '../../../../harness/instructor/reports/reports';
@@ -22,8 +24,9 @@ const GRADER = {
   pool: fakePool({}, ({unclear}) => ({unclearFiles: unclear})),
 } as const;
 
-/** Returns the printed text and the class page. */
-async function grade(files: Files): Promise<readonly string[]> {
+async function withSetup<Result>(
+  files: Files, use: (setup: Setup) => Promise<Result>,
+): Promise<Result> {
   const folder = makeTemporaryFolder('flotilla-told-');
   const at = (name: string): string => path.join(folder, name);
   try {
@@ -31,16 +34,49 @@ async function grade(files: Files): Promise<readonly string[]> {
       new Map(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)])));
     fs.writeFileSync(at('policy.json'), JSON.stringify(POLICY));
     const options = {out: at('results'), policy: at('policy.json'), lab: ['1']};
-    const setup = await withDownloadWarnings(setUp(at('class'), options));
-    const grades = await gradeClass(setup.submissions, {...setup.run, grader: GRADER});
-    const printed = await printedBy(() => report(grades, setup));
-    return [setup.notes.join() + printed, fs.readFileSync(at(`results/${REPORT_PAGE}`), 'utf8')];
+    return await use(setUp(at('class'), options));
   } finally {
     removeFolder(folder);
   }
 }
 
+/** Returns the printed text and the class page. */
+function grade(files: Files): Promise<readonly string[]> {
+  return withSetup(files, async given => {
+    const setup = await withDownloadWarnings(given);
+    const grades = await gradeClass(setup.submissions, {...setup.run, grader: GRADER});
+    const printed = await printedBy(() => report(grades, setup));
+    const page = fs.readFileSync(path.join(setup.outFolder, REPORT_PAGE), 'utf8');
+    return [setup.notes.join() + printed, page];
+  });
+}
+
 describe('the guesses of intake', () => {
+  afterEach(() => sinon.restore());
+
+  it('include a file that has no owner', async () => {
+    for (const told of await grade({'ada/log.ts': '', 'ben/log.ts': '', 'mine.ts': ''})) {
+      expect(told).to.include('nothing says whose they are: mine.ts');
+    }
+  });
+
+  it('need a further reading only of a shard\'s own resubmissions', () =>
+    withSetup({'ada/log.ts': '// 1', 'ben/log.ts': '// 2'}, async setup => {
+      const run = {...setup.run, grader: GRADER, shard: {index: 1, count: 2}};
+      const open = sinon.spy(fs, 'openSync');
+      const countRead = async (): Promise<number> => {
+        open.resetHistory();
+        await withDownloadWarnings({...setup, run});
+        const files = open.args.map(([file]) => String(file));
+        return new Set(files.filter(file => /(?:ada|ben).log\.ts$/.test(file))).size;
+      };
+      expect(await countRead()).to.equal(0);
+      await gradeClass(setup.submissions, run);
+      expect(await countRead()).to.equal(1);
+      await gradeClass(setup.submissions, {...setup.run, grader: GRADER});
+      expect(await countRead()).to.equal(1);
+    }));
+
   it('include misplaced work', async () => {
     const files = {'ada/log.ts': '', 'ada/mine.ts': readKitFile('reference/log.ts')};
     for (const told of await grade(files)) expect(told).to.include('may be in mine.ts');
