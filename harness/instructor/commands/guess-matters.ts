@@ -68,17 +68,18 @@ function findLateSplitMatters(grades: ClassGrades): readonly Matter[] {
 
 function findSuppliedWorkMatters(grades: ClassGrades): readonly Matter[] {
   const items = findSuppliedWork(grades).map(work => {
-    const {submission, checksum, lab, part, files, gain, notRerunCount} = work;
-    const notRerun =
-      notRerunCount === 0 ? [] : [`${countOf(notRerunCount, 'failed test')} not rerun`];
-    const facts =
-      [`lab ${lab}${part}`, ...files, `won ${gain}`, ...notRerun, `checksum ${checksum}`];
+    const {submission, checksum, lab, part, files, gain, notRerunCount, changedCount} = work;
+    const facts = [`lab ${lab}${part}`, ...files];
+    if (gain > 0) facts.push(`won ${gain} on stand-ins`);
+    if (notRerunCount > 0) facts.push(`${countOf(notRerunCount, 'failed test')} not rerun`);
+    if (changedCount > 0) facts.push(`${countOf(changedCount, 'different failure')} on stand-ins`);
+    facts.push(`checksum ${checksum}`);
     return {shown: `${submission} (${facts.join(', ')})`, submission, labs: [lab]};
   });
-  return listingMatter('A stand-in replaced some of these parts\' own code, so their points may ' +
-    'be too high or too low (read the files, then run course adjust with 0 or a correction, and ' +
-    'put the checksum in the reason)', items,
-  ['score on stand-ins needs a check', 'scores on stand-ins need a check']);
+  return listingMatter('These parts share a file with a broken earlier lab, so points won on ' +
+    'stand-ins may be unearned, and failures may not be the part\'s fault (read the files, then ' +
+    'run course adjust with 0 or a correction, and put the checksum in the reason)', items,
+  ['score may be too high or too low', 'scores may be too high or too low']);
 }
 
 function findRepeatedSettings(policyFile: string | undefined): readonly Matter[] {

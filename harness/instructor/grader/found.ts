@@ -63,8 +63,8 @@ export interface LabFound extends Pick<LabGrade, 'pastedCode'> {
    */
   readonly standIns: 'judged' | 'not needed' | 'left out';
   /**
-   * Present if stand-ins were judged. Gradings before schema 8 lack it, and their runs on stand-ins
-   * name no rule.
+   * Present if stand-ins were judged, or if a failed test calls a broken lab's file directly.
+   * Gradings before schema 8 lack it, and their runs on stand-ins name no rule.
    */
   readonly brokenEarlier?: readonly BrokenLabFound[];
   /**

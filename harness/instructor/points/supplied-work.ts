@@ -1,22 +1,23 @@
 /**
- * Finds the parts whose points are in doubt because a stand-in replaced some of their own code.
+ * Finds the parts whose points are in doubt because they share a file with a broken lab.
  *
  * A stand-in replaces a whole file, and a part may continue in an earlier lab's file. The kit
  * cannot tell which of the two has a mistake. So the stand-in may cure the part's own mistake, and
- * the earlier lab's mistake may fail a direct test of the file, which is never rerun.
+ * the earlier lab's mistake may fail a direct test of the file, which is never rerun. A test
+ * may also fail on the stand-in only because it needs code that the part added to the file.
  * Promises: pure. The points still count. Gradings before schema 8 do not say what was replaced.
  * Read next: grader/engine/stand-ins.ts; commands/guess-matters.ts, which lists them.
  */
 import {allLabs} from '../../scenario/labs';
 import type {LabPart} from '../../scenario/labs';
-import type {LabFound} from '../grader/found';
+import type {LabFound, ScenarioFound} from '../grader/found';
 import {versionsOf} from '../journal/versions';
 import type {ClassGrades} from './class-grades';
 import {roundPoints} from './grade';
 import type {Grade, LabGrade} from './grade';
 import type {Policy} from './policy';
 import {labGrade} from './settle-lab';
-import {comesBefore} from './stand-in-runs';
+import {comesBefore, findRepeatedFailures} from './stand-in-runs';
 
 export interface SuppliedWork {
   readonly submission: string;
@@ -27,27 +28,33 @@ export interface SuppliedWork {
   /** The points that the part won on stand-ins, before any penalty for lateness. */
   readonly gain: number;
   readonly notRerunCount: number;
+  /** The number of tests that fail on stand-ins too, but not in the same way. */
+  readonly changedCount: number;
 }
 
 export function findSuppliedWork({grades, rowOf, run}: ClassGrades): readonly SuppliedWork[] {
+  if (run.policy.standIns === false) return [];
   return grades.flatMap(grade => grade.labs.flatMap(graded => {
-    const {lab, checksum, standInPoints} = graded;
+    const {lab, checksum, brokenEarlier} = graded;
     const parts = allLabs().find(({number}) => number === lab)?.parts;
-    if (standInPoints === null || parts === undefined || checksum === undefined) return [];
+    if (brokenEarlier === undefined || parts === undefined || checksum === undefined) return [];
     if (isChecked(grade, graded)) return [];
     const found = versionsOf(rowOf(grade)?.handIns ?? []).flat()
       .map(version => version.found)
       .findLast(candidate => candidate.lab === lab && candidate.checksum === checksum);
     if (found === undefined) return [];
     return parts.flatMap(part => {
-      const files = listReplacedFiles(found, part);
+      const files = listSharedFiles(found, part);
       if (files.length === 0) return [];
       const gain = countGain(found, part, run.policy);
-      const notRerunCount = found.scenarios.filter(test =>
-        test.part === part.letter && test.verdict === 'failed' && !test.stoodIn).length;
-      if (gain === 0 && notRerunCount === 0) return [];
+      const scenarios = found.scenarios.filter(test => test.part === part.letter);
+      const notRerunCount = countNotRerun(scenarios);
+      const changedCount = countChangedFailures({...found, scenarios});
+      if (gain === 0 && notRerunCount === 0 && changedCount === 0) return [];
       const {submission} = grade;
-      return [{submission, checksum, lab, part: part.letter, files, gain, notRerunCount}];
+      return [{
+        submission, checksum, lab, part: part.letter, files, gain, notRerunCount, changedCount,
+      }];
     });
   }));
 }
@@ -62,13 +69,29 @@ function isChecked({adjustments = [], comments = [], override}: Grade, graded: L
   return texts.some(text => text.includes(graded.checksum!));
 }
 
-function listReplacedFiles(
+function listSharedFiles(
   {lab, brokenEarlier = []}: LabFound, {letter, goesOnIn = []}: LabPart,
 ): readonly string[] {
-  const replaced = brokenEarlier
+  const brokenFiles = brokenEarlier
     .filter(broken => comesBefore(broken, lab, {part: letter}))
     .flatMap(({files}) => files);
-  return goesOnIn.filter(file => replaced.includes(file));
+  return goesOnIn.filter(file => brokenFiles.includes(file));
+}
+
+/** An unwritten function may be the earlier lab's, so it counts once the part passes a test. */
+function countNotRerun(tests: readonly ScenarioFound[]): number {
+  const isBegun = tests.some(test => (test.stoodIn ?? test).verdict === 'passed');
+  return tests
+    .filter(({stoodIn}) => stoodIn === undefined)
+    .filter(({verdict}) => verdict === 'failed' || (isBegun && verdict === 'not written'))
+    .length;
+}
+
+function countChangedFailures(found: LabFound): number {
+  const repeated = findRepeatedFailures(found);
+  return found.scenarios
+    .filter(test => test.stoodIn?.verdict === 'failed' && !repeated.has(test))
+    .length;
 }
 
 function countGain(found: LabFound, {letter}: LabPart, policy: Policy): number {

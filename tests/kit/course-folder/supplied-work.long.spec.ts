@@ -21,13 +21,16 @@ type Test = Partial<ScenarioFound>;
 const LOG: Broken = {lab: 1, files: ['log.ts']};
 const PASSED = {verdict: 'passed', seedsRun: 1, seedsPassed: 1} as const;
 const CURED = {stoodIn: PASSED};
+const CHANGED: Test = {stoodIn: {...PASSED, verdict: 'failed', rule: 'log-matching'}};
+const UNWRITTEN: Test = {verdict: 'not written'};
+const LABS = {7: {points: 10, due: dueOn(5)}};
 
 describe('a stand-in for a file in which a later part continues', () => {
   let course: TrialCourse;
   beforeEach(() => {
     tickOnEachLook();
     skipUsualReports(() => true);
-    course = new TrialCourse({labs: {7: {points: 10, due: dueOn(5)}}});
+    course = new TrialCourse({labs: LABS});
   });
   afterEach(() => {
     sinon.restore();
@@ -41,13 +44,17 @@ describe('a stand-in for a file in which a later part continues', () => {
   const adjust = (points: string, reason: string): Promise<string> =>
     printedBy(() => adjustPoints(course.open(), {student: 's100', part: '7', points, reason}));
 
-  function grade(broken: Broken, change: Test = CURED, day = 0): Promise<string> {
+  function grade(
+    broken: Broken, change: Test = CURED,
+    {day = 0, other}: {readonly day?: number; readonly other?: Test} = {},
+  ): Promise<string> {
     const scenarios = [
-      foundScenario({name: 'fine', part: 'b', weight: 7}),
+      foundScenario({name: 'fine', part: 'b', weight: 7, ...other}),
       foundScenario({part: 'b', weight: 3, verdict: 'failed', ...change}),
     ];
     const brokenEarlier = [{...broken, test: {name: 'any', isHidden: false}}];
-    const lab = foundLab(7, 0, {scenarios, brokenEarlier, standIns: 'judged', isByPart: true});
+    const standIns = change.stoodIn === undefined ? 'not needed' : 'judged';
+    const lab = foundLab(7, 0, {scenarios, brokenEarlier, standIns, isByPart: true});
     const pool = fakePool({}, ({digest}) => ({labs: [{...lab, checksum: checksumOf(digest)}]}));
     const grader = {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool} as const;
     course.write(`day${day}/s100/compaction.ts`, `// Day ${day}.\n`);
@@ -64,21 +71,43 @@ describe('a stand-in for a file in which a later part continues', () => {
   ]) {
     it(`is listed with the points that it won, which still count: ${broken.files[0]}`, async () => {
       expect(await grade(broken)).to.include('before you upload');
-      expect(listed()).to.include(`(lab 7b, ${broken.files[0]}, won 3, checksum ${checksum()})`);
+      expect(listed())
+        .to.include(`(lab 7b, ${broken.files[0]}, won 3 on stand-ins, checksum ${checksum()})`);
       expect(Math.max(...read().grades.map(({total}) => total))).to.equal(10);
     });
   }
 
-  it('is listed if a failed test could not run on it', async () => {
+  for (const [why, change, fact] of [
+    ['only a direct test fails', {}, '1 failed test not rerun'],
+    ['a direct test reaches unwritten code', UNWRITTEN, '1 failed test not rerun'],
+    ['a test fails differently on it', CHANGED, '1 different failure on stand-ins'],
+  ] as const) {
+    it(`is listed until it is settled if ${why}`, async () => {
+      expect(await grade(LOG, change)).to.include('before you upload');
+      expect(listed()).to.include(`(lab 7b, log.ts, ${fact}, checksum ${checksum()})`);
+      await adjust('+3', `Checked ${checksum()}.`);
+      expect(listed()).to.equal('');
+      expect(Math.max(...read().grades.map(({total}) => total))).to.equal(10);
+    });
+  }
+
+  it('is not listed if the part is not begun', async () => {
+    await grade(LOG, UNWRITTEN, {other: UNWRITTEN});
+    expect(listed()).to.equal('');
+  });
+
+  it('is not listed if the policy turns stand-ins off', async () => {
+    course.remove();
+    course = new TrialCourse({labs: LABS, standIns: false});
     await grade(LOG, {});
-    expect(listed()).to.include('log.ts, won 0, 1 failed test not rerun');
+    expect(listed()).to.equal('');
   });
 
   for (const [why, broken, change] of [
     ['the part has no code in the file', {lab: 4, files: ['commit.ts']}, CURED],
     ['only the part itself is broken', {...LOG, lab: 7, part: 'b'}, CURED],
     ['only another part gains', LOG, {...CURED, part: 'c'}],
-    ['it wins nothing', LOG, {stoodIn: {...PASSED, verdict: 'failed'}}],
+    ['a test fails in the same way on it', LOG, {stoodIn: {...PASSED, verdict: 'failed'}}],
   ] as const) {
     it(`is not listed if ${why}`, async () => {
       await grade(broken, change);
@@ -93,7 +122,7 @@ describe('a stand-in for a file in which a later part continues', () => {
       expect(listed()).to.include('s100');
       await adjust(points, `Checked ${checksum()}.`);
       expect(listed()).to.equal('');
-      await grade(LOG, CURED, 1);
+      await grade(LOG, CURED, {day: 1});
       expect(listed()).to.include('s100');
     });
   }

@@ -56,8 +56,8 @@ import {findOnProgram, languageOfLab} from './program-findings';
 import {runTasks} from './run-tasks';
 import type {Grounds} from './run-tasks';
 import {
-  failingFiles, findingsInPart, followsFailedPart, isToRepeat, listBroken, partsInOrder,
-  withUsedLabs,
+  failingFiles, findingsInPart, followsFailedPart, isToRepeat, labsFailedDirectly, listBroken,
+  partsInOrder, withUsedLabs,
 } from './stand-ins';
 import {onFirstSeed, tasksOf, testsSeed} from './tasks';
 import type {Task} from './tasks';
@@ -275,7 +275,9 @@ class Grading {
       (!this.findingsByLab.has(used) || this.failingFilesIn(used).length > 0);
     const mayWin = own.some(isToRepeat) && labsUsedBy(lab).some(mayFail) ||
       followsFailedPart(lab, own);
-    if (!mayWin) this.note({lab, own});
+    // A direct test wins nothing, but staff must learn whether the earlier lab fails too.
+    const mayBeInDoubt = labsFailedDirectly(own).some(mayFail);
+    if (!mayWin && !mayBeInDoubt) this.note({lab, own});
     else if (this.options.policy.standIns === false) this.note({lab, own, isLeftOut: true});
     else this.note({lab, own}, {isFinished: false});
   }

@@ -12,6 +12,7 @@ import type {BrokenLabFound, LabFound, RunFound, ScenarioFound, Weights} from '.
 import type {FunctionToFix} from '../../points/grade';
 import {worthByDefault} from '../../points/policy';
 import type {Finding} from './finding';
+import {labsFailedDirectly} from './stand-ins';
 
 export interface LabFindings {
   readonly lab: Lab;
@@ -32,13 +33,16 @@ export function labFound({
   lab, own, standIns, isLeftOut = false, fixFirst, brokenEarlier,
 }: LabFindings): LabFound {
   const slips = graderErrorsIn(lab, [...own, ...standIns ?? []]);
+  const failsInBrokenLab = labsFailedDirectly(own)
+    .some(({number}) => brokenEarlier?.some(broken => broken.lab === number));
+  const namesBrokenLabs = standIns !== undefined || (failsInBrokenLab && !isLeftOut);
   return {
     lab: lab.number, name: lab.name,
     title: lab.elective === undefined ? lab.title : `${lab.title}, an elective`,
     points: worthByDefault(lab), weights: weightsOf(lab),
     scenarios: own.map((finding, n) => scenarioFound(finding, standIns?.[n])),
     standIns: isLeftOut ? 'left out' : standIns === undefined ? 'not needed' : 'judged',
-    ...standIns === undefined || brokenEarlier === undefined ? {} : {brokenEarlier},
+    ...namesBrokenLabs && brokenEarlier !== undefined ? {brokenEarlier} : {},
     ...lab.parts === undefined ? {} : {isByPart: true},
     ...fixFirst === undefined ? {} : {fixFirst},
     ...slips.length === 0 ? {} : {slips},

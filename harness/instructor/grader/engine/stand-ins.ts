@@ -74,6 +74,14 @@ export function isToRepeat({verdict, task: {lab, definition: {options}}}: Findin
   return !needed.includes(firstLabWith(`${module}.ts`));
 }
 
+/** Lists the earlier labs whose files fail a test that calls them directly and is not repeated. */
+export function labsFailedDirectly(findings: readonly Finding[]): readonly Lab[] {
+  return findings
+    .filter(finding => finding.verdict !== 'passed' && !isToRepeat(finding))
+    .flatMap(({task: {lab, definition: {options}}}) => labsUsedBy(lab)
+      .filter(({files}) => files.some(({file}) => file === `${options.module}.ts`)));
+}
+
 /** Whether a part has a test to repeat, after an earlier part of the same lab has failed. */
 export function followsFailedPart(lab: Lab, findings: readonly Finding[]): boolean {
   const byPart = partsInOrder(lab).map(part => findingsInPart(findings, part));

@@ -82,6 +82,32 @@ describe('a submission whose files the kit replaces', () => {
     expect(lab?.scenarios.find(({name}) => name === 'own-tests')?.verdict).to.equal('passed');
   });
 
+  describe('when lab 7 fails only a direct test of the log', () => {
+    async function gradeWithout(line: string, labs: readonly string[]): Promise<LabGrade> {
+      const folder = solutionWithout();
+      edit(folder, 'log.ts', text => text.replace(line, ''));
+      const options = {labs: labs.map(findLab), policy: ONE_SEED, only: ['append', 'discard-8']};
+      const lab = (await grader.grade(folder, options)).labs.at(-1)!;
+      expect(lab).to.include({lab: 7, counted: 'own', standInPoints: null});
+      expect(lab.scenarios.find(({name}) => name === 'discard-8')?.verdict).to.equal('failed');
+      return lab;
+    }
+
+    for (const labs of [['7'], ['1', '7']]) {
+      it(`names a broken lab 1 in a grading of lab ${labs.join(' and ')}`, async () => {
+        const lab = await gradeWithout('this.entries.push(frozenCopy(entry));', labs);
+
+        expect(lab.brokenEarlier?.map(({name}) => name)).to.deep.equal(['1']);
+      });
+    }
+
+    it('names no earlier lab if lab 1 passes', async () => {
+      const lab = await gradeWithout('this.lastIncludedTerm = term;', ['7']);
+
+      expect(lab.brokenEarlier).to.equal(undefined);
+    });
+  });
+
   const LEFT_OUT = [
     {labs: [2], graded: 3, standIns: false}, {labs: [1, 2, 3, 4, 5, 6, 7], graded: 11},
     {labs: [2], graded: 3}, {labs: [1], graded: 2, standIns: false}, {labs: [3], graded: 4},
