@@ -7,6 +7,7 @@ import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {registry} from '../../scenario/registry';
+import type {Implementation, ServedStudentTests} from '../../scenario/student-tests';
 
 /** The hidden tests among these also start the process in which the reference's servers run. */
 const NAMES_BY_LAB: Readonly<Record<string, readonly string[]>> = {
@@ -43,6 +44,25 @@ export function controlTests(labs: readonly Lab[]): readonly ScenarioDefinition[
 export function testsOfKit(lab: Lab): readonly ScenarioDefinition[] {
   return [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)]
     .filter(({courseFile}) => courseFile === undefined);
+}
+
+/**
+ * Lets the first correct implementation and the first broken one answer for all of their kind.
+ * Each implementation costs a process, and two show that a submission's tests can pass and fail.
+ */
+export function onTwoImplementations(served: ServedStudentTests): ServedStudentTests {
+  return {
+    run: (subject, options) => {
+      const firstOfKind = ({isCorrect}: Implementation): Implementation =>
+        options.among.find(other => other.isCorrect === isCorrect)!;
+      const asked = options.among.find(({source}) => source.file === options.implementation.file)!;
+      return served.run(subject, {
+        ...options,
+        among: [...new Set(options.among.map(firstOfKind))],
+        implementation: firstOfKind(asked).source,
+      });
+    },
+  };
 }
 
 function controlTestsOfLab(lab: Lab): readonly ScenarioDefinition[] {

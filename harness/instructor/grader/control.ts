@@ -10,6 +10,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {definedFields} from '../../host/json';
 import {root} from '../../host/register.js';
+import {testsCode} from '../../scenario/definition';
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {allLabs, labNumbered} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
@@ -20,7 +21,7 @@ import {DEFAULT_POLICY} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {ControlFailed, CONTROLS} from './control-result';
 import type {Control} from './control-result';
-import {controlTests, testsOfKit} from './control-tests';
+import {controlTests, onTwoImplementations, testsOfKit} from './control-tests';
 import {findIn} from './engine/grade-submission';
 import type {GradingOptions} from './engine/grade-submission';
 import {belongsToLab} from './engine/lab-files';
@@ -49,7 +50,8 @@ const PLAIN_CAUSES: ReadonlySet<string> = new Set(['rule', 'fault', 'grader']);
 export async function runControl(
   sandbox: Sandbox, control: Control, options: ControlOptions,
 ): Promise<string | undefined> {
-  const tests = [...controlTests(options.labs), ...options.furtherTests ?? []];
+  const {furtherTests = []} = options;
+  const tests = [...controlTests(options.labs), ...furtherTests];
   if (tests.length === 0) return undefined;
   const labs = allLabs().filter(({number}) => tests.some(({lab}) => lab === number));
   const folder = fs.mkdtempSync(path.join(options.workFolder, 'control-'));
@@ -57,7 +59,9 @@ export async function runControl(
     writeFilesInto(folder, controlFiles(control, labs));
     const found = await findIn(sandbox, {name: control, path: folder}, {
       labs, policy: POLICY, only: tests.map(({name}) => name),
-      workFolder: options.workFolder, sandbox: options.sandbox,
+      workFolder: options.workFolder, sandbox: options.sandbox, isKitCode: true,
+      // A doubtful failure of a student's own tests may come from any implementation.
+      ...furtherTests.every(testsCode) ? {wrapServedTests: onTwoImplementations} : {},
       ...definedFields({kit: options.kit}),
       ...options.onProgress === undefined ? {} : {onProgress: () => undefined},
     });

@@ -31,10 +31,12 @@ const LANES_SHARED = 2;
 
 /** By key, the worlds in which some box behaved differently. */
 export async function confirm(
-  worlds: readonly RecordedWorld[], newHost: () => Host,
+  worlds: readonly RecordedWorld[], newHost: () => Host, {isKitCode = false} = {},
 ): Promise<ReadonlyMap<string, Difference>> {
   const found = new Map<string, Difference>();
-  for (const lane of lanesOf(worlds)) {
+  const lanes = lanesOf(worlds);
+  // The kit's own code does not cheat, so its boxes need not be kept apart.
+  for (const lane of isKitCode ? [lanes.flat()] : lanes) {
     let host: Host | undefined;
     for (const {key, lives} of lane) {
       if (found.has(key)) continue;

@@ -18,13 +18,9 @@ import path from 'node:path';
 import {findPastedCode} from '../../handout/pasted/find-pasted';
 import type {PastedCode} from '../../handout/pasted/find-pasted';
 import {definedFields} from '../../../host/json';
-import {ProcessHost} from '../../../host/process-host';
-import type {ProcessHostOptions} from '../../../host/process-host';
 import type {NamedLanguage} from '../../../programs/languages';
 import {labsUsedBy, needsOf} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
-import {ServedTests} from '../../../scenario/served-tests';
-import type {AskingHost} from '../../../scenario/served-tests';
 import {kitBuild} from '../../../parts/build';
 import {checksumOf} from '../../../submission/checksum';
 import {computedOnce} from '../../../system/computed-once';
@@ -33,7 +29,6 @@ import type {BrokenLabFound, SubmissionFound} from '../found';
 import type {SandboxReport} from '../../points/grade';
 import {Refused, takeInto} from '../intake/submission';
 import type {Submission, Taken} from '../intake/submission';
-import type {Policy} from '../../points/policy';
 import {ProgramStage} from '../sandbox/program-stage';
 import type {Sandbox} from '../sandbox/sandbox';
 import type {Stage} from '../sandbox/stage';
@@ -49,12 +44,13 @@ import {KnownLoops, LOOPS_FOR_PROOF} from './known-loops';
 import {belongsToLab, labFilesOf} from './lab-files';
 import {isFull, labFound} from './lab-found';
 import type {LabFindings} from './lab-found';
-import {LimitWatch, watchHost} from './limit-watch';
 import {ProcessBudget} from './process-budget';
 import type {Patience} from './process-budget';
 import {findOnProgram, languageOfLab} from './program-findings';
 import {runTasks} from './run-tasks';
 import type {Grounds} from './run-tasks';
+import {makeGrounds} from './stage-grounds';
+import type {GroundsOptions} from './stage-grounds';
 import {
   failingFiles, findingsInPart, followsFailedPart, isToRepeat, labsFailedDirectly, listBroken,
   partsInOrder, withUsedLabs,
@@ -63,9 +59,8 @@ import {onFirstSeed, tasksOf, testsSeed} from './tasks';
 import type {Task} from './tasks';
 import {isUntouchedFrom} from './untouched';
 
-export interface GradingOptions {
+export interface GradingOptions extends GroundsOptions {
   readonly labs: readonly Lab[];
-  readonly policy: Policy;
   /** Where the submission is unpacked, for as long as it is graded. */
   readonly workFolder: string;
   readonly sandbox: SandboxOptions;
@@ -75,8 +70,6 @@ export interface GradingOptions {
   readonly only?: readonly string[];
   /** Runs each scenario on its first seed, and confirms nothing. Only the samples may. */
   readonly hasOneSeed?: boolean;
-  /** Wall-clock ms for one answer of a sandbox, if not the backstop: for the same reason. */
-  readonly deadlineMs?: number;
   /** Where verdicts are known from, and kept; without it everything is run, and nothing kept. */
   readonly verdicts?: VerdictsOptions;
   /** If it is given, labs are graded one by one, and it is called with all that is found so far. */
@@ -198,7 +191,7 @@ class Grading {
 
   /** Runs the labs on the student's own files. */
   private async runOwn(folder: string, texts: Taken['texts']): Promise<void> {
-    const {labs, onProgress} = this.options;
+    const {labs, onProgress, isKitCode = false} = this.options;
     const stage = await this.sandbox.open(folder);
     const subject = this.compiledLabs.addTo(stage);
     const typesChecked = stage.typeErrors();
@@ -231,7 +224,7 @@ class Grading {
     const ofTypeScript = all.filter(({task}) => this.languageOf(task.lab, texts) === undefined);
     const inOrder = ofTypeScript.toSorted((a, b) => a.task.lab.number - b.task.lab.number);
     const known = this.known?.advice;
-    for (const lab of labs) {
+    for (const lab of isKitCode ? [] : labs) {
       await this.fixFirst.search(stage, inOrder, {lab, compile, subject, known});
     }
     await stage.close();
@@ -254,7 +247,7 @@ class Grading {
       findings.push(...await findOnProgram(program, tasks.filter(task => task.lab === lab), {
         // A program that hangs must not use up the patience that the other labs have.
         budget: {running: new ProcessBudget(), confirming: new ProcessBudget(CONFIRMING)},
-        servedTests: this.groundsOn(stage).servedTests,
+        servedTests: makeGrounds(stage, this.gaps, this.options).servedTests,
         ...definedFields({deadlineMs}),
       }));
       await this.sandbox.expectSound();
@@ -378,32 +371,13 @@ class Grading {
   ): Promise<readonly Finding[]> {
     const budget = on.mayTell ? this.budget.own : this.budget.standIns;
     const loops = on.mayTell ? this.loops : new KnownLoops();
-    const findings = await runTasks(tasks, {...this.groundsOn(stage), budget, loops, ...on});
+    const grounds = makeGrounds(stage, this.gaps, this.options);
+    const findings = await runTasks(tasks, {...grounds, budget, loops, ...on});
     // What a broken sandbox did is no verdict, and nothing to be kept.
     await this.sandbox.expectSound();
     this.gaps.expectNone();
     return stage.isCompiledByLimit
       ? findings.map(finding => ({...finding, isByLimit: true})) : findings;
-  }
-
-  private groundsOn(stage: Stage): Pick<Grounds, 'newHost' | 'servedTests' | 'limits'> {
-    const {deadlineMs, policy} = this.options;
-    const asWell = deadlineMs === undefined ? {} : {deadlineMs};
-    const limits = {boxes: new LimitWatch(), tests: new LimitWatch()};
-    const newHost = (asked?: ProcessHostOptions): AskingHost =>
-      watchHost(stage.newHost({...asWell, ...asked}), this.gaps);
-    return {
-      limits, newHost: asked => limits.boxes.over(newHost(asked)),
-      servedTests: new ServedTests({
-        newTestsHost: asked => {
-          const host = newHost(asked);
-          // A run that ends early without a guard is run again.
-          return asked.isUnguarded === true ? host : limits.tests.over(host);
-        },
-        newServingHost: asked => new ProcessHost(asked),
-        orderSeed: testsSeed(policy),
-      }),
-    };
   }
 
   private tasksOf(lab: Lab): readonly Task[] {

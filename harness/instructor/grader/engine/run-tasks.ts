@@ -48,6 +48,8 @@ export interface Grounds {
   readonly servedTests: ServedStudentTests;
   /** Whether what the code says may be shown: not if it could read what stands in. */
   readonly mayTell: boolean;
+  /** True for the control, whose boxes are all confirmed in one process. */
+  readonly isKitCode?: boolean;
   /** The loops that earlier runs of the same files have found. */
   readonly loops?: KnownLoops;
   /** Watch the processes of boxes, and those of students' own tests. */
@@ -204,9 +206,9 @@ class TaskRun {
     const worlds = findings.filter(({verdict}) => verdict === 'passed')
       .toSorted((a, b) => b.task.lab.number - a.task.lab.number)
       .flatMap(({task}) => this.worldsOf(task));
-    const {confirming} = this.grounds.budget;
+    const {budget: {confirming}, isKitCode = false} = this.grounds;
     // None of these boxes is the reference's: there is nothing to route.
-    const found = await confirm(worlds, () => this.givenHost(confirming));
+    const found = await confirm(worlds, () => this.givenHost(confirming), {isKitCode});
     return findings.map(finding => {
       const {task} = finding;
       const differences = new Map(task.seeds.flatMap(seed => {

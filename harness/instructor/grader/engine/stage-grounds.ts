@@ -1,0 +1,49 @@
+/**
+ * Makes the hosts on which a stage's boxes and a submission's own tests run.
+ *
+ * Read next: run-tasks.ts, which uses them.
+ */
+import {ProcessHost} from '../../../host/process-host';
+import type {ProcessHostOptions} from '../../../host/process-host';
+import {ServedTests} from '../../../scenario/served-tests';
+import type {AskingHost} from '../../../scenario/served-tests';
+import type {ServedStudentTests} from '../../../scenario/student-tests';
+import type {Policy} from '../../points/policy';
+import type {Stage} from '../sandbox/stage';
+import type {GapWatch} from './gap-watch';
+import {LimitWatch, watchHost} from './limit-watch';
+import type {Grounds} from './run-tasks';
+import {testsSeed} from './tasks';
+
+export interface GroundsOptions {
+  readonly policy: Policy;
+  /** Searches for no advice, and confirms all boxes in one process. Only the control may. */
+  readonly isKitCode?: boolean;
+  /** Changes how the submission's own tests are run. Only the control may. */
+  readonly wrapServedTests?: (served: ServedStudentTests) => ServedStudentTests;
+  /** Wall-clock ms for one answer of a sandbox, if not the backstop. The kit's tests set it. */
+  readonly deadlineMs?: number;
+}
+
+export function makeGrounds(
+  stage: Stage, gaps: GapWatch, options: GroundsOptions,
+): Omit<Grounds, 'subject' | 'mayTell' | 'budget'> {
+  const {deadlineMs, policy, isKitCode = false, wrapServedTests} = options;
+  const asWell = deadlineMs === undefined ? {} : {deadlineMs};
+  const limits = {boxes: new LimitWatch(), tests: new LimitWatch()};
+  const newHost = (asked?: ProcessHostOptions): AskingHost =>
+    watchHost(stage.newHost({...asWell, ...asked}), gaps);
+  const served = new ServedTests({
+    newTestsHost: asked => {
+      const host = newHost(asked);
+      // A run that ends early without a guard is run again.
+      return asked.isUnguarded === true ? host : limits.tests.over(host);
+    },
+    newServingHost: asked => new ProcessHost(asked),
+    orderSeed: testsSeed(policy),
+  });
+  return {
+    limits, isKitCode, newHost: asked => limits.boxes.over(newHost(asked)),
+    servedTests: wrapServedTests?.(served) ?? served,
+  };
+}
