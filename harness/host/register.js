@@ -19,12 +19,12 @@ const Module = require('node:module');
 const path = require('node:path');
 
 const {compileText, compilerOptions, root} = require('./compiler.js');
-const {cacheFolder} = require('./folders.js');
+const {cacheFolder, isCacheBorrowed} = require('./folders.js');
 const {addFormerExports} = require('./former-exports.js');
 const {findFormerPaths} = require('./former-paths.js');
 const {refuseMissingPackages} = require('./installed-packages.js');
 const {readCacheFile, useCacheEntry, writeCacheFile} = require('../system/cache-file.js');
-const {CodeCache} = require('../system/code-cache.js');
+const {CodeCache, IS_BOUND_TO_PATH} = require('../system/code-cache.js');
 
 refuseMissingPackages(['typescript', 'ts-node', '@cspotcode/source-map-support']);
 
@@ -187,6 +187,8 @@ const CACHED_PACKAGES = /node_modules\/(acorn|commander|fast-check|typescript)\/
 /** Debuggers and coverage need source maps in the code. Windows is slow to make small files. */
 const USES_CODE_CACHE = process.platform !== 'win32' && !process.env.NODE_V8_COVERAGE &&
   !isDebugged();
+/** Bytecode that only a throwaway copy can use would push the kit's own out of the cache. */
+const CACHES_KIT_FILES = USES_CODE_CACHE && !(IS_BOUND_TO_PATH && isCacheBorrowed);
 
 function isDebugged() {
   return Boolean(process.features.inspector && require('node:inspector').url());
@@ -196,7 +198,7 @@ function loadTypeScript(module, file) {
   const source = readSource(file);
   let hasRun = false;
   // A module with its own `_compile` wants to see the code, as nyc and the boxes do.
-  if (USES_CODE_CACHE && !Object.hasOwn(module, '_compile') &&
+  if (CACHES_KIT_FILES && !Object.hasOwn(module, '_compile') &&
     KIT_FOLDERS.some(folder => file.startsWith(folder))) {
     outputs.set(file, {source});
     hasRun = codeCache.run(module, [salt, source], () => {

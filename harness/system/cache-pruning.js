@@ -1,5 +1,5 @@
 /**
- * Keeps the compile cache small. Every edit and every copy of the kit adds entries to it.
+ * Keeps the compile cache small. Every edit and every version of Node.js adds entries to it.
  *
  * The entries that nobody has used for the longest time go first. Reading an entry renews its time
  * of change (cache-file.js).
@@ -11,8 +11,8 @@ const fs = require('node:fs');
 const path = require('node:path');
 const {writeCacheFile} = require('./cache-file.js');
 
-/** A student needs a fraction of this. The kit's tests fill it, with their many copies. */
-const LIMIT_BYTES = 100 * 2 ** 20;
+/** A student needs a fraction of this. The kit's own tests must fit into it. */
+const LIMIT_BYTES = 250 * 2 ** 20;
 /** A full cache shrinks to this share of the limit, so that it has room for a while. */
 const SHARE_KEPT = 0.75;
 /** Looking at all entries takes a twentieth of a second, which not every run should pay. */

@@ -2,7 +2,8 @@
  * Keeps V8's bytecode of modules on disk, so that a command need not parse them at every start.
  *
  * An entry holds a module's JavaScript and the bytecode of all functions that one process has run.
- * It is written when that process ends. Its key covers the text, the path, Node.js and V8's flags.
+ * It is written when that process ends. Its key covers the text, Node.js and V8's flags, so copies
+ * of a file share one entry, except on Node.js 20.
  * Promises: a module runs as Node.js would run it. An entry that V8 rejects is made again.
  * This file is JavaScript because host/register.js needs it before anything can run TypeScript.
  */
@@ -14,8 +15,10 @@ const vm = require('node:vm');
 const {useCacheEntry, writeCacheFile} = require('./cache-file.js');
 
 const HEAD = '(function(exports,require,module,__filename,__dirname){';
-/** An entry begins with the number of bytes of its JavaScript. */
+/** An entry begins with the number of bytes of its JavaScript, or 0 if its reader has that text. */
 const LENGTH_BYTES = 4;
+/** On Node.js 20, stacks name the file from which the bytecode was first made. */
+const IS_BOUND_TO_PATH = Number.parseInt(process.versions.node, 10) < 22;
 
 /**
  * @typedef {object} PrivateLoader Node's types leave out these members of `Module`.
@@ -41,14 +44,22 @@ class CodeCache {
    * @param {NodeJS.Module} module
    * @param {readonly string[]} inputs everything that the JavaScript depends on.
    * @param {() => string | undefined} makeCode
-   *   gives the JavaScript if there is no entry, or undefined to leave it to Node.js.
+   *   gives the JavaScript if no entry has it, or undefined to leave it to Node.js.
    */
   run(module, inputs, makeCode) {
     const {filename: file} = module;
     const engine = `bytecode ${process.version} ${cachedDataVersionTag()}`;
-    const entry = this.#fileFor([engine, file, ...inputs]);
-    const script = readScript(entry, file) ?? this.#compile(entry, file, makeCode());
-    if (script === undefined) return false;
+    const entry = this.#fileFor([engine, IS_BOUND_TO_PATH ? file : '', ...inputs]);
+    let script = readScript(entry, file, makeCode);
+    if (script === undefined) {
+      const body = makeCode();
+      if (body === undefined) return false;
+      script = tryToCompile(wrap(body), file);
+      if (script === undefined) return false;
+      // A package's JavaScript is its own input, and TypeScript's has 9 MB.
+      const code = inputs.includes(body) ? '' : wrap(body);
+      this.#unsaved.set(entry, {code, script});
+    }
     script.runInThisContext()
       .call(module.exports, module.exports, requireFor(module), module, file, path.dirname(file));
     return true;
@@ -68,23 +79,23 @@ class CodeCache {
       // A student's code may have changed the built-ins. The exit code must stay as it is.
     }
   }
+}
 
-  /**
-   * @param {string} entry
-   * @param {string} file
-   * @param {string | undefined} body
-   */
-  #compile(entry, file, body) {
-    if (body === undefined) return undefined;
-    const code = `${HEAD}${body}\n})`;
-    try {
-      const script = newScript(code, file);
-      this.#unsaved.set(entry, {code, script});
-      return script;
-    } catch {
-      // Node.js reports the syntax error, or finds that the file is an ES module.
-      return undefined;
-    }
+/** @param {string} body */
+function wrap(body) {
+  return `${HEAD}${body}\n})`;
+}
+
+/**
+ * @param {string} code
+ * @param {string} file
+ */
+function tryToCompile(code, file) {
+  try {
+    return newScript(code, file);
+  } catch {
+    // Node.js reports the syntax error, or finds that the file is an ES module.
+    return undefined;
   }
 }
 
@@ -92,12 +103,14 @@ class CodeCache {
  * Returns undefined if the entry is missing, damaged or rejected. V8 dies of damaged bytecode.
  * @param {string} entry
  * @param {string} file
+ * @param {() => string | undefined} makeCode
  */
-function readScript(entry, file) {
+function readScript(entry, file, makeCode) {
   const bytes = useCacheEntry(entry);
   if (bytes === undefined) return undefined;
   const end = LENGTH_BYTES + bytes.readUInt32LE();
-  const script = newScript(bytes.toString('utf8', LENGTH_BYTES, end), file, bytes.subarray(end));
+  const code = bytes.toString('utf8', LENGTH_BYTES, end) || wrap(makeCode() ?? '');
+  const script = newScript(code, file, bytes.subarray(end));
   return script.cachedDataRejected === false ? script : undefined;
 }
 
@@ -120,4 +133,4 @@ function newScript(code, filename, cachedData) {
   return new vm.Script(code, {filename, columnOffset: -HEAD.length, cachedData});
 }
 
-module.exports = {CodeCache};
+module.exports = {CodeCache, IS_BOUND_TO_PATH};
