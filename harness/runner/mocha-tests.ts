@@ -24,6 +24,7 @@ import type {RunSetup} from './run-setup';
 import {leadSolutionImports} from './solution-imports';
 import {chooseSpecs} from './spec-choice';
 import type {ChosenSpecs} from './spec-choice';
+import {recordCosts} from './spec-costs';
 import {SpecProcesses} from './spec-processes';
 import {noSuchTitle} from './test-list';
 import type {TestOptions} from './test-options';
@@ -64,6 +65,7 @@ export async function runWithMocha(run: TestRun, tests: MochaTests): Promise<boo
   const failed = await runMocha(options.grep === undefined ? labs : [...labs, ...kit], options,
     {...hooks, reporter: path.join(root, 'harness/report/mocha-cli-reporter.ts'), reporterOptions});
   await Promise.all(others);
+  recordCosts(beside.costsOfPassedFiles());
   return failed;
 }
 

@@ -10,38 +10,15 @@ import {fork} from 'node:child_process';
 import type {ChildProcess} from 'node:child_process';
 import path from 'node:path';
 import {root} from '../host/register.js';
+import {toKitPath} from '../parts/kit-files';
 import type {PlainTest} from '../report/plain-test';
+import {CpuMeter} from './cpu-meter';
 import {idleCoresMeter} from './idle-cores';
-import {isLong, testedPart} from './spec-choice';
+import {testedPart} from './spec-choice';
+import {describeDearestFiles, expectedSeconds, knownCosts} from './spec-costs';
+import type {SpecCost, SpecCosts} from './spec-costs';
 import type {SentTest} from './spec-process';
 import {progress} from '../system/progress';
-
-/** Files that take longest, by the list at the end of a whole run. */
-export const LONGEST: readonly string[] = [
-  'attacks/attacks', 'go-labs/go-labs', 'site/site', 'mutants/mutants', 'install/installed-kit',
-  'surroundings/surroundings', 'grade/run/control', 'compatibility/manual/command-runs',
-  'house/lint', 'site/engine/worker', 'site/front-page', 'site/lectures/pages',
-  'site/player/fit', 'course-folder/first-term',
-  'diagnosis/repair', 'handout/handout-command', 'alternatives/alternatives', 'runtime/supervision',
-  'install/own-lab', 'alternatives/kv', 'grade/run/command', 'grade/run/one-submission',
-  'play/page', 'compatibility/copied-tests', 'grade/reports/html/browser',
-  'grade/reports/formats/gradescope-autograder', 'runtime/large-state', 'runtime/cluster-check',
-  'course-folder/any-course', 'protocols/own-raft/grader-machine', 'compatibility/results',
-  'compatibility/student-files', 'mutants/slowest', 'grade/run/large-class', 'site/step-screens',
-  'site/problems/cards', 'grade/samples', 'cli/subject-elsewhere', 'cli/test-command',
-  'diagnosis/values', 'grade/engine/one-score', 'grade/run/interrupted',
-  'protocols/shards/groups-check', 'quiz/exam',
-];
-
-/** At the end no core shall wait for a long one. */
-function placeOf(file: string): number {
-  const place = LONGEST.findIndex(name => file.endsWith(path.normalize(`/${name}.long.spec.ts`)));
-  if (place >= 0) return place;
-  return isLong(file) ? LONGEST.length : LONGEST.length + 1;
-}
-
-/** Files that took at least so long are named at the end, the longest first. */
-const NAMED_FROM_S = 20;
 
 /** A terminal rewrites one line of progress. A log gets a new line each time. */
 const PROGRESS_EVERY_MS = process.stderr.isTTY ? 1_000 : 30_000;
@@ -55,6 +32,11 @@ const FURTHER_FILES_MAX = 2;
 /** A process that is spent must run no further file. */
 type FromChild = SentTest | {readonly over: true; readonly isSpent: boolean};
 
+interface Worker {
+  readonly child: ChildProcess;
+  readonly meter: CpuMeter;
+}
+
 interface Job {
   readonly file: string;
   readonly done: (tests: readonly PlainTest[]) => void;
@@ -67,14 +49,16 @@ export class SpecProcesses {
   private finished = 0;
   private readonly failedFiles: string[] = [];
   private readonly running = new Set<string>();
-  private readonly secondsByFile = new Map<string, number>();
+  private readonly costs = new Map<string, SpecCost>();
   /** Processes between two files. They are used again, because V8 has optimized their code. */
-  private readonly free: ChildProcess[] = [];
+  private readonly free: Worker[] = [];
   private furtherFiles = 0;
   private measuring: NodeJS.Timeout | undefined;
 
   /** @param idleCores gives the mean number of idle cores since its previous call. */
-  constructor(files: readonly string[], private readonly idleCores = idleCoresMeter()) {
+  constructor(
+    files: readonly string[], private readonly idleCores = idleCoresMeter(), known = knownCosts(),
+  ) {
     this.results = files.map(file => new Promise(resolve => {
       this.waiting.push({
         file, done: tests => {
@@ -86,7 +70,15 @@ export class SpecProcesses {
         },
       });
     }));
-    this.waiting.sort((a, b) => placeOf(a.file) - placeOf(b.file));
+    // The dearest start first, so that no core waits for one of them at the end.
+    const seconds = ({file}: Job): number => expectedSeconds(toKitPath(file), known);
+    this.waiting.sort((a, b) => seconds(b) - seconds(a));
+  }
+
+  /** A file that failed may have ended early, or have hung. */
+  costsOfPassedFiles(): SpecCosts {
+    const failed = this.failedFiles.map(toKitPath);
+    return new Map([...this.costs].filter(([file]) => !failed.includes(file)));
   }
 
   /** One more process takes files until none is left. */
@@ -106,21 +98,22 @@ export class SpecProcesses {
   private async runNext(): Promise<void> {
     const job = this.waiting.shift();
     if (job === undefined) return;
-    const child = this.takeFree() ?? start();
+    const worker = this.takeFree() ?? start();
     this.running.add(job.file);
     const beganMs = performance.now();
-    const {tests, how, isSpent} = await run(child, job.file);
-    this.secondsByFile.set(job.file, (performance.now() - beganMs) / 1000);
+    const {tests, how, isSpent} = await run(worker, job.file);
+    const seconds = (performance.now() - beganMs) / 1000;
+    this.costs.set(toKitPath(job.file), {seconds, cpuSeconds: worker.meter.takeSeconds()});
     job.done(how === null ? tests : [...tests, died(job.file, how)]);
-    if (how === null && !isSpent) this.free.push(child);
-    else dismiss(child);
+    if (how === null && !isSpent) this.free.push(worker);
+    else dismiss(worker);
     if (this.waiting.length === 0) this.free.splice(0).forEach(dismiss);
   }
 
   /** A process may have ended while it was free. */
-  private takeFree(): ChildProcess | undefined {
-    const child = this.free.pop();
-    return child?.connected === false ? this.takeFree() : child;
+  private takeFree(): Worker | undefined {
+    const worker = this.free.pop();
+    return worker?.child.connected === false ? this.takeFree() : worker;
   }
 
   /** The tests of one file after the other, as soon as they are over. */
@@ -128,7 +121,7 @@ export class SpecProcesses {
     const showing = setInterval(() => this.show(), PROGRESS_EVERY_MS).unref();
     for (const result of this.results) yield await result;
     clearInterval(showing);
-    process.stderr.write(longestFiles(this.secondsByFile).map(line => `${line}\n`).join(''));
+    process.stderr.write(describeDearestFiles(this.costs).map(line => `${line}\n`).join(''));
   }
 
   private show(): void {
@@ -144,32 +137,23 @@ export class SpecProcesses {
   }
 }
 
-/** For whoever wants the long run to be shorter. */
-export function longestFiles(secondsByFile: ReadonlyMap<string, number>): readonly string[] {
-  const named = [...secondsByFile].filter(([, seconds]) => seconds >= NAMED_FROM_S)
-    .toSorted(([, a], [, b]) => b - a);
-  return named.length === 0 ? [] : [
-    'Files that took longest:',
-    ...named.map(([file, seconds]) =>
-      `${Math.round(seconds)} s`.padStart(8) + `  ${path.relative(root, file)}`),
-  ];
-}
-
 /** The kit's tests make much garbage, so they get more room for new objects than a lab does. */
-function start(): ChildProcess {
-  return fork(path.join(__dirname, 'spec-process.js'), [], {
+function start(): Worker {
+  const child = fork(path.join(__dirname, 'spec-process.js'), [], {
     execArgv: [...process.execArgv, '--max-semi-space-size=32'],
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
+  return {child, meter: new CpuMeter(child.pid)};
 }
 
-function dismiss(child: ChildProcess): void {
+function dismiss({child, meter}: Worker): void {
+  meter.stop();
   if (child.connected) child.disconnect();
 }
 
 /** Never rejects. `how` says how the process ended, if it did before the file was over. */
 function run(
-  child: ChildProcess, file: string,
+  {child, meter}: Worker, file: string,
 ): Promise<{
   readonly tests: readonly PlainTest[]; readonly how: string | null; readonly isSpent: boolean;
 }> {
@@ -185,7 +169,9 @@ function run(
     });
     child.on('error', error => end(error.message));
     child.on('close', (code, signal) => end(signal ?? `code ${code}`));
-    child.send({file});
+    void meter.ready.then(() => {
+      if (child.connected) child.send({file});
+    });
   });
 }
 

@@ -1,21 +1,24 @@
 /** Spec files that run in processes beside the one that prints. */
 import {expect} from 'chai';
-import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
 import {idleCoresMeter} from '../../../harness/runner/idle-cores';
-import {LONGEST, SpecProcesses, longestFiles} from '../../../harness/runner/spec-processes';
-import {root} from '../../../harness/host/register.js';
+import {SpecProcesses} from '../../../harness/runner/spec-processes';
 import {renderError} from '../../../harness/report/plain-test';
 import type {PlainTest} from '../../../harness/report/plain-test';
 
 const fixtures = path.join(__dirname, 'fixtures');
 
 describe('tests beside', () => {
-  it('begin with files that are there', () => {
-    const kit = path.join(__dirname, '..');
-    const absent = LONGEST.filter(name => !fs.existsSync(path.join(kit, `${name}.long.spec.ts`)));
-    expect(absent).to.deep.equal([]);
+  it('start the dearest first and unknown ones early, and measure those that pass', async () => {
+    const inKit = (name: string): string => `tests/kit/cli/fixtures/${name}.ts`;
+    const known = new Map([[inKit('large'), {seconds: 1}], [inKit('fresh'), {seconds: 500}]]);
+    const files = ['large', 'sound', 'alone', 'fresh'].map(name => `${fixtures}/${name}.ts`);
+    const beside = new SpecProcesses(files, () => 0, known);
+    await beside.work();
+    const costs = beside.costsOfPassedFiles();
+    expect([...costs.keys()]).to.deep.equal(['fresh', 'alone', 'large'].map(inKit));
+    expect(costs.get(inKit('fresh'))?.seconds).to.be.above(0);
   });
 
   it('are told file by file, and one that ends its process takes no other with it', async () => {
@@ -71,17 +74,6 @@ describe('tests beside', () => {
     await working;
     expect(beside.progress())
       .to.equal('2 of 2 files of the kit\'s tests are done; failed: sound.ts');
-  });
-
-  it('name the files that took longest, for whoever wants them to be shorter', () => {
-    const seconds = new Map(Object.entries({quick: 19, long: 20.4, longest: 130.6})
-      .map(([name, took]) => [path.join(root, `tests/kit/${name}.spec.ts`), took]));
-    expect(longestFiles(seconds)).to.deep.equal([
-      'Files that took longest:',
-      '   131 s  tests/kit/longest.spec.ts',
-      '    20 s  tests/kit/long.spec.ts',
-    ]);
-    expect(longestFiles(new Map([['quick', 19]]))).to.deep.equal([]);
   });
 
   it('leave a process that has grown large', async () => {
