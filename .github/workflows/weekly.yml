@@ -1,5 +1,5 @@
 # Runs every test once a week: the labs and the versions of Node.js by .ci/run, and the kit's own
-# tests with FULL_SIZE=1. Those come in pieces, because a job may take six hours at most.
+# tests with FULL_SIZE=1. Both come in pieces, which run side by side. A job may take six hours.
 # The two runs of mutants compare figures with their baselines (docs/figures.md).
 name: Weekly
 
@@ -30,7 +30,10 @@ jobs:
       fail-fast: false
       matrix:
         command:
-          - .ci/run
+          - .ci/run 1 4
+          - .ci/run 2 4
+          - .ci/run 3 4
+          - .ci/run 4 4
           - .ci/full-size 1 6
           - .ci/full-size 2 6
           - .ci/full-size 3 6
@@ -51,7 +54,7 @@ jobs:
       - run: npm ci
       - run: ${{ matrix.command }}
         # A step that runs out of time fails. A job that does is only cancelled.
-        timeout-minutes: ${{ matrix.command == '.ci/run' && 90 || 300 }}
+        timeout-minutes: ${{ startsWith(matrix.command, '.ci/run') && 90 || 300 }}
       # The logs have the figures, and show where a file hung.
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() && startsWith(matrix.command, '.ci/full-size') }}
