@@ -17,7 +17,7 @@ export interface Job {
 }
 
 /** These are rough CPU seconds of the work that has no record. They affect only the balance. */
-const ESTIMATES = {usualLabs: 25, furtherLabs: 60, versions: 200, longFile: 4, quickFile: 0.7};
+const ESTIMATES = {usualLabs: 25, furtherLabs: 85, versions: 200, longFile: 4, quickFile: 0.7};
 /** A file shares the cores with others, so it gets about this much of one. */
 const CORES_PER_FILE = 0.5;
 
