@@ -2,12 +2,13 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {root} from '../../../../harness/host/register.js';
+import {withUsedLabs} from '../../../../harness/instructor/grader/engine/stand-ins';
 import type {LabGrade} from '../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import type {Policy} from '../../../../harness/instructor/points/policy';
+import {readKitFile} from '../../../../harness/parts/kit-files';
 import {findLab} from '../../../../harness/scenario/labs';
-import {copyFolder} from '../../../../harness/system/copy-folder';
+import {writeFilesInto} from '../../../../harness/system/write-files';
 import {casesToTest, itAtFullSize} from '../../full-size';
 import {suiteGrader} from './suite-grader';
 
@@ -20,12 +21,13 @@ const TESTS = [
 describe('a submission whose files the kit replaces', () => {
   const grader = suiteGrader();
 
-  function solutionWithout(...labs: readonly number[]): string {
+  /** It has these labs and those that they use. Compiling other labs would only take time. */
+  function solutionOf(numbers: readonly number[], leftOut: readonly number[] = []): string {
     const folder = grader.newFolder();
-    copyFolder(path.join(root, 'reference'), folder);
-    for (const {file} of labs.flatMap(number => findLab(String(number)).files)) {
-      fs.rmSync(path.join(folder, file));
-    }
+    const files = withUsedLabs(numbers.map(String).map(findLab))
+      .filter(({number}) => !leftOut.includes(number))
+      .flatMap(lab => lab.files);
+    writeFilesInto(folder, files.map(({file}) => [file, readKitFile(`reference/${file}`)]));
     return folder;
   }
 
@@ -51,7 +53,7 @@ describe('a submission whose files the kit replaces', () => {
   }
 
   it('keeps its helpers from a broken lab, from a later lab and from an elective', async () => {
-    const folder = solutionWithout();
+    const folder = solutionOf([7, 9]);
     breakTerms(folder);
     const exporters = ['terms', 'timing', 'kv-store', 'paxos/paxos'];
     for (const [n, name] of exporters.entries()) {
@@ -67,7 +69,7 @@ describe('a submission whose files the kit replaces', () => {
   });
 
   it('lets its tests import helpers, while they run on the kit\'s logs', async () => {
-    const folder = solutionWithout();
+    const folder = solutionOf([4]);
     edit(folder, 'log.ts', () => 'export class RaftLog {}\nexport const FIRST = 1;');
     edit(folder, 'commit.ts', text => `${text}\nexport const SECOND = 2;`);
     edit(folder, 'tests/tools.ts', () => `import {FIRST, RaftLog} from '#solution/log';
@@ -84,7 +86,7 @@ describe('a submission whose files the kit replaces', () => {
 
   describe('when lab 7 fails only a direct test of the log', () => {
     async function gradeWithout(line: string, labs: readonly string[]): Promise<LabGrade> {
-      const folder = solutionWithout();
+      const folder = solutionOf([7]);
       edit(folder, 'log.ts', text => text.replace(line, ''));
       const options = {labs: labs.map(findLab), policy: ONE_SEED, only: ['append', 'discard-8']};
       const lab = (await grader.grade(folder, options)).labs.at(-1)!;
@@ -118,8 +120,9 @@ describe('a submission whose files the kit replaces', () => {
     it(`passes lab ${graded} without lab ${labs.join()}, with standIns: ${standIns}`, async () => {
       const points = Object.fromEntries(labs.map(number => [number, {points: 0}]));
       const policy = {standIns, labs: {...points, [graded]: {points: 10}}};
+      const folder = solutionOf([graded], labs);
 
-      const [lab, ...others] = await gradeLabs(solutionWithout(...labs), [...labs, graded], policy);
+      const [lab, ...others] = await gradeLabs(folder, [...labs, graded], policy);
 
       expect(lab).to.include({lab: graded, counted: 'own', standInPoints: null});
       expect(verdictsIn(lab)).to.deep.equal(['passed']);
@@ -128,7 +131,7 @@ describe('a submission whose files the kit replaces', () => {
   }
 
   it('is blamed for its own mistake, and not for a lab that was left out', async () => {
-    const folder = solutionWithout(2);
+    const folder = solutionOf([3], [2]);
     breakTerms(folder);
 
     const [lab] = await gradeLabs(folder, [3], {labs: {2: {points: 0}}});
@@ -139,7 +142,7 @@ describe('a submission whose files the kit replaces', () => {
   });
 
   itAtFullSize('earns nothing for a compiled lab that is worth points', async () => {
-    const [second, third] = await gradeLabs(solutionWithout(2), [2, 3], {compiledLabs: [2]});
+    const [second, third] = await gradeLabs(solutionOf([3], [2]), [2, 3], {compiledLabs: [2]});
 
     expect(verdictsIn(second)).to.deep.equal(['failed']);
     expect(verdictsIn(third)).to.deep.equal(['passed']);

@@ -34,6 +34,8 @@ export class StaffRepository {
     copyKit(this.folder);
     removeFolder(this.at('tests/kit/compatibility'));
     runGit(this.folder, 'init');
+    // Git would otherwise compress the whole kit, and each job would expand it again.
+    runGit(this.folder, 'config', 'core.compression', '0');
     fs.symlinkSync(path.join(root, 'node_modules'), this.at('node_modules'));
     // The kit's .gitignore names a folder, and this is a link.
     this.write('.git/info/exclude', '/node_modules\n');
