@@ -25,12 +25,20 @@ export const ENDINGS = ['', '.ts', '.js', '/index.ts'];
 
 /** Hundreds of files import the same few. */
 const filesByPlace = new Map<string, KitPath | undefined>();
+/** The digests ask twice for each text: for its files, and for its packages. */
+const namesByText = new Map<string, readonly ImportedName[]>();
 
 export function importedNames(file: KitPath): readonly ImportedName[] {
   return isScript(file) ? namesImportedByText(readKitFile(file)) : [];
 }
 
 export function namesImportedByText(text: string): readonly ImportedName[] {
+  const names = namesByText.get(text) ?? findImports(text);
+  namesByText.set(text, names);
+  return names;
+}
+
+function findImports(text: string): readonly ImportedName[] {
   return [...text.matchAll(IMPORT)].map(({groups = {}}) => ({
     specifier: groups['specifier'] ?? '',
     isTypeOnly: (groups['type'] ?? groups['typeOf']) !== undefined,

@@ -32,7 +32,7 @@ export function toKitPath(absolute: string): KitPath {
 
 /** Whether a path is `place` itself or lies below it. */
 export function liesIn(file: KitPath, place: KitPath): boolean {
-  return file === place || file.startsWith(`${place}/`);
+  return file === place || file[place.length] === '/' && file.startsWith(place);
 }
 
 /** Lists a file as itself and a folder as all files below it, sorted. A missing path has none. */

@@ -36,7 +36,7 @@ import {CannotWrite, Journal, journalFile, lockResults} from '../journal/journal
 import type {Member, RunLine, SeenLine, Stated} from '../journal/journal';
 import {keepFiles, keptFolderWithin} from '../journal/kept-files';
 import {controlClass} from './class-control';
-import {kitDigest, verdictRoomsDigest} from './kit-digest';
+import {digestsForWorkers, kitDigest, verdictRoomsDigest} from './kit-digest';
 import {isNews, keysDone} from './known';
 import type {PolicyFrom} from '../journal/last-policy';
 import {longestFirst} from './longest-first';
@@ -273,6 +273,7 @@ function workerOrders(options: ClassOptions, sandbox: SandboxOptions): WorkerOrd
   return {
     labs: labsWorthPoints(options), policy: policyForWorkers(options), kit: kitBuild(),
     kitDigest: options.kitDigest ?? kitDigest(), hasOneSeed, sandbox,
+    digests: digestsForWorkers(options.labs),
     verdicts: {
       folder: verdictsFolder, rooms: verdictRoomsDigest(), force: force === true,
       ...sandbox.expected === 4 ? {seal: crypto.randomUUID()} : {},

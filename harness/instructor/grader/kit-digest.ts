@@ -13,10 +13,15 @@ import {liesIn} from '../../parts/kit-files';
 import {sandboxFiles} from '../../parts/sandbox-files';
 import {describeHarms} from '../../rules/table';
 import {courseTestsFolder, listCourseTests} from '../../scenario/course-tests';
+import type {Lab} from '../../scenario/labs';
 import {computedOnce} from '../../system/computed-once';
 import {PACKAGES_USED} from './sandbox/guest-package';
+import {listSharedDigests} from './verdicts/shared-digests';
+import type {DigestsByName} from './verdicts/shared-digests';
 import {digestFrom} from './verdicts/spec-digest';
-import {owningElective, RULE_ROWS, verdictFiles} from './verdicts/verdict-files';
+import {
+  digestOfSearchCode, electiveDigest, owningElective, RULE_ROWS, verdictFiles,
+} from './verdicts/verdict-files';
 import {describePackages, describeSettings, loadedPackages} from './verdicts/verdict-settings';
 
 /** The name of a verdict covers these itself: its own tests, and the files that were handed in. */
@@ -37,6 +42,13 @@ export const verdictRoomsDigest = computedOnce((): string => {
     .filter(file => !IN_VERDICT_NAME.test(file) && owningElective(file) === undefined);
   return digestWithHarms(shared);
 });
+
+/** The sandbox's digest is among these too, because a run opens a sandbox before it grades. */
+export function digestsForWorkers(labs: readonly Lab[]): DigestsByName {
+  digestOfSearchCode();
+  for (const lab of labs) electiveDigest(lab);
+  return listSharedDigests();
+}
 
 const describeSetup = computedOnce((): string => {
   const imported = loadedPackages(verdictFiles().flatMap(importedNames));

@@ -10,6 +10,7 @@ import type {Grade} from '../points/grade';
 import type {Submission} from './intake/submission';
 import type {Policy} from '../points/policy';
 import type {VerdictCounts, VerdictsOptions} from './verdicts/known-verdicts';
+import type {DigestsByName} from './verdicts/shared-digests';
 
 /** The same for every submission. */
 export interface WorkerOrders {
@@ -19,6 +20,7 @@ export interface WorkerOrders {
   /** The kit's version and build, which each worker would otherwise work out again. */
   readonly kit: string;
   readonly kitDigest: string;
+  readonly digests?: DigestsByName;
   readonly sandbox: SandboxOptions;
   /** Names of the scenarios to run, if not all of them. */
   readonly only?: readonly string[];

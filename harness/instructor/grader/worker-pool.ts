@@ -69,7 +69,7 @@ export class WorkerPool {
     for (let slot = 0; slot < slots; slot++) this.startAt(slot, labs);
   }
 
-  /** Runs the controls side by side, as far as workers were prepared. */
+  /** Runs the controls side by side, as far as workers were prepared, until one fails. */
   async control(
     tasks: readonly ControlTask[], orders: WorkerOrders,
   ): Promise<readonly ControlAnswer[]> {
@@ -77,12 +77,14 @@ export class WorkerPool {
     const answers = new Map<ControlTask, ControlAnswer>();
     const serve = async (slot: number): Promise<void> => {
       for (let task = waiting.shift(); task !== undefined; task = waiting.shift()) {
-        answers.set(task, await this.tryTo<ControlAnswer>(task, slot, orders));
+        const answer = await this.tryTo<ControlAnswer>(task, slot, orders);
+        answers.set(task, answer);
+        if (answer.kind !== 'controlled' || answer.problem !== undefined) return;
       }
     };
     const slots = Math.max(1, this.workers.size);
     await Promise.all(Array.from({length: slots}, (_, slot) => serve(slot)));
-    return tasks.map(task => answers.get(task)!);
+    return tasks.flatMap(task => answers.get(task) ?? []);
   }
 
   /**

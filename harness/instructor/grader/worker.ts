@@ -26,6 +26,7 @@ import {asShortage, isLastingShortage} from './sandbox/process-shortage';
 import {findSandbox} from './sandbox/sandbox';
 import type {Sandbox} from './sandbox/sandbox';
 import {PutOff} from './verdicts/known-verdicts';
+import {adoptDigests} from './verdicts/shared-digests';
 import {digestOfBytes, keyOf} from './known';
 import {timed} from './timed';
 import type {
@@ -49,6 +50,7 @@ function serve(): void {
   let started: Started | undefined;
   process.on('message', (message: WorkerStart | WorkerTask | ControlTask) => {
     if (message.kind === 'start') {
+      adoptDigests(message.orders.digests ?? {});
       let known = message.tierTried;
       started = {...message, sandbox: new KeptSandbox(() => {
         const found = findFor(message, known);

@@ -159,7 +159,7 @@ class Grading {
       ![...texts.keys()].some(name => belongsToLab(lab, name));
     this.options = {...this.options, labs: labs.filter(lab => !isLeftOut(lab))};
     this.known = this.knownOf(texts);
-    this.pastedCode = findPastedCode(texts);
+    if (this.options.isKitCode !== true) this.pastedCode = findPastedCode(texts);
     await this.runOwn(folder, texts);
     for (const lab of this.openLabs()) await this.runStoodIn(lab, folder, texts);
     for (const lab of this.openLabs()) await this.runPostponed(lab, folder);

@@ -17,7 +17,7 @@ import {testsSeed} from './tasks';
 
 export interface GroundsOptions {
   readonly policy: Policy;
-  /** Searches for no advice, and confirms all boxes in one process. Only the control may. */
+  /** Looks for no advice or pasted code, and confirms in one process. Only the control may. */
   readonly isKitCode?: boolean;
   /** Changes how the submission's own tests are run. Only the control may. */
   readonly wrapServedTests?: (served: ServedStudentTests) => ServedStudentTests;

@@ -10,8 +10,6 @@
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import {definedFields} from '../../../host/json';
-import {digestKitFiles} from '../../../parts/build';
-import {isScript, listKitFiles} from '../../../parts/kit-files';
 import {groupIntoProblems} from '../../../report/problems';
 import type {Problem} from '../../../report/problems';
 import {testsCode} from '../../../scenario/definition';
@@ -20,7 +18,6 @@ import type {Judged} from '../../../scenario/diagnosis';
 import {needsOf} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
 import type {Subject} from '../../../scenario/subject';
-import {computedOnce} from '../../../system/computed-once';
 import type {FunctionToFix} from '../../points/grade';
 import {findRepeatedFailures} from '../../points/stand-in-runs';
 import {gradedSymptom} from '../../reports/graded-problems';
@@ -29,7 +26,7 @@ import type {Stage} from '../sandbox/stage';
 import type {KnownAdvice, SearchedAdvice} from '../verdicts/known-advice';
 import {mayBeKept} from '../verdicts/known-verdicts';
 import {verdictName} from '../verdicts/names';
-import {withDecidingImports} from '../verdicts/verdict-files';
+import {digestOfSearchCode} from '../verdicts/verdict-files';
 import type {Finding} from './finding';
 import {firstLabWith} from './lab-files';
 import {LimitWatch} from './limit-watch';
@@ -53,12 +50,7 @@ interface Question {
 
 /** The grader's own process parses these files, and must not be kept busy by a huge one. */
 const COMPILED_BYTES_MAX = 300_000;
-const SEARCH_CODE = ['harness/diagnosis', 'harness/instructor/grader/engine/suspected-function.ts'];
 const FILE_IN_PLACE = /\(skeleton\/(.+):\d+\)$/;
-
-/** The digest of verdicts leaves this code out, so each question names it. */
-export const digestOfSearchCode = computedOnce((): string =>
-  digestKitFiles(withDecidingImports(SEARCH_CODE.flatMap(listKitFiles).filter(isScript))));
 
 /**
  * Undefined if nobody can be named.
@@ -184,3 +176,6 @@ function readCompiled(file: string): string {
   if (fs.statSync(compiled).size > COMPILED_BYTES_MAX) throw new Error(`${file} is too long`);
   return fs.readFileSync(compiled, 'utf8');
 }
+
+// Earlier releases exported this name from here.
+export {digestOfSearchCode};

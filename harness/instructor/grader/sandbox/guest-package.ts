@@ -14,10 +14,10 @@ import {packageFolder, TYPES} from '../../../host/folders.js';
 import {POLYFILL_FILES} from '../../../host/newer-built-ins';
 import {compile, root} from '../../../host/register.js';
 import {withLoadedFiles} from '../../../parts/imports';
-import {isScript, listKitFiles} from '../../../parts/kit-files';
+import {isScript, listKitFiles, readKitFile} from '../../../parts/kit-files';
 import {sandboxFiles, sandboxFolders} from '../../../parts/sandbox-files';
-import {computedOnce} from '../../../system/computed-once';
 import {copyFolder} from '../../../system/copy-folder';
+import {sharedDigest} from '../verdicts/shared-digests';
 import {sharedFolder} from './shared-folder';
 
 /** What the boxes import, and what students' own tests may. */
@@ -65,18 +65,18 @@ export function packagesIn(parent: string): Packages {
 }
 
 /** The digest of the sources, once it is known. This process keeps its own half of them, too. */
-const sourcesDigest = computedOnce(digestOfSources);
+const sourcesDigest = (): string => sharedDigest('sandbox sources', digestOfSources);
 
 function digestOfSources(): string {
   const hash = crypto.createHash('sha256').update('packages 4').update(sandboxFiles().join('\0'));
   for (const file of sandboxFolders().flatMap(listKitFiles).filter(isScript)) {
-    hash.update(`${file}\0`).update(fs.readFileSync(path.join(root, file)));
+    hash.update(`${file}\0`).update(readKitFile(file));
   }
   for (const {source, place} of packagesNeeded(PACKAGES_USED)) {
     hash.update(`${place}\0`).update(fs.readFileSync(path.join(source, 'package.json')));
   }
   for (const name of [...withLoadedFiles([COMPILER]), 'tsconfig.json']) {
-    hash.update(fs.readFileSync(path.join(root, name)));
+    hash.update(readKitFile(name));
   }
   return hash.digest('hex').slice(0, 16);
 }

@@ -17,6 +17,7 @@ import {allLabs} from '../../../scenario/labs';
 import type {Lab} from '../../../scenario/labs';
 import {computedOnce} from '../../../system/computed-once';
 import {FORMER_TABLES, filesOfFormerImport} from './former-imports';
+import {sharedDigest} from './shared-digests';
 
 /** This matches pages, editors' backups and hidden files: 'README.md', 'log.ts~', 'a/.DS_Store'. */
 const PAGE_OR_LITTER = /\.md$|~$|[\\/]\.[^\\/]*$/;
@@ -25,7 +26,10 @@ const GO_TEST_FILE = /^harness\/.*(_test\.go$|\/testdata\/)/;
 /** These files count only by their harms, so a new hint regrades nobody. */
 export const RULE_ROWS = 'harness/rules/rows';
 
-const digestsByElective = new Map<string, string>();
+const SEARCH_CODE = ['harness/diagnosis', 'harness/instructor/grader/engine/suspected-function.ts'];
+
+/** Several digests follow the imports of the same files. */
+const importsByFile = new Map<KitPath, readonly KitPath[]>();
 
 const exceptions = computedOnce(() =>
   allParts().flatMap(({decidesNoVerdict = {}}) => Object.entries(decidesNoVerdict)));
@@ -61,7 +65,9 @@ export function withDecidingImports(entryPoints: readonly KitPath[]): readonly K
   // Iterating over a set also visits the items that are added meanwhile.
   for (const file of files) {
     if (!isScript(file)) continue;
-    for (const imported of decidingImports(file, readKitFile(file))) files.add(imported);
+    const imports = importsByFile.get(file) ?? decidingImports(file, readKitFile(file));
+    importsByFile.set(file, imports);
+    for (const imported of imports) files.add(imported);
   }
   return [...files].sort();
 }
@@ -88,8 +94,7 @@ export function owningElective(file: KitPath): string | undefined {
 /** Hashes the files of the harness that belong to this elective, or to one that it needs. */
 export function electiveDigest({name, elective, isFromScratch}: Lab): string {
   if (elective === undefined) return '';
-  let digest = digestsByElective.get(name);
-  if (digest === undefined) {
+  return sharedDigest(`elective ${name}`, () => {
     const part = allParts().find(candidate => candidate.name === name);
     const needed = part === undefined ? [] : neededParts(part);
     const owners = [name, ...needed.map(other => other.name)];
@@ -98,8 +103,12 @@ export function electiveDigest({name, elective, isFromScratch}: Lab): string {
       const owner = owningElective(file);
       return owner !== undefined && owners.includes(owner);
     });
-    digest = digestKitFiles(files);
-    digestsByElective.set(name, digest);
-  }
-  return digest;
+    return digestKitFiles(files);
+  });
+}
+
+/** The digest of verdicts leaves out the search for "Fix first", so each question names it. */
+export function digestOfSearchCode(): string {
+  return sharedDigest('search code', () =>
+    digestKitFiles(withDecidingImports(SEARCH_CODE.flatMap(listKitFiles).filter(isScript))));
 }
