@@ -2,12 +2,12 @@
  * Compares a course's dates, points, public tests, text and kit with those that its students have.
  *
  * Promises: it builds no release.
- * Read next: handout/next-release.ts, which words the changes.
+ * Read next: handout/release-changes.ts, which words the changes.
  */
 import {courseFrom} from '../points/course-labs';
 import type {Policy} from '../points/policy';
 import {publicCourseTests} from '../handout/course-test-files';
-import {changedFiles, changesOfLab, changesOfText} from '../handout/next-release';
+import {changedFiles, changesOfLab, changesOfText} from '../handout/release-changes';
 import {digestPages} from '../handout/page-sources';
 import type {PageSources} from '../handout/page-sources';
 import {listReleases, readCopyRecord, readOutline} from '../handout/releases';

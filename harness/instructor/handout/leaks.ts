@@ -39,8 +39,9 @@ const TEXTS =
 const KNOWN_ANYWAY =
   /^(skeleton|harness\/raft|labs\/[^/]+\/starters)\/|^tests\/1-log\/log-notation\.ts$/;
 /** They write what students get. */
-const WRITERS =
-  /handout\/(pages|assistant-page|finished-files|compiled-logs|next-release|editor-settings)\.ts$/;
+const WRITERS = new RegExp(
+  'handout/(pages|assistant-page|finished-files|compiled-logs|next-release|release-changes|' +
+  'editor-settings)\\.ts$');
 
 /** Public names stand between mangled ones, so that a short piece of a build means nothing. */
 const COMPILED = /^(tests\/\d-\w+\/variants|harness\/(raft\/finished|(tutor\/)?hunt\/packed))\//;

@@ -5,21 +5,16 @@
  * has another text for it now, that text goes to `unlocked/` or `revised/`.
  * Read next: copy-files.ts; write-copy.ts.
  */
-import {isDeepStrictEqual} from 'node:util';
 import {kitBuild} from '../../parts/build';
 import type {KitPath} from '../../parts/declaration';
-import {percent} from '../../scenario/course';
-import type {Course, CourseLab} from '../../scenario/course';
-import {CARRIED_TESTS} from '../../scenario/course-tests';
 import {folderOf} from '../../scenario/labs';
-import type {Lab} from '../../scenario/labs';
 import {releaseNotesFile} from '../../scenario/release-notes';
 import {wrap} from '../../world/text-layout';
 import {isUnlocked} from './choice';
 import type {Choice} from './choice';
 import {copyFiles} from './copy-files';
 import type {CopyFiles} from './copy-files';
-import type {PageDigests} from './page-sources';
+import {changedFiles, changesOfLab, changesOfText, newVersions} from './release-changes';
 import {isSameText} from './release-record';
 import {readCopyRecord} from './releases';
 import type {LastRelease} from './releases';
@@ -73,11 +68,6 @@ function byName([a]: readonly [string, Buffer], [b]: readonly [string, Buffer]):
   return a < b ? -1 : 1;
 }
 
-export function changedFiles(before: CopyFiles, now: CopyFiles): readonly KitPath[] {
-  return [...new Set([...before.keys(), ...now.keys()])]
-    .filter(file => !isSameText(before.get(file), now.get(file)));
-}
-
 interface Difference {
   readonly choice: Choice;
   readonly files: CopyFiles;
@@ -102,40 +92,6 @@ function changesSince(last: LastRelease, {choice, files, changed}: Difference): 
     ...last.kit === kitBuild() ? [] : [`The kit is now ${kitBuild()}.`],
     ...changed.includes('package-lock.json') ? ['The packages have changed: run npm ci.'] : [],
   ];
-}
-
-/** A release of an earlier kit has no digests, and its notes say only that the kit is new. */
-export function changesOfText(before: PageDigests = {}, now: PageDigests = {}): readonly string[] {
-  return Object.keys(before).filter(place => place in now && now[place] !== before[place])
-    .map(place => `The text in ${place}${place.endsWith('.md') ? '' : '/'} has changed.`);
-}
-
-interface CourseDifference {
-  readonly before: Course | undefined;
-  readonly now: Course | undefined;
-  readonly changed: readonly KitPath[];
-}
-
-export function changesOfLab(lab: Lab, difference: CourseDifference): readonly string[] {
-  const [before, now] = [difference.before?.[lab.number], difference.now?.[lab.number]];
-  const hasOtherTests = ['tests', CARRIED_TESTS].some(folder =>
-    difference.changed.some(file => file.startsWith(`${folder}/${folderOf(lab)}/`)));
-  return [
-    ...hasOtherTests ? ['has changed tests'] : [],
-    ...before?.due === now?.due ? [] : [now?.due ? `is now due ${now.due}` : 'has no due date'],
-    ...now === undefined || now.points === (before ?? lab).points
-      ? [] : [`is now worth ${now.points} points`],
-    ...isDeepStrictEqual(before?.late, now?.late) ? [] : ['has a new rule for late work'],
-    ...before?.cap === now?.cap ? [] : [now?.cap === undefined ? 'has no cap any more'
-      : `now earns at most ${percent(now.cap)} of its points if it can lose data`],
-    ...newVersions(now, before),
-  ].map(change => `Lab ${lab.number} ${change}.`);
-}
-
-function newVersions(now?: CourseLab, before?: CourseLab): readonly string[] {
-  return Object.entries(now?.versions ?? {})
-    .filter(([name, version]) => before?.versions?.[name] !== version)
-    .map(([name, version]) => `is graded with ${name} ${version}`);
 }
 
 function releaseNotes(number: number, changes: readonly string[], {isSelfStudy}: Choice): string {

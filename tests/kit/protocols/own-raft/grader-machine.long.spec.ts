@@ -12,7 +12,7 @@ import {tryLanguages} from '../../../../harness/instructor/grader/sandbox/langua
 import {ProgramStage} from '../../../../harness/instructor/grader/sandbox/program-stage';
 import {findSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
 import type {Sandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
-import {changesOfLab} from '../../../../harness/instructor/handout/next-release';
+import {changesOfLab} from '../../../../harness/instructor/handout/release-changes';
 import {root} from '../../../../harness/host/register.js';
 import {GO_LABS} from '../../../../harness/programs/languages';
 import type {Language, Languages} from '../../../../harness/programs/languages';
