@@ -4,6 +4,7 @@
  * Promises: a digest changes with the file's inputs, with the texts and kept files of its grades,
  * and with any file of the kit. It reads none of these files, and only looks at their sizes and
  * times. So it may also change without need, which costs only time.
+ * Does not: cover the policy, because a grade already has all that the policy means for it.
  * Read next: report-writer.ts.
  */
 import crypto from 'node:crypto';
@@ -12,6 +13,7 @@ import path from 'node:path';
 import {root} from '../../host/register.js';
 import {labTestFolders} from '../../parts/build';
 import {listKitFiles} from '../../parts/kit-files';
+import {computedOnce} from '../../system/computed-once';
 import {keptFolderBeside} from '../journal/kept-files';
 import type {ClassGrades} from '../points/class-grades';
 import type {Grade, LabGrade, ScenarioGrade} from '../points/grade';
@@ -24,6 +26,9 @@ const DIGEST_LENGTH = 22;
 const TEST_DIGEST_LENGTH = 11;
 
 export class InputDigests {
+  /** A process keeps the code that it has loaded, so it looks at the kit only once. */
+  static readonly kitStamp = computedOnce(stampKit);
+
   private readonly common: string;
   private readonly byGrade = new Map<Grade, string>();
   private readonly byTests = new Map<readonly ScenarioGrade[], string>();
@@ -34,8 +39,8 @@ export class InputDigests {
     private readonly outFolder: string,
     courseName: string,
   ) {
-    const {kit, policyDigest} = classGrades.run;
-    this.common = digestText(JSON.stringify([stampKit(), kit, policyDigest, courseName]));
+    const {kit} = classGrades.run;
+    this.common = digestText(JSON.stringify([InputDigests.kitStamp(), kit, courseName]));
   }
 
   digestOf({inputs}: LazyFile): string {
@@ -63,7 +68,7 @@ export class InputDigests {
         scenarios: this.ofTests(lab.scenarios),
         files: this.stampLab(grade, lab),
       }));
-      digest = digestText(JSON.stringify({...grade, labs}));
+      digest = digestText(JSON.stringify({...grade, labs, policy: undefined}));
       this.byGrade.set(grade, digest);
     }
     return digest;
@@ -100,10 +105,10 @@ export function stampFile(file: string): string {
   }
 }
 
-function stampKit(): string {
+export function stampKit(): string {
   const files = [...KIT_PLACES, ...labTestFolders()].flatMap(listKitFiles);
   const stamps = files.map(file => `${file} ${stampFile(path.join(root, file))}`);
-  return [process.version, ...stamps].join('\n');
+  return digestText([process.version, ...stamps].join('\n'));
 }
 
 function digestText(text: string): string {

@@ -15,7 +15,7 @@ import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
 import {runUserGit} from '../../system/user-git';
 import {alignColumns, grouped} from '../../world/text-layout';
-import {makeLargeCourse, readModels, studentId} from './made-course';
+import {makeLargeCourse, moveLastDueDate, readModels, studentId} from './made-course';
 import {median} from './median';
 
 interface Cost {
@@ -65,14 +65,18 @@ export function measureCourse(folder: string, preload: string): readonly string[
       megabytes: usage.maxRSS / 1000, written: written.length,
     };
   };
-  const repeat = (run: (student: number) => Cost): readonly Cost[] =>
-    Array.from({length: RUNS}, (_, student) => run(student));
+  const repeat = (run: (number: number) => Cost): readonly Cost[] =>
+    Array.from({length: RUNS}, (_, number) => run(number));
   clearReports(results);
   const rows = [
     costRow('report, from nothing (one run)', [measure('report')]),
     costRow(`status (median of ${RUNS})`, repeat(() => measure('status'))),
     costRow(`adjust (median of ${RUNS})`,
       repeat(student => measure('adjust', studentId(student), '3', '+1', 'oral check'))),
+    costRow(`report, after a moved due date (median of ${RUNS})`, repeat(days => {
+      moveLastDueDate(folder, days);
+      return measure('report');
+    })),
   ];
   const titles = ['', 'CPU s', 'peak MB', 'files written'];
   return [

@@ -78,6 +78,14 @@ export function makeLargeCourse(folder: string, size: number, models: Models): v
   new Term(course, students, models).write();
 }
 
+/** Makes the last lab due this many days after the end of the term, so nobody is late. */
+export function moveLastDueDate(folder: string, days: number): void {
+  const {file} = openCourse({course: folder});
+  const settings = JSON.parse(fs.readFileSync(file, 'utf8')) as object;
+  const due = new Date(Date.UTC(2026, 5, 1 + days)).toISOString();
+  fs.writeFileSync(file, JSON.stringify({...settings, labs: {[LABS.at(-1)!]: {due}}}));
+}
+
 function gradebookOf(students: readonly number[]): string {
   const rows = students.map(student => [
     nameOf(student), canvasId(student), studentId(student), emailOf(student), 'Raft',

@@ -25,7 +25,8 @@ const gradescope = makerInTurn('gradescope', function* write(grades, context) {
   const names = fileNames(grades.map(({submission}) => submission));
   for (const grade of releasedOf(grades)) {
     const make = (): string => jsonOf(gradescopeResults(revealed(wholeOf(grade, context))));
-    yield [`gradescope/${names.get(grade.submission)}.json`, {inputs: [grade], make}];
+    const inputs = [grade, grade.policy];
+    yield [`gradescope/${names.get(grade.submission)}.json`, {inputs, make}];
   }
 });
 

@@ -14,7 +14,7 @@ export const jsonFiles = makerInTurn('json', function* write(grades, context) {
   const names = fileNames(grades.map(({submission}) => submission));
   for (const grade of grades) {
     const make = (): string => resultJson(wholeOf(grade, context));
-    yield [`${names.get(grade.submission)}.json`, {inputs: [grade], make}];
+    yield [`${names.get(grade.submission)}.json`, {inputs: [grade, grade.policy], make}];
   }
 });
 

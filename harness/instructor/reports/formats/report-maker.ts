@@ -99,7 +99,10 @@ export type ReportFile = string | Buffer | LazyFile | JoinedFile;
 
 /** A file that need not be made again while its inputs and the kit stay the same. */
 export interface LazyFile {
-  /** A grade stands for itself with its long texts. */
+  /**
+   * A grade stands for itself with its long texts, except for `policy`, which changes with every
+   * edit of the policy. A file that shows that digest must list it too.
+   */
   readonly inputs: readonly (Grade | string)[];
   make(): string | Buffer;
 }

@@ -2,10 +2,13 @@
  * The HTML report: the class's pages, two for each mistake, and two for each student.
  *
  * Promises: no page needs a network or a script. The same grades give the same bytes. The page of
- * a student or of a mistake does not depend on anybody else's points.
+ * a student or of a mistake does not depend on anybody else's points, or on settings that do not
+ * concern it.
  * Read next: class/class-page.ts; student/student-page.ts.
  */
+import {computedOnce} from '../../../system/computed-once';
 import {groupedBy} from '../../../system/grouped-by';
+import {studentsOf} from '../../points/grade';
 import type {Grade} from '../../points/grade';
 import {makerInTurn, wholeOf} from '../formats/report-maker';
 import type {LazyFile, ReportContext} from '../formats/report-maker';
@@ -103,10 +106,10 @@ function* mistakeFiles(mistake: ClassMistake, {view, context, setting}: {
 function describeInputs(mistake: ClassMistake, view: ClassView, {stampLab}: ReportContext): string {
   const filesByGrade = new Map(view.entries.map(({grade, file}) => [grade, file]));
   const cases = mistake.cases.map(({grade, lab, isFirst, failures}) => [
-    nameOf(grade), filesByGrade.get(grade), grade.students?.length, stampLab?.(grade, lab),
+    nameOf(grade), filesByGrade.get(grade), stampLab?.(grade, lab),
+    studentsOf(grade).map(({id, name, email}) => [id, name, email]),
     lab.checksum, lab.fixFirst, isFirst,
-    failures.map(({name, title, reason, token, reveal, visibility}) =>
-      [name, title, reason, token, reveal, visibility]),
+    failures.map(({points: _points, pointsMost: _pointsMost, ...failure}) => failure),
   ]);
   const labs = view.labs.map(({lab, name}) => [lab, name]);
   const example = findExampleRun(mistake, mistake.cases[0]!.lab)?.name;
@@ -126,15 +129,15 @@ function* studentFiles(
     const [previous, next] = [ordered[position - 1], ordered[position + 1]];
     const asked = context.questions?.get(grade.submission);
     const ofStaff = JSON.stringify([describe(previous), describe(next), asked, flags]);
+    const whole = computedOnce(() => wholeOf(grade, context));
     yield [`report/submissions/${file}.html`, {
       inputs: [grade, courseName, ofStaff],
-      make: () =>
-        staffPage({...entry, grade: wholeOf(grade, context)}, {...setting, previous, next, asked}),
+      make: () => staffPage({...entry, grade: whole()}, {...setting, previous, next, asked}),
     }];
     if (grade.held !== undefined) continue;
     yield [feedbackFile(file), {
       inputs: [grade, courseName],
-      make: () => feedbackPage(wholeOf(grade, context), setting),
+      make: () => feedbackPage(whole(), setting),
     }];
   }
 }

@@ -106,10 +106,9 @@ function shortenedList(items: readonly Content[], fullCount: number): Content {
   return html`<ul class="mono" translate="no">${lines}${more}</ul>`;
 }
 
-function howItWasGraded({sandbox, kit, policy, times}: Grade, {isStaff}: Reader): Content {
+function howItWasGraded({sandbox, kit, times}: Grade, {isStaff}: Reader): Content {
   const facts: (readonly [string, Content])[] = [
     ['Kit', kit],
-    ['Policy', html`<code>${policy}</code>`],
     ['Sandbox', `tier ${sandbox.tier}, ${sandbox.name}${sandbox.isSecure ? '' : ' (not secure)'}`],
   ];
   if (isStaff && times !== undefined) {
