@@ -21,6 +21,7 @@ import {makeCourse} from '../../../harness/instructor/commands/course-new';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {expectClonesToMerge} from '../course-folder/course-clones';
 import {printedBy, TrialCourse} from '../course-folder/trial-course';
+import {ALL_REPORTS} from '../course-folder/trial-shortcuts';
 import {filesBelow, unpack} from './archive';
 import {fixture, unpacked} from './fixtures';
 
@@ -58,6 +59,7 @@ describe('a course folder with a journal of schema 5', () => {
 
   it('has its totals and authors, and regrades from its own files', async () => {
     const trial = new TrialCourse();
+    trial.reports = ALL_REPORTS;
     trial.folder = stored.folder;
     const totals = () => totalsById(currentGrades(trial.open()));
     try {
@@ -79,6 +81,7 @@ describe('a course whose journal has schema 6', () => {
 
   it('keeps a hand-in withdrawn, one student forgotten and another readmitted', async () => {
     const trial = new TrialCourse();
+    trial.reports = ALL_REPORTS;
     trial.folder = stored.folder;
     try {
       expect(totalsById(currentGrades(trial.open()))).to.deep.equal({s100: 9, s101: 4, s103: 6});
@@ -130,6 +133,7 @@ describe('a course of 94adf01a', () => {
 
   beforeEach(async () => {
     trial = new TrialCourse();
+    trial.reports = ALL_REPORTS;
     fs.rmSync(trial.folder, {recursive: true});
     await unpack(fixture('94adf01a', 'course.tar.br'), trial.root);
   });

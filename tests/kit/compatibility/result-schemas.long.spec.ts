@@ -75,6 +75,7 @@ describe('the results of today\'s kit', () => {
   for (const [name, {settings, fields}] of Object.entries(COURSES)) {
     it(`pass the schemas of earlier releases in a course with ${name}`, async () => {
       trial = new TrialCourse({columns: {design: {points: 5}}, ...settings});
+      trial.reports = ['json'];
       trial.write('course/quiz.csv', 'id,right,questions\ns100,1,2\n');
       await runTerm(trial);
       const results = fs.readdirSync(path.join(trial.folder, 'results'))

@@ -20,15 +20,14 @@ import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {checksumOf} from '../../../harness/submission/checksum';
-import {useVariables} from '../variables';
 import {isNoGradebook, onFullDisk} from './full-disk';
 import {randomRuns, SEED} from './random-runs';
 import {TermModel} from './term-model';
 import type {ModelAct, Submitted} from './term-model';
 import {
-  dueOn, emailOf, handedInOn, idOf, LABS, NAMES, printedBy, skipUsualReports, tickOnEachLook,
-  TrialCourse,
+  dueOn, emailOf, handedInOn, idOf, LABS, NAMES, printedBy, tickOnEachLook, TrialCourse,
 } from './trial-course';
+import {ALL_REPORTS} from './trial-shortcuts';
 
 /** One term in so many writes all reports. The others write only the gradebook. */
 const WHOLE_EVERY = 40;
@@ -356,19 +355,17 @@ const CORRECTIONS = [
 ];
 
 describe('any term of a course', () => {
-  // Each act would otherwise start git to ask for its author.
-  useVariables({GIT_AUTHOR_NAME: 'Kim'});
   afterEach(() => sinon.restore());
 
   it('has the grades of the model after each command, and prints each that moved', async () => {
     tickOnEachLook();
     let count = 0;
-    skipUsualReports(() => count % WHOLE_EVERY !== 1);
     const commands = fc.commands([...GRADINGS, ...CORRECTIONS], {maxCommands: 25, size: 'max'});
     const kindsRun = new Set<string>();
     await fc.assert(fc.asyncProperty(commands, async drawn => {
       const term = new Term();
       count++;
+      if (count % WHOLE_EVERY === 1) term.trial.reports = ALL_REPORTS;
       try {
         await fc.asyncModelRun(() => ({model: term, real: undefined}), drawn);
         for (const name of term.commandsRun) kindsRun.add(name);

@@ -14,9 +14,8 @@ import {journalFile} from '../../../harness/instructor/journal/journal';
 import {historyIn} from '../../../harness/instructor/journal/undo';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {bySize} from '../full-size';
-import {useVariables} from '../variables';
 import {
-  emailOf, handedInOn, idOf, NAMES, printedBy, skipUsualReports, tickOnEachLook, TrialCourse,
+  emailOf, handedInOn, idOf, NAMES, printedBy, tickOnEachLook, TrialCourse,
 } from './trial-course';
 
 const TRIALS = bySize({usual: 6, full: 200});
@@ -68,13 +67,10 @@ function outcome(trial: TrialCourse): unknown {
 }
 
 describe('any order of the same gradings', () => {
-  // Each act would otherwise start git to ask for its author.
-  useVariables({GIT_AUTHOR_NAME: 'Kim'});
   afterEach(() => sinon.restore());
 
   it('gives the same gradebook, however often each is repeated', async () => {
     tickOnEachLook();
-    skipUsualReports(() => true);
     const drawn = fc.array(gradingDrawn, {minLength: 4, maxLength: 6}).filter(hasNoCorrection)
       .chain(gradings => {
         const all = gradings.map((_, n) => n);

@@ -8,13 +8,12 @@ import {expect} from 'chai';
 import fc from 'fast-check';
 import sinon from 'sinon';
 import type {Grade} from '../../../harness/instructor/points/grade';
-import {useVariables} from '../variables';
 import {semesters} from './drawn-semester';
 import type {Semester} from './drawn-semester';
 import {randomRuns, SEED} from './random-runs';
 import {labWrittenAt} from './repository-model';
 import type {Push} from './repository-model';
-import {skipUsualReports, tickOnEachLook} from './trial-course';
+import {tickOnEachLook} from './trial-course';
 import {TrialPushes} from './trial-pushes';
 
 const ROUNDING = 0.001;
@@ -71,11 +70,8 @@ const withChangingTypeErrors = semesters
   .filter(semester => new Set(semester.pushes.map(push => semester.typePenalty(push))).size > 1);
 
 describe('any list of pushes', () => {
-  // Each act would otherwise start git to ask for its author.
-  useVariables({GIT_AUTHOR_NAME: 'Kim'});
   beforeEach(() => {
     tickOnEachLook();
-    skipUsualReports(() => true);
   });
   afterEach(() => sinon.restore());
 

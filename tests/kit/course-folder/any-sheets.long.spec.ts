@@ -11,11 +11,10 @@ import {markFromSheet} from '../../../harness/instructor/commands/course-mark';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {WrongUse} from '../../../harness/system/wrong-use';
-import {useVariables} from '../variables';
 import {CELLS, countRows, isEdited, MarkingModel, STUDENTS} from './marking-model';
 import type {Cell, GivenFile, Values, WrittenSheet} from './marking-model';
 import {randomRuns, SEED} from './random-runs';
-import {dueOn, idOf, NAMES, printedBy, skipUsualReports, tickOnEachLook} from './trial-course';
+import {dueOn, idOf, NAMES, printedBy, tickOnEachLook} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {BREAKS, makeGradedTrial, readReviews, REASON, REVIEW, TrialSheet} from './trial-sheet';
 
@@ -221,13 +220,10 @@ class MarkedLab {
 }
 
 describe('any marking of a lab', () => {
-  // Each act would otherwise start git to ask for its author.
-  useVariables({GIT_AUTHOR_NAME: 'Kim'});
   afterEach(() => sinon.restore());
 
   it('loses no mark to a guess, and lists each mark of a replaced submission', async () => {
     tickOnEachLook();
-    skipUsualReports(() => true);
     const events = new Set<string>();
     await fc.assert(fc.asyncProperty(steps, fc.boolean(), async (drawn, isReviewOfLab) => {
       const review = {points: 5, title: 'Code review', ...isReviewOfLab ? {lab: 1} : {}};

@@ -16,6 +16,7 @@ import {askAboutCourse, makeCourse} from '../../../harness/instructor/commands/c
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {NAMES, printedBy, TrialCourse} from './trial-course';
+import {ALL_REPORTS} from './trial-shortcuts';
 
 describe('a course', () => {
   let trial: TrialCourse;
@@ -72,6 +73,7 @@ describe('a course', () => {
   });
 
   it('shows the reason for points by hand to that student alone', async () => {
+    trial.reports = ['html'];
     await trial.grade(1, 'lab1');
     await adjust('cleo', '1', '+2', 'oral <check>');
     await adjust('cleo', 'design', '3');
@@ -150,6 +152,7 @@ describe('a course', () => {
   });
 
   it('forgets a student in lists, settings and downloads, and names what is left', async () => {
+    trial.reports = ALL_REPORTS;
     trial.edit({students: {'cleo@school.example': {labs: {1: {extraDays: 1}}}}});
     trial.handIn('course/lab2/s102', 5);
     trial.handIn('course/lab2/s100', 5);
@@ -172,6 +175,7 @@ describe('a course', () => {
   });
 
   it('forgets a student\'s exam sheet, and keeps the others\' answers', async () => {
+    trial.reports = ALL_REPORTS;
     await trial.grade(1, 'lab1');
     const questions = [{
       lab: 1, asks: 'Which?', choices: ['this', 'that'].map(text => ({text, because: ''})),

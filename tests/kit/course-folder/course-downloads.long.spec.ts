@@ -5,6 +5,7 @@ import fs from 'node:fs';
 import {reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
 import {printedBy, TrialCourse} from './trial-course';
+import {ALL_REPORTS} from './trial-shortcuts';
 
 describe('a download in a course', () => {
   let trial: TrialCourse;
@@ -85,6 +86,7 @@ describe('a download in a course', () => {
   }
 
   it('keeps a group\'s and a namesake\'s files when a student is forgotten', async () => {
+    trial.reports = ALL_REPORTS;
     const others = ['s100+s101/log.ts', 'Ada Byron_502_assignsubmission_file/log.ts'];
     writeZip('course/lab1.zip', Object.fromEntries(
       ['ada/log.ts', ...others].map(name => [name, '// 8'])));

@@ -19,6 +19,9 @@ import {edit, flotilla} from '../cli/run-flotilla';
 import {skipBecause} from '../skip';
 import {printedBy, TrialCourse} from './trial-course';
 
+const engine = require('../../../harness/instructor/grader/engine/grade-submission') as
+  typeof import('../../../harness/instructor/grader/engine/grade-submission');
+
 const OWN_TEST = `import {hiddenLab, scenario, section} from 'flotilla/scenario';
 import {LogScript} from '../../1-log/log-script';
 hiddenLab(1, 'log', () => section('§5.3', 'ours', () =>
@@ -155,12 +158,13 @@ describe('course replay', () => {
 
   describe('in lab 3, with lab 2 left out', () => {
     const FILES = ['log.ts', 'terms.ts', 'replication.ts'];
+    const TESTS = ['empty', 'receiver-1', 'receiver-5', 'one-leader'];
     const CONFIRMS = ['prevLogIndex + entries.length', 'state.log.lastIndex + 1'] as const;
     before(async () => {
       edit(submit('lab3/s100', FILES), 'replication.ts', ...CONFIRMS);
       edit(submit('lab3/s101', FILES), 'replication.ts', ...CONFIRMS);
       submit('lab3/s101', ['log.ts'], 'skeleton');
-      await grade(3, ['empty', 'receiver-1', 'receiver-5', 'one-leader']);
+      await grade(3, TESTS);
     });
 
     it('replays a hidden seed, shortens it, and replays the story', async () => {
@@ -174,6 +178,10 @@ describe('course replay', () => {
     });
 
     it('uses the stand-ins with which the grader saw a failure', async () => {
+      // The replay grades the lab again. It gets the tests that the first grading had.
+      const {findIn} = engine;
+      sinon.replace(engine, 'findIn', (sandbox, submission, options) =>
+        findIn(sandbox, submission, {...options, only: TESTS}));
       const {code, said} = await replayAsOnPage('s101', 3, 'receiver-1');
       expect(code).to.equal(1);
       expect(said).to.include('The reference stands in for log.ts.').and.include('matchIndex')

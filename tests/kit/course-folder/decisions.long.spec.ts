@@ -19,7 +19,8 @@ import {copyFolder} from '../../../harness/system/copy-folder';
 import {filesBelow} from '../compatibility/archive';
 import {itAtFullSize} from '../full-size';
 import {isNoGradebook, onFullDisk} from './full-disk';
-import {printedBy, skipUsualReports, tickOnEachLook, TrialCourse} from './trial-course';
+import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+import {ALL_REPORTS} from './trial-shortcuts';
 
 const BEN = /\bs101\b|moog|ben@school|by Ben/i;
 const BENS_FILES = [
@@ -29,7 +30,6 @@ const BENS_FILES = [
 
 describe('a decision of a course', () => {
   let trial: TrialCourse;
-  let writesPages: boolean;
   const journal = () => journalFile(path.join(trial.folder, 'results'));
   const goTo = (name: string) => Object.assign(trial, {folder: trial.at(name)});
   const report = () => printedBy(() => reportCourse(trial.open()));
@@ -57,8 +57,6 @@ describe('a decision of a course', () => {
 
   beforeEach(async () => {
     tickOnEachLook();
-    writesPages = false;
-    skipUsualReports(() => !writesPages);
     trial = new TrialCourse();
     trial.handIn('lab1/s100', 8);
     trial.handIn('lab1/s101', 6, {version: 'by Ben'});
@@ -81,7 +79,7 @@ describe('a decision of a course', () => {
         trial.handIn('lab2/s101+s104', 4);
         await trial.grade(2, 'lab2');
         await adjust('ben');
-        writesPages = true;
+        trial.reports = ALL_REPORTS;
         await adjust('ada', 'helped Ben Moog');
         goTo(here);
         await bring(there);
@@ -133,7 +131,7 @@ describe('a decision of a course', () => {
       trial.handIn(`old-${n}/s100`, 8);
       expect(await trial.grade(1, `old-${n}`), file).to.include('In the download, but forgotten');
     }
-    writesPages = true;
+    trial.reports = ALL_REPORTS;
     await trial.grade(1, 'lab1');
     expect(tracesOfBen()).to.deep.equal([]);
     expect(status()).to.include('In students.csv, but forgotten and so left out: s101');

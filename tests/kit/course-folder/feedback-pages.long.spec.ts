@@ -6,7 +6,7 @@ import sinon from 'sinon';
 import {reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {commitAll, git} from './course-clones';
-import {printedBy, skipUsualReports, tickOnEachLook, TrialCourse} from './trial-course';
+import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 const [ADA, BEN] = ['lovelaceada_4100_71_log.ts', 'moogben_4101_72_log.ts'];
 
@@ -17,7 +17,6 @@ describe('feedback.zip of a course', () => {
 
   beforeEach(async () => {
     tickOnEachLook();
-    skipUsualReports(() => true);
     trial = new TrialCourse({labs: {1: {points: 10}, 2: {points: 10}}});
     trial.write(`lab1/${ADA}`, '// 7');
     trial.write(`lab1/${BEN}`, '// 4');

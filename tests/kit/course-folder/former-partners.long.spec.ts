@@ -7,13 +7,12 @@ import {journalFile} from '../../../harness/instructor/journal/journal';
 import type {JournalLine} from '../../../harness/instructor/journal/journal';
 import {readLines} from '../../../harness/instructor/journal/journal-lines';
 import {classGradesIn} from '../../../harness/instructor/points/class-grades';
-import {dueOn, handedInOn, skipUsualReports, tickOnEachLook, TrialCourse} from './trial-course';
+import {dueOn, handedInOn, tickOnEachLook, TrialCourse} from './trial-course';
 
 describe('a late submission without the partner', () => {
   let course: TrialCourse;
   beforeEach(() => {
     tickOnEachLook();
-    skipUsualReports(() => true);
     course = new TrialCourse({students: {s101: {excusedDays: 5}}});
   });
   afterEach(() => {

@@ -20,12 +20,11 @@ import type {Grade} from '../../../harness/instructor/points/grade';
 import {findRepeatedNames} from '../../../harness/instructor/points/json-text';
 import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
 import {useVariables} from '../variables';
-import {dueOn, handedInOn, printedBy, skipUsualReports, TrialCourse} from './trial-course';
+import {dueOn, handedInOn, printedBy, TrialCourse} from './trial-course';
 
 describe('an input with two readings', () => {
   let trial: TrialCourse;
   beforeEach(() => {
-    skipUsualReports(() => true);
     const labs = {1: {points: 10, due: dueOn(0)}, 2: {points: 10, due: dueOn(7)}};
     trial = new TrialCourse({formats: [], labs});
   });

@@ -6,7 +6,7 @@ import {reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {casesToTest} from '../full-size';
-import {printedBy, skipUsualReports, tickOnEachLook, TrialCourse} from './trial-course';
+import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 const STUDENTS = [
   {name: 'Ann Roe', email: 'ann@uni.example', login: 'aroe'},
@@ -39,7 +39,6 @@ describe('an edit of the ids in the class list', () => {
 
   beforeEach(() => {
     tickOnEachLook();
-    skipUsualReports(() => true);
     trial = new TrialCourse({gradebook: {}});
   });
 

@@ -11,9 +11,7 @@ import {extendDueDate} from '../../../harness/instructor/commands/course-adjust'
 import {reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {filesBelow} from '../compatibility/archive';
-import {
-  dueOn, handedInOn, printedBy, skipUsualReports, tickOnEachLook, TrialCourse,
-} from './trial-course';
+import {dueOn, handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 /** Lab 1 is due on day 5 here. Each step is a hand-in of Ada's: its points, and its day. */
 const HISTORIES: readonly {steps: string; points: number; because: string}[] = [
@@ -29,7 +27,6 @@ const HISTORIES: readonly {steps: string; points: number; because: string}[] = [
 describe('the hand-ins of a course', () => {
   let trial: TrialCourse;
   let clock: sinon.SinonFakeTimers;
-  let writesAllReports: boolean;
   const report = () => printedBy(() => reportCourse(trial.open()));
   const gradeOf = (id: string) =>
     currentGrades(trial.open()).grades.find(({student}) => student?.id === id)!;
@@ -38,8 +35,6 @@ describe('the hand-ins of a course', () => {
 
   beforeEach(() => {
     clock = tickOnEachLook();
-    writesAllReports = false;
-    skipUsualReports(() => !writesAllReports);
     const labs = {1: {points: 10, due: dueOn(5)}, 2: {points: 10, due: dueOn(9)}};
     trial = new TrialCourse({labs});
   });
@@ -83,7 +78,7 @@ describe('the hand-ins of a course', () => {
     trial.handIn('lab1/s102', 10);
     const rows = [6, 0, 0].map((day, n) => `s10${n},s10${n},${handedInOn(day)}`);
     const roster = trial.write('roster.csv', ['file,id,submitted_at', ...rows].join('\n'));
-    writesAllReports = true;
+    trial.reports = ['html'];
     await trial.grade(1, 'lab1', {roster});
     const pageOf = (name: string): string =>
       trial.read(`results/report/${name}.html`).replace(/(?:<[^>]*>|\s)+/g, ' ');
@@ -234,7 +229,7 @@ describe('the hand-ins of a course', () => {
         trial.handIn(folder, 8, {version: folder});
       }
       await trial.grade(1, 'lab1');
-      writesAllReports = true;
+      trial.reports = ['csv'];
     });
 
     it('count as 0 of the lab\'s points from the student\'s own due date on', async () => {

@@ -13,6 +13,7 @@ import {filesBelow} from '../compatibility/archive';
 import {IS_FULL_SIZE} from '../full-size';
 import {textOf} from '../grade/reports/html/made-pages';
 import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+import {ALL_REPORTS} from './trial-shortcuts';
 
 const UPLOADS = ['code', 'damaged', 'none'] as const;
 /** The class has a fifth student, who never hands in. */
@@ -121,6 +122,7 @@ describe('the states of a lab', () => {
     const anyTerm = fc.array(anyDownload, {minLength: 2, maxLength: 4});
     await fc.assert(fc.asyncProperty(anyTerm, async term => {
       const trial = new TrialCourse();
+      trial.reports = ALL_REPORTS;
       await runTerm(trial, term).finally(() => trial.remove());
     }), {seed: 1, numRuns: IS_FULL_SIZE ? 40 : 4, examples: [[REFUSED_AGAIN]], endOnFailure: true});
   });
@@ -131,6 +133,7 @@ describe('a course with one graded lab', () => {
   beforeEach(async () => {
     tickOnEachLook();
     trial = new TrialCourse();
+    trial.reports = ALL_REPORTS;
     trial.handIn('lab1/s100', 10);
     trial.handIn('lab1/s101', 7);
     await trial.grade(1, 'lab1');

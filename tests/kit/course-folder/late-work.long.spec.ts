@@ -13,16 +13,13 @@ import type {JournalLine} from '../../../harness/instructor/journal/journal';
 import {readLines} from '../../../harness/instructor/journal/journal-lines';
 import {classGradesIn} from '../../../harness/instructor/points/class-grades';
 import {gzip, tarOfFiles} from '../grade/intake/archives';
-import {
-  dueOn, fakePool, handedInOn, printedBy, skipUsualReports, tickOnEachLook, TrialCourse,
-} from './trial-course';
+import {dueOn, fakePool, handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 describe('late work in an earlier lab\'s file', () => {
   let course: TrialCourse;
   let clock: sinon.SinonFakeTimers;
   beforeEach(() => {
     clock = tickOnEachLook();
-    skipUsualReports(() => true);
     const lab = {points: 10, due: dueOn(0)};
     course = new TrialCourse({labs: {3: lab, 7: lab}});
   });

@@ -7,88 +7,24 @@ import sinon from 'sinon';
 import {root} from '../../../harness/host/register.js';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
-import {gradeCourse, reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
-import {openCourse} from '../../../harness/instructor/course-folder/course';
 import type {CourseFolder} from '../../../harness/instructor/course-folder/course';
-import type {SubmissionFound} from '../../../harness/instructor/grader/found';
-import {gradeClass} from '../../../harness/instructor/grader/grade-class';
 import {jsonFiles} from '../../../harness/instructor/reports/formats/json-files';
-import {
-  isJoined, isLazy, makeContent,
-} from '../../../harness/instructor/reports/formats/report-maker';
+import {makeContent} from '../../../harness/instructor/reports/formats/report-maker';
 import type {LazyFile} from '../../../harness/instructor/reports/formats/report-maker';
+import {InputDigests, stampKit} from '../../../harness/instructor/reports/input-digests';
 import {ReportWriter} from '../../../harness/instructor/reports/report-writer';
-import {clearReports} from '../../../harness/instructor/reports/reports';
-import {copyFolder} from '../../../harness/system/copy-folder';
+import {computedOnce} from '../../../harness/system/computed-once';
 import {removeNow} from '../../../harness/system/remove-folder.js';
 import {WrongUse} from '../../../harness/system/wrong-use';
-import {filesBelow} from '../compatibility/archive';
 import {bySize} from '../full-size';
-import {fakePool, idOf, NAMES, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+import {expectSameAsFromNothing, ReportingCourse, spyOnLazyFiles} from './reporting-course';
+import {idOf, NAMES, printedBy, tickOnEachLook} from './trial-course';
 
-const NO_REPORT = /^(?:\.|journal|failures|former|memory|moved-points|unfinished-)/;
 const KIT_FILE = path.join(root, 'harness/instructor/reports/formats/json-files.ts');
-
-class Course extends TrialCourse {
-  /** A new grading gives the same verdicts with other texts. */
-  private gradings = 0;
-
-  constructor() {
-    super({platform: 'canvas', formats: ['feedback', 'junit', 'gradescope']});
-  }
-
-  get results(): string {
-    return path.join(this.folder, 'results');
-  }
-
-  async gradeDownload(students: readonly number[], points: number, force = false): Promise<void> {
-    const download = `download-${++this.gradings}`;
-    for (const student of students) {
-      const canvasName = `${NAMES[student]!.split(' ').reverse().join('').toLowerCase()}`;
-      this.write(`${download}/${canvasName}_${4100 + student}_9${student}_log.ts`,
-        `// ${points} of student ${student}\n`);
-    }
-    const fake = fakePool({});
-    const pool: typeof fake = {
-      ...fake,
-      run: (tasks, orders, onAnswer) => fake.run(tasks, orders, (task, answer) => onAnswer(task,
-        answer.kind === 'graded' ? {...answer, found: this.withTexts(answer.found)} : answer)),
-    };
-    const grader = {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool} as const;
-    const request = {labs: '1', download: this.at(download), anyway: true, force};
-    await printedBy(() => gradeCourse(this.open(), request,
-      ({submissions, run}) => gradeClass(submissions, {...run, kitDigest: 'code', grader})));
-  }
-
-  listReports(): readonly string[] {
-    return filesBelow(this.results).filter(name => !NO_REPORT.test(name));
-  }
-
-  copy(): CourseFolder {
-    const folder = this.at('other/course');
-    removeNow(folder);
-    copyFolder(this.folder, folder);
-    return openCourse({course: folder});
-  }
-
-  private withTexts(found: SubmissionFound): SubmissionFound {
-    const text = `text of ${found.digest} in grading ${this.gradings}`;
-    const labs = found.labs.map(lab => ({
-      ...lab, scenarios: lab.scenarios.map(test =>
-        (test.verdict === 'failed' ? {...test, cause: 'rule' as const, reason: 'no', text} : test)),
-    }));
-    return {...found, labs};
-  }
-}
-
-function readReports(results: string): Readonly<Record<string, string>> {
-  const names = filesBelow(results).filter(name => !NO_REPORT.test(name));
-  return Object.fromEntries(names.map(name =>
-    [name, fs.readFileSync(path.join(results, name), 'latin1')]));
-}
 
 function adjust(course: CourseFolder, student: number): void {
   adjustPoints(course, {student: idOf(student), part: '1', points: '+1', reason: 'oral check'});
@@ -112,12 +48,14 @@ function editKit(edition: number): void {
     const stats = statSync(file, options);
     return file === KIT_FILE ? Object.assign(stats!, {ctimeMs: edition}) : stats;
   }) as typeof statSync);
+  // An edited kit runs in a new process.
+  sinon.replace(InputDigests, 'kitStamp', computedOnce(stampKit));
   sinon.replace(jsonFiles, 'files', (grades, context) => Array.from(files(grades, context),
     ([name, file]) => [name, {...file as LazyFile, make: () => `${makeContent(file)} `}] as const));
 }
 
 /** Stops an adjustment before its file with this number, and leaves that file half written. */
-function killAdjustment(course: Course, fileNumber: number): void {
+function killAdjustment(course: ReportingCourse, fileNumber: number): void {
   const {write} = ReportWriter.prototype;
   let left = fileNumber;
   const stub = sinon.stub(ReportWriter.prototype, 'write')
@@ -133,7 +71,7 @@ function killAdjustment(course: Course, fileNumber: number): void {
   }
 }
 
-type Step = (course: Course, number: number) => unknown;
+type Step = (course: ReportingCourse, number: number) => unknown;
 
 /** Each of these writes the reports, unless it is refused. */
 const COMMANDS: Readonly<Record<string, Step>> = {
@@ -144,7 +82,7 @@ const COMMANDS: Readonly<Record<string, Step>> = {
     withdrawHandIn(course.open(), {student: idOf(number % NAMES.length), lab: '1'}),
   undo: course => undoInCourse(course.open()),
   late: (course, number) => course.gradeDownload([number % NAMES.length], number % 10),
-  force: course => course.gradeDownload([0, 1, 2, 3], 7, true),
+  force: course => course.gradeDownload([0, 1, 2, 3], 7, {force: true}),
   compact: course => compactCourse(course.open()),
   report: course => reportCourse(course.open()),
 };
@@ -188,9 +126,9 @@ async function isDone(step: () => unknown): Promise<boolean> {
   }
 }
 
-async function withGradedCourse(use: (course: Course) => Promise<void>): Promise<void> {
+async function withGradedCourse(use: (course: ReportingCourse) => Promise<void>): Promise<void> {
   tickOnEachLook();
-  const course = new Course();
+  const course = new ReportingCourse();
   try {
     await course.gradeDownload([0, 1, 2, 3], 7);
     await use(course);
@@ -201,14 +139,6 @@ async function withGradedCourse(use: (course: Course) => Promise<void>): Promise
 }
 
 describe('the reports of a course', () => {
-  async function expectSameAsFromNothing(course: Course): Promise<void> {
-    const copy = course.copy();
-    clearReports(copy.resultsFolder);
-    removeNow(path.join(copy.resultsFolder, '.written.json'));
-    await printedBy(() => reportCourse(copy));
-    expect(readReports(course.results)).to.deep.equal(readReports(copy.resultsFolder));
-  }
-
   it('are the same as in an empty folder, whatever has happened before', async () => {
     const names = (steps: object): fc.Arbitrary<string> => fc.constantFrom(...Object.keys(steps));
     const round = fc.tuple(names(ACCIDENTS), names(COMMANDS), fc.nat(29));
@@ -234,7 +164,7 @@ describe('the reports of a course', () => {
 
   it('show the new texts of a grading that has the same verdicts', () =>
     withGradedCourse(async course => {
-      await course.gradeDownload([0, 1, 2, 3], 7, true);
+      await course.gradeDownload([0, 1, 2, 3], 7, {force: true});
       expect(course.read('results/lovelaceada_4100.json')).to.include('in grading 2');
     }));
 
@@ -273,18 +203,3 @@ describe('the reports of a course', () => {
       }));
   }
 });
-
-/** The list gains a file's name whenever that file, or one of its parts, is made. */
-function spyOnLazyFiles(): readonly string[] {
-  const made: string[] = [];
-  const {write} = ReportWriter.prototype;
-  sinon.replace(ReportWriter.prototype, 'write', function spied(this: ReportWriter, name, file) {
-    const watch = (lazy: LazyFile): LazyFile => ({...lazy, make() {
-      made.push(name);
-      return lazy.make();
-    }});
-    if (isJoined(file)) write.call(this, name, {...file, parts: file.parts.map(watch)});
-    else write.call(this, name, isLazy(file) ? watch(file) : file);
-  });
-  return made;
-}

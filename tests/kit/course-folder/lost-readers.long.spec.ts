@@ -1,7 +1,5 @@
 /** A regrade names each comment on a mistake that loses readers. */
 import {expect} from 'chai';
-import sinon from 'sinon';
-import {skipUsualReports} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {TrialSheet, gradeOfStudent, makeGradedTrial} from './trial-sheet';
 
@@ -10,15 +8,11 @@ const COMMENT = 'The comment on 1/only-a-conflict-cuts ("Count from 1.")';
 describe('a regrade, after a comment on a mistake', () => {
   let trial: TrialCourse;
   beforeEach(async () => {
-    skipUsualReports(() => true);
     trial = await makeGradedTrial();
     const sheet = await TrialSheet.write(trial);
     await sheet.set('mistake', {comment: 'Count from 1.'}).give();
   });
-  afterEach(() => {
-    sinon.restore();
-    trial.remove();
-  });
+  afterEach(() => trial.remove());
 
   it('names the students who lose it, and so does its dry run', async () => {
     // Ada now passes every test, and Ben still has the mistake.

@@ -1,7 +1,6 @@
 /** A marking sheet records its changed cells once, however it is saved and whoever shares it. */
 import {expect} from 'chai';
 import fs from 'node:fs';
-import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {mergeIntoCourse, reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {markFromSheet} from '../../../harness/instructor/commands/course-mark';
@@ -11,7 +10,7 @@ import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {findMarkingMatters} from '../../../harness/instructor/marking/marking-matters';
 import {expectClonesToMerge} from './course-clones';
-import {printedBy, skipUsualReports} from './trial-course';
+import {printedBy} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {
   gradeOfStudent, KEY, makeGradedTrial, readReviews, REASON, refusalOf, REVIEW, TrialSheet,
@@ -25,14 +24,10 @@ describe('a marking sheet', () => {
     gradeOfStudent(trial, id).comments?.map(({text}) => text);
 
   beforeEach(async () => {
-    skipUsualReports(() => true);
     trial = await makeGradedTrial();
     sheet = await TrialSheet.write(trial);
   });
-  afterEach(() => {
-    sinon.restore();
-    trial.remove();
-  });
+  afterEach(() => trial.remove());
 
   describe('as it is written', () => {
     it('has the mistakes, and then every student with their points and first problem', () => {

@@ -14,7 +14,7 @@ import {journalFile} from '../../../harness/instructor/journal/journal';
 import {findOutdatedMarks} from '../../../harness/instructor/marking/outdated-marks';
 import {summaryOf} from '../../../harness/instructor/reports/formats/summary';
 import {expectClonesToMerge} from './course-clones';
-import {printedBy, skipUsualReports, tickOnEachLook} from './trial-course';
+import {printedBy, tickOnEachLook} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {
   gradeOfStudent, makeGradedTrial, REASON, refusalOf, REVIEW, TrialSheet,
@@ -22,7 +22,6 @@ import {
 
 describe('a mark', () => {
   let trial: TrialCourse;
-  let needsReports: boolean;
   let clock: sinon.SinonFakeTimers;
   let minute: number;
   const journal = (): string => journalFile(trial.open().resultsFolder);
@@ -43,10 +42,8 @@ describe('a mark', () => {
   const undo = (): Promise<string> => printedBy(() => undoInCourse(trial.open()));
 
   beforeEach(async () => {
-    needsReports = false;
     minute = 10;
     clock = tickOnEachLook();
-    skipUsualReports(() => !needsReports);
     trial = await makeGradedTrial();
   });
   afterEach(() => {
@@ -164,7 +161,7 @@ describe('a mark', () => {
     for (const column of ['one', 'two', 'all']) await adjust('ben', '4', column);
     await (await newSheet()).set('s101', {comment: 'log.ts:1 Off by one.\nUntidy.'}).give();
     await resubmit('s101');
-    needsReports = true;
+    trial.reports = ['csv', 'html'];
     await adjust('ben', '0');
     const earlier = 'an earlier submission';
     expect(listed()).to.deep.equal(['s101 column:one', 's101 comment']);
@@ -175,7 +172,7 @@ describe('a mark', () => {
     expect(trial.read('results/grades.csv')).to.include(`Lab 1, on ${earlier}: Untidy.`);
     expect(summaryOf(gradeOfStudent(trial, 's101'), {showsTotal: true})).to.include(earlier);
 
-    needsReports = false;
+    trial.reports = [];
     await (await newSheet()).give();
     expect(labels('s101')).to.deep.equal([earlier, undefined]);
   });

@@ -9,7 +9,7 @@ import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {testCases} from '../full-size';
 import {ID_CHANGES} from '../grade/lists/id-changes';
-import {handedInOn, printedBy, skipUsualReports, tickOnEachLook, TrialCourse} from './trial-course';
+import {handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 const SAMPLE = ['lost zeros', 'commas for thousands', 'digits cut off'];
 const ROUNDED = '2.026E+06';
@@ -21,7 +21,6 @@ describe('an id that a spreadsheet has changed', () => {
 
   beforeEach(() => {
     tickOnEachLook();
-    skipUsualReports(() => true);
     trial = new TrialCourse({gradebook: {}, columns: {design: {points: 10}}});
   });
 

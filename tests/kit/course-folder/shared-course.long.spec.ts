@@ -11,7 +11,7 @@ import {mergeIntoCourse, reportCourse} from '../../../harness/instructor/command
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {copyFolder} from '../../../harness/system/copy-folder';
 import {commitAll, expectClonesToMerge, git} from './course-clones';
-import {printedBy, skipUsualReports, tickOnEachLook, TrialCourse} from './trial-course';
+import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 const COPY_NAMES = [
   'journal (Kim\'s conflicted copy 2026-11-03).jsonl', 'journal-LAPTOP.jsonl', 'journal 2.jsonl',
@@ -43,7 +43,6 @@ describe('a shared course', () => {
     trial.handIn('lab1/s100', 8);
     trial.handIn('lab1/s101', 6);
     await trial.grade(1, 'lab1');
-    skipUsualReports(() => true);
   });
   afterEach(() => {
     sinon.restore();

@@ -1,10 +1,9 @@
 /** The kit asks where a sheet could be a correction or a colleague's copy. */
 import {expect} from 'chai';
 import fs from 'node:fs';
-import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
-import {printedBy, skipUsualReports} from './trial-course';
+import {printedBy} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {
   gradeOfStudent, makeGradedTrial, readReviews, refusalOf, REVIEW, TrialSheet,
@@ -17,17 +16,13 @@ describe('a sheet that lacks values which it has given', () => {
   const MARKS = {s100: 5, s101: 3, s104: 0};
 
   beforeEach(async () => {
-    skipUsualReports(() => true);
     trial = await makeGradedTrial();
     sheet = await TrialSheet.write(trial);
     blank = sheet.copyTo('blank.csv');
     for (const [id, points] of Object.entries(MARKS)) sheet.set(id, {[REVIEW]: String(points)});
     await sheet.set('mistake', {comment: 'Count from 1.'}).give();
   });
-  afterEach(() => {
-    sinon.restore();
-    trial.remove();
-  });
+  afterEach(() => trial.remove());
 
   it('asks, and records nothing, if two copies agree in a cell', async () => {
     const journal = trial.read('results/journal.jsonl');

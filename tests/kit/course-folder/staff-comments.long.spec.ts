@@ -1,6 +1,5 @@
 /** Comments reach the right students, stand at the right lines, and never read as marks. */
 import {expect} from 'chai';
-import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
@@ -12,7 +11,7 @@ import {readActLines} from '../../../harness/instructor/journal/journal-lines';
 import type {StaffComment} from '../../../harness/instructor/points/grade';
 import {feedbackOf, revealed} from '../../../harness/instructor/reports/feedback';
 import {summaryOf} from '../../../harness/instructor/reports/formats/summary';
-import {printedBy, skipUsualReports} from './trial-course';
+import {printedBy} from './trial-course';
 import type {TrialCourse} from './trial-course';
 import {
   BREAKS, gradeOfStudent, makeGradedTrial, readReviews, REVIEW, TrialSheet,
@@ -21,7 +20,6 @@ import {
 describe('a comment', () => {
   let trial: TrialCourse;
   let sheet: TrialSheet;
-  let needsReports: boolean;
   const journal = (): string => journalFile(trial.open().resultsFolder);
   const commentsOf = (id: string): readonly StaffComment[] =>
     gradeOfStudent(trial, id).comments ?? [];
@@ -32,15 +30,10 @@ describe('a comment', () => {
     printedBy(() => adjustPoints(trial.open(), {student, part: '1', points, reason}));
 
   beforeEach(async () => {
-    needsReports = false;
-    skipUsualReports(() => !needsReports);
     trial = await makeGradedTrial({formats: ['gradescope']});
     sheet = await TrialSheet.write(trial);
   });
-  afterEach(() => {
-    sinon.restore();
-    trial.remove();
-  });
+  afterEach(() => trial.remove());
 
   describe('on a mistake', () => {
     const TEXT = 'Indexes start at 1.';
@@ -125,7 +118,7 @@ describe('a comment', () => {
   });
 
   it('is whole in every report, as text and never as a mark', async () => {
-    needsReports = true;
+    trial.reports = ['csv', 'json'];
     const comment = `=SUM(A1) ${'word '.repeat(200)}end\nsecond line`;
     await sheet.set('s104', {comment}).give();
     expect(JSON.parse(trial.read('results/s104.json')))

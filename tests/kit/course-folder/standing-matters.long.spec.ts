@@ -39,6 +39,7 @@ describe('a matter of a course', () => {
   }
 
   async function expectStanding(headline: string, words: string): Promise<Matter> {
+    trial.reports = ['html'];
     await anotherCommand();
     expect(statusLines(trial.open()).join('\n')).to.include(words);
     expect(textOf(trial.read('results/report/index.html'))).to.include(words);

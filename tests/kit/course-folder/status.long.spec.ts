@@ -10,6 +10,7 @@ import {regradeCourse} from '../../../harness/instructor/commands/course-regrade
 import {courseHistory, statusLines} from '../../../harness/instructor/commands/course-status';
 import type {Grading} from '../../../harness/instructor/commands/grade';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {flotilla} from '../cli/run-flotilla';
 import {textOf} from '../grade/reports/html/made-pages';
 import {dueOn, fakePool, printedBy, TrialCourse} from './trial-course';
 
@@ -59,6 +60,7 @@ describe('the status of a course', () => {
   });
 
   it('is calm after a whole grading, as is the page, which opens on that lab', async () => {
+    trial.reports = ['html'];
     await grade('1', 'lab1');
     for (const student of CLASS) trial.handIn(`lab2/${student}`, 8, {version: `${student} again`});
     await grade('2', 'lab2');
@@ -70,6 +72,7 @@ describe('the status of a course', () => {
   });
 
   it('counts a missed lab as 0 in the figures of the class', async () => {
+    trial.reports = ['html'];
     await grade('1', 'lab1');
     expect(textOf(trial.read('results/report/all.html')))
       .to.include('average 6.4, of 5 scores').and.include('1 missed, as 0');
@@ -128,6 +131,7 @@ describe('the status of a course', () => {
 
   for (const [source, extend] of Object.entries(EXTENSIONS)) {
     it(`lists unknown lateness until its time is given, despite ${source}`, async () => {
+      trial.reports = ['html'];
       const listed = /gives no time, so their extension.*: lovelaceada_4100 \(lab 1\)/;
       trial.write('canvas/lovelaceada_LATE_4100_1_log.ts', '// 8');
       await grade('1', 'canvas');
@@ -184,6 +188,7 @@ describe('the status of a course', () => {
 
   for (const [title, words, prepare] of MATTERS) {
     it(`tells of ${title} once, as does the class page`, async () => {
+      trial.reports = ['html'];
       await prepare();
       await printedBy(() => reportCourse(trial.open()));
       for (const text of [status(), classPage()]) {
@@ -193,6 +198,19 @@ describe('the status of a course', () => {
     });
   }
 
+  it('loads neither the compiler nor the player', async () => {
+    await grade('1', 'lab1');
+    const counting = path.join(__dirname, '../cli/counting.js');
+    const variables = {COUNTS: trial.at('counts'), NODE_OPTIONS: `-r ${JSON.stringify(counting)}`};
+    // The first run may have to fill the compile cache.
+    for (let run = 0; run < 2; run++) {
+      expect(flotilla(['course', 'status'], variables, trial.folder).out).to.include('Raft 26');
+    }
+    const {loaded} = JSON.parse(fs.readFileSync(variables.COUNTS, 'utf8')) as {loaded: string[]};
+    expect(loaded.filter(file => /node_modules.typescript|graded-pages/.test(file)))
+      .to.deep.equal([]);
+  });
+
   it('names a conflicted copy of the journal', async () => {
     await grade('1', 'lab1');
     fs.copyFileSync(trial.at('course/results/journal.jsonl'),
@@ -201,6 +219,7 @@ describe('the status of a course', () => {
   });
 
   it('links the kept code on the instructor\'s page only', async () => {
+    trial.reports = ['html'];
     await grade('1', 'lab1');
     expect(trial.read('results/report/submissions/s100.html')).to.include('// 8 s100');
     expect(trial.read('results/feedback/s100.html')).to.include('// 8 s100');

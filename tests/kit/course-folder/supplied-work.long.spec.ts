@@ -11,9 +11,7 @@ import {classGradesIn} from '../../../harness/instructor/points/class-grades';
 import type {ClassGrades} from '../../../harness/instructor/points/class-grades';
 import {checksumOf} from '../../../harness/submission/checksum';
 import {foundLab, foundScenario} from '../grade/run/made-grades';
-import {
-  dueOn, fakePool, handedInOn, printedBy, skipUsualReports, tickOnEachLook, TrialCourse,
-} from './trial-course';
+import {dueOn, fakePool, handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 type Broken = Omit<BrokenLabFound, 'test'>;
 type Test = Partial<ScenarioFound>;
@@ -29,7 +27,6 @@ describe('a stand-in for a file in which a later part continues', () => {
   let course: TrialCourse;
   beforeEach(() => {
     tickOnEachLook();
-    skipUsualReports(() => true);
     course = new TrialCourse({labs: LABS});
   });
   afterEach(() => {

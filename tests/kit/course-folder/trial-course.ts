@@ -19,7 +19,6 @@ import {runDigestOf} from '../../../harness/instructor/points/policy';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
 import type {ClassOptions, GradedClass} from '../../../harness/instructor/grader/grade-class';
 import {digestOfBytes, keyOf} from '../../../harness/instructor/grader/known';
-import {ALWAYS, REPORT_MAKERS} from '../../../harness/instructor/reports/reports';
 import {gradeCourse} from '../../../harness/instructor/commands/course-grade';
 import type {GradeRequest} from '../../../harness/instructor/commands/course-grade';
 import {regradeCourse} from '../../../harness/instructor/commands/course-regrade';
@@ -30,6 +29,7 @@ import type {GradedTexts} from '../../../harness/submission/checksum';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {foundLab, foundLine} from '../grade/run/made-grades';
 import {makeScratchFolder} from '../submission/scratch-folder';
+import {beginShortcuts, endShortcuts} from './trial-shortcuts';
 
 type Corrections = Readonly<Record<number, number>>;
 
@@ -118,16 +118,6 @@ export function tickOnEachLook(now = '2021-01-01'): sinon.SinonFakeTimers {
   return clock;
 }
 
-/** Leaves only the gradebook to be written, which saves most of a command's time. */
-export function skipUsualReports(isSkipped: () => boolean): void {
-  for (const maker of REPORT_MAKERS.filter(({name}) => ALWAYS.has(name))) {
-    const key = maker.files === undefined ? 'write' : 'files';
-    const write = maker[key]!;
-    sinon.replace(maker, key, (grades, context) =>
-      new Map(isSkipped() ? [] : write(grades, context)));
-  }
-}
-
 /** Runs a command, and returns what it has printed. */
 export async function printedBy(command: () => unknown): Promise<string> {
   const printed: string[] = [];
@@ -145,6 +135,11 @@ export class TrialCourse {
   readonly root = makeScratchFolder('flotilla-trial-');
   folder = path.join(this.root, 'course');
   readonly corrections: Record<number, number> = {};
+  /**
+   * The usual reports that the test reads: 'csv', 'html' or 'json'. The others are not written. A
+   * test that searches or compares the whole folder needs ALL_REPORTS.
+   */
+  reports: readonly string[] = [];
 
   /** Its class list is a gradebook of Canvas, so its grades can be read from canvas.csv. */
   constructor(settings: object = {}) {
@@ -158,6 +153,7 @@ export class TrialCourse {
       '    Points Possible,,,,,10,10,10,30',
       ...NAMES.map((name, n) => `${name},${4100 + n},${idOf(n)},${emailOf(n)},Raft,,,,`), '',
     ].join('\r\n'));
+    beginShortcuts(this);
   }
 
   open(): CourseFolder {
@@ -217,6 +213,7 @@ export class TrialCourse {
   }
 
   remove(): void {
+    endShortcuts(this);
     removeFolder(this.root);
   }
 }

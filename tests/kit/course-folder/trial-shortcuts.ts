@@ -1,0 +1,48 @@
+/**
+ * Spares this process the work that no test of a trial course looks at, while such a course exists.
+ *
+ * A usual report is written only if a trial wants it. An act starts neither git for its author's
+ * name, nor `flock`, whose lock is for other containers. The lock file is still written.
+ */
+import sinon from 'sinon';
+import {ALWAYS, REPORT_MAKERS} from '../../../harness/instructor/reports/reports';
+
+export const ALL_REPORTS: readonly string[] = [...ALWAYS];
+
+interface Trial {
+  readonly reports: readonly string[];
+}
+
+const AUTHOR = 'Trial Author';
+const kernelLock = require('../../../harness/system/kernel-lock') as
+  typeof import('../../../harness/system/kernel-lock');
+const trials = new Set<Trial>();
+/** A spec's own `sinon.restore()` does not reach this. */
+const sandbox = sinon.createSandbox();
+
+export function beginShortcuts(trial: Trial): void {
+  if (trials.size === 0) {
+    skipUnwantedReports();
+    sandbox.replace(kernelLock, 'holdKernelLock', () => () => undefined);
+    process.env['GIT_AUTHOR_NAME'] ??= AUTHOR;
+  }
+  trials.add(trial);
+}
+
+export function endShortcuts(trial: Trial): void {
+  trials.delete(trial);
+  if (trials.size > 0) return;
+  sandbox.restore();
+  if (process.env['GIT_AUTHOR_NAME'] === AUTHOR) delete process.env['GIT_AUTHOR_NAME'];
+}
+
+function skipUnwantedReports(): void {
+  for (const maker of REPORT_MAKERS.filter(({name}) => ALWAYS.has(name))) {
+    const key = maker.files === undefined ? 'write' : 'files';
+    const write = maker[key]!;
+    sandbox.replace(maker, key, (grades, context) => {
+      const isWanted = [...trials].some(({reports}) => reports.includes(maker.name));
+      return new Map(isWanted ? write(grades, context) : []);
+    });
+  }
+}
