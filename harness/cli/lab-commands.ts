@@ -41,7 +41,9 @@ function addTest(program: Command): void {
     .action(lazily(() => require('./test') as typeof import('./test'), 'testCommand'));
   if (HAS_REFERENCE) {
     test.option('--all', 'also run the electives, the hidden tests and the long tests')
-      .option('--rest', 'run only the tests that --all adds');
+      .option('--rest', 'run only the tests that --all adds')
+      .option('--changed [commit]',
+        'run only what uncommitted changes can affect, or all changes since a commit');
   }
 }
 

@@ -13,6 +13,7 @@ import {liesIn, toKitPath} from '../parts/kit-files';
 import {allLabs, isLabName, specFilesOf, unknownLab, warmUp} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
 import {nearestName} from '../scenario/nearest-name';
+import {computedOnce} from '../system/computed-once';
 import {isFolder} from '../system/held-files.js';
 import {isTestSource} from '../system/source-names';
 import {WrongUse} from '../system/wrong-use';
@@ -57,9 +58,9 @@ export function findNamedSpecs(
   return {specs: {labs, kit}, named};
 }
 
-function partNames(): readonly string[] {
-  return kitSpecs().length === 0 ? [] : allParts().map(({name}) => name);
-}
+/** Each word asks for these, and there may be a word for every spec file. */
+const partNames = computedOnce((): readonly string[] =>
+  (kitSpecs().length === 0 ? [] : allParts().map(({name}) => name)));
 
 function isPartName(word: string): boolean {
   return partNames().includes(word);

@@ -4,6 +4,8 @@ export interface TestOptions {
   readonly all?: boolean;
   /** Only the tests that `all` adds. */
   readonly rest?: boolean;
+  /** Only the tests that uncommitted changes can affect, or all changes since this commit. */
+  readonly changed?: string | true;
   readonly subject?: string;
   readonly program?: string;
   readonly step?: string;
@@ -23,3 +25,13 @@ export interface TestOptions {
   readonly reporter?: string;
   readonly reporterOption?: readonly string[];
 }
+
+/** The answer of the maintainers' tools to `--changed`. */
+export interface ChangedChoice {
+  /** The spec files to run, as absolute paths. */
+  readonly files: readonly string[];
+  /** The reasons, for a person. */
+  readonly lines: readonly string[];
+}
+
+export type ChooseChanged = (words: readonly string[], options: TestOptions) => ChangedChoice;

@@ -20,6 +20,8 @@ export const part: Part = {
   needs: ['instructor', 'runtime'],
   addCommands: program => (require('./commands') as typeof import('./commands'))
     .addMakersCommands(program),
+  service: () => (require('./changed/changed-choice') as
+    typeof import('./changed/changed-choice')).chooseChanged,
   tests: [
     'tests/kit/compatibility', 'tests/kit/house', 'tests/kit/install', 'tests/kit/mutants',
     'tests/kit/surroundings',
