@@ -59,8 +59,8 @@ describe('the record of costs', () => {
   it('names the files that took longest', () => {
     const measured = new Map(costs({quick: 19, long: 20.4}));
     measured.set('longest', {seconds: 130.6, cpuSeconds: 70.2});
-    expect(describeDearestFiles(measured))
-      .to.deep.equal(['Files that took longest:', '   131 s  longest (70 CPU s)', '    20 s  long']);
+    expect(describeDearestFiles(measured)).to.deep.equal(
+      ['Files that took longest:', '   131 s  longest (70 CPU s)', '    20 s  long']);
     expect(describeDearestFiles(costs({quick: 19}))).to.deep.equal([]);
   });
 });
