@@ -3,7 +3,6 @@
  *
  * Read next: rules/row.ts.
  */
-import type {Input} from '../host/box';
 import {LabFailure, dropGuess} from '../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
 import type {Step} from '../world/trace';
@@ -44,10 +43,6 @@ export function withAdvice<Run extends FailedRun>(
   const {evidence, ...texts}: Advice = typeof found === 'string' ? {hint: found} : found;
   if (evidence === undefined) return {...texts, ...parts};
   return {...dropGuess(parts), ...texts, facts: [evidence, ...parts.facts ?? []]};
-}
-
-export function lastInput({steps}: FailedRun): Input | undefined {
-  return steps.findLast(step => step.kind === 'input')?.input;
 }
 
 /**

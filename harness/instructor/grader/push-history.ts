@@ -25,15 +25,6 @@ export interface Push {
   readonly labFiles: SubmissionFound['labFiles'];
 }
 
-export interface PushedVersion {
-  /** The digest of the lab's files. */
-  readonly digest: string;
-  /** The push that brought these files. */
-  readonly first: Push;
-  /** The last push before they changed again. */
-  readonly last: Push;
-}
-
 /** Returns the pushes that can be read, the oldest first. Other submissions have none. */
 export async function readPushes(repository: Submission): Promise<readonly Push[]> {
   if (!isPushed(repository)) return [];
@@ -93,16 +84,4 @@ export function isBeforeDueDates(
   submittedAt: string, dueDates: readonly string[], {late: {graceMinutes}, timeZone}: Policy,
 ): boolean {
   return dueDates.every(dueAt => daysLate(submittedAt, {dueAt, graceMinutes, timeZone}) === 0);
-}
-
-/** Returns the oldest version first. Files that come back later are there a second time. */
-export function pushedVersions(pushes: readonly Push[], lab: number): readonly PushedVersion[] {
-  const versions: PushedVersion[] = [];
-  for (const push of pushes) {
-    const {digest} = push.labFiles[lab]!;
-    const isUnchanged = versions.at(-1)?.digest === digest;
-    const first = isUnchanged ? versions.pop()!.first : push;
-    versions.push({digest, first, last: push});
-  }
-  return versions;
 }

@@ -69,13 +69,6 @@ export function suspectLabel({isUnsure}: FunctionToFix): string {
   return isUnsure === true ? 'The most likely suspect' : 'Fix first';
 }
 
-/** The points that these failed tests cost, with the safety cap. */
-export function costOfTests(
-  lab: Pick<LabGrade, 'capped'>, tests: readonly ScenarioGrade[],
-): number {
-  return tests.reduce((sum, {pointsMost}) => sum + pointsMost, shareOfCap(lab, tests));
-}
-
 /** The mistakes that broke safety in a lab, or in one of its parts, share its cap equally. */
 export function shareOfCap(
   {capped}: Pick<LabGrade, 'capped'>, tests: readonly ScenarioGrade[], all = [tests],

@@ -6,7 +6,6 @@
  * Read next: confinement.ts and memory-watch.ts, which set them.
  */
 import {HEAP_MB} from '../../../host/process-host';
-import {BUILD_MINUTES} from '../../../programs/languages';
 
 export interface Limits {
   /** CPU time of the whole process. */
@@ -45,7 +44,6 @@ export const PROGRAM: Limits = {
 export const BUILDER: Limits = {
   cpuSeconds: 120, heapMb: 512, memoryMb: 2048, processes: 512, openFiles: 1024, fileMb: 128,
 };
-export const PROGRAM_BUILD_DEADLINE_MS = BUILD_MINUTES * 60_000;
 /** A machine's first build also compiles the standard library. */
 export const FIRST_BUILD_MINUTES = 15;
 /** Characters of all files that a build leaves, in base64. */
