@@ -4,7 +4,7 @@
  * Read next: lint/checks.ts.
  */
 import {expect} from 'chai';
-import {checkProjects, lintKit, lintWithTypes} from './lint/checks';
+import {checkProjects, findDeadCode, lintKit, lintWithTypes} from './lint/checks';
 
 describe('the kit\'s code', () => {
   it('keeps the rules of eslint.config.mjs', async () => {
@@ -14,6 +14,11 @@ describe('the kit\'s code', () => {
 
   it('keeps the rules of .oxlintrc.json', async () => {
     const output = await lintWithTypes();
+    expect(output === '', output).to.equal(true);
+  });
+
+  it('has no dead file or export', async () => {
+    const output = await findDeadCode();
     expect(output === '', output).to.equal(true);
   });
 

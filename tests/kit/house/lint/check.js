@@ -8,7 +8,7 @@
 require('../../../../harness/host/register.js');
 const {refuseMissingPackages} = require('../../../../harness/host/installed-packages.js');
 
-refuseMissingPackages(['eslint', 'oxlint', 'oxlint-tsgolint']);
+refuseMissingPackages(['eslint', 'knip', 'oxlint', 'oxlint-tsgolint']);
 
 void require('./checks.ts').runChecks(process.argv.slice(2)).then(failures => {
   for (const failure of failures) process.stdout.write(`${failure}\n`);

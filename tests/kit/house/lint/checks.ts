@@ -1,5 +1,5 @@
 /**
- * Runs the type checker, ESLint and Oxlint on the whole kit.
+ * Runs the type checker, ESLint, Oxlint and knip on the whole kit.
  *
  * Read next: check.js, the command; ../lint.long.spec.ts, the same as tests.
  */
@@ -39,11 +39,15 @@ const CACHES = 'build/check';
 /** The skeleton has imports and parameters that only a solution uses. */
 const UNUSED_IN_SKELETON = /^skeleton\/.*: error TS6(?:133|192|196): /;
 
+const DEAD_CODE_ADVICE =
+  'Use this code or delete it. If it is in use, see "Dead code" in CONTRIBUTING.md.';
+
 /** Each check gives its tool's output if it fails, and '' if it passes. */
 export async function runChecks(eslintWords: readonly string[]): Promise<readonly string[]> {
   const staleEntries = describeStaleEntries();
   if (staleEntries !== '') return [staleEntries];
-  const outputs = await Promise.all([checkProjects(), lintKit(eslintWords), lintWithTypes()]);
+  const outputs =
+    await Promise.all([checkProjects(), lintKit(eslintWords), lintWithTypes(), findDeadCode()]);
   return outputs.filter(output => output !== '');
 }
 
@@ -81,6 +85,15 @@ function isExcused(error: string, project: KitPath, oldFiles: ReadonlySet<KitPat
 export function lintWithTypes(kit = root): Promise<string> {
   const oxlint = path.join(packageFolder('oxlint'), 'bin/oxlint');
   return failureOutput(process.execPath, [oxlint, '--format', 'unix', '.'], kit);
+}
+
+/** Runs knip on the product alone, and then on the kit's tests. */
+export async function findDeadCode(kit = root): Promise<string> {
+  const knip = [path.join(packageFolder('knip'), 'bin/knip.js'), '--no-config-hints'];
+  const inProduct = await failureOutput(process.execPath, [...knip, '--production'], kit);
+  const inTests = await failureOutput(process.execPath, knip, kit);
+  const findings = [inProduct, inTests].filter(output => output !== '');
+  return findings.length === 0 ? '' : [...findings, DEAD_CODE_ADVICE].join('\n');
 }
 
 export function lintKit(words: readonly string[] = []): Promise<string> {

@@ -1,0 +1,115 @@
+/**
+ * Tells knip where the kit's code starts, so that `npm run check` can find dead files and exports.
+ *
+ * Read next: tests/kit/house/lint/checks.ts; CONTRIBUTING.md, "Dead code".
+ */
+'use strict';
+
+/** docs/imports.md calls these public, along with everything that the labs' tests import. */
+const PUBLIC = [
+  'harness/{scenario,world}/{index.ts,door.js}',
+  'harness/{raft,guests/testing}/index.ts',
+  'harness/guests/own-raft/contract.ts',
+  'harness/former/*.ts',
+  '{labs,skeleton,reference}/**/*.ts',
+  'tests/{[0-9]*,warm-up,hidden}/**/*.ts',
+  'tests/kit/mutants/{mutant,mutants-of}.ts',
+];
+
+/** The kit finds these by their folders or their names. */
+const DISCOVERED = [
+  'harness/**/part.ts',
+  'harness/protocols/*/index.ts',
+  'harness/raft/given/placeholders/*.ts',
+  'harness/runtime/shards/{group-kind,shards-command}.ts',
+];
+
+const PROGRAMS_OF_BOXES = [
+  'harness/{guests,runtime}/**/*-{guest,program}.ts',
+  'harness/guests/**/{server,client}.ts',
+  'harness/guests/{states/crossing,shards/placements}.ts',
+  'harness/guests/student-tests/served/served-module.ts',
+  'harness/raft/given/server.ts',
+];
+
+const PROCESSES_AND_THREADS = [
+  '.mocharc.js',
+  'harness/cli/{mocha-rerun,mocha-setup,run-process}.ts',
+  'harness/host/{compile-guest.js,process-guest.js,register-compiled.js,watchdog-worker.ts}',
+  'harness/instructor/course-folder/launcher.js',
+  'harness/instructor/exams/marking-thread-body.ts',
+  'harness/instructor/grader/sandbox/{*-inside.js,memory-watch-thread.ts}',
+  'harness/instructor/grader/worker.js',
+  'harness/instructor/handout/keep-lock.js',
+  'harness/report/mocha-cli-reporter.ts',
+  'harness/runtime/{server-process,own-raft/own-process}.ts',
+  'harness/system/progress-thread.js',
+  'harness/tools/versions/versions-cluster.ts',
+];
+
+const SCRIPTS_OF_PAGES = [
+  'harness/picture/file-script.js',
+  'harness/site/engine/{worker,live-worker,node-modules,worker-output,worker-surroundings}.ts',
+  'harness/site/page/{main,type-worker,player/main,player/graded-player,hosting/page-start}.ts',
+  'harness/site/packed-text.ts',
+  'harness/tutor/play/script.js',
+];
+
+const TESTS = [
+  'tests/kit/**/*.spec.ts',
+  'tests/kit/{alternatives,mutants}/*/**/*.ts',
+  'tests/kit/{attacks/tables,chapters/figures}/*.ts',
+  'tests/kit/**/fixtures/**/*.{ts,js}',
+];
+
+/** Tests and maintainers start these by their paths. */
+const SCRIPTS_OF_TESTS = [
+  'tests/kit/cli/{break-in.ts,counting.js}',
+  'tests/kit/compatibility/make/{copy,course,former-titles,shipped-builds}.ts',
+  'tests/kit/compatibility/scenario-sample.ts',
+  'tests/kit/course-folder/measure-class.ts',
+  'tests/kit/grade/sandbox/{contained-grader,grader-to-kill,short-grader}.ts',
+  'tests/kit/handout/test-explorer.js',
+  'tests/kit/house/skips-reporter.ts',
+  'tests/kit/protocols/small-vote/voter.ts',
+  'tests/kit/runtime/{fill-a-disk,short-check-process}.ts',
+  'tests/kit/site/engine/digest-worker.ts',
+];
+
+const LAZY_MODULE = /(?<=typeof import\()'\.[^']+'/g;
+const MEMBER_NAME = /(?<=[.'{]|, )[A-Za-z]\w*/g;
+
+/**
+ * knip loses track of a module that a function returns, as in `lazily(load, 'testCommand')`. So a
+ * file that loads a module lazily counts as using each of its exports that it names.
+ *
+ * @param {string} source
+ */
+function withLazyUses(source) {
+  const modules = [...new Set(source.match(LAZY_MODULE))];
+  if (modules.length === 0) return source;
+  const names = [...new Set(source.match(MEMBER_NAME))];
+  const bindings = names.map(name => `${name}: _${name}`).join();
+  const uses = modules.map(lazyModule => `{const {${bindings}} = require(${lazyModule});}`);
+  return [source, ...uses].join('\n');
+}
+
+const PRODUCT =
+  [...PUBLIC, ...DISCOVERED, ...PROGRAMS_OF_BOXES, ...PROCESSES_AND_THREADS, ...SCRIPTS_OF_PAGES];
+
+/** @param {{production?: boolean}} options */
+module.exports = ({production}) => ({
+  // A final "!" marks the product. knip's --production looks at nothing else.
+  entry: [...PRODUCT.map(pattern => `${pattern}!`), ...TESTS, ...SCRIPTS_OF_TESTS],
+  project: ['harness/**/*.{ts,js}!', 'tests/kit/**/*.{ts,js}', '!**/fixtures/**'],
+  compilers: {ts: withLazyUses},
+  // This plugin would count the labs' tests among the kit's own.
+  mocha: false,
+  include: ['files', 'exports', 'types'],
+  // package.json exports every file, which would otherwise make each one an entry point.
+  includeSubpathExports: true,
+  // A released name stays exported for as long as its own file uses it.
+  ignoreExportsUsedInFile: true,
+  // Only the run with --production judges the product, so no test keeps dead code alive.
+  ignore: production ? ['tests/kit/**'] : ['harness/**'],
+});
