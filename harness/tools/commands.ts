@@ -42,7 +42,7 @@ export function addMakersCommands(program: Command): void {
     .option('--class <count>',
       'class size for grade and exam; course also tries a class ten times as large', '100')
     .option('--beside <checkout>',
-      'for labs: also time another checkout of the kit, alternating with this one')
+      'for labs and suite: also time another checkout of the kit, alternating with this one')
     .action(lazily(() =>
       require('./bench/bench') as typeof import('./bench/bench'), 'benchCommand'));
   program.command('versions')

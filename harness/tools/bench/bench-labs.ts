@@ -40,8 +40,14 @@ export async function benchLabs(runs: number): Promise<void> {
   removeFolder(folder);
 }
 
+/** @throws WrongUse */
+export function expectKit(folder: string): string {
+  if (!fs.existsSync(path.join(folder, PROGRAM))) throw new WrongUse(`${folder} is not a kit`);
+  return folder;
+}
+
 export function benchLabsBeside(other: string, runs: number): void {
-  if (!fs.existsSync(path.join(other, PROGRAM))) throw new WrongUse(`${other} is not a kit`);
+  expectKit(other);
   print('', 'npm test -- <lab> on the reference, in turns', row('', ['here', 'beside', 'ratio']));
   for (const lab of coreLabs()) {
     const turn = (): number[] => [root, other].map(kit => secondsOf(['test', lab.name], kit));
@@ -53,7 +59,7 @@ export function benchLabsBeside(other: string, runs: number): void {
   }
 }
 
-function row(name: string, cells: readonly string[]): string {
+export function row(name: string, cells: readonly string[]): string {
   return `  ${name.padEnd(20)}${cells.map(cell => cell.padStart(16)).join('')}`;
 }
 
@@ -62,10 +68,10 @@ function edit(file: string): void {
   fs.appendFileSync(file, `// Saved at ${performance.now()} by process ${process.pid}.\n`);
 }
 
-/** How long a command takes that must pass. Node.js gets the flags that `npm test` gives it. */
+/** How long a command takes that must pass. Node.js gets the flags of its npm script. */
 export function secondsOf(words: readonly string[], kit = root): number {
-  const {scripts} = require(path.resolve(kit, 'package.json')) as {scripts: {test: string}};
-  const flags = scripts.test.split(' ').filter(word => word.startsWith('--'));
+  const {scripts} = require(path.resolve(kit, 'package.json')) as {scripts: Record<string, string>};
+  const flags = scripts[words[0]!]!.split(' ').filter(word => word.startsWith('--'));
   const began = performance.now();
   const {status, output} =
     spawnSync(process.execPath, [...flags, PROGRAM, ...words], {cwd: kit, encoding: 'utf8'});

@@ -21,8 +21,9 @@ import {benchExam} from './bench-exam';
 import {benchExplore} from './bench-explore';
 import {benchGrade} from './bench-grade';
 import {benchGradescope} from './bench-gradescope';
-import {benchLabs, benchLabsBeside, secondsOf} from './bench-labs';
+import {benchLabs, benchLabsBeside} from './bench-labs';
 import {benchLinearizability} from './bench-linearizability';
+import {benchSuite} from './bench-suite';
 import {leave, print} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
 import {WrongUse} from '../../system/wrong-use';
@@ -37,7 +38,8 @@ const BENCHES = {
   grade: benchGrade,
   gradescope: benchGradescope,
   course: benchCourse,
-  exam: benchExam, suite,
+  exam: benchExam,
+  suite: benchSuite,
 } as const;
 
 export interface BenchOptions {
@@ -140,11 +142,6 @@ async function rateOf(host: Host, worlds: number): Promise<Rate> {
 async function labs(_size: number, beside: string | undefined): Promise<void> {
   if (beside === undefined) await benchLabs(RUNS);
   else benchLabsBeside(beside, RUNS);
-}
-
-function suite(): void {
-  print('', 'The whole suite');
-  print(`  ${'npm test'.padEnd(28)}${secondsOf(['test']).toFixed(1)} s`);
 }
 
 function thousands(number: number): string {
