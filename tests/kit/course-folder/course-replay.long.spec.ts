@@ -90,9 +90,9 @@ describe('course replay', () => {
   describe('in lab 1', () => {
     before(async () => {
       const files = ['log.ts', 'tests/log.test.ts'];
-      edit(submit('lab1/s100', files), 'log.ts', 'if (added.length === 0) return true;', '');
+      edit(submit('lab1/s100', ['log.ts']), 'log.ts', 'if (added.length === 0) return true;', '');
       edit(submit('lab1/s101', files), 'log.ts', 'export class', 'export const = class');
-      edit(submit('lab1/s102', files), 'log.ts', 'this.entries.push(frozenCopy(entry));', '');
+      edit(submit('lab1/s102', ['log.ts']), 'log.ts', 'this.entries.push(frozenCopy(entry));', '');
       submit('lab1/s103', files);
       submit('lab1/s104', ['log.ts']);
       trial.write('lab1/s104/tests/log.test.ts', 'it(\'checks nothing\', () => {});\n');

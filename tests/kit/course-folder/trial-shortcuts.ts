@@ -2,7 +2,8 @@
  * Spares this process the work that no test of a trial course looks at, while such a course exists.
  *
  * A usual report is written only if a trial wants it. An act starts neither git for its author's
- * name, nor `flock`, whose lock is for other containers. The lock file is still written.
+ * name, nor `flock`, whose lock is for other containers. The lock file is still written. A real
+ * grading in this process has no control, which has its own specs.
  */
 import sinon from 'sinon';
 import {ALWAYS, REPORT_MAKERS} from '../../../harness/instructor/reports/reports';
@@ -16,6 +17,8 @@ interface Trial {
 const AUTHOR = 'Trial Author';
 const kernelLock = require('../../../harness/system/kernel-lock') as
   typeof import('../../../harness/system/kernel-lock');
+const control = require('../../../harness/instructor/grader/class-control') as
+  typeof import('../../../harness/instructor/grader/class-control');
 const trials = new Set<Trial>();
 /** A spec's own `sinon.restore()` does not reach this. */
 const sandbox = sinon.createSandbox();
@@ -24,6 +27,7 @@ export function beginShortcuts(trial: Trial): void {
   if (trials.size === 0) {
     skipUnwantedReports();
     sandbox.replace(kernelLock, 'holdKernelLock', () => () => undefined);
+    sandbox.replace(control, 'controlClass', () => Promise.resolve());
     process.env['GIT_AUTHOR_NAME'] ??= AUTHOR;
   }
   trials.add(trial);
