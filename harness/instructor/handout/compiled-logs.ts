@@ -6,11 +6,12 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
+import type TypeScript from 'typescript';
 import {root} from '../../host/register.js';
 import {folderOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import type {KitPath} from '../../parts/declaration';
+import {requireTypeScript} from './lazy-typescript';
 import {buildsOf} from './sealed/sealed-build';
 import {listClassVariants} from './variants';
 
@@ -38,6 +39,7 @@ export function compiledLogs(lab: Lab): ReadonlyMap<KitPath, string> {
  * @param piecesByFile earlier results. Nearly all logs import one file, and parsing it is slow.
  */
 function inOnePiece(file: string, piecesByFile: Map<string, string>): string {
+  const ts = requireTypeScript();
   const known = piecesByFile.get(file);
   if (known !== undefined) return known;
   const text = fs.readFileSync(file, 'utf8');
@@ -58,6 +60,7 @@ function inOnePiece(file: string, piecesByFile: Map<string, string>): string {
   return piece;
 }
 
-function nameOf({moduleSpecifier}: ts.ImportDeclaration): string {
+function nameOf({moduleSpecifier}: TypeScript.ImportDeclaration): string {
+  const ts = requireTypeScript();
   return ts.isStringLiteral(moduleSpecifier) ? moduleSpecifier.text : '';
 }

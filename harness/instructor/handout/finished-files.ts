@@ -8,10 +8,11 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
+import type TypeScript from 'typescript';
 import {cachedOnDisk, root} from '../../host/register.js';
 import {folderOf} from '../../scenario/labs';
 import type {Choice, OwnedFile} from './choice';
+import {readTypeScriptVersion, requireTypeScript} from './lazy-typescript';
 import {sealedBuild} from './sealed/sealed-build';
 
 /** A function that is not written in the skeleton: where its body is, and who asks for it. */
@@ -59,8 +60,9 @@ function isAskedBy({name, lab}: Unwritten, {unlocked}: Choice): boolean {
 export function declarationsOf(file: string): string {
   const text = fs.readFileSync(path.join(root, 'skeleton', file), 'utf8');
   const options = {fileName: file, compilerOptions: {removeComments: true, strict: true}};
-  const outputText = cachedOnDisk(['declarations', ts.version, JSON.stringify(options), text],
-    () => ts.transpileDeclaration(text, options).outputText);
+  const inputs = ['declarations', readTypeScriptVersion(), JSON.stringify(options), text];
+  const outputText = cachedOnDisk(inputs,
+    () => requireTypeScript().transpileDeclaration(text, options).outputText);
   return `/** What ${file} declares. Its lab is not part of this copy. */\n${outputText}`;
 }
 
@@ -73,7 +75,7 @@ export function compiledFile({file, lab}: OwnedFile): string {
 ${sealedBuild(file)}`;
 }
 
-function unwrittenIn(source: ts.SourceFile): readonly Unwritten[] {
+function unwrittenIn(source: TypeScript.SourceFile): readonly Unwritten[] {
   const found: Unwritten[] = [];
   eachFunction(source, (name, body) => {
     const lab = /\btodo\((\d+),/.exec(body.getText())?.[1];
@@ -83,8 +85,11 @@ function unwrittenIn(source: ts.SourceFile): readonly Unwritten[] {
 }
 
 /** Every function and method that has a body: 'becomeFollower', 'RaftLog.append'. */
-function eachFunction(source: ts.SourceFile, tell: (name: string, body: ts.Block) => void): void {
-  const visit = (node: ts.Node, within: string): void => {
+function eachFunction(
+  source: TypeScript.SourceFile, tell: (name: string, body: TypeScript.Block) => void,
+): void {
+  const ts = requireTypeScript();
+  const visit = (node: TypeScript.Node, within: string): void => {
     const inner = ts.isClassDeclaration(node) ? `${node.name?.text ?? ''}.` : within;
     const isNamed = ts.isFunctionDeclaration(node) || ts.isMethodDeclaration(node) ||
       ts.isGetAccessorDeclaration(node);
@@ -94,7 +99,8 @@ function eachFunction(source: ts.SourceFile, tell: (name: string, body: ts.Block
   visit(source, '');
 }
 
-function parse(folder: string, file: string): ts.SourceFile {
+function parse(folder: string, file: string): TypeScript.SourceFile {
+  const ts = requireTypeScript();
   const text = fs.readFileSync(path.join(root, folder, file), 'utf8');
   return ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
 }

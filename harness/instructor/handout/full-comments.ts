@@ -8,8 +8,9 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
+import type TypeScript from 'typescript';
 import {root} from '../../host/register.js';
+import {requireTypeScript} from './lazy-typescript';
 
 interface Span {
   readonly start: number;
@@ -53,9 +54,10 @@ export function withLinesIn(page: string, skeletonOf: (file: string) => string):
 
 /** The file's head, and each class, method and function, in their order. */
 export function commentedParts(text: string): readonly CommentedPart[] {
+  const ts = requireTypeScript();
   const source = ts.createSourceFile('file.ts', text, ts.ScriptTarget.Latest, true);
   const parts: CommentedPart[] = [{name: 'file', comment: before(source, text)[0]}];
-  const add = (node: ts.Node, name: string): void => {
+  const add = (node: TypeScript.Node, name: string): void => {
     const comment = before(node, text).filter(({start}) => text.startsWith('/*', start)).at(-1);
     parts.push({name, comment});
   };
@@ -74,7 +76,8 @@ export function commentedParts(text: string): readonly CommentedPart[] {
   return parts;
 }
 
-function before(node: ts.Node, text: string): readonly Span[] {
+function before(node: TypeScript.Node, text: string): readonly Span[] {
+  const ts = requireTypeScript();
   return (ts.getLeadingCommentRanges(text, node.getFullStart()) ?? [])
     .map(({pos, end}) => ({start: pos, end}));
 }

@@ -8,11 +8,11 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
 import {packageFolder} from '../../host/folders.js';
 import {cachedOnDisk} from '../../host/register.js';
 import {readKitFile} from '../../parts/kit-files';
 import {compileNatively} from '../../system/native-compiler.js';
+import {readTypeScriptVersion, requireTypeScript} from './lazy-typescript';
 import {PlacesByHash} from './places-by-hash';
 
 /** In tokens. A piece of code or text that long is not there by chance. */
@@ -136,7 +136,7 @@ export function readAhead(textsBySource: ReadonlyMap<string, string>): void {
 /** This text changes whenever the same source might compile to other code. */
 export function describeCompilers(): string {
   return [
-    'bare code', ts.version, readKitFile('harness/system/native-compiler.js'),
+    'bare code', readTypeScriptVersion(), readKitFile('harness/system/native-compiler.js'),
     fs.readFileSync(path.join(packageFolder('typescript-native'), 'package.json'), 'utf8'),
   ].join('\n');
 }
@@ -203,6 +203,7 @@ function isCode(file: string): boolean {
 }
 
 function compiled(text: string): string {
+  const ts = requireTypeScript();
   return ts.transpileModule(text, {
     compilerOptions: {
       target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.ESNext, removeComments: true,
