@@ -13,7 +13,14 @@ import {dueOn, TrialCourse} from '../course-folder/trial-course';
 const PAGE = 'labs/1-log/README.md';
 const NOTE = 'In our course you also hand in a design note.';
 const HEADING = '## Before you start\n';
-const NOT_OF_KIT = /^(?:\.git|node_modules|build|traces|results|coverage)$|^tests.kit.compat/;
+const NOT_OF_KIT = /^(?:\.git|node_modules|build|traces|results|coverage)$/;
+/** A release needs only the mutants of the kit's own tests. */
+const UNUSED_TESTS = /^tests.kit.(?!mutants)/;
+
+function isNeeded(file: string): boolean {
+  const name = path.relative(root, file);
+  return !NOT_OF_KIT.test(name) && !UNUSED_TESTS.test(name);
+}
 
 describe('text that a course has released', () => {
   let home: TrialCourse;
@@ -26,7 +33,7 @@ describe('text that a course has released', () => {
     home = new TrialCourse();
     [professor, assistant] = [home.at('professor'), home.at('assistant')];
     for (const kit of [professor, assistant]) {
-      copyFolder(root, kit, file => !NOT_OF_KIT.test(path.relative(root, file)));
+      copyFolder(root, kit, isNeeded);
     }
     runGit(assistant, ['init', '--quiet']);
     runGit(assistant, ['add', 'labs', 'skeleton', 'reference', 'HANDOUT.md']);

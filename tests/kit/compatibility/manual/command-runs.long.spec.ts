@@ -33,7 +33,7 @@ const ADDED_WORDS: readonly (readonly [RegExp, string])[] = [
   [/^(play|hunt) \w/, '--plain'],
   [/^handout /, '--no-proof'],
   [/^learn /, '--no-install'],
-  [/^hand-in/, '--subject submissions/ada/skeleton'],
+  [/^hand-in/, '--subject begun'],
   [/^run /, '--subject reference'],
   [/^course exam /, '--course ../course --out exam'],
   [/^course /, '--course ../course'],

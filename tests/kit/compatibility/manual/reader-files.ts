@@ -36,6 +36,7 @@ export function writeReaderFiles(kit: EditedKit): void {
   for (const {name, text} of listUnitExamples()) {
     if (name !== undefined) kit.write(`skeleton/${name}`, text);
   }
+  kit.write('begun/log.ts', kit.read('reference/log.ts'));
   kit.write('skeleton/tests/log.test.ts', kit.read('reference/tests/log.test.ts'));
   kit.type('npx flotilla course new ../course --zone UTC --students roster.csv');
   kit.type('npx flotilla course grade 3 download.zip --course ../course');
