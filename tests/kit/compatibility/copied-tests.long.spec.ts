@@ -35,7 +35,7 @@ interface Report {
 }
 
 describe('copied tests', () => {
-  /** The releases take turns in one kit, because bytecode is cached by a file's path. */
+  /** The releases take turns in one kit, because copying a kit takes seconds. */
   let kit = '';
   before(async () => { kit = fs.realpathSync(await wholeKitWithTests(RELEASES[0]!)); });
   after(() => fs.rmSync(kit, {recursive: true, force: true}));
@@ -95,6 +95,8 @@ function testWithMutant(kit: string, mutantId: string): string {
   for (const {find, replace} of edits) edit(draft.path, file, find, replace);
   const program = path.join(kit, 'harness/cli/flotilla.js');
   const words = [program, 'test', String(lab), '--id', caughtBy[0]!, '--subject', draft.path];
+  // The kit's own report would run the whole lab in search of suspects.
+  words.push('--reporter', 'dot');
   const {stdout} = spawnSync(process.execPath, words, {cwd: kit, encoding: 'utf8'});
   draft.clean();
   return stdout;
