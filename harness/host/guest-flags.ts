@@ -12,7 +12,11 @@ const SMALL_SPACE = '--max-semi-space-size=1';
 /** A grader's worker and its servers share one core, where helper threads only add work. */
 const ONE_COLLECTOR = '--single-threaded-gc';
 
-/** @param isBrief whether the process lives for a moment. */
+/**
+ * A process with a watchdog gets no flags for the optimizer, because it sets them itself.
+ *
+ * @param isBrief whether the process lives for a moment, and has no watchdog.
+ */
 export function flagsOfGuest(isBrief: boolean): readonly string[] {
-  return [INLINE_LITTLE, ONE_COLLECTOR, ...OPTIMIZE_LATE, ...isBrief ? [SMALL_SPACE] : []];
+  return isBrief ? [INLINE_LITTLE, ONE_COLLECTOR, ...OPTIMIZE_LATE, SMALL_SPACE] : [ONE_COLLECTOR];
 }

@@ -71,7 +71,12 @@ class Realm {
 /** It loads threads and the inspector, which a process without one can spare. */
 function startWatchdog(cpuLimitMs: number | undefined): Guard | undefined {
   const {Watchdog} = require('./watchdog') as typeof import('./watchdog');
-  return Watchdog.start(cpuLimitMs);
+  const {optimizeLittle} = require('./inline-little') as typeof import('./inline-little');
+  const watchdog = Watchdog.start(cpuLimitMs);
+  // V8 rejects Node's own bytecode under other flags, which doubles the cost of a thread's start.
+  watchdog?.waitForThread();
+  optimizeLittle();
+  return watchdog;
 }
 
 type OpenRealm = (Host: typeof InProcessHost, parse: Realm['parse']) => Realm;

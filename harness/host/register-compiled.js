@@ -50,4 +50,5 @@ module.exports = {
   isDebugged: () => false,
   mapStacksBy: (file, makeCode) => void mappedCodeMakers.set(file, makeCode),
   root: path.resolve(__dirname, '../..'),
+  saveCodeCache: () => undefined,
 };

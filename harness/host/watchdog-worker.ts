@@ -23,7 +23,7 @@ const FRAMES_TOLD = 100;
 const DRAINING = new Set(['runNextTicks', 'processTicksAndRejections']);
 
 const memory = workerData as WatchdogMemory;
-const {COUNT, PATIENCE, STACK_LENGTH, STUCK} = memory.places;
+const {COUNT, PATIENCE, STACK_LENGTH, STARTED, STUCK} = memory.places;
 
 /** The count at the last look, and the CPU time when it first had this value. */
 class Watch {
@@ -150,3 +150,5 @@ function originalLine(
 
 const watch = new Watch();
 setInterval(() => watch.look(), LOOK_EVERY_MS);
+Atomics.store(memory.numbers, STARTED, 1);
+Atomics.notify(memory.numbers, STARTED);

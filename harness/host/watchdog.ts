@@ -21,8 +21,12 @@ const {add, load, store} = Atomics;
 const STACK_BYTES = 32_768;
 
 /** Positions in the shared numbers. */
-const PLACES = {COUNT: 0, STUCK: 1, STACK_LENGTH: 2, PATIENCE: 3} as const;
+const PLACES = {COUNT: 0, STUCK: 1, STACK_LENGTH: 2, PATIENCE: 3, STARTED: 4} as const;
 export const {COUNT, STUCK, STACK_LENGTH, PATIENCE} = PLACES;
+const NUMBERS_BYTES = Object.keys(PLACES).length * Int32Array.BYTES_PER_ELEMENT;
+
+/** A thread that starts later than this watches all the same. */
+const START_WAIT_MS = 500;
 
 export interface WatchdogMemory {
   readonly places: typeof PLACES;
@@ -68,10 +72,15 @@ export class Watchdog implements Guard {
     if (isDebugged()) return undefined;
     return new Watchdog({
       places: PLACES,
-      numbers: new Int32Array(new SharedArrayBuffer(16)),
+      numbers: new Int32Array(new SharedArrayBuffer(NUMBERS_BYTES)),
       stack: new Uint8Array(new SharedArrayBuffer(STACK_BYTES)),
       cpuLimitMs,
     });
+  }
+
+  /** Blocks until the thread has started, but only for a moment. */
+  waitForThread(): void {
+    Atomics.wait(this.memory.numbers, PLACES.STARTED, 0, START_WAIT_MS);
   }
 
   enter(): void {
