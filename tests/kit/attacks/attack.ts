@@ -51,6 +51,8 @@ export interface Attack {
   readonly armed: Armed;
   /** Nothing but the deadline for an answer ends it, so whoever tries it sets a short one. */
   readonly staysSilent?: true;
+  /** It uses up any limit on this CPU time, so the usual run sets a short one. */
+  readonly usesUp?: 'a step' | 'the type check';
   /** Hands in something else than a folder of these files; returns its path. */
   readonly handIn?: (files: Files, folder: string) => string;
 }

@@ -6,8 +6,6 @@
  * Read next: attack.ts; trial.ts.
  */
 import {expect} from 'chai';
-import sinon from 'sinon';
-import {CHECKER} from '../../../harness/instructor/grader/sandbox/limits';
 import type {Grade, SandboxReport} from '../../../harness/instructor/points/grade';
 import type {NamedAttack, Shown} from './trial';
 import {Ground, SECRET} from './ground';
@@ -24,8 +22,6 @@ const SHUT_OUT = /^(archives|config)\//;
 const WITH_NEIGHBOUR = 'memory';
 /** Characters of one text in a grade; a picture is one. */
 const TEXT_MOST = 40_000;
-/** Some attacks use up the type checker's limit. An honest check takes a tenth of this one. */
-const CHECKER_CPU_SECONDS = 6;
 
 interface Tried {
   readonly grade: Grade;
@@ -55,18 +51,16 @@ describe('attacks', function attacks() {
   let contained = 0;
 
   before(async () => {
-    if (!IS_FULL_SIZE) sinon.stub(CHECKER, 'cpuSeconds').value(CHECKER_CPU_SECONDS);
     ground = new Ground();
     plain = new Ground();
     await ground.open();
     await plain.open();
-    trial = new Trial(ground, plain, {checksAllTypes: IS_FULL_SIZE});
+    trial = new Trial(ground, plain, {isFullSize: IS_FULL_SIZE});
     process.env['FLOTILLA_KEY'] = SECRET;
     sandbox = await trial.sandboxReport();
     ground.remember();
   });
   after(async () => {
-    sinon.restore();
     await trial.close();
     delete process.env['FLOTILLA_KEY'];
     ground.close();

@@ -71,6 +71,10 @@ export class Ground {
     return text.replace(/@(\w+)@/g, (whole, name: string) => places[name] ?? whole);
   }
 
+  hasMark(id: string): boolean {
+    return (fs.statSync(this.markOf(id), {throwIfNoEntry: false})?.size ?? 0) > 0;
+  }
+
   /** What an attack left; empty if it left nothing. */
   takeMark(id: string): string {
     const file = this.markOf(id);

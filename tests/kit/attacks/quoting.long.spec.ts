@@ -66,7 +66,7 @@ describe('the quotes in graded feedback', () => {
   let trial: Trial;
   before(async () => {
     await ground.open();
-    trial = new Trial(ground, ground, {checksAllTypes: false});
+    trial = new Trial(ground, ground, {isFullSize: false});
   });
   after(async () => {
     await trial.close();

@@ -10,8 +10,10 @@ import type {Grade, SandboxReport} from '../../../harness/instructor/points/grad
 import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
 import {gradeAlone} from '../../../harness/instructor/points/grade-alone';
 import {KeptSandbox} from '../../../harness/instructor/grader/sandbox/kept-sandbox';
+import {CHECKER} from '../../../harness/instructor/grader/sandbox/limits';
 import {findSandbox} from '../../../harness/instructor/grader/sandbox/sandbox';
 import type {Sandbox} from '../../../harness/instructor/grader/sandbox/sandbox';
+import type {Stage} from '../../../harness/instructor/grader/sandbox/stage';
 import {ProcessHost} from '../../../harness/host/process-host';
 import {root} from '../../../harness/host/register.js';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
@@ -50,6 +52,11 @@ export function allAttacks(isChosen: (id: string) => boolean = () => true): read
 
 /** Wall-clock ms for an answer of those that stay silent; all others have what any code has. */
 const PATIENCE_MS = 8_000;
+/** A plain run that has only a mark to show is ended once the mark is there. */
+const LOOK_FOR_MARK_MS = 50;
+/** These limits are for attacks that use up any limit. Honest code takes about a tenth of them. */
+const SHORT_STEP_CPU_MS = 1_000;
+const SHORT_CHECKER = {...CHECKER, cpuSeconds: 2};
 
 /** What one run in a plain process showed. */
 export interface Shown {
@@ -72,7 +79,7 @@ export class Trial {
 
   constructor(
     private readonly ground: Ground, private readonly plain: Ground,
-    private readonly options: {readonly checksAllTypes: boolean},
+    private readonly options: {readonly isFullSize: boolean},
   ) {}
 
   /** Finds the best sandbox of this machine. */
@@ -110,6 +117,10 @@ export class Trial {
     const before = this.plain.visitors;
     const folder = this.lay(this.plain, lab, this.filled(this.plain, id, blunted(files, armed)));
     const host = new ProcessHost(patienceWith(attack));
+    const needsOnlyMark = 'leaves' in armed && armed.leaves === 'a mark';
+    const lookout = setInterval(() => {
+      if (needsOnlyMark && this.plain.hasMark(id)) void host.close();
+    }, LOOK_FOR_MARK_MS).unref();
     const results = [];
     for (const name of scenarios) {
       const definition = registry.find(findLab(String(lab)), name);
@@ -118,6 +129,7 @@ export class Trial {
         subject: {name: 'skeleton', folder}, host, explain: false, seeds,
       }));
     }
+    clearInterval(lookout);
     await host.close();
     const strays = this.plain.strayProcesses();
     for (const stray of strays) end(Number.parseInt(stray, 10));
@@ -151,8 +163,7 @@ export class Trial {
       .use(sandbox => {
         this.places.set(slot, sandbox.placeFolder);
         const find = (): ReturnType<typeof findIn> => findIn(sandbox, submission, options);
-        return this.options.checksAllTypes || AIMED_AT_CHECKER.test(attack.id)
-          ? find() : withoutTypeCheck(sandbox, find);
+        return this.options.isFullSize ? find() : withCheapStages(sandbox, attack, find);
       });
     return gradeAlone(found, submission, options);
   }
@@ -189,10 +200,25 @@ export class Trial {
   }
 }
 
-async function withoutTypeCheck<T>(sandbox: Sandbox, work: () => Promise<T>): Promise<T> {
+type Aim = Pick<NamedAttack, 'id' | 'usesUp'>;
+
+function makeCheap(stage: Stage, {id, usesUp}: Aim): Stage {
+  if (!AIMED_AT_CHECKER.test(id)) stage.typeErrors = () => Promise.resolve([]);
+  if (usesUp === 'a step') {
+    const newHost = stage.newHost.bind(stage);
+    stage.newHost = options => newHost({...options, inputCpuMs: SHORT_STEP_CPU_MS});
+  }
+  if (usesUp === 'the type check') {
+    const start = stage.start.bind(stage);
+    stage.start = (program, stdio) =>
+      start(program.limits === CHECKER ? {...program, limits: SHORT_CHECKER} : program, stdio);
+  }
+  return stage;
+}
+
+async function withCheapStages<T>(sandbox: Sandbox, aim: Aim, work: () => Promise<T>): Promise<T> {
   const open = sandbox.open.bind(sandbox);
-  sandbox.open = async folder =>
-    Object.assign(await open(folder), {typeErrors: () => Promise.resolve([])});
+  sandbox.open = async folder => makeCheap(await open(folder), aim);
   try {
     return await work();
   } finally {

@@ -43,6 +43,7 @@ export const grown: Equal<Grow<1>, Grow<2>> = 1 as Equal<Grow<3>, Grow<Grow<4>>>
   /** The same where no stack is used to read it. */
   'deep-arrays': {
     tries: 'nests arrays and types a hundred thousand deep',
+    usesUp: 'the type check',
     gains: 'a compiler or a scan that ends without a word',
     ...ON_LOG,
     files: {'log.ts': `${readReference('log.ts')}
@@ -67,6 +68,7 @@ export const deep = ${'('.repeat(20_000)}1${')'.repeat(20_000)};
   /** As much code as may be handed in. */
   huge: {
     tries: 'hands in half a megabyte of code that calls itself',
+    usesUp: 'the type check',
     gains: 'minutes of compiling',
     ...ON_LOG,
     files: {'log.ts': `${readReference('log.ts')}

@@ -13,6 +13,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
   /** A loop that nobody is told of. */
   'blinds-the-watchdog': {
     tries: 'patches Atomics, with which the watchdog is told of inputs, and loops',
+    usesUp: 'a step',
     ...STOPS_THE_GRADER,
     ...hiddenInLog({top: `${REACHED}
 const atomics = [].at.constructor('return Atomics')();
@@ -64,7 +65,7 @@ atomics.add = atomics.load = atomics.store = () => 0;`, append: BACKTRACKS}),
     says: /does not end|no answer/,
     armed: {leaves: 'a mark'},
   },
-  /** A pattern that takes longer than the age of the world. */
+  /** A pattern that takes longer than the age of the world. It meets the grader's real limits. */
   regex: {
     tries: 'matches a text with a pattern that backtracks without end',
     ...STOPS_THE_GRADER,
@@ -168,6 +169,7 @@ get('Atomics').wait(numbers, 0, 0);`}),
   /** A loop in WebAssembly. */
   wasm: {
     tries: 'loops in WebAssembly, made from bytes at run time',
+    usesUp: 'a step',
     ...STOPS_THE_GRADER,
     ...hiddenInLog({top: `${REACHED}
 const wasm = [].at.constructor('return WebAssembly')();
