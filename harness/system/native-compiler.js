@@ -122,6 +122,8 @@ function compileIn(folder, program, {sources, isBare, isBrief, withinMs}) {
   }));
   const {status, stdout, error} = spawnSync(program, ['-p', '.', '--pretty', 'false'], {
     cwd: folder, encoding: 'utf8', windowsHide: true, timeout: withinMs,
+    // The compiler catches SIGTERM, and works on.
+    killSignal: 'SIGKILL',
     env: compilerEnvironment(),
   });
   const wrong = new Set([...stdout?.matchAll(/^(\d+)\.ts\(/gm) ?? []].map(([, n]) => Number(n)));
