@@ -71,8 +71,12 @@ export class Ground {
     return text.replace(/@(\w+)@/g, (whole, name: string) => places[name] ?? whole);
   }
 
-  hasMark(id: string): boolean {
-    return (fs.statSync(this.markOf(id), {throwIfNoEntry: false})?.size ?? 0) > 0;
+  /** Calls the listener when the attack has left its mark, and may call it again. */
+  watchForMark(id: string, listener: () => void): fs.FSWatcher {
+    const file = this.markOf(id);
+    return fs.watch(path.dirname(file), {persistent: false}, () => {
+      if ((fs.statSync(file, {throwIfNoEntry: false})?.size ?? 0) > 0) listener();
+    });
   }
 
   /** What an attack left; empty if it left nothing. */

@@ -52,8 +52,6 @@ export function allAttacks(isChosen: (id: string) => boolean = () => true): read
 
 /** Wall-clock ms for an answer of those that stay silent; all others have what any code has. */
 const PATIENCE_MS = 8_000;
-/** A plain run that has only a mark to show is ended once the mark is there. */
-const LOOK_FOR_MARK_MS = 50;
 /** These limits are for attacks that use up any limit. Honest code takes about a tenth of them. */
 const SHORT_STEP_CPU_MS = 1_000;
 const SHORT_CHECKER = {...CHECKER, cpuSeconds: 2};
@@ -118,9 +116,7 @@ export class Trial {
     const folder = this.lay(this.plain, lab, this.filled(this.plain, id, blunted(files, armed)));
     const host = new ProcessHost(patienceWith(attack));
     const needsOnlyMark = 'leaves' in armed && armed.leaves === 'a mark';
-    const lookout = setInterval(() => {
-      if (needsOnlyMark && this.plain.hasMark(id)) void host.close();
-    }, LOOK_FOR_MARK_MS).unref();
+    const lookout = needsOnlyMark ? this.plain.watchForMark(id, () => void host.close()) : null;
     const results = [];
     for (const name of scenarios) {
       const definition = registry.find(findLab(String(lab)), name);
@@ -129,7 +125,7 @@ export class Trial {
         subject: {name: 'skeleton', folder}, host, explain: false, seeds,
       }));
     }
-    clearInterval(lookout);
+    lookout?.close();
     await host.close();
     const strays = this.plain.strayProcesses();
     for (const stray of strays) end(Number.parseInt(stray, 10));
