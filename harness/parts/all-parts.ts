@@ -8,7 +8,7 @@
 import {kitModules, path, root} from '../host/surroundings';
 import {computedOnce} from '../system/computed-once';
 import type {Audience, ElectivePart, KitPath, Part} from './declaration';
-import {existsInKit, isKitFile, liesIn, listKitFiles, listSubfolders} from './kit-files';
+import {existsInKit, isKitFile, listKitFiles, listSubfolders} from './kit-files';
 
 export const AUDIENCES: readonly Audience[] = ['students', 'instructors', 'makers'];
 
@@ -91,12 +91,27 @@ export interface Ownership {
   readonly layer: number;
 }
 
+/** A search through the kit asks for the owners of thousands of files. */
+const claimsByParts = new WeakMap<readonly Part[], ReadonlyMap<KitPath, Ownership>>();
+
+/** The claim with the longest path decides. */
 export function findOwner(
   file: KitPath, parts: readonly Part[] = allParts(),
 ): Ownership | undefined {
+  const claims = claimsByParts.get(parts) ?? indexClaims(parts);
+  claimsByParts.set(parts, claims);
+  for (let end = file.length; end > 0; end = file.lastIndexOf('/', end - 1)) {
+    const claim = claims.get(file.slice(0, end));
+    if (claim !== undefined) return claim;
+  }
+  return undefined;
+}
+
+/** If two parts claim the same path, the first one gets it. */
+function indexClaims(parts: readonly Part[]): ReadonlyMap<KitPath, Ownership> {
   const claims = parts.flatMap(part => part.layers.flatMap((places, layer) =>
-    places.filter(place => liesIn(file, place)).map(place => ({part, layer, place}))));
-  return claims.toSorted((a, b) => b.place.length - a.place.length)[0];
+    places.map(place => [place, {part, layer}] as const)));
+  return new Map(claims.toReversed());
 }
 
 /** Lists the files that a part owns, sorted. */

@@ -32,7 +32,7 @@ export class Registry {
   mochaSession: MochaSession | undefined;
   /** The file of the scenario that mocha is running, if a student wrote it. */
   ownMochaFile: string | undefined;
-  private readonly definitions = new Map<string, ScenarioDefinition>();
+  private readonly definitionsByLab = new Map<number, Map<string, ScenarioDefinition>>();
   /** Where each stands. */
   private readonly files = new Map<ScenarioDefinition, string>();
   /** A student's own: they are of no lab's sum. */
@@ -47,15 +47,15 @@ export class Registry {
   }
 
   get loadedScenarios(): readonly ScenarioDefinition[] {
-    return [...this.definitions.values()];
+    return [...this.definitionsByLab.values()].flatMap(byName => [...byName.values()]);
   }
 
   add(definition: ScenarioDefinition): void {
     if (definition.seeds.length === 0) {
       throw new WrongUse(`the test "${definition.title}" has no seed: give it at least one`);
     }
-    const key = `${definition.lab}-${definition.name}`;
-    const known = this.definitions.get(key);
+    const byName = this.definitionsByName(definition.lab);
+    const known = byName.get(definition.name);
     if (known !== undefined &&
         (known.title !== definition.title || known.courseFile !== definition.courseFile)) {
       const both = [known, definition].map(({title, courseFile}) =>
@@ -63,7 +63,7 @@ export class Registry {
       throw new WrongUse(`two tests of lab ${definition.lab} are called ${definition.name}: ` +
         `${both.join(' and ')}. Give one of them another name`);
     }
-    this.definitions.set(key, definition);
+    byName.set(definition.name, definition);
     if (this.loading !== undefined) this.files.set(definition, this.loading);
   }
 
@@ -116,8 +116,14 @@ export class Registry {
 
   /** Finds the file of a student's own scenario. A copy of the definition will do. */
   findOwnFile({lab, name}: ScenarioDefinition): string | undefined {
-    const known = this.definitions.get(`${lab}-${name}`);
+    const known = this.definitionsByName(lab).get(name);
     return known !== undefined && this.own.has(known) ? this.files.get(known) : this.ownMochaFile;
+  }
+
+  private definitionsByName(lab: number): Map<string, ScenarioDefinition> {
+    const byName = this.definitionsByLab.get(lab) ?? new Map<string, ScenarioDefinition>();
+    this.definitionsByLab.set(lab, byName);
+    return byName;
   }
 
   private require(files: readonly string[]): void {
@@ -139,7 +145,7 @@ export class Registry {
   homeScenariosOf({lab, part, isHidden = false}: NamedLab): readonly ScenarioDefinition[] {
     this.forgetOtherCourse();
     this.require(specFilesOf({lab, isHidden}));
-    return [...this.definitions.values()].filter(definition => definition.lab === lab.number &&
+    return [...this.definitionsByName(lab.number).values()].filter(definition =>
       !this.own.has(definition) &&
       (definition.isHidden === true) === isHidden &&
       (part === undefined || definition.part === part.letter));
@@ -151,9 +157,9 @@ export class Registry {
     const former = this.courseFolder;
     this.courseFolder = folder;
     if (former === undefined || former === folder) return;
-    for (const [key, definition] of this.definitions) {
+    for (const definition of this.loadedScenarios) {
       if (definition.courseFile === undefined) continue;
-      this.definitions.delete(key);
+      this.definitionsByName(definition.lab).delete(definition.name);
       kitModules.forget(this.files.get(definition) ?? '');
     }
   }
