@@ -60,6 +60,7 @@ export class KeySet {
     const found: string[] = [];
     let last = 0;
     for (let place = bucketOf(Math.max(0, cursor - 1)); place < this.buckets.length; place++) {
+      if (this.buckets[place] === '') continue;
       for (const {cursor: own, key} of inOrder(this.bucketAt(place))) {
         if (own < cursor) continue;
         // Keys of one hash stay together: a cursor could not part them.
