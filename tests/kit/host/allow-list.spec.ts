@@ -1,6 +1,8 @@
 /** What a server may use, and what each of the other things is answered with. */
 import {expect} from 'chai';
 import type {Host} from '../../../harness/host/box';
+import {compileAhead} from '../../../harness/host/register.js';
+import {writeFiles} from './broken-subject';
 import {ALLOWED, PRINTED, REFUSED} from './fixtures/allow-list';
 import {StudentBoxes} from './student-boxes';
 import {Hosts} from './three-hosts';
@@ -9,8 +11,23 @@ function idOf(kind: string, what: string): string {
   return `${kind}-${what.replace(/\W+/g, '-')}`;
 }
 
+function refusedText(what: string, line: string): string {
+  return `// '${what}' and 'timers' are named in a comment first.\n${line}\nexport {};\n`;
+}
+
+/** One start of the compiler serves all cases. */
+function compileCases(): void {
+  const texts = [
+    ...ALLOWED.map(({text}) => text),
+    ...REFUSED.map(({what, line}) => refusedText(what, line)),
+  ];
+  const textsByName = Object.fromEntries(texts.map((text, n) => [`${n}.ts`, text]));
+  compileAhead(Object.values(writeFiles('allow-list', textsByName)));
+}
+
 describe('a server', () => {
   const hosts = new Hosts();
+  before(compileCases);
   after(() => hosts.close());
   const both = (): readonly Host[] => [hosts.inProcess, hosts.process];
 
@@ -39,7 +56,7 @@ describe('a server', () => {
 
   for (const {what, line, says} of REFUSED) {
     it(`may not use ${what}, and is told where it does and what to do instead`, async () => {
-      const text = `// '${what}' and 'timers' are named in a comment first.\n${line}\nexport {};\n`;
+      const text = refusedText(what, line);
       for (const host of both()) {
         const boxes = new StudentBoxes({host, id: idOf('refused', what), text});
         const claim = await boxes.call('S1', 'run').then(() => 'nothing', (e: Error) => e.message);

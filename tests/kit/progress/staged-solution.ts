@@ -7,8 +7,13 @@ import type {Unit} from '../../../harness/progress/units';
 import {findSubject} from '../../../harness/scenario/subject';
 import type {Subject} from '../../../harness/scenario/subject';
 
+/** Every stage of a lab is made from the same texts. */
+const bodiesByText = new Map<string, ReadonlyMap<string, ts.Node>>();
+
 /** Keys are names, with their class if they have one: 'RaftLog.append'. */
-function bodiesIn(text: string): Map<string, ts.Node> {
+function bodiesIn(text: string): ReadonlyMap<string, ts.Node> {
+  const known = bodiesByText.get(text);
+  if (known !== undefined) return known;
   const bodies = new Map<string, ts.Node>();
   for (const node of ts.createSourceFile('x.ts', text, ts.ScriptTarget.Latest, true).statements) {
     if (ts.isFunctionDeclaration(node)) bodies.set(node.name!.text, node.body!);
@@ -18,6 +23,7 @@ function bodiesIn(text: string): Map<string, ts.Node> {
       if (body) bodies.set(`${node.name!.text}.${member.name?.getText() ?? 'constructor'}`, body);
     }
   }
+  bodiesByText.set(text, bodies);
   return bodies;
 }
 

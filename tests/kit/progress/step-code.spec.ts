@@ -53,6 +53,7 @@ describe('the code of a step', () => {
   const {units} = new ProgressStore(findSubject('reference'));
   const findUnit = (id: string): Unit => units.find(unit => unit.id === id)!;
   let folder: string;
+  let placesToRestore = ['.'];
   before(() => {
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-step-code-'));
   });
@@ -60,7 +61,11 @@ describe('the code of a step', () => {
 
   function digestSteps(id: string, texts: Texts): CodesByStep {
     const own = path.join(folder, 'own');
-    fs.cpSync(findSubject('reference').folder, own, {recursive: true});
+    for (const place of placesToRestore) {
+      const original = path.join(findSubject('reference').folder, place);
+      if (fs.existsSync(original)) fs.cpSync(original, path.join(own, place), {recursive: true});
+    }
+    placesToRestore = Object.keys(texts);
     for (const [file, text] of Object.entries(texts)) fs.writeFileSync(path.join(own, file), text);
     const store = new ProgressStore(findSubject(own));
     const unit = store.units.find(other => other.id === id)!;

@@ -88,10 +88,22 @@ describe('a student\'s own export', () => {
   before(() => { workFolder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'own-'))); });
   after(() => removeFolder(workFolder));
 
-  function subjectWith({exporter, hasStandIn}: Situation, texts: Texts): Subject {
+  function writeAndCompile(texts: Texts): string {
     const folder = fs.mkdtempSync(path.join(workFolder, 'skeleton-'));
     writeFilesInto(folder, asBuffers(texts));
     compileAhead(Object.keys(texts).map(name => path.join(folder, name)));
+    return folder;
+  }
+
+  // One start of the compiler serves all forms in all situations.
+  before(() => {
+    const texts = SITUATIONS.flatMap(situation =>
+      Object.values(FORMS).flatMap(({files}) => Object.values(textsFor(situation, files))));
+    writeAndCompile(Object.fromEntries([...new Set(texts)].map((text, n) => [`${n}.ts`, text])));
+  });
+
+  function subjectWith({exporter, hasStandIn}: Situation, texts: Texts): Subject {
+    const folder = writeAndCompile(texts);
     const standIn = path.join(root, 'reference', exporter);
     return {name: 'skeleton', folder, standIns: hasStandIn === true ? {[exporter]: standIn} : {}};
   }
