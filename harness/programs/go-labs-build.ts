@@ -19,14 +19,14 @@ import {WrongUse} from '../system/wrong-use';
 import {escapeControls} from '../world/text-layout';
 import {findGoSolution} from './go-labs-layout';
 import {hostGoTarget} from './go-target';
-import {BUILD_VARIABLES, GO_LABS, throwIfBuilderPanicked} from './languages';
+import {BUILD_VARIABLES, GO_LABS, GO_LABS_FLAGS, throwIfBuilderPanicked} from './languages';
 import {isNewer, versionIn} from './versions';
 
 /** Another command may still be running an earlier program. */
 const PROGRAMS_KEPT = 20;
 /** A person's settings for their own module must not reach the copy. */
 const GO_VARIABLES = {
-  ...BUILD_VARIABLES, GO111MODULE: 'on', GOWORK: 'off', GOFLAGS: '-trimpath',
+  ...BUILD_VARIABLES, GO111MODULE: 'on', GOWORK: 'off', GOFLAGS: GO_LABS_FLAGS,
 };
 
 /** The builder prints this as JSON. */

@@ -28,9 +28,15 @@ export interface Language {
 /** Keys are names, such as 'python'. A row without `run` adds to the kit's row of that name. */
 export type Languages = Readonly<Record<string, Partial<Language>>>;
 
+/**
+ * The programs are linked without debug information, so the compiler need not make it.
+ * harness/go-labs/go/main.go has the same flags. With others, Go would compile its library twice.
+ */
+export const GO_LABS_FLAGS = '-trimpath -gcflags=all=-dwarf=false';
+
 /** A solution of MIT's Go labs. */
 export const GO_LABS = {
-  file: 'raft.go', build: 'go run -C _kit -trimpath . .. ../raft.exe', run: './raft.exe',
+  file: 'raft.go', build: `go run -C _kit ${GO_LABS_FLAGS} . .. ../raft.exe`, run: './raft.exe',
   version: '1.22', kitFolder: 'harness/go-labs/go', sample: 'harness/go-labs/sample',
 } as const satisfies Language;
 

@@ -170,14 +170,17 @@ func kitFile(name string) string {
 	return string(text)
 }
 
-// runGo uses -trimpath, so Go's cache serves every workspace.
+// compileFlags are GO_LABS_FLAGS of programs/languages.ts, with which the builder is compiled.
+// With -trimpath, Go's cache serves every workspace.
+const compileFlags = "-trimpath -gcflags=all=-dwarf=false"
+
 func (w workspace) runGo(arguments ...string) string {
 	var complaints bytes.Buffer
 	command := exec.Command("go", arguments...)
 	command.Dir = string(w)
 	command.Stderr = &complaints
 	command.Stdin = strings.NewReader("")
-	command.Env = append(command.Environ(), "GOFLAGS=-trimpath -buildvcs=false", "GOPROXY=off")
+	command.Env = append(command.Environ(), "GOFLAGS=-buildvcs=false "+compileFlags, "GOPROXY=off")
 	output, err := command.Output()
 	if err == nil {
 		return string(output)

@@ -1,6 +1,7 @@
 /** Solutions of the Go labs are built unchanged, judged, replayed and graded. */
 import {expect} from 'chai';
 import {spawn, spawnSync} from 'node:child_process';
+import type {SpawnSyncReturns} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -11,7 +12,7 @@ import {failedTimeline} from '../../../harness/picture/failed-timeline';
 import {splitCommand} from '../../../harness/programs/command-line';
 import {buildGoLabs} from '../../../harness/programs/go-labs-build';
 import {HomeHost} from '../../../harness/programs/home-host';
-import {BUILD_VARIABLES, GO_LABS} from '../../../harness/programs/languages';
+import {BUILD_VARIABLES, GO_LABS, GO_LABS_FLAGS} from '../../../harness/programs/languages';
 import {stepsThatMatter} from '../../../harness/report/causal-steps';
 import {withNeededDelay} from '../../../harness/runner/needed-delay';
 import {findLab} from '../../../harness/scenario/labs';
@@ -35,6 +36,14 @@ import {
   CAREFUL_GOROUTINES, FURTHER_MUTANTS, GOROUTINE_MUTANTS, LATE_HEARTBEAT_WITH_HELPER,
   LATE_SNAPSHOT, RENAMED_TERM, UNSAVED_VOTE,
 } from './mutants';
+
+function runGoOnKit(...words: readonly string[]): SpawnSyncReturns<string> {
+  return spawnSync('go', [...words, './...'], {
+    cwd: path.join(root, GO_LABS.kitFolder),
+    env: {...process.env, ...BUILD_VARIABLES, GOFLAGS: GO_LABS_FLAGS},
+    encoding: 'utf8',
+  });
+}
 
 describe('the Go labs', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-go-labs-'));
@@ -296,10 +305,7 @@ describe('the Go labs', () => {
   });
 
   it('have Go code that passes its own tests', () => {
-    const {status, stdout, stderr} = spawnSync('go', ['test', '-trimpath', '-vet=off', './...'], {
-      cwd: path.join(root, GO_LABS.kitFolder), env: {...process.env, ...BUILD_VARIABLES},
-      encoding: 'utf8',
-    });
+    const {status, stdout, stderr} = runGoOnKit('test', '-vet=off');
     expect(status, stdout + stderr).to.equal(0);
   });
 
@@ -309,9 +315,8 @@ describe('the Go labs', () => {
     const gofmt = path.join(goRoot, 'bin/gofmt');
     const formatting = spawnSync(gofmt, ['-l', 'harness/go-labs', __dirname], {cwd: root});
     expect(String(formatting.stdout)).to.equal('');
-    const vet = spawnSync('go', ['vet', '-trimpath', './...'],
-      {cwd: path.join(root, GO_LABS.kitFolder), env: {...process.env, ...BUILD_VARIABLES}});
-    expect(vet.status, String(vet.stderr)).to.equal(0);
+    const vet = runGoOnKit('vet');
+    expect(vet.status, vet.stderr).to.equal(0);
   });
 });
 
