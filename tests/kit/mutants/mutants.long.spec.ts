@@ -12,6 +12,7 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Watchdog} from '../../../harness/host/watchdog';
 import {PLAIN} from '../../../harness/report/look';
 import {renderFailure} from '../../../harness/report/render-failure';
+import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
@@ -30,6 +31,16 @@ const IS_UPDATING = process.env['UPDATE_GOLDENS'] === '1';
 
 function nameOf({lab, id}: Mutant): string {
   return `${lab} ${id}`;
+}
+
+const catchersByName = new Map<string, ScenarioDefinition>();
+
+/** The registry lists a lab's folders at each search, and many mutants name the same scenario. */
+function findCatcher({lab}: Mutant, name: string): ScenarioDefinition {
+  const fullName = `${lab} ${name}`;
+  const catcher = catchersByName.get(fullName) ?? registry.find(findLab(String(lab)), name);
+  catchersByName.set(fullName, catcher);
+  return catcher;
 }
 
 describe('mutants', () => {
@@ -54,7 +65,7 @@ describe('mutants', () => {
           for (const name of bySize({usual, full: mutant.caughtBy})) {
             const isGolden = mutant.golden === true && name === mutant.caughtBy[0];
             const result =
-              await resultOf(registry.find(lab, name), {subject, host, explain: isGolden});
+              await resultOf(findCatcher(mutant, name), {subject, host, explain: isGolden});
             expect(result.verdict, `${name} lets ${mutant.id} through`).to.equal('failed');
             expect(result.shown.failure?.parts.kind, 'a bug of the kit').not.to.equal('kit');
             expect(result.shown.failure?.parts.claim, name).to.match(mutant.says);
@@ -95,7 +106,7 @@ function describeTogether(mutants: readonly Mutant[], seen: Seen): void {
       for (const mutant of allMutants()) {
         expect(() => layOver(mutant)).to.not.throw();
         for (const name of mutant.caughtBy) {
-          expect(registry.find(findLab(String(mutant.lab)), name).lab).to.equal(mutant.lab);
+          expect(findCatcher(mutant, name).lab).to.equal(mutant.lab);
         }
       }
     });
