@@ -18,7 +18,12 @@ describe('the front page', () => {
 
   it('elects a leader by itself, also from the disk and after a damaged link', async () => {
     const file = pathToFileURL(path.join(await builtSite(), 'index.html')).href + '#state-v2-VY9R';
-    const {page} = await shared.arrive({...LAPTOP, reducedMotion: 'no-preference'}, file);
+    const visitor = await shared.arrive({...LAPTOP, reducedMotion: 'no-preference'}, file);
+    const {page} = visitor;
+    await visitor.sees('#notice', 'cut off');
+    // Time passes before any input. The usual speed would then draw hundreds of frames more.
+    await visitor.moves(() => Promise.resolve());
+    await page.selectOption('#speed', '8');
     await page.waitForSelector('.seat.leading');
     expect(await page.innerText('#run')).to.equal('Pause');
     expect(await page.innerText('#notice')).to.include('cut off');
