@@ -4,6 +4,8 @@
  * Read next: tests/kit/house/lint/checks.ts; CONTRIBUTING.md, "Dead code".
  */
 'use strict';
+const fs = require('node:fs');
+const path = require('node:path');
 
 /** docs/imports.md calls these public, along with everything that the labs' tests import. */
 const PUBLIC = [
@@ -94,8 +96,24 @@ function withLazyUses(source) {
   return [source, ...uses].join('\n');
 }
 
-const PRODUCT =
-  [...PUBLIC, ...DISCOVERED, ...PROGRAMS_OF_BOXES, ...PROCESSES_AND_THREADS, ...SCRIPTS_OF_PAGES];
+const FIRST_OWN_LAB = 20;
+const NAME_OF_LAB = /(?<=\b(?:name|elective): ['"])[\w-]+/g;
+
+/** An instructor's tests call these files by their names, as docs/own-lab.md describes. */
+function listGuestsOfOwnLabs() {
+  const labs = path.join(__dirname, 'labs');
+  return fs.readdirSync(labs)
+    .filter(folder => Number.parseInt(folder, 10) >= FIRST_OWN_LAB)
+    .map(folder => path.join(labs, folder, 'lab.ts'))
+    .filter(file => fs.existsSync(file))
+    .flatMap(file => fs.readFileSync(file, 'utf8').match(NAME_OF_LAB) ?? [])
+    .map(name => `harness/guests/${name}/**/*.ts`);
+}
+
+const PRODUCT = [
+  ...PUBLIC, ...DISCOVERED, ...PROGRAMS_OF_BOXES, ...PROCESSES_AND_THREADS, ...SCRIPTS_OF_PAGES,
+  ...listGuestsOfOwnLabs(),
+];
 
 /** @param {{production?: boolean}} options */
 module.exports = ({production}) => ({

@@ -32,6 +32,10 @@ const LINES_BY_FILE = {
   ],
   'harness/new/orphan.ts': ['export {};'],
   'harness/world/index.ts': ['export const offered = 1;'],
+  'labs/20-new/lab.ts': ['export const lab = {name: "new", elective: "clocks"};'],
+  'harness/guests/clocks/own-trial.ts': ['export const calledInBox = 1;'],
+  'labs/9-paxos/lab.ts': ['export const lab = {name: "paxos", elective: "paxos"};'],
+  'harness/guests/paxos/stray.ts': ['export {};'],
   'tests/20-new/new.spec.ts': ['import {usedByLab} from "../../harness/new/notes"; usedByLab;'],
   'tests/kit/new/new.spec.ts': [
     'import {forTests, onlyTested} from "../../../harness/new/notes";',
@@ -44,10 +48,12 @@ const LINES_BY_FILE = {
 
 const DEAD = [
   'lostItsCaller', 'onlyTested', 'UnusedShape', 'forgottenCommand', 'orphan.ts', 'idleHelper',
-  'leftover.ts',
+  'leftover.ts', 'stray.ts',
 ];
-const ALIVE =
-  ['called', 'wiredCommand', 'usedByLab', 'formerName', 'forTests', 'offered', 'busyHelper'];
+const ALIVE = [
+  'called', 'wiredCommand', 'usedByLab', 'formerName', 'forTests', 'offered', 'busyHelper',
+  'own-trial.ts',
+];
 
 describe('the search for dead code', () => {
   let kit: string;
