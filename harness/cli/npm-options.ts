@@ -25,8 +25,9 @@ export function refuseNpmOptions(program: Command, words: readonly string[]): vo
   const command = program.commands.find(one => one.name() === name);
   if (command === undefined || startedByNpm() !== name) return;
   const meant = command.commands.find(one => one.name() === second) ?? command;
-  const lost = meant.options.filter(option => isLost(option, TAKE_IT.has(name)));
   const given = words.slice(meant === command ? 1 : 2);
+  const hasWords = given.some(word => !word.startsWith('-'));
+  const lost = meant.options.filter(option => isLost(option, TAKE_IT.has(name), hasWords));
   const stray = strayIn(given, meant);
   if (lost.length === 0 && stray === undefined) return;
   const places = meant.registeredArguments
@@ -59,10 +60,11 @@ function startedByNpm(): string | undefined {
   return /flotilla\.js (\S+)/.exec(process.env['npm_lifecycle_script'] ?? '')?.[1];
 }
 
-function isLost({long, required}: Option, isTaken: boolean): boolean {
+function isLost({long, required, optional}: Option, isTaken: boolean, hasWords: boolean): boolean {
   const value = swallowed((long ?? '').replace(/^--/, ''));
   if (value === undefined) return false;
-  return !isTaken || required && VALUE_LOST.test(value);
+  const expectsValue = required || optional && hasWords;
+  return !isTaken || expectsValue && VALUE_LOST.test(value);
 }
 
 function scriptWords(): string {

@@ -84,6 +84,16 @@ describe('test --changed', () => {
     }
   });
 
+  it('asks for -- only if npm has parted the flag from a commit', () => {
+    const env =
+      {...process.env, npm_config_changed: 'true', npm_lifecycle_script: 'flotilla.js test'};
+    const runByNpm = (...words: string[]) => spawnSync(
+      process.execPath, ['harness/cli/flotilla.js', 'test', '--all', ...words],
+      {cwd: kit, env, encoding: 'utf8'});
+    expect(runByNpm('first').stderr).to.include('npm took --changed');
+    expect(runByNpm().stdout).to.include('Nothing has changed');
+  });
+
   it('refuses a folder that is no clone of the kit', () => {
     for (const folder of [path.dirname(kit), path.join(kit, 'skeleton')]) {
       expect(() => listChangedFiles(folder)).to.throw('needs a git clone');
