@@ -7,7 +7,7 @@
  */
 import {findOwner} from '../../parts/all-parts';
 import type {KitPath} from '../../parts/declaration';
-import {isKitFile, liesIn} from '../../parts/kit-files';
+import {isKitFile, liesIn, readKitFile} from '../../parts/kit-files';
 import {isLong} from '../../runner/spec-choice';
 import {BROWSER_CODE, READERS, isLabPage} from './declared-links';
 import {FileLinks, isDeclaration, isSpec} from './file-links';
@@ -108,6 +108,8 @@ export class AffectedSpecs {
 function whyAllDependOn(file: KitPath): string | undefined {
   if (SETTINGS.test(file)) return 'it has settings for the whole kit';
   if (isDeclaration(file)) return 'it declares a part or a lab';
+  const isEntryPoint = liesIn(file, 'harness') && readKitFile('package.json').includes(file);
+  if (isEntryPoint) return 'package.json names it';
   const isInSandbox = findOwner(file)?.part.inSandbox?.some(place => liesIn(file, place));
   return isInSandbox === true || CORE_SOLUTION.test(file) ? 'any box may load it' : undefined;
 }

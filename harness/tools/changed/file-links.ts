@@ -55,6 +55,7 @@ export function isDeclaration(file: KitPath): boolean {
 export class FileLinks {
   readonly commands: ReadonlySet<string>;
   private readonly fixtures: ReadonlySet<KitPath>;
+  private readonly labPages: readonly KitPath[];
   private readonly linksByFile = new Map<KitPath, Links>();
   private readonly wordsByFile = new Map<KitPath, readonly string[]>();
   private readonly electives = allLabs().filter(({elective}) => elective !== undefined);
@@ -62,6 +63,7 @@ export class FileLinks {
   constructor(private readonly tree: KitTree) {
     const scripts = tree.list('harness').filter(isScript).filter(isKitFile);
     this.commands = new Set(scripts.map(readKitFile).flatMap(clues.findDefinedCommands));
+    this.labPages = [...tree.files].filter(isLabPage);
     this.fixtures = new Set(tree.list('tests/kit')
       .filter(file => file.includes('/fixtures/') && MAY_HAVE_COMMANDS.test(file)));
   }
@@ -201,8 +203,13 @@ export class FileLinks {
     return places.filter(place => this.tree.list(place).length > 0);
   }
 
+  /** A test may read a lab's page in a copy of the kit, as in 'student-kit/HANDOUT.md'. */
+  private labPagesIn(code: string): readonly KitPath[] {
+    return this.labPages.filter(page => code.includes(`/${page}`));
+  }
+
   private namedByTest(file: KitPath, code: string): NamedFiles {
-    const places = this.namedPlaces(file, code);
+    const places = [...this.namedPlaces(file, code), ...this.labPagesIn(code)];
     const isScanned = (place: KitPath): boolean => this.tree.isFolder(place) &&
       (!place.startsWith('tests/kit/') || this.tree.list(place).some(isSpec));
     const folder = path.posix.dirname(file);

@@ -5,7 +5,8 @@
  * Read next: file-links.ts, which turns them into files.
  */
 const COMMENT_LINE = /^[ \t]*(?:\/\/|\/?\*).*$/gm;
-const IMPORTED_NAME = /\b(?:from |import\(|require\()'[^'\n]+'/g;
+/** An import from the kit's root stands in a script for another process, so it counts as a path. */
+const IMPORTED_NAME = /\b(?:from |import\(|require\()'(?!\.\/(?:harness|tests)\/)[^'\n]+'/g;
 const JOINED_PATH = /\bpath\.(?:join|resolve)\([^()[]*/g;
 const QUOTED_PATH = /(?:['"`]|\}\/)([\w./-]+)(?=['"`])/g;
 const FOLDER_OF_TEMPLATE = /(?:`|\}\/)([\w./-]+)\/[\w.-]*\$\{/g;

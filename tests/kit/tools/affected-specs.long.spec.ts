@@ -23,6 +23,8 @@ const LINKS = [
   ['a typed command', 'harness/site/markdown.ts', 'site/frame.long'],
   ['a command in a page', 'harness/tools/soak.ts', 'compatibility/manual/command-runs.long'],
   ['a started process', 'harness/runtime/server-process.ts', 'runtime/supervision.long'],
+  ['a script in a string', 'harness/instructor/commands/grade.ts', 'grade/run/first-process.long'],
+  ['a path in a copy', 'HANDOUT.md', 'course-folder/first-term.long'],
   ['a service', 'harness/site/graded-pages.ts', 'course-folder/feedback-pages.long'],
   ['a bundle', 'harness/site/page/player/player.ts', 'grade/reports/html/browser.long'],
   ['a topic', 'harness/tutor/quiz/make-questions.ts', 'quiz/exam.long'],
@@ -66,6 +68,12 @@ describe('the specs that a change affects', () => {
   it('are all, if all may depend on the file or nothing is known of it', () => {
     for (const file of ['package.json', 'harness/site/part.ts', 'reference/log.ts', 'new/a.txt']) {
       expect(affected.by(file).specs, file).to.deep.equal(specs);
+    }
+  });
+
+  it('are all for a file that npm or Node.js finds through package.json', () => {
+    for (const file of ['harness/instructor/handout/keep-lock.js', 'harness/world/door.js']) {
+      expect(affected.by(file).specs, file).to.have.length(specs.length);
     }
   });
 
