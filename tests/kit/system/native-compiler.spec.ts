@@ -6,6 +6,9 @@ import ts from 'typescript';
 import {compileText} from '../../../harness/host/compiler.js';
 import {root} from '../../../harness/host/register.js';
 import {compileNatively, nativeCompiler} from '../../../harness/system/native-compiler.js';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';
+import {skipBecause} from '../skip';
 
 /** Lists may be broken into lines at other places. */
 function withoutSpace(code: string): string {
@@ -17,6 +20,12 @@ const FILES = [
   'skeleton/election.ts', 'harness/guests/server.ts',
 ].map(file => path.join(root, file));
 const SOURCES = new Map(FILES.map(file => [file, fs.readFileSync(file, 'utf8')]));
+/** This compiler leaves a mark if it gets to handle SIGTERM, or to work for a minute. */
+const SLOW_COMPILER = `#!/bin/sh
+trap 'touch "$0.survived"' EXIT
+trap exit TERM
+for tenth in $(seq 600); do sleep 0.1; done
+`;
 
 describe('the native compiler', function () {
   before(function () {
@@ -66,5 +75,18 @@ describe('the native compiler', function () {
     ]));
     expect([...made.keys()]).to.deep.equal(['/right.ts']);
     expect(made.get('/right.ts')).to.match(/^exports\.three = 3;$/m);
+  });
+
+  it('is killed at its time limit, by a signal that it cannot catch', function () {
+    if (process.platform === 'win32') skipBecause(this, 'Windows has no signals');
+    const parent = makeTemporaryFolder('flotilla-compiler-');
+    const options = {program: path.join(parent, 'tsc'), parent, isBare: true, withinMs: 200};
+    try {
+      fs.writeFileSync(options.program, SLOW_COMPILER, {mode: 0o755});
+      expect(compileNatively(SOURCES, options).size).to.equal(0);
+      expect(fs.readdirSync(parent)).to.deep.equal(['tsc']);
+    } finally {
+      removeFolder(parent);
+    }
   });
 });
