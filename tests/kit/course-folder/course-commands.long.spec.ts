@@ -58,6 +58,7 @@ describe('a course', () => {
   });
 
   it('stops before it writes if a roster contradicts the class list', async () => {
+    trial.reports = ALL_REPORTS;
     const roster = trial.write('roster.csv', 'file,id,email\ns100,s100,ben@school.example\n');
     expect(await refusal(trial.grade(1, 'lab1', {roster})))
       .to.match(/contradicts .* s100 is both Ben Moog \(s101\) and Ada Lovelace \(s100\)/);

@@ -5,6 +5,7 @@ import path from 'node:path';
 import {PassThrough} from 'node:stream';
 import {root} from '../../../harness/host/register.js';
 import {TrialCourse} from './trial-course';
+import {ALL_REPORTS} from './trial-shortcuts';
 
 const CLASS = ['s100', 's101', 's102', 's103', 's104'];
 const FILES = {1: 'log.ts', 2: 'framing.ts'} as const;
@@ -83,6 +84,7 @@ describe('the checks of a course\'s grading', () => {
 
   for (const [title, labs, said, prepare] of SENSELESS) {
     it(`stop if ${title}, and go on with --anyway`, async () => {
+      trial.reports = ALL_REPORTS;
       await prepare();
       const before = courseFiles();
       const refusal = await grade(labs, 'it').catch((error: Error) => String(error));
@@ -90,6 +92,7 @@ describe('the checks of a course\'s grading', () => {
         .and.include(said);
       expect(await grade(labs, 'it', {dryRun: true})).to.include(said);
       expect(courseFiles()).to.deep.equal(before);
+      trial.reports = [];
       expect(await grade(labs, 'it', {anyway: true})).to.include('Warning: ').and.include(said);
       expect(courseFiles()).to.not.deep.equal(before);
     });
@@ -161,6 +164,7 @@ describe('the checks of a course\'s grading', () => {
   }
 
   it('ask at a terminal before code runs without a sandbox', async () => {
+    trial.reports = ALL_REPORTS;
     handIn('it', ['s100'], {begun: [1]});
     const before = courseFiles();
     for (const typed of ['\n', 'no\n', '']) {

@@ -12,6 +12,7 @@ import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands
 import {copyFolder} from '../../../harness/system/copy-folder';
 import {commitAll, expectClonesToMerge, git} from './course-clones';
 import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+import {ALL_REPORTS} from './trial-shortcuts';
 
 const COPY_NAMES = [
   'journal (Kim\'s conflicted copy 2026-11-03).jsonl', 'journal-LAPTOP.jsonl', 'journal 2.jsonl',
@@ -42,7 +43,10 @@ describe('a shared course', () => {
     trial = new TrialCourse();
     trial.handIn('lab1/s100', 8);
     trial.handIn('lab1/s101', 6);
+    // Git must ignore these reports in a course's first commit.
+    trial.reports = ALL_REPORTS;
     await trial.grade(1, 'lab1');
+    trial.reports = [];
   });
   afterEach(() => {
     sinon.restore();

@@ -78,6 +78,8 @@ describe('a matter of a course', () => {
     });
 
     it('goes with a withdrawal or a new submission, and comes back with an undo', async () => {
+      // Without other pages, the whole folder would be removed.
+      trial.reports = ['html'];
       await printedBy(() => withdrawHandIn(trial.open(), {student: 'ben', lab: '1'}));
       expect(find(PAIR)).to.equal(undefined);
       expect(exists('results/report/similarity.html')).to.equal(false);
