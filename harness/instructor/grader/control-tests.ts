@@ -7,7 +7,7 @@ import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {registry} from '../../scenario/registry';
-import type {Implementation, ServedStudentTests} from '../../scenario/student-tests';
+import type {ServedStudentTests} from '../../scenario/student-tests';
 
 /** The hidden tests among these also start the process in which the reference's servers run. */
 const NAMES_BY_LAB: Readonly<Record<string, readonly string[]>> = {
@@ -47,20 +47,17 @@ export function testsOfKit(lab: Lab): readonly ScenarioDefinition[] {
 }
 
 /**
- * Lets the first correct implementation and the first broken one answer for all of their kind.
- * Each implementation costs a process, and two show that a submission's tests can pass and fail.
+ * Lets the first broken implementation answer for all broken ones, because each costs a process.
+ * Every correct one runs, because a fault in any of them would fail every student's tests.
  */
-export function onTwoImplementations(served: ServedStudentTests): ServedStudentTests {
+export function onOneBrokenImplementation(served: ServedStudentTests): ServedStudentTests {
   return {
     run: (subject, options) => {
-      const firstOfKind = ({isCorrect}: Implementation): Implementation =>
-        options.among.find(other => other.isCorrect === isCorrect)!;
-      const asked = options.among.find(({source}) => source.file === options.implementation.file)!;
-      return served.run(subject, {
-        ...options,
-        among: [...new Set(options.among.map(firstOfKind))],
-        implementation: firstOfKind(asked).source,
-      });
+      const firstBroken = options.among.find(({isCorrect}) => !isCorrect);
+      const among = options.among.filter(other => other.isCorrect || other === firstBroken);
+      const asked = among.find(({source}) => source.file === options.implementation.file);
+      const implementation = (asked ?? firstBroken)!.source;
+      return served.run(subject, {...options, among, implementation});
     },
   };
 }

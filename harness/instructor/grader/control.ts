@@ -21,7 +21,7 @@ import {DEFAULT_POLICY} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {ControlFailed, CONTROLS} from './control-result';
 import type {Control} from './control-result';
-import {controlTests, onTwoImplementations, testsOfKit} from './control-tests';
+import {controlTests, onOneBrokenImplementation, testsOfKit} from './control-tests';
 import {findIn} from './engine/grade-submission';
 import type {GradingOptions} from './engine/grade-submission';
 import {belongsToLab} from './engine/lab-files';
@@ -61,7 +61,7 @@ export async function runControl(
       labs, policy: POLICY, only: tests.map(({name}) => name),
       workFolder: options.workFolder, sandbox: options.sandbox, isKitCode: true,
       // A doubtful failure of a student's own tests may come from any implementation.
-      ...furtherTests.every(testsCode) ? {wrapServedTests: onTwoImplementations} : {},
+      ...furtherTests.every(testsCode) ? {wrapServedTests: onOneBrokenImplementation} : {},
       ...definedFields({kit: options.kit}),
       ...options.onProgress === undefined ? {} : {onProgress: () => undefined},
     });
@@ -90,7 +90,7 @@ export async function findWithControl(
   sandbox: Sandbox, submission: Submission, options: GradingOptions,
 ): Promise<SubmissionFound> {
   const found = await findIn(sandbox, submission, options);
-  const furtherTests = found.labs.flatMap(firstDoubtfulTest);
+  const furtherTests = found.labs.flatMap(firstDoubtfulTests);
   if (furtherTests.length === 0 && !sandbox.hadSilentEnd) return found;
   await sandbox.clear();
   const problem = await runControl(sandbox, 'reference', {...options, furtherTests});
@@ -98,9 +98,12 @@ export async function findWithControl(
   return found;
 }
 
-function firstDoubtfulTest({lab, scenarios}: LabFound): readonly ScenarioDefinition[] {
+/** A student's own tests meet other files of the kit than their code does, so both kinds count. */
+function firstDoubtfulTests({lab, scenarios}: LabFound): readonly ScenarioDefinition[] {
   const names = scenarios.filter(isDoubtful).map(({name}) => name);
-  return testsOfKit(labNumbered(lab)!).filter(({name}) => names.includes(name)).slice(0, 1);
+  const doubtful = testsOfKit(labNumbered(lab)!).filter(({name}) => names.includes(name));
+  const firstOfEachKind = [doubtful.find(testsCode), doubtful.find(test => !testsCode(test))];
+  return firstOfEachKind.filter(test => test !== undefined);
 }
 
 /** A process has died, or an error has no place in the student's files. */

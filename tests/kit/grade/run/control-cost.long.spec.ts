@@ -17,12 +17,14 @@ import {ServedTests} from '../../../../harness/scenario/served-tests';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
 import {writeFilesInto} from '../../../../harness/system/write-files';
+import {LabFailure} from '../../../../harness/world/lab-failure';
 import {casesToTest} from '../../full-size';
 import {shippedLabs} from '../../shipped-labs';
 
 const LOG = findLab('log');
-const LOG_COUNT = ['correct', 'broken']
-  .flatMap(kind => fs.readdirSync(path.join(root, 'tests/1-log/variants', kind))).length;
+const CORRECT_LOGS = fs.readdirSync(path.join(root, 'tests/1-log/variants/correct'));
+const BROKEN_LOGS = fs.readdirSync(path.join(root, 'tests/1-log/variants/broken'));
+const LOG_COUNT = CORRECT_LOGS.length + BROKEN_LOGS.length;
 
 describe('the cost of the grader\'s control', () => {
   const spies = sinon.createSandbox();
@@ -60,8 +62,8 @@ describe('the cost of the grader\'s control', () => {
   }
 
   for (const lab of casesToTest({usual: [LOG, findLab('election')], full: shippedLabs()})) {
-    // One process runs the boxes, and one confirms them. Lab 1 adds one for each of two logs.
-    const countMax = lab === LOG ? 4 : 2;
+    // One process runs the boxes, and one confirms them. Lab 1 adds one for each log that it tries.
+    const countMax = lab === LOG ? 2 + CORRECT_LOGS.length + 1 : 2;
     it(`is at most ${countMax} processes for the reference's lab ${lab.number}`, async () => {
       const processes = countProcesses();
       expect(await runControl(sandbox, 'reference', {...options, labs: [lab]})).to.equal(undefined);
@@ -73,6 +75,27 @@ describe('the cost of the grader\'s control', () => {
     const furtherTests = testsOfKit(LOG).filter(({name}) => name === 'own-tests');
     expect(await countLogs(() => runControl(sandbox, 'reference', {...options, furtherTests})))
       .to.deep.equal([LOG_COUNT]);
+  });
+
+  it('includes the last correct log, whose fault would cost every student points', async () => {
+    const lastLog = CORRECT_LOGS.toSorted().at(-1)!;
+    const failure = {title: 'one', said: 'wrong', frames: []};
+    spies.stub(ServedTests.prototype, 'run').callsFake((_subject, {implementation: {file}}) => {
+      const hasFailed = [lastLog, ...BROKEN_LOGS].includes(path.basename(file));
+      return Promise.resolve({passed: [], failed: hasFailed ? [failure] : []});
+    });
+    expect(await runControl(sandbox, 'reference', options)).to.include(`correct/${lastLog}`);
+  });
+
+  it('includes every log if the student\'s code has a doubtful failure as well', async () => {
+    const submission = {name: 'ada', path: path.join(options.workFolder, 'ada')};
+    writeFilesInto(submission.path, [['log.ts', 'throw null;\n']]);
+    const fault = new LabFailure({kind: 'contract', cause: 'fault', claim: 'A log did not load.'});
+    const run = spies.stub(ServedTests.prototype, 'run').rejects(fault);
+    const only = ['empty', 'own-tests'];
+    const grading = findWithControl(sandbox, submission, {...options, only});
+    expect(await grading.catch(String)).to.include('A log did not load');
+    expect(run.lastCall.args[1].among).to.have.length(LOG_COUNT);
   });
 
   it('saves no log for a submission, even if its name is the control\'s', async () => {
