@@ -14,6 +14,9 @@ import {BothPlaces} from './both-places';
 
 const LOG = REFERENCE['log.ts']!;
 const FILES = {'log.ts': LOG, 'scratch.ts': '', 'tools.ts': 'export const two = 2;'};
+/** Lab 6's example needs only these. With all files, its screen would play the whole lab. */
+const TIMING_EXAMPLE_FILES = Object.fromEntries(
+  ['log.ts', 'terms.ts', 'election.ts', 'timing.ts'].map(name => [name, REFERENCE[name]!]));
 
 const PROGRAMS_BY_TOPIC = {
   'imports and values': `import {RaftLog} from '#solution/log';
@@ -146,7 +149,7 @@ function testFiles(places: BothPlaces): void {
 
 function testUnitTests(places: BothPlaces): void {
   let student: Student;
-  before(async () => { student = await places.visit('lab-6/end', REFERENCE); });
+  before(async () => { student = await places.visit('lab-6/end', TIMING_EXAMPLE_FILES); });
 
   it('from the button below a lab\'s example, which keeps an edited file', async () => {
     await student.press('Save and run tests/timing.test.ts');
