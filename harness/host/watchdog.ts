@@ -61,8 +61,10 @@ export class Watchdog implements Guard {
   private constructor(private readonly memory: WatchdogMemory) {
     // Compiled here: a thread that has to load what compiles takes much longer to start.
     // It would inherit `-r register.js` from this process, so it gets no options.
+    // Its output stays unread. Passing it on would make this process's stdout non-blocking, and a
+    // guest with a long answer would then spin while the grader is busy.
     this.worker = new Worker(compile(path.join(__dirname, 'watchdog-worker.ts')), {
-      eval: true, execArgv: [], workerData: memory, stdout: false, stderr: false,
+      eval: true, execArgv: [], workerData: memory, stdout: true, stderr: true,
     });
     this.worker.unref();
   }

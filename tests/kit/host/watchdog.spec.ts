@@ -13,6 +13,13 @@ const STARTS = `
   process.stdout.write(Watchdog.start() === undefined ? 'no watchdog' : 'a watchdog');
 `;
 
+const LONG_ANSWER_BYTES = 8_000_000;
+const WRITES_AT_ONCE = `
+  require('./harness/host/register.js');
+  require('./harness/host/watchdog.ts').Watchdog.start();
+  require('node:fs').writeSync(1, Buffer.alloc(${LONG_ANSWER_BYTES}));
+`;
+
 /** What a process of its own says when it starts a watchdog. */
 function startWith(...options: readonly string[]): string {
   const {stdout} = spawnSync(process.execPath, [...options, '-e', STARTS], {
@@ -46,6 +53,14 @@ describe('the watchdog', () => {
   it('is off while a debugger is attached, and lets the process end', () => {
     expect(startWith('--inspect=0')).to.equal('no watchdog');
     expect(startWith()).to.equal('a watchdog');
+  });
+
+  it('leaves stdout blocking, so that a guest waits for a busy grader and does not spin', () => {
+    const {stdout} = spawnSync(process.execPath, ['-e', WRITES_AT_ONCE], {
+      cwd: root, maxBuffer: Infinity,
+    });
+
+    expect(stdout.length).to.equal(LONG_ANSWER_BYTES);
   });
 
   const LIMITS = [['a step', false, 0.1], ['long work', true, 0.4]] as const;
