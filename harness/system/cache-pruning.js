@@ -11,8 +11,11 @@ const fs = require('node:fs');
 const path = require('node:path');
 const {writeCacheFile} = require('./cache-file.js');
 
-/** A student needs a fraction of this. The kit's own tests must fit into it. */
-const LIMIT_BYTES = 250 * 2 ** 20;
+/**
+ * A student needs a fraction of this. The kit's own tests must fit into it, and they keep the
+ * kit's bytecode once for each set of V8's flags.
+ */
+const LIMIT_BYTES = 600 * 2 ** 20;
 /** A full cache shrinks to this share of the limit, so that it has room for a while. */
 const SHARE_KEPT = 0.75;
 /** Looking at all entries takes a twentieth of a second, which not every run should pay. */
