@@ -43,7 +43,7 @@ describe('the compile cache', () => {
   });
 
   it('is pruned by a process that adds to it', () => {
-    fs.truncateSync(entry(1), 251 * 2 ** 20);
+    fs.truncateSync(entry(1), 601 * 2 ** 20);
     fs.utimesSync(entry(1), 1, 1);
     const register = JSON.stringify(path.join(root, 'harness/host/register.js'));
     execFileSync(process.execPath, ['-e', `require(${register}).cachedOnDisk(['a'], () => 'b')`],
