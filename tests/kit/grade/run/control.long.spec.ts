@@ -15,19 +15,22 @@ const PRELOADED = path.join(__dirname, 'fixtures/broken-sandbox.js');
 const NODE_OPTIONS = `--require ${JSON.stringify(PRELOADED)}`;
 const NO_PROGRAM = 'the servers\' program is missing';
 const FAILS = 'the kit\'s own solution fails the test 1-empty';
+const ALWAYS_REFERENCE = 'the reference runs in place of the submission';
 const PROBLEMS_BY_BREAK = {
   [NO_PROGRAM]: `${FAILS} (The servers' process gave no answer`,
   'the compiler is missing': `${FAILS} (Your code cannot load skeleton/log.ts: the compiler`,
   'a path is spelt in two ways': `${FAILS} (Your code imports '../../host/guest'`,
-  'the reference runs in place of the submission': 'the untouched skeleton passes',
+  [ALWAYS_REFERENCE]: 'the untouched skeleton passes',
   'the type checker finds no declarations': 'the kit\'s own solution gets a type error',
 };
+const WHOLE_CONTROL = {CONTROL_TEST: undefined};
 
 describe('the grader\'s control', () => {
   let folder = '';
   const at = (name: string): string => path.join(folder, name);
+  /** The control reports only its first failure, so most runs need only its first test. */
   const run = (words: string, variables: NodeJS.ProcessEnv = {}): Ran =>
-    flotilla(words.split(' '), {...variables, NODE_OPTIONS}, folder);
+    flotilla(words.split(' '), {CONTROL_TEST: 'empty', ...variables, NODE_OPTIONS}, folder);
   const GRADE = 'grade class --lab 1 --jobs 1 --out results --plain';
 
   beforeEach(() => {
@@ -51,7 +54,9 @@ describe('the grader\'s control', () => {
   const breaks = Object.entries(PROBLEMS_BY_BREAK);
   for (const [BREAK, problem] of casesToTest({usual: breaks.slice(1), full: breaks})) {
     it(`stops grade before it writes anything if ${BREAK}`, () => {
-      expectStopped(run(GRADE, {BREAK}), problem);
+      // The skeleton is judged by all tests of the control together.
+      const extent = BREAK === ALWAYS_REFERENCE ? WHOLE_CONTROL : {};
+      expectStopped(run(GRADE, {BREAK, ...extent}), problem);
       expect(fs.readdirSync(at('results'))).to.deep.equal([]);
     });
   }
@@ -59,7 +64,8 @@ describe('the grader\'s control', () => {
   it('stops a course before it records anything, even its class list', () => {
     run('course new course --zone UTC --students class.csv');
     const files = listFilesDeep(at('course'));
-    expectStopped(run('course grade 1 class --course course', {BREAK: NO_PROGRAM}), FAILS);
+    const variables = {BREAK: NO_PROGRAM, ...WHOLE_CONTROL};
+    expectStopped(run('course grade 1 class --course course', variables), FAILS);
     expect(listFilesDeep(at('course'))).to.deep.equal(files);
   });
 
