@@ -63,19 +63,32 @@ export class Replayer {
     return {verdict, ...kind, virtualMs, messages};
   }
 
+  /** Compiles the files with these mistakes together, which takes hardly longer than one. */
+  compileMistakes(mistakes: readonly Mistake[]): void {
+    const {compileAhead} = this.load<typeof import('../../../harness/host/register.js')>(
+      'host/register.js');
+    compileAhead(mistakes.map(mistake => this.writeMistake(mistake)));
+  }
+
   async close(): Promise<void> {
     await this.host.close();
     fs.rmSync(this.changed, {recursive: true, force: true});
   }
 
   private subjectWith(mistake?: Mistake): Subject {
-    const subject = {name: 'skeleton', folder: this.submission()};
+    // An outcome keeps no words, so the diagnosis need not parse the code for a cause.
+    const subject = {name: 'skeleton', folder: this.submission(), isUnreadable: true};
     if (mistake === undefined) return subject;
-    let text = fs.readFileSync(path.join(subject.folder, mistake.file), 'utf8');
+    return {...subject, overlay: {[mistake.file]: this.writeMistake(mistake)}};
+  }
+
+  /** Returns the path of the changed file. */
+  private writeMistake(mistake: Mistake): string {
+    let text = fs.readFileSync(path.join(this.submission(), mistake.file), 'utf8');
     for (const {find, replace} of mistake.edits) text = text.replace(find, () => replace);
     const file = path.join(fs.mkdtempSync(path.join(this.changed, 'one-')), mistake.file);
     fs.mkdirSync(path.dirname(file), {recursive: true});
     fs.writeFileSync(file, text);
-    return {...subject, overlay: {[mistake.file]: file}};
+    return file;
   }
 }

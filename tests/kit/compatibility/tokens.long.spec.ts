@@ -30,6 +30,7 @@ for (const {release, archive, folder} of VERSIONS) {
     const runs = JSON.parse(fs.readFileSync(fixture(release, 'tokens.json'), 'utf8')) as KeptRun[];
     const solution = unpacked(release, archive);
     const replayer = new Replayer(root, () => path.join(solution.folder, folder));
+    before(() => replayer.compileMistakes(runs.flatMap(run => run.mistake ?? [])));
     after(() => replayer.close());
 
     for (const lab of new Set(runs.map(labOf))) {
