@@ -9,6 +9,7 @@ import path from 'node:path';
 import type {Browser, BrowserContextOptions, Page} from 'playwright-core';
 import type {Grade} from '../../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY} from '../../../../../harness/instructor/points/policy';
+import {makeContent} from '../../../../../harness/instructor/reports/formats/report-maker';
 import {htmlReport} from '../../../../../harness/instructor/reports/html/html-report';
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';
 import {isThere, launch, skipWithoutBrowser, visit} from './browser';
@@ -44,14 +45,14 @@ export class SharedBrowser {
   ): readonly string[] {
     const context =
       {policy: DEFAULT_POLICY, kit: '0.1.0', tell: () => undefined, readFiles: hostileFiles};
-    const pages = [...htmlReport.write(grades, context)];
+    const pages = [...htmlReport.files!(grades, context)];
     return patterns.map(pattern => {
       const page = pages.find(([name]) => pattern.test(name));
       if (page === undefined) throw new Error(`no page matches ${pattern}`);
       const [name, content] = page;
       const file = this.pathOf(path.join(subfolder, name));
       fs.mkdirSync(path.dirname(file), {recursive: true});
-      fs.writeFileSync(file, content);
+      fs.writeFileSync(file, makeContent(content));
       return name;
     });
   }
