@@ -13,6 +13,7 @@ import {readKitFile} from '../../../harness/parts/kit-files';
 import {writeFilesInto} from '../../../harness/system/write-files';
 import {edit} from '../cli/run-flotilla';
 import {bySize} from '../full-size';
+import {oneBrokenImplementation} from '../grade/run/one-broken-implementation';
 import type {Machine} from './machine';
 
 /** Lab 3 also starts servers, and takes three times as long. Its course leaves out lab 2. */
@@ -91,7 +92,7 @@ function grade(machine: Machine, copy: string): Grade {
   machine.run(kit, [
     'course', 'grade', LAB.number, download, '--course', course, '--at', '2026-10-17 00:30',
     '--sandbox-at-most', String(tier),
-  ]);
+  ], {variables: oneBrokenImplementation(kit)});
   return JSON.parse(fs.readFileSync(path.join(course, 'results/s1.json'), 'utf8')) as Grade;
 }
 
