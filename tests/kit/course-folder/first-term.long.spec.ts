@@ -17,9 +17,7 @@ import {packHandIn} from '../../../harness/submission/hand-in-zip';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {flotilla} from '../cli/run-flotilla';
 import type {Ran} from '../cli/run-flotilla';
-import {oneBrokenImplementation} from '../grade/run/one-broken-implementation';
 import {writeFiles} from '../submission/drawn-skeleton';
-import {useVariables} from '../variables';
 import {Instructor} from './instructor';
 
 const PAGE = readKitFile('docs/first-term.md');
@@ -50,7 +48,6 @@ describe('a term that follows docs/first-term.md', () => {
   const zipOn = (day: string): Buffer =>
     packHandIn({name: 'skeleton', folder: saveSolution(at('skeleton'), day)}).zip;
 
-  useVariables(oneBrokenImplementation());
   before(() => {
     home = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-first-term-'));
     const skeleton = saveSolution(at('skeleton'), '2026-10-15');

@@ -63,11 +63,6 @@ function linkOrCopy(from: string, to: string): void {
   }
 }
 
-interface RunOptions {
-  readonly exitCode?: number;
-  readonly variables?: NodeJS.ProcessEnv;
-}
-
 export class Machine {
   readonly folders: Readonly<Record<FolderName, string>>;
 
@@ -90,8 +85,7 @@ export class Machine {
   }
 
   /** Runs `flotilla` of the kit or of a students' copy, and returns all that it printed. */
-  run(copy: string, words: readonly string[], options: RunOptions = {}): string {
-    const {exitCode = 0} = options;
+  run(copy: string, words: readonly string[], {exitCode = 0} = {}): string {
     const {umask, variables, isFirstProcess = false} = this.surroundings;
     this.prepareFolders();
     const command = [this.tools.node, path.join(copy, 'harness/cli/flotilla.js'), ...words];
@@ -104,7 +98,7 @@ export class Machine {
       cwd: copy, encoding: 'utf8', ...this.changesUser ? {uid: NOBODY, gid: NOBODY} : {},
       env: {
         ...inherited, HOME: home, USERPROFILE: home, TMPDIR: temporary + path.sep, TEMP: temporary,
-        NO_COLOR: '1', ...variables, ...options.variables,
+        NO_COLOR: '1', ...variables,
       },
     });
     if (status === exitCode) return stdout + stderr;

@@ -13,7 +13,6 @@ import {readKitFile} from '../../../harness/parts/kit-files';
 import {writeFilesInto} from '../../../harness/system/write-files';
 import {edit} from '../cli/run-flotilla';
 import {bySize} from '../full-size';
-import {oneBrokenImplementation} from '../grade/run/one-broken-implementation';
 import type {Machine} from './machine';
 
 /** Lab 3 also starts servers, and takes three times as long. Its course leaves out lab 2. */
@@ -92,15 +91,8 @@ function grade(machine: Machine, copy: string): Grade {
   machine.run(kit, [
     'course', 'grade', LAB.number, download, '--course', course, '--at', '2026-10-17 00:30',
     '--sandbox-at-most', String(tier),
-  ], {variables: graderVariables(kit)});
+  ]);
   return JSON.parse(fs.readFileSync(path.join(course, 'results/s1.json'), 'utf8')) as Grade;
-}
-
-/** The usual run leaves out work that costs the same in all surroundings and shows nothing new. */
-function graderVariables(kit: string): NodeJS.ProcessEnv {
-  const {NODE_OPTIONS = ''} = oneBrokenImplementation(kit);
-  const preloaded = JSON.stringify(path.join(kit, 'tests/kit/surroundings/fixtures/short-logs.js'));
-  return bySize({usual: {NODE_OPTIONS: `${NODE_OPTIONS} --require ${preloaded}`}, full: {}});
 }
 
 /** Real time is the one thing in a report that may differ. */

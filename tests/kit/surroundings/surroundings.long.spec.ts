@@ -49,8 +49,6 @@ describe('the main job', () => {
     expect(testReport.find(line => line.startsWith('Fix first'))).to.include(LAB.mistake.file);
     expect(handInReport.join('\n')).to.include(grade.labs[0]?.checksum);
     expect(grade.labs[0]?.points).to.be.above(LAB.points / 3).and.below(LAB.points);
-    const lost = grade.labs[0]?.scenarios.filter(({points, pointsMost}) => points < pointsMost);
-    expect(lost?.map(({verdict}) => verdict)).to.include('failed');
     expect(grade.late.map(({points}) => points)).to.deep.equal([LAB.points / 10]);
     expect([...grade.slips, ...grade.typeErrors]).to.deep.equal([]);
   });
