@@ -3,7 +3,8 @@
  *
  * Read next: direct-tests.ts.
  */
-import type {CaseStory, Mismatch} from '../guests/direct/case-run';
+import {findReason} from '../guests/direct/case-story';
+import type {CaseStep, CaseStory, Mismatch} from '../guests/direct/case-story';
 import type {DirectTest} from '../guests/direct/direct-test';
 import {LabFailure} from '../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
@@ -13,8 +14,10 @@ export const DIRECT_TEST: RuleId = 'direct-test';
 
 /** Longer values would make the first sentence hard to read, so only the facts show them. */
 const CLAIM_VALUES_LENGTH_MAX = 80;
-/** With this many earlier calls, the facts still fit the shortest form of a failure. */
+/** The first sentence leaves out the arguments of a longer call. */
+const CLAIM_CALL_LENGTH_MAX = 40;
 const EARLIER_CALLS_MAX = 8;
+const NO_STORY: CaseStory = {state: [], steps: []};
 
 interface FailedCase {
   readonly test: DirectTest;
@@ -24,42 +27,101 @@ interface FailedCase {
 
 export function failureOfMismatch(mismatch: Mismatch, failed: FailedCase): LabFailure {
   const {name, actual, expected} = mismatch;
-  const {test: {calls, alsoCalls = [], why}, source, story} = failed;
+  const {test, source, story = NO_STORY} = failed;
   const subject = name === 'result' ? 'the result' : name;
-  const isShort = actual.length + expected.length <= CLAIM_VALUES_LENGTH_MAX;
-  const finding = isShort ? `${actual} — it must be ${expected}` : 'wrong — see the values below';
+  const why = mismatch.why ?? reasonOfTest(test, name, story);
+  const call = story.steps.at(-1)?.name;
   return new LabFailure({
-    kind: 'contract', rule: DIRECT_TEST, form: calls, isDirect: true,
-    claim: `In a test of ${calls.split('.').at(-1)}, ${subject} is ${finding}.`,
+    kind: 'contract', rule: DIRECT_TEST, form: test.calls, isDirect: true,
+    claim: describeMismatch({...mismatch, name: subject}, story),
     facts: [
       ...storyFacts(story),
       {who: 'Expected', what: `${subject} is ${expected}`},
       {who: 'Got', what: `${subject} is ${actual}`},
+      ...explainingFacts(story),
     ],
-    functions: [calls, ...alsoCalls],
+    functions: [test.calls, ...test.alsoCalls ?? []],
     code: [],
+    ...call !== undefined && {call},
     ...why !== undefined && {why: {source, text: why}},
   });
 }
 
 /** The student's code threw, or did not end. The case says more than the box's last input. */
-export function failureOfFault(fault: FailureParts, {test, story}: FailedCase): LabFailure {
+export function failureOfFault(fault: FailureParts, failed: FailedCase): LabFailure {
+  const {test, story: told = NO_STORY} = failed;
+  const story = told.reading === undefined ? told : {...told, steps: [...told.steps, told.reading]};
+  const last = story.steps.at(-1);
   // A file that cannot be loaded is no mistake of this test's function.
-  if (fault.kind === 'kit' || story === undefined || story.calls.length === 0) {
+  if (fault.kind === 'kit' || last === undefined) {
     return new LabFailure({...fault, facts: storyFacts(story), code: []});
   }
-  const functions = [test.calls, ...test.alsoCalls ?? []];
-  return new LabFailure({...fault, isDirect: true, facts: storyFacts(story), functions, code: []});
+  return new LabFailure({
+    ...fault, isDirect: true, facts: [...storyFacts(story), ...explainingFacts(story)],
+    functions: [test.calls, ...test.alsoCalls ?? []], code: [],
+    ...last.name !== undefined && {call: last.name},
+  });
 }
 
-function storyFacts(story: CaseStory | undefined): readonly Fact[] {
-  const {state = [], calls = []} = story ?? {};
+/** The test's reasons are about its rule, which a failed set-up has not reached. */
+function reasonOfTest({why}: DirectTest, name: string, story: CaseStory): string | undefined {
+  if (typeof why !== 'object' || story.situation !== undefined) return undefined;
+  return findReason(why, name);
+}
+
+function describeMismatch({name, actual, expected}: Mismatch, story: CaseStory): string {
+  const isShort = actual.length + expected.length <= CLAIM_VALUES_LENGTH_MAX;
+  const finding = isShort ? `${actual} — it must be ${expected}`
+    : 'wrong — it differs from the expected value';
+  const last = story.steps.at(-1);
+  const moment = last === undefined ? 'in this test' : `after ${describeMoment(last)}`;
+  const sentence = `${moment}, ${name} is ${finding}.`;
+  if (story.situation !== undefined) return `The test stopped in its set-up: ${sentence}`;
+  return `${sentence[0]!.toUpperCase()}${sentence.slice(1)}`;
+}
+
+function describeMoment(step: CaseStep): string {
+  const call = nameStep(step);
+  if (step.after.length === 0) return call;
+  const waits = step.after.filter(event => typeof event === 'number');
+  if (waits.length < step.after.length) return `${call} and the events that followed`;
+  return `${call} and a wait of ${waits.reduce((sum, ms) => sum + ms)} ms`;
+}
+
+function nameStep({text, name}: CaseStep): string {
+  const isCode = /^(new )?[\w.]+(\(.*\))?$/.test(text);
+  if (isCode && text.length <= CLAIM_CALL_LENGTH_MAX) return text;
+  if (isCode) return `${text.split('(')[0]}(…)`;
+  if (name === undefined) return `the step "${text}"`;
+  return text.includes(`${name}()`) ? `${name}()` : `${name}(…)`;
+}
+
+function describeStep({text, after}: CaseStep): string {
+  const events = after.map(event => (typeof event === 'number' ? `${event} ms pass` : event));
+  return [text, ...events].join(', then ');
+}
+
+function storyFacts({state, steps}: CaseStory): readonly Fact[] {
   const facts = state.map((what, position) => ({who: position === 0 ? 'State' : '', what}));
+  const calls = steps.map(describeStep);
   const earlier = calls.slice(0, -1);
   const shown = earlier.slice(-EARLIER_CALLS_MAX);
   const hiddenCount = earlier.length - shown.length;
   if (hiddenCount > 0) shown.unshift(counted(hiddenCount, 'earlier call'));
   if (shown.length > 0) facts.push({who: 'Before', what: shown.join('; ')});
   if (calls.length > 0) facts.push({who: 'Call', what: calls.at(-1)!});
+  return facts;
+}
+
+function explainingFacts({wrongCall, situation}: CaseStory): readonly Fact[] {
+  const facts: Fact[] = [];
+  if (wrongCall !== undefined) {
+    facts.push({who: 'Note', what: `Your code called ${wrongCall.text}. ${wrongCall.problem}`});
+  }
+  if (situation !== undefined) {
+    const what = `The test needs ${situation}. It did not get that far, so it has not yet tried ` +
+      'the rule in its title.';
+    facts.push({who: 'Set-up', what});
+  }
   return facts;
 }

@@ -5,7 +5,7 @@
  * that is faster.
  * Read next: guests/direct/direct-test.ts, the form of such a test.
  */
-import type {CaseStory, Mismatch} from '../guests/direct/case-run';
+import type {CaseStory, Mismatch} from '../guests/direct/case-story';
 import type {DirectAnswer, DirectNews, DirectRequest} from '../guests/direct/direct-guest';
 import type {DirectTest} from '../guests/direct/direct-test';
 import {kitModules, path, root} from '../host/surroundings';

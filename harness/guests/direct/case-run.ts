@@ -5,20 +5,21 @@
  */
 import type {TestServerOptions} from '../testing/server-options';
 import type {TestServer} from '../testing/test-server';
+import type {CaseStep, CaseStory, Mismatch, WrongCall} from './case-story';
 import {asCode, findDifference} from './expected-values';
 
-/** The state and the calls of a case so far. */
-export interface CaseStory {
-  readonly state: readonly string[];
-  /** The last call is the one under test. */
-  readonly calls: readonly string[];
-}
+export type {Mismatch};
 
-export interface Mismatch {
-  /** The subject of "is" and "must be": 'votedFor', 'the number of heartbeats'. */
-  readonly name: string;
-  readonly expected: string;
-  readonly actual: string;
+/** Matches 'read(), 50 times', 'data = snapshot()' and 'S1 wins term 3: leadershipBegan()'. */
+const CALL_IN_TEXT = /^(?:\w+ = |.*: )?(\w+)\(/;
+
+type Arguments<Method> = Method extends (...values: infer Values) => unknown ? Values : never;
+type Returned<Method> = Method extends (...values: never) => infer Result ? Result : never;
+
+/** A stretch of a case has a reason for its expectations, or is its set-up, or both. */
+interface Stretch {
+  readonly why?: string | undefined;
+  readonly situation?: string | undefined;
 }
 
 /** Ends a case at its first mismatch. */
@@ -34,8 +35,12 @@ export class CaseRun {
   /** True if timers of this case may still be running. */
   hasWaited = false;
   private readonly state: string[] = [];
-  private readonly calls: string[] = [];
+  private readonly steps: CaseStep[] = [];
   private readonly namesByValue = new Map<unknown, string>();
+  private stretch: Stretch = {};
+  /** The last `read` since the last step. Its text is the name of its result. */
+  private lastRead: string | undefined;
+  private wrongCall: WrongCall | undefined;
 
   /**
    * @param tell gets the story before each call, because the call may never return.
@@ -64,7 +69,7 @@ export class CaseRun {
   given(state: string | object): void {
     if (this.tell === undefined) return;
     this.state.push(typeof state === 'string' ? state : asCode(state));
-    this.tell({state: this.state, calls: this.calls});
+    this.tellStory();
   }
 
   /**
@@ -94,32 +99,48 @@ export class CaseRun {
     return value;
   }
 
-  /** Runs something that the test does to the student's code, and notes it as `text`. */
-  act<Result>(text: string, action: () => Result): Result {
-    this.calls.push(text);
-    this.tell?.({state: this.state, calls: this.calls});
+  /**
+   * Runs something that the test does to the student's code, and notes it as `text`.
+   *
+   * @param name is the student's function that `action` calls. The default is a call at the start
+   *   of `text`, or after its colon.
+   */
+  act<Result>(text: string, action: () => Result, name = CALL_IN_TEXT.exec(text)?.[1]): Result {
+    this.beginStep({text, name, after: []});
     return action();
   }
 
   /** Calls a method of the student's object, or a function of their file. */
   call<Target extends object, Name extends keyof Target & string>(
-    target: Target, name: Name,
-    ...values: Target[Name] extends (...values: infer Values) => unknown ? Values : never
-  ): Target[Name] extends (...values: never) => infer Result ? Result : never {
-    const method = target[name] as (...values: unknown[]) => never;
-    const text = this.tell === undefined ? '' : `${name}(${this.show(values)})`;
-    return this.act(text, () => {
-      if (typeof method !== 'function') this.fail(name, {actual: method, expected: 'a function'});
-      return Reflect.apply(method, target, values) as never;
-    });
+    target: Target, name: Name, ...values: Arguments<Target[Name]>
+  ): Returned<Target[Name]> {
+    const isGiven = this.namesByValue.get(target) === 'server';
+    const text = this.showCall(isGiven ? `server.${name}` : name, values);
+    this.beginStep({text, name: isGiven ? undefined : name, after: []});
+    return this.invoke(target, name, values);
+  }
+
+  /** Makes a call that only looks at the effect of the last one. A failure names that last one. */
+  read<Target extends object, Name extends keyof Target & string>(
+    target: Target, name: Name, ...values: Arguments<Target[Name]>
+  ): Returned<Target[Name]> {
+    if (this.steps.length === 0) return this.call(target, name, ...values);
+    const text = this.showCall(name, values);
+    this.tellStory({text, name, after: []});
+    const result = this.invoke(target, name, values);
+    this.lastRead = text;
+    this.tellStory();
+    return result;
+  }
+
+  /** Notes an event that calls none of the student's code: 'from now on S2 answers nothing'. */
+  note(text: string): void {
+    this.follow(text);
   }
 
   /** Lets virtual time pass. With 0, it lets promises settle. */
   async wait(ms: number): Promise<void> {
-    if (ms > 0) {
-      const texts = [...this.calls.splice(-1), `${ms} ms pass`];
-      this.act(texts.join(', then '), () => undefined);
-    }
+    if (ms > 0) this.follow(ms);
     await this.settle(ms);
   }
 
@@ -129,32 +150,114 @@ export class CaseRun {
     await new Promise(resolve => setTimeout(resolve, ms));
   }
 
-  /** Returns a run for preparations that a failure does not show. They may wait. */
+  /** Returns a run for preparations. A failure shows their last call only if they fail. */
   withoutStory(): CaseRun {
     this.hasWaited = true;
-    return new CaseRun();
+    const {tell, state, steps} = this;
+    const situation = 'a second object of yours, which it prepares on the side';
+    return new CaseRun(tell && (story => {
+      tell({situation, ...story, state, steps: [...steps, ...story.steps.slice(-1)]});
+    }));
+  }
+
+  /** Gives a reason to each expectation in `body` that has none. Await it if `body` is async. */
+  because<Result>(why: string | undefined, body: () => Result): Result {
+    return this.within({...this.stretch, why}, body);
+  }
+
+  /**
+   * Marks `body` as set-up. A failure in it says that the test never reached its situation. Await
+   * it if `body` is async.
+   *
+   * @param situation can follow "The test needs": 'a request that waits for its answer'.
+   */
+  setUp<Result>(situation: string, body: () => Result): Result {
+    return this.within({situation}, body);
+  }
+
+  /**
+   * Notes that the student's code has called a given function with an argument that cannot work.
+   * This fails nothing. If the case fails, it shows the first such call.
+   *
+   * @param problem is a sentence: 'The cluster has no server S9.'
+   */
+  noteWrongCall(name: string, values: readonly unknown[], problem: string): void {
+    if (this.tell === undefined || this.wrongCall !== undefined) return;
+    this.wrongCall = {text: this.showCall(name, values), problem};
+    this.tellStory();
   }
 
   /**
    * @param name is the subject of "is" and "must be": 'votedFor', 'the number of heartbeats'.
+   *   'result' means the result of the last call or read.
    * @param expected may be or contain a choice, such as `oneOf(1, 2)`.
+   * @param why is the harm of missing this very expectation.
    */
-  expect(name: string, actual: unknown, expected: unknown): void {
-    const difference = findDifference(name, actual, expected);
+  expect(name: string, actual: unknown, expected: unknown, why?: string): void {
+    const subject = name === 'result' ? this.lastRead ?? name : name;
+    const difference = findDifference(subject, actual, expected);
     if (difference === undefined) return;
-    this.fail(difference.name, {actual: difference.actual, expected: asCode(difference.expected)});
+    this.failInWords({
+      name: difference.name, actual: asCode(difference.actual),
+      expected: asCode(difference.expected), why,
+    });
   }
 
   /** Fails in the test's own words, where values would say too little. */
   failInWords(mismatch: Mismatch): never {
-    throw new CaseFailed(mismatch);
+    this.tellStory();
+    throw new CaseFailed({...mismatch, why: mismatch.why ?? this.stretch.why});
   }
 
-  private show(values: readonly unknown[]): string {
-    return values.map(value => this.namesByValue.get(value) ?? asCode(value)).join(', ');
+  private within<Result>(stretch: Stretch, body: () => Result): Result {
+    const outer = this.stretch;
+    const enter = (next: Stretch): void => {
+      const isNews = next.situation !== this.stretch.situation;
+      this.stretch = next;
+      if (isNews) this.tellStory();
+    };
+    enter(stretch);
+    // A failure ends the case, and its story must stay as it was then.
+    const result = body();
+    if (!(result instanceof Promise)) {
+      enter(outer);
+      return result;
+    }
+    return result.then((value: unknown) => {
+      enter(outer);
+      return value;
+    }) as Result;
   }
 
-  private fail(name: string, found: {readonly actual: unknown; readonly expected: string}): never {
-    this.failInWords({name, expected: found.expected, actual: asCode(found.actual)});
+  private beginStep(step: CaseStep): void {
+    this.lastRead = undefined;
+    this.steps.push(step);
+    this.tellStory();
+  }
+
+  private follow(event: number | string): void {
+    const last = this.steps.pop();
+    if (last !== undefined) this.steps.push({...last, after: [...last.after, event]});
+    else this.state.push(typeof event === 'number' ? `${event} ms pass` : event);
+    this.tellStory();
+  }
+
+  private invoke<Target extends object>(
+    target: Target, name: keyof Target & string, values: readonly unknown[],
+  ): never {
+    const method = target[name];
+    if (typeof method === 'function') return Reflect.apply(method, target, values) as never;
+    throw new CaseFailed({name, actual: asCode(method), expected: 'a function'});
+  }
+
+  private tellStory(reading?: CaseStep): void {
+    const {state, steps, wrongCall, stretch: {situation}} = this;
+    this.tell?.({state, steps, reading, wrongCall, ...situation !== undefined && {situation}});
+  }
+
+  private showCall(name: string, values: readonly unknown[]): string {
+    if (this.tell === undefined) return '';
+    const shown = values.map(value => this.namesByValue.get(value) ?? asCode(value));
+    return `${name}(${shown.join(', ')})`;
   }
 }

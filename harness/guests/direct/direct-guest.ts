@@ -6,7 +6,7 @@
 import type {Guest, GuestContext} from '../../host/guest';
 import type {Json} from '../../host/json';
 import {CaseFailed, CaseRun} from './case-run';
-import type {CaseStory, Mismatch} from './case-run';
+import type {CaseStory, Mismatch} from './case-story';
 import type {DirectTest} from './direct-test';
 
 export type DirectRequest = {

@@ -6,6 +6,7 @@
  * Read next: case-run.ts; scenario/direct-tests.ts.
  */
 import type {CaseRun} from './case-run';
+import type {Reasons} from './case-story';
 import type {ServerCase} from './server-case';
 
 export interface DirectHead {
@@ -19,8 +20,11 @@ export interface DirectHead {
   readonly calls: string;
   /** Other functions that the test needs, if a mistake in them would look the same. */
   readonly alsoCalls?: readonly string[];
-  /** One or two sentences on the harm of breaking the rule. */
-  readonly why?: string;
+  /**
+   * Reasons by the name of an expectation. A plain string is shown only by a `serverTest` whose
+   * cases all expect one and the same thing.
+   */
+  readonly why?: string | Reasons;
   /** True if the test passes as soon as one function is written, however roughly. */
   readonly isFirst?: boolean;
 }
@@ -45,11 +49,24 @@ export function directCase(
 
 /** States a test of a function whose first parameter is a Raft server. */
 export function serverTest(head: DirectHead, rows: readonly ServerCase[]): DirectTest {
-  return directTest(head, rows, (run, row) => {
+  const {why} = head;
+  const [only, ...others] = new Set(rows.flatMap(listExpectations));
+  const isAboutOne = typeof why === 'string' && only !== undefined && others.length === 0;
+  return directTest(isAboutOne ? {...head, why: {[only]: why}} : head, rows, (run, row) => {
     // The runner reads only titles, and need not load a server for that.
     const {runServerCase} = require('./server-case') as typeof import('./server-case');
     runServerCase(run, head.calls, row);
   });
+}
+
+/** Names the things that a case expects, apart from those that must merely stay as they were. */
+function listExpectations(row: ServerCase): readonly string[] {
+  const names = Object.keys(row.changes ?? {});
+  if (row.resetsTimer === true) names.push('the election timer');
+  if (!('returns' in row)) return names;
+  const {returns} = row;
+  const hasFields = typeof returns === 'object' && returns?.constructor === Object;
+  return [...names, ...hasFields ? Object.keys(returns).map(key => `result.${key}`) : ['result']];
 }
 
 /** An expected value that leaves a choice. */

@@ -98,9 +98,8 @@ export class RunningServer {
   letAnswer(followers: readonly ServerId[], answering: Answering): void {
     if (followers.length === 0) return;
     const verb = followers.length === 1 ? 'answers' : 'answer';
-    this.run.act(`from now on ${followers.join(', ')} ${verb} ${answering}`, () => {
-      for (const follower of followers) this.answering.set(follower, answering);
-    });
+    this.run.note(`from now on ${followers.join(', ')} ${verb} ${answering}`);
+    for (const follower of followers) this.answering.set(follower, answering);
   }
 
   /** Lets the state machine take committed entries only up to this index. */

@@ -8,7 +8,10 @@
 import {logTerms} from '../testing/drawn-log';
 import type {TestServerOptions} from '../testing/server-options';
 import type {TestServer} from '../testing/test-server';
+import {CaseFailed} from './case-run';
 import type {CaseRun} from './case-run';
+import {findReason} from './case-story';
+import type {Reasons} from './case-story';
 
 const FIELDS = [
   'currentTerm', 'role', 'votedFor', 'leaderId', 'votesGranted', 'snapshot', 'log', 'commitIndex',
@@ -35,6 +38,8 @@ export interface ServerCase {
   readonly changes?: ServerFields;
   /** The default is false. */
   readonly resetsTimer?: boolean | 'either';
+  /** Reasons for this case alone: for a field, 'result', 'result.term' or 'the election timer'. */
+  readonly why?: Reasons;
 }
 
 /** Returns the server, for more checks. */
@@ -43,7 +48,8 @@ export function runServerCase(run: CaseRun, calls: string, serverCase: ServerCas
   const server = run.server(serverCase.state);
   const functions = run.load<Record<string, (...values: unknown[]) => unknown>>(file);
   for (const [earlierName, ...values] of serverCase.earlier ?? []) {
-    run.call(functions, earlierName, server, ...structuredClone(values));
+    run.setUp(`the state after ${earlierName}`, () =>
+      run.call(functions, earlierName, server, ...structuredClone(values)));
   }
   const before = readFields(server);
   const resetsBefore = server.electionTimerResets;
@@ -51,11 +57,18 @@ export function runServerCase(run: CaseRun, calls: string, serverCase: ServerCas
   const result = run.call(functions, name, server, ...structuredClone(serverCase.arguments ?? []));
 
   if (result instanceof Promise) {
-    run.failInWords({name, actual: 'async', expected: 'a function without async'});
+    throw new CaseFailed({name, actual: 'async', expected: 'a function without async'});
   }
-  expectFields(run, server, {...before, ...serverCase.changes});
-  if ('returns' in serverCase) run.expect('result', result, serverCase.returns);
-  expectTimer(run, server.electionTimerResets > resetsBefore, serverCase.resetsTimer ?? false);
+  try {
+    expectFields(run, server, {...before, ...serverCase.changes});
+    if ('returns' in serverCase) run.expect('result', result, serverCase.returns);
+    expectTimer(run, server.electionTimerResets > resetsBefore, serverCase.resetsTimer ?? false);
+  } catch (error) {
+    if (!(error instanceof CaseFailed)) throw error;
+    const {mismatch} = error;
+    const why = findReason(serverCase.why ?? {}, mismatch.name) ?? mismatch.why;
+    throw new CaseFailed({...mismatch, why});
+  }
   return server;
 }
 

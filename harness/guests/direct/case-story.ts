@@ -1,0 +1,52 @@
+/**
+ * The data that a box reports about a case of a direct test: its state, its calls and its mismatch.
+ *
+ * Read next: case-run.ts, which writes it; scenario/direct-failures.ts, which puts it into words.
+ */
+
+/** Something that the test did to the student's code. */
+export interface CaseStep {
+  /** A call with its arguments, or a sentence. */
+  readonly text: string;
+  /** The student's function or method that it called: 'appendEntries'. */
+  readonly name?: string | undefined;
+  /** The events that followed it: a wait in ms, or a change in the surroundings. */
+  readonly after: readonly (number | string)[];
+}
+
+/** The student's code called a given function with an argument that cannot work. */
+export interface WrongCall {
+  readonly text: string;
+  readonly problem: string;
+}
+
+/** A case so far. */
+export interface CaseStory {
+  readonly state: readonly string[];
+  /** The last step is the one under test. */
+  readonly steps: readonly CaseStep[];
+  /** A call that reads the effect of the last step, and has not returned. */
+  readonly reading?: CaseStep | undefined;
+  /** The situation that the case is still setting up. */
+  readonly situation?: string | undefined;
+  readonly wrongCall?: WrongCall | undefined;
+}
+
+export interface Mismatch {
+  /** The subject of "is" and "must be": 'votedFor', 'the number of heartbeats'. */
+  readonly name: string;
+  readonly expected: string;
+  readonly actual: string;
+  /** One or two sentences on the harm of missing this very expectation. */
+  readonly why?: string | undefined;
+}
+
+/** Reasons by the name of an expectation: 'votedFor', 'result.term', 'the election timer'. */
+export type Reasons = Readonly<Record<string, string>>;
+
+/** The reason for 'result' also covers 'result.term', unless that has its own. */
+export function findReason(reasons: Reasons, name: string): string | undefined {
+  if (Object.hasOwn(reasons, name)) return reasons[name];
+  const end = Math.max(name.lastIndexOf('.'), name.lastIndexOf('['));
+  return end > 0 ? findReason(reasons, name.slice(0, end)) : undefined;
+}
