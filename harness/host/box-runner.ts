@@ -10,13 +10,13 @@
  * Read next: in-process-host.ts.
  */
 import {dataLength} from './box';
-import type {BootInput, BoxSpec, Effect, Fault, Input, WireText} from './box';
+import type {BootInput, BoxSpec, Effect, Fault, Input, WireText, WrongCall} from './box';
 import {BoxClock} from './box-clock';
 import {definitionLine} from './definition-line';
 import {environmentOf, seededRandom} from './environment';
-import {cleanStacks, faultAt, faultOf, loopFault} from './faults';
+import {cleanStacks, faultAt, faultOf, loopFault, studentFrames} from './faults';
 import type {Guest, GuestContext, Program} from './guest';
-import {NotJson, toWire} from './json';
+import {NotJson, showArgument, toWire} from './json';
 import type {Json} from './json';
 import type {LoadingBox, ModuleLoader} from './module-loader';
 import {OLD_TICKERS_MAX} from './old-tickers';
@@ -36,6 +36,8 @@ const STACK_FRAMES = 50;
 const SETTLE_LIMIT = 1_000;
 /** Old tickers that may ring in one input, before the world gets its turn. */
 const IDLE_RINGS_MAX = 1_000;
+/** Characters of a wrong call, and of its problem, that are kept. */
+const WRONG_CALL_LIMIT = 300;
 /** Characters of one console line that are kept. */
 const LOG_LINE_LIMIT = 2_000;
 /** One input keeps this many of its first console lines, and this many of their characters. */
@@ -90,6 +92,8 @@ export class BoxRunner implements LoadingBox {
   private omittedLineCount = 0;
   private randomOf: (() => number) | undefined;
   private seed = 0;
+  private hasWrongCall = false;
+  private unreportedCall: WrongCall | undefined;
   private readonly read: (text: WireText) => Json;
 
   constructor(
@@ -169,6 +173,10 @@ export class BoxRunner implements LoadingBox {
       this.armedAtMs = atMs;
       effects.push(idleRings === 0 ? {kind: 'arm', atMs} : {kind: 'arm', atMs, idleRings});
     }
+    if (this.unreportedCall !== undefined && effects.length > 0) {
+      effects[0] = {...effects[0]!, wrongCall: this.unreportedCall};
+      this.unreportedCall = undefined;
+    }
     this.effects = [];
     this.effectCount = 0;
     this.idleRings = 0;
@@ -242,6 +250,7 @@ export class BoxRunner implements LoadingBox {
       dateAtZeroMs: this.spec.isRealTime === true ? 0 : FIRST_DATE_MS,
       random: () => this.random(),
       log: (line: string) => this.log(line),
+      noteWrongCall: this.noteWrongCall,
     };
     this.environment = environmentOf(owner, this.spec.provides);
     const program = this.loader.load(this.spec, this) as Program;
@@ -252,6 +261,17 @@ export class BoxRunner implements LoadingBox {
     this.randomOf ??= seededRandom(this.seed);
     return this.randomOf();
   }
+
+  private readonly noteWrongCall = (call: string, problem: string): void => {
+    if (this.hasWrongCall || this.dead || this.spec.isRealTime === true) return;
+    this.hasWrongCall = true;
+    const [frame] = studentFrames(String(new Error().stack), this.spec, 1);
+    this.unreportedCall = {
+      call: String(call).slice(0, WRONG_CALL_LIMIT),
+      problem: String(problem).slice(0, WRONG_CALL_LIMIT),
+      frame: frame?.text.slice(0, WRONG_CALL_LIMIT) ?? '',
+    };
+  };
 
   private log(line: string): void {
     if (this.dead) return;
@@ -325,11 +345,7 @@ export class BoxRunner implements LoadingBox {
         return this.bytesOf([record]);
       },
       sync: () => emit({kind: 'sync'}),
-      rewrite: given => {
-        const records = given.map(record => toWire(record, 'record'));
-        emit({kind: 'rewrite', records});
-        return this.bytesOf(records);
-      },
+      rewrite: given => this.rewrite(given),
       apply: (index, term, command) => emit({
         kind: 'apply', index: whole(index, 'index'), term: whole(term, 'term'),
         command: toWire(command, 'command'),
@@ -344,11 +360,21 @@ export class BoxRunner implements LoadingBox {
         log: log === undefined ? null : toWire(log, 'log'),
       }),
       log: line => this.log(line),
+      noteWrongCall: this.noteWrongCall,
       progress: () => this.progress(),
       beginLongWork: () => this.beginLongWork(),
       runWithLease: (leftMs, call) => this.clock.tickers.runWithLease(leftMs, call),
       loadAgain: module => this.loadAgain(module),
     };
+  }
+
+  private rewrite(given: readonly unknown[]): number {
+    if (!Array.isArray(given)) {
+      this.noteWrongCall(`rewrite(${showArgument(given)})`, 'It takes an array of records.');
+    }
+    const records = given.map(record => toWire(record, 'record'));
+    this.emit({kind: 'rewrite', records});
+    return this.bytesOf(records);
   }
 
   private progress(): void {

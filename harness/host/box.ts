@@ -146,7 +146,23 @@ export interface Fault {
   readonly module?: string;
 }
 
-export type Effect =
+/** The student's code has called a given function with an argument that cannot work. */
+export interface WrongCall {
+  /** The call as code: 'setTimeout(…, NaN)'. */
+  readonly call: string;
+  /** A sentence on what is wrong with the argument. */
+  readonly problem: string;
+  /** The student's innermost frame, or '' if none is known. */
+  readonly frame: string;
+}
+
+/**
+ * A box reports its first wrong call on the first effect of an input. An effect of its own would
+ * move crash points and counts, and with them verdicts.
+ */
+export type Effect = BareEffect & {readonly wrongCall?: WrongCall};
+
+type BareEffect =
   | {readonly kind: 'send'; readonly to: BoxId; readonly message: WireText}
   | {readonly kind: 'append'; readonly record: WireText}
   | {readonly kind: 'sync'}

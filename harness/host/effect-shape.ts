@@ -6,7 +6,7 @@
  * Read next: box.ts.
  */
 import {KitDamaged} from './box';
-import type {Effect, Fault, FaultKind} from './box';
+import type {Effect, Fault, FaultKind, WrongCall} from './box';
 
 const FAULTS: ReadonlySet<string> = new Set<FaultKind>([
   'throw', 'rejection', 'import', 'chance', 'contract', 'loop', 'storm', 'timers', 'flood',
@@ -52,7 +52,10 @@ export function checkEffects(answer: string, inputs: number): Effect[][] {
     if (list.length > EFFECTS_LIMIT && hasTooManyEffects(list)) {
       throw new TooMuch(`more than ${EFFECTS_LIMIT} effects of one input`);
     }
-    return list.map(checkEffect);
+    const effects = list.map(checkEffect);
+    const wrongCall = (list[0] as Fields | undefined)?.['wrongCall'] as Fields | undefined;
+    if (wrongCall !== undefined) effects[0] = {...effects[0]!, wrongCall: checkCall(wrongCall)};
+    return effects;
   });
 }
 
@@ -127,6 +130,13 @@ function checkEffect(value: unknown): Effect {
     case 'fault': return checkFault(fields);
     default: throw new Error(`no effect is called ${JSON.stringify(fields['kind'])}`);
   }
+}
+
+function checkCall(fields: Fields): WrongCall {
+  return {
+    call: text(fields, 'call', LINE_LIMIT), problem: text(fields, 'problem', LINE_LIMIT),
+    frame: text(fields, 'frame', LINE_LIMIT),
+  };
 }
 
 function checkArm(fields: Fields): Effect {

@@ -8,7 +8,9 @@
  * Read next: module-loader.ts.
  */
 import {xoroshiro128plus} from 'pure-rand/generator/xoroshiro128plus';
+import {DELAY_MOST_MS} from './box-clock';
 import type {BoxClock} from './box-clock';
+import {showArgument} from './json';
 import {NEWER_GLOBALS} from './newer-built-ins';
 import {Buffer, formatValues} from './surroundings';
 import {guardedRegExp} from './version-gaps';
@@ -25,6 +27,7 @@ export interface EnvironmentOwner {
   readonly dateAtZeroMs: number;
   random(): number;
   log(line: string): void;
+  readonly noteWrongCall?: (call: string, problem: string) => void;
 }
 
 /** Names a program may use although they are not part of the language. */
@@ -178,14 +181,14 @@ function ownGlobals(owner: EnvironmentOwner): Record<string, unknown> {
   const clear = (handle: unknown): void => clock.clear(handle);
   const wait = (delayMs = 0, value?: unknown): Promise<unknown> =>
     new Promise(done => { clock.setTimeout(() => done(value), Number(delayMs) || 0); });
-  const setTimeout = (callback: Callback, delayMs = 0, ...values: unknown[]): unknown =>
-    clock.setTimeout(callback, Number(delayMs) || 0, ...values);
+  const setTimeout = (callback: Callback, ...values: unknown[]): unknown =>
+    clock.setTimeout(callback, readDelay('setTimeout', values, owner), ...values.slice(1));
   const setImmediate = (callback: Callback, ...values: unknown[]): unknown =>
     clock.setImmediate(callback, ...values);
   return {
     setTimeout: Object.assign(setTimeout, {[PROMISIFIED]: wait}),
-    setInterval: (callback: Callback, delayMs = 0, ...values: unknown[]) =>
-      clock.setInterval(callback, Number(delayMs) || 0, ...values),
+    setInterval: (callback: Callback, ...values: unknown[]) =>
+      clock.setInterval(callback, readDelay('setInterval', values, owner), ...values.slice(1)),
     setImmediate: Object.assign(setImmediate, {
       [PROMISIFIED]: (value?: unknown) =>
         new Promise(done => { clock.setImmediate(() => done(value)); }),
@@ -201,6 +204,17 @@ function ownGlobals(owner: EnvironmentOwner): Record<string, unknown> {
     RegExp: guardedRegExp(),
     structuredClone, TextEncoder, TextDecoder, Buffer,
   };
+}
+
+/** @param values follow the callback. Leaving the delay out is no mistake. */
+function readDelay(name: string, values: readonly unknown[], owner: EnvironmentOwner): number {
+  if (values.length === 0) return 0;
+  const delayMs = Number(values[0]);
+  if (delayMs <= DELAY_MOST_MS) return delayMs || 0;
+  const flaw = Number.isNaN(delayMs) ? 'not a number' : `above ${DELAY_MOST_MS} ms`;
+  owner.noteWrongCall?.(`${name}(…, ${showArgument(values[0])})`,
+    `This delay is ${flaw}, so the timer fires after 1 ms.`);
+  return delayMs || 0;
 }
 
 /** Counts from the start of the program, as Node.js does, and not from that of the world. */

@@ -53,6 +53,13 @@ export interface GuestContext<
     fields: object, log?: {readonly from: number; readonly entries: readonly unknown[]},
   ): void;
   log(line: string): void;
+  /**
+   * Notes a call of a given function with an argument that cannot work. This fails nothing, but a
+   * later failure shows the call.
+   *
+   * @param problem is a sentence: 'S9 is not one of server.others.'
+   */
+  readonly noteWrongCall?: (call: string, problem: string) => void;
   /** Says that a long input gets somewhere, which begins a new step with new limits. */
   readonly progress?: () => void;
   /**

@@ -78,6 +78,24 @@ export function toWire(value: unknown, what: string): string {
   return JSON.stringify(value);
 }
 
+/** Says why `toWire` would refuse a value, if it would. */
+export function findNotJson(value: unknown, what: string): string | undefined {
+  try {
+    if (!isPlain(value, 0)) explain(value, what, []);
+    return undefined;
+  } catch (error) {
+    return error instanceof NotJson ? `${error.message}.` : undefined;
+  }
+}
+
+/** Writes an argument briefly as code. It runs no getter or method of the value. */
+export function showArgument(value: unknown): string {
+  if (typeof value === 'string') return `'${value}'`;
+  if (typeof value === 'function') return '…';
+  if (typeof value !== 'object' || value === null) return String(value);
+  return Array.isArray(value) ? '[…]' : '{…}';
+}
+
 function isPlain(value: unknown, depth: number): boolean {
   switch (typeof value) {
     case 'string':

@@ -41,9 +41,10 @@ export function claimSentences(parts: FailureParts): string[] {
 }
 
 export function describeCard(parts: FailureParts): FailureCard {
-  const {why, hint, origin, code, facts = [], stack = [], places = []} = parts;
+  const {why, hint, origin, code, wrongCall, facts = [], stack = [], places = []} = parts;
   return {
-    why, hint, facts,
+    why, hint,
+    facts: wrongCall === undefined ? facts : [{who: 'Note', what: wrongCall}, ...facts],
     cause: origin?.text,
     snippet: code?.join('\n') || undefined,
     places: readPlaces([...places, ...stack]),

@@ -4,7 +4,8 @@
  * The claim · both sides · why it matters · the cluster · the last steps · what the failure needs ·
  * the seed · its cause · a hint · replay, trace, read · the student's own frames and code.
  * Promises: at most 38 lines of at most 95 characters, so that with its title it fits 40 lines of
- * 100; the same result gives the same text, byte for byte.
+ * 100; the same result gives the same text, byte for byte. A direct test's failure is longer only
+ * if its call and values need that.
  * Read next: causal-steps.ts, server-table.ts.
  */
 import {boxesAtEnd} from '../world/circumstances';
@@ -15,6 +16,7 @@ import {playCommandFor, replayCommandFor} from '../scenario/token';
 import type {Fact, FailureKind, FailureParts} from '../world/lab-failure';
 import {stepsThatMatter} from './causal-steps';
 import type {CodeQuote} from './code-quote';
+import {factLines} from './fact-lines';
 import {claimSentences} from './failure-card';
 import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
@@ -30,8 +32,6 @@ export const FAILURE_WIDTH = 95;
 const LINES_AT_MOST = 38;
 /** A hint often asks about three functions, and "Code" must not hide one of them. */
 const PLACES_MIN = 3;
-/** A longer subject of a fact would leave no room for the second column. */
-const WHO_WIDTH_MAX = 60;
 /** A deciding step may lie far back, so its story gets more steps if they fit. */
 const LONG_STORIES = [12, 10];
 /** The tightest room has so many steps. There, a wrapped line takes the place of a step. */
@@ -114,7 +114,7 @@ export function renderFailure(result: ScenarioResult, options: FailureOptions): 
     lines = withQuote(writer.lines(room), options.quote, options);
     if (lines.length <= most) break;
   }
-  return lines.slice(0, longest);
+  return report.parts.isDirect === true ? lines : lines.slice(0, longest);
 }
 
 /** Puts a quote below the frame that names its line, and adds that frame if there is none. */
@@ -151,7 +151,7 @@ export function isFrameLine(line: string): boolean {
 export function renderParts(parts: FailureParts, look: Look): string[] {
   const paint = paintFor(look);
   const claim = claimSentences(parts).flatMap(text => wrap(tidy(text, look), FAILURE_WIDTH));
-  const facts = factLines(parts.facts ?? [], look, 10);
+  const facts = factLines(parts.facts ?? [], look, {width: FAILURE_WIDTH, linesMax: 10});
   return [...claim.map(line => paint.red(line)), ...facts.map(line => `  ${line}`)];
 }
 
@@ -183,8 +183,9 @@ class FailureWriter {
   }
 
   lines(room: Room): string[] {
+    const facts = factLines(this.facts, this.options, {width: FAILURE_WIDTH, linesMax: room.facts});
     const blocks = [
-      this.claim(room.claim), indent(factLines(this.facts, this.options, room.facts)),
+      this.claim(room.claim), indent(facts),
       this.why(room.why), this.cluster(room.rows), this.code(room.code), this.steps(room.steps),
       [...this.labelled(Math.max(room.frames, PLACES_MIN)), ...this.frames(room.frames)],
     ];
@@ -196,7 +197,8 @@ class FailureWriter {
   private claim(most: number): string[] {
     const lines = claimSentences(this.report.parts)
       .flatMap(text => wrap(tidy(text, this.options), FAILURE_WIDTH));
-    return this.atMost(lines, most).map(line => this.paint.bold(this.paint.red(line)));
+    const shown = this.report.parts.isDirect === true ? lines : this.atMost(lines, most);
+    return shown.map(line => this.paint.bold(this.paint.red(line)));
   }
 
   private why(most: number): string[] {
@@ -280,6 +282,7 @@ class FailureWriter {
     return [
       ...this.label('Trigger', needsText(report.needs)),
       ...this.label('Seed', this.isBrief ? '' : seedText(result, report)),
+      ...this.label('Note', report.parts.wrongCall ?? ''),
       ...this.label('Cause', report.parts.origin?.text ?? ''),
       ...this.label('Hint', report.parts.hint ?? ''),
       ...this.places(places),
@@ -330,31 +333,6 @@ class FailureWriter {
     const last = lines[most - 1] ?? '';
     return [...lines.slice(0, most - 1), `${last.slice(0, FAILURE_WIDTH - 8)} ...`];
   }
-}
-
-function factLines(facts: readonly Fact[], look: Look, most: number): string[] {
-  const who = Math.max(0, ...facts.map(fact => tidy(fact.who, look).length)
-    .filter(length => length <= WHO_WIDTH_MAX));
-  const lines = facts.flatMap(fact => {
-    const at = fact.atMs === undefined ? '' : `   t=${fact.atMs}ms`;
-    const width = FAILURE_WIDTH - who - 4;
-    const name = tidy(fact.who, look);
-    const text = `${tidy(fact.what, look)}${at}`;
-    if (name.length > who) return wrap(`${name}  ${text}`, FAILURE_WIDTH - 2);
-    return wrap(text, width).map((line, position) => (
-      `${(position === 0 ? name : '').padEnd(who)}  ${line}`
-    ));
-  });
-  if (lines.length <= most) return lines;
-  const hidden = lines.length - most + 1;
-  return isChronicle(facts) ? [`(${counted(hidden, 'earlier line')} not ` +
-    'shown)', ...lines.slice(hidden)]
-    : [...lines.slice(0, most - 1), `(${counted(hidden, 'more line')} not shown)`];
-}
-
-/** Facts in the order of time lead up to the failure, so the last ones matter most. */
-function isChronicle(facts: readonly Fact[]): boolean {
-  return facts.every(({atMs}, n) => atMs !== undefined && atMs >= (facts[n - 1]?.atMs ?? 0));
 }
 
 export function needsText(needs: readonly string[]): string {

@@ -17,6 +17,7 @@ const CLAIM_VALUES_LENGTH_MAX = 80;
 /** The first sentence leaves out the arguments of a longer call. */
 const CLAIM_CALL_LENGTH_MAX = 40;
 const EARLIER_CALLS_MAX = 8;
+const THROWN: RuleId = 'survives-every-input';
 const NO_STORY: CaseStory = {state: [], steps: []};
 
 interface FailedCase {
@@ -38,7 +39,7 @@ export function failureOfMismatch(mismatch: Mismatch, failed: FailedCase): LabFa
       ...storyFacts(story),
       {who: 'Expected', what: `${subject} is ${expected}`},
       {who: 'Got', what: `${subject} is ${actual}`},
-      ...explainingFacts(story),
+      ...setUpFacts(story),
     ],
     functions: [test.calls, ...test.alsoCalls ?? []],
     code: [],
@@ -56,9 +57,14 @@ export function failureOfFault(fault: FailureParts, failed: FailedCase): LabFail
   if (fault.kind === 'kit' || last === undefined) {
     return new LabFailure({...fault, facts: storyFacts(story), code: []});
   }
+  const {why, ...parts} = fault;
+  // The reason for this rule speaks of a server in a cluster, and the object may be none.
+  const hasThrown = fault.rule === THROWN;
   return new LabFailure({
-    ...fault, isDirect: true, facts: [...storyFacts(story), ...explainingFacts(story)],
+    ...parts, isDirect: true, facts: [...storyFacts(story), ...setUpFacts(story)],
     functions: [test.calls, ...test.alsoCalls ?? []], code: [],
+    ...fault.namesItsMistake !== true && {claim: describeFault(fault, story)},
+    ...why !== undefined && (!hasThrown || fault.namesItsMistake === true) && {why},
     ...last.name !== undefined && {call: last.name},
   });
 }
@@ -69,14 +75,35 @@ function reasonOfTest({why}: DirectTest, name: string, story: CaseStory): string
   return findReason(why, name);
 }
 
-function describeMismatch({name, actual, expected}: Mismatch, story: CaseStory): string {
-  const isShort = actual.length + expected.length <= CLAIM_VALUES_LENGTH_MAX;
-  const finding = isShort ? `${actual} — it must be ${expected}`
-    : 'wrong — it differs from the expected value';
+function describeMismatch(mismatch: Mismatch, story: CaseStory): string {
   const last = story.steps.at(-1);
   const moment = last === undefined ? 'in this test' : `after ${describeMoment(last)}`;
-  const sentence = `${moment}, ${name} is ${finding}.`;
-  if (story.situation !== undefined) return `The test stopped in its set-up: ${sentence}`;
+  return makeClaim(`${moment}, ${describeFinding(mismatch)}.`, story);
+}
+
+function describeFinding({name, actual, expected, detail}: Mismatch): string {
+  if (actual.length + expected.length <= CLAIM_VALUES_LENGTH_MAX) {
+    return `${name} is ${actual} — it must be ${expected}`;
+  }
+  if (detail !== undefined) return describeFinding(detail);
+  if (expected.length <= CLAIM_VALUES_LENGTH_MAX) {
+    return `${name} is wrong — it must be ${expected}`;
+  }
+  const found = actual.length <= CLAIM_VALUES_LENGTH_MAX ? actual : 'wrong';
+  return `${name} is ${found} — the test expects another value`;
+}
+
+function describeFault({claim, rule}: FailureParts, story: CaseStory): string {
+  if (!claim.startsWith('Your code ')) return claim;
+  const last = story.steps.at(-1)!;
+  const isInCall = story.isInStep === true || story.reading !== undefined;
+  const moment = isInCall ? `during ${nameStep(last)}` : `after ${nameStep(last)}`;
+  const finding = rule !== THROWN ? claim : claim.replace(/ — [^—]*$/, ' — it must not throw.');
+  return makeClaim(`${moment}, y${finding.slice(1)}`, story);
+}
+
+function makeClaim(sentence: string, {situation}: CaseStory): string {
+  if (situation !== undefined) return `The test stopped in its set-up: ${sentence}`;
   return `${sentence[0]!.toUpperCase()}${sentence.slice(1)}`;
 }
 
@@ -113,15 +140,9 @@ function storyFacts({state, steps}: CaseStory): readonly Fact[] {
   return facts;
 }
 
-function explainingFacts({wrongCall, situation}: CaseStory): readonly Fact[] {
-  const facts: Fact[] = [];
-  if (wrongCall !== undefined) {
-    facts.push({who: 'Note', what: `Your code called ${wrongCall.text}. ${wrongCall.problem}`});
-  }
-  if (situation !== undefined) {
-    const what = `The test needs ${situation}. It did not get that far, so it has not yet tried ` +
-      'the rule in its title.';
-    facts.push({who: 'Set-up', what});
-  }
-  return facts;
+function setUpFacts({situation}: CaseStory): readonly Fact[] {
+  if (situation === undefined) return [];
+  const what = `The test needs ${situation}. It did not get that far, so it has not yet tried ` +
+    'the rule in its title.';
+  return [{who: 'Set-up', what}];
 }

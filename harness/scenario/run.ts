@@ -193,7 +193,7 @@ function failed(
   const {lab, name, options} = definition;
   const {seed, subject, off = []} = run;
   const failedRun = {definition, rig, subject};
-  const explained = explainParts(partsOf(error, failedRun), failedRun);
+  const explained = withWrongCall(explainParts(partsOf(error, failedRun), failedRun), failedRun);
   const told = toldWithPast(rig.scene.variation.toldIn(withTestPlace(explained)), options, seed);
   return outcomeOf(run, rig, {
     verdict: 'failed',
@@ -242,6 +242,16 @@ function explainBrokenFileSafely(parts: FailureParts, code: FailedCode): Failure
 function withTestPlace(parts: FailureParts): FailureParts {
   const {stack = [], testPlace} = parts;
   return testPlace === undefined ? parts : {...parts, stack: [...stack, testPlace]};
+}
+
+/** A wrong argument often breaks a rule only later, so the failure shows that call too. */
+function withWrongCall(parts: FailureParts, {rig, subject}: FailedRig): FailureParts {
+  const {wrongCall} = rig.world;
+  if (wrongCall === undefined || parts.kind === 'kit' || parts.namesItsMistake) return parts;
+  const {box, call, problem, frame} = wrongCall;
+  const caller = /^[A-Z]\d+$/.test(box) ? box : 'Your code';
+  const place = frame === '' || subject.isUnreadable === true ? '' : ` in ${frame}`;
+  return {...parts, wrongCall: `${caller} called ${call}${place}. ${problem}`};
 }
 
 /** A cause was seen in the run, so its texts replace those that were written in advance. */

@@ -3,10 +3,12 @@
  *
  * Read next: direct-guest.ts, which runs the cases.
  */
+import type {GuestContext} from '../../host/guest';
 import type {TestServerOptions} from '../testing/server-options';
 import type {TestServer} from '../testing/test-server';
-import type {CaseStep, CaseStory, Mismatch, WrongCall} from './case-story';
-import {asCode, findDifference} from './expected-values';
+import type {CaseStep, CaseStory, Mismatch} from './case-story';
+import {asCode, findDetail, findDifference} from './expected-values';
+import type {Difference} from './expected-values';
 
 export type {Mismatch};
 
@@ -40,15 +42,18 @@ export class CaseRun {
   private stretch: Stretch = {};
   /** The last `read` since the last step. Its text is the name of its result. */
   private lastRead: string | undefined;
-  private wrongCall: WrongCall | undefined;
+  private isInStep = false;
 
-  /**
-   * @param tell gets the story before each call, because the call may never return.
-   * @param beginLongWork raises the box's limit on one loop, for a case with very large data.
-   */
+  /** @param tell gets the story before each call, because the call may never return. */
   constructor(
-    private readonly tell?: (story: CaseStory) => void, readonly beginLongWork?: () => void,
+    private readonly tell?: (story: CaseStory) => void,
+    private readonly box: Pick<GuestContext, 'beginLongWork' | 'noteWrongCall'> = {},
   ) {}
+
+  /** Raises the box's limit on one loop, for a case with very large data. */
+  get beginLongWork(): (() => void) | undefined {
+    return this.box.beginLongWork;
+  }
 
   /** The box's virtual time. */
   get nowMs(): number {
@@ -82,7 +87,9 @@ export class CaseRun {
       require('../testing/test-server') as typeof import('../testing/test-server');
     const {self = 'S1', servers = 3, role = 'follower', log = '', ...others} = options;
     const server = this.named('server', testServer(options));
+    const {noteWrongCall = () => undefined} = this.box;
     Object.defineProperties(server, Object.getOwnPropertyDescriptors(standIns));
+    Object.defineProperty(server, 'noteWrongCall', {value: noteWrongCall});
     const {currentTerm, votedFor, nextIndex, matchIndex, votesGranted} = server.state;
     this.given(`${self} is a ${role} in a cluster of ${servers}`);
     this.given({
@@ -106,8 +113,7 @@ export class CaseRun {
    *   of `text`, or after its colon.
    */
   act<Result>(text: string, action: () => Result, name = CALL_IN_TEXT.exec(text)?.[1]): Result {
-    this.beginStep({text, name, after: []});
-    return action();
+    return this.takeStep({text, name, after: []}, action);
   }
 
   /** Calls a method of the student's object, or a function of their file. */
@@ -116,8 +122,8 @@ export class CaseRun {
   ): Returned<Target[Name]> {
     const isGiven = this.namesByValue.get(target) === 'server';
     const text = this.showCall(isGiven ? `server.${name}` : name, values);
-    this.beginStep({text, name: isGiven ? undefined : name, after: []});
-    return this.invoke(target, name, values);
+    const step = {text, name: isGiven ? undefined : name, after: []};
+    return this.takeStep(step, () => this.invoke(target, name, values));
   }
 
   /** Makes a call that only looks at the effect of the last one. A failure names that last one. */
@@ -157,7 +163,7 @@ export class CaseRun {
     const situation = 'a second object of yours, which it prepares on the side';
     return new CaseRun(tell && (story => {
       tell({situation, ...story, state, steps: [...steps, ...story.steps.slice(-1)]});
-    }));
+    }), this.box);
   }
 
   /** Gives a reason to each expectation in `body` that has none. Await it if `body` is async. */
@@ -182,9 +188,7 @@ export class CaseRun {
    * @param problem is a sentence: 'The cluster has no server S9.'
    */
   noteWrongCall(name: string, values: readonly unknown[], problem: string): void {
-    if (this.tell === undefined || this.wrongCall !== undefined) return;
-    this.wrongCall = {text: this.showCall(name, values), problem};
-    this.tellStory();
+    if (this.tell !== undefined) this.box.noteWrongCall?.(this.showCall(name, values), problem);
   }
 
   /**
@@ -197,10 +201,8 @@ export class CaseRun {
     const subject = name === 'result' ? this.lastRead ?? name : name;
     const difference = findDifference(subject, actual, expected);
     if (difference === undefined) return;
-    this.failInWords({
-      name: difference.name, actual: asCode(difference.actual),
-      expected: asCode(difference.expected), why,
-    });
+    const detail = findDetail(difference);
+    this.failInWords({...inWords(difference), why, detail: detail && inWords(detail)});
   }
 
   /** Fails in the test's own words, where values would say too little. */
@@ -229,10 +231,15 @@ export class CaseRun {
     }) as Result;
   }
 
-  private beginStep(step: CaseStep): void {
+  private takeStep<Result>(step: CaseStep, action: () => Result): Result {
     this.lastRead = undefined;
     this.steps.push(step);
+    this.isInStep = true;
     this.tellStory();
+    const result = action();
+    this.isInStep = false;
+    this.tellStory();
+    return result;
   }
 
   private follow(event: number | string): void {
@@ -251,8 +258,8 @@ export class CaseRun {
   }
 
   private tellStory(reading?: CaseStep): void {
-    const {state, steps, wrongCall, stretch: {situation}} = this;
-    this.tell?.({state, steps, reading, wrongCall, ...situation !== undefined && {situation}});
+    const {state, steps, isInStep, stretch: {situation}} = this;
+    this.tell?.({state, steps, reading, isInStep, ...situation !== undefined && {situation}});
   }
 
   private showCall(name: string, values: readonly unknown[]): string {
@@ -260,4 +267,8 @@ export class CaseRun {
     const shown = values.map(value => this.namesByValue.get(value) ?? asCode(value));
     return `${name}(${shown.join(', ')})`;
   }
+}
+
+function inWords({name, actual, expected}: Difference): Mismatch {
+  return {name, actual: asCode(actual), expected: asCode(expected)};
 }

@@ -14,22 +14,17 @@ export interface CaseStep {
   readonly after: readonly (number | string)[];
 }
 
-/** The student's code called a given function with an argument that cannot work. */
-export interface WrongCall {
-  readonly text: string;
-  readonly problem: string;
-}
-
 /** A case so far. */
 export interface CaseStory {
   readonly state: readonly string[];
   /** The last step is the one under test. */
   readonly steps: readonly CaseStep[];
+  /** True while the last step's own action runs. */
+  readonly isInStep?: boolean;
   /** A call that reads the effect of the last step, and has not returned. */
   readonly reading?: CaseStep | undefined;
   /** The situation that the case is still setting up. */
   readonly situation?: string | undefined;
-  readonly wrongCall?: WrongCall | undefined;
 }
 
 export interface Mismatch {
@@ -39,6 +34,8 @@ export interface Mismatch {
   readonly actual: string;
   /** One or two sentences on the harm of missing this very expectation. */
   readonly why?: string | undefined;
+  /** The first difference inside an array. A long array is hard to compare by eye. */
+  readonly detail?: Mismatch | undefined;
 }
 
 /** Reasons by the name of an expectation: 'votedFor', 'result.term', 'the election timer'. */

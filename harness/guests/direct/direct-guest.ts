@@ -51,7 +51,7 @@ async function runCases(context: GuestContext, request: DirectRequest): Promise<
   const report = (news: DirectNews): void => context.changed(news);
   for (let position = firstCase; position < cases.length; position++) {
     const tell = tellsStory ? (story: CaseStory) => report({story}) : undefined;
-    const run = new CaseRun(tell, context.beginLongWork);
+    const run = new CaseRun(tell, context);
     await cases[position]!(run);
     report({passedCase: position});
     if (tellsStory || run.hasWaited) return;

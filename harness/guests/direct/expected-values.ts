@@ -15,6 +15,7 @@ export interface Difference {
 
 const DEPTH_MAX = 4;
 const MEMBERS_MAX = 12;
+const STRING_LENGTH_MAX = 400;
 
 /** Finds the first part of `actual` that is not as expected. */
 export function findDifference(
@@ -33,6 +34,21 @@ export function findDifference(
     if (inner !== undefined) return Array.isArray(expected) ? whole : inner;
   }
   return undefined;
+}
+
+/** Finds the first difference inside an array: a wrong member, or else its length. */
+export function findDetail({name, actual, expected}: Difference): Difference | undefined {
+  if (!Array.isArray(actual) || !Array.isArray(expected)) return undefined;
+  const isPath = !name.includes(' ');
+  const commonLength = Math.min(actual.length, expected.length);
+  for (let position = 0; position < commonLength; position++) {
+    const inner = findDifference(`[${position}]`, actual[position], expected[position]);
+    if (inner === undefined) continue;
+    const found = findDetail(inner) ?? inner;
+    return {...found, name: isPath ? `${name}${found.name}` : `${found.name} in ${name}`};
+  }
+  const length = isPath ? `${name}.length` : `the length of ${name}`;
+  return {name: length, actual: actual.length, expected: expected.length};
 }
 
 function isAllowed(actual: unknown, {allowed, accepts}: Choice): boolean {
@@ -66,6 +82,9 @@ export function asCode(value: unknown, depth = 0): string {
 }
 
 function quote(text: string): string {
+  if (text.length > STRING_LENGTH_MAX) {
+    return `${quote(text.slice(0, STRING_LENGTH_MAX))}… (${text.length} characters)`;
+  }
   const json = JSON.stringify(text);
   return /['"]/.test(text) ? json : `'${json.slice(1, -1)}'`;
 }

@@ -9,6 +9,7 @@
  * Read next: transport-guest.ts.
  */
 import type {GuestContext} from '../../host/guest';
+import {showArgument} from '../../host/json';
 import type {Json} from '../../host/json';
 import {Buffer} from '../../host/surroundings';
 import type {Connection, Sockets} from '../../raft/runtime-interfaces';
@@ -69,7 +70,11 @@ export class SimulatedSockets implements Sockets {
   connect(server: string): Promise<Connection> {
     const {self, incarnation, servers} = this.context;
     this.attempting(server);
-    if (!servers.includes(server)) return Promise.reject(new Error(`there is no ${server}`));
+    if (!servers.includes(server)) {
+      this.context.noteWrongCall?.(`sockets.connect(${showArgument(server)})`,
+        `It takes the name of a server: ${servers.join(', ')}.`);
+      return Promise.reject(new Error(`there is no ${server}`));
+    }
     const connection = `${self}.${incarnation * 1_000 + ++this.opened}`;
     this.tell(server, connection, 'opens');
     return new Promise((resolve, reject) => {

@@ -5,7 +5,7 @@
  * Given. You need not change this file.
  * Read next: ../../raft/disk-interface.ts, its contract.
  */
-import {toWire} from '../../host/json';
+import {showArgument, toWire} from '../../host/json';
 import type {ServerDisk} from '../../raft/disk-interface';
 import type {Json} from '../../raft/messages';
 
@@ -37,6 +37,9 @@ export class TestDisk implements ServerDisk {
   }
 
   rewrite(records: readonly Json[]): void {
+    if (typeof records?.map !== 'function') {
+      throw new TypeError(`disk.rewrite(${showArgument(records)}) needs an array of records`);
+    }
     this.synced = records.map(copyRecord);
     this.unsynced = [];
   }

@@ -8,6 +8,7 @@
  * Read next: ../timed-server.ts, ../disk-interface.ts, ../service.ts: what your classes are given.
  */
 import {ContractError, type GuestContext} from '../../host/guest';
+import {findNotJson, showArgument} from '../../host/json';
 import type {Changes, Outgoing, PersistenceRules} from '../disk-interface';
 import type {KvAnswer, KvCommand, KvResults} from '../kv-messages';
 import type {Command, Json, ServerId} from '../messages';
@@ -173,13 +174,26 @@ export function createRaftService(
     },
     get storedBytes(): number { return disk.bytes; },
     submit: (command: Command) => {
+      const flaw = findNotJson(command, 'command');
+      if (flaw !== undefined) server.noteWrongCall(`raft.submit(${showArgument(command)})`, flaw);
       const index = server.append(command);
       return index === 0 ? null : {index, term: server.state.currentTerm};
     },
     read,
-    takeSnapshot: (index: number, data: Json) => server.rules.takeSnapshot(index, data),
+    takeSnapshot: (index: number, data: Json) => {
+      const flaw = findSnapshotFlaw(server, index, data);
+      const call = `raft.takeSnapshot(${showArgument(index)}, ${showArgument(data)})`;
+      if (flaw !== undefined) server.noteWrongCall(call, flaw);
+      server.rules.takeSnapshot(index, data);
+    },
     log: line => server.log(line),
   };
+}
+
+function findSnapshotFlaw({state}: GivenServer, index: number, data: Json): string | undefined {
+  if (!Number.isInteger(index)) return 'Its first argument must be the index of an entry.';
+  if (index > state.lastApplied) return `The last applied entry had index ${state.lastApplied}.`;
+  return findNotJson(data, 'data');
 }
 
 /** Takes a message out of those that are still to be sent. Each server gets its own in order. */

@@ -8,6 +8,7 @@
  * Read next: server.ts.
  */
 import type {GuestContext} from '../../host/guest';
+import {findNotJson, showArgument} from '../../host/json';
 import type {Outgoing} from '../disk-interface';
 import type {AppendEntriesArguments, Command, RaftMessage, ServerId} from '../messages';
 import type {Settings} from '../raft-server';
@@ -24,7 +25,8 @@ export interface Waiting extends Outgoing {
   readonly culprit: Culprit;
 }
 
-type ServerContext = Pick<GuestContext, 'self' | 'servers' | 'settings' | 'log' | 'runWithLease'>;
+type ServerContext =
+  Pick<GuestContext, 'self' | 'servers' | 'settings' | 'log' | 'runWithLease' | 'noteWrongCall'>;
 
 /** No timer of a reset is needed after this many election timeouts. The longest wait is two. */
 const TIMER_LEASE = 4;
@@ -112,6 +114,7 @@ export class GivenServer implements TimedServer {
     if (this.state.role !== 'candidate') return;
     // Each request would reset this voter's timer, so that it could never stand itself.
     if (this.state.votesGranted.has(voter)) return;
+    this.checkReceiver('sendRequestVote', voter);
     const request = this.rules.requestVoteFor(voter);
     if (request !== undefined) this.send(voter, {type: 'RequestVote', ...request});
   }
@@ -119,6 +122,7 @@ export class GivenServer implements TimedServer {
   sendAppendEntries(follower: ServerId): void {
     const {state} = this;
     if (state.role !== 'leader') return;
+    this.checkReceiver('sendAppendEntries', follower);
     const firstIndex = state.nextIndex[follower] ?? state.log.lastIndex + 1;
     const snapshot = firstIndex <= state.log.lastIncludedIndex
       ? this.rules.installSnapshotFor(follower) : undefined;
@@ -134,6 +138,7 @@ export class GivenServer implements TimedServer {
   sendHeartbeat(follower: ServerId): void {
     const {state} = this;
     if (state.role !== 'leader') return;
+    this.checkReceiver('sendHeartbeat', follower);
     const {lastIncludedIndex, lastIncludedTerm} = state.log;
     const firstIndex = state.nextIndex[follower] ?? state.log.lastIndex + 1;
     const request = firstIndex > lastIncludedIndex ? this.rules.appendEntriesFor(follower) : {
@@ -147,6 +152,8 @@ export class GivenServer implements TimedServer {
   append(command: Command): number {
     const {state} = this;
     if (state.role !== 'leader') return 0;
+    const flaw = findNotJson(command, 'command');
+    if (flaw !== undefined) this.noteWrongCall(`server.append(${showArgument(command)})`, flaw);
     const index = this.rules.append({term: state.currentTerm, command});
     this.hasAppended = true;
     // The leader alone may be the majority, in a cluster of one.
@@ -166,6 +173,17 @@ export class GivenServer implements TimedServer {
       nextIndex: {...state.nextIndex}, matchIndex: {...state.matchIndex},
       role, leaderId, votesGranted: new Set(state.votesGranted),
     });
+  }
+
+  /** Lets a later failure show a call of yours whose argument cannot work. */
+  noteWrongCall(call: string, problem: string): void {
+    this.context.noteWrongCall?.(call, problem);
+  }
+
+  private checkReceiver(method: string, receiver: ServerId): void {
+    if (this.others.includes(receiver)) return;
+    this.noteWrongCall(`server.${method}(${showArgument(receiver)})`,
+      `It takes the name of another server: ${this.others.join(', ') || 'there is none'}.`);
   }
 
   private inRound(

@@ -30,7 +30,7 @@ export const CODE_RULES = {
       'does your code catch it? If it cannot, why was it thrown?',
     cases: [
       {
-        lab: 7,
+        lab: 7, form: /refuses|does not answer|is gone|there is no|the disk is full/,
         hint: 'Which promise is rejected there, and where do you catch that? In lab 7d, ' +
           'sockets.connect rejects if nobody answers, and after a failed write the driver must ' +
           'call parts.failed.',
@@ -111,7 +111,8 @@ export const CODE_RULES = {
           'log.resetTo before it adds entries?',
       },
       {
-        situation: 'callback',
+        // A timer calls its function with null as `this`.
+        situation: 'callback', form: /\bnull\b|\bprivate\b/,
         hint: 'Which value in that line is not what the code expects? It may be `this`: a method ' +
           'loses it when you pass it on as a value, as in setTimeout(object.method, ms).',
       },

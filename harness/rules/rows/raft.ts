@@ -54,26 +54,30 @@ const APPLYING: readonly RuleCase[] = [
       'commitIndex?',
   },
 ];
-const VOTING: readonly RuleCase[] = [
-  {situation: 'onlySnapshot', hint: LAST_TERM},
-  {situation: 'restarted', hint: 'Does restore bring back the term, the vote and the whole log?'},
-  {
-    situation: 'timers',
-    hint: 'Does handleRequestVote check both votedFor and whether the candidate\'s log is up to ' +
-      'date?',
-  },
-];
+const ONLY_SNAPSHOT: RuleCase = {situation: 'onlySnapshot', hint: LAST_TERM};
+const RESTARTED: RuleCase = {
+  situation: 'restarted', hint: 'Does restore bring back the term, the vote and the whole log?',
+};
+const GRANTING: RuleCase = {
+  situation: 'timers',
+  hint: 'Does handleRequestVote check both votedFor and whether the candidate\'s log is up to ' +
+    'date?',
+};
+const VOTING = [ONLY_SNAPSHOT, RESTARTED, GRANTING];
+/** Servers can disagree although each follower has stored its requests correctly. */
+const DISAGREEING = STORING.filter(({situation}) => situation !== 'timers');
 const MESSAGE_MAKERS: readonly RuleCase[] = [
   {form: /^AppendEntries$/, functions: ['replication.appendEntriesFor']},
   {form: /^AppendEntriesResults$/, functions: ['replication.handleAppendEntries']},
   {form: /^RequestVote$/, functions: ['election.requestVoteFor']},
   {form: /^RequestVoteResults$/, functions: ['election.handleRequestVote']},
-  {
-    form: /^InstallSnapshot$/, functions: ['compaction.installSnapshotFor'],
-    hint: 'Does installSnapshotFor send state.currentTerm and server.self? If it spreads ' +
-      'state.snapshot over them, has handleInstallSnapshot stored a whole request there?',
-  },
+  {form: /^InstallSnapshot$/, functions: ['compaction.installSnapshotFor']},
 ];
+const SNAPSHOT_SENDER: RuleCase = {
+  form: /^InstallSnapshot$/,
+  hint: 'Does installSnapshotFor send state.currentTerm and server.self? If it spreads ' +
+    'state.snapshot over them, has handleInstallSnapshot stored a whole request there?',
+};
 const TERMS: readonly RuleCase[] = [
   {situation: 'install', hint: INSTALL_TERM},
   {
@@ -136,16 +140,17 @@ const FIELD_WRITERS: readonly RuleCase[] = [
   {field: 'lastApplied', functions: ['commit.takeCommitted']},
   {field: 'applied', functions: ['commit.takeCommitted']},
 ];
+const FRESH_MESSAGE: RuleCase = {
+  situation: 'timers',
+  hint: 'Do you build this message from server.state as it is now, at the time of sending?',
+};
 const SENDING: readonly RuleCase[] = [
   {
     situation: 'snapshot',
     hint: 'Is nextIndex still within your log after a snapshot was sent? Do termAt and ' +
       'entriesFrom allow for the entries that the snapshot has replaced?',
   },
-  {
-    situation: 'timers',
-    hint: 'Do you build this message from server.state as it is now, at the time of sending?',
-  },
+  FRESH_MESSAGE,
 ];
 
 export const RAFT_RULES = {
@@ -167,7 +172,8 @@ export const RAFT_RULES = {
     ],
   },
   'candidate-wins-with-a-majority': {
-    harm: 'progress', cases: VOTING,
+    harm: 'progress',
+    cases: [ONLY_SNAPSHOT, RESTARTED, {situation: 'timers', hint: WINNING}],
     functions: [...VOTE_COUNTERS, 'election.handleRequestVote', 'election.requestVoteFor'],
   },
   'commits-by-majority': {
@@ -313,11 +319,11 @@ export const RAFT_RULES = {
   'match-index-rises': {
     harm: 'nothing', functions: ['replication.receiveAppendEntriesResults'], cases: MATCHING,
   },
-  'names-its-last-entry': {harm: 'data', cases: [...MESSAGE_MAKERS, ...VOTING]},
+  'names-its-last-entry': {harm: 'data', cases: [...MESSAGE_MAKERS, ONLY_SNAPSHOT, FRESH_MESSAGE]},
   'names-itself': {
     harm: 'progress',
     cases: [
-      ...MESSAGE_MAKERS,
+      ...MESSAGE_MAKERS, SNAPSHOT_SENDER,
       {
         situation: 'timers',
         hint: 'Does the function that builds this message put server.self into that field?',
@@ -330,6 +336,7 @@ export const RAFT_RULES = {
     cases: [
       {form: /^commitIndex$/, harm: 'nothing', when: 'only commitIndex decreases'},
       ...FIELD_WRITERS,
+      {situation: 'install', field: 'currentTerm', hint: INSTALL_TERM},
       {situation: 'install', hint: OLD},
       {situation: 'take', hint: LATE_SNAPSHOT},
       {
@@ -365,7 +372,7 @@ export const RAFT_RULES = {
         form: /^leader$/, harm: 'nothing',
         when: 'the server only records a vote for the leader that it already follows',
       },
-      ...VOTING,
+      RESTARTED, GRANTING,
     ],
   },
   'refuses-earlier-terms': {
@@ -375,17 +382,20 @@ export const RAFT_RULES = {
   },
   'remembers-the-vote-it-tells': {
     harm: 'data', functions: ['election.handleRequestVote'],
-    cases: [{form: /^RequestVote$/, functions: ['election.becomeCandidate']}, ...VOTING],
+    cases: [
+      {form: /^RequestVote$/, functions: ['election.becomeCandidate']},
+      {situation: 'timers', hint: 'Does your code set votedFor before this message leaves?'},
+    ],
   },
   'removes-only-conflicts': {harm: 'data', functions: FOLLOWER, cases: STORING},
-  'same-command-at-an-index': {harm: 'data', isDamage: true, cases: STORING},
-  'same-command-everywhere': {harm: 'data', isDamage: true, cases: STORING},
-  'sends-its-commit-index': {harm: 'data', cases: [...MESSAGE_MAKERS, ...SENDING]},
+  'same-command-at-an-index': {harm: 'data', isDamage: true, cases: DISAGREEING},
+  'same-command-everywhere': {harm: 'data', isDamage: true, cases: DISAGREEING},
+  'sends-its-commit-index': {harm: 'data', cases: [...MESSAGE_MAKERS, FRESH_MESSAGE]},
   'sends-its-current-term': {
     harm: 'progress',
     cases: [
       {form: /Results$/, harm: 'nothing', when: 'the message is an answer'},
-      ...MESSAGE_MAKERS,
+      ...MESSAGE_MAKERS, SNAPSHOT_SENDER,
       {situation: 'install', hint: INSTALL_TERM},
       {
         situation: 'timers',
@@ -395,7 +405,7 @@ export const RAFT_RULES = {
   },
   'sends-nothing-to-itself': {harm: 'progress'},
   'sends-the-entries-that-follow': {harm: 'data', cases: [...MESSAGE_MAKERS, ...SENDING]},
-  'sends-what-its-role-sends': {harm: 'progress', cases: [...MESSAGE_MAKERS, ...SENDING]},
+  'sends-what-its-role-sends': {harm: 'progress', cases: [...MESSAGE_MAKERS, FRESH_MESSAGE]},
   'servers-come-to-rest': {
     harm: 'progress',
     why: {

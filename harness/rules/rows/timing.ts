@@ -70,8 +70,13 @@ export const TIMING_RULES = {
   },
   'reads-are-answered': {
     harm: 'progress', causes: ['entry', 'read'],
-    hint: 'Does read() resolve to false at once on a server that does not lead? Does ' +
-      'leadershipEnded do so for every read that is waiting?',
+    cases: [
+      {
+        form: /^refusal/,
+        hint: 'Does read() resolve to false at once on a server that does not lead? Does ' +
+          'leadershipEnded do so for every read that is waiting?',
+      },
+    ],
   },
   'reads-are-confirmed-by-a-majority': {
     harm: 'data',
