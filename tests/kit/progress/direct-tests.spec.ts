@@ -26,7 +26,7 @@ const STEPS_DOWN_EARLY: Edit =
 
 /** Each row has a lab and a step, a classic mistake, and the finding of the first failure. */
 const CLASSIC_MISTAKES: readonly (readonly [string, number, Edit, string])[] = [
-  ['3', 2, STEPS_DOWN_EARLY, 'observeTerm, role is \'follower\' — it must be \'candidate\''],
+  ['3', 2, STEPS_DOWN_EARLY, 'After observeTerm(server, 3), role is \'follower\''],
   ['3', 2, ['terms.ts', FOLLOWS, `${FOLLOWS} state.votedFor = null;`], 'votedFor is null'],
   ['3', 2, ['terms.ts', FOLLOWS, `${FOLLOWS} server.resetElectionTimer();`], 'timer is reset'],
   ['3', 4, ['replication.ts', 'leaderCommit: commitIndex', 'leaderCommit: 0'], 'leaderCommit is 0'],

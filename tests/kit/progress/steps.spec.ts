@@ -28,7 +28,7 @@ const SERVER_ALONE = `export function createServer() {
 
 /** Each row has a lab, a file, a function, a wrong first line for it, and the failure. */
 const MISTAKES = [
-  [1, 'log', 'lastIndex', 'return -1', 'In a test of lastIndex, the result is -1 — it must be 0.'],
+  [1, 'log', 'lastIndex', 'return -1', 'After log.lastIndex, the result is -1 — it must be'],
   [1, 'log', 'append', 'return NaN', 'the result is NaN — it must be 1'],
   [2, 'network', 'createEndpoint', 'return', 'is \'undefined\' — it must be \'function\''],
   [3, 'terms', 'becomeFollower', 'term--', 'currentTerm is 2 — it must be 3'],
