@@ -9,6 +9,7 @@ import type {DirectTest} from '../guests/direct/direct-test';
 import {LabFailure} from '../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
 import {counted} from '../world/text-layout';
+import {THROWN} from './fault-watch';
 
 export const DIRECT_TEST: RuleId = 'direct-test';
 
@@ -17,7 +18,6 @@ const CLAIM_VALUES_LENGTH_MAX = 80;
 /** The first sentence leaves out the arguments of a longer call. */
 const CLAIM_CALL_LENGTH_MAX = 40;
 const EARLIER_CALLS_MAX = 8;
-const THROWN: RuleId = 'survives-every-input';
 const NO_STORY: CaseStory = {state: [], steps: []};
 
 interface FailedCase {
