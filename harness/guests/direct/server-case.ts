@@ -3,6 +3,8 @@
  *
  * Paper: Figure 2, "State".
  * Promises: a field that the case does not name must stay as it was. So must the election timer.
+ * Harmless changes are accepted: a leader's own key in nextIndex and matchIndex, and a reset of the
+ * timer by a candidate or a leader.
  * Read next: direct-test.ts; ../testing/test-server.ts.
  */
 import {logTerms} from '../testing/drawn-log';
@@ -12,6 +14,7 @@ import {CaseFailed} from './case-run';
 import type {CaseRun} from './case-run';
 import {findReason} from './case-story';
 import type {Reasons} from './case-story';
+import {ANYTHING} from './direct-test';
 
 const FIELDS = [
   'currentTerm', 'role', 'votedFor', 'leaderId', 'votesGranted', 'snapshot', 'log', 'commitIndex',
@@ -30,13 +33,15 @@ export interface ServerCase {
    * keep notes of its own, so a state that it has to know must be reached this way.
    */
   readonly earlier?: readonly (readonly [name: string, ...values: unknown[]])[];
+  /** The fields that the earlier calls must lead to. A mismatch is a failure of the set-up. */
+  readonly afterEarlier?: ServerFields;
   /** The arguments after the server. */
   readonly arguments?: readonly unknown[];
   /** The result is checked only if this key is there. */
   readonly returns?: unknown;
   /** New values. In `nextIndex` and `matchIndex`, a server that is left out may have any value. */
   readonly changes?: ServerFields;
-  /** The default is false. */
+  /** The default is 'either' for a candidate or a leader, and false for a follower. */
   readonly resetsTimer?: boolean | 'either';
   /** Reasons for this case alone: for a field, 'result', 'result.term' or 'the election timer'. */
   readonly why?: Reasons;
@@ -51,7 +56,10 @@ export function runServerCase(run: CaseRun, calls: string, serverCase: ServerCas
     run.setUp(`the state after ${earlierName}`, () =>
       run.call(functions, earlierName, server, ...structuredClone(values)));
   }
-  const before = readFields(server);
+  run.setUp('its earlier calls to work', () =>
+    expectFields(run, server, serverCase.afterEarlier ?? {}));
+  const before = readUnchangedFields(server);
+  const wasFollower = server.state.role === 'follower';
   const resetsBefore = server.electionTimerResets;
   // The function may keep or change its arguments, and several cases may share them.
   const result = run.call(functions, name, server, ...structuredClone(serverCase.arguments ?? []));
@@ -62,7 +70,8 @@ export function runServerCase(run: CaseRun, calls: string, serverCase: ServerCas
   try {
     expectFields(run, server, {...before, ...serverCase.changes});
     if ('returns' in serverCase) run.expect('result', result, serverCase.returns);
-    expectTimer(run, server.electionTimerResets > resetsBefore, serverCase.resetsTimer ?? false);
+    const {resetsTimer = wasFollower ? false : 'either'} = serverCase;
+    expectTimer(run, server.electionTimerResets > resetsBefore, resetsTimer);
   } catch (error) {
     if (!(error instanceof CaseFailed)) throw error;
     const {mismatch} = error;
@@ -81,6 +90,18 @@ export function readFields({state}: TestServer): ServerFields {
     votesGranted: votesGranted instanceof Set ? [...votesGranted].sort() : votesGranted,
     nextIndex: {...nextIndex},
     matchIndex: {...matchIndex},
+  };
+}
+
+/** Returns the expected fields of a server that changes nothing. A leader may count itself. */
+function readUnchangedFields(server: TestServer): ServerFields {
+  const {self, state} = server;
+  const fields = readFields(server);
+  if (state.role !== 'leader') return fields;
+  return {
+    ...fields,
+    nextIndex: {...state.nextIndex, [self]: ANYTHING},
+    matchIndex: {...state.matchIndex, [self]: ANYTHING},
   };
 }
 
