@@ -8,5 +8,5 @@ import {lab} from '../../harness/scenario';
 import {directTests} from '../../harness/scenario/direct-tests';
 
 lab(2, 'network', () => {
-  directTests({network: '§2'});
+  directTests({network: '§2', faults: '§2'});
 });

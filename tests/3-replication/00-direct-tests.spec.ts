@@ -8,5 +8,5 @@ import {lab} from '../../harness/scenario';
 import {directTests} from '../../harness/scenario/direct-tests';
 
 lab(3, 'replication', () => {
-  directTests({terms: '§5.1', follower: '§5.3', leader: '§5.3'});
+  directTests({terms: '§5.1', follower: '§5.3', leader: '§5.3', repair: '§5.3'});
 });

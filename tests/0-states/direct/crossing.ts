@@ -12,7 +12,8 @@ import {frozen} from '../../../harness/guests/states/frozen';
 const FILE = 'states/traffic-light';
 /** Both roads have had green and yellow after this many ticks. */
 const ROUND_TICKS = 70;
-const ROUNDS_MAX = 20;
+/** The page allows 10,000 ticks, so that a field may count modulo 1,000 or 256. */
+const ROUNDS_MAX = 143;
 
 function afterTicks(run: CaseRun, state: Lights.Crossing, count: number): Lights.Crossing {
   const {nextState} = run.load<typeof Lights>(FILE);
@@ -25,13 +26,16 @@ export const tests = [
   directCase({
     step: 2, name: 'direct-ticks-repeat', calls: `${FILE}.nextState`,
     title: 'nextState comes back to an earlier state if only ticks happen',
-    why: 'A field that only grows gives the crossing endless states, so nobody can visit them all.',
+    why: {
+      'the state': 'A field that only grows gives the crossing endless states, so nobody can ' +
+        'visit them all.',
+    },
   }, run => {
     let state = run.load<typeof Lights>(FILE).initialState;
     run.given('initialState');
     const seen = new Set<string>();
     run.act(`nextState(state, 'tick'), ${ROUNDS_MAX * ROUND_TICKS} times in a row`, () => {
-      for (let round = 0; round < ROUNDS_MAX; round++) {
+      for (let round = 0; round < ROUNDS_MAX && !seen.has(JSON.stringify(state)); round++) {
         seen.add(JSON.stringify(state));
         state = afterTicks(run, state, ROUND_TICKS);
       }
@@ -43,7 +47,9 @@ export const tests = [
   directCase({
     step: 2, name: 'direct-same-result', calls: `${FILE}.nextState`,
     title: 'nextState returns the same result whenever it gets the same state and event',
-    why: 'Keep nothing outside the state: no module-level variable, clock or random number.',
+    why: {
+      result: 'Keep nothing outside the state: no module-level variable, clock or random number.',
+    },
   }, run => {
     const lights = run.load<typeof Lights>(FILE);
     const state = frozen(lights.initialState);
@@ -52,6 +58,6 @@ export const tests = [
       for (let call = 0; call < ROUND_TICKS; call++) {
         run.expect('result', lights.nextState(state, 'tick'), JSON.parse(first));
       }
-    });
+    }, 'nextState');
   }),
 ];

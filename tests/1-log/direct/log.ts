@@ -10,6 +10,12 @@ import {directCase, directTest} from '../../../harness/guests/direct/direct-test
 /** This many arguments are too many for one call. */
 const LONG_REQUEST_COUNT = 150_000;
 
+const MATCHES = 'The log has the entry at prevLogIndex, with prevLogTerm, so it accepts.';
+const NO_CONFLICT = 'No new entry has a different term from the old one at its index. So nothing ' +
+  'conflicts, and every old entry stays.';
+const CONFLICT = 'A new entry has a different term from the old one at its index. The old ' +
+  'entries from there on are replaced, and the earlier ones stay.';
+
 function newLog(run: CaseRun): Log {
   run.given('a new log');
   return createLog(run);
@@ -23,8 +29,17 @@ function createLog(run: CaseRun): Log {
 function logWithTerms(run: CaseRun, terms: readonly number[]): Log {
   run.given(`a log with the terms ${terms.join(' ')}`);
   const log = createLog(run);
-  for (const term of terms) log.append({term, command: 'x'});
+  run.setUp('a log with these terms', () => {
+    run.act('append(entry), once for each term', () => {
+      for (const term of terms) log.append({term, command: 'x'});
+    });
+    run.expect('the list of terms', readTerms(log), terms);
+  });
   return log;
+}
+
+function readTerms(log: Log): readonly number[] {
+  return log.entriesFrom(1).map(({term}) => term);
 }
 
 /** Sends very many entries of term 2, which follow the entry 1/1. */
@@ -32,8 +47,9 @@ function sendLongRequest(run: CaseRun, log: Log): void {
   run.beginLongWork?.();
   const entries = new Array<LogEntry>(LONG_REQUEST_COUNT).fill({term: 2, command: 0});
   run.named(`${LONG_REQUEST_COUNT} entries of term 2`, entries);
-  run.expect('result', run.call(log, 'appendEntries', 1, 1, entries), true);
-  run.expect('lastIndex', log.lastIndex, LONG_REQUEST_COUNT + 1);
+  run.expect('result', run.call(log, 'appendEntries', 1, 1, entries), true, MATCHES);
+  run.expect('lastIndex', log.lastIndex, LONG_REQUEST_COUNT + 1,
+    'The log must hold the entry at prevLogIndex, and after it exactly the new entries.');
 }
 
 export const tests = [
@@ -42,44 +58,56 @@ export const tests = [
     title: 'lastIndex is 0 in a new log',
   }, run => {
     const log = newLog(run);
-    run.expect('result', run.act('log.lastIndex', () => log.lastIndex), 0);
+    run.expect('result', run.act('log.lastIndex', () => log.lastIndex, 'lastIndex'), 0,
+      'The first entry will have index 1, so an empty log ends at index 0.');
   }),
 
   directCase({
     step: 2, name: 'first-append', calls: 'log.append', isFirst: true,
     title: 'append returns 1 for the first entry',
   }, run => {
-    run.expect('result', run.call(newLog(run), 'append', {term: 1, command: 'x'}), 1);
+    run.expect('result', run.call(newLog(run), 'append', {term: 1, command: 'x'}), 1,
+      'append returns the index of the new entry, and indexes start at 1.');
   }),
 
   directCase({
     step: 3, name: 'direct-long-request', calls: 'log.appendEntries',
     title: `appendEntries adds ${LONG_REQUEST_COUNT} entries at once`,
-    why: 'A follower that was away gets all its missing entries at once. push(...entries) fails ' +
-      'with that many, so use a loop.',
   }, run => sendLongRequest(run, logWithTerms(run, [1]))),
 
   directTest({
     step: 4, name: 'direct-several-terms', calls: 'log.appendEntries',
     title: 'appendEntries compares each new entry with the old one at the same index',
-    why: 'Only the first entry whose term differs is a conflict. Without one, every entry stays.',
   }, [
-    {before: [1, 2, 3, 3], prevLogIndex: 0, sent: [1, 2], after: [1, 2, 3, 3]},
-    {before: [1, 2, 3, 3], prevLogIndex: 1, sent: [2, 3], after: [1, 2, 3, 3]},
-    {before: [1, 2, 2], prevLogIndex: 0, sent: [1, 1], after: [1, 1]},
-    {before: [1, 2, 3, 3], prevLogIndex: 1, sent: [2, 2], after: [1, 2, 2]},
-    {before: [1, 2, 3], prevLogIndex: 1, sent: [2, 3, 4], after: [1, 2, 3, 4]},
-  ], (run, {before, prevLogIndex, sent, after}) => {
+    {before: [1, 2, 3, 3], prevLogIndex: 0, sent: [1, 2], after: [1, 2, 3, 3], why: NO_CONFLICT},
+    {before: [1, 2, 3, 3], prevLogIndex: 1, sent: [2, 3], after: [1, 2, 3, 3], why: NO_CONFLICT},
+    {before: [1, 2, 2], prevLogIndex: 0, sent: [1, 1], after: [1, 1], why: CONFLICT},
+    {before: [1, 2, 3, 3], prevLogIndex: 1, sent: [2, 2], after: [1, 2, 2], why: CONFLICT},
+    {before: [1, 2, 3], prevLogIndex: 1, sent: [2, 3, 4], after: [1, 2, 3, 4],
+      why: 'The log already has the first two of these entries, so it adds only the third.'},
+  ], (run, {before, prevLogIndex, sent, after, why}) => {
     const log = logWithTerms(run, before);
     const entries = sent.map(term => ({term, command: 'x'}));
     const prevLogTerm = before[prevLogIndex - 1] ?? 0;
-    run.expect('result', run.call(log, 'appendEntries', prevLogIndex, prevLogTerm, entries), true);
-    run.expect('the list of terms', log.entriesFrom(1).map(({term}) => term), after);
+    const isAccepted = run.call(log, 'appendEntries', prevLogIndex, prevLogTerm, entries);
+    run.expect('result', isAccepted, true, MATCHES);
+    run.expect('the list of terms', readTerms(log), after, why);
+  }),
+
+  directTest({
+    step: 4, name: 'direct-checks-first', calls: 'log.appendEntries',
+    title: 'appendEntries makes the consistency check before it removes a conflicting entry',
+  }, [[3], [2, 3], [2, 2, 2]], (run, sent) => {
+    const log = logWithTerms(run, [1, 1, 2, 2]);
+    const entries = sent.map(term => ({term, command: 'x'}));
+    run.expect('result', run.call(log, 'appendEntries', 2, 2, entries), false,
+      'The entry at index 2 has term 1, and prevLogTerm is 2. So the log refuses.');
+    run.expect('the list of terms', readTerms(log), [1, 1, 2, 2],
+      'A request that is refused leaves the log as it was.');
   }),
 
   directCase({
     step: 4, name: 'direct-long-replacement', calls: 'log.appendEntries',
     title: `appendEntries replaces a conflicting entry with ${LONG_REQUEST_COUNT} new ones`,
-    why: 'splice(start, count, ...entries) fails with that many entries, just as push does.',
   }, run => sendLongRequest(run, logWithTerms(run, [1, 1]))),
 ];

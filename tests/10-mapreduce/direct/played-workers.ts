@@ -10,6 +10,11 @@ import type {CaseRun, Mismatch} from '../../../harness/guests/direct/case-run';
 
 export const COORDINATOR = 'mapreduce/coordinator';
 
+/** Gives a reason to every expectation about a worker's task. */
+export function aboutTasks(why: string): Readonly<Record<string, string>> {
+  return Object.fromEntries(['W1', 'W2', 'W3', 'W4', 'W5'].map(name => [`${name}'s task`, why]));
+}
+
 const TICK_MS = 1_000;
 
 interface Sizes {
@@ -45,10 +50,16 @@ export class PlayedWorkers {
     return this.taskName(worker);
   }
 
+  /** Starts a worker that must get a task, as a part of the set-up. Returns the task's name. */
+  startBusy(worker: string): string {
+    return this.run.setUp(`a task for ${worker}`, () =>
+      this.start(worker) ?? this.failAsIdle(worker));
+  }
+
   /** Sends the result of a task, such as 'map 0'. The default is the worker's current task. */
   answer(worker: string, name = this.taskName(worker)): void {
     if (name === undefined) {
-      this.run.failInWords({name: `${worker}'s task`, actual: 'none', expected: 'a waiting one'});
+      return this.run.setUp(`a task that ${worker} can answer`, () => this.failAsIdle(worker));
     }
     if (name === this.taskName(worker)) this.tasksByWorker.delete(worker);
     this.finishedTasks.add(name);
@@ -59,7 +70,7 @@ export class PlayedWorkers {
   /** Lets virtual time pass, because a design may use timers of its own. */
   async tick(seconds: number): Promise<void> {
     this.run.hasWaited = true;
-    this.run.act(`onTick once a second for ${seconds} s`, () => undefined);
+    this.run.act(`onTick once a second for ${seconds} s`, () => undefined, 'onTick');
     for (let second = 0; second < seconds; second++) {
       await new Promise(resolve => setTimeout(resolve, TICK_MS));
       this.rules.onTick(this.coordinator);
@@ -92,6 +103,13 @@ export class PlayedWorkers {
     return names.filter(name => !taken.includes(name));
   }
 
+  private failAsIdle(worker: string): never {
+    this.run.failInWords({
+      name: `${worker}'s task`, actual: 'none', expected: 'a waiting one',
+      why: 'No worker may be idle while a task waits.',
+    });
+  }
+
   private call(text: string, action: () => void): void {
     this.run.act(text, action);
     if (this.mismatch !== undefined) this.run.failInWords(this.mismatch);
@@ -105,11 +123,13 @@ export class PlayedWorkers {
       this.mismatch ??= {
         name: `the new task for ${worker}`, actual: name,
         expected: `none, because ${worker} still has ${current}`,
+        why: 'A worker is free only when it has just started, or has answered its current task.',
       };
     }
     if (this.finishedTasks.has(name)) {
       this.mismatch ??= {
         name: `the new task for ${worker}`, actual: name, expected: 'a task that is not finished',
+        why: 'A worker has already sent the result of this task, so it must not run again.',
       };
     }
     this.tasksByWorker.set(worker, structuredClone(task));

@@ -45,7 +45,7 @@ export class TestedNetwork {
 
   send(sender: Endpoint, to: ServerId, message: Json): void {
     const text = `${sender.server}.send(${asCode(to)}, ${asCode(message)})`;
-    this.run.act(text, () => sender.send(to, message));
+    this.run.act(text, () => sender.send(to, message), 'send');
   }
 
   /** Lets time pass. Returns the receiver's messages, each with the millisecond of its arrival. */
@@ -61,7 +61,7 @@ export class TestedNetwork {
         }
       }
       return arrivals;
-    });
+    }, 'receive');
   }
 
   private runDueCallbacks(): void {

@@ -21,7 +21,6 @@ export const tests = [
   directTest({
     step: 2, name: 'direct-start-markers', calls: START_SNAPSHOT,
     title: 'startSnapshot sends one marker to each server in linksTo',
-    why: 'The markers carry the snapshot to the other servers.',
   }, LINKS, (run, links) => {
     const s1 = new OneServer(run, links);
     s1.start('A');
@@ -32,7 +31,6 @@ export const tests = [
   directCase({
     step: 2, name: 'direct-nothing-to-await', calls: START_SNAPSHOT,
     title: 'startSnapshot finishes at once if linksFrom is empty',
-    why: 'No marker can arrive, so receiveMarker is never called.',
   }, async run => {
     const s1 = new OneServer(run, {linksFrom: [], linksTo: ['S2']});
     s1.start('A');
@@ -43,7 +41,6 @@ export const tests = [
   directTest({
     step: 2, name: 'direct-first-marker', calls: RECEIVE_MARKER,
     title: 'receiveMarker sends markers to each server in linksTo, but only for the first marker',
-    why: "The first marker is this server's cut. Each link carries the marker once.",
   }, LINKS, (run, links) => {
     const s1 = new OneServer(run, links);
     for (const from of links.linksFrom) {
@@ -55,8 +52,6 @@ export const tests = [
   directTest({
     step: 2, name: 'direct-last-marker', calls: RECEIVE_MARKER, alsoCalls: [START_SNAPSHOT],
     title: 'receiveMarker finishes when a marker has come from each server in linksFrom',
-    why: 'Tokens can be under way on an incoming link until its marker arrives. The first marker ' +
-      'counts too.',
   }, LINKS.flatMap(links => [true, false].map(isStarter => ({links, isStarter}))),
   async (run, {links, isStarter}) => {
     const s1 = new OneServer(run, links);
@@ -73,7 +68,6 @@ export const tests = [
     step: 2, name: calls === START_SNAPSHOT ? 'direct-start-tokens' : 'direct-marker-tokens', calls,
     alsoCalls: calls === START_SNAPSHOT ? [RECEIVE_MARKER] : [],
     title: `${calls.split('.')[1]} records the tokens that the server has at its cut`,
-    why: 'The server goes on sending. A later value of server.tokens lacks what it has sent since.',
   }, async run => {
     const s1 = new OneServer(run);
     s1.send(1);

@@ -13,6 +13,18 @@ export const FILE = 'global-snapshots/snapshots';
 /** A design may call `finish` from a timer. */
 const FINISH_MS_MAX = 1_000;
 
+const ONE_MARKER = 'At its cut, a server sends this snapshot\'s marker once to each server in ' +
+  'linksTo. Later markers of the same snapshot make it send no more.';
+const TOO_EARLY = 'A link in linksFrom has not brought this snapshot\'s marker yet, so tokens ' +
+  'may still be under way on it.';
+const IS_COMPLETE = 'Every link in linksFrom has brought this snapshot\'s marker, so the part is ' +
+  'complete. Call finish once for it.';
+const NO_LINKS = 'No marker can arrive, so the part is complete at once. Call finish once for it.';
+const AT_THE_CUT = 'A part holds the tokens that the server had at this snapshot\'s cut. Tokens ' +
+  'that leave or arrive later do not change that number.';
+const UNDER_WAY = 'A link\'s list holds the messages that came over it after this snapshot\'s ' +
+  'cut and before its marker, the oldest first.';
+
 export interface Links {
   readonly linksFrom: readonly string[];
   readonly linksTo: readonly string[];
@@ -54,19 +66,19 @@ export class OneServer {
   }
 
   send(count: number): void {
-    this.run.act(`S1 sends ${count} tokens`, () => {
-      this.server.tokens -= count;
-    });
+    this.run.note(`S1 sends ${count} tokens`);
+    this.server.tokens -= count;
   }
 
   /** @param receivers are sorted. */
   expectMarkers(snapshot: string, receivers: readonly string[]): void {
     const sentTo = this.markers.filter(marker => marker.snapshot === snapshot).map(({to}) => to);
-    this.run.expect(`the list of receivers of marker ${snapshot}`, sentTo.sort(), receivers);
+    const name = `the list of receivers of marker ${snapshot}`;
+    this.run.expect(name, sentTo.sort(), receivers, ONE_MARKER);
   }
 
   expectUnfinished(snapshot: string): void {
-    this.expectFinishCalls(snapshot, 0);
+    this.expectFinishCalls(snapshot, 0, TOO_EARLY);
   }
 
   /** Checks that `finish` was called once, and returns its part. */
@@ -75,17 +87,21 @@ export class OneServer {
       this.run.hasWaited = true;
       await new Promise(resolve => setTimeout(resolve, FINISH_MS_MAX));
     }
-    this.expectFinishCalls(snapshot, 1);
+    const why = this.server.linksFrom.length === 0 ? NO_LINKS : IS_COMPLETE;
+    this.expectFinishCalls(snapshot, 1, why);
     return this.partsOf(snapshot)[0]!;
   }
 
   /** A link that `underWay` leaves out must have carried nothing. */
   async expectPart(snapshot: string, {tokens, underWay}: Partial<Snapshots.Part>): Promise<void> {
     const part = await this.expectFinished(snapshot);
-    if (tokens !== undefined) this.run.expect(`tokens in part ${snapshot}`, part?.tokens, tokens);
+    if (tokens !== undefined) {
+      this.run.expect(`tokens in part ${snapshot}`, part?.tokens, tokens, AT_THE_CUT);
+    }
     for (const link of underWay === undefined ? [] : this.server.linksFrom) {
       const expected = underWay![link] ?? oneOf([], undefined);
-      this.run.expect(`underWay.${link} in part ${snapshot}`, part?.underWay?.[link], expected);
+      const name = `underWay.${link} in part ${snapshot}`;
+      this.run.expect(name, part?.underWay?.[link], expected, UNDER_WAY);
     }
   }
 
@@ -93,8 +109,8 @@ export class OneServer {
     return this.parts.filter(one => one.snapshot === snapshot).map(({part}) => part);
   }
 
-  private expectFinishCalls(snapshot: string, count: number): void {
+  private expectFinishCalls(snapshot: string, count: number, why: string): void {
     const name = `the number of calls of finish for ${snapshot}`;
-    this.run.expect(name, this.partsOf(snapshot).length, count);
+    this.run.expect(name, this.partsOf(snapshot).length, count, why);
   }
 }

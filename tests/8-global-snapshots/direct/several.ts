@@ -10,13 +10,14 @@ export const tests = [
   directTest({
     step: 4, name: 'direct-next-snapshot', calls: `${FILE}.receiveMarker`,
     title: 'receiveMarker leaves nothing of a finished snapshot to the next one',
-    why: 'Each snapshot has its own cut, its own markers and its own records.',
   }, [true, false], async (run, isStarter) => {
     const s1 = new OneServer(run);
-    s1.marker('S2', 'A');
-    s1.token('S3', 2);
-    s1.marker('S3', 'A');
-    await s1.expectFinished('A');
+    await run.setUp('a first snapshot that is finished', async () => {
+      s1.marker('S2', 'A');
+      s1.token('S3', 2);
+      s1.marker('S3', 'A');
+      await s1.expectFinished('A');
+    });
     s1.token('S3', 1);
     if (isStarter) s1.start('B');
     s1.marker('S3', 'B');
@@ -31,7 +32,6 @@ export const tests = [
     step: 5, name: 'direct-second-start', calls: `${FILE}.startSnapshot`,
     alsoCalls: [`${FILE}.receiveMarker`],
     title: 'startSnapshot begins a second snapshot without disturbing the first',
-    why: 'Each snapshot has its own cut and its own markers.',
   }, async run => {
     const s1 = new OneServer(run, {linksFrom: ['S2'], linksTo: ['S3']});
     s1.start('A');
@@ -47,7 +47,6 @@ export const tests = [
   directCase({
     step: 5, name: 'direct-own-marker', calls: `${FILE}.receiveMarker`,
     title: 'receiveMarker counts a marker only for the snapshot that it names',
-    why: 'Each snapshot waits for its own marker on every incoming link.',
   }, async run => {
     const s1 = new OneServer(run);
     s1.marker('S2', 'A');
@@ -66,7 +65,6 @@ export const tests = [
     step: 5, name: 'direct-in-each', calls: `${FILE}.receiveToken`,
     alsoCalls: [`${FILE}.receiveMarker`],
     title: 'receiveToken records a message for each snapshot that still waits for that link',
-    why: 'A message can be under way for one snapshot, for several, or for none.',
   }, async run => {
     const s1 = new OneServer(run, {linksFrom: ['S2'], linksTo: ['S3']});
     s1.start('A');
@@ -78,6 +76,38 @@ export const tests = [
     s1.token('S2', 3);
     s1.marker('S2', 'B');
     await s1.expectPart('B', {tokens: 11, underWay: {S2: [2, 3]}});
-    run.expect('server.tokens', s1.server.tokens, 16);
+    run.expect('server.tokens', s1.server.tokens, 16,
+      'A message adds its tokens once, however many snapshots record it.');
+  }),
+
+  directCase({
+    step: 5, name: 'direct-own-links', calls: `${FILE}.receiveToken`,
+    alsoCalls: [`${FILE}.receiveMarker`],
+    title: 'receiveToken records a link for one snapshot, although another has its marker',
+  }, async run => {
+    const s1 = new OneServer(run);
+    s1.marker('S2', 'A');
+    s1.marker('S3', 'B');
+    s1.token('S2', 1);
+    s1.token('S3', 2);
+    s1.marker('S2', 'B');
+    await s1.expectPart('B', {tokens: 10, underWay: {S2: [1]}});
+    s1.token('S3', 3);
+    s1.marker('S3', 'A');
+    await s1.expectPart('A', {tokens: 10, underWay: {S3: [2, 3]}});
+    for (const snapshot of ['A', 'B']) s1.expectMarkers(snapshot, ['S2', 'S4']);
+  }),
+
+  directCase({
+    step: 5, name: 'direct-nothing-twice', calls: `${FILE}.startSnapshot`,
+    title: 'startSnapshot finishes each snapshot at once if linksFrom is empty',
+  }, async run => {
+    const s1 = new OneServer(run, {linksFrom: [], linksTo: ['S2']});
+    for (const [snapshot, tokens] of [['A', 10], ['B', 8]] as const) {
+      s1.start(snapshot);
+      s1.expectMarkers(snapshot, ['S2']);
+      await s1.expectPart(snapshot, {tokens});
+      s1.send(2);
+    }
   }),
 ];

@@ -22,8 +22,6 @@ const ownListTests = ['startSnapshot', 'receiveMarker'].map(name => directCase({
   step: 3, name: name === 'startSnapshot' ? 'direct-start-lists' : 'direct-marker-lists',
   calls: `${FILE}.${name}`,
   title: `${name} gives each link a list of its own`,
-  why: 'After the cut, server.memory holds the same array in two places. A push for one link ' +
-    'then changes the list of another.',
 }, async run => {
   const s1 = new OneServer(run, THREE_LINKS);
   if (name === 'startSnapshot') s1.start('A');
@@ -34,7 +32,9 @@ const ownListTests = ['startSnapshot', 'receiveMarker'].map(name => directCase({
     s1.marker(from, 'A');
   }
   const {underWay} = await s1.expectFinished('A');
-  run.expect('underWay.S3 in part A', underWay?.['S3'] ?? [], []);
+  run.expect('underWay.S3 in part A', underWay?.['S3'] ?? [], [],
+    'Nothing came from S3. But after the cut, server.memory holds the same array in two places, ' +
+      'so a push for one link can change the list of another.');
 }));
 
 export const tests = [
@@ -43,7 +43,10 @@ export const tests = [
   directCase({
     step: 3, name: 'direct-adds-tokens', calls: RECEIVE_TOKEN,
     title: 'receiveToken adds the tokens to server.tokens, with or without a snapshot',
-    why: 'The kit subtracts the tokens that a server sends. Adding those that arrive is your job.',
+    why: {
+      'server.tokens': 'The kit subtracts the tokens that a server sends. Adding those that ' +
+        'arrive is your job.',
+    },
   }, run => {
     const s1 = new OneServer(run);
     s1.token('S2', 3);
@@ -58,22 +61,18 @@ export const tests = [
   directCase({
     step: 3, name: 'direct-records', calls: RECEIVE_TOKEN, alsoCalls: [`${FILE}.receiveMarker`],
     title: 'receiveToken records each message that arrives after the cut, the oldest first',
-    why: "A message from before the cut counts as the server's own tokens. A later one was " +
-      'under way.',
   }, async run => {
     const s1 = new OneServer(run);
     s1.token('S2', 5);
     s1.start('A');
     for (const count of [3, 1, 3]) s1.token('S2', count);
     for (const from of ['S2', 'S3']) s1.marker(from, 'A');
-    const part = await s1.expectFinished('A');
-    run.expect('part A', part, {tokens: 15, underWay: {S2: [3, 1, 3]}});
+    await s1.expectPart('A', {tokens: 15, underWay: {S2: [3, 1, 3]}});
   }),
 
   directTest({
     step: 3, name: 'direct-open-links', calls: RECEIVE_TOKEN, alsoCalls: [`${FILE}.receiveMarker`],
     title: 'receiveToken records a message only if the marker of its link has not arrived',
-    why: "A message that follows the marker left after the sender's cut, so the sender counts it.",
   }, [true, false], async (run, isStarter) => {
     const s1 = new OneServer(run);
     if (isStarter) s1.start('A');

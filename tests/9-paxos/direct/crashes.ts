@@ -10,20 +10,31 @@ import {
 import {OneServer} from './one-server';
 
 const RESTORE = 'paxos/paxos.restore';
+const SYNCED_COUNT = 'the number of new records that are synced';
 
 /** Checks that a call appends a record and syncs it. */
 function expectSynced(run: CaseRun, acceptor: OneServer, call: () => unknown): void {
   const countBefore = acceptor.synced.length;
   call();
-  run.expect('the number of new records that are synced', acceptor.synced.length - countBefore,
+  run.expect(SYNCED_COUNT, acceptor.synced.length - countBefore,
     anyValueThat('at least 1', count => count !== 0));
 }
+
+/** These reach an acceptor that has accepted 3:water, and has promised ballot 9. */
+const LATE_MESSAGES: readonly ((acceptor: OneServer) => unknown)[] = [
+  acceptor => acceptor.prepare(2),
+  acceptor => acceptor.prepare(9),
+  acceptor => acceptor.accept(3, 'water'),
+  acceptor => acceptor.accept(5, 'milk'),
+];
 
 export const tests = [
   directCase({
     step: 5, name: 'direct-saves-promise', calls: 'paxos/paxos.handlePrepare',
     title: 'handlePrepare appends and syncs each new promise before it returns',
-    why: 'A crash loses what is not synced, and then the acceptor breaks its promise.',
+    why: {
+      [SYNCED_COUNT]: 'A crash loses what is not synced, and then the acceptor breaks its promise.',
+    },
   }, run => {
     const acceptor = new OneServer(run);
     for (const ballot of [2, 5]) expectSynced(run, acceptor, () => acceptor.prepare(ballot));
@@ -32,7 +43,9 @@ export const tests = [
   directCase({
     step: 5, name: 'direct-saves-proposal', calls: 'paxos/paxos.handleAccept',
     title: 'handleAccept appends and syncs each new proposal before it returns',
-    why: 'A crash loses what is not synced, and then a chosen value can be overruled.',
+    why: {
+      [SYNCED_COUNT]: 'A crash loses what is not synced, and then a chosen value can be overruled.',
+    },
   }, run => {
     const acceptor = new OneServer(run);
     acceptor.prepare(2);
@@ -43,12 +56,15 @@ export const tests = [
     step: 5, name: 'direct-restores-promise', calls: RESTORE,
     alsoCalls: ['paxos/paxos.handlePrepare', 'paxos/paxos.handleAccept'],
     title: 'restore brings back the latest promise',
-    why: 'The records must hold every promise, including one that was made by accepting.',
+    why: {
+      'the answer': 'Before the crash, this acceptor promised ballot 9. The records must hold ' +
+        'every promise, including one that was made by accepting.',
+    },
   }, ['by a Prepare', 'by an Accept'], (run, promised) => {
     const acceptor = new OneServer(run);
     acceptor.prepare(2);
     if (promised === 'by a Prepare') acceptor.prepare(9);
-    else acceptor.accept(9, 'milk');
+    else acceptor.setUpAccepted(9, 'milk');
     acceptor.crashAndRestore();
     run.expect('the answer', acceptor.prepare(5), {type: 'Refused', ballot: 5, promised: 9});
   }),
@@ -57,30 +73,64 @@ export const tests = [
     step: 5, name: 'direct-restores-proposal', calls: RESTORE,
     alsoCalls: ['paxos/paxos.handlePrepare', 'paxos/paxos.handleAccept'],
     title: 'restore brings back the latest accepted proposal',
-    why: 'The proposal must survive, even if later records are only about promises.',
+    why: {
+      'the answer.type': 'This acceptor has promised no later ballot, so it takes part in this ' +
+        'one.',
+      'the answer.accepted': 'The latest accepted proposal may be chosen. So it must survive a ' +
+        'crash, whatever records were written after it.',
+    },
   }, [[], [5], [5, 6]], (run, laterBallots) => {
     const acceptor = new OneServer(run);
-    acceptor.accept(2, 'milk');
-    acceptor.accept(3, 'water');
+    acceptor.setUpAccepted(2, 'milk');
+    acceptor.setUpAccepted(3, 'water');
     for (const ballot of laterBallots) acceptor.prepare(ballot);
     acceptor.crashAndRestore();
     const accepted = {ballot: 3, value: 'water'};
     run.expect('the answer', acceptor.prepare(8), {type: 'Promised', ballot: 8, accepted});
   }),
 
+  directTest({
+    step: 5, name: 'direct-restores-after-late', calls: RESTORE,
+    alsoCalls: ['paxos/paxos.handlePrepare', 'paxos/paxos.handleAccept'],
+    title: 'restore brings back the same acceptor after a late or repeated message',
+  }, LATE_MESSAGES, (run, sendLate) => {
+    const acceptor = new OneServer(run);
+    acceptor.setUpAccepted(3, 'water');
+    acceptor.prepare(9);
+    sendLate(acceptor);
+    acceptor.crashAndRestore();
+    run.expect('the answer', acceptor.accept(8, 'tea'), {type: 'Refused', promised: 9},
+      'This acceptor has promised ballot 9. A late message must not save an earlier promise.');
+    run.expect('the answer', acceptor.prepare(11), {accepted: {ballot: 3, value: 'water'}},
+      'This acceptor has accepted only 3:water. A late message must not save anything else.');
+  }),
+
+  directCase({
+    step: 5, name: 'direct-restores-twice', calls: RESTORE,
+    alsoCalls: ['paxos/paxos.handlePrepare'],
+    title: 'restore brings back the same proposal after a second crash',
+    why: {'the answer.accepted': 'The proposal may be chosen, so it must survive every crash.'},
+  }, run => {
+    const acceptor = new OneServer(run);
+    acceptor.setUpAccepted(3, 'water');
+    for (const ballot of [5, 8]) {
+      acceptor.crashAndRestore();
+      run.expect('the answer', acceptor.prepare(ballot), {accepted: {ballot: 3, value: 'water'}});
+    }
+  }),
+
   directCase({
     step: 5, name: 'direct-no-second-value', calls: RESTORE,
     title: 'restore does not let a ballot from before the crash get a second value',
-    why: 'If state.ballot is restored without state.value, late promises give that ballot a ' +
-      'value again. It is safe to restore neither.',
+    why: {
+      'the result of receivePromised': 'If state.ballot is restored without state.value, late ' +
+        'promises give that ballot a value again. It is safe to restore neither.',
+    },
   }, run => {
     const proposer = new OneServer(run, {servers: 5});
-    proposer.step("S1 starts a ballot, gets a majority of promises, and asks for 'tea'", () => {
-      proposer.prepare(2);
-      proposer.propose();
-      for (const from of ['S2', 'S3']) proposer.promised(from);
-      proposer.acceptOwn();
-    });
+    proposer.prepare(2);
+    proposer.askForTea(['S2', 'S3']);
+    proposer.acceptOwn();
     proposer.crashAndRestore();
     const sameAccept = {type: 'Accept', value: 'tea'};
     for (const from of ['S2', 'S4', 'S5']) {

@@ -10,7 +10,9 @@ export const tests = [
   directTest({
     step: 4, name: 'direct-learns', calls: 'paxos/paxos.handleLearn',
     title: 'handleLearn stores the chosen value in state.learned',
-    why: 'The Learn names the chosen value, whatever this server has accepted.',
+    why: {
+      'state.learned': 'The Learn names the chosen value, whatever this server has accepted.',
+    },
   }, ['tea', ''], (run, value) => {
     const learner = new OneServer(run);
     learner.accept(2, 'milk');

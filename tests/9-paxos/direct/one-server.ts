@@ -34,11 +34,17 @@ export class OneServer {
       this.paxos.handleAccept(this.server, {type: 'Accept', ballot, value}));
   }
 
+  /** Lets the acceptor accept a proposal, as a part of the set-up. */
+  setUpAccepted(ballot: number, value: string): void {
+    this.run.setUp('an acceptor that has accepted a proposal', () =>
+      this.run.expect('result', this.accept(ballot, value), {type: 'Accepted'}));
+  }
+
   /** Only calls startBallot. `propose` also delivers the Prepare. */
   startBallot(): Paxos.Prepare {
     this.server.state.wanted = 'tea';
     const prepare = this.step("startBallot, wanting 'tea'", () =>
-      this.paxos.startBallot(this.server));
+      this.paxos.startBallot(this.server), 'startBallot');
     this.ballot = prepare?.ballot;
     return prepare;
   }
@@ -52,6 +58,18 @@ export class OneServer {
       if (answer.type === 'Promised') return this.promised(id, answer);
       this.refused(answer.promised);
       return undefined;
+    }, 'receivePromised');
+  }
+
+  /** Starts a ballot in which these servers promise, as a part of the set-up. */
+  askForTea(others: readonly string[]): void {
+    const servers = [this.server.id, ...new Set(others)].join(', ');
+    this.run.setUp("a ballot that asks for 'tea'", () => {
+      const accept = this.step(`startBallot, and ${servers} promise`, () => {
+        this.propose();
+        return others.map(from => this.promised(from)).find(result => result !== undefined);
+      }, 'receivePromised');
+      this.run.expect('result', accept, {type: 'Accept', ballot: this.ballot, value: 'tea'});
     });
   }
 
@@ -69,7 +87,7 @@ export class OneServer {
     return this.step(`${id} accepts its own ballot ${this.ballot}`, () => {
       this.accept(this.ballot, value);
       return this.accepted(id);
-    });
+    }, 'receiveAccepted');
   }
 
   accepted(from: string, ballot = this.ballot): Paxos.Learn | undefined {
@@ -87,14 +105,14 @@ export class OneServer {
     this.unsynced = [];
     this.server = this.newServer(this.server.id, this.server.servers);
     this.step(`a crash, then restore(${asCode(this.synced)})`, () =>
-      this.paxos.restore(this.server, structuredClone(this.synced)));
+      this.paxos.restore(this.server, structuredClone(this.synced)), 'restore');
   }
 
-  /** Shows `action` as one step in a failure, however many calls it makes. */
-  step<Result>(text: string, action: () => Result): Result {
+  /** Shows `action` as one step, however many calls it makes. `name` is the last. */
+  step<Result>(text: string, action: () => Result, name?: string): Result {
     if (this.isInStep) return action();
     this.isInStep = true;
-    const result = this.run.act(text, action);
+    const result = this.run.act(text, action, name);
     this.isInStep = false;
     return result;
   }

@@ -16,7 +16,10 @@ export const tests = [
   directTest({
     step: 6, name: 'direct-delay-range', calls: RETRY_AFTER,
     title: 'retryAfterMs returns from 1 to 60,000 ms, however many attempts have failed',
-    why: 'A server that was cut off for an hour must still try again within a minute.',
+    why: {
+      result: 'A ballot needs some time. But a server that was cut off for an hour must still ' +
+        'try again within a minute.',
+    },
   }, [1, 2, 5, 10, 20, 100, 2_000], (run, attempt) => {
     const paxos = run.load<typeof Paxos>('paxos/paxos');
     for (let repeat = 0; repeat < REPEATS; repeat++) {
@@ -27,7 +30,10 @@ export const tests = [
   directCase({
     step: 6, name: 'direct-first-delay', calls: RETRY_AFTER,
     title: 'retryAfterMs gives the first ballot less than a second',
-    why: 'If its messages are lost, the second ballot must still end within that second.',
+    why: {
+      result: 'If the messages of the first ballot are lost, the second ballot must still end ' +
+        'within a second.',
+    },
   }, run => {
     const paxos = run.load<typeof Paxos>('paxos/paxos');
     for (let repeat = 0; repeat < REPEATS; repeat++) {
@@ -38,7 +44,10 @@ export const tests = [
   directCase({
     step: 6, name: 'direct-long-enough', calls: RETRY_AFTER,
     title: 'retryAfterMs gives some later ballot more than two seconds',
-    why: 'An Accept may take two seconds to arrive. A ballot with less time can never succeed.',
+    why: {
+      'the longest delay': 'An Accept may take two seconds to arrive. A ballot with less time ' +
+        'can never succeed.',
+    },
   }, run => {
     const paxos = run.load<typeof Paxos>('paxos/paxos');
     const delaysMs = run.act('retryAfterMs(attempt) for the attempts 1 to 200', () =>

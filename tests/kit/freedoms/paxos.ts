@@ -54,6 +54,14 @@ export const freedoms: readonly Freedom[] = [
     allowedBy: {page: COMMENTS, says: 'return the Learn again or undefined, as you like.'},
   },
   {
+    id: 'heeds-first-refusal', change: 'a proposer notes only the first refusal of each ballot',
+    edits: {[FILE]: [[
+      '  server.state.refusedFor = Math.max(',
+      '  if (server.state.refusedFor > server.state.ballot) return;\n' +
+      '  server.state.refusedFor = Math.max(',
+    ]]},
+  },
+  {
     id: 'leaves-out-numbers', change: 'a ballot is three rounds later than it needs to be',
     edits: {[FILE]: [[
       '  while (ballot <= latest) ballot += servers.length;',

@@ -1,0 +1,223 @@
+/**
+ * Mistakes that a direct test of labs 0 to 5 or 8 to 10 must catch, with the words of its failure.
+ *
+ * Most of them break a rule of an earlier step on a branch that a later step adds. They are not
+ * among ../mutants/, because those must lose points, and some of these keep them all.
+ * Read next: direct-mistakes.long.spec.ts.
+ */
+import type {Edit} from '../mutants/edited-text';
+
+export interface DirectMistake {
+  readonly mistake: string;
+  readonly lab: number;
+  /** The direct test that catches it. */
+  readonly test: string;
+  /** A file of the reference. */
+  readonly file: string;
+  readonly edits: readonly Edit[];
+  /** A part of the failure's first sentence. */
+  readonly says: string;
+  /** A part of the failure's reason. Without it, the failure must give no reason. */
+  readonly why?: string;
+}
+
+const LOG = {lab: 1, file: 'log.ts'};
+const NETWORK = {lab: 2, file: 'network.ts'};
+const TERMS = {lab: 3, file: 'terms.ts'};
+const REPLICATION = {lab: 3, file: 'replication.ts'};
+const COMMIT = {lab: 4, file: 'commit.ts'};
+const ELECTION = {lab: 5, file: 'election.ts'};
+const SNAPSHOTS = {lab: 8, file: 'global-snapshots/snapshots.ts'};
+const PAXOS = {lab: 9, file: 'paxos/paxos.ts'};
+const COORDINATOR = {lab: 10, file: 'mapreduce/coordinator.ts'};
+
+const SENDS_DUPLICATE = '\'duplicated\', packet);\n      this.dispatch(packet);';
+const IGNORES_STALE =
+  'if (state.role !== \'leader\' || results.term !== state.currentTerm) return;';
+const IGNORES_LATE = 'if (prevLogIndex !== nextIndex - 1) return;';
+const FINDS_CONFLICT = 'let conflictIndex = prevLogIndex;';
+
+function duplicateBy(code: string): Edit {
+  return [SENDS_DUPLICATE, `'duplicated', packet);\n${code}`];
+}
+
+export const DIRECT_MISTAKES: readonly DirectMistake[] = [
+  {
+    ...LOG, test: 'direct-checks-first', mistake: 'skips the check if it would replace entries',
+    edits: [[
+      'this.termAt(prevLogIndex) !== prevLogTerm) {',
+      'this.termAt(prevLogIndex) !== prevLogTerm && prevLogIndex >= this.lastIndex) {',
+    ]],
+    says: 'the result is true — it must be false', why: 'So the log refuses',
+  },
+  {
+    ...NETWORK, test: 'direct-faults-restart', mistake: 'holds messages back for the old endpoint',
+    edits: [
+      ['to, text};', 'to, text, ...{end: this.endpoints.get(to)}};'],
+      [
+        'endpoint = this.endpoints.get(packet.to);',
+        'endpoint = this.reordering.reorderProbability === 1 ? Reflect.get(packet, \'end\')\n' +
+        '  : this.endpoints.get(packet.to);',
+      ],
+    ],
+    says: 'the number of arrivals is 0 — it must be 1', why: 'A restart does not lose',
+  },
+  {
+    ...NETWORK, test: 'direct-faults-copies', mistake: 'copies a duplicate only when it arrives',
+    edits: [
+      duplicateBy('this.dispatch({...packet, get text() { return JSON.stringify(message); }});'),
+    ],
+    says: 'the list of messages is', why: 'as it was when it was sent',
+  },
+  {
+    ...NETWORK, test: 'direct-faults-cuts', mistake: 'sends a duplicate over a link that is cut',
+    edits: [duplicateBy('this.options.schedule(this.drawDelayMs(), () => this.deliver(packet));')],
+    says: 'the list of arrivals is', why: 'cut when the message was sent',
+  },
+  {
+    ...NETWORK, test: 'direct-faults-cuts', mistake: 'never duplicates a message',
+    edits: [duplicateBy('')],
+    says: 'The test stopped in its set-up',
+  },
+  {
+    ...TERMS, test: 'direct-leaves-timer', mistake: 'resets the timer in every later term',
+    edits: [['state.votedFor = null;', 'state.votedFor = null; server.resetElectionTimer();']],
+    says: 'the election timer is reset', why: 'a candidate that cannot win',
+  },
+  {
+    ...TERMS, test: 'direct-later-term', mistake: 'keeps the leader of the old term',
+    edits: [['state.leaderId = null;', '']],
+    says: 'leaderId is \'S2\' — it must be null', why: 'The old leader led the old term',
+  },
+  {
+    ...REPLICATION, test: 'direct-short-repair', mistake: 'sends its whole log after a refusal',
+    edits: [
+      ['const conflictTerm = state.log.termAt(prevLogIndex);', 'const conflictTerm = undefined;'],
+      [', conflictIndex: state.log.lastIndex + 1};', '};'],
+      [IGNORES_LATE, `${IGNORES_LATE}\nif (results.conflictIndex === undefined) {
+        state.nextIndex[from] = matchIndex + 1;
+        return;
+      }`],
+    ],
+    says: 'nextIndex.S2 is 1 — it must be at least 400', why: 'S2 lacks only three',
+  },
+  {
+    ...REPLICATION, test: 'direct-true-hints', mistake: 'names another index as the refused one',
+    edits: [['prevLogIndex, conflictTerm, conflictIndex};', 'prevLogIndex: 0, conflictTerm};']],
+    says: 'result.prevLogIndex is 0', why: 'which request was refused',
+  },
+  {
+    ...REPLICATION, test: 'direct-hints-keep-terms', mistake: 'forgets its leader at a conflict',
+    edits: [[FINDS_CONFLICT, `${FINDS_CONFLICT} state.leaderId = null;`]],
+    says: 'leaderId is null — it must be \'S2\'', why: 'even if its entries do not fit',
+  },
+  {
+    ...REPLICATION, test: 'direct-late-hints', mistake: 'believes a conflictTerm after a success',
+    edits: [[
+      'Math.max(last, matchIndex) + 1',
+      '(conflictTerm === undefined ? Math.max(last, matchIndex) : last) + 1',
+    ]],
+    says: 'nextIndex.S2 is 7 — it must be 11', why: 'never goes below matchIndex + 1',
+  },
+  {
+    ...REPLICATION, test: 'direct-stale-hints', mistake: 'believes a conflictTerm of any term',
+    edits: [[IGNORES_STALE, `if (!('conflictTerm' in results)) { ${IGNORES_STALE} }`]],
+    says: 'nextIndex.S2 is 2 — it must be 4', why: 'from an earlier term',
+  },
+  {
+    ...COMMIT, test: 'direct-still-counts', mistake: 'counts half in a log with earlier terms',
+    edits: [[
+      'Math.floor(servers.length / 2)',
+      'Math.floor((servers.length - (state.log.termAt(1) === state.currentTerm ? 0 : 1)) / 2)',
+    ]],
+    says: 'commitIndex is 3 — it must be 2', why: 'exactly half is not enough',
+  },
+  {
+    ...COMMIT, test: 'direct-majority', mistake: 'changes the matchIndex of a follower',
+    edits: [['  replicated.sort(', '  state.matchIndex[\'S2\'] = 0;\n  replicated.sort(']],
+    says: 'matchIndex.S2 is 0 — it must be 2',
+  },
+  {
+    ...ELECTION, test: 'direct-votes-once', mistake: 'votes for a second candidate',
+    edits: [['state.votedFor === null || state.votedFor === candidateId', 'true']],
+    says: 'votedFor is \'S2\' — it must be \'S3\'', why: 'If it voted twice',
+  },
+  {
+    ...REPLICATION, test: 'direct-stale-request', mistake: 'lets an old leader delay a candidate',
+    edits: [[
+      '  observeTerm(server, term);',
+      '  observeTerm(server, term);\n' +
+      '  if (state.role === \'candidate\') server.resetElectionTimer();',
+    ]],
+    says: 'the election timer is reset', why: 'does not show that a leader is alive',
+  },
+  {
+    ...ELECTION, test: 'direct-ignores-votes', mistake: 'needs every vote',
+    edits: [['> server.servers.length / 2', '=== server.servers.length']],
+    says: 'The test stopped in its set-up',
+  },
+  {
+    ...ELECTION, test: 'direct-alone', mistake: 'wins alone only with an empty log',
+    edits: [['servers.length === 1', 'servers.length === 1 && state.log.lastIndex === 0']],
+    says: 'role is \'candidate\' — it must be \'leader\'', why: 'Its own vote is a majority',
+  },
+  {
+    ...SNAPSHOTS, test: 'direct-own-links', mistake: 'stops at a snapshot that has the marker',
+    edits: [['?.push(count);', '?.push(count);\n    else break;']],
+    says: 'underWay.S2 in part B is []', why: 'before its marker',
+  },
+  {
+    ...SNAPSHOTS, test: 'direct-nothing-twice', mistake: 'finishes only its first snapshot at once',
+    edits: [[
+      '  record(server, snapshot);\n  finishIfComplete(server, snapshot);',
+      '  record(server, snapshot);\n' +
+      '  if (!Reflect.has(server.memory, \'hasRun\')) finishIfComplete(server, snapshot);\n' +
+      '  Reflect.set(server.memory, \'hasRun\', true);',
+    ]],
+    says: 'calls of finish for B is 0', why: 'No marker can arrive',
+  },
+  {
+    ...PAXOS, test: 'direct-restores-after-late', mistake: 'saves a ballot that it refuses',
+    edits: [[
+      'Promised | Refused {\n  const {state} = server;',
+      'Promised | Refused {\n  const {state} = server;\n' +
+      '  server.disk.append({promised: ballot, accepted: state.accepted});\n  server.disk.sync();',
+    ]],
+    says: 'the answer.type is \'Accepted\'', why: 'must not save an earlier promise',
+  },
+  {
+    ...PAXOS, test: 'direct-restores-twice', mistake: 'loses its proposal in the second crash',
+    edits: [
+      ['records.at(-1));', 'records.at(-1), {wasRestored: true});'],
+      [
+        'ballot, accepted: state.accepted});',
+        'ballot, accepted: \'wasRestored\' in state ? null : state.accepted});',
+      ],
+    ],
+    says: 'the answer.accepted is null', why: 'must survive every crash',
+  },
+  {
+    ...PAXOS, test: 'direct-majority-promises', mistake: 'gives a ballot a second value',
+    edits: [['ballot !== state.ballot || state.value !== null', 'ballot !== state.ballot']],
+    says: 'the result is', why: 'A ballot has one value',
+  },
+  {
+    ...PAXOS, test: 'direct-above-refusal', mistake: 'notes only the first refusal of all',
+    edits: [['= Math.max(server.state.refusedFor, promised)', '||= promised']],
+    says: 'it must be higher than 1001', why: 'or it is refused again',
+  },
+  {
+    ...COORDINATOR, test: 'direct-late-reduce', mistake: 'finishes again for a late output',
+    edits: [['(!isDone(coordinator, done))', '(kind !== \'map\' || !isDone(coordinator, done))']],
+    says: 'calls of finish is 2 — it must be 1', why: 'exactly once',
+  },
+  {
+    ...COORDINATOR, test: 'direct-late-order', mistake: 'adds the pairs of a late result again',
+    edits: [[
+      '  if (!isDone(coordinator, done)) {',
+      '  if (done.kind === \'map\' && isDone(coordinator, done)) {\n' +
+      '    memory.partitions.push(done.partitions);\n  }\n  if (!isDone(coordinator, done)) {',
+    ]],
+    says: 'task.pairs is', why: 'each split once',
+  },
+];
