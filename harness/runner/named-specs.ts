@@ -21,7 +21,7 @@ import {isLong, kitSpecs, specsBelow, testedPart} from './spec-choice';
 import type {ChosenSpecs} from './spec-choice';
 import type {TestOptions} from './test-options';
 
-const KIT = 'kit';
+export const KIT = 'kit';
 const FOR_SCENARIOS = ['program', 'step', 'id', 'seed', 'seeds', 'trace'] as const;
 const FOR_SOLUTIONS = ['subject', 'watch'] as const;
 
@@ -56,6 +56,14 @@ export function findNamedSpecs(
   if (named.length === 0) refuseOptions(FOR_SCENARIOS, options);
   if (labs.length === 0) refuseOptions(FOR_SOLUTIONS, options);
   return {specs: {labs, kit}, named};
+}
+
+/** Whether a word names a lab, a part of the kit, a test file, or a folder with some. */
+export function namesTests(word: string): boolean {
+  if (word === 'hidden' || isLabName(word) || isPartName(word)) return true;
+  const place = findPlace(word);
+  if (place === undefined) return false;
+  return isFolder(place) ? specsBelow(place).length > 0 : isTestSource(place);
 }
 
 /** Each word asks for these, and there may be a word for every spec file. */
