@@ -11,12 +11,17 @@ import {userFolder} from '../host/folders.js';
 import {inlineLittle} from '../host/inline-little';
 import {root} from '../host/register.js';
 import {languageLine, versionWarnings} from '../programs/home-language';
+import {codeReader} from '../report/code-quote';
+import {findLoadErrors, loadReportLines} from '../report/load-report';
 import {chooseLook, tidy} from '../report/look';
+import type {Look} from '../report/look';
 import {countHomePoints} from '../runner/home-points';
 import type {LabPoints} from '../runner/home-points';
 import {isSelfStudy, percent} from '../scenario/course';
 import {allLabs, findGraded, usualLabs} from '../scenario/labs';
+import type {ScenarioResult} from '../scenario/outcome';
 import {findSubject} from '../scenario/subject';
+import type {GradedTexts} from '../submission/checksum';
 import {packHandIn} from '../submission/hand-in-zip';
 import {rename} from '../system/held-files.js';
 import {WrongUse} from '../system/wrong-use';
@@ -60,16 +65,27 @@ export async function handInCommand(
     ...wrap([...texts.keys()].join(', '), WIDTH).map(line => `  ${line}`),
     ...warnings, ...languages, ...describeChangedGivenFiles(root), '', `Checksum ${checksum}`, '',
     'Points on the public tests (the zip is ready, so you need not wait for them):');
-  const typeErrors = await countHomePoints(texts, labs, lab =>
-    print(`  ${pointsLine(lab)}`, ...lab.notRun?.split('\n').map(line => `    ${line}`) ?? []));
+  const notLoaded: ScenarioResult[] = [];
+  const typeErrors = await countHomePoints(texts, labs, lab => {
+    notLoaded.push(...lab.notLoaded ?? []);
+    print(`  ${pointsLine(lab)}`, ...lab.notRun?.split('\n').map(line => `    ${line}`) ?? []);
+  });
   if (typeErrors !== 0) {
     print(`  ${typeErrors === undefined ? 'Types were not checked'
       : counted(typeErrors, 'type error')}: npm test says more`);
   }
+  print(...describeLoadErrors(notLoaded, texts, look));
   if (isSelfStudy()) return leave(EXIT.passed);
   print('', `Nothing has been sent. Upload ${shown} to your course.`,
     `Your feedback will show the checksum ${checksum} if these files were graded.`);
   await leave(EXIT.passed);
+}
+
+function describeLoadErrors(
+  results: readonly ScenarioResult[], texts: GradedTexts, look: Look,
+): readonly string[] {
+  const read = codeReader(file => texts.get(file.replace(/^skeleton\//, ''))?.toString());
+  return loadReportLines(findLoadErrors(results), read, look);
 }
 
 /** @throws WrongUse */

@@ -137,7 +137,9 @@ export interface Fault {
   readonly isKnownLoop?: boolean;
   /** For 'contract': whether a value is no plain JSON. */
   readonly isOfJson?: boolean;
-  /** True if the error was thrown while a student's file was being evaluated. */
+  /** For 'syntax': the column at which TypeScript's parser gave up. */
+  readonly column?: number;
+  /** True if a student's file was refused, or threw while it was being evaluated. */
   readonly isOfLoading?: boolean;
   /** For 'contract': a spoiled field of the state, and its writer, 'commit.learnCommitIndex'. */
   readonly field?: string;

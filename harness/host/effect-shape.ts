@@ -155,6 +155,7 @@ function checkFault(fields: Fields): Fault {
     kind: 'fault', fault: fault as FaultKind, text: said,
     file: fields['file'] === null ? null : text(fields, 'file', FAULT_LIMIT),
     line: fields['line'] === null ? null : count(fields, 'line'),
+    ...(fields['column'] === undefined ? {} : {column: count(fields, 'column')}),
     stack: frames(fields),
     ...(todo === undefined ? {} : {todo: {
       lab: count(todo, 'lab'), functionName: text(todo, 'functionName', FAULT_LIMIT),

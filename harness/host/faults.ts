@@ -59,9 +59,10 @@ function faultOfAny(
 ): Fault {
   if (thrown instanceof KitDamaged) return fault('kit', shorten(thrown.message), []);
   if (thrown instanceof LoadRefused) {
-    const {message, file, line, module} = thrown;
+    const {message, file, line, column, module} = thrown;
     return {
-      kind: 'fault', fault: thrown.fault, text: message, file, line, stack: [],
+      kind: 'fault', fault: thrown.fault, text: message, file, line, stack: [], isOfLoading: true,
+      ...column === undefined ? {} : {column},
       ...module === undefined ? {} : {module},
     };
   }

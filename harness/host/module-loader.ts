@@ -12,6 +12,7 @@ import type {BoxSpec, ModuleSource} from './box';
 import {builtin, isAllowedBuiltin} from './box-builtins';
 import type {BoxClock} from './box-clock';
 import {packageFor} from './box-packages';
+import {readCompilerError} from './compiler-error';
 import {PARAMETERS} from './environment';
 import {cachedCounters} from './instrumenter/cached-counters';
 import {WORK, instrument, withMovedColumns} from './instrumenter/insertion';
@@ -31,6 +32,7 @@ import type {WorkLimit} from './work-limit';
 /** A file cannot be loaded into a box: a forbidden construct, a syntax error, or no such file. */
 export class LoadRefused extends Error {
   override readonly name = 'LoadRefused';
+  column?: number | undefined;
 
   constructor(
     readonly fault: 'import' | 'syntax' | 'missing', message: string,
@@ -342,15 +344,10 @@ function refuseForbidden(file: string, source: ModuleSource): void {
   throw new LoadRefused(fault, text, source.shownAs, line);
 }
 
-/** ts-node's diagnostics read 'skeleton/log.ts(12,3): error TS1005: …' in several lines. */
-function syntaxRefusal(error: unknown, source: ModuleSource): LoadRefused {
-  const text = error instanceof Error ? error.message : String(error);
-  const found = /\.ts[:(](\d+)[:,](\d+)\)?:?[ -]*error\S* TS\d+: (.*)/.exec(
-    text.replace(/\u001b\[[\d;]*m/g, ''));
-  const line = found?.[1] === undefined ? null : Number(found[1]);
-  const detail = found?.[3] ?? text.split('\n')[0] ?? '';
-  return new LoadRefused(
-    'syntax', `cannot load ${place(source.shownAs, line)}: ${detail}`, source.shownAs, line);
+function syntaxRefusal(error: unknown, {shownAs}: ModuleSource): LoadRefused {
+  const {line = null, column, message} = readCompilerError(error);
+  const text = `cannot load ${place(shownAs, line)}: ${message}`;
+  return Object.assign(new LoadRefused('syntax', text, shownAs, line), {column});
 }
 
 function place(file: string, line: number | null): string {

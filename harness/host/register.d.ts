@@ -1,5 +1,5 @@
 /** Types of register.js. */
-/** The JavaScript of a .ts file. Throws ts-node's TSError on a syntax error. */
+/** The JavaScript of a .ts file. A syntax error throws, with the compiler's line as its text. */
 export function compile(file: string): string;
 /** Compiles many files at once, before they are needed. Never throws. */
 export function compileAhead(files: readonly string[]): void;

@@ -36,6 +36,17 @@ const salt = JSON.stringify([
 const SOURCE_MAP = '//# sourceMappingURL=data:application/json;charset=utf-8;base64,';
 /** Each file's last text and its JavaScript. A file that ran from bytecode has only the text. */
 const outputs = new Map();
+/** Each broken file's last text and its error. Every boot of every test asks for the file again. */
+const refusals = new Map();
+/**
+ * Both compilers refuse a file with one of these errors of the parser. For any other error ts-node
+ * decides, although it takes longer to load than a step's tests take to run.
+ */
+const PARSE_ERRORS = [
+  1002, 1003, 1005, 1010, 1011, 1012, 1068, 1109, 1110, 1127, 1128, 1129, 1131, 1134, 1135, 1136,
+  1137, 1138, 1144, 1146, 1160, 1161, 1180, 1185, 1359, 1389, 1390, 1434, 1435, 1436, 1441, 1442,
+  1443, 1472, 2809,
+];
 
 /** The JavaScript of a .ts file, from the cache if its text is known. Throws on a syntax error. */
 function compile(file) {
@@ -45,13 +56,29 @@ function compile(file) {
 function compileSource(file, source) {
   const known = outputs.get(file);
   if (known && known.source === source && known.code !== undefined) return known.code;
-  const cached = cachedAs(source);
-  let nameless = String(useCacheEntry(cached) || '') || compileAround(file, source);
-  if (nameless === undefined) {
-    cacheWriter.add(cached, nameless = withoutName(compileText(source, file)));
-  }
+  throwIfRefused(file, source);
+  const nameless = String(useCacheEntry(cachedAs(source)) || '') || compileAround(file, source) ||
+    compileWithTsNode(file, source);
   const code = withName(nameless, file);
   outputs.set(file, {source, code});
+  return code;
+}
+
+function throwIfRefused(file, source) {
+  const refusal = refusals.get(file);
+  if (refusal && refusal.source === source) throw refusal.error;
+}
+
+function compileWithTsNode(file, source) {
+  throwIfRefused(file, source);
+  let code;
+  try {
+    code = withoutName(compileText(source, file));
+  } catch (error) {
+    if (error.name === 'TSError') refusals.set(file, {source, error});
+    throw error;
+  }
+  cacheWriter.add(cachedAs(source), code);
   return code;
 }
 
@@ -122,9 +149,16 @@ function compileAhead(files) {
 function compileTogether(sources) {
   const {compileNatively} = require('../system/native-compiler.js');
   const made = new Map();
-  for (const [file, code] of compileNatively(sources)) {
+  const firstErrors = new Map();
+  const onError = (file, text) => firstErrors.set(file, firstErrors.get(file) || text);
+  for (const [file, code] of compileNatively(sources, {onError})) {
     made.set(file, withoutName(code));
     cacheWriter.add(cachedAs(sources.get(file)), made.get(file));
+  }
+  for (const [file, text] of firstErrors) {
+    if (!PARSE_ERRORS.some(code => text.includes(`): error TS${code}:`))) continue;
+    const error = new SyntaxError(path.relative(root, file) + text);
+    refusals.set(file, {source: sources.get(file), error});
   }
   return made;
 }

@@ -4,7 +4,7 @@
  * Read next: site/engine/problem-cards.ts; instructor/reports/html/student/problem-card.ts.
  */
 import {ERROR_OF_KIT} from '../scenario/kit-error';
-import type {Fact, FailureParts} from '../world/lab-failure';
+import type {BrokenFile, Fact, FailureParts} from '../world/lab-failure';
 import {bugAdvice} from './bug-advice';
 
 /**
@@ -30,6 +30,8 @@ export interface FailureCard {
   readonly snippet?: string | undefined;
   /** The most likely place comes first. */
   readonly places: readonly CodePlace[];
+  /** Set if the code did not load. The card then shows no test and no run. */
+  readonly brokenFile?: BrokenFile | undefined;
 }
 
 export function claimSentences(parts: FailureParts): string[] {
@@ -40,7 +42,14 @@ export function claimSentences(parts: FailureParts): string[] {
   return [KIT_LINE, parts.claim, bugAdvice()];
 }
 
+export function describeLoadCard(brokenFile: BrokenFile, hint: string | undefined): FailureCard {
+  const {file, line} = brokenFile;
+  const places = line === undefined ? [] : [{name: `line ${line}`, file, line}];
+  return {hint, brokenFile, places, facts: []};
+}
+
 export function describeCard(parts: FailureParts): FailureCard {
+  if (parts.brokenFile !== undefined) return describeLoadCard(parts.brokenFile, parts.hint);
   const {why, hint, origin, code, wrongCall, facts = [], stack = [], places = []} = parts;
   return {
     why, hint,

@@ -8,9 +8,9 @@
  * A brief report of tests that only wait for unwritten functions ends with 'N passed, N to go'.
  * Read next: report-ending.ts.
  */
-import {headingOf} from '../scenario/outcome';
+import {failedToLoad, headingOf} from '../scenario/outcome';
 import type {LabName, ScenarioResult} from '../scenario/outcome';
-import {wrap} from '../world/text-layout';
+import {counted, wrap} from '../world/text-layout';
 import type {CodeReader} from './code-quote';
 import type {Paint} from './look';
 import {paintFor, tidy} from './look';
@@ -86,7 +86,7 @@ export class LabReport {
     if (result.verdict === 'failed') this.news(result);
     this.results.push(result);
     this.testsOfLab.push(result);
-    if (result.verdict === 'not written') return;
+    if (result.verdict === 'not written' || failedToLoad(result.shown)) return;
     this.heading([`${result.section}  ${result.group}`.trim()], 1);
     if (result.verdict === 'failed') {
       this.row(this.mark(false), result.title, '');
@@ -100,8 +100,8 @@ export class LabReport {
   }
 
   /** Names a test at once, until one fails. It quotes no failure: the report may show another. */
-  news({verdict, title}: ScenarioResult): void {
-    if (this.options.hasNews !== true || this.isFailureTold) return;
+  news({verdict, title, shown}: ScenarioResult): void {
+    if (this.options.hasNews !== true || this.isFailureTold || failedToLoad(shown)) return;
     this.isFailureTold = verdict === 'failed';
     this.start();
     const text = this.clean(`${NEWS_LABELS[verdict]}: ${title}`);
@@ -131,6 +131,11 @@ export class LabReport {
     this.heading(test.path, 0);
     if (test.state === 'skipped') this.row('-', `${test.title}   (skipped)`, '');
     else this.row(this.mark(test.state === 'passed'), test.title, '');
+  }
+
+  /** Whether code that does not load has stopped a test. */
+  get hasStoppedTests(): boolean {
+    return this.results.some(({shown}) => failedToLoad(shown));
   }
 
   /** Everything is over: the problems, type errors, points, and the sum. */
@@ -183,6 +188,10 @@ export class LabReport {
     const waiting = tests.filter((test): test is ScenarioResult =>
       'verdict' in test && test.verdict === 'not written');
     const unwritten = waiting.length > 0 ? ['', ...unwrittenLines(waiting, this.options)] : [];
+    const stopped = tests.filter(test => 'verdict' in test && failedToLoad(test.shown)).length;
+    if (stopped > 0) {
+      this.print('', `  ${this.mark(false)} ${counted(stopped, 'test')} could not run`);
+    }
     this.print(...unwritten);
     const heading = this.paint.bold(this.clean(headingOf(this.lab)));
     this.heldGroupLines.push('', heading, ...groupLines(tests, this.options), ...unwritten);

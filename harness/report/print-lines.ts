@@ -27,7 +27,7 @@ export interface PrintOptions extends Look {
   /** The command that runs one test again. The default is its replay. */
   readonly commandFor?: (result: ScenarioResult) => string | undefined;
   /** A replay must name this subject, unless it is the default. */
-  readonly testedSubject?: Pick<Subject, 'named' | 'namedProgram'>;
+  readonly testedSubject?: Subject;
   /** A browser has no folder traces/. This sentence then says where the other prints are. */
   readonly otherPrintsHint?: string;
   /** The default is traces/. */

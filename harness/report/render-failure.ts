@@ -10,7 +10,7 @@
  */
 import {boxesAtEnd} from '../world/circumstances';
 import {ELECTING, labNumbered} from '../scenario/labs';
-import {handoutOf} from '../scenario/outcome';
+import {failedToLoad, handoutOf} from '../scenario/outcome';
 import type {FailureReport, ScenarioResult, ServerRow} from '../scenario/outcome';
 import {playCommandFor, replayCommandFor} from '../scenario/token';
 import type {Fact, FailureKind, FailureParts} from '../world/lab-failure';
@@ -18,6 +18,7 @@ import {stepsThatMatter} from './causal-steps';
 import type {CodeQuote} from './code-quote';
 import {factLines} from './fact-lines';
 import {claimSentences} from './failure-card';
+import {loadErrorLines} from './load-report';
 import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
 import {paintQuote} from './report-quotes';
@@ -102,6 +103,7 @@ const BRIEF_ROOMS: readonly Room[] = [
 export function renderFailure(result: ScenarioResult, options: FailureOptions): string[] {
   const report = result.shown.failure;
   if (report === undefined) return [tidy(`${result.title}: nothing failed.`, options)];
+  if (failedToLoad(result.shown)) return loadErrorLines(report.parts, options.quote, options);
   const writer = new FailureWriter(result, report, options);
   const longest = LINES_AT_MOST - (options.linesKeptFree ?? 0);
   const most = options.linesAtMost ?? longest;

@@ -2,12 +2,12 @@
  * The end of a report: its problems, tests skipped, type errors, points, and the sum.
  *
  * Promises: what to do comes last; the wall clock appears in one line only, 'Took 0.8 s'.
- * Read next: problem-lines.ts.
+ * Read next: load-report.ts; problem-lines.ts.
  */
 import {capInCourse, courseLines} from '../scenario/course';
 import {pointsAtHome} from '../scenario/home-score';
 import {allLabs} from '../scenario/labs';
-import {headingOf} from '../scenario/outcome';
+import {failedToLoad, headingOf} from '../scenario/outcome';
 import type {LabName, ScenarioResult} from '../scenario/outcome';
 import {addPoints, roundPoints} from '../scenario/points';
 import {groupedBy} from '../system/grouped-by';
@@ -73,8 +73,26 @@ interface Ending {
   readonly printNotes?: readonly string[];
 }
 
+/** Code that does not load comes first. Its failures and its type errors are not told again. */
 export function endingLines(ending: Ending): string[] {
-  const {results, end, options, linesUsed} = ending;
+  const {results, end, options} = ending;
+  const hasStoppedTests = results.some(({shown}) => failedToLoad(shown));
+  if (!hasStoppedTests && (end.typeErrors ?? []).length === 0) return linesOfLoadedCode(ending);
+
+  const {findLoadErrors, listOtherTypeErrors, loadReportLines} =
+    require('./load-report') as typeof import('./load-report');
+  const errors = findLoadErrors(results, end.typeErrors, options.testedSubject);
+  const lines = loadReportLines(errors, options.readCode ?? (() => undefined), options);
+  let rest = {...end, typeErrors: listOtherTypeErrors(end.typeErrors ?? [], errors)};
+  // These would only tell the consequences of the broken file.
+  if (hasStoppedTests) rest = {...rest, before: undefined, nextLines: undefined};
+  const linesUsed = ending.linesUsed + lines.length;
+  return [...lines, ...linesOfLoadedCode({...ending, end: rest, linesUsed})];
+}
+
+function linesOfLoadedCode(ending: Ending): string[] {
+  const {end, options, linesUsed} = ending;
+  const results = ending.results.filter(({shown}) => !failedToLoad(shown));
   const hasProblems = results.some(({verdict}) => verdict === 'failed');
   if (!hasProblems && (end.typeErrors ?? []).length === 0) return linesWithoutProblems(ending);
 
@@ -139,6 +157,7 @@ export function unwrittenLines(
 function firstUnwrittenLab({results, hasLabLines, options}: Ending): readonly string[] {
   const waiting = results.filter(({verdict}) => verdict === 'not written');
   if (!hasLabLines || waiting.length === 0) return [];
+  if (results.some(({lab, shown}) => failedToLoad(shown) && lab <= waiting[0]!.lab)) return [];
   const heading = headingOf(waiting[0]!);
   const ofLab = waiting.filter(result => headingOf(result) === heading);
   return [paintFor(options).bold(tidy(heading, options)), '', ...unwrittenLines(ofLab, options)];

@@ -8,7 +8,7 @@
 import type {FixFirst} from '../scenario/diagnosis';
 import type {ScenarioResult} from '../scenario/outcome';
 import {isTypeScriptSource} from '../system/source-names';
-import type {FailureParts} from '../world/lab-failure';
+import type {BrokenFile, FailureParts} from '../world/lab-failure';
 import {findQuote, isSamePlace, quoteLines, quotePlace} from './code-quote';
 import type {CodeQuote, CodeReader, QuotedPlace} from './code-quote';
 import {hasDelay} from './deciding-delay';
@@ -87,10 +87,17 @@ export function chooseQuotes(named: NamedLines, read: CodeReader): ReportQuotes 
   return {ofFailures, ofFixFirst, ofTypeErrors};
 }
 
-/** A file that cannot be loaded has no stack, so only the claim names its line. */
-export function quoteFailure(
-  {kind, claim, stack = []}: FailureParts, read: CodeReader,
+export function quoteBrokenFile(
+  {file, line, column}: BrokenFile, read: CodeReader,
 ): CodeQuote | undefined {
+  return line === undefined ? undefined : quotePlace({file, line, column}, read);
+}
+
+/** Some failures have no stack, so only the claim names their line. */
+export function quoteFailure(
+  {kind, claim, brokenFile, stack = []}: FailureParts, read: CodeReader,
+): CodeQuote | undefined {
+  if (brokenFile !== undefined) return quoteBrokenFile(brokenFile, read);
   const quote = kind === 'kit' ? undefined : findQuote([...stack, claim], read);
   if (quote === undefined || isTypeScriptSource(quote.file)) return quote;
   // A program gets no search for the function to fix, so its callers show their code.

@@ -17,6 +17,7 @@ import {startProgramHost} from '../programs/home-program';
 import {gradedLanguage} from '../programs/own-language';
 import {canLoseData, pointsAtHome} from '../scenario/home-score';
 import type {NamedLab} from '../scenario/labs';
+import {failedToLoad} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {roundPoints} from '../scenario/points';
 import {registry} from '../scenario/registry';
@@ -40,6 +41,8 @@ export interface LabPoints {
   readonly cap: number | undefined;
   /** The place of an endless loop, if it kept the rest of the lab's tests from running. */
   readonly loop: string | undefined;
+  /** The tests that failed because the code does not load. */
+  readonly notLoaded?: readonly ScenarioResult[];
   /** The reason why a program in another language could not be built or started. */
   readonly notRun?: string;
 }
@@ -110,6 +113,7 @@ async function countLab(named: NamedLab, options: ResultOptions): Promise<LabPoi
   }
   return {
     named, failed, notWritten,
+    notLoaded: results.filter(({shown}) => failedToLoad(shown)),
     points: roundPoints(pointsAtHome(results)),
     pointsMost: sumPoints(all),
     cap: results.some(canLoseData) ? capInCourse(named.lab.number) : undefined,

@@ -7,6 +7,7 @@
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../host/register.js';
+import {findLoadErrors, listOtherTypeErrors, loadReportLines} from '../report/load-report';
 import {explainForMocha, writePrints} from '../report/mocha-failure';
 import type {ReporterOptions} from '../report/mocha-reporter';
 import {output} from '../report/output';
@@ -118,9 +119,16 @@ async function runForReporter(
   writePrints([...tests.definitionsByResult.keys()], {...tests.shown, ...look});
   // This call records the student's progress.
   await tests.shown.nextLines?.(look);
-  const typeErrors = await typesChecked;
-  const quotes = chooseQuotes({failures: [], typeErrors}, ownCodeReader(tests.running.subject));
-  const lines = typeErrorLines(typeErrors, {...look, quotes}, {isFitted: false});
+  const {subject} = tests.running;
+  const read = ownCodeReader(subject);
+  const loadErrors =
+    findLoadErrors([...tests.definitionsByResult.keys()], await typesChecked, subject);
+  const typeErrors = listOtherTypeErrors(await typesChecked, loadErrors);
+  const quotes = chooseQuotes({failures: [], typeErrors}, read);
+  const lines = [
+    ...loadReportLines(loadErrors, read, look),
+    ...typeErrorLines(typeErrors, {...look, quotes}, {isFitted: false}),
+  ];
   process.stderr.write(lines.map(line => `${line}\n`).join(''));
   return failed;
 }

@@ -17,6 +17,7 @@ import {renderTrace} from '../report/trace-columns';
 import {scenarioOf} from '../scenario/played-story';
 import {isRandom} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
+import {failedToLoad} from '../scenario/outcome';
 import {resultOfRun} from '../scenario/results';
 import {runKeepingPrints} from '../scenario/run';
 import type {RunOptions, SeedRun} from '../scenario/run';
@@ -111,6 +112,11 @@ export async function printRun(
     ...servedTests && {servedTests},
   });
   const {trace, prints} = run;
+  if (failedToLoad(run.outcome)) {
+    const result = resultOfRun(definition, run.outcome);
+    print('', ...renderFailure(result, {...look, quote: quoteOwnCode(run.outcome, subject)}));
+    return {result, trace, token: text};
+  }
   const outcome = await withNeededDelay(definition, run.outcome, {subject, host});
   const listed = withDelaySteps(trace, outcome.failure);
   // Tests of the student's own tests happen in no world: there are no steps to show.

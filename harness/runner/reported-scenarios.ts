@@ -9,6 +9,7 @@ import {endReport, openReport} from '../report/console-report';
 import {output} from '../report/output';
 import {canRunHere} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
+import {failedToLoad} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {RepeatedLoop} from '../scenario/repeated-loop';
 import {describeScenario} from '../scenario/results';
@@ -24,7 +25,10 @@ export async function reportScenarios(
   {options, shown}: {readonly options: ResultOptions; readonly shown: ConsoleReportOptions},
 ): Promise<boolean> {
   const report = openReport(shown);
-  report.notice(await shown.openingLines?.(report.options));
+  const opening = await shown.openingLines?.(report.options) ?? [];
+  const first = opening.length > 0 ? definitions.find(canRunHere) : undefined;
+  // A file that does not load breaks the earlier steps too, and has a report of its own.
+  if (first === undefined || !failedToLoad((await run(first)).shown)) report.notice(opening);
   const loops = new RepeatedLoop();
   // A CI job runs every test, because nobody waits for it.
   const isInCi = !['', 'false'].includes(variables()['CI'] ?? '');

@@ -12,6 +12,7 @@ import {verdictsOf} from '../report/since-last-run';
 import {allowsTrialEdits} from '../scenario/course';
 import {allLabs} from '../scenario/labs';
 import type {ScenarioDefinition} from '../scenario/definition';
+import {failedToLoad} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {RerunBudget} from '../scenario/rerun-budget';
 import type {ResultOptions} from '../scenario/results';
@@ -69,7 +70,7 @@ function reportOptions(
     nextLines: async look =>
       run.progress?.finish([...tests.definitionsByResult.keys()], await typesChecked, look),
     explain: async look => {
-      const results = [...tests.definitionsByResult.keys()];
+      const results = [...withoutLoadFailures(tests.definitionsByResult).keys()];
       if (results.every(({verdict}) => verdict !== 'failed')) return undefined;
       const {explainProblems} =
         require('./explain-problems') as typeof import('./explain-problems');
@@ -81,12 +82,19 @@ function reportOptions(
         require('./unselected-direct-tests') as typeof import('./unselected-direct-tests');
       // --id and --grep ask for particular tests, so their failure stays the one that is told.
       const isWholeStep = options.step !== undefined && (options.id ?? options.grep) === undefined;
-      const definitionsByResult = isWholeStep
+      const definitionsByResult = withoutLoadFailures(isWholeStep
         ? await withEarlierDirectTests(tests.definitionsByResult, tests.running)
-        : tests.definitionsByResult;
+        : tests.definitionsByResult);
       return explainProblems({...tests, definitionsByResult, search, look, isVerbose, signal});
     },
   };
+}
+
+/** Code that does not load has a report of its own, and needs no diagnosis. */
+function withoutLoadFailures(
+  all: FinishedRun['definitionsByResult'],
+): FinishedRun['definitionsByResult'] {
+  return new Map([...all].filter(([{shown}]) => !failedToLoad(shown)));
 }
 
 /** A run that passes quotes nothing, and need not load the reader. */

@@ -7,6 +7,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {Watchdog} from '../host/watchdog';
+import {output} from '../report/output';
 import type {Verdicts} from '../report/since-last-run';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {listUsedFiles, specFilesOf} from '../scenario/labs';
@@ -96,10 +97,27 @@ async function runChosen(run: TestRun, setup: RunSetup): Promise<boolean> {
   const selected = isOfLabs || needsSelection ? await selectedScenarios(run) : undefined;
   if (selected === undefined || !isOfLabs || options.reporter !== undefined) {
     const {runWithMocha} = require('./mocha-tests') as typeof import('./mocha-tests');
-    return runWithMocha(run, {...setup, selected});
+    return runWithMocha(run, {...setup, selected}).catch(error => tellUnloadedTests(error, run));
   }
   if (run.judge !== undefined) return runJudged(selected, run.judge, {options: running, shown});
   return runScenarios(selected, running, shown);
+}
+
+/** Mocha stops if a student's own test file does not load, and that is no bug of the kit. */
+function tellUnloadedTests(error: unknown, {specs, subject, options}: TestRun): true {
+  const own = (specs?.labs ?? []).filter(file => file.startsWith(subject.folder + path.sep))
+    .map(file => ({file: subject.name + file.slice(subject.folder.length).replaceAll('\\', '/')}));
+  if (error instanceof WrongUse || own.length === 0) throw error;
+  const {findLoadErrors, loadReportLines} =
+    require('../report/load-report') as typeof import('../report/load-report');
+  const {ownCodeReader} = require('../report/own-code') as typeof import('../report/own-code');
+  const {renderError} = require('../report/plain-test') as typeof import('../report/plain-test');
+  const look = output.look({plain: options.plain === true});
+  const read = ownCodeReader(subject);
+  const lines = loadReportLines(findLoadErrors([], own, subject), read, look);
+  if (lines.length === 0) lines.push('', ...renderError(error, look, read));
+  process.stderr.write(`${['Your tests could not be loaded.', ...lines].join('\n')}\n`);
+  return true;
 }
 
 /** Undefined if only mocha can run them. */

@@ -30,6 +30,9 @@ type Told = Exclude<FaultKind, 'not written' | 'kit'>;
 /** The rule of a file in which no code can run. */
 export const UNREADABLE: RuleId = 'files-can-be-read';
 
+/** The box in which a student's unit tests run. */
+export const TEST_FILE = 'Your test file';
+
 /** The rule of an import that leads nowhere. */
 const BAD_IMPORT: RuleId = 'imports-what-it-may';
 
@@ -138,7 +141,7 @@ const UNFINISHED_CALL: Omit<Rule, 'id'> = {
 };
 
 const THROW_WHILE_LOADING: Omit<Rule, 'id'> = {
-  rule: 'no test can run',
+  rule: 'no test that needs this file can run',
   why: 'This happened while the file was being loaded, before any of its functions was called.',
   hint: 'Code outside of functions runs when its file is loaded. Does it use something that ' +
     'does not exist yet, or belong inside a function?',
@@ -211,7 +214,7 @@ export class FaultWatch implements Observer {
       },
       ...hint === undefined ? {} : {hint}, stack: effect.stack,
       ...spoiledState(effect, input),
-      ...threwWhileLoading(effect) ? {namesItsMistake: true} : {},
+      ...markBrokenFile(effect),
     });
   }
 
@@ -220,6 +223,13 @@ export class FaultWatch implements Observer {
     const rule = ruleOf(box, effect, kind);
     return rule === RULES.throw && this.section === null ? WHY_NOT_THROW : rule.why;
   }
+}
+
+function markBrokenFile(fault: Fault): Pick<FailureParts, 'namesItsMistake' | 'brokenFile'> {
+  const {file, line, column, isOfLoading} = fault;
+  if (isOfLoading !== true) return {};
+  if (file === null) return {namesItsMistake: true};
+  return {namesItsMistake: true, brokenFile: {file, line: line ?? undefined, column}};
 }
 
 function spoiledState({field, writer}: Fault, input: Input): Partial<FailureParts> {
@@ -245,7 +255,8 @@ function shownName(box: BoxId): string {
 
 function claimOf(who: BoxId, fault: Fault, kind: Told): string {
   const {file, line} = fault;
-  const shown = shownName(who);
+  // Every box loads the same files, so none of them is named.
+  const shown = shownName(fault.isOfLoading === true && who !== TEST_FILE ? OBJECT : who);
   const box = `${shown.charAt(0).toUpperCase()}${shown.slice(1)}`;
   const said = fault.text.replace(/\.$/, '');
   const place = file === null || said.includes(file) ? ''
@@ -261,6 +272,8 @@ function claimOf(who: BoxId, fault: Fault, kind: Told): string {
       const subject = kind !== 'chance' && who.startsWith('a ') ? 'Your code' : box;
       return `${subject} ${fact}${place} — ${own}.`;
     }
+    case 'syntax':
+      return syntaxClaim(said);
     case 'loop':
       return `${box} runs code that does not end${place}: ${said} — ${rule}.`;
     case 'work':
@@ -275,6 +288,11 @@ function claimOf(who: BoxId, fault: Fault, kind: Told): string {
     default:
       return `${box} ${said}${place} — ${rule}.`;
   }
+}
+
+/** @param fact 'cannot load skeleton/log.ts:12: Expression expected'. */
+export function syntaxClaim(fact: string): string {
+  return `The tests ${fact} — ${RULES.syntax.rule}.`;
 }
 
 function missingOf(fault: Fault): NotWrittenYet {

@@ -58,6 +58,7 @@ export class ScenarioFailed extends Error {
 function summaryOf({shown: {failure, notWritten}}: ScenarioResult): readonly string[] {
   if (failure !== undefined) {
     const {parts, token, subject, program} = failure;
+    if (parts.brokenFile !== undefined) return [parts.claim];
     return [parts.claim, `Replay  ${replayCommandFor(token, subject, program)}`];
   }
   const name = notWritten?.functionName ?? '?';
@@ -127,8 +128,12 @@ async function optionsForMocha(): Promise<ResultOptions> {
 /** Editors link a frame only if it has a column, and a path that they can find. */
 function studentFrames({shown}: ScenarioResult, {name, folder}: Subject): readonly string[] {
   const todo = shown.notWritten;
-  const places = todo?.file == null ? shown.failure?.parts.stack ?? []
-    : [`${todo.functionName} (${todo.file}:${todo.line ?? 1})`];
+  const {stack = [], brokenFile} = shown.failure?.parts ?? {};
+  let places = stack;
+  if (brokenFile?.line !== undefined && stack.length === 0) {
+    places = [`${brokenFile.file}:${brokenFile.line}`];
+  }
+  if (todo?.file != null) places = [`${todo.functionName} (${todo.file}:${todo.line ?? 1})`];
   return places.slice(0, FRAMES_MAX).map(place => {
     const [, caller = '<anonymous>', shownAs, line] = PLACE.exec(place) ?? [];
     if (shownAs?.startsWith(`${name}/`) !== true) return place;

@@ -105,6 +105,11 @@ export function handoutOf({lab, labName, part}: LabName): string {
   return `labs/${lab}-${labName}/${part?.handout ?? 'README.md'}`;
 }
 
+/** Whether a run failed because the student's code does not load. */
+export function failedToLoad({failure}: Outcome): boolean {
+  return failure?.parts.brokenFile !== undefined;
+}
+
 /** All seeds of one scenario; the first that failed decides what is shown. */
 export interface ScenarioResult {
   readonly lab: number;

@@ -16,7 +16,7 @@ import {fileSystem, path, root} from '../host/surroundings';
 import {TEST_MODULES} from '../protocols/given-files';
 import {LabFailure} from '../world/lab-failure';
 import type {World} from '../world/world';
-import {NotWrittenFault} from './fault-watch';
+import {NotWrittenFault, TEST_FILE} from './fault-watch';
 import {labNumbered} from './labs';
 import {BadResults, resultsIn} from './student-results';
 import {PROGRAMS, sourceOf, withOriginals} from './subject';
@@ -26,7 +26,7 @@ import type {Subject} from './subject';
 const PATIENCE_MS = 60_000;
 /** Chance and time are the same in every run of the tests. */
 export const TESTS_SEED = 1;
-export const BOX = 'Your test file';
+export const BOX = TEST_FILE;
 /** What the implementation is called in a box that holds the tests as well. */
 const HERE = '#served';
 /** In place of the implementation, wherever that is. */

@@ -168,9 +168,11 @@ export function errorsIn(
     const source = fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : '';
     const {typeErrorHint} = require('./type-error-hint') as typeof import('./type-error-hint');
     const hint = typeErrorHint(found[4]!, source, Number(found[2]));
+    const {withinFile} = require('./syntax-error') as typeof import('./syntax-error');
+    const place = {line: Number(found[2]), column: Number(found[3])};
     errors.push({
       file: `${subject.name}/${asPattern(path.relative(subject.folder, file))}`,
-      line: Number(found[2]), column: Number(found[3]), text: found[4] ?? '', more,
+      ...withinFile(place, source.split(/\r\n?|\n/)), text: found[4] ?? '', more,
       ...hint && {hint},
     });
   }

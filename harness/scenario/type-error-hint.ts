@@ -7,6 +7,8 @@ import {adviseImport} from '../host/import-advice';
 
 const SYNTAX = /^TS1\d{3}:/;
 const STRINGS_AND_COMMENTS = /(["'`])(?:\\.|(?!\1)[^\\])*\1|\/\/.*|\/\*.*?\*\//g;
+/** The grader asks about any submission, and some of the patterns are slow on a long line. */
+const LINE_LENGTH_MAX = 300;
 const STATE_FIELD = /'(currentTerm|votedFor|log|role|lastApplied|\w+Index)' .* type 'RaftServer'/;
 const MAY_BE_UNDEFINED = /possibly 'undefined'|\| undefined' is not assignable/;
 const RESULTS_FIELD = /'(\w+Index|conflictTerm)' does not exist on type 'AppendEntriesResults'/;
@@ -35,6 +37,12 @@ const HINTS: readonly (readonly [error: RegExp, hint: string, code?: RegExp])[] 
   [RESULTS_FIELD, 'Check results.success first: a success and a refusal have different fields.'],
   [/type 'string'/i, '"in" loops over keys. Use "of" for values.', /\bfor *\(\w+ \w+ in /],
 ];
+
+/** Returns a hint if a line that does not parse looks like Python. */
+export function foreignSyntaxHint(line: string): string | undefined {
+  const code = line.slice(0, LINE_LENGTH_MAX).replace(STRINGS_AND_COMMENTS, '');
+  return HINTS.find(([error, , pattern]) => error === SYNTAX && pattern!.test(code))?.[1];
+}
 
 /** @param line counts from 1. */
 export function typeErrorHint(text: string, source: string, line: number): string | undefined {

@@ -16,8 +16,13 @@ export function typeCheckers(): readonly TypeChecker[];
  * @param options.isBare whether to leave out comments and source maps, and to keep imports as they
  *   are written.
  * @param options.isBrief whether to leave out comments and the text in source maps.
+ * @param options.onError gets each error in order, as in "(12,3): error TS1005: '}' expected."
  */
 export function compileNatively(
   sources: ReadonlyMap<string, string>,
-  options?: {readonly isBare?: boolean; readonly isBrief?: boolean},
+  options?: {
+    readonly isBare?: boolean;
+    readonly isBrief?: boolean;
+    readonly onError?: (file: string, error: string) => void;
+  },
 ): ReadonlyMap<string, string>;

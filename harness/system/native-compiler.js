@@ -5,7 +5,7 @@
  * edited a file.
  * Promises: a file's JavaScript is that of host/compiler.js, but for line breaks in long lists. A
  * file that has no JavaScript here, because of a syntax error or because no native compiler is
- * installed, is left to host/compiler.js, which says what is wrong.
+ * installed, is left to host/compiler.js, unless the caller asks for its errors.
  * This file is JavaScript because host/register.js needs it before anything can run TypeScript.
  */
 'use strict';
@@ -74,20 +74,21 @@ function typeCheckers() {
  * @param {object} [options]
  * @param {boolean} [options.isBare]
  * @param {boolean} [options.isBrief]
+ * @param {(file: string, error: string) => void} [options.onError]
  * @param {string} [options.program] the compiler.
  * @param {string} [options.parent] of the folder in which it works.
  * @param {number} [options.withinMs] a text that takes longer is left to the other compiler.
  */
 function compileNatively(sources, {
   program = nativeCompiler(), parent = cacheFolder, isBare = false, isBrief = false,
-  withinMs = 120_000,
+  withinMs = 120_000, onError,
 } = {}) {
   if (program === undefined) return new Map();
   let folder;
   try {
     fs.mkdirSync(parent, {recursive: true});
     folder = fs.mkdtempSync(path.join(parent, 'native-'));
-    return compileIn(folder, program, {sources, isBare, isBrief, withinMs});
+    return compileIn(folder, program, {sources, isBare, isBrief, withinMs, onError});
   } catch {
     // A full disk is no error: the other compiler needs none.
     return new Map();
@@ -105,8 +106,9 @@ function compileNatively(sources, {
  * @param {boolean} job.isBare
  * @param {boolean} job.isBrief
  * @param {number} job.withinMs
+ * @param {((file: string, error: string) => void) | undefined} job.onError
  */
-function compileIn(folder, program, {sources, isBare, isBrief, withinMs}) {
+function compileIn(folder, program, {sources, isBare, isBrief, withinMs, onError}) {
   const files = [...sources.keys()];
   const {sourceMap: _beside, rootDir: _root, ...options} = compilerOptions;
   fs.writeFileSync(path.join(folder, 'package.json'), '{}');
@@ -126,8 +128,10 @@ function compileIn(folder, program, {sources, isBare, isBrief, withinMs}) {
     killSignal: 'SIGKILL',
     env: compilerEnvironment(),
   });
-  const wrong = new Set([...stdout?.matchAll(/^(\d+)\.ts\(/gm) ?? []].map(([, n]) => Number(n)));
+  const errors = [...stdout?.matchAll(/^(\d+)\.ts(\(.*)/gm) ?? []];
+  const wrong = new Set(errors.map(([, n]) => Number(n)));
   if (error || status !== 0 && wrong.size === 0) return new Map();
+  for (const [, n, text = ''] of errors) onError?.(files[Number(n)] ?? '', text);
   /** @param {number} n */
   const output = n => fs.readFileSync(path.join(folder, `out/${n}.js`), 'utf8');
   return new Map(files.flatMap((file, n) =>

@@ -12,6 +12,7 @@ import type {FailureCard} from '../../report/failure-card';
 import {failurePicture} from '../../report/failure-picture';
 import {briefLines} from '../../report/markup';
 import {definedFields} from '../../host/json';
+import {failedToLoad} from '../../scenario/outcome';
 import type {FailureReport, ScenarioResult} from '../../scenario/outcome';
 import {cut, escapeControls} from '../../world/text-layout';
 import type {Pictured} from '../grader/engine/failure-feedback';
@@ -23,10 +24,13 @@ const SNIPPET_MAX = {lines: 30, columns: 160};
 const RECORDING_LIMITS = {eventsMax: 400, bytesMax: 30_000};
 
 export function gradedCard({shown}: ScenarioResult): FailureCard {
-  const {why, cause, hint, facts, snippet, places} = describeCard(shown.failure!.parts);
+  const {why, cause, hint, facts, snippet, places, brokenFile} =
+    describeCard(shown.failure!.parts);
   return {
     ...definedFields({
       why,
+      brokenFile: brokenFile &&
+        {...definedFields({...brokenFile}), file: oneLine(brokenFile.file, FACT_LENGTH_MAX)},
       cause: cause && oneLine(cause, SENTENCE_LENGTH_MAX),
       hint: hint && oneLine(hint, SENTENCE_LENGTH_MAX),
       snippet:
@@ -48,7 +52,7 @@ function oneLine(text: string, lengthMax: number): string {
 }
 
 export function gradedPictures(result: ScenarioResult): Pictured | null {
-  const picture = failurePicture(result);
+  const picture = failedToLoad(result.shown) ? null : failurePicture(result);
   if (picture === null) return null;
   return {picture, ...definedFields({recording: recordRun(result.shown.failure!)})};
 }

@@ -9,15 +9,18 @@
 import {definedFields} from '../../host/json';
 import {QUOTED_LINES, codeReader, findQuote, possiblePlaces} from '../../report/code-quote';
 import type {CodeReader} from '../../report/code-quote';
+import {withLoadQuote} from '../../report/load-report';
 import {PLAIN} from '../../report/look';
 import {isFrameLine, renderFailure, withQuote} from '../../report/render-failure';
-import {paintQuote} from '../../report/report-quotes';
+import {paintQuote, quoteBrokenFile} from '../../report/report-quotes';
 import type {ScenarioResult} from '../../scenario/outcome';
+import {withinFile} from '../../scenario/syntax-error';
 import type {GradedTexts} from '../../submission/checksum';
 import {PROGRAM_FOLDERS, isProgramFile} from '../../submission/file-rule';
 import type {LabFound, ScenarioFound, SubmissionFound} from '../grader/found';
 
 const SKELETON = 'skeleton/';
+const TYPE_ERROR_PLACE = /^([^:]+):(\d+)(?= TS)/;
 
 /** Writes a failure, and leaves room for a quote and its place if the failure names a line. */
 export function gradedFailureText(result: ScenarioResult): string {
@@ -29,11 +32,18 @@ export function gradedFailureText(result: ScenarioResult): string {
 
 export function withQuotedCode(found: SubmissionFound, texts: GradedTexts): SubmissionFound {
   const read = takenCodeReader(texts);
-  const typeErrorQuote = quoteText(found.typeErrors[0], read);
+  const typeErrors = found.typeErrors.map(error => withLineOfFile(error, read));
+  const typeErrorQuote = quoteText(typeErrors[0], read);
   return {
-    ...found, ...definedFields({typeErrorQuote}),
+    ...found, typeErrors, ...definedFields({typeErrorQuote}),
     labs: found.labs.map(lab => quoteLab(lab, read)),
   };
+}
+
+/** The compiler puts an error at the end of a file on the line after the last one. */
+function withLineOfFile(error: string, read: CodeReader): string {
+  return error.replace(TYPE_ERROR_PLACE, (_place, file: string, line: string) =>
+    `${file}:${withinFile({line: Number(line)}, read(file) ?? []).line}`);
 }
 
 function quoteLab(lab: LabFound, read: CodeReader): LabFound {
@@ -51,8 +61,11 @@ function quoteText(text: string | undefined, read: CodeReader): string | undefin
 
 /** A run with stand-ins has no text, so only the run on the student's own files is quoted. */
 function withQuotedLine(scenario: ScenarioFound, read: CodeReader): ScenarioFound {
-  const {text, reason = '', cause} = scenario;
+  const {text, reason = '', cause, card} = scenario;
   if (text === undefined || cause === 'grader') return scenario;
+  if (card?.brokenFile !== undefined) {
+    return {...scenario, text: withLoadQuote(text, quoteBrokenFile(card.brokenFile, read), PLAIN)};
+  }
   const lines = text.split('\n');
   const quote = findQuote([...lines.filter(isFrameLine), reason], read);
   return {...scenario, text: withQuote(lines, quote, PLAIN).join('\n')};

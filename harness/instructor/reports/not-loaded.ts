@@ -1,5 +1,5 @@
 /**
- * Recognises a test that did not run, because one of the student's files does not compile.
+ * Recognises a test that did not run, because one of the student's files does not load.
  *
  * Read next: mistakes.ts, for which all such tests are one mistake; html/flags.ts.
  */
@@ -10,7 +10,12 @@ import type {ScenarioGrade} from '../points/grade';
 const CANNOT_LOAD =
   /^.+? cannot load (.+?)(?: — (?:no code in this file|nothing in it) can run\.?)?$/s;
 
-/** Returns a text such as 'skeleton/terms.ts:37: Parameter declaration expected'. */
+/** This also covers a wrong import, a missing export and an error at the top level of a file. */
+export function hasBrokenFile(test: ScenarioGrade): boolean {
+  return test.card?.brokenFile !== undefined || notLoaded(test) !== undefined;
+}
+
+/** Returns the syntax error, such as 'skeleton/terms.ts:37: Parameter declaration expected'. */
 export function notLoaded({cause, rule, reason = ''}: ScenarioGrade): string | undefined {
   if (rule === UNREADABLE) return CANNOT_LOAD.exec(reason)?.[1] ?? reason;
   return rule === undefined && cause === 'fault' ? CANNOT_LOAD.exec(reason)?.[1] : undefined;

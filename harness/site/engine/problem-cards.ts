@@ -7,12 +7,14 @@
  */
 import type {CodeQuote, CodeReader} from '../../report/code-quote';
 import {
-  claimSentences, describeCard, readPlaces, refineSuspects,
+  claimSentences, describeCard, describeLoadCard, readPlaces, refineSuspects,
 } from '../../report/failure-card';
 import type {FailureCard} from '../../report/failure-card';
+import {describeStoppedTests} from '../../report/load-report';
+import type {LoadError} from '../../report/load-report';
 import {withoutRepaired} from '../../report/problem-lines';
 import type {ExplainedProblems} from '../../report/problem-lines';
-import {quoteFailure, quoteFixFirst} from '../../report/report-quotes';
+import {quoteBrokenFile, quoteFailure, quoteFixFirst} from '../../report/report-quotes';
 import type {FixFirst} from '../../scenario/diagnosis';
 import type {ScenarioResult} from '../../scenario/outcome';
 
@@ -39,6 +41,20 @@ export function describeProblems(
     withFixFirst({...first, quote}, fixFirst),
     ...others.map(({failures}) => describeFailure(failures[0], failures.length, read)),
   ];
+}
+
+/** Such a card belongs to no test, so it has no title and no token. */
+export function describeLoadError(
+  {claim, hint, brokenFile, testCount}: LoadError, read: CodeReader = () => undefined,
+): ProblemCard {
+  return {
+    ...describeLoadCard(brokenFile, hint),
+    claim, testCount,
+    testTitle: '',
+    token: '',
+    quote: quoteBrokenFile(brokenFile, read),
+    remark: describeStoppedTests(testCount)[0],
+  };
 }
 
 /** The first problem is told by its shortened run, if it has one. */

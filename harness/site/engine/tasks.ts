@@ -11,6 +11,7 @@ import {runsOfGame} from '../../tutor/play/game-runs';
 import {lectureFor, openGame} from '../../tutor/play/lecture-game';
 import {LECTURES, lectureTitle} from '../../tutor/play/lectures';
 import type {LiveOptions} from '../../tutor/play/live-run';
+import {findLoadErrors} from '../../report/load-report';
 import type {DrawnRun} from '../../report/output';
 import type {ExplainedProblems} from '../../report/problem-lines';
 import {verdictKey} from '../../report/since-last-run';
@@ -39,7 +40,7 @@ import {PrintingHost} from './console/printing-host';
 import {runFile} from './console/run-file';
 import {ROOT, image} from './kit-image';
 import type {Done, TestTask, TestVerdict, WorkerRequest} from './messages';
-import {describeProblems, toldResult} from './problem-cards';
+import {describeLoadError, describeProblems, toldResult} from './problem-cards';
 import {findStepLines} from './step-lines';
 import {output} from './worker-output';
 
@@ -114,7 +115,8 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
   keepVerdicts(lastRun, [...setup.definitionsByResult.keys()]);
   for (const definition of waiting) output.send({kind: 'verdict', test: verdictOf(definition)});
 
-  const failure = explained && sendProblems(explained, task, setup);
+  if (!task.isUnreported) sendProblems(explained, task, setup);
+  const failure = explained && toldRun(explained);
   if (failure !== undefined) lastRun.failedKey = verdictKey(failure.result);
   const drawn = failure ?? await runToWatch(setup, lastRun.failedKey);
   if (drawn !== undefined) sendPicture(drawn);
@@ -128,9 +130,21 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
   };
 }
 
-/** Returns the run of the first problem. */
-function sendProblems(explained: ExplainedProblems, task: TestTask, {shown}: RunSetup): DrawnRun {
-  output.send({kind: 'problems', problems: describeProblems(explained, task, shown.readCode)});
+/** Code that does not load comes first, as in the terminal. */
+function sendProblems(
+  explained: ExplainedProblems | undefined, task: TestTask, setup: RunSetup,
+): void {
+  const {definitionsByResult, running: {subject}, shown: {readCode}} = setup;
+  const loadErrors = findLoadErrors([...definitionsByResult.keys()], task.typeErrors, subject);
+  const problems = [
+    ...loadErrors.map(error => describeLoadError(error, readCode)),
+    ...explained === undefined ? [] : describeProblems(explained, task, readCode),
+  ];
+  if (problems.length > 0) output.send({kind: 'problems', problems});
+}
+
+/** Returns the run of the first problem that has one. */
+function toldRun(explained: ExplainedProblems): DrawnRun {
   const result = toldResult(explained);
   const kept = [...output.runsByPath.values()].find(run => run.result === result);
   return kept ?? {result, trace: result.shown.failure!.trace};

@@ -11,6 +11,7 @@ import type {Extension} from '@codemirror/state';
 import {hoverTooltip} from '@codemirror/view';
 import {codeReader, quotePlace} from '../../report/code-quote';
 import type {TypeErrorLine} from '../../report/report-ending';
+import {explainSyntaxError} from '../../scenario/syntax-error';
 import {typeErrorHint} from '../../scenario/type-error-hint';
 import type {SiteUnit, Texts} from '../site-data';
 import {makeTag, showNotice} from './elements';
@@ -35,13 +36,18 @@ export class TypeService {
     const ownFiles = this.work.withAddedFiles(unit.files);
     return problems.map(({name, line, character, code, message, isSyntax}) => {
       const [text = '', ...more] = `TS${code}: ${message}`.split('\n');
-      const place = {file: `skeleton/${name}`, line: line + 1, column: character + 1};
-      return {
-        ...place, text, more,
-        quote: quotePlace(place, codeReader(() => this.work.texts[name])),
+      const source = this.work.texts[name] ?? '';
+      let error: CodeError = {
+        file: `skeleton/${name}`, line: line + 1, column: character + 1, text, more,
         isSyntax: isSyntax && ownFiles.includes(name),
-        hint: typeErrorHint(text, this.work.texts[name] ?? '', line + 1),
+        hint: typeErrorHint(text, source, line + 1),
       };
+      if (error.isSyntax) {
+        const {finding, column, ...slip} = explainSyntaxError(source, {...error, message});
+        const sentence = `${finding.charAt(0).toUpperCase()}${finding.slice(1)}.`;
+        error = {...error, ...slip, column: column ?? 1, text: sentence, more: []};
+      }
+      return {...error, quote: quotePlace(error, codeReader(() => source))};
     });
   }
 

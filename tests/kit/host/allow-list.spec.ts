@@ -60,7 +60,7 @@ describe('a server', () => {
       for (const host of both()) {
         const boxes = new StudentBoxes({host, id: idOf('refused', what), text});
         const claim = await boxes.call('S1', 'run').then(() => 'nothing', (e: Error) => e.message);
-        expect(claim).to.equal(`S1 ${says.replace('@', '(skeleton/student.ts:2)')}`);
+        expect(claim).to.equal(`Your code ${says.replace('@', '(skeleton/student.ts:2)')}`);
       }
     });
   }

@@ -108,7 +108,7 @@ describe('a fault', () => {
     it(`names the line that cannot be read: ${what}`, async () => {
       const subject = referenceBut(`fault-syntax-${what.replace(/\W+/g, '-')}`, {'terms.ts': text});
       await expectFailure(subject,
-      `S1 cannot load ${says} — no code in this file can run.`, 'its boot');
+      `The tests cannot load ${says} — no code in this file can run.`, 'its boot');
     });
   }
 

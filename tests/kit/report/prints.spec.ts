@@ -238,7 +238,7 @@ function testLargerRuns(): void {
   });
 
   it('offers the replay if a test has no command of its own', async () => {
-    expect(reportOf(await runAll(), {testedSubject: {named: 'mine'}}))
+    expect(reportOf(await runAll(), {testedSubject: {name: 'a', folder: 'a', named: 'mine'}}))
       .to.match(/To see one: npx flotilla replay 2-encode-\d-s1-v\S+ --subject mine\n/);
   });
 }

@@ -34,8 +34,10 @@ const DAMAGES: readonly (readonly [what: string, damage: Damage, report: RegExp]
     /^The file FILE:\d+ does not export (\w+) .* Write "export" .*\n.*(function|class) \1\b/],
   ['has a syntax error', (file, text) => ({[file]: `const = 1;\n${text}`}),
     /cannot load FILE:1: .*\nconst = 1;$/],
+  ['lacks a }', (file, text) => ({[file]: `{\n  if (true) {\n}\n${text}`}),
+    /cannot load FILE:2: .* never closed .*\n {2}if \(true\)/],
   ['throws while it is loaded', (file, text) => ({[file]: `JSON.parse('');\n${text}`}),
-    /\(FILE:1\) — no test can run\. Code outside of functions .*\nJSON\.parse/],
+    /\(FILE:1\) — no test that needs this file can run\. Code outside .*\nJSON\.parse/],
 ];
 
 const HELPER = 'export function help(): void {}\n';
@@ -86,7 +88,8 @@ describe('a broken file', () => {
     const quote = quoteOwnCode(outcome, subject);
     apply(undo);
     if (outcome.failure === undefined) return '';
-    const {claim, hint = ''} = outcome.failure.parts;
+    const {claim, hint = '', brokenFile} = outcome.failure.parts;
+    if (brokenFile === undefined) return `A test fails: ${claim}`;
     return `${claim} ${hint}\n${quote?.lines[quote.line - quote.firstLine] ?? ''}`;
   }
 

@@ -121,8 +121,9 @@ function problemToExplain(
   ));
   // A process that was ended would be waited for once more.
   const endedLabs = failures.filter(wasEnded).map(({task}) => task.lab);
-  const isWanted = ({failures: [{task}]}: Problem<Finding>): boolean =>
-    (lab === undefined || task.lab === lab) && !endedLabs.includes(task.lab);
+  const isWanted = ({failures: [{task, told}]}: Problem<Finding>): boolean =>
+    (lab === undefined || task.lab === lab) && !endedLabs.includes(task.lab) &&
+    told.card?.brokenFile === undefined;
   const problems = findProblems(failures);
   if (bothRuns !== undefined) return problems.find(isWanted);
   const harmfulTests = problems.filter(({harm}) => harm !== 'nothing')

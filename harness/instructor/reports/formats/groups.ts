@@ -95,18 +95,21 @@ function isPart(share: number): boolean {
 /** How many failures of a group are told whole; a table that fails in each row tells it once. */
 const TOLD_WHOLE = 3;
 
-/** What a person reads of a group: each scenario, and the first failures whole. */
+/** Tells code that does not load once, and then each scenario, with the first failures whole. */
 export function groupText(group: ScenarioGroup, textMost?: number): string {
   let told = 0;
-  return group.scenarios.map(scenario => {
+  const stopped = group.scenarios.filter(({card}) => card?.brokenFile !== undefined);
+  const loadErrors = new Set(stopped.map(test => plainText(test.text ?? reasonOf(test), textMost)));
+  const lines = group.scenarios.map(scenario => {
     const head = scenarioLine(scenario);
-    if (scenario.verdict !== 'failed') return head;
+    if (scenario.verdict !== 'failed' || stopped.includes(scenario)) return head;
     const text = scenario.text !== undefined && told++ < TOLD_WHOLE
       ? plainText(scenario.text, textMost) : undefined;
     const replay = scenario.token === undefined || (text?.includes(scenario.token) ?? false)
       ? [] : [`Replay  npx flotilla replay ${oneLine(scenario.token)}`];
     return [head, ...indented([text ?? reasonOf(scenario), ...replay])].join('\n');
-  }).join('\n');
+  });
+  return [...[...loadErrors].flatMap(text => [text, '']), ...lines].join('\n');
 }
 
 /** 'passed  0.3 of 0.3  the logs are equal'. */

@@ -80,7 +80,10 @@ function brokenLabLines({labs}: Grade): readonly string[] {
 function whereToBegin(grade: Grade): readonly string[] {
   const worst = findWorstProblem(grade, ({visibility}) => visibility === 'visible');
   if (worst === undefined) return [];
-  const {lab, details, suspect} = worst;
+  const {lab, test, details, suspect} = worst;
+  if (test.card?.brokenFile !== undefined && test.text !== undefined) {
+    return ['', `Begin with lab ${lab.lab}:`, ...quoteLines(test.text)];
+  }
   const lines = ['', oneLine(`Begin with lab ${lab.lab}${details}`, CLAIM_LENGTH_MAX)];
   if (suspect === undefined) return lines;
   const others = (suspect.otherPlaces ?? []).map(place => `Or else: ${oneLine(place)}.`);

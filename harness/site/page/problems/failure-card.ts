@@ -14,7 +14,8 @@ import {prose, untranslated} from './prose';
 export function failureCard(problem: ProblemCard, actions: CardActions): Omit<Card, 'label'> {
   const {claim, why, cause, hint, remark, snippet, places: [suspect]} = problem;
   const earlierLab = actions.progress.units.find(unit => unit.id === problem.earlierLab);
-  const body: Child[] = [];
+  const isOfLoading = problem.brokenFile !== undefined;
+  const body: Child[] = isOfLoading ? [...quotedCode(problem.quote)] : [];
   const buttons: HTMLElement[] = [];
   if (why !== undefined) {
     const source = makeTag('span', {className: 'quiet'}, ` (${why.source})`);
@@ -34,7 +35,7 @@ export function failureCard(problem: ProblemCard, actions: CardActions): Omit<Ca
     body, buttons,
     tone: 'failed',
     heading: writeClaim(claim),
-    details: listDetails(problem, actions),
+    details: isOfLoading ? [] : listDetails(problem, actions),
     evidence: listEvidence(problem),
   };
 }

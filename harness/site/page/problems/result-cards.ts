@@ -18,7 +18,7 @@ import {syntaxCard, typeErrorNote} from './status-cards';
 export interface FoundProblems {
   readonly problems: readonly ProblemCard[];
   readonly typeErrors: readonly TypeErrorLine[];
-  /** This is the run of the first problem. */
+  /** This is the run of the first problem that has one. Code that does not load has none. */
   readonly picture?: Picture;
 }
 
@@ -67,10 +67,11 @@ export class ResultCards {
     const {actions, runView, pane} = this;
     const {problems, typeErrors, picture} = found;
     const problem = problems[position]!;
-    this.lastProblem = problem;
+    const hasRun = problem.brokenFile === undefined;
+    this.lastProblem = hasRun ? problem : undefined;
     // After an edit, the token would bring back another run than the one that the card tells.
-    if (this.isOutdated) runView.show(undefined);
-    else if (position === 0) runView.show(picture);
+    if (this.isOutdated || !hasRun) runView.show(undefined);
+    else if (problem === problems.find(({brokenFile}) => !brokenFile)) runView.show(picture);
     else runView.load(problem.token, () => pane.fit());
 
     const card = failureCard(problem, actions);
@@ -79,7 +80,7 @@ export class ResultCards {
     if (suspect !== undefined) buttons[0]!.addEventListener('click', () => runView.seek(suspect));
     if (problems.length > 1) buttons.push(this.createPager(found, position));
     // A type error is often the cause, so the first one stands above the buttons.
-    const notes = typeErrors.map(error => typeErrorNote(error, actions));
+    const notes = hasRun ? typeErrors.map(error => typeErrorNote(error, actions)) : [];
     pane.show({
       ...card, buttons,
       label: `Problem ${position + 1} of ${problems.length}`,

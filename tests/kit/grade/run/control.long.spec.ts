@@ -18,7 +18,7 @@ const FAILS = 'the kit\'s own solution fails the test 1-empty';
 const ALWAYS_REFERENCE = 'the reference runs in place of the submission';
 const PROBLEMS_BY_BREAK = {
   [NO_PROGRAM]: `${FAILS} (The servers' process gave no answer`,
-  'the compiler is missing': `${FAILS} (Your code cannot load skeleton/log.ts: the compiler`,
+  'the compiler is missing': `${FAILS} (The tests cannot load skeleton/log.ts: the compiler`,
   'a path is spelt in two ways': `${FAILS} (Your code imports '../../host/guest'`,
   [ALWAYS_REFERENCE]: 'the untouched skeleton passes',
   'the type checker finds no declarations': 'the kit\'s own solution gets a type error',

@@ -54,6 +54,7 @@ describe('the result of a run on the site', () => {
   describe('for a failure', () => testFailure(shared));
   describe('for other runs', () => testOtherRuns(shared));
   describe('after an edit', () => testEdits(shared));
+  describe('for a broken file', () => testBrokenFile(shared));
   describe('in lab 1', () => testLog(shared));
   describe('in lab 5', () => testElection(shared));
 });
@@ -134,6 +135,19 @@ function testOtherRuns(shared: Shared): void {
     await student.sees('dialog pre', 'VoteForMe');
     await student.press('Close');
     await page.click('#problem-tab');
+  });
+}
+
+function testBrokenFile(shared: Shared): void {
+  it('shows code that does not load as the terminal does, without a test or a run', async () => {
+    const {student, student: {page}} = shared;
+    await student.paste(withLine('  if (candidate) {\n    void server;'));
+    await student.sees('#card', /A { on this line is probably never closed/);
+    await student.sees('#card .quote mark', 'if (candidate) {');
+    await student.paste(`import '#solution/warm-up/vot';\n${VOTE}`);
+    await student.sees('#card', /vot.ts is missing[^]*Did you mean[^]*3 tests cannot pass/);
+    expect(await page.innerText('#card')).to.not.include('Found by');
+    expect(await page.isVisible('#picture')).to.equal(false);
   });
 }
 

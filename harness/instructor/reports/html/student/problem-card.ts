@@ -5,13 +5,14 @@
  * parts, so its card shows the terminal's text.
  * Read next: site/page/problems/failure-card.ts; ../run-figure.ts; failure-details.ts.
  */
+import {readPlaces} from '../../../../report/failure-card';
 import type {CodePlace, FailureCard} from '../../../../report/failure-card';
 import type {LabGrade, ScenarioGrade, StaffComment} from '../../../points/grade';
 import {putsDataAtRisk} from '../../../points/safety';
 import type {ExampleRun} from '../../example-runs';
 import {isNotCompiling} from '../../mistakes';
 import type {OwnMistake} from '../../mistakes';
-import {notLoaded} from '../../not-loaded';
+import {hasBrokenFile, notLoaded} from '../../not-loaded';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
 import {bestRecorded, findExampleRun, showsMistake} from '../../shown-run';
 import {findSuspects} from '../code/submitted-code';
@@ -26,6 +27,7 @@ import {replayPart, terminalText} from './failure-details';
 import type {Reader} from './reader';
 
 const QUOTE_MAX = {lines: 5, columns: 200};
+const DOES_NOT_LOAD = 'A file does not load, or lacks an export';
 const LOSES_DATA = html` <span class="failed">This can lose data.</span>`;
 const RULE_ONLY = 'The run that found this is not shown, because it contains the solution of an ' +
   'earlier lab. The mistake happens even with that correct code.';
@@ -42,22 +44,32 @@ export interface CardSetting {
 export function problemCard(mistake: OwnMistake, setting: CardSetting): Content {
   const {isFirst, comments} = setting;
   const notes = comments.map(({text}) => staffNote('From your instructor', text));
-  const hasCompilerLine = isNotCompiling(mistake) && mistake.failures[0]!.isRuleOnly !== true;
-  const writeBody = hasCompilerLine ? compileErrorBody : failureBody;
+  const told = mistake.failures[0]!;
+  const isOfLoading = hasBrokenFile(told) && told.isRuleOnly !== true;
+  const writeBody = isOfLoading ? loadErrorBody : failureBody;
+  // The rule of a missing export is the one that the test happened to check.
+  const title = isOfLoading && !isNotCompiling(mistake) ? DOES_NOT_LOAD : mistake.title;
   const isOpen = isFirst || comments.length > 0;
   return html`<details class="card"${constant(isOpen ? ' open' : '')}><summary><h3><span
-class="failed" aria-hidden="true">✕</span> ${brief(mistake.title, 200)}</h3></summary>
+class="failed" aria-hidden="true">✕</span> ${brief(title, 200)}</h3></summary>
 ${writeBody(mistake, setting, notes)}</details>\n`;
 }
 
-/** No code has run, so there is only the compiler's line to tell. */
-function compileErrorBody({failures}: OwnMistake, setting: CardSetting, notes: Content): Content {
-  const {lab, reader} = setting;
+/** No test has anything to do with it, so the card has only the place and what to do there. */
+function loadErrorBody({failures}: OwnMistake, setting: CardSetting, notes: Content): Content {
+  const {pane, isFirst} = setting;
   const test = failures[0]!;
-  const error = brief(notLoaded(test) ?? '', CLAIM_LENGTH_MAX).replace(/^skeleton\//, '');
-  return html`<p>${error}. No test that needs this file could run.</p>
-${notes}${suspectLine(findSuspects(lab, failures), setting)}
-${folded('Repeat this run', replayPart(lab, test, reader))}`;
+  const {card, reason = ''} = test;
+  const syntaxError = notLoaded(test)?.replace(/^skeleton\//, '');
+  const claim = syntaxError === undefined ? reason
+    : `${syntaxError}. No test that needs this file could run.`;
+  const [place] = card?.brokenFile === undefined ? readPlaces([notLoaded(test) ?? ''])
+    : card.places;
+  if (place !== undefined && isFirst) pane.markSuspect(place);
+  const code = place === undefined ? NOTHING : html`<p><b>Look at:</b> ${
+    pane.linkTo(place, placeInWords(place))}.</p>${pane.quote(place) ?? NOTHING}`;
+  return html`<p>${brief(claim, CLAIM_LENGTH_MAX)}</p>
+${notes}${code}${card?.brokenFile === undefined ? NOTHING : advice(card)}`;
 }
 
 function failureBody(mistake: OwnMistake, setting: CardSetting, notes: Content): Content {

@@ -6,7 +6,7 @@
 import {groupedBy} from '../../../../system/grouped-by';
 import {sumOf} from '../../../points/grade';
 import type {LabGrade, ScenarioGrade} from '../../../points/grade';
-import {notLoaded} from '../../not-loaded';
+import {hasBrokenFile} from '../../not-loaded';
 import {CLAIM_LENGTH_MAX} from '../../remarks';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, pointsText} from '../markup';
@@ -33,8 +33,8 @@ export function testList(lab: LabGrade, setting: ListSetting): Content {
 }
 
 function verdicts(lab: LabGrade, tests: readonly ScenarioGrade[], setting: ListSetting): Content {
-  const notRun = tests.filter(test => notLoaded(test) !== undefined);
-  const failed = tests.filter(test => test.verdict === 'failed' && notLoaded(test) === undefined);
+  const notRun = tests.filter(hasBrokenFile);
+  const failed = tests.filter(test => test.verdict === 'failed' && !hasBrokenFile(test));
   const notWritten = tests.filter(({verdict}) => verdict === 'not written');
   const passed = tests.filter(({verdict}) => verdict === 'passed');
   return [
