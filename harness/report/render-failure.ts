@@ -16,7 +16,7 @@ import {playCommandFor, replayCommandFor} from '../scenario/token';
 import type {Fact, FailureKind, FailureParts} from '../world/lab-failure';
 import {stepsThatMatter} from './causal-steps';
 import type {CodeQuote} from './code-quote';
-import {factLines} from './fact-lines';
+import {layOutFacts} from './fact-layout';
 import {claimSentences} from './failure-card';
 import {loadErrorLines} from './load-report';
 import type {Look, Paint} from './look';
@@ -153,7 +153,7 @@ export function isFrameLine(line: string): boolean {
 export function renderParts(parts: FailureParts, look: Look): string[] {
   const paint = paintFor(look);
   const claim = claimSentences(parts).flatMap(text => wrap(tidy(text, look), FAILURE_WIDTH));
-  const facts = factLines(parts.facts ?? [], look, {width: FAILURE_WIDTH, linesMax: 10});
+  const facts = layOutFacts(parts.facts ?? [], look, {width: FAILURE_WIDTH, linesMax: 10});
   return [...claim.map(line => paint.red(line)), ...facts.map(line => `  ${line}`)];
 }
 
@@ -185,9 +185,9 @@ class FailureWriter {
   }
 
   lines(room: Room): string[] {
-    const facts = factLines(this.facts, this.options, {width: FAILURE_WIDTH, linesMax: room.facts});
+    const factRoom = {width: FAILURE_WIDTH, linesMax: room.facts};
     const blocks = [
-      this.claim(room.claim), indent(facts),
+      this.claim(room.claim), indent(layOutFacts(this.facts, this.options, factRoom)),
       this.why(room.why), this.cluster(room.rows), this.code(room.code), this.steps(room.steps),
       [...this.labelled(Math.max(room.frames, PLACES_MIN)), ...this.frames(room.frames)],
     ];

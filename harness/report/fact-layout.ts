@@ -23,7 +23,7 @@ interface FactRoom {
   readonly linesMax: number;
 }
 
-export function factLines(facts: readonly Fact[], look: Look, room: FactRoom): string[] {
+export function layOutFacts(facts: readonly Fact[], look: Look, room: FactRoom): string[] {
   const whoWidth = Math.max(0, ...facts.map(fact => tidy(fact.who, look).length)
     .filter(length => length <= WHO_WIDTH_MAX));
   const layOut = (fact: Fact): string[] => {
