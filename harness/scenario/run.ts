@@ -246,7 +246,7 @@ function withTestPlace(parts: FailureParts): FailureParts {
 
 /** A wrong argument often breaks a rule only later, so the failure shows that call too. */
 function withWrongCall(parts: FailureParts, {rig, subject}: FailedRig): FailureParts {
-  const {wrongCall} = rig.world;
+  const {wrongCall} = rig.world.inhabitants;
   if (wrongCall === undefined || parts.kind === 'kit' || parts.namesItsMistake) return parts;
   const {box, call, problem, frame} = wrongCall;
   const caller = /^[A-Z]\d+$/.test(box) ? box : 'Your code';

@@ -6,7 +6,7 @@
  * everything later, unless it crashes first.
  * Read next: inhabitant.ts, agenda.ts.
  */
-import type {BoxId, BoxSpec, Host, Input, WireText} from '../host/box';
+import type {BoxId, BoxSpec, Host, Input, WireText, WrongCall} from '../host/box';
 import {toWire} from '../host/json';
 import type {Agenda, Event} from './agenda';
 import {fraction, mix, nameNumber} from './chance';
@@ -35,11 +35,17 @@ const SURVIVING = 1;
 const LATER = 2;
 
 export class Inhabitants {
+  /** The first wrong call that a box has reported. */
+  wrongCall: WrongCall & {readonly box: BoxId} | undefined;
   private readonly byId = new Map<BoxId, Inhabitant>();
   private seed: number;
 
   constructor(private readonly parts: InhabitantsParts) {
     this.seed = parts.seed;
+  }
+
+  noteWrongCall(box: BoxId, call: WrongCall | undefined): void {
+    if (call !== undefined) this.wrongCall ??= {...call, box};
   }
 
   /**

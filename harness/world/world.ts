@@ -9,9 +9,7 @@
  * Read next: inhabitants.ts, network.ts; protocols/raft/cluster/cluster.ts, which tests speak to.
  */
 import {HostDied, ProgramDied, WHOLE_PROGRAM, isPrint} from '../host/box';
-import type {
-  BatchEffects, BoxId, BoxSpec, Effect, Host, Input, Print, WireText, WrongCall,
-} from '../host/box';
+import type {BatchEffects, BoxId, BoxSpec, Effect, Host, Input, Print, WireText} from '../host/box';
 import {toWire} from '../host/json';
 import {inMacrotask} from '../host/macrotask';
 import {Agenda, toBoxInput} from './agenda';
@@ -67,8 +65,6 @@ export class World {
   isChecked: RuleFilter = EVERY_RULE;
   /** All effects of the input during which a check threw. Observers have seen only some. */
   interrupted: {readonly box: BoxId; readonly effects: readonly Effect[]} | undefined;
-  /** The first wrong call that a box has reported. */
-  wrongCall: WrongCall & {readonly box: BoxId} | undefined;
   private readonly work = {inputs: 0, effects: 0};
   private readonly agenda = new Agenda();
   readonly inhabitants: Inhabitants;
@@ -401,8 +397,7 @@ export class World {
     const {id} = inhabitant.spec;
     if (++this.work.inputs > inputLimit) throw tooManyInputs(inputLimit, atMs);
     trace.take({atMs, kind: 'input', box: id, input, sequence: trace.length});
-    const wrongCall = effects[0]?.wrongCall;
-    if (wrongCall !== undefined) this.wrongCall ??= {...wrongCall, box: id};
+    this.inhabitants.noteWrongCall(id, effects[0]?.wrongCall);
     if (input.kind === 'call') this.calls.invoke(input.callId, this.moment);
     for (const observer of this.observers.by.input) observer.input(id, input);
     for (let position = 0; position < effects.length; position++) {

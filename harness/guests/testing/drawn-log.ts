@@ -28,5 +28,6 @@ export function logEntries(terms: string, {from = 1} = {}): LogEntry[] {
 /** Writes the terms of a log, or of some entries, as in '1 1 2'. */
 export function logTerms(log: Log | readonly LogEntry[]): string {
   const entries = 'entriesFrom' in log ? log.entriesFrom(log.lastIncludedIndex + 1) : log;
-  return entries.map(entry => entry.term).join(' ');
+  // A log with a wrong offset has holes, and `join` would write nothing for them.
+  return Array.from(entries.map(entry => entry.term), term => term ?? 'missing').join(' ');
 }
