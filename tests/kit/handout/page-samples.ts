@@ -24,7 +24,7 @@ export const commandSamples: readonly CommandSample[] = [
   {
     page: 'README.md', behind: /^```\n(?=Problem 1)/m,
     words: ['test', 'election'], mutant: 'E1-votes-twice',
-    shown: [['Problem 1', 'each get a majority'], ['other problem', 'One vote per'], 'Fix first'],
+    shown: [['Problem 1', 'a majority.'], ['other problem', 'One vote per'], 'Fix first'],
   },
   {
     page: 'HANDOUT.md', behind: /^```\n(?=Fix first)/m,
