@@ -25,14 +25,17 @@ const LIMIT_MS = 600_000;
 /** A clock tick of /proc. */
 const TICK_SECONDS = 0.01;
 
-/** @param semiSpaceMb the size of V8's young generation, as the command's npm script sets it. */
+/**
+ * @param semiSpaceMb the size of V8's young generation, as the command's npm script sets it.
+ * @param kit the checkout whose command runs.
+ */
 export async function measureFlotilla(
-  words: readonly string[], semiSpaceMb: number,
+  words: readonly string[], semiSpaceMb: number, kit = root,
 ): Promise<ProcessCost> {
   const beganMs = performance.now();
   const child = spawn(process.execPath, [
-    `--max-semi-space-size=${semiSpaceMb}`, path.join(root, 'harness/cli/flotilla.js'), ...words,
-  ], {cwd: root, stdio: ['ignore', 'pipe', 'pipe'], timeout: LIMIT_MS, killSignal: 'SIGKILL'});
+    `--max-semi-space-size=${semiSpaceMb}`, path.join(kit, 'harness/cli/flotilla.js'), ...words,
+  ], {cwd: kit, stdio: ['ignore', 'pipe', 'pipe'], timeout: LIMIT_MS, killSignal: 'SIGKILL'});
   const chunks: Buffer[] = [];
   for (const stream of [child.stdout, child.stderr]) {
     stream.on('data', (chunk: Buffer) => chunks.push(chunk));

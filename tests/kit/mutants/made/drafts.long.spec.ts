@@ -1,165 +1,149 @@
 /**
- * A draft with two or three mistakes gets a short report, and its "Fix first" is worth following.
+ * A student who makes mistakes in one step gets a short report, whose first name has a mistake.
  *
- * FULL_SIZE=1 runs the thirty drafts of docs/figures.md, and compares the figure with its baseline.
- * It writes their reports to build/drafts.json.
- * Read next: named-first.ts, which draws the mistakes.
+ * FULL_SIZE=1 runs the 100 drafts of docs/figures.md, and compares the figures with their
+ * baselines. CONTRIBUTING.md lists the variables that choose other drafts or another checkout.
+ * Read next: drafts-stages.ts.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder} from '../../../../harness/host/folders.js';
-import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {Watchdog} from '../../../../harness/host/watchdog';
-import {failureSymptom} from '../../../../harness/report/problems';
-import {findNamed} from '../../../../harness/scenario/labs';
-import {registry} from '../../../../harness/scenario/registry';
-import {runSeed} from '../../../../harness/scenario/run';
-import {findSubject} from '../../../../harness/scenario/subject';
-import {kitVersion, readToken} from '../../../../harness/scenario/token';
-import {copyOf, flotilla} from '../../cli/run-flotilla';
+import {root} from '../../../../harness/host/register.js';
 import {itAtFullSize} from '../../full-size';
 import {Baseline} from '../baselines/baseline';
-import type {CaseResult} from '../baselines/baseline';
-import {expectBaseline} from '../baselines/expect-baseline';
-import {nameOf} from './listed';
-import {digestOf} from './made-mutants';
-import type {MadeMutant} from './made-mutants';
-import {caughtInOwnLab, filesOf} from './named-first';
+import type {CaseResult, ResultsByCase} from '../baselines/baseline';
+import {comparisonLines, countLines, figureLines} from './drafts-figures';
+import {draftText, listMistakes} from './drafts-mistakes';
+import {judgeAdvice, measureDrafts} from './drafts-run';
+import type {DraftResult, Measurement} from './drafts-run';
+import {sampleDrafts, spreadOverSteps} from './drafts-sample';
+import type {Draft} from './drafts-sample';
+import {STEPS, stageText} from './drafts-stages';
 
-const LABS = ['1', '2', '3', '4', '5', '6', '7a', '7b', '7c', '7d'];
-const DRAFTS = LABS.flatMap(lab => [1, 2, 3].map(number => ({lab, number})));
 const LINES_MAX = 45;
-const BASELINE = new Baseline('Correcting the first name removes the problem of a draft');
-/** A case's name is the draft's title and the names of its mistakes, with this between them. */
-const SEPARATOR = ' ## ';
+const FIRST_NAME = new Baseline('The first name is right in a draft');
+const FIX_FIRST = new Baseline('"Fix first" is right in a draft');
+const {DRAFTS_SEED, DRAFTS_COUNT, DRAFTS_LAST_STEP, DRAFTS_CHECKOUT} = process.env;
+const IS_USUAL_SAMPLE = (DRAFTS_SEED ?? DRAFTS_COUNT ?? DRAFTS_LAST_STEP) === undefined;
+const HAS_BASELINES = IS_USUAL_SAMPLE && DRAFTS_CHECKOUT === undefined;
+const OWN_FILE = path.join(buildFolder, 'drafts.json');
+const OTHER_FILE = path.join(buildFolder, 'drafts-other.json');
 
-const functionOf = ({inside, file}: MadeMutant) => `${inside.split('.').at(-1)} ${file}`;
-
-/** Each mistake is in another function, and fails a test of the lab by itself. */
-function drawMistakes(lab: string, number: number) {
-  const mutants = caughtInOwnLab(file => filesOf(lab).includes(file));
-  const digest = ({text}: MadeMutant) => digestOf([`draft ${number}`, text]);
-  const shuffled = mutants.toSorted((a, b) => (digest(a) < digest(b) ? -1 : 1));
-  const mutantsByFunction = new Map(shuffled.map(mutant => [functionOf(mutant), mutant]));
-  const count = 2 + (LABS.indexOf(lab) + number) % 2;
-  return [...mutantsByFunction.values()].slice(0, count);
+function forgottenExtension(): Draft {
+  const name = 'log.ts RaftLog.appendEntries: not extended';
+  const mistakes = listMistakes('1.4').filter(mistake => mistake.name === name);
+  expect(mistakes).to.have.length(1);
+  return {step: '1.4', name, mistakes};
 }
 
-/** Returns undefined if the reference no longer allows one of the mistakes. */
-function findMistakes(lab: string, names: readonly string[]): readonly MadeMutant[] | undefined {
-  const found = caughtInOwnLab(file => filesOf(lab).includes(file))
-    .filter(mutant => names.includes(nameOf(mutant)));
-  return found.length === names.length ? found : undefined;
+function readMeasurement(file: string): Measurement | undefined {
+  if (!fs.existsSync(file)) return undefined;
+  const measurement = JSON.parse(fs.readFileSync(file, 'utf8')) as Partial<Measurement>;
+  return measurement.results === undefined ? undefined : measurement as Measurement;
 }
 
-function recordedMistakes(lab: string, title: string): readonly MadeMutant[] | undefined {
-  for (const caseName of Object.keys(BASELINE.recordedResults())) {
-    const [recordedTitle, ...names] = caseName.split(SEPARATOR);
-    if (recordedTitle === title) return findMistakes(lab, names);
-  }
-  return undefined;
+/** The comparison uses the last measurement of the other side, if there is one. */
+function saveAndPrint(measurement: Measurement): void {
+  const isOwn = DRAFTS_CHECKOUT === undefined;
+  fs.writeFileSync(isOwn ? OWN_FILE : OTHER_FILE, JSON.stringify(measurement, null, 2));
+  const lines = [...figureLines(measurement)];
+  const other = readMeasurement(isOwn ? OTHER_FILE : OWN_FILE);
+  if (other !== undefined) lines.push(...comparisonLines(measurement, other));
+  process.stdout.write(`${lines.join('\n')}\n`);
 }
 
-function writeDraft(mistakes: readonly MadeMutant[]) {
-  const draft = copyOf('reference');
-  for (const {file, from, to, replace} of mistakes.toSorted((a, b) => b.from - a.from)) {
-    const target = path.join(draft.path, file);
-    const text = fs.readFileSync(target, 'utf8');
-    fs.writeFileSync(target, text.slice(0, from) + replace + text.slice(to));
-  }
-  return draft;
-}
-
-/** Returns the rule and form with which the token's run fails, or 'passed'. */
-async function problemOf(token: string, mistakes: readonly MadeMutant[]) {
-  const {lab, name, seed} = readToken(token)!;
-  const definition = registry.find(findNamed(String(lab)).lab, name);
-  const draft = writeDraft(mistakes);
-  const watchdog = Watchdog.start();
-  const host = new InProcessHost({watchdog});
-  try {
-    const {outcome} = await runSeed(definition, {subject: findSubject(draft.path), host, seed});
-    if (outcome.failure === undefined) return 'passed';
-    const {rule, form} = failureSymptom('', outcome.failure.parts);
-    // The place of an exception moves when another mistake is taken out.
-    return `${rule} ${form.replace(/ \(.*:\d+\)$/, '')}`;
-  } finally {
-    await host.close();
-    await watchdog?.stop();
-    draft.clean();
-  }
-}
-
-async function followReport(lab: string, mistakes: readonly MadeMutant[]) {
-  const draft = writeDraft(mistakes);
-  const {out: report} = flotilla(['test', lab, '--subject', draft.path], {CI: ''});
-  draft.clean();
-  // Mistakes in the code for snapshots show only in 7b.
-  if (report.includes('Done: Lab 7a')) return undefined;
-  const [, label, name, file] = /^(Fix first|Suspects): +(\S+) \(mine\/(.*?):/m.exec(report) ?? [];
-  // A token and a story's file both begin with the lab, the test and the seed.
-  const [, run] = /flotilla replay \S*?(\d+-\S+?-s\d+)/.exec(report)!;
-  const token = `${run}-v${kitVersion()}`;
-  const remaining = mistakes.filter(mistake => functionOf(mistake) !== `${name} ${file}`);
-  return {
-    lab, report, label,
-    lines: report.trimEnd().split('\n').length,
-    mistakes: mistakes.map(({inside, change}) => `${inside}: ${change}`),
-    namesMistake: remaining.length < mistakes.length,
-    before: await problemOf(token, mistakes),
-    after: await problemOf(token, remaining),
+function resultsByCase(
+  results: readonly DraftResult[], isCounted: (result: DraftResult) => boolean,
+): ResultsByCase {
+  const judge = (result: DraftResult): CaseResult => {
+    if (!isCounted(result)) return 'uncounted';
+    return result.isRight ? 'hit' : 'miss';
   };
+  return Object.fromEntries(results.map(result => [result.name, judge(result)]));
 }
 
-type FollowedReport = NonNullable<Awaited<ReturnType<typeof followReport>>>;
-
-function isProblemRemoved({before, after}: FollowedReport): boolean {
-  return after !== before;
-}
-
-function printDetails(reports: readonly FollowedReport[]): void {
-  const lengths = reports.map(({lines}) => lines);
-  process.stdout.write(`Reports have ${Math.min(...lengths)} to ${Math.max(...lengths)} lines.\n`);
-  for (const label of ['Fix first', 'Suspects']) {
-    const labelled = reports.filter(report => report.label === label);
-    const removed = labelled.filter(isProblemRemoved);
-    process.stdout.write(`After "${label}": ${removed.length} of ${labelled.length}.\n`);
-  }
-}
-
-describe('a draft with generated mistakes', () => {
-  it('gets a report of one screen, whose first name removes the problem', async () => {
-    const mistakes = findMistakes('1', [
-      'log.ts RaftLog.appendEntries: left out in ' +
-        '`for (const entry of added) this.entries.push(entry);`',
-      'log.ts RaftLog.termAt: lastTerm for lastIncludedIndex in ' +
-        '`if (index === this.lastIncludedIndex) return this.lastInclu…`',
-    ]);
-    expect(mistakes, 'mutants with these names').to.not.equal(undefined);
-    const followed = (await followReport('1', mistakes!))!;
-    expect(followed.after, followed.report).to.not.equal(followed.before);
-    expect(followed.lines, followed.report).to.be.at.most(LINES_MAX);
+describe('a draft of one step', () => {
+  it('has the code of its step, and nothing of later steps', () => {
+    const before = stageText('log.ts', '1.2');
+    expect(before).to.include('todo(1, \'appendEntries\'').and.not.include('todo(1, \'append\'');
+    expect(stageText('log.ts', '1.4')).to.not.include('todo(1').and.not.include('structuredClone');
+    expect(stageText('log.ts', '1.5')).to.include('structuredClone').and.include('todo(7');
+    expect(stageText('log.ts', '7b.2')).to.not.match(/todo|\/\/ (from|until)/);
   });
 
-  itAtFullSize('gets one screen in each core lab, and help about as often as before', async () => {
-    const results: Record<string, CaseResult> = {};
-    const reports: FollowedReport[] = [];
-    for (const {lab, number} of DRAFTS) {
-      const title = `lab ${lab}, draft ${number}`;
-      const mistakes = recordedMistakes(lab, title) ?? drawMistakes(lab, number);
-      const caseName = [title, ...mistakes.map(nameOf).sort()].join(SEPARATOR);
-      const followed = await followReport(lab, mistakes);
-      if (followed === undefined) {
-        results[caseName] = 'uncounted';
-        continue;
-      }
-      results[caseName] = isProblemRemoved(followed) ? 'hit' : 'miss';
-      reports.push(followed);
+  it('is drawn equally often for each step with code', () => {
+    const steps = spreadOverSteps(100, STEPS.at(-1)!);
+    const shares = [...new Set(steps)].map(step => steps.filter(other => other === step).length);
+    expect(shares).to.have.length(41);
+    expect([...new Set(shares)]).to.have.members([2, 3]);
+  });
+
+  it('counts only a function with a mistake as the right name', () => {
+    const draft = forgottenExtension();
+    const lines = draftText('log.ts', draft.step, draft.mistakes).split('\n');
+    const place = (name: string) =>
+      `${name} (mine/log.ts:${lines.findIndex(line => line.includes(` ${name}`)) + 1})`;
+    const reports = [
+      `Fix first: ${place('appendEntries')}.`,
+      `Suspects:  ${place('termAt')}\n           ${place('appendEntries')}`,
+      `Fix first: ${place('RaftLog')}.`,
+      'Next:      fix problem 1.',
+    ];
+    expect(reports.map(report => judgeAdvice(report, draft))).to.deep.equal([
+      {label: 'Fix first', isRight: true},
+      {label: 'Suspects', isRight: false},
+      {label: 'Fix first', isRight: false},
+      {label: 'no name', isRight: false},
+    ]);
+  });
+
+  it('is left out of a comparison, and listed, if it fails in only one checkout', () => {
+    const failed: DraftResult = {
+      name: 'a', step: '1.2', mistakes: [], hasFailed: true, exitCode: 1, seconds: 1, report: '',
+      label: 'Fix first', isRight: true,
+    };
+    const measure = (checkout: string, hasFailed: boolean): Measurement =>
+      ({checkout, reportsByFailedStep: {}, results: [failed, {...failed, name: 'b', hasFailed}]});
+    const [here, there] = comparisonLines(measure('new', true), measure('old', false))
+      .join('\n').split('In old');
+    expect(here).to.include('right in 1 of 1').and.include('Fails only in this checkout: b');
+    expect(there).to.include('right in 1 of 1').and.not.include('Fails only');
+  });
+
+  it('gets a report of one screen, which names the function that was not extended', async () => {
+    const {results, reportsByFailedStep} = await measureDrafts([forgottenExtension()], root);
+    const result = results[0]!;
+    expect(reportsByFailedStep).to.deep.equal({});
+    expect(result, result.report).to.include({hasFailed: true, isRight: true});
+    expect(countLines(result), result.report).to.be.at.most(LINES_MAX);
+  });
+
+  const itIfAsked = HAS_BASELINES ? itAtFullSize : it;
+  itIfAsked('gets one screen in every step, and the right name as often as before', async () => {
+    const drafts = await sampleDrafts({
+      seed: Number(DRAFTS_SEED ?? 1),
+      count: Number(DRAFTS_COUNT ?? 100),
+      lastStep: DRAFTS_LAST_STEP ?? STEPS.at(-1)!,
+      recordedNames: IS_USUAL_SAMPLE ? Object.keys(FIRST_NAME.recordedResults()) : [],
+    });
+    const measurement = await measureDrafts(drafts, path.resolve(DRAFTS_CHECKOUT ?? root));
+    saveAndPrint(measurement);
+    const {results, reportsByFailedStep} = measurement;
+    const verdicts = !HAS_BASELINES ? [] : [
+      FIRST_NAME.judge(resultsByCase(results, ({hasFailed}) => hasFailed)),
+      FIX_FIRST.judge(resultsByCase(results, ({label}) => label === 'Fix first')),
+    ];
+    for (const {report} of verdicts) process.stdout.write(`${report}\n`);
+
+    expect(Object.keys(reportsByFailedStep), 'steps that fail without a mistake').to.deep.equal([]);
+    for (const {exitCode, label, report} of results) {
+      expect(exitCode, report).to.be.oneOf([0, 1]);
+      expect(label, report).to.not.equal('unreadable');
     }
-    fs.writeFileSync(path.join(buildFolder, 'drafts.json'), JSON.stringify(reports, null, 2));
-    printDetails(reports);
-    expectBaseline(BASELINE, results);
-    for (const {lines, report} of reports) expect(lines, report).to.be.at.most(LINES_MAX);
+    for (const {holds, report} of verdicts) expect(holds, report).to.equal(true);
+    if (DRAFTS_CHECKOUT !== undefined) return;
+    const tooLong = results.filter(result => countLines(result) > LINES_MAX);
+    expect(tooLong.map(({name}) => name), 'reports longer than a screen').to.deep.equal([]);
   });
 });

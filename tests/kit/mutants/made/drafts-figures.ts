@@ -1,0 +1,59 @@
+/**
+ * Counts the figures of a measurement of drafts, and compares two checkouts.
+ *
+ * Read next: drafts.long.spec.ts.
+ */
+import {median} from '../../../../harness/tools/bench/median';
+import {HAS_CPU_TIMES} from '../../../../harness/tools/slowest/process-cost';
+import type {DraftResult, Measurement} from './drafts-run';
+
+export function countLines({report}: DraftResult): number {
+  return report.trimEnd().split('\n').length;
+}
+
+function countRight(results: readonly DraftResult[]): string {
+  return `${results.filter(({isRight}) => isRight).length} of ${results.length}`;
+}
+
+function adviceLines(failed: readonly DraftResult[]): readonly string[] {
+  const labelled = (label: DraftResult['label']) => failed.filter(result => result.label === label);
+  const certain = labelled('Fix first');
+  return [
+    `  "Fix first" is said in ${certain.length} of ${failed.length} reports.`,
+    `  "Fix first" is right in ${countRight(certain)}.`,
+    `  The first name is right in ${countRight(failed)} reports.`,
+    `  After "Suspects" it is right in ${countRight(labelled('Suspects'))}.`,
+    `  Reports that blame an earlier lab: ${labelled('Fix an earlier lab').length}. ` +
+      `Reports without a name: ${labelled('no name').length}.`,
+  ];
+}
+
+export function figureLines({checkout, results}: Measurement): readonly string[] {
+  const failed = results.filter(({hasFailed}) => hasFailed);
+  const seconds = results.map(result => result.seconds);
+  const lengths = results.map(countLines);
+  return [
+    `In ${checkout}, ${failed.length} of ${results.length} drafts fail their step.`,
+    ...adviceLines(failed),
+    `  A run takes ${median(seconds).toFixed(1)} s at the median, and at most ` +
+      `${Math.max(...seconds).toFixed(1)} s (${HAS_CPU_TIMES ? 'CPU' : 'wall'} time).`,
+    `  Reports have ${Math.min(...lengths)} to ${Math.max(...lengths)} lines.`,
+  ];
+}
+
+/** Compares two measurements on the drafts that both have run. */
+export function comparisonLines(first: Measurement, second: Measurement): readonly string[] {
+  const sides = [[first, second], [second, first]] as const;
+  return sides.flatMap(([own, other]) => {
+    const othersByName = new Map(other.results.map(result => [result.name, result]));
+    const failed = own.results.filter(({name, hasFailed}) => hasFailed && othersByName.has(name));
+    const inBoth = failed.filter(({name}) => othersByName.get(name)!.hasFailed);
+    const onlyOwn = failed.filter(result => !inBoth.includes(result));
+    if (failed.length === 0) return [];
+    return [
+      `In ${own.checkout}, for the ${inBoth.length} drafts that fail in both checkouts:`,
+      ...adviceLines(inBoth),
+      ...onlyOwn.map(({name}) => `  Fails only in this checkout: ${name}`),
+    ];
+  });
+}
