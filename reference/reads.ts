@@ -80,7 +80,7 @@ export class Reads implements ReadRules {
 
   /**
    * The round number for an AppendEntries that is sent now. The given half asks for each one,
-   * heartbeats too, and puts no round on a message while this is 0. It must never decrease.
+   * heartbeats too, and puts no round on a message while this is 0. It never decreases in a term.
    */
   currentRound(): number {
     return this.round;

@@ -43,8 +43,8 @@ export class Transport {
    * - Without a connection, one is opened. What is sent meanwhile waits for it and follows the
    *   introduction; if nobody answers, it is thrown away.
    * - Wait at least parts.reconnectMs between attempts to reach a server, however the first ended,
-   *   and however much is sent: without a pause, a server that is down keeps all others busy
-   *   reconnecting. Messages in the pause are dropped. The first one after it tries again.
+   *   or a server that is down keeps all others busy. The pause may grow with each failure, to at
+   *   most 5 seconds. Messages in the pause are dropped. The first one after it tries again.
    * - While more than parts.queuedBytesMax are queued on the connection, or wait for it, messages
    *   are thrown away, whole. Half a frame would spoil all that follow. Danger: S2 is paused; S1
    *   queues a heartbeat every 50 ms, for hours; S1 runs out of memory because S2 was slow.

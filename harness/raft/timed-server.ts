@@ -61,7 +61,7 @@ export interface ReadRules {
    * answer is no older than the question; to false if this server does not lead, or no longer.
    */
   read(): Promise<boolean>;
-  /** The round that an AppendEntries carries which leaves now; a whole number that never falls. */
+  /** The round of an AppendEntries that leaves now: a whole number. It never falls in a term. */
   currentRound(): number;
   /** A follower has answered, in currentTerm, an AppendEntries that carried this round. */
   roundAnswered(from: ServerId, round: number): void;

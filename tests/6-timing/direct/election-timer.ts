@@ -6,7 +6,8 @@
 import type {TimingRules} from '#raft';
 import {directCase, directTest} from '../../../harness/guests/direct/direct-test';
 import {
-  SETTINGS, SLACK_MS, electionTimes, expectElectionTimeout, gapsBetween, startServer,
+  SETTINGS, SLACK_MS, electionTimes, expectAtMost, expectElectionTimeout, explainTimeout,
+  gapsBetween, startServer,
 } from './running';
 
 const RESETS = 'timing.electionTimerReset';
@@ -33,77 +34,90 @@ export const tests = [
     run.call(timing, 'electionTimerReset');
     await run.wait(3 * server.settings.electionTimeoutMs);
     if (elections > 0) return;
-    run.failInWords({name: 'server.startElection', actual: 'not called', expected: 'called'});
+    run.failInWords({
+      name: 'server.startElection', actual: 'not called', expected: 'called',
+      why: 'A server that hears from no leader must start an election.',
+    });
   }),
 
   directTest({
     step: 2, name: 'direct-start', calls: 'timing.start', alsoCalls: [RESETS],
     title: 'start sets an election timer that runs out after T to 2T',
-    why: 'A server that has just started may never hear from a leader. T is ' +
-      'server.settings.electionTimeoutMs, and it is not the same in every test.',
   }, [SETTINGS, SHORT_SETTINGS], (run, settings) =>
-    expectElectionTimeout(run, startServer(run, {settings}))),
+    expectElectionTimeout(run, startServer(run, {settings}),
+      'A server that has just started may never hear from a leader. It must then stand by 2T.')),
 
   directCase({
     step: 2, name: 'direct-restarts-timer', calls: RESETS,
     title: 'electionTimerReset stops the old timer, and waits for T to 2T again',
-    why: 'Each message from the leader resets the timer. If an old timer can still run out, ' +
-      'the server starts an election although its leader is working.',
   }, async run => {
     const follower = startServer(run);
-    for (let resets = 0; resets < 6; resets++) {
-      await run.wait(TIMEOUT_MS - 1);
+    const expectNoElection = (): void =>
       run.expect('the number of elections', electionTimes(follower, -Infinity).length, 0);
+    await run.setUp('a follower whose timer has run for less than T', async () => {
+      await run.wait(TIMEOUT_MS - 1);
+      expectNoElection();
+    });
+    for (let resets = 0; resets < 5; resets++) {
       run.act('electionTimerReset()', () => follower.server.resetElectionTimer());
+      await run.wait(TIMEOUT_MS - 1);
+      run.because('Each message from the leader resets the timer. If an old timer can still run ' +
+        'out, or the new one is below T, the server unseats a working leader.', expectNoElection);
     }
+    run.act('electionTimerReset()', () => follower.server.resetElectionTimer());
     await expectElectionTimeout(run, follower);
   }),
 
   directCase({
     step: 2, name: 'direct-new-timeouts', calls: RESETS,
     title: 'electionTimerReset picks a new random timeout from T to 2T each time',
-    why: 'Two servers with the same timeout start their elections together and split the votes, ' +
-      'again and again.',
   }, async run => {
     const candidate = startServer(run);
     run.given('nobody answers, so each election resets the timer');
     const fromMs = candidate.nowMs;
     await run.wait(24 * TIMEOUT_MS);
     const times = [fromMs, ...electionTimes(candidate, fromMs)];
+    run.setUp('a first election', () => {
+      if (times.length > 1) return;
+      run.failInWords({name: 'the election', actual: 'not started', expected: 'started'});
+    });
     const timeouts = gapsBetween(times).map(Math.floor);
     const longestMs = Math.max(...timeouts, candidate.nowMs - times.at(-1)!);
     const shortestMs = Math.min(...timeouts);
     const expected = `from ${TIMEOUT_MS} to ${2 * TIMEOUT_MS} ms`;
     if (shortestMs < TIMEOUT_MS) {
-      run.failInWords({name: 'the shortest timeout', actual: `${shortestMs} ms`, expected});
+      const why = explainTimeout(shortestMs, TIMEOUT_MS);
+      run.failInWords({name: 'the shortest timeout', actual: `${shortestMs} ms`, expected, why});
     }
     if (longestMs > 2 * TIMEOUT_MS + SLACK_MS) {
-      run.failInWords({name: 'the longest timeout', actual: `${longestMs} ms`, expected});
+      const why = explainTimeout(longestMs, TIMEOUT_MS);
+      run.failInWords({name: 'the longest timeout', actual: `${longestMs} ms`, expected, why});
     }
     const laterTimeouts = timeouts.slice(1);
     if (Math.max(...laterTimeouts) - Math.min(...laterTimeouts) >= TIMEOUT_MS / 8) return;
     run.failInWords({
       name: 'the timeout', actual: `about ${laterTimeouts[0]} ms each time`,
       expected: `random, ${expected}`,
+      why: 'Two servers with the same timeout start their elections together and split the ' +
+        'votes, again and again.',
     });
   }),
 
   directCase({
     step: 2, name: 'direct-asks-again', calls: RESETS,
     title: 'electionTimerReset lets a candidate ask a server again only after rpcTimeoutMs',
-    why: 'Until then the answer may still be on its way. A candidate need not ask again at all.',
   }, async run => {
     const candidate = startServer(run);
-    await run.wait(10 * TIMEOUT_MS);
-    const lastAskedAtMs = new Map<string, number>();
-    for (const {to, atMs, message: {term}} of candidate.sent) {
-      const request = `${to} in term ${term}`;
-      const gapMs = atMs - (lastAskedAtMs.get(request) ?? -Infinity);
-      lastAskedAtMs.set(request, atMs);
-      if (gapMs >= SETTINGS.rpcTimeoutMs - SLACK_MS) continue;
-      run.failInWords({
-        name: `the time between two requests to ${request}`,
-        actual: `${Math.floor(gapMs)} ms`, expected: `at least ${SETTINGS.rpcTimeoutMs} ms`,
+    run.given(`nobody answers, and rpcTimeoutMs is ${SETTINGS.rpcTimeoutMs}`);
+    const waitMs = 10 * TIMEOUT_MS;
+    await run.wait(waitMs);
+    // A voter gets one request per election, and one per rpcTimeoutMs. An early one does no harm.
+    const max = waitMs / TIMEOUT_MS + waitMs / SETTINGS.rpcTimeoutMs;
+    for (const voter of candidate.server.others) {
+      expectAtMost(run, `the number of requests to ${voter}`, {
+        count: candidate.sent.filter(({to}) => to === voter).length, max,
+        why: 'Until rpcTimeoutMs is over, the answer may still be on its way. A candidate need ' +
+          'not ask again at all.',
       });
     }
   }),

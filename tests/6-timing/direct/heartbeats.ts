@@ -7,23 +7,30 @@ import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import {directCase} from '../../../harness/guests/direct/direct-test';
 import type {RunningServer} from '../../../harness/guests/direct/running-server';
 import {
-  INTERVAL_MS, SETTINGS, SLACK_MS, expectAtMost, expectElectionTimeout, expectHeartbeats, leadAgain,
-  requestsTo, requestsWithEntry, startLeader, startServer,
+  INTERVAL_MS, SETTINGS, SLACK_MS, expectAtMost, expectElectionTimeout, expectHeartbeats,
+  expectSent, leadAgain, requestsTo, startLeader, startServer,
 } from './running';
 
 const BEGAN = 'timing.leadershipBegan';
 const ENDED = 'timing.leadershipEnded';
 const INTERVALS = 12;
+/** A follower answers after 1 ms, so a leader that replies to each answer sends more than this. */
+const FLOOD_PER_INTERVAL = 100;
+const FLOOD = 'One request per interval is enough. Each request brings an answer, so a leader ' +
+  'that sends again after every answer never stops.';
 
 /** Checks the requests of the next intervals: no long gap, and not too many. */
-async function expectSteadyHeartbeats(run: CaseRun, leader: RunningServer): Promise<void> {
+async function expectSteadyHeartbeats(
+  run: CaseRun, leader: RunningServer, whyNotMore: string,
+): Promise<void> {
   const fromMs = leader.nowMs;
   await run.wait(INTERVALS * INTERVAL_MS);
   expectHeartbeats(run, leader, fromMs);
   for (const follower of leader.server.others) {
     const count = requestsTo(leader, follower, fromMs).length;
     const name = `the number of requests to ${follower} in ${INTERVALS} intervals`;
-    expectAtMost(run, name, {count, max: 1.5 * INTERVALS});
+    const why = count > FLOOD_PER_INTERVAL * INTERVALS ? FLOOD : whyNotMore;
+    expectAtMost(run, name, {count, max: 1.5 * INTERVALS, why});
   }
 }
 
@@ -31,59 +38,59 @@ export const tests = [
   directCase({
     step: 3, name: 'direct-tells-at-once', calls: BEGAN,
     title: 'leadershipBegan sends AppendEntries to every other server at once',
-    why: 'The other election timers are still running. setInterval calls its function for the ' +
-      'first time only after one interval.',
   }, async run => {
     const leader = startServer(run, {self: 'S2', servers: 4});
     leader.winElection();
     await run.wait(SLACK_MS + 1);
     const receivers = leader.server.servers.filter(name => requestsTo(leader, name).length > 0);
-    run.expect('the list of receivers', receivers, leader.server.others);
+    run.expect('the list of receivers', receivers, leader.server.others,
+      receivers.includes(leader.server.self) ? 'server.servers includes the leader itself.'
+        : 'The other election timers are still running. setInterval calls its function for the ' +
+          'first time only after one interval.');
   }),
 
   directCase({
     step: 3, name: 'direct-heartbeats', calls: BEGAN,
     title: 'leadershipBegan starts one heartbeat per interval, also to a follower that is silent',
-    why: 'A follower that hears nothing starts an election. The interval is ' +
-      'server.settings.heartbeatIntervalMs, and it is not the same in every test.',
   }, async run => {
     const leader = await startLeader(run);
     leader.letAnswer(['S2'], 'nothing');
-    await expectSteadyHeartbeats(run, leader);
+    await expectSteadyHeartbeats(run, leader,
+      'One request per heartbeatIntervalMs is enough. More only load the network.');
   }),
 
   directCase({
     step: 3, name: 'direct-heartbeats-carry', calls: BEGAN,
     title: 'leadershipBegan starts heartbeats that bring a follower the entries that it lacks',
-    why: 'server.sendAppendEntries sends those entries. server.sendHeartbeat never does.',
   }, async run => {
     const leader = await startLeader(run, {lastIndexByFollower: {S2: 1}});
     await run.wait(3 * INTERVAL_MS);
-    if (requestsWithEntry(leader, 'S2', '2/1').length > 0) return;
-    run.failInWords({name: 'the entry at index 2', actual: 'not sent', expected: 'sent to S2'});
+    expectSent(run, leader, {
+      command: '2/1', to: 'S2',
+      why: 'S2 lacks this entry, at index 2. server.sendAppendEntries sends what a follower ' +
+        'lacks. server.sendHeartbeat never does.',
+    });
   }),
 
   directCase({
     step: 3, name: 'direct-timer-after-leading', calls: ENDED,
     title: 'leadershipEnded starts a new election timer',
-    why: 'A leader has no election timer, and stepping down does not start one. This server may ' +
-      'be the only one that can win the next election.',
   }, async run => {
     const leader = await startLeader(run);
     await run.wait(2 * SETTINGS.electionTimeoutMs);
     leader.stepDown();
-    await expectElectionTimeout(run, leader);
+    await expectElectionTimeout(run, leader, 'A leader has no election timer, and stepping down ' +
+      'does not start one. This server may be the only one that can win the next election.');
   }),
 
   directCase({
     step: 3, name: 'direct-leads-again', calls: ENDED, alsoCalls: [BEGAN],
     title: 'leadershipEnded stops the heartbeats, and the next leadershipBegan starts them again',
-    why: 'A server that leads again has the same Timing object. A heartbeat timer that is left ' +
-      'from an earlier term doubles its messages.',
   }, async run => {
     const leader = await startLeader(run);
     await leadAgain(run, leader);
     await run.wait(SLACK_MS + 1);
-    await expectSteadyHeartbeats(run, leader);
+    await expectSteadyHeartbeats(run, leader, 'One request per interval is enough. A server ' +
+      'that leads again has the same Timing object, so a timer of its earlier term may still run.');
   }),
 ];

@@ -7,7 +7,7 @@
 import type {ServerId} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import type {
-  RunningOptions, RunningServer, SentMessage,
+  Answering, RunningOptions, RunningServer, SentMessage,
 } from '../../../harness/guests/direct/running-server';
 
 /** These differ from the usual settings, so that a number written into the code shows. */
@@ -17,6 +17,11 @@ export const INTERVAL_MS = SETTINGS.heartbeatIntervalMs;
 export const SLACK_MS = 20;
 /** New entries may also gather for a moment. */
 export const ENTRIES_SLACK_MS = 40;
+
+const TOO_EARLY = 'A timeout below T can run out although the leader is working. T is ' +
+  'server.settings.electionTimeoutMs, and it is not the same in every test.';
+const TOO_LATE = 'A cluster without a leader does nothing until an election starts. T is ' +
+  'server.settings.electionTimeoutMs, and it is not the same in every test.';
 
 export function startServer(run: CaseRun, options: RunningOptions = {}): RunningServer {
   // The runner reads only titles, and need not load a server for that.
@@ -28,11 +33,14 @@ export function startServer(run: CaseRun, options: RunningOptions = {}): Running
 }
 
 /** Starts a server that leads term 3. Its followers have answered the first heartbeats. */
-export async function startLeader(run: CaseRun, options?: RunningOptions): Promise<RunningServer> {
-  const leader = startServer(run, options);
-  leader.winElection();
-  await run.wait(ENTRIES_SLACK_MS);
-  return leader;
+export function startLeader(run: CaseRun, options?: RunningOptions): Promise<RunningServer> {
+  return run.setUp('a server that has just become the leader', async () => {
+    const leader = startServer(run, options);
+    leader.winElection();
+    await run.wait(ENTRIES_SLACK_MS);
+    run.expect('role', leader.server.state.role, 'leader');
+    return leader;
+  });
 }
 
 /** A real server waits for at least an election timeout before it leads again. */
@@ -70,8 +78,18 @@ export function gapsBetween(times: readonly number[]): readonly number[] {
   return times.slice(1).map((atMs, position) => atMs - times[position]!);
 }
 
-/** Waits for the longest election timeout, and checks when the first election started. */
-export async function expectElectionTimeout(run: CaseRun, running: RunningServer): Promise<void> {
+export function explainTimeout(waitedMs: number, timeoutMs: number): string {
+  return waitedMs < timeoutMs ? TOO_EARLY : TOO_LATE;
+}
+
+/**
+ * Waits for the longest election timeout, and checks when the first election started.
+ *
+ * @param whyAtAll is the reason if no election starts.
+ */
+export async function expectElectionTimeout(
+  run: CaseRun, running: RunningServer, whyAtAll = TOO_LATE,
+): Promise<void> {
   const timeoutMs = running.server.settings.electionTimeoutMs;
   const fromMs = running.nowMs;
   await run.wait(2 * timeoutMs + SLACK_MS + 1);
@@ -82,6 +100,7 @@ export async function expectElectionTimeout(run: CaseRun, running: RunningServer
     name: 'the next election',
     actual: waitedMs === Infinity ? 'not started' : `started after ${Math.floor(waitedMs)} ms`,
     expected: `started after ${timeoutMs} to ${2 * timeoutMs} ms`,
+    why: waitedMs === Infinity ? whyAtAll : explainTimeout(waitedMs, timeoutMs),
   });
 }
 
@@ -95,26 +114,58 @@ export function expectHeartbeats(run: CaseRun, leader: RunningServer, fromMs: nu
     run.failInWords({
       name: `the longest time without a request to ${follower}`,
       actual: `${Math.ceil(gapMs)} ms`, expected: `at most ${gapMsMax} ms`,
+      why: 'A follower that hears nothing starts an election, even a busy one. The interval is ' +
+        'server.settings.heartbeatIntervalMs, and it is not the same in every test.',
     });
   }
 }
 
 /** @param name is the subject of "is": 'the number of requests to S2'. */
 export function expectAtMost(
-  run: CaseRun, name: string, {count, max}: {count: number; max: number},
+  run: CaseRun, name: string, {count, max, why}: {count: number; max: number; why: string},
 ): void {
   if (count <= max) return;
-  run.failInWords({name, actual: String(count), expected: `at most ${max}`});
+  run.failInWords({name, actual: String(count), expected: `at most ${max}`, why});
 }
 
-/** Checks that exactly one request has carried this command to the follower. */
-export function expectSentOnce(
-  run: CaseRun, leader: RunningServer, {command, to}: {command: string; to: ServerId},
+interface Delivery {
+  readonly command: string;
+  readonly to: ServerId;
+  /** The reason for this expectation. A set-up has none. */
+  readonly why?: string;
+}
+
+/** Checks that a request has carried this command to the follower. */
+export function expectSent(
+  run: CaseRun, leader: RunningServer, {command, to, why}: Delivery,
+): void {
+  if (requestsWithEntry(leader, to, command).length > 0) return;
+  run.failInWords({
+    name: `the entry '${command}'`, actual: `not sent to ${to}`, expected: `sent to ${to}`, why,
+  });
+}
+
+/** Checks that no second request has carried this command to the follower. */
+export function expectNotRepeated(
+  run: CaseRun, leader: RunningServer, {command, to, why}: Delivery,
 ): void {
   const {length} = requestsWithEntry(leader, to, command);
-  if (length === 1) return;
+  if (length <= 1) return;
   run.failInWords({
-    name: `the entry '${command}'`, expected: `sent to ${to} once`,
-    actual: length === 0 ? `not sent to ${to}` : `sent to ${to} ${length} times`,
+    name: `the entry '${command}'`,
+    actual: `sent to ${to} ${length} times`, expected: `sent to ${to} once`, why,
+  });
+}
+
+/** Makes the leader send the entry 'x' to a follower that will not answer it. */
+export function makeBusy(
+  run: CaseRun, leader: RunningServer,
+  {follower, answering = 'nothing'}: {follower: ServerId; answering?: Answering},
+): Promise<void> {
+  return run.setUp(`an entry that is on its way to ${follower}`, async () => {
+    leader.letAnswer([follower], answering);
+    leader.append('x');
+    await run.wait(ENTRIES_SLACK_MS);
+    expectSent(run, leader, {command: 'x', to: follower});
   });
 }

@@ -5,18 +5,39 @@
  */
 import type {Json, Snapshot} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
-import {ANYTHING, directTest, oneOf, serverTest} from '../../../harness/guests/direct/direct-test';
+import {
+  ANYTHING, between, directTest, oneOf, serverTest,
+} from '../../../harness/guests/direct/direct-test';
 import {
   AS_FOLLOWER, CANDIDATE, EVERY_ROLE, FOLLOWERS, newFollowerIn,
 } from '../../../harness/guests/direct/sample-servers';
 import {expectFields, runServerCase} from '../../../harness/guests/direct/server-case';
+import type {ServerCase} from '../../../harness/guests/direct/server-case';
 import {logTerms} from '../../../harness/guests/testing/drawn-log';
 import type {TestServerOptions} from '../../../harness/guests/testing/server-options';
 import type {TestServer} from '../../../harness/guests/testing/test-server';
+import {FROM_LEADER, FROM_REPLACED_LEADER} from './term-reasons';
 
 const TAKES = 'compaction.takeSnapshot';
 const HANDLES = 'compaction.handleInstallSnapshot';
 const ANY_LOG = {snapshot: ANYTHING, log: ANYTHING, commitIndex: ANYTHING, lastApplied: ANYTHING};
+
+const CONFIRMS = 'Results name the request\'s lastIncludedIndex. Otherwise the leader does not ' +
+  'learn that this snapshot has arrived, and sends it again.';
+const STORES = 'state.snapshot is all that is left of the entries that the log discards. It ' +
+  'needs their last index, the term of that entry, and the data.';
+const COUNTS_AS_APPLIED = 'Everything in a stored snapshot counts as committed and applied.';
+const NEVER_BACK = 'A snapshot may arrive late, or twice. If this index goes back, entries are ' +
+  'applied again.';
+const ACKNOWLEDGED = 'This server may have acknowledged the entries after the snapshot, so the ' +
+  'leader counts on them.';
+const STILL_NEEDED = 'The snapshot does not include the later entries, so they stay.';
+const NOT_LATER = 'The service may be slow. Meanwhile this server may have got a snapshot that ' +
+  'covers as much, or more.';
+const NOT_APPLIED = 'The service never got the entries past lastApplied, so its state cannot ' +
+  'include them.';
+const OWN_IS_LATER = 'This server\'s own snapshot covers at least as much. Its log may no longer ' +
+  'have the other one\'s last entry, but that is no conflict.';
 
 /** @param last is written as 'index/term'. */
 function snapshotAt(last: string, data: Json = {x: 1}): Snapshot {
@@ -25,13 +46,17 @@ function snapshotAt(last: string, data: Json = {x: 1}): Snapshot {
 }
 
 /** Checks that the log starts after the snapshot. The snapshot's last entry may stay. */
-function expectLogAfter(run: CaseRun, {state: {log}}: TestServer, after: LogAfter): void {
-  const {snapshot: {lastIncludedIndex: index, lastIncludedTerm: term}, terms} = after;
+function expectLogAfter(
+  run: CaseRun, {state: {log}}: TestServer, after: LogAfter & {readonly why: string},
+): void {
+  const {snapshot: {lastIncludedIndex: index, lastIncludedTerm: term}, terms, why} = after;
   if (log.lastIncludedIndex !== index - 1) {
-    run.expect('log.lastIncludedIndex', log.lastIncludedIndex, index);
+    run.expect('log.lastIncludedIndex', log.lastIncludedIndex, index,
+      'The log starts where the snapshot ends.');
   }
-  run.expect(`log.termAt(${index})`, log.termAt(index), term);
-  run.expect('the log after the snapshot', logTerms(log.entriesFrom(index + 1)), terms);
+  run.expect(`log.termAt(${index})`, log.termAt(index), term,
+    'The next AppendEntries is checked against the term of the snapshot\'s last entry.');
+  run.expect('the log after the snapshot', logTerms(log.entriesFrom(index + 1)), terms, why);
 }
 
 interface LogAfter {
@@ -92,110 +117,159 @@ function receive(run: CaseRun, {state, snapshot}: Installing): TestServer {
     arguments: [{term: 9, leaderId: 'S2', ...snapshot}],
     changes: ANY_LOG,
     returns: {term: 9, lastIncludedIndex: snapshot.lastIncludedIndex}, resetsTimer: 'either',
+    why: {...FROM_LEADER, result: CONFIRMS},
   });
 }
 
-/** The page allows a server that has the snapshot's last entry to install it, or to only answer. */
+/** A server that has the snapshot's last entry may install it, commit up to it, or only answer. */
 function expectKeptOrInstalled(run: CaseRun, row: Installing & LogAfter): void {
   const {state: {log, commitIndex = 0, lastApplied = 0}, snapshot} = row;
+  const index = snapshot.lastIncludedIndex;
   const server = receive(run, row);
-  if (server.state.snapshot === null) {
-    expectFields(run, server, {log, commitIndex, lastApplied});
+  const {state} = server;
+  const explain = (now: number, before: number, why: string): string =>
+    (now < before ? NEVER_BACK : why);
+  if (state.snapshot === null) {
+    run.because(STORES, () => run.expect('log.lastIncludedIndex', state.log.lastIncludedIndex, 0));
+    run.because(ACKNOWLEDGED, () => expectFields(run, server, {log}));
+    const allowed = index > commitIndex ? oneOf(commitIndex, index) : commitIndex;
+    run.expect('commitIndex', state.commitIndex, allowed, explain(state.commitIndex, commitIndex,
+      'A snapshot shows only that the entries up to its own last index are committed.'));
+    run.expect('lastApplied', state.lastApplied, lastApplied, explain(state.lastApplied,
+      lastApplied, 'state.snapshot is still null, so the state machine gets every entry from the ' +
+        'log. It would skip some if lastApplied moved.'));
     return;
   }
-  expectLogAfter(run, server, row);
-  const index = snapshot.lastIncludedIndex;
-  expectFields(run, server, {
-    snapshot, commitIndex: Math.max(commitIndex, index), lastApplied: Math.max(lastApplied, index),
-  });
+  expectLogAfter(run, server, {...row, why: ACKNOWLEDGED});
+  run.because(STORES, () => expectFields(run, server, {snapshot}));
+  run.expect('commitIndex', state.commitIndex, Math.max(commitIndex, index),
+    explain(state.commitIndex, commitIndex, COUNTS_AS_APPLIED));
+  run.expect('lastApplied', state.lastApplied, Math.max(lastApplied, index),
+    explain(state.lastApplied, lastApplied, COUNTS_AS_APPLIED));
 }
 
-/** The servers of sample-servers.ts have committed up to 2/1, so they need only the second. */
-const UNNEEDED_AND_NEW = [snapshotAt('1/1'), snapshotAt('5/3')];
+/**
+ * The servers of sample-servers.ts have the log 1 1 2, and have committed up to index 2. So they do
+ * not need the first snapshot, they have the last entry of the second, and the third is new.
+ */
+const UNNEEDED = snapshotAt('1/1');
+const MATCHING = snapshotAt('3/2');
+const NEW = snapshotAt('5/3');
+
+/** Each server hears from the leader of its own term, and of a later one. */
+const SENDERS = [
+  ...[CANDIDATE, ...FOLLOWERS].map(state => ({state, term: 3, changes: AS_FOLLOWER})),
+  ...EVERY_ROLE.map(state => ({state, term: 4, changes: newFollowerIn(4)})),
+];
+/** With this, a server of sample-servers.ts has a later snapshot than UNNEEDED. */
+const WITH_SNAPSHOT = {snapshot: snapshotAt('2/1'), log: '2', lastApplied: 2};
+
+/** These are the ways through handleInstallSnapshot that end without a new log. */
+const OTHER_WAYS = [
+  {own: {}, snapshot: MATCHING},
+  {own: WITH_SNAPSHOT, snapshot: UNNEEDED},
+  {own: WITH_SNAPSHOT, snapshot: WITH_SNAPSHOT.snapshot},
+];
+
+function fromS2(term: number, snapshot: Snapshot): Pick<ServerCase, 'arguments' | 'returns'> {
+  return {
+    arguments: [{term, leaderId: 'S2', ...snapshot}],
+    returns: {term, lastIncludedIndex: snapshot.lastIncludedIndex},
+  };
+}
 
 export const tests = [
   directTest({
     step: 3, name: 'direct-takes', calls: TAKES,
     title: 'takeSnapshot stores the snapshot, and discards the entries that it covers',
-    why: 'lastIncludedTerm is the term of the entry at that index. The later entries stay, and ' +
-      'so do commitIndex and lastApplied.',
+    why: {snapshot: STORES},
   }, TAKINGS, (run, row) => {
     const {state, snapshot} = row;
     const server = runServerCase(run, TAKES, {
       state, arguments: [snapshot.lastIncludedIndex, snapshot.data],
       changes: {snapshot, log: ANYTHING},
     });
-    expectLogAfter(run, server, row);
+    expectLogAfter(run, server, {...row, why: STILL_NEEDED});
   }),
 
   serverTest({
     step: 3, name: 'direct-takes-no-older', calls: TAKES,
     title: 'takeSnapshot ignores a snapshot that is not later than the one that it has',
-    why: 'The service may be slow. Meanwhile a later snapshot may have come from the leader.',
+    why: {snapshot: NOT_LATER, log: NOT_LATER},
   }, [2, 1].map(index => ({state: AFTER_2_7, arguments: [index, 'new']}))),
 
   serverTest({
     step: 3, name: 'direct-takes-only-applied', calls: TAKES,
     title: 'takeSnapshot ignores a snapshot past lastApplied',
-    why: 'The service never got those entries, so its state cannot include them.',
+    why: {snapshot: NOT_APPLIED, log: NOT_APPLIED},
   }, [5, 6, 7].map(index => ({state: APPLIED_4, arguments: [index, 'new']}))),
 
   serverTest({
     step: 4, name: 'direct-install-earlier', calls: HANDLES,
     title: 'handleInstallSnapshot changes nothing for an earlier term, and confirms nothing',
-    why: 'The sender may lead again when the results arrive. If they name the snapshot\'s index, ' +
-      'it counts this server for entries that it does not have.',
-  }, EVERY_ROLE.map(state => ({
-    state, arguments: [{term: 2, leaderId: 'S3', ...snapshotAt('5/2')}],
-    returns: oneOf({term: 3, lastIncludedIndex: 0}, undefined),
-  }))),
+    why: FROM_REPLACED_LEADER,
+  }, [{own: {}, snapshot: snapshotAt('5/2')}, {own: {}, snapshot: UNNEEDED}, ...OTHER_WAYS]
+    .flatMap(({own, snapshot}) => EVERY_ROLE.map(state => ({
+      state: {...state, ...own}, arguments: [{term: 2, leaderId: 'S3', ...snapshot}],
+      // These servers do have the entries up to index 2, and every later leader has them too.
+      returns: oneOf(undefined, {
+        term: 3, lastIncludedIndex: snapshot.lastIncludedIndex > 2 ? 0 : between(0, 2),
+      }),
+    })))),
 
   serverTest({
     step: 4, name: 'direct-install-follows', calls: HANDLES,
     title: 'handleInstallSnapshot follows the sender and resets the timer, as for AppendEntries',
-    why: 'The sender is the leader, even if this server does not need its snapshot.',
-  }, UNNEEDED_AND_NEW.flatMap(snapshot => [
-    ...[CANDIDATE, ...FOLLOWERS].map(state => ({state, term: 3, changes: AS_FOLLOWER})),
-    ...EVERY_ROLE.map(state => ({state, term: 4, changes: newFollowerIn(4)})),
-  ].map(({state, term, changes}) => ({
-    state, arguments: [{term, leaderId: 'S2', ...snapshot}], resetsTimer: true,
-    changes: {...changes, ...ANY_LOG, leaderId: 'S2'},
-    returns: {term, lastIncludedIndex: snapshot.lastIncludedIndex},
-  })))),
+    why: {...FROM_LEADER, result: CONFIRMS},
+  }, [
+    ...[UNNEEDED, NEW].flatMap(snapshot => SENDERS.map(({state, term, changes}) => ({
+      ...fromS2(term, snapshot), state, resetsTimer: true,
+      changes: {...changes, ...ANY_LOG, leaderId: 'S2'},
+    }))),
+    // Only the term matters here, because the next heartbeat makes up for the rest.
+    ...OTHER_WAYS.flatMap(({own, snapshot}) => EVERY_ROLE.map(state => ({
+      ...fromS2(4, snapshot), state: {...state, ...own}, resetsTimer: 'either' as const,
+      changes: {...newFollowerIn(4), ...ANY_LOG, leaderId: oneOf('S2', null)},
+    }))),
+  ]),
 
   directTest({
     step: 4, name: 'direct-install-replaces', calls: HANDLES,
     title: 'handleInstallSnapshot replaces a log that does not have the snapshot\'s last entry',
-    why: 'Nothing after a wrong entry can be right. Everything in the snapshot counts as ' +
-      'committed and applied.',
+    why: {snapshot: STORES, commitIndex: COUNTS_AS_APPLIED, lastApplied: COUNTS_AS_APPLIED},
   }, MISMATCHES, (run, row) => {
     const {snapshot} = row;
     const index = snapshot.lastIncludedIndex;
     const server = receive(run, row);
     expectFields(run, server, {snapshot, commitIndex: index, lastApplied: index});
-    expectLogAfter(run, server, {snapshot, terms: ''});
+    expectLogAfter(run, server, {
+      snapshot, terms: '', why: 'Nothing after a wrong entry can be right.',
+    });
   }),
 
   directTest({
     step: 4, name: 'direct-install-keeps', calls: HANDLES,
     title: 'handleInstallSnapshot keeps the entries after the snapshot if its last entry matches',
-    why: 'This server may have acknowledged those entries, so the leader counts on them.',
   }, MATCHES, expectKeptOrInstalled),
 
   directTest({
     step: 4, name: 'direct-install-committed', calls: HANDLES,
     title: 'handleInstallSnapshot never lowers commitIndex or lastApplied',
-    why: 'A snapshot may arrive late. The state machine may be slow, so lastApplied can be below ' +
-      'the snapshot\'s end while commitIndex is above it.',
   }, COMMITTED, expectKeptOrInstalled),
 
   serverTest({
     step: 4, name: 'direct-install-older', calls: HANDLES,
     title: 'handleInstallSnapshot keeps its own snapshot if that one is later',
-    why: 'The log no longer has the old snapshot\'s last entry, but that is no conflict.',
-  }, [{
-    state: {currentTerm: 9, leaderId: 'S2', snapshot: snapshotAt('6/4'), log: '4'},
-    arguments: [{term: 9, leaderId: 'S2', ...snapshotAt('4/3', 'old')}], resetsTimer: true,
-    returns: {term: 9, lastIncludedIndex: 4},
-  }]),
+    why: {
+      snapshot: OWN_IS_LATER, log: ACKNOWLEDGED, commitIndex: NEVER_BACK, lastApplied: NEVER_BACK,
+      result: CONFIRMS,
+    },
+  }, [snapshotAt('4/3', 'old'), snapshotAt('6/4')].map(snapshot => ({
+    state: {
+      currentTerm: 9, leaderId: 'S2', snapshot: snapshotAt('6/4'), log: '4 4',
+      commitIndex: 7, lastApplied: 7,
+    },
+    arguments: [{term: 9, leaderId: 'S2', ...snapshot}], resetsTimer: 'either',
+    returns: {term: 9, lastIncludedIndex: snapshot.lastIncludedIndex},
+  }))),
 ];

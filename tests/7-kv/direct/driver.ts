@@ -4,7 +4,7 @@
  * Source: labs/7-kv/d-runtime.md.
  * Read next: ../d-03-driver.spec.ts.
  */
-import type {DriverParts, Json, MachineEffect} from '#raft';
+import type {DriverParts, Json, MachineEffect, MachineInput} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import {directCase, directTest, oneOf} from '../../../harness/guests/direct/direct-test';
 
@@ -19,6 +19,11 @@ const SETTLING_MS = 20;
 const TURNS_MAX = 16;
 /** No case needs more syncs and rewrites than this. */
 const WRITES_MAX = 6;
+
+const EACH_ONCE = 'Each message leaves once, in the machine\'s order, as soon as every sync and ' +
+  'rewrite before it has resolved.';
+const AFTER_SYNC = 'A message after a sync may depend on the records before it, even if a later ' +
+  'input sends it. It waits until the disk has finished.';
 
 /** Reads effects that are written as 'send A, append r1, sync, arm 50'. */
 function parseEffects(text: string): readonly MachineEffect[] {
@@ -37,49 +42,67 @@ class TestedDriver {
   /** The records that a crash would have left when the last message was sent. */
   safeAtLastSend: readonly Json[] = [];
   timerCount = 0;
+  timerEffects: string | undefined;
   readonly driver: Driver;
   private safeRecords: readonly Json[] = [];
   private records: readonly Json[] = [];
   private readonly unfinishedWrites: (() => void)[] = [];
 
   constructor(private readonly run: CaseRun) {
-    run.given('a driver that was started with no effects, when parts.now() was 0');
+    run.given('a new driver, and parts.now() is 0');
     const {Driver} = run.load<{Driver: new (parts: DriverParts) => Driver}>('driver');
     const startedAtMs = run.nowMs;
     this.driver = new Driver({
       machine: {
         step: input => {
-          if (input.kind === 'timer') this.timerCount++;
-          const effects = input.kind === 'receive' ? parseEffects(input.message as string) : [];
-          return Promise.resolve(effects);
+          if (input?.kind === 'timer') this.timerCount++;
+          const effects = this.findEffects(input);
+          return Promise.resolve(effects === undefined ? [] : parseEffects(effects));
         },
       },
       disk: {
         append: record => {
+          if (typeof record !== 'string') {
+            run.noteWrongCall('disk.append', [record], 'It takes the `record` of the effect.');
+          }
           this.records = [...this.records, record];
         },
         sync: () => this.write(this.records),
-        rewrite: records => this.write(records),
+        rewrite: records => {
+          if (!Array.isArray(records)) {
+            run.noteWrongCall('disk.rewrite', [records], 'It takes the `records` of the effect.');
+          }
+          return this.write(records);
+        },
       },
-      send: (_to, message) => {
+      send: (to, message) => {
+        if (to !== 'S2' || typeof message !== 'string') {
+          run.noteWrongCall('parts.send', [to, message],
+            'It takes the `to` and the `message` of the effect.');
+        }
         this.sent.push(message);
         this.safeAtLastSend = this.safeRecords;
       },
       answer: () => undefined, failed: () => undefined, now: () => run.nowMs - startedAtMs,
     });
-    this.driver.start([]);
+    run.act('start([])', () => this.driver.start([]));
   }
 
   receive(effects: string): void {
     const text = `an input arrives whose effects are [${effects}]`;
-    this.run.act(text, () => this.driver.receive('S2', effects));
+    this.run.act(text, () => this.driver.receive('S2', effects), 'receive');
   }
 
   /** Lets inputs arrive during a sync, so that they are one batch when it has resolved. */
   async takeAsBatch(inputs: readonly string[]): Promise<void> {
-    this.run.given('a sync is running, for the record r0');
-    this.driver.receive('S2', 'append r0, sync');
-    await this.run.settle(SETTLING_MS);
+    await this.run.setUp('a sync that is running', async () => {
+      this.receive('append r0, sync');
+      // A driver may let more inputs gather before it syncs.
+      for (let waits = 0; waits < 5 && this.unfinishedWrites.length === 0; waits++) {
+        await this.run.settle(SETTLING_MS);
+      }
+      this.expectWriting();
+    });
     for (const input of inputs) this.receive(input);
     await this.finishWrite('the sync of r0 resolves');
   }
@@ -95,8 +118,24 @@ class TestedDriver {
     }
   }
 
-  expectSent(expected: unknown): void {
-    this.run.expect('the list of sent messages', this.sent, expected);
+  /** @param whyEarly is the reason if a message has left that should still be waiting. */
+  expectSent(allowed: readonly (readonly string[])[], whyEarly?: string): void {
+    const isEarly = this.sent.some(message => !allowed.flat().includes(message as string));
+    const why = isEarly ? whyEarly : EACH_ONCE;
+    this.run.expect('the list of sent messages', this.sent, oneOf(...allowed), why);
+  }
+
+  expectWriting(): void {
+    if (this.unfinishedWrites.length > 0) return;
+    this.run.failInWords({name: 'disk.sync', actual: 'not called', expected: 'called'});
+  }
+
+  private findEffects(input: MachineInput): string | undefined {
+    if (input?.kind === 'timer') return this.timerEffects;
+    if (input?.kind === 'receive' && typeof input.message === 'string') return input.message;
+    this.run.noteWrongCall('machine.step', [input],
+      'A message is the input {kind: \'receive\', from, message}.');
+    return undefined;
   }
 
   private write(records: readonly Json[]): Promise<void> {
@@ -108,24 +147,30 @@ class TestedDriver {
   }
 }
 
+function expectTimerInputs(run: CaseRun, {timerCount}: TestedDriver, count: number): void {
+  run.expect('the number of timer inputs', timerCount, count, timerCount < count
+    ? 'The last alarm is due. Without its timer input, the server starts no election.'
+    : 'An arm effect replaces the old alarm, even one that is due, and each alarm rings once. An ' +
+      'extra timer input could start a needless election.');
+}
+
 export const tests = [
   directCase({
     step: 4, name: 'direct-append-alone', calls: 'driver.Driver',
     title: 'Driver sends a message after an append that has no sync',
-    why: 'Only a sync or a rewrite holds a message back. If none comes, it would wait forever.',
   }, async run => {
     const tested = new TestedDriver(run);
     tested.receive('append r1, send A');
     await run.settle(SETTLING_MS);
     await tested.finishAllWrites();
-    tested.expectSent(['A']);
+    run.expect('the list of sent messages', tested.sent, ['A'],
+      tested.sent.length > 0 ? EACH_ONCE
+        : 'Only a sync or a rewrite holds a message back. This input has neither.');
   }),
 
   directCase({
     step: 4, name: 'direct-wakes-up', calls: 'driver.receive',
     title: 'Driver.receive loses no input that arrives just as the driver becomes idle',
-    why: 'If there is an await between the last look at the queue and becoming idle, an input ' +
-      'that arrives then wakes nobody.',
   }, async run => {
     const tested = new TestedDriver(run);
     for (let turns = 0; turns < TURNS_MAX; turns++) {
@@ -136,57 +181,79 @@ export const tests = [
         tested.driver.receive('S2', 'send A');
         for (let turn = 0; turn < turns; turn++) await Promise.resolve();
         tested.driver.receive('S2', 'send B');
-      });
+      }, 'receive');
       await run.settle(SETTLING_MS);
-      tested.expectSent(['A', 'B']);
+      const isSecondLost = tested.sent.length === 1 && tested.sent[0] === 'A';
+      run.expect('the list of sent messages', tested.sent, ['A', 'B'], isSecondLost
+        ? 'If there is an await between the last look at the queue and becoming idle, an input ' +
+          'that arrives then wakes nobody.'
+        : EACH_ONCE);
     }
   }),
 
   directCase({
     step: 5, name: 'direct-batch-order', calls: 'driver.Driver',
     title: 'Driver holds every message after a sync, also those of later inputs in the batch',
-    why: 'A later input may depend on the record that an earlier one appended.',
   }, async run => {
     const tested = new TestedDriver(run);
     await tested.takeAsBatch(['send A, append r1, sync, send B', 'send C']);
-    tested.expectSent(oneOf([], ['A']));
+    tested.expectSent([[], ['A']], AFTER_SYNC);
     await tested.finishAllWrites();
-    tested.expectSent(['A', 'B', 'C']);
+    tested.expectSent([['A', 'B', 'C']]);
   }),
 
   directCase({
     step: 5, name: 'direct-rewrite-in-a-batch', calls: 'driver.Driver',
     title: 'Driver keeps the order of records and messages when a batch has a rewrite',
-    why: 'A rewrite replaces all earlier records, but not the later ones.',
   }, async run => {
     const tested = new TestedDriver(run);
     await tested.takeAsBatch([
       'append r1, sync, send A', 'rewrite snapshot, send B', 'append r2, sync, send C',
     ]);
-    tested.expectSent([]);
+    tested.expectSent([[]], AFTER_SYNC);
     await tested.finishAllWrites();
-    tested.expectSent(['A', 'B', 'C']);
-    run.expect('the list of safe records when C leaves', tested.safeAtLastSend, ['snapshot', 'r2']);
+    tested.expectSent([['A', 'B', 'C']]);
+    run.expect('the list of safe records when C leaves', tested.safeAtLastSend, ['snapshot', 'r2'],
+      'A rewrite replaces all earlier records, but not the later ones. C must wait for both.');
   }),
 
   directTest({
     step: 6, name: 'direct-alarm-replaced', calls: 'driver.Driver',
     title: 'Driver drops a due alarm that an earlier input replaces, and rings the new one once',
-    why: 'A heartbeat that waits in the queue resets the election timer. The old timeout would ' +
-      'start a needless election.',
   }, [
     {atMs: null, countSoon: 0, countInTheEnd: 0},
     {atMs: 200, countSoon: 0, countInTheEnd: 1},
     {atMs: 60, countSoon: 1, countInTheEnd: 1},
   ], async (run, {atMs, countSoon, countInTheEnd}) => {
     const tested = new TestedDriver(run);
-    tested.receive('arm 50, append r1, sync');
-    await run.wait(20);
-    tested.receive(`arm ${atMs}`);
-    await run.wait(60);
+    await run.setUp('a sync that is running', async () => {
+      tested.receive('arm 50, append r1, sync');
+      await run.wait(20);
+      tested.receive(`arm ${atMs}`);
+      await run.wait(60);
+      tested.expectWriting();
+    });
     await tested.finishWrite('the sync resolves');
-    run.expect('the number of timer inputs', tested.timerCount, countSoon);
+    expectTimerInputs(run, tested, countSoon);
     await run.wait(300);
-    run.expect('the number of timer inputs', tested.timerCount, countInTheEnd);
+    expectTimerInputs(run, tested, countInTheEnd);
+  }),
+
+  directCase({
+    step: 6, name: 'direct-timer-waits-for-sync', calls: 'driver.Driver',
+    title: 'Driver holds a message after a sync also if a timer input has sent it',
+  }, async run => {
+    const tested = new TestedDriver(run);
+    tested.timerEffects = 'append r1, sync, send A';
+    run.given(`the effects of a timer input are [${tested.timerEffects}]`);
+    await run.setUp('a timer input', async () => {
+      tested.receive('arm 50');
+      await run.wait(100);
+      expectTimerInputs(run, tested, 1);
+    });
+    tested.expectSent([[]], 'A timer starts an election, whose requests depend on the new term ' +
+      'and vote. They wait for the sync, like any other message.');
+    await tested.finishAllWrites();
+    tested.expectSent([['A']]);
   }),
 ];

@@ -4,6 +4,26 @@
  * Does not: see what only a closure or a #private field holds. The graded tests measure that.
  * Read next: ../long-life.ts.
  */
+import type {CaseRun} from '../../../harness/guests/direct/case-run';
+
+interface Growth {
+  /** The subject of "is": 'the store'. */
+  readonly name: string;
+  readonly count: number;
+  /** The things that have come and gone: '500 answered requests'. */
+  readonly after: string;
+  readonly max: number;
+  readonly why: string;
+}
+
+/** Checks a count of `countHeldValues`. */
+export function expectFewValues(run: CaseRun, {name, count, after, max, why}: Growth): void {
+  if (count <= max) return;
+  run.failInWords({
+    name, actual: `still keeping data for ${after}`, expected: 'rid of that data',
+    why: `${why} Its fields, arrays and maps hold ${count} values, and the test allows ${max}.`,
+  });
+}
 
 /**
  * Counts the values that an object holds, directly or not.

@@ -19,6 +19,10 @@ const TIMEOUT_MS = 200;
 const AT_ONCE_MS = 10;
 const PENDING = Symbol('pending');
 
+const BEFORE_RESULTS = 'No server has answered yet, so the operation may not have happened. Its ' +
+  'promise must wait for the results.';
+const SAME_REQUEST = 'A retry is the same request. With a new serial, it would be performed again.';
+
 class TestedClient {
   readonly sent: {readonly to: ServerId; readonly request: KvRequest}[] = [];
   readonly client: KvClientRules;
@@ -30,6 +34,10 @@ class TestedClient {
     this.client = new KvClient({
       self: 'C1', servers: [...SERVERS], requestTimeoutMs: TIMEOUT_MS, log: () => undefined,
       send: (to, message: KvMessage) => {
+        if (!SERVERS.includes(to)) {
+          run.noteWrongCall('side.send', [to, message],
+            'The first argument must be a name from side.servers.');
+        }
         this.sent.push({to, request: structuredClone(message) as KvRequest});
       },
     });
@@ -49,7 +57,15 @@ class TestedClient {
       this.result = result;
     });
     await this.run.settle(AT_ONCE_MS);
-    this.expectNewRequests(countBefore);
+    this.expectNewRequests(countBefore, 'A new operation begins with a request to a server.');
+  }
+
+  /** Begins an append, as a set-up. */
+  beginWaiting(): Promise<void> {
+    return this.run.setUp('an operation that waits for its results', async () => {
+      await this.begin();
+      this.expectPending(BEFORE_RESULTS);
+    });
   }
 
   /** @param changes make the results those of another request. */
@@ -60,21 +76,26 @@ class TestedClient {
     await this.run.settle(AT_ONCE_MS);
   }
 
-  expectNewRequests(countBefore: number): void {
+  expectNewRequests(countBefore: number, why: string): void {
     const isSome = anyValueThat('at least 1', count => count !== 0);
-    this.run.expect('the number of new requests', this.sent.length - countBefore, isSome);
+    this.run.expect('the number of new requests', this.sent.length - countBefore, isSome, why);
   }
 
   expectResolved(expected: unknown): void {
     if (this.result === PENDING) {
-      this.run.failInWords({name: 'the promise', actual: 'still pending', expected: 'resolved'});
+      this.run.failInWords({
+        name: 'the promise', actual: 'still pending', expected: 'resolved',
+        why: 'These results have ok, and the clientId and serial of the last request. They end ' +
+          'the operation, even if the outcome is null, false, 0 or \'\'.',
+      });
     }
-    this.run.expect('the value of the promise', this.result, expected);
+    this.run.expect('the value of the promise', this.result, expected,
+      'An operation resolves to the outcome in its own results.');
   }
 
-  expectPending(): void {
+  expectPending(why: string): void {
     if (this.result === PENDING) return;
-    this.run.failInWords({name: 'the promise', actual: 'resolved', expected: 'still pending'});
+    this.run.failInWords({name: 'the promise', actual: 'resolved', expected: 'still pending', why});
   }
 }
 
@@ -82,7 +103,11 @@ export const tests = [
   directCase({
     step: 6, name: 'direct-client-operations', calls: 'kv-client.KvClient',
     title: 'KvClient sends each operation with the next serial, and resolves to its outcome',
-    why: 'A server takes a request with an old serial for a retry, and does not perform it.',
+    why: {
+      'request.serial': 'Serials count from 1. A server takes a request with an old serial for a ' +
+        'retry, and does not perform it.',
+      'request.clientId': 'A client keeps its clientId until it restarts.',
+    },
   }, async run => {
     const tested = new TestedClient(run);
     const {client} = tested;
@@ -101,7 +126,7 @@ export const tests = [
       const {clientId} = tested.sent[0]!.request;
       const expected = {type: 'KvRequest', clientId, serial: position + 1, operation};
       run.expect('request', tested.last.request, expected);
-      tested.expectPending();
+      tested.expectPending(BEFORE_RESULTS);
       await tested.answer({ok: true, outcome});
       tested.expectResolved(operation.op === 'set' ? ANYTHING : outcome);
     }
@@ -111,15 +136,22 @@ export const tests = [
     step: 6, name: 'direct-client-ignores', calls: 'kv-client.receive',
     alsoCalls: ['kv-client.KvClient'],
     title: 'KvClient.receive ignores results with another serial or another clientId',
-    why: 'Such results answer an operation that is over, or one from before a restart.',
   }, [{serial: 1}, {clientId: 'an earlier life'}], async (run, changes) => {
     const tested = new TestedClient(run);
-    await tested.begin();
+    await tested.beginWaiting();
+    await run.setUp('a first operation that is over', async () => {
+      await tested.answer({ok: true, outcome: 1});
+      tested.expectResolved(1);
+    });
+    // The network may deliver results twice, also while no operation is open.
     await tested.answer({ok: true, outcome: 1});
-    await tested.begin();
+    await tested.beginWaiting();
+    run.setUp('a second operation with a new serial', () =>
+      run.expect('request.serial', tested.last.request.serial, 2));
 
     await tested.answer({ok: true, outcome: 1}, changes);
-    tested.expectPending();
+    tested.expectPending('serial' in changes ? 'These results answer an operation that is over.'
+      : 'These results answer a request from before this client restarted.');
     await tested.answer({ok: true, outcome: 2});
     tested.expectResolved(2);
   }),
@@ -128,54 +160,54 @@ export const tests = [
     step: 6, name: 'direct-client-hint', calls: 'kv-client.receive',
     alsoCalls: ['kv-client.KvClient'],
     title: 'KvClient.receive asks the named leader at once, and the client stays with it',
-    why: 'Otherwise every operation begins with a refusal or a pause.',
   }, async run => {
     const tested = new TestedClient(run);
-    await tested.begin();
+    await tested.beginWaiting();
     for (const distance of [1, 2]) {
       const first = tested.last;
       const leader = SERVERS[(SERVERS.indexOf(first.to) + distance) % SERVERS.length]!;
       const countBefore = tested.sent.length;
       await tested.answer({ok: false, leaderHint: leader});
-      tested.expectPending();
-      tested.expectNewRequests(countBefore);
-      run.expect('the server that is asked', tested.last.to, leader);
-      run.expect('request', tested.last.request, first.request);
+      tested.expectPending('A refusal is no outcome. The client asks until it gets one.');
+      const isNamed = 'The refusal names the leader, so the client need not wait or search.';
+      tested.expectNewRequests(countBefore, isNamed);
+      run.expect('the server that is asked', tested.last.to, leader, isNamed);
+      run.expect('request', tested.last.request, first.request, SAME_REQUEST);
 
       await tested.answer({ok: true, outcome: 1});
-      await tested.begin();
-      run.expect('the server that is asked', tested.last.to, leader);
+      await tested.beginWaiting();
+      run.expect('the server that is asked', tested.last.to, leader,
+        'This server gave the last outcome. Otherwise every operation begins with a refusal.');
     }
   }),
 
   directCase({
     step: 6, name: 'direct-client-timeout', calls: 'kv-client.KvClient',
     title: 'KvClient sends the same request again if no results come, and stops when they do',
-    why: 'Requests and results get lost. With a new serial, a retry would be performed again.',
   }, async run => {
     const tested = new TestedClient(run);
-    await tested.begin();
+    await tested.beginWaiting();
     const {request} = tested.last;
     const countBefore = tested.sent.length;
     await run.wait(3 * TIMEOUT_MS);
-    tested.expectNewRequests(countBefore);
-    run.expect('request', tested.last.request, request);
+    tested.expectNewRequests(countBefore, 'Requests and results get lost, and servers crash.');
+    run.expect('request', tested.last.request, request, SAME_REQUEST);
 
     await tested.answer({ok: true, outcome: 1});
     const countAtEnd = tested.sent.length;
     await run.wait(3 * TIMEOUT_MS);
-    run.expect('the number of new requests', tested.sent.length - countAtEnd, 0);
+    run.expect('the number of new requests', tested.sent.length - countAtEnd, 0,
+      'The operation is over, so its timer must not send anything more.');
   }),
 
   directCase({
     step: 6, name: 'direct-client-pauses', calls: 'kv-client.receive',
     alsoCalls: ['kv-client.KvClient'],
     title: 'KvClient.receive pauses if refusals name no leader, and then asks again',
-    why: 'An election is under way. A client that never pauses floods the servers.',
   }, async run => {
     const tested = new TestedClient(run);
-    await tested.begin();
-    run.act('for 2000 ms, every request is refused with leaderHint: null', () => undefined);
+    await tested.beginWaiting();
+    run.act('for 2000 ms, each request is refused with leaderHint null', () => {}, 'receive');
     let refusedCount = 0;
     for (let ms = 0; ms < 2_000; ms += 5) {
       for (const {to, request: {clientId, serial}} of tested.sent.slice(refusedCount)) {
@@ -184,6 +216,8 @@ export const tests = [
       }
       await run.settle(5);
     }
-    run.expect('the number of requests', tested.sent.length, between(2, 200));
+    run.expect('the number of requests', tested.sent.length, between(2, 200),
+      tested.sent.length < 2 ? 'An election is under way, so a later request can succeed.'
+        : 'An election is under way. A client that does not pause floods the servers.');
   }),
 ];

@@ -6,13 +6,14 @@
  */
 import type {Json, KvCommand, KvOperation, KvOutcome, KvSession} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
-import {between, directCase, directTest} from '../../../harness/guests/direct/direct-test';
+import {directCase, directTest} from '../../../harness/guests/direct/direct-test';
 import type {DirectHead, DirectTest} from '../../../harness/guests/direct/direct-test';
 import {asCode} from '../../../harness/guests/direct/expected-values';
-import {countHeldValues} from './held-values';
+import {countHeldValues, expectFewValues} from './held-values';
 import {
   append, compareAndSet, get, remove, sentBy, set, throughJson, withoutSession,
 } from './kv-commands';
+import {expectPlainJson} from './plain-json';
 import {PlayedRaft} from './played-raft';
 
 interface Store {
@@ -28,6 +29,10 @@ type Applied = readonly [command: KvCommand, outcome: KvOutcome, x: string | nul
 
 const ODD_KEYS = ['', '__proto__', 'constructor', 'toString', '1'];
 const MANY_REQUESTS = 2_000;
+
+const IS_RETRY = 'A client that gets no answer asks again, so its command can be in the log ' +
+  'twice. The copy returns the first outcome, even null, false or 0, and changes nothing.';
+const IS_SHARED = 'Raft keeps the snapshot, and may send it to another server much later.';
 
 /** The outcomes of these are easy to mistake for "not applied yet". The key x is absent. */
 const FALSY_OUTCOMES = [
@@ -48,8 +53,32 @@ function newStore(run: CaseRun): Store {
   return createStore(run);
 }
 
-function expectValue(run: CaseRun, store: Store, [key, value]: readonly [string, unknown]): void {
-  run.expect(`read(${asCode(key)})`, store.read(key), value);
+function expectValue(
+  run: CaseRun, store: Store, [key, value, why]: readonly [string, unknown, string?],
+): void {
+  run.expect('result', run.read(store, 'read', key), value, why);
+}
+
+/** Checks that a key is absent, and that it can be made. */
+function expectUsableKey(run: CaseRun, store: Store, key: string): void {
+  run.expect('result', run.call(store, 'read', key), null);
+  run.expect('result', run.call(store, 'apply', withoutSession(remove(key))), false);
+  run.expect('result', run.call(store, 'apply', withoutSession(append(key, 'a'))), 1);
+  expectValue(run, store, [key, 'a']);
+}
+
+function explainKey(key: string): string | undefined {
+  if (key in {}) return `A plain object already has a property ${key}. A Map has no such keys.`;
+  return key === '' ? 'The empty string is a key like any other.' : undefined;
+}
+
+/** A store may send every retry through the log, if its apply finds duplicates by itself. */
+function tellsNoOutcomes(run: CaseRun): boolean {
+  const command = sentBy('probe', 1, append('probe', 'a'));
+  const store = createStore(run);
+  store.apply(command);
+  store.apply(command);
+  return store.read('probe') === 'a' && store.outcomeOf(command.session!) === undefined;
 }
 
 /** A finished solution may find duplicates in its KvServer, and not in its store. */
@@ -93,15 +122,17 @@ function operationTest(
 
     run.expect('result', run.call(store, 'apply', sentBy('ann', 1, row.does)), row.outcome);
     expectValue(run, store, ['x', row.after]);
-    expectValue(run, store, ['y', 'other']);
+    expectValue(run, store, ['y', 'other', 'An operation changes only its own key.']);
   });
 }
 
 function applyAll(run: CaseRun, history: readonly Applied[]): void {
   const store = newStore(run);
   for (const [command, outcome, x] of history) {
-    run.expect('result', run.call(store, 'apply', command), outcome);
-    expectValue(run, store, ['x', x]);
+    const why = command.session === null ? 'A command without a session is performed each time.'
+      : 'This command is new. Each client counts for itself, and its serials can have gaps.';
+    run.expect('result', run.call(store, 'apply', command), outcome, why);
+    expectValue(run, store, ['x', x, why]);
   }
 }
 
@@ -170,50 +201,46 @@ const operationTests = [
   directTest({
     step: 2, name: 'direct-any-key', calls: 'kv-store.apply', alsoCalls: ['kv-store.read'],
     title: 'KvStore.apply and read accept any string as a key',
-    why: 'A plain object already has properties such as constructor. A Map has no such keys.',
-  }, ODD_KEYS, (run, key) => {
-    const store = newStore(run);
-    run.expect('result', run.call(store, 'read', key), null);
-    run.expect('result', run.call(store, 'apply', withoutSession(remove(key))), false);
-    run.expect('result', run.call(store, 'apply', withoutSession(append(key, 'a'))), 1);
-    expectValue(run, store, [key, 'a']);
-  }),
+  }, ODD_KEYS, (run, key) =>
+    run.because(explainKey(key), () => expectUsableKey(run, newStore(run), key))),
 ];
 
 const sessionTests = [
   sessionTest({
     step: 2, name: 'direct-same-serial', calls: 'kv-store.apply', alsoCalls: ['kv-store.read'],
     title: 'KvStore.apply returns the first outcome for a repeated serial, and changes nothing',
-    why: 'A client that gets no answer asks again, so its command can be in the log twice. ' +
-      'null, false and 0 are outcomes too.',
   }, OUTCOMES, (run, {operation, outcome}) => {
     const store = newStore(run);
     run.call(store, 'apply', sentBy('ann', 1, operation));
     run.call(store, 'apply', sentBy('bob', 1, set('x', 'new')));
 
-    run.expect('result', run.call(store, 'apply', sentBy('ann', 1, operation)), outcome);
-    expectValue(run, store, ['x', 'new']);
+    run.expect('result', run.call(store, 'apply', sentBy('ann', 1, operation)), outcome, IS_RETRY);
+    expectValue(run, store, ['x', 'new', IS_RETRY]);
   }),
 
   sessionTest({
     step: 2, name: 'direct-earlier-serial', calls: 'kv-store.apply', alsoCalls: ['kv-store.read'],
     title: 'KvStore.apply changes nothing for a serial below the last one of that client',
-    why: 'A late copy of an old command would undo what the client has written since.',
   }, [{early: 1, last: 2}, {early: 9, last: 10}, {early: 1, last: 50}], (run, {early, last}) => {
     const store = newStore(run);
+    run.setUp('a client whose two commands have been performed', () => {
+      run.call(store, 'apply', sentBy('ann', early, set('x', 'old')));
+      run.call(store, 'apply', sentBy('ann', last, append('x', '!')));
+      expectValue(run, store, ['x', 'old!']);
+    });
     run.call(store, 'apply', sentBy('ann', early, set('x', 'old')));
-    run.call(store, 'apply', sentBy('ann', last, append('x', '!')));
-    run.call(store, 'apply', sentBy('ann', early, set('x', 'old')));
-    expectValue(run, store, ['x', 'old!']);
+    expectValue(run, store, ['x', 'old!',
+      'A late copy of an old command must not undo what the client has written since.']);
 
-    run.expect('result', run.call(store, 'apply', sentBy('ann', last, append('x', '!'))), 4);
-    expectValue(run, store, ['x', 'old!']);
+    run.because('A late copy must not make the store forget the client\'s last command.', () => {
+      run.expect('result', run.call(store, 'apply', sentBy('ann', last, append('x', '!'))), 4);
+      expectValue(run, store, ['x', 'old!']);
+    });
   }),
 
   directTest<readonly Applied[]>({
     step: 2, name: 'direct-new-command', calls: 'kv-store.apply', alsoCalls: ['kv-store.read'],
     title: 'KvStore.apply performs a later serial, another client\'s, and one without a session',
-    why: 'Each client counts for itself. Its reads never reach the log, so serials can have gaps.',
   }, [
     [[sentBy('ann', 1, append('x', 'a')), 1, 'a'], [sentBy('ann', 2, append('x', 'a')), 2, 'aa']],
     [[sentBy('ann', 9, append('x', 'a')), 1, 'a'], [sentBy('ann', 12, append('x', 'b')), 2, 'ab']],
@@ -226,48 +253,66 @@ const sessionTests = [
     step: 2, name: 'direct-known-outcome', calls: 'kv-store.outcomeOf',
     alsoCalls: ['kv-store.apply'],
     title: 'KvStore.outcomeOf returns the outcome of a client\'s last command',
-    why: 'null, false and 0 are outcomes too. Only undefined means "not applied yet".',
   }, OUTCOMES, (run, {operation, outcome}) => {
     const store = newStore(run);
     run.call(store, 'apply', sentBy('ann', 1, append('y', 'other')));
     run.call(store, 'apply', sentBy('ann', 2, operation));
-    run.expect('result', run.call(store, 'outcomeOf', {clientId: 'ann', serial: 2}), outcome);
+    const result = run.call(store, 'outcomeOf', {clientId: 'ann', serial: 2});
+    if (result === undefined && tellsNoOutcomes(run)) return;
+    run.expect('result', result, outcome, 'This is the client\'s last command. null, false and 0 ' +
+      'are outcomes too, and only undefined means "not applied yet".');
   }),
 
   directTest({
     step: 2, name: 'direct-unknown-outcome', calls: 'kv-store.outcomeOf',
     alsoCalls: ['kv-store.apply'],
     title: 'KvStore.outcomeOf returns undefined for a command that has not been applied',
-    why: 'Any other result counts as an outcome, so the command would never be performed.',
   }, [
     {clientId: 'bob', serial: 1}, {clientId: 'bob', serial: 9},
     {clientId: 'ann', serial: 10}, {clientId: 'ann', serial: 12},
   ], (run, session) => {
     const store = newStore(run);
     run.call(store, 'apply', sentBy('ann', 9, append('x', 'a')));
-    run.expect('result', run.call(store, 'outcomeOf', session), undefined);
+    run.expect('result', run.call(store, 'outcomeOf', session), undefined,
+      'Any other result counts as an outcome, so the command would never be performed.');
   }),
 
   directCase({
     step: 2, name: 'direct-one-session', calls: 'kv-store.apply',
     title: 'KvStore.apply does not keep an outcome for every command of a client',
-    why: 'A client does one operation at a time, so only its last outcome is needed. A store ' +
-      'that keeps them all runs out of memory.',
   }, run => {
     const store = newStore(run);
-    run.act(`apply, for ${MANY_REQUESTS} commands of one client that all set x`, () => {
+    run.act(`apply(…), for ${MANY_REQUESTS} commands of one client that all set x`, () => {
       for (let serial = 1; serial <= MANY_REQUESTS; serial++) {
         store.apply(sentBy('ann', serial, set('x', 'a')));
       }
     });
-    const count = countHeldValues(store);
-    run.expect('the number of values in the store', count, between(0, MANY_REQUESTS / 2));
+    expectFewValues(run, {
+      name: 'your KvStore', count: countHeldValues(store),
+      after: 'old commands of that client', max: MANY_REQUESTS / 2,
+      why: 'A client does one operation at a time, so only its last outcome is needed. A store ' +
+        'that keeps them all runs out of memory.',
+    });
   }),
 ];
 
+/** A snapshot may hold an object of a class, for example, if restore makes it again. */
+function survivesJson(run: CaseRun, data: Json): boolean {
+  try {
+    const store = createStore(run);
+    store.restore(throughJson(data));
+    return asCode(store.snapshot()) === asCode(data);
+  } catch {
+    // The test itself reports an error of restore.
+    return false;
+  }
+}
+
 /** Returns a snapshot as another server would get it. */
 function takeSnapshot(run: CaseRun, store: Store): Json {
-  return run.act('data = snapshot()', () => throughJson(store.snapshot()));
+  const data = run.act('data = snapshot()', () => store.snapshot());
+  if (!survivesJson(run, data)) expectPlainJson(run, data, 'the snapshot');
+  return throughJson(data);
 }
 
 function restore(run: CaseRun, store: Store, data: Json): void {
@@ -285,35 +330,46 @@ const snapshotTests = [
     step: 7, name: 'direct-restore-keys', calls: 'kv-store.snapshot',
     alsoCalls: ['kv-store.restore'],
     title: 'KvStore.snapshot returns plain JSON, from which restore brings back every key',
-    why: 'A snapshot is sent and stored as JSON text. A Map becomes {} on the way, and a plain ' +
-      'object cannot hold every key.',
   }, ['x', ...ODD_KEYS], (run, key) => {
     const store = newStore(run);
     run.call(store, 'apply', withoutSession(set(key, key)));
     const restored = restoreInNewStore(run, takeSnapshot(run, store));
-    expectValue(run, restored, [key, key]);
+    expectValue(run, restored, [key, key,
+      explainKey(key) ?? 'A server that restores a snapshot has no other source for its keys.']);
+  }),
+
+  directTest({
+    step: 7, name: 'direct-any-key-after-restore', calls: 'kv-store.restore',
+    title: 'KvStore.restore leaves a store that still accepts any string as a key',
+  }, ODD_KEYS, (run, key) => {
+    const store = newStore(run);
+    run.call(store, 'apply', withoutSession(set('x', 'a')));
+    const restored = restoreInNewStore(run, takeSnapshot(run, store));
+    run.because(explainKey(key), () => expectUsableKey(run, restored, key));
   }),
 
   sessionTest({
     step: 7, name: 'direct-restore-sessions', calls: 'kv-store.snapshot',
     alsoCalls: ['kv-store.restore'],
     title: 'KvStore.snapshot includes the sessions, and restore brings them back',
-    why: 'Without the sessions, a server that restores a snapshot performs a retry again.',
   }, OUTCOMES, (run, {operation, outcome}) => {
     const store = newStore(run);
     run.call(store, 'apply', sentBy('ann', 1, operation));
     run.call(store, 'apply', sentBy('bob', 1, set('x', 'new')));
     const restored = restoreInNewStore(run, takeSnapshot(run, store));
 
-    run.expect('result', run.call(restored, 'apply', sentBy('ann', 1, operation)), outcome);
-    expectValue(run, restored, ['x', 'new']);
+    run.setUp('a snapshot that brings back the keys', () =>
+      expectValue(run, restored, ['x', 'new']));
+    run.because('Without the sessions, a restored server performs a retry again.', () => {
+      run.expect('result', run.call(restored, 'apply', sentBy('ann', 1, operation)), outcome);
+      expectValue(run, restored, ['x', 'new']);
+    });
   }),
 
   directTest({
     step: 7, name: 'direct-restore-replaces', calls: 'kv-store.restore',
     alsoCalls: ['kv-store.snapshot'],
     title: 'KvStore.restore forgets all keys and sessions, even if the snapshot is empty',
-    why: 'A key that is not in the snapshot was deleted by an entry that this server never sees.',
   }, [
     {commands: [], y: null},
     {commands: [sentBy('bob', 1, remove('y'))], y: null},
@@ -327,16 +383,17 @@ const snapshotTests = [
     run.call(store, 'apply', withoutSession(set('y', 'later')));
 
     restore(run, store, data);
-    expectValue(run, store, ['x', null]);
-    expectValue(run, store, ['y', y]);
-    const session = {clientId: 'ann', serial: 1};
-    run.expect(`outcomeOf(${asCode(session)})`, store.outcomeOf(session), undefined);
+    run.because('After restore, the store must hold exactly the keys of the snapshot.', () => {
+      expectValue(run, store, ['x', null]);
+      expectValue(run, store, ['y', y]);
+    });
+    run.expect('result', run.read(store, 'outcomeOf', {clientId: 'ann', serial: 1}), undefined,
+      'The snapshot does not include this command, so it must not count as performed.');
   }),
 
   directTest({
     step: 7, name: 'direct-snapshot-is-a-copy', calls: 'kv-store.snapshot',
     title: 'KvStore.snapshot returns data that later commands do not change',
-    why: 'Raft keeps the snapshot, and may send it to another server much later.',
   }, [sentBy('ann', 2, append('x', 'b')), sentBy('bob', 1, set('y', 'b'))], (run, command) => {
     const store = newStore(run);
     run.call(store, 'apply', sentBy('ann', 1, set('x', 'a')));
@@ -344,13 +401,12 @@ const snapshotTests = [
     const before = JSON.stringify(data);
 
     run.call(store, 'apply', command);
-    run.expect('data, as JSON,', JSON.stringify(data), before);
+    run.expect('data, as JSON,', JSON.stringify(data), before, IS_SHARED);
   }),
 
   directTest({
     step: 7, name: 'direct-restore-copies', calls: 'kv-store.restore',
     title: 'KvStore.restore copies its data, so that later commands do not change the snapshot',
-    why: 'Raft keeps the snapshot, and may send it to another server much later.',
   }, [sentBy('ann', 2, append('x', 'b')), sentBy('bob', 1, set('y', 'b'))], (run, command) => {
     const store = newStore(run);
     run.call(store, 'apply', sentBy('ann', 1, set('x', 'a')));
@@ -358,7 +414,7 @@ const snapshotTests = [
     const before = JSON.stringify(data);
 
     run.call(restoreInNewStore(run, data), 'apply', command);
-    run.expect('data, as JSON,', JSON.stringify(data), before);
+    run.expect('data, as JSON,', JSON.stringify(data), before, IS_SHARED);
   }),
 ];
 

@@ -45,21 +45,18 @@ const LOGS: readonly History[] = [
   {servers: 1, inputs: [stands(1, []), applying(1, appends(1, 1, []))]},
 ];
 
-const ROUND_TRIP = 'The mistake may be in restore, or in the records that answer wrote.';
-
 export const tests = [
   directCase({
     step: 2, name: 'direct-empty-disk', calls: RESTORE,
     title: 'restore leaves the state as it is if the disk is empty',
-    why: 'A server has no records when it starts for the first time.',
-  }, run => expectFields(run, startSaving(run).server, {
-    currentTerm: 0, votedFor: null, log: '', role: 'follower', commitIndex: 0, lastApplied: 0,
-  })),
+  }, run => run.because('A server has no records when it starts for the first time.', () =>
+    expectFields(run, startSaving(run).server, {
+      currentTerm: 0, votedFor: null, log: '', role: 'follower', commitIndex: 0, lastApplied: 0,
+    }))),
 
   directTest({
     step: 2, name: 'direct-sends-all', calls: ANSWER,
     title: 'answer calls send once for each element of outgoing, in order',
-    why: 'The kit sends nothing by itself. It calls answer even if there is nothing to save.',
   }, [
     {inputs: [{text: 'S1 has three messages', outgoing: THREE_MESSAGES}]},
     {inputs: [{...votes('S2', 2), outgoing: THREE_MESSAGES}]},
@@ -70,26 +67,21 @@ export const tests = [
   directTest({
     step: 3, name: 'direct-syncs-first', calls: ANSWER,
     title: 'answer syncs each change before it sends a message that depends on it',
-    why: 'A crash loses what is not synced, but the receiver still relies on the message. Only a ' +
-      'leader\'s own entries may be synced after they are sent.',
   }, [...VOTES, ...LOGS], expectSavedInTime),
 
   directTest({
     step: 3, name: 'direct-restores-vote', calls: RESTORE, alsoCalls: [ANSWER],
     title: 'restore brings back the last term and vote that answer was given',
-    why: `A server that forgets them can vote twice in one term. ${ROUND_TRIP}`,
   }, VOTES, (run, history) => void expectRestored(run, runHistory(run, history).saving)),
 
   directTest({
     step: 3, name: 'direct-restores-log', calls: RESTORE, alsoCalls: [ANSWER],
     title: 'restore brings back the log, without the entries that were replaced',
-    why: `changes.log replaces everything from its index \`from\` on. ${ROUND_TRIP}`,
   }, LOGS, (run, history) => void expectRestored(run, runHistory(run, history).saving)),
 
   directTest({
     step: 3, name: 'direct-saves-after-restart', calls: ANSWER, alsoCalls: [RESTORE],
     title: 'answer goes on saving after a restart',
-    why: 'A restart loses the fields of your Persistence. The old records are still on the disk.',
   }, [
     {inputs: [votes('S2', 2), THREE_ENTRIES, accepts(2, {from: 4, terms: '2'})]},
     {inputs: [THREE_ENTRIES, accepts(5, {from: 2, terms: '5'}), votes('S3', 6)]},
@@ -98,8 +90,6 @@ export const tests = [
   directTest({
     step: 3, name: 'direct-half-written', calls: ANSWER, alsoCalls: [RESTORE],
     title: 'answer writes its records in an order that is safe if only the first ones survive',
-    why: 'A crash can come between two appends. The server must then still know the vote of its ' +
-      'old term, and the entries that it has acknowledged.',
   }, [
     {inputs: [votes('S2', 2), votes('S3', 3)]},
     {inputs: [votes('S2', 2), refuses(3)]},
@@ -109,7 +99,6 @@ export const tests = [
   directTest({
     step: 3, name: 'direct-heartbeat-is-free', calls: ANSWER,
     title: 'answer does not touch the disk if nothing has changed',
-    why: 'Most inputs are heartbeats. If they wait for the disk, they come late.',
   }, [
     {inputs: [votes('S2', 2), THREE_ENTRIES, HEARTBEAT]},
     {inputs: [stands(3), appends(3, 1), sendsEntry(3, 1)]},
@@ -118,9 +107,9 @@ export const tests = [
   directCase({
     step: 3, name: 'direct-few-syncs', calls: ANSWER,
     title: 'answer syncs at most three times for one input',
-    why: 'A sync is slow, and one is enough for any number of records.',
   }, run => {
     const inputs = [accepts(2, {from: 1, terms: '1 1 1 2 2 2'})];
-    run.expect('the number of syncs', runHistory(run, {inputs}).answered.syncs, between(0, 3));
+    run.expect('the number of syncs', runHistory(run, {inputs}).answered.syncs, between(0, 3),
+      'A sync is slow, and one is enough for any number of records.');
   }),
 ];

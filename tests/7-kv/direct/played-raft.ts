@@ -10,10 +10,13 @@ import type {
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import {oneOf} from '../../../harness/guests/direct/direct-test';
 import {asCode} from '../../../harness/guests/direct/expected-values';
+import {isCount, isRecord} from '../../../harness/host/json';
 import {throughJson} from './kv-commands';
 
 /** A design may answer, submit or take a snapshot in a timer. It gets this long for that. */
 const SETTLING_MS = 50;
+const MUST_ANSWER = 'This server leads, and Raft has done everything that it was asked to do for ' +
+  'this request. The client is waiting for the outcome.';
 
 export interface Snapshot {
   readonly index: number;
@@ -23,6 +26,14 @@ export interface Snapshot {
 export interface Asked {
   /** The kit sends only the first answer to a request. */
   answer?: KvAnswer;
+}
+
+interface Wanted {
+  readonly outcome: KvOutcome;
+  /** The reason if the outcome is wrong. */
+  readonly why?: string | undefined;
+  /** The reason if there is no outcome. */
+  readonly whyAtAll?: string | undefined;
 }
 
 /** An entry is committed, and a read is allowed, only when the test says so. */
@@ -36,6 +47,8 @@ export class PlayedRaft implements RaftService {
   /** The entries after lastApplied. */
   uncommitted: Command[] = [];
   readonly snapshots: Snapshot[] = [];
+  /** The data of the last snapshot, before it went through JSON. */
+  lastSnapshotData: unknown;
   readonly service: Service;
   private readonly waitingReads: ((isAllowed: boolean) => void)[] = [];
 
@@ -46,6 +59,10 @@ export class PlayedRaft implements RaftService {
 
   readonly submit = (command: Command): {index: number; term: number} | null => {
     if (this.leaderId !== this.self) return null;
+    if (!isRecord(command) || !('session' in command && 'operation' in command)) {
+      this.run.noteWrongCall('raft.submit', [command], 'apply gets exactly this value later, and ' +
+        'a KvCommand has a session and an operation.');
+    }
     this.uncommitted.push(throughJson(command));
     return {index: this.lastApplied + this.uncommitted.length, term: this.term};
   };
@@ -56,6 +73,11 @@ export class PlayedRaft implements RaftService {
   };
 
   readonly takeSnapshot = (index: number, data: Json): void => {
+    if (!isCount(index) || index > this.lastApplied) {
+      this.run.noteWrongCall('raft.takeSnapshot', [index, data],
+        'The first argument must be the index of an entry that has been applied.');
+    }
+    this.lastSnapshotData = data;
     this.snapshots.push({index, data: throughJson(data)});
   };
 
@@ -64,6 +86,10 @@ export class PlayedRaft implements RaftService {
   async request(command: KvCommand): Promise<Asked> {
     const asked: Asked = {};
     const respond = this.run.named('respond', (answer: KvAnswer): void => {
+      if (typeof answer?.ok !== 'boolean') {
+        this.run.noteWrongCall('respond', [answer],
+          'An answer is {ok: true, outcome} or {ok: false, leaderHint}.');
+      }
       asked.answer ??= answer;
     });
     this.run.call(this.service, 'handleRequest', command, respond);
@@ -103,7 +129,7 @@ export class PlayedRaft implements RaftService {
   becomeLeader(): void {
     this.term++;
     this.leaderId = this.self;
-    this.run.act(`S1 becomes the leader of term ${this.term}`, () => undefined);
+    this.run.note(`S1 becomes the leader of term ${this.term}`);
   }
 
   /** Makes a request, lets Raft do its part, and returns the answer. */
@@ -114,13 +140,47 @@ export class PlayedRaft implements RaftService {
     return asked.answer;
   }
 
-  async expectOutcome(command: KvCommand, outcome: KvOutcome): Promise<void> {
+  /** @param why is the reason for a wrong outcome, and not for a missing one. */
+  async expectOutcome(command: KvCommand, outcome: KvOutcome, why?: string): Promise<void> {
     const answer = await this.perform(command);
+    this.expectAnswer('the answer', answer, {outcome, why});
+  }
+
+  expectAnswer(name: string, answer: KvAnswer | undefined, wanted: Wanted): void {
+    const {outcome, why, whyAtAll = MUST_ANSWER} = wanted;
     const expected = oneOf({ok: true, outcome});
     if (answer === undefined) {
-      this.run.failInWords({name: 'the answer', actual: 'missing', expected: asCode(expected)});
+      this.run.failInWords({name, actual: 'missing', expected: asCode(expected), why: whyAtAll});
     }
-    this.run.expect('the answer', answer, expected);
+    this.run.expect(name, answer, expected, answer?.ok === true ? why : whyAtAll);
+  }
+
+  /** Makes a write that waits for its entry, as a set-up. */
+  submitWrite(command: KvCommand): Promise<Asked> {
+    return this.run.setUp('a write that waits for its entry', async () => {
+      const countBefore = this.uncommitted.length;
+      const asked = await this.request(command);
+      const count = this.uncommitted.length - countBefore;
+      this.run.expect('the number of calls to raft.submit', count, 1);
+      this.expectSilence(asked);
+      return asked;
+    });
+  }
+
+  /** Makes a read that waits for raft.read(), as a set-up. */
+  beginRead(command: KvCommand): Promise<Asked> {
+    return this.run.setUp('a read that waits for raft.read()', async () => {
+      const asked = await this.request(command);
+      this.expectSilence(asked);
+      if (this.waitingReads.length > 0) return asked;
+      return this.run.failInWords({name: 'raft.read', actual: 'not called', expected: 'called'});
+    });
+  }
+
+  expectSilence({answer}: Asked, why?: string): void {
+    if (answer === undefined) return;
+    const actual = asCode(answer);
+    this.run.failInWords({name: 'the answer so far', actual, expected: 'none', why});
   }
 
   settle(): Promise<void> {

@@ -9,7 +9,7 @@ import {
   expectSavedInTime, runHistory,
 } from './saving-checks';
 import type {History} from './saving-checks';
-import {accepts, appends, installs, stands, takesSnapshot, votes} from './saving-inputs';
+import {accepts, appends, installs, refuses, stands, takesSnapshot, votes} from './saving-inputs';
 
 const ANSWER = 'persistence.answer';
 const RESTORE = 'persistence.restore';
@@ -39,52 +39,58 @@ const LATER_ENTRIES: readonly History[] = [
   ]},
 ];
 
+/** The rules of lab 7a still hold on a server that has a snapshot. */
+const LATER_VOTES: readonly History[] = [
+  {inputs: [FIVE_ENTRIES, takesSnapshot(3), votes('S3', 10)]},
+  {inputs: [INSTALLS, refuses(12)]},
+];
+
 export const tests = [
   directTest({
     step: 3, name: 'direct-snapshot-synced', calls: ANSWER,
     title: 'answer saves a new snapshot before it sends anything',
-    why: 'The leader relies on a snapshot that this server has acknowledged. changes.snapshot ' +
-      'may be the only change, and a leader takes snapshots too.',
   }, NEW_SNAPSHOTS, expectSavedInTime),
+
+  directTest({
+    step: 3, name: 'direct-syncs-after-snapshot', calls: ANSWER,
+    title: 'answer still syncs votes and entries before it sends, once there is a snapshot',
+  }, [...LATER_VOTES, ...LATER_ENTRIES], expectSavedInTime),
 
   directCase({
     step: 3, name: 'direct-snapshot-sends', calls: ANSWER,
     title: 'answer still sends its messages when it saves a snapshot',
-    why: 'Otherwise the leader never learns that its snapshot has arrived.',
   }, run => expectAllSent(run, {inputs: [INSTALLS]})),
 
   directTest({
     step: 3, name: 'direct-restores-snapshot', calls: RESTORE, alsoCalls: [ANSWER],
     title: 'restore brings back the snapshot, the term, the vote and the rest of the log',
-    why: 'A rewrite deletes all older records, so answer must give it everything. The entries in ' +
-      'a snapshot count as committed and applied.',
-  }, NEW_SNAPSHOTS, (run, history) => void expectRestored(run, runHistory(run, history).saving)),
+  }, [...NEW_SNAPSHOTS, ...LATER_VOTES], (run, history) =>
+    void expectRestored(run, runHistory(run, history).saving)),
 
   directTest({
     step: 3, name: 'direct-restores-later', calls: RESTORE, alsoCalls: [ANSWER],
     title: 'restore puts the entries that came after a snapshot at their own indexes',
-    why: 'changes.log.from counts from index 1, and not from the end of the snapshot.',
   }, LATER_ENTRIES, (run, history) => void expectRestored(run, runHistory(run, history).saving)),
 
   directTest({
     step: 3, name: 'direct-snapshot-stays', calls: ANSWER, alsoCalls: [RESTORE],
     title: 'answer keeps the snapshot on the disk when it saves again after a restart',
-    why: 'The entries that the snapshot covers are gone, so nothing else can bring the state back.',
   }, [
     {inputs: [FIVE_ENTRIES, takesSnapshot(2), votes('S3', 10), takesSnapshot(4)]},
     {inputs: [INSTALLS, accepts(11, {from: 7, terms: '4 4'}), accepts(12, {from: 8, terms: '12'})]},
   ], expectRestoredEachTime),
 
-  directCase({
+  directTest({
     step: 3, name: 'direct-one-rewrite', calls: ANSWER, alsoCalls: [RESTORE],
     title: 'answer gives disk.rewrite everything at once',
-    why: 'A crash can come between a rewrite and an append. The old records are gone by then.',
-  }, run => expectPromisesKept(run, {inputs: [votes('S2', 9), FIVE_ENTRIES, takesSnapshot(3)]})),
+  }, [
+    {inputs: [votes('S2', 9), FIVE_ENTRIES, takesSnapshot(3)]},
+    {inputs: [votes('S2', 9), FIVE_ENTRIES, INSTALLS]},
+  ], expectPromisesKept),
 
   directCase({
     step: 3, name: 'direct-snapshot-once', calls: ANSWER,
     title: 'answer does not write a snapshot again that has not changed',
-    why: 'A snapshot is large. changes.snapshot says whether it is new.',
   }, run => expectNothingWritten(run, {
     inputs: [FIVE_ENTRIES, takesSnapshot(3), accepts(9, {from: 6, terms: ''})],
   })),
@@ -92,7 +98,6 @@ export const tests = [
   directCase({
     step: 3, name: 'direct-disk-shrinks', calls: ANSWER,
     title: 'answer removes the entries that a snapshot covers from the disk',
-    why: 'A disk that only gets appends grows forever. disk.rewrite replaces the old records.',
   }, run => {
     const inputs = Array.from({length: 10}, (_, round) => [
       accepts(1, {from: 10 * round + 1, terms: '1 '.repeat(10)}), takesSnapshot(10 * round + 10),
@@ -101,6 +106,7 @@ export const tests = [
     if (bytes < BYTES_MAX) return;
     run.failInWords({
       name: 'the size of the disk', actual: `${bytes} bytes`, expected: `below ${BYTES_MAX} bytes`,
+      why: 'A disk that only gets appends grows forever. disk.rewrite replaces the old records.',
     });
   }),
 ];

@@ -9,6 +9,7 @@
 import type {Json, RaftMessage, RaftState} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import {between} from '../../../harness/guests/direct/direct-test';
+import {asCode} from '../../../harness/guests/direct/expected-values';
 import {logTerms} from '../../../harness/guests/testing/drawn-log';
 import type {Answered, Input, SavingServer} from './saving-server';
 
@@ -28,6 +29,16 @@ const FIELDS_BY_MESSAGE: Partial<Record<RaftMessage['type'], readonly Field[]>> 
   AppendEntriesResults: ['log'],
   InstallSnapshotResults: ['snapshot'],
 };
+
+const ROUND_TRIP = 'The mistake may be in restore, or in the records that answer wrote.';
+const LOST_TERM = `A server that forgets its term can vote in that term again. ${ROUND_TRIP}`;
+const LOST_VOTE = `A vote must last for exactly its own term. ${ROUND_TRIP}`;
+const LOST_SNAPSHOT = 'The entries that a snapshot covers are gone, so nothing else can bring ' +
+  `that state back. ${ROUND_TRIP}`;
+const WRONG_LOG = 'The leader relies on the entries that this server has acknowledged. ' +
+  `changes.log replaces the log from index \`from\` on, counted from index 1. ${ROUND_TRIP}`;
+const HALF_WRITTEN = 'A crash can come between any two calls of the disk. The records that are ' +
+  'left must still hold';
 
 export function startSaving(run: CaseRun, servers?: number): SavingServer {
   // The runner reads only titles, and need not load a server for that.
@@ -54,19 +65,28 @@ export function expectSavedInTime(run: CaseRun, history: History): void {
   const {saving, answered: {changes, sent, crashStates}} = runHistory(run, history);
   const hasChanged = changes.vote || changes.log !== undefined || changes.snapshot;
   if (hasChanged && crashStates.length === 0) {
-    run.failInWords({name: 'the change', actual: 'not written', expected: 'written to the disk'});
+    run.failInWords({
+      name: 'the change', actual: 'not written', expected: 'written to the disk',
+      why: 'Only the disk survives a crash. Each field of `changes` can be the only change, on a ' +
+        'leader too.',
+    });
   }
-  for (const {outgoing: {message: {type}}, synced} of sent) {
+  for (const {outgoing, synced} of sent) {
+    if (typeof outgoing?.message !== 'object') failOnArgument(run, outgoing);
+    const {type} = outgoing.message;
     const field = findUnsynced(saving, synced, ['currentTerm', ...FIELDS_BY_MESSAGE[type] ?? []]);
     if (field === undefined) continue;
     run.failInWords({
       name: `the new ${field}`, actual: `not synced when ${type} is sent`, expected: 'synced first',
+      why: 'A crash loses what is not synced, but the receiver still relies on the message.',
     });
   }
   const field = findUnsynced(saving, saving.disk.synced, FIELDS);
   if (field === undefined) return;
   run.failInWords({
     name: `the new ${field}`, actual: 'not synced', expected: 'synced before answer returns',
+    why: 'When answer has returned, the server counts on its disk. A leader, for example, counts ' +
+      'its own copy of an entry towards a majority.',
   });
 }
 
@@ -88,21 +108,30 @@ export function expectRestored(run: CaseRun, saving: SavingServer): SavingServer
   const restarted = saving.restart(saving.disk.written);
   const actual = restarted.server.state;
   const snapshotIndex = state.snapshot?.lastIncludedIndex ?? 0;
-  run.expect('currentTerm', actual.currentTerm, expected.currentTerm);
+  run.expect('currentTerm', actual.currentTerm, expected.currentTerm, LOST_TERM);
   // A server may take a missing vote for none.
-  run.expect('votedFor', actual.votedFor ?? null, expected.votedFor);
-  run.expect('state.snapshot', actual.snapshot, expected.snapshot);
-  run.expect('log.lastIndex', actual.log.lastIndex, state.log.lastIndex);
-  run.expect(`log.termAt(${snapshotIndex})`,
-    actual.log.termAt(snapshotIndex), state.log.termAt(snapshotIndex));
-  const entries = persistentState(actual).log;
-  run.expect('log', logTerms(entries), logTerms(expected.log));
-  run.expect('the list of entries', entries, expected.log);
-  run.expect('lastApplied', actual.lastApplied, snapshotIndex);
+  run.expect('votedFor', actual.votedFor ?? null, expected.votedFor, LOST_VOTE);
+  run.expect('state.snapshot', actual.snapshot, expected.snapshot, LOST_SNAPSHOT);
+  if (snapshotIndex > 0) {
+    run.expect(`log.termAt(${snapshotIndex})`,
+      actual.log.termAt(snapshotIndex), state.log.termAt(snapshotIndex),
+      'After a restart, the log must start where the snapshot ends. log.resetTo does that.');
+  }
+  run.because(WRONG_LOG, () => {
+    run.expect('log.lastIndex', actual.log.lastIndex, state.log.lastIndex);
+    const entries = persistentState(actual).log;
+    run.expect('log', logTerms(entries), logTerms(expected.log));
+    run.expect('the list of entries', entries, expected.log);
+  });
+  run.expect('lastApplied', actual.lastApplied, snapshotIndex, snapshotIndex > 0
+    ? 'The state machine starts from the snapshot, and gets only the entries after it.'
+    : 'A restart empties the state machine, so it must get every entry again.');
   const mayKeepMore = state.commitIndex > snapshotIndex;
   run.expect('commitIndex', actual.commitIndex,
-    mayKeepMore ? between(snapshotIndex, state.commitIndex) : snapshotIndex);
-  run.expect('role', actual.role, 'follower');
+    mayKeepMore ? between(snapshotIndex, state.commitIndex) : snapshotIndex,
+    actual.commitIndex < snapshotIndex ? 'The entries in a snapshot count as committed.'
+      : 'An entry on the disk need not be committed.');
+  run.expect('role', actual.role, 'follower', 'Every server starts as a follower.');
   return restarted;
 }
 
@@ -124,35 +153,48 @@ export function expectPromisesKept(run: CaseRun, history: History): void {
   // The last state has all records, and another test checks it.
   for (const records of crashStates.slice(0, -1)) {
     const {state} = saving.restart(records).server;
-    run.expect('currentTerm', state.currentTerm, between(before.currentTerm, currentTerm));
+    run.expect('currentTerm', state.currentTerm, between(before.currentTerm, currentTerm),
+      `${HALF_WRITTEN} the old term or the new one.`);
     if (state.currentTerm === before.currentTerm && before.votedFor !== null) {
-      run.expect(`the vote of term ${state.currentTerm}`, state.votedFor, before.votedFor);
+      run.expect(`the vote of term ${state.currentTerm}`, state.votedFor, before.votedFor,
+        `${HALF_WRITTEN} the vote of their term, or the server votes twice.`);
     }
     if (state.log.lastIndex >= keptIndex) continue;
     run.failInWords({
       name: 'log.lastIndex', actual: String(state.log.lastIndex), expected: `at least ${keptIndex}`,
+      why: `${HALF_WRITTEN} the entries that the server has acknowledged.`,
     });
   }
 }
 
 export function expectNothingWritten(run: CaseRun, history: History): void {
   const {crashStates, syncs} = runHistory(run, history).answered;
-  run.expect('the number of writes', crashStates.length, 0);
-  run.expect('the number of syncs', syncs, 0);
+  const why = 'This input changes nothing, as `changes` says. Most inputs are like that, and ' +
+    'heartbeats come late if they wait for the disk.';
+  run.expect('the number of writes', crashStates.length, 0, why);
+  run.expect('the number of syncs', syncs, 0, why);
+}
+
+function failOnArgument(run: CaseRun, argument: unknown): never {
+  run.failInWords({
+    name: 'the argument of send', actual: asCode(argument),
+    expected: 'an element of outgoing itself',
+    why: 'send takes one whole element of outgoing, with its `to` and its `message`, and no copy.',
+  });
 }
 
 /** Checks that the last input's messages were sent, once each, and in order for each server. */
 export function expectAllSent(run: CaseRun, history: History): void {
   const {outgoing} = history.inputs.at(-1)!;
   const sent = runHistory(run, history).answered.sent.map(sending => sending.outgoing);
-  if (sent.some(message => !outgoing.includes(message))) {
-    run.failInWords({
-      name: 'the argument of send', actual: 'something else', expected: 'an element of outgoing',
-    });
+  for (const argument of sent) {
+    if (!outgoing.includes(argument)) failOnArgument(run, argument);
   }
   for (const receiver of new Set(outgoing.map(({to}) => to))) {
     const [actual, expected] = [sent, outgoing].map(messages =>
       messages.filter(({to}) => to === receiver).map(({message}) => message.type));
-    run.expect(`the list of messages to ${receiver}`, actual, expected);
+    run.expect(`the list of messages to ${receiver}`, actual, expected,
+      'The kit sends nothing by itself. answer must send each message once and in order, ' +
+        'whatever it has to save.');
   }
 }

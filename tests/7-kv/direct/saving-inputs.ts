@@ -126,8 +126,13 @@ export function takesSnapshot(index: number, data: Json = {x: index}): Input {
     text: `S1 takes a snapshot up to index ${index}`,
     change(server, run) {
       Object.assign(server.state, {commitIndex: index, lastApplied: index});
-      const {takeSnapshot} = run.load<typeof import('#solution/compaction')>('compaction');
-      takeSnapshot(server, index, data);
+      const compaction = run.load<typeof import('#solution/compaction')>('compaction');
+      run.setUp('a snapshot that answer can save', () => {
+        run.call(compaction, 'takeSnapshot', run.named('server', server), index, data);
+        run.expect('state.snapshot', server.state.snapshot, {
+          lastIncludedIndex: index, lastIncludedTerm: server.state.log.termAt(index), data,
+        });
+      });
     },
     outgoing: [],
   };

@@ -12,6 +12,7 @@ import {logTerms} from '../../../harness/guests/testing/drawn-log';
 import {TestDisk} from '../../../harness/guests/testing/test-disk';
 import type {TestServer} from '../../../harness/guests/testing/test-server';
 import {LogWatch} from '../../../harness/raft/given/inspect';
+import {expectPlainJson} from './plain-json';
 
 export interface Input {
   /** The event, as a sentence: 'S1 votes for S2 in term 3'. */
@@ -38,11 +39,16 @@ class WatchedDisk extends TestDisk {
   crashStates: (readonly Json[])[] = [];
   syncs = 0;
 
+  constructor(private readonly run: CaseRun, records: readonly Json[]) {
+    super(records);
+  }
+
   get written(): readonly Json[] {
     return [...this.synced, ...this.unsynced];
   }
 
   override append(record: Json): void {
+    expectPlainJson(this.run, record, 'the argument of disk.append');
     super.append(record);
     this.crashStates.push(this.written);
   }
@@ -53,6 +59,13 @@ class WatchedDisk extends TestDisk {
   }
 
   override rewrite(records: readonly Json[]): void {
+    if (!Array.isArray(records)) {
+      this.run.failInWords({
+        name: 'the argument of disk.rewrite', actual: asCode(records),
+        expected: 'an array of records', why: 'disk.rewrite replaces all records at once.',
+      });
+    }
+    for (const record of records) expectPlainJson(this.run, record, 'a record for disk.rewrite');
     super.rewrite(records);
     this.crashStates.push(this.written);
     this.syncs++;
@@ -70,7 +83,7 @@ export class SavingServer {
   ) {
     run.forgetFiles();
     this.server = new CaseRun().server({servers: size});
-    this.disk = new WatchedDisk(records);
+    this.disk = new WatchedDisk(run, records);
     const {Persistence} = run.load<PersistenceFile>('persistence');
     this.persistence = new Persistence(this.server, this.disk);
   }
@@ -86,9 +99,13 @@ export class SavingServer {
       .restore(`S1 restarts with the records ${asCode(records)}: restore()`);
   }
 
-  /** Like `restart`, but a failure does not show it. */
+  /** Like `restart`, but a failure shows it only if `restore` throws. */
   restartUnseen(records: readonly Json[]): SavingServer {
-    return new SavingServer(new CaseRun(), this.size, records).restore('');
+    try {
+      return new SavingServer(new CaseRun(), this.size, records).restore('');
+    } catch {
+      return this.restart(records);
+    }
   }
 
   /** Changes the state as the input says, and calls `answer` as a real server does. */

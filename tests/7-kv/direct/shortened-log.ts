@@ -6,23 +6,53 @@
  */
 import type {Log} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
-import {between, directTest, serverTest} from '../../../harness/guests/direct/direct-test';
+import {
+  between, directCase, directTest, oneOf, serverTest,
+} from '../../../harness/guests/direct/direct-test';
+import {newFollowerIn} from '../../../harness/guests/direct/sample-servers';
+import {expectFields} from '../../../harness/guests/direct/server-case';
 import {logEntries} from '../../../harness/guests/testing/drawn-log';
+import {ALLOWED, beginRead, expectSoon} from '../../6-timing/direct/read-promises';
+import {INTERVAL_MS, startLeader} from '../../6-timing/direct/running';
+import {FROM_LEADER, FROM_REPLACED_LEADER} from './term-reasons';
+
+const HANDLES = 'replication.handleAppendEntries';
+const RECEIVES = 'replication.receiveAppendEntriesResults';
 
 const SNAPSHOT = {lastIncludedIndex: 4, lastIncludedTerm: 3, data: {}};
 const FOLLOWER = {currentTerm: 6, leaderId: 'S2', snapshot: SNAPSHOT, log: '3 3'};
 const LEADER = {role: 'leader', currentTerm: 6, snapshot: SNAPSHOT, log: '3 6'} as const;
 
-/** In the first row the term is above the indexes, so that a mix-up of the two shows. */
-const BOUNDARIES = [{index: 2, term: 9}, {index: 3_000_000_000, term: 3}];
+const ACCEPTS = 'A leader resends entries when an answer is lost. The entries in the snapshot ' +
+  'are committed, so they match. log.appendEntries already skips them.';
+const KEEPS = 'A request may arrive late. The entries after it stay, unless they conflict.';
+const KNOWS_LAST = 'log.lastIndex and log.lastTerm still know the snapshot\'s last entry. ' +
+  'entryAt does not.';
+const STALE_RESULTS = 'Results may arrive late or twice, also from before the follower got the ' +
+  'snapshot. If they move the leader back, it sends the whole snapshot again.';
+
+const BOUNDARIES = [
+  // The term is above the indexes, so that a mix-up of the two shows.
+  {
+    index: 2, term: 9,
+    why: 'Indexes stay the same when the log starts later, but positions in your array change.',
+  },
+  {
+    index: 3_000_000_000, term: 3,
+    why: 'This index is above two billion. Operators such as | and >> cut it to 32 bits, and it ' +
+      'is too high for a position in an array.',
+  },
+];
 
 function expectStart(run: CaseRun, log: Log, {index, term, entries}: Start): void {
   run.expect('lastIncludedIndex', log.lastIncludedIndex, index);
-  run.expect('lastIncludedTerm', log.lastIncludedTerm, term);
+  run.expect('lastIncludedTerm', log.lastIncludedTerm, term,
+    'The log must remember the term of the last entry that it has discarded.');
   run.expect('lastIndex', log.lastIndex, index + entries.length);
-  run.expect('result', run.call(log, 'termAt', index), term);
-  run.expect('result', run.call(log, 'entryAt', index + 1), entries[0]);
-  run.expect('result', run.call(log, 'entriesFrom', index + 1), entries);
+  run.expect('result', run.read(log, 'termAt', index), term,
+    'termAt must still know the term at lastIncludedIndex, although the entry is gone.');
+  run.expect('result', run.read(log, 'entryAt', index + 1), entries[0]);
+  run.expect('result', run.read(log, 'entriesFrom', index + 1), entries);
 }
 
 interface Start {
@@ -39,11 +69,10 @@ function request(prevLogIndex: number, prevLogTerm: number, terms: string) {
 
 export const tests = [
   directTest({
-    step: 2, name: 'direct-any-boundary', calls: 'log.discardThrough', alsoCalls: ['log.resetTo'],
+    step: 2, name: 'direct-any-boundary', calls: 'log.discardThrough',
+    alsoCalls: ['log.resetTo', 'log.appendEntries'],
     title: 'discardThrough and resetTo work at any index, and with any term',
-    why: 'A term can be higher than an index. An index can be too high for | 0 or for a position ' +
-      'in an array.',
-  }, BOUNDARIES, (run, {index, term}) => {
+  }, BOUNDARIES, (run, {index, term, why}) => run.because(why, () => {
     run.given('a new log');
     const log = new (run.load<{RaftLog: new () => Log}>('log').RaftLog)();
     const entries = ['a', 'b', 'c'].map(command => ({term, command}));
@@ -53,26 +82,62 @@ export const tests = [
     expectStart(run, log, {index, term, entries});
     run.call(log, 'discardThrough', index + 2);
     expectStart(run, log, {index: index + 2, term, entries: entries.slice(2)});
+  })),
+
+  directTest({
+    step: 2, name: 'direct-covered-request', calls: HANDLES,
+    title: 'handleAppendEntries accepts a request that begins inside the snapshot, or at its end',
+    why: {...FROM_LEADER, result: ACCEPTS},
+  }, [
+    {given: request(2, 1, '3 3 3 3 6'), log: '3 3 6', matchIndex: 7, why: ACCEPTS},
+    {given: request(4, 3, '6'), log: '6', matchIndex: 5, why: ACCEPTS},
+    {given: request(1, 1, '1'), log: '3 3', matchIndex: 2, why: KEEPS},
+    {given: request(2, 1, ''), log: '3 3', matchIndex: 2, why: KEEPS},
+  ], (run, {given, log, matchIndex, why}) => {
+    const server = run.server(FOLLOWER);
+    const replication = run.load<typeof import('#solution/replication')>('replication');
+    const results = run.call(replication, 'handleAppendEntries', server, structuredClone(given));
+    run.expect('result', results, {term: 6, success: true});
+    // A follower may stop at the end of its snapshot. The leader then sends the rest again.
+    const passesSnapshot = given.prevLogIndex < 4 && matchIndex > 4;
+    const stops = passesSnapshot && results?.success === true && results.matchIndex === 4;
+    run.expect('result', results, {matchIndex: stops ? 4 : matchIndex},
+      'matchIndex is the last index that this request covers, with or without a snapshot.');
+    const allowed = stops ? oneOf(log, FOLLOWER.log) : log;
+    run.because(why, () => expectFields(run, server, {log: allowed}));
+    expectFields(run, server, {snapshot: SNAPSHOT, commitIndex: 4, lastApplied: 4});
   }),
 
   serverTest({
-    step: 2, name: 'direct-covered-request', calls: 'replication.handleAppendEntries',
-    title: 'handleAppendEntries accepts a request that begins inside the snapshot, or at its end',
-    why: 'A leader resends entries when an answer is lost. log.appendEntries already handles ' +
-      'that, so a check of your own can only get in its way.',
-  }, [
-    {arguments: [request(2, 1, '3 3 3 3 6')], log: '3 3 6', matchIndex: 7},
-    {arguments: [request(4, 3, '6')], log: '6', matchIndex: 5},
-    {arguments: [request(1, 1, '1')], log: '3 3', matchIndex: between(2, 4)},
-  ].map(({log, matchIndex, ...row}) => ({
-    ...row, state: FOLLOWER, changes: {log}, resetsTimer: true,
-    returns: {term: 6, success: true, matchIndex},
+    step: 2, name: 'direct-covered-earlier-term', calls: HANDLES,
+    title: 'handleAppendEntries refuses an earlier term, also for a request inside the snapshot',
+    why: FROM_REPLACED_LEADER,
+  }, [request(2, 1, '3 3 5 5 5'), request(4, 3, '5')].map(given => ({
+    state: FOLLOWER, arguments: [{...given, term: 5, leaderId: 'S3'}],
+    returns: oneOf({term: 6, success: false}, undefined),
   }))),
 
   serverTest({
-    step: 2, name: 'direct-refusal-at-snapshot', calls: 'replication.handleAppendEntries',
+    step: 2, name: 'direct-covered-follows', calls: HANDLES,
+    title: 'handleAppendEntries follows the sender, also for a request inside the snapshot',
+    why: FROM_LEADER,
+  }, [
+    {state: FOLLOWER, term: 6, changes: {}},
+    {state: FOLLOWER, term: 7, changes: newFollowerIn(7)},
+    {state: LEADER, term: 7, changes: newFollowerIn(7)},
+  ].map(({state, term, changes}) => ({
+    state, arguments: [{...request(2, 1, ''), term}], resetsTimer: true,
+    changes: {...changes, leaderId: oneOf('S2', null)}, returns: {term},
+  }))),
+
+  serverTest({
+    step: 2, name: 'direct-refusal-at-snapshot', calls: HANDLES,
     title: 'handleAppendEntries refuses a conflict in a term that began inside the snapshot',
-    why: 'A search for the first entry of that term must stop where the log starts.',
+    why: {
+      ...FROM_LEADER,
+      result: 'The entry at prevLogIndex has another term, so the follower refuses. A search for ' +
+        'the first entry of that term must stop where the log starts.',
+    },
   }, [{
     state: FOLLOWER, arguments: [request(6, 5, '6')], resetsTimer: true,
     returns: {term: 6, success: false, prevLogIndex: 6},
@@ -81,17 +146,22 @@ export const tests = [
   serverTest({
     step: 2, name: 'direct-request-at-snapshot', calls: 'replication.appendEntriesFor',
     title: 'appendEntriesFor takes prevLogTerm from the snapshot if the entry is gone',
-    why: 'entryAt has no entry at lastIncludedIndex, but termAt still knows its term.',
+    why: {
+      'result.prevLogTerm': 'entryAt has no entry at lastIncludedIndex, but termAt knows its term.',
+      'result.entries': 'The request carries the entries from nextIndex on, which is an index.',
+    },
   }, ['3 6', ''].map(log => ({
     state: {...LEADER, log, nextIndex: {S2: 5}}, arguments: ['S2'],
     returns: {prevLogIndex: 4, prevLogTerm: 3, entries: logEntries(log, {from: 5})},
   }))),
 
   serverTest({
-    step: 2, name: 'direct-back-to-snapshot', calls: 'replication.receiveAppendEntriesResults',
+    step: 2, name: 'direct-back-to-snapshot', calls: RECEIVES,
     title: 'receiveAppendEntriesResults moves nextIndex back, even into the snapshot',
-    why: 'The leader sends its snapshot only when nextIndex has reached it. A search for ' +
-      'conflictTerm must not rely on entries that are gone.',
+    why: {
+      'nextIndex.S2': 'The leader sends its snapshot only when nextIndex has reached it. A ' +
+        'search for conflictTerm must not rely on entries that are gone.',
+    },
   }, [{conflictIndex: 2}, {conflictTerm: 2, conflictIndex: 2}].map(hint => ({
     state: {...LEADER, nextIndex: {S2: 5}},
     arguments: ['S2', {term: 6, success: false, prevLogIndex: 4, ...hint}],
@@ -99,9 +169,23 @@ export const tests = [
   }))),
 
   serverTest({
+    step: 2, name: 'direct-late-into-snapshot', calls: RECEIVES,
+    title: 'receiveAppendEntriesResults ignores late results that point into the snapshot',
+    why: {nextIndex: STALE_RESULTS, matchIndex: STALE_RESULTS},
+  }, [
+    {term: 6, success: false, prevLogIndex: 4, conflictIndex: 2},
+    {term: 6, success: false, prevLogIndex: 3, conflictTerm: 2, conflictIndex: 2},
+    {term: 6, success: true, matchIndex: 2},
+    {term: 5, success: false, prevLogIndex: 4, conflictIndex: 2},
+  ].map(results => ({
+    state: {...LEADER, nextIndex: {S2: 5}, matchIndex: {S2: 4}}, arguments: ['S2', results],
+  }))),
+
+  serverTest({
     step: 2, name: 'direct-commits-after-snapshot', calls: 'commit.advanceCommitIndex',
     title: 'advanceCommitIndex needs no entry that the snapshot covers',
-    why: 'A follower\'s matchIndex may be inside the snapshot, where entryAt has nothing.',
+    why: 'A majority decides, as before. A follower\'s matchIndex may now be inside the ' +
+      'snapshot, where entryAt has nothing.',
   }, [{S2: 0, commitIndex: 4}, {S2: 4, commitIndex: 4}, {S2: 6, commitIndex: 6}].map(row => ({
     state: {...LEADER, matchIndex: {S2: row.S2, S3: 2}}, changes: {commitIndex: row.commitIndex},
   }))),
@@ -109,7 +193,7 @@ export const tests = [
   serverTest({
     step: 2, name: 'direct-asks-with-snapshot', calls: 'election.requestVoteFor',
     title: 'requestVoteFor names the snapshot\'s last entry if the log is empty',
-    why: 'log.lastIndex and log.lastTerm still know that entry. entryAt does not.',
+    why: {'result.lastLogIndex': KNOWS_LAST, 'result.lastLogTerm': KNOWS_LAST},
   }, [{
     state: {role: 'candidate', currentTerm: 6, snapshot: SNAPSHOT}, arguments: ['S2'],
     returns: {term: 6, lastLogIndex: 4, lastLogTerm: 3},
@@ -118,7 +202,6 @@ export const tests = [
   serverTest({
     step: 2, name: 'direct-votes-with-snapshot', calls: 'election.handleRequestVote',
     title: 'handleRequestVote compares with the snapshot\'s last entry if the log is empty',
-    why: 'The snapshot holds committed entries. A candidate that lacks them must not win.',
   }, [
     {lastLogIndex: 4, lastLogTerm: 3, voteGranted: true},
     {lastLogIndex: 3, lastLogTerm: 3, voteGranted: false},
@@ -127,5 +210,32 @@ export const tests = [
     state: {currentTerm: 6, snapshot: SNAPSHOT}, arguments: [{term: 6, candidateId: 'S2', ...last}],
     changes: {votedFor: voteGranted ? 'S2' : null}, resetsTimer: voteGranted,
     ...voteGranted && {returns: {term: 6, voteGranted}},
+    why: {
+      votedFor: voteGranted ? `This candidate's log is as up to date as the voter's. ${KNOWS_LAST}`
+        : 'The snapshot holds committed entries. A candidate that lacks them must not win.',
+    },
   }))),
+
+  directCase({
+    step: 2, name: 'direct-reads-with-snapshot', calls: 'reads.read',
+    alsoCalls: ['reads.roundAnswered', 'log.discardThrough'],
+    title: 'read is still allowed when the entries of the leader\'s term are in its snapshot',
+  }, async run => {
+    const leader = await startLeader(run, {hasReads: true});
+    const {state} = leader.server;
+    await run.setUp('a leader that has applied its whole log', async () => {
+      await expectSoon(run, [beginRead(run, leader)], {status: ALLOWED});
+      leader.append('x');
+      await run.wait(3 * INTERVAL_MS);
+      run.expect('lastApplied', state.lastApplied, state.log.lastIndex);
+    });
+    const {lastIndex, lastTerm} = state.log;
+    state.snapshot = {lastIncludedIndex: lastIndex, lastIncludedTerm: lastTerm, data: {}};
+    run.call(state.log, 'discardThrough', lastIndex);
+    await expectSoon(run, [beginRead(run, leader)], {
+      status: ALLOWED,
+      why: 'The entries of this term are applied, but the log no longer has them. A read that ' +
+        'looks for one of them with entryAt waits until the next write.',
+    });
+  }),
 ];

@@ -1,20 +1,29 @@
 /**
- * Direct tests of the transport, for rules of step 2 whose graded tests come in step 3.
+ * Direct tests of the transport, for rules that no graded test of their own step checks.
  *
  * Source: labs/7-kv/d-runtime.md.
  * Read next: driver.ts.
  */
-import type {Connection, Json, ServerId, TransportParts} from '#raft';
+import type {Connection, Json, ServerId, Sockets, TransportParts} from '#raft';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
-import {between, directCase, directTest} from '../../../harness/guests/direct/direct-test';
+import {directCase, directTest} from '../../../harness/guests/direct/direct-test';
 import {asCode} from '../../../harness/guests/direct/expected-values';
-import {countHeldValues} from './held-values';
+import {gapsBetween} from '../../6-timing/direct/running';
+import {countHeldValues, expectFewValues} from './held-values';
 
 const MANY_CONNECTIONS = 200;
 const FRAME_BYTES_MAX = 20;
+/** The real cluster has the same value. */
+const RECONNECT_MS = 100;
+const PAUSE_MS_MAX = 5_000;
+const ABSENCE_MS = 100_000;
 
-/** The test speaks on this connection, as the server that opened it. */
-class IncomingConnection implements Connection {
+interface Transport {
+  send(to: ServerId, message: Json): void;
+}
+
+/** The test plays the other end of this connection. */
+class PlayedConnection implements Connection {
   readonly bytesQueued = 0;
   readonly write = (): void => undefined;
   readonly close = (): void => undefined;
@@ -41,39 +50,54 @@ class IncomingConnection implements Connection {
   }
 }
 
+interface Speaker {
+  say(...frames: Json[]): Promise<void>;
+  end(): void;
+}
+
 class TestedTransport {
   readonly delivered: [from: ServerId, message: Json][] = [];
-  readonly transport: object;
+  readonly transport: Transport;
   private accept: ((connection: Connection) => void) | undefined;
 
-  constructor(private readonly run: CaseRun) {
+  /** @param connect by default never settles. */
+  constructor(
+    private readonly run: CaseRun, connect: Sockets['connect'] = () => new Promise(() => {}),
+  ) {
     run.given('a new transport of S1, in a cluster of S1, S2 and S3');
     run.given(`frameBytesMax is ${FRAME_BYTES_MAX}, and queuedBytesMax is 10`);
-    const {Transport} = run.load<{Transport: new (parts: TransportParts) => object}>('transport');
-    this.transport = run.act('new Transport(parts)', () => new Transport({
+    const file = run.load<{Transport: new (parts: TransportParts) => Transport}>('transport');
+    this.transport = run.act('new Transport(parts)', () => new file.Transport({
       self: 'S1', servers: ['S1', 'S2', 'S3'],
-      reconnectMs: 100, queuedBytesMax: 10, frameBytesMax: FRAME_BYTES_MAX,
+      reconnectMs: RECONNECT_MS, queuedBytesMax: 10, frameBytesMax: FRAME_BYTES_MAX,
       deliver: (from, message) => this.delivered.push([from, message]),
       sockets: {
         listen: accept => {
           this.accept = accept;
         },
-        connect: () => new Promise(() => undefined),
+        connect: server => {
+          if (server !== 'S2' && server !== 'S3') {
+            run.noteWrongCall('sockets.connect', [server], 'It takes the name of another server.');
+          }
+          return connect(server);
+        },
       },
     }));
   }
 
-  openSilently(): IncomingConnection {
-    if (this.accept === undefined) {
-      this.run.failInWords({name: 'sockets.listen', actual: 'not called', expected: 'called'});
+  openSilently(): PlayedConnection {
+    const {run, accept} = this;
+    if (accept === undefined) {
+      return run.setUp('a transport that listens', () =>
+        run.failInWords({name: 'sockets.listen', actual: 'not called', expected: 'called'}));
     }
-    const connection = new IncomingConnection();
-    this.accept(connection);
+    const connection = new PlayedConnection();
+    accept(connection);
     return connection;
   }
 
   /** Opens a connection. Each call of `say` brings one chunk on it. */
-  async open(name: string): Promise<{say: (...frames: Json[]) => Promise<void>; end: () => void}> {
+  async open(name: string): Promise<Speaker> {
     const {run} = this;
     const connection = run.act(`the ${name} connection opens`, () => this.openSilently());
     await run.wait(0);
@@ -85,43 +109,52 @@ class TestedTransport {
       end: () => run.act(`the ${name} ends`, () => connection.end()),
     };
   }
+
+  /** Lets S2 introduce itself and send the transport's first message, as a set-up. */
+  introduce(speaker: Speaker, message: string): Promise<void> {
+    return this.run.setUp('a connection that delivers messages', async () => {
+      await speaker.say({from: 'S2'}, message);
+      this.run.expect('the list of deliveries', this.delivered, [['S2', message]]);
+    });
+  }
 }
 
 export const tests = [
   directCase({
     step: 2, name: 'direct-frame-limit', calls: 'transport.Transport',
     title: 'Transport delivers a frame of frameBytesMax bytes, and skips a longer one',
-    why: 'parts.frameBytesMax is the limit of the decoder. queuedBytesMax is only for sending.',
   }, async run => {
     const tested = new TestedTransport(run);
     const connection = await tested.open('first');
     const longest = 'a'.repeat(FRAME_BYTES_MAX - '""'.length);
-    await connection.say({from: 'S2'}, longest, `${longest}b`, 'c');
-    run.expect('the list of deliveries', tested.delivered, [['S2', longest], ['S2', 'c']]);
+    await tested.introduce(connection, 'first');
+    await connection.say(longest, `${longest}b`, 'c');
+    const expected = [['S2', 'first'], ['S2', longest], ['S2', 'c']];
+    run.expect('the list of deliveries', tested.delivered, expected, 'parts.frameBytesMax is the ' +
+      'limit of the decoder, and queuedBytesMax is only for sending. The frames after a skipped ' +
+      'one still count.');
   }),
 
   directTest({
     step: 2, name: 'direct-second-connection', calls: 'transport.Transport',
     title: 'Transport delivers from a server\'s new connection, whenever its old one ends',
-    why: 'A server that restarts connects again. The end of its old connection may be noticed ' +
-      'only later.',
   }, [{oldEndsFirst: true}, {oldEndsFirst: false}], async (run, {oldEndsFirst}) => {
     const tested = new TestedTransport(run);
     const first = await tested.open('first');
-    await first.say({from: 'S2'}, 'a');
+    await tested.introduce(first, 'a');
     if (oldEndsFirst) first.end();
     const second = await tested.open('second');
     await second.say({from: 'S2'}, 'b');
     if (!oldEndsFirst) first.end();
     await second.say('c');
-    run.expect('the list of deliveries', tested.delivered, [['S2', 'a'], ['S2', 'b'], ['S2', 'c']]);
+    run.expect('the list of deliveries', tested.delivered, [['S2', 'a'], ['S2', 'b'], ['S2', 'c']],
+      'A server that restarts connects again, and the end of its old connection may be noticed ' +
+        'only later. Each connection has its own decoder and its own sender.');
   }),
 
   directCase({
     step: 2, name: 'direct-ended-connections', calls: 'transport.Transport',
     title: 'Transport forgets a connection that has ended',
-    why: 'Each restart of another server brings a new connection. A transport that keeps them ' +
-      'all runs out of memory.',
   }, async run => {
     const tested = new TestedTransport(run);
     await run.act(`${MANY_CONNECTIONS} connections open, bring a message, and end`, async () => {
@@ -133,7 +166,47 @@ export const tests = [
       }
     });
     await run.wait(0);
-    const count = countHeldValues(tested.transport);
-    run.expect('the number of values in the transport', count, between(0, MANY_CONNECTIONS - 1));
+    expectFewValues(run, {
+      name: 'your Transport', count: countHeldValues(tested.transport),
+      after: 'the ended connections', max: MANY_CONNECTIONS - 1,
+      why: 'Each restart of another server brings a new connection. A transport that keeps them ' +
+        'all runs out of memory.',
+    });
+  }),
+
+  directTest({
+    step: 3, name: 'direct-pause-is-bounded', calls: 'transport.send',
+    alsoCalls: ['transport.Transport'],
+    title: 'Transport.send tries to connect at least every 5 s, however long a server is away',
+  }, ['refuses', 'accepts and ends'], async (run, manner) => {
+    const attemptTimes: number[] = [];
+    const {transport} = new TestedTransport(run, server => {
+      if (server === 'S2') attemptTimes.push(run.nowMs);
+      if (manner === 'refuses') return Promise.reject(new Error('The connection was refused.'));
+      const connection = new PlayedConnection();
+      void run.settle(1).then(() => connection.end());
+      return Promise.resolve(connection);
+    });
+    run.given(`reconnectMs is ${RECONNECT_MS}, and S2 ${manner} every connection`);
+    const text = `send('S2', 'a'), every ${RECONNECT_MS} ms for ${ABSENCE_MS / 1_000} s`;
+    await run.act(text, async () => {
+      for (let ms = 0; ms < ABSENCE_MS; ms += RECONNECT_MS) {
+        transport.send('S2', 'a');
+        await run.settle(RECONNECT_MS);
+      }
+    });
+    run.setUp('a first attempt to reach S2', () => {
+      if (attemptTimes.length > 0) return;
+      run.failInWords({name: 'sockets.connect(\'S2\')', actual: 'not called', expected: 'called'});
+    });
+    const pauseMs = Math.max(...gapsBetween([...attemptTimes, run.nowMs]));
+    // Only a message starts an attempt, so one may come a little after the pause.
+    if (pauseMs <= PAUSE_MS_MAX + 2 * RECONNECT_MS) return;
+    run.failInWords({
+      name: 'the longest time without an attempt to reach S2',
+      actual: `${Math.round(pauseMs)} ms`, expected: `at most ${PAUSE_MS_MAX} ms`,
+      why: 'A server that comes back hears nothing from this one until the next attempt. ' +
+        'Meanwhile it gets no entries, and may keep starting elections.',
+    });
   }),
 ];

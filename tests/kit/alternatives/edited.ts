@@ -5,6 +5,7 @@
  * Read next: all-alternatives.ts.
  */
 import type {Edit} from '../mutants/edited-text';
+import {EDITED_KV} from './edited-kv';
 
 export interface EditedAlternative {
   /** The place where its other files would be, which names it and its lab. */
@@ -217,6 +218,7 @@ const LATER_MS = 20;
       ],
     },
   },
+  ...EDITED_KV,
   {
     folder: '9-paxos/counts-up',
     design: 'It counts rounds, keeps only the best proposal that it is told of, and repeats its ' +
