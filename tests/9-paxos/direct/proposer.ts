@@ -158,25 +158,6 @@ const acceptanceTests = [
     proposer.acceptOwn(value);
     run.expect('result', proposer.accepted('S2'), {type: 'Learn', value});
   }),
-
-  directCase({
-    step: 3, name: 'direct-old-acceptance', calls: RECEIVE_ACCEPTED,
-    title: 'receiveAccepted ignores an acceptance of an earlier ballot',
-    why: {
-      result: 'A value is chosen only if a majority has accepted it in the same ballot. No ' +
-        'ballot has a majority here.',
-    },
-  }, run => {
-    const proposer = new OneServer(run, {servers: 5});
-    proposer.askForTea(['S2', 'S3']);
-    const earlierBallot = proposer.ballot;
-    proposer.acceptOwn();
-    proposer.askForTea(['S2', 'S3']);
-    proposer.acceptOwn();
-    run.expect('result', proposer.accepted('S2', earlierBallot), undefined);
-    run.expect('result', proposer.accepted('S3'), undefined);
-    run.expect('result', proposer.accepted('S2', earlierBallot), undefined);
-  }),
 ];
 
 /** No late message arrives in these, so only what the previous ballot left can make them fail. */
@@ -231,4 +212,26 @@ const newBallotTests = [
   }),
 ];
 
-export const tests = [...numberTests, ...promiseTests, ...acceptanceTests, ...newBallotTests];
+/** This test needs a second ballot that works, so it comes after those of a new ballot. */
+const oldAcceptanceTest = directCase({
+  step: 3, name: 'direct-old-acceptance', calls: RECEIVE_ACCEPTED,
+  title: 'receiveAccepted ignores an acceptance of an earlier ballot',
+  why: {
+    result: 'A value is chosen only if a majority has accepted it in the same ballot. No ' +
+      'ballot has a majority here.',
+  },
+}, run => {
+  const proposer = new OneServer(run, {servers: 5});
+  proposer.askForTea(['S2', 'S3']);
+  const earlierBallot = proposer.ballot;
+  proposer.acceptOwn();
+  proposer.askForTea(['S2', 'S3']);
+  proposer.acceptOwn();
+  run.expect('result', proposer.accepted('S2', earlierBallot), undefined);
+  run.expect('result', proposer.accepted('S3'), undefined);
+  run.expect('result', proposer.accepted('S2', earlierBallot), undefined);
+});
+
+export const tests = [
+  ...numberTests, ...promiseTests, ...acceptanceTests, ...newBallotTests, oldAcceptanceTest,
+];
