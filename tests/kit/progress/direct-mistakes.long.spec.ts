@@ -8,6 +8,9 @@ import {compileAll, layOver} from '../mutants/lay-over';
 import type {Mutant} from '../mutants/mutant';
 import {DIRECT_MISTAKES} from './direct-mistakes';
 import type {DirectMistake} from './direct-mistakes';
+import {TIMED_MISTAKES} from './direct-mistakes-timed';
+
+const MISTAKES = [...DIRECT_MISTAKES, ...TIMED_MISTAKES];
 
 function asMutant({mistake, lab, test, file, edits}: DirectMistake): Mutant {
   return {
@@ -18,10 +21,10 @@ function asMutant({mistake, lab, test, file, edits}: DirectMistake): Mutant {
 
 describe('a direct test', () => {
   const host = new InProcessHost({});
-  before(() => compileAll(DIRECT_MISTAKES.map(asMutant)));
+  before(() => compileAll(MISTAKES.map(asMutant)));
   after(() => host.close());
 
-  for (const row of DIRECT_MISTAKES) {
+  for (const row of MISTAKES) {
     it(`${row.test} of lab ${row.lab} fails code that ${row.mistake}`, async () => {
       const test = registry.find(findLab(String(row.lab)), row.test);
       const subject = layOver(asMutant(row));

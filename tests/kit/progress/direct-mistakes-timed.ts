@@ -1,0 +1,289 @@
+/**
+ * Mistakes that a direct test of lab 6 or 7 must catch, with the words of its failure.
+ *
+ * Read next: direct-mistakes.ts, for the other labs.
+ */
+import type {DirectMistake} from './direct-mistakes';
+
+const READS = {lab: 6, file: 'reads.ts'};
+const TIMING = {lab: 6, file: 'timing.ts'};
+const REPLICATION = {lab: 7, file: 'replication.ts'};
+const COMPACTION = {lab: 7, file: 'compaction.ts'};
+const SNAPSHOT_TIMING = {lab: 7, file: 'timing.ts'};
+const SNAPSHOT_READS = {lab: 7, file: 'reads.ts'};
+const PERSISTENCE = {lab: 7, file: 'persistence.ts'};
+const KV_STORE = {lab: 7, file: 'kv-store.ts'};
+const KV_SERVER = {lab: 7, file: 'kv-server.ts'};
+const TRANSPORT = {lab: 7, file: 'transport.ts'};
+const DRIVER = {lab: 7, file: 'driver.ts'};
+const KV_CLIENT = {lab: 7, file: 'kv-client.ts'};
+
+const CHECKS_TERM = '  observeTerm(server, term);\n';
+
+export const TIMED_MISTAKES: readonly DirectMistake[] = [
+  {
+    ...READS, test: 'direct-read-skips-busy',
+    mistake: 'begins its rounds with sendAppendEntries, also for a busy follower',
+    edits: [['this.server.sendHeartbeat(follower)', 'this.server.sendAppendEntries(follower)']],
+    says: 'carried \'x\' to S2 is 21', why: 'only server.sendHeartbeat',
+  },
+  {
+    ...READS, test: 'direct-reads-lead-again',
+    mistake: 'counts rounds from 0 in each term, but keeps the answers of earlier terms',
+    edits: [['this.answered.clear();', 'this.round = 0;']],
+    says: 'is resolved to true', why: 'answers from its earlier term',
+  },
+  {
+    ...TIMING, test: 'direct-busy-heartbeats',
+    mistake: 'starts its wait for lost entries again with each answer to a heartbeat',
+    edits: [['const hasMore =', 'conversation.sentAtMs = Date.now();\n    const hasMore =']],
+    says: 'the entry \'x\' is not sent again', why: 'may be lost',
+  },
+  {
+    ...TIMING, test: 'direct-asks-again',
+    mistake: 'asks for votes again with every interval',
+    edits: [
+      ['}, this.server.settings.rpcTimeoutMs);',
+        '}, this.server.settings.heartbeatIntervalMs);'],
+    ],
+    says: 'the number of requests to S2 is', why: 'still be on its way',
+  },
+  {
+    ...TIMING, test: 'direct-heartbeats',
+    mistake: 'sends a heartbeat every 10 ms',
+    edits: [
+      ['this.server.settings.heartbeatIntervalMs)', '10)'],
+    ],
+    says: 'requests to S2 in 12 intervals', why: 'More only load the network',
+  },
+  {
+    ...TIMING, test: 'direct-sends-waiting',
+    mistake: 'sends no new entries, so that nothing can be answered',
+    edits: [
+      ['if (!this.isWaitingFor(follower)) this.sendTo(follower);', 'void follower;'],
+    ],
+    says: 'The test stopped in its set-up',
+  },
+  {
+    ...READS, test: 'direct-read-next-round',
+    mistake: 'never begins a round for the reads that waited',
+    edits: [
+      ['if (this.queued.length > 0) this.beginRound();', ''],
+    ],
+    says: 'the last read() is still pending', why: 'waits forever if nobody begins it',
+  },
+  {
+    ...REPLICATION, test: 'direct-covered-earlier-term',
+    mistake: 'accepts a request that begins inside its snapshot, even from an earlier term',
+    edits: [['if (term < state.currentTerm) return', `
+if (term < state.currentTerm && prevLogIndex < state.log.lastIncludedIndex) {
+    return {term: state.currentTerm, success: true, matchIndex: prevLogIndex + entries.length};
+  }
+  if (term < state.currentTerm) return`]],
+    says: 'success: true, matchIndex: 7', why: 'confirms nothing',
+  },
+  {
+    ...REPLICATION, test: 'direct-covered-follows',
+    mistake: 'answers a heartbeat inside its snapshot before it looks at the term',
+    edits: [[CHECKS_TERM, `
+  const {lastIncludedIndex} = state.log;
+  if (term >= state.currentTerm && prevLogIndex < lastIncludedIndex && entries.length === 0) {
+    return {term: state.currentTerm, success: true, matchIndex: lastIncludedIndex};
+  }
+${CHECKS_TERM}`]],
+    says: 'the election timer is left alone', why: 'it is alive',
+  },
+  {
+    ...REPLICATION, test: 'direct-covered-request',
+    mistake: 'confirms its whole snapshot for a request that ends inside it',
+    edits: [['matchIndex: prevLogIndex + entries.length',
+      'matchIndex: Math.max(prevLogIndex + entries.length, state.log.lastIncludedIndex)']],
+    says: 'result.matchIndex is 4', why: 'this request covers',
+  },
+  {
+    ...REPLICATION, test: 'direct-late-into-snapshot',
+    mistake: 'follows any hint into its snapshot, even below matchIndex',
+    edits: [['  if (prevLogIndex !== nextIndex - 1) return;\n', `
+  if (prevLogIndex !== nextIndex - 1) return;
+  if (conflictIndex <= state.log.lastIncludedIndex) {
+    state.nextIndex[from] = conflictIndex;
+    return;
+  }
+`]],
+    says: 'nextIndex.S2 is 2', why: 'whole snapshot again',
+  },
+  {
+    ...COMPACTION, test: 'direct-install-earlier',
+    mistake: 'commits up to a snapshot whose last entry it has, before it looks at the term',
+    edits: [[CHECKS_TERM, `
+  const isHeld = state.log.termAt(lastIncludedIndex) === lastIncludedTerm;
+  if (isHeld && lastIncludedIndex > state.commitIndex) {
+    state.commitIndex = lastIncludedIndex;
+    return {term: state.currentTerm, lastIncludedIndex};
+  }
+${CHECKS_TERM}`]],
+    says: 'commitIndex is 3', why: 'was replaced',
+  },
+  {
+    ...COMPACTION, test: 'direct-install-keeps',
+    mistake: 'keeps its log instead of a matching snapshot, but still moves lastApplied',
+    edits: [['      state.log.discardThrough(lastIncludedIndex);', `
+      state.commitIndex = state.lastApplied = lastIncludedIndex;
+      return {term, lastIncludedIndex};`]],
+    says: 'lastApplied is 4', why: 'It would skip some',
+  },
+  {
+    ...COMPACTION, test: 'direct-install-keeps',
+    mistake: 'keeps its log instead of a matching snapshot, and commits all of that log',
+    edits: [['      state.log.discardThrough(lastIncludedIndex);', `
+      state.commitIndex = state.log.lastIndex;
+      return {term, lastIncludedIndex};`]],
+    says: 'commitIndex is 5', why: 'its own last index',
+  },
+  {
+    ...SNAPSHOT_TIMING, test: 'direct-commands-skip-snapshot',
+    mistake: 'sends its snapshot again with every new command',
+    edits: [['      if (!this.isWaitingFor(follower)) this.sendTo(follower);', `
+      const {nextIndex, log} = this.server.state;
+      const needsSnapshot = (nextIndex[follower] ?? 0) <= log.lastIncludedIndex;
+      if (needsSnapshot || !this.isWaitingFor(follower)) this.sendTo(follower);`]],
+    says: 'went to S2 is 21', why: 'each command',
+  },
+  {
+    ...SNAPSHOT_TIMING, test: 'direct-snapshot-is-busy',
+    mistake: 'waits forever for the answer to a snapshot',
+    edits: [['    return Date.now() - conversation.sentAtMs', `
+    if (conversation.sentFrom <= this.server.state.log.lastIncludedIndex) return true;
+    return Date.now() - conversation.sentAtMs`]],
+    says: 'the snapshot is not sent again', why: 'never catches up',
+  },
+  {
+    ...SNAPSHOT_READS, test: 'direct-reads-with-snapshot',
+    mistake: 'allows a read only if its log still has an applied entry of its own term',
+    edits: [['    const {lastApplied} = this.server.state;\n', `
+    const {lastApplied, log, currentTerm} = this.server.state;
+    if (log.entryAt(lastApplied)?.term !== currentTerm) return;
+`]],
+    says: 'read() is still pending', why: 'with entryAt',
+  },
+  {
+    ...PERSISTENCE, test: 'direct-syncs-after-snapshot',
+    mistake: 'does not sync a vote once it has a snapshot',
+    edits: [['if (vote || log !== undefined) this.disk.sync();',
+      'if ((vote && this.server.state.snapshot === null) || log !== undefined) this.disk.sync();']],
+    says: 'currentTerm is not synced', why: 'A crash loses',
+  },
+  {
+    ...KV_STORE, test: 'direct-any-key-after-restore',
+    mistake: 'looks keys up in a plain object after a restore',
+    edits: [
+      ['private sessions =', 'private restored?: Record<string, string>;\n  private sessions ='],
+      ['this.values.get(key) ?? null', 'this.values.get(key) ?? this.restored?.[key] ?? null'],
+      ['new Map(values);', 'new Map(values);\n    this.restored = {};'],
+    ],
+    says: 'After read(\'__proto__\')', why: 'A plain object',
+  },
+  {
+    ...KV_STORE, test: 'direct-restore-keys',
+    mistake: 'puts a Map into its snapshot',
+    edits: [['values: [...this.values]', 'values: new Map(this.values) as never']],
+    says: 'in the snapshot is an instance of Map', why: 'JSON text',
+  },
+  {
+    ...KV_SERVER, test: 'direct-restore-gives-no-outcome',
+    mistake: 'keeps waiting writes, and calls them done when a snapshot covers them',
+    edits: [
+      ['    this.refuseWaiters(() => true);\n', ''],
+      ['respond(this.refusal());\n    }', 'respond({ok: true, outcome: null});\n    }'],
+    ],
+    says: 'the answer to ann is {ok: true', why: 'replaced its entry',
+  },
+  {
+    ...TRANSPORT, test: 'direct-pause-is-bounded',
+    mistake: 'doubles its pause with each failed attempt, up to 256 times reconnectMs',
+    edits: [
+      ['  private triedAtMs', '  private failures = 0;\n  private triedAtMs'],
+      ['< reconnectMs) return;', `
+< reconnectMs * 2 ** Math.min(Math.max(this.failures - 1, 0), 8)) {
+      return;
+    }
+    this.failures++;`],
+      ['this.connection = connection;', 'this.connection = connection;\n    this.failures = 0;'],
+    ],
+    says: 'reach S2 is 25600 ms', why: 'comes back',
+  },
+  {
+    ...DRIVER, test: 'direct-timer-waits-for-sync',
+    mistake: 'sends the messages of a timer input without waiting for its sync',
+    edits: [['      this.arm(null);\n', `
+      this.arm(null);
+      const effects = await this.parts.machine.step(input);
+      await this.carryOut(effects.filter(({kind}) => kind === 'send'));
+      return this.carryOut(effects.filter(({kind}) => kind !== 'send'));
+`]],
+    says: 'sent messages is [\'A\']', why: 'starts an election',
+  },
+  {
+    ...PERSISTENCE, test: 'direct-restores-log',
+    mistake: 'loses the last entry of its log',
+    edits: [
+      ['for (const entry of entries) state',
+        'for (const entry of entries.slice(0, -1)) state'],
+    ],
+    says: 'log.lastIndex is 2', why: 'entries that this server has acknowledged',
+  },
+  {
+    ...PERSISTENCE, test: 'direct-sends-all',
+    mistake: 'hands send only the message',
+    edits: [
+      ['for (const message of outgoing) send(message);',
+        'for (const {message} of outgoing) send(message as never);'],
+    ],
+    says: 'the argument of send is', why: 'one whole element',
+  },
+  {
+    ...PERSISTENCE, test: 'direct-one-rewrite',
+    mistake: 'empties its disk before it saves a snapshot of a new term',
+    edits: [
+      ['if (changes.snapshot) this',
+        'if (changes.snapshot && changes.vote) this.disk.rewrite([]);\nif (changes.snapshot) this'],
+    ],
+    says: 'currentTerm is 0', why: 'between any two calls',
+  },
+  {
+    ...COMPACTION, test: 'direct-install-follows',
+    mistake: 'stays in its term if its own snapshot is later',
+    edits: [
+      [CHECKS_TERM,
+        `  if (lastIncludedIndex < state.log.lastIncludedIndex) return undefined;\n${CHECKS_TERM}`],
+    ],
+    says: 'currentTerm is 3', why: 'the term of its leader',
+  },
+  {
+    ...KV_SERVER, test: 'direct-answered-is-forgotten',
+    mistake: 'keeps the requests that it has answered',
+    edits: [
+      ['this.waiters.delete(index);\n    waiter?.', 'waiter?.'],
+    ],
+    says: 'still keeping data for 500 answered requests', why: 'runs out of memory',
+  },
+  {
+    ...KV_STORE, test: 'direct-known-outcome',
+    mistake: 'tells no outcome that is null',
+    edits: [
+      ['return session.serial === last.serial ? last.outcome : null;',
+        'return last.outcome ?? undefined;'],
+    ],
+    says: 'the result is undefined', why: 'are outcomes too',
+  },
+  {
+    ...KV_CLIENT, test: 'direct-client-ignores',
+    mistake: 'throws if results come while no operation is open',
+    edits: [
+      ['open === undefined || results.serial !== open.request',
+        'results.serial !== open!.request'],
+      ['open.resolve', 'open!.resolve'],
+    ],
+    says: 'TypeError',
+  },
+];
