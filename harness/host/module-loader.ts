@@ -12,7 +12,6 @@ import type {BoxSpec, ModuleSource} from './box';
 import {builtin, isAllowedBuiltin} from './box-builtins';
 import type {BoxClock} from './box-clock';
 import {packageFor} from './box-packages';
-import {readCompilerError} from './compiler-error';
 import {PARAMETERS} from './environment';
 import {cachedCounters} from './instrumenter/cached-counters';
 import {WORK, instrument, withMovedColumns} from './instrumenter/insertion';
@@ -345,6 +344,7 @@ function refuseForbidden(file: string, source: ModuleSource): void {
 }
 
 function syntaxRefusal(error: unknown, {shownAs}: ModuleSource): LoadRefused {
+  const {readCompilerError} = require('./compiler-error') as typeof import('./compiler-error');
   const {line = null, column, message} = readCompilerError(error);
   const text = `cannot load ${place(shownAs, line)}: ${message}`;
   return Object.assign(new LoadRefused('syntax', text, shownAs, line), {column});

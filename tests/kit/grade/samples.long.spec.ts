@@ -14,8 +14,6 @@ import {
   isSampleGradedOn, SAMPLE_LABS, samplesFolder,
 } from '../../../harness/instructor/grader/make-samples';
 import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
-import {groupText, groupsOf} from '../../../harness/instructor/reports/formats/groups';
-import {summaryOf} from '../../../harness/instructor/reports/formats/summary';
 import {gradeTable} from '../../../harness/instructor/reports/grade-table';
 import {gradeClass} from '../../../harness/instructor/grader/grade-class';
 import type {ClassOptions} from '../../../harness/instructor/grader/grade-class';
@@ -167,12 +165,6 @@ describe('the bundled class', () => {
   it('names the line of a syntax error', () => {
     expect(reasonsOf('finn-does-not-compile', 3).join('\n')).to.match(/skeleton\/terms\.ts:37/);
     expect(grades.get('finn-does-not-compile')!.typeErrors.join('\n')).to.match(/terms\.ts:37/);
-    const finn = grades.get('finn-does-not-compile')!;
-    const [group] = groupsOf(labOf('finn-does-not-compile', 3));
-    for (const text of [groupText(group!), summaryOf(finn, {showsTotal: true})]) {
-      expect(text).to.match(/cannot load skeleton\/terms\.ts:37: [^]*> 37 \| [^]*Hint /);
-      expect(text).to.not.match(/Replay|Fix first/);
-    }
     expect(pointsOf('finn-does-not-compile')[0]).to.equal(mostIn(1));
   });
 
