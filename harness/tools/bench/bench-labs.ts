@@ -72,9 +72,11 @@ function edit(file: string): void {
 export function secondsOf(words: readonly string[], kit = root): number {
   const {scripts} = require(path.resolve(kit, 'package.json')) as {scripts: Record<string, string>};
   const flags = scripts[words[0]!]!.split(' ').filter(word => word.startsWith('--'));
+  // npm has set this variable to the bench's own folder, and the kit looks for files there first.
+  const env = {...process.env, INIT_CWD: path.resolve(kit)};
   const began = performance.now();
   const {status, output} =
-    spawnSync(process.execPath, [...flags, PROGRAM, ...words], {cwd: kit, encoding: 'utf8'});
+    spawnSync(process.execPath, [...flags, PROGRAM, ...words], {cwd: kit, env, encoding: 'utf8'});
   if (status !== 0) throw new Error(`flotilla ${words.join(' ')} failed:\n${output.join('')}`);
   return (performance.now() - began) / 1000;
 }
