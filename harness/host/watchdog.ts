@@ -61,11 +61,14 @@ export class Watchdog implements Guard {
   private constructor(private readonly memory: WatchdogMemory) {
     // Compiled here: a thread that has to load what compiles takes much longer to start.
     // It would inherit `-r register.js` from this process, so it gets no options.
-    // Its output stays unread. Passing it on would make this process's stdout non-blocking, and a
+    // Its output is dropped. Passing it on would make this process's stdout non-blocking, and a
     // guest with a long answer would then spin while the grader is busy.
     this.worker = new Worker(compile(path.join(__dirname, 'watchdog-worker.ts')), {
       eval: true, execArgv: [], workerData: memory, stdout: true, stderr: true,
     });
+    // A preloaded file may print in that thread, and an open stream would keep the process alive.
+    this.worker.stdout.destroy();
+    this.worker.stderr.destroy();
     this.worker.unref();
   }
 

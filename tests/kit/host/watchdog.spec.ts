@@ -5,12 +5,21 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {root} from '../../../harness/host/register.js';
 import {Watchdog} from '../../../harness/host/watchdog';
 import type {Guard} from '../../../harness/host/watchdog';
+import {HANGS_AFTER_MS} from '../waiting';
 import {StudentBoxes} from './student-boxes';
 
 const STARTS = `
   require('./harness/host/register.js');
   const {Watchdog} = require('./harness/host/watchdog.ts');
   process.stdout.write(Watchdog.start() === undefined ? 'no watchdog' : 'a watchdog');
+`;
+
+/** With NODE_DEBUG, Node.js prints in the thread before it runs the watchdog's code. */
+const OUTLIVES_A_PRINT = `
+  require('./harness/host/register.js');
+  const watchdog = require('./harness/host/watchdog.ts').Watchdog.start();
+  watchdog.waitForThread();
+  setImmediate(() => setImmediate(() => undefined));
 `;
 
 const LONG_ANSWER_BYTES = 8_000_000;
@@ -53,6 +62,14 @@ describe('the watchdog', () => {
   it('is off while a debugger is attached, and lets the process end', () => {
     expect(startWith('--inspect=0')).to.equal('no watchdog');
     expect(startWith()).to.equal('a watchdog');
+  });
+
+  it('lets the process end although its thread has printed', () => {
+    const {status} = spawnSync(process.execPath, ['-e', OUTLIVES_A_PRINT], {
+      cwd: root, env: {...process.env, NODE_DEBUG: 'worker'}, timeout: HANGS_AFTER_MS,
+    });
+
+    expect(status).to.equal(0);
   });
 
   it('leaves stdout blocking, so that a guest waits for a busy grader and does not spin', () => {
