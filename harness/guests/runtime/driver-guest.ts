@@ -5,8 +5,9 @@
  * An input carries the effects that the machine answers it with, so a test says both in one line.
  * Everything that the Driver does is noted in order and handed out by `inspect`; it is judged
  * outside. The only call is `run`, which says what it `does`.
- * A machine that gets far more steps than there were inputs and alarms stops answering. The notes
- * show the broken rule by then, and nobody has to wait for the driver's endless loop.
+ * A machine that gets far more steps than there were inputs and alarms stops answering. Records,
+ * messages and answers far beyond those that it wanted are not noted. The notes show the broken
+ * rule by then, and nobody has to wait for a driver that repeats itself.
  * Read next: tests/7-kv/d-driver.ts, which makes the calls.
  */
 import {Driver} from '#solution/driver';
@@ -60,6 +61,8 @@ interface Calls {
 const TIMER = 'timer';
 /** Steps that the machine still answers, although no input or alarm is left for them. */
 const EXTRA_STEPS_MAX = 20;
+/** Records, messages and answers that are still noted, although the machine wanted no more. */
+const EXTRA_EFFECTS_MAX = 1_000;
 /** A driver that polls sets timeouts without end. No test of the timer needs more than these. */
 const TIMEOUTS_MAX = 1_000;
 
@@ -78,6 +81,7 @@ class DriverBox implements Guest {
   private writes = 0;
   private inputsLeft = 0;
   private alarmsLeft = 0;
+  private effectsLeft = 0;
   /** The machine's clock at the beginning of the world. */
   private beganAtMs: number;
 
@@ -110,7 +114,7 @@ class DriverBox implements Guest {
       case 'start':
         this.note({kind: 'start'});
         this.note({kind: 'stepped', name: 'boot', effects: given.effects});
-        this.countAlarms(given.effects);
+        this.countEffects(given.effects);
         return this.driver?.start(this.onItsClock(given.effects));
       case 'receive':
         return this.driver?.receive(given.from, this.handOver(input));
@@ -133,7 +137,7 @@ class DriverBox implements Guest {
     return new Driver({
       machine: {step: input => this.step(input)},
       disk: {
-        append: record => this.note({kind: 'append', record: copy(record)}),
+        append: record => this.noteEffect(() => ({kind: 'append', record: copy(record)})),
         sync: () => {
           this.note({kind: 'sync', n: ++this.writes});
           return this.write('synced');
@@ -143,7 +147,7 @@ class DriverBox implements Guest {
           return this.write('rewritten');
         },
       },
-      send: (to, message) => this.note({kind: 'send', to, message: copy(message)}),
+      send: (to, message) => this.noteEffect(() => ({kind: 'send', to, message: copy(message)})),
       answer: (callId, value) => this.answer(callId, value),
       failed: error => this.note({kind: 'failed', message: String(error)}),
       now: () => this.now(),
@@ -162,7 +166,7 @@ class DriverBox implements Guest {
     else await Promise.resolve();
     this.stepping = null;
     this.note({kind: 'stepped', name, effects});
-    this.countAlarms(effects);
+    this.countEffects(effects);
     return this.onItsClock(effects);
   }
 
@@ -171,8 +175,16 @@ class DriverBox implements Guest {
     return asJson(input);
   }
 
-  private countAlarms(effects: readonly MachineEffect[]): void {
+  private countEffects(effects: readonly MachineEffect[]): void {
     this.alarmsLeft += effects.filter(({kind}) => kind === 'arm').length;
+    this.effectsLeft += effects.length;
+  }
+
+  /** Copies the effect's values only if it is noted, because a copy costs more than the rest. */
+  private noteEffect(describe: () => Noted): void {
+    if (this.effectsLeft < -EXTRA_EFFECTS_MAX) return;
+    this.effectsLeft--;
+    this.note(describe());
   }
 
   /** What an input carries, and for the timer what the test has said before. */
@@ -207,7 +219,7 @@ class DriverBox implements Guest {
 
   /** A client that asks the next thing as soon as it is answered. */
   private answer(callId: number, value: Json): void {
-    this.note({kind: 'answer', callId, value: copy(value)});
+    this.noteEffect(() => ({kind: 'answer', callId, value: copy(value)}));
     const next = this.script?.nextCalls[callId];
     if (next !== undefined) this.driver?.call(next.callId, next.name, this.handOver(next));
   }
