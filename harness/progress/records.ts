@@ -6,6 +6,8 @@
 import type {NotWrittenYet, ScenarioResult, Verdict} from '../scenario/outcome';
 
 export type DigestsByFile = Readonly<Record<string, string>>;
+/** A key is a file and a function without its class: 'log.ts append'. */
+export type DigestsByFunction = Readonly<Record<string, string>>;
 
 /**
  * Runs are numbered across all units, and a later run has a higher number.
@@ -55,9 +57,11 @@ export interface UnitRecord {
   readonly lastSeen?: SeenCode | undefined;
   /** These steps were done at some time before the last run. */
   readonly passedSteps?: readonly number[] | undefined;
+  /** The functions of the done steps, as they were in the last run without a failure. */
+  readonly passedFunctions?: DigestsByFunction | undefined;
 }
 
-export interface UnitRun extends Omit<UnitRecord, 'filesByOrder'> {
+export interface UnitRun extends Omit<UnitRecord, 'filesByOrder' | 'passedFunctions'> {
   /** Tests without a result keep their verdicts. */
   readonly results: readonly (ScenarioResult & Pick<TestRecord, 'canLoseData' | 'code'>)[];
   readonly files: DigestsByFile;
@@ -85,7 +89,10 @@ export function withRun(record: UnitRecord | undefined, run: UnitRun): UnitRecor
   const runsWithVerdicts = new Set(tests.map(test => test.order));
   const keptFiles = Object.entries(filesByRun).filter(([key]) => runsWithVerdicts.has(Number(key)));
   const filesByOrder = Object.fromEntries(keptFiles);
-  return {order: runNumber, tests, hasTypeErrors, filesByOrder, lastSeen, passedSteps};
+  const passedFunctions = record?.passedFunctions;
+  return {
+    order: runNumber, tests, hasTypeErrors, filesByOrder, lastSeen, passedSteps, passedFunctions,
+  };
 }
 
 /** A unit's steps may run again in a later unit's run, which leaves `order` as it is. */

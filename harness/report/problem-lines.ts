@@ -106,11 +106,9 @@ function suspectLines(found: FunctionToFix, look: QuotingLook): readonly string[
   const {place, remark, otherPlaces = [], isUnsure = false} = found;
   const lines = isUnsure ? labelled('Suspects:', place, look)
     : labelled('Fix first:', `${place}.`, look);
+  for (const other of otherPlaces) lines.push(...labelled('', other, look));
   if (remark !== undefined) lines.push(...labelled('', remark, look));
   lines.push(...paintQuote(look.quotes?.ofFixFirst, look, {indent: LABEL_WIDTH}));
-  for (const [position, other] of otherPlaces.entries()) {
-    lines.push(...labelled(position === 0 && !isUnsure ? 'Or else:' : '', other, look));
-  }
   return lines;
 }
 

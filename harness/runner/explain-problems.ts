@@ -18,7 +18,7 @@ import {withBulkNoted} from '../scenario/bounded-runs';
 import {isRandom} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {PASSED_LABS_FOLDER, judgedAs, loadDiagnosis} from '../scenario/diagnosis';
-import type {FixFirst, FixFirstSearch} from '../scenario/diagnosis';
+import type {FixFirst, FixFirstSearch, History} from '../scenario/diagnosis';
 import {labNumbered} from '../scenario/labs';
 import {endedInTimeout, isCostly} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
@@ -47,6 +47,7 @@ export interface FinishedRun {
   readonly traces: TraceWriter;
   readonly watchdog: FixFirstSearch['watchdog'];
   readonly search: Omit<FixFirstSearch, 'host'>;
+  readonly historyFor?: (failed: ScenarioDefinition) => History | undefined;
   readonly look: Look;
   readonly isVerbose: boolean;
   readonly signal?: AbortSignal | undefined;
@@ -97,7 +98,7 @@ async function chooseProblem(
 }
 
 async function diagnose(
-  {failures}: Problem, {definitionsByResult, running, search, watchdog}: FinishedRun,
+  {failures}: Problem, {definitionsByResult, running, search, watchdog, historyFor}: FinishedRun,
   question: 'findFixFirst' | 'functionToFix',
 ): Promise<FixFirst | undefined> {
   const {subject, host: plainHost, budget} = codeForLab(running, failures[0]);
@@ -108,10 +109,11 @@ async function diagnose(
   if (outcomes.some(endedInTimeout)) return undefined;
   const judged = [...definitionsByResult].map(([{shown}, test]) => judgedAs(test, shown));
   const problem = failures.map(result => definitionsByResult.get(result)!);
+  const history = historyFor?.(problem[0]!);
   const host = new InProcessHost({watchdog, reach: new Reach()});
   try {
     return await loadDiagnosis()[question](withBulkNoted(judged, outcomes), subject,
-      {...search, problem, host, plainHost, budget, notesFolder: PASSED_LABS_FOLDER});
+      {...search, problem, history, host, plainHost, budget, notesFolder: PASSED_LABS_FOLDER});
   } finally {
     await host.close();
   }

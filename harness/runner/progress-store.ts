@@ -42,7 +42,7 @@ export class ProgressStore {
   /** The records of these units have seen newer code than their files on disk. */
   readonly unsavedUnits = new Set<Unit>();
   readonly savedUnits = new Set<Unit>();
-  private readonly stepCode: StepCode;
+  readonly stepCode: StepCode;
   private readonly testDigestsByLab = new Map<Lab, string>();
   private readonly fileNamesByUnit = new Map<Unit, readonly string[]>();
 

@@ -16,6 +16,7 @@ import type {Look} from '../report/look';
 import {fullTitleOf} from '../report/scenario-list';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {canRunHere} from '../scenario/definition';
+import type {History} from '../scenario/diagnosis';
 import {canLoseData} from '../scenario/home-score';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
@@ -24,6 +25,7 @@ import type {ServerProgram, Subject} from '../scenario/subject';
 import type {TypeError} from '../scenario/type-check';
 import {WrongUse} from '../system/wrong-use';
 import type {Recheck} from './earlier-steps';
+import {readHistory, withPassedFunctions} from './function-history';
 import {ProgressStore} from './progress-store';
 import type {StoredRecord} from './progress-store';
 import type {CodesByStep} from './step-code';
@@ -142,6 +144,17 @@ export class RunProgress {
     return [...lines, ...store.closingLines(standings, look)];
   }
 
+  /** Tells the diagnosis of a failed test which functions the student has worked on. */
+  historyFor(failed: ScenarioDefinition): History | undefined {
+    const {store, run: {subject, options}} = this;
+    const found = [...this.codeByUnit].find(([{lab, part}]) =>
+      lab.number === failed.lab && part?.letter === failed.part);
+    if (found === undefined || isReference(subject)) return undefined;
+    const [unit, {files}] = found;
+    const step = findStepNumber(unit, fullTitleOf(failed));
+    return readHistory(store, {unit, step, files, isStepAsked: options.step !== undefined});
+  }
+
   private describeStanding(standing: Standing, look: Look): string {
     const {unit, order} = standing;
     const ranTests = this.store.records.get(unit)!.tests.filter(test => test.order === order);
@@ -230,7 +243,9 @@ export class RunProgress {
     const hasTypeErrors = Object.keys(code.files)
       .some(name => typeErrors.some(({file}) => file.endsWith(`/${name}`)));
     const record = this.withResults(before, {unit, results: counted, runNumber, ...code});
-    return {...record, hasTypeErrors};
+    const isClean = program === undefined && results.every(({verdict}) => verdict !== 'failed');
+    const noted = isClean ? withPassedFunctions(record, this.store, {unit, ...code}) : record;
+    return {...noted, hasTypeErrors};
   }
 
   private withResults(

@@ -85,7 +85,10 @@ function reportOptions(
       const definitionsByResult = withoutLoadFailures(isWholeStep
         ? await withEarlierDirectTests(tests.definitionsByResult, tests.running)
         : tests.definitionsByResult);
-      return explainProblems({...tests, definitionsByResult, search, look, isVerbose, signal});
+      return explainProblems({
+        ...tests, definitionsByResult, search, look, isVerbose, signal,
+        historyFor: failed => run.progress?.historyFor(failed),
+      });
     },
   };
 }

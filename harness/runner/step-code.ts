@@ -7,9 +7,10 @@
  */
 import {hexDigest, path, scripts} from '../host/surroundings';
 import {DIGEST_LENGTH, KIT_TESTS} from '../progress/records';
-import type {DigestsByFile} from '../progress/records';
+import type {DigestsByFile, DigestsByFunction} from '../progress/records';
 import {NO_STEP} from '../progress/units';
 import type {Unit} from '../progress/units';
+import {groupedBy} from '../system/grouped-by';
 import type {CodePiece} from './code-pieces';
 
 /** Change this text whenever code-pieces.ts splits a file differently. */
@@ -46,20 +47,53 @@ export class StepCode {
     return codes;
   }
 
-  private computeCodes(unit: Unit, files: DigestsByFile): CodesByStep {
-    const sources = Object.keys(files).filter(file => file !== KIT_TESTS && !isOwnTest(file));
-    let pieces: readonly Piece[];
-    try {
-      pieces = sources.sort().flatMap(file => this.readPieces(file, files[file]!));
-    } catch {
-      return new Map();
+  /** Digests each function. With a step, it leaves out those that only later steps need. */
+  digestFunctions(files: DigestsByFile, upTo?: Position): DigestsByFunction {
+    const pieces = this.readAllPieces(files) ?? [];
+    const wanted = upTo === undefined ? pieces
+      : listCodeSoFar(findUses(pieces), other => this.isAfter(other, upTo));
+    const digests: Record<string, string> = {};
+    for (const [key, namesakes] of groupedBy(pieces, piece => functionKey(piece, pieces))) {
+      if (!namesakes.some(piece => wanted.includes(piece))) continue;
+      digests[key] = digestValues(namesakes.map(({digest}) => digest));
     }
+    return digests;
+  }
+
+  /** Lists the functions that a step begins or extends, and their helpers, by their keys. */
+  listFunctionsOfStep(files: DigestsByFile, {unit, step}: Position): readonly string[] {
+    const pieces = this.readAllPieces(files) ?? [];
+    const {functionsByStep, extendedByStep} = unit.part ?? unit.lab;
+    const names = [...functionsByStep?.[step] ?? [], ...extendedByStep?.[step] ?? []];
+    const workFiles = listWorkFiles(unit);
+    const asked = pieces.filter(piece => workFiles.includes(piece.file) && isNamed(piece, names));
+    const found = followUses(asked, findUses(pieces), ({askedAt}) => askedAt === undefined);
+    return found.map(piece => functionKey(piece, pieces));
+  }
+
+  private isAfter(other: Position, {unit, step}: Position): boolean {
+    if (other.unit === unit) return other.step > step;
+    return this.units.indexOf(other.unit) > this.units.indexOf(unit);
+  }
+
+  /** Undefined if a file is missing or has a syntax error. */
+  private readAllPieces(files: DigestsByFile): readonly Piece[] | undefined {
+    const sources = Object.keys(files).filter(file => file !== KIT_TESTS && !isOwnTest(file));
+    try {
+      return sources.sort().flatMap(file => this.readPieces(file, files[file]!));
+    } catch {
+      return undefined;
+    }
+  }
+
+  private computeCodes(unit: Unit, files: DigestsByFile): CodesByStep {
+    const pieces = this.readAllPieces(files);
+    if (pieces === undefined) return new Map();
     const usesByPiece = findUses(pieces);
     return new Map(listStepNumbers(unit).map(step => {
       const asked = (unit.part ?? unit.lab).functionsByStep?.[step];
       if (asked?.every(isOwnTest)) return [step, [digestOwnTests({unit, step}, files)]];
-      const isLater = (other: Position): boolean => other.unit === unit ? other.step > step
-        : this.units.indexOf(other.unit) > this.units.indexOf(unit);
+      const isLater = (other: Position): boolean => this.isAfter(other, {unit, step});
       return [step, digestReachedCode(usesByPiece, isLater, [step, files[KIT_TESTS]])];
     }));
   }
@@ -81,11 +115,21 @@ export class StepCode {
   }
 }
 
-function findAskingStep({name, owner}: CodePiece, units: readonly Unit[]): Position | undefined {
+/** A class's own piece has its constructor, and a run knows that function by this name. */
+function functionKey({file, name}: Piece, pieces: readonly Piece[]): string {
+  const isClass = pieces.some(member => member.file === file && member.owner === name);
+  return `${file} ${isClass ? 'constructor' : name}`;
+}
+
+function isNamed({name, owner}: CodePiece, asked: readonly string[]): boolean {
   const names = owner === undefined ? [name] : [name, owner, `${owner}.${name}`];
+  return asked.some(word => names.includes(word));
+}
+
+function findAskingStep(piece: CodePiece, units: readonly Unit[]): Position | undefined {
   for (const unit of units) {
     const steps = Object.entries((unit.part ?? unit.lab).functionsByStep ?? {});
-    const found = steps.find(([, asked]) => asked.some(word => names.includes(word)));
+    const found = steps.find(([, asked]) => isNamed(piece, asked));
     if (found !== undefined) return {unit, step: Number(found[0])};
   }
   return undefined;
@@ -119,20 +163,35 @@ function digestReachedCode(
   salt: readonly unknown[],
 ): readonly string[] {
   const pieces = [...usesByPiece.keys()];
-  const follow = (isFollowed: (piece: Piece) => boolean): readonly Piece[] => {
-    const reached = new Set(findEntryPoints(pieces, isLater));
-    for (const piece of reached) {
-      for (const used of usesByPiece.get(piece)!.filter(isFollowed)) reached.add(used);
-    }
-    return pieces.filter(piece => reached.has(piece));
-  };
   const isOfLaterStep = ({askedAt}: Piece): boolean => askedAt !== undefined && isLater(askedAt);
-  const own = follow(piece => !isOfLaterStep(piece));
-  const [ownDigest, wholeDigest] = [own, follow(() => true)].map(reached =>
+  const own = listCodeSoFar(usesByPiece, isLater);
+  const whole = followUses(own, usesByPiece, () => true);
+  const [ownDigest, wholeDigest] = [own, whole].map(reached =>
     digestValues([salt, reached.map(({file, owner, digest}) => [file, owner, digest])]));
   const mentioned = own.flatMap(piece => usesByPiece.get(piece)!).filter(isOfLaterStep);
   if (mentioned.every(piece => isUnwritten(piece, pieces))) return [ownDigest!, wholeDigest!];
   return [wholeDigest!, ownDigest!];
+}
+
+/** Lists the pieces that a step can run without going through a function of a later step. */
+function listCodeSoFar(
+  usesByPiece: ReadonlyMap<Piece, readonly Piece[]>, isLater: (position: Position) => boolean,
+): readonly Piece[] {
+  const entryPoints = findEntryPoints([...usesByPiece.keys()], isLater);
+  return followUses(entryPoints, usesByPiece,
+    ({askedAt}) => askedAt === undefined || !isLater(askedAt));
+}
+
+/** The pieces keep the order of their files. */
+function followUses(
+  start: readonly Piece[], usesByPiece: ReadonlyMap<Piece, readonly Piece[]>,
+  isFollowed: (piece: Piece) => boolean,
+): readonly Piece[] {
+  const reached = new Set(start);
+  for (const piece of reached) {
+    for (const used of usesByPiece.get(piece)!.filter(isFollowed)) reached.add(used);
+  }
+  return [...usesByPiece.keys()].filter(piece => reached.has(piece));
 }
 
 /** An export is a piece of its own, beside the function of the same name. */

@@ -45,7 +45,8 @@ export interface TestRun {
   readonly linesAround?: number;
   /** Sees all results before anything is printed. */
   readonly judge?: Judge;
-  readonly progress?: Pick<RunProgress, 'select' | 'recheck' | 'finish' | 'brokenLines'>;
+  readonly progress?:
+    Pick<RunProgress, 'select' | 'recheck' | 'finish' | 'brokenLines' | 'historyFor'>;
 }
 
 /** Verdicts that are kept from one run to the next, while somebody watches. */

@@ -47,6 +47,14 @@ export interface Judged {
   readonly directFailure?: FailureParts;
 }
 
+/** The student's way to a failure. A function is named with its file: 'log.ts append'. */
+export interface History {
+  /** The functions that the student's step begins or extends, and their helpers. */
+  readonly ofStep: ReadonlySet<string>;
+  /** The functions that have passed their steps, and have not changed since. */
+  readonly unchanged: ReadonlySet<string>;
+}
+
 export interface FixFirstSearch {
   readonly host: WatchedHost;
   /** The failures of the problem that is told, with the told one first. Absent: all failures. */
@@ -58,6 +66,8 @@ export interface FixFirstSearch {
   readonly watchdog?: Guard | undefined;
   /** True if only some tests were selected. The lab's later steps may not be written yet. */
   readonly isSelection?: boolean;
+  /** Grading has none. */
+  readonly history?: History | undefined;
   /** The place for notes on earlier labs that have passed. Grading keeps none. */
   readonly notesFolder?: string;
   /** Asks for the suspects' values. Their code then runs in this process. */
@@ -77,9 +87,9 @@ export interface FunctionToFix {
   readonly place: string;
   /** The function as `replay --values` takes it: 'election.becomeLeader'. */
   readonly fullName?: string;
-  /** Places to look at if that function is right, the most likely first. */
+  /** Further suspects, the most likely first. */
   readonly otherPlaces?: readonly string[];
-  /** True if `place` is only a suspect. */
+  /** True if `place` is only a suspect, because the kit has no proof. */
   readonly isUnsure?: boolean;
   /** A sentence about the evidence, such as a trial edit. */
   readonly remark?: string | undefined;

@@ -36,6 +36,7 @@ export interface LabPart {
   readonly handout: string;
   readonly testsByStep?: Lab['testsByStep'];
   readonly functionsByStep?: Lab['functionsByStep'];
+  readonly extendedByStep?: Lab['extendedByStep'];
 }
 
 /** What a lab's tests run with besides its own files. */
@@ -85,6 +86,8 @@ export interface Lab {
    * order. The tests of earlier steps must not call them, so an edit there leaves those steps done.
    */
   readonly functionsByStep?: Readonly<Record<number, readonly string[]>>;
+  /** The functions and classes that each step extends, after an earlier step has begun them. */
+  readonly extendedByStep?: Readonly<Record<number, readonly string[]>>;
   /** Later labs need only the steps up to this one. The others may stay open. */
   readonly usableAfterStep?: number;
   /** In order; absent if the lab is one piece. */

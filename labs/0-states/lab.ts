@@ -33,4 +33,7 @@ export const lab: Lab = {
     5: ['shortestPath'],
     6: ['deadlocks', 'pathToTrap'],
   },
+  extendedByStep: {
+    3: ['nextState'],
+  },
 };

@@ -28,5 +28,9 @@ export const lab: Lab = {
     3: ['appendEntries'],
     6: ['tests/log.test.ts'],
   },
+  extendedByStep: {
+    4: ['appendEntries'],
+    5: ['append', 'termAt', 'entryAt', 'entriesFrom', 'appendEntries'],
+  },
   usableAfterStep: 4,
 };

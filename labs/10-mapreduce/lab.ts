@@ -33,6 +33,10 @@ export const lab: Lab = {
     3: ['startJob', 'workerStarted', 'taskDone'],
     4: ['onTick'],
   },
+  extendedByStep: {
+    4: ['workerStarted'],
+    5: ['taskDone', 'workerStarted', 'onTick'],
+  },
 };
 
 const IN_A_BOX = 'It runs in a box, where the tests make time virtual.';

@@ -36,4 +36,10 @@ export const lab: Lab = {
     6: ['setLoss', 'setDuplication', 'setReordering', 'setDebugLog'],
     7: ['encodeFrame', 'FrameDecoder'],
   },
+  extendedByStep: {
+    3: ['send', 'receive'],
+    4: ['send', 'receive'],
+    5: ['send', 'receive'],
+    6: ['send'],
+  },
 };

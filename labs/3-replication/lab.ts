@@ -38,4 +38,7 @@ export const lab: Lab = {
     4: ['initializeLeader', 'appendEntriesFor'],
     5: ['receiveAppendEntriesResults'],
   },
+  extendedByStep: {
+    6: ['handleAppendEntries', 'receiveAppendEntriesResults'],
+  },
 };

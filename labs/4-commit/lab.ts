@@ -25,4 +25,7 @@ export const lab: Lab = {
     2: ['takeCommitted', 'advanceCommitIndex'],
     4: ['learnCommitIndex'],
   },
+  extendedByStep: {
+    3: ['advanceCommitIndex'],
+  },
 };

@@ -33,4 +33,7 @@ export const lab: Lab = {
     3: ['handleRequestVote'],
     4: ['receiveRequestVoteResults', 'becomeLeader'],
   },
+  extendedByStep: {
+    4: ['becomeCandidate'],
+  },
 };

@@ -36,4 +36,10 @@ export const lab: Lab = {
     ],
     5: ['read'],
   },
+  extendedByStep: {
+    4: ['Timing.leadershipBegan', 'entriesAppended', 'resultsReceived'],
+    5: [
+      'Reads.leadershipBegan', 'Reads.leadershipEnded', 'currentRound', 'roundAnswered', 'entriesApplied',
+    ],
+  },
 };

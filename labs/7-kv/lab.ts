@@ -44,6 +44,9 @@ export const lab: Lab = {
       functionsByStep: {
         2: ['restore', 'answer'],
       },
+      extendedByStep: {
+        3: ['answer', 'restore'],
+      },
     },
     {
       letter: 'b', name: 'snapshots', title: 'Snapshots', points: 7,
@@ -65,6 +68,10 @@ export const lab: Lab = {
         3: ['takeSnapshot'],
         4: ['handleInstallSnapshot'],
         5: ['installSnapshotFor', 'receiveInstallSnapshotResults'],
+      },
+      extendedByStep: {
+        2: ['lastIndex', 'lastTerm', 'termAt', 'entryAt', 'entriesFrom', 'append', 'appendEntries'],
+        3: ['answer', 'restore'],
       },
     },
     {
@@ -88,6 +95,10 @@ export const lab: Lab = {
         6: ['KvClient'],
         7: ['snapshot', 'restore'],
       },
+      extendedByStep: {
+        5: ['KvServer.apply'],
+        7: ['KvServer.apply'],
+      },
     },
     {
       letter: 'd', name: 'runtime', title: 'The runtime', points: 3,
@@ -103,6 +114,11 @@ export const lab: Lab = {
         2: ['Transport.constructor', 'Transport'],
         4: ['start', 'receive', 'call'],
         6: ['stop'],
+      },
+      extendedByStep: {
+        3: ['Transport'],
+        5: ['start', 'receive', 'call'],
+        6: ['start', 'receive', 'call'],
       },
     },
   ],

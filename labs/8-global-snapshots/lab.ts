@@ -32,6 +32,11 @@ export const lab: Lab = {
     2: ['startSnapshot', 'receiveMarker'],
     3: ['receiveToken'],
   },
+  extendedByStep: {
+    3: ['startSnapshot', 'receiveMarker'],
+    4: ['receiveMarker'],
+    5: ['startSnapshot', 'receiveToken', 'receiveMarker'],
+  },
 };
 
 export const part: ElectivePart = {

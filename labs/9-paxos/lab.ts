@@ -41,6 +41,9 @@ export const lab: Lab = {
     5: ['restore'],
     6: ['retryAfterMs'],
   },
+  extendedByStep: {
+    5: ['handlePrepare', 'handleAccept'],
+  },
 };
 
 export const part: ElectivePart = {

@@ -15,8 +15,10 @@ export interface Blame {
   readonly responsible: ReadonlySet<SourceFunction>;
 }
 
+const CLASS_PLACE = /^[A-Z]\w* \(/;
+
 export function blameIn(failure: WatchedFailure, {functions, isOfLab}: Evidence): Blame {
-  const {stack = [], places = [], responsible = [], code = []} = failure.parts;
+  const {stack = [], places = [], responsible = [], code = [], call} = failure.parts;
   const holders = (frames: readonly string[]): readonly SourceFunction[] =>
     frames.flatMap(frame => holderOf(frame, functions) ?? []);
   // A stack has places beside it only if there is a cause, and then its functions just stumbled.
@@ -24,9 +26,26 @@ export function blameIn(failure: WatchedFailure, {functions, isOfLab}: Evidence)
   // A test of a single object shows its calls as code, and the last one shows what is wrong.
   const lastCall = code.findLast(line => !line.startsWith('//'))?.split(/\W+/) ?? [];
   const called = functions.filter(({name}) => lastCall.includes(name));
-  const named = [...onStack, ...holders(responsible), ...called]
-    .filter(candidate => ranIn(candidate, failure.ran));
-  return {failure, named, responsible: withHelpers(named)};
+  // A direct test's labels are about all its steps, so the call of the failed step comes first.
+  const failedCall = functions.filter(({name, file}) => name === call && isOfLab(file));
+  const [classes, others] = splitClasses(responsible);
+  const hasRun = (candidate: SourceFunction): boolean => ranIn(candidate, failure.ran);
+  const named = [...onStack, ...failedCall, ...holders(others), ...called].filter(hasRun);
+  const methods = functions.filter(({file}) => classes.some(place => place.includes(`(${file}:`)));
+  return {failure, named, responsible: withHelpers([...named, ...methods.filter(hasRun)])};
+}
+
+/** A direct test may name a class. That stands for all functions of its file. */
+function splitClasses(places: readonly string[]): readonly [readonly string[], readonly string[]] {
+  const classes = places.filter(place => CLASS_PLACE.test(place));
+  return [classes, places.filter(place => !classes.includes(place))];
+}
+
+/** Lists the functions that ran in the told failure, if they are the lab's or it points to them. */
+export function listSuspects(evidence: Evidence): readonly SourceFunction[] {
+  const {failure, responsible} = blameIn(evidence.failing[0]!, evidence);
+  return evidence.functions.filter(candidate => ranIn(candidate, failure.ran))
+    .filter(candidate => evidence.isOfLab(candidate.file) || responsible.has(candidate));
 }
 
 /**

@@ -26,6 +26,14 @@ export interface Evidence {
   readonly passing: readonly RanStatements[];
   /** Whether the lab that fails, or its part, asks for work in a file. */
   isOfLab(file: string): boolean;
+  /** Absent if nothing is known of the student's earlier runs, as in grading. */
+  readonly history?: WorkHistory | undefined;
+}
+
+export interface WorkHistory {
+  isOfStep(known: SourceFunction): boolean;
+  /** Whether it has passed its own step, and has not changed since. */
+  isUnchanged(known: SourceFunction): boolean;
 }
 
 /** Finds the function that holds a frame: 'RaftLog.append (skeleton/log.ts:61)'. */

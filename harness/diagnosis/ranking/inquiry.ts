@@ -17,9 +17,10 @@ import {protectedBy} from '../../scenario/protection';
 import {modulesOf} from '../../scenario/subject';
 import type {Subject} from '../../scenario/subject';
 import {ParsedFile} from '../code/parsed-file';
+import {listSuspects} from './clues';
 import {filesWorkedOn, labOf, withHelperFiles} from './earlier-labs';
 import {ranIn} from './evidence';
-import type {Evidence, RanStatements, WatchedFailure} from './evidence';
+import type {Evidence, RanStatements, WatchedFailure, WorkHistory} from './evidence';
 import {functionsOf} from './functions';
 import type {SourceFunction} from './functions';
 import {unselectedThatPass} from './unselected-tests';
@@ -76,21 +77,19 @@ export class Inquiry {
     return {functions, isHarmless: told !== undefined && protectedBy(told.parts) === 'nothing'};
   }
 
-  /**
-   * Undefined if the problem does not come back, so that what ran says nothing.
-   *
-   * @param isWanted chooses among the tests that are not part of the problem.
-   */
-  async gatherEvidence(
-    isWanted: (test: Judged) => boolean = () => true,
-  ): Promise<Evidence | undefined> {
+  /** Undefined if the problem does not come back, so that what ran says nothing. */
+  async gatherEvidence(): Promise<Evidence | undefined> {
     const failing = await this.repeatProblem();
     if (failing.length === 0) return undefined;
-    const otherFailures = this.otherFailures.filter(isWanted).filter(mayBeShort);
-    const otherFailing = await this.repeatFailures(otherFailures);
-    const passing = await this.repeatPassed(isWanted);
     const functions = await this.listFunctions();
-    return {functions, failing, otherFailing, passing, isOfLab: file => this.isOfLab(file)};
+    const ofProblem: Evidence = {
+      functions, failing, otherFailing: [], passing: [], history: this.readHistory(),
+      isOfLab: file => this.isOfLab(file),
+    };
+    // A single suspect needs no ranking.
+    if (listSuspects(ofProblem).length < 2) return ofProblem;
+    const otherFailing = await this.repeatFailures(this.otherFailures.filter(mayBeShort));
+    return {...ofProblem, otherFailing, passing: await this.repeatPassed()};
   }
 
   /** Lists the student's functions in the files that the problem's failures have loaded. */
@@ -133,6 +132,17 @@ export class Inquiry {
     return this.filesByName.get(shownAs)!;
   }
 
+  private readHistory(): WorkHistory | undefined {
+    const {subject, search: {history}} = this;
+    if (history === undefined) return undefined;
+    const keyOf = ({file, name}: SourceFunction): string =>
+      `${file.slice(`${subject.name}/`.length)} ${name}`;
+    return {
+      isOfStep: known => history.ofStep.has(keyOf(known)),
+      isUnchanged: known => history.unchanged.has(keyOf(known)),
+    };
+  }
+
   /** A box names the files that ran, so only a known one is read. */
   private helperFilesOf(shownAs: string): readonly string[] {
     if (this.pathOf(shownAs) === undefined) return [shownAs];
@@ -173,12 +183,10 @@ export class Inquiry {
     return failures;
   }
 
-  private async repeatPassed(
-    isWanted: (test: Judged) => boolean,
-  ): Promise<readonly RanStatements[]> {
+  private async repeatPassed(): Promise<readonly RanStatements[]> {
     await this.addUnselected();
     const passing: RanStatements[] = [];
-    for (const test of this.passed.filter(isWanted).filter(mayBeShort)) {
+    for (const test of this.passed.filter(mayBeShort)) {
       const run = await this.repeat(test, SHORT_EVENTS);
       if (run !== undefined) passing.push(new Set(run.ran));
     }

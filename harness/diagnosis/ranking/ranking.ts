@@ -1,12 +1,13 @@
 /**
  * Ranks the functions that ran in all failures of a problem. docs/diagnosis.md has the rules.
  *
- * Promises: if the told failure has seen one function do wrong, only that one and its helpers can
- * lead, whichever lab they are from.
+ * Promises: direct and graded tests count alike. A function that has passed its step and has not
+ * changed comes after all that the student is working on. Apart from that, if the told failure has
+ * seen one function do wrong, only that one and its helpers can lead.
  * Read next: clues.ts; ../trials/repair-search.ts.
  */
 import {brokeInLastInput} from '../explain';
-import {blameIn, ochiai} from './clues';
+import {blameIn, listSuspects, ochiai} from './clues';
 import type {Blame} from './clues';
 import {holderOf, ranIn, withHelpers} from './evidence';
 import type {Evidence} from './evidence';
@@ -21,7 +22,7 @@ export interface Ranking {
   readonly hasThrown: boolean;
 }
 
-const POINTS = {ranLast: 2, ofLab: 2, coverage: 6};
+const POINTS = {ranLast: 2, ofLab: 2, ofStep: 2, changed: 2, coverage: 6};
 /** A function that is this many points behind the first is no rival. */
 const CLEAR_LEAD = 4;
 
@@ -37,17 +38,18 @@ export function rankSuspects(evidence: Evidence): Ranking {
   const ofProblem = evidence.failing.map(failure => blameIn(failure, evidence));
   const ofRun = [...ofProblem, ...evidence.otherFailing.map(failure => blameIn(failure, evidence))];
   const seen = withHelpers(seenDoingWrong(evidence));
-  const scores = listCandidates(evidence, ofProblem[0]!, seen)
+  const scores = listCandidates(evidence, seen)
     .map(suspect => score(suspect, evidence, {ofProblem, ofRun}))
     .sort((a, b) => b.total - a.total || placeIn(ofProblem[0]!, a) - placeIn(ofProblem[0]!, b));
-  const contenders = seen.size === 0 ? scores : scores.filter(({suspect}) => seen.has(suspect));
-  const suspects = [...new Set([...contenders, ...scores])].map(({suspect}) => suspect);
+  const inWork = narrow(scores, suspect => !isSettled(suspect, evidence));
+  const contenders = narrow(inWork, suspect => seen.has(suspect));
+  const suspects = [...new Set([...contenders, ...inWork, ...scores])].map(({suspect}) => suspect);
   const [best] = contenders;
   if (best === undefined) return {suspects, leaders: [], hasThrown: false};
   const leaders = contenders
     .filter(rival => best.total - rival.total < CLEAR_LEAD || rival.ofProblem > best.ofProblem);
   const isGuess = leaders.length > 1 && leaders[1]!.total === best.total &&
-    !ofProblem[0]!.responsible.has(best.suspect);
+    !ofProblem[0]!.responsible.has(best.suspect) && evidence.history === undefined;
   if (isGuess) return {suspects, leaders: [], hasThrown: false};
   // An edit elsewhere may keep a test away from a fault that was seen, and leave it in the code.
   const stoppedIn = holderOf(evidence.failing[0]!.parts.stack?.[0] ?? '', evidence.functions);
@@ -58,6 +60,18 @@ export function rankSuspects(evidence: Evidence): Ranking {
   };
 }
 
+/** Keeps the suspects that meet a condition, or all if none does. */
+function narrow(
+  scores: readonly Score[], holds: (suspect: SourceFunction) => boolean,
+): readonly Score[] {
+  const kept = scores.filter(({suspect}) => holds(suspect));
+  return kept.length > 0 ? kept : scores;
+}
+
+function isSettled(suspect: SourceFunction, {history}: Evidence): boolean {
+  return history !== undefined && history.isUnchanged(suspect) && !history.isOfStep(suspect);
+}
+
 /** A tie goes to the function that the told failure names earlier. */
 function placeIn({named}: Blame, {suspect}: Score): number {
   return named.includes(suspect) ? named.indexOf(suspect) : named.length;
@@ -66,6 +80,8 @@ function placeIn({named}: Blame, {suspect}: Score): number {
 /** Finds the only function that a cause names, or that handled the input which broke the rule. */
 function seenDoingWrong({failing: [told], functions}: Evidence): readonly SourceFunction[] {
   const {parts, ran, ranLast} = told!;
+  // A direct test names the functions that it is about, whichever of them did wrong.
+  if (parts.isDirect === true) return [];
   const isOfLastInput = brokeInLastInput(parts) || parts.cause === 'fault';
   if (parts.origin === undefined && !isOfLastInput) return [];
   const named = (parts.responsible ?? []).flatMap(place => holderOf(place, functions) ?? []);
@@ -75,12 +91,11 @@ function seenDoingWrong({failing: [told], functions}: Evidence): readonly Source
 
 /** Two mistakes may break one rule and share no function. The told failure decides then. */
 function listCandidates(
-  {functions, failing, isOfLab}: Evidence, told: Blame, seen: ReadonlySet<SourceFunction>,
+  evidence: Evidence, seen: ReadonlySet<SourceFunction>,
 ): readonly SourceFunction[] {
-  const inTold = functions.filter(candidate => ranIn(candidate, told.failure.ran))
-    .filter(candidate => isOfLab(candidate.file) || told.responsible.has(candidate));
+  const inTold = listSuspects(evidence);
   const inAll = inTold.filter(candidate =>
-    seen.has(candidate) || failing.every(({ran}) => ranIn(candidate, ran)));
+    seen.has(candidate) || evidence.failing.every(({ran}) => ranIn(candidate, ran)));
   return inAll.length > 0 ? inAll : inTold;
 }
 
@@ -91,6 +106,8 @@ function score(
   let points = pointsFromFailures(suspect, blames.ofProblem, evidence);
   points += POINTS.ranLast * share(evidence.failing, ({ranLast}) => ranIn(suspect, ranLast));
   if (evidence.isOfLab(suspect.file)) points += POINTS.ofLab;
+  if (evidence.history?.isOfStep(suspect) === true) points += POINTS.ofStep;
+  if (evidence.history?.isUnchanged(suspect) === false) points += POINTS.changed;
   const total = points + pointsFromFailures(suspect, blames.ofRun, evidence);
   return {suspect, ofProblem: points, total};
 }
@@ -100,9 +117,17 @@ function pointsFromFailures(
 ): number {
   const failures = blames.map(({failure}) => failure);
   return share(blames, ({responsible}) => responsible.has(suspect)) +
-    share(blames, ({named}) => named.includes(suspect)) +
-    share(blames, ({named}) => named[0] === suspect) +
+    share(blames, blame => listAccused(blame).includes(suspect)) +
+    share(blames, blame => listAccused(blame)[0] === suspect) +
     POINTS.coverage * ochiai(suspect, failures, evidence);
+}
+
+/**
+ * A direct test only knows where it went into the code, so its functions count no more than their
+ * helpers. A stack also shows where the code stopped.
+ */
+function listAccused({failure: {parts}, named}: Blame): readonly SourceFunction[] {
+  return parts.isDirect === true && parts.stack === undefined ? [] : named;
 }
 
 function share<Item>(items: readonly Item[], holds: (item: Item) => boolean): number {

@@ -28,8 +28,8 @@ export interface Repair extends Candidate {
 }
 
 interface Demands {
-  /** The failures of other problems that an edit must fix too. */
-  readonly required: readonly Judged[];
+  /** Lists the failures of other problems that an edit of a function must fix too. */
+  readonly listRequired: (suspect: SourceFunction) => readonly Judged[];
   /** The functions that must still run after an edit. */
   readonly tested?: readonly SourceFunction[];
 }
@@ -38,12 +38,12 @@ interface Demands {
 const EVENTS_PER_EDIT = 100;
 const EVENTS_MAX = 80_000;
 const SUSPECTS_TRIED = 6;
-/** A second line with a repair shows that one of the two only makes up for the other. */
+/** A second place with a repair shows that one of the two only makes up for the other. */
 const REPAIRS_MAX = 2;
 
-/** Returns repairs in different lines. Only a single one shows where the mistake is. */
+/** Returns repairs in different lines. The search ends at the second function that has one. */
 export async function findRepairs(
-  suspects: readonly SourceFunction[], inquiry: Inquiry, {required, tested = []}: Demands,
+  suspects: readonly SourceFunction[], inquiry: Inquiry, {listRequired, tested = []}: Demands,
 ): Promise<readonly Repair[]> {
   const {watchdog, budget: whole = new RerunBudget()} = inquiry.search;
   if (watchdog === undefined) return [];
@@ -56,15 +56,16 @@ export async function findRepairs(
   const repairs: Repair[] = [];
   try {
     for await (const {suspect, edit} of listCandidates(suspects, inquiry, tests)) {
-      if (!budget.allows() || runs.hasWaited || repairs.length === REPAIRS_MAX) break;
-      if (repairs.some(known => known.suspect === suspect && known.edit.line === edit.line)) {
-        continue;
-      }
+      const repairable = new Set(repairs.map(known => known.suspect));
+      if (!budget.allows() || runs.hasWaited || repairable.size === REPAIRS_MAX) break;
+      const ofSuspect = repairs.filter(known => known.suspect === suspect);
+      const lines = ofSuspect.map(known => known.edit.line);
+      if (lines.length === REPAIRS_MAX || lines.includes(edit.line)) continue;
       budget.charge(EVENTS_PER_EDIT);
       const edited = inquiry.parsed(suspect.file).edited(edit);
       if (!await tests.removesProblem(edited)) continue;
       if (await avoidance.avoids(tests.shortestFailure!, edited, suspect.file)) continue;
-      const repaired = await listRepaired(others, required, tests);
+      const repaired = await listRepaired(others, listRequired(suspect), tests);
       if (repaired === undefined) continue;
       if (await tests.breaksNothing()) repairs.push({suspect, edit, repaired});
     }

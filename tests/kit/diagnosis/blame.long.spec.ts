@@ -1,5 +1,5 @@
 /**
- * A function or a line is blamed only on evidence, and a direct test's failure is the best.
+ * A function or a line is blamed only with proof. Without proof, a report lists suspects.
  *
  * Read next: harness/diagnosis/fix-first.ts.
  */
@@ -67,11 +67,21 @@ async function blame(draft: Draft): Promise<FunctionToFix & {readonly name: stri
 }
 
 describe('the failure of a direct test', () => {
-  it('names its function, without a rival, even if that lacks a statement', async () => {
+  it('is proof if it ran only one function', async () => {
+    const found = await blame({
+      lab: '1', selects: ({name}) => name === 'first-lastindex',
+      edits: {'log.ts': [['return this.lastIncludedIndex + this.entries.length;', 'return 7;']]},
+    });
+
+    expect(found.name).to.equal('lastIndex');
+    expect(found).to.not.have.any.keys('isUnsure', 'otherPlaces', 'line');
+  });
+
+  it('only suspects its function if the set-up ran the student\'s log too', async () => {
     const found = await blame({lab: '5', edits: {'election.ts': [KEEPS_LEADER, COUNTS_HALF]}});
 
-    expect(found.name).to.equal('becomeCandidate');
-    expect(found).to.not.have.any.keys('isUnsure', 'otherPlaces', 'line');
+    expect([found.name, found.isUnsure]).to.deep.equal(['becomeCandidate', true]);
+    expect(found).to.not.have.any.keys('otherPlaces', 'line');
   });
 
   it('names a function that is empty', async () => {
@@ -116,7 +126,8 @@ describe('the failure of a direct test', () => {
     ]]} as const;
     const found = await blame({lab: '3', edits});
 
-    expect([found.name, found.line]).to.deep.equal(['observeTerm', undefined]);
+    expect(found.name).to.equal('observeTerm');
+    expect(found).to.not.have.any.keys('isUnsure', 'line');
   });
 
   const EARLIER_MISTAKES = [
@@ -165,13 +176,13 @@ describe('a mistake that shows in another function of its step', () => {
     expect([found.place, ...found.otherPlaces ?? []].join()).to.include('handleAccept');
   });
 
-  it('may be in a function that the first suspect calls', async () => {
+  it('makes the tested function only a suspect, because it calls the wrong one', async () => {
     const found = await blame({
       lab: '1', selects: ({name}) => name === 'direct-lastterm',
       edits: {'log.ts': [[TERM_AT, '1'], [LAST_TERM, 'this.termAt(this.lastIndex)']]},
     });
 
-    expect(found.remark).to.include('a function that it calls');
+    expect([found.name, found.isUnsure]).to.deep.equal(['lastTerm', true]);
   });
 
   it('gets code that includes the reading which changed the log', async () => {
@@ -201,20 +212,12 @@ describe('a mistake in a helper of the tested code', () => {
     expect([found.name, found.isUnsure, found.line]).to.deep.equal(['perform', true, undefined]);
   });
 
-  it('makes a method the first suspect, and keeps the tested class as the last', async () => {
+  it('makes a method the first suspect, and never the tested class', async () => {
     const edits = {'driver.ts': [['this.hasUnsynced = true;', '']]} as const;
     const found = await blame({lab: '7d', edits});
 
     expect([found.name, found.isUnsure]).to.deep.equal(['carryOut', true]);
-    expect(listNames(found).at(-1)).to.equal('Driver');
-  });
-
-  it('names it without a line if edits of two of its lines pass the test', async () => {
-    const edits = {'timing.ts': [['sendRequestVote(voter)', 'sendRequestVote(role)']]} as const;
-    const found = await blame({lab: '6', edits});
-
-    expect(found.name).to.equal('askAgain');
-    expect(found).to.not.have.any.keys('isUnsure', 'line');
+    expect(listNames(found)).to.not.include('Driver');
   });
 
   it('is found through a direct test that was not selected, too', async () => {
@@ -224,7 +227,7 @@ describe('a mistake in a helper of the tested code', () => {
     });
 
     expect(found.name).to.equal('perform');
-    expect(found.remark).to.include('It fails a test of step');
+    expect(found.remark).to.include('fails too: npx flotilla test');
   });
 });
 
@@ -235,8 +238,9 @@ describe('a direct test that was not selected', () => {
       selects: ({name}) => name === 'figure-8-d',
     });
 
-    expect([found.name, found.remark]).to.deep.equal(
-      ['becomeCandidate', 'It fails a test of step 2: npx flotilla test 5 --id direct-stands']);
+    expect(found.name).to.equal('becomeCandidate');
+    expect(found.remark)
+      .to.equal('A test of step 2 fails too: npx flotilla test 5 --id direct-stands');
   });
 
   it('does not run if it belongs to a later step', async () => {
@@ -256,7 +260,7 @@ describe('a direct test that was not selected', () => {
     copy.clean();
 
     expect(out).to.match(/^Problem 1 .*\n.* becomeCandidate .* \(a test of step 2\):$/m);
-    expect(out).to.include('\nFix first: becomeCandidate ');
+    expect(out).to.include('\nSuspects:  becomeCandidate ');
   });
 });
 

@@ -96,6 +96,6 @@ describe('the function to fix after a direct test of two functions', () => {
     }, {});
 
     expect(named).to.include({fullName: 'persistence.restore', isUnsure: true});
-    expect(named?.otherPlaces?.map(place => place.split(' ')[0])).to.eql(['answer']);
+    expect(named?.otherPlaces?.map(place => place.split(' ')[0])).to.include('answer');
   });
 });

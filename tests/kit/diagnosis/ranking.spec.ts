@@ -57,3 +57,45 @@ describe('a failure that names no function', () => {
       .to.equal('help,answer');
   });
 });
+
+describe('the label of a direct test', () => {
+  const LINES = [
+    'function vote(n) { disk.sync(n); }',
+    'function answer(n) { vote(n); if (n === 1) disk.sync(); }',
+  ];
+
+  it('ranks below the call that went wrong', () => {
+    const parts = {isDirect: true, call: 'answer', cause: 'fault'} as const;
+    expect(leadersIn(LINES, {parts})).to.match(/^answer/);
+  });
+
+  it('does not point to the function above it if it is a class', () => {
+    const parts = {isDirect: true, responsible: ['Voter (a.ts:1)']};
+    expect(leadersIn(LINES, {parts})).to.match(/^answer/);
+  });
+});
+
+describe('the student\'s history', () => {
+  const LINES = [
+    'function answer(n) { help(n); if (n === 1) disk.sync(); }',
+    'function help(n) { disk.sync(n); }',
+  ];
+  const leadersAfter = (unchanged: readonly string[], ofStep: readonly string[]): string =>
+    leadersIn(LINES, {history: {
+      isUnchanged: ({name}) => unchanged.includes(name),
+      isOfStep: ({name}) => ofStep.includes(name),
+    }});
+
+  it('puts a changed function above one that has passed, whatever else points there', () => {
+    expect(leadersIn(LINES)).to.equal('answer');
+    expect(leadersAfter(['answer'], [])).to.equal('help');
+  });
+
+  it('puts a function of the step there too, because it may lack its extension', () => {
+    expect(leadersAfter(['answer', 'help'], ['help'])).to.equal('help');
+  });
+
+  it('leaves the order alone if nothing has changed', () => {
+    expect(leadersAfter(['answer', 'help'], [])).to.equal('answer');
+  });
+});

@@ -16,6 +16,7 @@ export interface FailureSetting {
   readonly named?: readonly number[];
   readonly parts?: Partial<FailureParts>;
   readonly isOfEarlierLab?: boolean;
+  readonly history?: Evidence['history'];
 }
 
 function compiled(lines: readonly string[]): string {
@@ -28,7 +29,7 @@ function compiled(lines: readonly string[]): string {
 /** Runs `answer(1)` as a test that fails and `answer(0)` as one that passes. */
 export function evidenceAgainst(
   lines: readonly string[],
-  {named = [1], parts, isOfEarlierLab = false}: FailureSetting = {},
+  {named = [1], parts, isOfEarlierLab = false, history}: FailureSetting = {},
 ): Evidence {
   const reach = new Reach();
   const context = vm.createContext({[MARKS]: reach.marks, disk: {sync: () => undefined}});
@@ -44,7 +45,7 @@ export function evidenceAgainst(
   return {
     functions: functionsOf(failed!.statements), passing: [new Set(passed!.ran)], otherFailing: [],
     failing: [{ran, ranLast: ran, parts: {kind: 'contract', claim: '', responsible, ...parts}}],
-    isOfLab: () => !isOfEarlierLab,
+    isOfLab: () => !isOfEarlierLab, history,
   };
 }
 

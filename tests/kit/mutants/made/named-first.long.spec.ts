@@ -80,12 +80,12 @@ describe('the function to fix first', () => {
     });
   }
 
-  it('is the tested class if a statement is missing that any method could have.', async () => {
+  it('is only a suspect if a statement is missing that any method could have.', async () => {
     const mutant = caughtInOwnLab(file => file === 'driver.ts').find(made =>
       nameOf(made).endsWith("Driver.step: left out in `if (input.kind === 'timer')`"))!;
     const {named} = await fixFirstFor(mutant, '7d', watchdog);
-    expect(named!.place).to.match(/^Driver \(/);
-    expect(named).to.not.have.any.keys('otherPlaces', 'line');
+    expect(named!.place).to.include('driver.ts');
+    expect(named).to.include({isUnsure: true}).and.not.have.property('line');
   });
 
   itAtFullSize('is also found from the tests of a single step of the page.', async () => {

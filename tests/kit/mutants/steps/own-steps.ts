@@ -2,7 +2,7 @@
  * Finds the steps in which a student writes each function of a solution.
  *
  * Promises: a helper belongs to the steps of the functions that use it, directly or not.
- * Read next: extended-by-step.ts; step-run.ts.
+ * Read next: step-run.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -12,7 +12,6 @@ import {unitsOf} from '../../../../harness/progress/units';
 import type {Unit} from '../../../../harness/progress/units';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {functionNodes} from '../made/made-mutants';
-import {EXTENDED_BY_STEP} from './extended-by-step';
 
 export interface LabStep {
   readonly unit: Unit;
@@ -28,7 +27,7 @@ export function stepsThatWrite(): readonly LabStep[] {
   const labs = allLabs().filter(({number}) => number <= LAST_LAB_WITH_DIRECT_TESTS);
   return unitsOf(labs, readKitFile).flatMap(unit => unit.steps.map(({number}) => {
     const begun = (unit.part ?? unit.lab).functionsByStep?.[number] ?? [];
-    const extended = EXTENDED_BY_STEP[unit.id]?.[number]?.split(' ') ?? [];
+    const extended = (unit.part ?? unit.lab).extendedByStep?.[number] ?? [];
     return {unit, number, names: [...begun, ...extended]};
   })).filter(({names}) => names.length > 0);
 }
