@@ -70,6 +70,8 @@ export interface Suspects {
   readonly places: readonly CodePlace[];
   /** True if the code stopped there, or if the grader is sure of the function. */
   readonly isSure: boolean;
+  /** True if the diagnosis has proof. Code may stop in a function that has no mistake. */
+  readonly isProven: boolean;
 }
 
 /** @param failures of one mistake. The first one is the one that the page tells. */
@@ -81,8 +83,9 @@ export function findSuspects({fixFirst}: LabGrade, failures: readonly ScenarioGr
   const named = readPlaces(told.match(NAMED_PLACE) ?? []);
   const places = card !== undefined && card.places.length > 0 ? card.places : named;
   if (fixFirst === undefined || !failures.some(({name}) => fixFirst.scenarios.includes(name))) {
-    return {places, isSure: cause === 'fault'};
+    return {places, isSure: cause === 'fault', isProven: false};
   }
   const suspects = readPlaces([fixFirst.place, ...fixFirst.otherPlaces ?? []]);
-  return {places: refineSuspects(suspects, places), isSure: fixFirst.isUnsure !== true};
+  const isProven = fixFirst.isUnsure !== true;
+  return {places: refineSuspects(suspects, places), isSure: isProven, isProven};
 }

@@ -119,13 +119,14 @@ function advice(card: FailureCard): Content {
   return [whyItMatters(card), labelled('Cause', card.cause), labelled('Hint', card.hint)];
 }
 
-function suspectLine({places, isSure}: Suspects, {lab, pane, isFirst}: CardSetting): Content {
-  const [suspect, ...others] = places;
+function suspectLine(suspects: Suspects, {lab, pane, isFirst}: CardSetting): Content {
+  const {places: [suspect, ...others], isSure, isProven} = suspects;
   if (suspect === undefined) return NOTHING;
   if (isFirst) pane.markSuspect(suspect);
   const link = (place: CodePlace): Content => pane.linkTo(place, placeInWords(place));
   const rest = others.length === 0 ? NOTHING : html` Or look at ${joined(others.map(link), ', ')}.`;
-  const label = isSure ? isFirst ? 'Fix first' : 'Look at' : 'The most likely suspect';
+  let label = isSure ? 'Look at' : 'The most likely suspect';
+  if (isProven && isFirst) label = 'Fix first';
   return html`<p><b>${label}:</b> ${link(suspect)}.${rest}</p>${
     isFirst ? pane.quote(suspect) ?? storedQuote(lab, suspect) : NOTHING}`;
 }

@@ -53,6 +53,19 @@ describe('the page of a student', () => {
       .and.not.include('Fix first');
   });
 
+  it('takes the place where the code threw for no proof', () => {
+    const grade = gradeFor({submission: 'sly', labs: 7, mistakes: []});
+    const labs = grade.labs.map(lab => {
+      const test = {
+        ...lab.scenarios[0]!, verdict: 'failed' as const, cause: 'fault' as const,
+        reason: 'S1 threw Error: no in checkTerm (skeleton/terms.ts:9)',
+      };
+      return lab.lab === 3 ? {...lab, scenarios: [test]} : lab;
+    });
+    const page = pagesOf([{...grade, labs}]).get('feedback/sly.html') ?? '';
+    expect(textOf(page)).to.include('Look at: checkTerm (terms.ts:9)').and.not.include('Fix first');
+  });
+
   it('begins with a later lab that can lose data, and names no other problem\'s function', () => {
     const grade = gradeFor({submission: 'sly', labs: 7, mistakes: []});
     const failuresByLab = new Map<number, object>([
