@@ -9,6 +9,7 @@ import {standingOf} from '../progress/standing';
 import type {Unit} from '../progress/units';
 import type {History} from '../scenario/diagnosis';
 import type {ProgressStore, StoredRecord} from './progress-store';
+import {listWorkFiles} from './step-code';
 
 interface UnitFiles {
   readonly unit: Unit;
@@ -23,7 +24,7 @@ interface FailedStep extends UnitFiles {
 
 /** Notes the functions of the unit's steps, up to the first step that is not done. */
 export function withPassedFunctions(
-  record: StoredRecord, {stepCode}: ProgressStore, {unit, files}: UnitFiles,
+  record: StoredRecord, store: ProgressStore, {unit, files}: UnitFiles,
 ): StoredRecord {
   let lastDone: number | undefined;
   for (const {step, total, state, isOutdated} of standingOf(unit, record, files).steps) {
@@ -32,8 +33,19 @@ export function withPassedFunctions(
     lastDone = step.number;
   }
   if (lastDone === undefined) return record;
-  const digests = stepCode.digestFunctions(files, {unit, step: lastDone});
-  return {...record, passedFunctions: {...record.passedFunctions, ...digests}};
+  const brokenFiles = listBrokenFiles(store, unit);
+  const digests = Object.entries(store.stepCode.digestFunctions(files, {unit, step: lastDone}))
+    .filter(([key]) => !brokenFiles.some(file => key.startsWith(`${file} `)));
+  return {...record, passedFunctions: {...record.passedFunctions, ...Object.fromEntries(digests)}};
+}
+
+/** A unit can pass although an edit has broken an earlier one. That edit must stay a change. */
+function listBrokenFiles(store: ProgressStore, unit: Unit): readonly string[] {
+  const ownFiles = listWorkFiles(unit);
+  return store.units.slice(0, store.units.indexOf(unit))
+    .filter(earlier => store.standing(earlier).brokenSteps.length > 0)
+    .flatMap(listWorkFiles)
+    .filter(file => !ownFiles.includes(file));
 }
 
 /** Undefined if the student has neither named a step nor passed one. */

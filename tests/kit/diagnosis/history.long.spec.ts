@@ -64,4 +64,13 @@ describe('the history of a student\'s functions', () => {
     expect(runStep(2)).to.match(/^Suspects: +frozenCopy /m);
     expect(runStep(2)).to.match(/^Suspects: +frozenCopy /m);
   });
+
+  it('keeps that edit as a change, although a step of a later lab has passed with it', () => {
+    edit(mine.path, 'log.ts', FREEZES, LOSES_COMMAND);
+    flotilla(['test', 'replication', '--step', '2', '--subject', mine.path]);
+    const records = [...openStore().records.values()];
+
+    expect(records.at(-1)!.passedFunctions).to.include.keys('terms.ts becomeFollower');
+    expect([...historyAt(2).unchanged]).to.not.include('log.ts frozenCopy');
+  });
 });
