@@ -40,6 +40,7 @@ export function failureOfMismatch(mismatch: Mismatch, failed: FailedCase): LabFa
       {who: 'Expected', what: `${subject} is ${expected}`},
       {who: 'Got', what: `${subject} is ${actual}`},
       ...setUpFacts(story),
+      ...why === undefined ? purposeFacts(test, story) : [],
     ],
     functions: [test.calls, ...test.alsoCalls ?? []],
     code: [],
@@ -138,6 +139,12 @@ function storyFacts({state, steps}: CaseStory): readonly Fact[] {
   if (shown.length > 0) facts.push({who: 'Before', what: shown.join('; ')});
   if (calls.length > 0) facts.push({who: 'Call', what: calls.at(-1)!});
   return facts;
+}
+
+/** A plain reason is about the whole test, so it is not given as that of the expectation. */
+function purposeFacts({why}: DirectTest, {situation}: CaseStory): readonly Fact[] {
+  if (typeof why !== 'string' || situation !== undefined) return [];
+  return [{who: 'Purpose', what: why}];
 }
 
 function setUpFacts({situation}: CaseStory): readonly Fact[] {

@@ -21,8 +21,8 @@ export interface DirectHead {
   /** Other functions that the test needs, if a mistake in them would look the same. */
   readonly alsoCalls?: readonly string[];
   /**
-   * Reasons by the name of an expectation. A plain string is shown only by a `serverTest` whose
-   * cases all expect one and the same thing.
+   * Reasons by the name of an expectation. A plain string is shown as the test's purpose, or as
+   * the reason if all cases of a `serverTest` expect one and the same thing.
    */
   readonly why?: string | Reasons;
   /** True if the test passes as soon as one function is written, however roughly. */

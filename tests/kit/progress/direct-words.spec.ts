@@ -118,6 +118,11 @@ describe('the reason of a direct test', () => {
     expect(serverTest(head, [{...votes, resetsTimer: true}]).why).to.equal('one');
   });
 
+  it('is shown as the purpose of the test if it is about the whole test', async () => {
+    const {facts} = await failureOf(afterAppend(() => undefined), 'the whole test');
+    expect(facts!.at(-1)).to.eql({who: 'Purpose', what: 'the whole test'});
+  });
+
   it('is not that of the rule if the set-up has failed', async () => {
     const parts = await failureOf(run => run.because('the rule', () =>
       run.setUp('an entry', () => afterAppend(() => run.settle(0))(run))), {lastIndex: 'head'});
