@@ -21,6 +21,7 @@ export interface DirectMistake {
   readonly why?: string;
 }
 
+const CROSSING = {lab: 0, file: 'states/traffic-light.ts'};
 const LOG = {lab: 1, file: 'log.ts'};
 const NETWORK = {lab: 2, file: 'network.ts'};
 const TERMS = {lab: 3, file: 'terms.ts'};
@@ -42,6 +43,19 @@ function duplicateBy(code: string): Edit {
 }
 
 export const DIRECT_MISTAKES: readonly DirectMistake[] = [
+  {
+    ...CROSSING, test: 'direct-ticks-repeat', mistake: 'repeats too late for the graded test',
+    edits: [
+      ['{ticks: 0, isPressed: false};\n  if', '{...memory, ticks: 0, isPressed: false};\n  if'],
+      [
+        'const {ew, ns, memory} = state;',
+        'const {ew, ns} = state;\n' +
+        '  const clock = ((Reflect.get(state.memory, \'clock\') ?? 0) + 1) % 1000;\n' +
+        '  const memory = {...state.memory, clock};',
+      ],
+    ],
+    says: 'one that it had before', why: 'A field that only grows',
+  },
   {
     ...LOG, test: 'direct-checks-first', mistake: 'skips the check if it would replace entries',
     edits: [[
