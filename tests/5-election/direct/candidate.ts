@@ -36,7 +36,10 @@ const LEADING_REASONS = {
 const OLD_VOTE = 'This vote is from an earlier term, so it says nothing about this election.';
 const HAS_WON = 'This server already leads, so a late vote changes nothing.';
 const HAS_LOST = 'This server is no candidate any more, so a late vote changes nothing.';
+const NEVER_TIMES_OUT = 'In lab 6, a candidate may ask again and again. If that resets its ' +
+  'timer, a split vote never ends.';
 const REFUSAL_REASONS = {
+  [TIMER]: NEVER_TIMES_OUT,
   role: 'A refusal is no vote. It is no reason to give up either, because others may still vote.',
   votesGranted: 'A refusal is no vote.',
 };
@@ -100,13 +103,14 @@ export const tests = [
         'own. It is 0 for an empty log.',
       'result.lastLogTerm': 'A voter compares the term of the candidate\'s last entry with its ' +
         'own. That term can be earlier than currentTerm, and is 0 for an empty log.',
+      [TIMER]: NEVER_TIMES_OUT,
     },
   }, [
     {log: '', lastLogIndex: 0, lastLogTerm: 0},
     {log: '1 2 2 5', lastLogIndex: 4, lastLogTerm: 5},
   ].flatMap(({log, ...lastEntry}) => ['S1', 'S3'].map(voter => ({
     state: {self: 'S2', currentTerm: 6, log}, earlier: [STANDS],
-    afterEarlier: {currentTerm: 7, role: 'candidate'}, arguments: [voter],
+    afterEarlier: {currentTerm: 7, role: 'candidate'}, arguments: [voter], resetsTimer: false,
     returns: {term: 7, candidateId: 'S2', ...lastEntry},
   })))),
 
@@ -161,7 +165,10 @@ export const tests = [
       ...election(3, []), arguments: ['S2', {term: 3, voteGranted: true}],
       why: {role: OLD_VOTE, votesGranted: OLD_VOTE},
     },
-    {...election(3, []), arguments: ['S2', {term: 4, voteGranted: false}], why: REFUSAL_REASONS},
+    {
+      ...election(3, []), arguments: ['S2', {term: 4, voteGranted: false}], resetsTimer: false,
+      why: REFUSAL_REASONS,
+    },
     {
       ...election(3, ['S2'], 'leader'), arguments: ['S3', {term: 4, voteGranted: true}],
       why: {role: HAS_WON, votesGranted: HAS_WON},
@@ -170,6 +177,12 @@ export const tests = [
       state: {currentTerm: 3, votedFor: 'S1', leaderId: 'S3'},
       arguments: ['S2', {term: 3, voteGranted: true}], changes: {votesGranted: ANYTHING},
       why: {role: HAS_LOST, [TIMER]: HAS_LOST},
+    },
+    {
+      state: {currentTerm: 3, votedFor: 'S1'},
+      earlier: [['receiveRequestVoteResults', 'S3', {term: 3, voteGranted: true}]],
+      arguments: ['S2', {term: 3, voteGranted: true}],
+      changes: {role: 'follower', votesGranted: ANYTHING}, why: {role: HAS_LOST},
     },
   ]),
 

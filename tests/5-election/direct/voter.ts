@@ -96,6 +96,8 @@ export const tests = [
     },
   }, [{currentTerm: 3, votedFor: 'S3'}, CANDIDATE, LEADER].map(state => ({
     state, arguments: [request(3, '9/2')], returns: refusalIn(3),
+    // A rival may ask again and again, so its requests must not delay a candidate either.
+    resetsTimer: state === LEADER ? 'either' as const : false,
   }))),
 
   serverTest({

@@ -166,6 +166,31 @@ export const DIRECT_MISTAKES: readonly DirectMistake[] = [
     says: 'the election timer is reset', why: 'does not show that a leader is alive',
   },
   {
+    ...ELECTION, test: 'direct-asks', mistake: 'resets its timer whenever it asks for a vote',
+    edits: [['has(voter)) return undefined;', 'has(voter)) return;\nserver.resetElectionTimer();']],
+    says: 'the election timer is reset', why: 'a split vote never ends',
+  },
+  {
+    ...ELECTION, test: 'direct-ignores-votes', mistake: 'resets its timer at each refusal',
+    edits: [[
+      '(!results.voteGranted) return', '(!results.voteGranted) return server.resetElectionTimer()',
+    ]],
+    says: 'the election timer is reset', why: 'a split vote never ends',
+  },
+  {
+    ...ELECTION, test: 'direct-votes-once', mistake: 'lets a rival delay a candidate',
+    edits: [[
+      'const isFree =',
+      'if (state.role === \'candidate\') server.resetElectionTimer();\nconst isFree =',
+    ]],
+    says: 'the election timer is reset', why: 'Only a vote that is granted',
+  },
+  {
+    ...ELECTION, test: 'direct-ignores-votes', mistake: 'lets a follower win with late votes',
+    edits: [['state.role !== \'candidate\' ||', 'state.role === \'leader\' ||']],
+    says: 'role is \'leader\' — it must be \'follower\'', why: 'no candidate any more',
+  },
+  {
     ...ELECTION, test: 'direct-ignores-votes', mistake: 'needs every vote',
     edits: [['> server.servers.length / 2', '=== server.servers.length']],
     says: 'The test stopped in its set-up',
