@@ -74,7 +74,7 @@ export const tests = [
     {moves: ['a x b', 'b y a'], found: places(),
       why: 'Each state has an event that changes it. Running in circles is no deadlock.'},
     {moves: ['a x b', 'a y c', 'c x d', 'c y b'], found: places('b', 'd'),
-      why: 'Each deadlock is listed once, even if several paths lead to it.'},
+      why: 'The result lists every deadlock, and only once, even if several paths lead to it.'},
   ], (run, {moves, found, why}) => {
     const explore = run.load<typeof Explore>(FILE);
     const result = run.call(explore, 'deadlocks', makeModel(run, moves) as never);

@@ -107,16 +107,18 @@ export const tests = [
 
   directCase({
     step: 5, name: 'direct-restores-twice', calls: RESTORE,
-    alsoCalls: ['paxos/paxos.handlePrepare'],
+    alsoCalls: ['paxos/paxos.handlePrepare', 'paxos/paxos.handleAccept'],
     title: 'restore brings back the same proposal after a second crash',
     why: {'the answer.accepted': 'The proposal may be chosen, so it must survive every crash.'},
   }, run => {
     const acceptor = new OneServer(run);
     acceptor.setUpAccepted(3, 'water');
-    for (const ballot of [5, 8]) {
+    const crashAndAsk = (ballot: number): void => {
       acceptor.crashAndRestore();
       run.expect('the answer', acceptor.prepare(ballot), {accepted: {ballot: 3, value: 'water'}});
-    }
+    };
+    run.setUp('a proposal that has survived one crash', () => crashAndAsk(5));
+    crashAndAsk(8);
   }),
 
   directCase({

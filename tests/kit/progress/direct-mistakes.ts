@@ -236,6 +236,11 @@ export const DIRECT_MISTAKES: readonly DirectMistake[] = [
     says: 'the answer.accepted is null', why: 'must survive every crash',
   },
   {
+    ...PAXOS, test: 'direct-restores-twice', mistake: 'loses its proposal in the first crash',
+    edits: [['ballot, accepted: state.accepted});', 'ballot});']],
+    says: 'The test stopped in its set-up',
+  },
+  {
     ...PAXOS, test: 'direct-majority-promises', mistake: 'gives a ballot a second value',
     edits: [['ballot !== state.ballot || state.value !== null', 'ballot !== state.ballot']],
     says: 'the result is', why: 'A ballot has one value',
