@@ -3,7 +3,7 @@
  *
  * Paper: §5.2; Figure 2, "Candidates".
  */
-import {ANYTHING, oneOf, serverTest} from '../../../harness/guests/direct/direct-test';
+import {ANYTHING, serverTest} from '../../../harness/guests/direct/direct-test';
 import {EVERY_ROLE, FOLLOWERS, newFollowerIn} from '../../../harness/guests/direct/sample-servers';
 import {LATER_MESSAGE_REASONS, TIMER} from '../../3-replication/direct/reasons';
 
@@ -126,7 +126,8 @@ export const tests = [
     why: {
       role: 'This candidate has at most half of all votes, so it must wait. Two candidates can ' +
         'each get half, but only one can get more.',
-      votesGranted: 'votesGranted holds the candidate and each server that has voted for it, once.',
+      votesGranted: 'votesGranted holds the candidate and each server that has voted for it. In ' +
+        'lab 6, a voter that is missing there may be asked so often that it never times out.',
     },
   }, [
     {servers: 4, voters: [], votesGranted: ['S1', 'S3']},
@@ -135,8 +136,7 @@ export const tests = [
     {servers: 5, voters: ['S3'], votesGranted: ['S1', 'S3']},
   ].map(({servers, voters, votesGranted}) => ({
     ...election(servers, voters), arguments: ['S3', {term: 4, voteGranted: true}],
-    // A design may count the other votes in a record of its own.
-    changes: {votesGranted: oneOf(votesGranted, ['S1'])},
+    changes: {votesGranted},
   }))),
 
   serverTest({

@@ -191,6 +191,11 @@ export const DIRECT_MISTAKES: readonly DirectMistake[] = [
     says: 'role is \'leader\' — it must be \'follower\'', why: 'no candidate any more',
   },
   {
+    ...ELECTION, test: 'direct-counts', mistake: 'does not record a vote in votesGranted',
+    edits: [['state.votesGranted.add(from);', '']],
+    says: 'votesGranted is [\'S1\']', why: 'it never times out',
+  },
+  {
     ...ELECTION, test: 'direct-ignores-votes', mistake: 'needs every vote',
     edits: [['> server.servers.length / 2', '=== server.servers.length']],
     says: 'The test stopped in its set-up',
