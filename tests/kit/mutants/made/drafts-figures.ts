@@ -7,8 +7,17 @@ import {median} from '../../../../harness/tools/bench/median';
 import {HAS_CPU_TIMES} from '../../../../harness/tools/slowest/process-cost';
 import type {DraftResult, Measurement} from './drafts-run';
 
+const FIX_FIRST_PERCENT_MIN = 95;
+
 export function countLines({report}: DraftResult): number {
   return report.trimEnd().split('\n').length;
+}
+
+/** A baseline cannot check this, because it ignores a draft that only now gets "Fix first". */
+export function isFixFirstReliable(results: readonly DraftResult[]): boolean {
+  const certain = results.filter(({label}) => label === 'Fix first');
+  const right = certain.filter(({isRight}) => isRight);
+  return 100 * right.length >= FIX_FIRST_PERCENT_MIN * certain.length;
 }
 
 function countRight(results: readonly DraftResult[]): string {

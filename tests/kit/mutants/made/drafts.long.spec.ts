@@ -13,7 +13,7 @@ import {root} from '../../../../harness/host/register.js';
 import {itAtFullSize} from '../../full-size';
 import {Baseline} from '../baselines/baseline';
 import type {CaseResult, ResultsByCase} from '../baselines/baseline';
-import {comparisonLines, countLines, figureLines} from './drafts-figures';
+import {comparisonLines, countLines, figureLines, isFixFirstReliable} from './drafts-figures';
 import {draftText, listMistakes} from './drafts-mistakes';
 import {judgeAdvice, measureDrafts} from './drafts-run';
 import type {DraftResult, Measurement} from './drafts-run';
@@ -29,6 +29,10 @@ const IS_USUAL_SAMPLE = (DRAFTS_SEED ?? DRAFTS_COUNT ?? DRAFTS_LAST_STEP) === un
 const HAS_BASELINES = IS_USUAL_SAMPLE && DRAFTS_CHECKOUT === undefined;
 const OWN_FILE = path.join(buildFolder, 'drafts.json');
 const OTHER_FILE = path.join(buildFolder, 'drafts-other.json');
+const RIGHT: DraftResult = {
+  name: 'a', step: '1.2', mistakes: [], hasFailed: true, exitCode: 1, seconds: 1, report: '',
+  label: 'Fix first', isRight: true,
+};
 
 function forgottenExtension(): Draft {
   const name = 'log.ts RaftLog.appendEntries: not extended';
@@ -99,16 +103,19 @@ describe('a draft of one step', () => {
   });
 
   it('is left out of a comparison, and listed, if it fails in only one checkout', () => {
-    const failed: DraftResult = {
-      name: 'a', step: '1.2', mistakes: [], hasFailed: true, exitCode: 1, seconds: 1, report: '',
-      label: 'Fix first', isRight: true,
-    };
     const measure = (checkout: string, hasFailed: boolean): Measurement =>
-      ({checkout, reportsByFailedStep: {}, results: [failed, {...failed, name: 'b', hasFailed}]});
+      ({checkout, reportsByFailedStep: {}, results: [RIGHT, {...RIGHT, name: 'b', hasFailed}]});
     const [here, there] = comparisonLines(measure('new', true), measure('old', false))
       .join('\n').split('In old');
     expect(here).to.include('right in 1 of 1').and.include('Fails only in this checkout: b');
     expect(there).to.include('right in 1 of 1').and.not.include('Fails only');
+  });
+
+  it('may get a wrong "Fix first" once in twenty, whatever the suspects are', () => {
+    const wrong: DraftResult = {...RIGHT, isRight: false};
+    const others: DraftResult[] = [wrong, {...wrong, label: 'Suspects'}];
+    expect(isFixFirstReliable([...Array<DraftResult>(19).fill(RIGHT), ...others])).to.equal(true);
+    expect(isFixFirstReliable([...Array<DraftResult>(18).fill(RIGHT), ...others])).to.equal(false);
   });
 
   it('gets a report of one screen, which names the function that was not extended', async () => {
@@ -142,6 +149,9 @@ describe('a draft of one step', () => {
       expect(label, report).to.not.equal('unreadable');
     }
     for (const {holds, report} of verdicts) expect(holds, report).to.equal(true);
+    if (HAS_BASELINES) {
+      expect(isFixFirstReliable(results), '"Fix first" is right 95 times in 100').to.equal(true);
+    }
     if (DRAFTS_CHECKOUT !== undefined) return;
     const tooLong = results.filter(result => countLines(result) > LINES_MAX);
     expect(tooLong.map(({name}) => name), 'reports longer than a screen').to.deep.equal([]);
