@@ -19,7 +19,6 @@ import type {Step} from '../world/trace';
 import {UNREADABLE, syntaxClaim} from './fault-watch';
 import {absentFiles, allLabs, labNumbered, warmUp} from './labs';
 import {nearestName} from './nearest-name';
-import {outlineSource} from './source-outline';
 import {importName, modulesOf, sourceOf} from './subject';
 import type {Subject} from './subject';
 import {explainSyntaxError, lacksItsEnd} from './syntax-error';
@@ -41,6 +40,8 @@ const LOST_FUNCTION = /\b(\w{1,100})(?:\)? is not a function| \([^()]*\) is miss
 const COMPILERS_WORDS = /\.ts:\d+: (.*) — [^—]*$/;
 /** A list of imports is searched up to this length. */
 const IMPORT_LENGTH_MAX = 1_000;
+/** The grader compares a wrong name with this many exports at most, for every failed test. */
+const COMPARED_EXPORTS_MAX = 100;
 
 interface Texts extends Pick<FailureParts, 'claim' | 'why' | 'hint'> {
   readonly brokenFile: BrokenFile;
@@ -223,8 +224,10 @@ function findImport(
   {name, module}: {readonly name: string; readonly module: string}, files: readonly string[],
   subject: Subject,
 ): ImportPlace | undefined {
-  const wanted = new RegExp(name === 'default' ? '^\\s+(\\w+)' : `\\b(${name})\\b`);
-  const statement = new RegExp(`\\bimport\\b([^'"]{1,${IMPORT_LENGTH_MAX}})['"]([^'"\\n]*)`, 'g');
+  const wanted = new RegExp(name === 'default' ? '^\\s+(\\w{1,100})' : `\\b(${name})\\b`);
+  // The names end before the next "import", so that no text is searched twice.
+  const listed = `(?:(?!\\bimport\\b)[^'"]){1,${IMPORT_LENGTH_MAX}}`;
+  const statement = new RegExp(`\\bimport\\b(${listed})['"]([^'"\\n]*)`, 'g');
   for (const file of files) {
     const code = readCode(file, subject);
     for (const {1: names = '', 2: from, index} of code.matchAll(statement)) {
@@ -243,7 +246,8 @@ function wrongImportTexts(
 ): Texts {
   const {localName, ...brokenFile} = place;
   const exports = readCode(file, subject).matchAll(/\bexport (?:async )?\w+ (\w{1,100})/g);
-  const meant = nearestName(localName, [...exports].map(([, exported]) => exported!));
+  const names = [...exports].slice(0, COMPARED_EXPORTS_MAX).map(([, exported]) => exported!);
+  const meant = nearestName(localName, names);
   let hint = `Correct the name, or write ${localName} in that file, with "export" before it.`;
   if (meant !== undefined) hint = `Did you mean ${meant}?`;
   if (name === 'default') hint = `Put braces around the name: import {${meant ?? localName}}.`;
@@ -278,16 +282,25 @@ function definitionLine(name: string, code: string): number {
   return code.split('\n').findIndex(text => definition.test(text)) + 1;
 }
 
+/** Returns the first line of a comment that lacks its end and has the name's definition. */
+function findHidingComment(name: string, source: string): number | undefined {
+  for (const {0: text, index} of source.matchAll(COMMENTS)) {
+    if (!text.startsWith('/*') || !lacksItsEnd({text, isClosed: text.endsWith('*/')})) continue;
+    if (definitionLine(name, text.replace(/^export /gm, '')) === 0) continue;
+    return source.slice(0, index).split('\n').length;
+  }
+  return undefined;
+}
+
 function missingExportTexts(name: string, file: string, subject: Subject): Texts {
   const shown = `${subject.name}/${file}`;
   const code = readCode(file, subject);
   let line = definitionLine(name, code);
   let hint = `Did you rename or delete ${name}? "git diff HEAD -- ${shown}" shows your changes.`;
   if (line > 0) hint = `Write "export" before the definition of ${name}, without "default".`;
-  const comment = line > 0 ? undefined : outlineSource(readSource(file, subject)).comments
-    .find(span => lacksItsEnd(span) && definitionLine(name, span.text.replace(/^export /gm, '')));
-  if (comment !== undefined) {
-    line = comment.line;
+  const commentLine = line > 0 ? undefined : findHidingComment(name, readSource(file, subject));
+  if (commentLine !== undefined) {
+    line = commentLine;
     hint = `The comment that begins here hides ${name}. It probably lacks its */.`;
   }
   if (code.trim() === '') {

@@ -10,6 +10,7 @@ export function nearestName(word: string, names: readonly string[]): string | un
   let nearest: string | undefined;
   let least = far;
   for (const name of names) {
+    if (Math.abs(word.length - name.length) >= least) continue;
     const distance = distanceBetween(word.toLowerCase(), name.toLowerCase());
     if (distance < least) [nearest, least] = [name, distance];
   }

@@ -41,7 +41,9 @@ export interface Outline {
 const SPACE_OR_COMMENT = /\s+|\/\/.*|\/\*[^]*?(?:\*\/|$)/y;
 const STRING = /(['"])(?:\\[^]|(?!\1)[^\\\n])*(\1?)/y;
 const TEMPLATE_PIECE = /[`}](?:\\[^]|\$(?!\{)|[^\\`$])*(`|\$\{|)/y;
-const PATTERN = /\/(?:\\.|\[(?:\\.|[^\]\\\n]){0,100}\]|[^/[\\\n]){1,100}\//y;
+const PATTERN = /^\/(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/[\\\n])+\//;
+/** Every slash may begin a search for a pattern's end, so that search is bounded. */
+const PATTERN_LENGTH_MAX = 200;
 const WORD_OR_SIGN = /[\w$]+|[^]/y;
 /** A slash after one of these begins a regular expression, and no division. */
 const BEFORE_PATTERN = /^(?:[(,=:[!&|?{;>+]|return|)$/;
@@ -83,7 +85,7 @@ class OutlineScanner {
     const sign = this.source[this.position];
     if (sign === '`' || sign === '}' && this.substitutions.at(-1) === 0) return this.scanTemplate();
     const quoted = this.match(STRING);
-    const pattern = BEFORE_PATTERN.test(this.lastToken) ? this.match(PATTERN) : null;
+    const pattern = BEFORE_PATTERN.test(this.lastToken) ? this.matchPattern() : null;
     const mark = this.takeToken((quoted ?? pattern ?? this.match(WORD_OR_SIGN)!)[0]);
     if (quoted?.[2] === '') this.outline.openStrings.push(mark);
     if (/^[()[\]{}]$/.test(mark.text)) this.outline.brackets.push(mark);
@@ -125,6 +127,10 @@ class OutlineScanner {
     }
     this.position += text.length;
     return mark;
+  }
+
+  private matchPattern(): RegExpExecArray | null {
+    return PATTERN.exec(this.source.slice(this.position, this.position + PATTERN_LENGTH_MAX));
   }
 
   private match(token: RegExp): RegExpExecArray | null {

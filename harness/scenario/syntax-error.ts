@@ -49,8 +49,8 @@ const GENERAL_HINT = 'TypeScript stopped reading here. The mistake is usually at
 
 /** An open comment or string hides brackets, so those are looked for first. */
 const FINDERS: readonly SlipFinder[] = [
-  findConflictMarker, findOpenComment, findOpenTemplate, findCurlyQuote, findOpenString,
-  findBracketSlip, findForeignSyntax, findMissingComma,
+  findConflictMarker, findNestedComment, findOpenComment, findOpenTemplate, findCurlyQuote,
+  findOpenString, findBracketSlip, findForeignSyntax, findMissingComma,
 ];
 
 export function explainSyntaxError(text: string, error: CompilerError): Slip {
@@ -93,8 +93,21 @@ function findConflictMarker({error}: BrokenSource): Slip | undefined {
 }
 
 /** A comment without its end takes the end of the next comment, if there is one. */
-export function lacksItsEnd({text, isClosed}: Span): boolean {
+export function lacksItsEnd({text, isClosed}: Pick<Span, 'text' | 'isClosed'>): boolean {
   return !isClosed || /\n[ \t]*\/\*/.test(text);
+}
+
+/** A comment around a function ends with the function's own comment, and its end is left over. */
+function findNestedComment({error, lines, outline}: BrokenSource): Slip | undefined {
+  const comment = outline.comments.find(span => span.isClosed && span.text.includes('/*', 2));
+  if (comment === undefined || comment.line > error.line) return undefined;
+  const leftOver = [...outline.codeLines.values()].find(({line, endColumn}) =>
+    line >= comment.lastLine && lines[line - 1]!.endsWith('*/', endColumn - 1));
+  return leftOver && {
+    ...placeOf(comment), finding: 'the comment that begins here probably ends too early',
+    hint: `Comments do not nest, so it ends on line ${comment.lastLine}, and the */ on line ` +
+      `${leftOver.line} is left over. Put // before each line instead.`,
+  };
 }
 
 function findOpenComment({error, outline}: BrokenSource): Slip | undefined {

@@ -100,6 +100,8 @@ const TEXTS: readonly (readonly [what: string, source: string, told: RegExp])[] 
   ['a correct template above an error', 'const a = `\n`;\nconst = 1;\n', /^3: Variable/],
   ['half a statement at the end', 'const a =\n\n\n', /^1: Expression expected/],
   ['a comment without its end', 'let a;\n/* note\nlet b;\n', /^2: .* is never closed\. .*\*\//],
+  ['a comment around a comment', '/*\n/** Old. */\nfunction f() {}\n*/\n',
+    /^1: .* ends too early\. .* ends on line 2, and the \*\/ on line 4/],
   ['curly quotes', 'f(“a”);\n', /^1: this line has a curly quote/],
   ['a curly quote within a string', 'f(\'it’s\' 1);\n', /^1: ',' expected/],
   ['a missing comma', 'f({\n  a: 1\n  b: 2,\n});\n', /^2: a comma is probably missing/],
@@ -116,7 +118,7 @@ describe('the text of a syntax error', () => {
   }
 
   it('is found for a huge or deeply nested file', () => {
-    for (const piece of ['{', '}', '(/[', '`${', '\'\\', '{\n', '/* ']) {
+    for (const piece of ['{', '}', '(/[', '`${', '\'\\', '{\n', '/* ', '[=/']) {
       const slip = explainSyntaxError(piece.repeat(20_000), {line: 1, column: 1, message: 'No.'});
       expect(slip.line, piece).to.equal(1);
     }
