@@ -126,7 +126,8 @@ function readSourceName(file: string, subject: Subject): string | undefined {
   const subjectAt = folders.findLastIndex(name => ['skeleton', subject.name].includes(name));
   const name = folders.slice(subjectAt + 1).join('/');
   if (isLabName(name)) return name;
-  const owner = findOwner(name, subject);
+  // 'election.js' is no program of lab 12.
+  const owner = findOwner(name.replace(/\.js$/, '.ts'), subject) ?? findOwner(name, subject);
   if (owner !== undefined) return wordOf(owner);
   // A copy may lack the file's lab, and says so if it gets the file's name.
   return absentFiles().has(name) ? name : undefined;
@@ -136,7 +137,8 @@ function readSourceName(file: string, subject: Subject): string | undefined {
 function findOwner(name: string, subject: Subject): NamedLab | undefined {
   const isNamed = (file: string): boolean => file === name || file.endsWith(`/${name}`);
   const hasProgram = ({lab}: NamedLab): boolean => lab.isFromScratch === true &&
-    isProgramSource(name) && (!name.includes('/') || name.startsWith(`${lab.elective}/`));
+    isProgramSource(name) && !isTestSource(name) &&
+    (!name.includes('/') || name.startsWith(`${lab.elective}/`));
   const units = listUnits();
   const owners = units.filter(({lab, part}) =>
     subjectFiles(subject, part?.files ?? lab.files.map(({file}) => file)).some(isNamed));

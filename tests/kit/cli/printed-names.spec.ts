@@ -20,7 +20,7 @@ const FORMS: Readonly<Record<string, readonly string[]>> = {
     'skeleton/election.ts:75:3', 'skeleton\\election.ts:75', '.\\skeleton\\election.ts',
     'skeleton/election.ts(75,3):', '(skeleton/election.ts:75).', '/home/a/skeleton/election.ts',
     'C:\\raft\\skeleton\\election.ts:75', 'labs/5-election', 'labs/5-election/',
-    'labs\\5-election\\README.md', 'labs/5-election/README.md#steps', '5-election,',
+    'labs\\5-election\\README.md', 'labs/5-election/README.md#steps', '5-election,', 'election.js',
   ],
   '7b': ['Lab 7b', 'Part 7b', 'lab 7B', 'labs/7-kv/b-snapshots.md'],
   '7': ['The key/value system', 'labs/7-kv/README.md'],
@@ -90,6 +90,7 @@ describe('a printed name', () => {
       ['12d', 'snapshots'], ['5', 'election', 'hidden'], ['mine'], ['kit', 'runtime'], ['labs'],
       ['skeleton/tests/log.test.ts'], ['tests/5-election'], ['skeleton/tests'], ['zab'], ['lab'],
       ['skeleton/nothing.ts:3'], ['harness/raft/given/placeholders/election.ts'], [''],
+      ['nothing.spec.js'],
     ];
     for (const words of unchanged) expect(readPrintedNames(words, SUBJECT).words).to.eql(words);
   });
