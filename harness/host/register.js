@@ -47,6 +47,8 @@ const PARSE_ERRORS = [
   1137, 1138, 1144, 1146, 1160, 1161, 1180, 1185, 1359, 1389, 1390, 1434, 1435, 1436, 1441, 1442,
   1443, 1472, 2809,
 ];
+/** Only the native compiler refuses `a + b as number * 2`, so ts-node decides on such a line. */
+const MAY_FOLLOW_CAST = /\b(?:as|satisfies)\b|^\s*[-+*/%<>]/;
 
 /** The JavaScript of a .ts file, from the cache if its text is known. Throws on a syntax error. */
 function compile(file) {
@@ -156,11 +158,18 @@ function compileTogether(sources) {
     cacheWriter.add(cachedAs(sources.get(file)), made.get(file));
   }
   for (const [file, text] of firstErrors) {
-    if (!PARSE_ERRORS.some(code => text.includes(`): error TS${code}:`))) continue;
+    if (!isRefusedByBoth(sources.get(file), text)) continue;
     const error = new SyntaxError(path.relative(root, file) + text);
     refusals.set(file, {source: sources.get(file), error});
   }
   return made;
+}
+
+/** @param error the native compiler's: "(12,3): error TS1005: '}' expected." */
+function isRefusedByBoth(source, error) {
+  const [, line, code] = /^\((\d+),\d+\): error TS(\d+):/.exec(error) || [];
+  if (!PARSE_ERRORS.includes(Number(code))) return false;
+  return !MAY_FOLLOW_CAST.test(source.split(/\r\n?|\n/)[line - 1] || '');
 }
 
 /** Undefined if it is no file that can be compiled. */

@@ -36,7 +36,7 @@ export function findLoadErrors(
 ): readonly LoadError[] {
   const stopped = results.flatMap(({shown}) => shown.failure?.parts ?? [])
     .filter(({brokenFile}) => brokenFile !== undefined);
-  const errors = [...groupedBy(stopped, ({claim}) => claim).values()].map((alike): LoadError => {
+  const errors = [...groupedBy(stopped, loadErrorKey).values()].map((alike): LoadError => {
     const {claim, hint, brokenFile} = alike[0]!;
     return {claim, ...hint && {hint}, brokenFile: brokenFile!, testCount: alike.length};
   });
@@ -46,6 +46,11 @@ export function findLoadErrors(
     if (texts !== undefined) errors.push({...texts, testCount: 0});
   }
   return errors;
+}
+
+/** Claims may differ for one mistake: each test misses another export of an empty file. */
+function loadErrorKey({claim, hint, brokenFile}: FailureParts): string {
+  return JSON.stringify([brokenFile?.file, brokenFile?.line, hint ?? claim]);
 }
 
 /** After a test has been stopped, type errors are mostly the consequences of the broken file. */

@@ -100,6 +100,22 @@ describe('code that does not load', () => {
     expect(out).to.match(/\n[1-9]\d* passed, [1-9]\d* failed\n$/).and.not.match(OF_TESTS);
   });
 
+  it('names a comment that hides an export', () => {
+    const head = 'export function takeCommitted';
+    edit(copy.path, 'commit.ts', head, `/* A note\n${head}() {}\n/** Mine. */\nfunction other`);
+    expect(run(['test', 'commit'])).to.match(/> +\d+ \| \/\* A note[^]*here hides takeCommitted/);
+  });
+
+  it('is told once for an empty file, although each test misses another export', () => {
+    fs.writeFileSync(path.join(copy.path, 'commit.ts'), '');
+    expect(run(['test', 'commit']).match(/The file has no code/g)).to.have.length(1);
+  });
+
+  it('is not code that only the native compiler refuses', () => {
+    prepend('commit.ts', 'export const nine = 1 + 2 as number * 3;\n');
+    expect(compile(path.join(copy.path, 'commit.ts'))).to.include('exports.nine');
+  });
+
   it('costs an earlier lab nothing, and does not hide its bug', () => {
     prepend('commit.ts', OPEN_BLOCK);
     const words = ['--grep', 'direct tests of step 2'];

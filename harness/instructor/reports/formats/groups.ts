@@ -99,7 +99,9 @@ const TOLD_WHOLE = 3;
 export function groupText(group: ScenarioGroup, textMost?: number): string {
   let told = 0;
   const stopped = group.scenarios.filter(({card}) => card?.brokenFile !== undefined);
-  const loadErrors = new Set(stopped.map(test => plainText(test.text ?? reasonOf(test), textMost)));
+  const firstOfEach = [...groupedBy(stopped, ({card, reason}) =>
+    JSON.stringify([card!.brokenFile, card!.hint ?? reason])).values()].map(alike => alike[0]!);
+  const loadErrors = firstOfEach.map(test => plainText(test.text ?? reasonOf(test), textMost));
   const lines = group.scenarios.map(scenario => {
     const head = scenarioLine(scenario);
     if (scenario.verdict !== 'failed' || stopped.includes(scenario)) return head;
@@ -109,7 +111,7 @@ export function groupText(group: ScenarioGroup, textMost?: number): string {
       ? [] : [`Replay  npx flotilla replay ${oneLine(scenario.token)}`];
     return [head, ...indented([text ?? reasonOf(scenario), ...replay])].join('\n');
   });
-  return [...[...loadErrors].flatMap(text => [text, '']), ...lines].join('\n');
+  return [...loadErrors.flatMap(text => [text, '']), ...lines].join('\n');
 }
 
 /** 'passed  0.3 of 0.3  the logs are equal'. */
