@@ -61,7 +61,7 @@ interface Calls {
 const TIMER = 'timer';
 /** Steps that the machine still answers, although no input or alarm is left for them. */
 const EXTRA_STEPS_MAX = 20;
-/** Records, messages and answers that are still noted, although the machine wanted no more. */
+/** Effects of one kind that are still noted, although the machine wanted no more of them. */
 const EXTRA_EFFECTS_MAX = 1_000;
 /** A driver that polls sets timeouts without end. No test of the timer needs more than these. */
 const TIMEOUTS_MAX = 1_000;
@@ -81,7 +81,8 @@ class DriverBox implements Guest {
   private writes = 0;
   private inputsLeft = 0;
   private alarmsLeft = 0;
-  private effectsLeft = 0;
+  /** Each kind has its own count, so that repeated messages cannot hide a record. */
+  private readonly effectsLeft = {append: 0, send: 0, result: 0};
   /** The machine's clock at the beginning of the world. */
   private beganAtMs: number;
 
@@ -122,7 +123,7 @@ class DriverBox implements Guest {
         return this.driver?.call(given.callId, input.name, this.handOver(input));
       case 'stop':
         this.driver?.stop();
-        return this.note({kind: 'stop'});
+        return this.noteEnd({kind: 'stop'});
       case 'inspect':
         return this.notes.events;
       case 'timeouts':
@@ -137,7 +138,7 @@ class DriverBox implements Guest {
     return new Driver({
       machine: {step: input => this.step(input)},
       disk: {
-        append: record => this.noteEffect(() => ({kind: 'append', record: copy(record)})),
+        append: record => this.noteEffect('append', () => ({kind: 'append', record: copy(record)})),
         sync: () => {
           this.note({kind: 'sync', n: ++this.writes});
           return this.write('synced');
@@ -147,7 +148,8 @@ class DriverBox implements Guest {
           return this.write('rewritten');
         },
       },
-      send: (to, message) => this.noteEffect(() => ({kind: 'send', to, message: copy(message)})),
+      send: (to, message) =>
+        this.noteEffect('send', () => ({kind: 'send', to, message: copy(message)})),
       answer: (callId, value) => this.answer(callId, value),
       failed: error => this.note({kind: 'failed', message: String(error)}),
       now: () => this.now(),
@@ -176,15 +178,24 @@ class DriverBox implements Guest {
   }
 
   private countEffects(effects: readonly MachineEffect[]): void {
-    this.alarmsLeft += effects.filter(({kind}) => kind === 'arm').length;
-    this.effectsLeft += effects.length;
+    for (const {kind} of effects) {
+      if (kind === 'arm') this.alarmsLeft++;
+      if (kind === 'append' || kind === 'send' || kind === 'result') this.effectsLeft[kind]++;
+    }
   }
 
   /** Copies the effect's values only if it is noted, because a copy costs more than the rest. */
-  private noteEffect(describe: () => Noted): void {
-    if (this.effectsLeft < -EXTRA_EFFECTS_MAX) return;
-    this.effectsLeft--;
+  private noteEffect(kind: 'append' | 'send' | 'result', describe: () => Noted): void {
+    if (this.effectsLeft[kind] < -EXTRA_EFFECTS_MAX) return;
+    this.effectsLeft[kind]--;
     this.note(describe());
+  }
+
+  /** Leaving after stop() or a failed write breaks another rule, so it must be noted again. */
+  private noteEnd(event: Noted): void {
+    this.effectsLeft.send = Math.max(this.effectsLeft.send, 0);
+    this.effectsLeft.result = Math.max(this.effectsLeft.result, 0);
+    this.note(event);
   }
 
   /** What an input carries, and for the timer what the test has said before. */
@@ -204,9 +215,13 @@ class DriverBox implements Guest {
     const failure = new Error('the disk is full');
     return new Promise((resolve, reject) => {
       this.setOwnTimeout(() => {
-        this.note({kind: n === failsAt ? 'sync failed' : done, n});
-        if (n === failsAt) reject(failure);
-        else resolve();
+        if (n === failsAt) {
+          this.noteEnd({kind: 'sync failed', n});
+          reject(failure);
+        } else {
+          this.note({kind: done, n});
+          resolve();
+        }
       }, syncMs);
     });
   }
@@ -219,7 +234,7 @@ class DriverBox implements Guest {
 
   /** A client that asks the next thing as soon as it is answered. */
   private answer(callId: number, value: Json): void {
-    this.noteEffect(() => ({kind: 'answer', callId, value: copy(value)}));
+    this.noteEffect('result', () => ({kind: 'answer', callId, value: copy(value)}));
     const next = this.script?.nextCalls[callId];
     if (next !== undefined) this.driver?.call(next.callId, next.name, this.handOver(next));
   }
