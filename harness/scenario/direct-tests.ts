@@ -78,7 +78,7 @@ interface BoxRun {
 async function runInBox(
   {world, addBox}: Scene, found: TestInFile, {news, tellsStory}: BoxRun,
 ): Promise<void> {
-  const {test: {name}, file} = found;
+  const {test: {name, caseMsMax = CASE_MS_MAX}, file} = found;
   world.observe({
     effectKinds: ['changed'],
     effect: (_box, effect) => {
@@ -90,7 +90,7 @@ async function runInBox(
   let mismatch: Mismatch | undefined;
   try {
     const call = world.call(BOX, 'direct test', request);
-    const hasEnded = await world.run(CASE_MS_MAX, () => call.done);
+    const hasEnded = await world.run(caseMsMax, () => call.done);
     mismatch = hasEnded ? (JSON.parse(call.value!) as DirectAnswer).mismatch : NEVER_ENDS;
   } catch (error) {
     if (!(error instanceof LabFailure)) throw error;

@@ -27,6 +27,8 @@ export interface DirectHead {
   readonly why?: string | Reasons;
   /** True if the test passes as soon as one function is written, however roughly. */
   readonly isFirst?: boolean;
+  /** The virtual time that a case may take. The default is two minutes. */
+  readonly caseMsMax?: number;
 }
 
 export interface DirectTest extends DirectHead {

@@ -16,7 +16,11 @@ const FRAME_BYTES_MAX = 20;
 /** The real cluster has the same value. */
 const RECONNECT_MS = 100;
 const PAUSE_MS_MAX = 5_000;
-const ABSENCE_MS = 100_000;
+const BUSY_ABSENCE_MS = 30_000;
+/** After this many failures, a pause that grows by half of reconnectMs each time is too long. */
+const RARE_MESSAGES = 110;
+const UNREACHED = 'A server that comes back hears nothing from this one until the next attempt. ' +
+  'Meanwhile it gets no entries, and may keep starting elections.';
 
 interface Transport {
   send(to: ServerId, message: Json): void;
@@ -119,6 +123,51 @@ class TestedTransport {
   }
 }
 
+/** Sends often, and measures the pauses. This shows one that grows quickly. */
+async function expectAttemptsWhileBusy(
+  run: CaseRun, transport: Transport, attemptTimes: readonly number[],
+): Promise<void> {
+  const text = `send('S2', 'a'), every ${RECONNECT_MS} ms for ${BUSY_ABSENCE_MS / 1_000} s`;
+  await run.act(text, async () => {
+    for (let ms = 0; ms < BUSY_ABSENCE_MS; ms += RECONNECT_MS) {
+      transport.send('S2', 'a');
+      await run.settle(RECONNECT_MS);
+    }
+  });
+  run.setUp('a first attempt to reach S2', () => {
+    if (attemptTimes.length > 0) return;
+    run.failInWords({name: 'sockets.connect(\'S2\')', actual: 'not called', expected: 'called'});
+  });
+  const pauseMs = Math.max(...gapsBetween([...attemptTimes, run.nowMs]));
+  // Only a message starts an attempt, so one may come a little after the pause.
+  if (pauseMs <= PAUSE_MS_MAX + 2 * RECONNECT_MS) return;
+  run.failInWords({
+    name: 'the longest time without an attempt to reach S2',
+    actual: `${Math.round(pauseMs)} ms`, expected: `at most ${PAUSE_MS_MAX} ms`, why: UNREACHED,
+  });
+}
+
+/** Sends only after the longest pause. This cheaply shows one that grows slowly, or by chance. */
+async function expectAttemptPerRareMessage(
+  run: CaseRun, transport: Transport, attemptTimes: readonly number[],
+): Promise<void> {
+  const silenceMs = PAUSE_MS_MAX + RECONNECT_MS;
+  await run.act(`send('S2', 'a'), again and again, each after ${silenceMs} ms`, async () => {
+    for (let message = 0; message < RARE_MESSAGES; message++) {
+      const countBefore = attemptTimes.length;
+      await run.settle(silenceMs);
+      transport.send('S2', 'a');
+      await run.settle(RECONNECT_MS);
+      if (attemptTimes.length > countBefore) continue;
+      run.failInWords({
+        name: `the pause after attempt number ${countBefore} to reach S2`,
+        actual: `longer than ${silenceMs} ms`, expected: `at most ${PAUSE_MS_MAX} ms`,
+        why: UNREACHED,
+      });
+    }
+  });
+}
+
 export const tests = [
   directCase({
     step: 2, name: 'direct-frame-limit', calls: 'transport.Transport',
@@ -176,7 +225,7 @@ export const tests = [
 
   directTest({
     step: 3, name: 'direct-pause-is-bounded', calls: 'transport.send',
-    alsoCalls: ['transport.Transport'],
+    alsoCalls: ['transport.Transport'], caseMsMax: 2 * RARE_MESSAGES * PAUSE_MS_MAX,
     title: 'Transport.send tries to connect at least every 5 s, however long a server is away',
   }, ['refuses', 'accepts and ends'], async (run, manner) => {
     const attemptTimes: number[] = [];
@@ -188,25 +237,7 @@ export const tests = [
       return Promise.resolve(connection);
     });
     run.given(`reconnectMs is ${RECONNECT_MS}, and S2 ${manner} every connection`);
-    const text = `send('S2', 'a'), every ${RECONNECT_MS} ms for ${ABSENCE_MS / 1_000} s`;
-    await run.act(text, async () => {
-      for (let ms = 0; ms < ABSENCE_MS; ms += RECONNECT_MS) {
-        transport.send('S2', 'a');
-        await run.settle(RECONNECT_MS);
-      }
-    });
-    run.setUp('a first attempt to reach S2', () => {
-      if (attemptTimes.length > 0) return;
-      run.failInWords({name: 'sockets.connect(\'S2\')', actual: 'not called', expected: 'called'});
-    });
-    const pauseMs = Math.max(...gapsBetween([...attemptTimes, run.nowMs]));
-    // Only a message starts an attempt, so one may come a little after the pause.
-    if (pauseMs <= PAUSE_MS_MAX + 2 * RECONNECT_MS) return;
-    run.failInWords({
-      name: 'the longest time without an attempt to reach S2',
-      actual: `${Math.round(pauseMs)} ms`, expected: `at most ${PAUSE_MS_MAX} ms`,
-      why: 'A server that comes back hears nothing from this one until the next attempt. ' +
-        'Meanwhile it gets no entries, and may keep starting elections.',
-    });
+    await expectAttemptsWhileBusy(run, transport, attemptTimes);
+    await expectAttemptPerRareMessage(run, transport, attemptTimes);
   }),
 ];

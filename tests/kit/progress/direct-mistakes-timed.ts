@@ -210,7 +210,16 @@ ${CHECKS_TERM}`]],
     this.failures++;`],
       ['this.connection = connection;', 'this.connection = connection;\n    this.failures = 0;'],
     ],
-    says: 'reach S2 is 25600 ms', why: 'comes back',
+    says: 'reach S2 is 12800 ms', why: 'comes back',
+  },
+  {
+    ...TRANSPORT, test: 'direct-pause-is-bounded',
+    mistake: 'adds reconnectMs to its pause with each attempt, without a limit',
+    edits: [
+      ['  private triedAtMs', '  private attempts = 0;\n  private triedAtMs'],
+      ['< reconnectMs) return;', '< reconnectMs * this.attempts) return;\n    this.attempts++;'],
+    ],
+    says: 'after attempt number 53 to reach S2 is longer', why: 'comes back',
   },
   {
     ...DRIVER, test: 'direct-timer-waits-for-sync',
