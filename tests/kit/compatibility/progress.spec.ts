@@ -3,9 +3,10 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import type {Standing} from '../../../harness/progress/standing';
+import {readHistory} from '../../../harness/runner/function-history';
 import {ProgressStore} from '../../../harness/runner/progress-store';
 import {findSubject} from '../../../harness/scenario/subject';
-import {copyOf} from '../cli/run-flotilla';
+import {copyOf, edit} from '../cli/run-flotilla';
 import {fixture} from './fixtures';
 
 function openRecord(name: string, id = '1'): Standing {
@@ -35,6 +36,24 @@ describe('a record of progress of version 1', () => {
 
     expect(brokenSteps.map(({number}) => number)).to.deep.equal([2]);
     expect(brokenSteps[0]!.failures[0]!.claim).to.include('lastTerm');
+  });
+});
+
+describe('a record with the digests of passed functions', () => {
+  it('keeps its step, and knows which functions have changed since', () => {
+    const copy = copyOf('reference');
+    const store = new ProgressStore(findSubject(copy.path));
+    fs.cpSync(fixture('progress-4', '1.v1'), path.join(store.folder, '1.v1'));
+    edit(copy.path, 'log.ts', 'this.entries.push(frozenCopy(entry));', 'this.entries.push(entry);');
+    const unit = store.load().units.find(({id}) => id === '1')!;
+    const files = store.digestFiles(unit);
+    const {unchanged} = readHistory(store, {unit, step: 3, files, isStepAsked: false})!;
+    const {passedSteps} = store.standing(unit);
+    fs.rmSync(store.folder, {recursive: true, force: true});
+    copy.clean();
+
+    expect(passedSteps).to.deep.equal([2]);
+    expect([...unchanged]).to.include('log.ts lastIndex').and.not.include('log.ts append');
   });
 });
 
