@@ -25,6 +25,8 @@ import type {Repair} from './trials/repair-search';
 import {suspectValues} from './values/suspect-values';
 
 const PLACES_MAX = 3;
+const ALONE = 'The test ran no other function of yours. Check the fields that it uses too.';
+const ALONE_IN_LAB = 'The test ran no other function of this lab, but it did run earlier code.';
 const ONLY_A_GUESS = 'This is a guess. The mistake may also be in other code that the test ran.';
 
 export async function findFixFirst(
@@ -63,28 +65,54 @@ async function nameFunction(inquiry: Inquiry): Promise<FunctionToFix | undefined
     tested: listTestedFunctions(evidence),
   });
   const repairable = [...new Set(repairs.map(({suspect}) => suspect))];
+  if (repairable.length === 1 && repairs.some(({curesAll}) => curesAll)) {
+    return describeFunction(repairable[0]!, repairs, inquiry);
+  }
   const ran = evidence.functions.filter(known => inquiry.hasRun(known));
-  const proven = [repairable, ran].find(found => found.length === 1)?.[0];
-  if (proven !== undefined) return describeFunction(proven, repairs, inquiry);
+  if (ran.length === 1) return {...await describeFunction(ran[0]!, [], inquiry), remark: ALONE};
 
   const [first, ...rivals] = new Set([...repairable, ...leaders]);
   if (first === undefined) return undefined;
-  const named = {...await describeFunction(first, [], inquiry), isUnsure: true};
-  if (rivals.length === 0) return {...named, remark: ONLY_A_GUESS};
-  return {...named, otherPlaces: rivals.slice(0, PLACES_MAX - 1).map(functionPlace)};
+  const named = {...await describeFunction(first, repairs, inquiry), isUnsure: true};
+  // The remark about a line must follow its function.
+  if (named.line !== undefined) return named;
+  const listed = withTestedFunction([first, ...rivals], findTested(inquiry, evidence));
+  const otherPlaces = listed.slice(1).map(functionPlace);
+  if (otherPlaces.length > 0) return {...named, otherPlaces};
+  const ofLab = ran.filter(({file}) => inquiry.isOfLab(file));
+  const isAloneInLab = ofLab.length === 1 && ofLab[0] === first;
+  return {...named, remark: isAloneInLab ? ALONE_IN_LAB : ONLY_A_GUESS};
 }
 
 /**
- * An edit that leaves other failures may only hide this one, so it must fix all. A direct test of
- * one function is the exception: an edit of that function needs to fix only its own direct tests.
+ * An edit that leaves other failures may only hide this one, so it must fix all. After a direct
+ * test of one function, an edit that fixes that function's direct tests at least makes a suspect.
  */
 function listRequiredFailures(
-  suspect: SourceFunction, {problem, otherFailures}: Inquiry, {functions}: Evidence,
+  suspect: SourceFunction, inquiry: Inquiry, evidence: Evidence,
 ): readonly Judged[] {
+  const {problem, otherFailures} = inquiry;
   const [label, ...otherLabels] = problem[0]!.directFailure?.functions ?? [];
-  const tested = functions.filter(known => fullNameOf(known) === path.basename(String(label)));
-  if (otherLabels.length > 0 || !withHelpers(tested).has(suspect)) return otherFailures;
+  const isUnderTest = withHelpers(findTested(inquiry, evidence)).has(suspect);
+  if (otherLabels.length > 0 || !isUnderTest) return otherFailures;
   return otherFailures.filter(({directFailure}) => directFailure?.functions?.[0] === label);
+}
+
+/** Finds the function that a failed direct test is about. Two classes may each have one. */
+function findTested(inquiry: Inquiry, {functions}: Evidence): readonly SourceFunction[] {
+  const label = inquiry.problem[0]!.directFailure?.functions?.[0];
+  if (typeof label !== 'string') return [];
+  const fullName = path.basename(label);
+  return functions.filter(known => fullNameOf(known) === fullName && inquiry.hasRun(known));
+}
+
+/** Coverage cannot see missing code, so the last place is kept for the function under test. */
+function withTestedFunction(
+  ranked: readonly SourceFunction[], [tested]: readonly SourceFunction[],
+): readonly SourceFunction[] {
+  const listed = ranked.slice(0, PLACES_MAX);
+  if (tested === undefined || listed.includes(tested)) return listed;
+  return [...listed.slice(0, PLACES_MAX - 1), tested];
 }
 
 /** The report does not show this test, so the remark has its command. */

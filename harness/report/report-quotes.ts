@@ -109,7 +109,8 @@ export function quoteFailure(
 export function quoteFixFirst(
   found: FixFirst | undefined, read: CodeReader, ofFailure?: CodeQuote,
 ): CodeQuote | undefined {
-  if (found?.kind !== 'function' || found.isUnsure === true) return undefined;
+  if (found?.kind !== 'function') return undefined;
+  if (found.isUnsure === true && found.line === undefined) return undefined;
   const head = findQuote([found.place], read);
   if (head === undefined) return undefined;
   if (found.line !== undefined) return quotePlace({file: head.file, line: found.line}, read);

@@ -51,7 +51,8 @@ function listBrokenFiles(store: ProgressStore, unit: Unit): readonly string[] {
 /** Undefined if the student has neither named a step nor passed one. */
 export function readHistory(store: ProgressStore, failed: FailedStep): History | undefined {
   const {unit, step, files, isStepAsked} = failed;
-  const passed = [...store.records.values()].flatMap(record => record.passedFunctions ?? []);
+  const passed = [...store.records.values()].map(record => record.passedFunctions)
+    .filter(digests => digests !== undefined);
   if (passed.length === 0 && !isStepAsked) return undefined;
   const unchanged = Object.entries(store.stepCode.digestFunctions(files))
     .filter(([key, digest]) => passed.some(digests => digests[key] === digest))

@@ -39,7 +39,8 @@ export const lab: Lab = {
   extendedByStep: {
     4: ['Timing.leadershipBegan', 'entriesAppended', 'resultsReceived'],
     5: [
-      'Reads.leadershipBegan', 'Reads.leadershipEnded', 'currentRound', 'roundAnswered', 'entriesApplied',
+      'Reads.leadershipBegan', 'Reads.leadershipEnded', 'currentRound', 'roundAnswered',
+      'entriesApplied',
     ],
   },
 };

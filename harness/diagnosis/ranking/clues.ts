@@ -32,7 +32,10 @@ export function blameIn(failure: WatchedFailure, {functions, isOfLab}: Evidence)
   const hasRun = (candidate: SourceFunction): boolean => ranIn(candidate, failure.ran);
   const named = [...onStack, ...failedCall, ...holders(others), ...called].filter(hasRun);
   const methods = functions.filter(({file}) => classes.some(place => place.includes(`(${file}:`)));
-  return {failure, named, responsible: withHelpers([...named, ...methods.filter(hasRun)])};
+  // A direct test takes the branches of its further labels' helpers only by chance.
+  const tested = failure.parts.isDirect === true ? holders(others.slice(0, 1)) : named;
+  const callers = [...onStack, ...failedCall, ...tested, ...methods].filter(hasRun);
+  return {failure, named, responsible: new Set([...named, ...withHelpers(callers)])};
 }
 
 /** A direct test may name a class. That stands for all functions of its file. */

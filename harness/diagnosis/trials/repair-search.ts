@@ -25,6 +25,8 @@ interface Candidate {
 export interface Repair extends Candidate {
   /** The failures of other problems that pass with this edit too. */
   readonly repaired: readonly Judged[];
+  /** True if no short test still fails with this edit. */
+  readonly curesAll: boolean;
 }
 
 interface Demands {
@@ -65,9 +67,9 @@ export async function findRepairs(
       const edited = inquiry.parsed(suspect.file).edited(edit);
       if (!await tests.removesProblem(edited)) continue;
       if (await avoidance.avoids(tests.shortestFailure!, edited, suspect.file)) continue;
-      const repaired = await listRepaired(others, listRequired(suspect), tests);
-      if (repaired === undefined) continue;
-      if (await tests.breaksNothing()) repairs.push({suspect, edit, repaired});
+      const effect = await tryOnOthers(others, listRequired(suspect), tests);
+      if (effect === undefined) continue;
+      if (await tests.breaksNothing()) repairs.push({suspect, edit, ...effect});
     }
     return repairs;
   } finally {
@@ -76,17 +78,20 @@ export async function findRepairs(
   }
 }
 
-/** Lists the failures that pass with the loaded edit. Undefined if a required one still fails. */
-async function listRepaired(
+/** Tries the loaded edit on other failures. Undefined if a required one still fails. */
+async function tryOnOthers(
   failures: readonly Judged[], required: readonly Judged[], tests: TrialTests,
-): Promise<readonly Judged[] | undefined> {
+): Promise<Pick<Repair, 'repaired' | 'curesAll'> | undefined> {
   const repaired: Judged[] = [];
+  let curesAll = true;
   for (const failure of failures) {
     const verdict = await tests.verdictOfOther(failure);
     if (verdict === 'passed') repaired.push(failure);
-    else if (verdict !== 'unclear' && required.includes(failure)) return undefined;
+    if (verdict === 'passed' || verdict === 'unclear') continue;
+    if (required.includes(failure)) return undefined;
+    curesAll = false;
   }
-  return repaired;
+  return {repaired, curesAll};
 }
 
 /** Operators come first, because they are few. */

@@ -81,7 +81,13 @@ describe('the failure of a direct test', () => {
     const found = await blame({lab: '5', edits: {'election.ts': [KEEPS_LEADER, COUNTS_HALF]}});
 
     expect([found.name, found.isUnsure]).to.deep.equal(['becomeCandidate', true]);
-    expect(found).to.not.have.any.keys('otherPlaces', 'line');
+    expect(found.remark).to.include('no other function of this lab');
+  });
+
+  it('keeps its function among the suspects, although coverage points to others', async () => {
+    const found = await blame({lab: '6', edits: {'reads.ts': [['this.server.append(null)', '0']]}});
+
+    expect([found.place, ...found.otherPlaces ?? []].join()).to.include('leadershipBegan');
   });
 
   it('names a function that is empty', async () => {
@@ -107,7 +113,7 @@ describe('the failure of a direct test', () => {
     const found = await blame(
       {lab: '5', edits: {'election.ts': [[right, 'lastLogIndex > state'], COUNTS_HALF]}});
 
-    expect(found.name).to.equal('handleRequestVote');
+    expect([found.name, found.isUnsure]).to.deep.equal(['handleRequestVote', true]);
     expect(found.remark).to.include(`Look near line ${lineOf('election.ts', right)}.`);
   });
 

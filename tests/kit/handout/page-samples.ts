@@ -24,11 +24,13 @@ export const commandSamples: readonly CommandSample[] = [
   {
     page: 'README.md', behind: /^```\n(?=Problem 1)/m,
     words: ['test', 'election'], mutant: 'E1-votes-twice',
-    shown: [['Problem 1', 'a majority.'], ['other problem', 'One vote per'], 'Fix first'],
+    shown: [
+      ['Problem 1', 'a majority.'], ['other problem', 'One vote per'], ['Suspects', 'earlier'],
+    ],
   },
   {
-    page: 'HANDOUT.md', behind: /^```\n(?=Fix first)/m,
+    page: 'HANDOUT.md', behind: /^```\n(?=Suspects)/m,
     words: ['test', 'commit'], mutant: 'R9-counts-old-terms',
-    shown: [['Fix first', 'Next:']],
+    shown: [['Suspects', 'Next:']],
   },
 ];

@@ -338,7 +338,7 @@ async function expectSameReport(
 function testReports(shared: Shared): void {
   it('with a short run that replays, and the function to fix', async () => {
     const text = await expectSameReport(shared, {lab: '5', grep: 'random'}, forgetfulVoter());
-    expect(text).to.include('Fix first: handleRequestVote');
+    expect(text).to.include('Suspects:  handleRequestVote');
     const [token] = /traces\/\S+\.story/.exec(text)!;
     const {done} = await shared.worker.ask({kind: 'replay', token}, forgetfulVoter());
     expect(done?.hasPassed).to.equal(false);
@@ -346,7 +346,7 @@ function testReports(shared: Shared): void {
 
   itAtFullSize('for a whole lab that fails', async () => {
     const text = await expectSameReport(shared, {lab: '5'}, forgetfulVoter());
-    expect(text).to.include('Fix first: handleRequestVote');
+    expect(text).to.include('Suspects:  handleRequestVote');
   });
 
   itAtFullSize('for a lab that passes', async () => {
