@@ -1,5 +1,5 @@
 /**
- * The files of a student after each step of labs 1 to 7, made from fixtures/stepwise.
+ * The files of a student after each step of labs 1 to 7, made from ../made/fixtures/stepwise.
  *
  * The fixture is a finished solution with two kinds of markers:
  * - `// from 3.6` ends the first line of a statement or function that lab 3, step 6 adds. Before

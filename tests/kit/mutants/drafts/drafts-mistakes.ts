@@ -9,11 +9,11 @@ import path from 'node:path';
 import ts from 'typescript';
 import {buildFolder} from '../../../../harness/host/folders.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
-import {inOneLine} from './changes';
-import type {Change} from './changes';
+import {inOneLine} from '../made/changes';
+import type {Change} from '../made/changes';
 import {STEPS, filesWrittenIn, stageLines, stageText, writeStage} from './drafts-stages';
-import {nameOf} from './listed';
-import {functionNodes, makeMutants} from './made-mutants';
+import {nameOf} from '../made/listed';
+import {functionNodes, makeMutants} from '../made/made-mutants';
 
 export interface Mistake extends Change {
   readonly file: string;

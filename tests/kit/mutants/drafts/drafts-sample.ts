@@ -22,7 +22,7 @@ import {Chance} from '../../../../harness/world/chance';
 import {draftText, isMissingCode, listMistakes} from './drafts-mistakes';
 import type {Mistake} from './drafts-mistakes';
 import {STEPS, filesWrittenIn, splitStep, writeStage} from './drafts-stages';
-import {layOver} from './made-run';
+import {layOver} from '../made/made-run';
 
 export interface Draft {
   readonly step: string;
