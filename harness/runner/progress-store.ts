@@ -22,7 +22,7 @@ import {modulesOf, subjectFiles} from '../scenario/subject';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {isProgramSource} from '../system/source-names';
-import {StepCode, digestProgramSteps} from './step-code';
+import {StepCode, digestProgramSteps, listWorkFiles} from './step-code';
 import type {CodesByStep} from './step-code';
 
 /** Its points are those of the spec files, because a course may change its own. */
@@ -95,6 +95,31 @@ export class ProgressStore {
 
   digestSteps(unit: Unit, files: DigestsByFile, program?: ProgramSources): CodesByStep {
     return program ? digestProgramSteps(unit, files) : this.stepCode.digestSteps(unit, files);
+  }
+
+  /** Notes the functions of the unit's steps, up to the first step that is not done. */
+  withPassedFunctions(unit: Unit, record: StoredRecord, files: DigestsByFile): StoredRecord {
+    let lastDone: number | undefined;
+    for (const {step, total, state, isOutdated} of standingOf(unit, record, files).steps) {
+      if (total === 0) continue;
+      if (state !== 'done' || isOutdated) break;
+      lastDone = step.number;
+    }
+    if (lastDone === undefined) return record;
+    const brokenFiles = this.listBrokenFiles(unit);
+    const digests = Object.entries(this.stepCode.digestFunctions(files, {unit, step: lastDone}))
+      .filter(([key]) => !brokenFiles.some(file => key.startsWith(`${file} `)));
+    const passedFunctions = {...record.passedFunctions, ...Object.fromEntries(digests)};
+    return {...record, passedFunctions};
+  }
+
+  /** A unit can pass although an edit has broken an earlier one. That edit must stay a change. */
+  private listBrokenFiles(unit: Unit): readonly string[] {
+    const ownFiles = listWorkFiles(unit);
+    return this.units.slice(0, this.units.indexOf(unit))
+      .filter(earlier => this.standing(earlier).brokenSteps.length > 0)
+      .flatMap(listWorkFiles)
+      .filter(file => !ownFiles.includes(file));
   }
 
   /** The command names this subject, and the program that the lab ran last. */

@@ -25,7 +25,6 @@ import type {ServerProgram, Subject} from '../scenario/subject';
 import type {TypeError} from '../scenario/type-check';
 import {WrongUse} from '../system/wrong-use';
 import type {Recheck} from './earlier-steps';
-import {readHistory, withPassedFunctions} from './function-history';
 import {ProgressStore} from './progress-store';
 import type {StoredRecord} from './progress-store';
 import type {CodesByStep} from './step-code';
@@ -152,6 +151,7 @@ export class RunProgress {
     if (found === undefined || isReference(subject)) return undefined;
     const [unit, {files}] = found;
     const step = findStepNumber(unit, fullTitleOf(failed));
+    const {readHistory} = require('./function-history') as typeof import('./function-history');
     return readHistory(store, {unit, step, files, isStepAsked: options.step !== undefined});
   }
 
@@ -244,7 +244,7 @@ export class RunProgress {
       .some(name => typeErrors.some(({file}) => file.endsWith(`/${name}`)));
     const record = this.withResults(before, {unit, results: counted, runNumber, ...code});
     const isClean = program === undefined && results.every(({verdict}) => verdict !== 'failed');
-    const noted = isClean ? withPassedFunctions(record, this.store, {unit, ...code}) : record;
+    const noted = isClean ? this.store.withPassedFunctions(unit, record, code.files) : record;
     return {...noted, hasTypeErrors};
   }
 

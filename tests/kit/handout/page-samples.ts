@@ -29,7 +29,7 @@ export const commandSamples: readonly CommandSample[] = [
     ],
   },
   {
-    page: 'HANDOUT.md', behind: /^```\n(?=Suspects)/m,
+    page: 'HANDOUT.md', behind: /^```text\n(?=Suspects)/m,
     words: ['test', 'commit'], mutant: 'R9-counts-old-terms',
     shown: [['Suspects', 'Next:']],
   },
