@@ -16,6 +16,7 @@ export const part: Part = {
       'tests/kit/mutants/baselines', 'tests/kit/mutants/steps', 'tests/kit/mutants/wrapped',
     ],
     ['harness/tools'],
+    ['tests/kit/mutants/drafts'],
   ],
   needs: ['instructor', 'runtime'],
   addCommands: program => (require('./commands') as typeof import('./commands'))
