@@ -14,7 +14,7 @@ import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {labWord} from '../stories/lab-words';
 import {earlierLabThatFails} from './ranking/earlier-labs';
-import {withHelpers} from './ranking/evidence';
+import {holderOf, withHelpers} from './ranking/evidence';
 import type {Evidence} from './ranking/evidence';
 import type {SourceFunction} from './ranking/functions';
 import {Inquiry} from './ranking/inquiry';
@@ -60,7 +60,7 @@ async function nameFunction(inquiry: Inquiry): Promise<FunctionToFix | undefined
   const evidence = await inquiry.gatherEvidence();
   if (evidence === undefined) return undefined;
   const {suspects, leaders} = rankSuspects(evidence);
-  const repairs = await findRepairs(suspects, inquiry, {
+  const repairs = await findRepairs(listEditable(suspects, inquiry, evidence), inquiry, {
     listRequired: suspect => listRequiredFailures(suspect, inquiry, evidence),
     tested: listTestedFunctions(evidence),
   });
@@ -82,6 +82,16 @@ async function nameFunction(inquiry: Inquiry): Promise<FunctionToFix | undefined
   const ofLab = ran.filter(({file}) => inquiry.isOfLab(file));
   const isAloneInLab = ofLab.length === 1 && ofLab[0] === first;
   return {...named, remark: isAloneInLab ? ALONE_IN_LAB : ONLY_A_GUESS};
+}
+
+/** An edit of a function that is not on an endless loop's stack may only slow that loop down. */
+function listEditable(
+  suspects: readonly SourceFunction[], {problem}: Inquiry, {failing, functions}: Evidence,
+): readonly SourceFunction[] {
+  const {stack} = failing[0]!.parts;
+  if (!problem[0]!.isEndless || stack === undefined) return suspects;
+  const onStack = stack.map(frame => holderOf(frame, functions));
+  return suspects.filter(suspect => onStack.includes(suspect));
 }
 
 /**
