@@ -103,7 +103,7 @@ describe('--watch', () => {
     await watchingAll.end();
     other.clean();
 
-    expect(second).to.match(/\nA test fails: .*\n0 passed, 3 failed\n/s);
+    expect(second).to.match(/\nYour code threw Error .*\n0 passed, 3 failed\n/s);
   });
 
   it('sees a file that is removed, and one that is new', async () => {

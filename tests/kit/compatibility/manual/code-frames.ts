@@ -144,4 +144,19 @@ export const CODE_FRAMES: readonly CodeFrame[] = [
     command: RUN_ON_REFERENCE,
     prints: /repaired/,
   },
+  {
+    fits: /^await run\.setUp\(/,
+    complete: example => `
+      import {CaseRun} from 'flotilla/harness/guests/direct/case-run';
+      import {between} from 'flotilla/harness/guests/direct/direct-test';
+      const sent: string[] = [];
+      const client = {get: (key: string) => sent.push(key)};
+      async function runCase(run: CaseRun): Promise<void> {
+        ${example}
+        console.log('the set-up has worked');
+      }
+      void runCase(new CaseRun());`,
+    command: RUN_ON_REFERENCE,
+    prints: /the set-up has worked/,
+  },
 ];
