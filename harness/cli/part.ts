@@ -52,8 +52,6 @@ export const part: Part = {
     [`${RAFT}/stories/shorter-stories.ts`]: [`${RAFT}/stories/own-stories.ts`],
     [`${RAFT}/stories/told-run.ts`]: [`${RAFT}/stories/own-stories.ts`],
     'harness/scenario/mocha-bridge.ts': ['harness/scenario/language.ts'],
-    'harness/scenario/type-error-hint.ts':
-      ['harness/scenario/syntax-error.ts', 'harness/scenario/type-check.ts'],
   },
   tests: ['tests/kit/checks'],
   nondeterministic: {
