@@ -41,6 +41,8 @@ const READABLE =
   /^(harness\/raft(\/given)?|tests\/(?!.*variants).*|unlocked.*|revised.*)\/[^/]+\.ts$/;
 const BANNER = '/* For the licences, see ../licences.txt */\n';
 const PLAYER_SCRIPT = 'scripts/player.js';
+/** The first verdict needs these scripts, and they fit into its 2 MB only if they are packed. */
+const ALWAYS_PACKED = [PLAYER_SCRIPT, 'scripts/start.js'];
 const PLAIN_CHARACTERS_MAX = 300_000;
 
 /** @throws WrongUse, NotProved */
@@ -104,8 +106,7 @@ export function refuseInstructorsCode(bundled: readonly string[]): void {
 
 function packLargeScripts(scriptsByFile: Map<string, string>): void {
   for (const [file, script] of scriptsByFile) {
-    // The first verdict's picture needs the player, and only a packed one fits into its 2 MB.
-    if (script.length <= PLAIN_CHARACTERS_MAX && file !== PLAYER_SCRIPT) continue;
+    if (script.length <= PLAIN_CHARACTERS_MAX && !ALWAYS_PACKED.includes(file)) continue;
     scriptsByFile.set(file, BANNER + packScript(script, file));
   }
 }
