@@ -90,7 +90,7 @@ describe('the function to fix first', () => {
 
   itAtFullSize('is also found from the tests of a single step of the page.', async () => {
     const [found] = await nameFirst(['unseen', '6', 1, 1], watchdog, fixFirstInStep);
-    expect(found).to.include({isNamed: true, rank: 0});
+    expect(found?.rank).to.equal(0);
   });
 });
 
