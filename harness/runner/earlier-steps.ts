@@ -19,6 +19,9 @@ import {subjectFiles} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import {listWorkFiles} from './step-code';
 
+/** A lab with so many failures would fail its later labs too, and can make them very slow. */
+const FAILURES_MAX = 20;
+
 export interface Recheck extends Pick<ResultOptions, 'subject' | 'host'> {
   /** The first unit that the student asked for. */
   readonly asked: Unit;
@@ -53,6 +56,7 @@ export async function recheckSteps(
       if (passedSteps.includes(stepNumber)) runsLongTests = false;
       else openSteps.add(stepNumber);
     }
+    if (results.filter(({verdict}) => verdict === 'failed').length >= FAILURES_MAX) break;
   }
   return resultsByUnit;
 }

@@ -101,3 +101,22 @@ describe('a step that has never passed', () => {
     expect(runStep(4)).to.include('Steps 2, 3 and 4 are done.');
   });
 });
+
+describe('a log that fails most of its tests after an edit', () => {
+  it('is reported without rerunning the labs after it', () => {
+    const mine = copyOf('reference');
+    const run = (...words: string[]): string => flotilla([...words, '--subject', mine.path]).out;
+    run('test', 'log');
+    run('test', 'replication', '--step', '3');
+    edit(mine.path, 'log.ts', 'lastIncludedIndex + this.entries.length;', 'lastIncludedIndex;');
+    run('test', 'commit', '--step', '2');
+    const store = new ProgressStore(findSubject(mine.path)).load();
+    const [log, replication] =
+      ['1', '3'].map(id => store.standings().find(({unit}) => unit.id === id)!);
+    removeFolder(store.folder);
+    mine.clean();
+
+    expect(log!.failed).to.be.at.least(20);
+    expect(replication).to.include({failed: 0, isOutdated: true});
+  });
+});
