@@ -40,10 +40,9 @@ import {collectTypeFiles} from './type-files';
 const READABLE =
   /^(harness\/raft(\/given)?|tests\/(?!.*variants).*|unlocked.*|revised.*)\/[^/]+\.ts$/;
 const BANNER = '/* For the licences, see ../licences.txt */\n';
-const PAGE_SCRIPT = 'scripts/page.js';
 const PLAYER_SCRIPT = 'scripts/player.js';
 /** The first verdict needs these scripts, and they fit into its 2 MB only if they are packed. */
-const ALWAYS_PACKED = [PAGE_SCRIPT, PLAYER_SCRIPT];
+const ALWAYS_PACKED = [PLAYER_SCRIPT, 'scripts/start.js'];
 const PLAIN_CHARACTERS_MAX = 300_000;
 
 /** @throws WrongUse, NotProved */
@@ -74,7 +73,7 @@ export async function buildSite(
     types: {script: typeWorker.script, files: types.files},
   };
   const files = new Map([
-    [PAGE_SCRIPT, BANNER + page.script],
+    ['scripts/page.js', BANNER + page.script],
     [PLAYER_SCRIPT, BANNER + player.script],
     // Pages load this empty script only to learn the host's release.
     ['scripts/release.js', ''],

@@ -9,6 +9,7 @@ import type {Browser, BrowserContext} from 'playwright-core';
 import {casesToTest, itAtFullSize} from '../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
 import {builtSite} from './built-site';
+import {replaceInScript} from './edited-script';
 import {Student} from './site-visit';
 
 type Rewrite = (text: string, file: string) => string | undefined;
@@ -57,7 +58,7 @@ class Host {
     const version = /data-version="(\w+)"/.exec(front)![1]!;
     this.rewrite = (text, file) => {
       if (!files.test(file)) return text;
-      return text.replaceAll(version, NEXT_RELEASE).replaceAll('"lab-2"', '"lab-99"');
+      return replaceInScript(text.replaceAll(version, NEXT_RELEASE), '"lab-2"', '"lab-99"');
     };
   }
 }

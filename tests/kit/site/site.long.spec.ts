@@ -15,6 +15,7 @@ import {itAtFullSize} from '../full-size';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
 import {eventually} from '../waiting';
 import {skipBecause} from '../skip';
+import {replaceInScript} from './edited-script';
 import {hasFirefox, launchFirefox} from './engine/firefox';
 import {testPublishedFiles} from './published-files';
 import {SiteHost, Student} from './site-visit';
@@ -124,7 +125,7 @@ function testSaving(shared: Shared) {
   it('through a reload and a new release, apart from another site', async () => {
     const student = await visitLight();
     await student.paste('// mine');
-    shared.host.rewrite = text => text.replaceAll('.ts":"/**', '.ts":"/** Revised.');
+    shared.host.rewrite = text => replaceInScript(text, '.ts":"/**', '.ts":"/** Revised.');
     await student.page.goto(`${shared.host.address}/light/index.html`);
     shared.host.rewrite = text => text;
     expect(await student.code()).to.equal('// mine');
