@@ -2,7 +2,7 @@
  * Lists the mistakes that a student can make in the code that one step adds or changes.
  *
  * Promises: each mistake is inside a function, and none leaves an `if (true)` or `if (false)`.
- * Read next: changes.ts, which makes most of them; drafts-sample.ts.
+ * Read next: ../made/changes.ts, which makes most of them; drafts-sample.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
