@@ -85,9 +85,10 @@ export class Explorer {
   async expectDeadlocks(count: number): Promise<void> {
     const states = await this.list('deadlocks');
     this.placesOf(states, 'deadlocks');
+    this.expectReachable('deadlocks', states);
     for (const state of states) {
       const event = this.model.events.find(one =>
-        canonical(this.stateAfterDeadlock(state, one)) !== canonical(state));
+        canonical(this.model.nextState(state, one)) !== canonical(state));
       if (event === undefined) continue;
       this.fail('deadlocks-are-final',
         `deadlocks() returned a state that '${event}' changes — no event changes a deadlock.`, [
@@ -251,12 +252,17 @@ export class Explorer {
     return distances;
   }
 
-  /** A model throws only if it is given a value that is not one of its states. */
-  private stateAfterDeadlock(state: unknown, event: string): unknown {
-    try {
-      return this.model.nextState(state, event);
-    } catch {
-      return this.unreachable('deadlocks', state);
+  private expectReachable(by: By, states: readonly unknown[]): void {
+    const {initialState, events} = this.model;
+    const statesByText = new Map([[canonical(initialState), initialState]]);
+    for (const state of statesByText.values()) {
+      for (const event of events) {
+        const next = this.model.nextState(state, event);
+        statesByText.set(canonical(next), next);
+      }
+    }
+    for (const state of states) {
+      if (!statesByText.has(canonical(state))) this.unreachable(by, state);
     }
   }
 

@@ -51,6 +51,13 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
     caughtBy: ['deadlocks-3'],
     says: /deadlocks returned a state that cannot be reached/,
   },
+  'X-deadlocks-as-text': {
+    mistake: 'lists the texts by which it compares deadlocks, instead of the states',
+    harms: 'progress',
+    edits: [['    .map(({state}) => state);', '    .map(({state}) => textOf(state));']],
+    caughtBy: ['deadlocks-1', 'deadlocks-3', 'deadlocks-4', 'next-model'],
+    says: /deadlocks returned a state that cannot be reached/,
+  },
   'X-order-of-keys': {
     mistake: 'takes states for different whose keys stand in another order',
     harms: 'progress',
