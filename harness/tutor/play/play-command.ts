@@ -20,6 +20,7 @@ import {playInTerminal} from './terminal';
 import {PLAIN} from '../../report/look';
 import {wholeNumber, withProgramFor} from '../../cli/options';
 import {expectLabsOfPrograms} from '../../programs/home-program';
+import {warnOfStaleBuild} from '../../programs/stale-build';
 import {hostFor} from '../../runner/lab-run';
 import {findLab} from '../../scenario/labs';
 import {labNameOfStory} from '../../scenario/played-story';
@@ -28,7 +29,8 @@ import {findSubject} from '../../scenario/subject';
 import type {AnyAct, Story} from '../../stories/story';
 import {FolderWatch} from '../../system/folder-watch';
 import {WrongUse} from '../../system/wrong-use';
-import {leave} from '../../cli/leave';
+import {escapeControls} from '../../world/text-layout';
+import {leave, print} from '../../cli/leave';
 import {servedUntilStopped} from './served-page';
 import {showRecordedRuns, showRecording} from './show-recording';
 import {labsToPlay, whatToPlay} from './what-to-play';
@@ -106,6 +108,7 @@ async function playGame(asked: Playable, start: GameStart, options: PlayOptions)
   let {code} = start;
   const game = await openGame(asked, code);
   if (atMs !== undefined) await game.goToTime(atMs);
+  for (const line of warnOfStaleBuild(subject.program)) print(escapeControls(line));
   if (options.plain === true) {
     await playInTerminal({
       game, ...aboutOf(story), look: PLAIN, input: process.stdin,
@@ -132,6 +135,8 @@ async function playGame(asked: Playable, start: GameStart, options: PlayOptions)
     await game.playAgain(code);
     await other?.playAgain(code);
     await former.host.close();
+    const warning = warnOfStaleBuild(code.subject.program);
+    if (warning.length > 0) return warning.join(' ');
     const others = game.wayTo().filter(({isOther}) => isOther).length;
     return others === 0 ? 'Your new code has run, and nothing changed.'
       : `Your new code has run. Steps that changed: ${others}. The Story menu marks them.`;

@@ -1,13 +1,16 @@
 /** A learner with a language of their own is told what is true: of builds, effects and restores. */
 import {expect} from 'chai';
+import {spawn} from 'node:child_process';
+import {once} from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {stepsThatMatter} from '../../../../harness/report/causal-steps';
 import {resultOf} from '../../../../harness/scenario/results';
 import {OneProcess} from '../../cli/one-process';
-import {copyOf} from '../../cli/run-flotilla';
+import {copyOf, flotilla, program} from '../../cli/run-flotilla';
 import {itAtFullSize} from '../../full-size';
+import {eventually} from '../../waiting';
 import {DESIGNS, edited, subjectFrom} from './designs';
 import {resultsOn, scenariosNamed} from './programs';
 
@@ -20,6 +23,8 @@ const STEPS_SHOWN = 3;
 describe('a learner\'s compiled program', () => {
   const command = `'${process.execPath}' dist/server.js windows`;
   const step = ['test', '12a', '--step', '1', '--program', command];
+  const play = ['play', '12', '--program', command];
+  const warning = 'Warning: raft.ts changed after dist/server.js was built.';
   let mine: ReturnType<typeof copyOf>;
   let commands: OneProcess;
   const fileOf = (name: string): string => path.join(mine.path, 'own-raft', name);
@@ -48,7 +53,6 @@ describe('a learner\'s compiled program', () => {
   });
 
   it('gets a warning while its build is old, and is tested again after a build', async () => {
-    const warning = 'Warning: raft.ts changed after dist/server.js was built.';
     build(2e9 - 10);
     expect(await run(...step)).to.include(warning).and.include('Step 1 is done');
     expect(await run('status')).to.include(warning);
@@ -56,6 +60,36 @@ describe('a learner\'s compiled program', () => {
     expect(await run('status')).to.include('changed since tests ran: raft.ts');
     expect(await run(...step)).to.match(/Build server\.js again after each edit.*\nNext:/)
       .and.not.include('Warning');
+  });
+
+  it('gets that warning when play starts', () => {
+    build(2e9 - 10);
+    expect(flotilla([...play, '--subject', mine.path, '--plain']).out).to.include(warning);
+  });
+
+  it('is not called new code by play, if a save has left its build behind', async () => {
+    build(2e9 + 10);
+    const child = spawn(process.execPath, [program, ...play, '--subject', mine.path]);
+    const closed = once(child, 'close');
+    let out = '';
+    child.stdout.on('data', chunk => { out += String(chunk); });
+    try {
+      const findAddress = () => /http:\S+(?=\s)/.exec(out)?.[0];
+      await eventually('play prints its address', () => findAddress() !== undefined);
+      expect(out).to.not.include('Warning');
+
+      fs.utimesSync(fileOf('raft.ts'), 2e9 + 20, 2e9 + 20);
+      let page = '';
+      await eventually('play reports the save', async () => {
+        page = await (await fetch(`${findAddress()}game`)).text();
+        return /Warning:|new code has run/.test(page);
+      });
+      expect(page).to.include(warning).and.not.include('new code has run');
+    } finally {
+      child.kill();
+      await closed;
+      fs.utimesSync(fileOf('raft.ts'), 2e9, 2e9);
+    }
   });
 
   it('is tested and packed without a word about a course', async () => {
