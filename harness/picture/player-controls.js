@@ -42,6 +42,7 @@ const {availableKeys} = require('./player-keys');
 /** An open menu needs these keys for itself. */
 const MENU_KEYS = /^( |Arrow.*|Page.*|Home|End)$/;
 const SCROLLING_KEYS = /^(Page.*|Home|End)$/;
+const SLIDER_KEYS = /^(Arrow.*|Home|End)$/;
 const TEXT_INPUTS = 'input:not([type=range], [type=checkbox], [type=radio])';
 /** @type {Readonly<Record<string, string>>} */
 const SLIDER_ALIASES = {ArrowUp: 'ArrowRight', ArrowDown: 'ArrowLeft'};
@@ -52,7 +53,7 @@ const THUMB_RADIUS_PX = 8;
 /** A finger that has moved this far sideways is dragging the slider. */
 const DRAG_START_PX = 10;
 
-/** Speech input types letters by accident, so a person can switch them off for the whole page. */
+/** Speech input types letters by accident, so a person can switch them off for all players. */
 const settings = {hasLetters: true};
 
 class PlayerControls {
@@ -229,6 +230,7 @@ function isForFocusedElement(event, key) {
   if (isWithin(event, 'dialog, textarea, [contenteditable]')) return true;
   if (isWithin(event, `${TEXT_INPUTS}, .sheet select`)) return key !== 'Escape';
   if (isWithin(event, '[type=radio]') && key.startsWith('Arrow')) return true;
+  if (isWithin(event, 'input#speed')) return SLIDER_KEYS.test(key);
   return isWithin(event, '.scroll') && SCROLLING_KEYS.test(key);
 }
 

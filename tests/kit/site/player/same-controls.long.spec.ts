@@ -58,6 +58,19 @@ describe('the keys and the slider', () => {
     });
   }
 
+  for (const place of ['play', 'failure']) {
+    it(`leave the slider of the speed its own keys: ${place}`, async () => {
+      const visitor = await site.open(await addressesByPlace[place]!());
+      await visitor.sees('body.ready');
+      await visitor.type('d');
+      const speed = visitor.page.locator('#speed');
+      await speed.press('Home');
+      expect(await speed.inputValue()).to.equal('0');
+      await speed.press('ArrowRight');
+      expect(await speed.inputValue()).to.equal('1');
+    });
+  }
+
   it('close their help with its button in `play`, and send the game nothing', async () => {
     const visitor = await site.open(await addressesByPlace['play']!());
     await visitor.sees('body.ready');
