@@ -60,6 +60,18 @@ describe('the search of a site on the disk', () => {
     expect(await page.isVisible('#search')).to.equal(false);
   });
 
+  it('stays closed while a figure shows its keys', async () => {
+    await page.goto(`${top}read/lab-4.html`);
+    await page.waitForSelector('body.ready');
+    const figure = page.locator('figure[data-name=leftover]');
+    await figure.scrollIntoViewIfNeeded();
+    await figure.getByRole('button', {name: 'How it got here'}).click();
+    await figure.locator('#time').press('?');
+    await page.locator('#key-help').waitFor();
+    await page.keyboard.press('/');
+    expect(await page.isVisible('#search')).to.equal(false);
+  });
+
   it('opens by key, keeps the letters from the player, and shows them as text', async () => {
     await page.goto(`${top}watch/figure-8.html`);
     await page.waitForSelector('#player svg');

@@ -19,7 +19,7 @@ export function offerSearch(): void {
   addEventListener('keydown', event => {
     if (!isSearchKey(event) || event.defaultPrevented) return;
     // An embedded or presented lecture has no header.
-    if (button.offsetParent === null || (event.target as Element).closest(KEEPS_ITS_KEYS)) return;
+    if (button.offsetParent === null || isKeptByFocus(event)) return;
     event.preventDefault();
     openSearch();
   });
@@ -27,6 +27,12 @@ export function offerSearch(): void {
 
 function isSearchKey({key, ctrlKey, metaKey}: KeyboardEvent): boolean {
   return key === (ctrlKey || metaKey ? 'k' : '/');
+}
+
+/** A figure's player is in a shadow root, which hides its elements from `event.target`. */
+function isKeptByFocus(event: KeyboardEvent): boolean {
+  return event.composedPath()
+    .some(place => place instanceof Element && place.matches(KEEPS_ITS_KEYS));
 }
 
 function openSearch(): void {
