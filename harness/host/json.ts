@@ -186,5 +186,6 @@ function access(key: string): string {
 
 function describeInstance(value: object): string {
   if (value instanceof Promise) return 'a Promise (is the function async?)';
+  if (value.constructor === Object) return 'an object whose __proto__ was replaced';
   return `an instance of ${value.constructor?.name || 'a class'}`;
 }

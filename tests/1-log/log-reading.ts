@@ -209,9 +209,11 @@ function detail(entry: unknown): string {
 /** @throws LabFailure */
 function listIn(answer: Answer, entries: readonly LogEntry[]): readonly unknown[] {
   if ('value' in answer && Array.isArray(answer.value)) return answer.value as readonly unknown[];
+  const wanted = 'refused' in answer ? 'an array of the entries as they arrived' : 'an array';
   throw new LabFailure({
     kind: 'contract', rule: 'entries-from-is-an-array',
-    claim: `RaftLog answered entriesFrom(1) with ${shownAnswer(answer)} — it must return an array.`,
+    claim: `RaftLog answered entriesFrom(1) with ${shownAnswer(answer)} — it must return ` +
+      `${wanted}.`,
     code: printCode('log.entriesFrom(1)', jsonOf(entries)),
     why: {source: '§5.3', text: 'A leader puts this array into an AppendEntries, empty or not.'},
   });

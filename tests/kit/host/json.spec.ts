@@ -52,6 +52,8 @@ const REFUSED: readonly (readonly [what: string, value: unknown, says: string])[
     'message.entries[0] is an instance of Entry'],
   ['an array of a class of its own', new (class Log extends Array {})(),
     'message is an instance of Log'],
+  ['a copy that assigned the key __proto__', Object.assign({}, JSON.parse('{"__proto__": {}}')),
+    'message is an object whose __proto__ was replaced'],
   ['a Promise', {a: Promise.resolve(1)}, 'message.a is a Promise (is the function async?)'],
   ['a wrapped number', {a: Object(1)}, 'message.a is an instance of Number'],
   ['an object with a toJSON', {a: {toJSON: () => 1}},
