@@ -26,7 +26,7 @@ const LONG_DELAY_LINES = [
   'may be innocent. Lost time never excuses a wrong result.',
 ];
 
-/** A pause of the whole machine did not bring the failure back, so it needs an order. */
+/** A pause of the whole machine did not always bring the failure back, so it may need an order. */
 const LEGAL_ORDER_LINES = [
   'The test gave up waiting. This line may be innocent if your protocol allows that order: for',
   'example, a new leader may drop a command that the test does not send again.',
