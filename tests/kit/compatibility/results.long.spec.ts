@@ -74,18 +74,20 @@ function shortenEarlierLabs(tests: string): void {
  * an earlier lab is known to fail.
  */
 function comparable(grade: Value): Value {
-  const text = JSON.stringify(withoutWords(grade), (field, value: unknown) => {
+  const text = JSON.stringify(grade, (field, value: unknown) => {
     if (field === 'scenarios' && Array.isArray(value)) return withOnePicture(value as Value[]);
     return field === 'standInPoints' ? undefined : value;
   })
     .replaceAll(/("|-v)\d+\.\d+\.\d+(\+\w+)?"/g, '$1version"');
-  return JSON.parse(text) as Value;
+  return withoutWords(JSON.parse(text) as Value);
 }
 
 /** Moves the start of a lab's first picture to its first test, because releases draw other runs. */
 function withOnePicture(scenarios: readonly Value[]): readonly unknown[] {
-  const tests = scenarios as readonly {readonly picture?: string}[];
-  const first = tests.find(({picture}) => picture !== undefined);
+  const tests = scenarios as readonly {readonly picture?: string; readonly reason?: string}[];
+  // Code that does not load has no run to draw. Releases drew its servers before their start.
+  const loaded = tests.filter(({reason = ''}) => !/^S\d cannot load /.test(reason));
+  const first = loaded.find(({picture}) => picture !== undefined);
   const start = first?.picture?.slice(0, '<svg'.length);
   return tests.map((test, n) => ({...test, picture: n === 0 ? start : undefined}));
 }
