@@ -55,11 +55,19 @@ function describeLab(): void {
       .to.match(/not written yet: timeOfSend\(\) +skeleton\/lamport[\d-]*\/clock\.ts/);
   });
 
-  itAtFullSize('warns of a file name that labs share, but not in other labs', async () => {
+  itAtFullSize('warns a student of a file name that labs share, but not in other labs', async () => {
     const {kit, labs} = await kitWithLabs();
     const warning = 'Single uploads lose their folder';
-    expect(kit.type(`npm test -- ${labs[0]!.name}`)).to.include(warning);
-    expect(kit.type('npm test -- warm-up --step 1')).to.not.include(warning);
+    const testOwnLab = `npm test -- ${labs[0]!.name} --subject reference`;
+    expect(kit.type(testOwnLab), 'outside a course').to.not.include(warning);
+
+    kit.replace('package.json', '"role": "kit"', '"role": "student"');
+    try {
+      expect(kit.type(testOwnLab)).to.include(warning);
+      expect(kit.type('npm test -- warm-up --step 1 --subject reference')).to.not.include(warning);
+    } finally {
+      kit.replace('package.json', '"role": "student"', '"role": "kit"');
+    }
   });
 
   it('has no type errors', async () => {
