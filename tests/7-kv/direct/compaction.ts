@@ -38,6 +38,8 @@ const NOT_APPLIED = 'The service never got the entries past lastApplied, so its 
   'include them.';
 const OWN_IS_LATER = 'This server\'s own snapshot covers at least as much. Its log may no longer ' +
   'have the other one\'s last entry, but that is no conflict.';
+const OVERTAKEN = 'A snapshot can arrive between two calls of takeCommitted. It already includes ' +
+  'the entries that were waiting, so the state machine would get them twice.';
 
 /** @param last is written as 'index/term'. */
 function snapshotAt(last: string, data: Json = {x: 1}): Snapshot {
@@ -58,6 +60,8 @@ function expectLogAfter(
     'The next AppendEntries is checked against the term of the snapshot\'s last entry.');
   run.expect('the log after the snapshot', logTerms(log.entriesFrom(index + 1)), terms, why);
 }
+
+type Functions = Record<string, (...values: unknown[]) => unknown>;
 
 interface LogAfter {
   readonly snapshot: Snapshot;
@@ -272,4 +276,22 @@ export const tests = [
     arguments: [{term: 9, leaderId: 'S2', ...snapshot}], resetsTimer: 'either',
     returns: {term: 9, lastIncludedIndex: snapshot.lastIncludedIndex},
   }))),
+
+  directTest({
+    step: 4, name: 'direct-install-overtakes', calls: 'commit.takeCommitted', alsoCalls: [HANDLES],
+    title: 'takeCommitted returns no entry that an installed snapshot covers',
+    why: {result: OVERTAKEN, lastApplied: OVERTAKEN},
+  }, [snapshotAt('5/3')], (run, snapshot) => {
+    const server = run.server({currentTerm: 9, leaderId: 'S2', log: '1 1 3', commitIndex: 3});
+    const commit = run.load<Functions>('commit');
+    const compaction = run.load<Functions>('compaction');
+    const lastApplied = snapshot.lastIncludedIndex;
+    run.setUp('a snapshot that arrives while committed entries wait', () => {
+      run.call(commit, 'takeCommitted', server);
+      run.call(compaction, 'handleInstallSnapshot', server, {term: 9, leaderId: 'S2', ...snapshot});
+      expectFields(run, server, {commitIndex: lastApplied, lastApplied});
+    });
+    run.expect('result', run.call(commit, 'takeCommitted', server), undefined);
+    expectFields(run, server, {lastApplied});
+  }),
 ];

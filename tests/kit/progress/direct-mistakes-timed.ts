@@ -113,6 +113,21 @@ ${CHECKS_TERM}`]],
     says: 'nextIndex.S2 is 2', why: 'whole snapshot again',
   },
   {
+    lab: 7, file: 'commit.ts', test: 'direct-install-overtakes',
+    mistake: 'keeps a queue of committed entries across a snapshot',
+    edits: [
+      ['export function takeCommitted(', 'const queue = [];\nexport function takeCommitted('],
+      ['index <= state.commitIndex ? state.log.entryAt(index) : undefined;', 'queue.shift();'],
+      ['  const index = state.lastApplied + 1;\n', `
+  const index = state.lastApplied + 1;
+  if (queue.length === 0) {
+    queue.push(...state.log.entriesFrom(index).slice(0, state.commitIndex - state.lastApplied));
+  }
+`],
+    ],
+    says: 'it must be undefined', why: 'would get them twice',
+  },
+  {
     ...COMPACTION, test: 'direct-install-earlier',
     mistake: 'commits up to a snapshot whose last entry it has, before it looks at the term',
     edits: [[CHECKS_TERM, `

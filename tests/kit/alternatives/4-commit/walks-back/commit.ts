@@ -33,7 +33,8 @@ export function learnCommitIndex(
 export function takeCommitted(server: RaftServer): CommittedEntry | undefined {
   const {state} = server;
   let queue = queues.get(server) ?? [];
-  if (queue.length === 0) {
+  // A snapshot may have moved lastApplied past the queued entries.
+  if (queue[0]?.index !== state.lastApplied + 1) {
     queue = state.log.entriesFrom(state.lastApplied + 1)
       .slice(0, state.commitIndex - state.lastApplied)
       .map((entry, n) => ({index: state.lastApplied + 1 + n, entry}));
