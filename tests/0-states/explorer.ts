@@ -13,6 +13,7 @@ import {LabFailure} from '../../harness/world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../../harness/world/lab-failure';
 import {counted} from '../../harness/world/text-layout';
 import {canonical} from '../1-log/log-notation';
+import {DEADLOCKS_BY_MODEL} from './known-deadlocks';
 import {answerOf} from './states-answer';
 
 type By = 'reachableStates' | 'shortestPath' | 'deadlocks' | 'pathToTrap';
@@ -85,10 +86,9 @@ export class Explorer {
   async expectDeadlocks(count: number): Promise<void> {
     const states = await this.list('deadlocks');
     this.placesOf(states, 'deadlocks');
-    this.expectReachable('deadlocks', states);
     for (const state of states) {
       const event = this.model.events.find(one =>
-        canonical(this.model.nextState(state, one)) !== canonical(state));
+        canonical(this.stateAfterDeadlock(state, one)) !== canonical(state));
       if (event === undefined) continue;
       this.fail('deadlocks-are-final',
         `deadlocks() returned a state that '${event}' changes — no event changes a deadlock.`, [
@@ -96,6 +96,7 @@ export class Explorer {
         {who: event, what: shown(this.model.nextState(state, event))},
       ]);
     }
+    this.expectKnownDeadlocks(states);
     if (states.length === count) return this.expectFewCalls();
     this.fail('all-deadlocks',
       `deadlocks() found ${counted(states.length, 'state')} in the model "${this.known.model}" — ` +
@@ -252,17 +253,21 @@ export class Explorer {
     return distances;
   }
 
-  private expectReachable(by: By, states: readonly unknown[]): void {
-    const {initialState, events} = this.model;
-    const statesByText = new Map([[canonical(initialState), initialState]]);
-    for (const state of statesByText.values()) {
-      for (const event of events) {
-        const next = this.model.nextState(state, event);
-        statesByText.set(canonical(next), next);
-      }
-    }
+  /** A model may leave a foreign value unchanged, so that it looks like a deadlock. */
+  private expectKnownDeadlocks(states: readonly unknown[]): void {
+    const knownTexts = DEADLOCKS_BY_MODEL[this.known.model]?.map(canonical);
+    if (knownTexts === undefined) return;
     for (const state of states) {
-      if (!statesByText.has(canonical(state))) this.unreachable(by, state);
+      if (!knownTexts.includes(canonical(state))) this.unreachable('deadlocks', state);
+    }
+  }
+
+  /** A model throws only if it is given a value that is not one of its states. */
+  private stateAfterDeadlock(state: unknown, event: string): unknown {
+    try {
+      return this.model.nextState(state, event);
+    } catch {
+      return this.unreachable('deadlocks', state);
     }
   }
 

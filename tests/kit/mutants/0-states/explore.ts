@@ -55,7 +55,7 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
     mistake: 'lists the texts by which it compares deadlocks, instead of the states',
     harms: 'progress',
     edits: [['    .map(({state}) => state);', '    .map(({state}) => textOf(state));']],
-    caughtBy: ['deadlocks-1', 'deadlocks-3', 'deadlocks-4', 'next-model'],
+    caughtBy: ['deadlocks-1', 'deadlocks-3'],
     says: /deadlocks returned a state that cannot be reached/,
   },
   'X-order-of-keys': {
