@@ -55,7 +55,7 @@ function describeLab(): void {
       .to.match(/not written yet: timeOfSend\(\) +skeleton\/lamport[\d-]*\/clock\.ts/);
   });
 
-  itAtFullSize('warns a student of a file name that labs share, but not in other labs', async () => {
+  itAtFullSize('warns students of a file name that labs share, but not in other labs', async () => {
     const {kit, labs} = await kitWithLabs();
     const warning = 'Single uploads lose their folder';
     const testOwnLab = `npm test -- ${labs[0]!.name} --subject reference`;
