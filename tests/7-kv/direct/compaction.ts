@@ -293,5 +293,15 @@ export const tests = [
     });
     run.expect('result', run.call(commit, 'takeCommitted', server), undefined);
     expectFields(run, server, {lastApplied});
+
+    const index = lastApplied + 1;
+    const entry = {term: 9, command: 'next'};
+    run.setUp('a committed entry after the snapshot', () => {
+      run.call(server.state.log, 'appendEntries', lastApplied, snapshot.lastIncludedTerm, [entry]);
+      run.call(commit, 'learnCommitIndex', server, index, index);
+      run.expect('log.lastIndex', server.state.log.lastIndex, index);
+      expectFields(run, server, {commitIndex: index});
+    });
+    run.expect('result', run.call(commit, 'takeCommitted', server), {index, entry});
   }),
 ];

@@ -9,6 +9,7 @@ const READS = {lab: 6, file: 'reads.ts'};
 const TIMING = {lab: 6, file: 'timing.ts'};
 const REPLICATION = {lab: 7, file: 'replication.ts'};
 const COMPACTION = {lab: 7, file: 'compaction.ts'};
+const SNAPSHOT_COMMIT = {lab: 7, file: 'commit.ts'};
 const SNAPSHOT_TIMING = {lab: 7, file: 'timing.ts'};
 const SNAPSHOT_READS = {lab: 7, file: 'reads.ts'};
 const PERSISTENCE = {lab: 7, file: 'persistence.ts'};
@@ -19,6 +20,15 @@ const DRIVER = {lab: 7, file: 'driver.ts'};
 const KV_CLIENT = {lab: 7, file: 'kv-client.ts'};
 
 const CHECKS_TERM = '  observeTerm(server, term);\n';
+
+const KEEPS_QUEUE = [
+  ['export function takeCommitted(', 'const queue = [];\nexport function takeCommitted('],
+  ['  const entry = index <= state.commitIndex ? state.log.entryAt(index) : undefined;', `
+  if (queue.length === 0) {
+    queue.push(...state.log.entriesFrom(index).slice(0, state.commitIndex - state.lastApplied));
+  }
+  const entry = queue.shift();`],
+] as const;
 
 export const TIMED_MISTAKES: readonly DirectMistake[] = [
   {
@@ -113,19 +123,19 @@ ${CHECKS_TERM}`]],
     says: 'nextIndex.S2 is 2', why: 'whole snapshot again',
   },
   {
-    lab: 7, file: 'commit.ts', test: 'direct-install-overtakes',
+    ...SNAPSHOT_COMMIT, test: 'direct-install-overtakes',
     mistake: 'keeps a queue of committed entries across a snapshot',
-    edits: [
-      ['export function takeCommitted(', 'const queue = [];\nexport function takeCommitted('],
-      ['index <= state.commitIndex ? state.log.entryAt(index) : undefined;', 'queue.shift();'],
-      ['  const index = state.lastApplied + 1;\n', `
-  const index = state.lastApplied + 1;
-  if (queue.length === 0) {
-    queue.push(...state.log.entriesFrom(index).slice(0, state.commitIndex - state.lastApplied));
-  }
-`],
-    ],
+    edits: KEEPS_QUEUE,
     says: 'it must be undefined', why: 'would get them twice',
+  },
+  {
+    ...SNAPSHOT_COMMIT, test: 'direct-install-overtakes',
+    mistake: 'returns to such a queue when the next entry is committed',
+    edits: [
+      ...KEEPS_QUEUE,
+      ['queue.shift()', 'index > state.commitIndex ? undefined : queue.shift()'],
+    ],
+    says: 'result.entry', why: 'would get them twice',
   },
   {
     ...COMPACTION, test: 'direct-install-earlier',
