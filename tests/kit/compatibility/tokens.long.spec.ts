@@ -21,6 +21,7 @@ const VERSIONS = [
   {release: 'tokens-0.3.0', archive: 'reference', folder: ''},
   {release: 'tokens-0.4.0', archive: 'reference', folder: ''},
   {release: '4b0f9c97', archive: 'reference', folder: ''},
+  {release: '6ddbd054', archive: 'reference', folder: ''},
 ];
 
 const labOf = ({token}: KeptRun): number => readToken(token)!.lab;
