@@ -6,6 +6,7 @@
  */
 import type {Course} from '../scenario/course';
 import type {Lab, LabPart} from '../scenario/labs';
+import {listTestCommands} from './command-reader';
 
 export interface Step {
   readonly number: number;
@@ -88,10 +89,21 @@ function stepsIn(
 ): readonly Step[] {
   const own = stepTextsIn(page).filter(({partId = unitId}) => partId === unitId);
   return own.map(({number, title, text}) => {
-    const commands = text.matchAll(/^npm test -- \S+(?: --grep "(.+?)")?/gm);
-    const greps = Array.from(commands, command => command[1] ?? '');
-    return {number, title, greps: [...greps, ...testsByStep[number] ?? []]};
+    const stated = testsByStep[number];
+    const greps = listGreps(text, number).filter(grep => grep !== '' || stated === undefined);
+    return {number, title, greps: [...greps, ...stated ?? []]};
   });
+}
+
+/** A command without --grep gives '', except if it runs another step or none of the lab's tests. */
+function listGreps(stepText: string, stepNumber: number): readonly string[] {
+  const greps: string[] = [];
+  for (const {words: [word], options} of listTestCommands(stepText)) {
+    const isOfLab = word !== undefined && word !== 'mine' && !options.has('list');
+    const isOfStep = Number(options.get('step') ?? stepNumber) === stepNumber;
+    if (isOfLab && isOfStep) greps.push(options.get('grep') ?? '');
+  }
+  return greps;
 }
 
 /** @param tests have full titles, as --grep sees them. */

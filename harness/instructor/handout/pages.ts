@@ -12,6 +12,7 @@ import {isAsked} from '../../tutor/quiz/question-sources';
 import {folderOf, isPlayed, isSearched} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {kitBuild} from '../../parts/build';
+import {TEST_COMMAND, readTestCommand} from '../../progress/command-reader';
 import {SHORT_WAY} from '../../progress/ways';
 import {assistantNote} from './assistant-page';
 import {CONTENTS_PAGE, findBookPage} from './book/book-pages';
@@ -24,6 +25,7 @@ import {HANDOUT, readPageSource} from './page-sources';
 import {hasCluster} from './student-package';
 
 const NEEDS_SERVERS = /flotilla (explore|play(?! model))|test (-- )?mine/;
+const TEST_COMMANDS = new RegExp(TEST_COMMAND, 'g');
 /** A link to a lab that the copy lacks becomes its text. book/ decides about its chapter. */
 const LINK_TO_LAB = /\[([^\]]+)\]\(\.\.\/(\d[\w-]*)\/([^)#]*)[^)]*\)/g;
 /** A whole paragraph that links to the handout's section on the short way. */
@@ -185,9 +187,14 @@ function withExamples(text: string, {labs}: Choice): string {
   const file = shown.files[0]?.file.replace(/\.ts$/, '') ?? shown.name;
   const firstPart = shown.parts?.[0];
   const unit = firstPart === undefined ? shown.name : `${shown.number}${firstPart.letter}`;
+  const withShownLab = (command: string): string => {
+    const {words, options} = readTestCommand(command)!;
+    if (words[0] !== EXAMPLE) return command;
+    return command.replace(EXAMPLE, options.has('step') ? unit : shown.name);
+  };
   return section
     .replaceAll(new RegExp(`${EXAMPLE}( --step \\d+)`, 'g'), `${unit}$1`)
-    .replaceAll(new RegExp(`(npm test -- |flotilla test )${EXAMPLE}\\b`, 'g'), `$1${shown.name}`)
+    .replaceAll(TEST_COMMANDS, withShownLab)
     .replace(/`\d`, `\d-\w+` and `\w+` \(a file\)/,
       `\`${shown.number}\`, \`${folderOf(shown)}\` and \`${file}\` (a file)`);
 }

@@ -3,6 +3,8 @@
  *
  * Read next: reader.ts, which shows them as buttons; linked-text.ts.
  */
+import {readTestCommand} from '../../progress/command-reader';
+import type {TestCommand} from '../../progress/command-reader';
 import type {Actions, TestScope} from './linked-text';
 import {RUN_MY_CODE_LINK} from './player/own-code-address';
 import {NAMES_BY_WAY, readWayName} from './way-choice';
@@ -20,18 +22,12 @@ interface CommandWords {
 
 type CommandReader = (words: CommandWords, actions: Actions) => SiteCommand | undefined;
 
-/** The lone dashes of 'npm test -- election' belong to npm. */
-const NPM_TEST = /^npm test( --(?= ))?/;
-/** An option has lost its dashes by now: 'verbose', 'step 2' or 'grep "a vote"'. */
-const NAME_AND_VALUE = /^(\w+) ?"?([^"]*)/;
-
 const READERS_BY_VERB = new Map<string, CommandReader>([
   ['status', readStatus],
   ['hand-in', (_words, actions) => ({label: 'Hand in', run: () => actions.handIn()})],
   ['play', readPlay],
   ['replay', readReplay],
   ['run', readRun],
-  ['test', readTest],
 ]);
 
 /** Gives undefined if only a terminal can run the command. */
@@ -40,8 +36,9 @@ export function findSiteCommand(command: string, actions: Actions): SiteCommand 
   if (seeds !== undefined) {
     return {label: `${seeds} seeds`, run: () => actions.test(undefined, {seeds: seedsUpTo(seeds)})};
   }
-  const spelledOut = command.replace(NPM_TEST, 'npx flotilla test');
-  const [words = '', ...options] = spelledOut.split(' --');
+  const test = readTestCommand(command);
+  if (test !== undefined) return readTest(test, actions);
+  const [words = '', ...options] = command.split(' --');
   const [, program, verb = 'status', word] = words.split(' ');
   if (program !== 'flotilla') return undefined;
   return READERS_BY_VERB.get(verb)?.({word, options}, actions);
@@ -75,8 +72,9 @@ function readRun({word, options}: CommandWords, actions: Actions): SiteCommand |
   return {label: `Run ${name}`, run: () => actions.console.runFile(name)};
 }
 
-function readTest({word, options}: CommandWords, actions: Actions): SiteCommand | undefined {
-  if (options.includes('list')) return {label: 'The list', run: () => actions.listTests()};
+function readTest(command: TestCommand, actions: Actions): SiteCommand | undefined {
+  const {words: [word], options} = command;
+  if (options.has('list')) return {label: 'The list', run: () => actions.listTests()};
   const scope = readScope(options);
   if (scope === undefined) return undefined;
   if (word === 'mine') {
@@ -86,10 +84,9 @@ function readTest({word, options}: CommandWords, actions: Actions): SiteCommand 
 }
 
 /** Gives undefined if the site lacks one of the options. */
-function readScope(options: readonly string[]): TestScope | undefined {
+function readScope(options: TestCommand['options']): TestScope | undefined {
   let scope: TestScope = {};
-  for (const option of options) {
-    const [, name, value = ''] = NAME_AND_VALUE.exec(option) ?? [];
+  for (const [name, value] of options) {
     const isSeedCount = /^\d{1,4}$/.test(value);
     if (name === 'grep') scope = {...scope, grep: value};
     else if (name === 'id') scope = {...scope, testId: value};

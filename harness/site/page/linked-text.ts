@@ -4,6 +4,7 @@
  * The full report is written for a terminal, so this is how it works on the site.
  * Read next: main.ts, which has the actions.
  */
+import {TEST_COMMAND} from '../../progress/command-reader';
 import type {WayName} from '../../progress/ways';
 import type {TestTask} from '../engine/messages';
 import {findSiteCommand} from './commands';
@@ -36,11 +37,12 @@ export interface Actions {
 const PLACE = /\b(?:skeleton|harness\/raft|tests\/\d|unlocked|revised)[\w./-]*\.ts(?::\d+){0,2}/;
 const PAGE = /\b(?:labs\/[\w/-]+|docs\/[\w-]+|HANDOUT)\.md/;
 const TRACE = /\btraces\/[\w.+~-]+\.html/;
-const PROGRAM = /\b(?:npm (?:test|run cluster)(?: --(?= ))?|npx flotilla(?: [a-z][a-z-]+)?)/;
+const PROGRAM = /\b(?:npm run cluster(?: --(?= ))?|npx flotilla(?: [a-z][a-z-]+)?)/;
 const ARGUMENTS = /(?: \w(?:[\w./+~-]*\w)?)?(?: --[a-z]+(?: "[^"\n]*"| \w[\w-]*)?)*/;
+const COMMAND = new RegExp(`${TEST_COMMAND.source}|${PROGRAM.source}${ARGUMENTS.source}`);
 const VERBOSE = '--verbose';
-const LINKED = new RegExp(`(${PROGRAM.source}${ARGUMENTS.source}|${PLACE.source}|` +
-  `${PAGE.source}|${TRACE.source}|${VERBOSE})`);
+const LINKED =
+  new RegExp(`(${COMMAND.source}|${PLACE.source}|${PAGE.source}|${TRACE.source}|${VERBOSE})`);
 
 export function linkText(text: string, actions: Actions): readonly Child[] {
   // With a group in the pattern, every second piece is a match.
@@ -61,7 +63,7 @@ export function createReplayForm(actions: Actions): HTMLElement {
 
 function createLink(text: string, actions: Actions): Child {
   if (text === VERBOSE) return button(text, () => actions.testVerbosely(), 'link command');
-  if (PROGRAM.test(text)) {
+  if (COMMAND.test(text)) {
     const act = findSiteCommand(text, actions)?.run;
     if (act !== undefined) return button(text, act, 'link command');
     return makeTag('span', {}, text, makeTag('i', {className: 'aside'}, ' (command line only)'));

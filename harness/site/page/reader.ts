@@ -6,6 +6,7 @@
  * Read next: ../lab-pages.ts, which made the HTML; steps/page-parts.ts; commands.ts.
  */
 import {unpackJson} from '../../picture/unpacked-runs';
+import {readTestCommand} from '../../progress/command-reader';
 import type {FigureData} from '../chapters/figure-data';
 import {countDiagramColumns} from '../diagram-columns';
 import type {StartData} from '../site-data';
@@ -21,8 +22,6 @@ import {RUN_MY_CODE} from './steps/route';
 import type {Screen} from './steps/screens';
 
 const COMMAND = /^np[mx] /;
-/** The site runs these tests by itself. */
-const STEP_COMMAND = /^npx flotilla test \S+ --step \d+$/;
 const RUN_COMMAND = /^npx flotilla run skeleton\/(\S+\.test\.ts)$/;
 const DIAGRAM_CODE = 'pre > code:is(:not([class]), .language-text)';
 const UNLINKED_CODE = 'code:not(a *, summary *)';
@@ -71,7 +70,7 @@ export class Reader {
       const item = code.closest('ul > li');
       const command = examplesByCode.get(code) ?? findSiteCommand(text, this.actions);
       const jump = jumpsByName.get(text.replace(CLASS_PREFIX, ''));
-      if (STEP_COMMAND.test(text) && whole !== code) whole.remove();
+      if (isStepCommand(text) && whole !== code) whole.remove();
       else if (command) whole.replaceWith(button(command.label, command.run, 'link command'));
       else if (jump) code.replaceChildren(button(text, jump, 'link'));
       else if (item && COMMAND.test(text)) forTerminal.add(item);
@@ -116,6 +115,12 @@ export class Reader {
     }
     return examplesByCode;
   }
+}
+
+/** The site runs a step's tests by itself. */
+function isStepCommand(text: string): boolean {
+  const options = readTestCommand(text)?.options;
+  return options?.size === 1 && options.has('step');
 }
 
 async function playFigure(figure: HTMLElement): Promise<void> {

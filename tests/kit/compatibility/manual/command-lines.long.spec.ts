@@ -8,6 +8,7 @@ import {CommanderError} from 'commander';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {root} from '../../../../harness/host/register.js';
 import {existsInKit} from '../../../../harness/parts/kit-files';
+import {readTestCommand} from '../../../../harness/progress/command-reader';
 import {LECTURES} from '../../../../harness/tutor/play/lectures';
 import {whatToPlay} from '../../../../harness/tutor/play/what-to-play';
 import {findSubject} from '../../../../harness/scenario/subject';
@@ -96,7 +97,7 @@ describe('the names in the command lines of each manual', () => {
   it('select tests by lab, step, id and title', async () => {
     const lines = await commandLines();
     const selections = lines
-      .filter(({text}) => /^(npm test --|npx flotilla test) \w/.test(text))
+      .filter(({text}) => readTestCommand(text)?.words[0] !== undefined)
       .filter(({text}) => !hasPlaceholder(text) && !text.endsWith(' mine'))
       .filter(({file}) => file !== OWN_LAB_PAGE);
     const program = new OneProcess();
