@@ -28,6 +28,7 @@ import {subjectOptions} from '../scenario/token';
 import type {GradedTexts} from '../submission/checksum';
 import {packHandIn} from '../submission/hand-in-zip';
 import {rename} from '../system/held-files.js';
+import {testCommandHere} from '../system/npm-test';
 import {WrongUse} from '../system/wrong-use';
 import {counted, wrap} from '../world/text-layout';
 import {refuseAbsentLabs} from './absent-labs';
@@ -73,11 +74,12 @@ export async function handInCommand(
   const typeErrors = await countHomePoints(texts, labs, lab => {
     notLoaded.push(...lab.notLoaded ?? []);
     const reasons = lab.notRun?.split('\n').map(line => `    ${line}`) ?? [];
-    print(...describeUncountedProgram(lab, subject) ?? [`  ${pointsLine(lab)}`, ...reasons]);
+    const lines = describeUncountedProgram(lab, subject);
+    print(...lines ?? [`  ${pointsLine(lab, subject)}`, ...reasons]);
   });
   if (typeErrors !== 0) {
     print(`  ${typeErrors === undefined ? 'Types were not checked'
-      : counted(typeErrors, 'type error')}: npm test says more`);
+      : counted(typeErrors, 'type error')}: ${commandForLabs(words, subject)} says more`);
   }
   if (words.length === 0) print(...describeBegunElectives(subject));
   print(...describeLoadErrors(notLoaded, texts, look));
@@ -106,7 +108,7 @@ function describeUncountedProgram(
   const options = subjectOptions(subject.named, lastCommand ?? 'YOUR COMMAND');
   return [
     `  Lab ${word} is not counted here, because the kit does not build your program. To count it:`,
-    `    npx flotilla test ${word} ${options.join(' ')}`,
+    `    ${testCommandHere({words: [word], options})}`,
   ];
 }
 
@@ -143,6 +145,7 @@ function zipFileNamed(out: string | undefined): string {
 
 function pointsLine(
   {named: {lab, part}, points, pointsMost, failed, notWritten, loop, cap}: LabPoints,
+  subject: Subject,
 ): string {
   const name = part?.name ?? lab.name;
   const problems = [
@@ -153,5 +156,9 @@ function pointsLine(
   ];
   return `Lab ${lab.number}${part?.letter ?? ''} ${name}`.padEnd(24) +
     `${points} of ${pointsMost}`.padStart(12) +
-    (problems.length === 0 ? '' : `  ${problems.join(', ')} (npm test -- ${name})`);
+    (problems.length === 0 ? '' : `  ${problems.join(', ')} (${commandForLabs([name], subject)})`);
+}
+
+function commandForLabs(words: readonly string[], subject: Subject): string {
+  return testCommandHere({words, options: subjectOptions(subject.named)});
 }

@@ -5,6 +5,7 @@
  */
 import type {Command} from 'commander';
 import {isSelfStudy} from '../scenario/course';
+import {testCommandHere} from '../system/npm-test';
 import {HAS_REFERENCE, lazily, PROGRAM, SUBJECT} from './command-words';
 
 const TEST_WORDS = 'a number, name or file, such as 5, election or terms; a test file or folder' +
@@ -38,7 +39,7 @@ function addTest(program: Command): void {
     .option('--reporter <name>', 'print with a mocha reporter, such as dot, json or xunit')
     .option('--reporter-option <key=value>', 'an option of that reporter, such as output=lab.xml',
       (text: string, former: readonly string[] = []) => [...former, text])
-    .addHelpText('after', '\nWith npm: npm test -- election --seed 7')
+    .addHelpText('after', describeTestExamples)
     .action(lazily(() => require('./test') as typeof import('./test'), 'testCommand'));
   if (HAS_REFERENCE) {
     test.option('--all', 'also run the electives, the hidden tests and the long tests')
@@ -46,6 +47,15 @@ function addTest(program: Command): void {
       .option('--changed [commit]',
         'run only what uncommitted changes can affect, or all changes since a commit');
   }
+}
+
+function describeTestExamples(): string {
+  const examples = [
+    testCommandHere({words: ['election']}),
+    testCommandHere({words: ['election'], step: 2}),
+    testCommandHere({words: ['election'], options: ['--seed 7']}),
+  ];
+  return ['\nExamples:', ...examples].join('\n  ');
 }
 
 function addReplay(program: Command): void {

@@ -10,6 +10,7 @@
  * Read next: options.ts; commands.ts.
  */
 import type {Command, Option} from 'commander';
+import {testCommand} from '../system/test-command';
 import {swallowed} from './options';
 import {WrongUse} from '../system/wrong-use';
 
@@ -32,12 +33,16 @@ export function refuseNpmOptions(program: Command, words: readonly string[]): vo
   if (lost.length === 0 && stray === undefined) return;
   const places = meant.registeredArguments
     .map(one => (one.required ? `<${one.name()}>` : `[${one.name()}]`));
-  const written = [
-    scriptWords(), '--', ...meant === command ? [] : [meant.name()], ...places,
-    ...lost.length === 0 ? ['[options]'] : lost.map(({flags}) => flags),
-  ];
+  const options = lost.length === 0 ? ['[options]'] : lost.map(({flags}) => flags);
   const what = lost.length === 0 ? `may have taken an option before "${stray}"`
     : `took ${lost.map(({long}) => long).join(' and ')}`;
+  if (name === 'test' && process.env['npm_lifecycle_event'] === 'test') {
+    const whole = testCommand({words: places, options});
+    throw new WrongUse(`npm ${what} for its own: use ${whole}`);
+  }
+  const written = [
+    scriptWords(), '--', ...meant === command ? [] : [meant.name()], ...places, ...options,
+  ];
   throw new WrongUse(`npm ${what} for its own: write -- before the options, as in ` +
     written.join(' '));
 }
@@ -69,7 +74,7 @@ function isLost({long, required, optional}: Option, isTaken: boolean, hasWords: 
 
 function scriptWords(): string {
   const script = process.env['npm_lifecycle_event'] ?? '';
-  return script === 'test' || script === 'start' ? `npm ${script}` : `npm run ${script}`;
+  return script === 'start' ? 'npm start' : `npm run ${script}`;
 }
 
 // Earlier releases exported this name from here.

@@ -14,6 +14,8 @@ import {STARTER_LANGUAGES} from '../programs/languages';
 import {findProgramLab, gradedLanguage} from '../programs/own-language';
 import {isStarterName, readStarterFiles} from '../programs/starter-files';
 import {findSubject} from '../scenario/subject';
+import type {Subject} from '../scenario/subject';
+import {subjectOptions} from '../scenario/token';
 import {checksumOf, submissionDigest} from '../submission/checksum';
 import {gradedText} from '../submission/file-rule';
 import {Refused} from '../submission/intake/refused';
@@ -21,6 +23,7 @@ import {takeZip} from '../submission/take-zip';
 import type {TakenZip} from '../submission/take-zip';
 import {zipHandIn} from '../submission/zip-format';
 import {BytesOnDisk} from '../system/bytes-on-disk';
+import {testCommandHere} from '../system/npm-test';
 import {writeFilesInto} from '../system/write-files';
 import {WrongUse} from '../system/wrong-use';
 import {counted, escapeControls} from '../world/text-layout';
@@ -30,9 +33,9 @@ import {leave, print} from './leave';
 export async function unpackCommand(
   zip: string, options: {readonly subject?: string},
 ): Promise<void> {
-  const {folder} = findSubject(options.subject ?? 'skeleton');
+  const subject = findSubject(options.subject ?? 'skeleton');
   const isStarter = isStarterName(zip) && !isFile(zip);
-  const lines = isStarter ? unpackStarter(folder, zip) : await unpackInto(folder, zip);
+  const lines = isStarter ? unpackStarter(subject, zip) : await unpackInto(subject.folder, zip);
   for (const line of lines) print(escapeControls(line));
   await leave(EXIT.passed);
 }
@@ -44,15 +47,16 @@ export async function unpackInto(folder: string, zip: string): Promise<readonly 
   return [...lines, ...remarks];
 }
 
-function unpackStarter(folder: string, language: string): readonly string[] {
+function unpackStarter({folder, named}: Subject, language: string): readonly string[] {
   const files = readStarterFiles(folder, language);
   const lines = writeKeepingBackup(folder, files, 'You have this starter already.');
   const lab = findProgramLab()!;
   const grading = languageLine({folder}, lab);
   const {file} = STARTER_LANGUAGES[language.toLowerCase()]!;
   // The commands run another language by default, if the course prefers it or lacks this one.
-  const option = gradedLanguage({folder}, lab)?.file === file ? '' : ` --program ${file}`;
-  const next = `Next: npx flotilla test 12a --step 1${option}`;
+  const program = gradedLanguage({folder}, lab)?.file === file ? undefined : file;
+  const options = subjectOptions(named, program);
+  const next = `Next: ${testCommandHere({words: ['12a'], step: 1, options})}`;
   return [...lines, ...grading === undefined ? [] : [grading], next];
 }
 

@@ -15,6 +15,7 @@ import type {
 import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {labWord} from '../stories/lab-words';
+import {testCommand} from '../system/test-command';
 import {isEmptyConstructor, usesInitialValue} from './code/initial-values';
 import {earlierLabThatFails} from './ranking/earlier-labs';
 import {holderOf, withHelpers} from './ranking/evidence';
@@ -183,12 +184,10 @@ async function nameByUnselectedTest(inquiry: Inquiry): Promise<FunctionToFix | u
   const ofDirectTest = {...search, problem: [definition], history: undefined, recordsValues: false};
   const named = await nameFunction(Inquiry.open(added, subject, ofDirectTest)!);
   if (named === undefined) return undefined;
-  const command = [
-    `npx flotilla test ${labWord(definition.lab)} --id ${definition.name}`,
-    ...subjectOptions(subject.named),
-  ];
+  const options = [`--id ${definition.name}`, ...subjectOptions(subject.named)];
+  const command = testCommand({words: [labWord(definition.lab)], options});
   const {line: _line, repaired: _repaired, ...places} = named;
-  return {...places, remark: `A test of step ${step} fails too: ${command.join(' ')}`};
+  return {...places, remark: `A test of step ${step} fails too: ${command}`};
 }
 
 async function describeFunction(

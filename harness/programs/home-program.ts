@@ -14,8 +14,10 @@ import type {Host} from '../host/box';
 import {languagesOfCourse} from '../scenario/course';
 import type {Lab} from '../scenario/labs';
 import type {ServerProgram, Subject} from '../scenario/subject';
+import {subjectOptions} from '../scenario/token';
 import {isFolder} from '../system/held-files.js';
 import {isProgramSource} from '../system/source-names';
+import {testCommand} from '../system/test-command';
 import {WrongUse} from '../system/wrong-use';
 import {splitCommand} from './command-line';
 import {buildGoLabs} from './go-labs-build';
@@ -118,7 +120,8 @@ function programOfCommand(subject: Subject, lab: Lab, command: string): ServerPr
 /** @throws WrongUse if one of the labs runs TypeScript only. */
 export function expectLabsOfPrograms(labs: readonly Lab[], command: string): void {
   if (labs.every(({isFromScratch}) => isFromScratch === true)) return;
-  throw new WrongUse(`only lab 12 runs a program: npm test -- 12 --program "${command}"`);
+  const advised = testCommand({words: [12], options: subjectOptions(undefined, command)});
+  throw new WrongUse(`only lab 12 runs a program: ${advised}`);
 }
 
 /**

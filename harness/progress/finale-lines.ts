@@ -6,8 +6,10 @@
  */
 import {paintFor, tidy} from '../report/look';
 import type {Look} from '../report/look';
+import {testCommandHere} from '../system/npm-test';
 import {wrap} from '../world/text-layout';
 import type {Standing} from './standing';
+import {wrapWithCommand} from './step-words';
 import {isFinale} from './units';
 
 const WIDTH = 100;
@@ -42,12 +44,12 @@ export function congratulationLines(
   const headline = `Congratulations, you have built Raft! ${describeCourse(open, setting)}`;
   const notes = [
     ...describeEdits(all, setting),
-    ...describeSubmission(all, setting),
+    ...fit(describeSubmission(all, setting)),
     ...describeOpenLabs(open, setting),
   ];
   return [
     ...fit([headline]).map(line => paint.green(line)),
-    ...fit(notes),
+    ...notes,
     '',
     'Now run your own server as a real cluster. Store a value, kill the leader, and read it back:',
     `  ${paint.bold(clusterCommand(setting))}`,
@@ -85,8 +87,9 @@ function describeCourse(open: readonly Standing[], {isInCourse}: FinaleSetting):
 /** All parts test one server, so the work on a later part may have broken an earlier one. */
 function describeEdits(all: readonly Standing[], setting: FinaleSetting): readonly string[] {
   if (listFinaleParts(all).every(({changedFiles}) => changedFiles.length === 0)) return [];
-  const command = ['npx flotilla test 12', ...setting.finaleOptions].join(' ');
-  return [`Some tests passed before your last edit, so run them all once more: ${command}`];
+  const text = 'Some tests passed before your last edit, so run them all once more';
+  const command = testCommandHere({words: [12], options: setting.finaleOptions});
+  return wrapWithCommand(text, command, WIDTH);
 }
 
 function describeSubmission(all: readonly Standing[], setting: FinaleSetting): readonly string[] {
@@ -103,8 +106,8 @@ function describeOpenLabs(open: readonly Standing[], setting: FinaleSetting): re
     ? [`Lab ${numbers[0]} is`, 'it']
     : [`Labs ${listNumbers(numbers)} are`, 'them'];
   const remark = setting.isInCourse ? 'and your course counts' : 'if you want';
-  const command = ['npx flotilla test', first.unit.word, ...setting.subjectOptions].join(' ');
-  return [`${labs} still open, ${remark} ${pronoun}: ${command}`];
+  const command = testCommandHere({words: [first.unit.word], options: setting.subjectOptions});
+  return wrapWithCommand(`${labs} still open, ${remark} ${pronoun}`, command, WIDTH);
 }
 
 /** Returns '1 to 7', or '1, 2 and 6' if there is a gap. */

@@ -18,7 +18,8 @@ export interface Next {
   readonly step: Step | undefined;
   /** These steps come right before it. They have no tests, so no run can tick them. */
   readonly paperSteps: readonly Step[];
-  readonly command: string;
+  /** These name the subject and its program in the command that runs the step. */
+  readonly commandOptions?: readonly string[];
 }
 
 type Place = Pick<Next, 'standing' | 'step'>;
@@ -32,8 +33,7 @@ export function nextOf(standings: readonly Standing[], way: WayName = 'full'): N
   const place = isShort ? placeOnShortWay(standings) : placeInFullOrder(standings);
   if (place === undefined) return undefined;
   const {standing, step} = place;
-  const command = `npx flotilla test ${standing.unit.word}${step ? ` --step ${step.number}` : ''}`;
-  return {standing, step, paperSteps: paperStepsBefore(standing, step), command};
+  return {standing, step, paperSteps: paperStepsBefore(standing, step)};
 }
 
 function placeInFullOrder(all: readonly Standing[]): Place | undefined {

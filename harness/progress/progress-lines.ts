@@ -5,6 +5,7 @@
  */
 import {paintFor, tidy} from '../report/look';
 import type {Look} from '../report/look';
+import {testCommandHere} from '../system/npm-test';
 import {alignColumns, counted, wrap} from '../world/text-layout';
 import type {FinaleSetting} from './finale-lines';
 import type {Next} from './next';
@@ -12,6 +13,7 @@ import {sumPoints} from './standing';
 import type {BrokenStep, Standing, Tally} from './standing';
 import {
   describeBrokenStep, describeFailure, describeStepsLeftOpen, listSteps, stepSuffix,
+  wrapWithCommand,
 } from './step-words';
 import {NO_STEP, isFinale} from './units';
 import {listStepsOnWay} from './way-progress';
@@ -134,11 +136,11 @@ export function brokenStepLines(
     details.push(`Also broken: ${places.slice(0, OTHERS_MAX).join('; ')}` +
       `${places.length > OTHERS_MAX ? '; and more' : ''}.`);
   }
-  const stepOption = step.number === NO_STEP ? [] : [`--step ${step.number}`];
+  const stepNumber = step.number === NO_STEP ? undefined : step.number;
   return [
     ...headline.map(line => paintFor(look).red(line)),
     ...fitted(details, look, WIDTH - 2).map(line => `  ${line}`),
-    `  npx flotilla test ${[unit.word, ...stepOption, ...commandOptions].join(' ')}`,
+    `  ${testCommandHere({words: [unit.word], step: stepNumber, options: commandOptions})}`,
   ];
 }
 
@@ -146,28 +148,31 @@ export function brokenStepLines(
 export function closingLines(
   all: readonly Standing[], look: Look, setting: FinaleSetting & Partial<Route>,
 ): readonly string[] {
-  const {next, way = 'full'} = setting;
   const hasPassedPart = all.some(({unit, state}) => isFinale(unit) && state === 'done');
-  if (!hasPassedPart) return nextLines(all, look, next, way);
+  if (!hasPassedPart) return nextLines(all, look, setting);
   const {earlyClusterLines, congratulationLines, isFinaleDone} =
     require('./finale-lines') as typeof import('./finale-lines');
-  if (next === undefined && isFinaleDone(all)) return congratulationLines(all, look, setting);
-  return [...earlyClusterLines(all, look, setting), ...nextLines(all, look, next, way)];
+  const isFinished = setting.next === undefined && isFinaleDone(all);
+  if (isFinished) return congratulationLines(all, look, setting);
+  return [...earlyClusterLines(all, look, setting), ...nextLines(all, look, setting)];
 }
 
 /** Names the next thing to do. The command stands alone on the last line. */
 export function nextLines(
-  all: readonly Standing[], look: Look, next: Next | undefined, way: WayName = 'full',
+  all: readonly Standing[], look: Look, setting: Partial<FinaleSetting & Route>,
 ): readonly string[] {
+  const {next, way = 'full', subjectOptions = []} = setting;
   if (next === undefined) {
     const left = all.filter(({unit, state}) => unit.kind === 'elective' && state !== 'done');
     const names = [...new Set(left.map(({unit}) => unit.lab.name))].join(', ');
-    const open = all.filter(({stepsLeftOpen}) => stepsLeftOpen.length > 0)
-      .map(({unit}) => `${unit.heading} still has open steps: npx flotilla test ${unit.word}`);
+    const open = all.filter(({stepsLeftOpen}) => stepsLeftOpen.length > 0).flatMap(({unit}) => {
+      const command = testCommandHere({words: [unit.word], options: subjectOptions});
+      return wrapWithCommand(tidy(`${unit.heading} still has open steps`, look), command, WIDTH);
+    });
     const finished = `You have finished the labs.${names && ` Still optional: ${names}.`}`;
-    return fitted([finished, ...open], look);
+    return [...fitted([finished], look), ...open];
   }
-  const {standing: {unit, state}, step, paperSteps} = next;
+  const {standing: {unit, state}, step, paperSteps, commandOptions: options = []} = next;
   const sentences = [`Next: ${placeOfNext({...next, step: paperSteps[0] ?? step})}`];
   if (paperSteps.length > 0) {
     const later = [...paperSteps.slice(1), step!].map(({number, title}) => `${number}: ${title}`);
@@ -183,7 +188,8 @@ export function nextLines(
   const reminds = isNewUnit && !isWithinFinale && way === 'full';
   const leftOpen = all.filter(({stepsLeftOpen}) => reminds && stepsLeftOpen.length > 0);
   sentences.unshift(...leftOpen.map(describeStepsLeftOpen));
-  return [...fitted(sentences, look), `  ${paintFor(look).bold(next.command)}`];
+  const command = testCommandHere({words: [unit.word], step: step?.number, options});
+  return [...fitted(sentences, look), `  ${paintFor(look).bold(command)}`];
 }
 
 export function placeOfNext({standing: {unit}, step}: Next): string {

@@ -3,7 +3,7 @@
  *
  * Read next: progress-lines.ts; site/page/steps/step-notice.ts.
  */
-import {counted} from '../world/text-layout';
+import {counted, wrap} from '../world/text-layout';
 import type {BrokenStep, Standing} from './standing';
 import {NO_STEP} from './units';
 import type {Unit} from './units';
@@ -11,6 +11,12 @@ import type {Unit} from './units';
 export function describeBrokenStep({heading}: Unit, step: BrokenStep): string {
   const failure = step.mayBeFixed ? 'failed in its last run' : 'fails now';
   return `${heading}${stepSuffix(step)} passed before, but ${failure}.`;
+}
+
+/** A command that does not fit gets its own line, because a wrapped one cannot be pasted. */
+export function wrapWithCommand(text: string, command: string, width: number): readonly string[] {
+  const line = `${text}: ${command}`;
+  return line.length <= width ? [line] : [...wrap(`${text}:`, width), `  ${command}`];
 }
 
 export function stepSuffix({number}: BrokenStep): string {

@@ -7,7 +7,7 @@
 import type {FixFirst, FunctionToFix} from '../scenario/diagnosis';
 import {handoutOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
-import {replayCommandFor} from '../scenario/token';
+import {replayCommandFor, subjectOptions} from '../scenario/token';
 import {counted, wrap} from '../world/text-layout';
 import {hasDelay} from './deciding-delay';
 import type {LabReportOptions} from './lab-report';
@@ -19,6 +19,7 @@ import type {FailureOptions} from './render-failure';
 import {paintQuote} from './report-quotes';
 import type {QuotingLook} from './report-quotes';
 import {labLabel} from '../stories/lab-words';
+import {testCommandHere} from '../system/npm-test';
 
 const WIDTH = 100;
 /** The list of other problems has the test's title in place of a longer claim. */
@@ -91,8 +92,10 @@ export function nextStepLines(
   if (fixFirst?.kind === 'earlier lab') {
     const {lab, part, step} = fixFirst;
     const number = `${lab.number}${part?.letter ?? ''}`;
-    const words = (part ?? lab).name + (step === undefined ? '' : ` --step ${step}`);
-    const text = `Fix lab ${number} first: it fails too (npm test -- ${words}).`;
+    const command = testCommandHere({
+      words: [(part ?? lab).name], step, options: subjectOptions(options.testedSubject?.named),
+    });
+    const text = `Fix lab ${number} first: it fails too (${command}).`;
     return [paintFor(options).bold(text)];
   }
   const page = handoutOf(problems[0]!.failures[0]);

@@ -1,7 +1,7 @@
 /**
  * Scenarios that a student has written, or made by playing: `skeleton/tests/*.spec.ts`.
  *
- * `npm test -- mine` runs them. They are worth no points.
+ * `npm test mine` runs them. They are worth no points.
  * Read next: cli/test.ts; tutor/play/as-test.ts, which writes one.
  */
 import {fileSystem, path} from '../host/surroundings';

@@ -13,6 +13,7 @@ import {subjectFiles} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import {labWord} from '../stories/lab-words';
 import {isProgramSource, isTestSource} from '../system/source-names';
+import {WrongUse} from '../system/wrong-use';
 import {KIT, namesTests} from './named-specs';
 import {MINE} from './own-scenarios';
 
@@ -22,7 +23,8 @@ const PLACE_IN_FILE = /(?:(?::\d+){1,2}|\(\d+,\d+\)|(?<=\.md)#.*)$/;
 const IN_BRACKETS = /(?:^| )\((.+)\)$/;
 /** This captures the number in 'lab 5', 'part 7b' and the site's address 'lab-5/2'. */
 const NUMBERED = /^(?:lab|part)[ -]?(\d+[a-z]?)(?:\/\d+)?$/;
-const STEP = /^step (\d+)$/;
+/** The run refuses a wrong number, as it does after --step. */
+const STEP = /^step(?: (\S+))?$/;
 
 export interface TypedTests {
   readonly words: readonly string[];
@@ -30,6 +32,7 @@ export interface TypedTests {
   readonly step?: string | undefined;
 }
 
+/** @throws WrongUse */
 export function readPrintedNames(typed: readonly string[], subject: Subject): TypedTests {
   const isKnown = (word: string): boolean => word === MINE || namesTests(word);
   if (typed.every(isKnown)) return {words: typed};
@@ -38,9 +41,10 @@ export function readPrintedNames(typed: readonly string[], subject: Subject): Ty
   const words: string[] = [];
   let step: string | undefined;
   while (left.length > 0) {
-    const [, stepNumber] = STEP.exec(simplify(left.slice(0, 2))) ?? [];
-    if (stepNumber !== undefined) {
-      step = stepNumber;
+    const stepWords = isKnown(left[0]!) ? null : STEP.exec(simplify(left.slice(0, 2)));
+    if (stepWords !== null) {
+      step = stepWords[1];
+      if (step === undefined) throw new WrongUse('step needs a number, as in "step 2"');
       // The step's title follows a colon.
       left.splice(0, left[1]?.endsWith(':') === true ? left.length : 2);
       continue;

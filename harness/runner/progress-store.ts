@@ -158,7 +158,7 @@ export class ProgressStore {
   next(standings: readonly Standing[]): Next | undefined {
     const next = nextOf(standings, this.way);
     if (next === undefined) return undefined;
-    return {...next, command: [next.command, ...this.commandOptions(next.standing.unit)].join(' ')};
+    return {...next, commandOptions: this.commandOptions(next.standing.unit)};
   }
 
   /** Tells what comes next, or that the course is finished. */

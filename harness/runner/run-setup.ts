@@ -25,6 +25,7 @@ import {MINE} from './own-scenarios';
 import type {TestOptions} from './test-options';
 import {TRACE_EVENTS_MAX, TraceWriter} from './trace-writer';
 import {isWarmUp, labWord} from '../stories/lab-words';
+import {testCommand} from '../system/test-command';
 import type {LastRun, TestRun} from './test-run';
 
 export interface RunSetup extends Pick<FinishedRun, 'definitionsByResult' | 'running'> {
@@ -112,9 +113,10 @@ function commandForTest(
   {lab, name, isHidden, shown}: ScenarioResult, {words, seeds, subject}: TestRun,
 ): string | undefined {
   if (isHidden === true) return undefined;
-  const command = [`npx flotilla test ${words.includes(MINE) ? MINE : labWord(lab)} --id ${name}`];
-  if (seeds !== undefined) command.push(`--seed ${shown.seed}`);
-  return [...command, ...subjectOptions(subject.named, subject.namedProgram)].join(' ');
+  const options = [`--id ${name}`];
+  if (seeds !== undefined) options.push(`--seed ${shown.seed}`);
+  options.push(...subjectOptions(subject.named, subject.namedProgram));
+  return testCommand({words: [words.includes(MINE) ? MINE : labWord(lab)], options});
 }
 
 /** A run that a save has ended knows only some of the verdicts, so the others stay. */

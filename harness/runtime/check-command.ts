@@ -101,9 +101,10 @@ function verdictText(result: CheckResult, folder: string): string {
     case 'ended': return result.line;
     case 'contradiction': {
       const {claim, lines, lookAt} = result.contradiction;
+      const [advice = '', ...commands] = lookAt.split('\n');
       return [
         ...wrap(`Two answers contradict each other: ${claim}`, WIDTH), '',
-        ...lines.map(line => `  ${line}`.trimEnd()), '', ...wrap(lookAt, WIDTH), '',
+        ...lines.map(line => `  ${line}`.trimEnd()), '', ...wrap(advice, WIDTH), ...commands, '',
         `All answers and faults are in ${path.join(folder, 'history.txt')}`,
         `What each server has on its disk is in ${path.join(folder, 'data')}`,
       ].join('\n');

@@ -6,6 +6,7 @@
  * Read next: grade.ts; grader/make-samples.ts.
  */
 import {manualPage} from '../../cli/manual-page';
+import {testCommandHere} from '../../system/npm-test';
 import {plantedMistake} from '../grader/make-samples';
 import type {Grade, LabGrade, SandboxReport} from '../points/grade';
 import {NEW_COURSE_CAP} from '../points/policy';
@@ -48,13 +49,14 @@ export function tourTable(grades: readonly Grade[]): readonly string[] {
 }
 
 export function tourEnding(page: string): readonly string[] {
+  const test = testCommandHere({words: ['election']});
   return [
     'Open this page to see the class, each student\'s code, and the runs that failed:',
     `  ${page}`,
     '',
     'Try next:',
     ...alignColumns([
-      ['  npx flotilla test election', 'run one lab\'s tests on the kit\'s own solution'],
+      [`  ${test}`, 'run one lab\'s tests on the kit\'s own solution'],
       ['  npx flotilla learn ../my-raft', 'get your own copy of the labs, without solutions'],
     ]),
     '',

@@ -22,6 +22,7 @@ import {leaksIn} from './leaks';
 import {namesRefused} from './names';
 import {writeFiles} from './write-copy';
 import {warmUp} from '../../scenario/labs';
+import {testCommand} from '../../system/test-command';
 
 /** The copy is not what it should be: what, and what was seen. */
 export class NotProved extends Error {
@@ -128,7 +129,7 @@ async function proveUnwritten(
     expectText(ran, new RegExp(`^Lab ${number}[a-z]? [·-] .*\\n(?:(?!Lab \\d).*\\n)*?` +
       ' *not written yet: \\w+\\(\\)', 'm'));
   }
-  tell(`npm test says what is not written yet in ${counted(unwritten.length, 'lab')}` +
+  tell(`${testCommand({})} says what is not written yet in ${counted(unwritten.length, 'lab')}` +
     `, and exits with 1${took(ran)}`);
 }
 

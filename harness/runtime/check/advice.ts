@@ -3,11 +3,18 @@
  *
  * Read next: contradiction.ts, which picks one. The advice of labs 6 and 12 is with their servers.
  */
+import {testCommandHere} from '../../system/npm-test';
+import type {TestRequest} from '../../system/test-command';
 
 export type FaultName = 'behind' | 'deposed' | 'alone' | 'all' | 'leader';
 
 /** The answers may show a stale read or a repeated write. Otherwise the last fault decides. */
 export type Advice = Readonly<Record<FaultName | 'staleRead' | 'repeatedWrite', string>>;
+
+/** Ends a piece of advice. The command has its own line, so that it is not wrapped. */
+export function adviseTests(request: TestRequest): string {
+  return `These tests may show the mistake:\n  ${testCommandHere(request)}`;
+}
 
 /** Any fault that kills a server can expose a missing sync. */
 const MISSING_SYNC = 'A killed server also loses all that it has not synced, so it must sync ' +

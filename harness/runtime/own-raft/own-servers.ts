@@ -9,32 +9,37 @@ import {startProgramHost, withOwnProgram} from '../../programs/home-program';
 import {warnOfStaleBuild} from '../../programs/stale-build';
 import {inGuests} from '../../scenario/subject';
 import type {ServerProgram} from '../../scenario/subject';
+import {subjectOptions} from '../../scenario/token';
 import {escapeControls} from '../../world/text-layout';
+import {adviseTests} from '../check/advice';
 import type {Advice} from '../check/advice';
 import {OWN_LAB} from '../own-servers';
 import type {PrepareOwnServers} from '../own-servers';
 
-const ADVICE: Advice = {
-  behind: 'A server had missed many commands, and caught up before the leader fell. Does it get ' +
-    'every entry, and may only a server with all committed entries win? Are entries synced ' +
-    'before they are confirmed? See what `npx flotilla test 12b`, `12c` and `12d` say.',
-  deposed: 'A leader stood still until another one led, and then went on. It must not apply a ' +
-    'command that no majority has taken in its own term. See what `npx flotilla test 12b` says.',
-  alone: 'The followers stood still and were then killed, and one of them led ' +
-    'next. A client gets its answer when you call apply, so call it only when a majority has the ' +
-    'entry on its disks. See what `npx flotilla test 12b` and `12c` say.',
-  all: 'All servers had been killed at once, and only what was synced was still there. Sync the ' +
-    'term, the vote, entries and snapshots before any message that depends on them. See what ' +
-    '`npx flotilla test 12c` and `12d` say.',
-  leader: 'The leader had been killed. The next one must have all committed entries (§5.4). See ' +
-    'what `npx flotilla test 12b` and `12c` say.',
-  staleRead: 'Nothing was lost: later reads show it. So a server answered a read from the past. ' +
-    'Reads are commands here, so it applied a command that was not committed, or skipped earlier ' +
-    'ones. See what `npx flotilla test 12b` says.',
-  repeatedWrite: 'A command was carried out twice, although the kit never sends one again. Is it ' +
-    'in the log twice, or was a snapshot restored with too low an index? See what ' +
-    '`npx flotilla test 12b` and `12d` say.',
-};
+/** @param options name the subject and its program in a test command. */
+function writeAdvice(options: readonly string[]): Advice {
+  const see = (...parts: readonly string[]): string => adviseTests({words: parts, options});
+  return {
+    behind: 'A server had missed many commands, and caught up before the leader fell. Does it ' +
+      'get every entry, and may only a server with all committed entries win? Are entries synced ' +
+      `before they are confirmed? ${see('12b', '12c', '12d')}`,
+    deposed: 'A leader stood still until another one led, and then went on. It must not apply a ' +
+      `command that no majority has taken in its own term. ${see('12b')}`,
+    alone: 'The followers stood still and were then killed, and one of them led next. A client ' +
+      'gets its answer when you call apply, so call it only when a majority has the entry on its ' +
+      `disks. ${see('12b', '12c')}`,
+    all: 'All servers had been killed at once, and only what was synced was still there. Sync ' +
+      'the term, the vote, entries and snapshots before any message that depends on them. ' +
+      see('12c', '12d'),
+    leader: 'The leader had been killed. The next one must have all committed entries (§5.4). ' +
+      see('12b', '12c'),
+    staleRead: 'Nothing was lost: later reads show it. So a server answered a read from the ' +
+      'past. Reads are commands here, so it applied a command that was not committed, or skipped ' +
+      `earlier ones. ${see('12b')}`,
+    repeatedWrite: 'A command was carried out twice, although the kit never sends one again. Is ' +
+      `it in the log twice, or was a snapshot restored with too low an index? ${see('12b', '12d')}`,
+  };
+}
 
 export const prepareOwnServers: PrepareOwnServers = async (subject, named) => {
   const {program} = withOwnProgram(subject, named);
@@ -48,7 +53,7 @@ export const prepareOwnServers: PrepareOwnServers = async (subject, named) => {
     code: {lab: OWN_LAB, guestFile: inGuests('own-raft/server.ts'), takesSnapshots: true},
     program,
     language: languageOf(program),
-    advice: ADVICE,
+    advice: writeAdvice(subjectOptions(subject.named, named)),
   };
 };
 

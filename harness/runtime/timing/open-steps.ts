@@ -20,6 +20,7 @@ import type {ScenarioResult} from '../../scenario/outcome';
 import {registry} from '../../scenario/registry';
 import {resultOf} from '../../scenario/results';
 import type {Subject} from '../../scenario/subject';
+import {testCommandHere} from '../../system/npm-test';
 import {progress} from '../../system/progress';
 
 export interface OpenStep {
@@ -103,11 +104,11 @@ function describeOpenStep({unit, step, failure}: FailedStep, store: ProgressStor
   const {functionsByStep, extendedByStep} = unit.lab;
   const onlyExtends = extendedByStep?.[step.number] !== undefined &&
     functionsByStep?.[step.number] === undefined;
-  const command = `npx flotilla test ${unit.word} --step ${step.number}`;
+  const options = store.commandOptions(unit);
   return {
     place: `lab ${unit.id}, step ${step.number} (${step.title})`,
     isUnwritten: failure.verdict === 'not written',
     onlyExtends,
-    command: [command, ...store.commandOptions(unit)].join(' '),
+    command: testCommandHere({words: [unit.word], step: step.number, options}),
   };
 }

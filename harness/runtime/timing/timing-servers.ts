@@ -7,7 +7,9 @@
 import path from 'node:path';
 import {WEAKNESSES_PAGE} from '../../progress/ways';
 import {labNumbered} from '../../scenario/labs';
+import {subjectOptions} from '../../scenario/token';
 import {WrongUse} from '../../system/wrong-use';
+import {adviseTests} from '../check/advice';
 import type {Advice} from '../check/advice';
 import {TIMING_LAB} from '../own-servers';
 import type {OwnServers, PrepareTimingServers} from '../own-servers';
@@ -27,39 +29,46 @@ const NOTES = [
   `The log only grows, even with reads. For the cures, read ${WEAKNESSES_PAGE}`,
 ];
 
-const ADVICE: Advice = {
-  behind: 'A server had missed many entries, and caught up before the leader fell. Does it get ' +
-    'every entry (replication.ts)? Is an entry committed only when a majority has it ' +
-    '(commit.ts), and may only a server with an up-to-date log win (election.ts)? See what ' +
-    '`npx flotilla test 3`, `4`, `5` and `6` say.',
-  deposed: 'A leader stood still until another one led, and then went on. It must step down when ' +
-    'it sees the later term (terms.ts), and commit nothing without a majority (commit.ts). See ' +
-    'what `npx flotilla test 3`, `4` and `6` say.',
-  alone: 'The followers stood still and were then killed, and one of them led next. A client ' +
-    'gets its answer when its entry is applied, so commit an entry only when a majority has it ' +
-    '(commit.ts). See what `npx flotilla test 4` and `6` say.',
-  all: 'All servers had been killed at once. The kit saves currentTerm, votedFor and the log. ' +
-    'Nothing else survives. Does a vote depend on anything else (election.ts)? Does a follower ' +
-    'confirm only entries that it has (replication.ts)? See what `npx flotilla test 3`, `5` and ' +
-    '`6` say.',
-  leader: 'The leader had been killed. The next one must have all committed entries (§5.4; ' +
-    'commit.ts and election.ts). See what `npx flotilla test 4`, `5` and `6` say.',
-  staleRead: 'Nothing was lost: later reads show it. So a server answered a read from the past. ' +
-    'Reads are entries here, so it applied an entry that was not committed, or skipped earlier ' +
-    'ones (commit.ts). See what `npx flotilla test 4` and `6` say.',
-  repeatedWrite: 'A command was carried out twice, although the kit never submits one again. Is ' +
-    'it in the log twice (log.ts), or did takeCommitted return it twice (commit.ts)? See what ' +
-    '`npx flotilla test 1`, `4` and `6` say.',
-};
+/** @param options name the subject in a test command. */
+function writeAdvice(options: readonly string[]): Advice {
+  const see = (...labs: readonly number[]): string => {
+    // The command refuses a lab that the course has left out.
+    const words = labs.filter(lab => labNumbered(lab) !== undefined);
+    return adviseTests({words, options});
+  };
+  return {
+    behind: 'A server had missed many entries, and caught up before the leader fell. Does it get ' +
+      'every entry (replication.ts)? Is an entry committed only when a majority has it ' +
+      '(commit.ts), and may only a server with an up-to-date log win (election.ts)? ' +
+      see(3, 4, 5, 6),
+    deposed: 'A leader stood still until another one led, and then went on. It must step down ' +
+      'when it sees the later term (terms.ts), and commit nothing without a majority ' +
+      `(commit.ts). ${see(3, 4, 6)}`,
+    alone: 'The followers stood still and were then killed, and one of them led next. A client ' +
+      'gets its answer when its entry is applied, so commit an entry only when a majority has it ' +
+      `(commit.ts). ${see(4, 6)}`,
+    all: 'All servers had been killed at once. The kit saves currentTerm, votedFor and the log. ' +
+      'Nothing else survives. Does a vote depend on anything else (election.ts)? Does a follower ' +
+      `confirm only entries that it has (replication.ts)? ${see(3, 5, 6)}`,
+    leader: 'The leader had been killed. The next one must have all committed entries (§5.4; ' +
+      `commit.ts and election.ts). ${see(4, 5, 6)}`,
+    staleRead: 'Nothing was lost: later reads show it. So a server answered a read from the ' +
+      'past. Reads are entries here, so it applied an entry that was not committed, or skipped ' +
+      `earlier ones (commit.ts). ${see(4, 6)}`,
+    repeatedWrite: 'A command was carried out twice, although the kit never submits one again. ' +
+      'Is it in the log twice (log.ts), or did takeCommitted return it twice (commit.ts)? ' +
+      see(1, 4, 6),
+  };
+}
 
-/** @internal These are the same for every subject. */
+/** @internal Only the advice depends on the subject. */
 export const TIMING_SERVERS: OwnServers = {
   processFile: path.join(__dirname, '../map-servers/own-process.ts'),
   code: {
     lab: TIMING_LAB, guestFile: path.join(__dirname, 'timing-guest.ts'), takesSnapshots: false,
   },
   program: undefined,
-  advice: ADVICE,
+  advice: writeAdvice([]),
   notes: NOTES,
 };
 
@@ -71,10 +80,11 @@ export const prepareTimingServers: PrepareTimingServers = async (subject, {isChe
     // A mistake makes later steps fail too, so only a `todo` shows that one of those is missing.
     if (!isCheck || first.onlyExtends || open.isUnwritten) throw refusalFor(first);
   }
-  if (first === undefined) return TIMING_SERVERS;
+  const servers = {...TIMING_SERVERS, advice: writeAdvice(subjectOptions(subject.named))};
+  if (first === undefined) return servers;
   const warning = `Your code fails a test of ${first.place}, even if this check passes: ` +
     first.command;
-  return {...TIMING_SERVERS, notes: [...NOTES, warning]};
+  return {...servers, notes: [...NOTES, warning]};
 };
 
 /** A course may leave a lab out, and its students then run the kit's compiled solution. */

@@ -16,6 +16,7 @@ import {coreLabs, folderOf} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
+import {testCommand} from '../../system/test-command';
 import {WrongUse} from '../../system/wrong-use';
 import {median} from './median';
 
@@ -48,7 +49,8 @@ export function expectKit(folder: string): string {
 
 export function benchLabsBeside(other: string, runs: number): void {
   expectKit(other);
-  print('', 'npm test -- <lab> on the reference, in turns', row('', ['here', 'beside', 'ratio']));
+  const heading = `${testCommand({words: ['<lab>']})} on the reference, in turns`;
+  print('', heading, row('', ['here', 'beside', 'ratio']));
   for (const lab of coreLabs()) {
     const turn = (): number[] => [root, other].map(kit => secondsOf(['test', lab.name], kit));
     // The first turn fills the caches.

@@ -1,5 +1,5 @@
 /**
- * What was played, as a scenario to paste into a file of one's own: `npm test -- mine` runs it.
+ * What was played, as a scenario to paste into a file of one's own: `npm test mine` runs it.
  *
  * It expects what is to be seen at the end. Whoever thinks that something else is right changes it.
  * Read next: runner/own-scenarios.ts; scenario/definition.ts, where `story` is.
@@ -10,6 +10,7 @@ import {registry} from '../../scenario/registry';
 import {withoutDigest} from '../../stories/message-names';
 import {digestOf, writeAct} from '../../stories/story';
 import type {AnyAct, OwnTimers, Story} from '../../stories/story';
+import {testCommandHere} from '../../system/npm-test';
 import type {Game} from './game';
 
 export function asTest(game: Game, {labName}: {readonly labName: string}): string {
@@ -22,7 +23,8 @@ export function asTest(game: Game, {labName}: {readonly labName: string}): strin
   const words = isUsual ? `import {lab, scenario, section} from '../../harness/scenario';`
     : `import {lab, section} from '../../harness/scenario';\n` +
       `import {scenario} from '../../harness/protocols/${labName}';`;
-  return `// Save it in skeleton/tests/ under a name like mine.spec.ts. npm test -- mine runs it.
+  const command = testCommandHere({words: ['mine']});
+  return `// Save it in skeleton/tests/ under a name like mine.spec.ts. ${command} runs it.
 ${words}
 
 lab(${isWarmUp(story.lab) ? `'${labName}'` : story.lab}, '${labName}', () => {

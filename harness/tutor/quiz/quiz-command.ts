@@ -16,6 +16,8 @@ import {wrap} from '../../world/text-layout';
 import {leave} from '../../cli/leave';
 import {labOfCommand} from '../../cli/lab-of-command';
 import {wholeNumber} from '../../cli/options';
+import {subjectOptions} from '../../scenario/token';
+import {testCommandHere} from '../../system/npm-test';
 import {servedUntilStopped} from '../play/served-page';
 import {shellOption} from '../../system/shell-option';
 import {WrongUse} from '../../system/wrong-use';
@@ -51,15 +53,16 @@ export async function quizCommand(
     options.questions === undefined ? '' : ` --questions ${count}`}${
     options.subject === undefined ? '' : ` ${shellOption('--subject', options.subject)}`}${
     options.plain === true ? ' --plain' : ''}\n`;
+  const test = testCommandHere({words: [lab.number], options: subjectOptions(subject.named)});
   const ideas = new Set(questions.flatMap(({idea}) => idea?.name ?? []));
   process.stdout.write([
     `This quiz is about: ${[...ideas].join('; ')}.`,
-    'The right answer is what your code does, even if that is not correct Raft. ' +
-      `"npm test -- ${lab.number}" checks the code.`,
+    'The right answer is what your code does, even if that is not correct Raft.',
     ...failure === undefined ? [] : [`Your code failed in one of the stories: ${failure}`],
     ...questions.length < count ? [`There are only ${questions.length} questions with this seed.`]
       : [],
   ].flatMap(line => wrap(tidy(line, PLAIN), WIDTH)).join('\n') + '\n');
+  process.stdout.write(`This command checks your code: ${test}\n`);
   if (options.plain === true) {
     await quizInTerminal({
       questions, look: PLAIN, input: process.stdin,

@@ -8,6 +8,7 @@ import {findNamed, warmUp} from '../../../harness/scenario/labs';
 import type {NamedLab} from '../../../harness/scenario/labs';
 import {handoutOf, headingOf} from '../../../harness/scenario/outcome';
 import {findSubject} from '../../../harness/scenario/subject';
+import {WrongUse} from '../../../harness/system/wrong-use';
 import {shippedLabs} from '../shipped-labs';
 import {copyOf, flotilla} from './run-flotilla';
 
@@ -95,9 +96,17 @@ describe('a printed name', () => {
     for (const words of unchanged) expect(readPrintedNames(words, SUBJECT).words).to.eql(words);
   });
 
+  it('hands on any word after "step", for the run to judge as it judges --step', () => {
+    for (const step of ['0', '2.5', 'two']) {
+      expect(readPrintedNames(['7a', 'step', step], SUBJECT)).to.deep.equal({words: ['7a'], step});
+    }
+    expect(() => readPrintedNames(['7a', 'step'], SUBJECT)).to.throw(WrongUse, 'needs a number');
+  });
+
   it('is taken by the command', () => {
     const {code, out} = flotilla(['test', 'Lab', '4', '-', 'commit,', 'step', '2', '--list']);
     expect(code).to.equal(0);
     expect(out).to.equal(flotilla(['test', '4', '--step', '2', '--list']).out);
+    expect(out).to.equal(flotilla(['test', 'commit', 'step', '2', '--list']).out);
   });
 });

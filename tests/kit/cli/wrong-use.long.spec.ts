@@ -113,15 +113,18 @@ describe('wrong use', () => {
       says: 'took --plain for its own: write -- before the options, as in npm run grade -- merge ' +
         '<folders> --plain'},
     {words: ['test', 'log', '7'], left: ['seed'], event: 'test',
-      says: 'took --seed for its own: write -- before the options, as in npm test -- [labs] ' +
-        '--seed <number>'},
+      says: 'took --seed for its own: use npx flotilla test [labs] --seed <number>'},
+    {words: ['test', 'log', '7'], left: ['seed'], event: 'test:all',
+      says: 'took --seed for its own: write -- before the options, as in npm run test:all -- ' +
+        '[labs] --seed <number>'},
     // What is left of --format junit: short for npm's own --format-package-lock.
     {words: ['grade', 'submissions', 'junit'], left: [],
       says: 'may have taken an option before "junit" for its own: write -- before the options, ' +
         'as in npm run grade -- [folder] [options]'},
   ];
   for (const {words, left, event = words[0], says} of SWALLOWED) {
-    it(`npm keeps ${left.join(' and ') || 'something'} of ${words.join(' ')}`, async () => {
+    const typed = [event, ...words.slice(1)].join(' ');
+    it(`npm keeps ${left.join(' and ') || 'something'} of ${typed}`, async () => {
       const environment = {
         npm_lifecycle_event: event,
         npm_lifecycle_script: `node harness/cli/flotilla.js ${words[0]}`,

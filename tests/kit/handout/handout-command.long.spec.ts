@@ -137,7 +137,7 @@ describe('npm run handout', () => {
 
     expect([code, err]).to.deep.equal([0, '']);
     expect(out)
-      .to.include(`\n  cd "${at('my raft')}"\n  npm ci\n  npx flotilla test warm-up --step 1\n`);
+      .to.include(`\n  cd "${at('my raft')}"\n  npm ci\n  npm test warm-up step 1\n`);
     expect(fs.readdirSync(at('my raft', 'labs')))
       .to.have.members(fs.readdirSync(path.join(root, 'labs')));
     expect(fs.readdirSync(at('my raft'))).to.not.include('reference');

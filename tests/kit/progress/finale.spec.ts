@@ -59,16 +59,16 @@ function textAfter(history: string, {labs, course, ...setting}: Copy = {}): stri
 
 describe('the next step of a student in lab 12', () => {
   for (const [because, history, words] of [
-    ['ignores a step that was left open in lab 1', '1-6 12a', '12b --step 1'],
-    ['ignores a core lab that is in progress', '3-4 12a 12b', '12c --step 1'],
-    ['ignores a core lab that has broken', '1!2 12a-3', '12a --step 3'],
-    ['returns to an earlier part that has broken', '12a!5 12b-2', '12a --step 5'],
-    ['returns to a part that was skipped', '1-6 12b 12c 12d 12e', '12a --step 1'],
+    ['ignores a step that was left open in lab 1', '1-6 12a', '12b step 1'],
+    ['ignores a core lab that is in progress', '3-4 12a 12b', '12c step 1'],
+    ['ignores a core lab that has broken', '1!2 12a-3', '12a step 3'],
+    ['returns to an earlier part that has broken', '12a!5 12b-2', '12a step 5'],
+    ['returns to a part that was skipped', '1-6 12b 12c 12d 12e', '12a step 1'],
     ['runs a part again after an edit', '12a edit', '12a'],
   ] as const) {
     it(because, () => {
       const text = textAfter(history);
-      expect(text).to.match(new RegExp(`^Next: Lab 12[^]*\n  npx flotilla test ${words}$`));
+      expect(text).to.match(new RegExp(`^Next: Lab 12[^]*\n  npm test ${words}$`));
       expect(text).to.not.match(/Lab [1-7] |Congratulations|cluster/);
     });
   }
@@ -97,8 +97,8 @@ describe('the end of lab 12', () => {
   }
 
   for (const [history, line] of [
-    [`${CORE} 1-6`, 'Lab 1 is still open, if you want it: npx flotilla test log'],
-    ['1 2-3 4', 'Labs 2, 3, 5, 6 and 7 are still open, if you want them: npx flotilla test net'],
+    [`${CORE} 1-6`, 'Lab 1 is still open, if you want it: npm test log'],
+    ['1 2-3 4', 'Labs 2, 3, 5, 6 and 7 are still open, if you want them: npm test net'],
     ['0', 'Labs 1 to 7 are still open'],
   ] as const) {
     it(`names the open labs in one line, after ${history}`, () => {
@@ -113,7 +113,13 @@ describe('the end of lab 12', () => {
 
   it('asks for one more run if the parts passed on different code', () => {
     const text = textAfter('12a 12b edit 12c 12d 12e', {labs: [12]});
-    expect(text).to.match(/^Congratulations.*\n.*once more: npx flotilla test 12\n/);
+    expect(text).to.match(/^Congratulations.*\n.*once more: npm test 12\n/);
+  });
+
+  it('gives a long command its own line, so that it can be pasted', () => {
+    const finaleOptions = ['--subject mine', '--program "java Raft"'];
+    expect(textAfter('12a 12b edit 12c 12d 12e', {labs: [12], finaleOptions}))
+      .to.include('once more:\n  npx flotilla test 12 --subject mine --program "java Raft"\n');
   });
 
   it('names the subject and the program in its commands', () => {

@@ -72,7 +72,8 @@ describe('a step that has failed', () => {
   it('is shown as failing only until its code changes', () => {
     const describeStatus = (history: string): string => {
       const all = standingsAfter(history);
-      return [...overviewLines(all, PLAIN), ...nextLines(all, PLAIN, nextOf(all))].join('\n');
+      const next = nextOf(all);
+      return [...overviewLines(all, PLAIN), ...nextLines(all, PLAIN, {next})].join('\n');
     };
     expect(describeStatus('1:-.')).to.match(/begun +2\. A +0 of 1 pass\n.*explains what fails/s);
     expect(describeStatus('1:-. edit'))
@@ -97,31 +98,35 @@ describe('the ending of a step\'s run', () => {
   });
 });
 
+function nextCommand(standings: Parameters<typeof nextOf>[0]): string | undefined {
+  const next = nextOf(standings);
+  return next && nextLines(standings, PLAIN, {next}).at(-1)!.trim();
+}
+
 describe('the next command', () => {
   for (const [because, history, words] of [
-    ['is the warm-up in a new copy', '', 'warm-up --step 2'],
-    ['stays the warm-up after a first npm test', `${CORE}:??`, 'warm-up --step 2'],
-    ['is lab 1 after the warm-up', 'warm-up:++', 'log --step 2'],
-    ['lets a student skip the warm-up', 'warm-up:-- 1:??', 'log --step 2'],
+    ['is the warm-up in a new copy', '', 'warm-up step 2'],
+    ['stays the warm-up after a first npm test', `${CORE}:??`, 'warm-up step 2'],
+    ['is lab 1 after the warm-up', 'warm-up:++', 'log step 2'],
+    ['lets a student skip the warm-up', 'warm-up:-- 1:??', 'log step 2'],
     ['never returns to a skipped warm-up', `warm-up:-- ${CORE},${FINALE}:++`, undefined],
-    ['is the finale after the core labs', `${CORE}:++`, '12a --step 2'],
-    ['keeps a step done while the next is edited', '1:+. edit', 'log --step 3'],
-    ['returns to a step that broke', '1:++ 1:-.', 'log --step 2'],
+    ['is the finale after the core labs', `${CORE}:++`, '12a step 2'],
+    ['keeps a step done while the next is edited', '1:+. edit', 'log step 3'],
+    ['returns to a step that broke', '1:++ 1:-.', 'log step 2'],
     ['runs the whole lab if its steps passed on different code', '1:+. edit 1:.+', 'log'],
     ['stays with type errors', '1:++!', 'log'],
-    ['goes forward past an unfinished lab', '2:+- 3:++', 'commit --step 2'],
-    ['returns to the work after a look back', '1:++ 2:+- 5:+- 1:++', 'election --step 3'],
-    ['leads to the lab that the tests wait for', '6:??', 'election --step 2'],
-    ['stays in an elective with parts', '12a:++', '12b --step 2'],
-    ['follows an elective\'s page to the next one', '1:++ 9:++', 'mapreduce --step 2'],
-    ['leads from the last elective to the finale', '11:++', '12a --step 2'],
-    ['returns from an elective to a lab in progress', '1:++ 2:+. 9:++', 'network --step 3'],
+    ['goes forward past an unfinished lab', '2:+- 3:++', 'commit step 2'],
+    ['returns to the work after a look back', '1:++ 2:+- 5:+- 1:++', 'election step 3'],
+    ['leads to the lab that the tests wait for', '6:??', 'election step 2'],
+    ['stays in an elective with parts', '12a:++', '12b step 2'],
+    ['follows an elective\'s page to the next one', '1:++ 9:++', 'mapreduce step 2'],
+    ['leads from the last elective to the finale', '11:++', '12a step 2'],
+    ['returns from an elective to a lab in progress', '1:++ 2:+. 9:++', 'network step 3'],
     ['is none after the finale, even with open labs', `1:++ ${FINALE}:++`, undefined],
     ['checks changed labs at the end', `${CORE}:++ edit 7d:++`, 'log'],
   ] as const) {
     it(because, () => {
-      expect(nextOf(standingsAfter(history))?.command)
-        .to.equal(words && `npx flotilla test ${words}`);
+      expect(nextCommand(standingsAfter(history))).to.equal(words && `npm test ${words}`);
     });
   }
 
@@ -133,12 +138,12 @@ describe('the next command', () => {
     const record = {order: 1, tests, filesByOrder: {}};
     const standings = unitsOf(LABS, () => PAGE)
       .map(unit => standingOf(unit, unit.id === '5' ? record : undefined, {}));
-    expect(nextOf(standings)?.command).to.equal('npx flotilla test log --step 2');
+    expect(nextCommand(standings)).to.equal('npm test log step 2');
   });
 
   const textAfter = (history: string) => {
     const standings = standingsAfter(history);
-    return nextLines(standings, PLAIN, nextOf(standings)).join('\n');
+    return nextLines(standings, PLAIN, {next: nextOf(standings)}).join('\n');
   };
 
   it('comes after a step on paper, until the student has gone past it', () => {

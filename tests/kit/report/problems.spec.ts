@@ -154,14 +154,14 @@ describe('a brief report', () => {
   it('sends the student to an earlier part that fails too', () => {
     const fixFirst = {kind: 'earlier lab', ...findNamed('7b')} as const;
     expect(printed(ALL, {explained: {problems: findProblems(ALL), fixFirst}}))
-      .to.include('Fix lab 7b first: it fails too (npm test -- snapshots).')
+      .to.include('Fix lab 7b first: it fails too (npm test snapshots).')
       .and.not.include('Next:');
   });
 
   it('names the step of an earlier lab that may have been skipped', () => {
     const fixFirst = {kind: 'earlier lab', ...findNamed('1'), step: 5} as const;
     expect(printed(ALL, {explained: {problems: findProblems(ALL), fixFirst}}))
-      .to.include('(npm test -- log --step 5).');
+      .to.include('(npm test log step 5).');
   });
 
   for (const brief of [true, false]) {

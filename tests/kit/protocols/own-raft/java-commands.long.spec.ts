@@ -7,6 +7,7 @@ import path from 'node:path';
 import {withOwnProgram} from '../../../../harness/programs/home-program';
 import {readErrorOutput} from '../../../../harness/programs/tracebacks';
 import {findSubject} from '../../../../harness/scenario/subject';
+import {shellOption} from '../../../../harness/system/shell-option';
 import {OneProcess} from '../../cli/one-process';
 import {copyOf, edit} from '../../cli/run-flotilla';
 import {itAtFullSize} from '../../full-size';
@@ -55,7 +56,8 @@ describe('lab 12 in Java', () => {
   }
 
   it('has a starter, of which unpack refreshes only the given file', async () => {
-    expect((await run(['unpack', 'java'])).text).to.match(/Next: npx flotilla test 12a --step 1\n/);
+    expect((await run(['unpack', 'java'])).text)
+      .to.include(`Next: npx flotilla test 12a --step 1 ${shellOption('--subject', mine.path)}\n`);
     for (const name of ['Raft.java', 'Flotilla.java']) fs.writeFileSync(fileOf(name), '// mine');
     await run(['unpack', 'java']);
     expect(fs.readFileSync(fileOf('Raft.java'), 'utf8')).to.equal('// mine');
@@ -65,7 +67,8 @@ describe('lab 12 in Java', () => {
 
   it('is named by --program after unpack, if another language comes first', async () => {
     await run(['unpack', 'python']);
-    expect((await run(['unpack', 'java'])).text).to.include('12a --step 1 --program Raft.java');
+    expect((await run(['unpack', 'java'])).text)
+      .to.match(/12a --step 1 --subject .+ --program Raft\.java\n/);
   });
 
   it('says in one line that it needs a JDK, also for a path to the main file', async () => {

@@ -50,6 +50,7 @@ describe('cluster --check, for lab 12', () => {
     edit(copy.path, 'own-raft/raft.py', 'sorted(held)[-self.majority]', 'max(held)');
     const result = await check(copy.path, 'raft.py', ['alone']).finally(copy.clean);
     expect(result).to.have.nested.property('contradiction.lookAt')
-      .that.includes('call it only when a majority has the entry');
+      .that.includes('call it only when a majority has the entry')
+      .and.matches(/\n {2}npx flotilla test 12b 12c --subject .+ --program raft\.py$/);
   });
 });

@@ -31,6 +31,6 @@ describe('cluster --check, for lab 6', () => {
     // A busy machine may confirm no write in one such round. The check ends at a contradiction.
     const faults = Array.from({length: 10}, (): FaultName => 'alone');
     expect(await check(faults)).to.have.nested.property('contradiction.lookAt')
-      .that.includes('(commit.ts)').and.not.match(/12|lab 7/);
+      .that.includes('(commit.ts)').and.matches(/\n {2}npm test 4 6$/).and.not.match(/12|lab 7/);
   });
 });
