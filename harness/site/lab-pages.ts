@@ -6,6 +6,7 @@
 import path from 'node:path';
 import {GLOSSARY_PAGE} from '../instructor/handout/book/book-pages';
 import type {CopyFiles} from '../instructor/handout/copy-files';
+import {inlineExamples} from '../instructor/handout/linked-examples';
 import {WEAKNESSES_PAGE} from '../progress/ways';
 import {decodeSavedText} from '../system/saved-text';
 import {listChapters} from './chapters/chapter-list';
@@ -34,6 +35,10 @@ export function renderPages(
   for (const {source} of book) files.add(source);
   // The short way's last step links to this page, even if a course's pages do not.
   if (copy.has(WEAKNESSES_PAGE)) files.add(WEAKNESSES_PAGE);
+  const readFile = (file: string): string | undefined => {
+    const bytes = copy.get(file);
+    return bytes && decodeSavedText(bytes);
+  };
   // Iterating over a set also visits the items that are added meanwhile.
   for (const file of files) {
     const resolve = (link: string): string => path.posix.join(path.posix.dirname(file), link);
@@ -44,7 +49,7 @@ export function renderPages(
       if (address !== undefined) files.add(target);
       return address;
     };
-    const page = renderMarkdown(decodeSavedText(copy.get(file) ?? Buffer.of()), {
+    const page = renderMarkdown(inlineExamples(file, readFile(file) ?? '', readFile), {
       findAddress,
       drawImage: (href, alt) => drawFigure(resolve(href), copy, alt),
       opensNewTab: address => !address.startsWith('#'),

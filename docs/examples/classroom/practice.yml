@@ -23,4 +23,4 @@ jobs:
           node-version: 24
       - run: npm ci --ignore-scripts --no-audit --no-fund
       # This tests every lab that is released, so it fails until all of them are written.
-      - run: npm test -- --plain
+      - run: npx flotilla test --plain

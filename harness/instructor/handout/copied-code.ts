@@ -17,6 +17,7 @@ import {courseTestName} from '../../scenario/course-tests';
 import {folderOf, specFilesOf, warmUp} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {contractModules} from '../../scenario/subject';
+import {listExampleFiles} from './linked-examples';
 import {listModelFiles} from './variants';
 
 export interface CopiedCode {
@@ -58,6 +59,7 @@ export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = [
     ...[warmUp, ...labs].flatMap(lab => specFilesOf({lab}))
       .filter(file => courseTestName(file) === undefined).map(toKitPath),
     ...[warmUp, ...labs].flatMap(directTestFiles),
+    ...labs.flatMap(listExampleFiles),
     ...parts.flatMap(part => part.foreignSources ?? []).flatMap(listKitFiles),
     ...labs.flatMap(listModelFiles),
     ...further,

@@ -123,8 +123,8 @@ class Reader {
 }
 
 /**
- * Includes the pages' unit tests, the starters of lab 12, and hashes that only the skeletons of
- * earlier releases have.
+ * Includes the pages' unit tests, the starters of lab 12, and hashes that the skeletons and unit
+ * tests of earlier releases have.
  */
 export function givenHashes(): ReadonlySet<number> {
   const texts = [...textsBelow('skeleton'), ...textsBelow('harness/raft')].map(([, text]) => text);

@@ -1,7 +1,7 @@
 /**
- * The untouched skeleton of each release still counts as given.
+ * The untouched skeleton of each release still counts as given, and so do its pages' unit tests.
  *
- * If its code changes, add the hashes that the second test lists to former-skeletons.json.
+ * If their code changes, add the hashes that a failing test lists to former-skeletons.json.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
@@ -10,9 +10,11 @@ import {isUntouchedFrom} from '../../../harness/instructor/grader/engine/untouch
 import {allLabs} from '../../../harness/scenario/labs';
 import {hashesIn} from '../../../harness/instructor/similarity/document';
 import {givenHashes} from '../../../harness/instructor/similarity/report';
+import {findUnitExamples} from '../../../harness/instructor/similarity/unit-examples';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {filesBelow} from './archive';
 import {RELEASES, unpacked} from './fixtures';
+import {manualFiles} from './manual/pages';
 
 describe('an untouched skeleton', () => {
   const given = computedOnce(givenHashes);
@@ -37,4 +39,15 @@ describe('an untouched skeleton', () => {
       expect([...hashes].filter(hash => !given().has(hash))).to.deep.equal([]);
     });
   }
+});
+
+describe('the unit tests on the pages of each release', () => {
+  it('have nothing that similarity compares', async () => {
+    const pages = (await manualFiles()).filter(({file}) => /^(labs\/|docs\/unit-tests)/.test(file));
+    const examples = pages.flatMap(({file, text}) => findUnitExamples(file, text));
+    expect(examples.map(({name}) => name)).to.include('tests/commit.test.ts');
+    const hashes = hashesIn(examples.map(({text}) => text));
+    const given = givenHashes();
+    expect([...hashes].filter(hash => !given.has(hash))).to.deep.equal([]);
+  });
 });

@@ -82,7 +82,7 @@ describe('a copy with labs 1 and 2', () => {
 
   it('has a HANDOUT.md whose commands and links are there', () => {
     const page = textOf(copy, 'HANDOUT.md');
-    const commands = [...page.matchAll(/npx flotilla test ([\w-]+)|npm run (\w+)/g)]
+    const commands = [...page.matchAll(/(?:npm|npx flotilla) test ([\w-]+)|npm run (\w+)/g)]
       .map(([, lab, script]) => lab ?? script);
     expect([...new Set(commands)]).to.deep.equal(['warm-up', 'network', 'coverage']);
     const links = [...page.matchAll(/\]\((?!https:)([^)]+)\)/g)].map(([, link]) => link);
@@ -94,14 +94,14 @@ describe('a copy with labs 1 and 2', () => {
   });
 
   for (const [labs, example, hasFinale] of [
-    ['1,2', 'network --step 2', false],
-    ['7', '7a --step 2', false],
-    ['9,12', '12a --step 2', true],
-    ['12', '12a --step 2', true],
+    ['1,2', 'network step 2', false],
+    ['7', '7a step 2', false],
+    ['9,12', '12a step 2', true],
+    ['12', '12a step 2', true],
   ] as const) {
     it(`shows a step that exists, and the finale only if it is there: labs ${labs}`, () => {
       const page = handoutPage(choose(labs));
-      expect(page).to.include(`\nnpx flotilla test ${example}\n`);
+      expect(page).to.include(`\nnpm test ${example}\n`);
       expect(page.includes('finale')).to.equal(hasFinale);
     });
   }

@@ -32,8 +32,8 @@ for (const unit of UNITS) {
       for (const {number, greps} of unit.steps) {
         const {text} = stepTextsIn(page)
           .find(step => step.number === number && (step.partId ?? unit.id) === unit.id)!;
-        const commands = text.match(/^npx flotilla test .*/gm) ?? [];
-        const wanted = greps.length > 0 ? [`npx flotilla test ${unit.word} --step ${number}`] : [];
+        const commands = text.match(/^(npm|npx flotilla) test (?!mine).*/gm) ?? [];
+        const wanted = greps.length > 0 ? [`npm test ${unit.word} step ${number}`] : [];
         expect(commands, `step ${number}`).to.deep.equal(wanted);
       }
       expect(page.match(/--grep|npm test --|[✔✘]|^Replay /gm)).to.equal(null);

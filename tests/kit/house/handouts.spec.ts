@@ -7,6 +7,10 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
+import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
+import {TEST_COMMAND, readTestCommand} from '../../../harness/progress/command-reader';
+import {folderOf, warmUp} from '../../../harness/scenario/labs';
+import {shippedLabs} from '../shipped-labs';
 
 const pages = ['HANDOUT.md', ...fs.readdirSync(path.join(root, 'labs'), {recursive: true})
   .map(file => `labs/${String(file).split(path.sep).join('/')}`)
@@ -55,6 +59,30 @@ describe('a command in a handout', () => {
     });
   }
 });
+
+describe('a test command', () => {
+  const labFolders = [warmUp, ...shippedLabs()].map(lab => `labs/${folderOf(lab)}`);
+  const ofStudents = ['HANDOUT.md', 'labs/book', ...labFolders];
+
+  it('has no option after npm test, because PowerShell swallows the lone dashes', () => {
+    const commands = listCommands([...ofStudents, 'docs']);
+    expect(commands.filter(command => /^npm test.* --/.test(command))).to.deep.equal([]);
+  });
+
+  it('of a lab begins with npx only if it has an option other than the step', () => {
+    const needlesslyLong = listCommands(ofStudents).filter(command => {
+      const {words, options} = readTestCommand(command)!;
+      const hasOption = [...options.keys()].some(name => name !== 'step');
+      return command.startsWith('npx') && words.length > 0 && !hasOption;
+    });
+    expect(needlesslyLong).to.deep.equal([]);
+  });
+});
+
+function listCommands(places: readonly string[]): readonly string[] {
+  const files = places.flatMap(listKitFiles).filter(file => /\.(md|yml)$/.test(file));
+  return files.flatMap(file => readKitFile(file).match(new RegExp(TEST_COMMAND, 'g')) ?? []);
+}
 
 /** Commands of a section that a person on Windows cannot type, and has no other form of. */
 function onlyElsewhere(section: string): readonly string[] {

@@ -1,4 +1,4 @@
-/** The unit tests on the pages pass on correct code, and fail until their own lab is written. */
+/** The unit tests that pages offer pass on correct code, and fail until their lab is written. */
 import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
@@ -11,9 +11,9 @@ import {writeFiles} from '../../../../harness/instructor/handout/write-copy';
 import {documentFrom} from '../../../../harness/instructor/similarity/document';
 import {givenHashes} from '../../../../harness/instructor/similarity/report';
 import {listUnitExamples} from '../../../../harness/instructor/similarity/unit-examples';
-import {readKitFile} from '../../../../harness/parts/kit-files';
+import {listKitFiles, readKitFile} from '../../../../harness/parts/kit-files';
 import {unitsOf} from '../../../../harness/progress/units';
-import {coreLabs} from '../../../../harness/scenario/labs';
+import {coreLabs, folderOf} from '../../../../harness/scenario/labs';
 import {checkTypes} from '../../../../harness/scenario/type-check';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {copyOf, flotilla} from '../../cli/run-flotilla';
@@ -25,6 +25,39 @@ const EXAMPLES = listUnitExamples()
 const TEST_COUNT = EXAMPLES.flatMap(({text}) => text.match(/^ +it\(/gm)).length;
 const ALL = 'all.test.ts';
 const FORMS = 'tests/forms.test.ts';
+const LAB_TEST = /^tests\/[^/]+\/[^/]+\.test\.ts$/;
+const PROGRAMS_BY_NAME: Readonly<Record<string, string>> = {
+  'mocha': 'node_modules/mocha/bin/mocha.js',
+  'nyc': 'node_modules/nyc/bin/nyc.js',
+  'ts-node': 'node_modules/ts-node/dist/bin.js',
+};
+const SCRATCH = `import {handleRequestVote} from '#solution/election';
+import {testServer} from '#testing';
+const request = {term: 2, candidateId: 'S2', lastLogIndex: 1, lastLogTerm: 1} as const;
+console.log(handleRequestVote(testServer({log: '1'}), request));
+`;
+
+describe('the files of the labs\' unit tests', () => {
+  it('are each offered by a page, which has no second copy of the code', () => {
+    const files = coreLabs().filter(isShipped)
+      .flatMap(lab => listKitFiles(`tests/${folderOf(lab)}`))
+      .filter(file => LAB_TEST.test(file));
+    const offered = EXAMPLES.filter(({page}) => page.startsWith('labs/'));
+    expect(offered.map(({text}) => text)).to.have.members(files.map(readKitFile));
+    for (const {page} of offered) expect(readKitFile(page), page).to.not.match(/^describe\(/m);
+  });
+
+  it('go into a students\' copy with their labs', () => {
+    const files = [...copyFiles(choose('2,7')).keys()].filter(file => LAB_TEST.test(file));
+    expect(files).to.deep.equal([
+      'tests/2-network/network.test.ts',
+      'tests/7-kv/a-persistence.test.ts',
+      'tests/7-kv/b-compaction.test.ts',
+      'tests/7-kv/c-kv-server.test.ts',
+      'tests/7-kv/d-driver.test.ts',
+    ]);
+  });
+});
 
 describe('the pages\' unit tests', () => {
   let mine: ReturnType<typeof copyOf>;
@@ -88,6 +121,7 @@ describe('a unit test in a copy with only lab 5', () => {
       ['skeleton/election.ts', Buffer.from(readKitFile('reference/election.ts'))],
       [`skeleton/${example.name}`, Buffer.from(example.text)],
       [`skeleton/${FORMS}`, Buffer.from(MOCHA_FORMS)],
+      ['skeleton/scratch.ts', Buffer.from(SCRATCH)],
     ]), copy);
     fs.symlinkSync(path.join(root, 'node_modules'), path.join(copy, 'node_modules'), 'junction');
   });
@@ -102,7 +136,29 @@ describe('a unit test in a copy with only lab 5', () => {
     expect(status).to.equal(0);
   });
 
+  it('runs under the handout\'s line for nyc', () => {
+    expect(runHandoutLine(copy, 'nyc')).to.match(/^ +election\.ts +\| +[1-9]/m);
+  });
+
+  it('may be a plain script, which the handout\'s line for ts-node runs', () => {
+    expect(runHandoutLine(copy, 'ts-node')).to.include('voteGranted: true');
+  });
+
   it('has the page that explains it', () => {
     expect(fs.readFileSync(path.join(copy, 'docs/unit-tests.md'), 'utf8')).to.include('testServer');
   });
 });
+
+/** Starts each program by its path, as npx would find it, and returns the output. */
+function runHandoutLine(copy: string, program: string): string {
+  const handout = fs.readFileSync(path.join(copy, 'HANDOUT.md'), 'utf8');
+  const line = new RegExp(`\`npx (${program} [^\`]+)\``).exec(handout)?.[1];
+  expect(line, `the handout's line for ${program}`).to.be.a('string');
+  const [node = '', ...words] = line!.split(' ').flatMap(word => {
+    const file = PROGRAMS_BY_NAME[word];
+    return file === undefined ? [word] : [process.execPath, file];
+  });
+  const {status, stdout, stderr} = spawnSync(node, words, {cwd: copy, encoding: 'utf8'});
+  expect(status, stdout + stderr).to.equal(0);
+  return stdout;
+}

@@ -160,6 +160,20 @@ function testUnitTests(places: BothPlaces): void {
     expect((await readRun(student)).text).to.include('edited');
   });
 
+  it('from a printed command of a step, in each of its forms', async () => {
+    const commands = [
+      'npm test log step 2', 'npm test -- log --step 3', 'npx flotilla test log --step 4 --watch',
+    ];
+    const prints = commands.map(command => `console.log('Run (${command}).');`);
+    student = await places.visit('warm-up', FILES);
+    for (const [position, command] of commands.entries()) {
+      await startFile(student, 'scratch.ts', prints.join('\n'));
+      await readRun(student);
+      await student.press(command);
+      await student.sees(`#step-bar [href="#lab-1/${position + 2}"][aria-current="step"]`, '');
+    }
+  });
+
   it('of all pages, and with every import from mocha', async () => {
     const texts = [...listUnitExamples().map(({text}) => text), MOCHA_FORMS];
     const files = Object.fromEntries(texts.map((text, n) => [`tests/${n}.test.ts`, text]));
