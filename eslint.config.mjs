@@ -149,7 +149,8 @@ const BLOCKS = [
   },
   {
     files: ['{harness,labs,tests/hidden}/**', LAB_TESTS],
-    ignores: nondeterministicGlobs(),
+    // The labs' examples of unit tests set timers on sinon's fake clock.
+    ignores: [...nondeterministicGlobs(), 'tests/[0-9]*/*.test.ts'],
     rules: {'flotilla/no-real-time': 'error'},
   },
   {

@@ -44,7 +44,6 @@ const PROCESSES_AND_THREADS = [
   'harness/instructor/grader/sandbox/{*-inside.js,memory-watch-thread.ts}',
   'harness/instructor/grader/worker.js',
   'harness/instructor/handout/keep-lock.js',
-  'harness/report/mocha-cli-reporter.ts',
   'harness/runtime/{server-process,map-servers/own-process}.ts',
   'harness/system/progress-thread.js',
   'harness/tools/versions/versions-cluster.ts',

@@ -9,6 +9,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
 import {liesIn, toKitPath} from '../parts/kit-files';
+import {isLabExample, listLabExamples} from '../runner/lab-examples';
 import {NOT_TEST_FOLDERS} from '../runner/spec-choice';
 import {CARRIED_TESTS} from '../scenario/course-tests';
 import {allLabs, folderOf, warmUp} from '../scenario/labs';
@@ -69,7 +70,7 @@ function settingsFor(parsed: ParsedOptions): object {
   passOnRequest({flags, isSingleRun: !isWatching && !isParallel, ...!isBare && {tests}});
   return {
     ...isBare && {spec: usualSpecs(folder, flags)},
-    ignore: named.filter(isExistingFolder).map(place => path.join(escapeGlob(place), NOT_TESTS)),
+    ignore: named.filter(isExistingFolder).flatMap(place => ignoredIn(place, flags)),
     ...isWatching && {'watch-files': watchedFiles(folder, named, flags)},
     // With --parallel, each run has new processes.
     ...isWatching && !isParallel && {file: [relativeToHere('harness/cli/mocha-rerun.ts')]},
@@ -83,8 +84,16 @@ function usualSpecs(subjectFolder: string, {program, id, step}: MochaFlags): rea
     .filter(folder => hasFile(folder, /\.spec\.ts$/))
     .map(folder => `${patternFor(folder)}/*.spec.ts`);
   if ((program ?? id ?? step) !== undefined) return ofLabs;
-  if (!hasFile(subjectFolder, /\.(spec|test)\.ts$/)) return ofLabs;
-  return [...ofLabs, `${patternFor(subjectFolder)}/**/*.{spec,test}.ts`];
+  const examples = labs.flatMap(lab => listLabExamples({lab})).map(patternFor);
+  if (!hasFile(subjectFolder, /\.(spec|test)\.ts$/)) return [...ofLabs, ...examples];
+  return [...ofLabs, ...examples, `${patternFor(subjectFolder)}/**/*.{spec,test}.ts`];
+}
+
+/** A lab's example has no id, and belongs to no step. */
+function ignoredIn(folder: string, {id, step}: MochaFlags): readonly string[] {
+  const examples = (id ?? step) === undefined ? [] : listFilesDeep(folder)
+    .filter(name => isLabExample(path.resolve(folder, name))).map(escapeGlob);
+  return [NOT_TESTS, ...examples].map(pattern => path.join(escapeGlob(folder), pattern));
 }
 
 /** Mocha loads watched files again. The harness stays, unless its own tests are named. */

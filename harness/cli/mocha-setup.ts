@@ -8,15 +8,13 @@ import type {RootHookObject} from 'mocha';
 import {supplyNewerBuiltIns} from '../host/newer-built-ins';
 import {kitModules} from '../host/surroundings';
 import type {PlainMochaSession} from '../runner/mocha-session';
-import {leadSolutionImports} from '../runner/solution-imports';
-import {limitUnitTests} from '../runner/unit-test-limits';
+import {unitTestHooks} from '../runner/unit-test-hooks';
 import {courseSpecFiles} from '../scenario/course-tests';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {labNumbered} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
-import type {MochaSession} from '../scenario/registry';
-import type {ResultOptions} from '../scenario/results';
+import type {MochaExplanation, MochaSession, ScenarioLeftOut} from '../scenario/registry';
 import {findSubject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
 import {choiceFrom, endIfWrongUse, passedRequest} from './mocha-flags';
@@ -44,11 +42,12 @@ class SessionOnDemand implements MochaSession {
     }
   }
 
-  start(): Promise<ResultOptions> {
-    return this.load().start().catch(endIfWrongUse);
+  async take(definition: ScenarioDefinition): Promise<ScenarioResult | ScenarioLeftOut> {
+    const turns = await this.load().start().catch(endIfWrongUse);
+    return turns.take(definition);
   }
 
-  explain(result: ScenarioResult): readonly string[] {
+  explain(result: ScenarioResult): MochaExplanation {
     return this.load().explain(result);
   }
 
@@ -75,11 +74,13 @@ registry.mochaSession = session;
 useRunningMocha();
 // A unit test runs the student's code outside a box, but it needs the same built-ins.
 supplyNewerBuiltIns();
-const limitHooks = limitUnitTests(leadSolutionImports(subject, tests ?? [subject.folder]));
+const hooks = unitTestHooks(subject, {tests: tests ?? [subject.folder]});
 // Listing a course's tests makes their imports resolve as in the kit.
 courseSpecFiles('');
 
-export const mochaHooks: RootHookObject = {...limitHooks, afterAll: () => session.end()};
+export const mochaHooks: RootHookObject = {
+  ...hooks, afterAll: [...hooks.afterAll, () => session.end()],
+};
 
 /** Refuses an option that no test of the run would obey. Plain tests obey only --subject. */
 export function mochaGlobalSetup(): void {

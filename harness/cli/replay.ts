@@ -15,7 +15,7 @@ import {WrongUse} from '../system/wrong-use';
 import {escapeControls} from '../world/text-layout';
 import {refuseAbsentLabs} from './absent-labs';
 import {leave, print} from './leave';
-import {hostFor} from '../runner/lab-run';
+import {hostFor} from '../runner/subject-host';
 import {printReplay, readReplay} from '../runner/replayed-run';
 import type {ReplayOptions} from '../runner/replayed-run';
 import {withProgramFor} from './options';

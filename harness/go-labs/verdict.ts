@@ -4,7 +4,7 @@
  * Read next: protocols/own-raft/guarantees.ts.
  */
 import {breaksRaft} from '../protocols/own-raft/guarantees';
-import type {Judgement, ResultsByTest} from '../runner/lab-run';
+import type {Judgement, ResultsByTest} from '../runner/test-run';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {ScenarioResult} from '../scenario/outcome';
 import {counted} from '../world/text-layout';

@@ -132,6 +132,7 @@ export class LabReport {
     this.finishLab();
     this.start();
     this.plainTests.push(test);
+    if (test.exampleFile !== undefined) return this.example(test);
     this.heading(test.path, 0);
     if (test.state === 'skipped') this.row('-', `${test.title}   (skipped)`, '');
     else this.row(this.mark(test.state === 'passed'), test.title, '');
@@ -151,7 +152,8 @@ export class LabReport {
     const isCrowded = open.some(({verdict}) => verdict === 'failed') ||
       new Set(open.map(headingOf)).size > 1 || plainTests.some(({state}) => state === 'failed');
     const hasLabLines = options.isSummary === true || options.brief === true && isCrowded;
-    const hasGroups = options.brief && !options.isSelection && plainTests.length === 0 &&
+    const hasGroups = options.brief && !options.isSelection &&
+      plainTests.every(({exampleFile}) => exampleFile !== undefined) &&
       results.length - open.length > TESTS_LISTED_MAX;
     if (hasLabLines) this.writeSummary([...this.heldLabLines, ...partLines(plainTests)]);
     else this.write(hasGroups ? this.heldGroupLines : this.heldTestLines);
@@ -163,6 +165,14 @@ export class LabReport {
     this.write(endingLines({
       results, plainTests, notRun: this.left, end, options, hasLabLines, linesUsed, printNotes,
     }));
+  }
+
+  /** A lab's example keeps its line, also where the scenarios have one line per group. */
+  private example({exampleFile, path, title, state}: PlainTest): void {
+    const heldCount = this.heldTestLines.length;
+    this.heading([`An example of a unit test: ${exampleFile}`], 0);
+    this.row(this.mark(state === 'passed'), [...path, title].join(' '), '');
+    this.heldGroupLines.push(...this.heldTestLines.slice(heldCount));
   }
 
   private describePrints(): readonly string[] {

@@ -30,6 +30,8 @@ export interface PlainTest {
   readonly reason?: string;
   /** The name of the kit's part that it tests. */
   readonly part?: string;
+  /** A lab's example has its file here: 'tests/4-commit/commit.test.ts'. */
+  readonly exampleFile?: string;
 }
 
 /** The lines of a failed test, not indented. */

@@ -100,7 +100,10 @@ function linesOfLoadedCode(ending: Ending): string[] {
   const {findProblems} = require('./problems') as typeof import('./problems');
   const {quotingLooks} = require('./report-quotes') as typeof import('./report-quotes');
   const explained = end.explained ?? {problems: findProblems(results)};
-  const plainFailures = spaced(plainFailureBlocks(ending));
+  // Problem 1 explains the mistake better than an example does, and needs the room.
+  const plainTests = ending.plainTests
+    .filter(({exampleFile}) => exampleFile === undefined || options.brief !== true);
+  const plainFailures = spaced(plainFailureBlocks({...ending, plainTests}));
   let lines: string[] = [];
   for (const look of quotingLooks({...explained, typeErrors: end.typeErrors ?? []}, options)) {
     const quoting = {...ending, options: {...options, ...look}};
@@ -276,7 +279,7 @@ function sumLines(ending: Ending, {isFitted}: {readonly isFitted: boolean}): str
   if (waiting > 0 && waiting === failed && ending.options.brief && !ending.options.isSummary) {
     counts = [paint.bold(`${passed} passed, ${waiting} to go${later}`)];
   }
-  const earned = pointLines(results, [...notRun, ...postponed]);
+  const earned = pointLines(results, [...notRun, ...postponed], plainTests);
   const labs = results.filter(({verdict}) => !isFitted || verdict === 'failed').map(({lab}) => lab);
   // Beside a problem there is room for one due date, and none for the rule about late work.
   const dates = courseLines([...new Set(labs)]).slice(0, isFitted ? 1 : undefined);
@@ -311,7 +314,7 @@ function unwrittenLine({results, options}: Ending, failed: number): string[] {
 
 /** Points of each lab, and their sum if there are several. Electives have a sum of their own. */
 function pointLines(
-  results: readonly ScenarioResult[], notRun: readonly NotRun[],
+  results: readonly ScenarioResult[], notRun: readonly NotRun[], plainTests: readonly PlainTest[],
 ): string[] {
   const electives = new Set(allLabs().filter(({elective}) => elective !== undefined)
     .map(({number}) => number));
@@ -331,7 +334,7 @@ function pointLines(
   });
   if (sums.length === 0) return [];
   const all = sums.length === 1 ? `${sums[0]} points` : `${sums[0]} points, electives ${sums[1]}`;
-  const total = all + notePointlessFailures(results);
+  const total = all + notePointlessFailures(results, plainTests);
   if (rows.length === 1) return [total];
   return [...alignColumns(rows.map(([lab, {got, of}]) => (
     [lab, points(got), 'of', points(of)]
@@ -339,10 +342,14 @@ function pointLines(
 }
 
 /** Full points beside a failure would look like a mistake. */
-function notePointlessFailures(results: readonly ScenarioResult[]): string {
+function notePointlessFailures(
+  results: readonly ScenarioResult[], plainTests: readonly PlainTest[],
+): string {
   const failures = results.filter(({verdict}) => verdict === 'failed');
-  if (failures.length === 0 || failures.some(failure => failure.points > 0)) return '';
-  return ` (the failed ${failures.length === 1 ? 'test has' : 'tests have'} no points)`;
+  const examples = plainTests.filter(test => test.state === 'failed' && test.exampleFile);
+  const count = failures.length + examples.length;
+  if (count === 0 || failures.some(failure => failure.points > 0)) return '';
+  return ` (the failed ${count === 1 ? 'test has' : 'tests have'} no points)`;
 }
 
 /** Points may be halves; sums of them must not show what binary fractions do. */

@@ -21,6 +21,7 @@ const REMARK_WIDTH = 94;
 const COUNT_WIDTH = 4;
 /** Tests in mocha's own words may also stand in a lab's spec files. */
 const WITHOUT_PART = 'Other tests';
+const EXAMPLES = 'Examples of unit tests';
 
 export interface SummaryLine {
   readonly hasPassed: boolean;
@@ -68,16 +69,23 @@ export function groupLines(tests: readonly (ScenarioResult | NotRun)[], look: Lo
 
 /** Parts are listed in the order of their first tests. */
 export function partLines(tests: readonly PlainTest[]): readonly SummaryLine[] {
-  return [...new Set(tests.map(({part}) => part))].map(part => {
+  return [...groupedBy(tests, summaryName)].map(([name, ofPart]) => {
     const count = (state: PlainTest['state']): number =>
-      tests.filter(test => test.part === part && test.state === state).length;
-    const name = part === undefined ? WITHOUT_PART : `Kit · ${part}`;
+      ofPart.filter(test => test.state === state).length;
     const others = (['failed', 'skipped'] as const).filter(state => count(state) > 0)
       .map(state => `, ${count(state)} ${state}`);
+    const text = countPassed(name, count('passed')) + others.join('');
+    const failedExample = ofPart.find(({state}) => state === 'failed')?.exampleFile;
     return {
-      hasPassed: count('failed') === 0, text: countPassed(name, count('passed')) + others.join(''),
+      hasPassed: count('failed') === 0,
+      text: failedExample === undefined ? text : `${text}   ${failedExample}`,
     };
   });
+}
+
+function summaryName({part, exampleFile}: PlainTest): string {
+  if (exampleFile !== undefined) return EXAMPLES;
+  return part === undefined ? WITHOUT_PART : `Kit · ${part}`;
 }
 
 function countPassed(name: string, passed: number): string {

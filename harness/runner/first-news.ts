@@ -4,7 +4,7 @@
  * Promises: the order depends on no clock. Last time's failures come first, then direct tests,
  * then the rows of tables, then other tests of one world. After a new failure it runs a few more,
  * and names the one that would be problem 1 among them.
- * Read next: lab-run.ts, which reports all results in the order of their files.
+ * Read next: turns.ts, which keeps these results until their turn.
  */
 import type {LabReport} from '../report/lab-report';
 import {verdictKey} from '../report/since-last-run';

@@ -2,7 +2,7 @@
  * Runs the public tests on the files of a hand-in, and counts their points without a report.
  *
  * The tests run on a copy of the graded files. So a file that the zip lacks is missed here, too.
- * Read next: cli/hand-in.ts; lab-run.ts, which runs the same scenarios with a report.
+ * Read next: cli/hand-in.ts; mocha-tests.ts, which runs the same scenarios with a report.
  */
 import fs from 'node:fs';
 import path from 'node:path';

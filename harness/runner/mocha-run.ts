@@ -16,12 +16,13 @@ const LASTING = /^(ProcessWrap|TCPServerWrap|FSEventWrap|Timeout)$/;
 
 /** Loads the files, so that titles are known before anything runs. */
 export async function loadedMocha(
-  files: readonly string[], options: Mocha.MochaOptions,
+  files: readonly string[], options: Mocha.MochaOptions, onLoading?: (file: string) => void,
 ): Promise<Mocha> {
   const {Mocha: Runner} = require('mocha') as {Mocha: typeof import('mocha')};
   const mocha = new Runner({timeout: HANGS_AFTER_MS, ...options});
   for (const file of files) mocha.addFile(file);
   refuseEarlyStarts(mocha.suite);
+  mocha.suite.on('pre-require', (_context, file) => onLoading?.(file));
   if (files.every(file => file.endsWith('.ts'))) requireFiles(mocha);
   else await mocha.loadFilesAsync();
   return mocha;

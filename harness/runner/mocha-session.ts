@@ -14,13 +14,15 @@ import {fullTitleOf} from '../report/scenario-list';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {labNumbered} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
+import type {MochaExplanation} from '../scenario/registry';
 import {RerunBudget} from '../scenario/rerun-budget';
 import type {ResultOptions} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
-import {hostFor} from './lab-run';
+import {hostFor} from './subject-host';
 import {ProgressStore} from './progress-store';
 import type {TestOptions} from './test-options';
 import {TraceWriter} from './trace-writer';
+import {Turns} from './turns';
 
 export interface MochaChoice extends Pick<TestOptions, 'id' | 'program' | 'step' | 'trace'> {
   readonly subject: Subject;
@@ -28,7 +30,7 @@ export interface MochaChoice extends Pick<TestOptions, 'id' | 'program' | 'step'
 }
 
 interface Running {
-  readonly options: ResultOptions;
+  readonly turns: Turns;
   readonly results: readonly ScenarioResult[];
   readonly traces: TraceWriter;
   readonly watchdog: Watchdog | undefined;
@@ -54,8 +56,8 @@ export class PlainMochaSession {
   }
 
   /** @throws WrongUse if the subject's program cannot be built or started. */
-  async start(): Promise<ResultOptions> {
-    if (this.running !== undefined) return this.running.options;
+  async start(): Promise<Turns> {
+    if (this.running !== undefined) return this.running.turns;
     const {seeds, trace} = this.choice;
     // The list of a subject's files is kept for each such object.
     const subject = {...this.prepareSubject()};
@@ -70,21 +72,23 @@ export class PlainMochaSession {
         if (trace === true) await traces.write(definition, result);
       },
     };
-    this.running = {options, results, traces, watchdog};
-    return options;
+    this.running = {turns: new Turns(options), results, traces, watchdog};
+    return this.running.turns;
   }
 
-  explain(result: ScenarioResult): readonly string[] {
+  explain(result: ScenarioResult): MochaExplanation {
     const tracePath = this.running?.traces.pathOf(result) ?? undefined;
-    const subject = this.running?.options.subject ?? this.choice.subject;
-    return explainForMocha(result, {plain: output.look({}).plain, tracePath}, subject);
+    const subject = this.running?.turns.running.subject ?? this.choice.subject;
+    const {plain} = output.look({});
+    return {lines: explainForMocha(result, {plain, tracePath}, subject), subject};
   }
 
   async end(): Promise<void> {
     const {running} = this;
     this.running = undefined;
     if (running === undefined) return;
-    const {results, options: {host, subject}, watchdog} = running;
+    const {results, turns, watchdog} = running;
+    const {host, subject} = turns.running;
     writePrints(results, {plain: output.look({}).plain, testedSubject: subject});
     await host.close();
     await watchdog?.stop();

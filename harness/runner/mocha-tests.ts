@@ -1,176 +1,140 @@
 /**
- * The runs of `flotilla test` that need mocha: the kit's own tests, files, and `--reporter`.
+ * Runs the tests of `flotilla test` in mocha: scenarios, plain tests, and the kit's own.
  *
- * Promises: with `--reporter`, only that reporter writes to stdout.
- * Read next: mocha-run.ts; spec-choice.ts; spec-processes.ts.
+ * Promises: an error of the kit ends the run, and never counts as a failed scenario.
+ * Read next: mocha-files.ts; mocha-choice.ts; kit-report-run.ts; other-reporter-run.ts.
  */
-import os from 'node:os';
 import path from 'node:path';
-import {root} from '../host/register.js';
-import {findLoadErrors, listOtherTypeErrors, loadReportLines} from '../report/load-report';
-import {explainForMocha, writePrints} from '../report/mocha-failure';
-import type {ReporterOptions} from '../report/mocha-reporter';
 import {output} from '../report/output';
-import {ownCodeReader} from '../report/own-code';
-import {postponedNotes, typeErrorLines} from '../report/report-ending';
-import {chooseQuotes} from '../report/report-quotes';
-import type {ScenarioDefinition} from '../scenario/definition';
-import {registry} from '../scenario/registry';
-import {progress} from '../system/progress';
+import {ScenarioFailed} from '../scenario/mocha-bridge';
+import {blamingCourse, registry} from '../scenario/registry';
+import type {MochaSession} from '../scenario/registry';
 import {WrongUse} from '../system/wrong-use';
-import {filterByTitle} from './title-filter';
+import {KitReportRun} from './kit-report-run';
+import {chooseTests, keepTests, listTests, scenariosAmong} from './mocha-choice';
+import type {ChosenTests, LoadedTest} from './mocha-choice';
+import {listMochaFiles} from './mocha-files';
+import type {MochaFiles} from './mocha-files';
 import {loadedMocha} from './mocha-run';
-import {MINE} from './own-scenarios';
 import type {RunSetup} from './run-setup';
-import {leadSolutionImports} from './solution-imports';
-import {chooseSpecs} from './spec-choice';
-import type {ChosenSpecs} from './spec-choice';
-import {recordCosts} from './spec-costs';
-import {SpecProcesses} from './spec-processes';
-import {noSuchTitle} from './test-list';
-import type {TestOptions} from './test-options';
 import type {TestRun} from './test-run';
-import {limitUnitTests} from './unit-test-limits';
+import {filterByTitle} from './title-filter';
 
-export interface MochaTests extends RunSetup {
-  /** The only scenarios to run. The default is all that the files have. */
-  readonly selected?: readonly ScenarioDefinition[] | undefined;
+/** One run with its reporter, which is either the kit's or one of mocha's. */
+export interface ReportedRun extends MochaSession {
+  /** Mocha loads these in this process. */
+  readonly files: readonly string[];
+  readonly settings: Mocha.MochaOptions;
+  /** Does all that comes before mocha's first test, and returns the tests to run. */
+  open(mocha: Mocha, chosen: ChosenTests): Promise<readonly LoadedTest[]>;
+  /** Resolves when no work of the kit is under way, so that a test may fake the timers. */
+  finishOtherWork(): Promise<void>;
+  /** Ends the report. Returns the number of failures that mocha has not seen. */
+  end(): Promise<number>;
+  stop?(): void;
 }
 
-/** Returns whether any test failed. @throws WrongUse */
-export async function runWithMocha(run: TestRun, tests: MochaTests): Promise<boolean> {
-  const {words, options, subject} = run;
-  const {labs, kit} = specsOfRun(run, tests.selected);
-  if (labs.length + kit.length === 0) {
-    throw new WrongUse(`no tests are here for ${words.join(', ')}`);
-  }
-  const mayHaveUnitTests = run.specs !== undefined && labs.length > 0;
-  const hooks = mayHaveUnitTests
-    ? {rootHooks: limitUnitTests(leadSolutionImports(subject, labs))} : {};
-  openSession(tests, options);
-  if (options.reporter !== undefined) {
-    return runForReporter([...labs, ...kit], run, {...tests, hooks});
-  }
-  // A title is looked for among all, so all are loaded here.
-  const beside = new SpecProcesses(options.grep === undefined ? kit : []);
-  // Long tests wait for other processes half of their time.
-  const processes = os.availableParallelism() - (wantsLong(options) ? 0 : 1);
-  const others = Array.from({length: processes}, () => beside.work());
-  const reporterOptions: ReporterOptions = {
-    ...tests.shown,
-    beside: () => {
-      void beside.work();
-      return beside.all();
-    },
-  };
-  const failed = await runMocha(options.grep === undefined ? labs : [...labs, ...kit], options,
-    {...hooks, reporter: path.join(root, 'harness/report/mocha-cli-reporter.ts'), reporterOptions});
-  await Promise.all(others);
-  recordCosts(beside.costsOfPassedFiles());
-  return failed;
-}
-
-function wantsLong({all, rest}: TestOptions): boolean {
-  return all === true || rest === true;
-}
-
-function specsOfRun(
-  {named, words, options, specs}: TestRun, selected: MochaTests['selected'],
-): ChosenSpecs {
-  if (words.includes(MINE) && selected !== undefined) {
-    return {labs: [...new Set(selected.flatMap(test => registry.fileOf(test) ?? []))], kit: []};
-  }
-  return specs ?? chooseSpecs(named, {
-    isWhole: words.length === 0 && selected === undefined,
-    withLong: wantsLong(options) || options.grep !== undefined,
-    withUsual: options.rest !== true,
-  });
-}
-
-function openSession({running, shown, selected}: MochaTests, options: TestOptions): void {
-  const keyOf = ({lab, name}: ScenarioDefinition): string => `${lab}-${name}`;
-  const keys = selected && new Set(selected.map(keyOf));
-  const {plain} = output.look({plain: options.plain === true});
-  registry.options = running;
-  registry.mochaSession = {
-    wants: test => keys?.has(keyOf(test)) ?? true,
-    start: () => Promise.resolve(running),
-    explain: result => {
-      const tracePath = shown.tracePathOf?.(result) ?? undefined;
-      return explainForMocha(result, {plain, tracePath}, running.subject);
-    },
-  };
-}
-
-/** Another reporter must see all tests, so they run in this process. */
-async function runForReporter(
-  files: readonly string[], {options, typesChecked}: TestRun,
-  tests: MochaTests & {readonly hooks: Mocha.MochaOptions},
+/**
+ * Returns whether any test failed.
+ *
+ * @param gone the files of these labs that the subject does not have.
+ * @throws WrongUse
+ */
+export async function runWithMocha(
+  run: TestRun, setup: RunSetup, gone: readonly string[],
 ): Promise<boolean> {
-  // The test's line may lie deep in a stack. Mocha's own command lifts this limit too.
-  Error.stackTraceLimit = Infinity;
-  const failed = await runMocha(files, options, {
-    ...tests.hooks,
-    reporter: options.reporter, reporterOptions: parseReporterOptions(options.reporterOption),
-    ...options.plain === true && {color: false},
-  });
-  progress.hide();
-  const look = {plain: options.plain === true, colour: false};
-  writePrints([...tests.definitionsByResult.keys()], {...tests.shown, ...look});
-  // This call records the student's progress.
-  await tests.shown.nextLines?.(look);
-  const {subject} = tests.running;
-  const read = ownCodeReader(subject);
-  const loadErrors =
-    findLoadErrors([...tests.definitionsByResult.keys()], await typesChecked, subject);
-  const typeErrors = listOtherTypeErrors(await typesChecked, loadErrors);
-  const quotes = chooseQuotes({failures: [], typeErrors}, read);
-  const lines = [
-    ...loadReportLines(loadErrors, read, look),
-    ...typeErrorLines(typeErrors, {...look, quotes}, {isFitted: false}),
-    ...postponedNotes({...tests.shown, ...look}, {isFitted: false}),
-  ];
-  process.stderr.write(lines.map(line => `${line}\n`).join(''));
-  return failed;
+  const files = listMochaFiles(run);
+  const reported = startReportedRun(run, setup, files);
+  registry.mochaSession = reported;
+  try {
+    const mocha = await loadTests(run, files, reported);
+    if (mocha === undefined) return true;
+    if (gone.length > 0) {
+      const {refuseMissingFile} = require('./missing-files') as typeof import('./missing-files');
+      const asked = filterByTitle(scenariosAmong(listTests(mocha.suite)), run.options.grep ?? '');
+      await refuseMissingFile(gone, asked, setup.running);
+    }
+    const chosen = await chooseTests(mocha.suite, run, setup.running.host);
+    keepTests(mocha.suite, new Set(await reported.open(mocha, chosen)));
+    const failureCount = await runLoadedTests(mocha);
+    return failureCount + await reported.end() > 0;
+  } finally {
+    reported.stop?.();
+  }
 }
 
-/** The syntax is mocha's: 'output=report.xml,showRelativePaths'. */
-function parseReporterOptions(texts: readonly string[] = []): object {
-  return Object.fromEntries(texts.flatMap(text => text.split(/ *, */)).map(pair => {
-    const [key, ...value] = pair.split('=');
-    return [key, value.length === 0 ? true : value.join('=')];
-  }));
+function startReportedRun(run: TestRun, setup: RunSetup, files: MochaFiles): ReportedRun {
+  if (run.options.reporter === undefined) return new KitReportRun(run, setup, files);
+  const {OtherReporterRun} =
+    require('./other-reporter-run') as typeof import('./other-reporter-run');
+  return new OtherReporterRun(run, setup, files);
 }
 
-async function runMocha(
-  files: readonly string[], {grep, reporter}: TestOptions, settings: Mocha.MochaOptions,
-): Promise<boolean> {
-  // The selection, or an earlier run of `--watch`, has loaded them without this mocha.
-  for (const file of files) delete require.cache[file];
-  const mocha = await loadedMocha(files, settings)
-    .catch((error: NodeJS.ErrnoException) => {
-      if (error.code !== 'ERR_MOCHA_INVALID_REPORTER' || reporter === undefined) throw error;
-      throw new WrongUse(`mocha has no reporter "${reporter}": try spec, dot, tap, json or xunit`);
+/** Returns undefined if a student's own test file does not load. That has been reported then. */
+async function loadTests(
+  run: TestRun, files: MochaFiles, reported: ReportedRun,
+): Promise<Mocha | undefined> {
+  const rootHooks = prepareUnitTests(run, files, reported);
+  // An earlier run of `--watch` may have loaded them, without this mocha.
+  for (const file of reported.files) delete require.cache[file];
+  let loadingFile = '';
+  try {
+    return await loadedMocha(reported.files, {...reported.settings, rootHooks}, file => {
+      loadingFile = file;
     });
-  if (grep !== undefined) {
-    const pattern = titlePattern(grep);
-    if (!titlesOf(mocha.suite).some(title => pattern.test(title))) throw noSuchTitle(grep);
-    mocha.grep(pattern);
+  } catch (error) {
+    const {reporter} = run.options;
+    if ((error as NodeJS.ErrnoException | null)?.code === 'ERR_MOCHA_INVALID_REPORTER') {
+      throw new WrongUse(`mocha has no reporter "${reporter}": try spec, dot, tap, json or xunit`);
+    }
+    tellUnloadedTests(blamingCourse(error, loadingFile), run);
+    return undefined;
   }
-  return new Promise(resolve => {
-    mocha.run(failures => resolve(failures > 0));
+}
+
+/** Scenarios need none of this, so a step does not load it. */
+function prepareUnitTests(
+  {specs, subject}: TestRun, {labs, examples}: MochaFiles, reported: ReportedRun,
+): Mocha.RootHookObject {
+  const hasNamedFiles = specs !== undefined && labs.length > 0;
+  if (!hasNamedFiles && examples.length === 0) return {};
+  const {unitTestHooks} = require('./unit-test-hooks') as typeof import('./unit-test-hooks');
+  return unitTestHooks(subject, {
+    tests: [...labs, ...examples], beforeExamples: () => reported.finishOtherWork(),
   });
 }
 
-/** Matches the text, and today's titles of the loaded scenarios that once had it in theirs. */
-function titlePattern(grep: string): RegExp {
-  const escape = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-  const endings = filterByTitle(registry.loadedScenarios, grep)
-    .map(({group, title}) => `${escape(`${group} ${title}`)}$`);
-  return new RegExp([escape(grep), ...endings].join('|'));
+/** Mocha stops if a student's own test file does not load, and that is no bug of the kit. */
+function tellUnloadedTests(error: unknown, {specs, subject, options}: TestRun): void {
+  const own = (specs?.labs ?? []).filter(file => file.startsWith(subject.folder + path.sep))
+    .map(file => ({file: subject.name + file.slice(subject.folder.length).replaceAll('\\', '/')}));
+  if (error instanceof WrongUse || own.length === 0) throw error;
+  const {findLoadErrors, loadReportLines} =
+    require('../report/load-report') as typeof import('../report/load-report');
+  const {ownCodeReader} = require('../report/own-code') as typeof import('../report/own-code');
+  const {renderError} = require('../report/plain-test') as typeof import('../report/plain-test');
+  const look = output.look({plain: options.plain === true});
+  const read = ownCodeReader(subject);
+  const lines = loadReportLines(findLoadErrors([], own, subject), read, look);
+  if (lines.length === 0) lines.push('', ...renderError(error, look, read));
+  process.stderr.write(`${['Your tests could not be loaded.', ...lines].join('\n')}\n`);
 }
 
-/** Lists the full titles, as mocha's own search sees them. */
-function titlesOf(suite: Mocha.Suite): readonly string[] {
-  return [...suite.tests.map(test => test.fullTitle()), ...suite.suites.flatMap(titlesOf)];
+/** Returns the number of failures. @throws the error that kept a scenario from its verdict. */
+async function runLoadedTests(mocha: Mocha): Promise<number> {
+  const errors: unknown[] = [];
+  const failureCount = await new Promise<number>(resolve => {
+    const runner = mocha.run(count => {
+      // Mocha would go on catching every error of this process.
+      runner.dispose();
+      resolve(count);
+    });
+    runner.on('fail', (test: LoadedTest, error: unknown) => {
+      if (test.scenario === undefined || error instanceof ScenarioFailed) return;
+      errors.push(error);
+      runner.abort();
+    });
+  });
+  if (errors.length > 0) throw errors[0];
+  return failureCount;
 }

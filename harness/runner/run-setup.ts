@@ -1,12 +1,12 @@
 /**
  * Sets up a run of tests and its report, for a terminal or a browser.
  *
- * Read next: test-run.ts; reported-scenarios.ts.
+ * Read next: test-run.ts; turns.ts.
  */
 import type {Host} from '../host/box';
 import type {Guard} from '../host/watchdog';
 import type {CodeReader} from '../report/code-quote';
-import type {ReporterOptions} from '../report/mocha-reporter';
+import type {ConsoleReportOptions} from '../report/console-report';
 import {output} from '../report/output';
 import {verdictsOf} from '../report/since-last-run';
 import {allowsTrialEdits} from '../scenario/course';
@@ -29,7 +29,7 @@ import {testCommand} from '../system/test-command';
 import type {LastRun, TestRun} from './test-run';
 
 export interface RunSetup extends Pick<FinishedRun, 'definitionsByResult' | 'running'> {
-  readonly shown: ReporterOptions;
+  readonly shown: ConsoleReportOptions;
 }
 
 export function setUpRun(run: TestRun, host: Host, watchdog: Guard | undefined): RunSetup {
@@ -53,7 +53,7 @@ export function setUpRun(run: TestRun, host: Host, watchdog: Guard | undefined):
 
 function reportOptions(
   run: TestRun, tests: Pick<FinishedRun, 'definitionsByResult' | 'running' | 'traces' | 'watchdog'>,
-): ReporterOptions {
+): ConsoleReportOptions {
   const {options, typesChecked, clockMs, lastRun, linesAround = 0} = run;
   const isVerbose = options.verbose === true || options.trace === true;
   const signal = lastRun?.signal;

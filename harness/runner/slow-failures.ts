@@ -4,7 +4,7 @@
  * If no client ever gets an answer, dozens of long tests wait for their deadlines, and all say the
  * same. A run that was stopped as a runaway counts as slow, however early that was.
  * Promises: it counts events, never seconds. Short tests always run. Grading leaves out nothing.
- * Read next: lab-run.ts; scenario/repeated-loop.ts, which does the same for an endless loop.
+ * Read next: turns.ts; scenario/repeated-loop.ts, which does the same for an endless loop.
  */
 import type {ScenarioDefinition} from '../scenario/definition';
 import {isRunaway} from '../scenario/loops';

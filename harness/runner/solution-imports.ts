@@ -2,7 +2,7 @@
  * Leads `#solution/…` to the subject in plain mocha tests, which run outside a box.
  *
  * Otherwise package.json decides, and it names the skeleton, also where the reference is tested.
- * Read next: cli/mocha-setup.ts; mocha-tests.ts.
+ * Read next: unit-test-hooks.ts; example-imports.ts.
  */
 import {refuseMisspelledImport} from '../host/import-advice';
 import {fileSystem, kitModules, path, root, scripts} from '../host/surroundings';
@@ -18,15 +18,20 @@ export function leadSolutionImports(subject: Subject, tests: readonly string[]):
   const {folder, named} = subject;
   const isOfSubject = (place: string): boolean => (place + path.sep).startsWith(folder + path.sep);
   if (named === undefined && !tests.some(isOfSubject)) return path.join(root, 'skeleton');
-  kitModules.redirect(request => {
-    const [, name] = /^#solution\/(.+)$/.exec(request) ?? [];
-    if (name === undefined) return undefined;
-    const file = path.join(folder, `${name}.ts`);
-    if (!fileSystem.exists(file)) return void refuseMisspelledImport(request);
-    refuseSyntaxError(`${name}.ts`, subject);
-    return fileSystem.realPath(file);
-  });
+  kitModules.redirect(request => findSolutionFile(request, subject));
   return folder;
+}
+
+/** Finds the file that a box would load for `#solution/…` or `#raft`. @throws SyntaxError */
+export function findSolutionFile(request: string, subject: Subject): string | undefined {
+  // The subject may lie outside the kit, where no package.json knows this name.
+  if (request === '#raft') return path.join(root, 'harness/raft/index.ts');
+  const [, name] = /^#solution\/(.+)$/.exec(request) ?? [];
+  if (name === undefined) return undefined;
+  const file = path.join(subject.folder, `${name}.ts`);
+  if (!fileSystem.exists(file)) return void refuseMisspelledImport(request);
+  refuseSyntaxError(`${name}.ts`, subject);
+  return fileSystem.realPath(file);
 }
 
 /** The loader would only repeat the compiler, and add a stack of the kit's own files. */

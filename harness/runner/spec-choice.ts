@@ -25,17 +25,16 @@ export interface ChosenSpecs {
 }
 
 /**
- * @param isWhole whether no lab was named.
+ * Chooses the files of a run in which no lab was named.
+ *
  * @param withLong whether those run that a plain run leaves out.
  * @param withUsual whether those run that a plain run has.
  */
 export function chooseSpecs(
-  named: readonly NamedLab[], {isWhole, withLong, withUsual = true}: {
-    readonly isWhole: boolean; readonly withLong: boolean; readonly withUsual?: boolean;
-  },
+  named: readonly NamedLab[],
+  {withLong, withUsual = true}: {readonly withLong: boolean; readonly withUsual?: boolean},
 ): ChosenSpecs {
   const asked = named.flatMap(specFilesOf);
-  if (!isWhole) return {labs: asked, kit: []};
   const further = withLong ? allLabs().flatMap(lab => [
     ...lab.elective === undefined ? [] : specFilesOf({lab}), ...specFilesOf({lab, isHidden: true}),
   ]) : [];

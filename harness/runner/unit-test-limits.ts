@@ -15,6 +15,7 @@ import {WorkLimit} from '../host/work-limit';
 import type {ExceededLimit} from '../host/work-limit';
 import type {TestWithResult} from '../scenario/mocha-bridge';
 import {isTestSource} from '../system/source-names';
+import {isLabExample} from './lab-examples';
 import {HANGS_AFTER_MS} from './mocha-run';
 
 /** A test that waits longer has forgotten to call `done`, or to advance its fake clock. */
@@ -28,10 +29,15 @@ interface Compiling {
 const limit = new WorkLimit(throwEndless);
 const countedFolders = new Set<string>();
 
-/** Counts the work of the solution in this folder, and returns the hooks that mocha needs. */
-export function limitUnitTests(folder: string): RootHookObject {
+/** Counts the work of all code that is loaded from this folder from now on. */
+export function countWorkIn(folder: string): void {
   if (countedFolders.size === 0 && !isDebugged()) countWhenLoading();
   countedFolders.add(folder + path.sep);
+}
+
+/** Counts the work of the solution in this folder, and returns the hooks that mocha needs. */
+export function limitUnitTests(folder: string): RootHookObject {
+  countWorkIn(folder);
   // A unit test makes its data itself, so it gets the limits of long work.
   limit.beginLongWork();
   limit.beginStep();
@@ -40,7 +46,7 @@ export function limitUnitTests(folder: string): RootHookObject {
       limit.beginStep();
       const test = this.currentTest!;
       const hasKitsTimeout = test.timeout() === HANGS_AFTER_MS;
-      if (hasKitsTimeout && isStudents(test.file ?? '')) test.timeout(TIMEOUT_MS);
+      if (hasKitsTimeout && isUnitTest(test.file ?? '')) test.timeout(TIMEOUT_MS);
     },
     afterEach(this: Mocha.Context) {
       const test: Mocha.Test & TestWithResult = this.currentTest!;
@@ -58,6 +64,10 @@ function addQuote(error: Error, folder: string): void {
   const look = {plain: false, colour: false};
   // A test may throw an object that is frozen, or that has no stack.
   Reflect.set(error, 'stack', stackWithQuote(String(error.stack ?? ''), look, read));
+}
+
+function isUnitTest(file: string): boolean {
+  return isStudents(file) || isLabExample(file);
 }
 
 function isStudents(file: string): boolean {

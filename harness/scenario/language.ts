@@ -11,6 +11,7 @@ import {COURSE_PREFIX, loadingCourseSpec} from './course-tests';
 import type {AnyScene, Place, ScenarioDefinition, ScenarioOptions, Scene} from './definition';
 import {findLab, folderOf, warmUp} from './labs';
 import {runForMocha} from './mocha-bridge';
+import type {TestWithResult} from './mocha-bridge';
 import {pastOfSeed} from './past';
 import type {Past} from './past';
 import type {Protocol} from './protocol';
@@ -77,8 +78,9 @@ export function scenario(
     seeds: seedsOf(options),
   };
   registry.add(definition);
-  if (!registry.definesMochaTests || registry.mochaSession?.wants(definition) === false) return;
-  it(title, runForMocha(definition));
+  if (!registry.definesMochaTests || registry.mochaSession?.wants?.(definition) === false) return;
+  const test: Mocha.Test & TestWithResult = it(title, runForMocha(definition));
+  test.scenario = definition;
 }
 
 /** Nothing checks the types of a course's tests before they grade. @throws WrongUse */

@@ -53,7 +53,7 @@ export function isRunaway({failure}: Outcome): boolean {
   return RUNAWAYS.has(failure?.parts.rule);
 }
 
-function lastEffect({failure}: Outcome): Effect | undefined {
+export function lastEffect({failure}: Outcome): Effect | undefined {
   const last = failure?.trace.steps.findLast(({kind}) => kind === 'effect');
   return last?.kind === 'effect' ? last.effect : undefined;
 }

@@ -12,8 +12,8 @@ import {eventLoop, path, root} from '../host/surroundings';
 import type {ScenarioDefinition} from './definition';
 import type {ScenarioResult} from './outcome';
 import {registry} from './registry';
-import {RepeatedLoop} from './repeated-loop';
-import {describeScenario, resultOf} from './results';
+import type {MochaSession, ScenarioLeftOut} from './registry';
+import {resultOf} from './results';
 import type {ResultOptions} from './results';
 import {findSubject} from './subject';
 import type {Subject} from './subject';
@@ -65,19 +65,12 @@ function summaryOf({shown: {failure, notWritten}}: ScenarioResult): readonly str
   return [name === 'describe' ? 'Your tests are not written yet' : `${name}() is not written yet`];
 }
 
-/** Where a scenario's result is kept for the reporter. */
+/** Mocha's test holds these for the runner and the kit's reporter. */
 export interface TestWithResult {
+  scenario?: ScenarioDefinition;
   flotilla?: ScenarioResult;
-  /** The loop for which a scenario was left out. */
   leftOut?: ScenarioLeftOut;
 }
-
-export interface ScenarioLeftOut extends ReturnType<typeof describeScenario> {
-  readonly loop: string;
-}
-
-/** Each run has options of its own. */
-const loopsByRun = new WeakMap<ResultOptions, RepeatedLoop>();
 
 export function runForMocha(definition: ScenarioDefinition): Mocha.AsyncFunc {
   // Only a failure reads this stack, so no source map is loaded before.
@@ -85,44 +78,49 @@ export function runForMocha(definition: ScenarioDefinition): Mocha.AsyncFunc {
   return async function run(this: Mocha.Context): Promise<void> {
     // Virtual time has limits of its own, and the watchdog ends what does not end.
     this.timeout(0);
-    const options = await optionsForMocha();
-    const loops = loopsByRun.get(options) ?? new RepeatedLoop();
-    loopsByRun.set(options, loops);
-    const loop = loops.placeIn(definition.lab);
-    if (loop !== undefined) {
-      if (this.test !== undefined) {
-        (this.test as TestWithResult).leftOut = {...describeScenario(definition), loop};
-      }
-      this.skip();
+    const test: Mocha.Runnable & TestWithResult = this.runnable();
+    const session = registry.mochaSession ?? DEFAULT_SESSION;
+    const turn = await takeTurn(definition, test, session);
+    if (!('verdict' in turn)) {
+      test.leftOut = turn;
+      return this.skip();
     }
-    const test = this.runnable();
-    const {file} = test;
-    const isOfKit = file?.startsWith(path.join(root, 'tests') + path.sep);
-    registry.ownMochaFile = isOfKit ? undefined : file;
-    // Mocha starts a timer even without a time limit, and that would hide a test that is stuck.
-    if (!isOfKit) eventLoop.later(() => test.clearTimeout());
-    const result = await resultOf(definition, options)
-      .finally(() => { registry.ownMochaFile = undefined; });
-    await options.onResult?.(definition, result);
-    loops.note(result);
-    if (this.test !== undefined) (this.test as TestWithResult).flotilla = result;
-    if (result.verdict === 'passed') return;
-    throw new ScenarioFailed(result, {
-      explanation: registry.mochaSession?.explain(result),
-      frames: [...studentFrames(result, options.subject), ...testFrames(declaration, file)],
+    test.flotilla = turn;
+    if (turn.verdict === 'passed') return;
+    const explanation = session.explain?.(turn);
+    if (explanation === undefined) throw new ScenarioFailed(turn);
+    throw new ScenarioFailed(turn, {
+      explanation: explanation.lines,
+      frames: [...studentFrames(turn, explanation.subject), ...testFrames(declaration, test.file)],
     });
   };
 }
 
+function takeTurn(
+  definition: ScenarioDefinition, test: Mocha.Runnable, session: MochaSession,
+): Promise<ScenarioResult | ScenarioLeftOut> {
+  const isOfKit = test.file?.startsWith(path.join(root, 'tests') + path.sep) === true;
+  const isOwn = !isOfKit && definition.courseFile === undefined;
+  registry.ownMochaFile = isOwn ? test.file : undefined;
+  // Mocha starts a timer even without a time limit, and that would hide a test that is stuck.
+  eventLoop.later(() => test.clearTimeout());
+  return session.take(definition).finally(() => { registry.ownMochaFile = undefined; });
+}
+
 /** A mocha that was started without the kit's settings gets the default subject. */
-async function optionsForMocha(): Promise<ResultOptions> {
-  if (registry.options === undefined && registry.mochaSession !== undefined) {
-    return registry.mochaSession.start();
-  }
-  registry.options ??= {
+const DEFAULT_SESSION: MochaSession = {
+  async take(definition) {
+    const result = await resultOf(definition, defaultOptions());
+    await defaultOptions().onResult?.(definition, result);
+    return result;
+  },
+  explain: result => ({lines: summaryOf(result), subject: defaultOptions().subject}),
+};
+
+function defaultOptions(): ResultOptions {
+  return registry.options ??= {
     subject: findSubject(), host: new InProcessHost({watchdog: eventLoop.startWatchdog?.()}),
   };
-  return registry.options;
 }
 
 /** Editors link a frame only if it has a column, and a path that they can find. */

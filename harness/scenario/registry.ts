@@ -11,23 +11,35 @@ import {courseTestName, courseTestsFolder} from './course-tests';
 import type {Place, ScenarioDefinition} from './definition';
 import {folderOf, hasHiddenTests, specFilesOf} from './labs';
 import type {Lab, LabPart, NamedLab} from './labs';
-import type {ScenarioResult} from './outcome';
+import type {LabName, ScenarioResult} from './outcome';
 import type {ResultOptions} from './results';
+import type {Subject} from './subject';
 
 /** The runner's side of a run under mocha. */
 export interface MochaSession {
-  /** Whether a scenario becomes a mocha test. */
-  wants(definition: ScenarioDefinition): boolean;
-  /** Returns the same options for all scenarios of one run. */
-  start(): Promise<ResultOptions>;
-  /** Returns the text of a scenario that did not pass. */
-  explain(result: ScenarioResult): readonly string[];
+  /** Whether a scenario becomes a mocha test. By default all do. */
+  wants?(definition: ScenarioDefinition): boolean;
+  /** Runs a scenario, hands over a result that is ready, or leaves the scenario out. */
+  take(definition: ScenarioDefinition): Promise<ScenarioResult | ScenarioLeftOut>;
+  /** Words a scenario that did not pass. The kit's own reporter needs no such text. */
+  explain?(result: ScenarioResult): MochaExplanation;
+}
+
+export interface MochaExplanation {
+  readonly lines: readonly string[];
+  /** The lines of this code head the error's stack. */
+  readonly subject: Subject;
+}
+
+export interface ScenarioLeftOut extends LabName {
+  readonly title: string;
+  readonly points: number;
 }
 
 export class Registry {
   /** Set while `lab` and `section` run their bodies. */
   place: Place | undefined;
-  /** What mocha's tests run on; the command line sets it before mocha starts. */
+  /** A mocha that was started without the kit's settings runs its scenarios on these. */
   options: ResultOptions | undefined;
   mochaSession: MochaSession | undefined;
   /** The file of the scenario that mocha is running, if a student wrote it. */
@@ -65,6 +77,15 @@ export class Registry {
     }
     byName.set(definition.name, definition);
     if (this.loading !== undefined) this.files.set(definition, this.loading);
+    else if (known !== undefined) this.replace(known, definition);
+  }
+
+  /** Mocha has loaded a known scenario's file again. */
+  private replace(known: ScenarioDefinition, definition: ScenarioDefinition): void {
+    const file = this.files.get(known);
+    if (file !== undefined) this.files.set(definition, file);
+    this.files.delete(known);
+    if (this.own.delete(known)) this.own.add(definition);
   }
 
   /** The spec file of a scenario; undefined if others loaded it. */
@@ -166,7 +187,7 @@ export class Registry {
 }
 
 /** A course's test that does not load is its author's mistake, and no bug of the kit. */
-function blamingCourse(error: unknown, file: string): unknown {
+export function blamingCourse(error: unknown, file: string): unknown {
   const name = courseTestName(file);
   if (name === undefined || error instanceof WrongUse) return error;
   const message = error instanceof Error ? error.message : String(error);

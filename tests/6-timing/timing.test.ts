@@ -7,7 +7,7 @@ describe('Timing', () => {
   afterEach(() => sinon.restore());
 
   it('starts an election when it hears from no leader', async () => {
-    const clock = sinon.useFakeTimers(Date.now());
+    const clock = sinon.useFakeTimers(new Date('2030-01-01'));
     const server = testServer({settings: {electionTimeoutMs: 500}});
     const startElection = sinon.spy(server, 'startElection');
     server.createTiming().start();

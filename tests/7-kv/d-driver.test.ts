@@ -14,7 +14,7 @@ describe('Driver', () => {
 
     driver.start([]);
     driver.receive('S2', 'ping');
-    await clock.tickAsync(10);
+    await clock.tickAsync(500);
 
     sinon.assert.calledOnceWithExactly(send, 'S2', 'pong');
   });

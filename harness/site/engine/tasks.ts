@@ -11,6 +11,7 @@ import {runsOfGame} from '../../tutor/play/game-runs';
 import {lectureFor, openGame} from '../../tutor/play/lecture-game';
 import {LECTURES, lectureTitle} from '../../tutor/play/lectures';
 import type {LiveOptions} from '../../tutor/play/live-run';
+import {endReport, openReport} from '../../report/console-report';
 import {findLoadErrors} from '../../report/load-report';
 import type {DrawnRun} from '../../report/output';
 import type {PostponedTest} from '../../report/postponed-lines';
@@ -19,13 +20,13 @@ import {verdictKey} from '../../report/since-last-run';
 import {MINE, labsOfOwn, scenariosOf} from '../../runner/own-scenarios';
 import {ProgressStore} from '../../runner/progress-store';
 import {printReplay, readReplay, replayedScenario} from '../../runner/replayed-run';
-import {reportScenarios, runningOnce} from '../../runner/reported-scenarios';
 import {RunProgress} from '../../runner/run-progress';
 import {keepVerdicts, setUpRun} from '../../runner/run-setup';
 import type {RunSetup} from '../../runner/run-setup';
 import {selectScenarios} from '../../runner/test-list';
 import type {LastRun, TestRun} from '../../runner/test-run';
 import {sparedBy} from '../../runner/token-run';
+import {Turns} from '../../runner/turns';
 import {canRunHere, hasServers} from '../../scenario/definition';
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {findAllNamed} from '../../scenario/labs';
@@ -96,14 +97,14 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
   const {tests, postponed} = await planTests(run, progress, {host: code.host, signal});
   const setup = setUpRun({...run, progress, lastRun}, code.host, watchdog);
   const waiting = new Set(tests);
-  const runOnce = runningOnce(tests.length, signal, async definition => {
+  const runTest = async (definition: ScenarioDefinition): Promise<ScenarioResult> => {
     const result = await code.host
       .sendPrints(() => resultOf(definition, setup.running), tests.length);
     signal.throwIfAborted();
     waiting.delete(definition);
     output.send({kind: 'verdict', test: verdictOf(definition, result)});
     return result;
-  });
+  };
   let explained: ExplainedProblems | undefined;
   const explain: RunSetup['shown']['explain'] = async look => {
     if (!task.isUnreported) explained = await setup.shown.explain?.(look);
@@ -113,7 +114,8 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
   const shown = {...setup.shown, explain, postponed, otherPrintsHint};
   // The page tests each outdated lab in the background, so such a run has no others to repeat.
   if (task.isUnreported) delete shown.openingLines;
-  const hasFailed = await reportScenarios(tests, runOnce, {options: setup.running, shown});
+  const turns = new Turns(setup.running, {run: runTest, signal});
+  const hasFailed = await reportTests(tests, turns, shown);
   keepVerdicts(lastRun, [...setup.definitionsByResult.keys()]);
   for (const definition of waiting) output.send({kind: 'verdict', test: verdictOf(definition)});
 
@@ -130,6 +132,26 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
     hasPassed: !hasFailed && waiting.size < tests.length && !task.typeErrors?.length,
     records: Object.fromEntries(records.map(([unit, record]) => [unit.id, record])),
   };
+}
+
+/** Returns whether any of them failed. */
+async function reportTests(
+  tests: readonly ScenarioDefinition[], turns: Turns, shown: RunSetup['shown'],
+): Promise<boolean> {
+  const report = openReport(shown);
+  await turns.open(tests, report, shown);
+  let hasFailed = false;
+  for (const definition of tests) {
+    const turn = await turns.take(definition);
+    if ('verdict' in turn) {
+      report.result(turn);
+      hasFailed ||= turn.verdict !== 'passed';
+    } else {
+      report.notRun(turn);
+    }
+  }
+  await endReport(report, shown);
+  return hasFailed;
 }
 
 /** Sends the list of tests, and the verdicts of those that the short way postpones. */

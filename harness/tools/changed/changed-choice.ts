@@ -33,7 +33,6 @@ export function chooseChanged(words: readonly string[], options: TestOptions): C
 
 export function listSpecs({all, rest}: TestOptions): readonly KitPath[] {
   const {labs, kit} = chooseSpecs(findAllNamed([]), {
-    isWhole: true,
     withLong: all === true || rest === true,
     withUsual: rest !== true,
   });

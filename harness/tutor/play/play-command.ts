@@ -21,7 +21,7 @@ import {PLAIN} from '../../report/look';
 import {wholeNumber, withProgramFor} from '../../cli/options';
 import {expectLabsOfPrograms} from '../../programs/home-program';
 import {warnOfStaleBuild} from '../../programs/stale-build';
-import {hostFor} from '../../runner/lab-run';
+import {hostFor} from '../../runner/subject-host';
 import {findLab} from '../../scenario/labs';
 import {labNameOfStory} from '../../scenario/played-story';
 import {registry} from '../../scenario/registry';

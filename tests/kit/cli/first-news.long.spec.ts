@@ -4,7 +4,7 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {LabReport} from '../../../harness/report/lab-report';
 import {PLAIN} from '../../../harness/report/look';
 import {tellFirstNews} from '../../../harness/runner/first-news';
-import {runScenarios} from '../../../harness/runner/lab-run';
+import {Turns} from '../../../harness/runner/turns';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import type {Verdict} from '../../../harness/scenario/outcome';
 import {findSubject} from '../../../harness/scenario/subject';
@@ -73,7 +73,9 @@ describe('the first news of a run', () => {
   it('is not looked for once a save has overtaken the run', async () => {
     const signal = AbortSignal.abort('saved again');
     const options = {subject: findSubject('reference'), host: new InProcessHost()};
-    const ended = await runScenarios(TESTS, options, {signal}).catch((reason: unknown) => reason);
+    const report = new LabReport({...PLAIN, write: () => undefined});
+    const ended = await new Turns(options, {signal}).open(TESTS, report, {})
+      .catch((reason: unknown) => reason);
     await options.host.close();
 
     expect(ended).to.equal('saved again');

@@ -1,9 +1,10 @@
-/** Labs run without mocha; spec files that need it have it all the same. */
+/** Mocha runs a lab's files, whatever an instructor has put into them. */
 import {expect} from 'chai';
 import {spawn, spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {EXIT} from '../../../harness/cli/exit-codes';
 import {root} from '../../../harness/host/register.js';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
@@ -17,6 +18,16 @@ describe('a group of my own', () => {
 });
 lab(1, 'log', () => section('Figure 2', 'mine', () => {
   scenario('a scenario beside them', {points: 1, name: 'beside'}, async () => undefined);
+}));
+`;
+
+/** Two seeds keep it from running early, so mocha is running when the error comes. */
+const STRAY_ERROR = `import {lab, scenario, section} from '../../harness/scenario';
+
+lab(1, 'log', () => section('Figure 2', 'mine', () => {
+  scenario('throws from a timer', {points: 1, seeds: [1, 2]}, () => new Promise(() => {
+    setImmediate(() => { throw new Error('a stray error'); });
+  }));
 }));
 `;
 
@@ -52,6 +63,16 @@ describe('a lab in a kit that somebody has changed', () => {
       expect(status).to.equal(1);
     });
   }
+
+  it('ends with the exit code of a kit\'s bug if a scenario gets no verdict', () => {
+    fs.writeFileSync(path.join(kit, 'tests/1-log/99-mine.spec.ts'), STRAY_ERROR);
+    const {stdout, stderr, status} =
+      spawnSync(process.execPath, [program(), 'test', 'log'], {encoding: 'utf8'});
+
+    expect(stderr).to.include('This is a bug in the lab kit').and.include('a stray error');
+    expect(stdout).to.not.include('passed');
+    expect(status).to.equal(EXIT.kitBug);
+  });
 
   it('is watched, also where files are newer than the clock', async () => {
     fs.rmSync(path.join(kit, 'tests/1-log/99-mine.spec.ts'), {force: true});

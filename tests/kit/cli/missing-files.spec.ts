@@ -7,7 +7,9 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {refuseMissingFile} from '../../../harness/runner/missing-files';
+import {scenariosOf} from '../../../harness/runner/own-scenarios';
 import {filesGone} from '../../../harness/runner/test-run';
+import {filterByTitle} from '../../../harness/runner/title-filter';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {findAllNamed} from '../../../harness/scenario/labs';
 import type {Subject} from '../../../harness/scenario/subject';
@@ -27,12 +29,12 @@ async function saidOf({gone, lab, of, grep}: Case): Promise<string> {
   const host = new InProcessHost();
   fs.rmSync(path.join(mine.path, gone));
   const asked = {
-    words: [], named: findAllNamed(lab === undefined ? [] : [lab]),
+    named: findAllNamed(lab === undefined ? [] : [lab]),
     subject: {name: 'skeleton', folder: mine.path, ...of},
-    options: grep === undefined ? {} : {grep},
   };
   try {
-    await refuseMissingFile(filesGone(asked), asked, host);
+    const scenarios = filterByTitle(scenariosOf([], asked), grep ?? '');
+    await refuseMissingFile(filesGone(asked), scenarios, {subject: asked.subject, host});
     return '';
   } catch (error) {
     expect(error).to.have.property('name', 'WrongUse');
@@ -44,7 +46,7 @@ async function saidOf({gone, lab, of, grep}: Case): Promise<string> {
 }
 
 describe('a deleted file', () => {
-  it('is words: [], named, with the command that brings it back', async () => {
+  it('is named, with the command that brings it back', async () => {
     expect(await saidOf({gone: 'log.ts', lab: 'log'})).to.equal(
       'skeleton/log.ts is missing, and these tests need it: get it back with ' +
       '"git checkout HEAD -- skeleton/log.ts", or from the kit as you were given it');

@@ -10,7 +10,7 @@ import {ownLabs} from '../shipped-labs';
 import {copyOf, flotilla} from './run-flotilla';
 
 /** Some files more than today, so that a new check may be a file of its own. */
-const LOADED_MOST = 260;
+const LOADED_MOST = 315;
 /** Other commands and protocols, and all that explains, shrinks or draws a failure. */
 const NOT_NEEDED = new RegExp([
   'harness/(diagnosis|instructor|picture|programs|rules|runtime|tools|tutor)/',
@@ -20,13 +20,13 @@ const NOT_NEEDED = new RegExp([
   'harness/host/instrumenter/(counters|statement-marks)', 'node_modules/acorn',
   'harness/scenario/(bounded-runs|failing-story|harm|short)',
   'harness/report/(?!console-report|lab-report|look|report-ending|run-summary|scenario-list|' +
-    'since-last-run|output)',
-  'harness/runner/(told-in-short|mocha-run|spec-)',
+    'mocha-reporter|since-last-run|output)',
+  'harness/runner/(told-in-short|other-reporter-run|spec-)',
 ].join('|'));
 /** These labs' tests provoke errors in the student's code, and note their lines. */
 const LABS_WITH_STACKS = ['1', '2', '7'];
-/** A package that labs can do without takes longer to load than the whole harness. */
-const NOT_LOADED = ['mocha', 'typescript', 'ts-node', 'sinon', 'chai'];
+/** The native compiler does their work here. Only a lab's example needs chai and sinon. */
+const NOT_LOADED = ['typescript', 'ts-node', 'sinon', 'chai'];
 
 interface Counts {
   readonly loaded: readonly string[];

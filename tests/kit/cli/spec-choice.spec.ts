@@ -12,7 +12,6 @@ const filesOf = ({labs, kit}: ChosenSpecs): readonly string[] =>
 
 describe('the choice of spec files', () => {
   const named = findAllNamed([]);
-  const isWhole = true;
 
   it('adds the hidden tests of a named lab with --all, and has only those with --rest', () => {
     const count = (...words: readonly string[]): number =>
@@ -24,9 +23,9 @@ describe('the choice of spec files', () => {
   });
 
   it('runs each file once in a plain run and a run of the rest, and all of them with --all', () => {
-    const plain = filesOf(chooseSpecs(named, {isWhole, withLong: false}));
-    const rest = filesOf(chooseSpecs(named, {isWhole, withLong: true, withUsual: false}));
-    const all = filesOf(chooseSpecs(named, {isWhole, withLong: true}));
+    const plain = filesOf(chooseSpecs(named, {withLong: false}));
+    const rest = filesOf(chooseSpecs(named, {withLong: true, withUsual: false}));
+    const all = filesOf(chooseSpecs(named, {withLong: true}));
 
     expect([...plain, ...rest].sort()).to.deep.equal([...all].sort());
     expect(new Set(all).size).to.equal(all.length);

@@ -1,7 +1,9 @@
 /** The reporter under a mocha of its own, run inside this one. */
 import {expect} from 'chai';
+import {endReport, openReport} from '../../../harness/report/console-report';
+import type {ConsoleReportOptions} from '../../../harness/report/console-report';
 import {FlotillaReporter} from '../../../harness/report/mocha-reporter';
-import type {FlotillaTest, ReporterOptions} from '../../../harness/report/mocha-reporter';
+import type {FlotillaTest} from '../../../harness/report/mocha-reporter';
 import {costStory} from './stories';
 import {passed} from './trace-builder';
 
@@ -11,22 +13,20 @@ type Body = (this: Mocha.Context) => void;
 
 /** Runs tests with the reporter, and returns what it printed and how many mocha says failed. */
 async function run(
-  tests: Readonly<Record<string, Body>>, options: ReporterOptions = {},
+  tests: Readonly<Record<string, Body>>, options: ConsoleReportOptions = {},
 ): Promise<{text: string; failures: number}> {
   let text = '';
-  const mocha = new Mocha({
-    reporter: FlotillaReporter,
-    reporterOptions: {plain: true, ...options, write: (more: string) => {
-      text += more;
-    }},
-  });
+  const shown = {plain: true, ...options, write: (more: string) => { text += more; }};
+  const report = openReport(shown);
+  const mocha = new Mocha({reporter: FlotillaReporter, reporterOptions: {report}});
   mocha.suite.emit('pre-require', {} as never, '', mocha);
   const suite = Mocha.Suite.create(mocha.suite, 'a group');
   for (const [title, body] of Object.entries(tests)) suite.addTest(new Mocha.Test(title, body));
   const failures = await new Promise<number>(resolve => {
     mocha.run(resolve);
   });
-  return {text: text.replace(/Took .* s\n/, ''), failures};
+  await endReport(report, shown);
+  return {text, failures};
 }
 
 function carrying(result: FlotillaTest['flotilla']): Body {

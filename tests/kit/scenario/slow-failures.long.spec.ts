@@ -6,7 +6,8 @@
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {runScenarios} from '../../../harness/runner/lab-run';
+import {openReport} from '../../../harness/report/console-report';
+import {Turns} from '../../../harness/runner/turns';
 import type {ScenarioDefinition, Scene} from '../../../harness/scenario/definition';
 import {findSubject} from '../../../harness/scenario/subject';
 import {LabFailure} from '../../../harness/world/lab-failure';
@@ -41,11 +42,20 @@ async function reportOf(
   sinon.stub(process, 'env').value({...process.env, CI: ci});
   const host = new InProcessHost();
   let text = '';
-  await runScenarios([
+  const tests = [
     ...Array.from({length: failures}, () => scenario('fails', 'c', failing)),
     scenario('short', lastPart, ({cluster}) => cluster.runFor(10)),
     scenario('long', lastPart, ({cluster}) => cluster.runFor(10_000)),
-  ], {subject: findSubject('reference'), host}, {isWhole, write: more => { text += more; }});
+  ];
+  const report = openReport({write: more => { text += more; }});
+  const turns = new Turns({subject: findSubject('reference'), host});
+  await turns.open(tests, report, {isWhole});
+  for (const test of tests) {
+    const turn = await turns.take(test);
+    if ('verdict' in turn) report.result(turn);
+    else report.notRun(turn);
+  }
+  report.end();
   await host.close();
   return text;
 }

@@ -71,7 +71,7 @@ describe('the pieces of .ci/run', () => {
   });
 
   it('together have all work, once', () => {
-    const {labs, kit} = chooseSpecs([], {isWhole: true, withLong: true, withUsual: false});
+    const {labs, kit} = chooseSpecs([], {withLong: true, withUsual: false});
     const whole = ['usual', 'versions', ...[...labs, ...kit].map(toKitPath)];
     const words = [1, 2].flatMap(piece => listPiece(piece, 2));
     expect(words.toSorted()).to.deep.equal(whole.toSorted());

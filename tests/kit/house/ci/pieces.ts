@@ -22,7 +22,7 @@ const ESTIMATES = {usualLabs: 25, furtherLabs: 85, versions: 200, longFile: 4, q
 const CORES_PER_FILE = 0.5;
 
 export function listJobs(costs: SpecCosts): readonly Job[] {
-  const {labs, kit} = chooseSpecs([], {isWhole: true, withLong: true, withUsual: false});
+  const {labs, kit} = chooseSpecs([], {withLong: true, withUsual: false});
   const toJob = (file: KitPath): Job => ({words: [file], cpuSeconds: estimateCpu(file, costs)});
   const quick = kitSpecs().filter(file => !isLong(file)).map(toKitPath).map(toJob);
   return [

@@ -1,0 +1,63 @@
+/**
+ * Loads the student's files for a lab's example, and only while that example runs.
+ *
+ * Promises: no code of the student runs while mocha loads an example, so a file that does not load
+ * cannot stop mocha. Each test gets fresh modules, so `--watch` never tests old code.
+ * Read next: example-hooks.ts; solution-imports.ts.
+ */
+import Module from 'node:module';
+import path from 'node:path';
+import type {Subject} from '../scenario/subject';
+import {isLabExample} from './lab-examples';
+import {findSolutionFile} from './solution-imports';
+
+type Load = (request: string) => object;
+
+const LED_IMPORT = /^#(solution\/|raft$)/;
+
+export class ExampleImports {
+  /** True if a file of the student did not load in the current test. */
+  hasFailedToLoad = false;
+  private subject: Subject | undefined;
+  private filesLoadedBefore: ReadonlySet<string> = new Set();
+
+  /** Make one of these per process, before mocha loads any example. */
+  constructor() {
+    const load = this.load.bind(this);
+    const {require: requireByNode} = Module.prototype as NodeJS.Module;
+    Module.prototype.require = function require(this: NodeJS.Module, request: string): unknown {
+      if (!LED_IMPORT.test(request)) return requireByNode.call(this, request);
+      const loadModule = (): object => load(request, requireByNode.bind(this) as Load);
+      return isLabExample(this.filename) ? loadOnUse(loadModule) : loadModule();
+    };
+  }
+
+  beginTest(subject: Subject): void {
+    this.subject = subject;
+    this.hasFailedToLoad = false;
+    this.filesLoadedBefore = new Set(Object.keys(require.cache));
+  }
+
+  endTest({folder}: Subject): void {
+    this.subject = undefined;
+    for (const file of Object.keys(require.cache)) {
+      const isStudents = file.startsWith(folder + path.sep);
+      if (isStudents && !this.filesLoadedBefore.has(file)) delete require.cache[file];
+    }
+  }
+
+  private load(request: string, loadByNode: Load): object {
+    if (this.subject === undefined) return loadByNode(request);
+    try {
+      return loadByNode(findSolutionFile(request, this.subject) ?? request);
+    } catch (error) {
+      this.hasFailedToLoad = true;
+      throw error;
+    }
+  }
+}
+
+/** Compiled code reads an imported name each time that it uses it. */
+function loadOnUse(loadModule: () => object): object {
+  return new Proxy({}, {get: (_target, name) => Reflect.get(loadModule(), name) as unknown});
+}

@@ -1,0 +1,77 @@
+/**
+ * Gives each scenario its result when its turn comes, under mocha or on the site.
+ *
+ * Promises: a scenario runs at most once. One that has run early only waits for its turn.
+ * Read next: first-news.ts; slow-failures.ts; mocha-tests.ts.
+ */
+import {variables} from '../host/surroundings';
+import type {ConsoleReportOptions} from '../report/console-report';
+import type {LabReport} from '../report/lab-report';
+import {output} from '../report/output';
+import type {NotRun} from '../report/report-ending';
+import {canRunHere} from '../scenario/definition';
+import type {ScenarioDefinition} from '../scenario/definition';
+import {failedToLoad} from '../scenario/outcome';
+import type {ScenarioResult} from '../scenario/outcome';
+import {RepeatedLoop} from '../scenario/repeated-loop';
+import {describeScenario, resultOf} from '../scenario/results';
+import type {ResultOptions} from '../scenario/results';
+import {tellFirstNews} from './first-news';
+import {SlowFailures} from './slow-failures';
+
+export interface TurnOptions {
+  /** Replaces `resultOf`, for a caller that has some results already. */
+  readonly run?: (definition: ScenarioDefinition) => Promise<ScenarioResult>;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export class Turns {
+  private readonly resultsByTest = new Map<ScenarioDefinition, ScenarioResult>();
+  private readonly loops = new RepeatedLoop();
+  private slowFailures: SlowFailures | undefined;
+  private testCount: number | undefined;
+
+  constructor(readonly running: ResultOptions, private readonly options: TurnOptions = {}) {}
+
+  /** Tells of broken earlier steps and of the first failure, before any test has its turn. */
+  async open(
+    definitions: readonly ScenarioDefinition[], report: LabReport, shown: ConsoleReportOptions,
+  ): Promise<void> {
+    this.testCount = definitions.length;
+    // A CI job runs every test, because nobody waits for it.
+    const isInCi = !['', 'false'].includes(variables()['CI'] ?? '');
+    if (shown.isWhole === true && !isInCi) this.slowFailures = new SlowFailures();
+    const runnable = definitions.filter(canRunHere);
+    const opening = await shown.openingLines?.(report.options) ?? [];
+    const first = opening.length > 0 ? runnable[0] : undefined;
+    // A file that does not load breaks the earlier steps too, and has a report of its own.
+    const hasLoaded = first === undefined || !failedToLoad((await this.runOnce(first)).shown);
+    if (hasLoaded) report.notice(opening);
+    await tellFirstNews(runnable, test => this.runOnce(test), {report, before: shown.before});
+  }
+
+  async take(definition: ScenarioDefinition): Promise<ScenarioResult | NotRun> {
+    if (!canRunHere(definition)) return {...describeScenario(definition), needsNode: true};
+    const loop = this.loops.placeIn(definition.lab);
+    if (loop !== undefined) return {...describeScenario(definition), loop};
+    const isLeftOut = await this.slowFailures?.leavesOut(definition, this.running);
+    if (isLeftOut === true) return describeScenario(definition);
+    const result = await this.runOnce(definition);
+    await this.running.onResult?.(definition, result);
+    this.loops.note(result);
+    this.slowFailures?.note(definition, result);
+    return result;
+  }
+
+  private async runOnce(definition: ScenarioDefinition): Promise<ScenarioResult> {
+    const {resultsByTest, testCount, options: {run, signal}} = this;
+    signal?.throwIfAborted();
+    if (testCount !== undefined) {
+      output.showProgress(`${resultsByTest.size} of ${testCount} tests are done`);
+    }
+    const result = resultsByTest.get(definition) ??
+      await (run?.(definition) ?? resultOf(definition, this.running));
+    resultsByTest.set(definition, result);
+    return result;
+  }
+}
