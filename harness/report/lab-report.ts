@@ -147,7 +147,8 @@ export class LabReport {
   end(end: ReportEnd = {}): void {
     this.finishLab();
     this.start();
-    const {options, results, plainTests} = this;
+    const {options, results} = this;
+    const plainTests = this.listToldPlainTests();
     const open = results.filter(({verdict}) => verdict !== 'passed');
     const isCrowded = open.some(({verdict}) => verdict === 'failed') ||
       new Set(open.map(headingOf)).size > 1 || plainTests.some(({state}) => state === 'failed');
@@ -165,6 +166,14 @@ export class LabReport {
     this.write(endingLines({
       results, plainTests, notRun: this.left, end, options, hasLabLines, linesUsed, printNotes,
     }));
+  }
+
+  /** A brief report of a failure has no room for an example that passes. */
+  private listToldPlainTests(): readonly PlainTest[] {
+    const hasProblems = this.results.some(({verdict}) => verdict === 'failed');
+    if (!hasProblems || this.options.brief !== true) return this.plainTests;
+    return this.plainTests
+      .filter(({exampleFile, state}) => exampleFile === undefined || state !== 'passed');
   }
 
   /** A lab's example keeps its line, also where the scenarios have one line per group. */

@@ -67,6 +67,12 @@ describe('a lab\'s example', () => {
     expect(out).to.include('Problem 1').and.not.include('to equal \'1 1 2\'');
   });
 
+  it('takes no line from a failure\'s report if it passes', () => {
+    beforeAppend('if (entry.term === 3) return 0;');
+
+    expect(test('log').out).to.include('Problem 1').and.not.match(/examples? of/i);
+  });
+
   it('waits for an unwritten function', () => {
     const {out} = flotilla(['test', 'log', '--subject', 'skeleton']);
 
