@@ -21,6 +21,7 @@ import {WrongUse} from '../../system/wrong-use';
 import {median} from './median';
 
 const PROGRAM = 'harness/cli/flotilla.js';
+const FIRST_TESTED_STEP = '2';
 const RUN_END = 'Waiting for a save';
 
 export async function benchLabs(runs: number): Promise<void> {
@@ -52,13 +53,20 @@ export function benchLabsBeside(other: string, runs: number): void {
   const heading = `${testCommand({words: ['<lab>']})} on the reference, in turns`;
   print('', heading, row('', ['here', 'beside', 'ratio']));
   for (const lab of coreLabs()) {
-    const turn = (): number[] => [root, other].map(kit => secondsOf(['test', lab.name], kit));
-    // The first turn fills the caches.
-    const turns = Array.from({length: runs + 1}, turn).slice(1);
-    const [here = 0, beside = 0] = [0, 1].map(kit => median(turns.map(times => times[kit]!)));
-    print(row(folderOf(lab),
-      [`${here.toFixed(2)} s`, `${beside.toFixed(2)} s`, (here / beside).toFixed(2)]));
+    print(row(folderOf(lab), timeInTurns(['test', lab.name], other, runs)));
+    const unit = `${lab.number}${lab.parts?.[0]?.letter ?? ''}`;
+    const words = ['test', unit, '--step', FIRST_TESTED_STEP];
+    print(row(`  step ${FIRST_TESTED_STEP}`, timeInTurns(words, other, runs)));
   }
+}
+
+/** Returns the median seconds here and in the other kit, and their ratio. */
+function timeInTurns(words: readonly string[], other: string, runs: number): readonly string[] {
+  const turn = (): number[] => [root, other].map(kit => secondsOf(words, kit));
+  // The first turn fills the caches.
+  const turns = Array.from({length: runs + 1}, turn).slice(1);
+  const [here = 0, beside = 0] = [0, 1].map(kit => median(turns.map(times => times[kit]!)));
+  return [`${here.toFixed(2)} s`, `${beside.toFixed(2)} s`, (here / beside).toFixed(2)];
 }
 
 export function row(name: string, cells: readonly string[]): string {
