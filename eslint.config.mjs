@@ -178,6 +178,12 @@ const BLOCKS = [
     },
   },
   {
+    files: ['harness/**'],
+    // The benchmark's rows are named after the scripts that it times.
+    ignores: ['harness/system/test-command.ts', 'harness/tools/bench/bench-suite.ts'],
+    rules: {'flotilla/no-spelled-test-command': 'error'},
+  },
+  {
     files: ['tests/**'],
     rules: {
       // `expect(x).to.be.empty` is a statement that asserts.

@@ -105,6 +105,16 @@ const EXAMPLES: Readonly<Record<string, Examples>> = {
       'boxOf(\'setTimeout(f, 5)\')',
     ],
   },
+  'flotilla/no-spelled-test-command': {
+    refused: [
+      'f(\'npm test -- log\')', 'f(`Next: npm test ${lab}`)', 'f([\'npm test\', lab])',
+      'f(`npx flotilla test ${lab} --id a`)', 'f(\'See `npm test 4`.\')', 'f(\'npm run test 4\')',
+    ],
+    accepted: [
+      '// npm test log', 'f(/^npm test/)', 'f(\'npm run test:all\')', 'f(\'npx flotilla replay\')',
+      'f(\'The last lines of `npm test` say so.\')',
+    ],
+  },
   'flotilla/server-words': {
     refused: ['f(peers)', '// Each node votes.', 'f(\'Disconnect\')'],
     accepted: ['// Node.js has node_modules.', 'import \'node:fs\''],

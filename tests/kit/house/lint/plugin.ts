@@ -11,6 +11,7 @@ import {noRace, noRealTime} from './real-time';
 import {refuseSelector} from './rule';
 import {serverWords} from './server-words';
 import {maxFunctionLines, noModuleVariable} from './structure';
+import {noSpelledTestCommand} from './test-commands';
 
 function memberNamed(name: string): string {
   return `MemberExpression:matches([property.name="${name}"], [property.value="${name}"])`;
@@ -39,6 +40,7 @@ export const plugin = {
     'no-module-variable': noModuleVariable,
     'no-race': noRace,
     'no-real-time': noRealTime,
+    'no-spelled-test-command': noSpelledTestCommand,
     'no-test-timeout': refuseSelector(
       `CallExpression > ${memberNamed('timeout')}.callee`,
       'A test must not fail on a slow machine. All tests share the limit in .mocharc.json.'),
