@@ -10,7 +10,7 @@
  * Read next: options.ts; commands.ts.
  */
 import type {Command, Option} from 'commander';
-import {testCommand} from '../system/test-command';
+import {writeTestCommand} from '../system/test-command';
 import {swallowed} from './options';
 import {WrongUse} from '../system/wrong-use';
 
@@ -37,7 +37,7 @@ export function refuseNpmOptions(program: Command, words: readonly string[]): vo
   const what = lost.length === 0 ? `may have taken an option before "${stray}"`
     : `took ${lost.map(({long}) => long).join(' and ')}`;
   if (name === 'test' && process.env['npm_lifecycle_event'] === 'test') {
-    const whole = testCommand({words: places, options});
+    const whole = writeTestCommand({words: places, options});
     throw new WrongUse(`npm ${what} for its own: use ${whole}`);
   }
   const written = [

@@ -15,7 +15,7 @@ import type {
 import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {labWord} from '../stories/lab-words';
-import {testCommand} from '../system/test-command';
+import {writeTestCommand} from '../system/test-command';
 import {isEmptyConstructor, usesInitialValue} from './code/initial-values';
 import {earlierLabThatFails} from './ranking/earlier-labs';
 import {holderOf, withHelpers} from './ranking/evidence';
@@ -185,7 +185,7 @@ async function nameByUnselectedTest(inquiry: Inquiry): Promise<FunctionToFix | u
   const named = await nameFunction(Inquiry.open(added, subject, ofDirectTest)!);
   if (named === undefined) return undefined;
   const options = [`--id ${definition.name}`, ...subjectOptions(subject.named)];
-  const command = testCommand({words: [labWord(definition.lab)], options});
+  const command = writeTestCommand({words: [labWord(definition.lab)], options});
   const {line: _line, repaired: _repaired, ...places} = named;
   return {...places, remark: `A test of step ${step} fails too: ${command}`};
 }

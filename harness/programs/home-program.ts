@@ -17,7 +17,7 @@ import type {ServerProgram, Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {isFolder} from '../system/held-files.js';
 import {isProgramSource} from '../system/source-names';
-import {testCommand} from '../system/test-command';
+import {writeTestCommand} from '../system/test-command';
 import {WrongUse} from '../system/wrong-use';
 import {splitCommand} from './command-line';
 import {buildGoLabs} from './go-labs-build';
@@ -120,7 +120,7 @@ function programOfCommand(subject: Subject, lab: Lab, command: string): ServerPr
 /** @throws WrongUse if one of the labs runs TypeScript only. */
 export function expectLabsOfPrograms(labs: readonly Lab[], command: string): void {
   if (labs.every(({isFromScratch}) => isFromScratch === true)) return;
-  const advised = testCommand({words: [12], options: subjectOptions(undefined, command)});
+  const advised = writeTestCommand({words: [12], options: subjectOptions(undefined, command)});
   throw new WrongUse(`only lab 12 runs a program: ${advised}`);
 }
 

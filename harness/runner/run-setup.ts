@@ -25,7 +25,7 @@ import {MINE} from './own-scenarios';
 import type {TestOptions} from './test-options';
 import {TRACE_EVENTS_MAX, TraceWriter} from './trace-writer';
 import {isWarmUp, labWord} from '../stories/lab-words';
-import {testCommand} from '../system/test-command';
+import {writeTestCommand} from '../system/test-command';
 import type {LastRun, TestRun} from './test-run';
 
 export interface RunSetup extends Pick<FinishedRun, 'definitionsByResult' | 'running'> {
@@ -116,7 +116,7 @@ function commandForTest(
   const options = [`--id ${name}`];
   if (seeds !== undefined) options.push(`--seed ${shown.seed}`);
   options.push(...subjectOptions(subject.named, subject.namedProgram));
-  return testCommand({words: [words.includes(MINE) ? MINE : labWord(lab)], options});
+  return writeTestCommand({words: [words.includes(MINE) ? MINE : labWord(lab)], options});
 }
 
 /** A run that a save has ended knows only some of the verdicts, so the others stay. */

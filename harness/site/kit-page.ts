@@ -4,7 +4,7 @@
  * Read next: site-copy.ts, which has the zip.
  */
 import {html} from '../report/markup';
-import {testCommand} from '../system/test-command';
+import {writeTestCommand} from '../system/test-command';
 import {framePage} from './page-frame';
 import type {SiteIdentity} from './page-frame';
 
@@ -35,7 +35,7 @@ translate="no">${KIT_ZIP}</a> here.</p>
   <li>Unzip the kit in a new place, and open a terminal in the folder with its README.md.</li>
   <li>Install its packages, and start the warm-up:
 <pre translate="no">npm ci
-${testCommand({words: ['warm-up'], step: 1})}</pre></li>
+${writeTestCommand({words: ['warm-up'], step: 1})}</pre></li>
 </ol>
 <p>From then on, <code>npx flotilla</code> tells you what to do next.</p>
 <h2>If you have already started</h2>

@@ -5,7 +5,7 @@
  * Read next: test-command.ts.
  */
 import {fileSystem, kitModules, path} from '../host/surroundings';
-import {testCommand} from './test-command';
+import {writeTestCommand} from './test-command';
 import type {TestRequest} from './test-command';
 
 /** A script with further words is not the kit's, because they change what a command runs. */
@@ -15,8 +15,8 @@ const KIT_SCRIPT =
 /** Writes a test command for a reader who is in the current folder, or on the site. */
 export function testCommandHere(request: TestRequest): string {
   const isInBrowser = kitModules.ofNode === undefined;
-  if (isInBrowser) return testCommand(request);
-  return testCommand(request, {hasNpmTest: runsKitHere()});
+  if (isInBrowser) return writeTestCommand(request);
+  return writeTestCommand(request, {hasNpmTest: runsKitHere()});
 }
 
 function runsKitHere(): boolean {

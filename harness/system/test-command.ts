@@ -27,7 +27,7 @@ const STUDENTS_COPY: TestFolder = {hasNpmTest: true};
  * @param folder is where the reader types it. Pages and the grader's texts leave it out, because
  *     students read them in their copy, wherever they were written.
  */
-export function testCommand(
+export function writeTestCommand(
   {words = [], step, options = []}: TestRequest, folder: TestFolder = STUDENTS_COPY,
 ): string {
   if (folder.hasNpmTest && options.length === 0) {

@@ -17,7 +17,7 @@ import {allLabs} from '../../scenario/labs';
 import {removeFolder} from '../../system/remove-folder.js';
 import {WrongUse} from '../../system/wrong-use';
 import {runNpm} from '../../system/run-command';
-import {testCommand} from '../../system/test-command';
+import {writeTestCommand} from '../../system/test-command';
 
 export async function learnCommand(
   folder: string, options: {readonly install: boolean},
@@ -52,7 +52,7 @@ export async function learnCommand(
   print('It is ready.', '', ...describeWays(), '');
   print(`Start with the ten-minute warm-up:\n\n  cd ${typed}`);
   if (!isInstalled) print('  npm ci');
-  print(`  ${testCommand({words: ['warm-up'], step: 1})}`);
+  print(`  ${writeTestCommand({words: ['warm-up'], step: 1})}`);
   await leave(EXIT.passed);
 }
 

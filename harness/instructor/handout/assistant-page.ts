@@ -8,7 +8,7 @@
 import {isAsked} from '../../tutor/quiz/question-sources';
 import {folderOf, isPlayed} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
-import {testCommand} from '../../system/test-command';
+import {writeTestCommand} from '../../system/test-command';
 import {wrap} from '../../world/text-layout';
 import type {Assistant, Choice} from './choice';
 
@@ -103,8 +103,8 @@ function commandsFor({labs}: Choice): readonly string[] {
   const point = (lab: Lab | undefined, command: string, does: string): readonly string[] =>
     (lab === undefined ? [] : [`\`${command.replace('LAB', lab.name)}\` ${does}`]);
   return [
-    ...point(labs[0], testCommand({words: ['LAB']}), 'runs the tests of a lab. A failure says ' +
-      'which rule broke, and ends with a command that replays it.'),
+    ...point(labs[0], writeTestCommand({words: ['LAB']}), 'runs the tests of a lab. A failure ' +
+      'says which rule broke, and ends with a command that replays it.'),
     ...point(labs[0], 'npx flotilla replay <token>', 'is that command. It prints every step of ' +
       'the run. Ask the student which step is the first wrong one.'),
     ...point(labs.findLast(isPlayed), 'npx flotilla play LAB', 'opens a page on which the ' +

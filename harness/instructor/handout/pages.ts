@@ -14,7 +14,7 @@ import type {Lab} from '../../scenario/labs';
 import {kitBuild} from '../../parts/build';
 import {TEST_COMMAND, readTestCommand} from '../../progress/command-reader';
 import {SHORT_WAY} from '../../progress/ways';
-import {testCommand} from '../../system/test-command';
+import {writeTestCommand} from '../../system/test-command';
 import {assistantNote} from './assistant-page';
 import {CONTENTS_PAGE, findBookPage} from './book/book-pages';
 import {absentLabs, filesOf, huntedIn, isUnlocked, neededFiles} from './choice';
@@ -288,7 +288,7 @@ Three servers hold an election, and two of them win. See why:
 
 \`\`\`
 npm ci
-${testCommand({words: ['warm-up'], step: 1})}
+${writeTestCommand({words: ['warm-up'], step: 1})}
 \`\`\`
 
 Add one line to \`skeleton/warm-up/vote.ts\`, and test again. [The warm-up](labs/warm-up/README.md)

@@ -22,7 +22,7 @@ import {leaksIn} from './leaks';
 import {namesRefused} from './names';
 import {writeFiles} from './write-copy';
 import {warmUp} from '../../scenario/labs';
-import {testCommand} from '../../system/test-command';
+import {writeTestCommand} from '../../system/test-command';
 
 /** The copy is not what it should be: what, and what was seen. */
 export class NotProved extends Error {
@@ -129,7 +129,8 @@ async function proveUnwritten(
     expectText(ran, new RegExp(`^Lab ${number}[a-z]? [·-] .*\\n(?:(?!Lab \\d).*\\n)*?` +
       ' *not written yet: \\w+\\(\\)', 'm'));
   }
-  tell(`${testCommand({})} says what is not written yet in ${counted(unwritten.length, 'lab')}` +
+  const command = writeTestCommand({});
+  tell(`${command} says what is not written yet in ${counted(unwritten.length, 'lab')}` +
     `, and exits with 1${took(ran)}`);
 }
 

@@ -11,7 +11,7 @@ import type {BoxId} from '../../host/box';
 import type {RaftMessage} from '../../raft/messages';
 import type {ServerRow} from '../../scenario/outcome';
 import type {Ground} from '../../scenario/protocol';
-import {testCommand} from '../../system/test-command';
+import {writeTestCommand} from '../../system/test-command';
 import type {Chance} from '../../world/chance';
 import {LabFailure} from '../../world/lab-failure';
 import type {Fact, FailureParts} from '../../world/lab-failure';
@@ -42,7 +42,7 @@ export function settingsOfServers(all: ServersByGroup): object {
 }
 
 const OF_RAFT = 'The groups run on your labs 3 to 7, and this is a mistake there: ' +
-  `\`${testCommand({})}\` shows it in a simpler test.`;
+  `\`${writeTestCommand({})}\` shows it in a simpler test.`;
 
 export class GroupServers extends Boxes<RaftMessage> {
   /** One for each group. */

@@ -16,7 +16,7 @@ import {coreLabs, folderOf} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
-import {testCommand} from '../../system/test-command';
+import {writeTestCommand} from '../../system/test-command';
 import {WrongUse} from '../../system/wrong-use';
 import {median} from './median';
 
@@ -50,7 +50,7 @@ export function expectKit(folder: string): string {
 
 export function benchLabsBeside(other: string, runs: number): void {
   expectKit(other);
-  const heading = `${testCommand({words: ['<lab>']})} on the reference, in turns`;
+  const heading = `${writeTestCommand({words: ['<lab>']})} on the reference, in turns`;
   print('', heading, row('', ['here', 'beside', 'ratio']));
   for (const lab of coreLabs()) {
     print(row(folderOf(lab), timeInTurns(['test', lab.name], other, runs)));

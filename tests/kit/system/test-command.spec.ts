@@ -6,7 +6,7 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {testCommandHere} from '../../../harness/system/npm-test';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {testCommand} from '../../../harness/system/test-command';
+import {writeTestCommand} from '../../../harness/system/test-command';
 
 const STEP = {words: ['election'], step: 2};
 const SHORT = 'npm test election step 2';
@@ -32,13 +32,13 @@ const PROJECTS: readonly (readonly [string, string, string])[] = [
 
 describe('a test command', () => {
   it('begins with npm test, and names its step in words', () => {
-    expect(testCommand({})).to.equal('npm test');
-    expect(testCommand({words: [3, '7a']})).to.equal('npm test 3 7a');
-    expect(testCommand(STEP)).to.equal(SHORT);
+    expect(writeTestCommand({})).to.equal('npm test');
+    expect(writeTestCommand({words: [3, '7a']})).to.equal('npm test 3 7a');
+    expect(writeTestCommand(STEP)).to.equal(SHORT);
   });
 
   it('is written whole if an option follows', () => {
-    expect(testCommand({...STEP, options: ['--subject x']})).to.equal(`${WHOLE} --subject x`);
+    expect(writeTestCommand({...STEP, options: ['--subject x']})).to.equal(`${WHOLE} --subject x`);
   });
 });
 
@@ -83,6 +83,6 @@ describe('a test command for the current folder', () => {
 
   it('changes no text that is written for a students\' copy', () => {
     enterProject(withScript('mocha'));
-    expect(testCommand(STEP)).to.equal(SHORT);
+    expect(writeTestCommand(STEP)).to.equal(SHORT);
   });
 });
