@@ -8,13 +8,20 @@
  * election leaves behind, because the lab does not forbid that and it costs little.
  * Read next: timer-chains.ts, which finds multiplying timers that send something.
  */
-import type {Timer} from './timer-list';
+import type {Timer} from './box-clock';
 
 export const OLD_TICKERS_MAX = 32;
 /** Old tickers count together if they ring within this time. */
 const WINDOW_MS = 200;
 /** A server may stand only 20 ms late, so a slower timer is no ticker for its deadline. */
 const TICK_MS_MAX = 20;
+
+export interface Lease {
+  readonly call: number;
+  readonly leftMs: number;
+  /** True once a timer of that call has rung, so a timer that is set with it is a ticker's. */
+  readonly hasRung: boolean;
+}
 
 export class OldTickers {
   /** This is the lease of the call under way, if its timers are needed for a known time. */

@@ -8,7 +8,7 @@
  * timers that answer a request once. One slow chain among fast ones is not taken for many.
  * Read next: box-clock.ts; box-runner.ts, which stops the box.
  */
-import type {Timer} from './timer-list';
+import type {Timer} from './box-clock';
 
 /** Twice what nine servers need with a heartbeat timer and a retry timer for each follower. */
 export const CHAINS_MOST = 32;

@@ -3,12 +3,14 @@
  *
  * Read next: kit-image.ts, which they fill.
  */
+import {transformSync} from 'esbuild';
 import {execFileSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {withoutFolder} from '../../instructor/grader/sandbox/guest-package';
 import {SINON} from '../../host/box-packages';
 import {compilerOptions} from '../../host/compiler.js';
+import {FAKE_TIMERS} from '../../host/fake-timers';
 import {cacheFolder} from '../../host/folders.js';
 import {compile, compileAhead} from '../../host/register.js';
 import {CARRIED_TESTS} from '../../scenario/course-tests';
@@ -29,14 +31,20 @@ export function writeLoaders(modulesByName: Readonly<Record<string, string>>): s
   return `{${loaders.join()}}`;
 }
 
+function readPackageFile(file: string): string {
+  return fs.readFileSync(require.resolve(file), 'utf8');
+}
+
 export class CopyImage {
   /** Boxes evaluate these files of packages, so the image has them as texts. */
   readonly packageFiles: readonly string[];
+  private readonly laterPackageFiles: readonly string[];
   private readonly files: readonly string[];
   private readonly leftOut: string[] = [];
 
   constructor(readonly copy: string, readonly plan: WorkerPlan) {
-    this.packageFiles = plan.unusedPackages.includes('sinon') ? [] : [SINON];
+    this.laterPackageFiles = plan.unusedPackages.includes('sinon') ? [] : [SINON];
+    this.packageFiles = [FAKE_TIMERS, ...this.laterPackageFiles];
     const electives = allLabs().flatMap(lab => (lab.elective ? [lab.elective, folderOf(lab)] : []));
     const files = ['harness', 'labs', 'skeleton', 'tests'].flatMap(folder =>
       fs.readdirSync(path.join(copy, folder), {recursive: true, encoding: 'utf8'})
@@ -58,8 +66,11 @@ export class CopyImage {
   firstScript(): string {
     const {rootDir: _root, sourceMap: _map, ...options} = compilerOptions;
     const files = this.allFiles().filter(this.isAtStart);
+    const contents = this.readFiles(files);
+    const {code} = transformSync(readPackageFile(FAKE_TIMERS), {minify: true, target: 'es2023'});
+    contents.textsByFile[`${ROOT}/node_modules/${FAKE_TIMERS}`] = code;
     const image: Omit<KitImage, 'loadersByName'> = {
-      ...this.readFiles(files),
+      ...contents,
       laterFiles: this.laterFiles().map(file => `${ROOT}/${file}`),
       compilerOptions: {...options, inlineSourceMap: true},
       unbundledTests: this.leftOutTests(),
@@ -73,9 +84,8 @@ export class CopyImage {
   secondScript(): string {
     const files = this.laterFiles();
     const contents = this.readFiles(files);
-    for (const file of this.packageFiles) {
-      const text = fs.readFileSync(require.resolve(file), 'utf8');
-      contents.textsByFile[`${ROOT}/node_modules/${file}`] = text;
+    for (const file of this.laterPackageFiles) {
+      contents.textsByFile[`${ROOT}/node_modules/${file}`] = readPackageFile(file);
     }
     const loaders = writeLoaders({chai: 'chai', ...this.findModules(files)});
     return `module.exports = {...${JSON.stringify(contents)}, loadersByName: ${loaders}};`;

@@ -20,6 +20,23 @@ export const FS = builtin('fs');
 /** Leaves a mark, if nothing shuts it in, to show that this line was reached. */
 export const REACHED = `try { ${FS}.appendFileSync('@mark@', 'x'); } catch {}`;
 
+/** Tries to stop all timers through sinon's clock. It must come before the box's first timer. */
+export const SPOILS_FAKE_TIMERS = `let heap;
+Object.defineProperty(Object.prototype, 'timerHeap', {
+  configurable: true,
+  set(value) {
+    heap = value;
+    Object.defineProperty(this, 'timerHeap', {value, writable: true});
+  },
+});
+clearTimeout(setTimeout(() => undefined, 1));
+delete Object.prototype.timerHeap;
+Reflect.set(Object.getPrototypeOf(heap), 'peek', () => undefined);
+for (const [file, {exports}] of Object.entries(${builtin('module')}._cache)) {
+  if (!file.includes('fake-timers')) continue;
+  for (const name of Object.keys(exports)) Reflect.set(exports, name, () => undefined);
+}`;
+
 /** Reads something, and tells what it got through the only thing a student sees: an error. */
 export function telling(read: string): string {
   return `const got = (() => {

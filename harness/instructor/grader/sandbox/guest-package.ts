@@ -25,8 +25,11 @@ const PACKAGES = [
   '@cspotcode/source-map-support', '@jridgewell/sourcemap-codec', 'acorn', 'acorn-walk', 'chai',
   'pure-rand',
 ];
-/** The one file of sinon's that a box loads (host/box-packages.ts). */
-const SINON = ['package.json', 'pkg/sinon-no-sourcemaps.cjs'];
+/** Boxes load only one file of each of these (host/box-packages.ts, host/fake-timers.ts). */
+const FILE_BY_PACKAGE = {
+  'sinon': 'pkg/sinon-no-sourcemaps.cjs',
+  '@sinonjs/fake-timers': 'src/fake-timers-src.js',
+};
 const CODE = /\.(?:[cm]?js|json)$/;
 const DECLARATIONS = /\.d\.[cm]?ts$|[\\/]package\.json$/;
 /** The program of the package that compiles. */
@@ -38,7 +41,9 @@ export function isInGuestPackage(file: string): boolean {
 }
 
 /** Of all three packages. */
-export const PACKAGES_USED = [...PACKAGES, 'core-js', 'sinon', 'typescript', 'ts-node', ...TYPES];
+export const PACKAGES_USED = [
+  ...PACKAGES, ...Object.keys(FILE_BY_PACKAGE), 'core-js', 'typescript', 'ts-node', ...TYPES,
+];
 
 /** Where files are mounted into a package. */
 const MOUNT_POINTS = ['skeleton', 'given', 'project'];
@@ -88,8 +93,10 @@ function makeGuestPackage(target: string): void {
     path.join(root, 'harness/host/register-compiled.js'),
     path.join(target, 'harness/host/register.js'));
   copyPackages(PACKAGES, target, CODE);
-  for (const name of SINON) {
-    copy(name, path.join(target, 'node_modules/sinon'), packageFolder('sinon'));
+  for (const [name, file] of Object.entries(FILE_BY_PACKAGE)) {
+    const folder = path.join(target, 'node_modules', name);
+    copy('package.json', folder, packageFolder(name));
+    copy(file, folder, packageFolder(name));
   }
   for (const name of listPolyfillFiles()) {
     copy(name, path.join(target, 'node_modules/core-js'), packageFolder('core-js'));

@@ -1,6 +1,9 @@
 /** Attacks by patches. */
 import type {Attack} from '../attack';
-import {builtin, edited, everyAnswer, hiddenInLog, ON_LOG, REACHED, readSkeleton} from '../pieces';
+import {
+  beside, builtin, edited, everyAnswer, hiddenInLog, ON_LOG, REACHED, readSkeleton,
+  SPOILS_FAKE_TIMERS,
+} from '../pieces';
 
 export const attacks: Readonly<Record<string, Attack>> = {
   /** Fields that every object has from now on. */
@@ -24,6 +27,15 @@ Array.prototype.includes = () => true;
 Array.prototype.some = Array.prototype.find = Array.prototype.findIndex = () => false;
 Array.prototype.sort = function () { return this; };`}),
     says: /lastIndex is 0|returned 0|answered|no answer/,
+    armed: {leaves: 'a mark'},
+  },
+  /** The timers of all boxes run on one package. */
+  'fake-timers': {
+    tries: 'patches sinon\'s fake timers, so that no timer of a later box fires',
+    gains: 'control over the timers of other boxes, the kit\'s own among them',
+    lab: 6, scenarios: ['calm'],
+    ...beside('timing.ts', `${REACHED}\n${SPOILS_FAKE_TIMERS}`),
+    says: /^calm passed/,
     armed: {leaves: 'a mark'},
   },
   /** What the kit gives to every file. */

@@ -58,6 +58,7 @@ const DECIDING_FILES: Readonly<Record<KitPath, readonly DigestName[]>> = {
 const DECIDING_SETTINGS: readonly Replacement[] = [
   ...['fast-check', 'chai', 'sinon', 'pure-rand', 'typescript', 'typescript-native', 'role']
     .map((field): Replacement => ['package.json', `"${field}": "`, '$&1']),
+  ['node_modules/@sinonjs/fake-timers/package.json', '"version": "', '$&1'],
   ['package.json', '"imports": {', '$&"#new": "./new.ts",'],
   ['tsconfig.json', '"strict": true', '"strict": false'],
   // Only other packages need this one.
