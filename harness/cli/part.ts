@@ -73,5 +73,6 @@ export const part: Part = {
     'harness/runner/second-core.ts': 'It looks for an idle core now and then.',
     'harness/runner/spec-process.ts': 'It yields to the event loop between spec files.',
     'harness/runner/spec-processes.ts': 'It times spec files, and shows progress.',
+    'harness/runner/unit-test-rejections.ts': 'It waits for the real timers of a unit test.',
   },
 };

@@ -61,6 +61,8 @@ interface OriginalImport {
 
 type Factory = (...environment: readonly unknown[]) => ModuleFunction;
 
+/** A direct test may import these, although the student's files in its box may not. */
+const ASSERTION_PACKAGES = ['chai', 'sinon'];
 const FOR_TESTS = 'only your tests may import it';
 /** Said after "imports 'timers' — ". */
 const INSTEAD: Readonly<Record<string, string>> = {
@@ -379,6 +381,8 @@ function resolve(
     return fileBeside(from, name);
   }
   if (spec.packages?.includes(name) === true) return {package: name};
+  const isDirectTest = importer === undefined && from.startsWith(testsFolder + path.sep);
+  if (isDirectTest && ASSERTION_PACKAGES.includes(name)) return {package: name};
   const plain = name.replace(/^node:/, '');
   if (isAllowedBuiltin(plain)) return {builtin: plain};
   throw refusedImport(name, from, importer, spec);

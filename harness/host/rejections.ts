@@ -3,7 +3,8 @@
  *
  * Node.js tells the whole process, so there is one listener for all in-process hosts of it. One box
  * runs at a time, and its rejections are told before its input is over.
- * Promises: a rejection while no box runs is the kit's own and ends the process, as Node would.
+ * Promises: a rejection while no box runs is the kit's own and ends the process, as Node would,
+ * unless it is a unit test's.
  * Read next: in-process-host.ts.
  */
 import {eventLoop} from './surroundings';
@@ -15,6 +16,8 @@ export interface Rejectable {
 export class RejectionWatch {
   /** The box whose input is under way. */
   running: Rejectable | undefined;
+  /** True while runner/unit-test-rejections.ts takes the rejections that are no box's. */
+  isWatchedOutsideBoxes = false;
   private readonly seen = new WeakSet<Promise<unknown>>();
   private hosts = 0;
   private stopWatching: (() => void) | undefined;
@@ -32,8 +35,8 @@ export class RejectionWatch {
     // Mocha emits each rejection a second time.
     if (this.seen.has(promise)) return;
     this.seen.add(promise);
-    if (this.running === undefined) throw reason;
-    this.running.fail(reason, true);
+    if (this.running !== undefined) this.running.fail(reason, true);
+    else if (!this.isWatchedOutsideBoxes) throw reason;
   };
 }
 

@@ -3,6 +3,7 @@
  *
  * Promises: a loop that does not end fails its test, with the student's line, and the other tests
  * still run. Stacks have the right lines under nyc too, and quote the student's line.
+ * A rejected promise that nobody awaits fails its test (unit-test-rejections.ts).
  * Read next: host/work-limit.ts; cli/mocha-setup.ts, cli/run-process.ts and mocha-tests.ts.
  */
 import Module from 'node:module';
@@ -14,9 +15,11 @@ import {isDebugged, mapStacksBy, root} from '../host/register.js';
 import {WorkLimit} from '../host/work-limit';
 import type {ExceededLimit} from '../host/work-limit';
 import type {TestWithResult} from '../scenario/mocha-bridge';
+import {computedOnce} from '../system/computed-once';
 import {isTestSource} from '../system/source-names';
 import {isLabExample} from './lab-examples';
 import {HANGS_AFTER_MS} from './mocha-run';
+import {UnitTestRejections} from './unit-test-rejections';
 
 /** A test that waits longer has forgotten to call `done`, or to advance its fake clock. */
 const TIMEOUT_MS = 10_000;
@@ -26,8 +29,15 @@ interface Compiling {
   _compile(code: string, file: string, ...others: readonly unknown[]): unknown;
 }
 
+interface UnitTestHooks extends RootHookObject {
+  /** A caller that has hooks of its own adds them to these. */
+  readonly afterAll: Mocha.Func[];
+}
+
 const limit = new WorkLimit(throwEndless);
 const countedFolders = new Set<string>();
+const watchRejections = computedOnce(() =>
+  new UnitTestRejections(error => addQuote(error, [...countedFolders].at(-1)!)));
 
 /** Counts the work of all code that is loaded from this folder from now on. */
 export function countWorkIn(folder: string): void {
@@ -36,23 +46,29 @@ export function countWorkIn(folder: string): void {
 }
 
 /** Counts the work of the solution in this folder, and returns the hooks that mocha needs. */
-export function limitUnitTests(folder: string): RootHookObject {
+export function limitUnitTests(folder: string): UnitTestHooks {
   countWorkIn(folder);
   // A unit test makes its data itself, so it gets the limits of long work.
   limit.beginLongWork();
   limit.beginStep();
+  const rejections = watchRejections();
   return {
     beforeEach(this: Mocha.Context) {
       limit.beginStep();
       const test = this.currentTest!;
       const hasKitsTimeout = test.timeout() === HANGS_AFTER_MS;
       if (hasKitsTimeout && isUnitTest(test.file ?? '')) test.timeout(TIMEOUT_MS);
+      rejections.beginTest(test);
     },
     afterEach(this: Mocha.Context) {
       const test: Mocha.Test & TestWithResult = this.currentTest!;
+      rejections.endTest(test);
       // A scenario's failure has its quote already.
       if (test.err !== undefined && test.flotilla === undefined) addQuote(test.err, folder);
     },
+    afterAll: [function unawaitedPromises(this: Mocha.Context, done: Mocha.Done) {
+      rejections.endRun(this.runnable(), done);
+    }],
   };
 }
 

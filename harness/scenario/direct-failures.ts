@@ -5,6 +5,7 @@
  */
 import {findReason} from '../guests/direct/case-story';
 import type {CaseStep, CaseStory, Mismatch} from '../guests/direct/case-story';
+import type {DirectAnswer} from '../guests/direct/direct-guest';
 import type {DirectTest} from '../guests/direct/direct-test';
 import {LabFailure} from '../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
@@ -35,6 +36,8 @@ export function failureOfMismatch(mismatch: Mismatch, failed: FailedCase): LabFa
   return new LabFailure({
     kind: 'contract', rule: DIRECT_TEST, form: test.calls, isDirect: true,
     claim: describeMismatch({...mismatch, name: subject}, story),
+    // Two long arrays are cut short, and may then read the same.
+    compared: actual === expected ? mismatch.detail : {actual, expected},
     facts: [
       ...storyFacts(story),
       {who: 'Expected', what: `${subject} is ${expected}`},
@@ -46,6 +49,24 @@ export function failureOfMismatch(mismatch: Mismatch, failed: FailedCase): LabFa
     code: [],
     ...call !== undefined && {call},
     ...why !== undefined && {why: {source, text: why}},
+  });
+}
+
+/** An assertion of chai or sinon has failed in the case. */
+export function failureOfAssertion(
+  {message, compared, place}: NonNullable<DirectAnswer['assertion']>,
+  {test, story = NO_STORY}: FailedCase,
+): LabFailure {
+  const call = story.steps.at(-1)?.name;
+  return new LabFailure({
+    kind: 'contract', rule: DIRECT_TEST, form: test.calls, isDirect: true,
+    claim: makeClaim(`${describeLastMoment(story)}, an assertion failed — ${message}.`, story),
+    compared,
+    facts: [...storyFacts(story), ...setUpFacts(story), ...purposeFacts(test, story)],
+    functions: [test.calls, ...test.alsoCalls ?? []],
+    code: [],
+    testPlace: place,
+    ...call !== undefined && {call},
   });
 }
 
@@ -77,9 +98,12 @@ function reasonOfTest({why}: DirectTest, name: string, story: CaseStory): string
 }
 
 function describeMismatch(mismatch: Mismatch, story: CaseStory): string {
-  const last = story.steps.at(-1);
-  const moment = last === undefined ? 'in this test' : `after ${describeMoment(last)}`;
-  return makeClaim(`${moment}, ${describeFinding(mismatch)}.`, story);
+  return makeClaim(`${describeLastMoment(story)}, ${describeFinding(mismatch)}.`, story);
+}
+
+function describeLastMoment({steps}: CaseStory): string {
+  const last = steps.at(-1);
+  return last === undefined ? 'in this test' : `after ${describeMoment(last)}`;
 }
 
 function describeFinding({name, actual, expected, detail}: Mismatch): string {

@@ -87,17 +87,19 @@ async function runInBox(
   });
   addBox('direct', BOX, [BOX]);
   const request: DirectRequest = {file, name, firstCase: news.passedCase + 1, tellsStory};
-  let mismatch: Mismatch | undefined;
+  let answer: DirectAnswer;
   try {
     const call = world.call(BOX, 'direct test', request);
     const hasEnded = await world.run(caseMsMax, () => call.done);
-    mismatch = hasEnded ? (JSON.parse(call.value!) as DirectAnswer).mismatch : NEVER_ENDS;
+    answer = hasEnded ? JSON.parse(call.value!) as DirectAnswer : {mismatch: NEVER_ENDS};
   } catch (error) {
     if (!(error instanceof LabFailure)) throw error;
     throw loadFailures().failureOfFault(error.parts, {...found, story: news.story});
   }
-  if (mismatch === undefined) return;
-  throw loadFailures().failureOfMismatch(mismatch, {...found, story: news.story});
+  const {mismatch, assertion} = answer;
+  const failed = {...found, story: news.story};
+  if (mismatch !== undefined) throw loadFailures().failureOfMismatch(mismatch, failed);
+  if (assertion !== undefined) throw loadFailures().failureOfAssertion(assertion, failed);
 }
 
 function loadFailures(): typeof import('./direct-failures') {

@@ -3,12 +3,14 @@
  *
  * Promises: the result is left on mocha's test as `flotilla`, where the kit's reporter finds it.
  * Other reporters get an error whose message has the claim and the replay command. Its stack has
- * the whole explanation, the student's lines and the test's line.
+ * the whole explanation, the student's lines and the test's line. If the failure compares two
+ * values, the error has them as `actual` and `expected`.
  * Read next: report/mocha-reporter.ts; runner/mocha-session.ts.
  */
 import type Mocha from 'mocha';
 import {InProcessHost} from '../host/in-process-host';
 import {eventLoop, path, root} from '../host/surroundings';
+import type {Comparison} from '../world/lab-failure';
 import type {ScenarioDefinition} from './definition';
 import type {ScenarioResult} from './outcome';
 import {registry} from './registry';
@@ -25,6 +27,8 @@ const INDENT = '     ';
 const FRAMES_MAX = 8;
 /** It matches 'advanceCommitIndex (skeleton/commit.ts:61)' and 'skeleton/commit.ts:61'. */
 const PLACE = /^(?:(.*?) \()?(.+):(\d+)\)?$/;
+/** Beside a diff, mocha prints only the start of a message that matches this, and no stack. */
+const LIKE_CHAI = /^([^:]+): expected/;
 
 interface FailureDetails {
   /** These lines replace the message at the top of the stack. */
@@ -35,12 +39,15 @@ interface FailureDetails {
 /** A scenario did not pass; its result says why. */
 export class ScenarioFailed extends Error {
   override readonly name = 'ScenarioFailed';
+  declare readonly actual?: string;
+  declare readonly expected?: string;
   /** It is private, because mocha's JSON would include the whole trace. */
   readonly #result: ScenarioResult;
 
   constructor(result: ScenarioResult, {explanation, frames = []}: FailureDetails = {}) {
     const summary = summaryOf(result);
-    super(summary.join('\n'));
+    super(summary.join('\n').replace(LIKE_CHAI, '$1, expected'));
+    Object.assign(this, comparedTexts(result));
     this.#result = result;
     const [first, ...rest] = explanation ?? summary;
     this.stack = [
@@ -53,6 +60,14 @@ export class ScenarioFailed extends Error {
   get result(): ScenarioResult {
     return this.#result;
   }
+}
+
+function comparedTexts({shown: {failure}}: ScenarioResult): Comparison | undefined {
+  const compared = failure?.parts.compared;
+  if (compared === undefined) return undefined;
+  const {textsForDiff} =
+    require('../guests/assertions') as typeof import('../guests/assertions');
+  return textsForDiff(compared);
 }
 
 function summaryOf({shown: {failure, notWritten}}: ScenarioResult): readonly string[] {

@@ -1,5 +1,5 @@
 /**
- * Reports an error in a scenario that a student wrote: a failed assertion, or a misused verb.
+ * Reports an error in a scenario that a student wrote: an exception, or a misused verb.
  *
  * Promises: an error in a test of the kit or of a course is never blamed on the student.
  * Read next: kit-error.ts, which reports those; own-test-watch.ts.
@@ -12,6 +12,9 @@ import type {Subject} from './subject';
 
 /** This captures the file and the line in '    at body (/kit/skeleton/my.spec.ts:12:5)'. */
 const TEST_FRAME = /^\s+at (?:async )?(?:[^/\\]*? \()?(.*\.(?:spec|test)\.[jt]s):(\d+):\d+\)?$/;
+
+export const DOUBT = 'Your test asks for this in the line below. Would correct servers do that ' +
+  'at this moment? If so, the mistake is in your servers.';
 
 /** Undefined unless the scenario is a student's own. */
 export function partsOfOwnTestError(
@@ -44,7 +47,7 @@ export function findOwnPlace(error: unknown, subject?: Subject): string | undefi
 }
 
 /** A file of the subject is named as in other failures, so that a report can quote it. */
-function shownName(file: string, subject: Subject | undefined): string {
+export function shownName(file: string, subject: Subject | undefined): string {
   if (subject === undefined) return path.basename(file);
   const start = [subject.folder, fileSystem.realPath(subject.folder)]
     .find(folder => file.startsWith(folder + path.sep));

@@ -8,12 +8,9 @@
 import {LabFailure} from '../world/lab-failure';
 import type {FailureParts} from '../world/lab-failure';
 import type {Scene} from './definition';
-import {findOwnPlace, partsOfOwnMistake} from './own-test-error';
+import {DOUBT, findOwnPlace, partsOfOwnMistake} from './own-test-error';
 import type {TestCall, TestJudge, TestMistake} from './protocol';
 import type {Subject} from './subject';
-
-const DOUBT = 'Your test asks for this in the line below. Would correct servers do that at this ' +
-  'moment? If so, the mistake is in your servers.';
 
 interface WatchedCall extends TestCall {
   /** Only a failure reads this stack. */

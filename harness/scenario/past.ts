@@ -7,6 +7,7 @@
  * report that function.
  * Read next: protocols/raft/pasts.ts, the pasts of a Raft server.
  */
+import {isAssertionError} from '../guests/assertions';
 import {LabFailure} from '../world/lab-failure';
 import type {FailureParts} from '../world/lab-failure';
 import type {ScenarioDefinition, ScenarioOptions, Scene} from './definition';
@@ -58,7 +59,7 @@ export async function inThePast(play: () => Promise<unknown> | undefined): Promi
   } catch (error) {
     const isOfTheCode = error instanceof NotWrittenFault || (error instanceof LabFailure &&
       error.parts.kind !== 'kit' && (error.parts.cause ?? 'fault') === 'fault');
-    throw isOfTheCode ? new SkippedPast(error.message) : error;
+    throw isOfTheCode || isAssertionError(error) ? new SkippedPast(error.message) : error;
   }
 }
 

@@ -271,7 +271,11 @@ export function withoutPlaces(parts: FailureParts): FailureParts {
 function partsOf(error: unknown, {definition, rig, subject}: FailedRig): FailureParts {
   // A search asks boxes outside of any world, which would have said this.
   if (error instanceof HostDied) return hostFailure(error).parts;
-  if (!(error instanceof LabFailure)) return partsOfUnexpected(definition, error, subject);
+  if (!(error instanceof LabFailure)) {
+    const {partsOfAssertion} = require('./failed-assertion') as typeof import('./failed-assertion');
+    return partsOfAssertion(definition, error, subject) ??
+      partsOfUnexpected(definition, error, subject);
+  }
   const {parts} = error;
   const isTold = parts.kind !== 'progress' || (parts.facts ?? []).length > 0;
   return isTold ? parts : {...parts, facts: rig.whatAllDid()};

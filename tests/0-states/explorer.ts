@@ -10,7 +10,7 @@ import type {NamedModel} from '../../harness/guests/states/models';
 import type {Scene} from '../../harness/scenario/definition';
 import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {LabFailure} from '../../harness/world/lab-failure';
-import type {Fact, FailureParts, RuleId} from '../../harness/world/lab-failure';
+import type {Comparison, Fact, FailureParts, RuleId} from '../../harness/world/lab-failure';
 import {counted} from '../../harness/world/text-layout';
 import {canonical} from '../1-log/log-notation';
 import {DEADLOCKS_BY_MODEL} from './known-deadlocks';
@@ -100,7 +100,8 @@ export class Explorer {
     if (states.length === count) return this.expectFewCalls();
     this.fail('all-deadlocks',
       `deadlocks() found ${counted(states.length, 'state')} in the model "${this.known.model}" — ` +
-      `it must find ${count}.`, [], 'An event may be allowed but leave the state unchanged.');
+      `it must find ${count}.`, [], 'An event may be allowed but leave the state unchanged.',
+      {actual: states.length, expected: count});
   }
 
   /** @param length of the shortest way; undefined if there is none. */
@@ -136,7 +137,7 @@ export class Explorer {
     if (path.length === length) return this.expectFewCalls();
     this.fail('shortest-way',
       `${by} found a path of length ${path.length} — the shortest has length ${length}.`,
-      [{who: 'the way', what: shown(path)}]);
+      [{who: 'the way', what: shown(path)}], undefined, {actual: path.length, expected: length});
   }
 
   private async path(
@@ -297,8 +298,10 @@ export class Explorer {
     ];
   }
 
-  private fail(rule: RuleId, claim: string, facts: readonly Fact[], hint?: string): never {
-    const parts = this.partsOf(rule, claim, facts);
+  private fail(
+    rule: RuleId, claim: string, facts: readonly Fact[], hint?: string, compared?: Comparison,
+  ): never {
+    const parts = {...this.partsOf(rule, claim, facts), compared};
     throw new LabFailure(hint === undefined ? parts : {...parts, hint});
   }
 

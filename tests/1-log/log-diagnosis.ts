@@ -40,6 +40,7 @@ export function diagnose(wrong: Wrong): LabFailure {
   };
   return new LabFailure({
     kind: 'contract', ...verdict, facts: factsOf(wrong), code: codeThatShows(wrong),
+    compared: {actual: wrong.held, expected: wrong.wanted},
   });
 }
 

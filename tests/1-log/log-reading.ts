@@ -161,6 +161,7 @@ function methodsDiffer(
       `${detail(entries[position])}`},
   ];
   return disagreement({
+    compared: {actual: read, expected: entries},
     form: patternOf(method), facts,
     code: isList
       ? codeOfList(read, entries) : printCode(`log.${method}`, jsonAt(entries, position)),

@@ -7,7 +7,7 @@ import type {Json, LogEntry} from '#raft';
 import type {Answer, ScriptValue, Thrown} from '../../harness/guests/scripted/script';
 import {patternOf} from '../../harness/world/broken-rule';
 import {LabFailure} from '../../harness/world/lab-failure';
-import type {RuleId} from '../../harness/world/lab-failure';
+import type {Comparison, RuleId} from '../../harness/world/lab-failure';
 import {codeOf, draw, positionOf} from './log-notation';
 
 /** An argument as a person writes it in TypeScript. */
@@ -57,6 +57,7 @@ export function wrongValue({rule, form, claim, got, wanted, who, code}: {
 }): LabFailure {
   return new LabFailure({
     kind: 'contract', rule, form, claim, ...(code === undefined ? {} : {code}),
+    compared: compareAnswer(got, wanted),
     facts: [
       {who: cut(who, 40), what: shownAnswer(got)},
       {who: 'expected', what: wanted === undefined ? 'undefined' : cut(codeOf(wanted))},
@@ -95,6 +96,7 @@ export function wrongAnswer({answer, before, prev, success}: {
       'false.';
   return new LabFailure({
     kind: 'contract', rule: 'consistency-check',
+    compared: compareAnswer(answer, success),
     found: isBoolean ? success ? 'refused' : 'accepted' : patternOf(shownAnswer(answer)),
     form: here === 'no entry' ? here : 'an entry',
     claim, facts,
@@ -138,4 +140,10 @@ export function badlyRefused(
 
 function cut(text: string, width = 60): string {
   return text.length <= width ? text : `${text.slice(0, width - 1)}…`;
+}
+
+/** An error or a refusal is no value, so it is compared with nothing. */
+export function compareAnswer(answer: Answer, expected: unknown): Comparison | undefined {
+  if ('value' in answer) return {actual: answer.value, expected};
+  return 'undefined' in answer ? {actual: undefined, expected} : undefined;
 }

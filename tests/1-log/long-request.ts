@@ -10,7 +10,7 @@ import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {LabFailure} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
 import {withoutAddedFields} from './log-notation';
-import {shownAnswer} from './log-verdicts';
+import {compareAnswer, shownAnswer} from './log-verdicts';
 
 const COUNT = 150_000;
 
@@ -42,6 +42,7 @@ export async function expectLongRequest(object: ScriptedObject): Promise<void> {
     const answer = [taken, last, term, entry, length][n];
     throw new LabFailure({
       kind: 'contract', rule: 'takes-a-long-request', form: patternOf(asked[n] ?? ''),
+      compared: answer && compareAnswer(answer, value),
       claim: `RaftLog answered ${asked[n] ?? ''} with ` +
         `${shownAnswer(answer ?? {value: null})} — it was given ${COUNT} entries in ` +
         'one request, and must add them all.',

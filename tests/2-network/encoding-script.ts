@@ -41,6 +41,7 @@ export class EncodingScript extends RecordedScript {
     const fault = faultIn(frame, value);
     if (fault === undefined) return;
     this.break(ENCODED, {
+      compared: {actual: frame, expected: message(value).bytes},
       what: `The frame of ${shown(value)} ${fault.words}`,
       facts: [
         {who: 'the frame', what: frame === undefined ? 'no Uint8Array' : hexWords(frame)},
@@ -63,6 +64,7 @@ export class EncodingScript extends RecordedScript {
     const after = bytesIn(await this.ask(looking)) ?? new Uint8Array();
     if (before.length > 0 && isDeepStrictEqual(before, after)) return;
     this.break(rule, {
+      compared: {actual: after, expected: before},
       what: `The frame of ${shown(first)} changed when ${shown(second)} was encoded`,
       facts: [
         {who: 'before', what: hexWords(before)}, {who: 'after', what: hexWords(after)},

@@ -61,6 +61,7 @@ export class FramingScript extends RecordedScript {
         {who: 'this chunk', what: `returned ${framesWords(found)}`},
         {who: 'expected', what: `${framesWords(awaited)}`},
       ],
+      compared: {actual: found, expected: awaited},
       hint: rule.hints?.[symptomOf(found.map(frameWords), awaited.map(frameWords))],
       ...formOfDifference(found, awaited),
     });
@@ -98,6 +99,7 @@ export class FramingScript extends RecordedScript {
         {who: 'in total', what: framesWords(found)},
         {who: 'expected', what: framesWords(stream.frames)},
       ],
+      compared: {actual: found, expected: stream.frames},
       hint: rule.hints?.[symptomOf(found.map(frameWords), stream.frames.map(frameWords))],
       ...formOfDifference(found, stream.frames),
     });

@@ -61,6 +61,7 @@ export class NetworkScript extends NetworkVerbs {
     const outcome = `${first} reached ${words(reached.get(first)!.join(' '))}, but must reach ` +
       words(awaited[first]!);
     this.break(rule, {
+      compared: {actual: reached.get(first)!.join(' '), expected: awaited[first]},
       what: {text: `Messages from ${outcome}`, storedAs: outcome},
       facts: wrong.flatMap(from => [
         {who: from, what: `reached ${words(reached.get(from)!.join(' '))}`},
@@ -84,6 +85,7 @@ export class NetworkScript extends NetworkVerbs {
         {who: name, what: `is ${shown(found)}`},
         {who: 'expected', what: `it stays ${shown(awaited)}`},
       ],
+      compared: {actual: found, expected: awaited},
       hint: rule.hints?.other,
     });
   }
@@ -101,6 +103,7 @@ export class NetworkScript extends NetworkVerbs {
         text: `RaftNetwork logged: ${words(told)}`,
         storedAs: `RaftNetwork told its log: ${words(told)}`,
       },
+      compared: {actual: told, expected: wanted},
       facts: [{who: 'logged', what: words(told)}, {who: 'expected', what: words(wanted)}],
       hint: rule.hints?.[symptomOf(told, wanted)],
     });
@@ -156,6 +159,7 @@ export class NetworkScript extends NetworkVerbs {
         {who: server, what: `received ${words(found)}`},
         {who: 'expected', what: `${server} receives ${words(awaited.atMs)}`},
       ],
+      compared: {actual: found, expected: awaited.atMs},
       hint: rule.hints?.[symptomOf(found.map(String), awaited.atMs.map(String))],
     });
   }
@@ -183,6 +187,7 @@ export class NetworkScript extends NetworkVerbs {
       .findIndex((_, n) => words(first[n]) !== words(second[n]));
     if (at === -1) return;
     this.break(rule, {
+      compared: {actual: second, expected: first},
       what: `S2 received ${words(first[at])} in one run, and ${words(second[at])} in the other`,
       facts: [
         {who: 'run 1', what: `${counted(first.length, 'message')}; at position ${at + 1} came ` +
@@ -246,6 +251,7 @@ export class NetworkScript extends NetworkVerbs {
         text: `RaftNetwork ${observedText(words(count))} (expected: ${right})`,
         storedAs: `RaftNetwork ${patternOf(words(count))}, where ${right} would be right`,
       },
+      compared: {actual: `${count}`, expected: right},
       facts: [{who: 'counted', what: `${count}`}, {who: 'expected', what: right}],
       hint: rule.hints?.[count < least ? 'fewer' : 'more'],
     });
@@ -259,6 +265,7 @@ export class NetworkScript extends NetworkVerbs {
     // In every test, messages in a wrong order break a rule of their own.
     const broken = symptom === 'order' && rule.hints?.order === undefined ? IN_ORDER : rule;
     this.break(broken, {
+      compared: {actual: received, expected: awaited},
       what: `${server} received ${listWords(received)}`,
       facts: [
         {who: server, what: `received ${listWords(received)}`},

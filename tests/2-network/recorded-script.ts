@@ -10,7 +10,7 @@ import type {Scene} from '../../harness/scenario/definition';
 import {observedText, patternOf} from '../../harness/world/broken-rule';
 import type {Observation} from '../../harness/world/broken-rule';
 import {LabFailure} from '../../harness/world/lab-failure';
-import type {Fact} from '../../harness/world/lab-failure';
+import type {Comparison, Fact} from '../../harness/world/lab-failure';
 import type {Rule} from './rules';
 
 /** An operation, what a reader of the trace is told of it, and how much time it takes. */
@@ -29,6 +29,7 @@ export interface BrokenRule {
   /** 'S2 received "a" from S1': the first half of the claim. */
   readonly what: Observation;
   readonly facts: readonly Fact[];
+  readonly compared?: Comparison;
   readonly hint?: string | undefined;
   readonly thrown?: Thrown;
   /** The way in which the rule broke, if its ways differ in what they harm. */
@@ -134,13 +135,14 @@ export class RecordedScript {
     });
   }
 
-  protected break(rule: Rule, {what, facts, hint, thrown, form}: BrokenRule): never {
+  protected break(rule: Rule, {what, facts, compared, hint, thrown, form}: BrokenRule): never {
     const {nowMs} = this.scene.world;
     throw new LabFailure({
       kind: 'contract', rule: rule.id, found: patternOf(what),
       ...(form === undefined ? {} : {form}),
       claim: `${observedText(what)} — ${rule.rule}.`,
       facts: facts.map(fact => ({...fact, atMs: nowMs})),
+      compared,
       why: {source: rule.source ?? '§2', text: rule.why},
       ...(hint === undefined ? {} : {hint}),
       ...(rule.origin === undefined || thrown !== undefined ? {} : {origin: rule.origin}),

@@ -59,6 +59,7 @@ function expectNoGaps(cluster: Cluster): void {
     if (found === 0) return;
     throw new LabFailure({
       kind: 'contract', rule: 'entries-leave-no-gap',
+      compared: {actual: odd, expected: log[index - 1]},
       claim: `S1 sent ${to} its entry ${found}/${odd.term} in place of ` +
         `${index}/${log[index - 1]?.term ?? 0} — a request carries entries without a gap.`,
       facts: [

@@ -28,6 +28,10 @@ export function expectGuess(cluster: Cluster, leader: ServerId): void {
     const complain = (what: Observation): never => {
       throw new LabFailure({
         kind: 'contract', rule: 'new-leader-begins-with-a-guess', form: patternOf(what),
+        compared: {
+          actual: found,
+          expected: Object.fromEntries(cluster.others(leader).map(id => [id, wanted[field]])),
+        },
         claim: `${leader} ${observedText(what)} — a new leader has ${field} ` +
           `${wanted[field]} for each other server.`,
         facts: [{who: leader, what: `leads term ${state.currentTerm} with log ` +
@@ -63,6 +67,7 @@ export function expectMatchIndex(
     if (found === index) continue;
     throw new LabFailure({
       kind: 'contract', rule: 'counts-successes-of-its-term',
+      compared: {actual: found, expected: index},
       claim: `${leader} has matchIndex ${String(found)} for ${follower} — the results of this ` +
         `term confirm index ${index}.`,
       facts: [
@@ -87,6 +92,7 @@ export function expectCaughtUp(cluster: Cluster, leader: ServerId, follower: Ser
   if (found === log.length + 1) return;
   throw new LabFailure({
     kind: 'contract', rule: 'late-refusals-change-nothing',
+    compared: {actual: found, expected: log.length + 1},
     claim: `${leader} has nextIndex ${String(found)} for ${follower} — it has acknowledged ` +
       `everything up to ${log.length}.`,
     facts: [
@@ -110,6 +116,7 @@ export function expectKept(cluster: Cluster, server: ServerId, drawn: string): v
   if (held === drawn || held.startsWith(`${drawn} `) || drawn === '') return;
   throw new LabFailure({
     kind: 'contract', rule: 'keeps-what-it-acknowledged',
+    compared: {actual: held, expected: drawn},
     claim: `${server} now holds ${showLog(held)} — it has acknowledged ${drawn} before.`,
     facts: [
       {who: server, what: `held ${drawn}, and said so`},

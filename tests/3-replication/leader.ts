@@ -94,6 +94,7 @@ function expectAllEntries(cluster: Cluster): void {
   if (entries.length >= wanted) return;
   throw new LabFailure({
     kind: 'contract', rule: 'sends-all-entries',
+    compared: {actual: entries.length, expected: wanted},
     claim: `${LEADER} sent ${FOLLOWER} ${counted(entries.length, 'entry', 'entries')} after ` +
       `${prevLogIndex}/${prevLogTerm} — it must send ${wanted}: an AppendEntries carries all ` +
       'entries from nextIndex on.',
@@ -149,6 +150,7 @@ export function expectRequest(
   throw new LabFailure({
     kind: 'contract', isOfRow: true,
     rule: 'sends-from-next-index-on', form: patternOf(`${sent}, not ${right}`),
+    compared: {actual: found, expected: wanted},
     claim: `${LEADER} sent ${FOLLOWER} ${sent} — it must send ${right}.`,
     facts: [
       {who: LEADER, what: `leads term ${termOf(row)} with ${logOf(cluster)}, nextIndex ` +
@@ -187,22 +189,23 @@ function expectKnowledge(cluster: Cluster, row: ResultsCase, stood: number | und
   if (match !== row.matchIndex) {
     complain(cluster, row, WHY_MATCH, {
       what: `has matchIndex ${String(match)} for ${FOLLOWER}`, wanted: `${row.matchIndex}`,
-      hint: hintOnMatch(row, match),
+      found: match, hint: hintOnMatch(row, match),
     });
   }
   if (next === undefined || next < least || next > most) {
     complain(cluster, row, WHY_NEXT, {
       what: `has nextIndex ${String(next)} for ${FOLLOWER}`,
       wanted: least === most ? `${least}` : `between ${least} and ${most}`,
-      hint: hintOnNext(row, next, stood),
+      found: next, hint: hintOnNext(row, next, stood),
     });
   }
 }
 
 function complain(
   cluster: Cluster, row: ResultsCase, {rule, ...why}: Rule,
-  {what, wanted, hint}: {
+  {what, found, wanted, hint}: {
     readonly what: string; readonly wanted: string; readonly hint: string | undefined;
+    readonly found: number | undefined;
   },
 ): never {
   const term = termOf(row);
@@ -214,6 +217,7 @@ function complain(
   throw new LabFailure({
     kind: 'contract', rule, isOfRow: true,
     form: patternOf(`${what}, not ${wanted.replace(/^between (\d+) and/, 'from $1 to')}`),
+    compared: {actual: String(found), expected: wanted},
     claim: `${LEADER} ${what} — it must be ${wanted}.`, why,
     ...isUnknown ? {functions: ['replication.initializeLeader']} : {},
     facts: [

@@ -96,11 +96,11 @@ export async function giveRequest(cluster: Cluster, row: DrawnRequest): Promise<
 }
 
 export function expectAnswer(cluster: Cluster, row: ReceiverCase, exchange: Exchange): void {
-  const complain: Complain = (rule, what, {demand, ...why}, hint) => {
+  const complain: Complain = (rule, what, {demand, compared, ...why}, hint) => {
     throw new LabFailure({
       kind: 'contract', rule, isOfRow: true,
       ...rule === CONFIRMS ? wrongMatchIndex(exchange) : {form: patternOf(what)},
-      claim: `${FOLLOWER} ${observedText(what)} — ${demand}.`, why,
+      claim: `${FOLLOWER} ${observedText(what)} — ${demand}.`, why, compared,
       facts: factsOf(cluster, row, exchange), ...hint === undefined ? {} : {hint},
     });
   };
@@ -110,7 +110,7 @@ export function expectAnswer(cluster: Cluster, row: ReceiverCase, exchange: Exch
     complain('holds-what-the-leader-sent', {
       text: `holds ${showLog(held)}, but must hold ${showLog(row.then)}`,
       storedAs: `must hold ${showLog(row.then)} now, and holds ${showLog(held)}`,
-    }, LOG_AFTERWARDS,
+    }, {...LOG_AFTERWARDS, compared: {actual: held, expected: row.then}},
       hintOnLog(row, held));
   }
   expectFields(row, exchange, complain);
@@ -123,7 +123,9 @@ function wrongMatchIndex({request, results}: Exchange): Pick<FailureParts, 'form
   return {found: 'matchIndex beyond the request'};
 }
 
-type Complain = (rule: RuleId, what: Observation, why: Requirement, hint?: string) => never;
+type Complain = (
+  rule: RuleId, what: Observation, why: Requirement & Pick<FailureParts, 'compared'>, hint?: string,
+) => never;
 
 function expectVerdict(row: ReceiverCase, {request, results}: Exchange, complain: Complain): void {
   if (results === undefined) {
@@ -136,15 +138,17 @@ function expectVerdict(row: ReceiverCase, {request, results}: Exchange, complain
     });
   }
   const isHeartbeat = request.entries.length === 0;
+  const compared = {actual: {success: results.success}, expected: {success: !results.success}};
   if (results.success && row.answer === 'stale') {
     complain('refuses-an-earlier-leader',
-      `accepted an AppendEntries of term ${request.term} in term ${row.currentTerm}`, STALE);
+      `accepted an AppendEntries of term ${request.term} in term ${row.currentTerm}`,
+      {...STALE, compared});
   }
   if (results.success && row.answer === 'refused') {
     if (!isHeartbeat) complain('refuses-entries-without-a-match',
-      withPrev('accepted entries', row), MUST_REFUSE);
+      withPrev('accepted entries', row), {...MUST_REFUSE, compared});
     complain('refuses-heartbeats-without-a-match',
-      withPrev('accepted a heartbeat', row), MUST_REFUSE,
+      withPrev('accepted a heartbeat', row), {...MUST_REFUSE, compared},
       'Does a request without entries pass the same check as any other (§5.3)?');
   }
   if (!results.success && row.answer.startsWith('success')) {
@@ -153,9 +157,9 @@ function expectVerdict(row: ReceiverCase, {request, results}: Exchange, complain
     if (prev !== '0/0') complain('accepts-what-matches', {
       text: `refused ${what} with prev=${prev}, although it has that entry`,
       storedAs: `refused ${what} after ${prev}, which it has`,
-    }, MUST_ACCEPT);
+    }, {...MUST_ACCEPT, compared});
     complain('accepts-from-the-beginning',
-      `refused ${what} from the very beginning (${prev})`, MUST_ACCEPT,
+      `refused ${what} from the very beginning (${prev})`, {...MUST_ACCEPT, compared},
       'What does the check say when prevLogIndex is 0?');
   }
 }
@@ -171,6 +175,7 @@ function expectFields(row: ReceiverCase, {request, results}: Exchange, complain:
   if (results.term !== term) {
     complain('answers-in-its-term',
       `answered in term ${results.term} while currentTerm is ${term}`, {
+      compared: {actual: results.term, expected: term},
       demand: 'results carry the term of the server that sends them',
       source: '§5.1',
       text: 'Results carry currentTerm, so that a leader that is behind learns of it.',
@@ -181,6 +186,7 @@ function expectFields(row: ReceiverCase, {request, results}: Exchange, complain:
     complain('names-what-it-refuses',
       `refused prevLogIndex ${results.prevLogIndex}, but was asked about ` +
       `${request.prevLogIndex}`, {
+      compared: {actual: results.prevLogIndex, expected: request.prevLogIndex},
       demand: 'a refusal repeats the prevLogIndex of its request',
       source: '§5.3',
       text: 'Results may arrive late. A refusal must say what it refuses, or the leader cannot ' +
@@ -194,7 +200,8 @@ function expectFields(row: ReceiverCase, {request, results}: Exchange, complain:
   const said = `answered matchIndex ${results.matchIndex}`;
   const extent = results.matchIndex > wanted ? 'only' : 'everything';
   complain(CONFIRMS,
-    `${said}, but the request confirms ${extent} up to ${wanted}`, CONFIRMED,
+    `${said}, but the request confirms ${extent} up to ${wanted}`,
+    {...CONFIRMED, compared: {actual: results.matchIndex, expected: wanted}},
     results.matchIndex === length
       ? `Is matchIndex the end of what this request confirms, or of ${FOLLOWER}'s log (§5.3)?`
       : undefined);
@@ -217,6 +224,7 @@ export function expectHint(cluster: Cluster, row: HintCase, exchange: Exchange):
     throw new LabFailure({
       kind: 'contract', isOfRow: true,
       rule: 'hints-are-true', form: `${field} ${wanted === undefined ? 'nothing' : 'other'}`,
+      compared: {actual: found, expected: wanted},
       claim: `${FOLLOWER} refused prev=${row.prev} with ${field} ${found} — ` +
         `${wanted === undefined ? 'it has no entry there' : `it must be ${wanted}`}.`,
       facts: factsOf(cluster, row, exchange), why: HINTS,

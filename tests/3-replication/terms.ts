@@ -89,7 +89,8 @@ export function expectStanding(cluster: Cluster, row: TermCase): void {
   for (const field of ['currentTerm', 'role', 'votedFor', 'leaderId'] as const) {
     if (state[field] === row.then[field]) continue;
     const isDeposed = field === 'role' && state.role === 'follower';
-    complain(cluster, row, isDeposed ? STAYS : WHY[field], {
+    const compared = {actual: state[field], expected: row.then[field]};
+    complain(cluster, row, {...isDeposed ? STAYS : WHY[field], compared}, {
       text: `has ${field} ${show(state[field])}, but it must be ${show(row.then[field])}`,
       storedAs: `must have ${field} ${show(row.then[field])} now, and has ${show(state[field])}`,
     },
@@ -116,12 +117,13 @@ function leftOver({state}: ServerView): string | undefined {
 }
 
 function complain(
-  cluster: Cluster, row: TermCase, {rule, ...why}: Why, what: Observation,
+  cluster: Cluster, row: TermCase,
+  {rule, compared, ...why}: Why & Pick<FailureParts, 'compared'>, what: Observation,
   hint: string | undefined = undefined,
 ): never {
   throw new LabFailure({
     kind: 'contract', rule, form: patternOf(what), isOfRow: true,
-    claim: `${SERVER} ${observedText(what)} — ${describeEvent(row)}.`, why,
+    claim: `${SERVER} ${observedText(what)} — ${describeEvent(row)}.`, why, compared,
     facts: [
       {who: SERVER, what: `was a ${row.role} of term ${row.term ?? TERM}${voteOf(row)}`},
       {who: row.from ?? 'S2', what: `sent ${inWords(messageOf(row), row.from ?? 'S2')}`},

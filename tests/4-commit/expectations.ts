@@ -47,6 +47,7 @@ function expectLeader(cluster: Cluster, {id, index}: Wanted, because: Because): 
   if (isEarly && view.state.role === 'leader') refuseSafeCommit(view, cluster.nowMs);
   throw new LabFailure({
     kind: 'contract', rule: 'leader-commits-in-time', found: 'commitIndex',
+    compared: {actual: commitIndex, expected: index},
     claim: `${id} has commitIndex ${commitIndex}, but it must be ${index} — ` +
       `${whereIs(cluster, view, Math.max(commitIndex, index))}.`,
     facts: [
@@ -63,6 +64,7 @@ function expectFollower(cluster: Cluster, {id, index}: Wanted, because: Because)
   throw new LabFailure({
     kind: 'contract', rule: 'follower-learns-what-is-committed',
     found: 'commitIndex', ...commitIndex > index ? {form: 'too far'} : {},
+    compared: {actual: commitIndex, expected: index},
     claim: `${id} has commitIndex ${commitIndex}, but it must be ${index} — a follower commits ` +
       'what its leader has committed, as far as their logs are known to be equal.',
     facts: cluster.servers.map(who => {
@@ -106,6 +108,7 @@ export function expectAppliedEntries(
   throw new LabFailure({
     kind: 'contract', rule: 'applies-all-that-is-committed',
     form: wanted.length === 1 ? 'one entry' : 'some entries',
+    compared: {actual: found, expected: wanted},
     claim: `${server} applied ${found.length} of ` +
       `${counted(wanted.length, 'committed entry', 'committed entries')} — every committed entry ` +
       'must be applied once, in order.',

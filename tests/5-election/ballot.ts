@@ -65,6 +65,7 @@ export async function expectBallot(
     const must = row.granted ? 'must grant its vote' : 'must refuse';
     throw new LabFailure({
       kind: 'contract', rule: 'voter-answers-by-the-rules', form: patternOf(did), isOfRow: true,
+      compared: {actual: {voteGranted: isGranted}, expected: {voteGranted: row.granted}},
       claim: `${VOTER} ${did} ${CANDIDATE} in term ${request.term} — it ${must}, because ` +
         `${reasonForVote(row)}.`,
       facts, why, hint, ...isTrueVote ? REPEATED_VOTE : otherCause(cluster, row, request.term),

@@ -52,6 +52,7 @@ export async function expectOutcome(cluster: Cluster, row: Count): Promise<void>
   if (role !== row.outcome) {
     throw new LabFailure({
       kind: 'contract', rule: 'counts-votes', found: `is ${role}`, form: row.outcome, isOfRow: true,
+      compared: {actual: role, expected: row.outcome},
       claim: `${SELF} is a ${role} in term ${currentTerm} — it must be a ${row.outcome}, ` +
         `because ${REASONS[row.outcome]}.`,
       facts: [

@@ -29,6 +29,7 @@ export function expectNext(before: number, found: number, command: Command): voi
   if (found === before + 1) return;
   throw new LabFailure({
     kind: 'contract', rule: 'commands-follow-each-other',
+    compared: {actual: found, expected: before + 1},
     claim: `The command ${JSON.stringify(command).slice(0, 20)} took index ${found} — the last ` +
       `one took index ${before}, and nothing else was submitted.`,
     why: NEXT_INDEX, functions: ['reads.leadershipBegan', 'timing.entriesAppended'],
@@ -115,6 +116,7 @@ async function areAllApplied(
     if (there.command === command) continue;
     throw new LabFailure({
       kind: 'contract', rule: 'leader-keeps-its-commands',
+      compared: {actual: there.command, expected: command},
       claim: `Index ${first + n} holds ${JSON.stringify(there.command)} — the leader of term ` +
         `${term} had put ${JSON.stringify(command)} there, and still leads.`,
       facts: cluster.whatAllDid(), why: NEXT_INDEX,

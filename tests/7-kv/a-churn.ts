@@ -117,6 +117,7 @@ function expectThere(cluster: TimedCluster, {index, command}: Seen, lastIndex: n
   if (there.command === command && index < lastIndex) return;
   throw new LabFailure({
     kind: 'safety', rule: 'committed-commands-stay',
+    compared: {actual: there.command, expected: command},
     claim: `State Machine Safety is broken: a client saw ${JSON.stringify(command)} committed at ` +
       `index ${index}, and now ${JSON.stringify(there.command ?? 'nothing')} is there.`,
     facts: cluster.whatAllDid(),

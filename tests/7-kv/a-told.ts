@@ -130,6 +130,7 @@ function expectSame(
     kind: 'contract',
     rule: 'state-survives-restarts', form: `${isNew ? 'new' : 'known'}${hasMore ? ' more' : ''}`,
     found: patternOf(`${time} ${what} ${String(found)}`),
+    compared: {actual: found, expected: known},
     claim: `${SELF} ${start} with ${what} ${String(found)} — ${rule}.`,
     facts: factsOf(cluster.view(SELF), cluster.nowMs),
     why: {
@@ -148,6 +149,7 @@ function expectCommands({log}: ServerView, before: Before, atMs: number): void {
   const [found, known] = [log, before.log].map(one => JSON.stringify(one[wrong]?.command));
   throw new LabFailure({
     kind: 'contract', rule: 'commands-survive-restarts', form: patternOf(found ?? 'none'),
+    compared: {actual: found, expected: known},
     claim: `${SELF} restarted with the command ${found ?? 'none'} at index ${wrong + 1} — ` +
       `before, it was ${known ?? 'none'}.`,
     facts: [{who: SELF, what: `log ${drawLog(log)}; at index ${wrong + 1} ${found ?? ''}`, atMs}],
@@ -163,6 +165,7 @@ function volatileKept(view: ServerView, atMs: number): never {
   const {role, commitIndex} = view.state;
   throw new LabFailure({
     kind: 'contract', rule: 'restarts-as-a-follower', form: role,
+    compared: {actual: {role, commitIndex}, expected: {role: 'follower', commitIndex: 0}},
     claim: `${SELF} restarted as a ${role} with commitIndex ${commitIndex} — it must restart as ` +
       'a follower with commitIndex 0.',
     facts: factsOf(view, atMs),

@@ -45,6 +45,7 @@ export async function expectSnapshot(
     kind: 'contract',
     rule: 'snapshot-up-to-the-right-index', isOfRow: true,
     form: index < state.lastIncludedIndex ? 'gap' : `${index > 0} ${wanted.index > 0}`,
+    compared: {actual: index, expected: wanted.index},
     claim: `${server} has ${named(index)}, but must have ${named(wanted.index)} — a new ` +
       'snapshot counts only if it is newer than the old one and covers only applied entries.',
     facts: [{

@@ -14,10 +14,10 @@ import {LabFailure} from '../../harness/scenario';
 import type {Row} from '../../harness/scenario';
 import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {patternOf} from '../../harness/world/broken-rule';
-import type {Fact, FailureParts, Origin, RuleId} from '../../harness/world/lab-failure';
+import type {Comparison, Fact, FailureParts, Origin, RuleId} from '../../harness/world/lab-failure';
 import {appendAllCode, OPENING, printCode, requestCode} from '../1-log/log-code';
 import {codeOf, entriesOf, isSame, jsonOf, positionOf} from '../1-log/log-notation';
-import {shownAnswer} from '../1-log/log-verdicts';
+import {compareAnswer, shownAnswer} from '../1-log/log-verdicts';
 
 const TERM_AT_ZERO = 'termAt(0)';
 
@@ -165,6 +165,7 @@ function judgeStep(done: Step, answer: Answer, about: About): void {
   if (wanted === undefined || ('value' in answer && answer.value === wanted)) return;
   throw failure(about, {
     rule: 'consistency-check-behind-a-snapshot',
+    compared: compareAnswer(answer, wanted),
     claim: `RaftLog ${wanted ? 'refused' : 'accepted'} ${description ?? said} — it must ` +
       `${wanted ? 'accept' : 'refuse'} it`,
     got: answer, said,
@@ -190,6 +191,7 @@ function judgeQuestion(question: Question, answer: Answer, about: About): void {
   const wanted = right === undefined ? 'undefined' : codeOf(right);
   throw failure(about, {
     rule: 'log-goes-on-behind-a-snapshot',
+    compared: compareAnswer(answer, right),
     claim: `RaftLog returned ${shownAnswer(answer)} for ${said} — it must be ${wanted}`,
     got: answer, shows: printCode(`log.${said}`, right), said,
   });
@@ -232,14 +234,14 @@ function memberHint(member: string, {then}: LogCase): string | undefined {
     : 'lastIncludedTerm is right. Does lastTerm return it if no entry follows the snapshot?';
 }
 
-function failure(about: About, {rule, claim, got, shows, said}: {
+function failure(about: About, {rule, claim, compared, got, shows, said}: {
   readonly rule: RuleId; readonly claim: string; readonly got: Answer; readonly said: string;
-  readonly shows: readonly string[];
+  readonly shows: readonly string[]; readonly compared?: Comparison | undefined;
 }): LabFailure {
   const {row, code, object, boundary} = about;
   const thrown = 'threw' in got ? {stack: object.framesOf(got.threw)} : {};
   return new LabFailure({
-    kind: 'contract', rule, isOfRow: true,
+    kind: 'contract', rule, isOfRow: true, compared,
     form: said === TERM_AT_ZERO ? said : patternOf(`${said} ${shownAnswer(got)}`),
     claim: `${claim}.`, ...thrown,
     ...'threw' in got ? {} : blameOf(about, rule, said),

@@ -87,7 +87,8 @@ async function leadAlone(scene: Scene): Promise<void> {
 }
 
 type Complain = (
-  rule: RuleId, what: Observation, why: Because, more?: Pick<FailureParts, 'hint' | 'origin'>,
+  rule: RuleId, what: Observation, why: Because,
+  more?: Pick<FailureParts, 'hint' | 'origin' | 'compared'>,
 ) => never;
 
 function complaintsOf(
@@ -126,12 +127,14 @@ function expectResults(
     'did not answer an InstallSnapshot', ANSWERS);
   if (results.term !== term) {
     complain('answers-a-snapshot-in-its-term',
-      `answered an InstallSnapshot of term ${term} with term ${results.term}`, ANSWERS);
+      `answered an InstallSnapshot of term ${term} with term ${results.term}`, ANSWERS,
+      {compared: {actual: results.term, expected: term}});
   }
   if (results.lastIncludedIndex !== lastIncludedIndex) {
     complain('confirms-the-snapshot',
       `answered lastIncludedIndex ${results.lastIncludedIndex} to a snapshot up to ` +
-      `index ${lastIncludedIndex}`, ANSWERS);
+      `index ${lastIncludedIndex}`, ANSWERS,
+      {compared: {actual: results.lastIncludedIndex, expected: lastIncludedIndex}});
   }
 }
 
@@ -150,16 +153,19 @@ function expectLog({cluster}: Scene, row: InstallCase, complain: Complain): void
     const found = held === undefined ? `its log ends at index ${log.length}`
       : `holds ${index}/${held}`;
     complain('has-the-last-included-entry',
-      {text: `${wanted}, but ${found}`, storedAs: `${wanted}, and ${found}`}, COVERED);
+      {text: `${wanted}, but ${found}`, storedAs: `${wanted}, and ${found}`}, COVERED,
+      {compared: {actual: held, expected: term}});
   }
   const behind = drawLog(log.slice(index));
   if (behind === row.keeps) return;
+  const compared = {actual: behind, expected: row.keeps};
   complain('keeps-what-follows-the-snapshot', {
     text: `holds ${showLog(behind)} after the snapshot, but must hold ${showLog(row.keeps)}`,
     storedAs: `must hold ${showLog(row.keeps)} behind the snapshot, and holds ${showLog(behind)}`,
   },
     row.keeps === '' ? CONFLICTS : KEEPS,
-    row.keeps === '' ? {} : {
+    row.keeps === '' ? {compared} : {
+      compared,
       hint: 'Does your code discard the whole log without looking at the entry at ' +
         'lastIncludedIndex (Figure 13)?',
     });

@@ -5,6 +5,7 @@
  * Read next: b-03-taking.spec.ts.
  */
 import {LabFailure} from '../../harness/scenario';
+import type {Comparison} from '../../harness/scenario';
 import type {Because, Scene} from '../../harness/scenario';
 import type {ServerId} from '../../harness/raft/messages';
 import {giveLog, lead} from './b-scene';
@@ -47,7 +48,7 @@ export function expectBehind(
   {cluster}: Scene, server: ServerId, {index, length}: Record<'index' | 'length', number>,
 ): void {
   const {state: {commitIndex, lastApplied}, log, restoredIndex} = cluster.view(server);
-  const fail = (form: string, how: string, hint: string): never => {
+  const fail = (form: string, how: string, hint: string, compared: Comparison): never => {
     const snapshot = restoredIndex === 0 ? 'no snapshot' : 'a snapshot up to index ' +
       `${restoredIndex}`;
     throw new LabFailure({
@@ -58,22 +59,25 @@ export function expectBehind(
         {who: server, atMs: cluster.nowMs, what: `has ${snapshot}, commitIndex ${commitIndex}, ` +
           `lastApplied ${lastApplied}, log up to index ${log.length}`},
       ],
-      why: BEGINS, hint,
+      why: BEGINS, hint, compared,
     });
   };
   if (restoredIndex < index) {
     const found = restoredIndex === 0 ? 'without state.snapshot'
       : `with a state.snapshot up to index ${restoredIndex}`;
     fail('a snapshot up to index', `${found} — it must have its snapshot up to index ${index}`,
-      'Does restore set state.snapshot to the latest snapshot on the disk? Did answer() save it?');
+      'Does restore set state.snapshot to the latest snapshot on the disk? Did answer() save it?',
+      {actual: restoredIndex, expected: index});
   }
   if (log.length < length) {
     fail('a log up to index', `with log.lastIndex ${log.length} — it must be ${length}`,
-      'Does restore add the entries that follow the snapshot? Did answer() save them with it?');
+      'Does restore add the entries that follow the snapshot? Did answer() save them with it?',
+      {actual: log.length, expected: length});
   }
   for (const [field, found] of Object.entries({commitIndex, lastApplied})) {
     if (found >= index) continue;
     fail(field, `with ${field} ${found} — it must be ${index}`,
-      `Does restore set ${field} to the last index of the snapshot (§7)?`);
+      `Does restore set ${field} to the last index of the snapshot (§7)?`,
+      {actual: found, expected: index});
   }
 }

@@ -46,6 +46,7 @@ export function expectOutcome(
     rule: 'operations-have-their-outcome',
     form: operation.op === 'set' ? 'set' : patternOf(JSON.stringify(wanted)),
     found: patternOf(`${who} ${found} ${inWords(operation)}`),
+    compared: {actual: outcome, expected: wanted},
     claim: `Client ${who} got ${found} as the outcome of ${inWords(operation)} — it must ` +
       `be ${JSON.stringify(wanted)}.`,
     facts: [{who, what: `${inWords(operation)}: ${found}`, atMs}],

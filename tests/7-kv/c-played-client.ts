@@ -103,6 +103,7 @@ export class PlayedClient {
       ({who: from, what: `answered ${JSON.stringify(answer)}`, atMs}));
     throw new LabFailure({
       kind: 'contract', rule: 'one-outcome-of-one-request',
+      compared: {actual: other.answer, expected: first.answer},
       claim: `Client ${this.name} got two different outcomes for one ${inWords(operation)} — a ` +
         'retry must get the same outcome as the first request.',
       facts, why: because,

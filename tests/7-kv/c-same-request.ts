@@ -78,6 +78,7 @@ export function expectSame({client, to, atMs}: Heard, {what, wanted, found, form
   const isServer = what === 'server';
   throw new LabFailure({
     kind: 'contract', rule: 'client-repeats-its-question', form: form ?? patternOf(`${what} ${is}`),
+    compared: {actual: found, expected: wanted},
     claim: isServer ? `${client} asked ${to} — the refusal named ${String(wanted)} as leader.`
       : `${client} sent a request with ${what} ${is} — it must be ${must}.`,
     facts: [{who: client, what: `asked ${to}${isServer ? '' : ` with ${what} ${is}`}`, atMs}],

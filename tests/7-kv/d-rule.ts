@@ -9,7 +9,7 @@ import type {Scene} from '../../harness/scenario/definition';
 import {observedText, patternOf} from '../../harness/world/broken-rule';
 import type {Observation} from '../../harness/world/broken-rule';
 import {LabFailure} from '../../harness/world/lab-failure';
-import type {CodeName, Fact, Origin, RuleId} from '../../harness/world/lab-failure';
+import type {CodeName, Comparison, Fact, Origin, RuleId} from '../../harness/world/lab-failure';
 import {areFrames} from './d-shapes';
 import type {Shape} from './d-shapes';
 
@@ -35,6 +35,7 @@ export interface Finding {
   /** The case of the rule, where its cases do different harm. */
   readonly form?: string;
   readonly facts: readonly Fact[];
+  readonly compared?: Comparison;
   /** The event that broke the rule: the lines that caused it are shown. */
   readonly event?: number;
   readonly origin?: Origin | undefined;
@@ -61,7 +62,7 @@ export async function expectNothing(
   scene: Scene, box: string, finding: Finding | undefined,
 ): Promise<void> {
   if (finding === undefined) return;
-  const {what, missing, cost, form, facts, event, origin} = finding;
+  const {what, missing, cost, form, facts, compared, event, origin} = finding;
   const {id, rule, why, source, hint, functions} = finding.rule;
   const frames = event === undefined ? []
     : await ask(scene, box, 'where', {shape: areFrames, n: event});
@@ -69,7 +70,7 @@ export async function expectNothing(
     kind: missing !== undefined ? 'progress' : cost !== undefined ? 'cost' : 'contract',
     rule: id, found: patternOf(missing ?? cost ?? what),
     claim: missing ?? cost ?? `${observedText(what)} — ${rule}.`,
-    facts, why: {source: source ?? SOURCE, text: why},
+    facts, compared, why: {source: source ?? SOURCE, text: why},
     ...form === undefined ? {} : {form}, ...hint === undefined ? {} : {hint},
     ...functions === undefined ? {} : {functions}, ...origin === undefined ? {} : {origin},
     ...frames.length === 0 ? {} : {stack: scene.object.framesOf({name: '', message: '', frames})},

@@ -185,6 +185,7 @@ export class TransportStory {
     await this.expectNo(server, {
       rule: {functions: [userOf('transport', 'deliver')], ...rule},
       what: `${server} received ${deliveryWords(got)} ${what}`, facts, origin,
+      compared: {actual: got.message, expected: due?.message},
       ...isLost ? {} : {event: events.indexOf(got)},
     });
   }

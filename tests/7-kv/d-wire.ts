@@ -43,6 +43,7 @@ export async function expectOnWire(
       text: came[at] === undefined ? `${played} never got ${frame},${dueWords}` : stored,
       storedAs: stored,
     },
+    compared: {actual: came[at], expected: due[at]},
     facts: came.slice(Math.max(0, at - 2), at + 3)
       .map((message, offset) => ({
         who: `frame ${Math.max(0, at - 2) + offset + 1}`, what: words(message),

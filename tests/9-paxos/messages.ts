@@ -43,6 +43,7 @@ export async function expectAnswer(
   throw new LabFailure({
     kind: 'contract', isOfLastInput: true, isOfRow: true,
     rule: 'acceptor-answers', form: patternOf(`${told(asked)} ${told(answer)}`),
+    compared: {actual: told(answer), expected: answers.map(told).join(', or ')},
     claim: `S1 answers ${told(asked)} with ${told(answer)} — it must answer ` +
       `${answers.map(told).join(', or ')}.`,
     facts: heard.map(message => ({who: 'S1', what: `had heard ${told(message)}`})),

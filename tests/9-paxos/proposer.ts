@@ -77,6 +77,7 @@ export function expectAsked(
   throw new LabFailure({
     kind: 'contract', rule: 'asks-for-the-right-value', form: patternOf(does), isOfRow: true,
     isOfLastInput: true,
+    compared: {actual: found, expected: value},
     claim: `S1 ${does} — ${value === null ? 'it has to wait' : `it has to ask for "${value}"`}: ` +
       `${because}.`,
     functions: paxos.functionsBeforeAccept('S1'),

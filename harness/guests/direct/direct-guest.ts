@@ -5,6 +5,8 @@
  */
 import type {Guest, GuestContext} from '../../host/guest';
 import type {Json} from '../../host/json';
+import {path, root} from '../../host/surroundings';
+import type {FailedAssertion} from '../assertions';
 import {CaseFailed, CaseRun} from './case-run';
 import type {CaseStory, Mismatch} from './case-story';
 import type {DirectTest} from './direct-test';
@@ -26,6 +28,7 @@ export interface DirectNews {
 
 export interface DirectAnswer {
   readonly mismatch?: Mismatch;
+  readonly assertion?: FailedAssertion & {readonly place: string};
 }
 
 export function boot(context: GuestContext): Guest {
@@ -35,6 +38,8 @@ export function boot(context: GuestContext): Guest {
       const answer = (value: DirectAnswer): void => context.result(callId, value);
       runCases(context, request as DirectRequest).then(() => answer({}), (error: unknown) => {
         if (error instanceof CaseFailed) return answer({mismatch: error.mismatch});
+        const assertion = readTestsAssertion(error, request as DirectRequest);
+        if (assertion !== undefined) return answer({assertion});
         // A rejection would be reported as one of the student's promises.
         setTimeout(() => {
           throw error;
@@ -42,6 +47,17 @@ export function boot(context: GuestContext): Guest {
       });
     },
   };
+}
+
+/** The student's own code may assert too, and then it has thrown an error like any other. */
+function readTestsAssertion(error: unknown, {file}: DirectRequest): DirectAnswer['assertion'] {
+  const {findAssertingLine, isAssertionError, readAssertion} =
+    require('../assertions') as typeof import('../assertions');
+  if (!isAssertionError(error)) return undefined;
+  const found = findAssertingLine(error);
+  const folder = path.join(root, 'tests', path.dirname(file), path.sep);
+  if (found?.file.startsWith(folder) !== true) return undefined;
+  return {...readAssertion(error), place: `${path.basename(found.file)}:${found.line}`};
 }
 
 async function runCases(context: GuestContext, request: DirectRequest): Promise<void> {

@@ -6,7 +6,7 @@
 import type {Part} from '#solution/global-snapshots/snapshots';
 import type {BoxId, Input} from '../../host/box';
 import {LabFailure} from '../../world/lab-failure';
-import type {Fact, RuleId} from '../../world/lab-failure';
+import type {Comparison, Fact, RuleId} from '../../world/lab-failure';
 import type {Cut, TokensSent, Truth} from './truth';
 import {LEFT_OVER, listed, tokens} from './words';
 
@@ -30,6 +30,7 @@ interface Told {
   readonly claim: string;
   readonly why: keyof typeof WHY;
   readonly facts?: readonly Fact[];
+  readonly compared?: Comparison;
   readonly hint?: string | undefined;
   /** The functions to look at. */
   readonly rules?: readonly string[];
@@ -45,6 +46,7 @@ export class Failures {
     }];
     return this.fail({
       rule: 'no-token-is-lost',
+      compared: {actual: said, expected: has},
       claim: `${server} says that it has ${tokens(said)} — after everything that it sent and ` +
         `received, it must have ${has}.`,
       facts: got, why: 'tokens', rules: ['receiveToken'],
@@ -124,6 +126,7 @@ export class Failures {
     return this.fail({
       snapshot,
       rule: 'part-has-its-tokens-at-the-cut', form: snapshot,
+      compared: {actual: part.tokens, expected: cut.tokens},
       claim: `Snapshot ${snapshot} says that ${server} had ${tokens(part.tokens)} — it had ` +
         `${cut.tokens} when the snapshot reached it.`,
       facts: [this.reached(snapshot, server), {
@@ -147,6 +150,7 @@ export class Failures {
       snapshot,
       rule: 'part-has-what-was-under-way', form: counts.length === 0 ? 'nothing was' : 'some were',
       found: `${snapshot} has ${recorded.length === 0 ? 'nothing' : 'some'}`,
+      compared: {actual: recorded, expected: counts},
       claim: `Snapshot ${snapshot} records ${listed(recorded)} as under way from ${from} to ` +
         `${to} — it must record ${listed(counts)}.`,
       facts: [

@@ -28,6 +28,7 @@ export function expectResultOfOneProgram(
   const other = found[at === -1 ? expected.length : at];
   throw new LabFailure({
     kind: 'contract', rule: 'result-of-one-program', ...differenceOf(found, {line, other}),
+    compared: {actual: found, expected},
     facts: [
       {who: 'one program', what: line === undefined ? 'has no more lines' : `finds "${line}"`},
       {who: 'the workers', what: other === undefined ? 'have no more lines' : `find "${other}"`},

@@ -22,6 +22,7 @@ export function expectSamePartitions(one: Made, other: Made): void {
       if (there === number) continue;
       throw new LabFailure({
         kind: 'contract', rule: 'workers-agree-on-partitions',
+        compared: {actual: there, expected: number},
         claim: `Workers disagree about "${key}" — a key belongs to one reduce task.`,
         facts: [
           {who: one.who, what: `gives it to reduce ${number}`},

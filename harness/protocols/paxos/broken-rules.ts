@@ -8,7 +8,7 @@ import {LabFailure} from '../../world/lab-failure';
 import type {Fact, FailureParts} from '../../world/lab-failure';
 import type {Ballot, Ballots, Learned} from './ballots';
 
-type Told = Pick<FailureParts, 'rule' | 'form' | 'claim' | 'facts'> & {
+type Told = Pick<FailureParts, 'rule' | 'form' | 'claim' | 'facts' | 'compared'> & {
   readonly why: string; readonly functions: readonly string[];
 };
 
@@ -109,6 +109,7 @@ export class BrokenRules {
     const crash = asked === undefined ? [] : this.crashOf(box, asked.crashes);
     return this.contract({
       rule: 'one-value-in-a-ballot',
+      compared: {actual: other, expected: value},
       claim: `${box} asks for "${other}" in ballot ${number}, in which it has asked for ` +
         `"${value}" — a ballot may have only one value.`,
       facts: [{who: box, what: `asked for "${value}"`, atMs: asked?.atMs ?? 0}, ...crash],
@@ -129,6 +130,7 @@ export class BrokenRules {
     }));
     return this.contract({
       rule: 'takes-over-accepted-values',
+      compared: {actual: value, expected: ballot.value},
       claim: `${box} asks for "${value}" in ballot ${number} — it has to ask for ` +
         `"${ballot.value}", which ${by} has accepted in ballot ${ballot.number}.`,
       facts: promises,
@@ -149,6 +151,7 @@ export class BrokenRules {
   chosenTwice(chosen: Ballot, {number, value}: Asked): LabFailure {
     return new LabFailure({
       kind: 'safety', rule: 'one-value-is-chosen', isOfLastInput: true,
+      compared: {actual: value, expected: chosen.value},
       claim: `Agreement is broken: "${chosen.value}" is chosen, and ballot ${number} asks for ` +
         `"${value}".`,
       facts: this.acceptsOf(chosen),
@@ -158,6 +161,7 @@ export class BrokenRules {
   agreement(first: Learned, second: Learned): LabFailure {
     return new LabFailure({
       kind: 'safety', rule: 'one-value-is-learned', isOfLastInput: true,
+      compared: {actual: second.value, expected: first.value},
       claim: `Agreement is broken: ${first.by} learned "${first.value}", and ${second.by} ` +
         `"${second.value}".`,
       facts: [first, second].map(({by: who, value, atMs}) =>

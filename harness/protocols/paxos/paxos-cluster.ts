@@ -141,6 +141,7 @@ export class PaxosCluster extends Boxes<PaxosMessage> {
     if (found === value) return;
     throw new LabFailure({
       kind: 'safety', rule: 'same-value-is-learned',
+      compared: {actual: found, expected: value},
       claim: `Agreement is broken: "${found}" is chosen, and not "${value}".`,
       facts: this.whatAllDid(),
     });

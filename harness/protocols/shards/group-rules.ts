@@ -22,6 +22,7 @@ type Ordered = Extract<Question, {readonly type: 'Freeze' | 'Install' | 'Drop'}>
 interface Broken {
   readonly rule: RuleId;
   readonly kind?: FailureParts['kind'];
+  readonly compared?: FailureParts['compared'];
   readonly form?: string;
   readonly claim: string;
   readonly facts: readonly Fact[];
@@ -136,6 +137,7 @@ export class GroupRules {
     const isSameGroup = before.group === group;
     this.refuse({
       rule: 'command-done-once', form: isSameGroup ? 'same group' : 'other group',
+      compared: {actual: outcome, expected: before.outcome},
       claim: `${group} answers ${told} with ${JSON.stringify(outcome)}, but its earlier answer ` +
         `to the same command was ${JSON.stringify(before.outcome)} — a command must be performed ` +
         'only once',

@@ -7,6 +7,11 @@ import {userOf} from '../../world/lab-failure';
 import type {RuleRows} from '../row';
 
 export const CODE_RULES = {
+  'assertions-hold': {
+    title: 'The code fails an assertion of a test',
+    isBroad: true,
+    harm: 'progress',
+  },
   'direct-test': {
     title: 'A function fails a test that calls it directly',
     harm: 'progress',

@@ -16,6 +16,7 @@ interface RejectionEvent extends Event {
 interface WorkerScope {
   readonly scheduler?: {postTask(work: () => void, options: {priority: string}): unknown};
   onunhandledrejection: ((event: RejectionEvent) => void) | null;
+  onrejectionhandled: ((event: RejectionEvent) => void) | null;
   onmessage: (event: {readonly data: unknown}) => void;
   postMessage(message: unknown): void;
 }

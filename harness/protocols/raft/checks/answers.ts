@@ -86,6 +86,7 @@ function expectMatch(
     ], {
       rule: 'confirms-what-was-sent', found: 'matchIndex beyond the request',
       source: '§5.3; Figure 2, "AppendEntries RPC"',
+      compared: {actual: matchIndex, expected: last},
       text: 'Entries after the last new one may be left over from an earlier leader. The leader ' +
         'counts matchIndex towards a majority, so it would commit entries that this server does ' +
         'not have.',

@@ -5,7 +5,7 @@
  */
 import type {Command, LogEntry, ServerId} from '../../../raft/messages';
 import {LabFailure} from '../../../world/lab-failure';
-import type {CodeName, Fact, RuleId} from '../../../world/lab-failure';
+import type {CodeName, Comparison, Fact, RuleId} from '../../../world/lab-failure';
 
 /** Where a rule stands, and why it must hold, in the kit's own words. */
 export interface Why {
@@ -15,6 +15,7 @@ export interface Why {
   /** The finding, where this says more than the rule. */
   readonly found?: string;
   readonly logIndex?: number;
+  readonly compared?: Comparison;
   readonly isLucky?: true;
   readonly source: string;
   readonly text: string;

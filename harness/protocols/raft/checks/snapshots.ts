@@ -127,6 +127,7 @@ function expectState(
       {who: 'the state', what: `after index ${index} is ${JSON.stringify(expected)}`},
     ], {
       rule: 'snapshot-is-the-state', form, source: '§7',
+      compared: {actual: JSON.parse(data), expected},
       text: 'The data of a snapshot is the state after exactly the entries up to ' +
         'lastIncludedIndex. Otherwise entries are applied twice or never.',
     });

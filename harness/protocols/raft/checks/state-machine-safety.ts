@@ -48,6 +48,7 @@ function different(known: First, found: First): never {
     `${known.id} and ${found.id} applied different commands at log index ${found.index}`,
     facts, {
       rule: 'same-command-at-an-index', source: '§5.4.3, Figure 3',
+      compared: {actual: found.command, expected: known.command},
       text: 'Once a server has applied an entry at an index, no server may ever apply another ' +
         'one there.',
     });
@@ -65,6 +66,7 @@ function expectNext(
     [...restoreFacts(id, restore), fact], {
       rule: 'applies-once-in-order', form: index <= last ? 'again' : 'skipped',
       source: '§5.3; Figure 2, "Rules for Servers"',
+      compared: {actual: index, expected: last + 1},
       text: 'State machines stay equal because they apply the same commands in the same order. ' +
         'lastApplied says how many this one has applied.',
     });
@@ -92,6 +94,7 @@ function expectCommitted(
     'its log holds there.',
   [...restoreFacts(id, restore), fact], {
     rule: 'applies-its-log', source: '§5.3',
+    compared: {actual: {term, command: JSON.parse(command) as Command}, expected: entry},
     text: 'A server increments lastApplied and applies log[lastApplied], never another command.',
   });
 }

@@ -150,6 +150,7 @@ export class Cluster extends Boxes<RaftMessage> {
     if (answer !== null) return answer;
     throw new LabFailure({
       kind: 'contract', rule: 'leader-takes-commands', form: this.view(leader).state.role,
+      compared: {actual: this.view(leader).state.role, expected: 'leader'},
       claim: `${leader} refused a command — it should be the leader, but it is ` +
         `${roleAndTerm(this.view(leader))}.`,
     });

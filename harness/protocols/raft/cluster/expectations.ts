@@ -44,6 +44,7 @@ export function expectHeld(
         'here.'
       : `${server} has ${what} ${show(found)} — it must be ${show(wanted)}.`,
     facts: [{who: server, what: `${what} ${show(found)}`, atMs}],
+    compared: {actual: found, expected: wanted},
     ...because === undefined ? {} : {why: why as Because},
     ...functions === undefined ? {} : {functions},
   });
@@ -58,6 +59,7 @@ export function expectElected(
     'majority could vote for it.';
   throw new LabFailure({
     kind: 'contract', rule: 'candidate-wins-with-a-majority', claim, facts, why: because,
+    compared: {actual: state.role, expected: 'leader'},
   });
 }
 
@@ -77,6 +79,7 @@ export function expectSameLog(
     claim: `The logs of ${leader.id} and ${follower.id} differ from index ${index} on — they ` +
       'must be equal, because all messages have arrived.',
     facts: [leader, follower].map(({id, log}) => ({who: id, what: describeLog(log, index), atMs})),
+    compared: {actual: follower.log, expected: leader.log},
     why: because,
   });
 }

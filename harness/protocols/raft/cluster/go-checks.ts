@@ -50,6 +50,7 @@ export function termOf(views: readonly ServerView[], atMs: number): number {
     claim: `${other.id} is in term ${other.state.currentTerm}, ${first.id} in term ` +
       `${currentTerm} — connected servers that have exchanged messages are in the same term.`,
     facts: views.map(view => termFact(view, atMs)),
+    compared: {actual: other.state.currentTerm, expected: currentTerm},
     why: {
       source: '§5.1',
       text: 'Every message carries a term. A server that stays in an earlier term accepts ' +
@@ -102,6 +103,7 @@ function different(index: number, first: AppliedBy, other: AppliedBy): never {
       `different commands at log index ${index}.`,
     facts: [first, other].map(({view: {id}, one: {command, term, atMs}}) =>
       ({who: id, what: `applied ${command} (entry of term ${term})`, atMs})),
+    compared: {actual: other.one.command, expected: first.one.command},
     why: {
       source: '§5.4.3, Figure 3',
       text: 'Once a server has applied an entry at an index, no server may apply another one ' +

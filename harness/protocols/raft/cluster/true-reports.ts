@@ -39,6 +39,7 @@ export function expectTrueReport(view: ServerView, whole: WholeState, atMs: numb
     const held = JSON.stringify(entries[n]);
     throw new LabFailure({
       kind: 'safety', rule: 'entries-stay-as-they-are', property: 'Log Matching',
+      compared: {actual: entries[n], expected: view.log[index - 1]},
       claim: `Log Matching is broken: the entry at index ${index} of ${view.id} changed after it ` +
         'was appended.',
       facts: [

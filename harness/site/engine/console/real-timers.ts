@@ -91,7 +91,25 @@ export class RealTimers {
       this.listeners.onError(error);
     }
     eventLoop.later(() => {
-      if (![...this.running].some(timer => timer.hasRef())) this.listeners.onIdle();
+      if (this.countTimers() === 0) this.listeners.onIdle();
+    });
+  }
+
+  countTimers(): number {
+    return [...this.running].filter(timer => timer.hasRef()).length;
+  }
+
+  pause(ms: number, work: () => void): void {
+    this.globals.setTimeout(work, ms);
+  }
+
+  /** Runs the work after the browser has reported all rejections so far. */
+  later(work: () => void): void {
+    // The program must not count as idle meanwhile.
+    const placeholder = this.globals.setInterval(() => undefined, FOR_EVER_MS - 1);
+    eventLoop.later(() => {
+      placeholder.close();
+      this.runTurn(work);
     });
   }
 }

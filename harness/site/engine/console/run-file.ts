@@ -7,11 +7,12 @@
 import {Buffer, kitModules} from '../../../host/surroundings';
 import {ownCodeReader} from '../../../report/own-code';
 import {stackWithQuote} from '../../../report/plain-test';
+import {UnawaitedPromises} from '../../../runner/unawaited-promises';
 import {findSubject} from '../../../scenario/subject';
 import {isTestSource} from '../../../system/source-names';
 import {SKELETON_FOLDER, image} from '../kit-image';
 import type {Done, StudentFiles} from '../messages';
-import {eventLoop} from '../worker-loop';
+import {eventLoop, scope} from '../worker-loop';
 import {output} from '../worker-output';
 import {textsByFile} from '../worker-surroundings';
 import {BusyLimit} from './busy-limit';
@@ -51,13 +52,12 @@ class FileRun {
 
   start(file: string): void {
     setInterval(() => output.send({kind: 'progress', text: 'Running'}), SIGN_OF_LIFE_MS);
-    eventLoop.watchRejections(reason => this.onError(reason));
     Object.assign(globalThis, this.timers.globals, {Buffer, global: globalThis});
     const names = {console: this.console.methods, process: this.createProcess(file)};
     const loader = new FileLoader(this.limit, names);
     this.timers.runTurn(() => {
       if (isTestSource(file)) this.runTests(() => loader.load(file));
-      else loader.load(file);
+      else this.runProgram(() => loader.load(file));
     });
   }
 
@@ -83,12 +83,36 @@ class FileRun {
     };
   }
 
+  private runProgram(load: () => void): void {
+    eventLoop.watchRejections(reason => this.onError(reason));
+    load();
+  }
+
+  private watchUnawaitedPromises(): UnawaitedPromises {
+    const promises = new UnawaitedPromises(this.timers);
+    eventLoop.watchRejections((reason, promise) => promises.noteRejected(reason, promise));
+    scope.onrejectionhandled = ({promise}) => promises.noteHandled(promise);
+    mocha.suite.beforeEach(function watchTest(this: Mocha.Context) {
+      promises.watch(this.currentTest!);
+    });
+    mocha.suite.afterAll('unawaitedPromises', function endRun(this: Mocha.Context, done) {
+      promises.endRun(this.runnable(), done);
+    });
+    return promises;
+  }
+
   private runTests(loadTests: () => void): void {
     // The script defines the global `mocha`.
     kitModules.load('mocha');
     mocha.setup({ui: 'bdd', timeout: 0, fullTrace: true, reporter: 'base'});
+    const promises = this.watchUnawaitedPromises();
     loadTests();
-    this.runner = mocha.run(failures => this.end(failures === 0));
+    this.runner = mocha.run(failures => this.timers.later(() => {
+      // Mocha runs no hooks if the file has no test.
+      const rejection = promises.takeError();
+      if (rejection === undefined) this.end(failures === 0);
+      else this.end(false, describeTestError(rejection));
+    }));
     this.runner.on('pass', test => sendResult(test, 'passed'));
     this.runner.on('pending', test => sendResult(test, 'skipped'));
     this.runner.on('fail', (test, error: Error) => {
