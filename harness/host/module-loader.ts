@@ -61,8 +61,6 @@ interface OriginalImport {
 
 type Factory = (...environment: readonly unknown[]) => ModuleFunction;
 
-/** A direct test may import these, although the student's files in its box may not. */
-const ASSERTION_PACKAGES = ['chai', 'sinon'];
 const FOR_TESTS = 'only your tests may import it';
 /** Said after "imports 'timers' — ". */
 const INSTEAD: Readonly<Record<string, string>> = {
@@ -377,12 +375,11 @@ function resolve(
     if (name.startsWith('.')) return fileBeside(from, name);
     return {builtin: name.replace(/^node:/, '')};
   }
-  if (name.startsWith('.') && from.startsWith(testsFolder + path.sep)) {
-    return fileBeside(from, name);
-  }
+  const isOfTests = from.startsWith(testsFolder + path.sep);
+  if (isOfTests && name.startsWith('.')) return fileBeside(from, name);
   if (spec.packages?.includes(name) === true) return {package: name};
-  const isDirectTest = importer === undefined && from.startsWith(testsFolder + path.sep);
-  if (isDirectTest && ASSERTION_PACKAGES.includes(name)) return {package: name};
+  // A direct test may import these, although the student's files in its box may not.
+  if (isOfTests && importer === undefined && /^(chai|sinon)$/.test(name)) return {package: name};
   const plain = name.replace(/^node:/, '');
   if (isAllowedBuiltin(plain)) return {builtin: plain};
   throw refusedImport(name, from, importer, spec);

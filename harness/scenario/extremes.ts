@@ -62,7 +62,7 @@ export interface TrialStep {
   /** The step as the failure tells it: 'stored 30000 entries'. */
   readonly did: string;
   /** Returns the claim of a failure if the answer is wrong. By default all answers are right. */
-  readonly judge?: (found: Found) => string | undefined;
+  readonly judge?: (found: Found) => string | Judgement | undefined;
   /** Whether a wrong answer means lost or changed data. */
   readonly losesData?: boolean | ((found: Found) => boolean);
   readonly functions?: readonly string[];
@@ -77,8 +77,9 @@ export interface Trial {
 
 type TrialScene = Pick<AnyScene, 'world' | 'addBox'>;
 
-interface WrongAnswer {
-  readonly claim: string;
+type Judgement = Pick<FailureParts, 'claim' | 'compared'>;
+
+interface WrongAnswer extends Judgement {
   readonly found: Found;
   /** The steps so far. The last one got the wrong answer. */
   readonly steps: readonly TrialStep[];
@@ -106,8 +107,10 @@ export async function expectAtExtremes(scene: TrialScene, trial: Trial): Promise
 export function wants(wanted: Found): NonNullable<TrialStep['judge']> {
   return found => Object.entries(wanted)
     .filter(([name, value]) => JSON.stringify(found[name]) !== JSON.stringify(value))
-    .map(([name, value]) =>
-      `The value of ${name} is ${shortJson(found[name])} — it must be ${shortJson(value)}.`)[0];
+    .map(([name, value]) => ({
+      claim: `The value of ${name} is ${shortJson(found[name])} — it must be ${shortJson(value)}.`,
+      compared: {actual: found[name], expected: value},
+    }))[0];
 }
 
 export function shortJson(value: Json | undefined): string {
@@ -126,17 +129,20 @@ async function runSteps(
     await world.run(world.nowMs);
     const found = JSON.parse(answer.value ?? 'null') as Found | null;
     if (found === null) return 'no verdict';
-    const claim = judge?.(found);
-    if (claim !== undefined) return {claim, found, steps: steps.slice(0, position + 1)};
+    const wrong = judge?.(found);
+    if (wrong === undefined) continue;
+    const judgement = typeof wrong === 'string' ? {claim: wrong} : wrong;
+    return {...judgement, found, steps: steps.slice(0, position + 1)};
   }
   return 'right';
 }
 
-function describeWrongAnswer({claim, found, steps}: WrongAnswer): FailureParts {
+function describeWrongAnswer({claim, compared, found, steps}: WrongAnswer): FailureParts {
   const {call, losesData = false, functions = []} = steps.at(-1)!;
   const facts = steps.slice(-STEPS_SHOWN)
     .map(({did}, position) => ({who: position === 0 ? 'the test' : 'then', what: did}));
-  const parts = {kind: 'contract', form: call, claim, facts, functions, hint: HINT} as const;
+  const parts =
+    {kind: 'contract', form: call, claim, compared, facts, functions, hint: HINT} as const;
   const isLoss = typeof losesData === 'boolean' ? losesData : losesData(found);
   return isLoss ? {...parts, rule: 'keeps-data-at-the-extremes', why: WHY, code: []}
     : {...parts, rule: 'works-at-the-extremes', why: WHY, code: []};

@@ -76,7 +76,7 @@ function differentCommands(
     `${known.id} and ${found.id} have different commands in entry ${place}`, [
     {who: known.id, what: `holds ${show(known.command)} at ${place}`, atMs: known.atMs},
     {who: found.id, what: `holds ${show(found.command)} at ${place}`, atMs: found.atMs},
-  ], {...WHY, form: 'other command'});
+  ], {...WHY, form: 'other command', compared: {actual: found.command, expected: known.command}});
 }
 
 function differentBefore(

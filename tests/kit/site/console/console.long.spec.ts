@@ -3,6 +3,9 @@ import {expect} from 'chai';
 import path from 'node:path';
 import {listUnitExamples} from '../../../../harness/instructor/similarity/unit-examples';
 import {readKitFile} from '../../../../harness/parts/kit-files';
+import {
+  UNAWAITED_COUNT, UNAWAITED_FILES, UNAWAITED_SHOWN, UNAWAITED_TESTS,
+} from '../../cli/unawaited-tests';
 import {bySize, itAtFullSize} from '../../full-size';
 import {violationsOf} from '../../grade/reports/html/browser';
 import {
@@ -82,10 +85,19 @@ describe('my log', () => {
   it('is planned');
 });`;
 
+const OWN_SCENARIO = `import {expect} from 'chai';
+import {lab, scenario, section} from 'flotilla/scenario';
+lab(5, 'election', () => section('§5', 'mine', () =>
+  scenario('S2 leads', {points: 0, servers: 3}, async ({cluster}) => {
+    await cluster.elect('S1');
+    expect(cluster.view('S2').state.role).to.equal('leader');
+  })));`;
+
 describe('the site\'s Console', () => {
   const places = new BothPlaces(bySize({usual: 'untyped', full: 'whole'}));
   describe('runs a file', () => testFiles(places));
   describe('runs unit tests', () => testUnitTests(places));
+  describe('shows the error', () => testErrors(places));
   describe('beside the labs', () => {
     testPrints(places);
     testLabs(places);
@@ -144,6 +156,24 @@ function testFiles(places: BothPlaces): void {
     expect(text).to.include('index 1\npassed my log appends').and.include('never finishes');
     expect(text).to.match(/expected 1 to equal 2\n.*skeleton\/tests\/log.test.ts:6/);
     expect(student.errors).to.deep.equal([]);
+  });
+}
+
+function testErrors(places: BothPlaces): void {
+  it('of a promise that nobody awaits', async () => {
+    const files = {...FILES, ...UNAWAITED_FILES, [UNAWAITED_TESTS]: ''};
+    const student = await places.visit('warm-up', files);
+    await startFile(student, UNAWAITED_TESTS, UNAWAITED_FILES[UNAWAITED_TESTS]!);
+    const {status, text} = await readRun(student);
+    expect(status, text).to.equal(`${UNAWAITED_TESTS}: 2 passed, ${UNAWAITED_COUNT} failed`);
+    for (const shown of UNAWAITED_SHOWN) expect(text).to.include(shown);
+  });
+
+  it('of chai in a scenario, with its line and its replay', async () => {
+    const student = await places.visit('warm-up', {...REFERENCE, 'tests/mine.spec.ts': ''});
+    await startFile(student, 'tests/mine.spec.ts', OWN_SCENARIO);
+    expect((await readRun(student)).text).to.include('An assertion of the test failed')
+      .and.include('skeleton/tests/mine.spec.ts:6').and.include('flotilla replay');
   });
 }
 

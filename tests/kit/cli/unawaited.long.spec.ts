@@ -1,0 +1,94 @@
+/** A rejected promise that nobody awaits fails a student's unit tests, under every command. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {packageFolder} from '../../../harness/host/folders.js';
+import {root} from '../../../harness/host/register.js';
+import {runNode} from '../../../harness/system/run-command';
+import type {Ran} from '../../../harness/system/run-command';
+import {itAtFullSize} from '../full-size';
+import {copyOf, edit, program} from './run-flotilla';
+import {
+  UNAWAITED_COUNT, UNAWAITED_FILES, UNAWAITED_SHOWN, UNAWAITED_TESTS,
+} from './unawaited-tests';
+
+const MOCHA = path.join(packageFolder('mocha'), 'bin/mocha.js');
+const SAVE = 'import {save} from "#solution/faulty";\n';
+
+const OTHER_FILES = {
+  'tests/late.test.ts': `import {expect} from 'chai';
+    import {testServer} from '#testing';
+    it('lets a follower read', () => {
+      testServer().createReads().read().then(allowed => {
+        expect(allowed, 'a follower was refused').to.equal(true);
+      });
+    });`,
+  'tests/timer.test.ts': `${SAVE}it('is last', () => { setTimeout(() => save('late'), 100); });`,
+  'tests/empty.test.ts': `${SAVE}save('without a test');`,
+};
+
+describe('a promise that nobody awaits', () => {
+  let mine: ReturnType<typeof copyOf>;
+  before(() => {
+    mine = copyOf('reference');
+    fs.symlinkSync(path.dirname(packageFolder('chai')), place('../node_modules'), 'junction');
+    for (const [name, text] of Object.entries({...UNAWAITED_FILES, ...OTHER_FILES})) {
+      fs.writeFileSync(place(name), text);
+    }
+  });
+  after(() => mine.clean());
+
+  const place = (name: string): string => path.join(mine.path, name);
+  const run = (...words: readonly string[]): Promise<Ran> =>
+    runNode(root, [...words, `--subject=${mine.path}`]);
+
+  function expectAllKinds({code, output}: Ran): void {
+    const text = output.replace(/\s+/g, ' ');
+    for (const shown of UNAWAITED_SHOWN) expect(text).to.include(shown);
+    expect(text).to.match(new RegExp(`\\b${UNAWAITED_COUNT} fail`)).and.not.include('and says so');
+    expect(text).to.not.match(/Warning|unawaited-promises/);
+    expect(code).to.be.above(0);
+  }
+
+  it('fails its test under `run`, with the line of the assertion', async () => {
+    const {code, output} = await runNode(root, [program, 'run', place('tests/late.test.ts')]);
+    expect(output).to.include('0 passing').and.match(/a follower was refused[^]*late\.test\.ts:5/);
+    expect(code).to.equal(1);
+  });
+
+  it('fails in each of its kinds under `test`', async () => {
+    expectAllKinds(await run(program, 'test', place(UNAWAITED_TESTS)));
+  });
+
+  it('fails in each of its kinds under mocha, after scenarios', async () => {
+    expectAllKinds(await run(MOCHA, 'tests/1-log/01-appending.spec.ts', place(UNAWAITED_TESTS)));
+  });
+
+  itAtFullSize('fails in each of its kinds under mocha --parallel, in a used worker', async () => {
+    const first = ['tests/1-log/01-appending.spec.ts', place('tests/log.test.ts')];
+    expectAllKinds(await run(MOCHA, '--parallel', '--jobs=2', ...first, place(UNAWAITED_TESTS)));
+  });
+
+  it('fails the run if a timer of the last test rejects it', async () => {
+    const {code, output} = await run(program, 'test', place('tests/timer.test.ts'));
+    expect(output).to.match(/cannot save late[^]*faulty\.ts:3/);
+    expect(code).to.equal(1);
+  });
+
+  it('fails the run if its file has no test', async () => {
+    const {code, output} = await run(MOCHA, place('tests/empty.test.ts'));
+    expect(output).to.match(/cannot save without a test[^]*faulty\.ts:3/);
+    expect(code).to.equal(1);
+  });
+
+  it('stays a box\'s own if it is rejected there, also in lab 1\'s graded tests', async () => {
+    const file = place('tests/log.test.ts');
+    fs.appendFileSync(file, 'it("is last", () => { Promise.reject(new Error("lost")); });');
+    const line = fs.readFileSync(file, 'utf8').split('\n').length;
+    edit(mine.path, UNAWAITED_TESTS, 'void save(\'while loading\');', '');
+    const {output} = await run(MOCHA, place(UNAWAITED_TESTS), 'tests/1-log/07-own-tests.spec.ts',
+      '--grep', 'has no promise|every correct log');
+    expect(output.replace(/\s+/g, ' ')).to.include('1 passing').and.include(`log.test.ts:${line}`)
+      .and.match(/no code handles the rejection/i).and.not.include('nobody awaits was');
+  });
+});
