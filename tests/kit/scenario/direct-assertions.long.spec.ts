@@ -44,7 +44,9 @@ describe('an assertion in a direct test', () => {
         const file = fs.readFileSync(path.join(mine.path, 'log.ts'), 'utf8');
         const [head] = /^ {2}append\(.*\{$/m.exec(file)!;
         edit(mine.path, 'log.ts', head, head + line);
-        const output = await runMocha('--grep=holds', `--subject=${mine.path}`);
+        // Mocha takes --subject only beside a file of the labs.
+        const output = await runMocha(
+          'tests/1-log/01-appending.spec.ts', '--grep=step 1 holds', `--subject=${mine.path}`);
         expect(output.replace(/\s+/g, ' ')).to.include(says).and.not.include('an assertion failed');
       } finally {
         mine.clean();
