@@ -92,6 +92,8 @@ class FileRun {
     const promises = new UnawaitedPromises(this.timers);
     eventLoop.watchRejections((reason, promise) => promises.noteRejected(reason, promise));
     scope.onrejectionhandled = ({promise}) => promises.noteHandled(promise);
+    // A rejection while the file loads must not count against its first test.
+    mocha.suite.beforeAll(done => this.timers.later(done));
     mocha.suite.beforeEach(function watchTest(this: Mocha.Context) {
       promises.watch(this.currentTest!);
     });

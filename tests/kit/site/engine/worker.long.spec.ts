@@ -39,7 +39,8 @@ lab(4, 'commit', () => section('§5.3', 'of the course', () => {
 }));`;
 
 const COURSE_TESTS = {
-  'tests/course/4-commit/a.spec.ts': courseTest('portable', 'const given = 1;'),
+  'tests/course/4-commit/a.spec.ts': courseTest('portable',
+    'import {expect} from "chai"; const given = expect(1).to.equal(1);'),
   'tests/course/4-commit/b.spec.ts': courseTest('module', 'import given from "node:fs";'),
   'tests/course/4-commit/c.spec.ts': courseTest('global', 'const given = process.pid;'),
 };
