@@ -47,7 +47,7 @@ describe('a copy with labs 1 and 2', () => {
       'labs/2-network/lab.ts', 'skeleton/log.ts', 'skeleton/tests/log.test.ts',
       'skeleton/network.ts', 'tests/2-network/10-random-worlds.spec.ts',
       'harness/raft/given/rules.ts',
-      'harness/cli/replay.ts', 'harness/report/mocha-cli-reporter.ts',
+      'harness/cli/replay.ts', 'harness/report/mocha-reporter.ts',
     ]);
     expect(textOf(copy, 'skeleton/log.ts')).to.equal(kit('skeleton/log.ts'));
   });
@@ -74,7 +74,7 @@ describe('a copy with labs 1 and 2', () => {
     expect(flotilla).to.include({role: 'student', kit: kitVersion()});
     expect(scripts).to.have.all.keys('test', 'replay', 'coverage');
     expect(dependencies).to.include.keys('mocha', 'chai', 'typescript', '@types/chai');
-    expect(dependencies).to.include.keys('sinon', '@types/sinon', 'fflate');
+    expect(dependencies).to.include.keys('sinon', '@sinonjs/fake-timers', '@types/sinon', 'fflate');
     expect(dependencies).to.not.have.any.keys('terser', 'ioredis', 'yauzl');
     const {packages} = JSON.parse(textOf(copy, 'package-lock.json')) as {packages: object};
     expect(packages).to.not.have.any.keys('node_modules/terser', 'node_modules/ioredis');
