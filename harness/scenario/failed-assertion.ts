@@ -9,7 +9,7 @@ import {patternOf} from '../world/broken-rule';
 import type {FailureParts} from '../world/lab-failure';
 import {COURSE_PREFIX} from './course-tests';
 import type {ScenarioDefinition} from './definition';
-import {DOUBT, shownName} from './own-test-error';
+import {DOUBT, nameTestFile} from './own-test-error';
 import {registry} from './registry';
 import type {Subject} from './subject';
 
@@ -29,7 +29,7 @@ export function partsOfAssertion(
     form: `${testWord} ${patternOf(message)}`,
     claim: `An assertion of the test failed — ${message}.`,
     compared,
-    ...place !== undefined && {testPlace: `${shownName(place.file, subject)}:${place.line}`},
+    ...place !== undefined && {testPlace: `${nameTestFile(place.file, subject)}:${place.line}`},
     ...isOwn && {hint: DOUBT, namesItsMistake: true},
   };
 }

@@ -22,7 +22,7 @@ export function partsOfOwnTestError(
 ): FailureParts | undefined {
   if (definition.courseFile !== undefined) return undefined;
   const file = registry.findOwnFile(definition);
-  const place = findOwnPlace(error, subject) ?? (file && shownName(file, subject));
+  const place = findOwnPlace(error, subject) ?? (file && nameTestFile(file, subject));
   if (place === undefined) return undefined;
   const [firstLine = ''] = String(error).split('\n');
   const claim = `Your own test stopped with an error — ${firstLine.replace(/\.$/, '')}.`;
@@ -43,11 +43,11 @@ export function findOwnPlace(error: unknown, subject?: Subject): string | undefi
   const frame = scripts.mapStack(error.stack ?? '').split('\n').find(line => TEST_FRAME.test(line));
   if (frame === undefined || frame.includes(kitTests)) return undefined;
   const [, file = '', line] = TEST_FRAME.exec(frame)!;
-  return `${shownName(file, subject)}:${line}`;
+  return `${nameTestFile(file, subject)}:${line}`;
 }
 
 /** A file of the subject is named as in other failures, so that a report can quote it. */
-export function shownName(file: string, subject: Subject | undefined): string {
+export function nameTestFile(file: string, subject: Subject | undefined): string {
   if (subject === undefined) return path.basename(file);
   const start = [subject.folder, fileSystem.realPath(subject.folder)]
     .find(folder => file.startsWith(folder + path.sep));

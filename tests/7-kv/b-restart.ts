@@ -5,7 +5,7 @@
  * Read next: b-03-taking.spec.ts.
  */
 import {LabFailure} from '../../harness/scenario';
-import type {Comparison} from '../../harness/scenario';
+import type {Comparison} from '../../harness/world/lab-failure';
 import type {Because, Scene} from '../../harness/scenario';
 import type {ServerId} from '../../harness/raft/messages';
 import {giveLog, lead} from './b-scene';
