@@ -24,7 +24,7 @@ export interface ChosenTests {
 export async function chooseTests(
   suite: Mocha.Suite, run: TestRun, host: Host,
 ): Promise<ChosenTests> {
-  const loaded = listTests(suite);
+  const loaded = listLoadedTests(suite);
   if (loaded.length === 0 && hasOnlyLabs(run)) throw noTestsHere(run);
   const tests = keepTitles(keepStepAndId(loaded, run), run);
   if (!hasOnlyLabs(run) || run.progress === undefined) return {tests, postponed: []};
@@ -48,8 +48,8 @@ export function noTestsHere({words}: TestRun): WrongUse {
   return new WrongUse(`no tests are here for ${words.join(', ')}`);
 }
 
-export function listTests(suite: Mocha.Suite): readonly LoadedTest[] {
-  return [...suite.tests, ...suite.suites.flatMap(listTests)];
+export function listLoadedTests(suite: Mocha.Suite): readonly LoadedTest[] {
+  return [...suite.tests, ...suite.suites.flatMap(listLoadedTests)];
 }
 
 export function scenariosAmong(tests: readonly LoadedTest[]): readonly ScenarioDefinition[] {

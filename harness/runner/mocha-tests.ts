@@ -11,7 +11,7 @@ import {blamingCourse, registry} from '../scenario/registry';
 import type {MochaSession} from '../scenario/registry';
 import {WrongUse} from '../system/wrong-use';
 import {KitReportRun} from './kit-report-run';
-import {chooseTests, keepTests, listTests, scenariosAmong} from './mocha-choice';
+import {chooseTests, keepTests, listLoadedTests, scenariosAmong} from './mocha-choice';
 import type {ChosenTests, LoadedTest} from './mocha-choice';
 import {listMochaFiles} from './mocha-files';
 import type {MochaFiles} from './mocha-files';
@@ -51,7 +51,7 @@ export async function runWithMocha(
     if (mocha === undefined) return true;
     if (gone.length > 0) {
       const {refuseMissingFile} = require('./missing-files') as typeof import('./missing-files');
-      const asked = filterByTitle(scenariosAmong(listTests(mocha.suite)), run.options.grep ?? '');
+      const asked = filterByTitle(scenariosAmong(listLoadedTests(mocha.suite)), run.options.grep ?? '');
       await refuseMissingFile(gone, asked, setup.running);
     }
     const chosen = await chooseTests(mocha.suite, run, setup.running.host);
