@@ -7,6 +7,7 @@
  */
 import Module from 'node:module';
 import path from 'node:path';
+import {builtin} from '../host/box-builtins';
 import type {Subject} from '../scenario/subject';
 import {isLabExample} from './lab-examples';
 import {findSolutionFile} from './solution-imports';
@@ -14,6 +15,13 @@ import {findSolutionFile} from './solution-imports';
 type Load = (request: string) => object;
 
 const LED_IMPORT = /^#(solution\/|raft$)/;
+const TIMER_PROMISES = /^(node:)?timers\/promises$/;
+
+/** Sinon fakes the global timers, but not all of `node:timers/promises`. */
+const GLOBAL_CLOCK = {
+  setTimeout: (callback: () => void, delayMs: number): unknown => setTimeout(callback, delayMs),
+  setImmediate: (callback: () => void): unknown => setImmediate(callback),
+};
 
 export class ExampleImports {
   /** True if a file of the student did not load in the current test. */
@@ -24,8 +32,12 @@ export class ExampleImports {
   /** Make one of these per process, before mocha loads any example. */
   constructor() {
     const load = this.load.bind(this);
+    const isTested = this.isTested.bind(this);
     const {require: requireByNode} = Module.prototype as NodeJS.Module;
     Module.prototype.require = function require(this: NodeJS.Module, request: string): unknown {
+      if (TIMER_PROMISES.test(request) && isTested(this.filename)) {
+        return builtin('timers/promises', GLOBAL_CLOCK);
+      }
       if (!LED_IMPORT.test(request)) return requireByNode.call(this, request);
       const loadModule = (): object => load(request, requireByNode.bind(this) as Load);
       return isLabExample(this.filename) ? loadOnUse(loadModule) : loadModule();
@@ -44,6 +56,10 @@ export class ExampleImports {
       const isStudents = file.startsWith(folder + path.sep);
       if (isStudents && !this.filesLoadedBefore.has(file)) delete require.cache[file];
     }
+  }
+
+  private isTested(file: string): boolean {
+    return this.subject !== undefined && file.startsWith(this.subject.folder + path.sep);
   }
 
   private load(request: string, loadByNode: Load): object {

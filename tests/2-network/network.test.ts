@@ -15,6 +15,6 @@ describe('RaftNetwork', () => {
     network.createEndpoint('S1').send('S2', 'hello');
     clock.runAll();
 
-    expect(receiver.receive()).to.deep.equal({from: 'S1', message: 'hello'});
+    expect(receiver.receive()).to.include({from: 'S1', message: 'hello'});
   });
 });

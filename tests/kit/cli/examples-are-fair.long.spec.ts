@@ -14,9 +14,12 @@ import {RELEASES, unpacked} from '../compatibility/fixtures';
 import {allFreedoms, isFor, layOver} from '../freedoms/lay-over';
 import {writeShortWaySolution} from '../progress/short-way-solution';
 import type {ExamplesOutcome} from './examples-on-folders';
+import {edit} from './run-flotilla';
 
 /** Lab 5 has two tests, and lab 7 has four parts. */
 const EXAMPLE_COUNT = 11;
+const ELECTION_TIMER =
+  'this.electionTimer = setTimeout(() => this.onElectionTimeout(), timeoutMs);';
 
 function runExamples(folders: readonly string[]): Record<string, ExamplesOutcome> {
   const script = path.join(__dirname, 'examples-on-folders.ts');
@@ -61,6 +64,15 @@ describe('the labs\' examples', () => {
     compileAhead(all.flatMap(({subject}) => Object.values(subject.overlay ?? {})));
 
     expectAllToPass(all.map(({name, subject}) => writeSubject(name, subject)));
+  });
+
+  it('pass on code that uses more than the reference does', () => {
+    const folder = writeSubject('more', {name: 'more', folder: path.join(root, 'reference')});
+    edit(folder, 'network.ts', '{from: packet.from, message', '{...packet, message');
+    edit(folder, 'timing.ts', ELECTION_TIMER, `const {scheduler} = require('timers/promises');
+      void scheduler.wait(timeoutMs).then(() => this.onElectionTimeout());`);
+
+    expectAllToPass([folder]);
   });
 
   it('pass on the solution of every release', () => {
