@@ -6,8 +6,11 @@
 import type {Host} from '../host/box';
 import type {PostponedTest} from '../report/postponed-lines';
 import type {ScenarioDefinition} from '../scenario/definition';
+import {specFilesOf} from '../scenario/labs';
 import type {TestWithResult} from '../scenario/mocha-bridge';
 import {WrongUse} from '../system/wrong-use';
+import {listLabExamples} from './lab-examples';
+import {MINE, scenariosOf} from './own-scenarios';
 import {noSuchTitle, selectScenarios} from './test-list';
 import type {TestRun} from './test-run';
 import {filterByTitle} from './title-filter';
@@ -24,7 +27,7 @@ export interface ChosenTests {
 export async function chooseTests(
   suite: Mocha.Suite, run: TestRun, host: Host,
 ): Promise<ChosenTests> {
-  const loaded = listLoadedTests(suite);
+  const loaded = listAskedTests(suite, run);
   if (loaded.length === 0 && hasOnlyLabs(run)) throw noTestsHere(run);
   const tests = keepTitles(keepStepAndId(loaded, run), run);
   if (!hasOnlyLabs(run) || run.progress === undefined) return {tests, postponed: []};
@@ -48,7 +51,17 @@ export function noTestsHere({words}: TestRun): WrongUse {
   return new WrongUse(`no tests are here for ${words.join(', ')}`);
 }
 
-export function listLoadedTests(suite: Mocha.Suite): readonly LoadedTest[] {
+/** Leaves out the tests of a lab's other parts, whose files mocha has loaded too. */
+export function listAskedTests(suite: Mocha.Suite, run: TestRun): readonly LoadedTest[] {
+  const loaded = listLoadedTests(suite);
+  if (!hasOnlyLabs(run) || run.words.includes(MINE)) return loaded;
+  const scenarios = new Set(scenariosOf(run.words, run));
+  const files = new Set(run.named.flatMap(lab => [...specFilesOf(lab), ...listLabExamples(lab)]));
+  return loaded.filter(({scenario, file = ''}) =>
+    (scenario === undefined ? files.has(file) : scenarios.has(scenario)));
+}
+
+function listLoadedTests(suite: Mocha.Suite): readonly LoadedTest[] {
   return [...suite.tests, ...suite.suites.flatMap(listLoadedTests)];
 }
 

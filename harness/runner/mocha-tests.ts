@@ -11,9 +11,9 @@ import {blamingCourse, registry} from '../scenario/registry';
 import type {MochaSession} from '../scenario/registry';
 import {WrongUse} from '../system/wrong-use';
 import {KitReportRun} from './kit-report-run';
-import {chooseTests, keepTests, listLoadedTests, scenariosAmong} from './mocha-choice';
+import {chooseTests, keepTests, listAskedTests, scenariosAmong} from './mocha-choice';
 import type {ChosenTests, LoadedTest} from './mocha-choice';
-import {listMochaFiles} from './mocha-files';
+import {forgetTestFile, listMochaFiles} from './mocha-files';
 import type {MochaFiles} from './mocha-files';
 import {loadedMocha} from './mocha-run';
 import type {RunSetup} from './run-setup';
@@ -51,8 +51,8 @@ export async function runWithMocha(
     if (mocha === undefined) return true;
     if (gone.length > 0) {
       const {refuseMissingFile} = require('./missing-files') as typeof import('./missing-files');
-      const asked = filterByTitle(scenariosAmong(listLoadedTests(mocha.suite)), run.options.grep ?? '');
-      await refuseMissingFile(gone, asked, setup.running);
+      const asked = scenariosAmong(listAskedTests(mocha.suite, run));
+      await refuseMissingFile(gone, filterByTitle(asked, run.options.grep ?? ''), setup.running);
     }
     const chosen = await chooseTests(mocha.suite, run, setup.running.host);
     keepTests(mocha.suite, new Set(await reported.open(mocha, chosen)));
@@ -75,8 +75,8 @@ async function loadTests(
   run: TestRun, files: MochaFiles, reported: ReportedRun,
 ): Promise<Mocha | undefined> {
   const rootHooks = prepareUnitTests(run, files, reported);
-  // An earlier run of `--watch` may have loaded them, without this mocha.
-  for (const file of reported.files) delete require.cache[file];
+  // `mine`, or an earlier run of `--watch`, has loaded them without this mocha.
+  for (const file of reported.files) forgetTestFile(file);
   let loadingFile = '';
   try {
     return await loadedMocha(reported.files, {...reported.settings, rootHooks}, file => {

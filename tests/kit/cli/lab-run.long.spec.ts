@@ -31,6 +31,15 @@ lab(1, 'log', () => section('Figure 2', 'mine', () => {
 }));
 `;
 
+function scenarioFile(named: string): string {
+  return `import {lab, scenario, section} from '../../harness/scenario';
+
+lab('${named}', 'any', () => section('§7', 'mine', () => {
+  scenario('a claim of ${named}', {points: 1}, async () => undefined);
+}));
+`;
+}
+
 describe('a lab in a kit that somebody has changed', () => {
   let kit: string;
   before(() => {
@@ -72,6 +81,26 @@ describe('a lab in a kit that somebody has changed', () => {
     expect(stderr).to.include('This is a bug in the lab kit').and.include('a stray error');
     expect(stdout).to.not.include('passed');
     expect(status).to.equal(EXIT.kitBug);
+  });
+
+  it('runs the scenarios that a file of `mine` imports', () => {
+    const tests = path.join(kit, 'reference/tests');
+    fs.writeFileSync(path.join(tests, 'all.spec.ts'), 'import \'./cases\';\n');
+    fs.writeFileSync(path.join(tests, 'cases.ts'), scenarioFile('1'));
+    const {stdout} = spawnSync(process.execPath, [program(), 'test', 'mine'], {encoding: 'utf8'});
+
+    expect(stdout).to.match(/\n1 passed, 0 failed\n$/);
+  });
+
+  it('runs a part\'s scenario whose file lacks the part\'s letter, and no other part\'s', () => {
+    const tests = path.join(kit, 'tests/7-kv');
+    fs.mkdirSync(tests);
+    fs.writeFileSync(path.join(tests, 'crash.spec.ts'), scenarioFile('7b'));
+    fs.writeFileSync(path.join(tests, 'b-misnamed.spec.ts'), scenarioFile('7a'));
+    const words = [program(), 'test', '7b', '--verbose'];
+    const {stdout} = spawnSync(process.execPath, words, {encoding: 'utf8'});
+
+    expect(stdout).to.include('a claim of 7b').and.match(/\n1 passed, 0 failed\n$/);
   });
 
   it('is watched, also where files are newer than the clock', async () => {
