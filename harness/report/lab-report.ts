@@ -168,12 +168,14 @@ export class LabReport {
     }));
   }
 
-  /** A brief report of a failure has no room for an example that passes. */
+  /** A brief report of a failure has no room for the examples, unless one of them has failed. */
   private listToldPlainTests(): readonly PlainTest[] {
-    const hasProblems = this.results.some(({verdict}) => verdict === 'failed');
-    if (!hasProblems || this.options.brief !== true) return this.plainTests;
-    return this.plainTests
-      .filter(({exampleFile, state}) => exampleFile === undefined || state !== 'passed');
+    const {results, plainTests, options} = this;
+    const hasProblems = results.some(({verdict}) => verdict === 'failed');
+    const examples = plainTests.filter(({exampleFile}) => exampleFile !== undefined);
+    const hasFailedExample = examples.some(({state}) => state === 'failed');
+    if (!hasProblems || options.brief !== true || hasFailedExample) return plainTests;
+    return plainTests.filter(test => !examples.includes(test));
   }
 
   /** A lab's example keeps its line, also where the scenarios have one line per group. */
