@@ -70,9 +70,11 @@ export const part: Part = {
     'harness/programs/home-build.ts': 'It notes when a build was used, to delete the oldest.',
     'harness/programs/line-pipe.ts': 'It waits for the last output of a program that has ended.',
     'harness/programs/program-host.ts': 'It yields to the event loop for error output.',
+    'harness/runner/example-imports.ts': 'It gives an example the timers that sinon fakes.',
     'harness/runner/second-core.ts': 'It looks for an idle core now and then.',
     'harness/runner/spec-process.ts': 'It yields to the event loop between spec files.',
     'harness/runner/spec-processes.ts': 'It times spec files, and shows progress.',
+    'harness/runner/unit-test-limits.ts': 'It removes a fake clock that a test has left.',
     'harness/runner/unit-test-rejections.ts': 'It waits for the real timers of a unit test.',
   },
 };

@@ -9,6 +9,11 @@ import {fileSystem, kitModules, path, root, scripts} from '../host/surroundings'
 import {PLAIN} from '../report/look';
 import type {Subject} from '../scenario/subject';
 
+/** The subject may lie outside the kit, where no package.json knows these names. */
+const KIT_FILES_BY_IMPORT = new Map([
+  ['#raft', 'harness/raft/index.ts'], ['#testing', 'harness/guests/testing/index.ts'],
+]);
+
 /**
  * Returns the folder that `#solution/…` now leads to.
  *
@@ -22,10 +27,10 @@ export function leadSolutionImports(subject: Subject, tests: readonly string[]):
   return folder;
 }
 
-/** Finds the file that a box would load for `#solution/…` or `#raft`. @throws SyntaxError */
+/** Finds the file that a box would load for an import that begins with `#`. @throws SyntaxError */
 export function findSolutionFile(request: string, subject: Subject): string | undefined {
-  // The subject may lie outside the kit, where no package.json knows this name.
-  if (request === '#raft') return path.join(root, 'harness/raft/index.ts');
+  const kitFile = KIT_FILES_BY_IMPORT.get(request);
+  if (kitFile !== undefined) return path.join(root, kitFile);
   const [, name] = /^#solution\/(.+)$/.exec(request) ?? [];
   if (name === undefined) return undefined;
   const file = path.join(subject.folder, `${name}.ts`);

@@ -32,6 +32,6 @@ export function unitTestHooks(subject: Subject, {tests, beforeExamples}: HookOpt
     afterEach: [function endExample() {
       examples.afterTest(this.currentTest!);
     }, limits.afterEach as Mocha.Func],
-    afterAll: [...[limits.afterAll ?? []].flat() as Mocha.Func[], () => examples.forgetResults()],
+    afterAll: [...limits.afterAll, () => examples.forgetResults()],
   };
 }

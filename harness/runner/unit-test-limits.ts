@@ -66,10 +66,16 @@ export function limitUnitTests(folder: string): UnitTestHooks {
       // A scenario's failure has its quote already.
       if (test.err !== undefined && test.flotilla === undefined) addQuote(test.err, folder);
     },
-    afterAll: [function unawaitedPromises(this: Mocha.Context, done: Mocha.Done) {
+    afterAll: [removeFakeClock, function unawaitedPromises(this: Mocha.Context, done: Mocha.Done) {
       rejections.endRun(this.runnable(), done);
     }],
   };
+}
+
+/** Node's streams need the real `process.nextTick`, or the report would never come out. */
+function removeFakeClock(): void {
+  const clock = Reflect.get(setTimeout, 'clock') as {uninstall(): void} | undefined;
+  clock?.uninstall();
 }
 
 /** Mocha prints the errors when all tests are over. */

@@ -14,6 +14,7 @@ import {
 
 const MOCHA = path.join(packageFolder('mocha'), 'bin/mocha.js');
 const SAVE = 'import {save} from "#solution/faulty";\n';
+const LEAVES_CLOCK = 'it("leaves it", () => require("sinon").useFakeTimers().tickAsync(5));';
 
 const OTHER_FILES = {
   'tests/late.test.ts': `import {expect} from 'chai';
@@ -24,6 +25,8 @@ const OTHER_FILES = {
       });
     });`,
   'tests/timer.test.ts': `${SAVE}it('is last', () => { setTimeout(() => save('late'), 100); });`,
+  'tests/a-clock.test.ts': LEAVES_CLOCK,
+  'tests/b-clock.test.ts': LEAVES_CLOCK,
   'tests/empty.test.ts': `${SAVE}save('without a test');`,
 };
 
@@ -73,6 +76,13 @@ describe('a promise that nobody awaits', () => {
     const {code, output} = await run(program, 'test', place('tests/timer.test.ts'));
     expect(output).to.match(/cannot save late[^]*faulty\.ts:3/);
     expect(code).to.equal(1);
+  });
+
+  it('is looked for even if a test leaves its fake clock, under mocha --parallel', async () => {
+    const files = ['tests/a-clock.test.ts', 'tests/b-clock.test.ts', 'tests/late.test.ts']
+      .map(place);
+    const {output} = await run(MOCHA, '--parallel', '--jobs=2', ...files);
+    expect(output).to.include('2 passing').and.include('a follower was refused');
   });
 
   it('fails the run if its file has no test', async () => {
