@@ -239,7 +239,7 @@ function createTimer(
 
 /** A program may say '20'. */
 function wholeOf(delayMs: number): number {
-  return Number.isInteger(delayMs) ? delayMs : Number.parseInt(String(delayMs), 10);
+  return Math.floor(Number(delayMs));
 }
 
 /** Node.js takes 1 ms for any other. */

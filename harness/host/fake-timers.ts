@@ -4,7 +4,8 @@
  * The kit evaluates the package's one file itself, once in each realm and before any box runs.
  * `require` would take three times as long. It would also share the package between realms, and
  * leave it in a cache that code can reach if it breaks out of a box.
- * Promises: the package never sees the real globals. No box can change it for later boxes.
+ * Promises: the package never sees the real globals, and no box can change its objects. It shares
+ * its realm's built-ins with the boxes there, so a box that changes those spoils only that realm.
  * Read next: box-clock.ts.
  */
 import type {Clock, FakeTimers, Timer} from '@sinonjs/fake-timers';

@@ -231,6 +231,8 @@ describe('the clock of a box', () => {
     clock.setTimeout(ring(''), JSON.parse('"12"') as number);
 
     expect(clock.nextAtMs).to.equal(12);
+    clock.setTimeout(ring(''), JSON.parse('true') as number);
+    expect(clock.nextAtMs).to.equal(1);
   });
 
   it('refuses a callback that is no function', () => {
