@@ -7,6 +7,8 @@
  */
 
 export interface TestCommand {
+  /** False if it begins with npx. */
+  readonly isNpmScript: boolean;
   /** These name the tests, such as 'election', '7b' or 'mine'. */
   readonly words: readonly string[];
   /** A name has no dashes, and a flag's value is ''. The words 'step 2' count as an option. */
@@ -39,10 +41,5 @@ export function readTestCommand(line: string): TestCommand | undefined {
     options.set(name, quoted ?? plain ?? '');
   }
   const words = names.replace(STEP_WORDS, '').match(/\S+/g) ?? [];
-  return {words, options};
-}
-
-/** Lists the test commands that have a line of their own. */
-export function listTestCommands(page: string): readonly TestCommand[] {
-  return page.split('\n').flatMap(line => readTestCommand(line) ?? []);
+  return {isNpmScript: line.startsWith('npm'), words, options};
 }

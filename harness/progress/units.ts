@@ -6,7 +6,10 @@
  */
 import type {Course} from '../scenario/course';
 import type {Lab, LabPart} from '../scenario/labs';
-import {listTestCommands} from './command-reader';
+import {readTestCommand} from './command-reader';
+
+/** A line of this form always gives tests to its step, as in every release. */
+const LINE_WITH_DASHES = /^npm test -- \S+(?: --grep "(.+?)")?/;
 
 export interface Step {
   readonly number: number;
@@ -50,7 +53,7 @@ export function unitsOf(
       points: part ? labPoints * part.points / lab.points : labPoints,
       due: course[lab.number]?.due,
       cap: course[lab.number]?.cap,
-      steps: stepsIn(readPage(page), id, (part ?? lab).testsByStep),
+      steps: stepsIn(readPage(page), {id, lab}, (part ?? lab).testsByStep),
     };
   }));
 }
@@ -85,25 +88,37 @@ export function stepTextsIn(page: string): readonly StepText[] {
 
 /** The page of an instructor's own lab may name its tests itself, with --grep. */
 function stepsIn(
-  page: string, unitId: string, testsByStep: Lab['testsByStep'] = {},
+  page: string, {id, lab}: Pick<Unit, 'id' | 'lab'>, testsByStep: Lab['testsByStep'] = {},
 ): readonly Step[] {
-  const own = stepTextsIn(page).filter(({partId = unitId}) => partId === unitId);
+  const own = stepTextsIn(page).filter(({partId = id}) => partId === id);
+  const labWords = [id, lab.name, String(lab.number), `${lab.number}-${lab.name}`];
+  const isTableComplete = Object.values(testsByStep).some(greps => greps.includes(''));
   return own.map(({number, title, text}) => {
     const stated = testsByStep[number];
-    const greps = listGreps(text, number).filter(grep => grep !== '' || stated === undefined);
+    const greps = text.split('\n').flatMap(line => {
+      const withDashes = LINE_WITH_DASHES.exec(line);
+      if (withDashes !== null) return withDashes[1] ?? '';
+      if (isTableComplete) return [];
+      return findGrep(line, {labWords, number, isInTable: stated !== undefined}) ?? [];
+    });
     return {number, title, greps: [...greps, ...stated ?? []]};
   });
 }
 
-/** A command without --grep gives '', except if it runs another step or none of the lab's tests. */
-function listGreps(stepText: string, stepNumber: number): readonly string[] {
-  const greps: string[] = [];
-  for (const {words: [word], options} of listTestCommands(stepText)) {
-    const isOfLab = word !== undefined && word !== 'mine' && !options.has('list');
-    const isOfStep = Number(options.get('step') ?? stepNumber) === stepNumber;
-    if (isOfLab && isOfStep) greps.push(options.get('grep') ?? '');
-  }
-  return greps;
+interface StepOfLab extends Pick<Step, 'number'> {
+  readonly labWords: readonly string[];
+  readonly isInTable: boolean;
+}
+
+/** Returns the text by which a line gives tests to its step. '' stands for all other tests. */
+function findGrep(line: string, {labWords, number, isInTable}: StepOfLab): string | undefined {
+  const command = readTestCommand(line);
+  if (command === undefined || !labWords.includes(command.words[0] ?? '')) return undefined;
+  const {options} = command;
+  if (options.has('list') || Number(options.get('step') ?? number) !== number) return undefined;
+  if (options.has('grep')) return options.get('grep');
+  // Courses' pages have `npx flotilla test LAB` as mere advice, even in a step without tests.
+  return command.isNpmScript && !isInTable ? '' : undefined;
 }
 
 /** @param tests have full titles, as --grep sees them. */

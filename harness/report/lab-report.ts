@@ -1,5 +1,5 @@
 /**
- * What `npm test -- <lab>` prints, while the results come in.
+ * What `npm test <lab>` prints, while the results come in.
  *
  * Each test gets a line. A brief report has one line per group in place of many tests, and one
  * line per lab or part if a test fails.

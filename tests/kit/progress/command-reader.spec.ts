@@ -31,8 +31,8 @@ for (const program of PROGRAMS) {
     });
 
     it('names the tests of a step on a page', () => {
-      expect(listGreps([`${program} log --grep "a b"`, `${program} log`, `${program} mine`]))
-        .to.deep.equal([['a b'], [''], []]);
+      expect(listGreps([`${program} log --grep "a b"`, 'No command.']))
+        .to.deep.equal([['a b'], []]);
     });
 
     for (const step of STEP_FORMS) {
@@ -41,10 +41,6 @@ for (const program of PROGRAMS) {
       it(`is read, and is found in a sentence, with "${step}"`, () => {
         expect(readPlainly(command)).to.deep.equal({words: ['election'], step: '2'});
         expect(TEST_COMMAND.exec(`Run (${command}). Then go on.`)?.[0]).to.equal(command);
-      });
-
-      it(`adds no tests to the lab's table or to another step, with "${step}"`, () => {
-        expect(listGreps([command, command], {2: ['a']})).to.deep.equal([[], ['a']]);
       });
 
       it(`names a lab of the copy in a course's own handout, with "${step}"`, () => {
@@ -56,6 +52,35 @@ for (const program of PROGRAMS) {
     }
   });
 }
+
+describe('a line in a step of a page', () => {
+  const ALL_OTHERS = [''];
+
+  it('gives the step all other tests if it runs the lab with npm', () => {
+    expect(listGreps(['npm test log', 'npm test -- log', 'npm test 1 step 3']))
+      .to.deep.equal([ALL_OTHERS, ALL_OTHERS, ALL_OTHERS]);
+  });
+
+  for (const line of [
+    'npx flotilla test log', 'npx flotilla test log --step 1', 'npx flotilla test log --seeds 500',
+    'npx flotilla test log --grep "a" --list', 'npx flotilla test election --grep "a"',
+    'npm test election', 'npm test mine', 'npm test log step 2',
+  ]) {
+    it(`is only advice if it is ${line}`, () => {
+      expect(listGreps([line])).to.deep.equal([[]]);
+    });
+  }
+
+  it('takes nothing from a table that has a step for all other tests', () => {
+    expect(listGreps(['npm test log', 'npx flotilla test log --grep "a"', ''], {3: ALL_OTHERS}))
+      .to.deep.equal([[], [], ALL_OTHERS]);
+  });
+
+  it('adds all other tests to a step of the table only in the form with dashes', () => {
+    expect(listGreps(['npm test log step 1', 'npm test -- log'], {1: ['a'], 2: ['b']}))
+      .to.deep.equal([['a'], ['', 'b']]);
+  });
+});
 
 describe('a text that is no test command', () => {
   for (const text of ['npm run test:all', 'npm tests', 'npx flotilla', 'npm test 1\nnpm test 2']) {

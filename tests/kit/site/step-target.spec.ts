@@ -1,7 +1,7 @@
 /** The site's editor opens at the code that a step is about. */
 import {expect} from 'chai';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
-import {listTestCommands} from '../../../harness/progress/command-reader';
+import {readTestCommand} from '../../../harness/progress/command-reader';
 import {unitsOf} from '../../../harness/progress/units';
 import {allLabs, warmUp} from '../../../harness/scenario/labs';
 import {chooseTarget, listTargets} from '../../../harness/site/page/steps/step-target';
@@ -16,7 +16,8 @@ describe('the target of a step', () => {
     it(`is the first function that it says to write, in ${unit.heading}`, () => {
       const page = readKitFile(unit.page);
       const mentionsByStep = findMentionsByStep(page);
-      const tested = page.split(/^### /m).filter(text => listTestCommands(text).length > 0);
+      const tested = page.split(/^### /m)
+        .filter(text => text.split('\n').some(line => readTestCommand(line) !== undefined));
       const steps = tested.flatMap(text => {
         const name = /(?:Write|Change|one line to) `(?:[A-Z]\w*\.)?(\w+)`/.exec(text)?.[1];
         return name === undefined ? [] : {number: parseInt(text, 10), name};

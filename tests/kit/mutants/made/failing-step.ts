@@ -6,7 +6,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {listTestCommands} from '../../../../harness/progress/command-reader';
+import {readTestCommand} from '../../../../harness/progress/command-reader';
 import {fullTitleOf} from '../../../../harness/report/scenario-list';
 import type {Judged} from '../../../../harness/scenario/diagnosis';
 import {handoutOf} from '../../../../harness/scenario/outcome';
@@ -15,8 +15,8 @@ import {describeScenario} from '../../../../harness/scenario/results';
 /** Returns the tests of the page's first `--grep` command that fails, if one does. */
 export function firstFailingStep(judged: readonly Judged[]): readonly Judged[] | undefined {
   const page = path.join(root, handoutOf(describeScenario(judged[0]!.definition)));
-  return listTestCommands(fs.readFileSync(page, 'utf8'))
-    .flatMap(({options}) => options.get('grep') ?? [])
+  return fs.readFileSync(page, 'utf8').split('\n')
+    .flatMap(line => readTestCommand(line)?.options.get('grep') ?? [])
     .map(words => judged.filter(({definition}) => fullTitleOf(definition).includes(words)))
     .find(step => step.some(({verdict}) => verdict === 'failed'));
 }
