@@ -8,6 +8,7 @@
 import Module from 'node:module';
 import path from 'node:path';
 import {builtin} from '../host/box-builtins';
+import {SINON} from '../host/box-packages';
 import type {Subject} from '../scenario/subject';
 import {isLabExample} from './lab-examples';
 import {findSolutionFile} from './solution-imports';
@@ -35,6 +36,10 @@ export class ExampleImports {
     const isTested = this.isTested.bind(this);
     const {require: requireByNode} = Module.prototype as NodeJS.Module;
     Module.prototype.require = function require(this: NodeJS.Module, request: string): unknown {
+      // Sinon's build in one file loads in a fifth of the time of its hundred files.
+      if (request === 'sinon' && isLabExample(this.filename)) {
+        return requireByNode.call(this, SINON);
+      }
       if (TIMER_PROMISES.test(request) && isTested(this.filename)) {
         return builtin('timers/promises', GLOBAL_CLOCK);
       }
