@@ -9,6 +9,7 @@ import {supplyNewerBuiltIns} from '../host/newer-built-ins';
 import {kitModules} from '../host/surroundings';
 import type {PlainMochaSession} from '../runner/mocha-session';
 import {unitTestHooks} from '../runner/unit-test-hooks';
+import {hasEndlessWork} from '../runner/unit-test-limits';
 import {courseSpecFiles} from '../scenario/course-tests';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {labNumbered} from '../scenario/labs';
@@ -17,9 +18,12 @@ import {registry} from '../scenario/registry';
 import type {MochaExplanation, MochaSession, ScenarioLeftOut} from '../scenario/registry';
 import {findSubject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
+import {leave} from './leave';
 import {choiceFrom, endIfWrongUse, passedRequest} from './mocha-flags';
 
 const OTHER_MOCHA = /[\\/]node_modules[\\/]mocha[\\/]lib[\\/]mocha\.js$/;
+/** A reporter may still be closing its file when the run is over. */
+const LAST_WRITES_MS = 500;
 
 const {flags, isSingleRun, tests} = passedRequest();
 const subject = findSubject(flags.subject);
@@ -81,6 +85,11 @@ courseSpecFiles('');
 export const mochaHooks: RootHookObject = {
   ...hooks, afterAll: [...hooks.afterAll, () => session.end()],
 };
+
+/** Mocha would wait for ever for the work that has just failed the run. */
+export function mochaGlobalTeardown(): void {
+  if (isSingleRun && hasEndlessWork()) setTimeout(() => void leave(1), LAST_WRITES_MS).unref();
+}
 
 /** Refuses an option that no test of the run would obey. Plain tests obey only --subject. */
 export function mochaGlobalSetup(): void {

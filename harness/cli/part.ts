@@ -57,6 +57,7 @@ export const part: Part = {
   nondeterministic: {
     'harness/cli/interrupts.ts': 'It tells a second Ctrl+C from an echo of the first.',
     'harness/cli/main.ts': 'It yields to the event loop before it exits.',
+    'harness/cli/mocha-setup.ts': 'It ends a mocha that a unit test\'s timer keeps alive.',
     'harness/cli/search-progress.ts': 'It shows the speed of a search.',
     'harness/cli/test.ts': 'It reports how long the tests took.',
     'harness/cli/watch-process.ts': 'It compares the times of saved files with the clock.',
@@ -74,7 +75,6 @@ export const part: Part = {
     'harness/runner/second-core.ts': 'It looks for an idle core now and then.',
     'harness/runner/spec-process.ts': 'It yields to the event loop between spec files.',
     'harness/runner/spec-processes.ts': 'It times spec files, and shows progress.',
-    'harness/runner/unit-test-limits.ts': 'It removes a fake clock that a test has left.',
     'harness/runner/unit-test-rejections.ts': 'It waits for the real timers of a unit test.',
   },
 };

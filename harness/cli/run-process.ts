@@ -13,8 +13,9 @@ import {refuseMisspelledImport} from '../host/import-advice';
 import {supplyNewerBuiltIns} from '../host/newer-built-ins';
 import {root} from '../host/register.js';
 import {loadedMocha} from '../runner/mocha-run';
-import {limitUnitTests} from '../runner/unit-test-limits';
+import {hasEndlessWork, limitUnitTests} from '../runner/unit-test-limits';
 import {isTestSource} from '../system/source-names';
+import {leave} from './leave';
 
 /** The last frame may end with the brace that opens the error's fields. That brace must stay. */
 const FOREIGN_FRAMES = /\n +at .*(node:|[\\/](harness|node_modules)[\\/]).*?(?=( \{)?$)/gm;
@@ -55,15 +56,25 @@ async function run(file: string, solution: string): Promise<void> {
     return;
   }
   const mocha = await loadedMocha([file], {rootHooks: limitUnitTests(solution)});
-  mocha.run(failures => { process.exitCode = failures === 0 ? 0 : 1; });
+  // Node.js exits by itself if a test has broken its event loop, and that is no pass.
+  process.exitCode = 1;
+  // Mocha reports an uncaught error as a failure while it runs.
+  process.off('uncaughtException', endWithError);
+  mocha.run(failures => {
+    process.prependListener('uncaughtException', endWithError);
+    process.exitCode = failures === 0 ? 0 : 1;
+    if (hasEndlessWork()) void leave(1);
+  });
+}
+
+/** Node.js would head the error with a line of the compiled code. */
+function endWithError(error: unknown): void {
+  const text = inspect(error).replace(FOREIGN_FRAMES, '');
+  process.stderr.write(`${text}\n`);
+  process.exit(1);
 }
 
 const [, , file = '', solution = ''] = process.argv;
 Error.stackTraceLimit = FRAMES_KEPT;
-// Node.js would head the error with a line of the compiled code.
-process.on('uncaughtException', error => {
-  const text = inspect(error).replace(FOREIGN_FRAMES, '');
-  process.stderr.write(`${text}\n`);
-  process.exit(1);
-});
+process.on('uncaughtException', endWithError);
 void run(file, solution);

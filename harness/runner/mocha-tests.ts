@@ -10,7 +10,9 @@ import {ScenarioFailed} from '../scenario/mocha-bridge';
 import {blamingCourse, registry} from '../scenario/registry';
 import type {MochaSession} from '../scenario/registry';
 import {WrongUse} from '../system/wrong-use';
+import {removeFakeClock} from './fake-clock';
 import {KitReportRun} from './kit-report-run';
+import {isLabExample} from './lab-examples';
 import {chooseTests, keepTests, listAskedTests, scenariosAmong} from './mocha-choice';
 import type {ChosenTests, LoadedTest} from './mocha-choice';
 import {forgetTestFile, listMochaFiles} from './mocha-files';
@@ -57,6 +59,7 @@ export async function runWithMocha(
     const chosen = await chooseTests(mocha.suite, run, setup.running.host);
     keepTests(mocha.suite, new Set(await reported.open(mocha, chosen)));
     const failureCount = await runLoadedTests(mocha);
+    removeFakeClock();
     return failureCount + await reported.end() > 0;
   } finally {
     reported.stop?.();
@@ -75,6 +78,8 @@ async function loadTests(
   run: TestRun, files: MochaFiles, reported: ReportedRun,
 ): Promise<Mocha | undefined> {
   const rootHooks = prepareUnitTests(run, files, reported);
+  // A student's file may fake the timers as it loads, and the type check needs the real ones.
+  if (hasOwnFiles(run)) await run.typesChecked;
   // `mine`, or an earlier run of `--watch`, has loaded them without this mocha.
   for (const file of reported.files) forgetTestFile(file);
   let loadingFile = '';
@@ -83,6 +88,7 @@ async function loadTests(
       loadingFile = file;
     });
   } catch (error) {
+    removeFakeClock();
     const {reporter} = run.options;
     if ((error as NodeJS.ErrnoException | null)?.code === 'ERR_MOCHA_INVALID_REPORTER') {
       throw new WrongUse(`mocha has no reporter "${reporter}": try spec, dot, tap, json or xunit`);
@@ -90,6 +96,12 @@ async function loadTests(
     tellUnloadedTests(blamingCourse(error, loadingFile), run);
     return undefined;
   }
+}
+
+function hasOwnFiles({specs, subject}: TestRun): boolean {
+  const isOwn = (file: string): boolean => file.startsWith(subject.folder + path.sep) ||
+    (file.endsWith('.test.ts') && !isLabExample(file));
+  return specs?.labs.some(isOwn) === true;
 }
 
 /** Scenarios need none of this, so a step does not load it. */

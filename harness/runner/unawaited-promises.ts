@@ -2,7 +2,8 @@
  * Fails a unit test during which a promise is rejected that nobody awaits. Mocha ignores those.
  *
  * Promises: a rejection that is handled before its test ends fails nothing. One that comes outside
- * of any test fails the run at its end. This file also runs in a browser.
+ * of any test fails the run at its end, and so does work that a test has left and that throws or
+ * does not end. This file also runs in a browser.
  * Read next: unit-test-rejections.ts and site/engine/console/run-file.ts, which report to it.
  */
 import {formatValues, path, root} from '../host/surroundings';
@@ -11,28 +12,43 @@ const HEADLINE = 'A promise that nobody awaits was rejected';
 const HARNESS = path.join(root, 'harness', path.sep);
 /** Every test is called from this file, which would show in the stack of its failure. */
 const FRAME_OF_THIS_FILE = /\n +at .*unawaited-promises\.ts.*/g;
-/** After the last test, timers that the tests have left get one second to fire. */
-const LAST_PAUSES_MAX = 50;
+/** After the last test, the work that the tests have left gets this long to end. */
+const LAST_WAIT_MS = 5000;
 const PAUSE_MS = 20;
+const STILL_PENDING = `Work that a test has started is still pending ${LAST_WAIT_MS / 1000} ` +
+  'seconds after the last test, so it may yet fail. Await it, stop its timer, close its socket, ' +
+  'or use sinon\'s fake timers.';
 
 /** These functions must work even if a test has left sinon's fake timers installed. */
 export interface RealLoop {
   /** Runs the work after all rejections so far have been reported. */
   later(work: () => void): void;
   pause(ms: number, work: () => void): void;
-  countTimers(): number;
+  /** Returns the kind of each timer, request or handle that keeps the program running. */
+  listWork(): readonly string[];
 }
 
 export class UnawaitedPromises {
+  /** True if a run has ended with work that may keep its process alive for ever. */
+  hasGivenUp = false;
   /** These rejections came since the current test began. */
   private readonly recentReasons = new Map<Promise<unknown>, unknown>();
   private readonly reasonsOutsideTests = new Map<Promise<unknown>, unknown>();
-  private timersBeforeTests: number | undefined;
+  private uncaughtError: Error | undefined;
+  /** The kit's own work is in each of these lists: before the files load, and before any test. */
+  private earlierWork: (readonly string[])[];
+  private mustWait = false;
 
-  /** @param addQuote prepares an error that mocha's hook `afterEach` does not get to see. */
+  /**
+   * Call this before the test files load.
+   *
+   * @param addQuote prepares an error that mocha's hook `afterEach` does not get to see.
+   */
   constructor(
     private readonly loop: RealLoop, private readonly addQuote?: (error: Error) => void,
-  ) {}
+  ) {
+    this.earlierWork = [loop.listWork()];
+  }
 
   noteRejected(reason: unknown, promise: Promise<unknown>): void {
     this.recentReasons.set(promise, reason);
@@ -43,15 +59,20 @@ export class UnawaitedPromises {
     this.reasonsOutsideTests.delete(promise);
   }
 
-  /** Holds back a test's verdict until its rejections are known. Call it in `beforeEach`. */
-  watch(test: Mocha.Test): void {
+  /**
+   * Holds back a test's verdict until its rejections are known. Call it in `beforeEach`.
+   *
+   * @param mayLeaveWork is false if the end of the run need not wait for this test's work.
+   */
+  watch(test: Mocha.Test, mayLeaveWork = true): void {
     for (const [promise, reason] of this.recentReasons) {
       this.reasonsOutsideTests.set(promise, reason);
     }
     this.recentReasons.clear();
     const run = test.run.bind(test);
     test.run = finish => {
-      this.timersBeforeTests ??= this.loop.countTimers();
+      if (mayLeaveWork && !this.mustWait) this.earlierWork.push(this.loop.listWork());
+      this.mustWait ||= mayLeaveWork;
       run((error?: unknown) => {
         // Mocha gives an uncaught exception to this callback.
         test.callback = (uncaught?: unknown) => { error ??= uncaught; };
@@ -60,14 +81,24 @@ export class UnawaitedPromises {
     };
   }
 
-  /** Reports a rejection that no test has taken. Call it in the root's `afterAll`. */
+  /** Mocha would take an exception in or just after this hook for a second call of `done`. */
+  keepUncaught(hook: Mocha.Runnable): void {
+    hook.callback = (error?: Error) => { this.uncaughtError ??= error; };
+  }
+
+  /** Reports the errors that no test has taken. Call it in the root's last `afterAll`. */
   endRun(hook: Mocha.Runnable, done: () => void): void {
     // Mocha's own timer for this hook would count as one of the tests'.
     hook.clearTimeout();
-    this.waitForTimers(LAST_PAUSES_MAX, () => {
-      this.timersBeforeTests = undefined;
-      // A hook that throws would keep mocha from running the hooks after it.
-      this.addFailure(hook, this.takeError());
+    this.keepUncaught(hook);
+    this.waitForWork(LAST_WAIT_MS, isPending => {
+      const errors = [this.uncaughtError, this.takeError()];
+      if (isPending) errors.push(errorWithoutFrames(STILL_PENDING));
+      this.hasGivenUp ||= isPending;
+      this.uncaughtError = undefined;
+      this.earlierWork = [];
+      this.mustWait = false;
+      for (const error of errors) this.addFailure(hook, error);
       done();
     });
   }
@@ -84,6 +115,12 @@ export class UnawaitedPromises {
     if (error instanceof Error) {
       Reflect.set(error, 'stack', error.stack?.replace(FRAME_OF_THIS_FILE, ''));
     }
+    if (test.pending && rejection !== undefined) {
+      // Mocha ignores the error of a test that has skipped itself.
+      test.pending = false;
+      finish(rejection);
+      return;
+    }
     // An assertion that fails before `done()` also makes its test time out.
     if (error === undefined || isTimeout(error)) {
       finish(rejection ?? error);
@@ -99,13 +136,29 @@ export class UnawaitedPromises {
     runnable.emit('error', error);
   }
 
-  private waitForTimers(pausesLeft: number, then: () => void): void {
-    const {loop, timersBeforeTests = Infinity} = this;
-    loop.later(() => {
-      if (pausesLeft === 0 || loop.countTimers() <= timersBeforeTests) then();
-      else loop.pause(PAUSE_MS, () => this.waitForTimers(pausesLeft - 1, then));
+  private waitForWork(msLeft: number, then: (isPending: boolean) => void): void {
+    this.loop.later(() => {
+      const isPending = this.mustWait && this.hasNewWork();
+      if (msLeft <= 0 || !isPending) then(isPending);
+      else this.loop.pause(PAUSE_MS, () => this.waitForWork(msLeft - PAUSE_MS, then));
     });
   }
+
+  private hasNewWork(): boolean {
+    const work = this.loop.listWork();
+    return this.earlierWork.some(earlier =>
+      [...new Set(work)].some(kind => countKind(work, kind) > countKind(earlier, kind)));
+  }
+}
+
+function countKind(work: readonly string[], kind: string): number {
+  return work.filter(other => other === kind).length;
+}
+
+function errorWithoutFrames(message: string): Error {
+  const error = new Error(message);
+  error.stack = String(error);
+  return error;
 }
 
 function isTimeout(error: unknown): boolean {
@@ -123,9 +176,7 @@ function takeFirstError(reasonsByPromise: Map<Promise<unknown>, unknown>): Error
 function describeRejection(reason: unknown): Error {
   if (!(reason instanceof Error)) {
     const shown = formatValues({depth: 2, breakLength: Infinity}, '%O', reason);
-    const error = new Error(`${HEADLINE} with ${shown}, which is no Error and so has no line.`);
-    error.stack = String(error);
-    return error;
+    return errorWithoutFrames(`${HEADLINE} with ${shown}, which is no Error and so has no line.`);
   }
   const error = new Error(`${HEADLINE} — ${reason.message}`);
   for (const field of ['name', 'actual', 'expected', 'showDiff']) {

@@ -17,6 +17,7 @@ import type {ExceededLimit} from '../host/work-limit';
 import type {TestWithResult} from '../scenario/mocha-bridge';
 import {computedOnce} from '../system/computed-once';
 import {isTestSource} from '../system/source-names';
+import {removeFakeClock} from './fake-clock';
 import {isLabExample} from './lab-examples';
 import {HANGS_AFTER_MS} from './mocha-run';
 import {UnitTestRejections} from './unit-test-rejections';
@@ -55,27 +56,31 @@ export function limitUnitTests(folder: string): UnitTestHooks {
   return {
     beforeEach(this: Mocha.Context) {
       limit.beginStep();
-      const test = this.currentTest!;
+      const test: Mocha.Test & TestWithResult = this.currentTest!;
+      if (test.scenario !== undefined || isLabExample(test.file ?? '')) removeFakeClock();
       const hasKitsTimeout = test.timeout() === HANGS_AFTER_MS;
       if (hasKitsTimeout && isUnitTest(test.file ?? '')) test.timeout(TIMEOUT_MS);
       rejections.beginTest(test);
     },
     afterEach(this: Mocha.Context) {
       const test: Mocha.Test & TestWithResult = this.currentTest!;
-      rejections.endTest(test);
+      rejections.endTest(test, this.runnable());
       // A scenario's failure has its quote already.
       if (test.err !== undefined && test.flotilla === undefined) addQuote(test.err, folder);
     },
-    afterAll: [removeFakeClock, function unawaitedPromises(this: Mocha.Context, done: Mocha.Done) {
-      rejections.endRun(this.runnable(), done);
+    afterAll: [removeFakeClock, function addLastHook(this: Mocha.Context) {
+      // The files' own root hooks come after this one, and they may stop what a test has started.
+      this.runnable().parent!.afterAll(function unawaitedPromises(done) {
+        removeFakeClock();
+        rejections.endRun(this.runnable(), done);
+      });
     }],
   };
 }
 
-/** Node's streams need the real `process.nextTick`, or the report would never come out. */
-function removeFakeClock(): void {
-  const clock = Reflect.get(setTimeout, 'clock') as {uninstall(): void} | undefined;
-  clock?.uninstall();
+/** Says whether a test has left work that may keep this process alive for ever. */
+export function hasEndlessWork(): boolean {
+  return watchRejections().hasGivenUp;
 }
 
 /** Mocha prints the errors when all tests are over. */

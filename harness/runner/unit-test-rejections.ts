@@ -9,28 +9,32 @@ import path from 'node:path';
 import {root} from '../host/register.js';
 import {rejections} from '../host/rejections';
 import type {TestWithResult} from '../scenario/mocha-bridge';
+import {isLabExample} from './lab-examples';
 import {UnawaitedPromises} from './unawaited-promises';
-import type {RealLoop} from './unawaited-promises';
 
 const KIT_TESTS = path.join(root, 'tests/kit', path.sep);
 const startImmediate = setImmediate;
 const startTimer = setTimeout;
-
-const REAL_LOOP: RealLoop = {
-  later: work => void startImmediate(work),
-  pause: (ms, work) => void startTimer(work, ms),
-  countTimers: () => process.getActiveResourcesInfo().filter(kind => kind === 'Timeout').length,
-};
+/** These kinds of Node's resources are timers, and requests for files and addresses. */
+const SHORT_WORK = /^(Timeout|Immediate|FSReq\w+|(FileHandle)?CloseReq|Get\w+ReqWrap)$/;
+const HANDLE = /^(TCP\w*|UDP|Process)Wrap$/;
 
 export class UnitTestRejections {
   private readonly promises: UnawaitedPromises;
   /** Mocha emits each rejection a second time. */
   private readonly seen = new WeakSet<Promise<unknown>>();
   private hasSeenAny = false;
+  /** A scenario or a test of the kit may leave processes and sockets to the kit's own clean-up. */
+  private hasKitsHandles = false;
 
   /** Listens at once, because a test file may reject a promise while it loads. */
   constructor(private readonly addQuote: (error: Error) => void) {
-    this.promises = new UnawaitedPromises(REAL_LOOP, addQuote);
+    this.promises = new UnawaitedPromises({
+      later: work => void startImmediate(work),
+      pause: (ms, work) => void startTimer(work, ms),
+      listWork: () => process.getActiveResourcesInfo()
+        .filter(kind => SHORT_WORK.test(kind) || (HANDLE.test(kind) && !this.hasKitsHandles)),
+    }, addQuote);
     rejections.isWatchedOutsideBoxes = true;
     this.listen();
     // A worker of `mocha --parallel` removes all listeners after each file.
@@ -39,14 +43,19 @@ export class UnitTestRejections {
     });
   }
 
-  beginTest(test: Mocha.Test & TestWithResult): void {
-    const isUnitTest = test.scenario === undefined && !isOfKit(test);
-    rejections.isWatchedOutsideBoxes = isUnitTest;
-    if (isUnitTest) this.promises.watch(test);
+  get hasGivenUp(): boolean {
+    return this.promises.hasGivenUp;
   }
 
-  endTest(test: Mocha.Test): void {
+  beginTest(test: Mocha.Test): void {
+    rejections.isWatchedOutsideBoxes = isPlainTest(test);
+    if (isPlainTest(test)) this.promises.watch(test, !isLabExample(test.file ?? ''));
+    else this.hasKitsHandles = true;
+  }
+
+  endTest(test: Mocha.Test, hook: Mocha.Runnable): void {
     rejections.isWatchedOutsideBoxes = !isOfKit(test);
+    if (isPlainTest(test)) this.promises.keepUncaught(hook);
   }
 
   endRun(hook: Mocha.Runnable, done: () => void): void {
@@ -77,6 +86,11 @@ export class UnitTestRejections {
     // Mocha sets its own exit code in an earlier listener.
     process.once('exit', () => { process.exitCode ||= 1; });
   }
+}
+
+/** Says whether the test is neither a scenario nor one of the kit's own. */
+function isPlainTest(test: Mocha.Test & TestWithResult): boolean {
+  return test.scenario === undefined && !isOfKit(test);
 }
 
 function isOfKit({file}: Mocha.Test): boolean {

@@ -54,18 +54,24 @@ export function failureOfMismatch(mismatch: Mismatch, failed: FailedCase): LabFa
 
 /** An assertion of chai or sinon has failed in the case. */
 export function failureOfAssertion(
-  {message, compared, place}: NonNullable<DirectAnswer['assertion']>,
-  {test, story = NO_STORY}: FailedCase,
+  {message, compared, facts, place, why}: NonNullable<DirectAnswer['assertion']>,
+  {test, source, story = NO_STORY}: FailedCase,
 ): LabFailure {
   const call = story.steps.at(-1)?.name;
   return new LabFailure({
     kind: 'contract', rule: DIRECT_TEST, form: test.calls, isDirect: true,
     claim: makeClaim(`${describeLastMoment(story)}, an assertion failed — ${message}.`, story),
     compared,
-    facts: [...storyFacts(story), ...setUpFacts(story), ...purposeFacts(test, story)],
+    facts: [
+      ...storyFacts(story),
+      ...facts,
+      ...setUpFacts(story),
+      ...why === undefined ? purposeFacts(test, story) : [],
+    ],
     functions: [test.calls, ...test.alsoCalls ?? []],
     code: [],
     testPlace: place,
+    ...why !== undefined && {why: {source, text: why}},
     ...call !== undefined && {call},
   });
 }

@@ -1,7 +1,8 @@
 /**
  * Turns a failed assertion of chai or sinon in a scenario into a failure of the code under test.
  *
- * Promises: the failure is never the kit's. It does not name the file of a hidden test.
+ * Promises: the failure is never the kit's. It does not name the file of a hidden test, and
+ * shows no more of such a test's values than the message has.
  * Read next: guests/assertions.ts; run.ts, which adds the trace and the token.
  */
 import {findAssertingLine, isAssertionError, readAssertion} from '../guests/assertions';
@@ -18,7 +19,7 @@ export function partsOfAssertion(
   definition: ScenarioDefinition, error: unknown, subject: Subject,
 ): FailureParts | undefined {
   if (!isAssertionError(error)) return undefined;
-  const {message, compared} = readAssertion(error);
+  const {message, compared, facts} = readAssertion(error);
   const place = definition.isHidden === true ? undefined : findAssertingLine(error);
   const isOwn = definition.courseFile === undefined && registry.findOwnFile(definition);
   // Two tests may fail with one message, so the grader's reports name the mistake by this word.
@@ -29,6 +30,7 @@ export function partsOfAssertion(
     form: `${testWord} ${patternOf(message)}`,
     claim: `An assertion of the test failed — ${message}.`,
     compared,
+    ...definition.isHidden !== true && facts.length > 0 && {facts},
     ...place !== undefined && {testPlace: `${nameTestFile(place.file, subject)}:${place.line}`},
     ...isOwn && {hint: DOUBT, namesItsMistake: true},
   };

@@ -251,7 +251,7 @@ export class NetworkScript extends NetworkVerbs {
         text: `RaftNetwork ${observedText(words(count))} (expected: ${right})`,
         storedAs: `RaftNetwork ${patternOf(words(count))}, where ${right} would be right`,
       },
-      compared: {actual: `${count}`, expected: right},
+      ...least === most && {compared: {actual: count, expected: least}},
       facts: [{who: 'counted', what: `${count}`}, {who: 'expected', what: right}],
       hint: rule.hints?.[count < least ? 'fewer' : 'more'],
     });

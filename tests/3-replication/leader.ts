@@ -217,7 +217,7 @@ function complain(
   throw new LabFailure({
     kind: 'contract', rule, isOfRow: true,
     form: patternOf(`${what}, not ${wanted.replace(/^between (\d+) and/, 'from $1 to')}`),
-    compared: {actual: String(found), expected: wanted},
+    ...!wanted.startsWith('between') && {compared: {actual: String(found), expected: wanted}},
     claim: `${LEADER} ${what} — it must be ${wanted}.`, why,
     ...isUnknown ? {functions: ['replication.initializeLeader']} : {},
     facts: [

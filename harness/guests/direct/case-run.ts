@@ -55,6 +55,11 @@ export class CaseRun {
     return this.box.beginLongWork;
   }
 
+  /** The reason that `because` has given for this stretch. It stays after a failure. */
+  get reason(): string | undefined {
+    return this.stretch.why;
+  }
+
   /** The box's virtual time. */
   get nowMs(): number {
     return Date.now();

@@ -28,7 +28,7 @@ export interface DirectNews {
 
 export interface DirectAnswer {
   readonly mismatch?: Mismatch;
-  readonly assertion?: FailedAssertion & {readonly place: string};
+  readonly assertion?: FailedAssertion & {readonly place: string; readonly why: string | undefined};
 }
 
 export function boot(context: GuestContext): Guest {
@@ -36,10 +36,8 @@ export function boot(context: GuestContext): Guest {
     receive: () => undefined,
     call: (callId, _method, request: Json) => {
       const answer = (value: DirectAnswer): void => context.result(callId, value);
-      runCases(context, request as DirectRequest).then(() => answer({}), (error: unknown) => {
+      runCases(context, request as DirectRequest).then(answer, (error: unknown) => {
         if (error instanceof CaseFailed) return answer({mismatch: error.mismatch});
-        const assertion = readTestsAssertion(error, request as DirectRequest);
-        if (assertion !== undefined) return answer({assertion});
         // A rejection would be reported as one of the student's promises.
         setTimeout(() => {
           throw error;
@@ -50,17 +48,25 @@ export function boot(context: GuestContext): Guest {
 }
 
 /** The student's own code may assert too, and then it has thrown an error like any other. */
-function readTestsAssertion(error: unknown, {file}: DirectRequest): DirectAnswer['assertion'] {
+function readTestsAssertion(
+  error: unknown, file: string, why: string | undefined,
+): DirectAnswer['assertion'] {
   const {findAssertingLine, isAssertionError, readAssertion} =
     require('../assertions') as typeof import('../assertions');
   if (!isAssertionError(error)) return undefined;
   const found = findAssertingLine(error);
-  const folder = path.join(root, 'tests', path.dirname(file), path.sep);
-  if (found?.file.startsWith(folder) !== true) return undefined;
-  return {...readAssertion(error), place: `${path.basename(found.file)}:${found.line}`};
+  if (found === undefined || !isOfTests(found.file, file)) return undefined;
+  return {...readAssertion(error), why, place: `${path.basename(found.file)}:${found.line}`};
 }
 
-async function runCases(context: GuestContext, request: DirectRequest): Promise<void> {
+/** tests/kit/ has solutions too, so only the folder above the test's own counts there. */
+function isOfTests(file: string, testFile: string): boolean {
+  const isIn = (folder: string): boolean =>
+    file.startsWith(path.join(root, 'tests', folder, path.sep));
+  return isIn(`${testFile}/../..`) || (isIn('.') && !isIn('kit'));
+}
+
+async function runCases(context: GuestContext, request: DirectRequest): Promise<DirectAnswer> {
   const {file, name, firstCase, tellsStory} = request;
   const {tests} = require(`../../../tests/${file}`) as {readonly tests: readonly DirectTest[]};
   const {cases} = tests.find(test => test.name === name)!;
@@ -68,8 +74,15 @@ async function runCases(context: GuestContext, request: DirectRequest): Promise<
   for (let position = firstCase; position < cases.length; position++) {
     const tell = tellsStory ? (story: CaseStory) => report({story}) : undefined;
     const run = new CaseRun(tell, context);
-    await cases[position]!(run);
+    try {
+      await cases[position]!(run);
+    } catch (error) {
+      const assertion = readTestsAssertion(error, file, run.reason);
+      if (assertion === undefined) throw error;
+      return {assertion};
+    }
     report({passedCase: position});
-    if (tellsStory || run.hasWaited) return;
+    if (tellsStory || run.hasWaited) break;
   }
+  return {};
 }

@@ -16,7 +16,27 @@ const MOCHA = path.join(packageFolder('mocha'), 'bin/mocha.js');
 const SAVE = 'import {save} from "#solution/faulty";\n';
 const LEAVES_CLOCK = 'it("leaves it", () => require("sinon").useFakeTimers().tickAsync(5));';
 
+const FAILS_ON_CLOCK = (options: string): string =>
+  `it('fails', () => { require('sinon').useFakeTimers(${options}); throw new Error('its own'); });`;
+
+/** Each file has one failure with these words. */
+const LEFT_WORK: readonly (readonly [name: string, text: string, shown: RegExp])[] = [
+  ['throws', 'it("a", () => { setTimeout(() => { throw new Error("late"); }, 300); });',
+    /late[^]*throws\.test\.ts:1/],
+  ['reads', `${SAVE}const read = () => require('node:fs').promises.readFile(__filename);
+    it('a', () => { read().then(read).then(() => save('read')); });`, /cannot save read/],
+  ['skips', `${SAVE}it('a', function () { save('skipped'); this.skip(); });`, /save skipped/],
+  ['endless', 'it("a", () => { setInterval(() => {}, 100); });', /still pending 5 seconds/],
+];
+
 const OTHER_FILES = {
+  ...Object.fromEntries(LEFT_WORK.map(([name, text]) => [`tests/${name}.test.ts`, text])),
+  'tests/stops.test.ts': `let timer: NodeJS.Timeout;
+    it('a', () => { timer = setInterval(() => {}, 100); });
+    after(() => clearInterval(timer));`,
+  'tests/whole-clock.test.ts': FAILS_ON_CLOCK(''),
+  'tests/tick-clock.test.ts': FAILS_ON_CLOCK('{toFake: ["nextTick"]}'),
+  'tests/unloaded-clock.test.ts': 'require("sinon").useFakeTimers(); throw new Error("its own");',
   'tests/late.test.ts': `import {expect} from 'chai';
     import {testServer} from '#testing';
     it('lets a follower read', () => {
@@ -24,7 +44,7 @@ const OTHER_FILES = {
         expect(allowed, 'a follower was refused').to.equal(true);
       });
     });`,
-  'tests/timer.test.ts': `${SAVE}it('is last', () => { setTimeout(() => save('late'), 100); });`,
+  'tests/timer.test.ts': `${SAVE}it('is last', () => { setTimeout(() => save('late'), 1500); });`,
   'tests/a-clock.test.ts': LEAVES_CLOCK,
   'tests/b-clock.test.ts': LEAVES_CLOCK,
   'tests/empty.test.ts': `${SAVE}save('without a test');`,
@@ -77,6 +97,32 @@ describe('a promise that nobody awaits', () => {
     expect(output).to.match(/cannot save late[^]*faulty\.ts:3/);
     expect(code).to.equal(1);
   });
+
+  for (const [name, , shown] of LEFT_WORK) {
+    it(`fails alike under every command after work that a test leaves: ${name}`, async () => {
+      const file = place(`tests/${name}.test.ts`);
+      const runs = [run(program, 'test', file), run(program, 'run', file), run(MOCHA, file)];
+      for (const {code, output} of await Promise.all(runs)) {
+        expect(output.replace(/\s+/g, ' ')).to.match(shown).and.match(/\b1 fail/);
+        expect(code, output).to.equal(1);
+      }
+    });
+  }
+
+  it('lets a root hook of the file stop what its test has started', async () => {
+    const {code, output} = await run(program, 'test', place('tests/stops.test.ts'));
+    expect(code, output).to.equal(0);
+  });
+
+  for (const [name, ...words] of [
+    ['whole-clock', 'log'], ['tick-clock', '--reporter=dot'], ['unloaded-clock'],
+  ]) {
+    it(`does not hide a failure behind a fake clock: ${name}`, async () => {
+      const {code, output} = await run(program, 'test', place(`tests/${name}.test.ts`), ...words);
+      expect(output).to.include('its own');
+      expect(code).to.equal(1);
+    });
+  }
 
   it('is looked for even if a test leaves its fake clock, under mocha --parallel', async () => {
     const files = ['tests/a-clock.test.ts', 'tests/b-clock.test.ts', 'tests/late.test.ts']

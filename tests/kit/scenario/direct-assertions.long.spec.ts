@@ -25,13 +25,16 @@ describe('an assertion in a direct test', () => {
     expect(passes.map(({title}) => title)).to.deep.equal(['holds']);
     expect(failures.map(({title, err}) => [title, err['actual'], err['expected']])).to.deep.equal([
       ['chai', '1', '2'], ['sinon', undefined, undefined], ['own-words', '1', '3'],
+      ['helper', '1', '0'],
     ]);
+    expect(failures[3]!.err['stack']).to.include('asserting-helper.ts:5')
+      .and.include('Entries vanish.');
     expect(failures[1]!.err['message']).to.include('an assertion failed — expected spy to be');
   });
 
   it('keeps its whole explanation beside the diff of the reporter spec', async () => {
     expect(await runMocha('--grep=chai')).to.match(/Call +append\(\{term: 1/)
-      .and.include('flotilla replay').and.include('asserting.ts:17').and.match(/-1\s+\+2/);
+      .and.include('flotilla replay').and.include('asserting.ts:18').and.match(/-1\s+\+2/);
   });
 
   for (const [what, line, says] of [

@@ -1,5 +1,6 @@
 /** A failed assertion is a failure of the code, and mocha's error has the compared values. */
 import {assert, expect} from 'chai';
+import nodeAssert from 'node:assert';
 import sinon from 'sinon';
 import {textsForDiff} from '../../../harness/guests/assertions';
 import {InProcessHost} from '../../../harness/host/in-process-host';
@@ -23,6 +24,23 @@ const COMPARISONS: readonly (readonly [string, Check, actual?: string, expected?
   ['expectRole', ({cluster}) => cluster.expectRole('S2', 'leader'), 'follower', 'leader'],
   ['expectLog', ({cluster}) => cluster.expectLog('S2', '1 1'), '', '1 1'],
   ['expectVotedFor', ({cluster}) => cluster.expectVotedFor('S2', null), '"S1"', 'null'],
+];
+
+function callSpy(...values: readonly unknown[]): sinon.SinonSpy {
+  const spy = sinon.spy();
+  spy(...values);
+  return spy;
+}
+
+const MESSAGES: readonly (readonly [Check, string])[] = [
+  [() => sinon.assert.notCalled(callSpy(7)),
+    'expected spy to not have been called but was called once spy(7)'],
+  [() => sinon.assert.notCalled(callSpy(new Error('lost'))),
+    'expected spy to not have been called but was called once spy(Error: lost)'],
+  [scene => nodeAssert.ok(roleOfS2(scene) === 'leader'), 'expected false to be truthy'],
+  [() => nodeAssert.deepStrictEqual({a: [1, 2]}, {}), 'expected {"a": [1, 2]} to deeply equal {}'],
+  [() => nodeAssert.strictEqual(1, 2, 'the term'), 'the term: expected 1 to equal 2'],
+  [() => nodeAssert.throws(() => JSON.parse('{'), RangeError), 'assert.throws() failed'],
 ];
 
 describe('a comparison that fails in a course\'s scenario', () => {
@@ -59,7 +77,7 @@ describe('a comparison that fails in a course\'s scenario', () => {
     const result = await run(expectLeader);
     expect(gradeOf(result).text).to.include('An assertion of the test failed')
       .and.include('S1 stands for election').and.include('replay 5-course-leads-s1');
-    expect(result.shown.failure!.parts.stack).to.include('failed-assertion.spec.ts:17');
+    expect(result.shown.failure!.parts.stack).to.include('failed-assertion.spec.ts:18');
   });
 
   it('keeps its explanation beside mocha\'s diff', async () => {
@@ -72,6 +90,25 @@ describe('a comparison that fails in a course\'s scenario', () => {
     const result = await run(() => expect([]).to.deep.equal(secret), {isHidden: true});
     expect(new ScenarioFailed(result).expected).to.include('unseen');
     expect(JSON.stringify(gradeOf(result))).to.not.match(/unseen|failed-assertion/);
+  });
+
+  for (const [check, message] of MESSAGES) {
+    it(`has no place, source or words of one Node.js in its claim: ${message}`, async () => {
+      const result = await run(check, {isHidden: true});
+      expect(result.shown.failure!.parts.claim)
+        .to.equal(`An assertion of the test failed — ${message}.`);
+      expect(JSON.stringify(gradeOf(result))).to.not.match(/failed-assertion|roleOfS2/);
+    });
+  }
+
+  it('shows the first difference of two values that its message shortens', async () => {
+    const pad = 'x'.repeat(200);
+    const textOf = async (actual: unknown, expected: unknown): Promise<string | undefined> =>
+      gradeOf(await run(() => expect(actual).to.deep.equal(expected))).text?.replace(/\s+/g, ' ');
+    expect(await textOf({pad, log: [{term: 1}]}, {pad, log: [{term: 2}]}))
+      .to.include('Expected value.log[0].term is 2 Got value.log[0].term is 1');
+    expect(await textOf(`${pad}a`, `${pad}b`)).to.match(/value is \S+xb" Got value is \S+xa"/);
+    expect(await textOf([1], [2])).to.not.include('Got');
   });
 
   it('is told from another error of the test, which costs the student nothing', async () => {

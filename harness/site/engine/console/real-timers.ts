@@ -91,12 +91,12 @@ export class RealTimers {
       this.listeners.onError(error);
     }
     eventLoop.later(() => {
-      if (this.countTimers() === 0) this.listeners.onIdle();
+      if (this.listWork().length === 0) this.listeners.onIdle();
     });
   }
 
-  countTimers(): number {
-    return [...this.running].filter(timer => timer.hasRef()).length;
+  listWork(): readonly string[] {
+    return [...this.running].filter(timer => timer.hasRef()).map(() => 'Timeout');
   }
 
   pause(ms: number, work: () => void): void {

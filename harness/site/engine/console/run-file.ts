@@ -97,8 +97,8 @@ class FileRun {
     mocha.suite.beforeEach(function watchTest(this: Mocha.Context) {
       promises.watch(this.currentTest!);
     });
-    mocha.suite.afterAll('unawaitedPromises', function endRun(this: Mocha.Context, done) {
-      promises.endRun(this.runnable(), done);
+    mocha.suite.afterEach(function keepUncaught(this: Mocha.Context) {
+      promises.keepUncaught(this.runnable());
     });
     return promises;
   }
@@ -109,6 +109,10 @@ class FileRun {
     mocha.setup({ui: 'bdd', timeout: 0, fullTrace: true, reporter: 'base'});
     const promises = this.watchUnawaitedPromises();
     loadTests();
+    // The file's own root hooks come first, because they may stop what a test has started.
+    mocha.suite.afterAll('unawaitedPromises', function endRun(this: Mocha.Context, done) {
+      promises.endRun(this.runnable(), done);
+    });
     this.runner = mocha.run(failures => this.timers.later(() => {
       // Mocha runs no hooks if the file has no test.
       const rejection = promises.takeError();
