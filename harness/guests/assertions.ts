@@ -16,11 +16,11 @@ const FRAME = /^\s+at (?:async )?(?:[^/\\]*? \()?((?:\/|[A-Za-z]:\\).*):(\d+):\d
 const HARNESS = path.join(root, 'harness', path.sep);
 /** Sinon colours the arguments in its messages. */
 const COLOUR = /\u001b\[[\d;]*m/g;
+const PLACE = String.raw`(?:(?:file:|node:|/|\\\\|[A-Za-z]:\\).*?|\S+\.[cm]?[jt]s):\d+:\d+`;
+const NAMED_PLACE = String.raw`\S+ (?:\[as \S+\] )?\((?:${PLACE}|<anonymous>|index \d+)\)`;
 /** Sinon adds the caller's frame to each call that it lists, and the stack to each error. */
-const FRAME_IN_MESSAGE = new RegExp(
-  String.raw`\s+at (?:async |new )?(?:\S+ (?:\[as \S+\] )?\()?` +
-  String.raw`(?:(?:(?:file:|node:|/|\\\\|[A-Za-z]:\\).*|\S+\.[cm]?[jt]s):\d+:\d+\)?|` +
-  String.raw`<anonymous>\)?|(?<=\()index \d+\))`, 'g');
+const FRAME_IN_MESSAGE =
+  new RegExp(String.raw`\s+at (?:async |new )?(?:${NAMED_PLACE}|${PLACE})`, 'g');
 /** Chai writes a large value as '{ a: 1, …(2) }', '{ Object (a, b) }' or '[ Array(9) ]'. */
 const SHORTENED_VALUE = /…|Object \(|Array\(/;
 /** Chai and Node.js give these names to a check that two values are equal. */
