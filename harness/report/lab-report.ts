@@ -46,6 +46,8 @@ export interface LabReportOptions extends PrintOptions {
   readonly labNames?: ReadonlyMap<number, string>;
   /** Where the picture of a failure was written, if it was. */
   readonly tracePathOf?: (result: ScenarioResult) => string | null;
+  /** This repeats the run with --verbose. Without it, advice names only that option. */
+  readonly verboseCommand?: string | undefined;
   /** Reads the student's files. Without it, the report quotes no code. */
   readonly readCode?: CodeReader;
   /** Lines that the command prints before and after the report. */

@@ -99,11 +99,18 @@ export function nextStepLines(
     return [paintFor(options).bold(text)];
   }
   const page = handoutOf(problems[0]!.failures[0]);
-  const more = options.brief === true ? ' --verbose shows more.' : '';
+  const {brief = false, verboseCommand} = options;
+  const more = brief && verboseCommand === undefined ? ' --verbose shows more.' : '';
   return [
     ...fixFirst === undefined ? [] : suspectLines(fixFirst, options),
     ...labelled('Next:', `fix problem 1 (see ${page}), and test again.${more}`, options),
+    ...brief && verboseCommand !== undefined ? [moreLine(verboseCommand, options)] : [],
   ];
+}
+
+/** A command is never wrapped, so that it can be pasted. */
+function moreLine(command: string, look: Look): string {
+  return paintFor(look).bold('More:'.padEnd(LABEL_WIDTH)) + command;
 }
 
 function suspectLines(found: FunctionToFix, look: QuotingLook): readonly string[] {

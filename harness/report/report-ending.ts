@@ -141,7 +141,7 @@ function noteLines(ending: Ending, fitting: {readonly isFitted: boolean}): strin
   return [
     ...skippedLines(ending.plainTests).map(line => tidy(line, options)),
     ...typeErrorLines(end.typeErrors ?? [], options, fitting),
-    ...notRunLines(ending.notRun).map(line => tidy(line, options)),
+    ...notRunLines(ending.notRun, options.verboseCommand).map(line => tidy(line, options)),
     ...postponedNotes(options, fitting),
     ...remarkLines(ending),
     ...ending.printNotes ?? [],
@@ -216,15 +216,15 @@ function skippedLines(tests: readonly PlainTest[]): string[] {
   }))];
 }
 
-function notRunLines(notRun: readonly NotRun[]): readonly string[] {
-  const lines = leftOutLines(notRun.filter(test => !test.needsNode));
+function notRunLines(notRun: readonly NotRun[], verboseCommand?: string): readonly string[] {
+  const lines = leftOutLines(notRun.filter(test => !test.needsNode), verboseCommand);
   const titles = notRun.filter(test => test.needsNode).map(({title}) => `  ${title}`);
   if (titles.length === 0) return lines;
   const remark = isCourseCopy() ? ', but graded as usual' : '';
   return [...lines, `Not run in a browser${remark}:`, ...titles];
 }
 
-function leftOutLines(notRun: readonly NotRun[]): readonly string[] {
+function leftOutLines(notRun: readonly NotRun[], verboseCommand?: string): readonly string[] {
   return [...new Set(notRun.map(({loop}) => loop))].flatMap(loop => {
     const alike = notRun.filter(one => one.loop === loop);
     if (loop !== undefined) {
@@ -235,7 +235,7 @@ function leftOutLines(notRun: readonly NotRun[]): readonly string[] {
     return [
       `${counted(alike.length, 'long test')} for ${worth} of the points did not run, because ` +
         'several failures were slow or had to be stopped.',
-      'To run all tests, add --verbose.',
+      `To run all tests${verboseCommand ? `: ${verboseCommand}` : ', add --verbose.'}`,
     ];
   });
 }

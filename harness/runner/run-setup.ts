@@ -20,6 +20,7 @@ import {describeProgram} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import {computedOnce} from '../system/computed-once';
+import {shellOption, shellWord} from '../system/shell-option';
 import type {FinishedRun} from './explain-problems';
 import {MINE} from './own-scenarios';
 import type {TestOptions} from './test-options';
@@ -62,7 +63,7 @@ function reportOptions(
     labNames: new Map(allLabs().map(lab => [lab.number, lab.name])),
     tracePathOf: result => tests.traces.pathOf(result),
     commandFor: result => commandForTest(result, run), testedSubject: run.subject,
-    readCode: readerOnDemand(run.subject),
+    readCode: readerOnDemand(run.subject), verboseCommand: writeVerboseCommand(run),
     typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options), brief: !isVerbose,
     isSummary: isSummary(run), hasNews: true, signal, before: lastRun?.verdicts, linesAround,
     plain: options.plain === true, isSelection: isSelection(options),
@@ -117,6 +118,19 @@ function commandForTest(
   if (seeds !== undefined) options.push(`--seed ${shown.seed}`);
   options.push(...subjectOptions(subject.named, subject.namedProgram));
   return writeTestCommand({words: [words.includes(MINE) ? MINE : labWord(lab)], options});
+}
+
+/** Undefined for `go-labs`, whose run no test command repeats. */
+function writeVerboseCommand({words, options, subject, judge}: TestRun): string | undefined {
+  if (judge !== undefined) return undefined;
+  const kept = (['step', 'grep', 'id', 'seed', 'seeds'] as const).flatMap(name => {
+    const value = options[name];
+    return value === undefined ? [] : shellOption(`--${name}`, value);
+  });
+  return writeTestCommand({
+    words: words.map(shellWord),
+    options: [...kept, ...subjectOptions(subject.named, subject.namedProgram), '--verbose'],
+  });
 }
 
 /** A run that a save has ended knows only some of the verdicts, so the others stay. */

@@ -80,7 +80,8 @@ function readTest(command: TestCommand, actions: Actions): SiteCommand | undefin
   if (word === 'mine') {
     return {label: 'Run my tests', run: () => actions.console.runScenarios(scope)};
   }
-  return {label: 'Run the tests', run: () => actions.test(word, scope)};
+  const label = scope.seeds === undefined ? 'Run the tests' : `${scope.seeds.length} seeds`;
+  return {label, run: () => actions.test(word, scope)};
 }
 
 /** Gives undefined if the site lacks one of the options. */

@@ -22,7 +22,6 @@ export interface Actions {
   };
   goTo(path: string, line?: number): void;
   test(lab: string | undefined, scope: TestScope): void;
-  testVerbosely(): void;
   replay(token: string): void;
   askForToken(): void;
   listTests(): void;
@@ -40,9 +39,7 @@ const TRACE = /\btraces\/[\w.+~-]+\.html/;
 const PROGRAM = /\b(?:npm run cluster(?: --(?= ))?|npx flotilla(?: [a-z][a-z-]+)?)/;
 const ARGUMENTS = /(?: \w(?:[\w./+~-]*\w)?)?(?: --[a-z]+(?: "[^"\n]*"| \w[\w-]*)?)*/;
 const COMMAND = new RegExp(`${TEST_COMMAND.source}|${PROGRAM.source}${ARGUMENTS.source}`);
-const VERBOSE = '--verbose';
-const LINKED =
-  new RegExp(`(${COMMAND.source}|${PLACE.source}|${PAGE.source}|${TRACE.source}|${VERBOSE})`);
+const LINKED = new RegExp(`(${COMMAND.source}|${PLACE.source}|${PAGE.source}|${TRACE.source})`);
 
 export function linkText(text: string, actions: Actions): readonly Child[] {
   // With a group in the pattern, every second piece is a match.
@@ -62,7 +59,6 @@ export function createReplayForm(actions: Actions): HTMLElement {
 }
 
 function createLink(text: string, actions: Actions): Child {
-  if (text === VERBOSE) return button(text, () => actions.testVerbosely(), 'link command');
   if (COMMAND.test(text)) {
     const act = findSiteCommand(text, actions)?.run;
     if (act !== undefined) return button(text, act, 'link command');

@@ -97,10 +97,6 @@ class LabsPage implements Actions {
     this.tests.choose(scope);
   }
 
-  testVerbosely(): void {
-    this.test(undefined, {isVerbose: true});
-  }
-
   listTests(): void {
     for (const group of byId('test-list').querySelectorAll('details')) group.open = true;
     byId('step-tests').scrollIntoView();

@@ -6,6 +6,7 @@ import path from 'node:path';
 import {allLabs} from '../../../harness/scenario/labs';
 import {IS_FULL_SIZE, bySize} from '../full-size';
 import {OneProcess} from './one-process';
+import {shellOption} from '../../../harness/system/shell-option';
 import {copyOf, edit, flotilla, program} from './run-flotilla';
 import type {Ran} from './run-flotilla';
 
@@ -161,6 +162,13 @@ describe('a failure', () => {
     expect(again.code).to.equal(1);
     expect(again.out).to.include(claim);
     expect(again.out).to.include('Same code: the same run.');
+  });
+
+  it('prints the whole command that tells more of the same tests', () => {
+    const subject = shellOption('--subject', mine.path);
+
+    expect(first.out).to.include(
+      `\nMore:      npx flotilla test commit --grep "which terms a leader" ${subject} --verbose\n`);
   });
 
   it('is told once, however many claims it fails', () => {

@@ -288,7 +288,7 @@ function testCommands(shared: Shared) {
     await student.openLab('warm-up/2');
     await student.page.click('#output-tab');
     expect((await student.report()).match(/Hint/g)).to.have.length(1);
-    await student.press('--verbose', '#report');
+    await student.press('npx flotilla test warm-up --step 2 --verbose', '#report');
     expect((await student.report()).match(/Hint/g)).to.have.length(2);
     expect(await student.verdict()).to.equal('0 passed, 2 failed');
   });

@@ -140,9 +140,8 @@ export class ConsolePanel {
       if (this.page.lectureTitle(name) === undefined) run.watch();
       else this.page.play(name);
     };
-    const testVerbosely = (): void => this.runScenarios({isVerbose: true});
     const actions = Object.create(this.page) as Actions;
-    return linkText(legibleText(text), Object.assign(actions, {replay, play, testVerbosely}));
+    return linkText(legibleText(text), Object.assign(actions, {replay, play}));
   }
 
   private say(text: string): void {
