@@ -86,9 +86,9 @@ export const mochaHooks: RootHookObject = {
   ...hooks, afterAll: [...hooks.afterAll, () => session.end()],
 };
 
-/** Mocha would wait for ever for the work that has just failed the run. */
+/** Mocha would wait for ever for work that a test has left. It sets the exit code itself. */
 export function mochaGlobalTeardown(): void {
-  if (isSingleRun && hasEndlessWork()) setTimeout(() => void leave(1), LAST_WRITES_MS).unref();
+  if (isSingleRun && hasEndlessWork()) setTimeout(() => void leave(0), LAST_WRITES_MS).unref();
 }
 
 /** Refuses an option that no test of the run would obey. Plain tests obey only --subject. */

@@ -63,7 +63,7 @@ async function run(file: string, solution: string): Promise<void> {
   mocha.run(failures => {
     process.prependListener('uncaughtException', endWithError);
     process.exitCode = failures === 0 ? 0 : 1;
-    if (hasEndlessWork()) void leave(1);
+    if (hasEndlessWork()) void leave(process.exitCode);
   });
 }
 

@@ -2,8 +2,8 @@
  * Fails a unit test during which a promise is rejected that nobody awaits. Mocha ignores those.
  *
  * Promises: a rejection that is handled before its test ends fails nothing. One that comes outside
- * of any test fails the run at its end, and so does work that a test has left and that throws or
- * does not end. This file also runs in a browser.
+ * of any test fails the run at its end, and so does work that a test has left and that throws.
+ * Work that does not end in time gets a warning. This file also runs in a browser.
  * Read next: unit-test-rejections.ts and site/engine/console/run-file.ts, which report to it.
  */
 import {formatValues, path, root} from '../host/surroundings';
@@ -15,9 +15,9 @@ const FRAME_OF_THIS_FILE = /\n +at .*unawaited-promises\.ts.*/g;
 /** After the last test, the work that the tests have left gets this long to end. */
 const LAST_WAIT_MS = 5000;
 const PAUSE_MS = 20;
-const STILL_PENDING = `Work that a test has started is still pending ${LAST_WAIT_MS / 1000} ` +
-  'seconds after the last test, so it may yet fail. Await it, stop its timer, close its socket, ' +
-  'or use sinon\'s fake timers.';
+const STILL_PENDING = 'Warning: work that a test has started is still pending ' +
+  `${LAST_WAIT_MS / 1000} seconds after the last test, so the run cannot tell whether it fails. ` +
+  'Await it, stop its timer, close its socket, or use sinon\'s fake timers.';
 
 /** These functions must work even if a test has left sinon's fake timers installed. */
 export interface RealLoop {
@@ -87,13 +87,13 @@ export class UnawaitedPromises {
   }
 
   /** Reports the errors that no test has taken. Call it in the root's last `afterAll`. */
-  endRun(hook: Mocha.Runnable, done: () => void): void {
+  endRun(hook: Mocha.Runnable, done: () => void, warn: (text: string) => void): void {
     // Mocha's own timer for this hook would count as one of the tests'.
     hook.clearTimeout();
     this.keepUncaught(hook);
     this.waitForWork(LAST_WAIT_MS, isPending => {
       const errors = [this.uncaughtError, this.takeError()];
-      if (isPending) errors.push(errorWithoutFrames(STILL_PENDING));
+      if (isPending) warn(STILL_PENDING);
       this.hasGivenUp ||= isPending;
       this.uncaughtError = undefined;
       this.earlierWork = [];

@@ -59,7 +59,7 @@ export class UnitTestRejections {
   }
 
   endRun(hook: Mocha.Runnable, done: () => void): void {
-    this.promises.endRun(hook, done);
+    this.promises.endRun(hook, done, text => process.stderr.write(`${text}\n`));
   }
 
   private listen(): void {

@@ -26,11 +26,12 @@ const LEFT_WORK: readonly (readonly [name: string, text: string, shown: RegExp])
   ['reads', `${SAVE}const read = () => require('node:fs').promises.readFile(__filename);
     it('a', () => { read().then(read).then(() => save('read')); });`, /cannot save read/],
   ['skips', `${SAVE}it('a', function () { save('skipped'); this.skip(); });`, /save skipped/],
-  ['endless', 'it("a", () => { setInterval(() => {}, 100); });', /still pending 5 seconds/],
 ];
 
 const OTHER_FILES = {
   ...Object.fromEntries(LEFT_WORK.map(([name, text]) => [`tests/${name}.test.ts`, text])),
+  'tests/endless.test.ts': 'it("a", () => { setInterval(() => {}, 100); });',
+  'tests/fails.test.ts': 'it("b", () => { throw new Error("its own"); });',
   'tests/stops.test.ts': `let timer: NodeJS.Timeout;
     it('a', () => { timer = setInterval(() => {}, 100); });
     after(() => clearInterval(timer));`,
@@ -109,8 +110,19 @@ describe('a promise that nobody awaits', () => {
     });
   }
 
+  it('warns of work that does not end, and keeps the tests\' own verdict', async () => {
+    const file = place('tests/endless.test.ts');
+    const runs = await Promise.all([
+      run(program, 'test', file), run(program, 'run', file), run(MOCHA, file),
+      run(MOCHA, file, place('tests/fails.test.ts')),
+    ]);
+    for (const {output} of runs) expect(output).to.include('still pending 5 seconds');
+    expect(runs.map(({code}) => code)).to.deep.equal([0, 0, 0, 1]);
+  });
+
   it('lets a root hook of the file stop what its test has started', async () => {
     const {code, output} = await run(program, 'test', place('tests/stops.test.ts'));
+    expect(output).to.not.include('still pending');
     expect(code, output).to.equal(0);
   });
 

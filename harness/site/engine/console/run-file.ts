@@ -109,9 +109,10 @@ class FileRun {
     mocha.setup({ui: 'bdd', timeout: 0, fullTrace: true, reporter: 'base'});
     const promises = this.watchUnawaitedPromises();
     loadTests();
+    const warn = (text: string): void => output.send({kind: 'thrown', text});
     // The file's own root hooks come first, because they may stop what a test has started.
     mocha.suite.afterAll('unawaitedPromises', function endRun(this: Mocha.Context, done) {
-      promises.endRun(this.runnable(), done);
+      promises.endRun(this.runnable(), done, warn);
     });
     this.runner = mocha.run(failures => this.timers.later(() => {
       // Mocha runs no hooks if the file has no test.
