@@ -83,10 +83,11 @@ function rewriteNodesMessage(error: AssertionError): string {
   const {actual, expected, operator = '', generatedMessage} = error;
   const [got, wanted] =
     [actual, expected].map(value => writeInline(value, VALUE_IN_MESSAGE_LENGTH_MAX));
-  const isOk = operator === '==' && expected === true;
+  const isOk = operator === '==' && expected === true && !actual;
   const verb = VERBS_BY_OPERATOR[operator];
   const finding = verb && `expected ${got} to ${isOk ? 'be truthy' : `${verb} ${wanted}`}`;
-  if (generatedMessage === true) return finding ?? `assert.${operator}() failed`;
+  const thrown = actual instanceof Error ? `, because the error was ${String(actual)}` : '';
+  if (generatedMessage === true) return finding ?? `assert.${operator}() failed${thrown}`;
   // Newer versions add a diff below the test's own message.
   const [label = ''] = error.message.split('\n');
   return finding === undefined ? label : `${label}: ${finding}`;

@@ -40,7 +40,9 @@ const MESSAGES: readonly (readonly [Check, string])[] = [
   [scene => nodeAssert.ok(roleOfS2(scene) === 'leader'), 'expected false to be truthy'],
   [() => nodeAssert.deepStrictEqual({a: [1, 2]}, {}), 'expected {"a": [1, 2]} to deeply equal {}'],
   [() => nodeAssert.strictEqual(1, 2, 'the term'), 'the term: expected 1 to equal 2'],
-  [() => nodeAssert.throws(() => JSON.parse('{'), RangeError), 'assert.throws() failed'],
+  [() => nodeAssert.equal(2, true), 'expected 2 to equal true'],
+  [() => nodeAssert.throws(() => { throw new Error('a'); }, RangeError),
+    'assert.throws() failed, because the error was Error: a'],
 ];
 
 describe('a comparison that fails in a course\'s scenario', () => {
