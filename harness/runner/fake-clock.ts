@@ -1,21 +1,64 @@
 /**
- * Removes a fake clock of sinon that a unit test has left.
+ * Keeps a unit test's fake clock away from the kit's own work in the same process.
  *
  * Read next: unit-test-limits.ts; mocha-tests.ts.
  */
-
-/** A test may fake any one of these alone. */
-const FAKED_GLOBALS = ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'Date'];
 
 interface MaybeFaked {
   readonly clock?: {uninstall(): void};
 }
 
+type Place = readonly [owner: object, name: string];
+
+/** A test may fake any one of these alone. */
+const PLACES: readonly Place[] = [
+  [process, 'nextTick'],
+  ...[
+    'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'setImmediate', 'clearImmediate',
+    'queueMicrotask', 'Date',
+  ].map((name): Place => [globalThis, name]),
+];
+
+const REAL_VALUES = readValues();
+
 /** Node's streams need the real `process.nextTick`, or the report would never come out. */
 export function removeFakeClock(): void {
-  const functions = [
-    Reflect.get(process, 'nextTick'),
-    ...FAKED_GLOBALS.map((name): unknown => Reflect.get(globalThis, name)),
-  ] as readonly MaybeFaked[];
-  functions.find(faked => faked.clock !== undefined)?.clock?.uninstall();
+  readValues().find(isFaked)?.clock?.uninstall();
+}
+
+/**
+ * Takes a fake clock away from one test. Call it in `beforeEach`.
+ *
+ * @returns a function that puts the clock back, because a root hook may keep it for later tests.
+ */
+export function runOnRealClock(test: Mocha.Test): () => void {
+  let resume = suspendFakeClock();
+  // A file's own root hooks come after the kit's, and may install a clock too.
+  const run = test.run.bind(test);
+  test.run = finish => {
+    resume = suspendFakeClock() ?? resume;
+    // The tick keeps this file out of a failure's stack.
+    process.nextTick(run, finish);
+  };
+  return () => resume?.();
+}
+
+function suspendFakeClock(): (() => void) | undefined {
+  const values = readValues();
+  if (!values.some(isFaked)) return undefined;
+  writeValues(REAL_VALUES);
+  // The kit's work goes on between two tests, so `process.nextTick` stays real.
+  return () => writeValues([REAL_VALUES[0]!, ...values.slice(1)]);
+}
+
+function isFaked({clock}: MaybeFaked): boolean {
+  return clock !== undefined;
+}
+
+function readValues(): readonly MaybeFaked[] {
+  return PLACES.map(([owner, name]) => Reflect.get(owner, name) as MaybeFaked);
+}
+
+function writeValues(values: readonly MaybeFaked[]): void {
+  PLACES.forEach(([owner, name], position) => Reflect.set(owner, name, values[position]));
 }

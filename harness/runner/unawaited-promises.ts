@@ -31,13 +31,14 @@ export interface RealLoop {
 export class UnawaitedPromises {
   /** True if a run has ended with work that may keep its process alive for ever. */
   hasGivenUp = false;
+  /** True if a test has run that may have left work. */
+  mustWait = false;
   /** These rejections came since the current test began. */
   private readonly recentReasons = new Map<Promise<unknown>, unknown>();
   private readonly reasonsOutsideTests = new Map<Promise<unknown>, unknown>();
   private uncaughtError: Error | undefined;
   /** The kit's own work is in each of these lists: before the files load, and before any test. */
   private earlierWork: (readonly string[])[];
-  private mustWait = false;
 
   /**
    * Call this before the test files load.
@@ -86,7 +87,7 @@ export class UnawaitedPromises {
     hook.callback = (error?: Error) => { this.uncaughtError ??= error; };
   }
 
-  /** Reports the errors that no test has taken. Call it in the root's last `afterAll`. */
+  /** Reports the errors that no test has taken. Call it at least in the last `afterAll`. */
   endRun(hook: Mocha.Runnable, done: () => void, warn: (text: string) => void): void {
     // Mocha's own timer for this hook would count as one of the tests'.
     hook.clearTimeout();

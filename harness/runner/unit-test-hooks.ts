@@ -16,7 +16,7 @@ interface HookOptions {
 }
 
 interface RootHooks {
-  readonly beforeEach: Mocha.AsyncFunc[];
+  readonly beforeEach: (Mocha.Func | Mocha.AsyncFunc)[];
   readonly afterEach: Mocha.Func[];
   readonly afterAll: Mocha.Func[];
 }
@@ -26,7 +26,7 @@ export function unitTestHooks(subject: Subject, {tests, beforeExamples}: HookOpt
   const limits = limitUnitTests(leadSolutionImports(subject, tests));
   const examples = new ExampleHooks(subject, beforeExamples);
   return {
-    beforeEach: [limits.beforeEach as Mocha.AsyncFunc, function prepareExample() {
+    beforeEach: [...limits.beforeEach, function prepareExample(this: Mocha.Context) {
       return examples.beforeTest(this);
     }],
     afterEach: [function endExample() {

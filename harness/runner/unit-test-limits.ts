@@ -17,7 +17,7 @@ import type {ExceededLimit} from '../host/work-limit';
 import type {TestWithResult} from '../scenario/mocha-bridge';
 import {computedOnce} from '../system/computed-once';
 import {isTestSource} from '../system/source-names';
-import {removeFakeClock} from './fake-clock';
+import {removeFakeClock, runOnRealClock} from './fake-clock';
 import {isLabExample} from './lab-examples';
 import {HANGS_AFTER_MS} from './mocha-run';
 import {UnitTestRejections} from './unit-test-rejections';
@@ -32,6 +32,7 @@ interface Compiling {
 
 interface UnitTestHooks extends RootHookObject {
   /** A caller that has hooks of its own adds them to these. */
+  readonly beforeEach: Mocha.Func[];
   readonly afterAll: Mocha.Func[];
 }
 
@@ -53,17 +54,26 @@ export function limitUnitTests(folder: string): UnitTestHooks {
   limit.beginLongWork();
   limit.beginStep();
   const rejections = watchRejections();
+  let resumeFakeClock: (() => void) | undefined;
   return {
-    beforeEach(this: Mocha.Context) {
+    beforeEach: [function unawaitedPromises(this: Mocha.Context, done) {
+      const test: Mocha.Test & TestWithResult = this.currentTest!;
+      if (test.scenario === undefined) done();
+      else rejections.waitBeforeScenario(this.runnable(), done);
+    }, function beginTest(this: Mocha.Context) {
       limit.beginStep();
       const test: Mocha.Test & TestWithResult = this.currentTest!;
-      if (test.scenario !== undefined || isLabExample(test.file ?? '')) removeFakeClock();
+      if (test.scenario !== undefined || isLabExample(test.file ?? '')) {
+        resumeFakeClock = runOnRealClock(test);
+      }
       const hasKitsTimeout = test.timeout() === HANGS_AFTER_MS;
       if (hasKitsTimeout && isUnitTest(test.file ?? '')) test.timeout(TIMEOUT_MS);
       rejections.beginTest(test);
-    },
+    }],
     afterEach(this: Mocha.Context) {
       const test: Mocha.Test & TestWithResult = this.currentTest!;
+      resumeFakeClock?.();
+      resumeFakeClock = undefined;
       rejections.endTest(test, this.runnable());
       // A scenario's failure has its quote already.
       if (test.err !== undefined && test.flotilla === undefined) addQuote(test.err, folder);

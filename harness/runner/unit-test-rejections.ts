@@ -8,6 +8,7 @@
 import path from 'node:path';
 import {root} from '../host/register.js';
 import {rejections} from '../host/rejections';
+import {labNumbered} from '../scenario/labs';
 import type {TestWithResult} from '../scenario/mocha-bridge';
 import {isLabExample} from './lab-examples';
 import {UnawaitedPromises} from './unawaited-promises';
@@ -24,7 +25,7 @@ export class UnitTestRejections {
   /** Mocha emits each rejection a second time. */
   private readonly seen = new WeakSet<Promise<unknown>>();
   private hasSeenAny = false;
-  /** A scenario or a test of the kit may leave processes and sockets to the kit's own clean-up. */
+  /** Lab 12's scenarios and the kit's tests leave processes and sockets to a later clean-up. */
   private hasKitsHandles = false;
 
   /** Listens at once, because a test file may reject a promise while it loads. */
@@ -50,12 +51,18 @@ export class UnitTestRejections {
   beginTest(test: Mocha.Test): void {
     rejections.isWatchedOutsideBoxes = isPlainTest(test);
     if (isPlainTest(test)) this.promises.watch(test, !isLabExample(test.file ?? ''));
-    else this.hasKitsHandles = true;
+    else if (mayLeaveHandles(test)) this.hasKitsHandles = true;
   }
 
   endTest(test: Mocha.Test, hook: Mocha.Runnable): void {
     rejections.isWatchedOutsideBoxes = !isOfKit(test);
     if (isPlainTest(test)) this.promises.keepUncaught(hook);
+  }
+
+  /** An error during a scenario counts as the kit's, so earlier tests' work must end before it. */
+  waitBeforeScenario(hook: Mocha.Runnable, done: () => void): void {
+    if (this.promises.mustWait) this.endRun(hook, done);
+    else done();
   }
 
   endRun(hook: Mocha.Runnable, done: () => void): void {
@@ -91,6 +98,10 @@ export class UnitTestRejections {
 /** Says whether the test is neither a scenario nor one of the kit's own. */
 function isPlainTest(test: Mocha.Test & TestWithResult): boolean {
   return test.scenario === undefined && !isOfKit(test);
+}
+
+function mayLeaveHandles(test: Mocha.Test & TestWithResult): boolean {
+  return test.scenario === undefined || labNumbered(test.scenario.lab)?.isFromScratch === true;
 }
 
 function isOfKit({file}: Mocha.Test): boolean {

@@ -13,6 +13,7 @@ import {
 } from './unawaited-tests';
 
 const MOCHA = path.join(packageFolder('mocha'), 'bin/mocha.js');
+const SCENARIOS = 'tests/1-log/01-appending.spec.ts';
 const SAVE = 'import {save} from "#solution/faulty";\n';
 const LEAVES_CLOCK = 'it("leaves it", () => require("sinon").useFakeTimers().tickAsync(5));';
 
@@ -32,6 +33,14 @@ const OTHER_FILES = {
   ...Object.fromEntries(LEFT_WORK.map(([name, text]) => [`tests/${name}.test.ts`, text])),
   'tests/endless.test.ts': 'it("a", () => { setInterval(() => {}, 100); });',
   'tests/fails.test.ts': 'it("b", () => { throw new Error("its own"); });',
+  'tests/root-clock.test.ts': `let clock: {tick(ms: number): void; restore(): void};
+    before(() => { clock = require('sinon').useFakeTimers({toFake: ['setTimeout', 'Date']}); });
+    after(() => clock.restore());
+    describe('my timer', () => it('fires', done => { setTimeout(done, 1e6); clock.tick(1e6); }));`,
+  'tests/child.test.ts': `${SAVE}it('a', () => {
+    require('node:child_process').spawn(process.execPath, ['-e', ''], {stdio: 'ignore'})
+      .on('exit', () => void save('after the child'));
+  });`,
   'tests/stops.test.ts': `let timer: NodeJS.Timeout;
     it('a', () => { timer = setInterval(() => {}, 100); });
     after(() => clearInterval(timer));`,
@@ -118,6 +127,20 @@ describe('a promise that nobody awaits', () => {
     ]);
     for (const {output} of runs) expect(output).to.include('still pending 5 seconds');
     expect(runs.map(({code}) => code)).to.deep.equal([0, 0, 0, 1]);
+  });
+
+  for (const [name, shown] of [['child', 'cannot save after the child'], ['throws', 'late']]) {
+    it(`is no bug of the kit, and is not lost, beside scenarios: ${name}`, async () => {
+      const {code, output} = await run(program, 'test', 'log', place(`tests/${name}.test.ts`));
+      expect(output).to.include(shown).and.match(/, 1 failed\n/);
+      expect(code).to.equal(1);
+    });
+  }
+
+  it('leaves a file its clock, although scenarios and an example run before it', async () => {
+    const {code, output} = await run(
+      MOCHA, SCENARIOS, 'tests/6-timing/timing.test.ts', place('tests/root-clock.test.ts'));
+    expect(code, output).to.equal(0);
   });
 
   it('lets a root hook of the file stop what its test has started', async () => {
