@@ -5,7 +5,6 @@
  * that does not load, and of prints. Without those scenarios, it is a unit test like any other.
  * Read next: example-imports.ts; example-globals.ts; report/mocha-reporter.ts.
  */
-import path from 'node:path';
 import type {FaultKind} from '../host/box';
 import {toKitPath} from '../parts/kit-files';
 import type {FlotillaTest} from '../report/mocha-reporter';
@@ -16,7 +15,7 @@ import type {Subject} from '../scenario/subject';
 import {computedOnce} from '../system/computed-once';
 import {replaceGlobals} from './example-globals';
 import {ExampleImports} from './example-imports';
-import {isLabExample} from './lab-examples';
+import {unitOfTestFile, isLabExample} from './lab-examples';
 import {countWorkIn} from './unit-test-limits';
 
 type Test = Mocha.Test & FlotillaTest;
@@ -44,7 +43,7 @@ export class ExampleHooks {
     // The kit's own tests may take longer than any limit.
     hook.timeout(0);
     await this.beforeExamples?.();
-    const results = this.resultsByUnit.get(findUnit(test.file));
+    const results = this.resultsByUnit.get(unitOfTestFile(test.file));
     if (results?.some(needsBox) === true) hook.skip();
     if (results !== undefined) this.leaveToScenarios(test, results);
     countWorkIn(this.subject.folder);
@@ -54,7 +53,7 @@ export class ExampleHooks {
 
   afterTest({flotilla, file}: Test): void {
     if (flotilla !== undefined && file !== undefined) {
-      const unit = findUnit(file);
+      const unit = unitOfTestFile(file);
       if (!this.resultsByUnit.has(unit)) this.resultsByUnit.set(unit, []);
       this.resultsByUnit.get(unit)!.push(flotilla);
     }
@@ -81,12 +80,6 @@ export class ExampleHooks {
       finish(error);
     });
   }
-}
-
-/** Returns the same text for all files of one lab, or of one part of it. */
-function findUnit(file: string): string {
-  const [partPrefix = ''] = /^[a-z]-/.exec(path.basename(file)) ?? [];
-  return path.join(path.dirname(file), partPrefix);
 }
 
 function needsBox({shown}: ScenarioResult): boolean {

@@ -17,6 +17,12 @@ export function isLabExample(file: string): boolean {
   return file.endsWith('.test.ts') && EXAMPLE.test(toKitPath(file));
 }
 
+/** Returns the same text for all test files of one lab, or of one part of it. */
+export function unitOfTestFile(file: string): string {
+  const [partPrefix = ''] = /^[a-z]-/.exec(path.basename(file)) ?? [];
+  return path.join(path.dirname(file), partPrefix);
+}
+
 export function listLabExamples({lab, part, isHidden}: NamedLab): readonly string[] {
   const folder = path.join(root, 'tests', folderOf(lab));
   if (isHidden === true || !fs.existsSync(folder)) return [];

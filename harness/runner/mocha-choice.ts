@@ -9,7 +9,7 @@ import type {ScenarioDefinition} from '../scenario/definition';
 import {specFilesOf} from '../scenario/labs';
 import type {TestWithResult} from '../scenario/mocha-bridge';
 import {WrongUse} from '../system/wrong-use';
-import {listLabExamples} from './lab-examples';
+import {isLabExample, listLabExamples, unitOfTestFile} from './lab-examples';
 import {MINE, scenariosOf} from './own-scenarios';
 import {noSuchTitle, selectScenarios} from './test-list';
 import type {TestRun} from './test-run';
@@ -33,10 +33,15 @@ export async function chooseTests(
   if (!hasOnlyLabs(run) || run.progress === undefined) return {tests, postponed: []};
   const signal = run.lastRun?.signal;
   const postponed = await run.progress.postpone(scenariosAmong(tests), {host, signal});
-  return {
-    tests: tests.filter(({scenario}) => scenario === undefined || !postponed.has(scenario)),
-    postponed: [...postponed.values()],
-  };
+  const kept = tests.filter(({scenario}) => scenario === undefined || !postponed.has(scenario));
+  return {tests: withoutLoneExamples(kept), postponed: [...postponed.values()]};
+}
+
+/** An example is postponed with its lab. */
+function withoutLoneExamples(tests: readonly LoadedTest[]): readonly LoadedTest[] {
+  const units = new Set(tests.filter(({scenario}) => scenario !== undefined)
+    .map(({file = ''}) => unitOfTestFile(file)));
+  return tests.filter(({file = ''}) => !isLabExample(file) || units.has(unitOfTestFile(file)));
 }
 
 /** A learner's work changes no test of the kit, so `--watch` and the short way leave those out. */
