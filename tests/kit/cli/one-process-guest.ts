@@ -33,6 +33,7 @@ process.exit = (code => process.send?.({code, ...said})) as typeof process.exit;
 process.on('disconnect', () => process.kill(process.pid));
 process.on('message', ({words, env}: Asked) => {
   Object.assign(said, {out: '', err: ''});
+  process.exitCode = undefined;
   for (const name of Object.keys(process.env)) if (!(name in inherited)) delete process.env[name];
   Object.assign(process.env, inherited, env);
   // Some commands return, and let the process end by itself.
