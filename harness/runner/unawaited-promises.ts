@@ -31,14 +31,14 @@ export interface RealLoop {
 export class UnawaitedPromises {
   /** True if a run has ended with work that may keep its process alive for ever. */
   hasGivenUp = false;
-  /** True if a test has run that may have left work. */
-  mustWait = false;
   /** These rejections came since the current test began. */
   private readonly recentReasons = new Map<Promise<unknown>, unknown>();
   private readonly reasonsOutsideTests = new Map<Promise<unknown>, unknown>();
   private uncaughtError: Error | undefined;
   /** The kit's own work is in each of these lists: before the files load, and before any test. */
   private earlierWork: (readonly string[])[];
+  private mustWait = false;
+  private hasWaitedInVain = false;
 
   /**
    * Call this before the test files load.
@@ -87,19 +87,22 @@ export class UnawaitedPromises {
     hook.callback = (error?: Error) => { this.uncaughtError ??= error; };
   }
 
-  /** Reports the errors that no test has taken. Call it at least in the last `afterAll`. */
+  /** Waits in the middle of a run. A later hook may still stop the work, so this never warns. */
+  waitEarly(hook: Mocha.Runnable, done: () => void): void {
+    if (!this.mustWait || this.hasWaitedInVain) return done();
+    this.reportAfterWork(hook, isPending => {
+      this.hasWaitedInVain = isPending;
+      if (!isPending) this.forgetWork();
+      done();
+    });
+  }
+
+  /** Reports the errors that no test has taken. Call it in the root's last `afterAll`. */
   endRun(hook: Mocha.Runnable, done: () => void, warn: (text: string) => void): void {
-    // Mocha's own timer for this hook would count as one of the tests'.
-    hook.clearTimeout();
-    this.keepUncaught(hook);
-    this.waitForWork(LAST_WAIT_MS, isPending => {
-      const errors = [this.uncaughtError, this.takeError()];
+    this.reportAfterWork(hook, isPending => {
       if (isPending) warn(STILL_PENDING);
       this.hasGivenUp ||= isPending;
-      this.uncaughtError = undefined;
-      this.earlierWork = [];
-      this.mustWait = false;
-      for (const error of errors) this.addFailure(hook, error);
+      this.forgetWork();
       done();
     });
   }
@@ -109,6 +112,24 @@ export class UnawaitedPromises {
     const outside = takeFirstError(this.reasonsOutsideTests);
     const recent = takeFirstError(this.recentReasons);
     return outside ?? recent;
+  }
+
+  private reportAfterWork(hook: Mocha.Runnable, then: (isPending: boolean) => void): void {
+    // Mocha's own timer for this hook would count as one of the tests'.
+    hook.clearTimeout();
+    this.keepUncaught(hook);
+    this.waitForWork(LAST_WAIT_MS, isPending => {
+      const errors = [this.uncaughtError, this.takeError()];
+      this.uncaughtError = undefined;
+      for (const error of errors) this.addFailure(hook, error);
+      then(isPending);
+    });
+  }
+
+  private forgetWork(): void {
+    this.earlierWork = [];
+    this.mustWait = false;
+    this.hasWaitedInVain = false;
   }
 
   private endTest(test: Mocha.Test, error: unknown, finish: Mocha.Done): void {

@@ -61,8 +61,7 @@ export class UnitTestRejections {
 
   /** An error during a scenario counts as the kit's, so earlier tests' work must end before it. */
   waitBeforeScenario(hook: Mocha.Runnable, done: () => void): void {
-    if (this.promises.mustWait) this.endRun(hook, done);
-    else done();
+    this.promises.waitEarly(hook, done);
   }
 
   endRun(hook: Mocha.Runnable, done: () => void): void {

@@ -144,7 +144,7 @@ describe('a promise that nobody awaits', () => {
   });
 
   it('lets a root hook of the file stop what its test has started', async () => {
-    const {code, output} = await run(program, 'test', place('tests/stops.test.ts'));
+    const {code, output} = await run(program, 'test', SCENARIOS, place('tests/stops.test.ts'));
     expect(output).to.not.include('still pending');
     expect(code, output).to.equal(0);
   });
