@@ -36,7 +36,7 @@ export class ExampleImports {
     const isTested = this.isTested.bind(this);
     const {require: requireByNode} = Module.prototype as NodeJS.Module;
     Module.prototype.require = function require(this: NodeJS.Module, request: string): unknown {
-      // Sinon's build in one file loads in a fifth of the time of its hundred files.
+      // Sinon's build in one file loads much faster than its hundred files.
       if (request === 'sinon' && isLabExample(this.filename)) {
         return requireByNode.call(this, SINON);
       }
