@@ -87,9 +87,10 @@ describe('a lab in a kit that somebody has changed', () => {
     const tests = path.join(kit, 'reference/tests');
     fs.writeFileSync(path.join(tests, 'all.spec.ts'), 'import \'./cases\';\n');
     fs.writeFileSync(path.join(tests, 'cases.ts'), scenarioFile('1'));
-    const {stdout} = spawnSync(process.execPath, [program(), 'test', 'mine'], {encoding: 'utf8'});
+    const words = [program(), 'test', 'mine'];
+    const {stdout, stderr} = spawnSync(process.execPath, words, {encoding: 'utf8'});
 
-    expect(stdout).to.match(/\n1 passed, 0 failed\n$/);
+    expect(stdout, stderr).to.match(/\n1 passed, 0 failed\n$/);
   });
 
   it('runs a part\'s scenario whose file lacks the part\'s letter, and no other part\'s', () => {
@@ -98,9 +99,9 @@ describe('a lab in a kit that somebody has changed', () => {
     fs.writeFileSync(path.join(tests, 'crash.spec.ts'), scenarioFile('7b'));
     fs.writeFileSync(path.join(tests, 'b-misnamed.spec.ts'), scenarioFile('7a'));
     const words = [program(), 'test', '7b', '--verbose'];
-    const {stdout} = spawnSync(process.execPath, words, {encoding: 'utf8'});
+    const {stdout, stderr} = spawnSync(process.execPath, words, {encoding: 'utf8'});
 
-    expect(stdout).to.include('a claim of 7b').and.match(/\n1 passed, 0 failed\n$/);
+    expect(stdout, stderr).to.include('a claim of 7b').and.match(/\n1 passed, 0 failed\n$/);
   });
 
   it('is watched, also where files are newer than the clock', async () => {
