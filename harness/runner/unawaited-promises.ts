@@ -31,6 +31,8 @@ export interface RealLoop {
 export class UnawaitedPromises {
   /** True if a run has ended with work that may keep its process alive for ever. */
   hasGivenUp = false;
+  /** True if the last wait in the middle of this run ended with work still pending. */
+  hasWaitedInVain = false;
   /** These rejections came since the current test began. */
   private readonly recentReasons = new Map<Promise<unknown>, unknown>();
   private readonly reasonsOutsideTests = new Map<Promise<unknown>, unknown>();
@@ -38,7 +40,6 @@ export class UnawaitedPromises {
   /** The kit's own work is in each of these lists: before the files load, and before any test. */
   private earlierWork: (readonly string[])[];
   private mustWait = false;
-  private hasWaitedInVain = false;
 
   /**
    * Call this before the test files load.
@@ -74,6 +75,7 @@ export class UnawaitedPromises {
     test.run = finish => {
       if (mayLeaveWork && !this.mustWait) this.earlierWork.push(this.loop.listWork());
       this.mustWait ||= mayLeaveWork;
+      if (mayLeaveWork) this.hasWaitedInVain = false;
       run((error?: unknown) => {
         // Mocha gives an uncaught exception to this callback.
         test.callback = (uncaught?: unknown) => { error ??= uncaught; };

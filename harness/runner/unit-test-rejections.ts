@@ -1,8 +1,8 @@
 /**
  * Listens for the rejections of unit tests in a process of Node.js.
  *
- * Promises: a box's rejection stays the box's. While a scenario or a test of the kit runs, this
- * file takes none at all.
+ * Promises: a box's rejection stays the box's. While a test of the kit runs, this file takes none
+ * at all. During a scenario it takes them only if a unit test's work is still pending.
  * Read next: unawaited-promises.ts; host/rejections.ts; unit-test-limits.ts, which calls this.
  */
 import path from 'node:path';
@@ -49,7 +49,8 @@ export class UnitTestRejections {
   }
 
   beginTest(test: Mocha.Test): void {
-    rejections.isWatchedOutsideBoxes = isPlainTest(test);
+    const isBesideWork = this.promises.hasWaitedInVain && !isOfKit(test);
+    rejections.isWatchedOutsideBoxes = isPlainTest(test) || isBesideWork;
     if (isPlainTest(test)) this.promises.watch(test, !isLabExample(test.file ?? ''));
     else if (mayLeaveHandles(test)) this.hasKitsHandles = true;
   }

@@ -41,6 +41,7 @@ const OTHER_FILES = {
     require('node:child_process').spawn(process.execPath, ['-e', ''], {stdio: 'ignore'})
       .on('exit', () => void save('after the child'));
   });`,
+  'tests/slow.test.ts': `${SAVE}it('a', () => { setTimeout(() => void save('slowly'), 5500); });`,
   'tests/stops.test.ts': `let timer: NodeJS.Timeout;
     it('a', () => { timer = setInterval(() => {}, 100); });
     after(() => clearInterval(timer));`,
@@ -141,6 +142,12 @@ describe('a promise that nobody awaits', () => {
     const {code, output} = await run(
       MOCHA, SCENARIOS, 'tests/6-timing/timing.test.ts', place('tests/root-clock.test.ts'));
     expect(code, output).to.equal(0);
+  });
+
+  it('is no bug of the kit if it outlasts the wait before the scenarios', async () => {
+    const {code, output} = await run(program, 'test', 'election', place('tests/slow.test.ts'));
+    expect(output).to.include('cannot save slowly');
+    expect(code, output).to.equal(1);
   });
 
   it('lets a root hook of the file stop what its test has started', async () => {
