@@ -34,6 +34,12 @@ const ALONE_WITH_VALUES = `${ALONE} Check the initial values that it uses too.`;
 const ALONE_IN_LAB = 'The test ran no other function of this lab, but it did run earlier code.';
 const ONLY_A_GUESS = 'This is a guess. The mistake may also be in other code that the test ran.';
 
+/** A function to fix, before its values in the reported failure are recorded. */
+interface NamedFunction extends FunctionToFix {
+  readonly suspect: SourceFunction;
+  readonly edit?: Repair['edit'];
+}
+
 export async function findFixFirst(
   judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
 ): Promise<FixFirst | undefined> {
@@ -70,10 +76,13 @@ export async function functionToFix(
 }
 
 async function conclude(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
-  return await nameByUnselectedTest(inquiry) ?? nameFunction(inquiry);
+  const named = await nameByUnselectedTest(inquiry) ?? await nameFunction(inquiry);
+  if (named === undefined) return undefined;
+  const {suspect, edit, ...described} = named;
+  return {...described, values: await suspectValues(suspect, edit, inquiry)};
 }
 
-async function nameFunction(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
+async function nameFunction(inquiry: Inquiry): Promise<NamedFunction | undefined> {
   const evidence = await inquiry.gatherEvidence();
   if (evidence === undefined) return undefined;
   const withCode = evidence.functions.filter(known => !isEmptySetUp(known, inquiry));
@@ -85,7 +94,7 @@ async function nameFunction(inquiry: Inquiry): Promise<FunctionToFix | undefined
   const full = repairs.filter(({curesAll}) => curesAll);
   const best = full.length > 0 ? full : repairs;
   const repairable = new Set(full.map(({suspect}) => suspect));
-  if (repairable.size === 1) return describeFunction(full[0]!.suspect, full, inquiry);
+  if (repairable.size === 1) return describeFunction(full[0]!.suspect, full);
   const ran = evidence.functions.filter(known => inquiry.hasRun(known));
   if (ran.length === 1 && withCode.includes(ran[0]!)) return describeAlone(ran[0]!, best, inquiry);
 
@@ -93,7 +102,7 @@ async function nameFunction(inquiry: Inquiry): Promise<FunctionToFix | undefined
   if (ranked.size === 0) return undefined;
   const tested = findTested(inquiry, evidence).filter(known => withCode.includes(known));
   const [first, ...rivals] = withTestedFunction([...ranked], tested);
-  const named = {...await describeFunction(first!, best, inquiry), isUnsure: true};
+  const named = {...describeFunction(first!, best), isUnsure: true};
   if (rivals.length > 0) {
     // In a list, the remark must say whose line it is.
     const remark = named.line === undefined ? {}
@@ -113,10 +122,10 @@ function isEmptySetUp(known: SourceFunction, inquiry: Inquiry): boolean {
 }
 
 /** Initial values are the student's code too, so a function that uses one is only a suspect. */
-async function describeAlone(
+function describeAlone(
   only: SourceFunction, repairs: readonly Repair[], inquiry: Inquiry,
-): Promise<FunctionToFix> {
-  const named = await describeFunction(only, repairs, inquiry);
+): NamedFunction {
+  const named = describeFunction(only, repairs);
   const file = inquiry.parsed(only.file);
   const syntax = file.functionAt(only);
   if (syntax !== undefined && !usesInitialValue(syntax, file)) return {remark: ALONE, ...named};
@@ -165,7 +174,7 @@ function withTestedFunction(
 }
 
 /** The report does not show this test, so the remark has its command. */
-async function nameByUnselectedTest(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
+async function nameByUnselectedTest(inquiry: Inquiry): Promise<NamedFunction | undefined> {
   const {subject, search, problem, otherFailures, passed} = inquiry;
   if (search.isSelection !== true) return undefined;
   const selected = [...problem, ...otherFailures, ...passed];
@@ -180,29 +189,26 @@ async function nameByUnselectedTest(inquiry: Inquiry): Promise<FunctionToFix | u
   const {definition, step} = failed;
   // The report already shows a direct test of that step.
   if (definition.group === problem[0]!.definition.group) return undefined;
-  // The history is about the selected test's step, and the values would be those of another run.
-  const ofDirectTest = {...search, problem: [definition], history: undefined, recordsValues: false};
+  // The history is about the selected test's step.
+  const ofDirectTest = {...search, problem: [definition], history: undefined};
   const named = await nameFunction(Inquiry.open(added, subject, ofDirectTest)!);
   if (named === undefined) return undefined;
   const options = [`--id ${definition.name}`, ...subjectOptions(subject.named)];
   const command = writeTestCommand({words: [labWord(definition.lab)], options});
-  const {line: _line, repaired: _repaired, ...places} = named;
+  const {line: _line, repaired: _repaired, edit: _edit, ...places} = named;
   return {...places, remark: `A test of step ${step} fails too: ${command}`};
 }
 
-async function describeFunction(
-  blamed: SourceFunction, repairs: readonly Repair[], inquiry: Inquiry,
-): Promise<FunctionToFix> {
+function describeFunction(suspect: SourceFunction, repairs: readonly Repair[]): NamedFunction {
   const repair = repairs.length === 1 ? repairs[0] : undefined;
   const named = {
-    kind: 'function', place: functionPlace(blamed), fullName: fullNameOf(blamed),
-    values: await suspectValues(blamed, repair?.edit, inquiry),
+    kind: 'function', suspect, place: functionPlace(suspect), fullName: fullNameOf(suspect),
   } as const;
   if (repair === undefined) return named;
-  const {edit: {line}, repaired} = repair;
+  const {edit, repaired} = repair;
   return {
-    ...named, line, repaired: repaired.map(({definition}) => definition),
-    remark: lookNear(`line ${line}`),
+    ...named, edit, line: edit.line, repaired: repaired.map(({definition}) => definition),
+    remark: lookNear(`line ${edit.line}`),
   };
 }
 

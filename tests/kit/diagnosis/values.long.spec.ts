@@ -14,7 +14,6 @@ import {findReference, modulesOf} from '../../../harness/scenario/subject';
 import {kitVersion} from '../../../harness/scenario/token';
 import {recordRun} from '../../../harness/diagnosis/values/recorded-run';
 import {flotilla} from '../cli/run-flotilla';
-import {itAtFullSize} from '../full-size';
 import {labsToInstrument} from './instrumented-labs';
 import {readsWith} from './other-designs';
 
@@ -36,7 +35,7 @@ describe('the values in a report', () => {
     expect(text).to.match(/All calls: npx flotilla replay .* --values reads\.entriesApplied /);
   });
 
-  itAtFullSize('begin with the line that wrote a field', () => {
+  it('begin with the line that wrote a field', () => {
     const {folder} = readsWith('old-answers-count', 'this.answered.clear();', '');
     const [writes, decidingCall] = valuesOf(folder, '--id', 'read').split(/entriesApplied on S\d/);
 
