@@ -3,7 +3,6 @@ import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import {root} from '../../../harness/host/register.js';
-import {itAtFullSize} from '../full-size';
 import {allMutants} from '../mutants/lay-over';
 import {copyOf, edit, flotilla, program} from './run-flotilla';
 
@@ -33,9 +32,10 @@ describe('a draft with several mistakes', () => {
     expect(other.stdout).to.include(`\n  ${claim}`).and.match(/\n0 passed, 1 failed\n$/);
   });
 
-  itAtFullSize('begins with the earlier lab, if a later one has failed on it', () => {
+  it('begins with the earlier lab, if a later one has failed on it', () => {
     const draft = draftWith('R9-counts-old-terms');
-    edit(draft.path, 'log.ts', 'this.entries.length = position;', 'throw new Error(\'a slip\');');
+    // The slip is in termAt, which the failure of lab 4 runs.
+    edit(draft.path, 'log.ts', 'positionOf(index)]?.term', 'positionOf(index)]!.term');
     const {out} = flotilla(['test', '1', '4', '--grep', 'Figure', '--subject', draft.path]);
     draft.clean();
 
