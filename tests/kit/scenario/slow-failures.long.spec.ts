@@ -70,7 +70,7 @@ describe('a run with slow failures', () => {
     expect(text).to.include('1 long test for 1 of the points did not run, because several ' +
       'failures were slow or had to be stopped.\nTo run all tests, add --verbose.');
     expect(text).to.include('1 passed, 3 failed, 1 skipped');
-    expect(text).not.to.include('the code does not end');
+    expect(text.match(/did not run/g), 'reasons for leaving tests out').to.have.lengthOf(1);
   });
 
   it('leaves out long tests after three runaways, though each was stopped early', async () => {
