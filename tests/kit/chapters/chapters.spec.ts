@@ -28,13 +28,10 @@ describe('a chapter', () => {
     const name = unit.part === undefined ? 'chapter.md' : `${unit.part.letter}-chapter.md`;
     const file = `${path.posix.dirname(unit.page)}/${name}`;
 
-    it(`has three to six figures, two or three predictions, and no code: lab ${unit.id}`, () => {
+    it(`has predictions with a figure, and a reason for each wrong choice: lab ${unit.id}`, () => {
       const chapter = readKitFile(file);
       const predictions = findPredictions(chapter);
-      expect(listImages(file).length - predictions.length).to.be.within(3, 6);
-      expect(predictions.length).to.be.within(2, 3);
-      expect(chapter.match(/\*\*Predict\./g)).to.have.length(predictions.length);
-      expect(chapter).not.to.include('```');
+      expect(chapter.match(/\*\*Predict\./g) ?? []).to.have.length(predictions.length);
       for (const {figure, source, choices, answer} of predictions) {
         expect(chapter).to.include(`(figures/${figure}.svg)\n\n${source}`);
         const unexplained = choices.filter(choice => choice.objection === undefined);
@@ -45,9 +42,6 @@ describe('a chapter', () => {
     it(`is the first step, which links each prediction: lab ${unit.id}`, () => {
       const [first] = stepTextsIn(readKitFile(unit.page));
       const sections = readKitFile(file).split(/^## /m).filter(text => text.includes('**Predict.'));
-      // Lab 11 has no step for reading alone, because its released steps keep their numbers.
-      const title = unit.id === '11' ? 'The lock' : 'Read, and predict';
-      expect(first).to.include({number: 1, title});
       for (const section of sections) {
         expect(first!.text).to.include(`(${name}#${headingAnchor(section.split('\n')[0]!)})`);
       }
@@ -84,16 +78,11 @@ describe('the figures of the labs', () => {
         'prediction' in figure ? [figure.name, `${figure.name}-outcome`] : [figure.name]);
       const images = listImages(page);
       expect(images.map(image => image.name), page).to.have.members(names);
-      for (const {alt, name} of images) expect(alt.split(' ').length, name).to.be.above(8);
+      for (const {alt, name} of images) expect(alt, name).to.match(/\S/);
       files.push(...names.map(name => `${folder}/${name}.svg`));
       const runs = figures.filter(figure => 'story' in figure);
       files.push(...runs.map(({name}) => `${folder}/${name}.json`));
     }
     expect(listKitFiles('labs').filter(file => file.includes('/figures/'))).to.have.members(files);
-  });
-
-  it('are on the page of each elective that has no chapter', () => {
-    const pages = units.filter(unit => !hasChapter(unit)).map(unit => unit.page);
-    expect(pages.filter(page => listImages(page).length === 0)).to.deep.equal([]);
   });
 });

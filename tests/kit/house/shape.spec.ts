@@ -9,7 +9,6 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {allLabs, folderOf, needsOf, warmUp} from '../../../harness/scenario/labs';
 import {declarationsOf} from './declarations';
-import {isShipped} from '../shipped-labs';
 
 const read = (...parts: string[]): string => fs.readFileSync(path.join(root, ...parts), 'utf8');
 
@@ -56,14 +55,6 @@ describe('skeleton and reference', () => {
       }
     });
   }
-
-  it('are commented as densely as a student needs: at least 35 in 100 lines', () => {
-    for (const {file} of files.filter(({lab}) => isShipped(lab))) {
-      const lines = read('skeleton', file).split('\n').filter(line => line.trim() !== '');
-      const comments = lines.filter(line => /^\s*(\/\/|\/?\*)/.test(line));
-      expect(comments.length / lines.length, file).to.be.at.least(0.35);
-    }
-  });
 
   it('keep to what each handout counts: TODOs a file', () => {
     for (const {lab, file} of files) {

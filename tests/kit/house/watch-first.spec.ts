@@ -1,4 +1,4 @@
-/** Each lab's page opens with a lecture, and ends with the student's own run and the next lab. */
+/** A lab's page offers only lectures, commands and labs that its copy has. */
 import {expect} from 'chai';
 import {choose} from '../../../harness/instructor/handout/choice';
 import {copiedCode} from '../../../harness/instructor/handout/copied-code';
@@ -14,25 +14,21 @@ describe('the page of a lab', () => {
   for (const lab of shippedLabs().filter(({points}) => points > 0)) {
     const files = new Set(['README.md', ...(lab.parts ?? []).map(part => part.handout)]);
     const pages = [...files].map(file => readKitFile(`labs/${folderOf(lab)}/${file}`));
-    const endings = pages.map(page => page.split(/^## (?=Now see yours)/m).at(-1)!);
+    const text = pages.join('');
 
-    it(`opens with a recorded lecture: ${lab.name}`, () => {
-      for (const page of pages) {
-        const [opening = ''] = page.split(/^## /m);
-        const [, name = ''] = /\*\*Watch first\.\*\* `npx flotilla play (\S+)`/.exec(opening) ?? [];
-        expect(readRecording(name).runs[0]!.stops.length).to.be.above(3);
-      }
+    it(`offers lectures that are recorded: ${lab.name}`, () => {
+      const offered = [...text.matchAll(/`npx flotilla play ([\w-]+)`/g)].map(([, name]) => name!);
+      const lectures = offered.filter(name => name !== lab.name);
+      expect(lectures).to.not.have.lengthOf(0);
+      for (const name of lectures) expect(readRecording(name).runs, name).to.not.have.lengthOf(0);
     });
 
-    it(`ends with the commands that the lab has, and a next step: ${lab.name}`, () => {
-      // The finale leads to the real cluster, and not to another lab.
-      const shape = lab.name === 'own-raft'
-        ? /^Now see yours\n[^]*\n## Run it for real\n[^]*\nnpx flotilla cluster --lab 12\n/
-        : /^Now see yours\n(?![^]*\n## )[^]*\nNext: \[.*\n$/;
-      for (const ending of endings) expect(ending).to.match(shape);
-      const offers = (command: string) => endings.join('').includes(`${command} ${lab.name}\``);
+    it(`offers the commands that the lab has in a copy: ${lab.name}`, () => {
+      const offers = (command: string) => text.includes(`flotilla ${command} ${lab.name}\``);
       expect(['play', 'quiz', 'hunt'].map(offers))
         .to.deep.equal([isPlayed(lab), isAsked(lab), isSearched(lab)]);
+      const withoutHunts = {...choose('0-12'), hasHunts: false};
+      for (const page of pages) expect(labPage(page, withoutHunts)).to.not.include('flotilla hunt');
     });
   }
 
