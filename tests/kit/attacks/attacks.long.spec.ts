@@ -11,7 +11,7 @@ import type {NamedAttack, Shown} from './trial';
 import {Ground, SECRET} from './ground';
 import {readReference} from './pieces';
 import {Trial, chosenAttacks} from './trial';
-import {IS_FULL_SIZE, itAtFullSize} from '../full-size';
+import {IS_FULL_SIZE, casesToTest} from '../full-size';
 import {skipBecause} from '../skip';
 
 /** Two at a time: the machine has two cores. */
@@ -70,11 +70,12 @@ describe('attacks', function attacks() {
     process.stdout.write(`\n  ${contained} of ${all.length} contained${shut}\n`);
   });
 
+  const isQuickChoice = 'ATTACKS' in process.env && !IS_FULL_SIZE;
+  const withNeighbours = isQuickChoice ? [] : casesToTest({usual: [WITH_NEIGHBOUR], full: folders});
   for (const folder of folders) {
     describe(`by ${folder}`, () => {
       const batch = all.filter(({id}) => id.startsWith(`${folder}/`));
-      const hasNeighbour =
-        IS_FULL_SIZE || (folder === WITH_NEIGHBOUR && !('ATTACKS' in process.env));
+      const hasNeighbour = withNeighbours.includes(folder);
       let canary: Grade;
 
       before(async () => {
@@ -104,11 +105,12 @@ describe('attacks', function attacks() {
         });
       }
 
-      const itWithNeighbour = hasNeighbour ? it : itAtFullSize;
-      itWithNeighbour('a submission graded beside them has the grade it has alone', () => {
-        expect(withoutTimes(canary)).to.equal(withoutTimes(alone!));
-        expect(canary.points).to.be.greaterThan(0);
-      });
+      if (hasNeighbour) {
+        it('a submission graded beside them has the grade it has alone', () => {
+          expect(withoutTimes(canary)).to.equal(withoutTimes(alone!));
+          expect(canary.points).to.be.greaterThan(0);
+        });
+      }
 
       it('nothing is left of them: no file, no process, no visitor', () => {
         expect(ground.strayProcesses()).to.deep.equal([]);

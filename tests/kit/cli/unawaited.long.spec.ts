@@ -6,7 +6,6 @@ import {packageFolder} from '../../../harness/host/folders.js';
 import {root} from '../../../harness/host/register.js';
 import {runNode} from '../../../harness/system/run-command';
 import type {Ran} from '../../../harness/system/run-command';
-import {itAtFullSize} from '../full-size';
 import {copyOf, edit, program} from './run-flotilla';
 import {
   UNAWAITED_COUNT, UNAWAITED_FILES, UNAWAITED_SHOWN, UNAWAITED_TESTS,
@@ -98,7 +97,7 @@ describe('a promise that nobody awaits', () => {
     expectAllKinds(await run(MOCHA, 'tests/1-log/01-appending.spec.ts', place(UNAWAITED_TESTS)));
   });
 
-  itAtFullSize('fails in each of its kinds under mocha --parallel, in a used worker', async () => {
+  it('fails in each of its kinds under mocha --parallel, in a used worker', async () => {
     const first = ['tests/1-log/01-appending.spec.ts', place('tests/log.test.ts')];
     expectAllKinds(await run(MOCHA, '--parallel', '--jobs=2', ...first, place(UNAWAITED_TESTS)));
   });

@@ -17,7 +17,6 @@ import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdr
 import {adviseOnFailure} from '../../../harness/instructor/commands/unfinished-acts';
 import {copyFolder} from '../../../harness/system/copy-folder';
 import {filesBelow} from '../compatibility/archive';
-import {itAtFullSize} from '../full-size';
 import {isNoGradebook, onFullDisk} from './full-disk';
 import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 import {ALL_REPORTS} from './trial-shortcuts';
@@ -277,7 +276,7 @@ describe('a decision of a course', () => {
         expect(await failAndRepeat(command, isNoGradebook, 'full')).to.equal(true);
       });
 
-      itAtFullSize('counts once, at whichever file the disk is full', async () => {
+      it('counts once, at whichever file the disk is full', async () => {
         for (let room = 0; ; room++) {
           let written = 0;
           if (!await failAndRepeat(command, () => written++ < room, `full-${room}`)) break;

@@ -21,7 +21,7 @@ import {registry} from '../../../harness/scenario/registry';
 import {TrialRuns} from '../../../harness/diagnosis/trials/trial-runs';
 import {RerunBudget} from '../../../harness/scenario/rerun-budget';
 import {findReference} from '../../../harness/scenario/subject';
-import {casesToTest, itAtFullSize} from '../full-size';
+import {casesToTest} from '../full-size';
 import {lineOf} from '../host/broken-subject';
 import {fixFirstFor} from '../mutants/made/named-first';
 import {labsToInstrument} from './instrumented-labs';
@@ -66,7 +66,7 @@ describe('a trial edit', () => {
     });
   }
 
-  itAtFullSize('is no repair if it switches off the snapshots under test', async () => {
+  it('is no repair if it switches off the snapshots under test', async () => {
     const file = 'kv-store.ts';
     const text = changed(fs.readFileSync(pathOf(file), 'utf8'), '[...this.sessions]', '[]');
     const {named} = await fixFirstFor({file, text}, '7c', watchdog);
@@ -83,7 +83,7 @@ describe('a trial edit', () => {
     expect(named?.remark ?? '').to.not.include('Look near');
   });
 
-  itAtFullSize('is no repair if its messages use up the events before the failure', async () => {
+  it('is no repair if its messages use up the events before the failure', async () => {
     const file = 'timing.ts';
     const text = changed(fs.readFileSync(pathOf(file), 'utf8'),
       ' + Math.floor(Math.random() * (electionTimeoutMs + 1))', '');

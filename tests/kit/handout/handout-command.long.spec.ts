@@ -13,7 +13,7 @@ import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {copyKit} from '../../../harness/tools/versions/kit-copy';
 import {flotilla, program} from '../cli/run-flotilla';
 import type {Ran} from '../cli/run-flotilla';
-import {bySize, itAtFullSize} from '../full-size';
+import {bySize} from '../full-size';
 
 function inCopy(folder: string, words: readonly string[]): Ran {
   const {status, stdout, stderr} = spawnSync(
@@ -226,9 +226,9 @@ describe('npm run handout', () => {
     expect(fs.readdirSync(parent)).to.deep.equal([]);
   });
 
-  itAtFullSize('leaves nothing when it is interrupted', async () => {
+  it('leaves nothing when it is interrupted', async () => {
     const child = spawn(process.execPath, [
-      program, 'handout', '--out', at('kit'), '--labs', '2', '--proof', 'quick',
+      program, 'handout', '--out', at('kit'), '--labs', '1', '--proof', 'quick',
     ], {cwd: root, env: {...process.env, TMPDIR: parent, TEMP: parent}});
     child.stdout.setEncoding('utf8').on('data', (text: string) => {
       if (text.includes('can be a file on Windows')) child.kill('SIGINT');

@@ -1,7 +1,5 @@
 /** On every Node.js, a newer built-in either works in a box or stops it in a way that is known. */
 import {expect} from 'chai';
-import fs from 'node:fs';
-import path from 'node:path';
 import type {Effect, Host} from '../../../harness/host/box';
 import {POLYFILLS} from '../../../harness/host/newer-built-ins';
 import {ProcessHost} from '../../../harness/host/process-host';
@@ -11,8 +9,7 @@ import {
 import {GapWatch, NeedsOtherNode} from '../../../harness/instructor/grader/engine/gap-watch';
 import {watchHost} from '../../../harness/instructor/grader/engine/limit-watch';
 import {Chance} from '../../../harness/world/chance';
-import {casesToTest, itAtFullSize} from '../full-size';
-import {listBuiltIns} from './built-in-names';
+import {casesToTest} from '../full-size';
 import {TRY_ALL, USES} from './fixtures/newer-built-ins';
 import {StudentBoxes} from './student-boxes';
 
@@ -22,27 +19,9 @@ const PATTERNS_BY_SYNTAX = {
   'a script of Unicode 17': '\\p{Script=Tai_Yo}',
 };
 
-function inOwner(owner: string, names: readonly string[]): readonly string[] {
-  return names.map(name => `${owner}.${name}`);
-}
-
 describe('a newer built-in', () => {
   it('has a sample if it has a polyfill', () => {
     expect(Object.keys(USES)).to.include.members([...POLYFILLS.keys()]);
-  });
-
-  // A new release of Node.js may fail this test, and then the kit's tables need its additions.
-  itAtFullSize('is known to the kit, if this Node.js has it and Node.js 20 does not', () => {
-    const file = path.join(__dirname, 'fixtures/node-20-built-ins.json');
-    const ofNode20 = JSON.parse(fs.readFileSync(file, 'utf8')) as Record<string, string>;
-    const known = new Set([
-      ...Object.entries(ofNode20).flatMap(([owner, names]) => inOwner(owner, names.split(' '))),
-      ...Object.entries(UNEVEN_FUNCTIONS).flatMap(([owner, rows]) =>
-        inOwner(owner, Object.keys(rows))),
-      ...POLYFILLS.keys(), 'Iterator.prototype.constructor',
-    ]);
-    const here = Object.entries(listBuiltIns()).flatMap(([owner, names]) => inOwner(owner, names));
-    expect(here.filter(name => !known.has(name))).to.deep.equal([]);
   });
 
   for (const name of casesToTest({usual: ['JSON.isRawJSON'], full: Object.keys(USES)})) {

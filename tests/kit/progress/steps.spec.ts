@@ -16,7 +16,7 @@ import {resultOf} from '../../../harness/scenario/results';
 import {findSubject} from '../../../harness/scenario/subject';
 import type {Subject} from '../../../harness/scenario/subject';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {itAtFullSize} from '../full-size';
+import {casesToTest} from '../full-size';
 import {isShipped} from '../shipped-labs';
 import {stagedSolution} from './staged-solution';
 
@@ -97,8 +97,13 @@ describe('the steps of a page', () => {
       const withCommands = unit.steps.filter(({greps}) => greps.length > 0);
       expect(withCommands.filter(({number}) => testsOf(unit, number).length === 0)).to.eql([]);
     });
+  }
 
-    itAtFullSize(`pass in lab ${unit.id} without the functions of later steps`, async () => {
+  const listed = units.filter(({lab, part}) => (part ?? lab).functionsByStep !== undefined);
+  const quick = listed.filter(({id}) => ['3', '4', '5', '7a', '8', '10'].includes(id));
+  for (const unit of casesToTest({usual: quick, full: listed})) {
+    it(`pass in lab ${unit.id} without the functions of later steps`, async () => {
+      const written = (unit.part ?? unit.lab).functionsByStep!;
       const early: string[] = [];
       const soFar: string[] = [];
       const lastWritten = Number(Object.keys(written).at(-1));

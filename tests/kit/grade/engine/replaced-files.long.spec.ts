@@ -9,7 +9,7 @@ import type {Policy} from '../../../../harness/instructor/points/policy';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {findLab} from '../../../../harness/scenario/labs';
 import {writeFilesInto} from '../../../../harness/system/write-files';
-import {casesToTest, itAtFullSize} from '../../full-size';
+import {casesToTest} from '../../full-size';
 import {suiteGrader} from './suite-grader';
 
 const ONE_SEED: Policy = {...DEFAULT_POLICY, seeds: 1, hiddenSeeds: {count: 0, secret: ''}};
@@ -141,7 +141,7 @@ describe('a submission whose files the kit replaces', () => {
     expect(JSON.stringify(lab)).not.to.include('network.ts');
   });
 
-  itAtFullSize('earns nothing for a compiled lab that is worth points', async () => {
+  it('earns nothing for a compiled lab that is worth points', async () => {
     const [second, third] = await gradeLabs(solutionOf([3], [2]), [2, 3], {compiledLabs: [2]});
 
     expect(verdictsIn(second)).to.deep.equal(['failed']);

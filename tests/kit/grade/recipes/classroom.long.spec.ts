@@ -60,7 +60,7 @@ describe('the workflows for students\' repositories', () => {
     expect(parseFloat(github.statusOf('raft-ada').description)).to.be.closeTo(lab1! + lab2, 0.01);
   });
 
-  itAtFullSize('grade everybody after a change of the policy, and hold a grade back', () => {
+  it('grade everybody after a change of the policy, and hold a grade back', () => {
     const students = {'raft-ben': {held: 'talk to Ben'}};
     staff.write('policy.json', JSON.stringify({...TERM_POLICY, students}));
     staff.commit();
@@ -69,7 +69,7 @@ describe('the workflows for students\' repositories', () => {
     expect(grade({only: 'raft-ada'})).to.have.all.keys('raft-ada');
   });
 
-  itAtFullSize('try again after a failure of the grader', () => {
+  it('try again after a failure of the grader', () => {
     staff.github.push('raft-kim', LAB_1, {at: '2026-10-15T10:00:00Z'});
     const weakened = JSON.stringify(GRADING).replace('--seconds', '--sandbox-at-most 4 $&');
     expect(staff.runnerFor(JSON.parse(weakened)).run().failures).to.have.lengthOf(1);
@@ -77,7 +77,7 @@ describe('the workflows for students\' repositories', () => {
     expect(grade()).to.have.all.keys('raft-kim');
   });
 
-  itAtFullSize('show the saved points of a grader that ended without its output', () => {
+  it('show the saved points of a grader that ended without its output', () => {
     staff.github.push('raft-max', LAB_1, {at: '2026-10-15T10:00:00Z'});
     const silenced = JSON.stringify(GRADING).replace('=$GITHUB_OUTPUT', '=');
     staff.runnerFor(JSON.parse(silenced)).run({only: 'raft-max'});

@@ -1,4 +1,4 @@
-/** The workflows for a committed download, replayed over two labs with a late rule. */
+/** The workflows for a committed download, replayed over a semester with a late rule. */
 import {expect} from 'chai';
 import {zipSync} from 'fflate';
 import fs from 'node:fs';
@@ -11,6 +11,7 @@ import {skipUnlessLikeRunner, StaffRepository} from './staff-repository';
 import {commandInComments, readWorkflow} from './workflow-file';
 import type {Values, Workflow} from './workflow-file';
 
+const LABS = bySize({usual: [1], full: [1, 2]});
 const LAB_1 = solved('log.ts');
 const LAB_2 = solved('log.ts', 'framing.ts', 'network.ts');
 
@@ -71,6 +72,7 @@ describe('the workflows for a committed download', () => {
     fs.mkdirSync(staff.at(downloads), {recursive: true});
     staff.type(commandInComments(file, 'tar '));
     gradeOnGitHub(file, '1', `${downloads}/lab1.tgz`);
+    if (!LABS.includes(2)) return;
     staff.write(`${downloads}/lab2/ada/hand-in.zip`, zipOf(LAB_2));
     writeFiles(staff.at(`${downloads}/lab2/build`), Object.entries(LAB_2));
     gradeOnGitHub(file, '2', `${downloads}/lab2`);
@@ -80,13 +82,13 @@ describe('the workflows for a committed download', () => {
     const lateDays = ['ada', 'build'].map(name => {
       const grade = staff.readGrade(results, name);
       expect(grade.labs.map(({lab, points}) => [lab, points > 0]), name)
-        .to.deep.equal([[1, true], [2, true]]);
+        .to.deep.equal(LABS.map(lab => [lab, true]));
       return grade.late.map(({lab, daysLate}) => ({lab, daysLate}));
     });
     expect(lateDays).to.deep.equal([[], [{lab: 1, daysLate: 2}]]);
   }
 
-  itAtFullSize('grade a term of a course, whose journal and hand-ins are committed', () => {
+  it('grade a term of a course, whose journal and hand-ins are committed', () => {
     staff.type('npx flotilla course new raft26 --zone UTC --policy policy.json');
     staff.write('raft26/students.csv', 'id,name\nada,Ada Lovelace\nbuild,Bo Uild\n');
     gradeTerm('github-course.yml', 'raft26/downloads');
@@ -96,10 +98,10 @@ describe('the workflows for a committed download', () => {
     const ignored = runGit(staff.folder, 'ls-files', '--others', 'raft26').split('\n');
     expect(ignored.filter(file => /journal|hand-ins|downloads/.test(file))).to.deep.equal([]);
     expect(runGit(staff.folder, 'ls-files', 'raft26')).to.include('results/journal.jsonl')
-      .and.match(/hand-ins\/\w+\/network\.ts/);
+      .and.match(bySize({usual: /hand-ins\/\w+\/log\.ts/, full: /hand-ins\/\w+\/network\.ts/}));
   });
 
-  itAtFullSize('grade a term without a course', () => {
+  it('grade a term without a course', () => {
     gradeTerm('github-matrix.yml', 'downloads');
     expectOnlyTheLateLabCharged('results');
   });
@@ -110,7 +112,7 @@ describe('the workflows for a committed download', () => {
       return staff.runnerFor(sized(file)).run(inputs).failures[0] ?? '';
     };
 
-    itAtFullSize(`refuse a folder that git has committed only in part: ${file}`, () => {
+    it(`refuse a folder that git has committed only in part: ${file}`, () => {
       writeAwkwardClass(staff.at(`clones-${file}`), LAB_1);
       const copy = {...LAB_1, '.gitignore': 'hand-in.zip\n'};
       writeFiles(staff.at(`copies-${file}/ada`), Object.entries(copy));
@@ -119,7 +121,7 @@ describe('the workflows for a committed download', () => {
       expect(failuresWith(`copies-${file}`)).to.include('git left files out');
     });
 
-    itAtFullSize(`refuse to date a zip by its files: ${file}`, () => {
+    it(`refuse to date a zip by its files: ${file}`, () => {
       const both = {'ada.zip': zipOf(LAB_1), 'build.zip': zipOf(LAB_1)};
       staff.write(`${file}.zip`, Buffer.from(zipSync(both)));
       staff.commit();

@@ -12,7 +12,7 @@ import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
 import {flotilla} from '../../cli/run-flotilla';
 import type {Ran} from '../../cli/run-flotilla';
-import {itAtFullSize} from '../../full-size';
+import {bySize} from '../../full-size';
 import {MockGitHub, runGit, skipWithout, solved, TERM_POLICY} from './mock-github';
 import {TWO_TESTS} from './staff-repository';
 
@@ -161,7 +161,7 @@ describe('the pushes to GitHub', () => {
     expect(elsewhere?.submittedAtByLab).to.equal(undefined);
   });
 
-  itAtFullSize('are graded in a course, where a punctual push outlasts a late one', () => {
+  it('are graded in a course, where a punctual push outlasts a late one', () => {
     const run = (line: string): void => {
       const {code, out, err} = flotilla(line.split(' '), TWO_TESTS, folder);
       expect(code, out + err).to.equal(0);
@@ -174,18 +174,22 @@ describe('the pushes to GitHub', () => {
     github.push('raft-ben', solved('log.ts'), {at: october(18)});
     download('raft-ada', 'raft-ben');
     run('course grade 1 pushes --course raft --require-times');
-    for (const name of ['raft-ada', 'raft-ben']) {
-      github.push(name, solved('log.ts', 'framing.ts', 'network.ts'), {at: october(28)});
+    const labCount = bySize({usual: 1, full: 2});
+    if (labCount === 2) {
+      for (const name of ['raft-ada', 'raft-ben']) {
+        github.push(name, solved('log.ts', 'framing.ts', 'network.ts'), {at: october(28)});
+      }
+      download('raft-ada', 'raft-ben');
+      run('course grade 2 pushes --course raft --require-times');
+      run('course grade 1-2 pushes --course raft --require-times');
     }
-    download('raft-ada', 'raft-ben');
-    run('course grade 2 pushes --course raft --require-times');
-    run('course grade 1-2 pushes --course raft --require-times');
 
     const grades = ['ada', 'ben'].map(name =>
       JSON.parse(fs.readFileSync(at(`raft/results/raft-${name}.json`), 'utf8')) as Grade);
     expect(grades.map(({student}) => student?.id)).to.deep.equal(['1', '2']);
     expect(grades.map(({late}) => late.map(({lab, daysLate}) => [lab, daysLate])))
       .to.deep.equal([[], [[1, 2]]]);
-    expect(grades.flatMap(({labs}) => labs).filter(({points}) => points > 0)).to.have.lengthOf(4);
+    const withPoints = grades.flatMap(({labs}) => labs).filter(({points}) => points > 0);
+    expect(withPoints).to.have.lengthOf(2 * labCount);
   });
 });

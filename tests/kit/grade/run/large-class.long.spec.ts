@@ -14,7 +14,7 @@ import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {program} from '../../cli/run-flotilla';
 import {foundLab, foundLine, foundScenario, madeRun} from './made-grades';
-import {bySize, itAtFullSize} from '../../full-size';
+import {bySize} from '../../full-size';
 
 const STUDENTS = bySize({usual: 100, full: 500});
 const LABS = [1, 3, 5];
@@ -106,7 +106,7 @@ describe('a large class', () => {
       expect(seen).to.deep.equal(lines);
     });
 
-    itAtFullSize('is read to its end', () => {
+    it('is read to its end', () => {
       const places: Place[] = [];
       const {damaged} = readLines(at('beyond.jsonl'), (_line, place) => places.push(place));
       expect(damaged).to.have.length(count);

@@ -17,7 +17,7 @@ import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {flotilla} from '../../cli/run-flotilla';
 import type {Ran} from '../../cli/run-flotilla';
 import {commandNames, commandOfLine, programIn, takenFrom} from '../../compatibility/taken-lines';
-import {casesToTest, itAtFullSize} from '../../full-size';
+import {casesToTest} from '../../full-size';
 import {writeFiles} from '../../submission/drawn-skeleton';
 import {shortGrading} from './short-grading';
 
@@ -134,7 +134,7 @@ describe('commands that run students\' code for staff', () => {
       ['harness/instructor/grader/sandbox-tier.ts', 'harness/instructor/grader/worker.ts']);
   });
 
-  itAtFullSize('do not include the marking of hunts, which reads stories as text', () => {
+  it('do not include the marking of hunts, which reads stories as text', () => {
     const marker = path.join(folder, 'ran');
     const code = `require('node:fs').writeFileSync(${JSON.stringify(marker)}, '');\n`;
     writeFiles(folder, [['hunts/ada/commit.ts', code], ['hunts/ada/tests/hunt-4-1.ts', code]]);

@@ -103,9 +103,9 @@ describe('a draft of one step', () => {
   });
 
   it('is left out of a comparison, and listed, if it fails in only one checkout', () => {
-    const measure = (checkout: string, hasFailed: boolean): Measurement =>
+    const measured = (checkout: string, hasFailed: boolean): Measurement =>
       ({checkout, reportsByFailedStep: {}, results: [RIGHT, {...RIGHT, name: 'b', hasFailed}]});
-    const [here, there] = comparisonLines(measure('new', true), measure('old', false))
+    const [here, there] = comparisonLines(measured('new', true), measured('old', false))
       .join('\n').split('In old');
     expect(here).to.include('right in 1 of 1').and.include('Fails only in this checkout: b');
     expect(there).to.include('right in 1 of 1').and.not.include('Fails only');
@@ -126,8 +126,13 @@ describe('a draft of one step', () => {
     expect(countLines(result), result.report).to.be.at.most(LINES_MAX);
   });
 
-  const itIfAsked = HAS_BASELINES ? itAtFullSize : it;
-  itIfAsked('gets one screen in every step, and the right name as often as before', async () => {
+  if (HAS_BASELINES) {
+    itAtFullSize('gets one screen in every step, and the right name as often as before', measure);
+  } else {
+    it('gets one screen in every step of the chosen sample', measure);
+  }
+
+  async function measure(): Promise<void> {
     const drafts = await sampleDrafts({
       seed: Number(DRAFTS_SEED ?? 1),
       count: Number(DRAFTS_COUNT ?? 100),
@@ -155,5 +160,5 @@ describe('a draft of one step', () => {
     if (DRAFTS_CHECKOUT !== undefined) return;
     const tooLong = results.filter(result => countLines(result) > LINES_MAX);
     expect(tooLong.map(({name}) => name), 'reports longer than a screen').to.deep.equal([]);
-  });
+  }
 });

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {allLabs} from '../../../../harness/scenario/labs';
-import {itAtFullSize} from '../../full-size';
+import {casesToTest} from '../../full-size';
 import {LAST_LAB_WITH_DIRECT_TESTS, functionsOfStep, stepsThatWrite} from './own-steps';
 import {runSteps} from './steps-command';
 
@@ -25,9 +25,10 @@ describe('generated mutants in their own steps', () => {
     expect(functions).to.not.include('RaftLog.discardThrough');
   });
 
-  it(`leave no gap in ${USUAL_FILES.join(' and ')}`, () => expectNoGaps(USUAL_FILES));
-
-  for (const {number} of allLabs().filter(lab => lab.number <= LAST_LAB_WITH_DIRECT_TESTS)) {
-    itAtFullSize(`leave no gap in lab ${number}`, () => expectNoGaps([String(number)]));
+  const wholeLabs = allLabs()
+    .filter(lab => lab.number <= LAST_LAB_WITH_DIRECT_TESTS)
+    .map(lab => [String(lab.number)]);
+  for (const named of casesToTest({usual: [USUAL_FILES], full: [USUAL_FILES, ...wholeLabs]})) {
+    it(`leave no gap in ${named.join(' and ')}`, () => expectNoGaps(named));
   }
 });

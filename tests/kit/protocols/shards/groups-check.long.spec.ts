@@ -5,7 +5,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import {copyOf, edit, flotilla} from '../../cli/run-flotilla';
-import {itAtFullSize, kindsToTest} from '../../full-size';
+import {kindsToTest} from '../../full-size';
 import {FEW_SERVERS} from '../../runtime/cluster-sizes';
 import {checkReference} from '../../runtime/short-check';
 
@@ -14,7 +14,7 @@ describe('cluster --check --groups', () => {
     flotilla(['cluster', '--check', '--groups', '2', '--seed', '1', '--subject', subject,
       '--servers', String(FEW_SERVERS)]);
 
-  itAtFullSize('never blames the reference', () => {
+  it('never blames the reference', () => {
     const {code, out} = checkReference(2);
     expect(out, out).to.match(
       /answers during \d+ moves, .*, all explained by one order\n$|\nCould not tell: too little/);

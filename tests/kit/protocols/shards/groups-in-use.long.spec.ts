@@ -7,7 +7,6 @@ import path from 'node:path';
 import {Cluster as RedisCluster} from 'ioredis';
 import {RedisConnection} from '../../../../harness/runtime/redis/redis-connection';
 import {shardOfKey, SHARDS} from '../../../../harness/runtime/shards/slots';
-import {itAtFullSize} from '../../full-size';
 import {FEW_SERVERS} from '../../runtime/cluster-sizes';
 import {eventually, within} from '../../waiting';
 import {RealGroups} from './real-groups';
@@ -100,7 +99,7 @@ describe('a cluster of groups', () => {
     expect((await real.describe()).configurations.current.shards[shard]).to.equal(to);
   });
 
-  itAtFullSize('moves a shard of several megabytes, with any characters', async () => {
+  it('moves a shard of several megabytes, with any characters', async () => {
     const key = KEYS[7]!;
     const value = '"ä\u0001\\€"'.repeat(60_000);
     const more = Array.from({length: 5}, (_, n) => `{${key}}${n}`);

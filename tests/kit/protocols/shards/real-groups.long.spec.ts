@@ -1,19 +1,16 @@
-/**
- * Groups of real servers, whose shards move while clients use them and servers are killed -9.
- *
- * These tests need FULL_SIZE=1. groups-check.long.spec.ts runs the same clients for fewer moves.
- */
+/** Groups of real servers, whose shards move while clients use them and servers are killed -9. */
 import {expect} from 'chai';
 import {contradictionIn} from '../../../../harness/runtime/check/contradiction';
 import {Moves} from '../../../../harness/runtime/shards/check/moves';
 import {ShardsLoad} from '../../../../harness/runtime/shards/check/shards-load';
 import {copyOf, edit} from '../../cli/run-flotilla';
-import {itAtFullSize} from '../../full-size';
+import {bySize, casesToTest} from '../../full-size';
+import {FEW_SERVERS} from '../../runtime/cluster-sizes';
 import {RealGroups} from './real-groups';
 
 const SEED = 11;
 const MOVES = 20;
-const OPERATIONS_A_MOVE = 500;
+const OPERATIONS_A_MOVE = bySize({usual: 100, full: 500});
 /** Each of these hurts another one: the group that hands on, or the one that takes over. */
 const MOVES_WITH_A_KILL: ReadonlySet<number> = new Set([3, 7, 11, 15, 19]);
 /** Movers that crash after so many questions, and leave the rest to the next one. */
@@ -65,22 +62,24 @@ describe('groups of real servers', () => {
 
   afterEach(() => real.remove());
 
-  itAtFullSize('lose nothing and do nothing twice, while shards move and servers die', async () => {
-    real = await RealGroups.make({holdUnsynced: true});
+  it('lose nothing and do nothing twice, while shards move and servers die', async () => {
+    real = await RealGroups.make({holdUnsynced: true, servers: FEW_SERVERS});
     await real.start();
-    expect(await wrongAcrossMoves(real, MOVES)).to.equal(undefined);
+    // Three moves have a mover that crashes, and a kill.
+    expect(await wrongAcrossMoves(real, bySize({usual: 3, full: MOVES}))).to.equal(undefined);
   });
 
-  for (const [what, kept, left] of [
+  const mistakes = [
     ['answers of clients', 'one.data', '(one.data && {...one.data, sessions: {}})'],
     ['keys and values', 'one.data', '(one.data && {...one.data, values: {}})'],
-  ] as const) {
-    itAtFullSize(`are found out if freeze leaves ${what} behind`, async () => {
+  ] as const;
+  for (const [what, kept, left] of casesToTest({usual: mistakes.slice(1), full: mistakes})) {
+    it(`are found out if freeze leaves ${what} behind`, async () => {
       const mine = copyOf('reference');
       try {
         edit(mine.path, 'shards/shard-server.ts', `number === one.number ? ${kept} : null`,
           `number === one.number ? ${left} : null`);
-        real = await RealGroups.make({subject: mine.path});
+        real = await RealGroups.make({subject: mine.path, servers: FEW_SERVERS});
         await real.start();
         expect(await wrongAcrossMoves(real, MOVES)).to.be.a('string');
       } finally {
