@@ -3,20 +3,19 @@
  *
  * Read next: named-first.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
-import {root} from '../../../../harness/host/register.js';
-import {readTestCommand} from '../../../../harness/progress/command-reader';
+import {labOf} from '../../../../harness/diagnosis/ranking/earlier-labs';
+import {readUnit} from '../../../../harness/progress/read-unit';
+import {findStepNumber} from '../../../../harness/progress/units';
 import {fullTitleOf} from '../../../../harness/report/scenario-list';
 import type {Judged} from '../../../../harness/scenario/diagnosis';
-import {handoutOf} from '../../../../harness/scenario/outcome';
-import {describeScenario} from '../../../../harness/scenario/results';
 
-/** Returns the tests of the page's first `--grep` command that fails, if one does. */
-export function firstFailingStep(judged: readonly Judged[]): readonly Judged[] | undefined {
-  const page = path.join(root, handoutOf(describeScenario(judged[0]!.definition)));
-  return fs.readFileSync(page, 'utf8').split('\n')
-    .flatMap(line => readTestCommand(line)?.options.get('grep') ?? [])
-    .map(words => judged.filter(({definition}) => fullTitleOf(definition).includes(words)))
-    .find(step => step.some(({verdict}) => verdict === 'failed'));
+/** Returns the tests of the page's first step that fails. @throws Error if no step does. */
+export function firstFailingStep(judged: readonly Judged[]): readonly Judged[] {
+  const unit = readUnit(labOf(judged[0]!.definition));
+  for (const {number} of unit.steps) {
+    const tests = judged.filter(test =>
+      findStepNumber(unit, fullTitleOf(test.definition)) === number);
+    if (tests.some(({verdict}) => verdict === 'failed')) return tests;
+  }
+  throw new Error(`no step of lab ${unit.id} has a failed test`);
 }

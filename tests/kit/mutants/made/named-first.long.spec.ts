@@ -8,7 +8,7 @@
  */
 import {expect} from 'chai';
 import {Watchdog} from '../../../../harness/host/watchdog';
-import {itAtFullSize, kindsToTest} from '../../full-size';
+import {bySize, itAtFullSize, kindsToTest} from '../../full-size';
 import {Baseline} from '../baselines/baseline';
 import type {CaseResult} from '../baselines/baseline';
 import {expectBaseline} from '../baselines/expect-baseline';
@@ -88,8 +88,10 @@ describe('the function to fix first', () => {
     expect(named).to.include({isUnsure: true}).and.not.have.property('line');
   });
 
-  itAtFullSize('is also found from the tests of a single step of the page.', async () => {
-    const [found] = await nameFirst(['unseen', '6', 1, 1], watchdog, fixFirstInStep);
+  it('is also found from the tests of a single step of the page.', async () => {
+    const [solution, lab] = bySize<readonly [Solution, string]>(
+      {usual: ['reference', '4'], full: ['unseen', '6']});
+    const [found] = await nameFirst([solution, lab, 1, 1], watchdog, fixFirstInStep);
     expect(found?.rank).to.equal(0);
   });
 });
