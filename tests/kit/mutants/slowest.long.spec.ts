@@ -5,7 +5,7 @@ import {measureFlotilla} from '../../../harness/tools/slowest/process-cost';
 import {sampleMutants, screenMutants} from '../../../harness/tools/slowest/screen';
 import {judgeComparison} from '../../../harness/tools/slowest/slowest';
 import {TimedRuns} from '../../../harness/tools/slowest/timed-runs';
-import {IS_FULL_SIZE, bySize, itAtFullSize} from '../full-size';
+import {IS_FULL_SIZE, bySize} from '../full-size';
 import {layOver} from './made/made-run';
 
 describe('the slowest mutants', () => {
@@ -41,7 +41,7 @@ describe('the slowest mutants', () => {
     }
   });
 
-  itAtFullSize('are timed in grading, where the reference must get its points', async () => {
+  it('are timed in grading, where the reference must get its points', async () => {
     const runs = new TimedRuns();
     const timed = await runs.referenceInGrading(findLab('0')).finally(() => runs.close());
     expect(timed.seconds).to.be.above(0);

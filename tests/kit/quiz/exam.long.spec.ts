@@ -8,7 +8,7 @@ import {samplesFolder} from '../../../harness/instructor/grader/make-samples';
 import {root} from '../../../harness/host/register.js';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {bySize, itAtFullSize} from '../full-size';
+import {bySize} from '../full-size';
 
 const flotilla = path.join(root, 'harness/cli/flotilla.js');
 const FURTHER = bySize({usual: [], full: ['hugo-commits-by-counting']});
@@ -62,7 +62,7 @@ describe('an exam', () => {
     expect(new Set(asked).size, 'questions that no other sheet has').to.equal(asked.length);
   });
 
-  itAtFullSize('is the same with the same secret, and another with another', () => {
+  it('is the same with the same secret, and another with another', () => {
     makeSameExam();
     expect(read('two/sheets.html')).to.equal(read('one/sheets.html'));
     makeOddExam();
@@ -111,12 +111,12 @@ describe('an exam', () => {
       [2, 'flotilla: bad.csv: no column is called "submission"\n']);
   });
 
-  itAtFullSize('asks about code that gets stuck at times, and says why not about others', () => {
+  it('asks about code that gets stuck at times, and says why not about others', () => {
     expect(makeOddExam()).to.match(/^loops: 3 questions$/m)
       .and.match(/^nested: 0 questions, since the compiler gives up on its code$/m);
   });
 
-  itAtFullSize('has a name that is on each sheet and in each list', () => {
+  it('has a name that is on each sheet and in each list', () => {
     makeSameExam();
     makeOddExam();
     const [, first = ''] = read('one/answers.csv').split('\n');

@@ -8,18 +8,19 @@ import {ClusterCheck} from '../../../harness/runtime/check/cluster-check';
 import {freePorts} from '../../../harness/runtime/free-ports';
 import {GroupsCheck} from '../../../harness/runtime/shards/check/groups-check';
 import {findSubject} from '../../../harness/scenario/subject';
+import {FEW_SERVERS} from './cluster-sizes';
 
-const SERVERS = 3;
 const EACH_FAULT = ['behind', 'alone', 'deposed', 'all', 'leader'] as const;
 /** The first moves of a check have a mover that crashes, a killed leader and repeated requests. */
 const MOVES = 3;
 const WRITES = 300;
 
 async function check(groups: number): Promise<never> {
-  const port = await freePorts(2 * groups * SERVERS);
-  const serverPort = port + groups * SERVERS;
+  const servers = groups === 1 ? 3 : FEW_SERVERS;
+  const port = await freePorts(2 * groups * servers);
+  const serverPort = port + groups * servers;
   const subject = findSubject('reference');
-  return checkCluster({subject, servers: SERVERS, port, serverPort, seed: 1}, {
+  return checkCluster({subject, servers, port, serverPort, seed: 1}, {
     introduction: 'This check ends as soon as it has seen enough.',
     make: options => groups === 1
       ? new ClusterCheck({

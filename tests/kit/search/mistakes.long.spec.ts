@@ -15,7 +15,7 @@ import type {Explored} from '../../../harness/search/explore';
 import {writeAct} from '../../../harness/stories/story';
 import type {AnyAct} from '../../../harness/stories/story';
 import {actsOfSearch} from '../../../harness/stories/told-steps';
-import {bySize, itAtFullSize, kindsToTest} from '../full-size';
+import {bySize, kindsToTest} from '../full-size';
 import {allMutants, layOver} from '../mutants/lay-over';
 import type {Mutant} from '../mutants/mutant';
 
@@ -143,7 +143,7 @@ describe('a search in stages', () => {
     return {explored, acts};
   };
 
-  itAtFullSize('gets to Figure 8, where the reference loses nothing', async () => {
+  it('gets to Figure 8, where the reference loses nothing', async () => {
     const {explored: {end, staged}} = await go(findReference()!);
     expect([end, staged]).to.deep.equal(['exhausted', {states: 2320}]);
   });

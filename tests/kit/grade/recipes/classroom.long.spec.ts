@@ -66,7 +66,6 @@ describe('the workflows for students\' repositories', () => {
     staff.commit();
     expect(grade()).to.have.all.keys('raft-ada', 'raft-ben');
     expect(staff.github.statusOf('raft-ben').state).to.equal('pending');
-    expect(grade({only: 'raft-ada'})).to.have.all.keys('raft-ada');
   });
 
   it('try again after a failure of the grader', () => {
@@ -78,10 +77,12 @@ describe('the workflows for students\' repositories', () => {
   });
 
   it('show the saved points of a grader that ended without its output', () => {
+    // Kim's push is graded already, and Max's is new. The run must take only the one that it names.
     staff.github.push('raft-max', LAB_1, {at: '2026-10-15T10:00:00Z'});
     const silenced = JSON.stringify(GRADING).replace('=$GITHUB_OUTPUT', '=');
-    staff.runnerFor(JSON.parse(silenced)).run({only: 'raft-max'});
-    const {description} = staff.github.statusOf('raft-max');
+    const {artifacts} = staff.runnerFor(JSON.parse(silenced)).run({only: 'raft-kim'});
+    expect(fs.readdirSync(artifacts)).to.deep.equal(['raft-kim']);
+    const {description} = staff.github.statusOf('raft-kim');
     expect(description).to.include('so far').and.not.include('(kit');
     expect(parseFloat(description)).to.be.above(0);
   });

@@ -13,7 +13,7 @@ import type {Policy} from '../../../../harness/instructor/points/policy';
 import {Sandbox} from '../../../../harness/instructor/grader/sandbox/sandbox';
 import {root} from '../../../../harness/host/register.js';
 import {allLabs, coreLabs, findLab} from '../../../../harness/scenario/labs';
-import {bySize, itAtFullSize, oneOfEachKind} from '../../full-size';
+import {bySize, oneOfEachKind} from '../../full-size';
 import {suiteGrader} from '../engine/suite-grader';
 import type {SuiteGrader} from '../engine/suite-grader';
 
@@ -132,7 +132,7 @@ describe('the grade of a submission', () => {
     expect(grade.total).to.equal(0);
   });
 
-  itAtFullSize('loses points in lab 11 for its own mistakes, and none for its Raft', async () => {
+  it('loses points in lab 11 for its own mistakes, and none for its Raft', async () => {
     const ofRaft = {
       file: 'commit.ts', find: 'Math.floor(servers.length / 2)]', replace: '0]',
     };
