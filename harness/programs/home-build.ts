@@ -11,6 +11,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder} from '../host/folders.js';
 import {root} from '../host/register.js';
+import {versionsOfCourse} from '../scenario/course';
 import type {Lab} from '../scenario/labs';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {copyFolder} from '../system/copy-folder';
@@ -24,14 +25,16 @@ import {WrongUse} from '../system/wrong-use';
 import {escapeControls} from '../world/text-layout';
 import {splitCommand} from './command-line';
 import {hostGoTarget} from './go-target';
-import {explainJavaBuild, prepareJavaBuild, withClassPath} from './java-build';
+import {describeNewerJava, explainJavaBuild, prepareJavaBuild, withClassPath} from './java-build';
+import type {JavaBuild} from './java-build';
+import {hasErrorInSource, listJavaErrors} from './java-errors';
 import {JAVAC_OPTIONS_AT_HOME, isJavaTool} from './java-tools';
+import {withoutJavaNotices} from './jvm-output';
 import {BUILD_MINUTES, BUILD_VARIABLES, GIVEN_FILES, KIT_FOLDER} from './languages';
 import type {NamedLanguage} from './languages';
 import {programFolder} from './own-language';
 import {onThisSystem} from './python-command';
 import {utf8Locale} from './utf8-locale';
-import {withoutJavaNotices} from './versions';
 
 const BUILDS_FOLDER = path.join(buildFolder, 'programs');
 /** Another command may still be running an earlier build. */
@@ -48,7 +51,9 @@ export function buildProgram(subject: Subject, lab: Lab, language: NamedLanguage
   const program = {command: language.run, words, shownFolder, language: language.name};
   if (language.build === undefined) return {...program, folder: sources};
 
-  const built = findOrBuild({sources, shownFolder, language, command: language.build});
+  const version = versionsOfCourse(lab.number)[language.name];
+  const ofCourse = version === undefined ? language : {...language, version};
+  const built = findOrBuild({sources, shownFolder, language: ofCourse, command: language.build});
   const javaWords = withClassPath(language, built);
   if (javaWords !== undefined) {
     // The options would fill the first line of every report.
@@ -74,10 +79,14 @@ function findOrBuild(build: Build): string {
   try {
     copySources(build, fresh);
     const [tool] = splitCommand(build.command, 'the build');
-    const version = isJavaTool(tool, 'javac') ? prepareJavaBuild(tool, build.language, fresh) : '';
-    const kept = path.join(BUILDS_FOLDER, digestBuild(fresh, build.command + version));
+    const isJava = isJavaTool(tool, 'javac');
+    const java = isJava ? prepareJavaBuild(tool, build.language, fresh) : undefined;
+    // Another JDK or another release needs another build.
+    const recipe = JSON.stringify([build.command, java]);
+    const kept = path.join(BUILDS_FOLDER, digestBuild(fresh, recipe));
     if (fs.existsSync(kept)) return markAsUsed(kept);
-    runBuild(build, fresh);
+    if (java === undefined) runBuild(build, fresh);
+    else runJavaBuild(build, fresh, java);
     keepBuild(fresh, kept);
     removeOldBuilds();
     return kept;
@@ -118,12 +127,36 @@ function digestBuild(folder: string, command: string): string {
   return hash.digest('hex');
 }
 
-function runBuild({command, sources, shownFolder}: Build, folder: string): void {
+function runBuild(build: Build, folder: string): void {
+  const output = tryBuild(build, folder);
+  if (output !== undefined) throw makeBuildError(build, firstLines(output));
+}
+
+/** If the build for the course's release fails, a plain build shows whether that is the reason. */
+function runJavaBuild(build: Build, copy: string, java: JavaBuild): void {
+  let releaseOutput: string | undefined;
+  if (java.release !== undefined) {
+    const options = [...JAVAC_OPTIONS_AT_HOME, '--release', String(java.release)];
+    releaseOutput = tryBuild(build, copy, options);
+    if (releaseOutput === undefined) return;
+  }
+  const plainOutput = tryBuild(build, copy, JAVAC_OPTIONS_AT_HOME);
+  if (plainOutput !== undefined) {
+    const errors = explainJavaBuild(plainOutput, {sources: build.sources, copy});
+    throw makeBuildError(build, errors.length > 0 ? errors : firstLines(plainOutput));
+  }
+  // The plain build counts if javac has refused the option itself, as it does beside --system.
+  if (releaseOutput === undefined || !hasErrorInSource(releaseOutput)) return;
+  throw makeBuildError(build, [...listJavaErrors(releaseOutput), ...describeNewerJava(java)]);
+}
+
+/** Returns the output if the build has failed. */
+function tryBuild(
+  {command}: Build, folder: string, options: readonly string[] = [],
+): string | undefined {
   const [tool, ...words] = onThisSystem(splitCommand(command, 'the build'));
   // The copy belongs to no workspace of Go, even if a folder above it has one.
   const goVariables = tool === 'go' ? {...hostGoTarget(), GOWORK: 'off'} : {};
-  const isJava = isJavaTool(tool, 'javac');
-  const options = isJava ? JAVAC_OPTIONS_AT_HOME : [];
   progress.show('Building');
   const {status, error, stdout, stderr} = spawnSync(tool, [...options, ...words], {
     cwd: folder,
@@ -131,11 +164,13 @@ function runBuild({command, sources, shownFolder}: Build, folder: string): void 
     encoding: 'utf8',
     timeout: BUILD_MINUTES * 60_000,
   });
-  if (status === 0) return;
-  const output = error === undefined ? stdout + stderr : describeSpawnError(tool, error);
-  const javaErrors = isJava ? explainJavaBuild(output, {sources, copy: folder}) : [];
-  const shown = (javaErrors.length > 0 ? javaErrors : firstLines(output)).map(escapeControls);
-  throw new WrongUse([`"${command}" failed in ${shownFolder}:`, ...shown].join('\n    '));
+  if (status === 0) return undefined;
+  return error === undefined ? stdout + stderr : describeSpawnError(tool, error);
+}
+
+function makeBuildError({command, shownFolder}: Build, lines: readonly string[]): WrongUse {
+  const shown = lines.map(escapeControls);
+  return new WrongUse([`"${command}" failed in ${shownFolder}:`, ...shown].join('\n    '));
 }
 
 function firstLines(output: string): readonly string[] {

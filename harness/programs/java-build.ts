@@ -12,30 +12,57 @@ import {adviseOnLayout, adviseOnPackage, listJavaErrors} from './java-errors';
 import {checkJdk, isJavaTool} from './java-tools';
 import {GIVEN_FILES, JAVA} from './languages';
 import type {Language} from './languages';
+import {isNewer, javaMajor} from './versions';
 
 /** A course or a student may have written a Flotilla.java of their own, without this first line. */
 const STARTER_HEAD = '// The loop of input and output for lab 12';
 const TARGET_OPTION = /\s--?(?:release|target)[\s=]+(\d[\d.]*)/;
+/** javac refuses --release beside this option. */
+const SOURCE_OPTION = /\s--?source[\s=]/;
+
+export interface JavaBuild {
+  readonly compilerVersion: string;
+  /** The kit adds --release with this number. It is set only if the compiler is newer. */
+  readonly release: number | undefined;
+}
 
 /**
- * Returns the compiler's version, because another JDK needs another build.
- *
+ * @param language its `version` is the course's.
  * @param copy the folder with the copied sources.
  * @throws WrongUse if the JDK does not do, or if the main class could not be started.
  */
-export function prepareJavaBuild(compiler: string, language: Language, copy: string): string {
+export function prepareJavaBuild(compiler: string, language: Language, copy: string): JavaBuild {
   const {file, build = '', run} = language;
   const texts = readJavaFiles(copy);
   const [starter, ...words] = splitCommand(run, 'the command');
   const runtime = isJavaTool(starter, 'java') ? starter : undefined;
   const usesStarter = texts.get(GIVEN_FILES.java)?.startsWith(STARTER_HEAD) === true;
-  const target = TARGET_OPTION.exec(build)?.[1];
-  const version = checkJdk({compiler, runtime, usesStarter, target});
+  const courseTarget = findCourseTarget(language);
+  const target = TARGET_OPTION.exec(build)?.[1] ?? courseTarget;
+  const compilerVersion = checkJdk({compiler, runtime, usesStarter, target});
   // A course may start a class of a package instead, such as raft.Raft.
   const startsPlainClass = runtime !== undefined && words.includes(path.parse(file).name);
   const advice = startsPlainClass ? adviseOnPackage(file, texts.get(file) ?? '') : undefined;
   if (advice !== undefined) throw new WrongUse(advice);
+  const release = javaMajor(courseTarget ?? compilerVersion);
+  return {compilerVersion, release: release < javaMajor(compilerVersion) ? release : undefined};
+}
+
+/** Returns undefined outside a course, and if the course's command names a version itself. */
+function findCourseTarget({build = '', run, version}: Language): string | undefined {
+  if (version === undefined) return undefined;
+  if (TARGET_OPTION.test(build) || SOURCE_OPTION.test(build)) return undefined;
+  // With the kit's commands, no grader is too old for the starter, whatever the policy says.
+  if (run === JAVA.run && isNewer(JAVA.oldestVersion, version)) return JAVA.oldestVersion;
   return version;
+}
+
+export function describeNewerJava({compilerVersion, release}: JavaBuild): readonly string[] {
+  return [
+    `Your code builds with your JDK ${javaMajor(compilerVersion)}, but your course grades with ` +
+      `Java ${release}.`,
+    `The kit therefore builds with --release ${release}. Use only what Java ${release} has.`,
+  ];
 }
 
 /** Returns an empty list if javac has named no error. */

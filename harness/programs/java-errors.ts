@@ -4,12 +4,13 @@
  * Promises: a hint names only a file or a folder that is there, or the missing given file.
  * Read next: home-build.ts.
  */
+import {withoutJavaNotices} from './jvm-output';
 import {GIVEN_FILES, JAVA} from './languages';
-import {withoutJavaNotices} from './versions';
 
 const ERRORS_SHOWN = 3;
 const MESSAGE_HEAD = /^(?:.+\.java:\d+: )?(?:error|warning): |^Note: |^\d+ (?:error|warning)s?$/;
 const ERROR_HEAD = /^(?:.+\.java:\d+: )?error: /;
+const ERROR_IN_SOURCE = /^.+\.java:\d+: error: /m;
 const MISSING_NAME =
   /^ +symbol: +(?:class|variable) (\w+)|error: package (\w+)\S* does not exist/gm;
 const PACKAGE_LINE = /^[ \t]*package\s+[\w.]+\s*;/m;
@@ -33,6 +34,11 @@ export function listJavaErrors(output: string): readonly string[] {
   const shown = errors.slice(0, ERRORS_SHOWN).flat();
   if (errors.length <= ERRORS_SHOWN) return shown;
   return [...shown, `These are the first ${ERRORS_SHOWN} of ${errors.length} errors.`];
+}
+
+/** An error about an option names no line of a source file. */
+export function hasErrorInSource(output: string): boolean {
+  return ERROR_IN_SOURCE.test(output);
 }
 
 /** Returns undefined if the layout does not explain the errors. */

@@ -7,10 +7,11 @@
 import {spawnSync} from 'node:child_process';
 import {WrongUse} from '../system/wrong-use';
 import {cut, escapeControls} from '../world/text-layout';
+import {withoutJavaNotices} from './jvm-output';
 import {JAVA} from './languages';
-import {isNewer, versionIn, withoutJavaNotices} from './versions';
+import {isNewer, javaMajor, versionIn} from './versions';
 
-const OLDEST = majorOf(JAVA.oldestVersion);
+const OLDEST = javaMajor(JAVA.oldestVersion);
 const ADVICE = `Install a JDK of version ${OLDEST} or later, and put its bin folder on the PATH`;
 const REASON_SHOWN = 120;
 
@@ -29,7 +30,7 @@ export interface JavaNeeds {
   readonly runtime: string | undefined;
   /** A program without the starter may be written for any version. */
   readonly usesStarter: boolean;
-  /** The version for which the classes are built. The default is the compiler's own. */
+  /** The classes are built for this version, or for the compiler's own if that is older. */
   readonly target?: string | undefined;
 }
 
@@ -40,14 +41,15 @@ export function isJavaTool(command: string, name: 'java' | 'javac'): boolean {
 /** Returns the compiler's version. @throws WrongUse */
 export function checkJdk({compiler, runtime, usesStarter, target}: JavaNeeds): string {
   const compilerVersion = askVersion(compiler);
-  const major = majorOf(compilerVersion);
+  const major = javaMajor(compilerVersion);
   if (usesStarter && isNewer(JAVA.oldestVersion, compilerVersion)) {
     throw new WrongUse(`"${compiler}" is version ${major}, which is too old for the starter. ` +
       `${ADVICE}, before the older one`);
   }
   if (runtime === undefined) return compilerVersion;
-  const runtimeMajor = majorOf(askVersion(runtime));
-  if (runtimeMajor < majorOf(target ?? compilerVersion)) {
+  const runtimeMajor = javaMajor(askVersion(runtime));
+  const classesMajor = Math.min(major, javaMajor(target ?? compilerVersion));
+  if (runtimeMajor < classesMajor) {
     throw new WrongUse(`"${runtime}" is version ${runtimeMajor}, and cannot run the classes of ` +
       `"${compiler}" ${major}. Put the bin folder of that JDK first on the PATH`);
   }
@@ -67,9 +69,4 @@ function askVersion(command: string): string {
   const [firstLine = ''] = withoutJavaNotices(output).trim().split(/\r?\n/);
   const said = firstLine === '' ? '' : ` (${escapeControls(cut(firstLine, REASON_SHOWN))})`;
   throw new WrongUse(`Java needs a JDK, and "${command}" does not work${said}. ${ADVICE}`);
-}
-
-/** Java 8 calls itself 1.8. */
-function majorOf(version: string): number {
-  return Number.parseInt(version.replace(/^1\./, ''), 10);
 }

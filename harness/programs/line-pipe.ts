@@ -2,7 +2,8 @@
  * The pipes of a running program: each line that goes in is answered by one line.
  *
  * Promises: a program that ends, stays silent, floods or speaks unasked is ended, and whoever waits
- * learns why. Lines may end with CRLF, and the first may begin with a byte order mark.
+ * learns why. Lines may end with CRLF, and the first may begin with a byte order mark. A JVM's own
+ * lines count as error output, on whichever stream they come.
  * Read next: program-host.ts.
  */
 import type {ChildProcess} from 'node:child_process';
@@ -11,6 +12,7 @@ import type {DeathCause} from '../host/box';
 import {Deadline} from '../host/deadline';
 import {counted, cut} from '../world/text-layout';
 import {describeExtraLines, describeFirstBadLine} from './bad-lines';
+import {findJvmText} from './jvm-output';
 import {readErrorOutput} from './tracebacks';
 import type {Traceback} from './tracebacks';
 
@@ -63,6 +65,8 @@ export class LinePipe {
   hasWrittenErrors = false;
   private asking: Asking | undefined;
   private partial = '';
+  /** The JVM has cut off this start of a line. It is kept apart, to be searched only once. */
+  private interrupted = '';
   private errorOutput = '';
   private deadline: Deadline;
   private hasAnswered = false;
@@ -148,11 +152,9 @@ export class LinePipe {
 
   private receive(text: string): void {
     if (this.death !== undefined) return;
-    const pieces = text.split('\n');
-    pieces[0] = this.partial + pieces[0]!;
-    this.partial = pieces.pop()!;
+    const pieces = this.takeWholeLines(text);
     const {lineCharacters = LINE_MAX} = this.patience;
-    if (this.partial.length > lineCharacters) {
+    if (this.interrupted.length + this.partial.length > lineCharacters) {
       this.die(`printed more than ${lineCharacters / MB} MB without a newline — each answer is ` +
         'one line', 'output');
       return;
@@ -160,6 +162,27 @@ export class LinePipe {
     // Trimming also removes a carriage return, and a byte order mark.
     const lines = pieces.map(line => line.trim()).filter(line => line !== '');
     if (lines.length > 0) this.receiveLines(lines);
+  }
+
+  /** Returns the program's lines that this text completes, and keeps the rest for later. */
+  private takeWholeLines(text: string): readonly string[] {
+    const pieces = text.split('\n');
+    const rest = pieces.pop()!;
+    const lines: string[] = [];
+    for (const piece of pieces) {
+      const line = this.partial + piece;
+      this.partial = '';
+      const jvmOffset = findJvmText(line);
+      if (jvmOffset === undefined) {
+        lines.push(this.interrupted + line);
+        this.interrupted = '';
+      } else {
+        this.interrupted += line.slice(0, jvmOffset);
+        this.receiveErrors(`${line.slice(jvmOffset)}\n`);
+      }
+    }
+    this.partial += rest;
+    return lines;
   }
 
   private receiveLines(lines: readonly string[]): void {
@@ -201,7 +224,7 @@ export class LinePipe {
   }
 
   private explainSilence(): string {
-    if (this.partial !== '') return 'its answer must end with a newline';
+    if (this.interrupted + this.partial !== '') return 'its answer must end with a newline';
     if (this.patience.isBuilding === true && !this.hasAnswered) {
       return 'its build may not have finished, so build it once by hand, and try again';
     }

@@ -13,11 +13,11 @@ import type {BatchEffects, BoxId, BoxInput, Effect, Host} from '../host/box';
 import {fieldsOf} from '../world/notation';
 import {cut} from '../world/text-layout';
 import type {Timing} from './chosen-timing';
+import {isJavaNotice} from './jvm-output';
 import {LinePipe} from './line-pipe';
 import type {Patience, StartedProgram} from './line-pipe';
 import {withCallers} from './thrown-errors';
 import type {Traceback} from './tracebacks';
-import {withoutJavaNotices} from './versions';
 import {
   BadAnswer, HELLO, checkGreeting, endLine, inputLine, readAnswer, readObject, withDelayRequest,
 } from './wire';
@@ -95,7 +95,9 @@ export class ProgramHost implements Host {
     this.reportsDelays = readObject(line)['reportsDelays'] === true;
     await nextTurn();
     // A banner belongs to no server.
-    this.startLines = this.pipe.takeErrorLines().filter(text => withoutJavaNotices(text) !== '');
+    this.startLines = this.pipe.takeErrorLines().filter(text => !isJavaNotice(text));
+    // A notice of the JVM is no reason to give all inputs one by one, which is slower.
+    this.pipe.hasWrittenErrors = this.startLines.length > 0;
   }
 
   /** Error output has a pipe of its own, so only this way tells which input wrote it. */

@@ -20,8 +20,11 @@ import {ProgramStage, readSources} from './program-stage';
 import type {NotBuilt} from './program-stage';
 import {findSandbox} from './sandbox';
 import type {Sandbox, SandboxOptions} from './sandbox';
+import {DEFAULT_JDK_PACKAGE, chooseJdkPackage, oldestJdkToInstall} from './system-jdk';
 
 const LINES_SHOWN = 8;
+const NEWER_VERSION_ADVICE = 'A language\'s "folders" can name a newer installation, and its ' +
+  '"packages" say what Gradescope\'s setup and the example workflows install.';
 
 interface KnownTool {
   readonly packages: readonly string[];
@@ -42,8 +45,21 @@ export function gradedLanguages({labs, policy}: Trial): readonly NamedLanguage[]
   return isGraded ? listLanguages(policy.languages) : [];
 }
 
+/** Returns the packages for this machine. */
 export function packagesOf(language: NamedLanguage): readonly string[] {
+  if (leavesJdkToKit(language)) return [chooseJdkPackage(language)];
   return language.packages ?? knownTool(language)?.packages ?? [];
+}
+
+/** Says what another machine will install. */
+export function describePackages(language: NamedLanguage): string {
+  if (leavesJdkToKit(language)) return `a JDK of version ${oldestJdkToInstall(language)} or later`;
+  return packagesOf(language).join(', ') || 'nothing (set "packages" in the policy)';
+}
+
+function leavesJdkToKit(language: NamedLanguage): boolean {
+  if (language.packages !== undefined) return false;
+  return knownTool(language)?.packages.includes(DEFAULT_JDK_PACKAGE) === true;
 }
 
 /** Returns the versions that the sandbox has. @throws WrongUse */
@@ -81,11 +97,13 @@ async function tryLanguage(
   if (reason !== undefined && !isExcused) throw errorOf({reason, output});
   const version = reason === undefined ? versionIn(output) : undefined;
   if (version !== undefined && isNewer(promised ?? version, version)) {
-    throw new Error(`it has version ${version}, and students are promised ${promised}`);
+    throw new Error(`it has version ${version}, and students are promised ${promised}\n` +
+      NEWER_VERSION_ADVICE);
   }
   const {oldestVersion} = language;
   if (version !== undefined && isNewer(oldestVersion ?? version, version)) {
-    throw new Error(`it has version ${version}, and the starter needs ${oldestVersion}`);
+    throw new Error(`it has version ${version}, and the starter needs ${oldestVersion}\n` +
+      NEWER_VERSION_ADVICE);
   }
   if (sample === undefined) return version;
   const unready = await program.buildSample() ?? await program.whyNoGreeting();

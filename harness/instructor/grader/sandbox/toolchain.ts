@@ -11,6 +11,7 @@ import {root} from '../../../host/register.js';
 import {BUILD_VARIABLES} from '../../../programs/languages';
 import type {Language} from '../../../programs/languages';
 import type {Mount} from './confinement';
+import {findNewerJdk} from './system-jdk';
 
 /** Not all of /usr: containers keep projects in /usr/src and /usr/local/src. */
 const SYSTEM_FOLDERS = [
@@ -30,13 +31,15 @@ export interface Toolchain {
 }
 
 /** @param isOpen whether the program runs as the grader's own user, and sees all that it sees. */
-export function toolchainOf({folders = [], variables = {}}: Language, isOpen: boolean): Toolchain {
+export function toolchainOf(language: Language, isOpen: boolean): Toolchain {
+  const {folders = [], variables = {}} = language;
   const isLinux = process.platform === 'linux';
   const ofJava = isLinux ? fs.readdirSync('/etc').filter(name => /^java\b/.test(name)) : [];
   const seen = [...SYSTEM_FOLDERS, ...ofJava.map(name => `/etc/${name}`), ...folders]
     .filter(folder => fs.existsSync(folder));
   const ofMachine = isOpen ? (process.env['PATH'] ?? '').split(path.delimiter) : SYSTEM_PATH;
-  const searchPath = [...folders.map(folder => path.join(folder, 'bin')), ...ofMachine];
+  const installations = folders.concat(findNewerJdk(language, ofMachine) ?? []);
+  const searchPath = [...installations.map(folder => path.join(folder, 'bin')), ...ofMachine];
   const {SystemRoot, TEMP} = process.env;
   return {
     mounts: seen.map(folder => ({outside: folder, inside: folder})), searchPath,

@@ -18,7 +18,7 @@ import {computedOnce} from '../../../../harness/system/computed-once';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {bySize} from '../../full-size';
 import {installedLanguage} from './installed-languages';
-import {SOLUTIONS, needJdk} from './programs';
+import {SOLUTIONS, WARNING_JVM, needJdk} from './programs';
 
 const ONLY = bySize({
   usual: ['basic-agree', 'snapshot-init'],
@@ -98,9 +98,11 @@ describe('lab 12 in a course', () => {
     ['the kit\'s', {}],
     ['a course\'s own', {file: 'Raft.java', build: 'javac Raft.java', run: 'java -Xmx256m Raft'}],
   ] as const) {
-    it(`builds and grades Java with ${whose} commands`, async function () {
+    it(`builds and grades Java with ${whose} commands, on a JVM that warns`, async function () {
       needJdk(this);
-      const languages = {java: {...installedLanguage(this, 'java'), ...commands}};
+      const installed = installedLanguage(this, 'java');
+      const variables = {...installed.variables, ...WARNING_JVM};
+      const languages = {java: {...installed, ...commands, variables}};
       // Editors on Windows may begin a file with a byte order mark, which javac refuses.
       const zip = handIn(JAVA, text => `\uFEFF// Grüße (§5.2)\n${text}`);
       expect(reasonsOf(await graded(zip, {languages}))).to.deep.equal([]);

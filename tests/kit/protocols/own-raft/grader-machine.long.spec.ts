@@ -111,7 +111,7 @@ describe('the grader\'s machine for lab 12', () => {
   it('refuses a JDK that is too old for the starter', async () => {
     write('jdk/bin/javac', '#!/bin/sh\necho javac 11.0.2\n');
     expect(await tried({java: {folders: [at('jdk')]}}))
-      .to.include('it has version 11.0, and the starter needs 17.0');
+      .to.include('it has version 11.0, and the starter needs 17.0').and.include('"packages"');
   });
 
   it('takes a tool that it does not know, and that prints no version', async () => {
@@ -189,10 +189,12 @@ describe('the grader\'s machine for lab 12', () => {
   });
 
   it('installs the languages in Gradescope\'s setup, and fails it if one does not work', () => {
-    const policy = policyWith({...fakePython('broken', '3.9.1', 'exit 1'), go: {}});
+    const policy = policyWith({...fakePython('broken', '3.9.1', 'exit 1'), go: {}, java: {}});
     write('source/autograder.json', JSON.stringify({labs: [12], policy}));
     fs.symlinkSync(path.join(root, 'harness'), at('source/harness'));
-    for (const tool of ['apt-get', 'npm']) write(`node/bin/${tool}`, '#!/bin/sh\necho "$@"\n');
+    for (const tool of ['apt-get', 'apt-cache', 'npm']) {
+      write(`node/bin/${tool}`, '#!/bin/sh\necho "$@"\n');
+    }
     fs.symlinkSync(process.execPath, at('node/bin/node'));
     const script = path.join(root, 'harness/instructor/reports/formats/gradescope/setup.sh');
     const env = {
@@ -200,7 +202,7 @@ describe('the grader\'s machine for lab 12', () => {
       AUTOGRADER_ROOT: folder, FLOTILLA_NODE_HOME: at('node'),
     };
     const {status, stdout, stderr} = spawnSync('bash', [script], {env, encoding: 'utf8'});
-    expect(stdout).to.match(/^install .* python3 golang-go$/m);
+    expect(stdout).to.match(/^install .* python3 golang-go openjdk-17-jdk-headless$/m);
     expect([status, stderr.includes('takes python')]).to.deep.equal([2, true]);
   });
 

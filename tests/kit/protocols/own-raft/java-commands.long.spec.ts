@@ -12,7 +12,7 @@ import {OneProcess} from '../../cli/one-process';
 import {copyOf, edit} from '../../cli/run-flotilla';
 import {itAtFullSize} from '../../full-size';
 import {eventually} from '../../waiting';
-import {SOLUTIONS, STARTERS, needJdk} from './programs';
+import {SOLUTIONS, STARTERS, WARNING_JVM, needJdk} from './programs';
 
 const ALONE = ['test', '12a', '--id', 'alone'];
 const IN_ELECTION = 'votes.add(voter);';
@@ -112,13 +112,13 @@ describe('lab 12 in Java', () => {
       expect((await run(ALONE)).text).to.match(/not written yet: Raft\(\) +Raft\.java:\d+/);
     });
 
-    it('ignores an old class and a CLASSPATH, and leaves nothing in the folder', async () => {
+    it('ignores an old class, a CLASSPATH and a JVM\'s warning, and leaves no file', async () => {
       copySolution();
       fs.writeFileSync(fileOf('Raft.class'), 'an old class');
       const files = fs.readdirSync(fileOf(''));
-      const {code, text} = await run(ALONE, {CLASSPATH: 'elsewhere', JAVA_TOOL_OPTIONS: '-Xss2m'});
+      const {code, text} = await run(ALONE, {CLASSPATH: 'elsewhere', ...WARNING_JVM});
       expect(code, text).to.equal(0);
-      expect(text).to.not.match(/Warning|Picked up/);
+      expect(text).to.not.match(/warning|Picked up/i);
       expect(fs.readdirSync(fileOf(''))).to.deep.equal(files);
     });
 

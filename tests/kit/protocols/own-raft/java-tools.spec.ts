@@ -6,6 +6,7 @@ import path from 'node:path';
 import {documentFrom} from '../../../../harness/instructor/similarity/document';
 import {givenHashes} from '../../../../harness/instructor/similarity/report';
 import {prepareJavaBuild} from '../../../../harness/programs/java-build';
+import type {JavaBuild} from '../../../../harness/programs/java-build';
 import {adviseOnLayout, listJavaErrors} from '../../../../harness/programs/java-errors';
 import {checkJdk} from '../../../../harness/programs/java-tools';
 import {JAVA, findLanguage, listLanguages} from '../../../../harness/programs/languages';
@@ -16,9 +17,10 @@ import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {WrongUse} from '../../../../harness/system/wrong-use';
 import {skipBecause} from '../../skip';
-import {SOLUTIONS, STARTERS} from './programs';
+import {SOLUTIONS, STARTERS, needJdk} from './programs';
 
-const NOTICE = 'Picked up JAVA_TOOL_OPTIONS: -XX:MaxRAMPercentage=75.0\n';
+const NOTICE = 'Picked up JAVA_TOOL_OPTIONS: -XX:MaxRAMPercentage=75.0\n' +
+  '[0.002s][warning][os,container] No memory controller in cgroup 2.1\n';
 
 describe('Java in a policy', () => {
   it('is no default, and has the kit\'s commands if a course only names it', () => {
@@ -48,6 +50,8 @@ describe('Java in a policy', () => {
 describe('the version of a JDK', () => {
   for (const [output, version] of [
     [`${NOTICE}javac 17.0.15`, '17.0'],
+    ['An agent of version 3.4 is loaded\njavac 21.0.1', '21.0'],
+    [`${NOTICE}info: kotlinc-jvm 1.9.22`, '1.9'],
     ['javac 21\n', '21.0'],
     ['javac 26-ea', '26.0'],
     ['openjdk version "21" 2023-09-19\nOpenJDK Runtime Environment (Zulu21.28+85)', '21.0'],
@@ -81,11 +85,11 @@ describe('a JDK at home', () => {
   }
 
   /** Prepares a build with a course's own commands. */
-  function prepare(options: string): string {
+  function prepare(options: string, course: {version?: string} = {}): JavaBuild {
     const compiler = path.join(folder, 'javac');
     const build = `"${compiler}" ${options} Raft.java`;
     const run = `"${path.join(folder, 'java')}" Raft`;
-    return prepareJavaBuild(compiler, {file: 'Raft.java', build, run}, folder);
+    return prepareJavaBuild(compiler, {file: 'Raft.java', build, run, ...course}, folder);
   }
 
   const javaOf = (version: string): string => `echo 'openjdk version "${version}"' >&2`;
@@ -95,6 +99,7 @@ describe('a JDK at home', () => {
     ['nothing', {}, /there is no ".*javac" on the PATH\. Install a JDK of version 17/],
     ['only a runtime', {java: javaOf('21.0.1')}, /there is no ".*javac"/],
     ['the stubs of macOS', {javac: stub, java: stub}, /not work \(Unable to locate.*\)\./],
+    ['a broken JVM that warns', {javac: `printf %s '${NOTICE}No heap'; exit 1`}, /\(No heap\)/],
     ['JDK 11', {javac: 'echo javac 11.0.2', java: javaOf('11.0.2')}, /11, which is too old/],
     ['JDK 8', {javac: 'echo javac 1.8.0_402 >&2'}, /version 8, which is too old/],
     [
@@ -116,7 +121,7 @@ describe('a JDK at home', () => {
     install({javac: 'echo javac 11.0.2', java: javaOf('11.0.2')});
     const given = path.join(folder, 'Flotilla.java');
     fs.writeFileSync(given, 'class Flotilla {}');
-    expect(prepare('')).to.equal('11.0');
+    expect(prepare('').compilerVersion).to.equal('11.0');
     fs.copyFileSync(path.join(STARTERS, 'java/Flotilla.java'), given);
     expect(() => prepare('')).to.throw(WrongUse, 'too old for the starter');
   });
@@ -124,11 +129,38 @@ describe('a JDK at home', () => {
   it('may have an older runtime, if the course builds for that version', () => {
     install({javac: 'echo javac 21', java: javaOf('11.0.2')});
     for (const options of ['--release 11', '--release=8', '-source 1.8 -target 1.8']) {
-      expect(prepare(options), options).to.equal('21.0');
+      expect(prepare(options).compilerVersion, options).to.equal('21.0');
     }
     for (const options of ['', '--release 17']) {
       expect(() => prepare(options), options).to.throw(WrongUse, 'cannot run the classes');
     }
+  });
+
+  for (const [version, options, release] of [
+    ['17.0', '', 17],
+    ['1.8', '-sourcepath .', 8],
+    ['21.0', '', undefined],
+    ['25.0', '', undefined],
+    ['17.0', '--release 11', undefined],
+    ['17.0', '-target 21', undefined],
+    ['17.0', '--source=17', undefined],
+  ] as const) {
+    it(`gets the release ${release} on 21, in a course with ${version} and "${options}"`, () => {
+      install({javac: 'echo javac 21', java: javaOf('21.0.1')});
+      expect(prepare(options, {version}).release).to.equal(release);
+    });
+  }
+
+  it('may have a runtime that is as old as the course\'s', () => {
+    install({javac: 'echo javac 21', java: javaOf('17.0.1')});
+    expect(prepare('', {version: '17.0'}).release).to.equal(17);
+  });
+
+  it('gets no release that is too old for the starter, with the kit\'s commands', function () {
+    needJdk(this);
+    install({javac: 'echo javac 21'});
+    const language = {...JAVA, version: '11.0'};
+    expect(prepareJavaBuild(path.join(folder, 'javac'), language, folder).release).to.equal(17);
   });
 });
 

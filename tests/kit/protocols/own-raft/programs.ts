@@ -48,6 +48,9 @@ export function needJdk(test: Mocha.Context): void {
   }
 }
 
+/** With these options, a JVM warns on standard output, because its log has no such tags. */
+export const WARNING_JVM = {JAVA_TOOL_OPTIONS: '-Xlog:gc+jni+os'};
+
 export const ENDLESS_PATIENCE: Patience = {startMs: HANGS_AFTER_MS, answerMs: HANGS_AFTER_MS};
 
 /** Random worlds run on their first seed. @throws WrongUse if the program does not start. */

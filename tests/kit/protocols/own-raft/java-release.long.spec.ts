@@ -1,0 +1,74 @@
+/**
+ * A student's newer JDK builds for the course's version of Java.
+ *
+ * The course here has Java 11, so that JDK 17 is a newer one.
+ */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {buildProgram} from '../../../../harness/programs/home-build';
+import {versionWarnings} from '../../../../harness/programs/home-language';
+import {JAVA} from '../../../../harness/programs/languages';
+import {copySettings} from '../../../../harness/scenario/course';
+import {findLab} from '../../../../harness/scenario/labs';
+import {findSubject} from '../../../../harness/scenario/subject';
+import {WrongUse} from '../../../../harness/system/wrong-use';
+import {copyOf} from '../../cli/run-flotilla';
+import {needJdk} from './programs';
+
+const SINCE_JAVA_15 = '"S%d".formatted(1)';
+/** A class file's eighth byte is its version of Java plus this number. */
+const CLASS_VERSION_OFFSET = 44;
+
+describe('a JDK that is newer than the course\'s', () => {
+  const lab = findLab('own-raft');
+  let mine: ReturnType<typeof copyOf>;
+  before(() => { mine = copyOf('skeleton'); });
+  after(() => mine.clean());
+  beforeEach(function () { needJdk(this); });
+  afterEach(() => Reflect.deleteProperty(copySettings(), 'course'));
+
+  function write(expression: string): void {
+    // The folder's name keeps the builds of earlier test runs from being reused.
+    const text = `class Raft { Object name = ${expression}; } // ${encodeURI(mine.path)}`;
+    fs.writeFileSync(path.join(mine.path, 'own-raft/Raft.java'), text);
+  }
+
+  function joinCourse(version: string, java: object): void {
+    Object.assign(copySettings(), {course: {12: {versions: {java: version}, languages: {java}}}});
+  }
+
+  /** Returns the version of Java that the built class needs. */
+  function buildFor(version: string, build = 'javac Raft.java'): number {
+    const java = {name: 'java', file: 'Raft.java', build, run: 'java Raft'};
+    joinCourse(version, java);
+    const {folder} = buildProgram(findSubject(mine.path), lab, java);
+    return fs.readFileSync(path.join(folder, 'Raft.class'))[7]! - CLASS_VERSION_OFFSET;
+  }
+
+  it('refuses newer code with the reason, also after a build for a later version', () => {
+    write(SINCE_JAVA_15);
+    expect(buildFor('16.0')).to.equal(16);
+    expect(() => buildFor('11.0'))
+      .to.throw(WrongUse, /Raft\.java:1: error: [^]*formatted[^]*course grades with Java 11\./);
+  });
+
+  it('does not blame the version for another error', () => {
+    write('1 +');
+    expect(() => buildFor('11.0')).to.throw(WrongUse, 'Raft.java:1: error')
+      .with.property('message').that.does.not.include('Java 11');
+  });
+
+  it('builds for itself if javac refuses --release', () => {
+    write(SINCE_JAVA_15);
+    expect(buildFor('1.5')).to.be.at.least(17);
+  });
+
+  it('gets a warning of hand-in only with a course\'s own commands', async () => {
+    write('1');
+    joinCourse('11.0', JAVA);
+    expect(await versionWarnings(findSubject(mine.path), lab)).to.deep.equal([]);
+    joinCourse('11.0', {file: 'Raft.java', run: 'java Raft.java'});
+    expect(String(await versionWarnings(findSubject(mine.path), lab))).to.include('has 11.0');
+  });
+});
