@@ -24,7 +24,7 @@ import {packHandIn} from '../../../harness/submission/hand-in-zip';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {WrongUse} from '../../../harness/system/wrong-use';
 import {flotilla, program as flotillaFile} from '../cli/run-flotilla';
-import {casesToTest, itAtFullSize} from '../full-size';
+import {bySize, casesToTest, itAtFullSize} from '../full-size';
 import {languageOnPath} from '../protocols/own-raft/installed-languages';
 import {
   ENDLESS_PATIENCE, claimsOf, resultsOn, scenariosNamed,
@@ -76,30 +76,32 @@ describe('the Go labs', () => {
     expect(fs.readFileSync(path.join(checkout, 'src/raft1/raft.go'), 'utf8')).to.equal(text);
   });
 
-  itAtFullSize('pass it in all parts', () => {
-    const {code, out} = flotilla(['go-labs', makeCheckout(folder, SOLUTION)]);
+  it('pass it in all parts', () => {
+    // Each part has a test on five servers.
+    const choice = bySize({usual: ['--grep', 'on five servers', '--seed', '1'], full: []});
+    const {code, out} = flotilla(['go-labs', makeCheckout(folder, SOLUTION), ...choice]);
     expect(code, out).to.equal(0);
   });
 
-  itAtFullSize('pass a solution that sleeps while it holds its mutex', async () => {
+  it('pass a solution that sleeps while it holds its mutex', async () => {
     const text = editedSolution([['rf.committed.Wait()',
       'time.Sleep(5 * time.Millisecond); rf.mu.Unlock(); rf.mu.Lock()']]);
     expect(await failureOf(text, 'basic-agree')).to.equal(undefined);
   });
 
-  itAtFullSize('pass a leader that steps down right after Start', async () => {
+  it('pass a leader that steps down right after Start', async () => {
     const text = editedSolution([['return rf.lastIndex(), rf.currentTerm, true',
       'if command == "c3" { rf.role = follower }\nreturn rf.lastIndex(), rf.currentTerm, true']]);
     expect((await failureOf(text, 'reigns-three'))?.parts.claim).to.equal(undefined);
   });
 
-  itAtFullSize('pass goroutines that check again after a stall', async () => {
+  it('pass goroutines that check again after a stall', async () => {
     for (const test of ['search-busy-leaders', 'search-busy-services']) {
       expect(await failureOf(editedSolution(CAREFUL_GOROUTINES), test)).to.equal(undefined);
     }
   });
 
-  itAtFullSize('move the clock between two readings', async () => {
+  it('move the clock between two readings', async () => {
     const text = editedSolution([['\trf.load()',
       'if time.Now().UnixMicro() >= time.Now().UnixMicro() { panic("same time") }; rf.load()']]);
     expect((await failureOf(text, 'one-vote'))?.parts.claim).to.equal(undefined);
@@ -168,13 +170,13 @@ describe('the Go labs', () => {
     expect(replay.out).to.include(`▶ ${step}`);
   });
 
-  itAtFullSize('mark no delay that only loses a message, and keep the hint', async () => {
+  it('mark no delay that only loses a message, and keep the hint', async () => {
     const failure = await failureOf(editedSolution([UNSAVED_VOTE]), 'search-crashes-three', [47]);
     expect(failure?.parts.claim).to.include('Election Safety');
     expect(failure?.delaySteps).to.equal(undefined);
   });
 
-  itAtFullSize('name the caller of a helper in which a goroutine is held', async () => {
+  it('name the caller of a helper in which a goroutine is held', async () => {
     const text = editedSolution(LATE_HEARTBEAT_WITH_HELPER);
     const failure = await failureOf(text, 'search-busy-leaders');
     expect(failure?.parts.hint).to.include(`in lock (${placeOfText(text, ') lock()')}), called by`)
@@ -278,7 +280,7 @@ describe('the Go labs', () => {
     });
   }
 
-  itAtFullSize('run again at a save, also after a compile error', async () => {
+  it('run again at a save, also after a compile error', async () => {
     const checkout = makeCheckout(folder, `${SOLUTION}func {`);
     const child = spawn(process.execPath,
       [flotillaFile, 'go-labs', checkout, '--grep', 'InitialElection', '--watch']);

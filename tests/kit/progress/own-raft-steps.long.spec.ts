@@ -1,8 +1,9 @@
 /**
  * Lab 12's steps can be done in their order: each needs its own feature, and no later one.
  *
- * The sample runs a step's own tests on a server that sends at once. FULL_SIZE=1 adds all earlier
- * steps of the part, the steps without a feature, and a server that sends with its heartbeats.
+ * The sample runs a step's own tests on a server that sends at once. For the second step of each
+ * part, it also runs the tests up to there on a server that sends with its heartbeats. FULL_SIZE=1
+ * does that for every step, at both paces.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
@@ -14,9 +15,11 @@ import {fullTitleOf} from '../../../harness/report/scenario-list';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
-import {itAtFullSize} from '../full-size';
+import {casesToTest} from '../full-size';
 import {subjectFrom} from '../protocols/own-raft/designs';
 import {FEATURES, serverAfter} from './staged-servers';
+
+const PACES = ['at once', 'with heartbeats'] as const;
 
 describe('the steps of lab 12', () => {
   const host = new InProcessHost({});
@@ -47,15 +50,15 @@ describe('the steps of lab 12', () => {
       });
     }
 
-    for (const {number} of unit.steps) {
-      for (const pace of ['at once', 'with heartbeats'] as const) {
-        itAtFullSize(`pass up to ${unit.id}, step ${number}, if it sends ${pace}`, async () => {
-          const server = serverAfter(unit.id, number, pace);
-          for (let step = 1; step <= number; step++) {
-            expect(await listFailures(server, unit, step), `step ${step}`).to.deep.equal([]);
-          }
-        });
-      }
+    const full = unit.steps.flatMap(({number}) => PACES.map(pace => ({number, pace})));
+    const usual = full.filter(({number, pace}) => number === 2 && pace === 'with heartbeats');
+    for (const {number, pace} of casesToTest({usual, full})) {
+      it(`pass up to ${unit.id}, step ${number}, if it sends ${pace}`, async () => {
+        const server = serverAfter(unit.id, number, pace);
+        for (let step = 1; step <= number; step++) {
+          expect(await listFailures(server, unit, step), `step ${step}`).to.deep.equal([]);
+        }
+      });
     }
   }
 });

@@ -9,7 +9,6 @@ import {stepsThatMatter} from '../../../../harness/report/causal-steps';
 import {resultOf} from '../../../../harness/scenario/results';
 import {OneProcess} from '../../cli/one-process';
 import {copyOf, flotilla, program} from '../../cli/run-flotilla';
-import {itAtFullSize} from '../../full-size';
 import {eventually} from '../../waiting';
 import {DESIGNS, edited, subjectFrom} from './designs';
 import {resultsOn, scenariosNamed} from './programs';
@@ -135,7 +134,7 @@ describe('the hint about a program\'s effects', () => {
     expect(await hintFor('keeps its effects', 'alone')).to.include('list of effects emptied');
   });
 
-  itAtFullSize('says so in a flood of messages, too', async () => {
+  it('says so in a flood of messages, too', async () => {
     expect(await hintFor('keeps its effects', 'calm')).to.include('list of effects emptied');
   });
 

@@ -10,7 +10,7 @@ import {findSubject} from '../../../../harness/scenario/subject';
 import {shellOption} from '../../../../harness/system/shell-option';
 import {OneProcess} from '../../cli/one-process';
 import {copyOf, edit} from '../../cli/run-flotilla';
-import {itAtFullSize} from '../../full-size';
+import {bySize} from '../../full-size';
 import {eventually} from '../../waiting';
 import {SOLUTIONS, STARTERS, WARNING_JVM, needJdk} from './programs';
 
@@ -143,7 +143,7 @@ describe('lab 12 in Java', () => {
       expect((await run(ALONE)).text).to.match(/^flotilla: Raft\.java:2 names a package\./);
     });
 
-    itAtFullSize('shows the calls of a recursion in one order, with their code', async () => {
+    it('shows the calls of a recursion in one order, with their code', async () => {
       copySolution();
       edit(mine.path, 'own-raft/Raft.java', IN_ELECTION, 'onTimer();');
       const {text} = await run(ALONE);
@@ -155,9 +155,11 @@ describe('lab 12 in Java', () => {
       expect(text).to.not.include('Flotilla');
     });
 
-    itAtFullSize('names the place of an endless loop', async () => {
+    it('names the place of an endless loop', async () => {
       copySolution();
-      edit(mine.path, 'own-raft/Raft.java', IN_ELECTION, 'while (majority > 0) {}');
+      // A loop that pauses takes no CPU time while the starter waits.
+      const pause = bySize({usual: 'java.util.concurrent.locks.LockSupport.park();', full: ''});
+      edit(mine.path, 'own-raft/Raft.java', IN_ELECTION, `while (majority > 0) {${pause}}`);
       const {words: [command, ...words], folder} = withOwnProgram(findSubject(mine.path)).program!;
       const child = spawn(command, words, {cwd: folder});
       let errors = '';

@@ -10,7 +10,7 @@ import {resultOf} from '../../../../harness/scenario/results';
 import {findSubject} from '../../../../harness/scenario/subject';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {TARGETS} from '../../../12-own-raft/target-table';
-import {bySize, itAtFullSize, oneOfEachKind} from '../../full-size';
+import {bySize, oneOfEachKind} from '../../full-size';
 import {layOver} from '../../mutants/lay-over';
 import {WrappedRun, correctServers, harmfulMutants} from '../../mutants/wrapped/wrapped-run';
 import {
@@ -83,7 +83,7 @@ describe('lab 12', () => {
     expect(claimsOf(await resultsOn('Raft.java', sampledScenarios()))).to.deep.equal([]);
   });
 
-  itAtFullSize('gives etcd full points, also with PreVote', async function (this: Mocha.Context) {
+  it('gives etcd full points, also with PreVote', async function () {
     needs(this, 'go', 'version');
     if (!fs.existsSync(path.join(DEBIAN_GO, 'src/go.etcd.io/etcd/raft'))) {
       this.test!.title += ' (there is no golang-etcd-server-dev here)';
@@ -91,8 +91,12 @@ describe('lab 12', () => {
     }
     const adapter = path.join(__dirname, 'fixtures/etcd/raft.go');
     const etcd = buildGo('etcd', adapter, {GOPATH: DEBIAN_GO});
+    const scenarios = bySize({
+      usual: scenariosNamed('calm', 'forgotten-vote', 'snapshot-late'),
+      full: allScenarios(),
+    });
     for (const command of [etcd, `${etcd} prevote`]) {
-      expect(claimsOf(await resultsOn(command, sampledScenarios())), command).to.deep.equal([]);
+      expect(claimsOf(await resultsOn(command, scenarios)), command).to.deep.equal([]);
     }
   });
 

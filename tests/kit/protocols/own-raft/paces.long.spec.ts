@@ -1,7 +1,8 @@
 /**
  * Lab 12 passes a correct server and fails a wrong one, at whatever pace its leader sends.
  *
- * FULL_SIZE=1 runs every written mutant at each pace, and prints how many are caught.
+ * The sample has the aimed mutants, and one other of each part. FULL_SIZE=1 runs every written
+ * mutant at each pace, and prints how many are caught.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
@@ -9,7 +10,7 @@ import {compileAhead} from '../../../../harness/host/register.js';
 import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
 import {isRandom} from '../../../../harness/scenario/definition';
 import {resultOf} from '../../../../harness/scenario/results';
-import {bySize, itAtFullSize} from '../../full-size';
+import {IS_FULL_SIZE, bySize, oneOfEachKind} from '../../full-size';
 import {scenariosOf} from '../../mutants/made/known-scenarios';
 import {AIMED_BUGS} from './aimed-bugs';
 import {FILE, subjectFrom} from './designs';
@@ -24,6 +25,12 @@ import {allScenarios, claimsOf, scenariosNamed} from './programs';
 const BUGS_THAT_NEED_PATIENCE = [
   ['counts entries of old terms', 'figure-8'], ['commits its own tail', 'stale-tail'],
 ] as const;
+
+/** The sample leaves out the aimed mutants, because they have tests of their own. */
+const WRITTEN_MUTANTS = bySize({
+  usual: oneOfEachKind(PACED_MUTANTS.slice(AIMED_MUTANTS.length), ({part}) => String(part)),
+  full: PACED_MUTANTS,
+});
 
 function nameOf({mistake, design}: PacedMutant): string {
   return `${mistake} (${design})`;
@@ -53,7 +60,7 @@ function testsOfMutant({part, stories}: PacedMutant): readonly ScenarioDefinitio
 for (const pace of PACES) {
   describe(`lab 12 on a leader that sends ${pace}`, () => {
     const host = new InProcessHost();
-    before(() => compile(bySize({usual: AIMED_MUTANTS, full: PACED_MUTANTS}), pace));
+    before(() => compile([...new Set([...AIMED_MUTANTS, ...WRITTEN_MUTANTS])], pace));
     after(() => host.close());
 
     for (const design of PACED_DESIGNS) {
@@ -92,16 +99,18 @@ for (const pace of PACES) {
       });
     }
 
-    itAtFullSize('fails every written mutant that can do harm, in its own part', async () => {
+    it('fails every written mutant that can do harm, in its own part', async () => {
       const survivors: PacedMutant[] = [];
-      for (const mutant of PACED_MUTANTS) {
+      for (const mutant of WRITTEN_MUTANTS) {
         const caught = await firstCatch(mutantAtPace(mutant, pace), testsOfMutant(mutant), host);
         if (caught === undefined) survivors.push(mutant);
       }
-      const harmless = PACED_MUTANTS.filter(mutant => isHarmlessAt(mutant, pace));
-      const {length} = PACED_MUTANTS;
-      process.stdout.write(`\nSending ${pace}: ${length - survivors.length} of ${length} are ` +
-        `caught, and ${harmless.length} can do no harm.\n`);
+      const harmless = WRITTEN_MUTANTS.filter(mutant => isHarmlessAt(mutant, pace));
+      if (IS_FULL_SIZE) {
+        const {length} = WRITTEN_MUTANTS;
+        process.stdout.write(`\nSending ${pace}: ${length - survivors.length} of ${length} are ` +
+          `caught, and ${harmless.length} can do no harm.\n`);
+      }
       expect(survivors.map(nameOf)).to.deep.equal(harmless.map(nameOf));
     });
   });

@@ -2,7 +2,7 @@
  * Lab 12 finds a bug in the part in which it is made, at home, whatever the design is.
  *
  * FULL_SIZE=1 also prints the fate of 100 generated mutants of the pipelined design, and compares
- * the figure with its baseline. DESIGN=remote-calls MUTANTS=20 measures another sample.
+ * the figure with its baseline. Add DESIGN=remote-calls MUTANTS=20 to measure another sample.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
@@ -43,8 +43,7 @@ describe('the bugs that lab 12 finds', () => {
     });
   }
 
-  const itIfAsked = 'DESIGN' in process.env ? it : itAtFullSize;
-  itIfAsked(`are about as many generated mutants of ${DESIGN} as recorded`, async () => {
+  itAtFullSize('are about as many generated mutants as recorded', async () => {
     expect(DESIGNS).to.have.property(DESIGN);
     const design = DESIGNS[DESIGN as keyof typeof DESIGNS];
     const scenarios = allScenarios().filter(({part}) => part !== 'e');
