@@ -8,7 +8,7 @@ import path from 'node:path';
 import {hasOpenSeeds, worthOf} from '../points/policy';
 import {COURSE_FILE} from '../points/policy-file';
 import {autograderZip} from '../reports/formats/gradescope/autograder-zip';
-import {describePackages, gradedLanguages} from '../grader/sandbox/language-trial';
+import {describeInstallation, gradedLanguages} from '../grader/sandbox/language-trial';
 import {counted} from '../../world/text-layout';
 import {
   courseFileAround, labsAsked, notesOnFreeTime, notesOnWorth, OPEN_SEEDS, policyAsked,
@@ -63,7 +63,7 @@ export async function gradescopeCommand(options: GradescopeOptions): Promise<voi
       'course adjust and course extend.');
   }
   for (const language of gradedLanguages({labs, policy})) {
-    print(`For lab 12 in ${language.name}, its setup installs ${describePackages(language)}.`);
+    print(`For lab 12 in ${language.name}, its setup installs ${describeInstallation(language)}.`);
     if (language.version !== undefined) continue;
     print('  The setup\'s log shows the version. Set it as "version" in the policy, and release.');
   }

@@ -52,7 +52,7 @@ export function packagesOf(language: NamedLanguage): readonly string[] {
 }
 
 /** Says what another machine will install. */
-export function describePackages(language: NamedLanguage): string {
+export function describeInstallation(language: NamedLanguage): string {
   if (leavesJdkToKit(language)) return `a JDK of version ${oldestJdkToInstall(language)} or later`;
   return packagesOf(language).join(', ') || 'nothing (set "packages" in the policy)';
 }
