@@ -69,10 +69,11 @@ export function printTermsCode(entries: readonly LogEntry[]): readonly string[] 
 }
 
 /** Prints what a call answers that must be refused. */
-export function printRefusalCode(call: readonly string[]): readonly string[] {
+export function printRefusalCode(call: readonly string[], naming?: string): readonly string[] {
   const code = call.map((line, n) =>
     `${n === 0 ? 'console.log(' : ''}${line}${n === call.length - 1 ? ');' : ''}`);
-  return commented(code, 'must throw an error');
+  const detail = naming === undefined ? '' : ` that names ${naming}`;
+  return commented(code, `must throw an error${detail}`);
 }
 
 /** A call that is refused, so that what follows it runs. */

@@ -51,7 +51,7 @@ export function unexpectedThrow(
 }
 
 export function wrongValue({rule, form, claim, got, wanted, who, code}: {
-  readonly rule: RuleId; readonly form: string; readonly claim: string;
+  readonly rule?: RuleId; readonly form?: string; readonly claim: string;
   readonly got: Answer; readonly wanted: Json | undefined;
   readonly who: string; readonly code?: readonly string[];
 }): LabFailure {

@@ -14,7 +14,8 @@ import {areFrames} from './d-shapes';
 import type {Shape} from './d-shapes';
 
 export interface Rule {
-  readonly id: RuleId;
+  /** Rules that were copied from the first releases have no id. */
+  readonly id?: RuleId;
   /** The second half of a claim, behind the dash. */
   readonly rule: string;
   readonly why: string;

@@ -122,7 +122,7 @@ export function expectHeartbeats(run: CaseRun, leader: RunningServer, fromMs: nu
 
 /** @param name is the subject of "is": 'the number of requests to S2'. */
 export function expectAtMost(
-  run: CaseRun, name: string, {count, max, why}: {count: number; max: number; why: string},
+  run: CaseRun, name: string, {count, max, why}: {count: number; max: number; why?: string},
 ): void {
   if (count <= max) return;
   run.failInWords({name, actual: String(count), expected: `at most ${max}`, why});
@@ -155,6 +155,16 @@ export function expectNotRepeated(
     name: `the entry '${command}'`,
     actual: `sent to ${to} ${length} times`, expected: `sent to ${to} once`, why,
   });
+}
+
+/**
+ * Checks that exactly one request has carried this command to the follower.
+ *
+ * @public
+ */
+export function expectSentOnce(run: CaseRun, leader: RunningServer, delivery: Delivery): void {
+  expectSent(run, leader, delivery);
+  expectNotRepeated(run, leader, delivery);
 }
 
 /** Makes the leader send the entry 'x' to a follower that will not answer it. */

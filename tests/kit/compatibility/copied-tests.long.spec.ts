@@ -2,7 +2,8 @@
  * Tests copied from an earlier release pass on today's reference, run as an instructor runs them.
  *
  * All files are loaded, but usually only the first scenario of some runs: of every file in the
- * oldest release that has its lab, and of each folder's first file in later ones.
+ * oldest release that has its lab, and of each folder's first file in later ones. All direct
+ * tests run with today's helpers, because a box finds imports in another way than the type checker.
  * Read next: copied-words.long.spec.ts, which looks at what they import.
  */
 import {expect} from 'chai';
@@ -16,7 +17,7 @@ import {copyOf, edit} from '../cli/run-flotilla';
 import {allMutants} from '../mutants/lay-over';
 import {filesBelow} from './archive';
 import {RELEASES, labsOf} from './fixtures';
-import {replaceTests, wholeKitWithTests} from './kit-with-tests';
+import {replaceTests, useTodaysHelpers, wholeKitWithTests} from './kit-with-tests';
 import {IS_FULL_SIZE, oneOfEachKind} from '../full-size';
 
 const MOCHA = path.join(root, 'node_modules/mocha/bin/mocha.js');
@@ -27,6 +28,7 @@ const SAMPLE = IS_FULL_SIZE ? [] : [
 
 /** This release's test takes the guest's answer as an array, and later ones as an object. */
 const FIRST_WITH_WAITING_READS = 'f6ca0da4';
+const FIRST_WITH_DIRECT_TESTS = '4b0f9c97';
 
 /** Of what mocha's reporter `json` prints. */
 interface Report {
@@ -37,10 +39,25 @@ interface Report {
 describe('copied tests', () => {
   /** The releases take turns in one kit, because copying a kit takes seconds. */
   let kit = '';
-  before(async () => { kit = fs.realpathSync(await wholeKitWithTests(RELEASES[0]!)); });
+  before(async () => {
+    kit = fs.realpathSync(await wholeKitWithTests(RELEASES[0]!));
+    fs.cpSync(path.join(root, '.mocharc.json'), path.join(kit, '.mocharc.json'));
+  });
   after(() => fs.rmSync(kit, {recursive: true, force: true}));
 
   for (const release of RELEASES) describeRelease(release, () => kit);
+
+  for (const release of RELEASES.slice(RELEASES.indexOf(FIRST_WITH_DIRECT_TESTS))) {
+    it(`pass with today's helpers: the direct tests of ${release}`, async () => {
+      const tests = path.join(kit, 'tests');
+      await replaceTests(release, kit);
+      const specs = filesBelow(tests).filter(file => file.endsWith('direct-tests.spec.ts'));
+      useTodaysHelpers(tests);
+      const report = await run(kit, specs.map(file => path.join(tests, file)));
+      expectNoFailures(report);
+      expect(report.passes).to.have.length.above(100);
+    });
+  }
 });
 
 function describeRelease(release: string, sharedKit: () => string): void {
@@ -51,20 +68,15 @@ function describeRelease(release: string, sharedKit: () => string): void {
     before(async () => {
       const kit = sharedKit();
       await replaceTests(release, kit);
-      for (const file of ['.mocharc.json', SAMPLE_HOOK]) {
-        fs.cpSync(path.join(root, file), path.join(kit, file));
-      }
+      fs.cpSync(path.join(root, SAMPLE_HOOK), path.join(kit, SAMPLE_HOOK));
       specs = filesBelow(path.join(kit, 'tests')).filter(file => file.endsWith('.spec.ts'));
       sample = oneOfEachKind(specs, file => (isOfNewLab(file, release) ? file : path.dirname(file)))
         .map(file => path.join(kit, 'tests', file));
       fs.writeFileSync(path.join(kit, 'sample.json'), JSON.stringify(sample));
-      report = await run(kit, specs.map(file => path.join(kit, 'tests', file)));
+      report = await run(kit, [...SAMPLE, ...specs.map(file => path.join(kit, 'tests', file))]);
     });
 
-    it('pass on the reference', () => {
-      expect(report.failures.map(({fullTitle, err}) => `${fullTitle}: ${err.message}`))
-        .to.deep.equal([]);
-    });
+    it('pass on the reference', () => expectNoFailures(report));
 
     if (RELEASES.indexOf(release) >= RELEASES.indexOf(FIRST_WITH_WAITING_READS)) {
       it('tell a student about a read that is never answered', () => {
@@ -81,6 +93,10 @@ function describeRelease(release: string, sharedKit: () => string): void {
       });
     }
   });
+}
+
+function expectNoFailures({failures}: Report): void {
+  expect(failures.map(({fullTitle, err}) => `${fullTitle}: ${err.message}`)).to.deep.equal([]);
 }
 
 function isOfNewLab(file: string, release: string): boolean {
@@ -102,8 +118,8 @@ function testWithMutant(kit: string, mutantId: string): string {
   return stdout;
 }
 
-async function run(kit: string, files: readonly string[]): Promise<Report> {
-  const words = [MOCHA, ...SAMPLE, '--exit', '--reporter', 'json', ...files];
+async function run(kit: string, chosen: readonly string[]): Promise<Report> {
+  const words = [MOCHA, '--exit', '--reporter', 'json', ...chosen];
   const child = spawn(process.execPath, words, {
     cwd: kit, stdio: ['ignore', 'pipe', 'inherit'],
   });

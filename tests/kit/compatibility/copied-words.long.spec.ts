@@ -3,6 +3,7 @@
  *
  * So every path that tests of an earlier release import is there today, with the names that were
  * imported, and each name takes what it took. `copied-tests.long.spec.ts` runs them.
+ * Each file is checked twice: among the files of its release, and alone among today's.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
@@ -13,7 +14,7 @@ import {ENDINGS, namesImportedByText} from '../../../harness/parts/imports';
 import {filesBelow} from './archive';
 import {RELEASES} from './fixtures';
 import {
-  addMutants, kitCopy, replaceTests, useTodaysHelpers, writeFormerPaths,
+  addMutants, addTodaysTests, kitCopy, replaceTests, writeFormerPaths,
 } from './kit-with-tests';
 import {typeErrorsIn} from './type-errors';
 
@@ -23,53 +24,83 @@ interface Source {
   readonly imported: readonly string[];
 }
 
-const LAYOUTS = [
-  {beside: false, helpers: 'their own helpers and mutants'},
-  {beside: true, helpers: 'today\'s helpers beside them'},
-];
+/** This folder has today's tests. Beside them are the released ones, as in `log.86a432e.ts`. */
+const MIXED = 'tests-today';
 
-/** All copies lie beside one harness, so that the checker reads it only once. */
-const COPIES = RELEASES.flatMap(release => LAYOUTS.map(layout => (
-  {...layout, release, folder: `tests-${release}-${layout.beside ? 'beside' : 'alone'}`})));
+/** Two types have become wider, and later releases rely on that. These helpers still run. */
+const HARMLESS = [
+  // It only passes a hint's `functions` on.
+  /d-missed-alarm\.94adf01a\.ts.*TS2322.*\s+Types of property 'functions' are/,
+  // It reads back a string that it has put into the finding itself.
+  /d-driver-record\.94adf01a\.ts\(242,.*'replace' does not exist on type 'Observation'/,
+];
 
 describe('copied tests', () => {
   let kit = '';
   let errors: readonly string[] = [];
   before(async () => {
     kit = kitCopy('all');
-    for (const copy of COPIES) await addCopy(kit, copy);
-    writeConfig(kit);
-    errors = typeErrorsIn(kit);
+    for (const release of RELEASES) await addCopy(kit, release);
+    writeConfig(kit, [...listDistinctFiles(kit), ...addMixedCopy(kit)]);
+    errors = typeErrorsIn(kit).filter(error => !HARMLESS.some(known => known.test(error)));
   });
   after(() => fs.rmSync(kit, {recursive: true, force: true}));
 
-  for (const {release, helpers, folder} of COPIES) {
-    it(`of ${release} fit today's harness, with ${helpers}`, () => {
-      expect(filesBelow(path.join(kit, folder))).to.have.length.above(100);
-      expectNoErrors(errors.filter(error => error.includes(folder)));
+  for (const release of RELEASES) {
+    it(`of ${release} fit today's harness, with their own helpers and mutants`, () => {
+      expect(filesBelow(path.join(kit, folderFor(release)))).to.have.length.above(100);
+      expectNoErrors(errors.filter(error => error.includes(folderFor(release))));
+    });
+
+    it(`of ${release} fit today's helpers, and so do their direct tests and helpers`, () => {
+      expectNoErrors(errors.filter(error => error.includes(`.${release}.ts`)));
     });
   }
 
-  it('cause no error outside their folders', () => {
-    expectNoErrors(errors.filter(error => !COPIES.some(({folder}) => error.includes(folder))));
+  it('cause no error in today\'s files', () => {
+    expectNoErrors(errors.filter(error => !RELEASES.some(release => error.includes(release))));
   });
 });
+
+/** All copies lie beside one harness, so that the checker reads it only once. */
+function folderFor(release: string): string {
+  return `tests-${release}`;
+}
 
 /** Mocha shows no difference between very long lists. */
 function expectNoErrors(errors: readonly string[]): void {
   expect(errors.slice(0, 20), `${errors.length} type errors`).to.deep.equal([]);
 }
 
-async function addCopy(kit: string, {release, beside, folder}: typeof COPIES[0]): Promise<void> {
+async function addCopy(kit: string, release: string): Promise<void> {
   await replaceTests(release, kit);
-  if (beside) useTodaysHelpers(path.join(kit, 'tests'));
-  else await addMutants(release, kit);
-  fs.renameSync(path.join(kit, 'tests'), path.join(kit, folder));
+  await addMutants(release, kit);
+  fs.renameSync(path.join(kit, 'tests'), path.join(kit, folderFor(release)));
 }
 
-function writeConfig(kit: string): void {
+/** Writes each version of a released file once, and returns the paths. Nothing imports them. */
+function addMixedCopy(kit: string): readonly string[] {
+  addTodaysTests(path.join(kit, MIXED));
+  const copiesByVersion = new Map<string, string>();
+  for (const release of RELEASES) {
+    const folder = path.join(kit, folderFor(release));
+    for (const file of filesBelow(folder)) {
+      // The mutants have today's helpers already.
+      if (!file.endsWith('.ts') || file.startsWith('kit/')) continue;
+      const original = path.join(folder, file);
+      const version = hexDigest('sha1', [file, fs.readFileSync(original)]);
+      if (copiesByVersion.has(version)) continue;
+      const copy = path.join(kit, MIXED, file.replace(/ts$/, `${release}.ts`));
+      fs.cpSync(original, copy);
+      copiesByVersion.set(version, copy);
+    }
+  }
+  return [...copiesByVersion.values()];
+}
+
+function writeConfig(kit: string, files: readonly string[]): void {
   const former = writeFormerPaths(kit);
-  for (const {folder} of COPIES) {
+  for (const folder of [MIXED, ...RELEASES.map(folderFor)]) {
     fs.symlinkSync(path.join(former, 'tests'), path.join(former, folder), 'junction');
   }
   fs.writeFileSync(path.join(kit, 'tsconfig.json'), JSON.stringify({
@@ -79,7 +110,7 @@ function writeConfig(kit: string): void {
       rootDirs: [kit, former],
       typeRoots: [path.join(root, 'node_modules/@types')],
     },
-    files: listDistinctFiles(kit),
+    files,
     include: [],
   }));
 }
@@ -87,7 +118,7 @@ function writeConfig(kit: string): void {
 /** Equal files that import equal files have the same errors, so only the oldest is checked. */
 function listDistinctFiles(kit: string): readonly string[] {
   const filesByKey = new Map<string, string>();
-  for (const {folder} of COPIES) {
+  for (const folder of RELEASES.map(folderFor)) {
     const sources = readSources(path.join(kit, folder));
     for (const file of sources.keys()) {
       if (!file.endsWith('.ts') || file.split('/')[1] === 'variants') continue;

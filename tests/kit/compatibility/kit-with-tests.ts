@@ -86,15 +86,21 @@ export function writeFormerPaths(kit: string): string {
   return folder;
 }
 
+/** Replaces a release's helpers with today's. Its spec files and its direct tests stay. */
 export function useTodaysHelpers(tests: string): void {
-  for (const file of filesBelow(tests)) {
-    if (!file.endsWith('.spec.ts')) fs.rmSync(path.join(tests, file));
+  for (const name of filesBelow(tests)) {
+    const file = path.join(tests, name);
+    if (!statesTests(file)) fs.rmSync(file);
   }
-  for (const entry of fs.readdirSync(tests)) {
-    const today = path.join(root, 'tests', entry);
-    if (!fs.existsSync(today)) continue;
-    fs.cpSync(today, path.join(tests, entry), {
-      recursive: true, filter: file => !file.endsWith('.spec.ts'),
-    });
-  }
+  addTodaysTests(tests);
+}
+
+/** Adds today's tests of the labs with their helpers, and overwrites nothing. */
+export function addTodaysTests(tests: string): void {
+  const filter = (file: string): boolean => file !== path.join(root, 'tests', 'kit');
+  fs.cpSync(path.join(root, 'tests'), tests, {recursive: true, force: false, filter});
+}
+
+function statesTests(file: string): boolean {
+  return file.endsWith('.spec.ts') || /^export const tests\b/m.test(fs.readFileSync(file, 'utf8'));
 }
