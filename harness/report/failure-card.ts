@@ -4,6 +4,7 @@
  * Read next: site/engine/problem-cards.ts; instructor/reports/html/student/problem-card.ts.
  */
 import {ERROR_OF_KIT} from '../scenario/kit-error';
+import {ERROR_OF_TEST} from '../scenario/test-error';
 import type {BrokenFile, Fact, FailureParts} from '../world/lab-failure';
 import {bugAdvice} from './bug-advice';
 
@@ -14,6 +15,7 @@ import {bugAdvice} from './bug-advice';
 const PLACE = /^(?:(.*) \()?(skeleton\/[^:]+|[\w./-]+\.(?![cm]?[jt]s:)\w+):(\d+)/;
 const PLACES_MAX = 3;
 const KIT_LINE = 'This is a bug in the lab kit, not in your Raft.';
+const TEST_ADVICE = 'Please send these lines to the author of the test.';
 
 export interface CodePlace {
   readonly name: string;
@@ -39,6 +41,7 @@ export function claimSentences(parts: FailureParts): string[] {
   // A student's servers or test can cause such a history, by leaving many operations open.
   if (parts.rule === 'history-too-long-to-judge') return [parts.claim];
   if (parts.rule === ERROR_OF_KIT) return [parts.claim, bugAdvice()];
+  if (parts.rule === ERROR_OF_TEST) return [parts.claim, TEST_ADVICE];
   return [KIT_LINE, parts.claim, bugAdvice()];
 }
 

@@ -7,8 +7,9 @@
 import path from 'node:path';
 import {output} from '../report/output';
 import {ScenarioFailed} from '../scenario/mocha-bridge';
-import {blamingCourse, registry} from '../scenario/registry';
+import {registry} from '../scenario/registry';
 import type {MochaSession} from '../scenario/registry';
+import {blameUnloadedTest} from '../scenario/test-error';
 import {WrongUse} from '../system/wrong-use';
 import {removeFakeClock} from './fake-clock';
 import {KitReportRun} from './kit-report-run';
@@ -93,7 +94,7 @@ async function loadTests(
     if ((error as NodeJS.ErrnoException | null)?.code === 'ERR_MOCHA_INVALID_REPORTER') {
       throw new WrongUse(`mocha has no reporter "${reporter}": try spec, dot, tap, json or xunit`);
     }
-    tellUnloadedTests(blamingCourse(error, loadingFile), run);
+    tellUnloadedTests(blameUnloadedTest(error, loadingFile), run);
     return undefined;
   }
 }

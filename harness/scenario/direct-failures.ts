@@ -10,7 +10,8 @@ import type {DirectTest} from '../guests/direct/direct-test';
 import {LabFailure} from '../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
 import {counted} from '../world/text-layout';
-import {THROWN} from './fault-watch';
+import {REJECTED, THROWN} from './fault-watch';
+import {partsOfTestError} from './test-error';
 
 export const DIRECT_TEST: RuleId = 'direct-test';
 
@@ -19,11 +20,14 @@ const CLAIM_VALUES_LENGTH_MAX = 80;
 /** The first sentence leaves out the arguments of a longer call. */
 const CLAIM_CALL_LENGTH_MAX = 40;
 const EARLIER_CALLS_MAX = 8;
+const UNLOADED_HELPER = /cannot load tests\/\S+/;
 const NO_STORY: CaseStory = {state: [], steps: []};
 
 interface FailedCase {
   readonly test: DirectTest;
   readonly source: string;
+  /** The path within tests/, without '.ts'. */
+  readonly file: string;
   readonly story: CaseStory | undefined;
 }
 
@@ -77,7 +81,8 @@ export function failureOfAssertion(
 }
 
 /** The student's code threw, or did not end. The case says more than the box's last input. */
-export function failureOfFault(fault: FailureParts, failed: FailedCase): LabFailure {
+export function failureOfFault(reported: FailureParts, failed: FailedCase): LabFailure {
+  const fault = withDoubtAboutTest(reported, `tests/${failed.file}.ts`);
   const {test, story: told = NO_STORY} = failed;
   const story = told.reading === undefined ? told : {...told, steps: [...told.steps, told.reading]};
   const last = story.steps.at(-1);
@@ -95,6 +100,17 @@ export function failureOfFault(fault: FailureParts, failed: FailedCase): LabFail
     ...why !== undefined && (!hasThrown || fault.namesItsMistake === true) && {why},
     ...last.name !== undefined && {call: last.name},
   });
+}
+
+/** run.ts settles the doubt, because a student's value can make a test throw too. */
+function withDoubtAboutTest(fault: FailureParts, file: string): FailureParts {
+  const {kind, rule, claim, stack = [], namesItsMistake} = fault;
+  const unloaded = kind === 'kit' ? UNLOADED_HELPER.exec(claim)?.[0] : undefined;
+  if (unloaded !== undefined) return partsOfTestError(file, `it ${unloaded}.`);
+  const isError = rule === THROWN || rule === REJECTED;
+  if (!isError || namesItsMistake === true || stack.length > 0) return fault;
+  const problem = claim.replace(/^Your code (.*) — [^—]*$/s, 'it $1');
+  return {...fault, testError: {file, problem}};
 }
 
 /** The test's reasons are about its rule, which a failed set-up has not reached. */

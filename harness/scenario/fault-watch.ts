@@ -129,6 +129,7 @@ const RULES: Readonly<Record<Told, Rule>> = {
 
 /** The rule that a thrown error breaks. */
 export const THROWN = RULES.throw.id;
+export const REJECTED = RULES.rejection.id;
 
 /** Why a contract asks for plain JSON, where that is what was broken. */
 const WHY_JSON = 'Messages, records and commands travel as JSON text. A value that JSON cannot ' +

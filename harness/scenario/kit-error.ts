@@ -10,7 +10,9 @@ import type {FailureParts, RuleId} from '../world/lab-failure';
 import {Trace} from '../world/trace';
 import type {ScenarioDefinition} from './definition';
 import type {Outcome} from './outcome';
+import {registry} from './registry';
 import type {Subject} from './subject';
+import {partsOfScenarioError} from './test-error';
 import {kitVersion, writeToken} from './token';
 
 const FRAMES_TOLD = 5;
@@ -28,12 +30,16 @@ export function partsOfKitError(error: unknown): FailureParts {
   };
 }
 
-/** An unexpected error is the kit's, unless it came from a student's own scenario. */
+/** An unexpected error is the kit's, unless it came from a scenario's own code. */
 export function partsOfUnexpected(
   definition: ScenarioDefinition, error: unknown, subject?: Subject,
 ): FailureParts {
   const {partsOfOwnTestError} = require('./own-test-error') as typeof import('./own-test-error');
-  return partsOfOwnTestError(definition, error, subject) ?? partsOfKitError(error);
+  const ofStudent = partsOfOwnTestError(definition, error, subject);
+  if (ofStudent !== undefined) return ofStudent;
+  const ofTest = partsOfScenarioError(definition, error, registry.fileOf(definition));
+  // The stack stays, because the test may have called a faulty function of the kit.
+  return {...partsOfKitError(error), ...ofTest};
 }
 
 /** Of a run of which nothing else can be told. */

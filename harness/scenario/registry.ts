@@ -7,13 +7,14 @@
  */
 import {kitModules} from '../host/surroundings';
 import {WrongUse} from '../system/wrong-use';
-import {courseTestName, courseTestsFolder} from './course-tests';
+import {courseTestsFolder} from './course-tests';
 import type {Place, ScenarioDefinition} from './definition';
 import {folderOf, hasHiddenTests, specFilesOf} from './labs';
 import type {Lab, LabPart, NamedLab} from './labs';
 import type {LabName, ScenarioResult} from './outcome';
 import type {ResultOptions} from './results';
 import type {Subject} from './subject';
+import {blameUnloadedTest} from './test-error';
 
 /** The runner's side of a run under mocha. */
 export interface MochaSession {
@@ -155,7 +156,7 @@ export class Registry {
         kitModules.load(file);
       }
     } catch (error) {
-      throw blamingCourse(error, this.loading ?? '');
+      throw blameUnloadedTest(error, this.loading ?? '');
     } finally {
       this.loading = undefined;
       this.muted = false;
@@ -184,16 +185,6 @@ export class Registry {
       kitModules.forget(this.files.get(definition) ?? '');
     }
   }
-}
-
-/** A course's test that does not load is its author's mistake, and no bug of the kit. */
-export function blamingCourse(error: unknown, file: string): unknown {
-  const name = courseTestName(file);
-  if (name === undefined || error instanceof WrongUse) return error;
-  const message = error instanceof Error ? error.message : String(error);
-  const text = message.replace(/\u001b\[[\d;]*m/g, '');
-  const reason = text.split('\n').find(line => /error TS\d/.test(line)) ?? text.split('\n', 1)[0];
-  return new WrongUse(`the course's tests/${name} cannot be loaded: ${reason}`);
 }
 
 /** The one registry of this process. */

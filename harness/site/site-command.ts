@@ -12,6 +12,7 @@ import type {Choice} from '../instructor/handout/choice';
 import {NotProved} from '../instructor/handout/proof';
 import {describeRecoverable} from '../instructor/handout/recoverable-labs';
 import {WrongUse} from '../system/wrong-use';
+import {proveDirectTests} from './direct-test-proof';
 import {KIT_ZIP} from './kit-page';
 import {findSiteCopy, zipSiteCopy} from './site-copy';
 import type {SiteOptions} from './site-copy';
@@ -25,6 +26,7 @@ export async function siteCommand(folder: string, options: SiteOptions): Promise
   checkSiteFolder(folder);
   try {
     const copy = findSiteCopy(options);
+    await proveDirectTests(copy.choice.labs);
     const {files, start} = await buildSite(copy, openOn);
     writeSite(folder, new Map<string, string | Buffer>([[KIT_ZIP, zipSiteCopy(copy)], ...files]));
     const lines = [`The site has these labs: ${start.units.map(unit => unit.id).join(', ')}.`];

@@ -31,8 +31,8 @@ export interface CheckOptions {
   readonly controlAhead?: typeof controlAhead;
 }
 
-/** A test that throws blames the kit, but these tests are the course's. */
-const KIT_BLAMED = /^This is a bug in the lab kit.*?: /;
+/** These words of a failure are meant for a student. */
+const FOR_STUDENT = ', so it has not judged your code';
 
 type Run = Pick<ClassOptions, 'labs' | 'policy' | 'sandbox'>;
 
@@ -98,7 +98,7 @@ export async function doubtsAboutOwnTests(run: Run): Promise<readonly string[]> 
       const test = grades[0]?.labs.find(graded => graded.lab === lab.number)?.scenarios
         .find(scenario => scenario.name === name);
       if (test?.verdict === 'passed') return [];
-      const reason = test?.reason?.replace(KIT_BLAMED, '') ?? grades[0]?.slips[0];
+      const reason = test?.reason?.replace(FOR_STUDENT, '') ?? grades[0]?.slips[0];
       return `The reference solution fails ${name} in your tests/${courseFile} (${reason}).`;
     });
     const more = failures.length - 1;

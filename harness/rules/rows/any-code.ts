@@ -20,6 +20,10 @@ export const CODE_RULES = {
     title: 'The kit itself fails while it runs a test',
     harm: 'nothing',
   },
+  'error-of-the-test': {
+    title: 'A test stops with an error in its own code',
+    harm: 'nothing',
+  },
   'events-come-to-an-end': {
     title: 'The code causes an endless stream of events',
     harm: 'progress',

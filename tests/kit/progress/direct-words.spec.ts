@@ -33,7 +33,7 @@ async function failureOf(body: Body, why?: DirectHead['why']): Promise<FailurePa
       story = structuredClone(told);
     }));
   } catch (error) {
-    const found = {test, source: '§7', story};
+    const found = {test, file: '1-log/direct/log', source: '§7', story};
     const {parts} = error instanceof CaseFailed ? failureOfMismatch(error.mismatch, found)
       : failureOfFault(THROWN, found);
     expect(parts.claim).to.match(FIRST_LINES.contract);

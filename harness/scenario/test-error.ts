@@ -1,0 +1,78 @@
+/**
+ * Reports an error in a test of a lab or a course, with the test's file.
+ *
+ * Promises: such a failure has the kind 'kit', so it names no suspect and the grader flags it.
+ * Read next: host/test-imports.js; own-test-error.ts, for a test that a student wrote.
+ */
+import {kitModules, path, root, scripts} from '../host/surroundings';
+import {WrongUse} from '../system/wrong-use';
+import type {FailureParts, RuleId} from '../world/lab-failure';
+import {courseTestName} from './course-tests';
+import type {ScenarioDefinition} from './definition';
+
+export const ERROR_OF_TEST: RuleId = 'error-of-the-test';
+
+/** This captures the file and the line in '    at body (/kit/tests/1-log/a.spec.ts:12:5)'. */
+const FRAME = /^\s+at (?:[^/\\]*? \()?((?:\/|[A-Za-z]:\\).*):(\d+):\d+\)?$/;
+/** A test beyond such a frame has only waited for the code that threw, or has only imported it. */
+const END_OF_CALLS = /^\s+at (async|\S*loadTypeScript) /;
+
+export function partsOfTestError(place: string, problem: string): FailureParts {
+  return {
+    kind: 'kit', rule: ERROR_OF_TEST, form: place, namesItsMistake: true, code: [],
+    claim: `The test itself failed in ${place}, so it has not judged your code: ${problem}`,
+  };
+}
+
+/** Returns undefined if nothing points to the test. */
+export function partsOfScenarioError(
+  {courseFile}: ScenarioDefinition, error: unknown, specFile = '',
+): FailureParts | undefined {
+  // In the site's bundle a stack names no file.
+  const isBundled = kitModules.ofNode === undefined;
+  const knownFile = isBundled ? nameTestCode(specFile) : undefined;
+  const place = findTestLine(error) ?? (courseFile && `tests/${courseFile}`) ?? knownFile;
+  return place === undefined ? undefined : partsOfTestError(place, readProblem(error));
+}
+
+/** A test that does not load is its author's mistake. Any other error is returned as it is. */
+export function blameUnloadedTest(error: unknown, specFile: string): unknown {
+  const spec = nameTestCode(specFile);
+  // An example of a unit test imports the student's files.
+  if (spec === undefined || !spec.endsWith('.spec.ts') || error instanceof WrongUse) return error;
+  const {requireStack: [importer] = [], syscall} =
+    Object(error) as {requireStack?: readonly string[]; syscall?: string};
+  const place = importer === undefined ? findTestLine(error) : nameTestCode(importer);
+  const isOfCourse = courseTestName(specFile) !== undefined;
+  if (!isOfCourse && (place === undefined || syscall !== undefined)) return error;
+  const owner = isOfCourse ? 'the course\'s' : 'the test file';
+  const where = place === undefined || place === spec ? '' : `${place}: `;
+  return new WrongUse(`${owner} ${spec} cannot be loaded: ${where}${readProblem(error)}`);
+}
+
+/** Returns a path such as 'tests/1-log/a.ts', or undefined for a file of no lab and no course. */
+function nameTestCode(file: string): string | undefined {
+  const inCourse = courseTestName(file);
+  if (inCourse !== undefined) return `tests/${inCourse}`;
+  const name = path.relative(root, file).replaceAll(path.sep, '/');
+  return /^tests\/(?!kit\/)/.test(name) ? name : undefined;
+}
+
+/** The outermost file counts, because a helper throws if the test calls it wrongly. */
+function findTestLine(error: unknown): string | undefined {
+  if (!(error instanceof Error)) return undefined;
+  let found: {readonly name: string; readonly line: string} | undefined;
+  for (const frame of scripts.mapStack(error.stack ?? '').split('\n')) {
+    if (END_OF_CALLS.test(frame)) break;
+    const [, file, line = ''] = FRAME.exec(frame) ?? [];
+    const name = file && nameTestCode(file);
+    if (name !== undefined && name !== found?.name) found = {name, line};
+  }
+  return found && `${found.name}:${found.line}`;
+}
+
+function readProblem(error: unknown): string {
+  const message = error instanceof Error ? error.message : String(error);
+  const lines = message.replace(/\u001b\[[\d;]*m/g, '').split('\n');
+  return lines.find(line => /error TS\d/.test(line)) ?? lines[0]!;
+}

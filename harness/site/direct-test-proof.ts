@@ -1,0 +1,33 @@
+/**
+ * Runs a site's direct tests on the reference, before the site is built.
+ *
+ * A browser has no reference, so it would blame a visitor for an error in such a test.
+ * Read next: scenario/test-error.ts.
+ */
+import {InProcessHost} from '../host/in-process-host';
+import {NotProved} from '../instructor/handout/proof';
+import type {Lab} from '../scenario/labs';
+import {registry} from '../scenario/registry';
+import {runSeed} from '../scenario/run';
+import {findSubject} from '../scenario/subject';
+import {ERROR_OF_TEST} from '../scenario/test-error';
+
+/** @throws NotProved, or WrongUse if a test of any kind cannot be loaded. */
+export async function proveDirectTests(labs: readonly Lab[]): Promise<void> {
+  const tests = labs
+    .filter(lab => lab.elective === undefined)
+    .flatMap(lab => registry.homeScenariosOf({lab}))
+    .filter(test => test.options.isUngraded === true);
+  const subject = findSubject('reference');
+  const host = new InProcessHost();
+  try {
+    for (const test of tests) {
+      const {outcome: {failure}} = await runSeed(test, {subject, host, seed: 1});
+      if (failure?.parts.rule !== ERROR_OF_TEST) continue;
+      throw new NotProved(`the test in ${failure.parts.form} has an error. ` +
+        `See it with: npx flotilla replay ${failure.token}`);
+    }
+  } finally {
+    await host.close();
+  }
+}
