@@ -1,7 +1,8 @@
 /**
  * The mutants of each release load, and today's tests catch them in that release's solution.
  *
- * Instructors write theirs in the same form, and name the same tests.
+ * Instructors write theirs in the same form, and name the same tests. Usually three of each
+ * release's changed mutants run, and at full size all of them.
  * Read next: mutants.spec.ts, for a mutant whose text the reference no longer has.
  */
 import {expect} from 'chai';
@@ -13,7 +14,7 @@ import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {itAtFullSize} from '../full-size';
+import {bySize} from '../full-size';
 import {editedText} from '../mutants/edited-text';
 import {allMutants} from '../mutants/lay-over';
 import type {Mutant} from '../mutants/mutant';
@@ -67,11 +68,15 @@ describe('the mutants', () => {
         expect(await listSurvivors(sample, solution.folder, host)).to.deep.equal([]);
       });
 
-      itAtFullSize('are caught: all that have changed since', async () => {
+      it('are caught: those that have changed since', async () => {
         const changed = mutants.filter(mutant => !tried.has(fingerprint(mutant)));
         for (const mutant of changed) tried.add(fingerprint(mutant));
-        expect(await listSurvivors(changed, solution.folder, host))
-          .to.have.members(SURVIVORS_BY_RELEASE[release] ?? []);
+        const spared = SURVIVORS_BY_RELEASE[release] ?? [];
+        // A survivor runs all tests of its lab, which takes long.
+        const others = changed.filter(({lab, id}) => !spared.includes(`${lab} ${id}`));
+        const sample = bySize({usual: others.slice(0, 3), full: changed});
+        expect(await listSurvivors(sample, solution.folder, host))
+          .to.have.members(bySize({usual: [], full: spared}));
       });
     });
   }

@@ -2,7 +2,8 @@
  * A complete submission of an earlier release is complete today: it has every point there is.
  *
  * Usually the oldest solution of a lab runs the first scenario of each spec file, and later ones
- * the first of each part. At full size each runs all, and the first release's is graded.
+ * the first of each part. The first release's is also graded, on the first scenario of each lab. At
+ * full size all scenarios run.
  * Read next: results.long.spec.ts, which then grades it in labs 1 and 5.
  */
 import {expect} from 'chai';
@@ -10,11 +11,14 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Watchdog} from '../../../harness/host/watchdog';
+import type {Grade} from '../../../harness/instructor/points/grade';
+import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
 import {flotilla} from '../cli/run-flotilla';
 import {RELEASES, labsOf, releasesWith, unpacked} from './fixtures';
-import {itAtFullSize, oneOfEachKind} from '../full-size';
+import {bySize, oneOfEachKind} from '../full-size';
+import {shortGrading} from '../grade/run/short-grading';
 import {allScenarios, claimsOf, needs, resultsOn} from '../protocols/own-raft/programs';
 
 const LABS = ['2', '3', '4', '6', '7'];
@@ -78,22 +82,26 @@ for (const release of releasesWith('class')) {
   describe(`a complete hand-in of ${release}`, () => {
     const handedIn = unpacked(release, 'class');
 
-    itAtFullSize('has full points in every other lab', () => {
+    it('has full points in every other lab', () => {
       const submission = path.join(handedIn.folder, 'submissions/ada-complete');
       const report = path.join(handedIn.folder, 'ada.json');
+      const firstTests = LABS.map(lab => registry.scenariosOf(findLab(lab))[0]!.name);
       const {code, err} = flotilla([
         'grade-one', submission, '--format', 'json', '--out', report,
         ...LABS.flatMap(lab => ['--lab', lab]),
-      ]);
+      ], bySize({usual: shortGrading(...firstTests), full: {}}));
       expect(code, err).to.equal(0);
-      const {labs} = JSON.parse(fs.readFileSync(report, 'utf8')) as {labs: readonly LabPoints[]};
+      const {labs} = JSON.parse(fs.readFileSync(report, 'utf8')) as Grade;
       expect(labs).to.have.length(LABS.length);
-      expect(labs.filter(({points, pointsMost}) => points < pointsMost)).to.deep.equal([]);
+      const tests = labs.flatMap(lab => lab.scenarios);
+      expect(tests.map(test => test.name)).to.include.members(firstTests);
+      const graded = bySize<readonly Points[]>({usual: tests, full: labs});
+      expect(graded.filter(({points, pointsMost}) => points < pointsMost)).to.deep.equal([]);
     });
   });
 }
 
-interface LabPoints {
+interface Points {
   readonly points: number;
   readonly pointsMost: number;
 }

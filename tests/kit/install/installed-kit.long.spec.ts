@@ -22,7 +22,7 @@ import {run} from '../../../harness/system/run-command';
 import {copyKit} from '../../../harness/tools/versions/kit-copy';
 import {edit, flotilla as inClone} from '../cli/run-flotilla';
 import {eventually} from '../waiting';
-import {IS_FULL_SIZE, bySize, itAtFullSize} from '../full-size';
+import {IS_FULL_SIZE, bySize} from '../full-size';
 import {installFromGit, KIT_PACKAGE, packagesFromNpm} from './install-from-git';
 
 type Files = Readonly<Record<string, string>>;
@@ -105,7 +105,7 @@ describe('an installed kit', () => {
       .to.include('Same code: the same run.');
   });
 
-  itAtFullSize('passes what is right, and shows which of the project\'s lines ran', async () => {
+  it('passes what is right, and shows which of the project\'s lines ran', async () => {
     expect(await flotilla('coverage', 'log', '--subject', 'mine/ada'))
       .to.match(/\n\d+ passed, 0 failed\n/).and.match(/log\.ts +\| +[6-9]/);
     expect(fs.existsSync(path.join(project, 'coverage/index.html'))).to.equal(true);
@@ -133,7 +133,7 @@ describe('an installed kit', () => {
     expect(filesIn(path.join(project, 'students'))).to.deep.equal(Object.fromEntries(expected));
   });
 
-  itAtFullSize('makes the autograder that a clone makes', async () => {
+  it('makes the autograder that a clone makes', async () => {
     await cachedFlotilla('gradescope', '--out', 'autograder.zip');
     inClone(['gradescope', '--out', path.join(top, 'autograder.zip')]);
     const [made, expected] = [project, top]

@@ -2,6 +2,7 @@
  * The labs of docs/own-lab.md, today's and each release's, work in a copy of today's kit. So do the
  * kit's own tests and commands with those labs in place.
  *
+ * Only at full size does the copy run all its checks and tests, prove a release and build a site.
  * Read next: page-labs.ts; ../shipped-labs.ts, for a test that fails here.
  */
 import {expect} from 'chai';
@@ -55,7 +56,7 @@ function describeLab(): void {
       .to.match(/not written yet: timeOfSend\(\) +skeleton\/lamport[\d-]*\/clock\.ts/);
   });
 
-  itAtFullSize('warns students of a file name that labs share, but not in other labs', async () => {
+  it('warns students of a file name that labs share, but not in other labs', async () => {
     const {kit, labs} = await kitWithLabs();
     const warning = 'Single uploads lose their folder';
     const testOwnLab = `npm test -- ${labs[0]!.name} --subject reference`;
@@ -123,9 +124,10 @@ function describeKitTests(): void {
 }
 
 function describeCommands(): void {
-  itAtFullSize('works with the commands and the policy of its page', async () => {
+  it('works with the commands and the policy of its page', async () => {
     const {kit, labs} = await kitWithLabs();
-    await tryEach(labs, ({number, name, policy, commands}) => {
+    const tried = bySize({usual: labs.slice(0, 1), full: labs});
+    await tryEach(tried, ({number, name, policy, commands}) => {
       kit.write('policy.json', policy);
       for (const command of commands) {
         const line = command
@@ -138,11 +140,16 @@ function describeCommands(): void {
     });
   });
 
-  itAtFullSize('is in the status and in students\' copies, and lets a site be made', async () => {
+  it('has steps, and is in the status', async () => {
     const {kit, labs} = await kitWithLabs();
-    const {number, name} = labs.at(-1)!;
+    const {name} = labs.at(-1)!;
     expect(kit.type(`npm test -- ${name} --step 1`)).to.include('\n1 passed, 0 failed');
     expect(kit.type('npx flotilla status --subject reference')).to.include(name);
+  });
+
+  itAtFullSize('is in a proven copy and a learner\'s, and lets a site be made', async () => {
+    const {kit, labs} = await kitWithLabs();
+    const {number, name} = labs.at(-1)!;
     kit.type(`npm run handout -- --labs ${number} --out ../proven`);
     kit.type('npx flotilla learn ../mine --no-install');
     expect(kit.read(`../mine/labs/${number}-${name}/README.md`)).to.include('### 1. Sending');

@@ -9,7 +9,6 @@ import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {program} from '../../cli/run-flotilla';
-import {itAtFullSize} from '../../full-size';
 import {asModule, errorsIn, expectAsShown} from '../../house/typescript-samples';
 import {writeFiles} from '../../submission/drawn-skeleton';
 import {kitCopy} from '../kit-with-tests';
@@ -82,8 +81,7 @@ describe('the code of each manual', () => {
     });
   });
 
-  // The usual run has today's samples in ../../house/typescript-page.spec.ts.
-  itAtFullSize('has the values and type errors that the primer shows', async () => {
+  it('has the values and type errors that the primer shows', async () => {
     const blocks = await blocksOfKind('code');
     const samples = blocks.filter(({file}) => file === PRIMER);
     const errors = await errorsIn(samples.map(({text}) => asModule(text)));

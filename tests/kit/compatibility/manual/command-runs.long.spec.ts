@@ -1,10 +1,11 @@
 /**
  * Runs the command lines in the blocks of every manual, with the files that they name.
  *
+ * Of the lines that only earlier manuals have, the usual run takes the oldest.
  * Read next: reader-files.ts.
  */
 import {expect} from 'chai';
-import {IS_FULL_SIZE, itAtFullSize} from '../../full-size';
+import {IS_FULL_SIZE, bySize} from '../../full-size';
 import {useShortGrading} from '../../grade/run/short-grading';
 import {commandLines, flotillaWords, hasPlaceholder} from './command-lines';
 import type {CommandLine} from './command-lines';
@@ -66,23 +67,24 @@ function run(kit: EditedKit, line: CommandLine): void {
   if (complaint !== undefined) expect(output).to.include(complaint);
 }
 
-async function runAll(isChosen: (line: CommandLine) => boolean): Promise<void> {
-  const lines = await commandLines();
-  const kit = new EditedKit();
-  try {
-    writeReaderFiles(kit);
-    await tryEach(lines.filter(isRun).filter(isChosen), line => run(kit, line));
-  } finally {
-    kit.remove();
-  }
-}
-
 describe('the blocks of commands', () => {
   // One test of each lab that the reader has solved shows that a command grades.
   if (!IS_FULL_SIZE) useShortGrading('append', 'receiver-1');
 
-  it('run to their end in today\'s manual', () => runAll(({release}) => release === TODAY));
+  let kit: EditedKit;
+  let lines: readonly CommandLine[];
+  before(async () => {
+    kit = new EditedKit();
+    writeReaderFiles(kit);
+    lines = (await commandLines()).filter(isRun);
+  });
+  after(() => kit.remove());
 
-  itAtFullSize('run to their end in the manuals of earlier releases', () =>
-    runAll(({release}) => release !== TODAY));
+  it('run to their end in today\'s manual', () =>
+    tryEach(lines.filter(({release}) => release === TODAY), line => run(kit, line)));
+
+  it('run to their end in the manuals of earlier releases', () => {
+    const former = lines.filter(({release}) => release !== TODAY);
+    return tryEach(bySize({usual: former.slice(-1), full: former}), line => run(kit, line));
+  });
 });

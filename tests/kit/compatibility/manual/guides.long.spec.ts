@@ -1,6 +1,7 @@
 /**
  * The guide to a first term and the shell scripts of every manual run with today's kit.
  *
+ * The usual run tries only the oldest script for Slurm, on one scenario.
  * Read next: ../../course-folder/first-term.long.spec.ts, which follows today's guide.
  */
 import {expect} from 'chai';
@@ -13,7 +14,8 @@ import type {Grade} from '../../../../harness/instructor/points/grade';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {Instructor} from '../../course-folder/instructor';
-import {itAtFullSize} from '../../full-size';
+import {IS_FULL_SIZE, bySize, itAtFullSize} from '../../full-size';
+import {shortGrading} from '../../grade/run/short-grading';
 import {writeFiles} from '../../submission/drawn-skeleton';
 import {EditedKit} from './edited-kit';
 import {TODAY, manualFiles, tryEach} from './pages';
@@ -67,9 +69,12 @@ function gradeWithScript({file, text}: Excerpt): void {
     for (const name of LAB_FILES) {
       kit.write(`submissions/ada/skeleton/${name}`, kit.read(`reference/${name}`));
     }
-    execFileSync('bash', ['-ec', use, file], {cwd: kit.folder, stdio: 'pipe'});
+    const env = {...process.env, ...bySize({usual: shortGrading('append'), full: {}})};
+    execFileSync('bash', ['-ec', use, file], {cwd: kit.folder, env, stdio: 'pipe'});
     const {labs} = JSON.parse(kit.read('results/ada.json')) as Grade;
-    expect(labs.find(({lab}) => lab === 1)?.points).to.equal(8);
+    const {points, scenarios} = labs.find(({lab}) => lab === 1)!;
+    expect(scenarios[0]?.verdict).to.equal('passed');
+    if (IS_FULL_SIZE) expect(points).to.equal(8);
   } finally {
     kit.remove();
   }
@@ -81,13 +86,13 @@ describe('the guides of each manual', () => {
     await tryEach(pages.filter(({release}) => release !== TODAY), followGuide);
   });
 
-  itAtFullSize('have shell scripts that grade a class', async function (this: Mocha.Context) {
-    if (spawnSync('parallel', ['--version']).status !== 0) {
+  it('have shell scripts that grade a class', async function (this: Mocha.Context) {
+    if (IS_FULL_SIZE && spawnSync('parallel', ['--version']).status !== 0) {
       Object.assign(this.test!, {skipReason: 'needs GNU parallel'});
       this.skip();
     }
     const files = await manualFiles();
     const scripts = files.filter(({file}) => file.endsWith('.sh') && file !== NEEDS_GITHUB);
-    await tryEach(scripts, gradeWithScript);
+    await tryEach(bySize({usual: scripts.slice(-1), full: scripts}), gradeWithScript);
   });
 });

@@ -1,10 +1,11 @@
 /**
  * Every recipe of every manual works: each section and table row whose title begins with "add a".
  *
+ * The usual run follows only the newest version of each.
  * Read next: recipes.ts.
  */
 import {expect} from 'chai';
-import {itAtFullSize} from '../../full-size';
+import {bySize} from '../../full-size';
 import {EditedKit} from './edited-kit';
 import {distinct, isMarkdown, manualFiles, tryEach} from './pages';
 import type {Excerpt} from './pages';
@@ -33,7 +34,7 @@ async function followAll({fits, reads, follow}: Trial): Promise<void> {
     const read = codeIn(recipe).filter(code => reads?.test(code));
     return [...new Set(read)].sort().join();
   });
-  await tryEach(versions, recipe => {
+  await tryEach(bySize({usual: versions.slice(0, 1), full: versions}), recipe => {
     const kit = new EditedKit();
     try {
       kit.addToGit();
@@ -53,6 +54,6 @@ describe('the recipes of each manual', () => {
   });
 
   for (const trial of TRIALS) {
-    itAtFullSize(`can be followed: ${trial.fits.source.slice(1)}`, () => followAll(trial));
+    it(`can be followed: ${trial.fits.source.slice(1)}`, () => followAll(trial));
   }
 });
