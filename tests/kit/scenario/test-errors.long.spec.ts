@@ -63,8 +63,6 @@ describe('an error in a test', () => {
 });
 
 function describeLoading(kit: () => EditedKit): void {
-  const refusal = `exit 2 flotilla: the test file ${SPEC} cannot be loaded:`;
-
   it('names a missing name, although using it would throw nothing', () => {
     writeDirectTest(kit(), 'run.expect("lastIndex", index, GONE);');
     expect(run(kit()))
@@ -80,7 +78,9 @@ function describeLoading(kit: () => EditedKit): void {
 
   it('grades nobody', () => {
     writeScenario(kit(), 'GONE();');
-    expect(run(kit(), GRADE)).to.include(`${refusal} it imports GONE`);
+    expect(run(kit(), GRADE))
+      .to.include(`the test file ${SPEC} cannot be loaded: it imports GONE`)
+      .and.match(/^exit 3 /);
   });
 }
 
