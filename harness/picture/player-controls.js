@@ -7,6 +7,7 @@
  * describe the two kinds of page.
  */
 'use strict';
+const {isForInputMethod} = require('./input-method');
 const {openKeyHelp} = require('./key-help');
 const {availableKeys} = require('./player-keys');
 
@@ -227,6 +228,7 @@ function readKey(event) {
  * @param {string} key
  */
 function isForFocusedElement(event, key) {
+  if (isWithin(event, TEXT_INPUTS) && isForInputMethod(event)) return true;
   if (isWithin(event, 'dialog, textarea, [contenteditable]')) return true;
   if (isWithin(event, `${TEXT_INPUTS}, .sheet select`)) return key !== 'Escape';
   if (isWithin(event, '[type=radio]') && key.startsWith('Arrow')) return true;

@@ -14,6 +14,7 @@ import {EditorState, Transaction} from '@codemirror/state';
 import type {Extension} from '@codemirror/state';
 import {EditorView, highlightActiveLine, keymap, lineNumbers} from '@codemirror/view';
 import {classHighlighter} from '@lezer/highlight';
+import {isForInputMethod} from '../../picture/input-method';
 import {button, byId, showNotice} from './elements';
 import {showPane} from './panes';
 import {loadPiece} from './pieces';
@@ -52,7 +53,13 @@ export class Editor {
   private tabs: readonly string[] = [];
   private path = '';
 
-  constructor(private readonly work: SavedWork, private readonly types: TypeService) {}
+  constructor(private readonly work: SavedWork, private readonly types: TypeService) {
+    // CodeMirror leaves an input method its keys in the code, but not in the fields of its search.
+    this.view.dom.addEventListener('keydown', event => {
+      const isInField = event.target instanceof HTMLInputElement;
+      if (isInField && isForInputMethod(event)) event.stopPropagation();
+    }, {capture: true});
+  }
 
   /** The name of the open file within the skeleton, unless it is a file of the kit. */
   get name(): string | undefined {

@@ -3,6 +3,7 @@
  *
  * Read next: labs.html; steps/navigation.ts; tests-panel.ts; editor.ts.
  */
+import {isForInputMethod} from '../../picture/input-method';
 import {hasShortWay, isShortWayFinished} from '../../progress/way-progress';
 import type {WayName} from '../../progress/ways';
 import type {RecordsByUnit} from '../engine/messages';
@@ -73,6 +74,7 @@ class LabsPage implements Actions {
     byId('hand-in').onclick = () => this.handIn();
     addEventListener('unhandledrejection', ({reason}) => showNotice((reason as Error).message));
     addEventListener('keydown', event => {
+      if (isForInputMethod(event)) return;
       if (!(event.ctrlKey || event.metaKey) || !['Enter', 's'].includes(event.key)) return;
       event.preventDefault();
       if (this.console.ownsOpenFile) this.console.runOpenFile();

@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import type {Browser, Locator, Page} from 'playwright-core';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
+import {WITHOUT_LATE_APIS, pressWhileComposing} from '../grade/reports/html/like-safari';
 import {OpenedCourse} from './opened-course';
 import type {TrialCourse} from './trial-course';
 import {gradeOfStudent, makeGradedTrial, readReviews} from './trial-sheet';
@@ -101,6 +102,44 @@ describe('marking on the page', () => {
 
     expect(readReviews(trial)).to.deep.equal({s100: 4});
     expect(comments('s100')).to.deep.equal(['log.ts:2 Name this constant.', 'See Figure 2.']);
+    expect(incidents).to.deep.equal([]);
+  });
+
+  it('leaves an input method its keys', async () => {
+    await opened.send(await opened.edit('Ben', 'comment', '任期を確認'));
+    await open('submissions/s100.html');
+    await press('c');
+    await page.keyboard.insertText('任期');
+    await sees(entry('General comment'), '任期を確認');
+    expect(await pressWhileComposing(page, 'ArrowDown', 'Escape', 'Control+Enter', 'n'))
+      .to.deep.equal([]);
+    await press('Escape', 'a', '2', 'Enter');
+    await page.keyboard.insertText('発表');
+    expect(await pressWhileComposing(page, 'Enter', 'Escape')).to.deep.equal([]);
+    await page.keyboard.type(' bonus');
+    await press('Enter');
+    await sees(entry('Adjustment'), 'Saved.');
+    expect(gradeOfStudent(trial, 's100').adjustments?.map(({reason}) => reason))
+      .to.deep.equal(['発表 bonus']);
+  });
+
+  it('moves the focus only to what is shown, in a browser without checkVisibility', async () => {
+    await page.addInitScript(WITHOUT_LATE_APIS);
+    await open('submissions/s100.html');
+    const focused = page.locator(':focus');
+    await page.locator('#tab-links a').last().click();
+    await page.locator('.code').waitFor({state: 'hidden'});
+    await press('l', 'Home');
+    expect(incidents).to.deep.equal([]);
+    expect(await focused.innerText()).to.include('log.ts');
+    await page.evaluate(`for (const file of document.querySelectorAll('.file')) file.open = false`);
+    await press('End');
+    expect(await page.locator('.file > summary').last().and(focused).count()).to.equal(1);
+
+    await press('c', 'x', 'Control+Enter');
+    await entry('General comment').getByRole('button', {name: 'Remove'}).press('Enter');
+    await sees(entry('General comment'), 'Removed.');
+    expect(await focused.getAttribute('aria-label')).to.equal('General comment');
     expect(incidents).to.deep.equal([]);
   });
 

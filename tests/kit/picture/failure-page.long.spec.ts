@@ -13,6 +13,7 @@ import {
   isThere, launch, skipWithoutBrowser, violationsOf, visit,
 } from '../grade/reports/html/browser';
 import type {Visit} from '../grade/reports/html/browser';
+import {pressWhileComposing} from '../grade/reports/html/like-safari';
 import {TraceBuilder, failed} from '../report/trace-builder';
 import {FAILING_LABS, failureOfLab, longFailure} from './runs';
 import type {FailingLab} from './runs';
@@ -95,6 +96,17 @@ describe('the page of a failure', () => {
     expect(await page.locator('.arrow').count()).to.be.above(3);
     expect(await page.locator('.stretch').count()).to.equal(1);
     expect(incidents).to.deep.equal([]);
+  });
+
+  it('leaves an input method its Escape in the filter of steps', async () => {
+    const {page} = await open(results.get('6')!);
+    const field = page.getByLabel('Only steps with this text');
+    await page.keyboard.press('d');
+    await page.getByText('Filter', {exact: true}).click();
+    await field.focus();
+    expect(await pressWhileComposing(page, 'Escape')).to.deep.equal([]);
+    await page.keyboard.press('Escape');
+    await field.waitFor({state: 'hidden'});
   });
 
   it('shows the moment of the failure without its script', async () => {

@@ -4,6 +4,7 @@ import path from 'node:path';
 import {pathToFileURL} from 'node:url';
 import type {Browser, Page} from 'playwright-core';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
+import {WITHOUT_LATE_APIS, pressWhileComposing} from '../grade/reports/html/like-safari';
 import {builtSite} from './built-site';
 
 const PHONE = {viewport: {width: 360, height: 664}, reducedMotion: 'reduce'} as const;
@@ -18,6 +19,7 @@ describe('the search of a site on the disk', () => {
     top = pathToFileURL(path.join(await builtSite(), '/')).href;
     browser = await launch();
     page = await (await browser.newContext(PHONE)).newPage();
+    await page.addInitScript(WITHOUT_LATE_APIS);
     page.on('request', request => requests.push(request.url()));
   });
   after(() => browser?.close());
@@ -49,6 +51,15 @@ describe('the search of a site on the disk', () => {
     expect(await page.inputValue('#search-words')).to.equal('witness');
     await page.keyboard.type('lease');
     expect(await page.inputValue('#search-words')).to.equal('lease');
+  });
+
+  it('leaves an input method its keys', async () => {
+    await page.goto(`${top}kit.html`);
+    await page.keyboard.type('/leader');
+    await page.waitForSelector('#search-hits a');
+    expect(await pressWhileComposing(page, 'ArrowUp', 'ArrowDown', 'Escape')).to.deep.equal([]);
+    expect(await pressWhileComposing(page, 'Enter')).to.deep.equal([]);
+    expect(await page.isVisible('#search-words:focus')).to.equal(true);
   });
 
   it('leaves the editor its keys', async () => {

@@ -8,6 +8,7 @@ import {chooseTarget, listTargets} from '../../../harness/site/page/steps/step-t
 import {findMentionsByStep} from '../../../harness/site/step-mentions';
 import {itAtFullSize} from '../full-size';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
+import {pressWhileComposing} from '../grade/reports/html/like-safari';
 import {builtSite} from './built-site';
 import {SiteHost, Student} from './site-visit';
 
@@ -114,6 +115,16 @@ describe('the steps on the site', () => {
       expect([...faults, ...errors]).to.deep.equal([]);
     });
   }
+
+  it('leave an input method its keys in the editor\'s search', async () => {
+    const {page} = await visit('#lab-1/2');
+    await page.press('.cm-content', 'ControlOrMeta+f');
+    await page.waitForSelector('.cm-search input:focus');
+    expect(await pressWhileComposing(page, 'Control+Enter', 'Escape')).to.deep.equal([]);
+    await page.keyboard.press('Escape');
+    expect(await page.isVisible('.cm-search')).to.equal(false);
+    expect(await pressWhileComposing(page, 'Control+s')).to.deep.equal([]);
+  });
 
   it('bring the editor back when it is asked for', async () => {
     const {page} = await visit('#lab-1/1');

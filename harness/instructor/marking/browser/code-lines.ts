@@ -5,7 +5,7 @@
  * so code can still be copied.
  * Read next: student-marks.ts; ../../reports/html/code/code-file.ts, which writes the lines.
  */
-import {reveal} from './elements';
+import {isRendered, reveal} from './elements';
 
 const STEPS: Readonly<Record<string, number>> = {
   ArrowDown: 1, j: 1, ArrowUp: -1, k: -1, PageDown: 10, PageUp: -10, End: Infinity, Home: -Infinity,
@@ -72,7 +72,7 @@ export class CodeLines {
   /** A fold is a stop too, so Enter can open it on the way. */
   private move(from: HTMLElement, step: number): void {
     const stops = [...this.pane.querySelectorAll<HTMLElement>('summary, .lines > li')]
-      .filter(stop => stop.checkVisibility());
+      .filter(isRendered);
     const position = Math.max(0, Math.min(stops.length - 1, stops.indexOf(from) + step));
     stops[position]!.focus({preventScroll: true});
     stops[position]!.scrollIntoView({block: 'nearest'});

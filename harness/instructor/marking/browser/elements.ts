@@ -36,6 +36,13 @@ export function openDialog(title: string, ...children: readonly Child[]): void {
   dialog.showModal();
 }
 
+/** Safari has `checkVisibility` only since version 17.4. */
+export function isRendered(element: Element): boolean {
+  // Chromium gives the content of a closed fold a size too.
+  const isFolded = element.closest('details:not([open]) > :not(summary)') !== null;
+  return !isFolded && element.getClientRects().length > 0;
+}
+
 /** Unfolds whatever hides an element, and goes to its tab. */
 export function reveal(element: HTMLElement): void {
   const fold = element.closest<HTMLDetailsElement>('details:not([open])');
@@ -45,5 +52,5 @@ export function reveal(element: HTMLElement): void {
     return;
   }
   const tab = element.closest('section.tab');
-  if (tab?.checkVisibility() === false) location.hash = tab.id;
+  if (tab !== null && !isRendered(tab)) location.hash = tab.id;
 }

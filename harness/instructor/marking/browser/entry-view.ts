@@ -4,8 +4,9 @@
  * Promises: if a button with the focus disappears, the focus stays in the entry.
  * Read next: entry-editor.ts, which decides what is shown.
  */
+import {isForInputMethod} from '../../../picture/input-method';
 import type {EntryValue} from '../edits/protocol';
-import {actButton, textTag, makeRow, setText} from './elements';
+import {actButton, isRendered, textTag, makeRow, setText} from './elements';
 import {entryInWords} from './entry-fields';
 import type {EntryFields} from './entry-fields';
 
@@ -82,12 +83,12 @@ export class EntryView {
     if (question?.isConnected !== true) this.question.replaceChildren(question ?? '');
     this.element.classList.toggle('filled', isComment && (isSet || isOpen));
     this.element.hidden = !isWriting && !isSet && add.hidden && state.message === '';
-    if (focused?.checkVisibility() === false) this.element.focus();
+    if (focused !== null && !isRendered(focused)) this.element.focus();
   }
 }
 
 function handleKey(event: KeyboardEvent, fields: EntryFields, acts: EntryActs): void {
-  if (event.isComposing) return;
+  if (isForInputMethod(event)) return;
   const {isComment, value, reason} = fields;
   const isInField = (event.target as HTMLElement).matches('input, textarea');
   const isSubmit = isComment ? event.ctrlKey || event.metaKey : isInField && !event.shiftKey;

@@ -4,6 +4,7 @@
  * The arrow keys lead from the end of the text into the offers, and Enter takes one.
  * Read next: entry-fields.ts.
  */
+import {isForInputMethod} from '../../../picture/input-method';
 import type {EarlierText} from '../edits/protocol';
 import {actButton, textTag} from './elements';
 
@@ -25,6 +26,7 @@ export function suggestionsFor(
   field.addEventListener('input', draw);
   field.addEventListener('focus', draw);
   field.addEventListener('keydown', event => {
+    if (isForInputMethod(event)) return;
     const first = list.querySelector('button');
     const isAtEnd = field.selectionStart === field.value.length;
     if (event.key !== 'ArrowDown' || !isAtEnd || first === null) return;

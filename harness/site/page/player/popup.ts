@@ -31,6 +31,8 @@ export class Popup {
   }
 
   get isOpen(): boolean {
+    // Safari before 17 throws at this selector. A recording opens no menu, so it still plays there.
+    if (this.opener === undefined) return false;
     return this.sheet.matches(':popover-open');
   }
 

@@ -3,6 +3,7 @@
  *
  * Read next: opener.ts, which has opened the dialog; ../../search/passage-index.ts.
  */
+import {isForInputMethod} from '../../../picture/input-method';
 import type {TextPiece} from '../../search/excerpt';
 import {PassageIndex} from '../../search/passage-index';
 import type {Findings, Hit} from '../../search/passage-index';
@@ -52,7 +53,7 @@ function drawPiece({text, isMarked}: TextPiece): Child {
 }
 
 function onKeyDown(event: KeyboardEvent): void {
-  if (event.isComposing) return;
+  if (isForInputMethod(event)) return;
   const stops = [field, ...list.querySelectorAll('a')];
   const position = stops.findIndex(stop => stop === event.target);
   if (event.key === 'ArrowDown') stops[position + 1]?.focus();

@@ -5,6 +5,7 @@
  * the tab's last query, which is selected so that typing replaces it.
  * Read next: dialog.html; main.ts.
  */
+import {isForInputMethod} from '../../../picture/input-method';
 import {byId} from '../elements';
 import {loadScriptOnce} from '../pieces';
 import {tryStorage} from '../versions/mirrored-storage';
@@ -67,7 +68,7 @@ function addDialog(): void {
   };
   dialog.onkeydown = event => {
     // Escape would first empty the field.
-    if (event.key !== 'Escape' || event.isComposing) return;
+    if (event.key !== 'Escape' || isForInputMethod(event)) return;
     event.preventDefault();
     dialog.close();
   };

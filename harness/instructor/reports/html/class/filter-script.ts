@@ -8,6 +8,8 @@
  * Figures are those of class-figures.ts. Read next: class-filters.ts, for the form; ../page.ts,
  * which allows this script by its hash.
  */
+import {INPUT_METHOD_KEY_CODE} from '../../../../picture/input-method';
+
 export const FILTER_SCRIPT = `'use strict';
 const form = document.querySelector('form.filters');
 const fields = [...form.elements].filter(field => field.matches('input, select'));
@@ -125,6 +127,7 @@ form.addEventListener('input', choose);
 form.addEventListener('reset', () => setTimeout(choose));
 form.addEventListener('submit', event => event.preventDefault());
 form.addEventListener('keydown', event => {
+  if (event.isComposing || event.keyCode === ${INPUT_METHOD_KEY_CODE}) return;
   if (event.key === 'Escape') form.reset();
 });
 addEventListener('hashchange', () => {

@@ -56,7 +56,7 @@ const CARDS = `
 details.card:not([open]) > summary::after { content: ' Show'; color: var(--accent);
   font-size: 14px; }
 details.card:not([open]) h3 { font-size: 16px; }
-.command { user-select: all; }
+.command { -webkit-user-select: all; user-select: all; }
 .sums { max-width: 560px; margin: 10px 0; }
 .sums tbody th { font-weight: 400; }
 .sums tfoot :is(th, td) { border-bottom: 0; font-weight: 700; }

@@ -15,6 +15,7 @@ import {pointsText} from '../../../../../harness/instructor/reports/html/markup'
 import {bySize} from '../../../full-size';
 import {HANGS_AFTER_MS, eventually} from '../../../waiting';
 import {openAll, violationsOf} from './browser';
+import {WITHOUT_LATE_APIS, pressWhileComposing} from './like-safari';
 import {hostileClass, sampleClass} from './sample-students';
 import {SharedBrowser, WIDE} from './shared-browser';
 
@@ -119,9 +120,10 @@ describe('the HTML report in a browser', () => {
     await page.locator('dialog').waitFor({state: 'detached'});
   });
 
-  it('leaves the page the keys that a recording has no use for', async () => {
+  it('leaves the page the keys that a recording has no use for, without popovers', async () => {
     const page = await shared.open(`sample/${RUN_PAGE}`);
     await page.getByText('step 1 of').waitFor();
+    await page.evaluate(WITHOUT_LATE_APIS);
     await page.evaluate(`window.left = '';
       addEventListener('keydown', event => { if (!event.defaultPrevented) left += event.key; })`);
     await page.keyboard.type('cemn-?');
@@ -234,6 +236,8 @@ describe('the HTML report in a browser', () => {
       expect(await shown()).to.have.length(30);
       await page.getByRole('link', {name: 'Find a student'}).press('Enter');
       await page.keyboard.type('LOVE àda');
+      await pressWhileComposing(page, 'Escape');
+      expect(await page.locator(':focus').inputValue()).to.equal('LOVE àda');
       expect(await shown()).to.deep.equal(['Ada Lovelace']);
       expect(await page.locator('.filters output').innerText()).to.equal('1 of 30');
       await page.keyboard.press('Escape');
