@@ -141,3 +141,8 @@ export interface WorkerScripts extends Required<Additions> {
   /** The absolute paths of the bundled files. */
   readonly inputs: readonly string[];
 }
+
+/** A worker refuses a task with this reason if none of its scripts has the module. */
+export function describeMissingModule(name: string): string {
+  return `this site cannot load ${name}`;
+}

@@ -12,6 +12,7 @@ import {formatWithOptions} from 'node-inspect-extracted';
 import * as path from 'pathe';
 import type {BuiltInKind, Files, KitModules, Surroundings} from '../../host/surroundings';
 import {ROOT, image} from './kit-image';
+import {describeMissingModule} from './messages';
 import {eventLoop} from './worker-loop';
 import {scriptsOf} from './worker-scripts';
 
@@ -57,7 +58,7 @@ const fileSystem: Files = {
 const kitModules: KitModules = {
   load(name) {
     const load = image.loadersByName[name];
-    if (load === undefined) throw new Error(`this site cannot load ${name}`);
+    if (load === undefined) throw new Error(describeMissingModule(name));
     loadingFiles.push(name);
     try {
       return load();

@@ -5,7 +5,8 @@
  */
 import {weighArchive} from '../../submission/intake/file-tree';
 import {counted} from '../../world/text-layout';
-import type {Answer, WorkerRequest} from '../engine/messages';
+import {describeMissingModule} from '../engine/messages';
+import type {Additions, Answer, WorkerRequest} from '../engine/messages';
 import {button, makeTag, paragraph, reportFailure, showDialog} from './elements';
 import {loadEngine} from './engine-pieces';
 import type {SavedWork} from './saved-work';
@@ -14,6 +15,8 @@ import {unzipBackup} from './versions/backup-zip';
 import type {Backup} from './versions/backup-zip';
 import {BYTES_MAX, zipFolder} from './versions/zip-contents';
 import {NAMES_BY_WAY} from './way-choice';
+
+type Unpacked = Extract<Answer, {kind: 'unpacked'}>;
 
 interface Source {
   readonly kind: 'zip' | 'folder';
@@ -48,7 +51,7 @@ async function openWork(source: Source, work: SavedWork): Promise<void> {
   try {
     const zip = await source.readZip();
     const backup = unzipBackup(zip);
-    const {files, remarks = []} = backup ?? await unpackInWorker(zip);
+    const {files, remarks = []} = backup ?? await unpackSubmission(zip);
     const aboutWay = backup === undefined ? [] : takeWay(backup, work);
     const changed = work.replaceAll(files, `Before a ${source.kind} was opened`);
     work.versions.addMissing(backup?.versions ?? []);
@@ -74,10 +77,22 @@ function takeWay(backup: Backup, {way: choice}: SavedWork): readonly string[] {
   return hasChanged ? [`The site now follows ${NAMES_BY_WAY[way]}, as in this backup.`] : [];
 }
 
-/** This worker runs no code of the student, so it needs no compiler. */
-async function unpackInWorker(zip: Uint8Array): Promise<Extract<Answer, {kind: 'unpacked'}>> {
+/** An unchanged hand-in opens without the transpiler. In other zips, the imports are parsed. */
+async function unpackSubmission(zip: Uint8Array): Promise<Unpacked> {
   weighArchive(zip.length);
-  const {engine, additions} = await loadEngine(['labs']);
+  try {
+    return await unpackInWorker(zip, ['labs']);
+  } catch (error) {
+    if ((error as Error).message !== describeMissingModule('typescript')) throw error;
+    return unpackInWorker(zip, ['transpiler', 'labs']);
+  }
+}
+
+/** No code of the student has run in this worker. */
+async function unpackInWorker(
+  zip: Uint8Array, scripts: readonly (keyof Additions)[],
+): Promise<Unpacked> {
+  const {engine, additions} = await loadEngine(scripts);
   let worker: SealedWorker<WorkerRequest, Answer> | undefined;
   try {
     return await new Promise((resolve, reject) => {

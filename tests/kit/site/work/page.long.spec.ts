@@ -1,6 +1,6 @@
 /** A student's work in a browser: slips, a cleared storage, downloads and an earlier release. */
 import {expect} from 'chai';
-import {unzipSync} from 'fflate';
+import {unzipSync, zipSync} from 'fflate';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -8,7 +8,6 @@ import type {Browser, BrowserContext} from 'playwright-core';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import {zipBackup} from '../../../../harness/site/page/versions/backup-zip';
 import {writeFilesInto} from '../../../../harness/system/write-files';
-import {itAtFullSize} from '../../full-size';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../../grade/reports/html/browser';
 import {builtSite} from '../built-site';
 import {SiteHost, Student} from '../site-visit';
@@ -41,6 +40,16 @@ describe('work on the site', () => {
   };
   describe('survives', () => testSurvival(visitAfresh));
   describe('is kept', () => testKeeping(visitAfresh));
+
+  it('opens from a zip without a receipt, whose imports must be parsed', async () => {
+    const student = await visitAfresh('untyped/labs.html#warm-up/1');
+    const skeleton = {
+      'log.ts': Buffer.from('import "#solution/tools";'),
+      'tools.ts': Buffer.from('export {};'),
+    };
+    expect(await student.openZip(Buffer.from(zipSync({skeleton}))))
+      .to.include('Changed: log.ts, tools.ts.');
+  });
 });
 
 function testSurvival(visit: Visit): void {
@@ -105,7 +114,7 @@ function testKeeping(visit: Visit): void {
     await student.sees('.version', 'Monday');
   });
 
-  itAtFullSize('in a download that another browser opens, even with a huge file', async () => {
+  it('in a download that another browser opens, even with a huge file', async () => {
     const student = await visit('light/labs.html#warm-up');
     await student.paste('// my warm-up');
     await student.paste(`// ${'huge '.repeat(20)}\n`.repeat(6000));
