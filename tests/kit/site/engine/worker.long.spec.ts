@@ -11,7 +11,7 @@ import {registry} from '../../../../harness/scenario/registry';
 import {bundleWorker, usesNodeGlobal} from '../../../../harness/site/engine/bundle-worker';
 import type {StudentFiles} from '../../../../harness/site/engine/messages';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
-import {bySize, casesToTest, itAtFullSize, testCases} from '../../full-size';
+import {bySize, casesToTest, testCases} from '../../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../../grade/reports/html/browser';
 import {allMutants, compileAll, layOver} from '../../mutants/lay-over';
 import {skipBecause} from '../../skip';
@@ -119,7 +119,7 @@ function testBundle(shared: Shared): void {
     }
   });
 
-  itAtFullSize('fakes no module of Node.js', async () => {
+  it('fakes no module of Node.js', async () => {
     const names = ['node:buffer', 'node:crypto', 'node:fs', 'node:path', 'node:util', 'node:vm'];
     const entry = path.join(shared.built.copy, 'harness/host/uses-modules.ts');
     fs.writeFileSync(entry, names.map(name => `import '${name}';`).join('\n'));
@@ -345,12 +345,18 @@ function testReports(shared: Shared): void {
     expect(done?.hasPassed).to.equal(false);
   });
 
-  itAtFullSize('for a whole lab that fails', async () => {
-    const text = await expectSameReport(shared, {lab: '5'}, forgetfulVoter());
-    expect(text).to.include('Suspects:  handleRequestVote');
+  it('for a whole lab that fails', async () => {
+    const generousVoter = withLine('server.votedFor = null;').files;
+    const {lab, files, suspect} = bySize({
+      usual: {lab: 'warm-up', files: generousVoter, suspect: /(Suspects|Fix first): +onVoteForMe/},
+      full: {lab: '5', files: forgetfulVoter(), suspect: /Suspects: {2}handleRequestVote/},
+    });
+    expect(await expectSameReport(shared, {lab}, {...REFERENCE, ...files})).to.match(suspect);
   });
 
-  itAtFullSize('for a lab that passes', async () => {
+  it('for a lab that passes', async () => {
+    // Only a terminal runs a lab's example of a unit test together with the lab.
+    fs.rmSync(path.join(shared.built.copy, 'tests/1-log/append.test.ts'), {force: true});
     await expectSameReport(shared, {lab: '1'}, REFERENCE);
   });
 }
