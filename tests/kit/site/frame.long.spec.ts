@@ -7,7 +7,7 @@ import {pathToFileURL} from 'node:url';
 import type {Browser, Page} from 'playwright-core';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {KIT_ZIP} from '../../../harness/site/kit-page';
-import {casesToTest, itAtFullSize} from '../full-size';
+import {casesToTest} from '../full-size';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
 import {builtSite} from './built-site';
 import {SiteHost} from './site-visit';
@@ -65,7 +65,7 @@ function testForwarding(shared: Shared): void {
     });
   }
 
-  itAtFullSize('a hash that is typed later, but not the cluster\'s own', async () => {
+  it('a hash that is typed later, but not the cluster\'s own', async () => {
     const {page} = shared;
     await shared.visit('index.html#state-1');
     await shared.visit('index.html#break-1');
@@ -100,7 +100,7 @@ function testKit(shared: Shared): void {
     expect(await violationsOf(page)).to.deep.equal([]);
   });
 
-  itAtFullSize('from the disk too', async () => {
+  it('from the disk too', async () => {
     const {page} = shared;
     await page.goto(pathToFileURL(path.join(shared.folder, 'play.html')).href);
     const zip = await getKit();

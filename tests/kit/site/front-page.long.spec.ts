@@ -4,7 +4,7 @@ import path from 'node:path';
 import {pathToFileURL} from 'node:url';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {MODEL_RULES} from '../../../harness/tutor/play/model/rules';
-import {casesToTest, itAtFullSize} from '../full-size';
+import {casesToTest} from '../full-size';
 import {violationsOf} from '../grade/reports/html/browser';
 import {stageText} from '../mutants/drafts/drafts-stages';
 import {builtSite} from './built-site';
@@ -137,7 +137,7 @@ function testOwnTimers(shared: VisitedSite) {
 }
 
 function testActs(shared: VisitedSite) {
-  itAtFullSize('by mouse, and goes on differently from an earlier moment', async () => {
+  it('by mouse, and goes on differently from an earlier moment', async () => {
     const visitor = await shared.arrive();
     const {page} = visitor;
     expect(await page.innerText('#run'), 'reduced motion').to.equal('Play');

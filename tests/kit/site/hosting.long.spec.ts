@@ -6,7 +6,7 @@ import http from 'node:http';
 import type {AddressInfo} from 'node:net';
 import path from 'node:path';
 import type {Browser, BrowserContext} from 'playwright-core';
-import {casesToTest, itAtFullSize} from '../full-size';
+import {casesToTest} from '../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
 import {builtSite} from './built-site';
 import {replaceInScript} from './edited-script';
@@ -118,7 +118,7 @@ function testReleases(host: Host): void {
     await (await host.visit('labs.html#lab-99')).sees('#lab-name', 'Lab 2');
   });
 
-  itAtFullSize('when an open tab follows a link to the new lab', async () => {
+  it('when an open tab follows a link to the new lab', async () => {
     const student = await openBeforeRelease('labs.html');
     await student.page.evaluate('location.hash = "lab-99"');
     await student.sees('#lab-name', 'Lab 2');

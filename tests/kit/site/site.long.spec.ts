@@ -9,9 +9,10 @@ import type {Browser, BrowserContext} from 'playwright-core';
 import {unpackInto} from '../../../harness/cli/unpack';
 import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
+import {SILENCE_MS_MAX} from '../../../harness/site/engine/messages';
 import {packHandIn} from '../../../harness/submission/hand-in-zip';
 import {runFlotilla} from '../../../harness/system/run-command';
-import {itAtFullSize} from '../full-size';
+import {IS_FULL_SIZE, bySize, itAtFullSize} from '../full-size';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
 import {eventually} from '../waiting';
 import {skipBecause} from '../skip';
@@ -114,7 +115,7 @@ function testOpening(shared: Shared) {
     await student.sees('#page', 'Back to Lab 5');
   });
 
-  itAtFullSize('the cluster for a shared link, although its first page is the labs', async () => {
+  it('the cluster for a shared link, although its first page is the labs', async () => {
     await shared.context.route('**/scripts/front.js*', route => route.abort());
     const {page} = await visitLight('light/#state-1');
     expect(page.url()).to.equal(`${shared.host.address}/light/play.html#state-1`);
@@ -190,7 +191,7 @@ function testTrouble(shared: Shared) {
       .to.deep.equal(strToU8('// mine'));
   });
 
-  itAtFullSize('says that the storage is full, and saves all when there is room', async () => {
+  it('says that the storage is full, and saves all when there is room', async () => {
     const student = await visitLight();
     await student.page.evaluate(`for (let size = 1 << 23; size > 0; size >>= 1) {
       try { localStorage.setItem(size, 'x'.repeat(size)); } catch {}
@@ -206,7 +207,7 @@ function testTrouble(shared: Shared) {
     expect(await student.code()).to.equal('// mine');
   });
 
-  itAtFullSize('does not run again the code that has ended the tab', async () => {
+  it('does not run again the code that has ended the tab', async () => {
     await shared.context.addInitScript('sessionStorage.setItem("flotilla-busy", true)');
     expect(await (await visitLight()).verdict()).to.equal('Paused');
   });
@@ -294,13 +295,21 @@ function testCommands(shared: Shared) {
   });
 }
 
+/** The page counts no silence while its worker loads, so one jump of the clock may not do. */
+function skipToVerdict({page}: Student): Promise<void> {
+  return eventually('the page has given up', async () => {
+    await page.clock.runFor(SILENCE_MS_MAX);
+    return await page.locator('#verdict.running').count() === 0;
+  });
+}
+
 function testAnyCode(shared: Shared) {
   before(async () => {
     await shared.student.openLab('warm-up/1');
     await shared.student.page.click('#output-tab');
   });
 
-  itAtFullSize('and stops an endless loop at its line', async () => {
+  it('and stops an endless loop at its line', async () => {
     const {student} = shared;
     await student.paste(withLine('while (candidate) server.role = "follower";'));
     expect(await student.report()).to.include('does not end');
@@ -321,9 +330,14 @@ function testAnyCode(shared: Shared) {
     expect(shared.reached()).to.deep.equal([]);
   });
 
-  itAtFullSize('and outlives a call that never returns, on a web host', async () => {
-    const student = await Student.visit(shared.context, `${shared.host.address}/whole/`);
+  it('and outlives a call that never returns, on a web host', async () => {
+    const context = await shared.browser.newContext(LAPTOP);
+    await context.clock.install();
+    const folder = bySize({usual: 'untyped', full: 'whole'});
+    const student = await Student.visit(context, `${shared.host.address}/${folder}/`);
+    await student.verdict();
     await student.paste(withLine('/(a+)+\\1b/.test("a".repeat(99));'));
+    if (!IS_FULL_SIZE) await skipToVerdict(student);
     expect(await student.report()).to.include('took too long');
     await student.press('Run');
     await student.press('Stop');
@@ -331,7 +345,7 @@ function testAnyCode(shared: Shared) {
     await student.paste(reachingOut(shared.host));
     expect(await student.report()).to.include('null,false,false');
     expect(shared.reached()).to.deep.equal([]);
-    await student.page.close();
+    await context.close();
   });
 }
 
@@ -356,15 +370,22 @@ function testLabs(shared: Shared) {
     expect(tests).to.include('conflicts').and.not.include('grows');
   });
 
-  itAtFullSize('that earn the same points from the grader', async () => {
+  it('that earn the same points from the grader', async () => {
     const names = ['network', 'framing', 'terms', 'replication', 'commit', 'election'];
-    await solve(5, names.map(name => `${name}.ts`));
-    expect(await shared.student.report()).to.include('20 of 20 points');
+    // The test above has solved lab 1, for which the site shows 8 points.
+    if (IS_FULL_SIZE) {
+      await solve(5, names.map(name => `${name}.ts`));
+      expect(await shared.student.report()).to.include('20 of 20 points');
+    }
+    const {labs, score} = bySize({
+      usual: {labs: ['--lab', '1'], score: 8},
+      full: {labs: ['--lab', '1', '--lab', '5'], score: 28},
+    });
     const checksum = await shared.student.handIn(at('solved.zip'));
-    await flotilla('grade-one', at('solved.zip'), '--lab', '1', '--lab', '5',
+    await flotilla('grade-one', at('solved.zip'), ...labs,
       '--format', 'gradescope', '--out', at('grade.json'));
     const result = fs.readFileSync(at('grade.json'), 'utf8');
-    expect(JSON.parse(result).score).to.equal(28);
+    expect(JSON.parse(result).score).to.equal(score);
     expect(result).to.include(checksum);
   });
 }

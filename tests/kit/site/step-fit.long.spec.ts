@@ -6,7 +6,7 @@ import {unitsOf} from '../../../harness/progress/units';
 import {allLabs, warmUp} from '../../../harness/scenario/labs';
 import {chooseTarget, listTargets} from '../../../harness/site/page/steps/step-target';
 import {findMentionsByStep} from '../../../harness/site/step-mentions';
-import {itAtFullSize} from '../full-size';
+import {casesToTest} from '../full-size';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
 import {pressWhileComposing} from '../grade/reports/html/like-safari';
 import {builtSite} from './built-site';
@@ -95,9 +95,8 @@ describe('the steps on the site', () => {
     return student;
   }
 
-  for (const size of WINDOWS) {
-    const test = size === WINDOWS[0] ? it : itAtFullSize;
-    test(`fit ${size.width}×${size.height}`, async () => {
+  for (const size of casesToTest({usual: WINDOWS.slice(0, 1), full: WINDOWS})) {
+    it(`fit ${size.width}×${size.height}`, async () => {
       const {page, errors} = await visit('', size);
       const faults: string[] = [];
       for (const step of listSteps()) {

@@ -1,7 +1,7 @@
 /** The site works in WebKit. With FULL_SIZE=1, engine/worker.long.spec.ts runs all labs there. */
 import {expect} from 'chai';
 import {readKitFile} from '../../../harness/parts/kit-files';
-import {bySize, itAtFullSize} from '../full-size';
+import {bySize} from '../full-size';
 import {skipBecause} from '../skip';
 import {eventually} from '../waiting';
 import {builtSite} from './built-site';
@@ -63,7 +63,7 @@ describe('the site in WebKit', () => {
     expect(await readVerdict(page)).to.match(/^\d+ passed$/);
   });
 
-  itAtFullSize('elects a leader on the front page', async () => {
+  it('elects a leader on the front page', async () => {
     await page.goto(`${host.address}/site/play.html`);
     await waitForText(page, '#ring', /leader/i);
     expect(await page.evaluate('document.getElementById("notice").textContent')).to.equal('');

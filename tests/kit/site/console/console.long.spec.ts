@@ -6,7 +6,7 @@ import {readKitFile} from '../../../../harness/parts/kit-files';
 import {
   UNAWAITED_COUNT, UNAWAITED_FILES, UNAWAITED_SHOWN, UNAWAITED_TESTS,
 } from '../../cli/unawaited-tests';
-import {bySize, itAtFullSize} from '../../full-size';
+import {bySize, casesToTest} from '../../full-size';
 import {violationsOf} from '../../grade/reports/html/browser';
 import {
   MOCHA_FORMS, MOCHA_FORMS_PASSED, MOCHA_FORMS_SKIPPED,
@@ -67,6 +67,7 @@ const FAULTS = [
   ['an endless loop that prints', 'for (;;) try { for (;;) console.log(1); } catch {}', 'too much'],
   ['endless promises', 'void (async () => { for (;;) await 0; })();', 'without a pause'],
 ] as const;
+const USUAL_FAULTS = FAULTS.filter(([fault]) => /timer|syntax/.test(fault));
 
 const OWN_TESTS = `import {expect} from 'chai';
 import sinon from 'sinon';
@@ -98,6 +99,7 @@ describe('the site\'s Console', () => {
   describe('runs a file', () => testFiles(places));
   describe('runs unit tests', () => testUnitTests(places));
   describe('shows the error', () => testErrors(places));
+  describe('runs a scenario', () => testScenarios(places));
   describe('beside the labs', () => {
     testPrints(places);
     testLabs(places);
@@ -119,9 +121,10 @@ function testFiles(places: BothPlaces): void {
   let student: Student;
   before(async () => { student = await places.visit('warm-up', FILES); });
 
-  for (const [topic, program] of Object.entries(PROGRAMS_BY_TOPIC)) {
-    const test = topic === 'modules of Node.js' ? it : itAtFullSize;
-    test(`with the command line's output: ${topic}`, async () => {
+  const programs = Object.entries(PROGRAMS_BY_TOPIC);
+  const usual = programs.filter(([topic]) => topic === 'modules of Node.js');
+  for (const [topic, program] of casesToTest({usual, full: programs})) {
+    it(`with the command line's output: ${topic}`, async () => {
       await startFile(student, 'scratch.ts', program);
       const file = path.join(places.subject, 'scratch.ts');
       const {output} = await places.command(['run', file], {...FILES, 'scratch.ts': program});
@@ -129,8 +132,8 @@ function testFiles(places: BothPlaces): void {
     });
   }
 
-  for (const [fault, code, said] of FAULTS) {
-    itAtFullSize(`and links the line of ${fault}`, async () => {
+  for (const [fault, code, said] of casesToTest({usual: USUAL_FAULTS, full: FAULTS})) {
+    it(`and links the line of ${fault}`, async () => {
       await startFile(student, 'scratch.ts', `type Unused = 1;\n${code}\n`);
       const {status, text} = await readRun(student);
       expect(status).to.equal('scratch.ts: Failed');
@@ -141,7 +144,7 @@ function testFiles(places: BothPlaces): void {
     });
   }
 
-  itAtFullSize('and stops one that hangs, while the lab\'s tests go on', async () => {
+  it('and stops one that hangs, while the lab\'s tests go on', async () => {
     await startFile(student, 'scratch.ts', 'console.log("begun"); /(a+)+b/.test("a".repeat(99));');
     await student.sees('#console-run', 'begun');
     await student.verdict();
@@ -167,13 +170,6 @@ function testErrors(places: BothPlaces): void {
     const {status, text} = await readRun(student);
     expect(status, text).to.equal(`${UNAWAITED_TESTS}: 2 passed, ${UNAWAITED_COUNT} failed`);
     for (const shown of UNAWAITED_SHOWN) expect(text).to.include(shown);
-  });
-
-  it('of chai in a scenario, with its line and its replay', async () => {
-    const student = await places.visit('warm-up', {...REFERENCE, 'tests/mine.spec.ts': ''});
-    await startFile(student, 'tests/mine.spec.ts', OWN_SCENARIO);
-    expect((await readRun(student)).text).to.include('An assertion of the test failed')
-      .and.include('skeleton/tests/mine.spec.ts:6').and.include('flotilla replay');
   });
 }
 
@@ -217,7 +213,7 @@ function testUnitTests(places: BothPlaces): void {
 }
 
 function testPrints(places: BothPlaces): void {
-  itAtFullSize('shows each printed line once, also on a dark phone', async () => {
+  it('shows each printed line once, also on a dark phone', async () => {
     const vote = `console.log('<i>top</i>');\n${readKitFile('skeleton/warm-up/vote.ts')}`;
     const phone = {viewport: {width: 360, height: 740}, colorScheme: 'dark'} as const;
     const student = await places.visit('warm-up/1', {'warm-up/vote.ts': vote}, phone);
@@ -229,7 +225,7 @@ function testPrints(places: BothPlaces): void {
     expect(await violationsOf(student.page)).to.deep.equal([]);
   });
 
-  itAtFullSize('shows the prints of an added file, which has a tab beside its lab', async () => {
+  it('shows the prints of an added file, which has a tab beside its lab', async () => {
     const vote = readKitFile('skeleton/warm-up/vote.ts');
     const student = await places.visit('warm-up/1', {
       'warm-up/vote.ts': `import '#solution/warm-up/tools';\n${vote}`,
@@ -242,7 +238,7 @@ function testPrints(places: BothPlaces): void {
     expect(await student.page.innerText('#console')).to.include('S1 · 0 ms  from tools');
   });
 
-  itAtFullSize('shows the lines of a student\'s own tests that pass', async () => {
+  it('shows the lines of a student\'s own tests that pass', async () => {
     const tests = `${REFERENCE['tests/log.test.ts']}
       it('prints', () => { for (let n = 0; n < 150; n++) console.log('mine', n); });`;
     const student = await places.visit('lab-1/6', {'log.ts': LOG, 'tests/log.test.ts': tests});
@@ -253,7 +249,7 @@ function testPrints(places: BothPlaces): void {
 }
 
 function testLabs(places: BothPlaces): void {
-  itAtFullSize('runs a failure\'s code, and keeps the earlier scratch file', async () => {
+  it('runs a failure\'s code, and keeps the earlier scratch file', async () => {
     const log = LOG.replace('?? this.lastIncludedTerm', '?? -77');
     const student = await places.visit('lab-1/2', {'log.ts': log, 'scratch.ts': '// my notes'});
     await student.press('See it yourself');
@@ -265,10 +261,22 @@ function testLabs(places: BothPlaces): void {
     await student.page.click('#saved');
     await student.sees('dialog', 'Before it was replaced');
   });
+}
 
-  itAtFullSize('runs lab 6\'s scenario, and replays one that fails', async () => {
+function testScenarios(places: BothPlaces): void {
+  let student: Student;
+  before(async () => {
+    student = await places.visit('warm-up', {...REFERENCE, 'tests/mine.spec.ts': ''});
+  });
+
+  it('and shows an error of chai, with its line and its replay', async () => {
+    await startFile(student, 'tests/mine.spec.ts', OWN_SCENARIO);
+    expect((await readRun(student)).text).to.include('An assertion of the test failed')
+      .and.include('skeleton/tests/mine.spec.ts:6').and.include('flotilla replay');
+  });
+
+  it('from lab 6\'s page, and replays one that fails', async () => {
     const [scenario] = /import \{lab,[^`]+/.exec(readKitFile('labs/6-timing/README.md'))!;
-    const student = await places.visit('warm-up', {...REFERENCE, 'tests/mine.spec.ts': ''});
     await startFile(student, 'tests/mine.spec.ts', scenario);
     expect((await readRun(student)).text).to.include('1 passed, 0 failed');
     await startFile(student, 'tests/mine.spec.ts', scenario.replace('servers: 2', 'servers: 3'));

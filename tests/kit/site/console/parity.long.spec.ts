@@ -5,7 +5,7 @@ import {choose} from '../../../../harness/instructor/handout/choice';
 import {unlockedFile} from '../../../../harness/instructor/handout/finished-files';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import type {Texts} from '../../../../harness/site/site-data';
-import {itAtFullSize} from '../../full-size';
+import {casesToTest, itAtFullSize} from '../../full-size';
 import {eventually} from '../../waiting';
 import {REFERENCE} from '../engine/worker-page';
 import {BothPlaces} from './both-places';
@@ -39,9 +39,8 @@ const CASES: readonly (readonly [string, Texts, string])[] = [
 describe('the site and the command line agree on', () => {
   const places = new BothPlaces();
 
-  for (const [position, [title, additions, expected]] of CASES.entries()) {
-    const test = position === 0 ? it : itAtFullSize;
-    test(title, async () => {
+  for (const [title, additions, expected] of casesToTest({usual: CASES.slice(0, 1), full: CASES})) {
+    it(title, async () => {
       const files = {...SOLVED};
       for (const [name, text] of Object.entries(additions)) {
         files[name] = `${text}\n${SOLVED[name] ?? ''}`;
@@ -57,7 +56,7 @@ describe('the site and the command line agree on', () => {
   itAtFullSize('the points after a zip is opened, and after another lab\'s file is reset',
     () => testPoints(places));
 
-  itAtFullSize('the added files that outdate a verdict', async () => {
+  it('the added files that outdate a verdict', async () => {
     const files = {'log.ts': `import '#solution/tools';\n${SOLVED['log.ts']}`, 'tools.ts': ''};
     await places.command(['test', 'log'], files);
     const edited = {...files, 'tools.ts': '// new', 'scratch.ts': '// new'};
@@ -83,7 +82,8 @@ async function testPoints(places: BothPlaces): Promise<void> {
   const student = await places.visit('warm-up', {});
   await student.press('Full order');
   const entries = Object.entries(solved).map(([name, text]) => [name, Buffer.from(text)] as const);
-  await student.openZip(Buffer.from(zipSync({skeleton: Object.fromEntries(entries)})));
+  const zip = Buffer.from(zipSync({skeleton: Object.fromEntries(entries)}));
+  expect(await student.openZip(zip)).to.include('The zip is open');
   const readMap = async (): Promise<string> => {
     await student.press(solvedPoints);
     const text = await student.page.innerText('#map');

@@ -8,8 +8,9 @@ import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {root} from '../../../../harness/host/register.js';
 import {readKitFile} from '../../../../harness/parts/kit-files';
 import type {LiveCommand, LiveFrame} from '../../../../harness/site/engine/live-messages';
-import {itAtFullSize} from '../../full-size';
+import {SILENCE_MS_MAX} from '../../../../harness/site/engine/messages';
 import {isThere, launch, skipWithoutBrowser} from '../../grade/reports/html/browser';
+import {eventually} from '../../waiting';
 import {builtSite} from '../built-site';
 import {SiteHost} from '../site-visit';
 import {Visitor} from './live-visitor';
@@ -19,6 +20,16 @@ const FILES = ['log', 'terms', 'replication', 'commit', 'election'].map(name => 
 const BEGIN: LiveCommand = {kind: 'begin', seed: 1, rulesOff: []};
 const WRITE = ['S1 stands for election', 'run for 50 ms', 'submit x=1 to S1', 'run for 150 ms'];
 const BECOME_CANDIDATE = /export function becomeCandidate\(.*\{$/m;
+/** This script notes the start of a worker, and the last statement that a worker has named. */
+const WATCH_WORKERS = `self.MessageChannel = class extends MessageChannel {
+  constructor() {
+    super();
+    self.hasNewWorker = true;
+    this.port1.addEventListener('message', ({data}) => {
+      if (typeof data === 'string') self.lastPlace = JSON.parse(data).place ?? self.lastPlace;
+    });
+  }
+}; undefined`;
 
 function connect(page: Page, name: string): Promise<string> {
   return page.evaluate(`self.link?.end(); links.${name}()
@@ -45,6 +56,8 @@ describe('the link to the front page\'s cluster', () => {
     const content = {contentType: 'text/html', body: `<meta charset="utf-8">${bodyTag}`};
     await page.route(blank, route => route.fulfill(content));
     await page.goto(blank);
+    await page.clock.pauseAt('2100-01-01');
+    await page.evaluate(WATCH_WORKERS);
     await page.addScriptTag({content: bundleLinks()});
   });
   after(async () => {
@@ -88,8 +101,20 @@ async function saveSolution(page: Page, election: string): Promise<void> {
   }
 }
 
+/** The page's clock stands still. This moves it only while a worker hangs. */
+async function waitOutHang(page: Page, place: string): Promise<void> {
+  await page.evaluate('self.hasNewWorker = false');
+  await eventually('the first worker is replaced', async () => {
+    await page.clock.runFor(1000);
+    return page.evaluate<boolean>('self.hasNewWorker');
+  });
+  await eventually('the second worker hangs',
+    async () => String(await page.evaluate('self.lastPlace')).includes(place));
+  await page.clock.runFor(SILENCE_MS_MAX);
+}
+
 function testOwnCode(currentPage: () => Page): void {
-  itAtFullSize('names the function that is missing', async () => {
+  it('names the function that is missing', async () => {
     const page = currentPage();
     await saveSolution(page, readKitFile('skeleton/election.ts'));
     expect(await connect(page, 'connectToOwnCode'))
@@ -101,20 +126,22 @@ function testOwnCode(currentPage: () => Page): void {
     {name: 'an endless loop', code: 'for (;;) {}'},
     {name: 'a hang', code: '/^(a+)+\\1b/.test("a".repeat(99));'},
   ];
-  // ../front-page.long.spec.ts runs a student's code that throws in every run.
   for (const {name, code} of faults) {
-    itAtFullSize(`ends the run at the line of ${name}, and can still show the past`, async () => {
+    it(`ends the run at the line of ${name}, and can still show the past`, async () => {
       const election = readKitFile('reference/election.ts')
-        .replace(BECOME_CANDIDATE, head => `${head}\nif (server.self === 'S4') ${code}`);
+        .replace(BECOME_CANDIDATE, head => `${head}\nif (server.self === 'S4') {\n${code}\n}`);
       const line = election.split('\n').findIndex(text => text.includes(code)) + 1;
       const page = currentPage();
       await saveSolution(page, election);
       expect(await connect(page, 'connectToOwnCode')).to.equal('connected');
       await send(page, BEGIN);
       const {atMs} = await send(page, {kind: 'act', lines: WRITE});
-      const ended = await send(page, {kind: 'act', lines: ['S4 stands for election']});
+      const place = `skeleton/election.ts:${line}`;
+      const ending = send(page, {kind: 'act', lines: ['S4 stands for election']});
+      if (name === 'a hang') await waitOutHang(page, place);
+      const ended = await ending;
       expect(ended.hasEnded).to.equal(true);
-      expect(ended.remark).to.include(`skeleton/election.ts:${line}`);
+      expect(ended.remark).to.include(place);
       const past = await send(page, {kind: 'show', atMs});
       expect(past.hasEnded).to.equal(false);
       expect(past.safety).to.deep.equal({confirmedWrites: 1, harm: [], hasLostWrite: false});

@@ -8,7 +8,7 @@ import {readStory} from '../../../../harness/protocols';
 import {findSubject} from '../../../../harness/scenario/subject';
 import {ACTS_MAX, LIVE_MS_MAX} from '../../../../harness/site/engine/live-story';
 import {Chance} from '../../../../harness/world/chance';
-import {bySize, itAtFullSize} from '../../full-size';
+import {bySize} from '../../full-size';
 import {Visitor, cutOff} from './live-visitor';
 
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -274,8 +274,11 @@ function testLongRuns({visit}: Setup): void {
     expect(span!.fromMs).to.be.below(1_000);
   });
 
-  itAtFullSize('ends with a remark, and its link still opens', async () => {
+  it('ends with a remark, and its link still opens', async () => {
     const visitor = await visit();
+    // Time costs little while no server runs.
+    const crashed = bySize({usual: SERVERS, full: []});
+    for (const server of crashed) await visitor.act(`crash ${server}`);
     await visitor.wait(99_999_999);
     expect(visitor.frame).to.include({hasEnded: true, atMs: LIVE_MS_MAX});
     expect(visitor.frame.remark).to.include('as long as the page can hold');

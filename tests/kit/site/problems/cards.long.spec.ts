@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import type {Browser, BrowserContext} from 'playwright-core';
 import {readKitFile} from '../../../../harness/parts/kit-files';
-import {itAtFullSize} from '../../full-size';
+import {casesToTest} from '../../full-size';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../../grade/reports/html/browser';
 import {builtSite} from '../built-site';
 import {SiteHost, Student} from '../site-visit';
@@ -95,9 +95,9 @@ function testFailure(shared: Shared): void {
     expect(await page.innerText('.cm-activeLine')).to.include('function onVoteForMe');
   });
 
-  itAtFullSize('passes axe by night and by day', async () => {
-    const {student, student: {page}} = shared;
-    for (const colorScheme of ['dark', 'light'] as const) {
+  for (const colorScheme of casesToTest({usual: ['dark'], full: ['dark', 'light']} as const)) {
+    it(`passes axe in ${colorScheme}`, async () => {
+      const {student, student: {page}} = shared;
       await page.emulateMedia({colorScheme});
       for (const tab of ['#problem-tab', '#steps-tab']) {
         await page.click(tab);
@@ -106,8 +106,10 @@ function testFailure(shared: Shared): void {
       await student.press('Watch it large', '#steps');
       expect(await violationsOf(page)).to.deep.equal([]);
       await student.press('Close');
-    }
-  });
+      await page.click('#problem-tab');
+      await page.emulateMedia({colorScheme: 'light'});
+    });
+  }
 }
 
 function testOtherRuns(shared: Shared): void {
@@ -186,7 +188,7 @@ function testEdits(shared: Shared): void {
     await page.setViewportSize(LAPTOP);
   });
 
-  itAtFullSize('shows a type error, beside a failure or alone', async () => {
+  it('shows a type error, beside a failure or alone', async () => {
     const {student} = shared;
     await student.paste(withLine('void server.votedFro;'));
     await student.sees('#card', /both leaders.*Did you mean 'votedFor'/);
@@ -221,7 +223,7 @@ function testLog(shared: Shared): void {
 }
 
 function testElection(shared: Shared): void {
-  itAtFullSize('links to an earlier lab that fails too', async () => {
+  it('links to an earlier lab that fails too', async () => {
     const {student} = shared;
     for (const name of ['terms.ts', 'replication.ts', 'commit.ts', 'election.ts']) {
       await student.write(name, readKitFile(`reference/${name}`));
@@ -231,7 +233,7 @@ function testElection(shared: Shared): void {
     expect(await student.page.innerText('#card .primary')).to.include('Go to Lab 1');
   });
 
-  itAtFullSize('has the report\'s first suspect, problems and counts', async () => {
+  it('has the report\'s first suspect, problems and counts', async () => {
     const {student, student: {page}} = shared;
     await student.write('log.ts', readKitFile('reference/log.ts'));
     await student.openLab('lab-5');
@@ -256,7 +258,7 @@ function testElection(shared: Shared): void {
     await student.press('Close');
   });
 
-  itAtFullSize('says that the tests were stopped', async () => {
+  it('says that the tests were stopped', async () => {
     const {student, student: {page}} = shared;
     await student.verdict();
     await page.evaluate('run.click(); run.click();');
