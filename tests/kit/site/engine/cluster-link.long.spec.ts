@@ -20,11 +20,10 @@ const FILES = ['log', 'terms', 'replication', 'commit', 'election'].map(name => 
 const BEGIN: LiveCommand = {kind: 'begin', seed: 1, rulesOff: []};
 const WRITE = ['S1 stands for election', 'run for 50 ms', 'submit x=1 to S1', 'run for 150 ms'];
 const BECOME_CANDIDATE = /export function becomeCandidate\(.*\{$/m;
-/** This script notes the start of a worker, and the last statement that a worker has named. */
+/** This script keeps the last statement that a worker has named while it looks for a hang. */
 const WATCH_WORKERS = `self.MessageChannel = class extends MessageChannel {
   constructor() {
     super();
-    self.hasNewWorker = true;
     this.port1.addEventListener('message', ({data}) => {
       if (typeof data === 'string') self.lastPlace = JSON.parse(data).place ?? self.lastPlace;
     });
@@ -103,10 +102,10 @@ async function saveSolution(page: Page, election: string): Promise<void> {
 
 /** The page's clock stands still. This moves it only while a worker hangs. */
 async function waitOutHang(page: Page, place: string): Promise<void> {
-  await page.evaluate('self.hasNewWorker = false');
+  await page.evaluate('void (self.firstFrame = document.querySelector("iframe"))');
   await eventually('the first worker is replaced', async () => {
     await page.clock.runFor(1000);
-    return page.evaluate<boolean>('self.hasNewWorker');
+    return page.evaluate<boolean>('!firstFrame.isConnected');
   });
   await eventually('the second worker hangs',
     async () => String(await page.evaluate('self.lastPlace')).includes(place));

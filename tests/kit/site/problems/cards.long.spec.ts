@@ -52,6 +52,7 @@ describe('the result of a run on the site', () => {
   });
 
   describe('for a failure', () => testFailure(shared));
+  describe('in each view', () => testAccessibility(shared));
   describe('for other runs', () => testOtherRuns(shared));
   describe('after an edit', () => testEdits(shared));
   describe('for a broken file', () => testBrokenFile(shared));
@@ -94,7 +95,9 @@ function testFailure(shared: Shared): void {
     expect(await page.getAttribute('[data-note]', 'data-note')).to.include('in step 8');
     expect(await page.innerText('.cm-activeLine')).to.include('function onVoteForMe');
   });
+}
 
+function testAccessibility(shared: Shared): void {
   for (const colorScheme of casesToTest({usual: ['dark'], full: ['dark', 'light']} as const)) {
     it(`passes axe in ${colorScheme}`, async () => {
       const {student, student: {page}} = shared;
@@ -106,7 +109,6 @@ function testFailure(shared: Shared): void {
       await student.press('Watch it large', '#steps');
       expect(await violationsOf(page)).to.deep.equal([]);
       await student.press('Close');
-      await page.click('#problem-tab');
       await page.emulateMedia({colorScheme: 'light'});
     });
   }
