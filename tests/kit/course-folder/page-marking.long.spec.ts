@@ -132,9 +132,13 @@ describe('marking on the page', () => {
     await press('l', 'Home');
     expect(incidents).to.deep.equal([]);
     expect(await focused.innerText()).to.include('log.ts');
-    await page.evaluate(`for (const file of document.querySelectorAll('.file')) file.open = false`);
-    await press('End');
-    expect(await page.locator('.file > summary').last().and(focused).count()).to.equal(1);
+    // A copy of the file gives the focus a place to go after the folded lines.
+    await page.evaluate(`{
+      const file = document.activeElement.closest('.file');
+      file.after(file.cloneNode(true));
+    }`);
+    await press('Enter', 'ArrowDown');
+    expect(await page.locator('.file > summary').nth(1).and(focused).count()).to.equal(1);
 
     await press('c', 'x', 'Control+Enter');
     await entry('General comment').getByRole('button', {name: 'Remove'}).press('Enter');
