@@ -134,20 +134,23 @@ function runBuild(build: Build, folder: string): void {
 
 /** If the build for the course's release fails, a plain build shows whether that is the reason. */
 function runJavaBuild(build: Build, copy: string, java: JavaBuild): void {
-  let releaseOutput: string | undefined;
+  let releaseErrors: string | undefined;
   if (java.release !== undefined) {
     const options = [...JAVAC_OPTIONS_AT_HOME, '--release', String(java.release)];
-    releaseOutput = tryBuild(build, copy, options);
-    if (releaseOutput === undefined) return;
+    const output = tryBuild(build, copy, options);
+    if (output === undefined) return;
+    // Only the plain build counts if javac has refused the option, as it does beside --system.
+    if (hasErrorInSource(output)) releaseErrors = output;
   }
   const plainOutput = tryBuild(build, copy, JAVAC_OPTIONS_AT_HOME);
   if (plainOutput !== undefined) {
-    const errors = explainJavaBuild(plainOutput, {sources: build.sources, copy});
-    throw makeBuildError(build, errors.length > 0 ? errors : firstLines(plainOutput));
+    // A newer Java can have errors that the course's does not have.
+    const output = releaseErrors ?? plainOutput;
+    const errors = explainJavaBuild(output, {sources: build.sources, copy});
+    throw makeBuildError(build, errors.length > 0 ? errors : firstLines(output));
   }
-  // The plain build counts if javac has refused the option itself, as it does beside --system.
-  if (releaseOutput === undefined || !hasErrorInSource(releaseOutput)) return;
-  throw makeBuildError(build, [...listJavaErrors(releaseOutput), ...describeNewerJava(java)]);
+  if (releaseErrors === undefined) return;
+  throw makeBuildError(build, [...listJavaErrors(releaseErrors), ...describeNewerJava(java)]);
 }
 
 /** Returns the output if the build has failed. */

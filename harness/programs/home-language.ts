@@ -10,7 +10,7 @@ import type {Subject} from '../scenario/subject';
 import {run} from '../system/run-command';
 import {isProgramSource} from '../system/source-names';
 import {escapeControls} from '../world/text-layout';
-import {JAVA, listLanguages} from './languages';
+import {listLanguages} from './languages';
 import {gradedLanguage, listLabFolder} from './own-language';
 import {onThisSystem} from './python-command';
 import {isNewer, versionCommand, versionIn} from './versions';
@@ -68,8 +68,6 @@ export async function versionWarnings(subject: Subject, lab: Lab): Promise<reado
   const language = gradedLanguage(subject, lab);
   const graders = versionsOfCourse(lab.number)[language?.name ?? ''];
   if (language === undefined || graders === undefined) return [];
-  // This command builds for the grader's version, so newer code already fails at home.
-  if (language.build === JAVA.build) return [];
   const [program, ...words] = onThisSystem(versionCommand(language));
   const own = await run(subject.folder, {command: program, program, words, minutesMost: 1})
     .then(({output}) => versionIn(output), () => undefined);

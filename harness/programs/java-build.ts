@@ -37,7 +37,7 @@ export function prepareJavaBuild(compiler: string, language: Language, copy: str
   const [starter, ...words] = splitCommand(run, 'the command');
   const runtime = isJavaTool(starter, 'java') ? starter : undefined;
   const usesStarter = texts.get(GIVEN_FILES.java)?.startsWith(STARTER_HEAD) === true;
-  const courseTarget = findCourseTarget(language);
+  const courseTarget = findCourseTarget(language, {usesStarter});
   const target = TARGET_OPTION.exec(build)?.[1] ?? courseTarget;
   const compilerVersion = checkJdk({compiler, runtime, usesStarter, target});
   // A course may start a class of a package instead, such as raft.Raft.
@@ -49,18 +49,21 @@ export function prepareJavaBuild(compiler: string, language: Language, copy: str
 }
 
 /** Returns undefined outside a course, and if the course's command names a version itself. */
-function findCourseTarget({build = '', run, version}: Language): string | undefined {
+function findCourseTarget(
+  {build = '', run, version}: Language, {usesStarter}: {readonly usesStarter: boolean},
+): string | undefined {
   if (version === undefined) return undefined;
   if (TARGET_OPTION.test(build) || SOURCE_OPTION.test(build)) return undefined;
-  // With the kit's commands, no grader is too old for the starter, whatever the policy says.
-  if (run === JAVA.run && isNewer(JAVA.oldestVersion, version)) return JAVA.oldestVersion;
+  // The starter builds for no older version, and the kit's commands run on no older grader.
+  const hasMinimum = usesStarter || run === JAVA.run;
+  if (hasMinimum && isNewer(JAVA.oldestVersion, version)) return JAVA.oldestVersion;
   return version;
 }
 
 export function describeNewerJava({compilerVersion, release}: JavaBuild): readonly string[] {
   return [
-    `Your code builds with your JDK ${javaMajor(compilerVersion)}, but your course grades with ` +
-      `Java ${release}.`,
+    `Your code builds with your JDK ${javaMajor(compilerVersion)}, but your course allows ` +
+      `nothing newer than Java ${release}.`,
     `The kit therefore builds with --release ${release}. Use only what Java ${release} has.`,
   ];
 }

@@ -6,8 +6,12 @@
  * Read next: line-pipe.ts; versions.ts.
  */
 
-/** A line begins like "[0.002s][warning][os,container]". Some locales write a decimal comma. */
-const LOG_HEAD = /\[\d+[.,]\d{3}s *\]\[(trace|debug|info|warning|error) *\]\[[\w, ]+\]/;
+/** The log's time is the uptime, unless -Xlog asks for the date. Some locales write a comma. */
+const LOG_TIME = /\[(?:\d+[.,]\d{3}s|\d+[mn]s|[\d-]{10}T[\d:.]{12}[+-]\d{4}) *\]/;
+/** Further fields, such as the id of the process, may come before the level and the tags. */
+const LOG_FIELDS = /(?:\[[^\]]{1,64}\]){0,9}\[(trace|debug|info|warning|error) *\]\[[\w, ]+\]/;
+/** A line begins like "[0.002s][warning][os,container]". */
+const LOG_HEAD = new RegExp(LOG_TIME.source + LOG_FIELDS.source);
 const WARNING_HEAD = /(?:OpenJDK|Java HotSpot\(TM\)) [\w -]{1,30} VM warning: /;
 const JVM_HEAD = new RegExp(`${LOG_HEAD.source}|${WARNING_HEAD.source}`);
 /** Java's tools repeat the options that they find in variables such as JAVA_TOOL_OPTIONS. */

@@ -49,12 +49,13 @@ export const GO_LABS = {
  * - The heap fits into the grader's limit, and one processor needs few threads.
  * - The quick compiler keeps the stack of every exception, which the optimising one may drop.
  * - Without performance data, a killed process leaves no file, and prints no warning about one.
+ * - The JVM's plain messages go to standard error. Its log does not, so see jvm-output.ts.
  */
 export const JAVA = {
   file: 'Raft.java',
   build: 'javac -g -encoding UTF-8 -cp . Raft.java',
   run: 'java -cp . -ea -Xmx512m -XX:ActiveProcessorCount=1 -XX:TieredStopAtLevel=1 ' +
-    '-XX:-UsePerfData Raft',
+    '-XX:-UsePerfData -XX:+DisplayVMOutputToStderr Raft',
   oldestVersion: '17.0',
 } as const satisfies Language;
 

@@ -81,6 +81,7 @@ describe('the Go labs', () => {
     const choice = bySize({usual: ['--grep', 'on five servers', '--seed', '1'], full: []});
     const {code, out} = flotilla(['go-labs', makeCheckout(folder, SOLUTION), ...choice]);
     expect(code, out).to.equal(0);
+    for (const part of 'abcd') expect(out).to.include(`Lab 12${part}`);
   });
 
   it('pass a solution that sleeps while it holds its mutex', async () => {

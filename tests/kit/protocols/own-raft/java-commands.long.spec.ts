@@ -143,6 +143,12 @@ describe('lab 12 in Java', () => {
       expect((await run(ALONE)).text).to.match(/^flotilla: Raft\.java:2 names a package\./);
     });
 
+    it('says why a JVM does not start', async () => {
+      copySolution();
+      const {text} = await run(ALONE, {JDK_JAVA_OPTIONS: '-Xms600m'});
+      expect(text).to.include('Initial heap size').and.not.include('standard output');
+    });
+
     it('shows the calls of a recursion in one order, with their code', async () => {
       copySolution();
       edit(mine.path, 'own-raft/Raft.java', IN_ELECTION, 'onTimer();');

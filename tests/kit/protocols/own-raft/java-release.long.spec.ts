@@ -50,7 +50,7 @@ describe('a JDK that is newer than the course\'s', () => {
     write(SINCE_JAVA_15);
     expect(buildFor('16.0')).to.equal(16);
     expect(() => buildFor('11.0'))
-      .to.throw(WrongUse, /Raft\.java:1: error: [^]*formatted[^]*course grades with Java 11\./);
+      .to.throw(WrongUse, /Raft\.java:1: error: [^]*formatted[^]*nothing newer than Java 11\./);
   });
 
   it('does not blame the version for another error', () => {
@@ -59,16 +59,21 @@ describe('a JDK that is newer than the course\'s', () => {
       .with.property('message').that.does.not.include('Java 11');
   });
 
+  it('shows no error that only its own version has', () => {
+    // CharSequence has had a method of this name since Java 15.
+    write('nope; abstract class Text implements CharSequence { void isEmpty() {} }');
+    expect(() => buildFor('11.0')).to.throw(WrongUse, 'cannot find symbol')
+      .with.property('message').that.does.not.include('cannot implement');
+  });
+
   it('builds for itself if javac refuses --release', () => {
     write(SINCE_JAVA_15);
     expect(buildFor('1.5')).to.be.at.least(17);
   });
 
-  it('gets a warning of hand-in only with a course\'s own commands', async () => {
+  it('gets the warning of hand-in too, because javac may have refused --release', async () => {
     write('1');
     joinCourse('11.0', JAVA);
-    expect(await versionWarnings(findSubject(mine.path), lab)).to.deep.equal([]);
-    joinCourse('11.0', {file: 'Raft.java', run: 'java Raft.java'});
     expect(String(await versionWarnings(findSubject(mine.path), lab))).to.include('has 11.0');
   });
 });

@@ -156,6 +156,12 @@ describe('a JDK at home', () => {
     expect(prepare('', {version: '17.0'}).release).to.equal(17);
   });
 
+  it('gets a release that builds the starter, also with a course\'s own commands', () => {
+    install({javac: 'echo javac 21', java: javaOf('21.0.1')});
+    fs.copyFileSync(path.join(STARTERS, 'java/Flotilla.java'), path.join(folder, 'Flotilla.java'));
+    expect(prepare('', {version: '11.0'}).release).to.equal(17);
+  });
+
   it('gets no release that is too old for the starter, with the kit\'s commands', function () {
     needJdk(this);
     install({javac: 'echo javac 21'});

@@ -30,6 +30,7 @@ describe('a JVM\'s own line on standard output', () => {
   for (const line of [
     WARNING,
     '[12,345s][info   ][gc     ] Heap {young}',
+    '[2026-10-15T10:00:00.123+0200][4ms][311][warning][pagesize] No large pages',
     'OpenJDK 64-Bit Server VM warning: An option is deprecated',
   ]) {
     it(`becomes error output before, within and after an answer: ${line}`, async () => {

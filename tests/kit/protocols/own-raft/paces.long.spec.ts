@@ -99,7 +99,7 @@ for (const pace of PACES) {
       });
     }
 
-    it('fails every written mutant that can do harm, in its own part', async () => {
+    it('fails the written mutants that can do harm, each in its own part', async () => {
       const survivors: PacedMutant[] = [];
       for (const mutant of WRITTEN_MUTANTS) {
         const caught = await firstCatch(mutantAtPace(mutant, pace), testsOfMutant(mutant), host);
