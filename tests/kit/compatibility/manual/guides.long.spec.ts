@@ -87,7 +87,7 @@ describe('the guides of each manual', () => {
   });
 
   it('have shell scripts that grade a class', async function (this: Mocha.Context) {
-    if (IS_FULL_SIZE && spawnSync('parallel', ['--version']).status !== 0) {
+    if (spawnSync('parallel', ['--version']).status !== 0) {
       Object.assign(this.test!, {skipReason: 'needs GNU parallel'});
       this.skip();
     }
