@@ -72,7 +72,7 @@ h2 { font-size: 12px; letter-spacing: .04em; text-transform: uppercase; color: v
 .legend .dashed { border: 1px dashed; }
 .view, .scroll { position: relative; flex: 1; min-height: 0; margin-top: 2px; }
 .view > svg { position: absolute; inset: 0; width: 100%; height: 100%; overflow: visible;
-  user-select: none; }
+  -webkit-user-select: none; user-select: none; }
 .scroll, .steps > .view { overflow: auto; }
 [data-flight], [data-line], [data-event], .playing [data-server] { cursor: pointer; }
 .switch:hover circle { stroke: var(--bad); stroke-width: 2.5; }

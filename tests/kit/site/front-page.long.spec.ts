@@ -6,6 +6,7 @@ import {readKitFile} from '../../../harness/parts/kit-files';
 import {MODEL_RULES} from '../../../harness/tutor/play/model/rules';
 import {casesToTest} from '../full-size';
 import {violationsOf} from '../grade/reports/html/browser';
+import {WITHOUT_LATE_APIS} from '../grade/reports/html/like-safari';
 import {stageText} from '../mutants/drafts/drafts-stages';
 import {builtSite} from './built-site';
 import {LAPTOP, useSite} from './player/page-visitor';
@@ -185,6 +186,14 @@ function testOtherHands(shared: VisitedSite) {
     }
     expect(await visitor.page.locator('#log-S1 .entry, :popover-open').count()).to.equal(1);
     expect(await visitor.page.locator('#rules input:checked').count()).to.equal(6);
+  });
+
+  it('also after a click on a server, in a browser without popovers', async () => {
+    const visitor = await shared.arrive();
+    await visitor.page.evaluate(`${WITHOUT_LATE_APIS}; undefined`);
+    await visitor.page.click('#ring-S2');
+    await visitor.moves(() => visitor.type('ArrowRight'));
+    expect(await visitor.page.textContent('#menu')).to.equal('');
   });
 
   it('by finger, on a phone at night', async () => {

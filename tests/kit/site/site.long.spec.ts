@@ -336,7 +336,12 @@ function testAnyCode(shared: Shared) {
     const folder = bySize({usual: 'untyped', full: 'whole'});
     const student = await Student.visit(context, `${shared.host.address}/${folder}/`);
     await student.verdict();
-    await student.paste(withLine('/(a+)+\\1b/.test("a".repeat(99));'));
+    const hanging = student.page.waitForEvent('console', line => line.text() === 'about to hang');
+    await student.paste(withLine(`
+      (() => 0).constructor('return console')().log('about to hang');
+      /(a+)+\\1b/.test('a'.repeat(99));`));
+    // The clock must not jump before the worker hangs, or healthy code would be stopped too.
+    await hanging;
     if (!IS_FULL_SIZE) await skipToVerdict(student);
     expect(await student.report()).to.include('took too long');
     await student.press('Run');

@@ -31,12 +31,16 @@ export class Popup {
   }
 
   get isOpen(): boolean {
-    // Safari before 17 throws at this selector. A recording opens no menu, so it still plays there.
-    if (this.opener === undefined) return false;
-    return this.sheet.matches(':popover-open');
+    return this.canOpen && this.sheet.matches(':popover-open');
+  }
+
+  /** Safari before 17 has no popovers. The player works there, but without its menus. */
+  private get canOpen(): boolean {
+    return 'showPopover' in this.sheet;
   }
 
   open({title, items, facts}: Menu, opener: Focusable, at: Point = centreOf(opener)): void {
+    if (!this.canOpen) return;
     const {sheet} = this;
     this.items = items;
     this.opener = opener;

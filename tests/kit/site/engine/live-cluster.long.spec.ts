@@ -276,6 +276,7 @@ function testLongRuns({visit}: Setup): void {
 
   it('ends with a remark, and its link still opens', async () => {
     const visitor = await visit();
+    await visitor.act(...S1_LEADS, 'submit x=1 to S1', 'run for 100 ms');
     // Time costs little while no server runs.
     const crashed = bySize({usual: SERVERS, full: []});
     for (const server of crashed) await visitor.act(`crash ${server}`);
