@@ -49,7 +49,8 @@ spec:
             limits: {cpu: "2", memory: 6Gi}
           # The sandbox makes users and namespaces of its own. If your cluster forbids privileged
           # pods, grade elsewhere. Without the sandbox, students' code could read the solutions and
-          # the volume, and reach the cluster's network.
+          # the volume, and reach the cluster's network. On nodes with Ubuntu 24.04 or later, expect
+          # to need: sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
           securityContext:
             privileged: true
           volumeMounts:

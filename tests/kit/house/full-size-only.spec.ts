@@ -1,7 +1,7 @@
 /** Each test that CI never runs is listed, with its reason. */
 import {expect} from 'chai';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
-import {casesToTest, testCases} from '../full-size';
+import {IS_FULL_SIZE, bySize, casesToTest, itAtFullSize, testCases} from '../full-size';
 import {FULL_SIZE_ONLY} from '../full-size-only';
 import {findFullSizeUses} from './full-size-uses';
 import type {FullSizeUses} from './full-size-uses';
@@ -43,6 +43,10 @@ describe('the tests that run only at full size', () => {
     'const group = IS_FULL_SIZE ? describe : describe.skip;',
     'if (process.env["FULL_SIZE"] !== "1") this.skip();',
     'if (!IS_FULL_SIZE) return;',
+    'if (!IS_FULL_SIZE) { return; }',
+    'it("is slow", () => { if (IS_FULL_SIZE) check(); });',
+    'bySize({usual: it.skip, full: it})("is slow", check);',
+    'bySize({usual: [], full: [7]}).forEach(lab => it("is slow", check));',
     'for (const lab of bySize({usual: [], full: [7]})) it("is slow", check);',
   ]) {
     it(`cannot hide behind ${code}`, () => {

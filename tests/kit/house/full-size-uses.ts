@@ -20,15 +20,15 @@ const TEST_WORDS = ['it', 'describe', 'skip', 'skipBecause'];
 export function findFullSizeUses(text: string): FullSizeUses {
   const source = ts.createSourceFile('spec.ts', text, ts.ScriptTarget.Latest, true);
   const titles: string[] = [];
-  const unlistedLines: number[] = [];
+  const lines = new Set<number>();
   for (const node of listNodes(source)) {
     const title = readTitle(node);
     if (title !== undefined) titles.push(title);
     if (isAlias(node) || choosesTestsBySize(node)) {
-      unlistedLines.push(source.getLineAndCharacterOfPosition(node.getStart()).line + 1);
+      lines.add(source.getLineAndCharacterOfPosition(node.getStart()).line + 1);
     }
   }
-  return {titles, unlistedLines};
+  return {titles, unlistedLines: [...lines]};
 }
 
 function readTitle(node: ts.Node): string | undefined {
@@ -49,13 +49,21 @@ function choosesTestsBySize(node: ts.Node): boolean {
   const choice = findChoice(node);
   if (choice === undefined || !hasWord(choice, SIZES)) return false;
   if (hasWord(choice, ['casesToTest'])) return false;
-  const endsEarly = ts.isIfStatement(node) && node.thenStatement.getText() === 'return;';
-  return endsEarly || hasWord(node, TEST_WORDS);
+  return hasWord(node, TEST_WORDS) || ts.isIfStatement(node) && canEmptyFunction(node);
 }
 
-/** Returns the condition of a branch, or the list of a loop. */
+/** Such a branch returns no value at once, or it is all that its function does. */
+function canEmptyFunction({thenStatement, elseStatement, parent}: ts.IfStatement): boolean {
+  const [first] = ts.isBlock(thenStatement) ? thenStatement.statements : [thenStatement];
+  if (first !== undefined && ts.isReturnStatement(first)) return first.expression === undefined;
+  const isBody = ts.isBlock(parent) && ts.isFunctionLike(parent.parent);
+  return isBody && parent.statements.length === 1 && elseStatement === undefined;
+}
+
+/** Returns the condition of a branch, the list of a loop, or the function of a call. */
 function findChoice(node: ts.Node): ts.Node | undefined {
   if (ts.isIfStatement(node) || ts.isForOfStatement(node)) return node.expression;
+  if (ts.isCallExpression(node)) return node.expression;
   return ts.isConditionalExpression(node) ? node.condition : undefined;
 }
 

@@ -29,6 +29,6 @@ describe('generated mutants in their own steps', () => {
     .filter(lab => lab.number <= LAST_LAB_WITH_DIRECT_TESTS)
     .map(lab => [String(lab.number)]);
   for (const named of casesToTest({usual: [USUAL_FILES], full: [USUAL_FILES, ...wholeLabs]})) {
-    it(`leave no gap in ${named.join(' and ')}`, () => expectNoGaps(named));
+    it(`leave no gap under mutants --steps ${named.join(' ')}`, () => expectNoGaps(named));
   }
 });

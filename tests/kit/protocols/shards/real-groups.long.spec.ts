@@ -63,7 +63,7 @@ describe('groups of real servers', () => {
   afterEach(() => real.remove());
 
   it('lose nothing and do nothing twice, while shards move and servers die', async () => {
-    real = await RealGroups.make({holdUnsynced: true, servers: FEW_SERVERS});
+    real = await RealGroups.make({holdUnsynced: true});
     await real.start();
     // Three moves have a mover that crashes, and a kill.
     expect(await wrongAcrossMoves(real, bySize({usual: 3, full: MOVES}))).to.equal(undefined);
