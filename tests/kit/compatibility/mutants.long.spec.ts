@@ -74,7 +74,9 @@ describe('the mutants', () => {
         const spared = SURVIVORS_BY_RELEASE[release] ?? [];
         // A survivor runs all tests of its lab, which takes long.
         const others = changed.filter(({lab, id}) => !spared.includes(`${lab} ${id}`));
-        const sample = bySize({usual: others.slice(0, 3), full: changed});
+        // A recent release may have no changed mutant, and an empty sample would check nothing.
+        const chosen = bySize({usual: others.slice(0, 3), full: changed});
+        const sample = chosen.length > 0 ? chosen : [mutants[1]!];
         expect(await listSurvivors(sample, solution.folder, host))
           .to.have.members(bySize({usual: [], full: spared}));
       });
@@ -111,7 +113,8 @@ async function isCaught(mutant: Mutant, solution: string, host: InProcessHost) {
   const named = mutant.caughtBy.flatMap(name => all.filter(test => test.name === name));
   for (const definition of new Set([...named, ...all])) {
     const {verdict, shown} = await resultOf(definition, {subject, host, explain: false});
-    if (verdict === 'failed') return shown.failure?.parts.kind !== 'kit';
+    const {kind, rule} = shown.failure?.parts ?? {};
+    if (verdict === 'failed') return kind !== 'kit' && rule !== 'test-runs-to-its-end';
   }
   return false;
 }

@@ -93,6 +93,8 @@ describe('the guides of each manual', () => {
     }
     const files = await manualFiles();
     const scripts = files.filter(({file}) => file.endsWith('.sh') && file !== NEEDS_GITHUB);
-    await tryEach(bySize({usual: scripts.slice(-1), full: scripts}), gradeWithScript);
+    const oldestForSlurm = scripts.findLast(({file}) => file === 'docs/examples/slurm.sh');
+    expect(oldestForSlurm, 'the script for Slurm').to.not.equal(undefined);
+    await tryEach(bySize({usual: [oldestForSlurm!], full: scripts}), gradeWithScript);
   });
 });
