@@ -43,6 +43,10 @@ const kitModules = Object.freeze<KitModules>({
     Reflect.set(Module, '_resolveFilename', redirected);
   },
   ofNode: name => process.getBuiltinModule(`node:${name}`),
+  findMissingName(testFile, nameTestCode) {
+    const loaded = require('./test-imports.js') as typeof import('./test-imports.js');
+    return loaded.findMissingName(testFile, nameTestCode);
+  },
 });
 
 const scripts = Object.freeze<Scripts>({

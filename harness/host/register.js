@@ -23,7 +23,6 @@ const {cacheFolder, isCacheBorrowed} = require('./folders.js');
 const {addFormerExports} = require('./former-exports.js');
 const {findFormerPaths} = require('./former-paths.js');
 const {refuseMissingPackages} = require('./installed-packages.js');
-const {refuseMissingNames} = require('./test-imports.js');
 const {readCacheFile, useCacheEntry, writeCacheFile} = require('../system/cache-file.js');
 const {CodeCache, IS_BOUND_TO_PATH} = require('../system/code-cache.js');
 
@@ -252,7 +251,6 @@ function loadTypeScript(module, file) {
   }
   if (!hasRun) module._compile(compileSource(file, source), file);
   addFormerExports(module.exports, file);
-  refuseMissingNames(file, () => compileSource(file, source));
 }
 
 function cachePackages() {

@@ -36,6 +36,10 @@ export interface KitModules {
   redirect(find: (name: string, importer: string) => string | undefined): void;
   /** Absent in a browser. */
   readonly ofNode?: (name: string) => unknown;
+  /** Absent in a browser. See test-imports.js. */
+  readonly findMissingName?: (
+    testFile: string, nameTestCode: (file: string) => string | undefined,
+  ) => string | undefined;
 }
 
 /** The code of boxes. */

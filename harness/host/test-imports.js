@@ -1,74 +1,91 @@
 /**
- * Refuses a test of a lab or a course that imports a name which its helper does not export.
+ * Finds a name that a test imports and uses, but that its helper does not export.
  *
- * Such a name would be undefined, and the test could then fail correct code. A student's files and
- * their exports are never looked at.
- * Read next: scenario/test-error.ts, which words the refusal.
+ * Such a name is undefined, so the test may fail correct code. It may also do no harm, so nothing
+ * is refused here. A student's files and their exports are never looked at.
+ * Read next: scenario/test-control.ts, which asks after a failure.
  */
 'use strict';
-const fs = require('node:fs');
 const Module = require('node:module');
 const path = require('node:path');
+const {compile, root} = require('./register.js');
 
-const ROOT = path.resolve(__dirname, '../..');
-/** Both compilers turn `import {a} from './b'` into such a line, and each use into `b_1.a`. */
-const IMPORT = /^const (\w+_\d+) = require\("((?:\.|flotilla\/)[^"]*)"\);$/gm;
-const USE = /\b(\w+_\d+)\.([\p{ID_Continue}$]+)/gu;
+/** Both compilers make a variable for each import, and each use becomes a member of it. */
+const IMPORT = /(?:\b(?:const|var) (\S+) = (?:__import\w+\()?)?\brequire\(["']([^"']+)["']\)/g;
+const MEMBER = /(?<![\w$])([\w$]+)\.([\p{ID_Continue}$]+)/gu;
 
 /**
- * @param {string} file has just run.
- * @param {() => string} readCode returns its JavaScript.
- * @returns {void}
+ * Searches a test's file, which has been loaded, and all its helpers.
+ * @param {string} testFile
+ * @param {(file: string) => string | undefined} nameTestCode is undefined for any other code.
+ * @returns {string | undefined} a clause that names the file, the name and the import.
  */
-function refuseMissingNames(file, readCode) {
-  if (isInside(file, 'harness') || !isTestCode(file)) return;
-  const code = readCode();
-  const uses = [...code.matchAll(USE)];
-  for (const [, variable, specifier = ''] of code.matchAll(IMPORT)) {
-    const exported = findExports(specifier, file);
-    if (exported === undefined) continue;
-    for (const [, owner, name = ''] of uses) {
-      if (owner !== variable || name in exported) continue;
-      const error = new Error(`it imports ${name}, which '${specifier}' does not export`);
-      // Node.js names the importer of a missing file in the same way.
-      throw Object.assign(error, {requireStack: [file]});
+function findMissingName(testFile, nameTestCode) {
+  const files = new Set([testFile]);
+  for (const file of files) {
+    const code = compile(file).replace(/^\/\/# sourceMappingURL=.*/m, '');
+    const members = [...code.matchAll(MEMBER)];
+    for (const [, variable, specifier = ''] of code.matchAll(IMPORT)) {
+      const helper = findLoaded(specifier, file);
+      if (!helper?.filename.endsWith('.ts')) continue;
+      if (nameTestCode(helper.filename) !== undefined) files.add(helper.filename);
+      else if (!helper.filename.startsWith(path.join(root, 'harness', path.sep))) continue;
+      for (const [member, owner, name = ''] of members) {
+        if (owner !== variable || hasExport(helper.exports, name)) continue;
+        if (!isUsed(member, code)) continue;
+        return `${nameTestCode(file)} imports ${name}, which '${specifier}' does not export`;
+      }
     }
+  }
+  return undefined;
+}
+
+/**
+ * @param {string} specifier
+ * @param {string} importer
+ * @returns {NodeJS.Module | undefined}
+ */
+function findLoaded(specifier, importer) {
+  try {
+    return require.cache[Module.createRequire(importer).resolve(specifier)];
+  } catch {
+    return undefined;
   }
 }
 
 /**
- * Returns undefined for a student's file, and for a file that has not finished loading.
- * @param {string} specifier
- * @param {string} importer
- * @returns {object | undefined}
+ * A name that a file only passes on has a getter. So has a removed value, and its getter throws.
+ * @param {Record<string, unknown>} exported
+ * @param {string} name
+ * @returns {boolean}
  */
-function findExports(specifier, importer) {
-  // A box compiles a file without running it here.
-  if (require.cache[importer]?.loaded !== false) return undefined;
-  const file = Module.createRequire(importer).resolve(specifier);
-  const helper = require.cache[file];
-  if (!isInside(file, 'harness') && !isTestCode(file)) return undefined;
-  return helper?.loaded ? Object(helper.exports) : undefined;
+function hasExport(exported, name) {
+  try {
+    return exported[name] !== undefined ||
+      Object.getOwnPropertyDescriptor(exported, name)?.writable === true;
+  } catch {
+    return false;
+  }
 }
 
 /**
- * @param {string} file
+ * Comments, strings and re-exports are no uses. Nor is any use of a name that `typeof` probes.
+ * @param {string} member such as 'b_1.a'.
+ * @param {string} code
  * @returns {boolean}
  */
-function isTestCode(file) {
-  if (isInside(file, 'tests')) return !isInside(file, 'tests/kit');
-  const course = process.env['FLOTILLA_COURSE_TESTS'];
-  if (course === undefined || !fs.existsSync(course)) return false;
-  return isInside(file, fs.realpathSync(course));
+function isUsed(member, code) {
+  const program = require('acorn').parse(code, {ecmaVersion: 'latest'});
+  let isRead = false;
+  let isProbed = false;
+  require('acorn-walk').ancestor(program, {
+    MemberExpression({start, end}, _state, ancestors) {
+      if (code.slice(start, end) !== member) return;
+      isRead ||= !code.startsWith('Object.defineProperty(exports,', ancestors[1]?.start);
+      isProbed ||= code.endsWith('typeof ', start);
+    },
+  });
+  return isRead && !isProbed;
 }
 
-/**
- * @param {string} file
- * @param {string} folder is absolute, or begins at the kit's root.
- * @returns {boolean}
- */
-function isInside(file, folder) {
-  return file.startsWith(path.resolve(ROOT, folder) + path.sep);
-}
-
-module.exports = {refuseMissingNames};
+module.exports = {findMissingName};

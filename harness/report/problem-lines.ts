@@ -7,6 +7,7 @@
 import type {FixFirst, FunctionToFix} from '../scenario/diagnosis';
 import {handoutOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
+import {ERROR_OF_TEST} from '../scenario/test-error';
 import {replayCommandFor, subjectOptions} from '../scenario/token';
 import {counted, wrap} from '../world/text-layout';
 import {hasDelay} from './deciding-delay';
@@ -98,12 +99,15 @@ export function nextStepLines(
     const text = `Fix lab ${number} first: it fails too (${command}).`;
     return [paintFor(options).bold(text)];
   }
-  const page = handoutOf(problems[0]!.failures[0]);
+  const position =
+    problems.findIndex(({failures}) => failures[0].shown.failure?.parts.rule !== ERROR_OF_TEST);
+  if (position === -1) return labelled('Next:', 'ask the test\'s author to fix it.', options);
+  const task = `fix problem ${position + 1} (see ${handoutOf(problems[position]!.failures[0])})`;
   const {brief = false, verboseCommand} = options;
   const more = brief && verboseCommand === undefined ? ' --verbose shows more.' : '';
   return [
     ...fixFirst === undefined ? [] : suspectLines(fixFirst, options),
-    ...labelled('Next:', `fix problem 1 (see ${page}), and test again.${more}`, options),
+    ...labelled('Next:', `${task}, and test again.${more}`, options),
     ...brief && verboseCommand !== undefined ? [moreLine(verboseCommand, options)] : [],
   ];
 }

@@ -83,10 +83,9 @@ async function loadTests(
   if (hasOwnFiles(run)) await run.typesChecked;
   // `mine`, or an earlier run of `--watch`, has loaded them without this mocha.
   for (const file of reported.files) forgetTestFile(file);
-  let loadingFile = '';
   try {
     return await loadedMocha(reported.files, {...reported.settings, rootHooks}, file => {
-      loadingFile = file;
+      registry.mochaFile = file;
     });
   } catch (error) {
     removeFakeClock();
@@ -94,8 +93,10 @@ async function loadTests(
     if ((error as NodeJS.ErrnoException | null)?.code === 'ERR_MOCHA_INVALID_REPORTER') {
       throw new WrongUse(`mocha has no reporter "${reporter}": try spec, dot, tap, json or xunit`);
     }
-    tellUnloadedTests(blameUnloadedTest(error, loadingFile), run);
+    tellUnloadedTests(blameUnloadedTest(error, registry.mochaFile ?? ''), run);
     return undefined;
+  } finally {
+    registry.mochaFile = undefined;
   }
 }
 

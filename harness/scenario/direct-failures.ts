@@ -10,8 +10,7 @@ import type {DirectTest} from '../guests/direct/direct-test';
 import {LabFailure} from '../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
 import {counted} from '../world/text-layout';
-import {REJECTED, THROWN} from './fault-watch';
-import {partsOfTestError} from './test-error';
+import {THROWN} from './fault-watch';
 
 export const DIRECT_TEST: RuleId = 'direct-test';
 
@@ -102,15 +101,10 @@ export function failureOfFault(reported: FailureParts, failed: FailedCase): LabF
   });
 }
 
-/** run.ts settles the doubt, because a student's value can make a test throw too. */
+/** A box takes a test's helper for a file of the kit. test-control.ts settles the doubt. */
 function withDoubtAboutTest(fault: FailureParts, file: string): FailureParts {
-  const {kind, rule, claim, stack = [], namesItsMistake} = fault;
-  const unloaded = kind === 'kit' ? UNLOADED_HELPER.exec(claim)?.[0] : undefined;
-  if (unloaded !== undefined) return partsOfTestError(file, `it ${unloaded}.`);
-  const isError = rule === THROWN || rule === REJECTED;
-  if (!isError || namesItsMistake === true || stack.length > 0) return fault;
-  const problem = claim.replace(/^Your code (.*) — [^—]*$/s, 'it $1');
-  return {...fault, testError: {file, problem}};
+  const unloaded = fault.kind === 'kit' ? UNLOADED_HELPER.exec(fault.claim)?.[0] : undefined;
+  return unloaded === undefined ? fault : {...fault, testError: {file, problem: `It ${unloaded}`}};
 }
 
 /** The test's reasons are about its rule, which a failed set-up has not reached. */

@@ -40,7 +40,9 @@ export function directTests(sourcesByName: Readonly<Record<string, string>>): vo
     section(members[0]!.source, group, () => {
       for (const found of members) {
         const options = {name: found.test.name, points: 0, isUngraded: true};
-        scenario(found.test.title, options, scene => runAllCases(scene, found));
+        const body = (scene: Scene): Promise<void> => runAllCases(scene, found);
+        registry.directFiles.set(body, path.join(root, 'tests', `${found.file}.ts`));
+        scenario(found.test.title, options, body);
       }
     });
   }

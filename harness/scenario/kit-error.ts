@@ -12,7 +12,7 @@ import type {ScenarioDefinition} from './definition';
 import type {Outcome} from './outcome';
 import {registry} from './registry';
 import type {Subject} from './subject';
-import {partsOfScenarioError} from './test-error';
+import {locateTestError} from './test-error';
 import {kitVersion, writeToken} from './token';
 
 const FRAMES_TOLD = 5;
@@ -30,16 +30,15 @@ export function partsOfKitError(error: unknown): FailureParts {
   };
 }
 
-/** An unexpected error is the kit's, unless it came from a scenario's own code. */
+/** An unexpected error is the kit's, unless it came from a test. See test-control.ts. */
 export function partsOfUnexpected(
   definition: ScenarioDefinition, error: unknown, subject?: Subject,
 ): FailureParts {
   const {partsOfOwnTestError} = require('./own-test-error') as typeof import('./own-test-error');
   const ofStudent = partsOfOwnTestError(definition, error, subject);
   if (ofStudent !== undefined) return ofStudent;
-  const ofTest = partsOfScenarioError(definition, error, registry.fileOf(definition));
-  // The stack stays, because the test may have called a faulty function of the kit.
-  return {...partsOfKitError(error), ...ofTest};
+  const testError = locateTestError(definition, error, registry.fileOf(definition));
+  return {...partsOfKitError(error), ...testError && {testError}};
 }
 
 /** Of a run of which nothing else can be told. */

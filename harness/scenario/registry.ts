@@ -37,6 +37,12 @@ export interface ScenarioLeftOut extends LabName {
   readonly points: number;
 }
 
+interface TestSource {
+  readonly test: ScenarioDefinition;
+  readonly file: string | undefined;
+  readonly isDirect: boolean;
+}
+
 export class Registry {
   /** Set while `lab` and `section` run their bodies. */
   place: Place | undefined;
@@ -45,6 +51,11 @@ export class Registry {
   mochaSession: MochaSession | undefined;
   /** The file of the scenario that mocha is running, if a student wrote it. */
   ownMochaFile: string | undefined;
+  /** The file that mocha is loading. */
+  mochaFile: string | undefined;
+  /** The file with a direct test's cases, by the body of its scenario. */
+  readonly directFiles = new WeakMap<ScenarioDefinition['body'], string>();
+  private readonly mochaFiles = new WeakMap<ScenarioDefinition, string>();
   private readonly definitionsByLab = new Map<number, Map<string, ScenarioDefinition>>();
   /** Where each stands. */
   private readonly files = new Map<ScenarioDefinition, string>();
@@ -77,6 +88,7 @@ export class Registry {
         `${both.join(' and ')}. Give one of them another name`);
     }
     byName.set(definition.name, definition);
+    if (this.mochaFile !== undefined) this.mochaFiles.set(definition, this.mochaFile);
     if (this.loading !== undefined) this.files.set(definition, this.loading);
     else if (known !== undefined) this.replace(known, definition);
   }
@@ -130,6 +142,15 @@ export class Registry {
     const found = [...this.files].filter(([, file]) => files.includes(file)).map(([one]) => one);
     for (const one of found) this.own.add(one);
     return found;
+  }
+
+  /** A copy of the definition will do. Undefined for another body, and for a student's test. */
+  findSource({lab, name, body}: ScenarioDefinition): TestSource | undefined {
+    const test = this.definitionsByName(lab).get(name);
+    if (test?.body !== body || this.own.has(test)) return undefined;
+    const directFile = this.directFiles.get(body);
+    const file = directFile ?? this.files.get(test) ?? this.mochaFiles.get(test);
+    return {test, file, isDirect: directFile !== undefined};
   }
 
   isOwn(definition: ScenarioDefinition): boolean {

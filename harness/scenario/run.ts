@@ -28,9 +28,8 @@ import type {RerunBudget} from './rerun-budget';
 import {Rig} from './rig';
 import type {Sparing} from './sparing';
 import type {ServedStudentTests} from './student-tests';
-import {findReference, subjectForLab} from './subject';
+import {subjectForLab} from './subject';
 import type {Subject} from './subject';
-import {partsOfTestError} from './test-error';
 import {kitVersion, writeToken} from './token';
 
 export interface RunOptions {
@@ -74,44 +73,47 @@ export interface SeedRun {
   readonly prints?: RunPrints;
 }
 
-/** The diagnosis repeats a failed test many times, and the reference need run it only once. */
-const controlsByTest = new WeakMap<ScenarioDefinition, Promise<string | undefined>>();
-
 /** Runs one seed of a scenario. Never throws: what nobody meant is a failure of the kit's. */
 export async function runSeed(definition: ScenarioDefinition, run: RunOptions): Promise<SeedRun> {
+  const ran = await runWithoutControl(definition, run);
+  const {failure, seed} = ran.outcome;
+  if (failure === undefined) return ran;
+  const {assignBlame} = require('./test-control') as typeof import('./test-control');
+  const blamed = assignBlame(failure.parts, {
+    definition,
+    seed,
+    subject: subjectForLab(run.subject, definition.lab),
+    runOn: (test, reference) => runControl(test, reference, seed),
+  });
+  // A test's file may have been changed or deleted since it was loaded.
+  const parts = await blamed.catch(() => failure.parts);
+  if (parts === failure.parts) return ran;
+  return {...ran, outcome: {...ran.outcome, failure: {...failure, parts}}};
+}
+
+async function runWithoutControl(
+  definition: ScenarioDefinition, run: RunOptions,
+): Promise<SeedRun> {
   try {
     const ran = await runToEnd(withPastOptions(definition, run.seed), codeForLab(run, definition));
     run.budget?.charge(ran.outcome.events);
-    return await blameBrokenTest(definition, ran);
+    return ran;
   } catch (error) {
     const outcome = kitErrorOf(definition, run.seed, error);
     return {outcome, goals: new Set(), crashPoints: 0, trace: outcome.failure!.trace};
   }
 }
 
-/** An error in a box is the test's only if the reference meets it too. No code can fake that. */
-async function blameBrokenTest(definition: ScenarioDefinition, ran: SeedRun): Promise<SeedRun> {
-  const {failure, seed} = ran.outcome;
-  if (failure?.parts.testError === undefined) return ran;
-  const {file, problem} = failure.parts.testError;
-  const control = controlsByTest.get(definition) ?? findErrorOnReference(definition, seed);
-  controlsByTest.set(definition, control);
-  if (await control !== problem) return ran;
-  const parts = partsOfTestError(file, `${problem}. It does the same on the kit's own solution.`);
-  return {...ran, outcome: {...ran.outcome, failure: {...failure, parts}}};
-}
-
-async function findErrorOnReference(
-  definition: ScenarioDefinition, seed: number,
-): Promise<string | undefined> {
-  const subject = findReference();
-  if (subject === undefined) return undefined;
+async function runControl(
+  definition: ScenarioDefinition, subject: Subject, seed: number,
+): Promise<FailureParts | undefined> {
   const {InProcessHost} =
     require('../host/in-process-host') as typeof import('../host/in-process-host');
   // The run's own host may patch the reference, or record all that runs.
   const host = new InProcessHost();
-  const {outcome} = await runToEnd(definition, {subject, host, seed}).finally(() => host.close());
-  return outcome.failure?.parts.testError?.problem;
+  const {outcome: {failure}} = await runWithoutControl(definition, {subject, host, seed});
+  await host.close();
+  return failure && withoutPlaces(failure.parts);
 }
 
 /** Takes lab 12's program out of the options for any other lab. */

@@ -2,7 +2,7 @@
  * Reports an error in a test of a lab or a course, with the test's file.
  *
  * Promises: such a failure has the kind 'kit', so it names no suspect and the grader flags it.
- * Read next: host/test-imports.js; own-test-error.ts, for a test that a student wrote.
+ * Read next: test-control.ts; own-test-error.ts, for a test that a student wrote.
  */
 import {kitModules, path, root, scripts} from '../host/surroundings';
 import {WrongUse} from '../system/wrong-use';
@@ -11,6 +11,9 @@ import {courseTestName} from './course-tests';
 import type {ScenarioDefinition} from './definition';
 
 export const ERROR_OF_TEST: RuleId = 'error-of-the-test';
+export const TEST_STOPPED: RuleId = 'test-runs-to-its-end';
+/** This finds the two messages below in a text that a worker of the grader has sent. */
+export const BROKEN_TEST = /The test itself failed in |\btests\/\S+ cannot be loaded: /;
 
 /** This captures the file and the line in '    at body (/kit/tests/1-log/a.spec.ts:12:5)'. */
 const FRAME = /^\s+at (?:[^/\\]*? \()?((?:\/|[A-Za-z]:\\).*):(\d+):\d+\)?$/;
@@ -25,33 +28,33 @@ export function partsOfTestError(place: string, problem: string): FailureParts {
 }
 
 /** Returns undefined if nothing points to the test. */
-export function partsOfScenarioError(
+export function locateTestError(
   {courseFile}: ScenarioDefinition, error: unknown, specFile = '',
-): FailureParts | undefined {
+): FailureParts['testError'] {
   // In the site's bundle a stack names no file.
   const isBundled = kitModules.ofNode === undefined;
   const knownFile = isBundled ? nameTestCode(specFile) : undefined;
   const place = findTestLine(error) ?? (courseFile && `tests/${courseFile}`) ?? knownFile;
-  return place === undefined ? undefined : partsOfTestError(place, readProblem(error));
+  return place === undefined ? undefined : {file: place, problem: readProblem(error)};
 }
 
-/** A test that does not load is its author's mistake. Any other error is returned as it is. */
+/** Names the test that does not load. An error of the system is returned as it is. */
 export function blameUnloadedTest(error: unknown, specFile: string): unknown {
   const spec = nameTestCode(specFile);
   // An example of a unit test imports the student's files.
   if (spec === undefined || !spec.endsWith('.spec.ts') || error instanceof WrongUse) return error;
   const {requireStack: [importer] = [], syscall} =
     Object(error) as {requireStack?: readonly string[]; syscall?: string};
-  const place = importer === undefined ? findTestLine(error) : nameTestCode(importer);
+  const place = (importer && nameTestCode(importer)) ?? findTestLine(error);
   const isOfCourse = courseTestName(specFile) !== undefined;
-  if (!isOfCourse && (place === undefined || syscall !== undefined)) return error;
+  if (!isOfCourse && syscall !== undefined) return error;
   const owner = isOfCourse ? 'the course\'s' : 'the test file';
   const where = place === undefined || place === spec ? '' : `${place}: `;
   return new WrongUse(`${owner} ${spec} cannot be loaded: ${where}${readProblem(error)}`);
 }
 
 /** Returns a path such as 'tests/1-log/a.ts', or undefined for a file of no lab and no course. */
-function nameTestCode(file: string): string | undefined {
+export function nameTestCode(file: string): string | undefined {
   const inCourse = courseTestName(file);
   if (inCourse !== undefined) return `tests/${inCourse}`;
   const name = path.relative(root, file).replaceAll(path.sep, '/');

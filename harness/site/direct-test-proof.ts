@@ -10,7 +10,7 @@ import type {Lab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
 import {runSeed} from '../scenario/run';
 import {findSubject} from '../scenario/subject';
-import {ERROR_OF_TEST} from '../scenario/test-error';
+import {nameTestCode} from '../scenario/test-error';
 
 /** @throws NotProved, or WrongUse if a test of any kind cannot be loaded. */
 export async function proveDirectTests(labs: readonly Lab[]): Promise<void> {
@@ -22,10 +22,11 @@ export async function proveDirectTests(labs: readonly Lab[]): Promise<void> {
   const host = new InProcessHost();
   try {
     for (const test of tests) {
-      const {outcome: {failure}} = await runSeed(test, {subject, host, seed: 1});
-      if (failure?.parts.rule !== ERROR_OF_TEST) continue;
-      throw new NotProved(`the test in ${failure.parts.form} has an error. ` +
-        `See it with: npx flotilla replay ${failure.token}`);
+      const {outcome: {verdict}} = await runSeed(test, {subject, host, seed: 1});
+      if (verdict === 'passed') continue;
+      const file = nameTestCode(registry.findSource(test)?.file ?? '') ?? `lab ${test.lab}`;
+      throw new NotProved(`the reference fails a test in ${file}. See it with: ` +
+        `npx flotilla test ${test.lab} --id ${test.name} --subject reference`);
     }
   } finally {
     await host.close();

@@ -3,6 +3,7 @@
  *
  * Read next: control.ts, which runs them.
  */
+import {BROKEN_TEST} from '../../scenario/test-error';
 import {cut, escapeControls} from '../../world/text-layout';
 
 export const CONTROLS = ['reference', 'skeleton'] as const;
@@ -16,7 +17,9 @@ export class ControlFailed extends Error {
 
   constructor(problem: string) {
     const [firstLine = ''] = problem.split('\n');
-    super('the grader does not work on this machine: ' +
-      cut(escapeControls(firstLine), PROBLEM_LENGTH_MAX));
+    const finding = BROKEN_TEST.test(firstLine)
+      ? 'a test does not work'
+      : 'the grader does not work on this machine';
+    super(`${finding}: ${cut(escapeControls(firstLine), PROBLEM_LENGTH_MAX)}`);
   }
 }

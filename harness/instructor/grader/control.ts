@@ -43,6 +43,8 @@ const POLICY: Policy = {
 };
 /** The reason for an error names its place: '… (skeleton/log.ts:12)'. */
 const STUDENTS_FILE = /\bskeleton\/\S/;
+/** scenario/test-control.ts words an error in a box like this. The kit may be damaged then. */
+const ALSO_IN_REFERENCES_BOX = 'fails it too. The run ';
 /** All other causes of a failure mean that a process has died or has not repeated itself. */
 const PLAIN_CAUSES: ReadonlySet<string> = new Set(['rule', 'fault', 'grader']);
 
@@ -108,6 +110,7 @@ function firstDoubtfulTests({lab, scenarios}: LabFound): readonly ScenarioDefini
 /** A process has died, or an error has no place in the student's files. */
 function isDoubtful({cause, reason = '', stoodIn}: ScenarioFound): boolean {
   if (cause === 'fault') return !STUDENTS_FILE.test(reason);
+  if (cause === 'grader' && reason.includes(ALSO_IN_REFERENCES_BOX)) return true;
   return [cause, stoodIn?.cause].some(some => some !== undefined && !PLAIN_CAUSES.has(some));
 }
 

@@ -24,6 +24,10 @@ export const CODE_RULES = {
     title: 'A test stops with an error in its own code',
     harm: 'nothing',
   },
+  'test-runs-to-its-end': {
+    title: 'An error stops a test before it can judge the code',
+    harm: 'nothing',
+  },
   'events-come-to-an-end': {
     title: 'The code causes an endless stream of events',
     harm: 'progress',

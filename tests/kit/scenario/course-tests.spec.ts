@@ -100,10 +100,6 @@ describe('a course\'s own tests', () => {
       [{'hidden/1-log/a.spec.ts': spec('a')}, /write hiddenLab to keep it hidden$/],
       [{'1-log/a.spec.ts': spec('a', {points: 'undefined'})}, /"a" needs points/],
       [{'1-log/a.spec.ts': 'import \'./none\';'}, /a\.spec\.ts cannot be loaded: .*'\.\/none'/],
-      [
-        {'1-log/a.spec.ts': 'import {gone} from \'./log-script\'; void gone;'},
-        /a\.spec\.ts cannot be loaded: it imports gone, which '\.\/log-script' does not export/,
-      ],
       [{'1-log/a.spec.ts': spec('a'), '1-log/b.spec.ts': spec('a')}, /a\.spec\.ts and .*b\.spec/],
     ];
     for (const [tests, reason] of rows) {

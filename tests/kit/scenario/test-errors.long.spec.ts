@@ -31,7 +31,7 @@ function writeScenario(kit: EditedKit, body: string): void {
   kit.write(SPEC, `import {lab, scenario, section} from '../../harness/scenario';
     import {GONE, countItems} from './direct/our-helper';
     lab(1, 'log', () => section('§5.3', 'ours', () =>
-      scenario('ours holds', {name: 'ours', points: 1, module: 'log'}, async () => {${body}})));`);
+      scenario('ours holds', {name: 'ours', points: 1, module: 'log'}, async s => {${body}})));`);
 }
 
 /** Returns the exit code and all output, on one line. */
@@ -44,7 +44,7 @@ function run(kit: EditedKit, line = 'test 1 --id ours --subject ada'): string {
 
 function expectTestBlamed(output: string, place: string): void {
   expect(output).to.include(`The test itself failed in ${place}, so`);
-  expect(output).to.match(/^exit 1 /).and.not.match(/Fix first|log\.ts|our code threw|lab kit/);
+  expect(output).to.match(/^exit 1 /).and.not.match(/Fix first|fix problem|log\.ts|our code threw|lab kit/);
 }
 
 describe('an error in a test', () => {
@@ -60,15 +60,24 @@ describe('an error in a test', () => {
   describe('while it loads', () => describeLoading(() => kit));
   describe('while it runs', () => describeRunning(() => kit));
   describe('that a student has caused', () => describeStudents(() => kit));
+  describe('without a reference', () => describeNoReference(() => kit));
 });
 
 function describeLoading(kit: () => EditedKit): void {
-  it('names a missing name, although using it would throw nothing', () => {
-    writeDirectTest(kit(), 'run.expect("lastIndex", index, GONE);');
-    expect(run(kit()))
-      .to.include(`${DIRECT}: it imports GONE, which './our-helper' does not export`)
-      .and.match(/^exit 2 /);
-  });
+  for (const [file, find, replacement, problem] of [
+    [SPEC, '{ours:', '{ourz:', 'ourz.ts'],
+    [SPEC, /^/, 'import "#rafts";', '#rafts'],
+    [SPEC, /^/, 'import "../../harness/cli/explore-protocol";', 'was removed from the kit'],
+    [SPEC, /$/, 'lab(;', 'error TS'],
+    [DIRECT, /$/, 'lab(;', 'ours.ts'],
+  ] as const) {
+    it(`names the test if ${file} has ${replacement}`, () => {
+      writeDirectTest(kit(), '');
+      kit().replace(file, find, replacement);
+      expect(run(kit())).to.include(`the test file ${SPEC} cannot be loaded`)
+        .and.include(problem).and.match(/^exit 2 /);
+    });
+  }
 
   it('names the helper that imports a missing file', () => {
     writeScenario(kit(), 'countItems([]);');
@@ -77,15 +86,39 @@ function describeLoading(kit: () => EditedKit): void {
   });
 
   it('grades nobody', () => {
-    writeScenario(kit(), 'GONE();');
+    kit().write(SPEC, 'import "./gone";');
     expect(run(kit(), GRADE))
-      .to.include(`the test file ${SPEC} cannot be loaded: it imports GONE`)
+      .to.include(`the test file ${SPEC} cannot be loaded: Cannot find module`)
       .and.match(/^exit 3 /);
   });
 }
 
 function describeRunning(kit: () => EditedKit): void {
-  for (const body of ['countItems();', 'await run.wait(1); run.gone();', 'require("./gone");']) {
+  it('names a missing name, although using it throws nothing', () => {
+    writeDirectTest(kit(), 'run.expect("lastIndex", index, GONE);');
+    const output = run(kit());
+    expectTestBlamed(output, DIRECT);
+    expect(output).to.include(`${DIRECT} imports GONE, which './our-helper' does not export`);
+  });
+
+  it('lets a test pass whose missing name does no harm', () => {
+    writeScenario(kit(), 'countItems(GONE ?? []);');
+    expect(run(kit())).to.match(/^exit 0 /);
+  });
+
+  it('is a wrong script\'s, and the grader does not blame the machine', () => {
+    writeScenario(kit(), 'await s.object.run([{get: "lastIndex", on: "lg"}]);');
+    expectTestBlamed(run(kit()), SPEC);
+    expect(run(kit(), GRADE)).to.include('a test does not work').and.not.include('this machine');
+  });
+
+  for (const body of [
+    'await run.wait(1); run.gone();',
+    'require("./gone");',
+    'require("node:fs");',
+    'run.load("logg");',
+    'log.appendEntries(0, 0);',
+  ]) {
     it(`is the direct test's: ${body}`, () => {
       writeDirectTest(kit(), body);
       expectTestBlamed(run(kit()), DIRECT);
@@ -103,13 +136,32 @@ function describeRunning(kit: () => EditedKit): void {
   });
 
   it('keeps a direct test off the site', () => {
-    writeDirectTest(kit(), 'countItems();');
-    expect(run(kit(), 'site ../site --labs 1')).to.include(`the test in ${DIRECT} has an error`);
+    writeDirectTest(kit(), 'run.expect("lastIndex", index, 7);');
+    expect(run(kit(), 'site ../site --labs 1')).to.include(`fails a test in ${DIRECT}`);
     expect(fs.existsSync(kit().at('../site'))).to.equal(false);
   });
 }
 
+function describeNoReference(kit: () => EditedKit): void {
+  it('is blamed on nobody', () => {
+    writeDirectTest(kit(), 'run.gone();');
+    fs.renameSync(kit().at('reference'), kit().at('put-aside'));
+    const output = run(kit());
+    fs.renameSync(kit().at('put-aside'), kit().at('reference'));
+    expect(output).to.include(`cannot tell whether the mistake is in your code or in ${DIRECT}`)
+      .and.not.match(/Suspects|Fix first|our code threw|The test itself/);
+  });
+}
+
 function describeStudents(kit: () => EditedKit): void {
+  it('stays theirs: a value that makes a scenario throw', () => {
+    const script = '[{new: "RaftLog", args: [], as: "log"}, {get: "lastIndex", on: "log"}]';
+    writeScenario(kit(), `(await s.object.run(${script}))[1].value.toFixed();`);
+    kit().replace('ada/log.ts', LAST_INDEX, '$& return undefined as never;');
+    expect(run(kit())).to.include(`with your code it threw in ${SPEC}:4`)
+      .and.not.match(/The test itself|author/);
+  });
+
   const stack = `Error\\n    at /${DIRECT}:1:1`;
   const forged = `Object.assign(new Error('cannot load ${HELPER}'), {stack: '${stack}'})`;
   for (const [mistake, find, replacement] of [
