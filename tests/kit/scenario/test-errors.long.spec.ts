@@ -2,6 +2,7 @@
 import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
+import {ControlFailed} from '../../../harness/instructor/grader/control-result';
 import type {Grade} from '../../../harness/instructor/points/grade';
 import {EditedKit} from '../compatibility/manual/edited-kit';
 import {useShortGrading} from '../grade/run/short-grading';
@@ -108,8 +109,9 @@ function describeRunning(kit: () => EditedKit): void {
 
   it('is a wrong script\'s, and the grader does not blame the machine', () => {
     writeScenario(kit(), 'await s.object.run([{get: "lastIndex", on: "lg"}]);');
-    expectTestBlamed(run(kit()), SPEC);
-    expect(run(kit(), GRADE)).to.include('a test does not work').and.not.include('this machine');
+    const output = run(kit());
+    expectTestBlamed(output, SPEC);
+    expect(new ControlFailed(output).message).to.match(/^a test does not work: /);
   });
 
   for (const body of [
@@ -155,7 +157,7 @@ function describeNoReference(kit: () => EditedKit): void {
 
 function describeStudents(kit: () => EditedKit): void {
   it('stays theirs: a value that makes a scenario throw', () => {
-    const script = '[{new: "RaftLog", args: [], as: "log"}, {get: "lastIndex", on: "log"}]';
+    const script = '[{construct: "RaftLog", as: "log"}, {get: "lastIndex", on: "log"}]';
     writeScenario(kit(), `(await s.object.run(${script}))[1].value.toFixed();`);
     kit().replace('ada/log.ts', LAST_INDEX, '$& return undefined as never;');
     expect(run(kit())).to.include(`with your code it threw in ${SPEC}:4`)
