@@ -22,11 +22,13 @@ export async function proveDirectTests(labs: readonly Lab[]): Promise<void> {
   const host = new InProcessHost();
   try {
     for (const test of tests) {
-      const {outcome: {verdict}} = await runSeed(test, {subject, host, seed: 1});
+      const {outcome: {verdict, failure}} = await runSeed(test, {subject, host, seed: 1});
       if (verdict === 'passed') continue;
       const file = nameTestCode(registry.findSource(test)?.file ?? '') ?? `lab ${test.lab}`;
-      throw new NotProved(`the reference fails a test in ${file}. See it with: ` +
-        `npx flotilla test ${test.lab} --id ${test.name} --subject reference`);
+      const advice = failure === undefined
+        ? 'It needs a function that is not written yet.'
+        : `See it with: npx flotilla replay ${failure.token}`;
+      throw new NotProved(`the reference fails a test in ${file}. ${advice}`);
     }
   } finally {
     await host.close();

@@ -45,7 +45,8 @@ function run(kit: EditedKit, line = 'test 1 --id ours --subject ada'): string {
 
 function expectTestBlamed(output: string, place: string): void {
   expect(output).to.include(`The test itself failed in ${place}, so`);
-  expect(output).to.match(/^exit 1 /).and.not.match(/Fix first|fix problem|log\.ts|our code threw|lab kit/);
+  expect(output).to.match(/^exit 1 /)
+    .and.not.match(/Fix first|fix problem|log\.ts|our code threw|lab kit/);
 }
 
 describe('an error in a test', () => {
