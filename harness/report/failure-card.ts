@@ -4,7 +4,7 @@
  * Read next: site/engine/problem-cards.ts; instructor/reports/html/student/problem-card.ts.
  */
 import {ERROR_OF_KIT} from '../scenario/kit-error';
-import {ERROR_OF_TEST} from '../scenario/test-error';
+import {ERROR_OF_TEST, TEST_STOPPED} from '../scenario/test-error';
 import type {BrokenFile, Fact, FailureParts} from '../world/lab-failure';
 import {bugAdvice} from './bug-advice';
 
@@ -42,6 +42,7 @@ export function claimSentences(parts: FailureParts): string[] {
   if (parts.rule === 'history-too-long-to-judge') return [parts.claim];
   if (parts.rule === ERROR_OF_KIT) return [parts.claim, bugAdvice()];
   if (parts.rule === ERROR_OF_TEST) return [parts.claim, TEST_ADVICE];
+  if (parts.rule === TEST_STOPPED) return [parts.claim];
   return [KIT_LINE, parts.claim, bugAdvice()];
 }
 

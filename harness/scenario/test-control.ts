@@ -29,6 +29,8 @@ interface KnownOfTest {
   readonly controlsBySeed: Map<number, Control>;
 }
 
+const BUILT_IN_FRAME = /\(<anonymous>\)|\bnode:/;
+
 const knownByTest = new WeakMap<ScenarioDefinition, KnownOfTest>();
 
 /** Returns `parts` itself if it needs no other words. */
@@ -37,7 +39,9 @@ export async function assignBlame(parts: FailureParts, failed: FailedTest): Prom
   const place = parts.testError?.file ?? (file && nameTestCode(file));
   if (test === undefined || place === undefined) return parts;
   const {missingName, controlsBySeed} = recall(test, file);
-  const isInDoubt = missingName !== undefined || isOutsideStudentsCode(parts, failed);
+  // A broken guarantee was seen in the servers, whatever the test lacks.
+  const lacksName = missingName !== undefined && parts.kind !== 'safety';
+  const isInDoubt = lacksName || isOutsideStudentsCode(parts, failed);
   // A direct test calls the student's functions itself, so its arguments can make them throw.
   if (!isInDoubt && !(isDirect && isError(parts.rule))) return parts;
 
@@ -46,12 +50,17 @@ export async function assignBlame(parts: FailureParts, failed: FailedTest): Prom
     // A site is built only if the reference passes its direct tests.
     const isProved = isDirect && kitModules.ofNode === undefined;
     if (!isInDoubt || isProved || parts.rule === MISSING_FILE) return parts;
-    return blameNobody(parts, place, describeProblem(parts, missingName));
+    if (!lacksName && parts.testError === undefined) return addDoubt(parts, place);
+    const problem = describeProblem(parts, missingName);
+    return blameNobody(parts, place, `this copy has no solution to try the test on. ${problem}`);
   }
+  // The reference cannot be its own control for an error in one of its lines.
+  const {folder, overlay} = failed.subject;
+  if (!isInDoubt && folder === reference.folder && overlay === undefined) return parts;
   const running = controlsBySeed.get(failed.seed) ?? failed.runOn(test, reference);
   controlsBySeed.set(failed.seed, running);
   const control = await running;
-  if (control === undefined) return blameStudent(parts);
+  if (control === undefined) return describePassedControl(parts);
   const problem = `the kit's own solution fails it too. ${describeProblem(control, missingName)}`;
   return {
     ...partsOfTestError(control.testError?.file ?? place, problem),
@@ -92,23 +101,27 @@ function describeProblem(parts: FailureParts, missingName: string | undefined): 
   return missingName === undefined ? problem : `${problem} Note that ${missingName}.`;
 }
 
-function blameStudent(parts: FailureParts): FailureParts {
-  const {testError, stack: [innermost = ''] = []} = parts;
+/** A scenario that throws may be wrong, because correct code can differ from the reference. */
+function describePassedControl(parts: FailureParts): FailureParts {
+  const {testError, stack = []} = parts;
+  const innermost = stack.find(frame => !BUILT_IN_FRAME.test(frame)) ?? '';
   // The kit's own checks must not throw, whatever the code does.
   if (testError === undefined || /\bharness[\\/]/.test(innermost)) return parts;
-  const {file, problem} = testError;
-  return {
-    kind: 'contract', rule: TEST_STOPPED, form: file, namesItsMistake: true, code: [],
-    claim: `The test passes on the kit's own solution, but with your code it threw in ${file} — ` +
-      problem.replace(/\.?$/, '.'),
-    hint: 'Does your code throw there, or return a value that the test does not expect?',
-  };
+  const problem = describeProblem(parts, undefined);
+  return blameNobody(parts, testError.file,
+    `the test passes on the kit's own solution, but it threw with your code. ${problem}`);
 }
 
-function blameNobody({facts = []}: FailureParts, place: string, problem: string): FailureParts {
+/** A wrong value of the student's often ends like this, so the failure keeps its diagnosis. */
+function addDoubt(parts: FailureParts, place: string): FailureParts {
+  const doubt = `This error names no line of yours, so the mistake could also be in ${place}.`;
+  return {...parts, claim: `${parts.claim} ${doubt}`};
+}
+
+/** The grader flags a failure of this kind. */
+function blameNobody({facts = []}: FailureParts, place: string, reason: string): FailureParts {
   return {
-    kind: 'contract', rule: TEST_STOPPED, form: place, namesItsMistake: true, code: [], facts,
-    claim: `The kit cannot tell whether the mistake is in your code or in ${place} — this copy ` +
-      `has no solution to try the test on. ${problem}`,
+    kind: 'kit', rule: TEST_STOPPED, form: place, namesItsMistake: true, code: [], facts,
+    claim: `The kit cannot tell whether the mistake is in your code or in ${place} — ${reason}`,
   };
 }

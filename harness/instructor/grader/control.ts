@@ -14,6 +14,7 @@ import {testsCode} from '../../scenario/definition';
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {allLabs, labNumbered} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
+import {ERROR_OF_TEST} from '../../scenario/test-error';
 import {listFilesDeep} from '../../system/folder-entries';
 import {removeFolder} from '../../system/remove-folder.js';
 import {writeFilesInto} from '../../system/write-files';
@@ -43,8 +44,6 @@ const POLICY: Policy = {
 };
 /** The reason for an error names its place: '… (skeleton/log.ts:12)'. */
 const STUDENTS_FILE = /\bskeleton\/\S/;
-/** scenario/test-control.ts words an error in a box like this. The kit may be damaged then. */
-const ALSO_IN_REFERENCES_BOX = 'fails it too. The run ';
 /** All other causes of a failure mean that a process has died or has not repeated itself. */
 const PLAIN_CAUSES: ReadonlySet<string> = new Set(['rule', 'fault', 'grader']);
 
@@ -107,10 +106,10 @@ function firstDoubtfulTests({lab, scenarios}: LabFound): readonly ScenarioDefini
   return firstOfEachKind.filter(test => test !== undefined);
 }
 
-/** A process has died, or an error has no place in the student's files. */
-function isDoubtful({cause, reason = '', stoodIn}: ScenarioFound): boolean {
+/** A process has died, or an error has no place in the student's files, or is a test's. */
+function isDoubtful({cause, rule, reason = '', stoodIn}: ScenarioFound): boolean {
   if (cause === 'fault') return !STUDENTS_FILE.test(reason);
-  if (cause === 'grader' && reason.includes(ALSO_IN_REFERENCES_BOX)) return true;
+  if (rule === ERROR_OF_TEST) return true;
   return [cause, stoodIn?.cause].some(some => some !== undefined && !PLAIN_CAUSES.has(some));
 }
 

@@ -113,8 +113,8 @@ async function isCaught(mutant: Mutant, solution: string, host: InProcessHost) {
   const named = mutant.caughtBy.flatMap(name => all.filter(test => test.name === name));
   for (const definition of new Set([...named, ...all])) {
     const {verdict, shown} = await resultOf(definition, {subject, host, explain: false});
-    const {kind, rule} = shown.failure?.parts ?? {};
-    if (verdict === 'failed') return kind !== 'kit' && rule !== 'test-runs-to-its-end';
+    const {kind} = shown.failure?.parts ?? {};
+    if (verdict === 'failed') return kind !== 'kit';
   }
   return false;
 }

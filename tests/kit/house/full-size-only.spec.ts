@@ -1,7 +1,7 @@
 /** Each test that CI never runs is listed, with its reason. */
 import {expect} from 'chai';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
-import {IS_FULL_SIZE, bySize, casesToTest, itAtFullSize, testCases} from '../full-size';
+import {casesToTest, testCases} from '../full-size';
 import {FULL_SIZE_ONLY} from '../full-size-only';
 import {findFullSizeUses} from './full-size-uses';
 import type {FullSizeUses} from './full-size-uses';

@@ -35,9 +35,8 @@ async function kitErrorIn(definition: ScenarioDefinition, n: number): Promise<st
   if (failure === undefined) return undefined;
   renderFailure(result, PLAIN);
   failurePicture(result);
-  const {kind, rule, claim, stack = []} = failure.parts;
-  const hasThrown = kind === 'kit' || rule === 'test-runs-to-its-end';
-  return hasThrown ? [definition.name, claim, ...stack].join('\n  ') : undefined;
+  const {kind, claim, stack = []} = failure.parts;
+  return kind === 'kit' ? [definition.name, claim, ...stack].join('\n  ') : undefined;
 }
 
 describe('odd effects', () => {

@@ -4,8 +4,10 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import {ControlFailed} from '../../../harness/instructor/grader/control-result';
 import type {Grade} from '../../../harness/instructor/points/grade';
+import {readKitFile} from '../../../harness/parts/kit-files';
 import {EditedKit} from '../compatibility/manual/edited-kit';
 import {useShortGrading} from '../grade/run/short-grading';
+import {useVariables} from '../variables';
 
 const SPEC = 'tests/1-log/99-ours.spec.ts';
 const DIRECT = 'tests/1-log/direct/ours.ts';
@@ -55,13 +57,14 @@ describe('an error in a test', () => {
   before(() => { kit = new EditedKit(); });
   beforeEach(() => {
     kit.write(HELPER, HELPER_TEXT);
-    kit.write('ada/log.ts', kit.read('reference/log.ts'));
+    kit.write('ada/log.ts', readKitFile('reference/log.ts'));
   });
   after(() => kit.remove());
 
   describe('while it loads', () => describeLoading(() => kit));
   describe('while it runs', () => describeRunning(() => kit));
   describe('that a student has caused', () => describeStudents(() => kit));
+  describe('that the kit has caused', () => describeKits(() => kit));
   describe('without a reference', () => describeNoReference(() => kit));
 });
 
@@ -145,24 +148,59 @@ function describeRunning(kit: () => EditedKit): void {
   });
 }
 
+function describeKits(kit: () => EditedKit): void {
+  // A short grading has no control.
+  useVariables({NODE_OPTIONS: ''});
+  afterEach(() => kit().write('reference/log.ts', readKitFile('reference/log.ts')));
+
+  it('keeps its line in the reference', () => {
+    writeDirectTest(kit(), '');
+    kit().replace('reference/log.ts', LAST_INDEX, '$& throw new Error("a slip");');
+    expect(run(kit(), 'test 1 --id ours')).to.match(/reference\/log\.ts:\d+/)
+      .and.not.include('The test itself');
+  });
+
+  it('stays the kit\'s if a built-in function throws in the harness', () => {
+    const script = '[{construct: "RaftLog", as: "log"}, {get: "lastIndex", on: "log"}]';
+    kit().write('harness/world/faulty.ts', 'export const add = () => [].reduce(sum => sum);');
+    writeScenario(kit(), `if ((await s.object.run(${script}))[1].value === 7) ` +
+      'require("../../harness/world/faulty").add();');
+    kit().replace('ada/log.ts', LAST_INDEX, '$& return 7;');
+    expect(run(kit())).to.include('This is a bug in the lab kit');
+  });
+
+  it('leaves a correct submission ungraded, if the test is in the kit\'s own folder', () => {
+    writeScenario(kit(), 'countItems();');
+    expect(run(kit(), GRADE)).to.include('a test does not work').and.match(/^exit 3 /);
+  });
+}
+
 function describeNoReference(kit: () => EditedKit): void {
-  it('is blamed on nobody', () => {
-    writeDirectTest(kit(), 'run.gone();');
-    fs.renameSync(kit().at('reference'), kit().at('put-aside'));
-    const output = run(kit());
-    fs.renameSync(kit().at('put-aside'), kit().at('reference'));
-    expect(output).to.include(`cannot tell whether the mistake is in your code or in ${DIRECT}`)
-      .and.not.match(/Suspects|Fix first|our code threw|The test itself/);
+  before(() => fs.renameSync(kit().at('reference'), kit().at('put-aside')));
+  after(() => fs.renameSync(kit().at('put-aside'), kit().at('reference')));
+
+  it('is blamed on nobody, if a helper is missing', () => {
+    writeDirectTest(kit(), 'GONE();');
+    expect(run(kit())).to.include(`cannot tell whether the mistake is in your code or in ${DIRECT}`)
+      .and.not.match(/Suspects|Fix first|our code threw|The test itself|lab kit/);
+  });
+
+  it('keeps its suspect beside a doubt, if a student\'s value may be the cause', () => {
+    writeDirectTest(kit(), 'index.toFixed();');
+    kit().replace('ada/log.ts', LAST_INDEX, '$& return null as never;');
+    expect(run(kit())).to.include(`the mistake could also be in ${DIRECT}`)
+      .and.match(/(Suspects|Fix first): lastIndex/);
   });
 }
 
 function describeStudents(kit: () => EditedKit): void {
-  it('stays theirs: a value that makes a scenario throw', () => {
+  it('is left open, and flagged by the grader: a value that makes a scenario throw', () => {
     const script = '[{construct: "RaftLog", as: "log"}, {get: "lastIndex", on: "log"}]';
     writeScenario(kit(), `(await s.object.run(${script}))[1].value.toFixed();`);
     kit().replace('ada/log.ts', LAST_INDEX, '$& return undefined as never;');
-    expect(run(kit())).to.include(`with your code it threw in ${SPEC}:4`)
-      .and.not.match(/The test itself|author/);
+    expect(run(kit())).to.include(`in your code or in ${SPEC}:4 — the test passes`)
+      .and.not.match(/The test itself|author|lab kit/);
+    expect(run(kit(), GRADE)).to.include('Error of the grader: 1-ours: The kit cannot tell');
   });
 
   const stack = `Error\\n    at /${DIRECT}:1:1`;

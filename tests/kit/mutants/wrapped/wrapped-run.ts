@@ -73,8 +73,7 @@ export class WrappedRun {
       const {shown} = await resultOf(definition, {subject: this.reference, host, explain: false});
       if (shown.failure === undefined) continue;
       const {kind, rule, claim} = shown.failure.parts;
-      const hasThrown = kind === 'kit' || rule === 'test-runs-to-its-end';
-      if (hasThrown) throw new Error(`${definition.name}: ${claim}`);
+      if (kind === 'kit') throw new Error(`${definition.name}: ${claim}`);
       scenarios.unshift(...scenarios.splice(position, 1));
       return {scenario: definition.name, claim, isFromInside: rule === 'keeps-the-contract'};
     }

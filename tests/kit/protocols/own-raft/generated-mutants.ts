@@ -50,9 +50,8 @@ export async function firstCatch(
   for (const scenario of scenarios) {
     const {shown: {failure}} = await resultOf(scenario, {subject, host, explain: false});
     if (failure === undefined) continue;
-    const {kind, rule, claim} = failure.parts;
-    const hasThrown = kind === 'kit' || rule === 'test-runs-to-its-end';
-    if (hasThrown) throw new Error(`${scenario.name}: ${claim}`);
+    const {kind, claim} = failure.parts;
+    if (kind === 'kit') throw new Error(`${scenario.name}: ${claim}`);
     return {scenario, claim, isGuarantee: breaksRaft(scenario, failure.parts)};
   }
   return undefined;
