@@ -39,8 +39,7 @@ export async function assignBlame(parts: FailureParts, failed: FailedTest): Prom
   const place = parts.testError?.file ?? (file && nameTestCode(file));
   if (test === undefined || place === undefined) return parts;
   const {missingName, controlsBySeed} = recall(test, file);
-  // A broken guarantee was seen in the servers, whatever the test lacks.
-  const lacksName = missingName !== undefined && parts.kind !== 'safety';
+  const lacksName = missingName !== undefined;
   const isInDoubt = lacksName || isOutsideStudentsCode(parts, failed);
   // A direct test calls the student's functions itself, so its arguments can make them throw.
   if (!isInDoubt && !(isDirect && isError(parts.rule))) return parts;

@@ -48,7 +48,9 @@ export async function gradeOneCommand(named: string, options: GradeOneOptions): 
     code = error instanceof NeedsOtherNode ? EXIT.wrongUse : EXIT.noResult;
     const {stack, message} = error as Error;
     const grade = progress.stoppedBy(error as Error);
-    write(grade === undefined ? setup.format.writeFailure(message) : setup.format.write(grade),
+    const isForStudent = setup.format.name !== 'json';
+    const why = isForStudent && error instanceof ControlFailed ? error.finding : message;
+    write(grade === undefined ? setup.format.writeFailure(why) : setup.format.write(grade),
       setup.outFile);
     if (grade !== undefined) tell(grade);
     const isExpected = [OutOfTime, WrongUse, ControlFailed].some(kind => error instanceof kind);

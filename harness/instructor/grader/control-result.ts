@@ -14,12 +14,15 @@ const PROBLEM_LENGTH_MAX = 300;
 /** The grader gave a wrong result for code that it knows. */
 export class ControlFailed extends Error {
   override readonly name = 'ControlFailed';
+  /** Students may read this. The message can name and quote a hidden test. */
+  readonly finding: string;
 
-  constructor(problem: string) {
+  constructor(problem: string, {isOfTest = false}: {readonly isOfTest?: boolean} = {}) {
     const [firstLine = ''] = problem.split('\n');
-    const finding = BROKEN_TEST.test(firstLine)
+    const finding = isOfTest || BROKEN_TEST.test(firstLine)
       ? 'a test does not work'
       : 'the grader does not work on this machine';
     super(`${finding}: ${cut(escapeControls(firstLine), PROBLEM_LENGTH_MAX)}`);
+    this.finding = finding;
   }
 }

@@ -90,12 +90,24 @@ export async function findWithControl(
   sandbox: Sandbox, submission: Submission, options: GradingOptions,
 ): Promise<SubmissionFound> {
   const found = await findIn(sandbox, submission, options);
+  found.labs.forEach(expectWorkingTests);
   const furtherTests = found.labs.flatMap(firstDoubtfulTests);
   if (furtherTests.length === 0 && !sandbox.hadSilentEnd) return found;
   await sandbox.clear();
   const problem = await runControl(sandbox, 'reference', {...options, furtherTests});
   if (problem !== undefined) throw new ControlFailed(problem);
   return found;
+}
+
+/** The reference has already failed such a test, on the same seed. @throws ControlFailed */
+function expectWorkingTests({lab, scenarios}: LabFound): void {
+  for (const test of scenarios) {
+    const run = [test, test.stoodIn].find(found => found?.rule === ERROR_OF_TEST);
+    if (run?.cause !== 'grader') continue;
+    if (!testsOfKit(labNumbered(lab)!).some(({name}) => name === test.name)) continue;
+    const problem = `the kit's own solution fails the test ${lab}-${test.name} (${run.reason})`;
+    throw new ControlFailed(problem, {isOfTest: true});
+  }
 }
 
 /** A student's own tests meet other files of the kit than their code does, so both kinds count. */
@@ -106,10 +118,9 @@ function firstDoubtfulTests({lab, scenarios}: LabFound): readonly ScenarioDefini
   return firstOfEachKind.filter(test => test !== undefined);
 }
 
-/** A process has died, or an error has no place in the student's files, or is a test's. */
-function isDoubtful({cause, rule, reason = '', stoodIn}: ScenarioFound): boolean {
+/** A process has died, or an error has no place in the student's files. */
+function isDoubtful({cause, reason = '', stoodIn}: ScenarioFound): boolean {
   if (cause === 'fault') return !STUDENTS_FILE.test(reason);
-  if (rule === ERROR_OF_TEST) return true;
   return [cause, stoodIn?.cause].some(some => some !== undefined && !PLAIN_CAUSES.has(some));
 }
 

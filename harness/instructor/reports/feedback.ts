@@ -23,6 +23,7 @@ export const AT_ONCE: ReadonlySet<Visibility> = new Set(['visible']);
 const HIDDEN_TESTS = 'tests/hidden/';
 const GRADER_FAILED =
   'the grader itself failed, which costs no points; your instructor has been told';
+const NOT_JUDGED = 'this test could not judge your code; your instructor has been told';
 
 /**
  * For a reader who shows every test it is given: a page, a file. A lab with tests that may not be
@@ -156,6 +157,10 @@ function toldOf(scenario: ScenarioGrade, number: number): ScenarioGrade {
     isLucky, ...verdict
   } = scenario;
   if (scenario.reveal === 'nothing') return bare(verdict, number);
+  // The text of such an error quotes the test's code.
+  if (scenario.isHidden && cause === 'grader') {
+    return {...verdict, ...definedFields({broke}), cause, reason: NOT_JUDGED};
+  }
   const claim = {
     ...verdict, ...definedFields({cause, reason, broke, rule, form, isRuleOnly, isLucky}),
     ...token === undefined || scenario.isHidden ? {} : {token},

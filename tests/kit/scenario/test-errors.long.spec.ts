@@ -4,6 +4,7 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import {ControlFailed} from '../../../harness/instructor/grader/control-result';
 import type {Grade} from '../../../harness/instructor/points/grade';
+import {revealed} from '../../../harness/instructor/reports/feedback';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {EditedKit} from '../compatibility/manual/edited-kit';
 import {useShortGrading} from '../grade/run/short-grading';
@@ -136,9 +137,14 @@ function describeRunning(kit: () => EditedKit): void {
     expectTestBlamed(run(kit()), `${SPEC}:4`);
     const output = run(kit(), GRADE);
     expect(output).to.include(`Error of the grader: 1-ours: The test itself failed in ${SPEC}:4`);
-    const {labs: [lab]} = JSON.parse(kit().read('ada.json')) as Grade;
+    const grade = JSON.parse(kit().read('ada.json')) as Grade;
+    const [lab] = grade.labs;
     expect(lab!.scenarios[0]).to.include({cause: 'grader'});
     expect(lab).to.not.have.property('fixFirst');
+
+    const scenarios = [{...lab!.scenarios[0]!, isHidden: true}];
+    const told = revealed({...grade, labs: [{...lab!, scenarios}]});
+    expect(JSON.stringify(told), 'if it were hidden').to.not.match(/99-ours|Cannot read/);
   });
 
   it('keeps a direct test off the site', () => {
@@ -170,8 +176,11 @@ function describeKits(kit: () => EditedKit): void {
   });
 
   it('leaves a correct submission ungraded, if the test is in the kit\'s own folder', () => {
-    writeScenario(kit(), 'countItems();');
-    expect(run(kit(), GRADE)).to.include('a test does not work').and.match(/^exit 3 /);
+    writeScenario(kit(), 'if (s.seed === 2) countItems();');
+    kit().replace(SPEC, 'points: 1,', '$& seeds: [1, 2],');
+    expect(run(kit(), GRADE.replace('json', 'gradescope'))).to.include(SPEC).and.match(/^exit 3 /);
+    // Students read this file, and the test could be a hidden one.
+    expect(kit().read('ada.json')).to.include('a test does not work').and.not.include('-ours');
   });
 }
 
