@@ -64,6 +64,7 @@ describe('an error in a test', () => {
 
   describe('while it loads', () => describeLoading(() => kit));
   describe('while it runs', () => describeRunning(() => kit));
+  describe('in the commands of the staff', () => describeStaff(() => kit));
   describe('that a student has caused', () => describeStudents(() => kit));
   describe('that the kit has caused', () => describeKits(() => kit));
   describe('without a reference', () => describeNoReference(() => kit));
@@ -131,7 +132,9 @@ function describeRunning(kit: () => EditedKit): void {
       expectTestBlamed(run(kit()), DIRECT);
     });
   }
+}
 
+function describeStaff(kit: () => EditedKit): void {
   it('is the scenario\'s, at home and in the grader', () => {
     writeScenario(kit(), 'countItems();');
     expectTestBlamed(run(kit()), `${SPEC}:4`);
