@@ -22,6 +22,7 @@ const VERSIONS = [
   {release: 'tokens-0.4.0', archive: 'reference', folder: ''},
   {release: '4b0f9c97', archive: 'reference', folder: ''},
   {release: '6ddbd054', archive: 'reference', folder: ''},
+  {release: '2de50f70', archive: 'reference', folder: ''},
 ];
 
 const labOf = ({token}: KeptRun): number => readToken(token)!.lab;
