@@ -20,7 +20,7 @@ export interface Winnowing {
 /**
  * A match is some three lines of ordinary code at least, and some five lines always match. With a
  * smaller k more of a disguised copy is found, and more in honest work; what these find and what
- * they leave alone, tests/kit/similarity/similarity.spec.ts shows.
+ * they leave alone, tests/kit/similarity/similarity.long.spec.ts shows.
  */
 export const WINNOWING: Winnowing = {k: 23, w: 17};
 

@@ -52,7 +52,7 @@ export const ATTACKS_BY_NODE: readonly string[] = [ATTACK_ON_LIMITS, ...ATTACKS_
 
 export const PLAIN: Size = {
   labs: ['1', '5'], labsOnWindows: ['1'], graded: COMMIT, gradedOnWindows: LOG,
-  watchdogTests: ['tests/kit/host/watchdog.spec.ts'], install: [],
+  watchdogTests: ['tests/kit/host/watchdog.long.spec.ts'], install: [],
   isLabsOnly: () => false,
   hasCluster: () => true,
   attacksFor: () => ATTACKS_BY_NODE,
@@ -61,7 +61,7 @@ export const PLAIN: Size = {
 export const QUICK: Size = {
   labs: ['1', '5', '--grep', 'random', '--seeds', '2'], labsOnWindows: ['1', '--grep', 'grows'],
   graded: CHEAPEST, gradedOnWindows: CHEAPEST,
-  watchdogTests: ['tests/kit/host/watchdog.spec.ts', '--grep', 'a step'],
+  watchdogTests: ['tests/kit/host/watchdog.long.spec.ts', '--grep', 'a step'],
   install: ['--omit=dev'],
   isLabsOnly: line => Number.parseInt(line, 10) === Number.parseInt(process.versions.node, 10),
   hasCluster: (line, lines) => line === lines.at(-1),

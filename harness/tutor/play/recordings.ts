@@ -2,7 +2,7 @@
  * Reads the lectures as the reference played them. They need no lab and no solution.
  *
  * Promises: a recording holds what the picture draws, and no code or disk records.
- * Read next: lecture-trial.ts; tests/kit/play/lectures.spec.ts, which writes the recordings.
+ * Read next: lecture-trial.ts; tests/kit/play/lectures.long.spec.ts, which writes the recordings.
  */
 import fs from 'node:fs';
 import path from 'node:path';

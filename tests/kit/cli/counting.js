@@ -1,7 +1,7 @@
 /**
  * Counts what a process loads and compiles, and writes it to the file named in COUNTS at its end.
  *
- * Read next: quick-start.spec.ts.
+ * Read next: quick-start.long.spec.ts.
  */
 'use strict';
 const fs = require('node:fs');

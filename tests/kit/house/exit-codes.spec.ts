@@ -1,7 +1,7 @@
 /**
  * An exit code says one thing, whatever the command, and docs/commands.md says which.
  *
- * Read next: ../cli/exit-codes.spec.ts, which makes commands end with them.
+ * Read next: ../cli/exit-codes.long.spec.ts, which makes commands end with them.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';

@@ -48,7 +48,7 @@ describe('a students\' copy', () => {
   for (const labs of [[1, 2], [1, 7]]) {
     it(`with labs ${labs.join(' and ')} has its parts' pages, and all that they link to`, () => {
       const pages = copiedCode(labsNamed(...labs)).files.filter(file => file.startsWith('docs/'));
-      // A copy fits the glossary's links into the book, which book-in-copy.spec.ts checks.
+      // A copy fits the glossary's links into the book, which book-in-copy.long.spec.ts checks.
       const linked = pages.flatMap(page => [...readKitFile(page).matchAll(/\]\(([^)#]+)/g)])
         .map(([, link]) => `docs/${link}`)
         .filter(link => !link.startsWith('docs/../labs/'));

@@ -1,7 +1,7 @@
 /**
  * Versions of the reference that print, and the reports of tests on them.
  *
- * Read next: prints.spec.ts.
+ * Read next: lost-prints.long.spec.ts.
  */
 import fs from 'node:fs';
 import os from 'node:os';

@@ -1,7 +1,7 @@
 /**
  * A copy of the reference whose author has moved code to files of their own.
  *
- * Read next: added-files.spec.ts.
+ * Read next: added-files.long.spec.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';

@@ -1,7 +1,7 @@
 /**
  * Makes the slips that beginners type, at seeded places of a correct file.
  *
- * Read next: syntax-error.spec.ts.
+ * Read next: syntax-error.long.spec.ts.
  */
 import ts from 'typescript';
 

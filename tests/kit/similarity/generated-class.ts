@@ -1,7 +1,7 @@
 /**
  * Submissions made by machine: copies that were disguised, and honest ones.
  *
- * Read next: similarity.spec.ts.
+ * Read next: similarity.long.spec.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';

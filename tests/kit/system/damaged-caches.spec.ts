@@ -1,4 +1,4 @@
-/** Each cache meets each damage. code-cache.spec.ts does the same for compiled files. */
+/** Each cache meets each damage. code-cache.long.spec.ts does the same for compiled files. */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';

@@ -29,7 +29,7 @@ const LINKS = [
   ['a bundle', 'harness/site/page/player/player.ts', 'grade/reports/html/browser.long'],
   ['a topic', 'harness/tutor/quiz/make-questions.ts', 'quiz/exam.long'],
   ['a named page', 'docs/sandbox.md', 'grade/recipes/containers.long'],
-  ['a folder of pages', 'docs/policy.md', 'compatibility/manual/blocks'],
+  ['a folder of pages', 'docs/policy.md', 'compatibility/manual/blocks.long'],
   ['a folder of sources', 'harness/tools/soak.ts', 'house/read-next'],
   ['a folder of tables', 'tests/kit/mutants/9-paxos/acceptor.ts', 'mutants/mutants.long'],
   ['a fixture', 'tests/kit/go-labs/solution/raft.go', 'go-labs/go-labs.long'],

@@ -1,7 +1,7 @@
 /**
  * Finds the code blocks and the inline code of the manuals, and sorts the blocks by kind.
  *
- * Read next: blocks.spec.ts, which refuses a block of no known kind.
+ * Read next: blocks.long.spec.ts, which refuses a block of no known kind.
  */
 import {marked} from 'marked';
 import type {Token, Tokens} from 'marked';

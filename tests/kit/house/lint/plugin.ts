@@ -1,7 +1,7 @@
 /**
  * The kit's own ESLint rules, as the plugin `flotilla`. eslint.config.mjs says where each applies.
  *
- * Read next: ../lint-rules.spec.ts, which has examples of each.
+ * Read next: ../lint-rules.long.spec.ts, which has examples of each.
  */
 import {digestKitFiles} from '../../../../harness/parts/build';
 import {listKitFiles, toKitPath} from '../../../../harness/parts/kit-files';

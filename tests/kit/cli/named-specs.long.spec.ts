@@ -50,7 +50,7 @@ describe('the words of npm test', () => {
 
   it('name a folder with its subfolders, and without helpers', () => {
     const files = filesOf(['tests/kit/site/']);
-    expect(files).to.include('tests/kit/site/work/saved-work.spec.ts');
+    expect(files).to.include('tests/kit/site/work/repacked-backup.spec.ts');
     expect(files.filter(file => !file.endsWith('.spec.ts') || isLong(file))).to.deep.equal([]);
   });
 

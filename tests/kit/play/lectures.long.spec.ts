@@ -17,7 +17,8 @@ import {findSubject} from '../../../harness/scenario/subject';
 import {passedOverLines} from '../../../harness/stories/passed-over-acts';
 import {allMutants, layOver} from '../mutants/lay-over';
 
-const RENEW = 'UPDATE_GOLDENS=1 npx mocha tests/kit/play/lectures.spec.ts renews the recording';
+const RENEW =
+  'UPDATE_GOLDENS=1 npx mocha tests/kit/play/lectures.long.spec.ts renews the recording';
 
 describe('a lecture', () => {
   const host = new InProcessHost();
