@@ -126,7 +126,8 @@ function addGradeCommand(program: Command): void {
     .action(lazily(() => require('./grade') as typeof import('./grade'), 'gradeCommand'));
   addSandboxOptions(grade);
   addReportingOptions(grade)
-    .addHelpText('after', '\nWith npm: npm run grade -- submissions/ --out results/')
+    .addHelpText('after', '\nTo grade lab 1: npx flotilla grade submissions/ --lab 1')
+    .addHelpText('after', 'With npm: npm run grade -- submissions/ --out results/')
     .addHelpText('after', 'In a course folder, use: course grade');
   const merge = grade.command('merge')
     .description('merge the results of shards, or of runs over different labs')

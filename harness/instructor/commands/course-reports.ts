@@ -18,13 +18,14 @@ import {columnsOfClass} from '../points/extras';
 import {gradebookPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
 import type {Matter, ReportContext, ReportedCourse} from '../reports/formats/report-maker';
+import {TOTALS_FILE} from '../reports/formats/totals-csv';
 import type {ActLine} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
 import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
 import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
 import type {StudentPoints} from '../points/point-changes';
 import {locateReports} from '../reports/held-uploads';
-import {writeReports} from '../reports/reports';
+import {findGradebook, writeReports} from '../reports/reports';
 import {naming} from '../people/who-is-who';
 import {tidy} from '../../report/look';
 import {allLabs} from '../../scenario/labs';
@@ -41,9 +42,6 @@ import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
 import type {MoveOptions, Scope} from './moved-elsewhere';
-
-/** The first of these files that a command has written is the one to upload. */
-const GRADEBOOKS = ['moodle-worksheet.csv', 'canvas.csv', 'moodle.csv'];
 
 /** @throws WrongUse */
 export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
@@ -214,7 +212,7 @@ export class CourseChange {
     const {outShown} = this.reporting;
     const {lines, verdict} = movesSince(this.before, grades, options);
     for (const note of this.journal.takeNotes()) this.say(note);
-    const upload = GRADEBOOKS.find(name => this.hasReport(name));
+    const upload = findGradebook(this.reporting.outFolder);
     for (const name of this.answersBefore.filter(one => !this.hasReport(one))) {
       this.say(describeRemoval(name));
     }
@@ -243,7 +241,7 @@ export class CourseChange {
     if (unsettled.length > 0) advice = 'Settle the marks above before you upload';
     if (unfinished.length > 0) advice = 'Finish the grading before you upload';
     const next =
-      upload === undefined ? `See ${outShown}/grades.csv` : `${advice} ${outShown}/${upload}`;
+      upload === undefined ? `See ${outShown}/${TOTALS_FILE}` : `${advice} ${outShown}/${upload}`;
     for (const line of [...lines, `${summary} ${verdict} ${next}`]) this.say(line);
   }
 

@@ -8,9 +8,10 @@ import {EXIT} from '../../cli/exit-codes';
 import {print} from '../../cli/leave';
 import {asksForOtherNode} from '../grader/engine/gap-watch';
 import type {Grade} from '../points/grade';
-import {hasOpenSeeds} from '../points/policy';
+import {hasOpenSeeds, NEW_COURSE_CAP} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
+import {TOTALS_FILE} from '../reports/formats/totals-csv';
 import {Findings} from '../reports/findings';
 import {gradeTable} from '../reports/grade-table';
 import {pastedCodeLines} from '../reports/pasted-code';
@@ -18,7 +19,8 @@ import type {ClassGrades} from '../points/class-grades';
 import {compare} from '../points/compare';
 import {MOVED_POINTS, writeMovedPoints} from '../points/moved-points';
 import type {MovedPoints} from '../points/moved-points';
-import {FORMER, REPORT_PAGE, writeReports} from '../reports/reports';
+import {unsafeLabs} from '../reports/remarks';
+import {findGradebook, FORMER, REPORT_PAGE, writeReports} from '../reports/reports';
 import {paintFor, tidy} from '../../report/look';
 import {counted} from '../../world/text-layout';
 import {allLabs} from '../../scenario/labs';
@@ -37,6 +39,10 @@ import {notesOnLost} from '../people/who-is-who';
 /** Lines of a list, and tests on one of them. */
 const [MOVED_TOLD, TESTS_TOLD] = [12, 3];
 const UNCLEAR_FILES_TOLD = 10;
+
+const NO_CAP = 'A new course would cap a lab that can lose data at ' +
+  `${Math.round(100 * NEW_COURSE_CAP)} % of its points. To do that here, put ` +
+  `{"safety": {"labAtMost": ${NEW_COURSE_CAP}}} in a policy file (--policy).`;
 
 export interface ReportOn {
   /** Whose rows are shown, if not everybody's. */
@@ -116,20 +122,33 @@ export function reportMoved(
   print(`  ${more > 0 ? `and ${more} more, ` : ''}all in ${outShown}/${MOVED_POINTS}`);
 }
 
-/** When all else is said: what to set before grading in earnest, and the page to open. */
+/** When all else is said: what to set before grading in earnest, and the files to open. */
 export function sayWhatIsNext(
-  {run, grades}: ClassGrades, {look, outFolder}: Reporting, {isInEarnest = true} = {},
+  {run, grades}: Pick<ClassGrades, 'run' | 'grades'>, {look, outFolder}: Reporting,
+  {isInEarnest = true} = {},
 ): void {
+  // A policy that sets the cap to 1 has decided against it.
+  const hasDecided = run.policy.safety?.labAtMost !== undefined;
+  if (!hasDecided && grades.some(grade => unsafeLabs(grade).length > 0)) print(NO_CAP);
   if (isInEarnest && hasOpenSeeds(run.policy, run.policyDigest)) {
     print(paintFor(look).dim(OPEN_SEEDS));
   }
   if (run.shard !== undefined || grades.length === 0) return;
+  print(`The grades are in ${gradesPath(outFolder)}`);
   print(`Open ${classPagePath(outFolder)}`);
 }
 
-/** npm runs a script in the folder of its package.json, wherever it was called. */
+/** The file to take the grades from is the gradebook, or else the short list. */
+export function gradesPath(outFolder: string): string {
+  return pathForCaller(path.join(outFolder, findGradebook(outFolder) ?? TOTALS_FILE));
+}
+
 export function classPagePath(outFolder: string): string {
-  const file = path.join(outFolder, REPORT_PAGE);
+  return pathForCaller(path.join(outFolder, REPORT_PAGE));
+}
+
+/** npm runs a script in the folder of its package.json, wherever it was called. */
+function pathForCaller(file: string): string {
   const here = process.env['INIT_CWD'] ?? process.cwd();
   const way = path.relative(here, file);
   return way.startsWith('..') ? file : way;

@@ -48,9 +48,10 @@ export function tourTable(grades: readonly Grade[]): readonly string[] {
   return hasCap ? [...rows, '', cap] : rows;
 }
 
-export function tourEnding(page: string): readonly string[] {
+export function tourEnding(page: string, gradesFile: string): readonly string[] {
   const test = testCommandHere({words: ['election']});
   return [
+    `The grades are in ${gradesFile}`,
     'Open this page to see the class, each student\'s code, and the runs that failed:',
     `  ${page}`,
     '',
@@ -60,7 +61,10 @@ export function tourEnding(page: string): readonly string[] {
       ['  npx flotilla learn ../my-raft', 'get your own copy of the labs, without solutions'],
     ]),
     '',
-    'To set up a course and grade a real class, read:',
+    'To grade lab 1 of your own class, put one folder or zip per student into submissions/:',
+    '  npx flotilla grade submissions/ --lab 1',
+    '',
+    'To run a whole semester, with due dates and a gradebook, read:',
     `  ${manualPage('first-term.md')}`,
   ];
 }

@@ -13,6 +13,7 @@ import {ForgottenFilter} from '../people/forgotten-filter';
 import {journalsIn} from '../journal/journal';
 import {keptFolderBeside} from '../journal/kept-files';
 import {MOVED_POINTS} from '../points/moved-points';
+import {TOTALS_FILE} from '../reports/formats/totals-csv';
 import {writeWhole} from '../reports/report-writer';
 import {FORMER, REPORTS, submissionIn} from '../reports/reports';
 import {VERDICTS} from '../grader/verdicts/store';
@@ -65,12 +66,25 @@ export function setUpGit(results: string): readonly string[] {
   writeIfMissing(path.join(keptFolderBeside(results), '.gitattributes'), ['* -text']);
   writeIfMissing(path.join(results, '.gitattributes'), ['journal*.jsonl merge=union -text']);
   const ignored = [...GENERATED, '*.json', 'lock*', '*.part'].map(name => `/${name}`);
-  if (!writeIfMissing(path.join(results, '.gitignore'), ignored)) return [];
+  const ignoreFile = path.join(results, '.gitignore');
+  if (!writeIfMissing(ignoreFile, ignored)) {
+    ignoreTotals(ignoreFile);
+    return [];
+  }
   const names = [...GENERATED, ...fs.readdirSync(results).filter(name =>
     name.endsWith('.json') && submissionIn(path.join(results, name)) !== undefined)];
   const {output} = runUserGit(results,
     ['--literal-pathspecs', 'rm', '-rf', '--cached', '--ignore-unmatch', '--', ...names]);
   return output ? ['Git no longer tracks the reports. Commit that after: git add -A'] : [];
+}
+
+/** Courses from before 0.8.0 lack this line. A course that tracks grades.csv may track both. */
+function ignoreTotals(ignoreFile: string): void {
+  const text = fs.readFileSync(ignoreFile, 'utf8');
+  if (text.includes(TOTALS_FILE)) return;
+  const extended = text.replace(/^\/grades\.csv(\r?\n|$)/m,
+    (_, ending: string) => `/grades.csv${ending || '\n'}/${TOTALS_FILE}${ending}`);
+  if (extended !== text) writeWhole(ignoreFile, extended);
 }
 
 function writeIfMissing(file: string, lines: readonly string[]): boolean {

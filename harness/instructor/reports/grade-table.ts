@@ -9,11 +9,14 @@ import type {Lab} from '../../scenario/labs';
 import {columnPoints, columnsOfClass, extrasOfClass, worthOfExtras} from '../points/extras';
 import {pointsByHand, roundPoints, settledPoints, sumOf} from '../points/grade';
 import type {Grade, LabGrade} from '../points/grade';
+import {TOTALS_FILE} from './formats/totals-csv';
 import {describeRefusals} from './lab-states';
 import {findWorstProblem, labsInWords, signed, unsafeLabs} from './remarks';
 
 const NOTE_WIDTH = 70;
 const NEVER = '-';
+const NOT_FINAL =
+  `The labs' points are before lateness and adjustments. ${TOTALS_FILE} has the final ones.`;
 
 /** Rows of text, the header first. */
 export function gradeTable(grades: readonly Grade[], all: readonly Lab[]): readonly string[] {
@@ -46,7 +49,12 @@ export function gradeTable(grades: readonly Grade[], all: readonly Lab[]): reado
     ...grades.some(grade =>
       grade.labs.length > 0 && grade.notGraded?.length !== grade.missed?.length)
       ? [`${NEVER} was never graded, and adds no points`] : [],
+    ...grades.some(hasChangedLab) ? [NOT_FINAL] : [],
   ];
+}
+
+function hasChangedLab({late, adjustments = []}: Grade): boolean {
+  return [...late, ...adjustments].some(({points}) => points !== 0);
 }
 
 function showLab({labs, excused = [], missed = []}: Grade, number: number): string {

@@ -12,11 +12,12 @@ import {rename} from '../../system/held-files.js';
 import {removeNow} from '../../system/remove-folder.js';
 import {syncFolder} from '../../system/sync-folder';
 import {CannotWrite} from '../journal/journal';
+import {TOTALS_FILE} from './formats/totals-csv';
 
 /** These reports go to a platform or to students. */
 const UPLOADS = [
   'grades.csv', 'canvas.csv', 'moodle.csv', 'moodle-worksheet.csv', 'junit.xml', 'feedback.zip',
-  'junit', 'gradescope', 'feedback',
+  TOTALS_FILE, 'junit', 'gradescope', 'feedback',
 ];
 
 /** Returns the path of a report, given its name below the results folder. */

@@ -15,6 +15,7 @@ import type {Grade} from '../points/grade';
 import {Findings, forgetFindings} from './findings';
 import {FORMATS} from './formats/formats';
 import type {ReportContext, ReportMaker} from './formats/report-maker';
+import {TOTALS_FILE} from './formats/totals-csv';
 import {htmlReport} from './html/html-report';
 import {similarPage} from './html/similar-page';
 import {VERDICTS} from '../grader/verdicts/store';
@@ -53,8 +54,15 @@ export const REPORT_PAGE = 'report/index.html';
 /** What only reports are written to: whatever else is there is of an earlier run. */
 export const REPORTS = [
   'grades.csv', 'canvas.csv', 'moodle.csv', 'moodle-worksheet.csv', 'junit.xml', 'similarity.csv',
-  'feedback.zip', 'junit', 'gradescope', 'report', 'feedback', MEMORY_FILE,
+  TOTALS_FILE, 'feedback.zip', 'junit', 'gradescope', 'report', 'feedback', MEMORY_FILE,
 ];
+
+const GRADEBOOKS = ['moodle-worksheet.csv', 'canvas.csv', 'moodle.csv'];
+
+/** Returns the name of the gradebook to upload, if the results have one. */
+export function findGradebook(outFolder: string): string | undefined {
+  return GRADEBOOKS.find(name => fs.existsSync(path.join(outFolder, name)));
+}
 
 /** The folder for grades of an earlier run that this one has none instead of. */
 export const FORMER = 'former';

@@ -26,7 +26,7 @@ import {gradeOfStudent, makeGradedTrial, TrialSheet} from './trial-sheet';
 import {ALL_REPORTS} from './trial-shortcuts';
 
 const ADA_PAGE = '/report/submissions/s100.html';
-const UPLOADS = ['canvas.csv', 'grades.csv', 'feedback'];
+const UPLOADS = ['canvas.csv', 'grades.csv', 'totals.csv', 'feedback'];
 
 describe('course open', () => {
   let trial: TrialCourse;

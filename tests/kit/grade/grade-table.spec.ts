@@ -19,4 +19,13 @@ describe('the table of a class', () => {
     expect(noteOn(madeGrade('kim', {late, labs}))).to.equal('late: -1; not written yet');
     expect(noteOn(madeGrade('kim', {labs}))).to.equal('not written yet');
   });
+
+  it('says so if a lab\'s column is not its final points', () => {
+    const footnotes = (change: Parameters<typeof madeGrade>[1]): string =>
+      gradeTable([madeGrade('kim', change)], allLabs().slice(0, 1)).slice(2).join();
+    const adjustments = [{lab: 1, points: -1, reason: 'untidy'}];
+    expect(footnotes({late})).to.match(/before lateness and adjustments\. totals\.csv has/);
+    expect(footnotes({adjustments})).to.equal(footnotes({late}));
+    expect(footnotes({late: [{...late[0]!, points: 0}]})).to.equal('');
+  });
 });

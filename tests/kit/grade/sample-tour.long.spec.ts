@@ -5,6 +5,7 @@ import path from 'node:path';
 import {makeSamples} from '../../../harness/instructor/grader/make-samples';
 import {lastPolicyIn} from '../../../harness/instructor/journal/last-policy';
 import type {Grade} from '../../../harness/instructor/points/grade';
+import {readKitFile} from '../../../harness/parts/kit-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../harness/system/temporary-folder';
 import {flotilla} from '../cli/run-flotilla';
@@ -58,6 +59,13 @@ describe('npm start', () => {
     const page = path.join('results', 'report', 'index.html');
     expect(started.out).to.include(`  ${page}\n\nTry next:`);
     expect(read(page)).not.to.include('was confirmed');
+  });
+
+  it('names the file with the grades, and the README\'s command for a real class', () => {
+    const [, file = ''] = /^The grades are in (.*)$/m.exec(started.out) ?? [];
+    expect(read(file)).to.match(/^submission,.*,total,note\n/);
+    const [command] = /npx flotilla grade .*/.exec(readKitFile('README.md'))!;
+    expect(started.out).to.include(`\n  ${command}\n`);
   });
 
   it('names the guide by its path from the folder in which it ran', () => {

@@ -93,6 +93,13 @@ describe('--help', () => {
     expect(groups[2]).to.match(/^maintainers:\n[^]* {2}bench /);
   });
 
+  it('begins with the command that grades a folder', () => {
+    const program = new Command('flotilla');
+    addCommands(program);
+    expect(/^To .*\n.*/m.exec(program.helpInformation())?.[0])
+      .to.match(/^To grade without .*\n {2}grade \[options\] \[folder\] /);
+  });
+
   it('leads with the commands and flags of the first term\'s guide', () => {
     const program = new Command('flotilla');
     addCommands(program);

@@ -4,7 +4,7 @@
  * Promises: no cell is a formula, whatever a submission is called or did; numbers have a point and
  * no unit; the columns are the same for every row, and lab columns stand in the labs' order.
  * A grade that is held back has neither points nor texts, because the file may feed a mail merge.
- * Read next: canvas.ts, moodle.ts, for gradebooks.
+ * Read next: totals-csv.ts, the short file of the same format; canvas.ts and moodle.ts.
  */
 import {stringify} from 'csv-stringify/sync';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
@@ -16,6 +16,7 @@ import {adjustmentsInWords, commentInWords, labsInWords, unsafeLabs} from '../re
 import {membersOf} from './match-students';
 import {plainCell} from './plain-text';
 import type {ReportMaker} from './report-maker';
+import {TOTALS_FILE, totalsCsv} from './totals-csv';
 
 interface Line {
   readonly student: Student | undefined;
@@ -28,7 +29,7 @@ type Column = readonly [
 
 export const gradesCsv: ReportMaker = {
   name: 'csv',
-  write: grades => new Map([['grades.csv', csvOf(grades)]]),
+  write: grades => new Map([['grades.csv', csvOf(grades)], [TOTALS_FILE, totalsCsv(grades)]]),
 };
 
 /** Scripts read columns by their position, so a new one goes to the very end of this table. */

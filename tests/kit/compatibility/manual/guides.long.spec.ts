@@ -51,7 +51,8 @@ function followGuide(page: Excerpt): void {
     writeFiles(home, [['lab1.zip', download], ['s3.zip', zip]]);
     const instructor = new Instructor(home);
     for (const {language, text} of snippetsOn(page).filter(isBlock)) {
-      instructor.follow(language, text);
+      // Since 0.8.0, a grading's last line names the short file.
+      instructor.follow(language, text.replace('See results/grades.csv', 'See results/totals.csv'));
     }
     expect(instructor.totals).to.include('s1=8 s2=10 s3=0');
     expect(instructor.totals.at(-1)).to.match(/^s1=8 s2=8 s3=[1-8]/);

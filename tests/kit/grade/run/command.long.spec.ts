@@ -76,8 +76,8 @@ describe('the command grade', function suite() {
     expect(stdout).to.match(/^Subject: 4 submissions in .*\n$/);
     expect(status).to.equal(0);
     expect(filesOfFirst).to.deep.equal(['ben.json', 'feedback', 'gita.json', 'grades.csv',
-      'gus.json', 'hand-ins', 'journal.jsonl', 'junit', 'junit.xml', 'report', 'verdicts',
-      'zed.json']);
+      'gus.json', 'hand-ins', 'journal.jsonl', 'junit', 'junit.xml', 'report', 'totals.csv',
+      'verdicts', 'zed.json']);
     const {times} = JSON.parse(gradeOfFirst) as Grade;
     // One file was written before the run, and the other one after it.
     const [fromMs = 0, untilMs = 0] =
@@ -90,6 +90,7 @@ describe('the command grade', function suite() {
 
   it('ends with the page to open, as a path from where it was called', () => {
     expect(lastOf(second.stdout)).to.equal(`Open ${page('out')}`);
+    expect(second.stdout).to.include(`\nThe grades are in ${path.join('out', 'totals.csv')}\n`);
     expect(second.stdout).to.match(OPEN_SEEDS);
     expect(second.stdout.match(/graded before, unchanged/g)).to.have.length(3);
     expect(fs.existsSync(at(page('out')))).to.equal(true);
@@ -133,7 +134,7 @@ describe('the command grade', function suite() {
   it('leaves no report of an earlier run to be taken for its own, and loses no student', () => {
     expect(second.stdout).to.match(/^Nobody else's points moved\.$/m);
     const kept = ['ben.json', 'feedback', 'gita.json', 'grades.csv', 'gus.json', 'hand-ins',
-      'journal.jsonl', 'notes.json', 'report', 'verdicts', 'zed.json'];
+      'journal.jsonl', 'notes.json', 'report', 'totals.csv', 'verdicts', 'zed.json'];
     expect(filesIn('out')).to.have.members([...kept, 'findings', 'similarity.csv']);
     expect(filesIn('secret'), 'pairs outlast a later run').to.deep.equal(filesIn('out'));
     expect(fs.readFileSync(at('out/ben.json'), 'utf8')).to.equal(gradeOfFirst);

@@ -110,6 +110,8 @@ describe('a whole term', () => {
       return found;
     };
     const inTable = cells('grades.csv', 'student email', 'total');
+    const inShortTable = cells('totals.csv', 'student email', 'total');
+    expect(inShortTable).to.deep.equal(inTable);
     const inGradebook = cells('canvas.csv', 'SIS Login ID', 'Raft (901)');
     return Object.fromEntries(CLASS.map(({email}) => [email, [
       standing.grades.filter(one => studentsOf(one).some(student => student.email === email))

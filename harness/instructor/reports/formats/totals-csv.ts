@@ -1,0 +1,145 @@
+/**
+ * totals.csv has one short row for each student, with only the numbers that make up their grade.
+ *
+ * Promises: a row's numbers add up to its total. Labs and totals are those that a gradebook gets.
+ * A grade that is held back shows neither points nor reasons. No cell is a formula.
+ * Read next: grades-csv.ts, which has the details; points/settle.ts, which computes the total.
+ */
+import {stringify} from 'csv-stringify/sync';
+import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
+import {exactPoints, gradebookPoints, settledPoints, studentsOf} from '../../points/grade';
+import type {Grade} from '../../points/grade';
+import {refusalSentences} from '../lab-states';
+import {labsInWords} from '../remarks';
+import {membersOf} from './match-students';
+import {plainCell} from './plain-text';
+
+export const TOTALS_FILE = 'totals.csv';
+
+const STUDENT_FIELDS = ['id', 'name', 'email'] as const;
+/** A note may quote several reasons, each of which could fill a usual cell. */
+const NOTE_LENGTH_MAX = 2_000;
+
+/** A column whose numbers are added to the total. */
+interface Summand {
+  readonly title: string;
+  pointsOf(grade: Grade): number | undefined;
+}
+
+export function totalsCsv(grades: readonly Grade[]): string {
+  const students = grades.flatMap(studentsOf);
+  const fields = STUDENT_FIELDS.filter(field => students.some(student => student[field]));
+  const summands = listSummands(grades.filter(hasTotal));
+  const header = [
+    'submission',
+    ...fields.map(field => `student ${field}`),
+    ...summands.map(({title}) => plainCell(title)),
+    'total',
+    'note',
+  ];
+  const rows = grades.flatMap(grade => membersOf(grade).map(student => [
+    plainCell(grade.submission),
+    ...fields.map(field => plainCell(student?.[field] ?? '')),
+    ...summands.map(summand => (hasTotal(grade) ? summand.pointsOf(grade) : undefined)),
+    gradebookPoints(grade),
+    plainCell(listNotes(grade).join(' '), NOTE_LENGTH_MAX),
+  ]));
+  return stringify([header, ...rows]);
+}
+
+function hasTotal(grade: Grade): boolean {
+  return gradebookPoints(grade) !== undefined;
+}
+
+function listSummands(grades: readonly Grade[]): readonly Summand[] {
+  const summands = [...listLabs(grades), ...listExtras(grades)];
+  if (grades.some(({typePenalty}) => typePenalty !== 0)) {
+    summands.push(typePenaltyAfter([...summands]));
+  }
+  if (grades.some(({override}) => override !== undefined)) {
+    summands.push(overrideAfter([...summands]));
+  }
+  return summands;
+}
+
+/** A lab can count before anybody is graded in it, if it was missed or has an adjustment. */
+function listLabs(grades: readonly Grade[]): readonly Summand[] {
+  const titles = new Map<number, string>();
+  for (const {missed = [], adjustments = []} of grades) {
+    for (const lab of missed) titles.set(lab, `lab ${lab}`);
+    for (const {lab} of adjustments) titles.set(lab, `lab ${lab}`);
+  }
+  for (const {lab, name, pointsMost} of grades.flatMap(({labs}) => labs)) {
+    titles.set(lab, `lab ${lab} ${name} (of ${pointsMost})`);
+  }
+  return [...titles]
+    .sort(([a], [b]) => a - b)
+    .map(([lab, title]) => ({title, pointsOf: grade => settledPoints(grade, lab)}));
+}
+
+function listExtras(grades: readonly Grade[]): readonly Summand[] {
+  return [
+    ...columnsOfClass(grades).map(({name, pointsMost}): Summand => ({
+      title: `${name} (of ${pointsMost})`,
+      pointsOf: grade => columnPoints(grade, name),
+    })),
+    ...extrasOfClass(grades).map(({kind, pointsMost}): Summand => ({
+      title: `${kind} (of ${pointsMost})`,
+      pointsOf: grade => grade[kind]?.points,
+    })),
+  ];
+}
+
+/** The penalty takes no total below 0, so the column shows only what it really took. */
+function typePenaltyAfter(earlier: readonly Summand[]): Summand {
+  return {
+    title: 'type penalty',
+    pointsOf: grade => -Math.min(grade.typePenalty, addUp(earlier, grade)),
+  };
+}
+
+/** An override replaces the total, so the column shows the difference that it makes. */
+function overrideAfter(earlier: readonly Summand[]): Summand {
+  return {
+    title: 'change by override',
+    pointsOf(grade) {
+      if (grade.override === undefined) return undefined;
+      return exactPoints(grade.override.points - addUp(earlier, grade));
+    },
+  };
+}
+
+function addUp(summands: readonly Summand[], grade: Grade): number {
+  let sum = 0;
+  for (const summand of summands) sum += summand.pointsOf(grade) ?? 0;
+  return exactPoints(sum);
+}
+
+function listNotes(grade: Grade): readonly string[] {
+  const {held, override, slips, maybeAlso} = grade;
+  if (held !== undefined) return ['Held back.'];
+  const notes = [...describeMissingLabs(grade), ...refusalSentences(grade)];
+  if (slips.length > 0) notes.push('The grader could not finish, so points may be missing.');
+  if (maybeAlso !== undefined) {
+    notes.push(`Points may be missing, if this student is also ${maybeAlso.join(' or ')}.`);
+  }
+  if (override !== undefined) notes.push(`The total is set by an override: ${override.why}`);
+  return notes;
+}
+
+/** A lab that was refused is left out, because the refusal explains it. */
+function describeMissingLabs(grade: Grade): readonly string[] {
+  const {notGraded = [], missed = [], pending = [], withdrawn = [], excused = []} = grade;
+  const refused = (grade.refusals ?? []).map(({lab}) => lab);
+  const explained = [...missed, ...pending, ...withdrawn, ...refused];
+  const labsByReason = new Map([
+    ['Excused', excused],
+    ['A submission was withdrawn', withdrawn],
+    ['Not handed in', missed.filter(lab => !withdrawn.includes(lab))],
+    ['Not graded yet', pending],
+    ['No graded submission', notGraded.filter(lab => !explained.includes(lab))],
+  ]);
+  return [...labsByReason]
+    .filter(([, labs]) => labs.length > 0)
+    .map(([reason, labs]) => `${reason}: ${labsInWords(labs)}.`);
+}

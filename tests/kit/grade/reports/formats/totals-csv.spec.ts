@@ -1,0 +1,129 @@
+/** totals.csv has the final points, and its rows add up. */
+import {expect} from 'chai';
+import {parse} from 'csv-parse/sync';
+import fc from 'fast-check';
+import {pointsByHand, roundPoints, sumOf} from '../../../../../harness/instructor/points/grade';
+import type {Grade, Lateness} from '../../../../../harness/instructor/points/grade';
+import {totalsCsv} from '../../../../../harness/instructor/reports/formats/totals-csv';
+import {madeGrade, madeLab} from '../../run/made-grades';
+import {HOSTILE, hostile, REFUSED} from './example-grades';
+
+type Row = Readonly<Record<string, string>>;
+
+const LAB_1 = 'lab 1 lab-1 (of 10)';
+const DESIGN = {name: 'design', title: 'Design', points: 4, pointsMost: 5, reason: ''};
+
+function rowsOf(...grades: readonly Grade[]): readonly Row[] {
+  return parse(totalsCsv(grades), {columns: true});
+}
+
+function lateBy(points: number): Lateness {
+  return {
+    lab: 1, submittedAt: '2026-11-05T10:00:00Z', dueAt: '2026-11-03T23:59:00Z',
+    daysLate: 2, daysFree: 0, points,
+  };
+}
+
+const cents = fc.integer({min: 0, max: 1_000}).map(count => count / 100);
+const thousandths = fc.integer({min: -12_000, max: 12_000}).map(count => count / 1_000);
+
+/** The total follows the rule in docs/policy.md, as settle.ts computes it. */
+const anyGrade = fc.record({
+  earned: cents, lost: cents, hunt: cents, typePenalty: cents.map(points => 3 * points),
+  byHand: thousandths, adjustedLab: fc.constantFrom(1, 2),
+  override: fc.option(thousandths.map(Math.abs), {freq: 2}),
+}).map(({earned, lost, hunt, typePenalty, byHand, adjustedLab, override}): Grade => {
+  const grade = madeGrade('kim', {
+    labs: [madeLab(1, earned)], late: [lateBy(Math.min(earned, lost))],
+    adjustments: [{lab: adjustedLab, points: byHand, reason: ''}],
+    hunt: {points: hunt, pointsMost: 10}, typePenalty: roundPoints(typePenalty),
+  });
+  if (override !== null) return {...grade, override: {points: override, why: ''}, total: override};
+  const sum = earned + hunt - sumOf(grade.late, 'points') - typePenalty + pointsByHand(grade);
+  return {...grade, total: Math.max(0, roundPoints(sum))};
+});
+
+describe('totals.csv', () => {
+  it('has only the student, the labs, the total and a note, if nothing else counts', () => {
+    const ben = madeGrade('ben', {labs: [madeLab(1, 4.76), madeLab(4, 3)], total: 7.76});
+    expect(totalsCsv([ben]))
+      .to.equal(`submission,${LAB_1},lab 4 lab-4 (of 10),total,note\nben,4.76,3,7.76,\n`);
+  });
+
+  it('shows a lab after lateness and adjustments, and all else that counts', () => {
+    const kim = madeGrade('kim', {
+      late: [lateBy(1)], adjustments: [{lab: 1, points: -0.25, reason: 'untidy'}],
+      columns: [DESIGN], quiz: {points: 2, pointsMost: 3}, hunt: {points: 1, pointsMost: 2},
+      typePenalty: 0.5, total: 15.25,
+    });
+    const ada = madeGrade('ada', {override: {points: 7, why: 'oral check'}, total: 7});
+    expect(totalsCsv([kim, ada]).split('\n')).to.deep.equal([
+      `submission,${LAB_1},design (of 5),quiz (of 3),hunt (of 2),type penalty,` +
+        'change by override,total,note',
+      'kim,8.75,4,2,1,-0.5,,15.25,',
+      'ada,10,,,,0,-3,7,The total is set by an override: oral check',
+      '',
+    ]);
+  });
+
+  it('has rows that add up, also with a penalty above the points or an override', () => {
+    fc.assert(fc.property(anyGrade, grade => {
+      const {submission: _who, note: _note, total, ...summands} = rowsOf(grade)[0]!;
+      const cells = Object.values(summands);
+      expect(Number(total)).to.equal(grade.total);
+      expect(cells.reduce((sum, cell) => sum + Number(cell), 0)).to.be.closeTo(grade.total, 1e-9);
+      for (const cell of cells) expect(cell).to.match(/^-?\d+(\.\d{1,3})?$/);
+    }), {seed: 1, numRuns: 200});
+  });
+
+  it('has a row for each member of a group', () => {
+    const students = [{id: 's1', name: 'Kim'}, {id: 's2'}];
+    expect(totalsCsv([madeGrade('pair', {student: students[0]!, students})])).to.equal(
+      `submission,student id,student name,${LAB_1},total,note\n` +
+      'pair,s1,Kim,10,10,\npair,s2,,10,10,\n');
+  });
+
+  it('tells nothing of a grade that is held back, not even by a column', () => {
+    const kim = madeGrade('kim', {
+      held: 'a suspicion', typePenalty: 1, columns: [DESIGN], override: {points: 3, why: 'copied'},
+    });
+    expect(totalsCsv([madeGrade('ada'), kim]))
+      .to.equal(`submission,${LAB_1},total,note\nada,10,10,\nkim,,,Held back.\n`);
+  });
+
+  const WITHOUT_POINTS: readonly (readonly [Partial<Grade>, string, string])[] = [
+    [{excused: [1]}, '', 'Excused: lab 1.'],
+    [{notGraded: [1]}, '', 'No graded submission: lab 1.'],
+    [{notGraded: [1], missed: [1]}, '0', 'Not handed in: lab 1.'],
+    [{notGraded: [1], missed: [1], withdrawn: [1]}, '0', 'A submission was withdrawn: lab 1.'],
+    [{notGraded: [1], refusals: [{lab: 1, reason: 'empty'}]}, '', 'Refused in lab 1: empty.'],
+    [{notGraded: [1], pending: [1], slips: ['no disk']}, '',
+      'Not graded yet: lab 1. The grader could not finish, so points may be missing.'],
+    [{maybeAlso: ['k-lee']}, '', 'Points may be missing, if this student is also k-lee.'],
+  ];
+  for (const [change, points, note] of WITHOUT_POINTS) {
+    it(`explains a lab without points: ${note}`, () => {
+      const [, kim] = rowsOf(madeGrade('ada'), madeGrade('kim', {labs: [], ...change}));
+      expect(kim).to.deep.equal({submission: 'kim', [LAB_1]: points, total: points, note});
+    });
+  }
+
+  it('gives a refused submission no 0', () => {
+    expect(rowsOf({...REFUSED, quiz: {points: 0, pointsMost: 3}})).to.deep.equal([
+      {submission: 'mallory', total: '', note: 'Refused in all labs: skeleton/log.ts is a link.'},
+    ]);
+  });
+
+  for (const [name, text] of Object.entries(HOSTILE)) {
+    it(`holds ${name} as text, in one row`, () => {
+      const rows = rowsOf({...hostile(text), columns: [{...DESIGN, name: text}]});
+      expect(rows).to.have.length(1);
+      const {'change by override': change, ...others} = rows[0]!;
+      expect(change).to.equal('-3');
+      for (const cell of Object.entries(others).flat()) {
+        expect(cell).to.not.match(/^[=+\-@\t\r]|[\x00-\x1f\x7f-\x9f]/);
+        expect(cell.length).to.be.at.most(2_000);
+      }
+    });
+  }
+});
