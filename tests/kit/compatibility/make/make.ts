@@ -130,6 +130,8 @@ async function make(named: string, kinds: readonly string[], {checkout}: Options
   try {
     const release = new Release(path.resolve(checkout ?? path.join(work, 'checkout')));
     if (checkout === undefined) checkOut(commit, release.folder);
+    // A checkout that lacks a package refuses every command, which would be recorded as released.
+    await release.run(['--version'], {cwd: work});
     await runMakers(release, wanted, {work, target: path.join(FIXTURES, name)});
   } finally {
     fs.rmSync(work, {recursive: true, force: true});
