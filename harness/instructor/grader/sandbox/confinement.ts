@@ -36,6 +36,8 @@ export interface Program {
   readonly variables?: Readonly<Record<string, string>>;
   /** It counts only where nothing is mounted. The default is the root. */
   readonly workingFolder?: string;
+  /** True if it cannot start another process. */
+  readonly isAlone?: boolean;
   /** Only for the tools and programs of lab 12. */
   readonly surroundings?: Surroundings;
 }

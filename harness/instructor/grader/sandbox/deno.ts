@@ -113,6 +113,7 @@ function underDeno(script: Script, {executable, folder}: Wall): Program {
       NO_COLOR: '1',
     },
     workingFolder: folder,
+    isAlone: true,
     mounts: script.mounts,
     limits,
   };

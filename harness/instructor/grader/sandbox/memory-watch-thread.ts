@@ -35,10 +35,9 @@ class Lookout {
 
   /** Returns in how many ms it may have too much. */
   private lookAt(program: Order): number {
-    const {pid, user, memoryMb, state} = program;
+    const {memoryMb, state} = program;
     const isGone = (): boolean => Atomics.load(state, 0) === IS_GONE;
-    const processes = new Set(processesBelow(pid));
-    if (user !== undefined) for (const one of processesOfUser(user)) processes.add(one);
+    const processes = listProcesses(program);
     let usedMb = [...processes].reduce((sum, one) => sum + memoryUsedMb(one), 0);
     for (const folder of program.folders ?? []) {
       usedMb += Math.max(0, ...[...processes].map(member => folderUsedMb(member, folder)));
@@ -50,6 +49,12 @@ class Lookout {
     if (isGone()) this.programs.delete(program);
     return (memoryMb - usedMb) / FASTEST;
   }
+}
+
+function listProcesses({pid, user, isAlone}: Order): ReadonlySet<number> {
+  if (isAlone === true) return new Set([pid]);
+  const ofUser = user === undefined ? [] : processesOfUser(user);
+  return new Set([...processesBelow(pid), ...ofUser]);
 }
 
 function end({pid, isWrapper}: Order, processes: ReadonlySet<number>): void {

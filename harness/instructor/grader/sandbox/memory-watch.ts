@@ -22,6 +22,8 @@ export interface Watched {
    * ends by itself.
    */
   readonly isWrapper: boolean;
+  /** True if that process cannot start others. Looking for them may take in the whole machine. */
+  readonly isAlone?: boolean;
   /** Whose processes all belong to the program, if it has a user of its own and could lose some. */
   readonly user?: number;
   /** Files in these folders of its sandbox count as memory. */

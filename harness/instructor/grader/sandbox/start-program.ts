@@ -50,6 +50,7 @@ export function startProgram(
     const folder = program.surroundings?.folder;
     const watched = memoryWatch.watch({
       pid: child.pid, memoryMb: program.limits.memoryMb, isWrapper: confinement.mounts,
+      isAlone: program.isAlone === true && !confinement.mounts,
       folders: confinement.mounts && folder !== undefined ? ['/tmp', folder.inside] : [],
       // Without a namespace of processes, those that it leaves are nobody's children.
       ...confinement.hasUsers && !confinement.mounts ? {user} : {},
