@@ -37,6 +37,11 @@ export function deathBy(
   }
 }
 
+/** No code of a submission has run in such a process, so its end says nothing about one. */
+export function deathBeforeGreeting(code: number | null, signal: NodeJS.Signals | null): Death {
+  return {said: `the servers' process ended at its start (${signal ?? `code ${code}`})`};
+}
+
 /** The same words whichever limit it met first: the heap's, or a higher one of all its memory. */
 export function tookTooMuchMemory(heapMb: number): Death {
   return {said: `its process took more than ${heapMb} MB of memory`, cause: 'memory'};

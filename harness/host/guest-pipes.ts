@@ -10,9 +10,20 @@ const STDIN_FD = 0;
 const STDOUT_FD = 1;
 const NEWLINE = 10;
 
-/** A pipe may take only a part of a long line at a time. */
+/** A guest sends this one character when it has started, before it reads or runs anything. */
+export const GREETING = '\u0006';
+
+export function greetHost(): void {
+  writeAll(GREETING);
+}
+
 export function sendToHost(line: string): void {
-  const bytes = Buffer.from(`${line}\n`, 'utf8');
+  writeAll(`${line}\n`);
+}
+
+/** A pipe may take only a part of a long text at a time. */
+function writeAll(text: string): void {
+  const bytes = Buffer.from(text, 'utf8');
   let written = 0;
   while (written < bytes.length) {
     try {

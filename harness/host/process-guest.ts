@@ -10,7 +10,7 @@ import {imitatedNode} from './like-node';
 import type {BatchEffects, BoxInput, BoxSpec} from './box';
 import {CpuMeter, UNGUARDED} from './cpu-meter';
 import {FreshRealm} from './fresh-realm';
-import {LineReader, sendToHost} from './guest-pipes';
+import {LineReader, greetHost, sendToHost} from './guest-pipes';
 import {InProcessHost} from './in-process-host';
 import {isOfPackage} from './of-package';
 import {Reach, WATCHING} from './reach';
@@ -141,6 +141,7 @@ function serve(): void {
       answer(effects);
     }
   };
+  greetHost();
   // Boxes need a macrotask of their own to drain their microtasks.
   setImmediate(next);
 }

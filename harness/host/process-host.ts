@@ -9,24 +9,19 @@
  * Under Deno, a slow input costs the process. Another takes its place, and no world notices.
  * Read next: process-guest.ts, the other side.
  */
-import {spawn} from 'node:child_process';
-import type {ChildProcessByStdio} from 'node:child_process';
-import path from 'node:path';
-import type {Readable, Writable} from 'node:stream';
 import {HostDied, KitDamaged} from './box';
 import type {BatchEffects, BoxInput, BoxSpec} from './box';
 import {BoxHistories} from './box-histories';
 import type {Inputs} from './box-histories';
-import {UNGUARDED} from './cpu-meter';
 import {Deadline} from './deadline';
-import {deathBy, tookTooMuchMemory} from './death';
+import {deathBeforeGreeting, deathBy, tookTooMuchMemory} from './death';
 import type {Death} from './death';
 import {TooMuch, checkEffects} from './effect-shape';
-import {flagsOfGuest} from './guest-flags';
+import {listenToGuest, startGuest} from './guest-start';
+import type {GuestProcess} from './guest-start';
 import {InputLines} from './input-line';
-import {describeNode} from './like-node';
 import {QUESTION_MARK, QuestionLine} from './question-line';
-import {WATCHING, checkWhatRan} from './reach';
+import {checkWhatRan} from './reach';
 import type {WatchedHost, WhatRan} from './reach';
 import {AFRESH} from './realm';
 
@@ -56,9 +51,9 @@ export interface ProcessHostOptions {
 export interface Elsewhere {
   readonly usesDeno?: boolean;
   /** Starts process-guest.js there. It may be called again once that process is gone. */
-  start(
-    options: readonly string[], stdio: readonly ('pipe' | 'ignore')[],
-  ): ChildProcessByStdio<Writable, Readable, null>;
+  start(options: readonly string[], stdio: readonly ('pipe' | 'ignore')[]): GuestProcess;
+  /** Reports a process that has ended by itself, before it could run any code of a box. */
+  failedToStart?(reason: string): void;
   /** What a file of this side is called there. @throws Error if it is not there. */
   pathOf(file: string): string;
   /** Ends the process, and whatever it has started. */
@@ -78,8 +73,6 @@ const ANSWER_LIMIT = 32 * 1024 * 1024;
 /** MB of objects in a process that runs servers. */
 export const HEAP_MB = 512;
 
-type Child = ChildProcessByStdio<Writable, Readable, null>;
-
 interface Waiting extends Inputs {
   readonly expected: BatchEffects | undefined;
   resolve(effects: BatchEffects): void;
@@ -94,7 +87,7 @@ interface Reporting {
 
 export class ProcessHost implements WatchedHost {
   readonly name = 'process';
-  private child: Child;
+  private child: GuestProcess;
   /** Statements of the student's files, as each realm of the other side told them last. */
   private readonly statements = new Map<boolean, WhatRan['statements']>();
   private readonly deadlineMs: number;
@@ -141,21 +134,32 @@ export class ProcessHost implements WatchedHost {
   /** Settles when the process and all its successors are gone. */
   private followChild(): Promise<void> {
     const {child} = this;
-    child.stdout.setEncoding('utf8');
-    child.stdout.on('data', (chunk: string) => this.receive(chunk));
+    const hasSpoken = listenToGuest(child, chunk => this.receive(chunk));
     child.stdin.on('error', () => undefined);
     return new Promise<void>(resolve => {
       child.on('exit', (code, signal) => {
         if (this.isReplacing && this.death === undefined) return resolve(this.startSuccessor());
-        this.die(this.elsewhere?.tookTooMuch() === true
-          ? tookTooMuchMemory(this.heapMb) : deathBy(code, signal, this.heapMb));
-        resolve();
+        resolve(this.noteExit(code, signal, hasSpoken));
       });
       child.on('error', error => {
         this.die(deathAtStart(error));
         resolve();
       });
     });
+  }
+
+  private async noteExit(
+    code: number | null, signal: NodeJS.Signals | null, hasSpoken: Promise<boolean>,
+  ): Promise<void> {
+    // A program that replaces the guest need not greet.
+    const mustGreet = this.death === undefined && this.options.guestFile === undefined;
+    if (mustGreet && !await hasSpoken && this.death === undefined) {
+      const death = deathBeforeGreeting(code, signal);
+      this.elsewhere?.failedToStart?.(death.said);
+      return this.die(death);
+    }
+    this.die(this.elsewhere?.tookTooMuch() === true
+      ? tookTooMuchMemory(this.heapMb) : deathBy(code, signal, this.heapMb));
   }
 
   /** The deadline of the interrupted line keeps running. */
@@ -406,19 +410,6 @@ export class ProcessHost implements WatchedHost {
   }
 }
 
-function startGuest(options: ProcessHostOptions, heapMb: number): Child {
-  const {inputCpuMs, elsewhere, isWatched = false, isUnguarded = false} = options;
-  const modes = [...isUnguarded ? [UNGUARDED] : [], ...isWatched ? [WATCHING] : []];
-  const given = modes.length > 0 ? [String(inputCpuMs ?? ''), ...modes]
-    : inputCpuMs === undefined ? [] : [String(inputCpuMs)];
-  if (elsewhere?.usesDeno === true) given.push(describeNode());
-  const stdio: ['pipe', 'pipe', 'ignore'] = ['pipe', 'pipe', 'ignore'];
-  return elsewhere?.start(given, stdio) ?? spawn(process.execPath, [
-    `--max-old-space-size=${heapMb}`, ...flagsOfGuest(isUnguarded),
-    options.guestFile ?? path.join(__dirname, 'process-guest.js'), ...given,
-  ], {stdio, env: environment()});
-}
-
 function deathAtStart({message}: Error): Death {
   return {said: `the servers' process cannot start: ${message}`};
 }
@@ -428,10 +419,4 @@ function deathByAnswer(error: Error): Death {
   if (error instanceof KitDamaged) return {said: `it ${error.message}`};
   const cause = error instanceof TooMuch ? 'output' : 'process';
   return {said: `the servers' process sent what no box can send: ${error.message}`, cause};
-}
-
-/** Only what Node needs; a submission learns nothing from the environment. */
-function environment(): NodeJS.ProcessEnv {
-  const {PATH, FLOTILLA_CACHE} = process.env;
-  return {...(PATH === undefined ? {} : {PATH}), ...(FLOTILLA_CACHE ? {FLOTILLA_CACHE} : {})};
 }

@@ -24,7 +24,7 @@ export const part: Part = {
   outsideSandbox: [
     'process-host.ts', 'effect-shape.ts', 'input-line.ts', 'register.js', 'register.d.ts',
     'register-compiled.js', 'compiler.js', 'compiler.d.ts', 'compile-guest.js', 'folders.js',
-    'folders.d.ts', 'node-version.js', 'node-version.d.ts', 'box-histories.ts',
+    'folders.d.ts', 'node-version.js', 'node-version.d.ts', 'box-histories.ts', 'guest-start.ts',
   ].map(file => `harness/host/${file}`),
   decidesVerdicts: ['harness/host'],
   decidesNoVerdict: {

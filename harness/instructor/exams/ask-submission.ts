@@ -19,6 +19,7 @@ import {CompiledLabs} from '../grader/engine/compiled-labs';
 import {Refused} from '../grader/intake/submission';
 import type {Submission} from '../grader/intake/submission';
 import {compileAdded} from '../grader/sandbox/compile';
+import {FailedStart} from '../grader/sandbox/failed-start';
 import {ProcessShortage} from '../grader/sandbox/process-shortage';
 import type {Sandbox} from '../grader/sandbox/sandbox';
 import type {Stage} from '../grader/sandbox/stage';
@@ -73,7 +74,9 @@ export async function questionsAbout(
     if (labs.length === 0) return {submission: name, questions: [], why: 'these labs are left out'};
     return {submission: name, ...await askedFrom({stage, subject}, code, {...wanted, labs})};
   } catch (error) {
-    if (!(error instanceof Refused || error instanceof ProcessShortage)) throw error;
+    const isExplained = error instanceof Refused || error instanceof ProcessShortage ||
+      error instanceof FailedStart;
+    if (!isExplained) throw error;
     return {submission: name, questions: [], why: error.message};
   }
 }

@@ -30,6 +30,7 @@ import {withUsedLabs} from './engine/stand-ins';
 import {isAsGiven} from './engine/untouched';
 import type {LabFound, ScenarioFound, SubmissionFound} from './found';
 import type {Submission} from './intake/submission';
+import {FailedStart} from './sandbox/failed-start';
 import type {Sandbox} from './sandbox/sandbox';
 
 /** A grader that goes lab by lab may have little memory, so its control takes the same order. */
@@ -66,6 +67,9 @@ export async function runControl(
       ...definedFields({kit: options.kit, order: options.order}),
     });
     return control === 'reference' ? judgeReference(found, tests) : judgeSkeleton(found, tests);
+  } catch (error) {
+    if (error instanceof FailedStart) return error.message;
+    throw error;
   } finally {
     removeFolder(folder);
   }
@@ -89,7 +93,7 @@ export async function expectControls(sandbox: Sandbox, options: ControlOptions):
 export async function findWithControl(
   sandbox: Sandbox, submission: Submission, options: GradingOptions,
 ): Promise<SubmissionFound> {
-  const found = await findIn(sandbox, submission, options);
+  const found = await findIn(sandbox, submission, options).catch(blameGrader);
   found.labs.forEach(expectWorkingTests);
   const furtherTests = found.labs.flatMap(firstDoubtfulTests);
   if (furtherTests.length === 0 && !sandbox.hadSilentEnd) return found;
@@ -97,6 +101,10 @@ export async function findWithControl(
   const problem = await runControl(sandbox, 'reference', {...options, furtherTests});
   if (problem !== undefined) throw new ControlFailed(problem);
   return found;
+}
+
+function blameGrader(error: unknown): never {
+  throw error instanceof FailedStart ? new ControlFailed(error.message) : error;
 }
 
 /** The reference has already failed such a test, on the same seed. @throws ControlFailed */

@@ -44,6 +44,7 @@ export type Sampled = Pick<Grade, 'sandbox' | 'points'> & {readonly by: string} 
 
 const FLOTILLA = 'harness/cli/flotilla.js';
 const MOCHA = path.relative(root, require.resolve('mocha/bin/mocha.js'));
+const GUEST_START = 'tests/kit/grade/sandbox/guest-start.long.spec.ts';
 /** Only what hangs takes so long. */
 const MINUTES_MOST = 15;
 const LINES_SHOWN = 25;
@@ -70,8 +71,11 @@ export const CHECKS: readonly Check[] = [
   },
   {
     title: 'watchdog',
-    run: async ({node, size}) => judge(
-      await start(node, [MOCHA, ...size.watchdogTests]), /^ {2}([1-9]\d*) passing\b/m, 'passed'),
+    run: async ({node, size}) => judgeMocha(await start(node, [MOCHA, ...size.watchdogTests])),
+  },
+  {
+    title: 'Deno',
+    run: async ({node}) => judgeMocha(await start(node, [MOCHA, GUEST_START, '--grep', 'Deno'])),
   },
   {
     title: CLUSTER_TITLE,
@@ -158,6 +162,10 @@ export function allContained(ran: Ran): Outcome {
 
 export function judgeLabs(ran: Ran): Outcome {
   return judge(ran, /^(\d+) passed, 0 failed$/m, 'passed');
+}
+
+function judgeMocha(ran: Ran): Outcome {
+  return judge(ran, /^ {2}([1-9]\d*) passing\b/m, 'passed');
 }
 
 /** @param pattern what a success prints; the table has the number in it, followed by `what`. */

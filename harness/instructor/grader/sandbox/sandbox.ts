@@ -194,10 +194,15 @@ export class Sandbox {
    * A program that ended without a word may never have begun, if what shuts it in is broken.
    *
    * @throws Error if it is: then nothing that was seen here says anything about the submission.
+   * @throws FailedStart, ProcessShortage
    */
   async expectSound(): Promise<void> {
     for (const stage of this.stages) stage.expectNoShortage();
-    if (!this.hadSilentEnd) return;
+    if (this.hadSilentEnd) await this.expectWorkingConfinement();
+    for (const stage of this.stages) stage.expectNoFailedStart();
+  }
+
+  private async expectWorkingConfinement(): Promise<void> {
     const {confinement, place, node, wall} = this.equipment;
     const isWallSound = wall === undefined || await findWallObstacle(this.equipment) === undefined;
     if (isWallSound && await isAvailable(confinement, place, node)) return;

@@ -20,6 +20,7 @@ import type {CompiledBefore} from './compile';
 import type {Confinement, Mount, Program} from './confinement';
 import {programForScript} from './deno';
 import type {Wall} from './deno';
+import {FailedStart} from './failed-start';
 import {isInGuestPackage} from './guest-package';
 import type {Packages} from './guest-package';
 import {SERVERS} from './limits';
@@ -59,6 +60,7 @@ export class Stage {
   /** Whether a program has ended by itself, and not well, before it said anything. */
   hadSilentEnd = false;
   private readonly shortageChecks: ShortageCheck[] = [];
+  private failedStart: FailedStart | undefined;
   private isClosed = false;
 
   /**
@@ -103,7 +105,7 @@ export class Stage {
 
   /** A fresh process. Only when all files are compiled. */
   newHost(options: ProcessHostOptions = {}): ProcessHost {
-    const {packages: {kit}} = this.equipment;
+    const {packages: {kit}, wall} = this.equipment;
     const guest = options.guestFile === undefined
       ? this.inside(kit, '/kit', 'harness/host/process-guest.js') : this.pathOf(options.guestFile);
     let started: Started | undefined;
@@ -111,13 +113,17 @@ export class Stage {
       start: (given, stdio) => {
         const script = {
           file: guest, arguments: given, limits: SERVERS,
-          v8Flags: flagsOfGuest(options.isUnguarded === true),
+          v8Flags: flagsOfGuest(options.isUnguarded === true, wall ? 'deno' : 'node'),
           mounts: [{outside: kit, inside: '/kit'}, ...this.mounts],
         };
         started = this.start(programForScript(script, this.equipment), stdio);
         return started.child;
       },
-      usesDeno: this.equipment.wall !== undefined,
+      failedToStart: reason => {
+        const runtime = wall?.name ?? `Node.js ${process.versions.node}`;
+        this.failedStart ??= new FailedStart(`${reason} under ${runtime}`);
+      },
+      usesDeno: wall !== undefined,
       pathOf: file => this.pathOf(file),
       kill: () => started?.kill(),
       tookTooMuch: () => started?.tookTooMuch() === true,
@@ -195,10 +201,16 @@ export class Stage {
     }
   }
 
+  /** @throws FailedStart if a process for boxes has ended before it could run anything. */
+  expectNoFailedStart(): void {
+    if (this.failedStart !== undefined) throw this.failedStart;
+  }
+
   /** Starts a program as a user that nothing else runs as. */
   start(program: Program, stdio: Stdio = ['pipe', 'pipe', 'ignore']): Started {
     if (this.isClosed) throw new Error('the stage is closed, and nothing more starts in it');
     this.expectNoShortage();
+    this.expectNoFailedStart();
     const {confinement, place} = this.equipment;
     const user = confinement.hasUsers ? place.takeUser() : 0;
     makeReadable(this.folder);

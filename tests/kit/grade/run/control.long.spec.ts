@@ -15,9 +15,10 @@ const PRELOADED = path.join(__dirname, 'fixtures/broken-sandbox.js');
 const NODE_OPTIONS = `--require ${JSON.stringify(PRELOADED)}`;
 const NO_PROGRAM = 'the servers\' program is missing';
 const FAILS = 'the kit\'s own solution fails the test 1-empty';
+const NO_START = 'the servers\' process ended at its start (code ';
 const ALWAYS_REFERENCE = 'the reference runs in place of the submission';
 const PROBLEMS_BY_BREAK = {
-  [NO_PROGRAM]: `${FAILS} (The servers' process gave no answer`,
+  [NO_PROGRAM]: NO_START,
   'the compiler is missing': `${FAILS} (The tests cannot load skeleton/log.ts: the compiler`,
   'a path is spelt in two ways': `${FAILS} (Your code imports '../../host/guest'`,
   [ALWAYS_REFERENCE]: 'the untouched skeleton passes',
@@ -65,8 +66,13 @@ describe('the grader\'s control', () => {
     run('course new course --zone UTC --students class.csv');
     const files = listFilesDeep(at('course'));
     const variables = {BREAK: NO_PROGRAM, ...WHOLE_CONTROL};
-    expectStopped(run('course grade 1 class --course course', variables), FAILS);
+    expectStopped(run('course grade 1 class --course course', variables), NO_START);
     expect(listFilesDeep(at('course'))).to.deep.equal(files);
+  });
+
+  it('reports a kind of process that cannot start, although another could take its place', () => {
+    const BREAK = 'only a process without a watchdog gets an unknown flag';
+    expectStopped(run(GRADE, {BREAK, CONTROL_TEST: 'own-tests'}), NO_START);
   });
 
   it('stops in the same way if the sandbox cannot be built', () => {
@@ -83,7 +89,7 @@ describe('the grader\'s control', () => {
   it('makes grade-one report an error of the grader, and no test', () => {
     const {code, out} =
       run('grade-one class/s1 --lab 1 --format gradescope --out one.json', {BREAK: NO_PROGRAM});
-    expect(out).to.include(`Stopped: the grader does not work on this machine: ${FAILS}`);
+    expect(out).to.include(`Stopped: the grader does not work on this machine: ${NO_START}`);
     expect(code).to.equal(3);
     const report = JSON.parse(fs.readFileSync(at('one.json'), 'utf8')) as Record<string, unknown>;
     expect(report['tests']).to.deep.equal([]);
@@ -103,6 +109,6 @@ describe('the grader\'s control', () => {
 
     // The verdicts are cached by now, but those of the control never are.
     writeFilesInto(folder, [['class/s2/log.ts', readKitFile('reference/log.ts')]]);
-    expectStopped(run(GRADE, {BREAK: NO_PROGRAM}), FAILS);
+    expectStopped(run(GRADE, {BREAK: NO_PROGRAM}), NO_START);
   });
 });
