@@ -5,6 +5,7 @@
  */
 import type {Command} from 'commander';
 import {lazily} from '../../cli/command-words';
+import {print} from '../../cli/leave';
 import {collect} from '../../cli/options';
 import {
   addCourseFolderCommands, addReplayArguments, DROP_TEXT, FILE_NAMES, REQUIRE_TIMES,
@@ -123,6 +124,7 @@ function addGradeCommand(program: Command): void {
     .option('--past <folders...>', 'with --similarity: submissions of earlier classes')
     .option('--questions', 'add three questions for an oral check to each submission\'s page')
     .option('--shard <i/n>', 'grade part i of n; combine the parts with grade merge')
+    .hook('preAction', (_grade, typed) => announceTour(typed))
     .action(lazily(() => require('./grade') as typeof import('./grade'), 'gradeCommand'));
   addSandboxOptions(grade);
   addReportingOptions(grade)
@@ -146,6 +148,14 @@ function addGradeCommand(program: Command): void {
     .addHelpText('after', '\nWith npm: npm run grade -- merge results-*/ --out results/');
   addUndoCommands(grade);
   addGradeReplay(grade);
+}
+
+/** A plain `npm start` is often the kit's first run, which has to compile the grader. */
+function announceTour(typed: Command): void {
+  const isBare = typed.name() === 'grade' && typed.args.length === 0;
+  const hasOption = Object.keys(typed.opts())
+    .some(option => typed.getOptionValueSource(option) !== 'default');
+  if (isBare && !hasOption) print('Loading the grader.');
 }
 
 function addGradeReplay(grade: Command): void {

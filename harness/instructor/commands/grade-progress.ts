@@ -16,6 +16,8 @@ const BAR_WIDTH = 24;
 export interface ProgressWords {
   sandbox(report: SandboxReport, programs?: readonly string[]): readonly string[];
   grade(grade: Grade, hasRivals: boolean): string;
+  /** True if a pipe also gets a line for each stage of the set-up. */
+  readonly tellsSetUp?: boolean;
 }
 
 const USUAL_WORDS: ProgressWords = {
@@ -45,8 +47,17 @@ export class GradeProgress implements RunWatcher {
     return this.known + this.graded;
   }
 
+  onSandboxSearch(): void {
+    this.tellSetUp('Looking for a sandbox');
+  }
+
   onControl(): void {
-    progress.show('Checking the grader on the kit\'s own solution');
+    this.tellSetUp('Checking the grader on the kit\'s own solution');
+  }
+
+  private tellSetUp(activity: string): void {
+    if (this.words.tellsSetUp === true && !this.isWatched) print(`${activity}.`);
+    else progress.show(activity);
   }
 
   onStart({count, sandbox, programs, damaged, isPolicyGone}: RunStart): void {

@@ -152,6 +152,7 @@ export async function runGrading(given: Grading, words?: ProgressWords): Promise
   exitOnSignals();
   for (const signal of STOP_SIGNALS) process.on(signal, stop);
   try {
+    progress.onSandboxSearch();
     const earlier = await earlierRounds(setup.submissions, setup.run);
     if (earlier.length > 0) {
       if (setup.run.grader === undefined) await checkSandbox(await planRun(setup.run));

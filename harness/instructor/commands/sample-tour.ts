@@ -32,6 +32,7 @@ export const TOUR_PROGRESS: ProgressWords = {
     : wrap('This machine has no secure sandbox. The samples are harmless, but read ' +
       `${manualPage('sandbox.md')} before you grade real students here.`, WIDTH),
   grade: grade => `${pointsInWords(grade)} points`,
+  tellsSetUp: true,
 };
 
 export function tourTable(grades: readonly Grade[]): readonly string[] {

@@ -3,6 +3,7 @@
  *
  * A lab takes long if it was begun and nobody else has the same files for it: no verdict is known.
  * A lab that is worth more points takes longer.
+ * The submission with the least work goes before them all, so that a first result comes soon.
  * Promises: only the order changes, and it is the same in each run.
  * Read next: grade-class.ts; ../verdicts/, for what need not be run.
  */
@@ -31,15 +32,22 @@ export async function longestFirst(
   const codes = new Map<Submission, ReadonlyMap<Lab, string>>();
   for (const submission of submissions) codes.set(submission, await codesOf(submission, labs));
   const all = [...codes.values()].flatMap(byLab => [...byLab.values()]);
-  return [...codes].map(([submission, byLab]) => {
+  const queue = [...codes].map(([submission, byLab]) => {
     const sharedLabs: number[] = [];
     let weight = 0;
+    let begunPoints = 0;
     for (const [{number, points}, code] of byLab) {
+      begunPoints += points;
       if (all.indexOf(code) === all.lastIndexOf(code)) weight += points;
       else sharedLabs.push(number);
     }
-    return {submission, sharedLabs, weight};
+    return {submission, sharedLabs, weight, begunPoints};
   }).sort((a, b) => b.weight - a.weight);
+  // Shared labs count here, because no verdict is known yet for the first to run them.
+  const leastBegun = Math.min(...queue.map(({begunPoints}) => begunPoints));
+  const quickest = queue.find(({begunPoints}) => begunPoints === leastBegun);
+  if (quickest === undefined) return [];
+  return [quickest, ...queue.filter(queued => queued !== quickest)];
 }
 
 /** One for each lab that was begun, the same for all who run the same code there. */

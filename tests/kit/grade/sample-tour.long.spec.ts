@@ -32,6 +32,18 @@ describe('npm start', () => {
     expect(started.out).not.to.match(/\b(tier|stand-ins?|verdicts?|subject|digest)\b/i);
   });
 
+  it('says in a pipe what it does before the first student', () => {
+    const [setUp] = started.out.split(/^ {2}1 of 11/m);
+    expect(setUp).to.match(/^Looking for a sandbox\.\nChecking the grader on .*\.\n/m);
+  });
+
+  it('says a first word before it loads the grader, unless it has options', () => {
+    // The wrong shard ends the command as soon as the grader is loaded.
+    const variables = {FLOTILLA_SHARD: '9'};
+    expect(flotilla(['grade'], variables, folder).out).to.equal('Loading the grader.\n');
+    expect(flotilla(['grade', '--jobs', '1'], variables, folder).out).to.equal('');
+  });
+
   it('shows each student\'s points out of the labs that were graded', () => {
     const names = new Set([...makeSamples().keys()].map(file => file.split(/[/.]/)[0]));
     expect(names.size).to.equal(11);

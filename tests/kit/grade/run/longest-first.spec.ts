@@ -25,7 +25,7 @@ describe('the order of a class', () => {
   const skeleton = (file: string): string =>
     fs.readFileSync(path.join(root, 'skeleton', file), 'utf8');
 
-  it('begins with those who share the least code, and ends with what is known or not begun',
+  it('begins with a quick one, goes on with those who share the least code, and ends with the rest',
     async () => {
       const [log, framing, terms] = ['log.ts', 'framing.ts', 'terms.ts'] as const;
       const submissions = [
@@ -40,16 +40,28 @@ describe('the order of a class', () => {
       const ordered = await longestFirst(submissions, labs);
 
       expect(ordered.map(({submission}) => submission.name)).to.deep.equal([
-        'other-log', 'other-framing', 'untouched', 'same', 'same-again', 'empty']);
+        'untouched', 'other-log', 'other-framing', 'same', 'same-again', 'empty']);
       expect(ordered.map(({sharedLabs}) => sharedLabs))
-        .to.deep.equal([[], [1], [], [1, 2], [1, 2], []]);
+        .to.deep.equal([[], [], [1], [1, 2], [1, 2], []]);
     });
 
   it('takes one large lab for longer than two small ones', async () => {
     const ordered = await longestFirst([
       handIn('small-labs', {'log.ts': 'a', 'framing.ts': 'b'}),
       handIn('large-lab', {'kv-store.ts': 'c'}),
+      handIn('nothing', {}),
     ], coreLabs());
-    expect(ordered[0]?.submission.name).to.equal('large-lab');
+    expect(ordered[1]?.submission.name).to.equal('large-lab');
+  });
+
+  it('does not take shared code for quick, because its first run is as long as any', async () => {
+    const ordered = await longestFirst([
+      handIn('twin', {'log.ts': 'a', 'framing.ts': 'b'}),
+      handIn('other-twin', {'log.ts': 'a', 'framing.ts': 'b'}),
+      handIn('one-lab', {'log.ts': 'c'}),
+      handIn('three-labs', {'log.ts': 'd', 'framing.ts': 'e', 'terms.ts': 'f'}),
+    ], labs);
+    expect(ordered.map(({submission}) => submission.name))
+      .to.deep.equal(['one-lab', 'three-labs', 'twin', 'other-twin']);
   });
 });
