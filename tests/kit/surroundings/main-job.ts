@@ -10,10 +10,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type {Grade} from '../../../harness/instructor/points/grade';
 import {readKitFile} from '../../../harness/parts/kit-files';
+import {copyFolder} from '../../../harness/system/copy-folder';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {writeFilesInto} from '../../../harness/system/write-files';
 import {edit} from '../cli/run-flotilla';
 import {bySize} from '../full-size';
 import type {Machine} from './machine';
+import type {Surroundings} from './table';
 
 /** Lab 3 also starts servers, and takes three times as long. Its course leaves out lab 2. */
 export const LAB = bySize({
@@ -31,6 +34,7 @@ export const LAB = bySize({
   },
 });
 const COPY_NAME = 'student-kit';
+const UNGRADED_NAME = 'ungraded-course';
 
 export interface JobResults {
   /** The digests of the released files, by their names. */
@@ -40,22 +44,38 @@ export interface JobResults {
   readonly grade: Pick<Grade, 'digest' | 'labs' | 'late' | 'total' | 'slips' | 'typeErrors'>;
 }
 
-export function doMainJob(machine: Machine): {results: JobResults; tier: number} {
+export interface DoneJob {
+  readonly results: JobResults;
+  readonly tier: number;
+}
+
+export function doMainJob(machine: Machine): DoneJob {
+  const {home, course} = machine.folders;
   const released = release(machine);
-  const copy = path.join(machine.folders.home, COPY_NAME);
-  writeFilesInto(machine.folders.home, released);
+  const copy = path.join(home, COPY_NAME);
+  writeFilesInto(home, released);
   machine.install(copy);
   writeSolution(path.join(copy, 'skeleton'));
   const testReport = machine.run(copy, ['test', LAB.number, '--plain'], {exitCode: 1});
   const handInReport = machine.run(copy, ['hand-in', LAB.number, '--plain']);
-  const {digest, labs, late, total, slips, typeErrors, sandbox} = grade(machine, copy);
+  copyFolder(fs.realpathSync(course), path.join(home, UNGRADED_NAME));
+  const {compared, tier} = grade(machine, machine.surroundings);
   const digests = [...released].map(([name, bytes]) => [name, crypto.hash('sha256', bytes)]);
   const results = {
     release: Object.fromEntries(digests) as Record<string, string>,
     testReport: linesWithoutTime(testReport), handInReport: linesWithoutTime(handInReport),
-    grade: {digest, labs, late, total, slips, typeErrors},
+    grade: compared,
   };
-  return {results, tier: sandbox.tier};
+  return {results, tier};
+}
+
+/** Repeats only the grading of a finished job, in a course that has not been graded yet. */
+export function gradeAgain(machine: Machine, earlier: JobResults, sandbox: Surroundings): DoneJob {
+  const {home, course} = machine.folders;
+  removeFolder(course);
+  copyFolder(path.join(home, UNGRADED_NAME), course);
+  const {compared, tier} = grade(machine, sandbox);
+  return {results: {...earlier, grade: compared}, tier};
 }
 
 function release(machine: Machine): ReadonlyMap<string, Uint8Array> {
@@ -83,17 +103,21 @@ function writeSolution(skeleton: string): void {
   edit(skeleton, file, find, replace);
 }
 
-function grade(machine: Machine, copy: string): Grade {
+function grade(
+  machine: Machine, {tier = 1, usesDeno = false}: Surroundings,
+): {compared: JobResults['grade']; tier: number} {
   const {home, kit, course} = machine.folders;
+  const handIn = fs.readFileSync(path.join(home, COPY_NAME, 'hand-in.zip'));
   const download = path.join(home, 'download');
-  writeFilesInto(download, [['s1.zip', fs.readFileSync(path.join(copy, 'hand-in.zip'))]]);
-  const {tier = 1, usesDeno = false} = machine.surroundings;
+  writeFilesInto(download, [['s1.zip', handIn]]);
   machine.run(kit, [
     'course', 'grade', LAB.number, download, '--course', course, '--at', '2026-10-17 00:30',
     '--sandbox-at-most', String(tier),
     ...usesDeno ? ['--sandbox-deno'] : [],
   ]);
-  return JSON.parse(fs.readFileSync(path.join(course, 'results/s1.json'), 'utf8')) as Grade;
+  const text = fs.readFileSync(path.join(course, 'results/s1.json'), 'utf8');
+  const {digest, labs, late, total, slips, typeErrors, sandbox} = JSON.parse(text) as Grade;
+  return {compared: {digest, labs, late, total, slips, typeErrors}, tier: sandbox.tier};
 }
 
 /** Real time is the one thing in a report that may differ. */

@@ -10,9 +10,9 @@ import {casesToTest} from '../full-size';
 import {skipBecause} from '../skip';
 import {canUnshare, Machine, shareTools} from './machine';
 import type {Tools} from './machine';
-import {doMainJob, LAB} from './main-job';
-import type {JobResults} from './main-job';
-import {combine, MACHINES, PLAIN, SURROUNDINGS} from './table';
+import {doMainJob, gradeAgain, LAB} from './main-job';
+import type {DoneJob, JobResults} from './main-job';
+import {combine, differsOnlyInSandbox, MACHINES, PLAIN, SURROUNDINGS} from './table';
 import type {SurroundingsName} from './table';
 
 const ALL_NAMES = Object.keys(SURROUNDINGS) as SurroundingsName[];
@@ -20,18 +20,28 @@ const ALL_NAMES = Object.keys(SURROUNDINGS) as SurroundingsName[];
 describe('the main job', () => {
   let folder = '';
   let tools: Tools;
+  let plainMachine: Machine;
   let plain: JobResults;
   /** Only root with bubblewrap can have every tier. Others get the next one that they can have. */
   let hasAllTiers = false;
 
-  function doJobIn(names: readonly SurroundingsName[]): JobResults {
+  function makeTop(): string {
     const top = fs.mkdtempSync(path.join(folder, 'machine-'));
     fs.chmodSync(top, 0o755);
-    const surroundings = combine(names);
-    const {results, tier} = doMainJob(new Machine(top, surroundings, tools));
-    if (hasAllTiers && surroundings.tier !== undefined) expect(tier).to.equal(surroundings.tier);
+    return top;
+  }
+
+  function doJobIn(names: readonly SurroundingsName[]): DoneJob {
+    if (differsOnlyInSandbox(names)) return gradeAgain(plainMachine, plain, combine(names));
+    const top = makeTop();
+    const job = doMainJob(new Machine(top, combine(names), tools));
     removeFolder(top);
-    return results;
+    return job;
+  }
+
+  function expectTier({tier}: DoneJob, names: readonly SurroundingsName[]): void {
+    const wanted = combine(names).tier;
+    if (hasAllTiers && wanted !== undefined) expect(tier).to.equal(wanted);
   }
 
   before(async () => {
@@ -39,7 +49,10 @@ describe('the main job', () => {
     folder = makeTemporaryFolder('flotilla-surroundings-');
     fs.chmodSync(folder, 0o755);
     tools = shareTools(folder);
-    plain = doJobIn([PLAIN]);
+    plainMachine = new Machine(makeTop(), combine([PLAIN]), tools);
+    const job = doMainJob(plainMachine);
+    expectTier(job, [PLAIN]);
+    plain = job.results;
   });
   after(() => removeFolder(folder));
 
@@ -67,10 +80,11 @@ describe('the main job', () => {
       if (combine(names).isFirstProcess === true && !canUnshare()) {
         skipBecause(this, 'needs root and namespaces');
       }
-      const results = doJobIn(names);
+      const job = doJobIn(names);
+      expectTier(job, names);
       // Mocha shows no difference between large values, so each part is compared alone.
       for (const part of ['release', 'testReport', 'handInReport', 'grade'] as const) {
-        expect(results[part], part).to.deep.equal(plain[part]);
+        expect(job.results[part], part).to.deep.equal(plain[part]);
       }
     });
   }

@@ -68,6 +68,12 @@ export const MACHINES: Readonly<Record<string, readonly SurroundingsName[]>> = {
 /** All other results are compared with those of this row. */
 export const PLAIN: SurroundingsName = 'sandbox tier 1';
 
+/** Such rows change only the flags of the grading, so no earlier step of the job can differ. */
+export function differsOnlyInSandbox(names: readonly SurroundingsName[]): boolean {
+  const keys = names.flatMap(name => Object.keys(SURROUNDINGS[name]));
+  return keys.every(key => key === 'tier' || key === 'usesDeno');
+}
+
 export function combine(names: readonly SurroundingsName[]): Surroundings {
   const rows: readonly Surroundings[] = names.map(name => SURROUNDINGS[name]);
   return {
