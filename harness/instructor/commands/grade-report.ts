@@ -40,10 +40,6 @@ import {notesOnLost} from '../people/who-is-who';
 const [MOVED_TOLD, TESTS_TOLD] = [12, 3];
 const UNCLEAR_FILES_TOLD = 10;
 
-const NO_CAP = 'A new course would cap a lab that can lose data at ' +
-  `${Math.round(100 * NEW_COURSE_CAP)} % of its points. To do that here, put ` +
-  `{"safety": {"labAtMost": ${NEW_COURSE_CAP}}} in a policy file (--policy).`;
-
 export interface ReportOn {
   /** Whose rows are shown, if not everybody's. */
   readonly only?: ReadonlySet<string>;
@@ -129,18 +125,30 @@ export function sayWhatIsNext(
 ): void {
   // A policy that sets the cap to 1 has decided against it.
   const hasDecided = run.policy.safety?.labAtMost !== undefined;
-  if (!hasDecided && grades.some(grade => unsafeLabs(grade).length > 0)) print(NO_CAP);
+  const unsafeCount = grades.filter(grade => unsafeLabs(grade).length > 0).length;
+  if (!hasDecided && unsafeCount > 0) print(describeMissingCap(unsafeCount));
   if (isInEarnest && hasOpenSeeds(run.policy, run.policyDigest)) {
     print(paintFor(look).dim(OPEN_SEEDS));
   }
   if (run.shard !== undefined || grades.length === 0) return;
-  print(`The grades are in ${gradesPath(outFolder)}`);
+  print(nameGradesFile(outFolder));
   print(`Open ${classPagePath(outFolder)}`);
 }
 
-/** The file to take the grades from is the gradebook, or else the short list. */
-export function gradesPath(outFolder: string): string {
-  return pathForCaller(path.join(outFolder, findGradebook(outFolder) ?? TOTALS_FILE));
+function describeMissingCap(unsafeCount: number): string {
+  const percent = Math.round(100 * NEW_COURSE_CAP);
+  const policy = `{"safety": {"labAtMost": ${NEW_COURSE_CAP}}}`;
+  return `${counted(unsafeCount, 'submission')} can lose data, and no cap applies. ` +
+    `A new course would cap such a lab at ${percent} % of its points. ` +
+    `To do that here, put ${policy} in a policy file (--policy).`;
+}
+
+/** A gradebook may lack some students and labs, so it is not said to have the grades. */
+export function nameGradesFile(outFolder: string): string {
+  const gradebook = findGradebook(outFolder);
+  const file = pathForCaller(path.join(outFolder, gradebook ?? TOTALS_FILE));
+  if (gradebook !== undefined) return `The gradebook to upload is ${file}`;
+  return `The grades are in ${file}`;
 }
 
 export function classPagePath(outFolder: string): string {

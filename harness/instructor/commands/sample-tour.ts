@@ -49,10 +49,10 @@ export function tourTable(grades: readonly Grade[]): readonly string[] {
   return hasCap ? [...rows, '', cap] : rows;
 }
 
-export function tourEnding(page: string, gradesFile: string): readonly string[] {
+export function tourEnding(page: string, gradesLine: string): readonly string[] {
   const test = testCommandHere({words: ['election']});
   return [
-    `The grades are in ${gradesFile}`,
+    gradesLine,
     'Open this page to see the class, each student\'s code, and the runs that failed:',
     `  ${page}`,
     '',

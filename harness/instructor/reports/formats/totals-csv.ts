@@ -29,7 +29,9 @@ interface Summand {
 export function totalsCsv(grades: readonly Grade[]): string {
   const students = grades.flatMap(studentsOf);
   const fields = STUDENT_FIELDS.filter(field => students.some(student => student[field]));
-  const summands = listSummands(grades.filter(hasTotal));
+  const counted = grades.filter(hasTotal);
+  const summands = listSummands(counted);
+  const columns = columnsOfClass(counted).map(({name}) => name);
   const header = [
     'submission',
     ...fields.map(field => `student ${field}`),
@@ -42,7 +44,7 @@ export function totalsCsv(grades: readonly Grade[]): string {
     ...fields.map(field => plainCell(student?.[field] ?? '')),
     ...summands.map(summand => (hasTotal(grade) ? summand.pointsOf(grade) : undefined)),
     gradebookPoints(grade),
-    plainCell(listNotes(grade).join(' '), NOTE_LENGTH_MAX),
+    plainCell(listNotes(grade, columns).join(' '), NOTE_LENGTH_MAX),
   ]));
   return stringify([header, ...rows]);
 }
@@ -115,10 +117,13 @@ function addUp(summands: readonly Summand[], grade: Grade): number {
   return exactPoints(sum);
 }
 
-function listNotes(grade: Grade): readonly string[] {
+/** @param columns the course's own columns in which somebody has a mark. */
+function listNotes(grade: Grade, columns: readonly string[]): readonly string[] {
   const {held, override, slips, maybeAlso} = grade;
   if (held !== undefined) return ['Held back.'];
   const notes = [...describeMissingLabs(grade), ...refusalSentences(grade)];
+  const unmarked = columns.filter(name => columnPoints(grade, name) === undefined);
+  if (unmarked.length > 0) notes.push(`No mark: ${unmarked.join(', ')}.`);
   if (slips.length > 0) notes.push('The grader could not finish, so points may be missing.');
   if (maybeAlso !== undefined) {
     notes.push(`Points may be missing, if this student is also ${maybeAlso.join(' or ')}.`);
@@ -132,12 +137,13 @@ function describeMissingLabs(grade: Grade): readonly string[] {
   const {notGraded = [], missed = [], pending = [], withdrawn = [], excused = []} = grade;
   const refused = (grade.refusals ?? []).map(({lab}) => lab);
   const explained = [...missed, ...pending, ...withdrawn, ...refused];
+  const otherReason = grade.handedInNothing === true ? 'Handed in nothing' : 'No graded submission';
   const labsByReason = new Map([
     ['Excused', excused],
     ['A submission was withdrawn', withdrawn],
     ['Not handed in', missed.filter(lab => !withdrawn.includes(lab))],
     ['Not graded yet', pending],
-    ['No graded submission', notGraded.filter(lab => !explained.includes(lab))],
+    [otherReason, notGraded.filter(lab => !explained.includes(lab))],
   ]);
   return [...labsByReason]
     .filter(([, labs]) => labs.length > 0)

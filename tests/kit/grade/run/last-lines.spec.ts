@@ -29,12 +29,12 @@ describe('the last lines of grade', () => {
   it('name totals.csv, unless there is a gradebook to upload', async () => {
     expect(await lastLines(madeLab(1))).to.match(/^The grades are in .*totals\.csv\nOpen /m);
     fs.writeFileSync(path.join(out, 'canvas.csv'), '');
-    expect(await lastLines(madeLab(1))).to.match(/^The grades are in .*canvas\.csv\nOpen /m);
+    expect(await lastLines(madeLab(1))).to.match(/^The gradebook to upload is .*canvas\.csv\nOpen /m);
   });
 
   it('say how to cap a lab that can lose data, until a policy decides', async () => {
     const advice = await lastLines(UNSAFE);
-    expect(advice).to.match(/^A new course would cap a lab that can lose data at 70 %.*--policy/);
+    expect(advice).to.match(/^1 submission can lose data, .* would cap .* 70 %.*--policy/);
     expect(JSON.parse(/\{.*\}/.exec(advice)![0])).to.deep.equal({safety: {labAtMost: 0.7}});
     for (const labAtMost of [0.7, 1]) {
       const policy = {...DEFAULT_POLICY, safety: {labAtMost}};

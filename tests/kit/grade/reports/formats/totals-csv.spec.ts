@@ -61,7 +61,7 @@ describe('totals.csv', () => {
       `submission,${LAB_1},design (of 5),quiz (of 3),hunt (of 2),type penalty,` +
         'change by override,total,note',
       'kim,8.75,4,2,1,-0.5,,15.25,',
-      'ada,10,,,,0,-3,7,The total is set by an override: oral check',
+      'ada,10,,,,0,-3,7,No mark: design. The total is set by an override: oral check',
       '',
     ]);
   });
@@ -94,6 +94,7 @@ describe('totals.csv', () => {
   const WITHOUT_POINTS: readonly (readonly [Partial<Grade>, string, string])[] = [
     [{excused: [1]}, '', 'Excused: lab 1.'],
     [{notGraded: [1]}, '', 'No graded submission: lab 1.'],
+    [{notGraded: [1], handedInNothing: true}, '', 'Handed in nothing: lab 1.'],
     [{notGraded: [1], missed: [1]}, '0', 'Not handed in: lab 1.'],
     [{notGraded: [1], missed: [1], withdrawn: [1]}, '0', 'A submission was withdrawn: lab 1.'],
     [{notGraded: [1], refusals: [{lab: 1, reason: 'empty'}]}, '', 'Refused in lab 1: empty.'],
