@@ -33,6 +33,17 @@ jobs:
         with: {node-version: '${{ matrix.node }}', cache: npm}
       - run: npm ci
       - run: npm test
+      - name: Run the long tests that depend on the system or on Node.js
+        if: matrix.system != 'ubuntu-latest' || matrix.node != '24'
+        run: >-
+          npx mocha
+          tests/kit/cli/exit-codes.long.spec.ts
+          tests/kit/host/fresh-realm.long.spec.ts
+          tests/kit/host/newer-built-ins.long.spec.ts
+          tests/kit/host/process-host.long.spec.ts
+          tests/kit/host/watchdog.long.spec.ts
+          tests/kit/submission/hand-in.long.spec.ts
+          tests/kit/system/code-cache.long.spec.ts
       - name: Grade the samples, and check their points
         if: runner.os != 'Linux'
         shell: bash
