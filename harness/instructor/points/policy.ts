@@ -98,6 +98,13 @@ export interface ExtraLine {
 }
 
 export interface Policy {
+  /**
+   * The version of the kit's own rules. In version 2 a due day lasts until midnight, a list's line
+   * about a person is hers alone, and equal items of a rubric are one item. No file states this
+   * field. Policies in older journals lack it, so their totals stand until a command records the
+   * policy again and prints what has moved.
+   */
+  readonly rulesVersion?: 2;
   /** By number: '5'. */
   readonly labs: Readonly<Record<string, LabPolicy>>;
   /**
@@ -155,6 +162,7 @@ export interface ColumnPolicy {
 export const NEW_COURSE_CAP = 0.7;
 
 export const DEFAULT_POLICY: Policy = {
+  rulesVersion: 2,
   labs: {},
   hiddenSeeds: {count: 2, secret: 'set a secret of your own'},
   hiddenShare: 0.2,
