@@ -5,6 +5,7 @@
  * Danger: the guest must import this file before environment.ts or node-surroundings.ts.
  * Read next: process-guest.ts, which does that; version-gaps.ts, for what Deno lacks.
  */
+import {addErrorCodes} from './node-errors';
 
 interface NodeTraits {
   /** The globals that stay or are added. */
@@ -17,6 +18,10 @@ interface DenoInternals {
   readonly internal: symbol;
   readonly [key: symbol]: {readonly core?: {readonly runNextTicks?: () => void}} | undefined;
 }
+
+type Decoder = InstanceType<typeof TextDecoder>;
+
+const BYTE_ORDER_MARK = '\uFEFF';
 
 /** Returns the traits of this process as JSON. */
 export function describeNode(): string {
@@ -34,6 +39,8 @@ function imitateNode(traits: string): NodeTraits {
   Reflect.set(process, '_tickCallback', deno[deno.internal]?.core?.runNextTicks);
   restoreProto();
   allowWeighing();
+  keepLaterByteOrderMarks();
+  addErrorCodes(Buffer.prototype as object);
   removeOtherNames(globalThis, new Set(names));
   for (const name of names) {
     if (!(name in globalThis)) Reflect.set(globalThis, name, undefined);
@@ -63,6 +70,26 @@ function restoreProto(): void {
       if (typeof parent === 'object' || typeof parent === 'function') setPrototypeOf(this, parent);
     },
   });
+}
+
+/** Deno drops a byte order mark at the start of any chunk, and not only of a stream's first. */
+function keepLaterByteOrderMarks(): void {
+  const prototype = TextDecoder.prototype as Decoder;
+  const decode = Reflect.get(prototype, 'decode');
+  const streams = new WeakMap<Decoder, {readonly decoder: Decoder; hasText: boolean}>();
+  prototype.decode = function decodeChunk(this: Decoder, input, options): string {
+    const isLast = !options?.stream;
+    if (isLast && !streams.has(this)) return decode.call(this, input, options);
+    const {encoding, fatal, ignoreBOM} = this;
+    const stream = streams.get(this) ??
+      {decoder: new TextDecoder(encoding, {fatal, ignoreBOM: true}), hasText: false};
+    if (isLast) streams.delete(this);
+    else streams.set(this, stream);
+    const text = decode.call(stream.decoder, input, options);
+    const dropsMark = !stream.hasText && !ignoreBOM && text.startsWith(BYTE_ORDER_MARK);
+    stream.hasText ||= text !== '';
+    return dropsMark ? text.slice(BYTE_ORDER_MARK.length) : text;
+  };
 }
 
 /** The sandbox shuts `node:v8` after the start. This keeps only what kept-memory.ts needs. */

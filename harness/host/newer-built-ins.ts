@@ -56,6 +56,8 @@ export const POLYFILLS: ReadonlyMap<string, Files> = new Map<string, Files>([
     const file = polyfillFile(owner, member.split('.').at(-1)!);
     return [member, member === 'JSON.rawJSON' ? [file, JSON_STRINGIFY] : [file]] as const;
   })),
+  // Deno has this one, and cannot be made to drop it.
+  ['Symbol.metadata', ['core-js/modules/esnext.symbol.metadata']],
 ]);
 
 /** The sandbox needs these files, and those that they load. */

@@ -10,6 +10,7 @@ import {Buffer} from 'buffer';
 import {circularDeepEqual} from 'fast-equals';
 import {formatWithOptions} from 'node-inspect-extracted';
 import * as path from 'pathe';
+import {addErrorCodes} from '../../host/node-errors';
 import type {BuiltInKind, Files, KitModules, Surroundings} from '../../host/surroundings';
 import {ROOT, image} from './kit-image';
 import {describeMissingModule} from './messages';
@@ -22,6 +23,8 @@ for (const file of image.laterFiles) textsByFile.set(file, undefined);
 const notesByFile = new Map<string, string>();
 const loadingFiles: string[] = [];
 const encoder = new TextEncoder();
+
+addErrorCodes(Buffer.prototype as object);
 
 /** Other kinds are named like their tag. */
 const TAGS_BY_KIND: Partial<Record<BuiltInKind, RegExp>> = {

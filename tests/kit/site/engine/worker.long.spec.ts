@@ -264,6 +264,15 @@ function testOtherTasks(shared: Shared): void {
     expect(JSON.stringify(replay.picture)).to.include('2 votes Set(1) { \'S1\' } 97');
   });
 
+  it('gives a box the offsets and the error codes of Node.js', async () => {
+    const {files} = withLine(`console.log("offset", Buffer.concat([Buffer.from([1])]).byteOffset);
+      try { new TextDecoder("utf-8", {fatal: true}).decode(new Uint8Array([255])); }
+      catch (error) { console.log((error as {code?: string}).code); }`);
+    const {tests} = await shared.worker.ask(ONE_ELECTION, files);
+    const replay = await shared.worker.ask({kind: 'replay', token: tests[0]!.token!}, files);
+    expect(replay.text).to.include('offset 8').and.include('ERR_ENCODING_INVALID_ENCODED_DATA');
+  });
+
   it('plays a lecture on the student\'s code', async () => {
     const lecture = {kind: 'lecture', name: 'split-vote'} as const;
     expect((await shared.worker.ask(lecture, REFERENCE)).done?.hasPassed).to.equal(true);
