@@ -7,7 +7,6 @@
  * refused, naming the file and the line.
  * Read next: box-runner.ts.
  */
-import {addMembers} from './added-members';
 import {KitDamaged} from './box';
 import type {BoxSpec, ModuleSource} from './box';
 import {builtin, isAllowedBuiltin} from './box-builtins';
@@ -154,7 +153,7 @@ export class ModuleLoader {
       };
       if (source && runTopLevel) runTopLevel(run);
       else run();
-      if (source?.original) addMembers(module.exports, source.original, evaluateNamed);
+      if (source?.original) addOwnMembers(module.exports, source.original, evaluateNamed);
       if (stateless.has(file)) share(file, module);
       return module.exports;
     };
@@ -348,3 +347,8 @@ function fileBeside(importer: string, name: string): string {
 
 /** @public Earlier releases exported this name from here. */
 export {LoadRefused} from './load-refusals';
+
+/** Only the grader's stand-ins need added-members.ts, so it is loaded on demand. */
+function addOwnMembers(...given: Parameters<typeof import('./added-members').addMembers>): void {
+  (require('./added-members') as typeof import('./added-members')).addMembers(...given);
+}

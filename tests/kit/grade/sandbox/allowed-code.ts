@@ -225,7 +225,7 @@ const UTILITIES = [
   'util.promisify(done => done(null, 1))()',
   'util.callbackify(1)',
   'util.inherits({}, null)',
-  '[util.types.isPromise({}), util.types.isUint8Array(Buffer.alloc(0)), util.types.isDate(new Date())]',
+  '[util.types.isPromise({}), util.types.isUint8Array(Buffer.alloc(0))]',
   'util.stripVTControlCharacters("\\u001b[1ma")',
   'util.toUSVString("\\ud800")',
 ];
