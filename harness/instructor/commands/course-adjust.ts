@@ -17,6 +17,7 @@ import type {Table} from '../people/lists/table';
 import {
   areSimilarIds, EQUAL_IDS_ADVICE, isNumericId, isRoundedId,
 } from '../people/lists/saved-ids';
+import {lastMomentMs} from '../points/due-day';
 import {dueDatesIn, worthOf} from '../points/policy';
 import type {Extension, Policy} from '../points/policy';
 import {newAct} from '../journal/acts';
@@ -235,7 +236,8 @@ export function extendDueDate(course: CourseFolder, request: ExtendRequest): voi
   }
   const extension = extensionFrom(request.time, course.policy);
   const {due} = extension;
-  if (due !== undefined && dates.every(date => Date.parse(due) < Date.parse(date))) {
+  const endMs = (date: string): number => lastMomentMs(date, course.policy);
+  if (due !== undefined && dates.every(date => endMs(due) < endMs(date))) {
     throw new WrongUse(`lab ${lab} is due later anyway: ${momentInWords(dates[0]!)}`);
   }
   const after = acts
@@ -264,7 +266,7 @@ function extensionFrom(time: string, policy: Policy): Extension {
   throw new WrongUse(`an extension is 3d, 12h, or a date such as 2026-11-30 23:59, not "${time}"`);
 }
 
-/** A day without a time ends at 23:59 on the course's clock. @throws ListMistake */
+/** A day without a time means 23:59 on the course's clock. @throws ListMistake */
 export function dueDateFrom(text: string, place: string, policy: Policy): string {
   const whole = /^\d{4}-\d\d-\d\d$/.test(text) ? `${text} 23:59` : text;
   return readMoments([{place, text: whole}], CourseClock.of(policy)).moments[0]!;

@@ -41,6 +41,7 @@ import {notesOnDoubts} from './grade-report';
 import {findGuessMatters} from './guess-matters';
 import {findIgnoredSectionColumns} from './section-matters';
 import {unreleasedChanges} from './unreleased';
+import {lastMomentMs} from '../points/due-day';
 
 export function courseMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
   const findings = new Findings(course.resultsFolder);
@@ -132,7 +133,7 @@ function findOutdatedMatters(course: CourseFolder, grades: ClassGrades): readonl
 function findUngradedLabs({policy}: CourseFolder, grades: ClassGrades): readonly Matter[] {
   const overdue = allLabs().filter(lab => {
     const dates = dueDatesIn(policy, lab.number);
-    const isDue = dates.length > 0 && dates.every(date => Date.parse(date) < Date.now());
+    const isDue = dates.length > 0 && dates.every(date => lastMomentMs(date, policy) < Date.now());
     return isDue && worthOf(policy, lab) > 0 && grades.labs.every(own => own.lab !== lab.number);
   });
   // Such a lab has no class page yet, so all other pages show it.

@@ -21,6 +21,7 @@ import {journalFile} from '../journal/journal';
 import {nameList} from '../people/name-list';
 import {pointsByStudent} from '../points/point-changes';
 import type {StudentPoints} from '../points/point-changes';
+import {explainNewRules} from '../points/rule-changes';
 import {areReportsBehind} from '../reports/report-stamp';
 import {historyIn} from '../journal/undo';
 import {listReleases} from '../handout/releases';
@@ -114,9 +115,11 @@ function needsALook(
   course: CourseFolder, grades: ClassGrades, recorded: readonly StudentPoints[],
 ): readonly string[] {
   const edits = recorded.length === 0 ? [] : movesSince(recorded, grades).lines;
+  const isNewKit = explainNewRules(recorded, grades).length > 0;
+  const cause = isNewKit ? 'this version of the kit' : 'your edits';
   return [
     ...edits.length === 0 ? [] : [
-      'The reports are older than your edits. Write them again with: course report',
+      `The reports are older than ${cause}. Write them again with: course report`,
       ...edits.map(line => `  ${line}`),
     ],
     ...reportedCourse(course).findMatters(grades).map(describeMatter),

@@ -22,6 +22,7 @@ import type {Lab} from '../../scenario/labs';
 import {computedOnce} from '../../system/computed-once';
 import {counted} from '../../world/text-layout';
 import type {Setup} from './grade-setup';
+import {lastMomentMs} from '../points/due-day';
 
 /** One or two students may well be late, or hand in a lab that they have not begun. */
 const CLASS_MIN = 3;
@@ -124,7 +125,8 @@ function allLate(lab: Lab, {arrivals, people, run: {policy}}: Download): string 
     if (stated === undefined && submission.isMarkedLate !== undefined) {
       return submission.isMarkedLate;
     }
-    return dueDates.every(due => Date.parse(stated ?? taken.newestAt ?? '') > Date.parse(due));
+    const submittedMs = Date.parse(stated ?? taken.newestAt ?? '');
+    return dueDates.every(due => submittedMs > lastMomentMs(due, policy));
   };
   if (!arrivals.every(isLate)) return undefined;
   return `Everybody would be late for lab ${lab.number}, due ${momentInWords(dueDates[0]!)}. ` +

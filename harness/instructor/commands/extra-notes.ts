@@ -8,13 +8,14 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {EXTRAS} from '../points/extras';
-import type {Extra} from '../points/extras';
+import type {Extra, ExtraKind} from '../points/extras';
 import {
   namesWithGroupedDigits, namesWithoutPoints, namesWithSplitNumbers,
 } from '../exams/extra-points';
 import {ListMistake} from '../people/lists/list-mistake';
 import type {Policy, ExtraPolicy} from '../points/policy';
-import {withLines} from '../points/policy-file';
+import {COURSE_FILE, withLines} from '../points/policy-file';
+import {doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
 import type {ClassGrades} from '../points/class-grades';
 import {hasCountedExtra} from '../journal/last-policy';
 import {nameList} from '../people/name-list';
@@ -31,17 +32,16 @@ export function refuseLostPoints(policy: Policy, policyFile: string, outFolder: 
   }
 }
 
-type Counted = Pick<ClassGrades, 'run' | 'extraStrangers' | 'extraConflicts'>;
+type Counted = Pick<ClassGrades, 'run' | 'extraStrangers' | 'extraConflicts'> &
+  Partial<Pick<ClassGrades, 'extras' | 'grades'>>;
 
 /** A line each. */
 export function notesOnExtras(classGrades: Counted): readonly string[] {
   return EXTRAS.flatMap(extra => notesOnList(extra, classGrades));
 }
 
-function notesOnList(
-  {kind, heading, handedIn}: Extra,
-  {run: {policy, policyFile}, extraStrangers, extraConflicts}: Counted,
-): readonly string[] {
+function notesOnList({kind, heading, handedIn}: Extra, counted: Counted): readonly string[] {
+  const {run: {policy, policyFile}, extraStrangers, extraConflicts} = counted;
   const list = policy[kind];
   if (list === undefined) return [];
   const {file, lines} = list;
@@ -60,11 +60,26 @@ function notesOnList(
       `In ${file}, but without points, because "right" is empty: ${nameList(unfilled)}`,
     ],
     ...naming(`In ${file}, lines to correct`, extraConflicts?.[kind] ?? []),
+    ...notesOnTwofoldNames(kind, file, counted),
     ...naming(`In ${file}, a comma may have split a number (write 2.5 or 2.0, because 2,5 is ` +
       'read as two cells)', namesInFile(list, policyFile, namesWithSplitNumbers)),
     ...naming(`In ${file}, a number such as 1,234 was read as a decimal (write 1234 or 1.2340)`,
       namesInFile(list, policyFile, namesWithGroupedDigits)),
   ];
+}
+
+/** One code confirms the whole list, because a class may have such a line for each pair. */
+function notesOnTwofoldNames(
+  kind: ExtraKind, file: string, {extras, grades = [], run: {policyFile = ''}}: Counted,
+): readonly string[] {
+  const items = (extras?.twofold[kind] ?? []).map(({name, meaning}) => `${name} as the ${meaning}`);
+  if (items.length === 0) return [];
+  const facts = ['twofold', kind, items.toSorted()];
+  if (grades.some(grade => doubtCode(grade, facts) === undefined)) return [];
+  const confirm = path.basename(policyFile) !== COURSE_FILE ? ''
+    : `; if all are right, run ${HOW_TO_CONFIRM.replace('CODE', doubtCode({}, facts)!)}`;
+  return naming(`In ${file}, a word names both a student and a submission, so its column decided ` +
+    `(write "SUBMISSION / ID" for each student whom you mean${confirm})`, items);
 }
 
 /** Each run reads the policy's file again. `grade undo` and `grade forget` do not. */
@@ -88,12 +103,17 @@ function namesInFile(
   }
 }
 
+/** The text leaves out `isPersonal`, which older kits did not record. */
+function linesAsText(lines: ExtraPolicy['lines']): string {
+  return JSON.stringify(lines, ['names', 'right', 'questions']);
+}
+
 /** A file that is gone or broken has no news: the results have what it said. */
 function hasChanged(list: ExtraPolicy, policyFile: string | undefined): boolean {
   if (policyFile === undefined) return false;
   try {
     const {lines} = withLines(list, policyFile);
-    return lines !== undefined && JSON.stringify(lines) !== JSON.stringify(list.lines);
+    return lines !== undefined && linesAsText(lines) !== linesAsText(list.lines);
   } catch {
     return false;
   }

@@ -14,7 +14,7 @@ import {classGradesInFolder} from '../points/class-grades';
 import {journalFile, journalsIn, lockResults} from '../journal/journal';
 import type {JournalLine} from '../journal/journal';
 import {copyKeptFiles, keptFolderWithin, readNamedChecksums} from '../journal/kept-files';
-import {settleBy} from '../journal/last-policy';
+import {renewedPolicy, settleBy} from '../journal/last-policy';
 import type {PolicyFrom} from '../journal/last-policy';
 import {journalFilesOf, merge} from '../journal/merge';
 import type {Merged} from '../journal/merge';
@@ -67,12 +67,12 @@ async function mergeAndLeave(
   try {
     const first = merge(sources, {...asked, outFolder});
     const edited = asked === undefined ? policyEditedSince(first.run, outFolder) : undefined;
-    const from = asked ?? edited;
+    const from = asked ?? edited ?? renewedPolicy(first.run, outFolder);
     const lines = options.roster === undefined ? [] : linesOfRoster(options.roster, first, labs);
     const scope = before.length === 0 ? undefined : mergedScope(file, sources);
     keep(file, sources, {from, lines});
     const {notes, missingShards} = first;
-    const isWhole = lines.length === 0 && edited === undefined &&
+    const isWhole = lines.length === 0 && from === asked &&
       !first.handIns.acts.some(({type}) => type === 'undo' || type === 'forget');
     const merged = isWhole ? first : {...merge([file], {...from, outFolder}), notes, missingShards};
     copyFindings(named.map(source => path.dirname(source)), outFolder, merged);

@@ -10,7 +10,7 @@ import {minutesIn, momentWith, offsetMs} from '../points/calendar';
 import {DEFAULT_POLICY, dueDatesIn, worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {COURSE_FILE, readPolicy, readRules} from '../points/policy-file';
-import {editedPolicy, lastPolicyIn} from '../journal/last-policy';
+import {editedPolicy, lastPolicyIn, withTodaysRules} from '../journal/last-policy';
 import type {PolicyFrom} from '../journal/last-policy';
 import {courseSpecFiles} from '../../scenario/course-tests';
 import {allLabs, findGraded, folderOf} from '../../scenario/labs';
@@ -109,8 +109,8 @@ export function policyHere(file: string | undefined, outFolder: string): PolicyH
   }
   const last = lastPolicyIn(outFolder);
   if (last === undefined) return {policy: DEFAULT_POLICY, notes: []};
-  return policyEditedSince(last, outFolder) ??
-    {...last, notes: ['Policy: as in the last run; --policy names another']};
+  const notes = ['Policy: as in the last run; --policy names another'];
+  return policyEditedSince(last, outFolder) ?? {...withTodaysRules(last, outFolder), notes};
 }
 
 /** The last policy's file as it is now; undefined unless it was edited. */

@@ -10,6 +10,7 @@ import {HandIns} from '../journal/hand-ins';
 import {nameList} from '../people/name-list';
 import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
 import type {PointChange, StudentPair, StudentPoints} from '../points/point-changes';
+import {explainNewRules} from '../points/rule-changes';
 import {counted} from '../../world/text-layout';
 
 /** Says whether a command named this student's points in this cell. */
@@ -61,7 +62,8 @@ export function movesSince(
     (some.length === 0 ? [] : [title, ...some.map(changeInWords)]);
   return {
     lines: [
-      ...before.length === 0 ? [] : classChanges(pairs), ...listed('Changed:', shown),
+      ...before.length === 0 ? [] : classChanges(pairs), ...explainNewRules(before, after),
+      ...listed('Changed:', shown),
       ...listed(scope === undefined ? 'Changed:' : 'Also moved:', others),
     ],
     verdict: verdictInWords(count, scope),

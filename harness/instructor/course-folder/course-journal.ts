@@ -8,7 +8,7 @@
  */
 import fs from 'node:fs';
 import {isDeepStrictEqual} from 'node:util';
-import {digestOf, runDigestOf} from '../points/policy';
+import {digestOf, hasDigest, runDigestOf} from '../points/policy';
 import {namedStudents} from '../journal/acts';
 import type {ActLine} from '../journal/acts';
 import {wholeClassGrades} from '../points/class-grades';
@@ -223,9 +223,10 @@ function withoutForgotten(course: CourseFolder, {filter}: JournalState): CourseF
   return {...course, policy, classList: () => ({...list, members})};
 }
 
+/** A new version of the kit's rules is no edit of the files. */
 function isRecorded(course: CourseFolder, runs: readonly RunLine[]): boolean {
   const list = classListsIn(runs).at(-1);
-  return policyThatStands(runs)?.policyDigest === digestOf(course.policy) &&
+  return hasDigest(course.policy, policyThatStands(runs)?.policyDigest) &&
     list?.mergedFrom === undefined &&
     JSON.stringify(list?.members) === JSON.stringify(course.classList().members);
 }
@@ -240,7 +241,9 @@ function changesClassList(edits: readonly RunLine[], {handIns}: JournalState): b
 function changedFiles(files: CourseFolder, state: JournalState): readonly RunLine[] {
   const course = withoutForgotten(files, state);
   const {runs} = state.handIns;
-  if (isRecorded(course, runs) && !state.grades()!.isOutdatedAt(Date.now())) return [];
+  const isCurrent = isRecorded(course, runs) &&
+    policyThatStands(runs)?.policyDigest === digestOf(course.policy);
+  if (isCurrent && !state.grades()!.isOutdatedAt(Date.now())) return [];
   const {members} = course.classList();
   const policy = policyLine({policy: course.policy, policyFile: course.file});
   const newest = inTime(runs).at(-1);

@@ -87,10 +87,12 @@ export function writePointLists({folder}: CoursePaths, policy: Policy): void {
     if (lines === undefined) continue;
     const titles = ['submission', 'email', 'id', 'name'];
     fs.mkdirSync(path.dirname(path.join(folder, file)), {recursive: true});
-    fs.writeFileSync(path.join(folder, file), stringify([
-      [...titles, 'right', 'questions'], ...lines.map(({names, right, questions}) =>
-        [...titles.map((_, n) => plainCell(names[n] ?? '')), right, questions]),
-    ]));
+    const rows = lines.map(({names, isPersonal, right, questions}) => {
+      const cells = isPersonal === true ? ['', ...names] : names;
+      return [...titles.map((_, n) => plainCell(cells[n] ?? '')), right, questions];
+    });
+    fs.writeFileSync(path.join(folder, file),
+      stringify([[...titles, 'right', 'questions'], ...rows]));
   }
 }
 

@@ -25,6 +25,8 @@ const GROUPED_DIGITS = /^[1-9]\d{0,2}[.,]\d{3}$/;
 
 interface Columns {
   readonly who: readonly number[];
+  /** It is -1 if the list has no column of submissions. */
+  readonly submission: number;
   readonly right: number;
   readonly questions: number;
 }
@@ -52,13 +54,17 @@ export function readExtraPoints(file: string): readonly ExtraLine[] {
     if (read === undefined) continue;
     const key = read.names.join('\n');
     const former = lines.get(key);
-    if (former !== undefined && JSON.stringify(former.read) !== JSON.stringify(read)) {
+    if (former !== undefined && !hasSamePoints(former.read, read)) {
       throw new ListMistake(`${file}:${row.line}: "${read.names[0]}" has other points on line ` +
         `${former.line}`);
     }
     lines.set(key, {line: row.line, read});
   }
   return [...lines.values()].map(({read}) => read);
+}
+
+function hasSamePoints(one: ExtraLine, other: ExtraLine): boolean {
+  return one.right === other.right && one.questions === other.questions;
 }
 
 /** Names on lines with an empty `right`, unless another line has their points. */
@@ -124,7 +130,8 @@ function columnsOf(table: Table, file: string): Columns {
     return at === -1 ? [] : [at];
   });
   const [right, questions] = [table.columnOf(...RIGHT), table.columnOf(...QUESTIONS)];
-  if (who.length > 0 && right >= 0 && questions >= 0) return {who, right, questions};
+  const submission = table.header.findIndex(title => titleOf(title) === 'file');
+  if (who.length > 0 && right >= 0 && questions >= 0) return {who, submission, right, questions};
   throw new ListMistake(`${file}: the columns should be submission, right and questions, as ` +
     `the kit writes them, not ${table.header.join(', ') || 'none'}`);
 }
@@ -153,5 +160,6 @@ function lineFrom(row: Row, columns: Columns, file: string): ExtraLine | undefin
     const hint = GROUPED_DIGITS.test(questions) ? ` ("${questions}" is read as ${of})` : '';
     return fail(`right takes a number from 0 to ${of}, not "${right}"${hint}`);
   }
-  return {names, right: count, questions: of};
+  const isPersonal = (cells[columns.submission] ?? '') === '';
+  return {names, right: count, questions: of, ...isPersonal ? {isPersonal} : {}};
 }

@@ -14,6 +14,7 @@ import {labFilesOf} from './engine/lab-files';
 import type {SubmissionFound} from './found';
 import {isPushed, Refused, takenOrRefused} from './intake/submission';
 import type {Attempt, Submission} from './intake/submission';
+import {deadlineFor} from '../points/due-day';
 
 export interface Push {
   /** The repository as this push left it. */
@@ -81,7 +82,7 @@ export function pushTime({submission, pushedAt}: Push, lab: number): string {
 
 /** The grace period counts as before. */
 export function isBeforeDueDates(
-  submittedAt: string, dueDates: readonly string[], {late: {graceMinutes}, timeZone}: Policy,
+  submittedAt: string, dueDates: readonly string[], policy: Policy,
 ): boolean {
-  return dueDates.every(dueAt => daysLate(submittedAt, {dueAt, graceMinutes, timeZone}) === 0);
+  return dueDates.every(dueAt => daysLate(submittedAt, deadlineFor(dueAt, policy)) === 0);
 }

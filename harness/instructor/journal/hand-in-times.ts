@@ -10,6 +10,8 @@ import type {LabFiles} from '../grader/found';
 import type {OwnDueDate} from '../points/grade';
 import {CourseClock} from '../points/course-clock';
 import type {Policy} from '../points/policy';
+import {lastMomentMs} from '../points/due-day';
+import type {DueRules} from '../points/due-day';
 
 export interface HandInTime {
   /** ISO 8601, if it is known. */
@@ -64,13 +66,16 @@ export function withMoment<Time extends HandInTime>(
   const {dueAt = policy.labs[lab]?.due, because} = ownDate ?? {};
   // The platform may not know of an extension.
   if (!isTimeUnknown || dueAt === undefined || because === 'extension') return time;
-  if (cameBeforeOwnDate(time, ownDate)) return time;
-  const firstLateMs = Date.parse(dueAt) + (policy.late.graceMinutes + 1) * MINUTE_MS;
+  if (cameBeforeOwnDate(time, ownDate, policy)) return time;
+  const afterDueMs = Math.max(Date.parse(dueAt) + MINUTE_MS, lastMomentMs(dueAt, policy) + 1);
+  const firstLateMs = afterDueMs + policy.late.graceMinutes * MINUTE_MS;
   return {...time, submittedAt: new Date(firstLateMs).toISOString()};
 }
 
 /** A platform may mark a hand-in late by the class's date, before the student's own has come. */
-export function cameBeforeOwnDate({gradedAt}: HandInTime, ownDate?: OwnDueDate): boolean {
+export function cameBeforeOwnDate(
+  {gradedAt}: HandInTime, ownDate?: OwnDueDate, rules: DueRules = {},
+): boolean {
   if (gradedAt === undefined || ownDate?.because !== 'tutor group') return false;
-  return Date.parse(gradedAt) <= Date.parse(ownDate.dueAt);
+  return Date.parse(gradedAt) <= lastMomentMs(ownDate.dueAt, rules);
 }

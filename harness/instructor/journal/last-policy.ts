@@ -10,7 +10,7 @@ import path from 'node:path';
 import {allLabs} from '../../scenario/labs';
 import {stemOf} from '../grader/intake/open-file-tree';
 import type {ExtraKind} from '../points/extras';
-import {DEFAULT_POLICY, digestOf, withoutSecret} from '../points/policy';
+import {DEFAULT_POLICY, digestOf, hasDigest, withoutSecret} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {withRenamedEntries} from '../points/policy-entries';
 import {readPolicy, readRules} from '../points/policy-file';
@@ -44,7 +44,7 @@ export function policyLine({policy, policyFile}: PolicyFrom): PolicyLine {
 /** Nothing where no run has begun, or the last one went by the defaults. @throws SecretUnknown */
 export function lastPolicyIn(folder: string): PolicyFrom | undefined {
   const last = lastLineIn(folder);
-  if (last === undefined || last.policyDigest === digestOf(DEFAULT_POLICY)) return undefined;
+  if (last === undefined || hasDigest(DEFAULT_POLICY, last.policyDigest)) return undefined;
   const {policyFile} = last;
   return {policy: withItsSecret(last), ...policyFile === undefined ? {} : {policyFile}};
 }
@@ -60,8 +60,37 @@ export function editedPolicy(
 ): PolicyFrom | undefined {
   if (policyFile === undefined || !fs.existsSync(policyFile)) return undefined;
   const edited = withRecordedNames(readPolicy(policyFile, allLabs()), policy, resultsFolder);
-  const isSame = digestOf(withoutSecret(edited)) === digestOf(withoutSecret(policy));
+  const isSame = hasDigest(withoutSecret(edited), digestOf(withoutSecret(policy)));
   return isSame ? undefined : {policy: edited, policyFile};
+}
+
+/**
+ * Gives today's rules to a policy that an older kit has recorded. Its file is read again if it is
+ * there, because the recorded lines of a list do not say which columns they had.
+ *
+ * @throws PolicyMistakes, ListMistake
+ */
+export function withTodaysRules(last: PolicyFrom, resultsFolder: string): PolicyFrom {
+  const {policy, policyFile} = last;
+  if (policy.rulesVersion !== undefined) return last;
+  if (policyFile === undefined || !fs.existsSync(policyFile)) {
+    return {...last, policy: {...policy, rulesVersion: 2}};
+  }
+  const read = withRecordedNames(readPolicy(policyFile, allLabs()), policy, resultsFolder);
+  return {policyFile, policy: {...read, hiddenSeeds: policy.hiddenSeeds}};
+}
+
+/**
+ * Returns the policy that a merge must record so that today's rules count. There is none for the
+ * defaults, which have no dates and no lists, or if the secret is lost.
+ */
+export function renewedPolicy(line: PolicyLine, resultsFolder: string): PolicyFrom | undefined {
+  if (line.policy.rulesVersion !== undefined) return undefined;
+  if (hasDigest(DEFAULT_POLICY, line.policyDigest)) return undefined;
+  const policy = findWholePolicy(line);
+  if (policy === undefined) return undefined;
+  const {policyFile} = line;
+  return withTodaysRules({policy, ...policyFile === undefined ? {} : {policyFile}}, resultsFolder);
 }
 
 /** A run records 'ada' for the policy's 'ada.zip', and that difference is no edit. */

@@ -14,7 +14,7 @@ import {NO_SECTION} from './due-dates';
 import type {DueFor} from './due-dates';
 import {studentsOf} from './grade';
 import type {Grade} from './grade';
-import {worthByDefault, worthOf} from './policy';
+import {withFormerRules, worthByDefault, worthOf} from './policy';
 import type {Policy} from './policy';
 import {HandIns} from '../journal/hand-ins';
 import type {HandIn} from '../journal/hand-ins';
@@ -77,6 +77,8 @@ export interface ClassGrades {
   rowOf(grade: Grade): Row | undefined;
   /** The grade that a row would have if it had only these submissions. */
   gradeFrom(row: Row, handIns: readonly HandIn[]): Grade;
+  /** The same class, as a kit before `rulesVersion` would settle it. */
+  byFormerRules(): ClassGrades;
   /** One of the grades with all there is to know, read from its journal. */
   whole(grade: Grade): Grade;
   /** A text that changes whenever `whole` may add other texts to this lab. */
@@ -153,6 +155,8 @@ export function classGradesOf(
     lastDownload: runs.findLast(one => one.members.some(({uploads}) => uploads)),
     rowOf: ({submission}) => rowOf.get(submission),
     gradeFrom: (row, some) => gradeOfRow({...row, handIns: some}, of),
+    byFormerRules: () =>
+      classGradesOf(runs.with(-1, {...run, policy: withFormerRules(run.policy)}), handIns, people),
     isOutdatedAt: ms => grades
       .flatMap(({submission, notGraded = []}) => deadlinesMs(rowOf.get(submission)!, notGraded, of))
       .some(deadline => of.nowMs <= deadline && deadline < ms),
@@ -229,7 +233,7 @@ function classOf(runs: readonly RunLine[], {handIns, people, teams}: {
 }): Class {
   const run = runs.at(-1)!;
   const policy = new PolicyNames(teams, people.currentIds).rename(run.policy);
-  const entries = new StaffEntries(handIns.acts, people);
+  const entries = new StaffEntries(handIns.acts, people, run.policy);
   const rules = new StudentRules(policy, teams);
   return {
     entries, comments: new StaffComments(entries, handIns.home),

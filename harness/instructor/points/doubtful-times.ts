@@ -12,6 +12,7 @@ import type {ClassGrades} from './class-grades';
 import {lateRuleInWords} from './late-rule';
 import {dueDatesIn} from './policy';
 import type {Policy} from './policy';
+import {lastMomentMs} from './due-day';
 
 export interface DoubtfulTime {
   readonly submission: string;
@@ -47,7 +48,7 @@ export function findDoubtfulTimes(classGrades: ClassGrades): readonly DoubtfulTi
       if (counted === undefined || dueAt === undefined) return [];
       const about = {submission: grade.submission, lab, submittedAt: counted.submittedAt};
       if (isOfOtherSemester(counted, dueAt, policy)) return [{...about, doubt: 'other semester'}];
-      if (gradedMs(counted) <= Date.parse(dueAt)) return [];
+      if (gradedMs(counted) <= lastMomentMs(dueAt, policy)) return [];
       // Without a course, staff repair a student's files in place and keep the roster.
       const others = times.filter(time => isCourse || time.lab !== lab);
       const isReused = others.some(other =>

@@ -9,8 +9,9 @@
  */
 import type {OwnDueDate} from './grade';
 import {daysLater, hoursLater} from './calendar';
+import {lastMomentMs, moveDueDate, onCourseClock} from './due-day';
 import {dueDatesIn} from './policy';
-import type {Policy, StudentPolicy} from './policy';
+import type {Extension, Policy, StudentPolicy} from './policy';
 
 /** A student without a tutor group has the dates of the class. */
 export const NO_SECTION = '';
@@ -28,19 +29,26 @@ export function ownDueDates(
     const usual = policy.labs[lab]?.due;
     const sections = sectionsFor(lab);
     const base = sections.length === 0
-      ? usual : latest(sections.map(section => dueIn(section, lab, policy)));
+      ? usual : latest(sections.map(section => dueIn(section, lab, policy)), policy);
     if (base === undefined) return [];
-    const extended = latest([base, ...entries.flatMap(({labs: own}) => {
-      const {due, extraDays = 0, extraHours} = own?.[lab] ?? {};
-      return [
-        ...due === undefined ? [] : [due], daysLater(base, extraDays, policy.timeZone),
-        ...extraHours === undefined ? [] : [hoursLater(base, extraHours, policy.timeZone)],
-      ];
-    })]) ?? base;
-    if (isLater(extended, base)) return [{lab, dueAt: extended, because: 'extension'}];
+    const extended = latest([base, ...entries.flatMap(({labs: own}) =>
+      extendedDates(base, own?.[lab] ?? {}, policy))], policy) ?? base;
+    if (isLater(extended, base, policy)) return [{lab, dueAt: extended, because: 'extension'}];
     return usual === undefined || Date.parse(base) !== Date.parse(usual)
       ? [{lab, dueAt: base, because: 'tutor group'}] : [];
   });
+}
+
+function extendedDates(
+  base: string, {due, extraDays = 0, extraHours}: Extension, policy: Policy,
+): readonly string[] {
+  const {timeZone} = policy;
+  const dates = [
+    ...due === undefined ? [] : [onCourseClock(due, base, policy)],
+    moveDueDate(base, moment => daysLater(moment, extraDays, timeZone), policy),
+  ];
+  if (extraHours === undefined) return dates;
+  return [...dates, moveDueDate(base, moment => hoursLater(moment, extraHours, timeZone), policy)];
 }
 
 /** The policy as it is for this student or group. */
@@ -55,7 +63,8 @@ export function idleExtensions(policy: Policy): readonly string[] {
   return Object.entries(policy.students).flatMap(([name, {labs = {}}]) =>
     Object.entries(labs).filter(([lab, {due, extraDays = 0}]) => {
       const usual = dueDatesIn(policy, Number(lab));
-      const moves = extraDays > 0 || due !== undefined && usual.some(one => isLater(due, one));
+      const moves = extraDays > 0 ||
+        due !== undefined && usual.some(one => isLater(due, one, policy));
       return usual.length === 0 || !moves;
     }).map(([lab]) => `${name} (lab ${lab})`));
 }
@@ -73,11 +82,13 @@ function dueIn(section: string, lab: number, {sections = {}, labs}: Policy): str
 }
 
 /** Undefined if one of them is: without a due date nothing is late. */
-function latest(dates: readonly (string | undefined)[]): string | undefined {
-  return dates.reduce((one, other) =>
-    (one === undefined || other === undefined ? undefined : isLater(other, one) ? other : one));
+function latest(dates: readonly (string | undefined)[], policy: Policy): string | undefined {
+  return dates.reduce((one, other) => {
+    if (one === undefined || other === undefined) return undefined;
+    return isLater(other, one, policy) ? other : one;
+  });
 }
 
-function isLater(one: string, other: string): boolean {
-  return Date.parse(one) > Date.parse(other);
+function isLater(one: string, other: string, policy: Policy): boolean {
+  return lastMomentMs(one, policy) > lastMomentMs(other, policy);
 }

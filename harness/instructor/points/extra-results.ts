@@ -1,32 +1,27 @@
 /**
  * The answers of each row of a class, found by the names in the lists of an exam and a hunt.
  *
- * A line may name a submission, also one of an earlier download, or else a student by id, email or
- * full name. A group has one row, so its members share what any of them has, except that a line
- * called 'team1 / s17' is that member's alone. A submission's name stands for everybody who has
- * handed in under it, even after their group has split.
+ * A student's own line wins over that of her group. Among lines of equal rank, the best counts.
  * Promises: pure. A name that may be two students is nobody's, and `strangers` has it.
- * Read next: settle.ts, which makes points of it; ../exams/extra-points.ts, which reads a file.
+ * Read next: line-owners.ts, which finds the students; settle.ts, which makes points of it.
  */
 import {EXTRAS} from './extras';
 import type {ExtraAnswers, ExtraKind} from './extras';
 import type {Student} from './grade';
 import type {Policy, ExtraLine} from './policy';
-import {isFullName, platformNameIn} from '../people/identity-keys';
+import {findFormerOwners} from './former-line-owners';
+import {findRows, indexRows, LineOwners, studentsIn} from './line-owners';
+import type {OwnedLine, Owner, Team} from './line-owners';
 import {areSimilarIds} from '../people/lists/saved-ids';
 import type {People} from '../people/people';
-import type {Person} from '../people/register';
-import {CERTAIN, StudentIndex} from '../people/student-index';
+import {StudentIndex} from '../people/student-index';
 import type {Named} from './student-rules';
 
 export type AnswersByKind = {readonly [kind in ExtraKind]?: ExtraAnswers};
 
-type Team = Named & {readonly people?: readonly Person[]};
-type Owner = Named | Student;
-
-interface OwnedLine {
-  readonly line: ExtraLine;
-  readonly owners: readonly Owner[];
+export interface TwofoldName {
+  readonly name: string;
+  readonly meaning: 'student' | 'submission';
 }
 
 export class ExtraResults {
@@ -34,44 +29,54 @@ export class ExtraResults {
   readonly strangers: {[kind in ExtraKind]?: readonly string[]} = {};
   /** Descriptions of the lines that contradict themselves or each other. */
   readonly conflicts: {[kind in ExtraKind]?: readonly string[]} = {};
+  /** Words that name both a student and a submission of others, so their column has decided. */
+  readonly twofold: {[kind in ExtraKind]?: readonly TwofoldName[]} = {};
   private readonly answers = new Map<Named | Student, AnswersByKind>();
-  private readonly ownedLines: {[kind in ExtraKind]?: readonly OwnedLine[]} = {};
 
   /** @param all everybody in the class: only they show whether a name is one student's. */
   constructor(
-    policy: Pick<Policy, ExtraKind>, all: readonly Team[], handedIn: People['owners'] = new Map(),
+    policy: Pick<Policy, ExtraKind | 'rulesVersion'>, all: readonly Team[],
+    handedIn: People['owners'] = new Map(),
   ) {
     for (const {kind} of EXTRAS) {
-      const {lines = [], followsOwners = false} = policy[kind] ?? {};
-      if (lines.length === 0) continue;
-      const index = indexRows(all, followsOwners ? handedIn : new Map());
-      const found = lines.map(line => ({line, owners: findOwners(index, line.names)}));
-      const owned = followsOwners ? keepOwnResultsApart(index, found) : found;
+      const list = policy[kind];
+      if (list?.lines === undefined || list.lines.length === 0) continue;
+      const isFormer = policy.rulesVersion === undefined;
+      const index = indexRows(all, isFormer && list.followsOwners !== true ? new Map() : handedIn);
+      const owned = isFormer
+        ? findFormerOwners(index, list) : new LineOwners(all, handedIn).findAll(list.lines);
       for (const {line, owners} of owned) this.give(kind, line, owners);
-      this.ownedLines[kind] = owned;
       this.strangers[kind] = owned
         .filter(({owners}) => owners.length === 0)
         .map(({line}) => line.names[0] ?? '');
+      this.twofold[kind] = owned.flatMap(({line, twofoldName: name}) => {
+        if (name === undefined) return [];
+        const isOfSubmission = name === line.names[0] && line.isPersonal !== true;
+        return [{name, meaning: isOfSubmission ? 'submission' : 'student'} as const];
+      });
       this.conflicts[kind] = [
-        ...findMixedLines(index, lines),
+        ...findMixedLines(index, owned),
         ...findRivalLines(owned),
         ...findUnclearGroups(owned, handedIn),
       ];
     }
   }
 
-  /** The lists in which a row has no line of its own, and would gain from sharing a partner's. */
-  unsharedKinds(row: Named, partner: Named): readonly ExtraKind[] {
-    return EXTRAS.map(({kind}) => kind).filter(kind => {
-      const hasOwnResult = linesOnlyFor(row, this.ownedLines[kind] ?? []).length > 0 ||
-        hasMemberLines(row, this.ownedLines[kind] ?? []);
-      return !hasOwnResult && score(this.of(partner)[kind]) > score(this.of(row)[kind]);
-    });
-  }
-
   /** @param member adds the lines of this member of the row. */
   of(row: Named | Student, member?: Student): AnswersByKind {
     return {...this.answers.get(row), ...member === undefined ? {} : this.answers.get(member)};
+  }
+
+  /** One grade for a whole group has only what each member has, so the lowest result counts. */
+  sharedBy(row: Named): AnswersByKind {
+    if (row.students.length === 0) return this.of(row);
+    const shared: {[kind in ExtraKind]?: ExtraAnswers} = {};
+    for (const {kind} of EXTRAS) {
+      const results = row.students.map(member => this.of(row, member)[kind]);
+      if (results.includes(undefined)) continue;
+      shared[kind] = results.sort((a, b) => score(a) - score(b))[0]!;
+    }
+    return shared;
   }
 
   hasOwnLine(member: Student): boolean {
@@ -95,44 +100,15 @@ function score({right, questions}: ExtraAnswers = {right: 0, questions: 1}): num
   return right / questions;
 }
 
-function indexRows(all: readonly Team[], handedIn: People['owners']): StudentIndex<Named> {
-  const namesByPerson = new Map<Person, Set<string>>();
-  for (const [{submission}, people] of handedIn) {
-    for (const person of people) {
-      namesByPerson.set(person, (namesByPerson.get(person) ?? new Set<string>()).add(submission));
-    }
-  }
-  return new StudentIndex(all.flatMap(row => {
-    const used = (row.people ?? []).flatMap(person => [...namesByPerson.get(person) ?? []]);
-    return [{}, ...row.students].map(student => [row, student, [...row.names, ...used]] as const);
-  }));
-}
-
 function linesOnlyFor(owner: Owner, owned: readonly OwnedLine[]): readonly ExtraLine[] {
   return owned.filter(({owners}) => owners.length === 1 && owners[0] === owner)
     .map(({line}) => line);
 }
 
-/** True if each member has a line such as 'team1 / s17', which overrules all others. */
+/** True if each member has a line of her own, which overrules all others. */
 function hasMemberLines(owner: Owner, owned: readonly OwnedLine[]): boolean {
   const students = 'students' in owner ? owner.students : [];
   return students.length > 0 && students.every(student => linesOnlyFor(student, owned).length > 0);
-}
-
-/** A line with one student's id does not reach former partners who have a result of their own. */
-function keepOwnResultsApart(
-  index: StudentIndex<Named>, owned: readonly OwnedLine[],
-): readonly OwnedLine[] {
-  const named = owned.map(({line, owners}): Owner | undefined => {
-    if (owners.length === 1) return owners[0];
-    return line.names.flatMap(name => index.findOne(name, CERTAIN) ?? [])
-      .find(row => owners.includes(row));
-  });
-  return owned.map(({line, owners}, position) => {
-    const own = named[position];
-    if (own === undefined) return {line, owners};
-    return {line, owners: owners.filter(owner => owner === own || !named.includes(owner))};
-  });
 }
 
 /** Finds the lines of split groups that may be meant for only some of the students. */
@@ -159,14 +135,14 @@ function findUnclearGroups(
 
 /** A line names two students if one column was sorted without the others. */
 function findMixedLines(
-  index: StudentIndex<Named>, lines: readonly ExtraLine[],
+  index: StudentIndex<Named>, owned: readonly OwnedLine[],
 ): readonly string[] {
-  return lines.flatMap(({names}) => {
-    const owners = findOwners(index, names);
-    const students = owners.flatMap(owner => ('students' in owner ? owner.students : owner));
+  return owned.flatMap(({line: {names}, owners, otherStudent, twofoldName}) => {
+    const students = studentsIn(owners);
     const isOwner = (row: Named): boolean =>
       owners.includes(row) || row.students.some(student => students.includes(student));
-    const stranger = names.find(name => {
+    const stranger = otherStudent ?? names.find(name => {
+      if (name === twofoldName) return false;
       if (students.some(({id = ''}) => areSimilarIds(id, name))) return false;
       const rows = findRows(index, name);
       return rows.length > 0 && !rows.some(isOwner);
@@ -187,36 +163,4 @@ function findRivalLines(owned: readonly OwnedLine[]): readonly string[] {
     if (score(first) === score(line)) return [];
     return `${first.names[0]} and ${line.names[0]} are one student, whose better line counts`;
   }));
-}
-
-function findOwners(
-  index: StudentIndex<Named>, names: readonly string[],
-): readonly (Named | Student)[] {
-  const member = names.flatMap(name => findMember(index, name) ?? [])[0];
-  if (member !== undefined) return [member];
-  const [first, ...others] = names.map(name => ({name, rows: findRows(index, name)}))
-    .filter(({rows}) => rows.length > 0);
-  if (first === undefined) return [];
-  // A spreadsheet may have turned the id into another student's. The rest of the line tells.
-  const hasSimilarId = (row: Named): boolean => !first.rows.includes(row) &&
-    row.students.some(({id = ''}) => areSimilarIds(id, first.name));
-  return (others.find(({rows}) => rows.every(hasSimilarId)) ?? first).rows;
-}
-
-function findMember(index: StudentIndex<Named>, name: string): Student | undefined {
-  const [, word] = / \/ (.+)$/.exec(name) ?? [];
-  if (word === undefined) return undefined;
-  const members = findRows(index, word).flatMap(({students}) => students);
-  return new StudentIndex(members.map(member => [member, member]))
-    .findOne(word, [...CERTAIN, ['name']]);
-}
-
-function findRows(index: StudentIndex<Named>, name: string): readonly Named[] {
-  // Members of a group that has changed since have a row each.
-  const handedIn = index.find(name, [['submission']]);
-  if (handedIn.length > 0) return handedIn;
-  const word = platformNameIn(name)?.name ?? name;
-  const row =
-    index.findOne(word, [['id', 'account', 'number'], isFullName(word) ? ['joined name'] : []]);
-  return row === undefined ? [] : [row];
 }

@@ -41,7 +41,7 @@ export function gradeAlone(
   const named = {names: [name], students: studentsOf(submission)};
   const settled = settle({
     ...dueFor ?? dueRulesAlone(submission, policy),
-    answers: new ExtraResults(policy, [named]).of(named), typeErrors: found.typeErrors,
+    answers: new ExtraResults(policy, [named]).sharedBy(named), typeErrors: found.typeErrors,
     ...excused === undefined ? {} : {excused},
     labs: labs.map(lab => {
       const stated = submittedAtByLab?.[lab.lab] ?? submittedAt;

@@ -16,6 +16,7 @@ import type {LateRule} from './late-rule';
 import {daysLate, hoursLate} from './calendar';
 import type {Policy} from './policy';
 import type {HandInTime} from '../journal/hand-in-times';
+import {deadlineFor} from './due-day';
 
 /** A lab as it was handed in at one time. Without a time it is not late. */
 export interface HandedIn extends HandInTime {
@@ -108,11 +109,11 @@ export function lastPunctual(lab: readonly HandedIn[], policy: Policy): HandedIn
   return lastOf(lab.filter(handIn => !isHandInLate(handIn, policy)).reverse());
 }
 
-/** This needs no time zone, so it is much faster than counting the days. */
-export function isHandInLate({grade, submittedAt}: HandedIn, {labs, late}: Policy): boolean {
-  const dueAt = labs[grade.lab]?.due;
+/** This is much faster than counting the days, which asks the time zone each time. */
+export function isHandInLate({grade, submittedAt}: HandedIn, policy: Policy): boolean {
+  const dueAt = policy.labs[grade.lab]?.due;
   if (dueAt === undefined || submittedAt === undefined) return false;
-  return hoursLate(submittedAt, {dueAt, graceMinutes: late.graceMinutes}) > 0;
+  return hoursLate(submittedAt, deadlineFor(dueAt, policy)) > 0;
 }
 
 /** A hand-in without a time may have come before or after one with a time. The better counts. */
@@ -127,8 +128,7 @@ function lastOf(newestFirst: readonly HandedIn[]): HandedIn | undefined {
 function daysLateOf({grade, submittedAt}: HandedIn, policy: Policy): number {
   const dueAt = policy.labs[grade.lab]?.due;
   if (dueAt === undefined || submittedAt === undefined) return 0;
-  const {late: {graceMinutes}, timeZone} = policy;
-  return daysLate(submittedAt, {dueAt, graceMinutes, timeZone});
+  return daysLate(submittedAt, deadlineFor(dueAt, policy));
 }
 
 function bestOf(
@@ -191,9 +191,9 @@ function delayOf(handedIn: HandedIn, policy: Policy, {unit}: LateRule): Delay | 
   const days = daysLateOf(handedIn, policy);
   const dueAt = policy.labs[grade.lab]?.due;
   if (days === 0 || dueAt === undefined || submittedAt === undefined) return undefined;
-  const {timeZone, late: {graceMinutes}} = policy;
+  const {timeZone} = policy;
   return {
-    grade, units: unit === 'hour' ? hoursLate(submittedAt, {dueAt, graceMinutes}) : days,
+    grade, units: unit === 'hour' ? hoursLate(submittedAt, deadlineFor(dueAt, policy)) : days,
     partnerDays: handedIn.partnerDays ?? 0,
     knownCosts: new Map(),
     facts: {

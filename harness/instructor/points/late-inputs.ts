@@ -15,6 +15,7 @@ import type {ClassGrades} from './class-grades';
 import type {Grade, LabGrade} from './grade';
 import {lateRuleInWords} from './late-rule';
 import type {Policy} from './policy';
+import {deadlineFor} from './due-day';
 
 export interface LateInput {
   readonly submission: string;
@@ -49,7 +50,7 @@ function findLaterChange(
 function isLaterThanCharged(moment: string, lab: number, grade: Grade, policy: Policy): boolean {
   const dueAt = grade.ownDueDates?.find(date => date.lab === lab)?.dueAt ?? policy.labs[lab]?.due;
   if (dueAt === undefined) return false;
-  const deadline = {dueAt, graceMinutes: policy.late.graceMinutes, timeZone: policy.timeZone};
+  const deadline = deadlineFor(dueAt, policy);
   const charged = grade.late.find(late => late.lab === lab);
   if (charged?.hours !== undefined) return hoursLate(moment, deadline) > charged.hours.late;
   return daysLate(moment, deadline) > (charged?.daysLate ?? 0);

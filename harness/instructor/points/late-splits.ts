@@ -1,14 +1,14 @@
 /**
  * Finds what students no longer share with a partner, because late work has split their group.
  *
- * Promises: no points change. The kit cannot know for whom an override or an exam's line was meant.
+ * Promises: no points change. The kit cannot know for whom an override or a hold was meant.
  * Read next: commands/guess-matters.ts, which lists them.
  */
 import {versionsOf} from '../journal/versions';
-import type {Row} from '../people/people';
 import {hoursLate} from './calendar';
 import type {ClassGrades} from './class-grades';
 import type {Grade} from './grade';
+import {deadlineFor} from './due-day';
 
 export interface LateSplit {
   readonly submission: string;
@@ -23,34 +23,29 @@ export function findLateSplits(classGrades: ClassGrades): readonly LateSplit[] {
     const owners = new Set(rowOf(grade)?.handIns.flatMap(handIn => people.ownersOf(handIn)));
     const partners = [...owners].flatMap(person => gradeByPerson.get(person) ?? []);
     const lost = partners.flatMap(partner => {
-      const unshared = listUnshared(grade, partner, classGrades);
+      const unshared = listUnshared(grade, partner);
       return unshared.length > 0 && isSplitByLateWork(grade, partner, classGrades) ? unshared : [];
     });
     return lost.length === 0 ? [] : [{submission: grade.submission, lost: [...new Set(lost)]}];
   });
 }
 
-function listUnshared(
-  grade: Grade, partner: Grade, {rowOf, extras}: ClassGrades,
-): readonly string[] {
+function listUnshared(grade: Grade, partner: Grade): readonly string[] {
   const settings = (['override', 'held'] as const)
     .filter(setting => partner[setting] !== undefined && grade[setting] === undefined);
   const excuses = (partner.excused ?? [])
     .filter(lab => grade.excused?.includes(lab) !== true)
     .map(lab => `excused from lab ${lab}`);
-  const teamOf = (member: Grade): Row => rowOf(member)!.team ?? rowOf(member)!;
-  const kinds = extras?.unsharedKinds(teamOf(grade), teamOf(partner)) ?? [];
-  return [...settings, ...excuses, ...kinds.map(kind => `${kind} points`)];
+  return [...settings, ...excuses];
 }
 
 function isSplitByLateWork(grade: Grade, partner: Grade, {rowOf, run}: ClassGrades): boolean {
-  const {graceMinutes} = run.policy.late;
   const areLate = (own: Grade, other: Grade): readonly boolean[] => {
     const apart = rowOf(own)!.handIns.filter(handIn => !rowOf(other)!.handIns.includes(handIn));
     return versionsOf(apart).flat().map(({found: {lab}, submittedAt = '', isTimeUnknown}) => {
       const ownDate = own.ownDueDates?.find(date => date.lab === lab);
       const dueAt = ownDate?.dueAt ?? run.policy.labs[lab]?.due ?? '';
-      return isTimeUnknown === true || hoursLate(submittedAt, {dueAt, graceMinutes}) > 0;
+      return isTimeUnknown === true || hoursLate(submittedAt, deadlineFor(dueAt, run.policy)) > 0;
     });
   };
   const verdicts = [...areLate(grade, partner), ...areLate(partner, grade)];

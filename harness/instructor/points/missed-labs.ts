@@ -13,6 +13,7 @@ import type {RunLine} from '../journal/journal';
 import {ANONYMOUS} from '../people/people';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
+import {lastMomentMs} from './due-day';
 
 /** A submission that a run has listed, and not graded. */
 export interface Waiting {
@@ -56,5 +57,6 @@ export function findWaiting(
 export function deadlineMs(lab: number, student: DueFor, policy: Policy): number {
   const [own] = ownDueDates(student, policy, [lab]);
   const dueAt = own?.dueAt ?? policy.labs[lab]?.due;
-  return dueAt === undefined ? Infinity : Date.parse(dueAt) + policy.late.graceMinutes * MINUTE_MS;
+  if (dueAt === undefined) return Infinity;
+  return lastMomentMs(dueAt, policy) + policy.late.graceMinutes * MINUTE_MS;
 }

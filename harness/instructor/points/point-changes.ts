@@ -29,6 +29,8 @@ export interface StudentPoints {
   readonly total: number | undefined;
   readonly isHeld: boolean;
   readonly grade: Grade;
+  /** True if the points are by a stored policy without `rulesVersion`. */
+  readonly hasFormerRules?: boolean;
 }
 
 /** One side is absent if the student has joined the class, or left it. */
@@ -55,7 +57,7 @@ export function pointsByStudent(classGrades: ClassGrades | undefined): readonly 
     return people.map(person => ({
       who: referenceTo(person, names), label: studentLabel(person, names), submissions,
       cells: cellsIn(grade), total: settledPoints(grade), isHeld: grade.held !== undefined,
-      grade, ids: person.ids,
+      grade, ids: person.ids, hasFormerRules: classGrades.run.policy.rulesVersion === undefined,
     }));
   }) ?? [];
 }

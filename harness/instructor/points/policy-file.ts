@@ -44,7 +44,7 @@ type Loose = {readonly [field: string]: unknown};
 export const COURSE_FILE = 'course.json';
 
 const MOMENT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
-/** A due date by the course's clock. A day without a time ends at 23:59. */
+/** A due date by the course's clock. A day without a time means 23:59: see due-day.ts. */
 export const WALL_TIME = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d)?)?$/;
 /** What the schema takes for one. */
 const LAB_NUMBER = /^(?:0|[1-9][0-9]*)$/;

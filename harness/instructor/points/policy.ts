@@ -93,6 +93,8 @@ export interface ExtraPolicy {
 export interface ExtraLine {
   /** All that a line says of who it is: a submission, an id, an email, a name. */
   readonly names: readonly string[];
+  /** True if no name is from the column of submissions. Lines without `rulesVersion` lack it. */
+  readonly isPersonal?: true;
   readonly right: number;
   readonly questions: number;
 }
@@ -218,6 +220,20 @@ export function hasOpenSeeds(policy: Policy, digest = digestOf(policy)): boolean
   const {hiddenSeeds: {secret}} = DEFAULT_POLICY;
   const open = {...policy, hiddenSeeds: {...policy.hiddenSeeds, secret}};
   return policy.hiddenSeeds.count > 0 && digestOf(open) === digest;
+}
+
+/** Returns the policy as a kit before `rulesVersion` would have read it from the same files. */
+export function withFormerRules({rulesVersion: _version, ...policy}: Policy): Policy {
+  const lists = (['quiz', 'hunt'] as const).flatMap(kind => {
+    const lines = policy[kind]?.lines?.map(({isPersonal: _isPersonal, ...line}) => line);
+    return lines === undefined ? [] : [[kind, {...policy[kind], lines}] as const];
+  });
+  return {...policy, ...Object.fromEntries(lists)};
+}
+
+/** True if a recorded digest stands for these settings, under today's rules or the former ones. */
+export function hasDigest(policy: Policy, digest: string | undefined): boolean {
+  return digest === digestOf(policy) || digest === digestOf(withFormerRules(policy));
 }
 
 /** What may be written where students might read it. */

@@ -36,7 +36,7 @@ function labsWithUnknownTime(grade: Grade, classGrades: ClassGrades): readonly n
     const counted = ofLab.findLast(({found}) => found.checksum === checksum);
     const ownDate = grade.ownDueDates?.find(date => date.lab === lab);
     const isInDoubt = [counted, ofLab.at(-1)].some(version =>
-      version?.isTimeUnknown === true && !cameBeforeOwnDate(version, ownDate));
+      version?.isTimeUnknown === true && !cameBeforeOwnDate(version, ownDate, policy));
     return isInDoubt ? [lab] : [];
   });
 }

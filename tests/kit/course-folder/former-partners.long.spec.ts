@@ -99,12 +99,12 @@ describe('a late submission without the partner', () => {
     expect(adasTotal()).to.equal(9);
   });
 
-  it('is listed if it ends a shared override or shared exam points', async () => {
+  it('is listed if it ends a shared override, but not for the partner\'s own exam', async () => {
     course.write('course/exam/points.csv', 'student,right,questions\ns101,3,4\n');
     course.edit({quiz: {points: 4}, students: {s101: {override: {points: 20, why: 'oral'}}}});
     await handInTogether();
     expect(matters()).to.not.include('split');
     await handInAlone();
-    expect(matters()).to.include('s100 (override, quiz points)');
+    expect(matters()).to.include('s100 (override)');
   });
 });

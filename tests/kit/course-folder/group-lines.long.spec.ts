@@ -1,12 +1,14 @@
 /** A line of an exam or a hunt names a group whose members change. */
 import {expect} from 'chai';
 import sinon from 'sinon';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {CourseJournal} from '../../../harness/instructor/course-folder/course-journal';
 import {EXTRAS} from '../../../harness/instructor/points/extras';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
-import {handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+import {withFormerRules} from '../../../harness/instructor/points/policy';
+import {emailOf, handedInOn, NAMES, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 for (const {kind, file} of EXTRAS) {
   describe(`a group's line in ${file}`, () => {
@@ -71,10 +73,48 @@ for (const {kind, file} of EXTRAS) {
       expect(status()).not.to.include('lines to correct');
     });
 
-    it('is listed if it beats a former member\'s own line', async () => {
+    it('loses to a member\'s own line, before and after she leaves', async () => {
       list('pair,3,4', 's100,1,4');
-      await splitPair();
-      expect(status()).to.include('line of pair counts instead of that of s100');
+      await handIn(1, 'pair', ['s100', 's101']);
+      expect(points()).to.equal('1,3,0');
+      await handIn(2, 's100');
+      expect(points()).to.equal('1,3,0');
+      expect(status()).not.to.match(/lines to correct|column decided/);
+    });
+
+    it('is not a line with a member\'s id, e-mail or name', async () => {
+      await handIn(1, 'pair', ['s100', 's101']);
+      const words = {id: 's101', email: emailOf(1), name: NAMES[1], submission: 's101'};
+      for (const [title, word] of Object.entries(words)) {
+        trial.write(`course/${file}`, `${title},right,questions\n${word},3,4`);
+        expect(points(), title).to.equal('0,3,0');
+        expect(status()).not.to.match(/lines to correct|column decided/);
+      }
+    });
+
+    it('is told from a member\'s by its column, and listed until it is confirmed', async () => {
+      await handIn(1, 's101', ['s100', 's101']);
+      list('s101,3,4');
+      expect(points()).to.equal('3,3,0');
+      expect(status()).to.match(/column decided .*: s101 as the submission/);
+      trial.write(`course/${file}`, 'id,right,questions\ns101,3,4');
+      expect(points()).to.equal('0,3,0');
+      const [, reason = ''] = /column decided .*"(checked \w+)"\): s101 as the st/.exec(status())!;
+      await printedBy(() =>
+        adjustPoints(trial.open(), {student: 's102', part: '1', points: '0', reason}));
+      expect(status()).not.to.include('column decided');
+    });
+
+    it('leaves a member\'s extension, hold, override and excuse to the whole group', async () => {
+      list('s100,1,4', 's101,3,4');
+      const override = {points: 7, why: 'appeal'};
+      const s100 = {labs: {1: {extraDays: 2}}, held: 'ask', override, excused: [2]};
+      trial.edit({students: {s100}});
+      await handIn(1, 'pair', ['s100', 's101'], 2);
+      await handIn(2, 'pair', ['s100', 's101']);
+      const {grade} = pointsByStudent(new CourseJournal(trial.open()).currentGrades())
+        .find(({who}) => who.student?.id === 's101')!;
+      expect(grade).to.deep.include({late: [], held: 'ask', total: 7, excused: [2]});
     });
 
     it('is not missed by former partners who each have a result', async () => {
@@ -98,7 +138,8 @@ for (const {kind, file} of EXTRAS) {
       await splitPair();
       const course = trial.open();
       const {followsOwners: _followsOwners, ...older} = course.policy[kind]!;
-      const journal = new CourseJournal({...course, policy: {...course.policy, [kind]: older}});
+      const policy = withFormerRules({...course.policy, [kind]: older});
+      const journal = new CourseJournal({...course, policy});
       journal.record();
       expect(points(journal.recordedGrades())).to.equal('0,3,0');
       expect(await printedBy(() => reportCourse(course))).to.include(`(s100)  ${kind}: 0 -> 3`);

@@ -12,6 +12,7 @@ import {dayInWords, readDay} from './calendar-days';
 import {ListMistake} from './list-mistake';
 import {readMoments} from './moments';
 import type {TimeCell} from './moments';
+import {lastMomentMs} from '../../points/due-day';
 
 export interface TimeColumn {
   /** A column without a lab is for all labs. */
@@ -41,7 +42,7 @@ export function notesOnDateOrder(
   return columns.flatMap(({lab, cells}) => {
     const dueTimes = labs.filter(({number}) => lab === undefined || Number(lab) === number)
       .flatMap(({number}) => dueDatesIn(policy, number))
-      .map(Date.parse);
+      .map(due => lastMomentMs(due, policy));
     const isLate = (moment: string): boolean => dueTimes.some(due => Date.parse(moment) > due);
     const example = REWRITES.map(rewrite => readBothWays(cells, rewrite, CourseClock.of(policy)))
       .filter(dates => isOtherCloser(dates, dueTimes))

@@ -38,7 +38,7 @@ describe('points of an exam', () => {
 
   it('may have parts of a point, and name students as a roster does', () => {
     expect(read('Matrikelnummer;Name;richtig;Fragen\n17;Kim Lee;2,5;4\n')).to.deep.equal(
-      [{names: ['17', 'Kim Lee'], right: 2.5, questions: 4}]);
+      [{names: ['17', 'Kim Lee'], right: 2.5, questions: 4, isPersonal: true}]);
     expect(read('submission,right,questions\n\'=kim,1,4\n')[0]?.names).to.deep.equal(['=kim']);
   });
 

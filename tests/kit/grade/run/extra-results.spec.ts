@@ -7,7 +7,8 @@ import {editedPolicy} from '../../../../harness/instructor/journal/last-policy';
 import {notesOnExtras, refuseLostPoints} from '../../../../harness/instructor/commands/extra-notes';
 import {EXTRAS} from '../../../../harness/instructor/points/extras';
 import type {Grade} from '../../../../harness/instructor/points/grade';
-import {DEFAULT_POLICY, runDigestOf} from '../../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY, runDigestOf, withFormerRules}
+  from '../../../../harness/instructor/points/policy';
 import type {Policy, ExtraLine} from '../../../../harness/instructor/points/policy';
 import {readPolicy} from '../../../../harness/instructor/points/policy-file';
 import {ExtraResults} from '../../../../harness/instructor/points/extra-results';
@@ -36,25 +37,47 @@ describe('answers in an exam', () => {
   const OTHER_KIM: Named = {names: ['s1x'], students: [{id: 's4', name: 'Lee, Kim'}]};
   const ALL = [ADA, TEAM, OTHER_KIM];
 
-  const NAMES: readonly (readonly [string, Named | undefined])[] = [
-    ['lab5-ada', ADA], ['lab5-ada.zip', ADA], ['Ada Lovelace_501_assignsubmission_file', ADA],
-    ['Ada Lovelace_77_assignsubmission_file', ADA], ['s1', ADA], ['ada@UNI.example', ADA],
-    ['4100', ADA], ['Lovelace, Ada', ADA], ['Ada', undefined], ['team', TEAM], ['s3', TEAM],
-    ['Ben Moog', TEAM], ['Kim Lee', undefined], ['nobody', undefined],
+  const NAMES: readonly (readonly [string, string])[] = [
+    ['lab5-ada', 's1'], ['lab5-ada.zip', 's1'], ['Ada Lovelace_501_assignsubmission_file', 's1'],
+    ['Ada Lovelace_77_assignsubmission_file', 's1'], ['s1', 's1'], ['ada@UNI.example', 's1'],
+    ['4100', 's1'], ['Lovelace, Ada', 's1'], ['Ada', ''], ['team', 's2,s3'], ['s3', 's3'],
+    ['Ben Moog', 's2'], ['Kim Lee', ''], ['nobody', ''],
   ];
-  for (const [name, row] of NAMES) {
-    it(`of "${name}" are ${row === undefined ? 'nobody\'s' : `those of ${row.names[0]}`}`, () => {
+  for (const [name, ids] of NAMES) {
+    it(`of "${name}" are ${ids === '' ? 'nobody\'s' : `those of ${ids}`}`, () => {
       const results = new ExtraResults(policyWith([line(name)]), ALL);
-      expect(ALL.filter(one => results.of(one).quiz !== undefined))
-        .to.deep.equal(row === undefined ? [] : [row]);
-      expect(results.strangers.quiz).to.deep.equal(row === undefined ? [name] : []);
+      const reached = ALL.flatMap(row => row.students.filter(who => results.of(row, who).quiz));
+      expect(reached.map(({id}) => id).join()).to.equal(ids);
+      expect(results.strangers.quiz).to.deep.equal(ids === '' ? [name] : []);
     });
   }
 
-  it('count once for a group: the best of its members', () => {
+  const rightInTeam = (results: ExtraResults): readonly (number | undefined)[] =>
+    TEAM.students.map(member => results.of(TEAM, member).quiz?.right);
+
+  it('of a member win over those of her group, even if they are worse', () => {
+    const results = new ExtraResults(policyWith([line('s2', 1), line('team', 2)]), ALL);
+    expect(rightInTeam(results)).to.deep.equal([1, 2]);
+    expect(results.sharedBy(TEAM).quiz?.right).to.equal(1);
+  });
+
+  it('are a member\'s alone if the line names both her and her group', () => {
+    const results = new ExtraResults(policyWith([{...line(''), names: ['team', 's3']}]), ALL);
+    expect(rightInTeam(results)).to.deep.equal([undefined, 3]);
+    expect(results.conflicts.quiz).to.deep.equal([]);
+    expect(results.sharedBy(TEAM)).to.deep.equal({});
+  });
+
+  it('are listed if the line names two partners', () => {
+    const results = new ExtraResults(policyWith([{...line(''), names: ['s3', 'Ben Moog']}]), ALL);
+    expect(rightInTeam(results)).to.deep.equal([undefined, 3]);
+    expect(results.conflicts.quiz?.join()).to.include('also names Ben Moog');
+  });
+
+  it('count once for a group under a stored policy of an older kit: the best of them', () => {
     const lines = [line('s2', 1), line('s3', 3), line('team', 2)];
-    const results = new ExtraResults(policyWith(lines), ALL);
-    expect(results.of(TEAM).quiz).to.deep.equal({right: 3, questions: 4});
+    const results = new ExtraResults(withFormerRules(policyWith(lines)), ALL);
+    expect(rightInTeam(results)).to.deep.equal([3, 3]);
   });
 
   it('are those of a former group for each member who has a row now', () => {

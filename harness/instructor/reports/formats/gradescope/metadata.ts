@@ -10,6 +10,8 @@ import type {Student} from '../../../points/grade';
 import {dueDatesIn} from '../../../points/policy';
 import type {Policy} from '../../../points/policy';
 import {oneLine} from '../plain-text';
+import {minutesIn, momentWith} from '../../../points/calendar';
+import {lastMomentMs, moveDueDate} from '../../../points/due-day';
 
 export interface SubmissionFacts {
   /** The email if one student handed it in; policies name students by it. */
@@ -41,11 +43,12 @@ export function readMetadata(text: string): SubmissionFacts {
   }
   const metadata = loose(parsed);
   const users = (Array.isArray(metadata['users']) ? metadata['users'] : []).map(loose);
-  const submittedAt = dateIn(metadata['created_at']);
+  const createdAt = dateIn(metadata['created_at']);
+  const submittedAt = createdAt === undefined ? undefined : new Date(createdAt).toISOString();
   const assignment = loose(metadata['assignment']);
   const dueAt = latestDate('due_date', assignment, users);
   const assignmentDueAt = dateIn(assignment['due_date']);
-  const hasOwnDate = dueAt !== assignmentDueAt;
+  const hasOwnDate = !isSameMoment(dueAt, assignmentDueAt);
   const student = studentFrom(users);
   const id = said(metadata['id']);
   const name = users.length === 1 && student.email !== undefined
@@ -78,10 +81,10 @@ export function withDueDate(
 
   const entry = policy.students[name] ?? {};
   const ownLabs = {...entry.labs};
-  for (const [lab, extendedMs] of extensions) {
-    const grantedMs = Date.parse(ownLabs[lab]?.due ?? '');
-    if (grantedMs >= extendedMs) continue;
-    ownLabs[lab] = {...ownLabs[lab], due: new Date(extendedMs).toISOString()};
+  for (const [lab, due] of extensions) {
+    const grantedMs = lastMomentMs(ownLabs[lab]?.due ?? '', policy);
+    if (grantedMs >= lastMomentMs(due, policy)) continue;
+    ownLabs[lab] = {...ownLabs[lab], due};
   }
   return {...dated, students: {...policy.students, [name]: {...entry, labs: ownLabs}}};
 }
@@ -92,19 +95,22 @@ export function withDueDate(
  */
 function extendedDates(
   policy: Policy, labs: readonly number[], {dueAt, ownDate}: SubmissionFacts,
-): ReadonlyMap<number, number> {
-  const extendedMsByLab = new Map<number, number>();
-  if (dueAt === undefined || ownDate === undefined) return extendedMsByLab;
+): ReadonlyMap<number, string> {
+  const datesByLab = new Map<number, string>();
+  if (dueAt === undefined || ownDate === undefined) return datesByLab;
   const ownMs = Date.parse(dueAt);
   const extraMs = ownMs - Date.parse(ownDate.assignmentDueAt ?? dueAt);
+  const extend = (moment: string): string =>
+    momentWith(Date.parse(moment) + extraMs, minutesIn(moment));
   const usualMs = (lab: number): number => Date.parse(policy.labs[lab]?.due ?? dueAt);
   const lastMs = Math.max(...labs.map(usualMs));
   for (const lab of labs) {
     if (dueDatesIn(policy, lab).length === 0) continue;
     const isLast = usualMs(lab) === lastMs;
-    extendedMsByLab.set(lab, isLast ? ownMs : Math.min(ownMs, usualMs(lab) + extraMs));
+    const moved = moveDueDate(policy.labs[lab]?.due ?? dueAt, extend, policy);
+    datesByLab.set(lab, isLast || ownMs <= Date.parse(moved) ? dueAt : moved);
   }
-  return extendedMsByLab;
+  return datesByLab;
 }
 
 /** Of a group, all names; its number is the first one's. */
@@ -129,7 +135,12 @@ function latestDate(
 }
 
 function hasOwnLateDate(assignment: Loose, users: readonly Loose[]): boolean {
-  return latestDate('late_due_date', assignment, users) !== dateIn(assignment['late_due_date']);
+  const own = latestDate('late_due_date', assignment, users);
+  return !isSameMoment(own, dateIn(assignment['late_due_date']));
+}
+
+function isSameMoment(one = '', other = ''): boolean {
+  return one === other || Date.parse(one) === Date.parse(other);
 }
 
 function loose(value: unknown): Loose {
@@ -141,7 +152,8 @@ function said(value: unknown): string | undefined {
   return typeof value === 'string' && value.trim() !== '' ? oneLine(value, 200) : undefined;
 }
 
+/** The date keeps its offset, which shows whether it is 23:59. */
 function dateIn(value: unknown): string | undefined {
   return typeof value === 'string' && /^\d{4}-\d\d-\d\dT/.test(value) &&
-    !Number.isNaN(Date.parse(value)) ? new Date(value).toISOString() : undefined;
+    !Number.isNaN(Date.parse(value)) ? momentWith(Date.parse(value), minutesIn(value)) : undefined;
 }

@@ -113,7 +113,7 @@ describe('a student\'s own date on Gradescope', () => {
       return whoIsWho(submissionsIn(folder), {folder, roster: undefined, policy}).notes.join('\n');
     };
     expect(notesWith(0.1))
-      .to.match(/course extend.*\n {2}user0@uni\.example: lab 1 until 2026-10-16T06:59/);
+      .to.match(/course extend.*\n {2}user0@uni\.example: lab 1 until 2026-10-15T23:59:00-07:00/);
     expect(notesWith(0)).to.not.include('extension');
   });
 });

@@ -21,7 +21,7 @@ describe('Gradescope metadata', () => {
     expect(read({id: 77, created_at: CREATED, assignment: {due_date: DUE}, users: [ADA]}))
       .to.deep.equal({
         name: 'ada@example.org', submittedAt: '2026-11-03T18:00:00.365Z',
-        dueAt: '2026-11-02T07:59:00.000Z', trouble: [],
+        dueAt: '2026-11-01T23:59:00-08:00', trouble: [],
         student: {id: '5', email: 'ada@example.org', name: 'Ada Lovelace'},
       });
   });
@@ -39,14 +39,14 @@ describe('Gradescope metadata', () => {
     const {dueAt} = read({created_at: CREATED, assignment: {due_date: DUE}, users: [
       {...ADA, ...own('2026-11-09T23:59:00-08:00')}, {...GEORGE, ...own('2026-11-10T01:00:00Z')},
     ]});
-    expect(dueAt).to.equal('2026-11-10T07:59:00.000Z');
+    expect(dueAt).to.equal('2026-11-09T23:59:00-08:00');
   });
 
   it('leave the policy\'s own dates alone', () => {
     const policy = {...DEFAULT_POLICY, labs: {1: {due: '2026-10-01T00:00:00Z'}, 2: {points: 9}}};
     const dated = withDueDate(policy, [1, 2], read({assignment: {due_date: DUE}}));
     expect(dated.labs).to.deep.equal({
-      1: {due: '2026-10-01T00:00:00Z'}, 2: {points: 9, due: '2026-11-02T07:59:00.000Z'},
+      1: {due: '2026-10-01T00:00:00Z'}, 2: {points: 9, due: '2026-11-01T23:59:00-08:00'},
     });
     expect(withDueDate(policy, [1, 2], {trouble: []})).to.equal(policy);
   });

@@ -1,0 +1,100 @@
+/**
+ * Stored totals stand under their own rules, until a command takes up today's and prints the moves.
+ *
+ * Read next: make/pairs.ts, which says who handed in what.
+ */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import {compactCourse} from '../../../harness/instructor/commands/course-compact';
+import {reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {policyHere} from '../../../harness/instructor/commands/grade-options';
+import {CourseJournal} from '../../../harness/instructor/course-folder/course-journal';
+import {renewedPolicy} from '../../../harness/instructor/journal/last-policy';
+import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
+import {runDigestOf} from '../../../harness/instructor/points/policy';
+import {printedBy, TrialCourse} from '../course-folder/trial-course';
+import {unpack} from './archive';
+import {fixture} from './fixtures';
+
+const FORMER_TOTALS = [16, 16, 6, 6];
+const TOTALS = [16, 11, 7, 7];
+
+describe('the version of the rules', () => {
+  let trial: TrialCourse;
+  afterEach(() => trial.remove());
+
+  const recorded = () => new CourseJournal(trial.open()).recordedGrades()!;
+  const totals = () => pointsByStudent(recorded()).map(({total}) => total);
+  const report = () => printedBy(() => reportCourse(trial.open()));
+  const movesIn = (text: string) => text.match(/\(s\d\) {2}.* -> .*/g) ?? [];
+
+  async function unpackCourse(name: string): Promise<void> {
+    trial = new TrialCourse();
+    fs.rmSync(trial.folder, {recursive: true});
+    fs.mkdirSync(trial.folder);
+    await unpack(fixture(name, 'pairs.tar.br'), trial.folder);
+  }
+
+  it('is 2 in a course that began with it, and nothing moves there', async () => {
+    await unpackCourse('rules-2');
+    expect(totals()).to.deep.equal(TOTALS);
+    expect(await report()).to.include('Nobody\'s points moved.');
+  });
+
+  describe('in a course of 2de50f70', () => {
+    beforeEach(() => unpackCourse('2de50f70'));
+
+    it('is named by status as the cause, while the totals stand', () => {
+      const status = statusLines(trial.open()).join('\n');
+      expect(status).to.include('The reports are older than this version of the kit');
+      expect(movesIn(status)).to.have.length(3);
+      expect(totals()).to.deep.equal(FORMER_TOTALS);
+    });
+
+    it('is taken up by the first command, which prints each move and its cause', async () => {
+      const {runDigest} = recorded().run;
+      const first = await report();
+      expect(movesIn(first))
+        .to.deep.equal(['(s2)  quiz: 9 -> 4', '(s3)  lab 1: 6 -> 7', '(s4)  lab 1: 6 -> 7']);
+      expect(first).to.match(/until midnight\. .* of: Cleo Ash \(s3\), Dan Roe \(s4\)\n/);
+      expect(first).to.match(/that student alone\. .* of: Ben Moog \(s2\)\n/);
+      expect(first).not.to.include('rubric');
+      expect(totals()).to.deep.equal(TOTALS);
+      expect(recorded().run.runDigest).to.equal(runDigest);
+      expect(await report()).to.include('Nobody\'s points moved.');
+    });
+
+    it('is not blamed for an edit', async () => {
+      trial.edit({labs: {1: {points: 10, due: '2020-11-25'}}});
+      expect(await report()).to.include('(s3)  lab 1: 6 -> 7').and.not.to.include('midnight');
+    });
+
+    it('is no edit that would stop an undo, and no undo takes it back', async () => {
+      const extension = recorded().acts.at(-1)!;
+      expect(new CourseJournal(trial.open()).isEditedSince(extension)).to.equal(false);
+      const printed = await printedBy(() => undoInCourse(trial.open(), 2));
+      expect(movesIn(printed)).to.have.members(
+        ['(s2)  quiz: 9 -> 4', '(s3)  lab 1: 6 -> 7', '(s4)  lab 1: 6 -> 5']);
+      expect(totals()).to.deep.equal([16, 11, 7, 5]);
+    });
+
+    it('loses no printed move to compact', async () => {
+      const printed = await printedBy(() => compactCourse(trial.open())) + await report();
+      expect(movesIn(printed)).to.have.length(3);
+      expect(totals()).to.deep.equal(TOTALS);
+    });
+
+    it('is taken up by grade and by grade merge, on the same seeds', () => {
+      const {resultsFolder, policy: {hiddenSeeds}} = trial.open();
+      const {run} = recorded();
+      const here = policyHere(undefined, resultsFolder);
+      expect(here.notes.join()).to.include('as in the last run');
+      for (const {policy} of [here, renewedPolicy(run, resultsFolder)!]) {
+        expect(policy).to.deep.include({rulesVersion: 2, hiddenSeeds});
+        expect(runDigestOf(policy)).to.equal(run.runDigest);
+      }
+    });
+  });
+});
