@@ -8,7 +8,7 @@
  */
 import fs from 'node:fs';
 import {isDeepStrictEqual} from 'node:util';
-import {digestOf, hasDigest, runDigestOf} from '../points/policy';
+import {hasDigest, runDigestOf} from '../points/policy';
 import {namedStudents} from '../journal/acts';
 import type {ActLine} from '../journal/acts';
 import {wholeClassGrades} from '../points/class-grades';
@@ -22,7 +22,7 @@ import {Journal, journalFile, lockResults} from '../journal/journal';
 import type {RunLine} from '../journal/journal';
 import {readActLines, readLines} from '../journal/journal-lines';
 import {policyLine} from '../journal/last-policy';
-import {classListsIn, inTime, policyThatStands} from '../journal/telling-runs';
+import {classListsIn, hasSamePolicy, inTime, policyThatStands} from '../journal/telling-runs';
 import {naming} from '../people/who-is-who';
 import {kitBuild} from '../../parts/build';
 import {computedOnce} from '../../system/computed-once';
@@ -241,11 +241,10 @@ function changesClassList(edits: readonly RunLine[], {handIns}: JournalState): b
 function changedFiles(files: CourseFolder, state: JournalState): readonly RunLine[] {
   const course = withoutForgotten(files, state);
   const {runs} = state.handIns;
-  const isCurrent = isRecorded(course, runs) &&
-    policyThatStands(runs)?.policyDigest === digestOf(course.policy);
+  const policy = policyLine({policy: course.policy, policyFile: course.file});
+  const isCurrent = isRecorded(course, runs) && hasSamePolicy(policy, policyThatStands(runs));
   if (isCurrent && !state.grades()!.isOutdatedAt(Date.now())) return [];
   const {members} = course.classList();
-  const policy = policyLine({policy: course.policy, policyFile: course.file});
   const newest = inTime(runs).at(-1);
   // The line must be the newest, even if another machine's clock was ahead.
   const ms =

@@ -18,7 +18,7 @@ import {Refused, take} from './intake/submission';
 import type {Submission} from './intake/submission';
 import {People} from '../people/people';
 import type {Absent} from '../people/lists/roster';
-import {DEFAULT_POLICY, digestOf, hasDigest} from '../points/policy';
+import {DEFAULT_POLICY, digestOf} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {tryLanguages} from './sandbox/language-trial';
 import type {Trial} from './sandbox/language-trial';
@@ -251,8 +251,8 @@ async function keepSubmissions(
 export function isPolicyGone(
   former: Pick<RunLine, 'policyDigest'> | undefined, policy: Policy,
 ): boolean {
-  if (former === undefined || hasDigest(DEFAULT_POLICY, former.policyDigest)) return false;
-  return hasDigest(DEFAULT_POLICY, digestOf(policy));
+  const defaults = digestOf(DEFAULT_POLICY);
+  return former !== undefined && former.policyDigest !== defaults && digestOf(policy) === defaults;
 }
 
 export function chosenOf(

@@ -23,7 +23,7 @@ import {tidyKeptWithin} from './kept-files';
 import {lineAt} from './journal-lines';
 import {isShardJournal, LinePacker} from './packed-lines';
 import {SpentMemory} from '../reports/spent-memory';
-import {inTime, policyThatStands, runsWithMembers} from './telling-runs';
+import {hasSamePolicy, inTime, policyThatStands, runsWithMembers} from './telling-runs';
 import {removeUnusedFailures} from './unused-failures';
 
 export interface Compacted {
@@ -53,7 +53,7 @@ export function compactJournal(file: string): Compacted {
 /** Runs that say who is in the class, and the run that was given the policy. */
 export function runsThatStand({runs}: HandIns): readonly RunLine[] {
   const policy = policyThatStands(runs);
-  const given = runs.findLast(run => run.policyDigest === policy?.policyDigest);
+  const given = runs.findLast(run => hasSamePolicy(run, policy));
   const telling = runsWithMembers(runs);
   return inTime(runs).filter(run => run === given || telling.includes(run));
 }

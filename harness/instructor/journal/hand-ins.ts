@@ -304,8 +304,8 @@ function writtenAt(line: JournalLine): string {
 function lineKey(line: JournalLine): string {
   const {kind, at} = line;
   if (kind === 'run') {
-    const {labs, shard, kitDigest, policyDigest, members} = line;
-    return JSON.stringify([kind, at, labs, shard, kitDigest, policyDigest,
+    const {labs, shard, kitDigest, policy, policyDigest, members} = line;
+    return JSON.stringify([kind, at, labs, shard, kitDigest, policyDigest, policy.rulesVersion,
       members.map(({name}) => name)]);
   }
   if (kind === 'act') return line.id;

@@ -44,7 +44,7 @@ export function policyLine({policy, policyFile}: PolicyFrom): PolicyLine {
 /** Nothing where no run has begun, or the last one went by the defaults. @throws SecretUnknown */
 export function lastPolicyIn(folder: string): PolicyFrom | undefined {
   const last = lastLineIn(folder);
-  if (last === undefined || hasDigest(DEFAULT_POLICY, last.policyDigest)) return undefined;
+  if (last === undefined || last.policyDigest === digestOf(DEFAULT_POLICY)) return undefined;
   const {policyFile} = last;
   return {policy: withItsSecret(last), ...policyFile === undefined ? {} : {policyFile}};
 }
@@ -86,7 +86,7 @@ export function withTodaysRules(last: PolicyFrom, resultsFolder: string): Policy
  */
 export function renewedPolicy(line: PolicyLine, resultsFolder: string): PolicyFrom | undefined {
   if (line.policy.rulesVersion !== undefined) return undefined;
-  if (hasDigest(DEFAULT_POLICY, line.policyDigest)) return undefined;
+  if (line.policyDigest === digestOf(DEFAULT_POLICY)) return undefined;
   const policy = findWholePolicy(line);
   if (policy === undefined) return undefined;
   const {policyFile} = line;

@@ -16,7 +16,7 @@ import type {HandIns} from './hand-ins';
 import type {Member, PeopleLine, RunLine} from './journal';
 import {kitDigest} from '../grader/kit-digest';
 import {policyLine} from './last-policy';
-import {excusedIn} from './telling-runs';
+import {hasSamePolicy, excusedIn} from './telling-runs';
 import type {RunMember} from '../people/sightings';
 import {ALIAS} from '../people/tombstone';
 
@@ -95,5 +95,5 @@ export function isSameRun(former: RunLine | undefined, run: RunLine): boolean {
 /** Without a roster, such a run leaves nothing to undo unless a submission needs a line. */
 export function isRepeatedRun(run: RunLine, former: readonly RunLine[]): boolean {
   const last = former.findLast(({isClassList}) => isClassList !== true);
-  return isSameRun(last, run) && former.at(-1)?.policyDigest === run.policyDigest;
+  return isSameRun(last, run) && hasSamePolicy(run, former.at(-1));
 }

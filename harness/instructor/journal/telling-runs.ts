@@ -79,6 +79,12 @@ export function policyThatStands(runs: readonly RunLine[]): PolicyLine | undefin
   };
 }
 
+/** True if two lines have the same settings, and the same version of the kit's rules. */
+export function hasSamePolicy(one: PolicyLine, other: PolicyLine | undefined): boolean {
+  return one.policyDigest === other?.policyDigest &&
+    one.policy.rulesVersion === other.policy.rulesVersion;
+}
+
 /** Excused labs by the name of the submission, from the newest roster that speaks of them. */
 export function excusedIn(
   lines: readonly (RunLine | PeopleLine)[],

@@ -231,7 +231,7 @@ export function withFormerRules({rulesVersion: _version, ...policy}: Policy): Po
   return {...policy, ...Object.fromEntries(lists)};
 }
 
-/** True if a recorded digest stands for these settings, under today's rules or the former ones. */
+/** True if a digest stands for these settings, even if an older kit recorded their lists. */
 export function hasDigest(policy: Policy, digest: string | undefined): boolean {
   return digest === digestOf(policy) || digest === digestOf(withFormerRules(policy));
 }
@@ -241,9 +241,9 @@ export function withoutSecret(policy: Policy): Policy {
   return {...policy, hiddenSeeds: {...policy.hiddenSeeds, secret: ''}};
 }
 
-/** Two runs by one policy give one grade: results say which it was. */
-export function digestOf(policy: Policy): string {
-  return digestOfParts(policy);
+/** Results name their policy by this. It leaves out `rulesVersion`, which belongs to the kit. */
+export function digestOf({rulesVersion: _version, ...settings}: Policy): string {
+  return digestOfParts(settings);
 }
 
 /**

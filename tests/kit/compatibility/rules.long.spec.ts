@@ -13,7 +13,7 @@ import {policyHere} from '../../../harness/instructor/commands/grade-options';
 import {CourseJournal} from '../../../harness/instructor/course-folder/course-journal';
 import {renewedPolicy} from '../../../harness/instructor/journal/last-policy';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
-import {runDigestOf} from '../../../harness/instructor/points/policy';
+import {runDigestOf, withFormerRules} from '../../../harness/instructor/points/policy';
 import {printedBy, TrialCourse} from '../course-folder/trial-course';
 import {unpack} from './archive';
 import {fixture} from './fixtures';
@@ -64,6 +64,16 @@ describe('the version of the rules', () => {
       expect(totals()).to.deep.equal(TOTALS);
       expect(recorded().run.runDigest).to.equal(runDigest);
       expect(await report()).to.include('Nobody\'s points moved.');
+    });
+
+    it('is taken up although the settings have the same digest', async () => {
+      trial.write('course/exam/points.csv', 'submission,right,questions\notters,9,10');
+      const course = trial.open();
+      new CourseJournal({...course, policy: withFormerRules(course.policy)}).record();
+      const {policyDigest} = recorded().run;
+      expect(movesIn(await printedBy(() => compactCourse(course)))).to.have.length(2);
+      expect(recorded().run.policyDigest).to.equal(policyDigest);
+      expect(totals()).to.deep.equal([16, 16, 7, 7]);
     });
 
     it('is not blamed for an edit', async () => {
