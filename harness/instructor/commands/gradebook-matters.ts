@@ -13,7 +13,7 @@ import {columnsOfClass} from '../points/extras';
 import {chooseAnswered} from '../reports/formats/feedback-zip';
 import type {Matter, MatterGist, ReportContext} from '../reports/formats/report-maker';
 import {locateReports} from '../reports/held-uploads';
-import {uploadsByGrade} from '../reports/last-download';
+import {findUploads} from '../reports/last-download';
 import {listingMatter} from '../reports/matters';
 import {ReportMemory} from '../reports/report-memory';
 import {writeWhole} from '../reports/report-writer';
@@ -104,7 +104,7 @@ function tryUploads(
   };
   const context: ReportContext = {
     ...files, policy, kit, tell, latestLabs: classGrades.lastDownload?.labs ?? [],
-    memory: new ReportMemory(outFolder), uploads: uploadsByGrade(classGrades),
+    memory: new ReportMemory(outFolder), ...findUploads(classGrades),
   };
   for (const maker of makers.filter(({name}) => name === 'canvas' || name === 'moodle')) {
     maker.write(grades, context);

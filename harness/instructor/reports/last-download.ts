@@ -1,23 +1,55 @@
 /**
  * The file names under which a platform takes the pages for its last download.
  *
- * Promises: a page never goes under a name that also belongs to another row of the grades.
- * Read next: ./formats/feedback-zip.ts.
+ * Promises: a student's own page never goes under a name that somebody else can open.
+ * Read next: ./formats/feedback-zip.ts; ./shared-feedback.ts.
  */
+import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
+import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
+import type {Grade} from '../points/grade';
+import type {GroupUpload, ReportContext} from './formats/report-maker';
 
-/** The keys are the grades' names. A later hand-in by mail may have given a grade another name. */
-export function uploadsByGrade(
-  {lastDownload, grades, rowOf}: ClassGrades,
-): ReadonlyMap<string, readonly string[]> {
-  const {members = [], labs = []} = lastDownload ?? {};
-  const claims = grades.flatMap(grade => (rowOf(grade)?.handIns ?? [])
-    .filter(({assignment}) => assignment.some(lab => labs.includes(lab)))
-    .map(({submission}) => ({name: submission, owner: grade.submission})));
-  const claimsByName = groupedBy(claims, ({name}) => name);
-  return new Map(members.flatMap(({name, uploads}) => {
-    const [owner, ...others] = new Set(claimsByName.get(name)?.map(claim => claim.owner));
-    return uploads === undefined ? [] : [[others.length === 0 ? owner ?? name : name, uploads]];
-  }));
+export function findUploads(
+  classGrades: ClassGrades,
+): Required<Pick<ReportContext, 'uploads' | 'groupUploads'>> {
+  const {lastDownload, grades, people, rowOf} = classGrades;
+  const {members: submissions = [], labs = []} = lastDownload ?? {};
+  const handInsByName = groupedBy(
+    [...people.owners.keys()].filter(({assignment}) => assignment.some(lab => labs.includes(lab))),
+    ({submission}) => submission);
+  const gradeByPerson = new Map(grades.flatMap(grade =>
+    (rowOf(grade)?.people ?? []).map(person => [person, grade] as const)));
+  const uploads = new Map<string, readonly string[]>();
+  const groupUploads: GroupUpload[] = [];
+  for (const {name, uploads: files} of submissions) {
+    if (files === undefined) continue;
+    const newest = handInsByName.get(name)?.at(-1);
+    const owners = newest === undefined ? [] : people.ownersOf(newest);
+    const members = [...new Set(owners.flatMap(person => gradeByPerson.get(person) ?? []))];
+    const hasOutsider = owners.some(person => !gradeByPerson.has(person));
+    if (members.length > 1 || (members.length === 1 && hasOutsider)) {
+      const commonLabs = findCommonLabs(classGrades, members, owners);
+      groupUploads.push({name, files, members, commonLabs, hasOutsider});
+    } else {
+      // A later hand-in by mail may have given the grade another name.
+      uploads.set(members[0]?.submission ?? name, files);
+    }
+  }
+  return {uploads, groupUploads};
+}
+
+function findCommonLabs(
+  {labs, people, rowOf}: ClassGrades, members: readonly Grade[], owners: readonly Person[],
+): readonly number[] {
+  const isJointWork = (member: Grade, lab: number): boolean => {
+    const handIns = rowOf(member)!.handIns.filter(({assignment}) => assignment.includes(lab));
+    const graded = member.labs.find(own => own.lab === lab);
+    const deciding = graded?.checksum === undefined ? handIns.slice(-1)
+      : rowOf(member)!.handIns.filter(({digest, asked}) =>
+        asked.includes(lab) && checksumOf(digest) === graded.checksum);
+    return deciding.some(handIn => owners.every(owner => people.ownersOf(handIn).includes(owner)));
+  };
+  return labs.map(({lab}) => lab).filter(lab => members.every(member => isJointWork(member, lab)));
 }

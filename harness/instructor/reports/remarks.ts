@@ -207,6 +207,11 @@ function capInWords({lab, capped, safetyBroken = [], scenarios}: LabGrade): read
   ))) ?? [sentence(String(lab), capped, safetyBroken)];
 }
 
+/** A group reads this if its members' own pages differ. */
+export const SHARED_ONLY = 'This is the feedback that your whole group shares. Its points are ' +
+  'before any lateness or other penalty, and without anything that concerns only one of you. ' +
+  'Your instructor has your own page, with your total.';
+
 /** A student reads this while their program waits for a better sandbox. */
 export const NOT_GRADED_YET = 'Your submission for lab 12 is not graded yet, which costs you ' +
   'no points. It is not in TypeScript, so your instructor must grade it on another machine.';

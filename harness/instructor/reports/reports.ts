@@ -22,6 +22,7 @@ import {VERDICTS} from '../grader/verdicts/store';
 import {classGradesInFolder} from '../points/class-grades';
 import type {ClassGrades} from '../points/class-grades';
 import {findMarkedLabs} from '../points/marked-by-hand';
+import {listUsedItems} from '../points/rubric-use';
 import {CannotWrite, journalFile} from '../journal/journal';
 import {readActLines} from '../journal/journal-lines';
 import {tidyKeptWithin} from '../journal/kept-files';
@@ -29,7 +30,7 @@ import {
   areUploadsHeld, heldFolder, holdUploads, locateReports, releaseUploads,
 } from './held-uploads';
 import {InputDigests} from './input-digests';
-import {uploadsByGrade} from './last-download';
+import {findUploads} from './last-download';
 import {notesOnLostFailures} from './lost-failures';
 import {MEMORY_FILE, ReportMemory} from './report-memory';
 import {hasUnreportedForget, STAMP_FILE, stampText} from './report-stamp';
@@ -127,7 +128,7 @@ export function writeReportFiles(
     digests: new InputDigests(classGrades, outFolder, context.course.name),
   };
   const around = {
-    ...context, memory, uploads: uploadsByGrade(classGrades), whole,
+    ...context, memory, ...findUploads(classGrades), whole, rubric: listUsedItems(classGrades),
     policy: run.policy, kit: run.kit, matters,
     unreached: classGrades.unreached,
     findMarkedLabs: (grade: Grade) => findMarkedLabs(classGrades, grade),

@@ -9,6 +9,7 @@ import {computedOnce} from '../../../system/computed-once';
 import {markingScript, markingStyle} from '../../marking/page-script';
 import type {Grade} from '../../points/grade';
 import {findMarkedLabs} from '../../points/marked-by-hand';
+import {listUsedItems} from '../../points/rubric-use';
 import {Findings} from '../../reports/findings';
 import {pagesOnDemand} from '../../reports/html/html-report';
 import type {DrawnPage} from '../../reports/html/html-report';
@@ -28,6 +29,7 @@ export function servedPages({course, grades}: CourseState, lab: number): DrawPag
   const context = {
     kit, policy, whole, unreached, course: reported, latestLabs: [lab], tell: () => undefined,
     findMarkedLabs: (grade: Grade) => findMarkedLabs(grades, grade),
+    rubric: listUsedItems(grades),
   };
   const findMatters = computedOnce(() => reported.findMatters(grades));
   const draw = pagesOnDemand(grades.grades, context, findMatters);

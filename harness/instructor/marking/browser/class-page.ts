@@ -25,6 +25,7 @@ export function markClass(session: Session): void {
     box.prepend(...freshBox.childNodes);
     box.className = freshBox.className;
     copyParts(fresh, ['main > .lead', '[aria-labelledby=claims]', '[aria-labelledby=points]']);
+    copyParts(fresh, ['#rubrics']);
     copyPoints(fresh);
   });
 }

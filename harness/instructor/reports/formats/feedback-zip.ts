@@ -4,20 +4,25 @@
  * Moodle finds a student by the name of a folder in its own download. Canvas finds one by the whole
  * name of a file that the student handed in. It then shows the answer under that file's name, so
  * the answer is a file of the same kind: an archive with the page, or a TypeScript comment.
- * Promises: the same grades and names give the same bytes. Whoever gets no page is told.
+ * Promises: the same grades and names give the same bytes. The report names every student who gets
+ * no page. A group's upload gets one file, which has nothing that is one member's own.
  * Read next: ../html/html-report.ts, for pages; ../../grader/intake/downloads.ts, for the names.
  */
 import zlib from 'node:zlib';
 import type {Grade} from '../../points/grade';
 import {feedbackOf, releasedOf} from '../feedback';
 import {fileNamesOf} from '../html/file-names';
-import {feedbackFile, studentPage} from '../html/html-report';
+import {feedbackFile, groupPage, studentPage} from '../html/html-report';
 import {summarizeItems} from '../matters';
+import type {CountedWords} from '../matters';
+import {
+  findSharedPart, haveEqualPages, joinEqualGrades, listWithPersonalPart,
+} from '../shared-feedback';
 import {groupText, groupsOf} from './groups';
 import {listed} from './match-students';
-import type {ReportContext} from './report-maker';
+import type {GroupUpload, ReportContext} from './report-maker';
 import {makerInTurn, wholeOf} from './report-maker';
-import {summaryOf} from './summary';
+import {summarizeSharedPart, summaryOf} from './summary';
 import {ZipDirectory, zipEntry, zipOfOneFile} from './zip-parts';
 
 const PAGE = 'feedback.html';
@@ -27,17 +32,29 @@ const UNNUMBERED = /(?<!_\d+)_assignsubmission_/;
 /** 'lovelaceada_1234_5678_log.zip', also with LATE, or with 'anon' and letters for a name. */
 const CANVAS = /^(?:.+_\d+|(?:LATE_)?anon_[A-Za-z0-9]+)_\d+_.+$/s;
 
+const NO_PAGE: CountedWords =
+  ['student gets no page from feedback.zip', 'students get no page from feedback.zip'];
+const ONLY_SHARED: CountedWords = [
+  'student has a personal part that feedback.zip lacks',
+  'students have a personal part that feedback.zip lacks',
+];
+
 /** Both are made only on demand. */
 interface Feedback {
   page(): Uint8Array;
-  grade(): Grade;
+  text(): string;
 }
 
 /** Makes an answer to a file of one kind, by the ending of its name. */
 type Answering = (feedback: Feedback) => Uint8Array;
 
+/** An upload has either one grade, or a group. */
+interface Upload extends Pick<GroupUpload, 'members' | 'files'> {
+  readonly group?: GroupUpload;
+}
+
 interface PlannedAnswer {
-  readonly grade: Grade;
+  readonly upload: Upload;
   readonly name: string;
   readonly answering: Answering;
 }
@@ -69,87 +86,137 @@ function tarredPage({page}: Feedback): Uint8Array {
   return tarOf(PAGE, page());
 }
 
-function commentFile({grade}: Feedback): Uint8Array {
-  return Buffer.from(commentWith(grade()));
+/** No text in the comment can end it. */
+function commentFile({text}: Feedback): Uint8Array {
+  return Buffer.from(`/*\n${text().replaceAll('*/', '* /')}\n*/\n`);
 }
 
 export const feedbackZip = makerInTurn('feedback', function* write(grades, context) {
   const files = fileNamesOf(grades.map(({submission}) => submission));
-  const feedbackFor = (grade: Grade): Feedback => ({
-    grade: () => wholeOf(grade, context),
-    page: () => context.readWritten?.(feedbackFile(files[grades.indexOf(grade)]!)) ??
-      Buffer.from(studentPage(wholeOf(grade, context), context.kit, context)),
-  });
-  const parts = chooseAnswered(grades, context).map(({grade, name, answering}) => ({
-    inputs: [grade, name],
-    make: () => zipEntry(name, answering(feedbackFor(grade))),
+  const feedbackFor = ({members: [grade], group}: Upload): Feedback => {
+    if (group !== undefined) return groupFeedback(group, context);
+    const {page, text} = wholeFeedback(() => wholeOf(grade!, context), context);
+    const written = feedbackFile(files[grades.indexOf(grade!)]!);
+    return {text, page: () => context.readWritten?.(written) ?? page()};
+  };
+  const parts = chooseAnswered(grades, context).map(({upload, name, answering}) => ({
+    inputs: [...upload.members, name, JSON.stringify({...upload.group, members: undefined})],
+    make: () => zipEntry(name, answering(feedbackFor(upload))),
   }));
   if (parts.length > 0) yield ['feedback.zip', {parts, ending: () => new ZipDirectory()}];
 });
 
-/** Tells who gets no page. It makes no page, so it is quick. */
+function wholeFeedback(makeGrade: () => Grade, context: ReportContext): Feedback {
+  return {
+    page: () => Buffer.from(studentPage(makeGrade(), context.kit, context)),
+    text: () => pageInWords(makeGrade(), seen => summaryOf(seen, {showsTotal: true})),
+  };
+}
+
+function groupFeedback(group: GroupUpload, context: ReportContext): Feedback {
+  const withTexts = {...group, members: group.members.map(member => wholeOf(member, context))};
+  if (haveEqualPages(group)) return wholeFeedback(() => joinEqualGrades(withTexts), context);
+  const shared = findSharedPart(withTexts);
+  return {
+    page: () => Buffer.from(groupPage(shared, context)),
+    text: () => pageInWords(shared, summarizeSharedPart),
+  };
+}
+
+/** Tells who gets no page, or only a part of it. It makes no page, so it is quick. */
 export function chooseAnswered(
   all: readonly Grade[], context: ReportContext,
 ): readonly PlannedAnswer[] {
   const grades = releasedOf(all).filter(grade => grade.handedInNothing !== true);
-  const namesOf = ({submission}: Grade): readonly string[] =>
-    context.uploads?.get(submission) ?? [];
-  const answers = grades.map(grade => planAnswer(grade, namesOf(grade)));
-  const without = grades.filter((_, position) => answers[position] === undefined);
-  const tell = (why: string, some: readonly Grade[]): void => {
-    if (some.length === 0) return;
-    const gist = summarizeItems(some.map(({submission}) => ({submission})),
-      ['student gets no page from feedback.zip', 'students get no page from feedback.zip']);
-    context.tell(`feedback.zip: ${why}: ${listed(some.map(({submission}) => submission))}`, gist);
-  };
-  const odd = without.filter(grade => namesOf(grade).some(name => CANVAS.test(name)));
+  const uploads: readonly Upload[] = [
+    ...grades.map(grade =>
+      ({members: [grade], files: context.uploads?.get(grade.submission) ?? []})),
+    ...(context.groupUploads ?? []).map(group => ({...group, group})),
+  ];
+  // The points that a group shares would give away a member's held grade.
+  const held = uploads.filter(({members}) => members.some(member => member.held !== undefined));
+  const answers = uploads.filter(upload => !held.includes(upload)).flatMap(planAnswer);
+  const answered = listMembers(answers.map(({upload}) => upload));
+  const without = grades.filter(grade => !answered.has(grade));
+  const named = (pattern: RegExp): ReadonlySet<Grade> =>
+    listMembers(uploads.filter(({files}) => files.some(name => pattern.test(name))));
+  const [ofCanvas, unnumbered, withHeld] = [named(CANVAS), named(UNNUMBERED), listMembers(held)];
+  const tell = (why: string, some: readonly Grade[]): void =>
+    tellMatter(context, why, some, NO_PAGE);
+  tell('no page for these, because a partner\'s grade is held back. Send them their page in ' +
+    'feedback/', without.filter(grade => withHeld.has(grade)));
+  const unexplained = without.filter(grade => !withHeld.has(grade));
   tell('no page for these, because Canvas would show it as a file of their kind, such as a ' +
-    'PDF. Send them their page in feedback/', odd);
+    'PDF. Send them their page in feedback/', unexplained.filter(grade => ofCanvas.has(grade)));
   tell('Moodle drops the page of a folder without a number. Send these their page in feedback/',
-    grades.filter(grade => namesOf(grade).some(name => UNNUMBERED.test(name))));
-  if (without.length === grades.length) {
-    if (grades.length > odd.length) {
-      context.tell('feedback.zip: not written, because nothing that was graded is named as in ' +
-        'a download of Canvas or Moodle. grades.csv has the name of each student\'s page');
-    }
-    return [];
+    grades.filter(grade => unnumbered.has(grade)));
+  const others = unexplained.filter(grade => !ofCanvas.has(grade));
+  if (answers.length > 0 || held.length > 0) tellMissing(others, context);
+  else if (others.length > 0) {
+    context.tell('feedback.zip: not written, because nothing that was graded is named as in ' +
+      'a download of Canvas or Moodle. grades.csv has the name of each student\'s page');
   }
-  const others = without.filter(grade => !odd.includes(grade));
+  tellPersonalParts(answers, context);
+  return answers;
+}
+
+function listMembers(uploads: readonly Upload[]): ReadonlySet<Grade> {
+  return new Set(uploads.flatMap(({members}) => members));
+}
+
+function tellMatter(
+  context: ReportContext, why: string, grades: readonly Grade[], words: CountedWords,
+): void {
+  if (grades.length === 0) return;
+  const gist = summarizeItems(grades.map(({submission}) => ({submission})), words);
+  context.tell(`feedback.zip: ${why}: ${listed(grades.map(({submission}) => submission))}`, gist);
+}
+
+function tellMissing(grades: readonly Grade[], context: ReportContext): void {
   const hasLatestLab = ({labs}: Grade): boolean =>
     labs.some(({lab}) => context.latestLabs?.includes(lab) !== false);
   const why = 'no page for these, because nothing of theirs is in this download';
-  tell(why, others.filter(hasLatestLab));
+  tellMatter(context, why, grades.filter(hasLatestLab), NO_PAGE);
   // A student who missed the lab has no page of it to wait for.
-  const missing = others.filter(grade => !hasLatestLab(grade)).map(({submission}) => submission);
+  const missing = grades.filter(grade => !hasLatestLab(grade)).map(({submission}) => submission);
   if (missing.length > 0) context.tell(`feedback.zip: ${why}: ${listed(missing)}`);
-  return answers.filter(answer => answer !== undefined);
+}
+
+function tellPersonalParts(answers: readonly PlannedAnswer[], context: ReportContext): void {
+  const uploads = answers.map(({upload}) => upload);
+  const withOwnFile = listMembers(uploads.filter(({group}) => group === undefined));
+  const members = uploads
+    .flatMap(({group}) => group ?? [])
+    .filter(group => !haveEqualPages(group))
+    .flatMap(listWithPersonalPart)
+    .filter(member => !withOwnFile.has(member));
+  tellMatter(context, 'a group\'s file has only what its members share. These have a personal ' +
+    'part too, so send them their page in feedback/', [...new Set(members)], ONLY_SHARED);
 }
 
 /**
  * Only names of the last download count. Those of another assignment may have the
  * number that somebody else has in this one.
  */
-function planAnswer(grade: Grade, names: readonly string[]): PlannedAnswer | undefined {
-  const folders = names.flatMap(name => MOODLE.exec(name)?.[0] ?? []);
+function planAnswer(upload: Upload): PlannedAnswer | readonly [] {
+  const folders = upload.files.flatMap(name => MOODLE.exec(name)?.[0] ?? []);
   const folder = folders.find(name => name.endsWith('_file')) ?? folders[0];
-  if (folder !== undefined) return {grade, name: `${folder}/${PAGE}`, answering: barePage};
-  const files = names.filter(name => CANVAS.test(name));
+  if (folder !== undefined) return {upload, name: `${folder}/${PAGE}`, answering: barePage};
+  const files = upload.files.filter(name => CANVAS.test(name));
   for (const [ending, answering] of KINDS) {
     const name = files.find(file => ending.test(file));
-    if (name !== undefined) return {grade, name, answering};
+    if (name !== undefined) return {upload, name, answering};
   }
-  return undefined;
+  return [];
 }
 
-/** The page in words, as a comment that no text in it can end. */
-function commentWith(grade: Grade): string {
+function pageInWords(grade: Grade, summarize: (seen: Grade) => string): string {
   const seen = feedbackOf(grade);
-  const text = [
-    summaryOf(seen, {showsTotal: true}),
+  return [
+    summarize(seen),
     ...seen.labs.flatMap(groupsOf).filter(({hasPassed}) => !hasPassed)
       .map(group => `${group.name}: ${group.points} of ${group.pointsMost}\n${groupText(group)}`),
   ].join('\n\n');
-  return `/*\n${text.replaceAll('*/', '* /')}\n*/\n`;
 }
 
 const TAR_BLOCK = 512;

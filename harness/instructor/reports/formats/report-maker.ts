@@ -9,6 +9,7 @@ import type {GradedTexts} from '../../../submission/checksum';
 import type {ExtraKind} from '../../points/extras';
 import type {Grade, LabGrade} from '../../points/grade';
 import type {Policy} from '../../points/policy';
+import type {UsedItem} from '../../points/rubric-use';
 import type {AskedAbout} from '../../exams/ask-submission';
 import type {ClassGrades} from '../../points/class-grades';
 
@@ -22,6 +23,9 @@ export interface ReportContext {
   readonly moodle?: MoodleWorksheet;
   /** Names of files or folders in the folder that was graded, by submission. */
   readonly uploads?: ReadonlyMap<string, readonly string[]>;
+  /** The other uploads of that folder, each of which belongs to more than one grade. */
+  readonly groupUploads?: readonly GroupUpload[];
+  readonly rubric?: readonly UsedItem[];
   /** Questions to ask in person, by submission, if the instructor wants them. */
   readonly questions?: ReadonlyMap<string, AskedAbout>;
   readonly course?: ReportedCourse | undefined;
@@ -50,6 +54,19 @@ export interface ReportContext {
   /** Gets the lines that must be read before an upload. The default is `tell`. */
   warn?(line: string, gist?: MatterGist): void;
   readonly memory?: GivenMarks;
+}
+
+/** A submission of several students who have a grade each. */
+export interface GroupUpload {
+  /** The name of the submission. */
+  readonly name: string;
+  /** The names of its files or folders in the download. */
+  readonly files: readonly string[];
+  readonly members: readonly Grade[];
+  /** In these labs, the work that counts for each member was handed in by all of them. */
+  readonly commonLabs: readonly number[];
+  /** True if a further member has no grade, for example after leaving the class. */
+  readonly hasOutsider: boolean;
 }
 
 /** The marks that earlier gradebooks of these results had. */

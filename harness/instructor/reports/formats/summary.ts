@@ -12,9 +12,10 @@ import type {Grade, LabGrade, Lateness, StaffComment} from '../../points/grade';
 import {datesInWords, daysInWords} from '../../points/lateness';
 import {STAFF_TEXT_LENGTH_MAX} from '../../points/staff-text';
 import {noticesOnBrokenLabs} from '../broken-earlier';
+import {refusalSentences} from '../lab-states';
 import {
-  CLAIM_LENGTH_MAX, NOT_GRADED_YET, adjustmentsInWords, checksumLines, commentInWords,
-  findWorstProblem, remarksOn, suspectLabel, unfinishedLines, withoutRubric,
+  CLAIM_LENGTH_MAX, NOT_GRADED_YET, SHARED_ONLY, adjustmentsInWords, checksumLines,
+  commentInWords, findWorstProblem, remarksOn, suspectLabel, unfinishedLines, withoutRubric,
 } from '../remarks';
 import {oneLine, plainText} from './plain-text';
 
@@ -53,6 +54,16 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
   ]);
 }
 
+/** The same for the part that a group shares, which has no total. */
+export function summarizeSharedPart(shared: Grade): string {
+  const notes = [...refusalSentences(shared), ...adjustmentsInWords(withoutRubric(shared))];
+  return [
+    SHARED_ONLY, '', ...pointsTable(shared), ...brokenLabLines(shared), ...whereToBegin(shared),
+    ...notes.flatMap(note => ['', paragraph(note)]),
+    ...commentLines(shared), ...typeErrorLines(shared),
+  ].join('\n');
+}
+
 function withOverride(
   {override}: Grade, showsTotal: boolean, lines: readonly string[],
 ): string {
@@ -62,14 +73,15 @@ function withOverride(
 }
 
 function pointsByLab(grade: Grade): readonly string[] {
+  return [`${grade.total} of ${grade.pointsMost} points`, '', ...pointsTable(grade)];
+}
+
+function pointsTable(grade: Grade): readonly string[] {
   const rows = [...grade.labs.map(lab => [
     `Lab ${lab.lab}`, oneLine(lab.title, 60), `${lab.points} of ${lab.pointsMost}`, countedRun(lab),
   ]), ...gradedExtras(grade).map(({heading, title, points, pointsMost, result}) =>
     [heading, title.toLowerCase(), `${points} of ${pointsMost}`, paragraph(result)])];
-  return [
-    `${grade.total} of ${grade.pointsMost} points`, '',
-    ...alignColumns(rows, ['left', 'left', 'right', 'left']),
-  ];
+  return alignColumns(rows, ['left', 'left', 'right', 'left']);
 }
 
 /** An older grading names no lab, and the table of points says all that it knows. */

@@ -38,6 +38,7 @@ export interface ClassView {
   readonly courseName: string | undefined;
   readonly kit: string;
   readonly matters: readonly Matter[];
+  readonly rubric?: ReportContext['rubric'];
   /** The page opens on these labs. */
   readonly latestLabs: readonly number[];
   /** Only while a run is under way. */
@@ -68,7 +69,7 @@ export function viewOf(
   const common = isWeak ? flagsOf(run[0]!).filter(({kind}) => kind === 'sandbox') : [];
   const latest = latestLabs.filter(lab => labs.has(lab));
   return {
-    courseName: course?.name, kit, matters,
+    courseName: course?.name, kit, matters, rubric: context.rubric,
     latestLabs: latest.length > 0 ? latest : [...labs.keys()],
     entries: grades.map((grade, position) => ({
       grade, file: files[position] ?? '', distinction: distinctions.get(grade),

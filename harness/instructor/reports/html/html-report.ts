@@ -25,7 +25,7 @@ import {mistakePage} from './class/mistake-page';
 import type {Progress} from './class/progress-part';
 import {hasRunForClass, runPage} from './class/run-page';
 import {SubmittedCode} from './code/submitted-code';
-import {feedbackPage, staffPage} from './student/student-page';
+import {feedbackPage, sharedPage, staffPage} from './student/student-page';
 import type {PageSetting} from './student/student-page';
 
 type ReportFile = readonly [string, string | LazyFile];
@@ -92,6 +92,13 @@ export function studentPage(
   grade: Grade, kit: string, context: Pick<ReportContext, 'course' | 'readFiles'> = {},
 ): string {
   return feedbackPage(grade, pageSetting({...context, kit}));
+}
+
+/** The page of a group whose members' own pages differ. @param shared is their shared part. */
+export function groupPage(
+  shared: Grade, context: Pick<ReportContext, 'kit' | 'course' | 'readFiles'>,
+): string {
+  return sharedPage(shared, pageSetting(context));
 }
 
 /** @param file as file-names.ts names a submission. */

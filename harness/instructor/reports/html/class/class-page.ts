@@ -19,6 +19,7 @@ import {mistakeList} from './mistake-list';
 import {overviewPart} from './overview-part';
 import {progressPart} from './progress-part';
 import {RENEWAL_SCRIPT} from './renewal-script';
+import {rubricPart} from './rubric-part';
 import {uploadBox} from './upload-box';
 
 export interface ClassScope {
@@ -48,7 +49,7 @@ export function classPage(view: ClassView, scope: ClassScope): string {
     controls: html`<a class="button" id="find" href="#submissions">Find a student</a>`,
     main: html`<h1>${headline}</h1>
 <p class="lead">${details}</p>${progressPart(progress)}
-<div class="answers">${mistakeList(view, scope)}
+<div class="answers"><div>${mistakeList(view, scope)}${rubricPart(view, scope)}</div>
 <div>${pointsChart(view, scope)}${uploadBox(view, scope)}</div></div>
 <section aria-labelledby="submissions"><div class="table-head"><h2 id="submissions"
 >All submissions</h2>${filters(view, scope.lab)}</div>

@@ -38,6 +38,9 @@ const MISTAKES = `
   .mistakes > li { flex-wrap: wrap; }
   .mistakes .row { flex-basis: 100%; padding-left: 58px; }
 }
+.answers #rubrics h2 { margin-top: 20px; }
+.items .number { width: 4.5rem; white-space: nowrap; }
+.items td:last-child { overflow-wrap: anywhere; white-space: pre-wrap; }
 .excerpts { display: grid; gap: 16px; margin-top: 16px; align-items: start;
   grid-template-columns: repeat(auto-fit, minmax(min(100%, 620px), 1fr)); }
 .excerpt { padding-bottom: 8px; border: 1px solid var(--line); border-radius: 10px;

@@ -13,7 +13,7 @@ import type {Grade, LabGrade} from '../../../points/grade';
 import {feedbackOf} from '../../feedback';
 import type {ReportContext} from '../../formats/report-maker';
 import {refusalSentences} from '../../lab-states';
-import {NOT_GRADED_YET, findWorstProblem} from '../../remarks';
+import {NOT_GRADED_YET, SHARED_ONLY, findWorstProblem} from '../../remarks';
 import {staffReplayCommand} from '../../staff-replay';
 import {nameForStaff, nameOf, shortLabName} from '../class-view';
 import type {Entry} from '../class-view';
@@ -28,7 +28,7 @@ import {brokenLabNotices, isOfNewest, labTab} from './lab-tab';
 import type {Reader} from './reader';
 import {STUDENT_SCRIPT} from './student-script';
 import {STUDENT_STYLE} from './student-style';
-import {totalTab} from './total-tab';
+import {detailsTab, totalTab} from './total-tab';
 
 export interface PageSetting extends Pick<ReportContext, 'kit' | 'course'> {
   readonly code: SubmittedCode;
@@ -82,8 +82,27 @@ ${pointsText(unseenPoints)} further points. The points on this page are without 
   });
 }
 
-function gradeTabs(grade: Grade, reader: Reader, {code}: PageSetting): readonly Tab[] {
-  const labTabs = grade.labs.map(lab => {
+/** A group's shared part has no total, so the last tab has only details. */
+export function sharedPage(shared: Grade, setting: PageSetting): string {
+  const seen = feedbackOf(shared);
+  const reader = {...STUDENT, studentName: nameOf(seen)};
+  const details = {id: 'details', label: 'Details', content: detailsTab(seen)};
+  return framePage(seen, setting, {
+    title: `Feedback: ${nameOf(seen)}`,
+    notices: [html`<li>${SHARED_ONLY}</li>`, ...listNotices(seen, [])],
+    tabs: [...labTabs(seen, reader, setting), details],
+  });
+}
+
+function gradeTabs(grade: Grade, reader: Reader, setting: PageSetting): readonly Tab[] {
+  const total = {
+    id: 'total', label: `Total · ${pointsText(grade.total)}`, content: totalTab(grade, reader),
+  };
+  return [...labTabs(grade, reader, setting), total];
+}
+
+function labTabs(grade: Grade, reader: Reader, {code}: PageSetting): readonly Tab[] {
+  return grade.labs.map(lab => {
     const hasComments = grade.comments?.some(comment => comment.lab === lab.lab) === true;
     const points = pointsText(settledPoints(grade, lab.lab) ?? lab.points);
     const mark = html`<span class="accent" role="img" aria-label="with comments"> ●</span>`;
@@ -93,10 +112,6 @@ function gradeTabs(grade: Grade, reader: Reader, {code}: PageSetting): readonly 
       content: labTab(grade, lab, {reader, code: code.ofLab(grade, lab)}),
     };
   });
-  const total = {
-    id: 'total', label: `Total · ${pointsText(grade.total)}`, content: totalTab(grade, reader),
-  };
-  return [...labTabs, total];
 }
 
 function framePage(grade: Grade, {kit, course}: PageSetting, parts: {
@@ -105,7 +120,7 @@ function framePage(grade: Grade, {kit, course}: PageSetting, parts: {
 }): string {
   const {title, back = NOTHING, controls, notices, tabs} = parts;
   const opening = findOpeningLab(grade);
-  const openingId = opening === undefined ? 'total' : `lab-${opening.lab}`;
+  const openingId = opening === undefined ? tabs[0]!.id : `lab-${opening.lab}`;
   const look = ({id}: Tab): string => (id === openingId ? 'tab opening' : 'tab');
   const links = tabs.map(tab => html`<a class="${look(tab)}" href="#${tab.id}">${tab.label}</a>`);
   const sections = tabs.map(tab =>

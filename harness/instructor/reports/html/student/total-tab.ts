@@ -31,6 +31,14 @@ ${notesWithoutTab(grade)}${typeErrors(grade)}${gradedFiles(grade)}${howItWasGrad
 </div>`;
 }
 
+/** This tab replaces the total on the page that a group shares. */
+export function detailsTab(shared: Grade): Content {
+  const marks = gradedExtras(shared).map(({heading, points, pointsMost, result}) =>
+    staffNote(`${heading}: ${pointsText(points)} of ${pointsText(pointsMost)}`, result));
+  return html`<div class="story"><h2>Details</h2>${marks}${notesWithoutTab(shared)}
+${typeErrors(shared)}${shared.digest === '' ? NOTHING : gradedFiles(shared)}</div>`;
+}
+
 /** The labs' tabs tell of caps, adjustments and comments, and refusals are above all tabs. */
 function listRemarks({adjustments: _adjustments, comments: _comments, ...grade}: Grade): string[] {
   const refusals = refusalSentences(grade);

@@ -1,0 +1,132 @@
+/** A group's upload keeps its file in feedback.zip, and the file has nothing personal. */
+import {expect} from 'chai';
+import {strToU8, unzipSync, zipSync} from 'fflate';
+import fs from 'node:fs';
+import sinon from 'sinon';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+import {COMMENT, expectSaved, onLine, TrialPage} from './trial-page';
+
+const MOODLE_FOLDER = 'Team 1_77_assignsubmission_file';
+const PLATFORMS = [
+  {kind: 'a file on Canvas', name: 'lovelaceada_4100', file: 'lovelaceada_4100_71_log.ts'},
+  {kind: 'a zip on Canvas', name: 'lovelaceada_4100', file: 'lovelaceada_4100_71_work.zip'},
+  {kind: 'a folder on Moodle', name: MOODLE_FOLDER, file: `${MOODLE_FOLDER}/log.ts`},
+];
+const SHARED_ONLY = 'feedback that your whole group shares';
+const TOTAL = /Total ·|^[\d.]+ of \d+ points$/m;
+
+for (const {kind, name, file} of PLATFORMS) {
+  describe(`the feedback for a pair that has handed in ${kind}`, () => {
+    let trial: TrialCourse;
+    beforeEach(() => {
+      tickOnEachLook();
+      trial = new TrialCourse({formats: ['feedback'], quiz: {points: 20}});
+      trial.reports = ['html'];
+    });
+    afterEach(() => {
+      sinon.restore();
+      trial.remove();
+    });
+
+    const report = (): Promise<string> => printedBy(() => reportCourse(trial.open()));
+    const adjust = (student: string, points: string, reason: string): Promise<string> =>
+      printedBy(() => adjustPoints(trial.open(), {student, part: '1', points, reason}));
+    const matter = (): string =>
+      statusLines(trial.open()).filter(line => line.includes('feedback.zip')).join('\n');
+
+    async function gradePair(day = 0): Promise<void> {
+      const code = strToU8('// 7\nconst a = 1;\nconst b = 2;\n');
+      trial.write(`lab1/${file}`, file.endsWith('.zip') ? zipSync({'log.ts': code}) : code);
+      const roster = trial.write('roster.csv', `file,id\n${name},s100\n${name},s101\n`);
+      await trial.grade(1, 'lab1', {roster, at: handedInOn(day)});
+    }
+
+    function readFeedback(): string {
+      const zip = fs.readFileSync(trial.at('course/results/feedback.zip'));
+      const files = Object.values(unzipSync(zip));
+      expect(files).to.have.length(1);
+      const content = file.endsWith('.zip') ? unzipSync(files[0]!)['feedback.html'] : files[0];
+      return String(Buffer.from(content!));
+    }
+
+    it('is their whole page if both have the same marks, in any order', async () => {
+      await gradePair();
+      await adjust('s100', '-1', 'Vague names');
+      await adjust('s101', '-0.5', 'Dead code');
+      await adjust('s100', '-0.5', 'Dead code');
+      await adjust('s101', '-1', 'Vague names');
+      expect(readFeedback()).to.include('Vague names').and.include('Dead code').and.match(TOTAL);
+      expect(readFeedback()).not.to.include(SHARED_ONLY);
+      expect(matter()).to.equal('');
+    });
+
+    it('has only the marks of both, and status names the member with more', async () => {
+      await gradePair();
+      for (const student of ['s100', 's101']) await adjust(student, '-1', 'Vague names');
+      await adjust('s101', '-2', 'Absent from the review');
+      await adjust('s101', '0', 'Come and see me');
+      expect(readFeedback()).to.include('Vague names').and.include(SHARED_ONLY);
+      expect(readFeedback()).not.to.match(/Absent from|Come and see|\b4 of 10/);
+      expect(readFeedback()).not.to.match(TOTAL);
+      expect(matter()).to.include('personal part').and.include('Ben').and.not.include('Ada');
+    });
+
+    it('keeps an item of the rubric that the two have on different lines', async () => {
+      await gradePair();
+      const page = new TrialPage(trial);
+      expectSaved(page.add('Ada', onLine(2), {value: 'Unused constant', points: '-1'}));
+      expectSaved(page.add('Ben', onLine(3), {value: 'Unused constant', points: '-1'}));
+      expectSaved(page.add('Ben', COMMENT, 'Come and see me'));
+      await page.writeReports();
+      expect(readFeedback()).to.match(/\(−1\)\.<\/b> <span\s*>Unused constant|constant \(-1\)/);
+      expect(readFeedback()).not.to.match(/log\.ts:[23]|Come and see/);
+    });
+
+    it('stays the same whatever else is true of one member', async () => {
+      await gradePair(2);
+      await adjust('s100', '0', 'Come and see me');
+      const before = readFeedback();
+      trial.write('course/exam/points.csv', 'id,right,questions\ns100,9,10\ns101,4,10\n');
+      trial.handIn('lab2/s100+s102', 3);
+      trial.handIn('lab2/s101', 3);
+      await trial.grade(2, 'lab2');
+      await gradePair(2);
+      trial.edit({students: {
+        s100: {excusedDays: 2, override: {points: 17, why: 'She was ill'}},
+        s101: {labs: {1: {extraDays: 1}}, excused: [3]},
+      }});
+      await report();
+      expect(trial.gradebook()['s100']).to.match(/,17$/);
+      expect(readFeedback()).to.equal(before);
+      expect(matter()).to.include('Ada').and.include('Ben');
+    });
+
+    it('leaves out a lab in which one member\'s own resubmission counts', async () => {
+      await gradePair();
+      trial.handIn('mail/s101', 9);
+      await trial.grade(1, 'mail/s101', {at: handedInOn(0).replace('T11:00', 'T11:30')});
+      expect(readFeedback()).to.include(SHARED_ONLY).and.not.match(/\b[79] of 10/);
+    });
+
+    it('has no marks once the partner has left the class', async () => {
+      await gradePair();
+      await adjust('s100', '0', 'Come and see me');
+      trial.write('course/students.csv', trial.read('students.csv').replace(/^Ben .*\r\n/m, ''));
+      await report();
+      expect(readFeedback()).to.include('7 of 10').and.not.include('Come and see');
+    });
+
+    it('is not written while one member\'s grade is held', async () => {
+      trial.handIn('lab2/s101', 3);
+      await trial.grade(2, 'lab2');
+      await gradePair();
+      trial.edit({students: {s101: {held: 'A hearing'}}});
+      await report();
+      expect(fs.existsSync(trial.at('course/results/feedback.zip'))).to.equal(false);
+      expect(matter()).to.match(/partner's grade is held back.*Ada/);
+    });
+  });
+}
