@@ -9,6 +9,9 @@ import os from 'node:os';
 import readline from 'node:readline/promises';
 import {EXIT} from '../../cli/exit-codes';
 import {leave, print} from '../../cli/leave';
+import {
+  describeCarriedRubric, readCarriedRubric, recordCarriedRubric,
+} from '../course-folder/carried-rubric';
 import {readStudentsFile} from '../course-folder/class-list';
 import {openCourse, PLATFORMS} from '../course-folder/course';
 import {refuseUsedFolder, writeNewCourse} from '../course-folder/new-course';
@@ -123,6 +126,7 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   const {name, platform, students, from} = options;
   const lastYear = from === undefined ? undefined : readLastYear(from);
   const old = from === undefined || lastYear !== undefined ? undefined : readOldResults(from);
+  const rubric = lastYear && readCarriedRubric(from!);
   const policy = policyFor(options, (lastYear ?? old)?.policy);
   const paths = writeNewCourse(folder, {
     ...lastYear?.settings,
@@ -134,11 +138,13 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   if (lastYear !== undefined) copyOwnPages(from!, paths.folder);
   if (old !== undefined) takeOverResults(paths, old);
   if (students !== undefined) fs.writeFileSync(paths.studentsFile, readGivenFile(students, 'list'));
+  if (rubric !== undefined) recordCarriedRubric(paths.folder, rubric);
   const count = readStudentsFile(paths.studentsFile).members.length;
   print(`The course is in ${folder}: course.json, tests/, and students.csv with ` +
     `${counted(count, 'student')}. Keep it private: course.json has the secret of hidden seeds.`);
   for (const note of notesOnOrigin(options, lastYear !== undefined)) print(note);
   for (const note of notesOnCopiedPages(paths.folder)) print(note);
+  if (rubric !== undefined) for (const line of describeCarriedRubric(rubric)) print(line);
   if (old === undefined) {
     if (dueDatesIn(policy).length === 0) print(`Due dates go into course.json: ${DUE_EXAMPLE}`);
     const cap = policy.safety?.labAtMost ?? 1;
