@@ -5,8 +5,9 @@ import type {Browser, Locator, Page} from 'playwright-core';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
 import {WITHOUT_LATE_APIS, pressWhileComposing} from '../grade/reports/html/like-safari';
 import {OpenedCourse} from './opened-course';
+import {handedInOn} from './trial-course';
 import type {TrialCourse} from './trial-course';
-import {COMMENT, TrialPage} from './trial-page';
+import {COMMENT, REVIEW_MARK, TrialPage} from './trial-page';
 import {gradeOfStudent, makeGradedTrial, readReviews} from './trial-sheet';
 
 const MARKUP = '<img src=x onerror=alert(1)> & <b>bold</b>';
@@ -129,6 +130,29 @@ describe('marking on the page', () => {
     expect(comments('s100')).to.have.members(['Vague name', 'log.ts:2 And unused.']);
     expect(gradeOfStudent(trial, 's101').adjustments?.map(({points}) => points))
       .to.deep.equal([-2]);
+    expect(incidents).to.deep.equal([]);
+  });
+
+  it('says that an edit will join two items, and shows the reason of a mark', async () => {
+    const colleague = new TrialPage(trial);
+    colleague.add('Ben', COMMENT, {value: 'Vague name', points: '-0.5'});
+    colleague.add('Ada', COMMENT, {value: 'Unclear name', points: '-1'});
+    colleague.set('Ada', REVIEW_MARK, {value: '4', reason: 'Repeats itself'});
+    await open('submissions/s100.html');
+    await press('m', '3', 'Enter');
+    await sees(entry('Code review'), 'Saved.');
+    expect(await page.getByLabel('Reason for Code review').inputValue()).to.equal('Repeats itself');
+    await entry('Rubric').getByRole('button', {name: 'Edit'}).last().click();
+    const editor = entry('Rubric item').last();
+    await editor.locator('textarea').fill('Vague name');
+    await editor.getByLabel('Points').fill('-0,5');
+    await sees(editor, 'Saving joins this item with an equal one, which 1 student has.');
+    expect(await violationsOf(page)).to.deep.equal([]);
+    await page.screenshot({path: '/tmp/join137.png'});
+    await click(editor, 'Join the two items');
+    await entry('Rubric').getByRole('checkbox', {name: /Vague name/, checked: true}).waitFor();
+    expect(await entry('Rubric').getByRole('checkbox').count()).to.equal(1);
+    expect(gradeOfStudent(trial, 's100').total).to.equal(10.5);
     expect(incidents).to.deep.equal([]);
   });
 
@@ -285,6 +309,33 @@ describe('marking on the page', () => {
 
     expect(comments('s100')).to.have.members(['Theirs.\nMine.', 'log.ts:2 Plain.']);
     expect(incidents).to.deep.equal([]);
+  });
+
+  it('shows all changes of a resubmission, with the old and new number of each line', async () => {
+    const resubmit = async (points: number, lines: readonly string[]): Promise<void> => {
+      trial.handIn('lab1/s101', points);
+      const file = trial.write('lab1/s101/log.ts', `// ${points}\n${lines.join('\n')}\n`);
+      fs.utimesSync(file, new Date(handedInOn(0)), new Date(handedInOn(0)));
+      await trial.grade(1, 'lab1/s101');
+    };
+    const lines = Array.from({length: 60}, (_, n) => `const a${n} = ${n};`);
+    await resubmit(7, lines);
+    new TrialPage(trial).add('Ben', COMMENT, {value: 'Vague names', points: '-1'});
+    await resubmit(8, ['// New', ...lines.map(line => line.replace(/ (\d5);/, ' -$1;'))]);
+    await open('submissions/s101.html');
+    const row = (text: string): Locator => page.locator('.code-changes tr', {hasText: text});
+    await row('a55 = -55').waitFor();
+    expect(await row('a55').locator('td').allTextContents()).to.deep.equal(
+      ['57', '', '-const a55 = 55;', '', '58', '+const a55 = -55;']);
+    const [box, last] = [await page.locator('.code-changes').boundingBox(),
+      await row('a57').boundingBox()];
+    expect(last!.y + last!.height).to.be.at.most(box!.y + box!.height);
+    expect(await violationsOf(page)).to.deep.equal([]);
+
+    await open('lab-1.html');
+    await sees(page.locator('#rubrics'), 'Vague names');
+    new TrialPage(trial).add('Ada', COMMENT, {value: 'Dead code', points: '-2'});
+    await sees(page.locator('#rubrics'), 'Dead code');
   });
 
   it('keeps text over the end of the command, and settles it after a resubmission', async () => {

@@ -45,22 +45,35 @@ function doubtBox(
     ...row.choices.map(choice => actButton(choice.label, () => settle(choice)))));
   return textTag('div', {className: 'question', role: 'group', ariaLabel: `To settle: ${label}`},
     textTag('p', {}, name, ': ', text),
-    kind === 'other submission' ? changesFold(subject, session) : '',
-    ...lines);
+    ...lines,
+    kind === 'other submission' ? changesFold(subject, session) : '');
 }
 
 /** The class's page may have many of these folds, so each asks for its lines when it is opened. */
 function changesFold(subject: SubjectKey, session: Session): HTMLElement {
-  const lines = textTag('pre', {className: 'code-changes', tabIndex: 0});
+  const lines = textTag('div', {className: 'code-changes'});
   const fold = textTag('details', {open: subject === session.marks?.key},
     textTag('summary', {}, 'What changed in the code'), lines);
   fold.ontoggle = () => void fetchChanges(subject).then(
-    changes => lines.replaceChildren(...changes.flatMap(drawChange)),
+    changes => lines.replaceChildren(...changes.map(drawChange)),
     (error: Error) => lines.replaceChildren(error.message));
   return fold;
 }
 
-function drawChange({title, lines}: CodeChange): readonly HTMLElement[] {
-  const drawn = lines.map(line => textTag(TAGS_BY_SIGN[line.charAt(0)] ?? 'span', {}, line));
-  return [textTag('b', {}, title), ...drawn];
+/** Marks name the old lines, and the code beside them has the new ones, so a line has both. */
+function drawChange({title, lines, start}: CodeChange): HTMLElement {
+  if (start === undefined) return textTag('p', {}, textTag('b', {}, title));
+  const headings = ['Old', 'New', title].map(text => textTag('th', {scope: 'col'}, text));
+  const body = textTag('tbody', {translate: false});
+  let {before, now} = start;
+  for (const line of lines) {
+    const tag = TAGS_BY_SIGN[line.charAt(0)] ?? 'span';
+    const cells = [
+      tag === 'ins' ? '' : String(before++),
+      tag === 'del' ? '' : String(now++),
+      textTag(tag, {}, line),
+    ];
+    body.append(textTag('tr', {}, ...cells.map(cell => textTag('td', {}, cell))));
+  }
+  return textTag('table', {}, textTag('thead', {}, textTag('tr', {}, ...headings)), body);
 }

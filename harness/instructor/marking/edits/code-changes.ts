@@ -54,9 +54,21 @@ function compareSubmissions(
 function compareFile(file: string, before: string, now: string): readonly CodeChange[] {
   const options = {context: 2, maxEditLength: CHANGED_LINES_MAX, stripTrailingCr: true};
   const patch = structuredPatch('', '', before, now, '', '', options);
-  if (patch === undefined) return [makeNote(`${file} has too many changes to show.`)];
-  return patch.hunks.map(({newStart, lines}) =>
-    ({title: `${file}:${newStart}`, lines: lines.filter(line => !line.startsWith('\\'))}));
+  if (patch === undefined) {
+    const title = `${file} has too many changes to compare, so both versions are shown whole.`;
+    const lines = [...signLines('-', before), ...signLines('+', now)];
+    return [{title, lines, start: {before: 1, now: 1}}];
+  }
+  return patch.hunks.map(({oldStart, newStart, lines}) => ({
+    title: `${file}:${newStart}`,
+    lines: lines.filter(line => !line.startsWith('\\')),
+    start: {before: oldStart, now: newStart},
+  }));
+}
+
+function signLines(sign: '+' | '-', text: string): readonly string[] {
+  if (text === '') return [];
+  return text.replace(/\r?\n$/, '').split(/\r?\n/).map(line => sign + line);
 }
 
 function makeNote(title: string): CodeChange {

@@ -94,7 +94,7 @@ export type EntryAddress = EntryPlace & {readonly id?: string};
 export interface EntryValue {
   /** A text, or a number such as '-0.5'. It is empty if the entry is not set. */
   readonly value: string;
-  /** Only an adjustment has a reason. */
+  /** An adjustment has a reason. A column's mark may have one, and keeps it if this is absent. */
   readonly reason?: string;
   /** A comment that is saved with points becomes an item of the rubric. */
   readonly points?: string;
@@ -163,6 +163,8 @@ export interface CodeChange {
   readonly title: string;
   /** Each line begins with '+', '-' or a space. */
   readonly lines: readonly string[];
+  /** The number of the first line, in the code that was marked and in today's. A note has none. */
+  readonly start?: {readonly before: number; readonly now: number};
 }
 
 export interface Setting extends EntryValue {
@@ -170,6 +172,8 @@ export interface Setting extends EntryValue {
   readonly subject: SubjectKey;
   readonly address: EntryAddress;
   readonly seen: Seen;
+  /** True if this takes back a removal, so that it is no new entry for the group. */
+  readonly isPutBack?: boolean;
 }
 
 /** Gives a student an item of the rubric, or takes all its uses away. */
@@ -192,7 +196,7 @@ export interface Settling {
 }
 
 export type Edit = (Setting | Ticking | Settling) & {
-  /** True if the partners get it too. One whose entry has another value keeps that. */
+  /** True if the partners get a new entry too, and if an edit reaches the entry's twins. */
   readonly isForGroup?: boolean;
   /** The page draws 8 to 64 letters, digits or hyphens. It sends the same id when it retries. */
   readonly id: string;
