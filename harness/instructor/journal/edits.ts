@@ -39,8 +39,18 @@ export interface Owner {
   readonly mistake?: string;
 }
 
+/** Says for whom a student's version was meant. Kits before 0.8.0 wrote none of this. */
+export interface Origin {
+  /** The versions that one save made for a whole group share this id. Confirming one keeps it. */
+  readonly together?: string | undefined;
+  /** True if the marker has left out a partner on purpose. */
+  readonly isPersonal?: boolean;
+  /** True if the item's box has removed this use. Ticking the box again brings it back. */
+  readonly isUnticked?: true;
+}
+
 /** A new version of one entry. */
-export interface Change extends Owner, Topic, Content {
+export interface Change extends Owner, Topic, Content, Origin {
   readonly id: string;
   /** The versions that its author saw, and all before them, since an undo may break the chain. */
   readonly replaces?: readonly string[] | undefined;

@@ -10,7 +10,7 @@ import type {Edit} from '../journal/edits';
 import type {FoundStudent} from '../people/find-student';
 import {nameList} from '../people/name-list';
 import type {ClassGrades} from '../points/class-grades';
-import {agree} from '../points/entries';
+import {listCountingIds} from '../points/entries';
 import type {Entry} from '../points/entries';
 import {oneLine} from '../reports/formats/plain-text';
 import {signed} from '../reports/remarks';
@@ -70,7 +70,7 @@ function setColumn(changes: Changes, target: Target, line: AdjustLine): readonly
   const {points: {points, reason}, isFromList} = line;
   const entry = changes.grades.entries.at(target);
   const seen = entry && (isFromList ? listCountingIds(entry) : entry.seen);
-  changes.set({...target, seen}, {text: reason, points});
+  changes.set({...target, seen}, {text: reason || (entry?.text ?? ''), points});
   if (entry === undefined || entry.rivals.length === 0 || isFromList) return [];
   return [`This replaces all sides of a dispute: ${describeDispute(changes.grades, entry)}`];
 }
@@ -90,13 +90,6 @@ function addPoints(changes: Changes, target: Target, line: AdjustLine): readonly
 function isOutdated({grades, studentByPerson}: Changes, entry: Entry): boolean {
   const student = studentByPerson.get(entry.subject);
   return student !== undefined && findOutdatedMark(grades, student, entry) !== undefined;
-}
-
-/** Leaves out the other sides of a dispute, so that they stay listed. */
-function listCountingIds({history, seen, parts}: Entry): readonly string[] {
-  return history
-    .filter(version => seen.includes(version.id) && (version.isAdded || agree(version, parts[0]!)))
-    .map(({id}) => id);
 }
 
 function warnOfRepeats(lines: readonly AdjustLine[], {entries}: ClassGrades): readonly string[] {

@@ -7,15 +7,16 @@
 import {definedFields} from '../../host/json';
 import {newActAfter, newActId} from '../journal/acts';
 import type {ActLine, StudentReference} from '../journal/acts';
-import type {Change, Content, Edit, Owner, Place} from '../journal/edits';
+import type {Change, Content, Edit, Origin, Owner, Place} from '../journal/edits';
 import type {ClassGrades} from '../points/class-grades';
-import {listLineage, RUBRIC} from '../points/entries';
+import {agree, compareActs, listLineage, RUBRIC} from '../points/entries';
 import type {Address, Entry, Side, Subject, Version} from '../points/entries';
+import {findTogetherIdOfSide} from '../points/made-together';
 import {STAFF_TEXT_LENGTH_MAX} from '../points/staff-text';
 import {oneLine} from '../reports/formats/plain-text';
 import {makeBasis} from './mark-basis';
 import type {SeenWork} from './mark-basis';
-import {listSheetStudents, referToStudent} from './sheet-students';
+import {listMembers, listSheetStudents, referToStudent} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
 
 /** An entry is a target, too. A target without `seen` gets a first version. */
@@ -23,11 +24,13 @@ export interface Target extends Address {
   readonly seen?: readonly string[] | undefined;
   /** The student's name in the journal, if the caller has it already. */
   readonly who?: StudentReference | undefined;
+  readonly origin?: Origin | undefined;
 }
 
 export class Changes {
   readonly list: Change[] = [];
   readonly studentByPerson: ReadonlyMap<Subject, SheetStudent>;
+  private readonly madeBySubject = new Map<Subject, readonly Change[]>();
 
   constructor(readonly grades: ClassGrades) {
     this.studentByPerson = new Map(listSheetStudents(grades).map(own => [own.person, own]));
@@ -48,8 +51,9 @@ export class Changes {
   /** Confirms an entry for the work that the marker saw, and decides its dispute for one side. */
   keep(entry: Entry, work?: SeenWork, side: Side = entry): Change {
     if (side.isRemoved) return this.remove(entry);
-    if (entry.item === undefined) return this.set(entry, side, work);
-    return this.use({...entry, item: entry.item}, side.place, work);
+    const target = {...entry, origin: {together: findTogetherIdOfSide(side)}};
+    if (entry.item === undefined) return this.set(target, side, work);
+    return this.use({...target, item: entry.item}, side.place, work);
   }
 
   /** Adds points to whatever an adjustment or a column has, so this never opens a dispute. */
@@ -62,10 +66,11 @@ export class Changes {
   use(
     target: Omit<Target, 'kind'> & {readonly item: string}, place?: Place, work?: SeenWork,
   ): Change {
-    const {history = []} = this.grades.entries.find(RUBRIC, target.item) ?? {};
-    const first = history.find(({id}) => id === target.item) ?? history[0];
+    const item = this.chooseTwin(target) ?? target.item;
+    const {history = []} = this.grades.entries.find(RUBRIC, item) ?? {};
+    const first = history.find(({id}) => id === item) ?? history[0];
     if (first !== undefined && this.list.every(({id}) => id !== first.id)) this.repeat(first);
-    return this.push({...target, kind: 'use'}, {text: '', ...definedFields({place})}, work);
+    return this.push({...target, item, kind: 'use'}, {text: '', ...definedFields({place})}, work);
   }
 
   /** Changes nothing, but keeps a version if the act that made it is undone, in any clone. */
@@ -79,8 +84,36 @@ export class Changes {
   }
 
   toAct(details: Omit<Edit, 'changes'>): ActLine & Edit {
-    const edit = {...details, changes: this.list};
+    const purposeByChange = new Map([...this.madeBySubject].flatMap(([subject, made]) =>
+      made.map(change => [change, this.findPurpose(subject, change)] as const)));
+    const changes = this.list.map(change => ({...purposeByChange.get(change), ...change}));
+    const edit = {...details, changes};
     return Object.assign(newActAfter(this.grades.acts, {type: 'edit', ...edit}), edit);
+  }
+
+  /** A change is personal if the student has a partner who does not get the same in this act. */
+  private findPurpose(subject: Subject, change: Change): Origin {
+    if (typeof subject === 'string') return {};
+    const student = this.studentByPerson.get(subject);
+    const members = student === undefined ? [] : listMembers(this.grades, student, change.lab);
+    const isSame = (other: Change): boolean =>
+      other.kind === change.kind && other.column === change.column && agree(other, change);
+    return {isPersonal: members.some(member => !this.madeBySubject.get(member)?.some(isSame))};
+  }
+
+  /**
+   * An undo may part the twins of an item again. So a use stays with the twin that it had, and a
+   * new one goes to the twin that has had this text and these points for the longest time.
+   */
+  private chooseTwin({subject, seen = [], item}: Omit<Target, 'kind'>): string | undefined {
+    const {entries} = this.grades;
+    const known = entries.find(RUBRIC, item!);
+    const twins = known === undefined ? [] : entries.twinsOf(known);
+    const before = entries.versions(subject, seen)[0]?.item;
+    if (twins.some(({id}) => id === before)) return before;
+    const [steadiest] = twins
+      .toSorted((a, b) => compareActs(a.act, b.act) || a.history.length - b.history.length);
+    return steadiest?.id;
   }
 
   /** A sheet may show a version that was undone since, which only the history still has. */
@@ -94,7 +127,9 @@ export class Changes {
   }
 
   private push(target: Target, content: Content & Partial<Change>, work?: SeenWork): Change {
-    const {subject, kind, lab, column, item, who, seen = []} = target;
+    const {subject, kind, lab, column, who, origin = {}, seen = []} = target;
+    // An entry has the id of its item's oldest twin, and the journal may have another one.
+    const item = target.item && (this.chooseTwin(target) ?? target.item);
     const earlier = this.listAncestors(subject, seen);
     const grade = this.studentByPerson.get(subject)?.grade;
     const basis = grade === undefined || lab === 0 || content.isRemoved ? undefined
@@ -106,10 +141,11 @@ export class Changes {
       id: newActId(), kind, lab,
       ...who === undefined ? this.referTo(subject, lab) : {who},
       ...content,
-      ...definedFields({column, item, basis, uses}),
+      ...definedFields({column, item, basis, uses, ...origin}),
       ...seen.length > 0 && {replaces: [...new Set([...earlier, ...seen])]},
     };
     this.list.push(change);
+    this.madeBySubject.set(subject, [...this.madeBySubject.get(subject) ?? [], change]);
     return change;
   }
 }

@@ -10,6 +10,7 @@ import {isFromAdjust, namedStudents} from '../journal/acts';
 import {nameList} from '../people/name-list';
 import {ANONYMOUS} from '../people/people';
 import type {ClassGrades} from '../points/class-grades';
+import {doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
 import {columnPoints, columnsOfClass} from '../points/extras';
 import {settledPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
@@ -17,10 +18,13 @@ import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
 import {listingMatter} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
+import {MarkedLab} from './edits/marked-lab';
+import {makeUnmarkedRule} from './edits/unmarked';
+import {findLackingMembers} from './lacking-entries';
 import {describeDispute, KIND_WORDS, quoteValue} from './marking-words';
 import {findOutdatedMarks} from './outdated-marks';
 import type {OutdatedMark} from './outdated-marks';
-import {listSheetStudents} from './sheet-students';
+import {countingChecksum, listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
 
 export function findMarkingMatters(grades: ClassGrades): readonly Matter[] {
@@ -62,8 +66,59 @@ function describeOutdatedRow(grades: ClassGrades, marks: readonly OutdatedMark[]
   return {shown, submission: grade.submission, labs: [lab]};
 }
 
-/** A column has been begun once anybody has a mark in it. */
 export function findUnmarked(grades: ClassGrades): readonly Matter[] {
+  const ofLabs = grades.labs
+    .flatMap(({lab}) => [...findGroupGaps(grades, lab), ...findRubricGaps(grades, lab)]);
+  return [...findColumnGaps(grades), ...ofLabs];
+}
+
+function findGroupGaps(grades: ClassGrades, lab: number): readonly Matter[] {
+  const items = findLackingMembers(grades, lab).flatMap(({member: {grade, label}, entries}) => {
+    const code = findOpenCode(grades, ['lacking', label, ...entries.map(({id}) => id).sort()]);
+    if (code === undefined) return [];
+    const lacking = new Set(entries.map(entry => `${KIND_WORDS[entry.kind]} ${quoteValue(entry)}`));
+    const shown = oneLine(`${label} (${[...lacking].join('; ')}) [${code}]`, Infinity);
+    return {shown, submission: grade.submission, labs: [lab]};
+  });
+  return listingMatter(`In lab ${lab}, these students lack entries that their group has (give ` +
+    `them on the student's page in course open, or run ${HOW_TO_CONFIRM})`, items,
+  ['student lacks entries of their group', 'students lack entries of their group']);
+}
+
+/** Leaves out the students who are listed for a column. */
+function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
+  const {entries} = grades;
+  if (entries.rubric(lab).every(item => entries.usersOf(item).length === 0)) return [];
+  const marked = new MarkedLab({grades, lab, readFiles: () => undefined});
+  const rule = makeUnmarkedRule(marked);
+  const begun = columnsOfClass(grades.grades)
+    .filter(({name}) => marked.columns.some(column => column.name === name));
+  const students = marked.students().filter(student => marked.hasHandedIn(student));
+  const unmarked = students
+    .filter(({grade}) => begun.every(({name}) => columnPoints(grade, name) !== undefined))
+    .filter(student => rule.isUnmarked(marked.ownerOfStudent(student)));
+  if (unmarked.length === 0) return [];
+  // The code stays the same while the marking goes on, and changes with the submissions.
+  const work = students.map(({label, grade}) => `${label} ${countingChecksum(grade, lab)}`).sort();
+  const code = findOpenCode(grades, ['unmarked', lab, ...work]);
+  if (code === undefined) return [];
+  const verb = unmarked.length === 1 ? 'is' : 'are';
+  const headline = `${counted(unmarked.length, 'student')} ${verb} not marked in lab ${lab}`;
+  const text = `${headline}, whose rubric is in use (mark them with course open): ${
+    nameBySection(unmarked)}`;
+  return [{text, headline, code, labs: [lab], submissions: listSubmissions(unmarked)}];
+}
+
+/** Returns undefined once staff have confirmed these facts, on any student. */
+function findOpenCode({grades}: ClassGrades, facts: readonly unknown[]): string | undefined {
+  return doubtCode({
+    adjustments: grades.flatMap(({adjustments = []}) => adjustments),
+    comments: grades.flatMap(({comments = []}) => comments),
+  }, facts);
+}
+
+/** A column has been begun once anybody has a mark in it. */
+function findColumnGaps(grades: ClassGrades): readonly Matter[] {
   return columnsOfClass(grades.grades).flatMap(({name, title}) => {
     const lab = grades.run.policy.columns?.[name]?.lab;
     const unmarked = listSheetStudents(grades)

@@ -93,9 +93,14 @@ export class SheetEdits {
       this.warn(first, 'this clone lacks the adjustment that the sheet showed, so both its ' +
         'points and its reason come from the sheet');
     }
+    const isEmptiedMark = target.kind === 'column' && number === '';
+    if (isEmptiedMark && !isRepeat && today.text !== '') {
+      this.warn(first, `the mark's reason ${quoteValue({text: today.text})} was removed with it`);
+    }
+    const reason = target.kind === 'column' ? undefined : read('reason');
     const content = {
       points: number === '' ? undefined : Number(number),
-      text: target.kind === 'column' ? '' : read('reason') ?? today.text,
+      text: isEmptiedMark ? '' : reason ?? today.text,
       ...isRepeat && {isRepeat},
     };
     return [this.changes.set(target, content, this.findWork(first)).id];

@@ -62,14 +62,21 @@ export function listLineage(version: Version): readonly string[] {
   return [...version.replaces ?? [], ...listIds(version)];
 }
 
+/** Leaves out the other sides of a dispute, so that they stay listed. */
+export function listCountingIds({history, seen, parts}: Entry): readonly string[] {
+  return history
+    .filter(version => seen.includes(version.id) && (version.isAdded || agree(version, parts[0]!)))
+    .map(({id}) => id);
+}
+
 /** Returns undefined for the kinds of which a subject may have many. */
 export function findSlot({kind, lab, column}: Topic): string | undefined {
   if (kind === 'column') return `column ${column}`;
   return kind === 'adjustment' ? `adjustment ${lab}` : undefined;
 }
 
-export function agree(one: Version, other: Version): boolean {
-  const format = ({isRemoved = false, text, points, place}: Version): string =>
+export function agree(one: Change, other: Change): boolean {
+  const format = ({isRemoved = false, text, points, place}: Change): string =>
     JSON.stringify([isRemoved, text, points, place?.file, place?.line, place?.fileDigest]);
   return format(one) === format(other);
 }

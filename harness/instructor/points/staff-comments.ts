@@ -13,6 +13,7 @@ import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
 import type {Row} from '../people/people';
 import type {Person} from '../people/register';
 import {findAnswered, findMistakes} from '../reports/mistakes';
+import type {Entry} from './entries';
 import type {Grade, LabGrade, StaffComment} from './grade';
 import {describeReplacedSubmission} from './marked-submission';
 import type {StudentWork} from './marked-submission';
@@ -67,7 +68,7 @@ export class StaffComments {
       ...own.map(text => this.placeComment(text, {handIns, labs})),
       ...labs.flatMap(lab => answerMistakes(lab, this.onMistakes)),
     ];
-    // Two items of a rubric may read the same, and both count.
+    // Under the first version of the rules, two items may read the same and both count.
     const distinct = new Map(comments.map(comment =>
       [comment.points === undefined ? JSON.stringify(comment) : comment, comment]));
     return [...distinct.values()].sort((a, b) => a.lab - b.lab);
@@ -81,6 +82,7 @@ export class StaffComments {
     const standing = this.entries.standing(person);
     const counting = this.entries.countingUses(person);
     const comments = standing
+      .filter(entry => !entry.item || standing.find(use => isSameUse(use, entry)) === entry)
       .filter(entry => entry.kind === 'comment' || entry.place || counting.includes(entry))
       .map(entry => ({
         lab: entry.lab,
@@ -123,6 +125,13 @@ export class StaffComments {
     if (this.resultsFolder === undefined) return undefined;
     return readKeptFiles(keptFolderBeside(this.resultsFolder), checksum);
   }
+}
+
+/** Two clones may have put one item on the same line. */
+function isSameUse(one: Entry, other: Entry): boolean {
+  const format = ({item, place}: Entry): string =>
+    JSON.stringify([item, place?.file, place?.line, place?.fileDigest]);
+  return format(one) === format(other);
 }
 
 /** Returns those comments on mistakes that the student gets for this lab. */

@@ -2,10 +2,13 @@
  * The comments, marks and rubrics that the journal's acts give to a class.
  *
  * Promises: an entry is one student's own, also in a group. It follows its student when a roster
- * joins or splits people, so two joined marks in one column are a dispute.
+ * joins or splits people, so two joined marks in one column are a dispute. Items of a lab with the
+ * same text and points are twins, and count as one item for as long as they are equal.
  * Read next: entries.ts; former-marks.ts; staff-comments.ts; marking/changes.ts.
  */
 import {definedFields} from '../../host/json';
+import {computedOnce} from '../../system/computed-once';
+import {groupedBy} from '../../system/grouped-by';
 import type {ActLine, Adjustment, CellName} from '../journal/acts';
 import type {Change, Owner} from '../journal/edits';
 import type {People, Row} from '../people/people';
@@ -14,6 +17,7 @@ import {addUp, buildEntries, compareActs, findSlot, listIds, listLineage, RUBRIC
 import type {Address, Entry, Subject, Version} from './entries';
 import {FormerMarks} from './former-marks';
 import type {FormerCell, FormerLine} from './former-marks';
+import type {Policy} from './policy';
 
 interface ChangeLine {
   readonly act: ActLine;
@@ -31,8 +35,12 @@ const lastBuildByPerson = new WeakMap<Person, {
 export class StaffEntries {
   private readonly linesBySubject = new Map<Subject, Line[]>();
   private readonly entriesBySubject = new Map<Subject, readonly Entry[]>();
+  private readonly twinsById = computedOnce(() => this.joinItems());
 
-  constructor(acts: readonly ActLine[], private readonly people: Pick<People, 'find'>) {
+  constructor(
+    acts: readonly ActLine[], private readonly people: Pick<People, 'find'>,
+    private readonly policy: Pick<Policy, 'rulesVersion'> = {},
+  ) {
     for (const act of acts.toSorted(compareActs)) {
       if (act.type === 'edit') {
         for (const entry of act.changes) this.addLine({act, entry});
@@ -92,8 +100,14 @@ export class StaffEntries {
       .filter(({rivals}) => rivals.length > 0);
   }
 
+  /** The oldest of an item's twins stands for them all. */
   rubric(lab: number): readonly Entry[] {
-    return this.standing(RUBRIC).filter(item => item.lab === lab);
+    return this.standing(RUBRIC).filter(item => item.lab === lab && this.twinsOf(item)[0] === item);
+  }
+
+  /** Lists the items that change with this one, including itself. The oldest comes first. */
+  twinsOf(item: Entry): readonly Entry[] {
+    return this.twinsById().get(item.id) ?? [item];
   }
 
   /** Lists a student's first use of each item, because an item counts once. */
@@ -103,7 +117,8 @@ export class StaffEntries {
       .filter((use, n, uses) => uses.findIndex(({item}) => item === use.item) === n);
   }
 
-  usersOf({id}: Entry): readonly Subject[] {
+  usersOf(entry: Entry): readonly Subject[] {
+    const {id} = this.twinsOf(entry)[0]!;
     return this.subjects.filter(subject => this.standing(subject).some(({item}) => item === id));
   }
 
@@ -133,14 +148,23 @@ export class StaffEntries {
     return new FormerMarks(lines.filter(isFormer)).history(lab, cell);
   }
 
-  /** Gives each use the text and the points that its item has today. */
+  /** Removed items stay twins if one act has removed them, so that they come back together. */
+  private joinItems(): ReadonlyMap<string, readonly Entry[]> {
+    if (this.policy.rulesVersion === undefined) return new Map();
+    const groups = groupedBy(this.all(RUBRIC), ({lab, text, points, isRemoved, act}) =>
+      JSON.stringify(isRemoved ? [act.id] : [lab, text, points]));
+    return new Map([...groups.values()].flatMap(twins => twins.map(({id}) => [id, twins])));
+  }
+
+  /** Gives each use the text and the points that its item has today, and its oldest twin's id. */
   private withItems(entries: readonly Entry[]): readonly Entry[] {
     return entries.map(entry => {
       if (entry.item === undefined) return entry;
       const item = this.find(RUBRIC, entry.item);
       if (item === undefined || item.isRemoved) return {...entry, isRemoved: true, rivals: []};
       const content = {text: item.text, points: item.points};
-      return {...entry, ...content, rivals: entry.rivals.map(side => ({...side, ...content}))};
+      const rivals = entry.rivals.map(side => ({...side, ...content}));
+      return {...entry, ...content, rivals, item: this.twinsOf(item)[0]!.id};
     });
   }
 

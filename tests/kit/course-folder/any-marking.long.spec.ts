@@ -81,9 +81,10 @@ function checkLists({trial, page, known, events, printed}: DrawnMarking): void {
     .to.equal(outdated.length > 0);
   for (const {kind} of disputed) events.add(`disputed ${kind}`);
 
-  // The other students get no marks, so a review that has begun is never complete.
-  const hasReviewBegun = things.some(thing => thing.kind === 'review' && known.isShown(thing));
-  let advice = hasReviewBegun ? 'Collect the missing marks' : 'Upload';
+  // The other students get no marks, so a review or a rubric that has begun is never complete.
+  const hasBegun =
+    things.some(thing => ['review', 'use'].includes(thing.kind) && known.isShown(thing));
+  let advice = hasBegun ? 'Collect the missing marks' : 'Upload';
   if (disputed.length + outdated.length > 0) advice = 'Settle the marks';
   if (printed === '') return;
   expect(printed.match(/Upload|Settle the marks|Collect the missing marks/g), printed)

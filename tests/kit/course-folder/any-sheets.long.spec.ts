@@ -17,7 +17,8 @@ import type {TrialCourse} from './trial-course';
 import {makeGradedTrial, readReviews, REASON, REVIEW, TrialSheet} from './trial-sheet';
 
 const STEPS_MAX = 14;
-const TEST_POINTS = [8, 6, 10, 0];
+/** Cleo and Dan are a pair, and each has a row of their own. */
+const TEST_POINTS = [8, 6, 10, 10];
 const TITLES = {adjustment: 'adjustment', review: REVIEW};
 
 /** Adjustments are drawn most, so that assistants often agree or disagree in a cell. */
@@ -186,6 +187,8 @@ describe('any copies of a sheet', () => {
       const review = {points: 5, title: 'Code review', ...isOfLab ? {lab: 1} : {}};
       const trial = await makeGradedTrial({columns: {review}});
       try {
+        trial.handIn('pair/s102+s103', 10, {version: 'together'});
+        await trial.grade(1, 'pair');
         const lab = new MarkedLab(trial, new CopiesModel(), events);
         await lab.handOutSheet();
         for (const step of drawn) await lab.mark(step);

@@ -205,9 +205,12 @@ export class DrawnMarking {
       return;
     }
     const uses = known.listShown(row, 'use').filter(thing => thing.item === item);
+    if (uses.some(thing => known.isDisputed(thing))) return;
     expectSaved(this.page.tick(row, known.value(item).text));
-    const removals = uses.map(thing => known.type(thing, EMPTY));
-    this.note({changes: uses.length > 0 ? removals : [use(item)]});
+    const removals = uses.map(thing => ({...known.type(thing, EMPTY), isUnticked: true}));
+    const restored = known.listUnticked(row, item).map(thing => known.type(thing, USED));
+    const given = restored.length > 0 ? restored : [use(item)];
+    this.note({changes: uses.length > 0 ? removals : given});
   }
 
   async editItem({choice, removes}: Wish): Promise<void> {

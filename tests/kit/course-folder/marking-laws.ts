@@ -34,6 +34,8 @@ export interface Typed extends Value {
   readonly submission: number;
   /** `course adjust` adds points to a lab, and replaces nothing. */
   readonly isAdded?: boolean;
+  /** True if an item's box has removed this use. */
+  readonly isUnticked?: boolean;
 }
 
 export interface Deed {
@@ -93,6 +95,15 @@ export class Knowledge {
 
   history(thing: Thing): readonly Typed[] {
     return this.changes.filter(change => change.thing === thing);
+  }
+
+  /** Ticking an item again brings back the uses that its box has removed last. */
+  listUnticked(row: string, item: Thing): readonly Thing[] {
+    const isUse = ({thing}: Typed): boolean => thing.row === row && thing.item === item;
+    const {changes = []} = this.listCounting().findLast(deed => deed.changes?.some(isUse)) ?? {};
+    return changes
+      .filter(change => isUse(change) && change.isUnticked && !this.isDisputed(change.thing))
+      .map(({thing}) => thing);
   }
 
   submission(row: string): number {

@@ -148,7 +148,6 @@ describe('marking on the page', () => {
     await editor.getByLabel('Points').fill('-0,5');
     await sees(editor, 'Saving joins this item with an equal one, which 1 student has.');
     expect(await violationsOf(page)).to.deep.equal([]);
-    await page.screenshot({path: '/tmp/join137.png'});
     await click(editor, 'Join the two items');
     await entry('Rubric').getByRole('checkbox', {name: /Vague name/, checked: true}).waitFor();
     expect(await entry('Rubric').getByRole('checkbox').count()).to.equal(1);

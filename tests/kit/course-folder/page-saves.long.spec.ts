@@ -333,12 +333,21 @@ describe('a save on a page', () => {
     expect(status()).not.to.include('above its maximum');
   });
 
-  it('settles a bonus item that two clones have each made and given', () => {
+  it('counts a bonus item once that two clones have each made and given', () => {
     const give = (): unknown => page.add('Cleo', COMMENT, {value: 'Oral', points: '1'});
     markApart(give, give);
-    expect(status()).to.include('entered twice');
-    expect(expectSaved(page.settle('Cleo', 'Remove')).marks.points).to.equal(11);
+    expect(page.open('Cleo')).to.deep.include({points: 11, doubts: []});
     expect(status()).not.to.include('entered twice');
+  });
+
+  it('settles the dispute about a joined item with one choice', () => {
+    markApart(() => page.add('Ada', COMMENT, VAGUE), () => page.add('Ben', COMMENT, VAGUE));
+    const change = (points: string) => () => page.editItem(VAGUE.value, {...VAGUE, points});
+    markApart(change('-2'), change('-3'));
+    expect(page.describe().doubts).to.have.length(1);
+    expectSaved(page.settle('rubric', 'Keep this', '-2'));
+    expect(page.describe().doubts).to.deep.equal([]);
+    expect(['Ada', 'Ben'].map(name => page.open(name).points)).to.deep.equal([6, 4]);
   });
 
   it('compares no code while names are hidden', async () => {

@@ -13,6 +13,7 @@ export interface Draft extends EntryValue {
   readonly subject: SubjectKey;
   readonly address: EntryAddress;
   readonly seen: Seen;
+  readonly isPutBack?: boolean;
   /** A second attempt with the same text has the same id, so it cannot count twice. */
   readonly id: string;
   /** Names the student or the mistake, and the entry. */

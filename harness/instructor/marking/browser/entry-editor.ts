@@ -56,7 +56,7 @@ export class EntryEditor implements Unsaved {
       submit: () => this.submit(),
       discard: () => this.discard(),
       remove: () => this.replaceWith(NOTHING),
-      restore: () => this.replaceWith(this.removed!),
+      restore: () => this.putBack(),
       escape: () => (this.isUnsaved ? this.goHome() : this.discard()),
     }, lead);
     this.element = this.view.element;
@@ -128,10 +128,10 @@ export class EntryEditor implements Unsaved {
     this.report = {message: 'You typed this earlier. It is not saved yet.', isFailure: true};
   }
 
-  private noteTyping(seen = this.draft?.seen): void {
+  private noteTyping(seen = this.draft?.seen, {isPutBack = false} = {}): void {
     const {session, subject, label, fields} = this.setting;
     this.draft = {
-      ...readTypedValue(fields), subject,
+      ...readTypedValue(fields), subject, isPutBack,
       address: this.entry.address,
       seen: seen ?? session.asSeenOnPage(this.entry.seen),
       id: drawEditId(),
@@ -168,7 +168,9 @@ export class EntryEditor implements Unsaved {
       this.noteTyping(this.entry.seen);
       return;
     }
-    const isRemoved = entryInWords(sent) === '' && entryInWords(before) !== '';
+    // A column's mark takes its reason with it.
+    const left = sent.address.kind === 'column' ? this.entry : sent;
+    const isRemoved = entryInWords(left) === '' && entryInWords(before) !== '';
     this.removed = isRemoved ? before : undefined;
     this.close([isRemoved ? 'Removed.' : 'Saved.', ...notes].join(' '));
   }
@@ -206,6 +208,12 @@ export class EntryEditor implements Unsaved {
   private async replaceWith(value: EntryValue, seen?: Entry['seen']): Promise<void> {
     fillFields(this.setting.fields, value);
     this.noteTyping(seen);
+    await this.submit();
+  }
+
+  private async putBack(): Promise<void> {
+    fillFields(this.setting.fields, this.removed!);
+    this.noteTyping(undefined, {isPutBack: true});
     await this.submit();
   }
 

@@ -4,8 +4,8 @@
  * The command checks all values, so a number's field takes any text.
  * Read next: entry-editor.ts; suggestions.ts.
  */
-import {VALUE_PARTS} from '../edits/entry-values';
-import type {EarlierText, EntryValue, MarkedColumn} from '../edits/protocol';
+import {isSameItem, VALUE_PARTS} from '../edits/entry-values';
+import type {EarlierText, EntryValue, ListedItem, MarkedColumn} from '../edits/protocol';
 import {makeRow, textTag} from './elements';
 import type {Child} from './elements';
 import type {Session} from './session';
@@ -22,6 +22,10 @@ export interface EntryFields {
   readonly isComment: boolean;
   /** Only an item of the rubric has this. It returns a text such as 'for all 4 students'. */
   readonly describeReach?: () => string;
+  /** Only an item has this. It returns a sentence if saving would join the item with another. */
+  readonly describeJoin?: () => string | undefined;
+  /** A column's mark shows the field for a reason only if it has one. */
+  readonly hidesEmptyReason?: true;
 }
 
 export function answerFields(title: string, session: Session): EntryFields {
@@ -36,15 +40,27 @@ export function commentFields(title: string, session: Session): EntryFields {
   return {...fields, offers: suggestionsFor(fields, listOffers)};
 }
 
-export function itemFields(describeReach: () => string): EntryFields {
-  return {...withPoints(textFields('Rubric item'), ''), describeReach};
+export function itemFields(
+  describeReach: () => string, listOthers: () => readonly ListedItem[],
+): EntryFields {
+  const fields = withPoints(textFields('Rubric item'), '');
+  const describeJoin = (): string | undefined => {
+    const typed = readTypedValue(fields);
+    const twin = listOthers().find(item => isSameItem(item, typed));
+    if (twin === undefined) return undefined;
+    const users = twin.studentCount === 1 ? '1 student has' : `${twin.studentCount} students have`;
+    return `Saving joins this item with an equal one, which ${users}. They will count once per ` +
+      'student, and change together.';
+  };
+  return {...fields, describeReach, describeJoin};
 }
 
 export function columnFields({title, pointsMax, isShared}: MarkedColumn): EntryFields {
   const value = textTag('input', {inputMode: 'decimal', autocomplete: 'off'});
   const limit = `of ${pointsMax}${isShared ? ', the same in every lab' : ''}`;
-  const parts = [textTag('label', {}, textTag('b', {}, title), ' ', value, ' ', limit)];
-  return {title, parts, value, isComment: false};
+  const reason = textTag('textarea', {rows: 1, ariaLabel: `Reason for ${title}`});
+  const parts = [textTag('label', {}, textTag('b', {}, title), ' ', value, ' ', limit), reason];
+  return {title, parts, value, reason, hidesEmptyReason: true, isComment: false};
 }
 
 export function adjustmentFields(session: Session): EntryFields {
@@ -59,12 +75,13 @@ export function adjustmentFields(session: Session): EntryFields {
 export function readTypedValue({value, reason, points}: EntryFields): EntryValue {
   return {
     value: value.value,
-    ...reason && {reason: reason.value},
+    ...reason?.hidden === false && {reason: reason.value},
     ...points && {points: points.value},
   };
 }
 
 export function fillFields(fields: EntryFields, entry: EntryValue): void {
+  if (fields.hidesEmptyReason) fields.reason!.hidden = entry.reason === undefined;
   for (const name of VALUE_PARTS) {
     const field = fields[name];
     if (field !== undefined && field.value !== entry[name]) field.value = entry[name] ?? '';

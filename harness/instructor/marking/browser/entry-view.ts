@@ -28,6 +28,7 @@ export class EntryView {
   private readonly text = textTag('span', {});
   private readonly message = textTag('span', {className: 'state'});
   private readonly question = textTag('div', {});
+  private readonly joining = textTag('div', {className: 'question', role: 'status'});
   private readonly reading: HTMLElement;
   private readonly writing: HTMLElement;
   private readonly buttons: Readonly<
@@ -50,8 +51,8 @@ export class EntryView {
     this.writing = textTag('div', {className: 'fields'}, ...parts);
     const className = `entry ${isComment ? 'of-text' : 'of-points'}`;
     this.element = textTag('div', {className, role: 'group', ariaLabel: title, tabIndex: -1},
-      this.reading, this.writing, makeRow(...Object.values(this.buttons), this.message),
-      this.question, offers ?? '');
+      this.reading, this.writing, this.joining,
+      makeRow(...Object.values(this.buttons), this.message), this.question, offers ?? '');
     this.element.onkeydown = event => handleKey(event, fields, acts);
     // Safari gives no focus to a button, so a click would count as leaving the entry.
     this.element.onmousedown = event => {
@@ -61,7 +62,7 @@ export class EntryView {
 
   draw(state: EntryState): void {
     const {saved, isOpen, isUnsaved, question} = state;
-    const {isComment, offers, describeReach} = this.fields;
+    const {isComment, offers, describeReach, describeJoin} = this.fields;
     const focused = this.element.querySelector(':focus');
     const isSet = entryInWords(saved) !== '';
     const isWriting = isOpen || !isComment;
@@ -79,6 +80,10 @@ export class EntryView {
       setText(save, `Change ${describeReach()}`);
       setText(remove, `Remove ${describeReach()}`);
     }
+    const joining = canSave ? describeJoin?.() : undefined;
+    this.joining.hidden = joining === undefined;
+    setText(this.joining, joining ?? '');
+    if (joining !== undefined) setText(save, 'Join the two items');
     if (offers !== undefined) offers.hidden = !canSave;
     setText(discard, isUnsaved ? 'Discard' : 'Cancel');
     setText(this.text, entryInWords(saved));
@@ -99,8 +104,9 @@ function handleKey(event: KeyboardEvent, fields: EntryFields, acts: EntryActs): 
   const isSubmit = savesOnEnter || event.ctrlKey || event.metaKey;
   const isEnter = event.key === 'Enter' && isSubmit;
   const hasTypedPoints = event.target === value && value.value.trim() !== '';
+  const lacksReason = !fields.hidesEmptyReason && reason?.value.trim() === '';
   // Outside a field, the letters of the reason that the marker types next would act as shortcuts.
-  if (isEnter && hasTypedPoints && reason?.value.trim() === '') reason.focus();
+  if (isEnter && hasTypedPoints && lacksReason) reason.focus();
   else if (isEnter) acts.submit();
   else if (event.key === 'Escape') acts.escape();
   else return;

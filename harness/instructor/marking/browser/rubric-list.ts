@@ -85,7 +85,7 @@ export class RubricList implements Unsaved {
       const count = this.find(id)?.studentCount ?? 0;
       if (count === 0) return 'this unused item';
       return count === 1 ? 'for 1 student' : `for all ${count} students`;
-    });
+    }, () => this.session.lab.rubric.filter(({address}) => address.id !== id));
     return {parent: this.items, fields, lead: textTag('span', {}, box, ' ', key, ' ')};
   }
 

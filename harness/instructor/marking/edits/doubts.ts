@@ -8,6 +8,7 @@
 import crypto from 'node:crypto';
 import type {Side} from '../../points/entries';
 import {earnedPoints, settledPoints} from '../../points/grade';
+import {findTogetherIdOfSide} from '../../points/made-together';
 import {findSuppliedWork} from '../../points/supplied-work';
 import type {Changes} from '../changes';
 import {countLackingPoints} from '../mark-basis';
@@ -21,6 +22,7 @@ import {
   describeField, listFields, listSides, locate, makeSentence, readValue,
 } from './page-entries';
 import type {Field} from './page-entries';
+import {RUBRIC_KEY} from './protocol';
 import type {Doubt} from './protocol';
 
 export interface Decision {
@@ -31,6 +33,8 @@ export interface Decision {
   /** True if the partners get it even when the marker saves for one student. */
   readonly isForGroup?: boolean;
   apply(changes: Changes): unknown;
+  /** Does the same to a partner's entry. Without this, the partner needs the very same choice. */
+  readonly applyToTwin?: (changes: Changes, twin: Field) => unknown;
 }
 
 interface Row {
@@ -44,7 +48,7 @@ interface Question extends Pick<Doubt, 'kind' | 'text'> {
 
 export function listDoubts(marked: MarkedLab, owner: Owner): readonly Doubt[] {
   const {key: subject, label} = owner;
-  return listQuestions(marked, owner).map(question => ({
+  const doubts = listQuestions(marked, owner).map((question): Doubt => ({
     ...question, subject, label,
     rows: question.rows.map(({text, decisions}) => ({
       text,
@@ -54,15 +58,18 @@ export function listDoubts(marked: MarkedLab, owner: Owner): readonly Doubt[] {
       })),
     })),
   }));
+  if (subject !== RUBRIC_KEY) return doubts;
+  // The twins of an item may all have the same dispute.
+  return [...new Map(doubts.map(doubt => [JSON.stringify(doubt), doubt])).values()];
 }
 
-/** Partners with the same marks have the same choices. */
-export function findDecision(
+/** Equal marks have the same choices, also those of partners. */
+export function findDecisions(
   marked: MarkedLab, owner: Owner, choice: string,
-): Decision | undefined {
+): readonly Decision[] {
   return listQuestions(marked, owner)
     .flatMap(({rows}) => rows)
-    .flatMap(({text, decisions}) => decisions.filter(own => digestChoice(text, own) === choice))[0];
+    .flatMap(({text, decisions}) => decisions.filter(own => digestChoice(text, own) === choice));
 }
 
 export function findOutdatedIn(
@@ -104,7 +111,10 @@ function askAboutDispute(field: Field): Question {
     apply(changes) {
       const {lab} = first!.parts.at(-1)!;
       changes.keep({...stored, lab}, recallWork(field, first!), first);
-      for (const side of others) changes.set(locate(field), side, recallWork(field, side));
+      for (const side of others) {
+        const origin = {together: findTogetherIdOfSide(side)};
+        changes.set({...locate(field), origin}, side, recallWork(field, side));
+      }
     },
   });
   const rows = sides.map(side => ({
@@ -189,10 +199,12 @@ function keepOrRemove(fields: readonly Field[]): readonly Decision[] {
     {
       label: `Keep${all}`, summary: `Confirmed ${marks}`, fields,
       apply: changes => fields.map(({stored}) => changes.keep(stored!)),
+      applyToTwin: (changes, {stored}) => changes.keep(stored!),
     },
     {
       label: `Remove${all}`, summary: `Removed ${marks}`, fields,
       apply: changes => fields.map(({stored}) => changes.remove(stored!)),
+      applyToTwin: (changes, {stored}) => changes.remove(stored!),
     },
   ];
 }

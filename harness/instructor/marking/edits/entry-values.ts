@@ -22,6 +22,19 @@ export function isSameValue(first: EntryValue, second: EntryValue): boolean {
     .every(name => (first[name] ?? '').trimEnd() === (second[name] ?? '').trimEnd());
 }
 
+/** Removes the differences that nobody can see. */
+export function normalizeText(typed: string): string {
+  return typed.replace(/\r\n?/g, '\n').normalize('NFC').replace(/[^\S\n]/g, ' ')
+    .split('\n').map(line => line.trimEnd()).join('\n').trimEnd();
+}
+
+/** True if the typed text and points would be saved as those of this item. */
+export function isSameItem(item: EntryValue, {value, points = ''}: EntryValue): boolean {
+  const plain = points.replace(',', '.').replace(/[−–]/, '-').replace(/[' ]/g, '');
+  const number = Number.parseFloat(plain);
+  return item.value === normalizeText(value) && Number(item.points) === number;
+}
+
 export function sharePlace(first: EntryPlace, second: EntryPlace): boolean {
   const fields = ['kind', 'name', 'file', 'line'];
   return JSON.stringify(first, fields) === JSON.stringify(second, fields);

@@ -40,8 +40,10 @@ export function listFields(marked: MarkedLab, owner: Owner): readonly Field[] {
 }
 
 export function listEntries(marked: MarkedLab, owner: Owner): readonly Entry[] {
+  const {entries} = marked.grades;
   return listFields(marked, owner)
     .filter(({address, stored}) => !takesComments(address) || !stored!.isRemoved)
+    .filter(({stored}) => stored?.kind !== 'item' || entries.twinsOf(stored)[0] === stored)
     .map(field => readEntry(withFormerLine(field)));
 }
 
@@ -78,8 +80,8 @@ export function listSides({stored}: Field): readonly Side[] {
 export function readValue(field: Field, side: Side | undefined = field.stored): EntryValue {
   const {text = '', points, place} = side?.isRemoved === false ? side : {};
   const number = String(points ?? '');
-  if (field.address.kind === 'column') return {value: number};
-  if (field.address.kind === 'adjustment') return {value: number, reason: text};
+  if (field.address.kind === 'column' && text === '') return {value: number};
+  if (!takesComments(field.address)) return {value: number, reason: text};
   if (points !== undefined) return {value: text, points: withSign(number)};
   if (field.owner.student === undefined) return {value: text};
   return {value: place === undefined ? withoutEscapes(text) : readTyped(text)};

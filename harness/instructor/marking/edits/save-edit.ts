@@ -3,43 +3,37 @@
  *
  * Promises: an edit makes at most one act, however often it is sent. A conflict or a refusal
  * records nothing. The caller holds the folder's lock, and gives the grades of today's journal.
- * Read next: set-entry.ts; doubts.ts; conflicts.ts.
+ * Read next: set-entry.ts; tick-item.ts; group-saves.ts; doubts.ts; conflicts.ts.
  */
 import crypto from 'node:crypto';
 import {WrongUse} from '../../../system/wrong-use';
+import {newActId} from '../../journal/acts';
 import type {ActLine} from '../../journal/acts';
 import type {Edit as Recorded} from '../../journal/edits';
 import type {ClassGrades} from '../../points/class-grades';
+import {agree, listCountingIds} from '../../points/entries';
 import {settledPoints} from '../../points/grade';
 import {Changes} from '../changes';
 import {notesOnMarking} from '../mark-notes';
-import {explainUndo, findClash, hasOtherWork} from './conflicts';
-import {findDecision} from './doubts';
+import {explainUndo, findClash} from './conflicts';
+import {findDecisions} from './doubts';
 import {isEdit} from './edit-shape';
-import {entryInWords, sharePlace, isSameValue, takesComments} from './entry-values';
+import {entryInWords, takesComments} from './entry-values';
+import {addForPartners, changeForPartners, settleForPartners} from './group-saves';
+import type {Plan} from './group-saves';
 import {describeOwner} from './lab-marking';
-import {MarkedLab, RUBRIC_OWNER} from './marked-lab';
+import {MarkedLab} from './marked-lab';
 import type {MarkingSource, Owner} from './marked-lab';
-import {
-  describeField, findField, listEntries, listFields, listSides, makeSentence, readEntry,
-  readValue, withFormerLine,
-} from './page-entries';
+import {describeField, findField, makeSentence, readEntry} from './page-entries';
 import type {Field} from './page-entries';
-import type {Conflict, Edit, EditAnswer, EntryValue, Setting, Settling, Ticking} from './protocol';
+import {RUBRIC_KEY} from './protocol';
+import type {Conflict, Edit, EditAnswer, EntryValue, Setting, Settling} from './protocol';
 import {setField, tidyValue} from './set-entry';
+import type {Saving} from './set-entry';
+import {planTicking} from './tick-item';
 
 /** Writes an act into the journal, and returns the grades that count afterwards. */
 export type Recorder = (act: ActLine) => ClassGrades;
-
-interface Plan {
-  readonly marked: MarkedLab;
-  readonly owner: Owner;
-  readonly isForGroup: boolean;
-  /** True if this very edit was saved before, and then taken back. */
-  readonly wasUndone: boolean;
-  readonly changes: Changes;
-  readonly notes: string[];
-}
 
 /** @param request is what the page has sent, and is not trusted. @throws what `record` throws */
 export function saveEdit(source: MarkingSource, request: unknown, record: Recorder): EditAnswer {
@@ -85,7 +79,7 @@ function planEdit(plan: Plan, edit: Edit): string | EditAnswer {
 }
 
 function planSetting(plan: Plan, setting: Setting): string | Conflict {
-  const {marked, owner, changes} = plan;
+  const {marked, owner} = plan;
   const {address, seen} = setting;
   if (owner.student === undefined && address.kind !== 'comment') {
     throw new WrongUse(`${owner.label} takes only a comment, and not on a line`);
@@ -100,46 +94,35 @@ function planSetting(plan: Plan, setting: Setting): string | Conflict {
   if (clash !== undefined) {
     return {outcome: 'conflict', ...clash, mine, marks: describeOwner(marked, owner)};
   }
-  setField(changes, field, {...mine, seen});
-  repeatForPartners(plan, partner => {
-    const twin = findTwin(field, partner, [seen, mine]);
-    const obstacle = findObstacle(twin, [seen, mine]);
-    if (obstacle === undefined) setField(changes, twin, {...mine, seen});
-    return obstacle;
-  });
+  if (owner.key === RUBRIC_KEY) setItem(plan, field, {...mine, seen});
+  else setForGroup(plan, field, {...mine, seen, isPutBack: setting.isPutBack === true});
   return summarizeSetting(field, mine);
 }
 
-/** @param repeat returns the reason if a partner keeps what they have. */
-function repeatForPartners(plan: Plan, repeat: (partner: Owner) => string | undefined): void {
-  const {marked, owner, isForGroup, notes} = plan;
-  for (const partner of isForGroup ? marked.listPartners(owner) : []) {
-    const obstacle =
-      partner.checksum === owner.checksum ? repeat(partner) : 'for whom another submission counts';
-    if (obstacle === undefined) continue;
-    notes.push(`Nothing was changed for ${partner.label}, ${obstacle}.`);
-  }
+function setForGroup(plan: Plan, field: Field, mine: Saving & Pick<Setting, 'isPutBack'>): void {
+  const {address, stored} = field;
+  const fillsEmptyField = !takesComments(address) && stored?.isRemoved === true && !mine.isPutBack;
+  const isNew = stored === undefined || fillsEmptyField;
+  const origin = {together: newActId(), ...isNew && {isPersonal: false}};
+  const saving = plan.isForGroup ? {...mine, origin} : mine;
+  setField(plan.changes, field, saving);
+  if (plan.changes.list.length === 0) return;
+  if (isNew) addForPartners(plan, field, saving);
+  else changeForPartners(plan, field, saving);
 }
 
-/** Finds a partner's copy of an entry. A comment from a sheet has another id for each member. */
-function findTwin({marked, address}: Field, partner: Owner, known: readonly EntryValue[]): Field {
-  const named = findField(marked, partner, address);
-  if (named.stored !== undefined) return named;
-  return listFields(marked, partner)
-    .map(withFormerLine)
-    .filter(field => sharePlace(field.address, address) && field.stored?.isRemoved === false)
-    .find(field => known.some(value => isSameValue(readValue(field), value))) ?? named;
-}
-
-function findObstacle(twin: Field, known: readonly EntryValue[]): string | undefined {
-  if (listSides(twin).length > 1) return 'who has a dispute to settle';
-  if (twin.stored === undefined && twin.address.kind === 'former line') {
-    return 'who does not have this comment';
+/** A twin's dispute stays listed, because the marker has not seen it in this field. */
+function setItem({marked: {grades, lab}, changes, notes}: Plan, field: Field, mine: Saving): void {
+  const twins = field.stored === undefined ? [] : grades.entries.twinsOf(field.stored);
+  setField(changes, field, mine);
+  const [change] = changes.list;
+  if (change === undefined) return;
+  for (const twin of twins.filter(other => other !== field.stored)) {
+    changes.set({...twin, seen: listCountingIds(twin)}, change);
   }
-  const isRewritten = known.every(value => entryInWords(value) !== '');
-  if (isRewritten && twin.stored?.isRemoved) return 'for whom this was removed';
-  const isKnown = [{value: ''}, ...known].some(value => isSameValue(readValue(twin), value));
-  return isKnown ? undefined : 'who has another value here';
+  const joins = grades.entries.rubric(lab)
+    .some(item => !twins.includes(item) && agree(item.parts[0]!, change));
+  if (joins) notes.push('Two equal items are now one. To part them, run course undo.');
 }
 
 function summarizeSetting(field: Field, mine: EntryValue): string {
@@ -150,46 +133,15 @@ function summarizeSetting(field: Field, mine: EntryValue): string {
   return `${field.stored?.isRemoved === false ? 'Changed' : 'Added'} ${entry}${points}`;
 }
 
-function planTicking(plan: Plan, {item, isGiven, places, seen}: Ticking): string {
-  const {marked, owner, changes} = plan;
-  const field = findField(marked, RUBRIC_OWNER, {kind: 'comment', id: item});
-  if (owner.student === undefined) throw new WrongUse('only a student can get an item');
-  if (field.stored?.id !== item || field.stored.isRemoved || !isSameValue(readValue(field), seen)) {
-    throw new WrongUse('this item has just changed, so read it and try again');
-  }
-  if (hasOtherWork({...field, owner}, seen)) {
-    throw new WrongUse('another submission counts now, so reload the page');
-  }
-  const tick = (member: Owner): string | undefined => {
-    const {subject} = member;
-    const uses = marked.grades.entries.standing(subject).filter(use => use.item === item);
-    if (uses.some(({rivals}) => rivals.length > 0)) return 'who has a dispute to settle';
-    const hasUnseenUse = listEntries(marked, member)
-      .some(entry => entry.item === item && !places.some(own => sharePlace(own, entry.address)));
-    if (!isGiven && hasUnseenUse) return 'who has this item in a place that you have not seen';
-    if (!isGiven) for (const use of uses) changes.remove(use);
-    else if (uses.length === 0) changes.use({subject, lab: marked.lab, item});
-    return undefined;
-  };
-  const obstacle = tick(owner);
-  if (obstacle !== undefined) {
-    throw new WrongUse(`nothing was changed for ${owner.label}, ${obstacle}`);
-  }
-  repeatForPartners(plan, tick);
-  return `${isGiven ? 'Added' : 'Removed'} a rubric item of ${readValue(field).points}`;
-}
-
 function planSettling(plan: Plan, {choice}: Settling): string {
   const {marked, owner, changes} = plan;
-  const decision = findDecision(marked, owner, choice);
-  if (decision === undefined) throw new WrongUse('this has changed meanwhile, so look at it again');
-  decision.apply(changes);
-  repeatForPartners({...plan, isForGroup: decision.isForGroup ?? plan.isForGroup}, partner => {
-    const same = findDecision(marked, partner, choice);
-    same?.apply(changes);
-    return same === undefined ? 'who has other marks' : undefined;
-  });
-  return decision.summary;
+  const decisions = findDecisions(marked, owner, choice);
+  const [first] = decisions;
+  if (first === undefined) throw new WrongUse('this has changed meanwhile, so look at it again');
+  // The twins of an item have the same dispute, and the page shows it once.
+  for (const decision of owner.key === RUBRIC_KEY ? decisions : [first]) decision.apply(changes);
+  settleForPartners(plan, first, choice);
+  return first.summary;
 }
 
 /** @param marked the lab after the act. */

@@ -6,7 +6,7 @@
  * Read next: save-edit.ts; changes.ts, which has the checks.
  */
 import {WrongUse} from '../../../system/wrong-use';
-import type {Content, Place} from '../../journal/edits';
+import type {Content, Origin, Place} from '../../journal/edits';
 import {RUBRIC} from '../../points/entries';
 import {cleanStaffText, splitComments} from '../../points/staff-text';
 import {readTyped, writeTyped} from '../../points/typed-text';
@@ -14,16 +14,21 @@ import {findLengthFault, findPointsFault} from '../changes';
 import type {Changes} from '../changes';
 import {lookUpLine} from '../comment-anchors';
 import {readNumber} from '../sheet-cells';
-import {isSameValue, takesComments, withSign} from './entry-values';
+import {isSameValue, normalizeText, takesComments, withSign} from './entry-values';
 import {listSides, locate, readEntry, readValue} from './page-entries';
 import type {Field} from './page-entries';
 import {RUBRIC_KEY} from './protocol';
 import type {EntryValue, Seen} from './protocol';
 
+export interface Saving extends EntryValue {
+  readonly seen: Seen;
+  readonly origin?: Origin;
+}
+
 /** Returns the value in the form that the entry will have. @throws WrongUse */
 export function tidyValue(field: Field, typed: EntryValue): EntryValue {
   const {address: {kind}, owner: {key, student}} = field;
-  if (kind === 'column') return {value: tidyPoints(field, typed.value)};
+  if (kind === 'column') return tidyMark(field, typed);
   if (kind === 'adjustment') {
     return {value: tidyPoints(field, typed.value), reason: tidyPlain(field, typed.reason ?? '')};
   }
@@ -39,15 +44,14 @@ export function tidyValue(field: Field, typed: EntryValue): EntryValue {
 }
 
 /** Changes nothing if the entry has this value already. @throws WrongUse */
-export function setField(
-  changes: Changes, field: Field, mine: EntryValue & {readonly seen: Seen},
-): void {
+export function setField(changes: Changes, field: Field, mine: Saving): void {
   const {owner, address, stored} = field;
+  const {origin} = mine;
   if (isSameValue(readValue(field), mine) && listSides(field).length < 2) return;
   const content = makeContent(field, mine);
   const work = {showsCurrentPoints: mine.seen.testPoints === readEntry(field).seen.testPoints};
   if (content.text === '' && content.points === undefined) {
-    changes.remove({...stored!, lab: field.marked.lab});
+    changes.remove({...stored!, lab: field.marked.lab, origin});
     return;
   }
   const isUse = owner.student !== undefined && mine.points !== undefined;
@@ -58,8 +62,8 @@ export function setField(
     changes.remove(stored);
     seen = [];
   }
-  if (item === undefined) changes.set({...locate(field), seen}, content, work);
-  else changes.use({...locate(field), seen, item}, content.place, work);
+  if (item === undefined) changes.set({...locate(field), seen, origin}, content, work);
+  else changes.use({...locate(field), seen, item, origin}, content.place, work);
 }
 
 function findOrAddItem(changes: Changes, {marked: {lab}}: Field, {text, points}: Content): string {
@@ -101,6 +105,14 @@ function findPlace({marked: {readFiles}, owner, address, stored}: Field): Place 
   return place;
 }
 
+/** A mark keeps its reason, unless the marker has edited that or emptied the mark. */
+function tidyMark(field: Field, typed: EntryValue): EntryValue {
+  const value = tidyPoints(field, typed.value);
+  if (value === '') return {value};
+  const stored = readValue(field).reason ?? '';
+  return {value, reason: typed.reason === undefined ? stored : tidyPlain(field, typed.reason)};
+}
+
 function tidyPoints(field: Field, typed: string): string {
   const points = readNumber(typed.trim());
   // A sum of several adjustments may be out of bounds, and its reason must stay editable.
@@ -121,8 +133,7 @@ function tidyPlain(field: Field, typed: string): string {
 function tidyText(field: Field, typed: string): string {
   refuse(findLengthFault(typed));
   if (/\t[^\S\n]*\S/.test(typed)) refuse('a sheet cannot hold a tab, so replace it with spaces');
-  const text = typed.replace(/\r\n?/g, '\n').normalize('NFC').replace(/[^\S\n]/g, ' ')
-    .split('\n').map(line => line.trimEnd()).join('\n').trimEnd();
+  const text = normalizeText(typed);
   if (cleanStaffText(text) !== text.trimStart()) {
     refuse('the text has an invisible control character, so type it again without pasting');
   }

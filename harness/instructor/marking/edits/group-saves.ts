@@ -1,0 +1,110 @@
+/**
+ * Carries a save on a page over to the student's partners.
+ *
+ * Promises: a new entry goes to every partner who has no value of their own there. An edit or a
+ * removal reaches only the entries that were made together with it. A note names everybody else.
+ * Read next: points/made-together.ts; save-edit.ts; tick-item.ts.
+ */
+import {agree} from '../../points/entries';
+import {wereMadeTogether} from '../../points/made-together';
+import type {Changes} from '../changes';
+import {findDecisions} from './doubts';
+import type {Decision} from './doubts';
+import {isSameValue, sharePlace, takesComments} from './entry-values';
+import type {MarkedLab, Owner} from './marked-lab';
+import {findField, listFields, listSides, readValue, withFormerLine} from './page-entries';
+import type {Field} from './page-entries';
+import {setField} from './set-entry';
+import type {Saving} from './set-entry';
+
+export const IN_DISPUTE = 'who has a dispute to settle';
+export const NOT_TOGETHER = 'because this was not saved for both together';
+const OTHER_VALUE = 'who has another value here';
+
+export interface Plan {
+  readonly marked: MarkedLab;
+  readonly owner: Owner;
+  readonly isForGroup: boolean;
+  /** True if this very edit was saved before, and then taken back. */
+  readonly wasUndone: boolean;
+  readonly changes: Changes;
+  readonly notes: string[];
+}
+
+/** @param repeat returns the reason if a partner keeps what they have. */
+export function repeatForPartners(
+  {marked, owner, isForGroup, notes}: Plan, repeat: (partner: Owner) => string | undefined,
+): void {
+  for (const partner of isForGroup ? marked.listPartners(owner) : []) {
+    const obstacle =
+      partner.checksum === owner.checksum ? repeat(partner) : 'for whom another submission counts';
+    if (obstacle === undefined) continue;
+    notes.push(`Nothing was changed for ${partner.label}, ${obstacle}.`);
+  }
+}
+
+export function addForPartners(plan: Plan, {marked, address}: Field, saving: Saving): void {
+  repeatForPartners(plan, partner => {
+    const field = findField(marked, partner, address);
+    if (listSides(field).length > 1) return IN_DISPUTE;
+    const hasIt = listFields(marked, partner)
+      .map(withFormerLine)
+      .some(own => sharePlace(own.address, address) && isSameValue(readValue(own), saving));
+    if (hasIt) return undefined;
+    if (field.stored?.isRemoved === false) return OTHER_VALUE;
+    setField(plan.changes, field, saving);
+    return undefined;
+  });
+}
+
+export function changeForPartners(plan: Plan, field: Field, saving: Saving): void {
+  repeatForPartners(plan, partner => {
+    const twin = findTwin(field, partner);
+    if (twin === undefined) return explainMissingTwin(field, partner);
+    if (listSides(twin).length > 1) return IN_DISPUTE;
+    setField(plan.changes, withoutAddedPoints(twin), saving);
+    return undefined;
+  });
+}
+
+export function settleForPartners(plan: Plan, decision: Decision, choice: string): void {
+  const {marked, changes} = plan;
+  const {fields, applyToTwin, isForGroup = plan.isForGroup} = decision;
+  repeatForPartners({...plan, isForGroup}, partner => {
+    const twins = fields.flatMap(field => findTwin(field, partner) ?? []);
+    if (twins.length === 0 && fields.length > 0) return NOT_TOGETHER;
+    if (applyToTwin === undefined) {
+      const same = findDecisions(marked, partner, choice)
+        .find(({fields: [first]}) => first?.stored === twins[0]?.stored);
+      same?.apply(changes);
+      return same === undefined ? 'who has other marks' : undefined;
+    }
+    if (twins.some(twin => listSides(twin).length > 1)) return IN_DISPUTE;
+    for (const twin of twins) applyToTwin(changes, withoutAddedPoints(twin));
+    return undefined;
+  });
+}
+
+function findTwin(field: Field, partner: Owner): Field | undefined {
+  const isTwin = (other: Field): boolean => listSides(field).some(own => listSides(other)
+    .some(side => wereMadeTogether(own, side) && agree(own.parts[0]!, side.parts[0]!)));
+  const twin = listFields(field.marked, partner)
+    .find(other => other.stored?.kind === field.stored?.kind && isTwin(other));
+  return twin && withFormerLine(twin);
+}
+
+/** Points that `course adjust` gave to the partner alone stay on top of the group's value. */
+function withoutAddedPoints(twin: Field): Field {
+  const {subject, parts} = twin.stored!;
+  if (parts.length === 1) return twin;
+  return {...twin, stored: twin.marked.grades.entries.asSeen(subject, [parts[0]!.id])[0]};
+}
+
+function explainMissingTwin(field: Field, partner: Owner): string {
+  const other = findField(field.marked, partner, field.address);
+  if (other.stored === undefined) return NOT_TOGETHER;
+  if (other.stored.isRemoved) {
+    return takesComments(field.address) ? 'for whom this was removed' : NOT_TOGETHER;
+  }
+  return isSameValue(readValue(other), readValue(field)) ? NOT_TOGETHER : OTHER_VALUE;
+}

@@ -1,0 +1,274 @@
+/** A group's entries follow the record of how they were made, and equal items are one item. */
+import {expect} from 'chai';
+import crypto from 'node:crypto';
+import fs from 'node:fs';
+import sinon from 'sinon';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {
+  CourseJournal, currentGrades,
+} from '../../../harness/instructor/course-folder/course-journal';
+import {newAct} from '../../../harness/instructor/journal/acts';
+import {journalFile} from '../../../harness/instructor/journal/journal';
+import {historyIn} from '../../../harness/instructor/journal/undo';
+import {Changes} from '../../../harness/instructor/marking/changes';
+import type {EntryAddress, EntryValue} from '../../../harness/instructor/marking/edits/protocol';
+import {findStudent} from '../../../harness/instructor/people/find-student';
+import {RUBRIC} from '../../../harness/instructor/points/entries';
+import {StaffEntries} from '../../../harness/instructor/points/staff-entries';
+import {printedBy, tickOnEachLook} from './trial-course';
+import type {TrialCourse} from './trial-course';
+import {
+  ADJUSTMENT, COMMENT, expectSaved, makeEdit, onLine, REVIEW_MARK, TrialPage,
+} from './trial-page';
+import {gradeOfStudent, makeGradedTrial, REASON, REVIEW, TrialSheet} from './trial-sheet';
+
+const VAGUE = {value: 'Vague name', points: '-1'};
+const LATE = {value: '-1', reason: 'Late demo'};
+const LACKING = 'lack entries that their group has';
+
+describe('entries', () => {
+  let trial: TrialCourse;
+  let page: TrialPage;
+  const journal = (): string => journalFile(trial.open().resultsFolder);
+  const totals = (ids = ['s103', 's104']): readonly number[] =>
+    ids.map(id => gradeOfStudent(trial, id).total);
+  const findStatus = (words: string): string | undefined =>
+    statusLines(trial.open()).find(line => line.includes(words));
+  const adjust = (student: string, part: string, points: string, reason = ''): Promise<string> =>
+    printedBy(() => adjustPoints(trial.open(), {student, part, points, reason}));
+  const confirm = (line: string | undefined): Promise<string> =>
+    adjust('ada', '1', '0', `checked ${/[[ ]([0-9a-f]{6})[\]"]/.exec(line!)![1]}`);
+  const sendForGroup = (edit: object): string =>
+    expectSaved(page.send({...edit, isForGroup: true})).notes.join();
+  const setForGroup = (address: EntryAddress, typed: string | EntryValue): string =>
+    sendForGroup(makeEdit(page.open('Dan'), address, typed));
+  const addForGroup = (place: EntryAddress, typed: string | EntryValue): string =>
+    setForGroup({...place, id: crypto.randomUUID()}, typed);
+
+  function gradeByRoster(...ids: readonly string[]): Promise<string> {
+    const lines = ['file,id', ...ids.map(id => `otters,${id}`)];
+    return trial.grade(1, 'pair', {roster: trial.write(`${ids.length}.csv`, lines.join('\n'))});
+  }
+
+  /** Leaves the acts as 0.7.0 wrote them. */
+  function dropRecords(): void {
+    const drop = (key: string, value: unknown): unknown =>
+      (['together', 'isPersonal', 'isUnticked'].includes(key) ? undefined : value);
+    fs.writeFileSync(journal(), fs.readFileSync(journal(), 'utf8')
+      .replace(/^{"kind":"act".+/gm, line => JSON.stringify(JSON.parse(line), drop)));
+  }
+
+  beforeEach(async () => {
+    tickOnEachLook();
+    trial = await makeGradedTrial();
+    trial.handIn('pair/otters', 7, {version: '\nconst a = 1;'});
+    page = new TrialPage(trial);
+  });
+  afterEach(() => {
+    sinon.restore();
+    trial.remove();
+  });
+
+  describe('of a pair', () => {
+    beforeEach(() => gradeByRoster('s103', 's104'));
+
+    it('stay personal when a typo is corrected, or a removal is taken back', async () => {
+      await adjust('dan', '1', '-3', 'You did not atend');
+      const corrected = {value: '-3', reason: 'You did not attend'};
+      expect(setForGroup(ADJUSTMENT, corrected)).to.include('Nothing was changed for Eve');
+      setForGroup(ADJUSTMENT, '');
+      sendForGroup({...makeEdit(page.open('Dan'), ADJUSTMENT, corrected), isPutBack: true});
+      page.add('Dan', COMMENT, 'Privat');
+      setForGroup(COMMENT, 'Private');
+      expect(totals()).to.deep.equal([4, 7]);
+      expect(page.read('Eve', COMMENT)).to.equal('');
+      expect(findStatus(LACKING)).to.equal(undefined);
+    });
+
+    it('are no twins just because a sheet gave them equal values', async () => {
+      const cells = {adjustment: '-1', [REASON]: 'Late', comment: 'Good.'};
+      await (await TrialSheet.write(trial)).set('s103', cells).set('s104', cells).give();
+      setForGroup(ADJUSTMENT, {value: '-2', reason: 'Late'});
+      setForGroup(COMMENT, '');
+      expect(totals()).to.deep.equal([5, 6]);
+      expect(page.read('Eve', COMMENT)).to.equal('Good.');
+    });
+
+    it('change together, below the points that one member got on top', async () => {
+      setForGroup(ADJUSTMENT, LATE);
+      await adjust('eve', '1', '+2', 'Oral');
+      setForGroup(ADJUSTMENT, {...LATE, value: '-3'});
+      expect(totals()).to.deep.equal([4, 6]);
+      setForGroup(ADJUSTMENT, '');
+      expect(totals()).to.deep.equal([7, 9]);
+      expect(findStatus(LACKING)).to.equal(undefined);
+    });
+
+    it('stay twins if each was confirmed by itself, and are removed as twins only', async () => {
+      setForGroup(ADJUSTMENT, LATE);
+      for (const name of ['Dan', 'Eve']) page.add(name, COMMENT, 'Equal, but personal.');
+      trial.handIn('pair/otters', 8);
+      await gradeByRoster('s103', 's104');
+      for (const name of ['Dan', 'Eve']) page.settle(name, 'Keep', 'Late demo');
+      const {settling} = page.open('Dan').doubts[0]!.rows[0]!.choices[1]!;
+      sendForGroup({...settling, id: 'for-both'});
+      setForGroup(ADJUSTMENT, {...LATE, value: '-2'});
+      expect(totals()).to.deep.equal([6, 6]);
+      expect(['Dan', 'Eve'].map(name => page.read(name, COMMENT)))
+        .to.deep.equal(['', 'Equal, but personal.']);
+    });
+
+    it('are twins if one save of 0.7.0 made them', async () => {
+      setForGroup(ADJUSTMENT, LATE);
+      for (const name of ['Dan', 'Eve']) page.set(name, REVIEW_MARK, '1');
+      await adjust('dan', '1', '0', 'Personal.');
+      dropRecords();
+      setForGroup(ADJUSTMENT, {...LATE, value: '-2'});
+      setForGroup(REVIEW_MARK, '4');
+      expect(totals()).to.deep.equal([9, 6]);
+      expect(findStatus(LACKING)).to.equal(undefined);
+    });
+
+    it('are twins if one save of 0.6.0 made them', () => {
+      const entries = ['s103', 's104'].map(id =>
+        ({who: {student: {id}, submission: 'otters'}, cell: 'comment', value: 'Typo'} as const));
+      const save = {source: 'the page', sheet: 'page', location: 'page', copy: 'a', summary: 'Set'};
+      new CourseJournal(trial.open()).record(newAct({type: 'mark', lab: 1, ...save, entries}));
+      setForGroup(COMMENT, 'Fixed');
+      expect(page.read('Eve', COMMENT)).to.equal('Fixed');
+    });
+
+    const startsByName: Readonly<Record<string, () => unknown>> = {
+      'both have it on two lines': () => [1, 2].map(line => addForGroup(onLine(line), VAGUE)),
+      'only he has it': () => page.add('Dan', onLine(2), VAGUE),
+      'only she has it': () => page.add('Eve', onLine(2), VAGUE),
+      'each has it apart': () =>
+        ['Dan', 'Eve'].map((who, n) => page.add(who, onLine(n + 1), VAGUE)),
+      'she has one more line': () =>
+        [addForGroup(onLine(1), VAGUE), page.add('Eve', onLine(2), VAGUE)],
+    };
+    for (const [name, start] of Object.entries(startsByName)) {
+      it(`are as before after an item's key is pressed twice, if ${name}`, () => {
+        const read = (): unknown => ['s103', 's104'].map(id => gradeOfStudent(trial, id))
+          .map(({total, comments}) => ({total, comments}));
+        start();
+        const before = read();
+        sendForGroup(page.makeTick('Dan', VAGUE.value));
+        expect(read()).not.to.deep.equal(before);
+        sendForGroup(page.makeTick('Dan', VAGUE.value));
+        expect(read()).to.deep.equal(before);
+      });
+    }
+
+    it('reach both if the marker takes an item away, ticks the box, and gives it again', () => {
+      page.add('Dan', onLine(2), VAGUE);
+      page.tick('Dan', VAGUE.value);
+      sendForGroup(page.makeTick('Dan', VAGUE.value));
+      expect(totals()).to.deep.equal([6, 6]);
+    });
+  });
+
+  describe('from before a corrected roster', () => {
+    beforeEach(() => gradeByRoster('s103'));
+
+    for (const kit of ['this kit', '0.7.0']) {
+      it(`are listed until the new member has them, if ${kit} made them`, async () => {
+        addForGroup(COMMENT, VAGUE);
+        await adjust('dan', '1', '-2', 'Late');
+        if (kit === '0.7.0') dropRecords();
+        await gradeByRoster('s103', 's104');
+        setForGroup(ADJUSTMENT, {value: '-2', reason: 'Late demo'});
+        expect(findStatus(LACKING)).to.match(/Eve Stone.*rubric item -1.*adjustment -2/);
+        sendForGroup(page.makeTick('Eve', VAGUE.value));
+        expect(findStatus(LACKING)).not.to.include('rubric item');
+        await adjust('eve', '1', '-2', 'As for Dan');
+        expect(findStatus(LACKING)).to.equal(undefined);
+        expect(totals()).to.deep.equal([4, 4]);
+      });
+    }
+
+    it('can be confirmed', async () => {
+      page.add('Dan', COMMENT, 'Good.');
+      await gradeByRoster('s103', 's104');
+      await confirm(findStatus(LACKING));
+      expect(findStatus(LACKING)).to.equal(undefined);
+    });
+  });
+
+  it('of a rubric make status list the unmarked, until staff confirm that', async () => {
+    page.add('Ben', COMMENT, 'Good.');
+    expect(findStatus('not marked')).to.equal(undefined);
+    page.add('Ben', COMMENT, VAGUE);
+    expect(findStatus('not marked')).to.match(/2 students are not marked in lab 1.*Ada.*Cleo/);
+    await confirm(findStatus('not marked'));
+    page.tick('Cleo', VAGUE.value);
+    expect(findStatus('not marked')).to.equal(undefined);
+    await gradeByRoster('s103');
+    expect(findStatus('not marked')).to.include('Ada').and.include('Dan');
+  });
+
+  it('in a column keep their reason on the page, in a sheet and with course adjust', async () => {
+    const read = (): unknown => page.open('Ada').entries[0];
+    await adjust('ada', 'review', '4', 'Repeats itself');
+    page.set('Ada', REVIEW_MARK, '3');
+    expect(read()).to.include({value: '3', reason: 'Repeats itself'});
+    await (await TrialSheet.write(trial)).set('s100', {[REVIEW]: '2'}).give();
+    expect(read()).to.include({value: '2', reason: 'Repeats itself'});
+    await adjust('ada', 'review', '1');
+    expect(read()).to.include({value: '1', reason: 'Repeats itself'});
+    page.set('Ada', REVIEW_MARK, {value: '1', reason: 'Long'});
+    expect(await (await TrialSheet.write(trial)).set('s100', {[REVIEW]: ''}).give())
+      .to.include('reason "Long" was removed');
+  });
+
+  describe('of equal items', () => {
+    const CLASS = ['s100', 's101', 's102'];
+
+    /** Gives a new item to these students, as a clone does that does not know its twin. */
+    function addTwin(...names: readonly string[]): void {
+      const changes = new Changes(currentGrades(trial.open()));
+      const content = {text: VAGUE.value, points: -1};
+      const item = changes.set({subject: RUBRIC, lab: 1, kind: 'item'}, content).id;
+      for (const name of names) {
+        changes.use({subject: findStudent(changes.grades.people, name).person, lab: 1, item});
+      }
+      new CourseJournal(trial.open()).record(changes.toAct({lab: 1, save: {id: '', summary: ''}}));
+    }
+
+    it('count once, and are changed, removed and put back together', () => {
+      addTwin('ada', 'ben');
+      addTwin('ben', 'cleo');
+      expect(page.describe().rubric.map(({studentCount}) => studentCount)).to.deep.equal([3]);
+      expect(totals(CLASS)).to.deep.equal([7, 5, 9]);
+      const {address} = page.findItem(VAGUE.value);
+      page.editItem(VAGUE.value, {...VAGUE, points: '-2'});
+      expect(totals(CLASS)).to.deep.equal([6, 4, 8]);
+      page.editItem(VAGUE.value, {value: ''});
+      expect(totals(CLASS)).to.deep.equal([8, 6, 10]);
+      page.set('rubric', address, VAGUE);
+      page.tick('Ben', VAGUE.value);
+      expect(totals(CLASS)).to.deep.equal([7, 6, 9]);
+    });
+
+    it('part when the joining edit is undone, and each student keeps what they got', async () => {
+      page.add('Ada', COMMENT, {value: 'Unclear', points: '-3'});
+      page.add('Ben', COMMENT, VAGUE);
+      expect(expectSaved(page.editItem('Unclear', VAGUE)).notes.join()).to.include('now one');
+      const {number} = historyIn(journal()).at(-1)!;
+      for (const name of ['Cleo', 'Ada', 'Ada', 'Ben', 'Ben']) page.tick(name, VAGUE.value);
+      expect(totals(CLASS)).to.deep.equal([7, 5, 9]);
+      await printedBy(() => undoInCourse(trial.open(), number));
+      expect(totals(CLASS)).to.deep.equal([5, 5, 9]);
+    });
+
+    it('stay apart in a journal that has not taken up the new rules', () => {
+      addTwin('ada');
+      addTwin('ada');
+      const {acts, people} = currentGrades(trial.open());
+      const entries = new StaffEntries(acts, people, {});
+      expect(entries.countingUses(findStudent(people, 'ada').person)).to.have.length(2);
+    });
+  });
+});
