@@ -29,7 +29,8 @@ describe('the last lines of grade', () => {
   it('name totals.csv, unless there is a gradebook to upload', async () => {
     expect(await lastLines(madeLab(1))).to.match(/^The grades are in .*totals\.csv\nOpen /m);
     fs.writeFileSync(path.join(out, 'canvas.csv'), '');
-    expect(await lastLines(madeLab(1))).to.match(/^The gradebook to upload is .*canvas\.csv\nOpen /m);
+    expect(await lastLines(madeLab(1)))
+      .to.match(/^The gradebook to upload is .*canvas\.csv\nOpen /m);
   });
 
   it('say how to cap a lab that can lose data, until a policy decides', async () => {
