@@ -263,6 +263,22 @@ describe('entries', () => {
       expect(totals(CLASS)).to.deep.equal([5, 5, 9]);
     });
 
+    it('have one dispute if two clones change them, which one choice settles', () => {
+      addTwin('ada');
+      addTwin('ben');
+      const grades = currentGrades(trial.open());
+      for (const points of [-2, -3]) {
+        const changes = new Changes(grades);
+        for (const twin of grades.entries.all(RUBRIC)) changes.set(twin, {text: 'Vague', points});
+        const act = changes.toAct({lab: 1, save: {id: '', summary: ''}});
+        new CourseJournal(trial.open()).record(act);
+      }
+      expect(page.describe().doubts).to.have.length(1);
+      expectSaved(page.settle('rubric', 'Keep this', '-2'));
+      expect(page.describe().doubts).to.deep.equal([]);
+      expect(totals(CLASS)).to.deep.equal([6, 4, 10]);
+    });
+
     it('stay apart in a journal that has not taken up the new rules', () => {
       addTwin('ada');
       addTwin('ada');

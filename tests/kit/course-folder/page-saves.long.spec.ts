@@ -340,16 +340,6 @@ describe('a save on a page', () => {
     expect(status()).not.to.include('entered twice');
   });
 
-  it('settles the dispute about a joined item with one choice', () => {
-    markApart(() => page.add('Ada', COMMENT, VAGUE), () => page.add('Ben', COMMENT, VAGUE));
-    const change = (points: string) => () => page.editItem(VAGUE.value, {...VAGUE, points});
-    markApart(change('-2'), change('-3'));
-    expect(page.describe().doubts).to.have.length(1);
-    expectSaved(page.settle('rubric', 'Keep this', '-2'));
-    expect(page.describe().doubts).to.deep.equal([]);
-    expect(['Ada', 'Ben'].map(name => page.open(name).points)).to.deep.equal([6, 4]);
-  });
-
   it('compares no code while names are hidden', async () => {
     trial.handIn('hidden/anon_x9Yab', 7);
     await trial.grade(1, 'hidden/anon_x9Yab');
