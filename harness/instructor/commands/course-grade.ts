@@ -113,7 +113,8 @@ export function gradeCourse(
     if (change.journal.hasUnrecordedEdits()) {
       await request.controlAhead?.(setup.run, setup.submissions);
     }
-    const {grades: graded, run, moved} = await gradeAndUpdate(course, setup, {change, grade});
+    const {grades: graded, run, moved} =
+      await change.recordBefore(() => gradeAndUpdate(course, setup, {change, grade}));
     const grades = keepDownloadFindings(setup, keepDoubtsAboutTests(setup.run, graded, aboutTests),
       {...warned, leftBehind: listLeftBehind(graded, setup)});
     const tellSimilar = await compareCode(request, setup);
@@ -142,7 +143,6 @@ function notesOnGrading(grades: ClassGrades, setup: Setup, today: Today): readon
 async function gradeAndUpdate(
   course: CourseFolder, setup: Setup, {change, grade}: {change: CourseChange; grade: Grader},
 ): Promise<{grades: ClassGrades; run: Today; moved: GradedClass['moved']}> {
-  change.journal.record();
   takeInShards(course);
   const readGrades = (): ClassGrades => change.journal.recordedGrades()!;
   const graded = await grade({...setup, run: {...setup.run, readGrades}});

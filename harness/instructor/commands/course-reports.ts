@@ -182,9 +182,9 @@ export class CourseChange {
   }
 
   /** The points that have moved in the journal so far, before today's files are recorded. */
-  scopeOfJournal(): Scope | undefined {
+  scopeOfJournal(since = this.before): Scope | undefined {
     const now = pointsByStudent(this.journal.recordedGrades());
-    const moved = new Set(pairStudents(this.before, now).flatMap(changesIn)
+    const moved = new Set(pairStudents(since, now).flatMap(changesIn)
       .map(({student, cell}) => `${student.label} ${cell}`));
     return moved.size === 0 ? undefined : ({label}, cell) => moved.has(`${label} ${cell}`);
   }
@@ -192,6 +192,26 @@ export class CourseChange {
   /** Prints the points that edits of the course's files have moved. */
   tellMovesOfEdits(grades: ClassGrades): void {
     for (const line of movesSince(this.before, grades).lines) this.say(line);
+  }
+
+  /**
+   * Records today's files, and then does work that may be stopped or fail. If it does, this prints
+   * the points that new rules have moved, because no later command would know of them.
+   */
+  async recordBefore<Result>(work: () => Promise<Result>): Promise<Result> {
+    this.journal.record();
+    if (!this.before.some(({hasFormerRules}) => hasFormerRules)) return work();
+    const grades = this.journal.recordedGrades()!;
+    const tell = (): void => this.tellMovesOfEdits(grades);
+    process.once('exit', tell);
+    try {
+      return await work();
+    } catch (error) {
+      tell();
+      throw error;
+    } finally {
+      process.off('exit', tell);
+    }
   }
 
   /** Records today's files and the act, and returns the grades that count now. */

@@ -19,6 +19,7 @@ import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
 import {actInWords} from './act-words';
 import {findInClass} from './course-adjust';
+import {pointsByStudent} from '../points/point-changes';
 import {CourseChange} from './course-reports';
 import {listGiven, listLacking} from './download-findings';
 import {wholeLab} from './grade-options';
@@ -61,7 +62,7 @@ export function withdrawHandIn(course: CourseFolder, request: WithdrawRequest): 
       if (hasMissed(after, request.student, lab)) {
         sentences.push(`Lab ${lab} now counts as not handed in, with 0 points.`);
       }
-      change.finish(after, sentences.join(' '), change.scopeOfJournal());
+      change.finish(after, sentences.join(' '), change.scopeOfJournal(pointsByStudent(grades)));
     },
   });
 }

@@ -5,10 +5,12 @@
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
+import path from 'node:path';
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
-import {reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {gradeCourse, reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {policyHere} from '../../../harness/instructor/commands/grade-options';
 import {CourseJournal} from '../../../harness/instructor/course-folder/course-journal';
 import {renewedPolicy} from '../../../harness/instructor/journal/last-policy';
@@ -88,6 +90,23 @@ describe('the version of the rules', () => {
       expect(movesIn(printed)).to.have.members(
         ['(s2)  quiz: 9 -> 4', '(s3)  lab 1: 6 -> 7', '(s4)  lab 1: 6 -> 5']);
       expect(totals()).to.deep.equal([16, 11, 7, 5]);
+    });
+
+    it('loses no printed move to a grading that fails', async () => {
+      trial.write('lab1/s3/log.ts', 'export {};');
+      const request = {labs: '1', download: path.join(trial.folder, '../lab1'), anyway: true};
+      const failure = new Error('the grader broke');
+      const printed = await printedBy(async () => {
+        const grading = gradeCourse(trial.open(), request, () => Promise.reject(failure));
+        expect(await grading.catch((error: unknown) => error)).to.equal(failure);
+      });
+      expect(movesIn(printed + await report())).to.have.length(3);
+    });
+
+    it('is not counted as part of a withdrawal', async () => {
+      const request = {student: 's3', lab: '1'};
+      const printed = await printedBy(() => withdrawHandIn(trial.open(), request));
+      expect(printed).to.include('Other points of 2 students moved');
     });
 
     it('loses no printed move to compact', async () => {
