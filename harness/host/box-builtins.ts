@@ -3,7 +3,6 @@
  *
  * Read next: module-loader.ts.
  */
-import {withBoxBuffer} from './box-buffer';
 import {kitModules} from './surroundings';
 import {guardModule} from './version-gaps';
 
@@ -22,10 +21,6 @@ export function isAllowedBuiltin(name: string): boolean {
 /** @param name without 'node:'. */
 export function builtin(name: string, clock: Clock): unknown {
   if (name === 'timers/promises') return timersPromises(clock);
-  return name === 'buffer' ? withBoxBuffer(loadBuiltin(name) as object) : loadBuiltin(name);
-}
-
-function loadBuiltin(name: string): unknown {
   if (kitModules.ofNode !== undefined) {
     guardModule(name);
     return kitModules.ofNode(name);

@@ -8,12 +8,11 @@
  * Read next: module-loader.ts.
  */
 import {xoroshiro128plus} from 'pure-rand/generator/xoroshiro128plus';
-import {boxBuffer} from './box-buffer';
 import {DELAY_MOST_MS} from './box-clock';
 import type {BoxClock} from './box-clock';
 import {showArgument} from './json';
 import {NEWER_GLOBALS} from './newer-built-ins';
-import {formatValues} from './surroundings';
+import {Buffer, formatValues} from './surroundings';
 import {guardedRegExp} from './version-gaps';
 
 /** `performance.now()` of a program that has just been loaded. */
@@ -208,8 +207,7 @@ function ownGlobals(owner: EnvironmentOwner): Record<string, unknown> {
     crypto: {randomUUID: () => randomUuid(owner)},
     console: boxConsole(owner),
     RegExp: guardedRegExp(),
-    Buffer: boxBuffer,
-    structuredClone, TextEncoder, TextDecoder,
+    structuredClone, TextEncoder, TextDecoder, Buffer,
   };
 }
 

@@ -9,6 +9,7 @@
  */
 import {KitDamaged} from './box';
 import type {BoxSpec, ModuleSource} from './box';
+import {prepareBuffer} from './box-buffer';
 import {builtin, isAllowedBuiltin} from './box-builtins';
 import type {BoxClock} from './box-clock';
 import {packageFor} from './box-packages';
@@ -121,6 +122,7 @@ export class ModuleLoader {
   constructor(private readonly reach?: Reach) {
     supplyNewerBuiltIns();
     guardGlobals();
+    prepareBuffer();
   }
 
   /** Evaluates a box's program and all it imports, and returns the program's exports. */
