@@ -2,12 +2,13 @@
  * Finds the entries of a group that one of its members lacks, as after a corrected roster.
  *
  * Promises: pure. An entry that was saved for one member on purpose is lacking for nobody. Nor is
- * one that the member had, and that somebody has since changed or removed.
+ * one that the member had, and that somebody has since changed or removed. An item's key that is
+ * pressed twice settles nothing.
  * Read next: marking-matters.ts, which lists them; changes.ts, which records the purpose.
  */
 import type {ClassGrades} from '../points/class-grades';
 import {withoutConfirmations} from '../points/confirmations';
-import {agree, findSlot, listLineage} from '../points/entries';
+import {agree, compareActs, findSlot, listLineage} from '../points/entries';
 import type {Entry, Version} from '../points/entries';
 import {countingChecksum, listMembers, listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
@@ -37,7 +38,8 @@ function isLacking(grades: ClassGrades, member: SheetStudent, entry: Entry): boo
   const {kind, lab, column, item} = entry;
   const own = grades.entries.all(member.person)
     .filter(other => other.kind === kind && other.column === column && other.item === item)
-    .filter(other => other.lab === lab || kind === 'column');
+    .filter(other => other.lab === lab || kind === 'column')
+    .filter(other => !wasTickedAndUnticked(other, entry));
   if (own.length > 0 && (kind === 'column' || kind === 'use')) return false;
   const ownVersions = own.flatMap(({history}) => history);
   return entry.parts.filter(saysAnything).some(part => {
@@ -45,6 +47,11 @@ function isLacking(grades: ClassGrades, member: SheetStudent, entry: Entry): boo
     const hasHadIt = versions.some(version => ownVersions.some(other => isAsGood(other, version)));
     return !hasHadIt && versions.some(version => !isPersonal(grades, member, {entry, version}));
   });
+}
+
+/** True if the member got this use after the partner's, and lost it again by the item's box. */
+function wasTickedAndUnticked({parts, history}: Entry, partners: Entry): boolean {
+  return parts[0]!.isUnticked === true && compareActs(history[0]!.act, partners.act) > 0;
 }
 
 function saysAnything({kind, text, points = 0, isRemoved}: Version): boolean {

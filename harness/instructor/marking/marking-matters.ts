@@ -11,6 +11,8 @@ import {nameList} from '../people/name-list';
 import {ANONYMOUS} from '../people/people';
 import type {ClassGrades} from '../points/class-grades';
 import {doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
+import {haveSameSides} from '../points/entries';
+import type {Entry} from '../points/entries';
 import {columnPoints, columnsOfClass} from '../points/extras';
 import {settledPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
@@ -147,7 +149,10 @@ function nameBySection(students: readonly SheetStudent[]): string {
 export function findDisputedMarks(grades: ClassGrades): readonly Matter[] {
   const {removed} = grades.people;
   const {columns = {}} = grades.run.policy;
+  const repeatsTwin = (entry: Entry): boolean => entry.kind === 'item' &&
+    grades.entries.twinsOf(entry).find(twin => haveSameSides(twin, entry))?.id !== entry.id;
   const disputes = grades.entries.disputes()
+    .filter(entry => !repeatsTwin(entry))
     .filter(({subject}) => typeof subject === 'string' || !removed.has(subject))
     .filter(({column}) => column === undefined || Object.hasOwn(columns, column));
   if (disputes.length === 0) return [];

@@ -81,6 +81,13 @@ export function agree(one: Change, other: Change): boolean {
   return format(one) === format(other);
 }
 
+/** True if two items of a rubric have the same value, and the same dispute about it. */
+export function haveSameSides(one: Entry, other: Entry): boolean {
+  const format = (entry: Entry): string =>
+    JSON.stringify([entry, ...entry.rivals].map(({text, points}) => [text, points]));
+  return format(one) === format(other);
+}
+
 export function addUp(parts: readonly Version[]): Side {
   const {kind, text, place, act} = parts[0]!;
   const numbers = parts.flatMap(({points}) => points ?? []);

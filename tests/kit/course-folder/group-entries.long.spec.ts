@@ -4,6 +4,7 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {
@@ -16,6 +17,7 @@ import {Changes} from '../../../harness/instructor/marking/changes';
 import type {EntryAddress, EntryValue} from '../../../harness/instructor/marking/edits/protocol';
 import {findStudent} from '../../../harness/instructor/people/find-student';
 import {RUBRIC} from '../../../harness/instructor/points/entries';
+import {withFormerRules} from '../../../harness/instructor/points/policy';
 import {StaffEntries} from '../../../harness/instructor/points/staff-entries';
 import {printedBy, tickOnEachLook} from './trial-course';
 import type {TrialCourse} from './trial-course';
@@ -131,6 +133,14 @@ describe('entries', () => {
       expect(findStatus(LACKING)).to.equal(undefined);
     });
 
+    it('are no twins if one sheet of 0.7.0 made them', async () => {
+      const cells = {adjustment: '-1', [REASON]: 'Late'};
+      await (await TrialSheet.write(trial)).set('s103', cells).set('s104', cells).give();
+      dropRecords();
+      setForGroup(ADJUSTMENT, {value: '-2', reason: 'Late'});
+      expect(totals()).to.deep.equal([5, 6]);
+    });
+
     it('are twins if one save of 0.6.0 made them', () => {
       const entries = ['s103', 's104'].map(id =>
         ({who: {student: {id}, submission: 'otters'}, cell: 'comment', value: 'Typo'} as const));
@@ -162,6 +172,22 @@ describe('entries', () => {
       });
     }
 
+    it('are not lacking for a member who lost an item on purpose', () => {
+      addForGroup(COMMENT, VAGUE);
+      page.tick('Eve', VAGUE.value);
+      expect(totals()).to.deep.equal([6, 7]);
+      expect(findStatus(LACKING)).to.equal(undefined);
+    });
+
+    it('reach both if the partner\'s item has changed between two presses of its key', () => {
+      page.add('Dan', onLine(2), VAGUE);
+      sendForGroup(page.makeTick('Dan', VAGUE.value));
+      page.tick('Eve', VAGUE.value);
+      page.tick('Eve', VAGUE.value);
+      sendForGroup(page.makeTick('Dan', VAGUE.value));
+      expect(totals()).to.deep.equal([6, 6]);
+    });
+
     it('reach both if the marker takes an item away, ticks the box, and gives it again', () => {
       page.add('Dan', onLine(2), VAGUE);
       page.tick('Dan', VAGUE.value);
@@ -188,6 +214,15 @@ describe('entries', () => {
         expect(totals()).to.deep.equal([4, 4]);
       });
     }
+
+    it('stay listed if the item\'s key is pressed twice for the new member', async () => {
+      addForGroup(COMMENT, VAGUE);
+      await gradeByRoster('s103', 's104');
+      const listed = findStatus(LACKING);
+      sendForGroup(page.makeTick('Eve', VAGUE.value));
+      sendForGroup(page.makeTick('Eve', VAGUE.value));
+      expect(findStatus(LACKING)).to.include('Eve Stone').and.equal(listed);
+    });
 
     it('can be confirmed', async () => {
       page.add('Dan', COMMENT, 'Good.');
@@ -252,6 +287,14 @@ describe('entries', () => {
       expect(totals(CLASS)).to.deep.equal([7, 6, 9]);
     });
 
+    it('are shown once on a line that had both', () => {
+      page.add('Ada', onLine(2), {value: 'Unclear', points: '-3'});
+      page.add('Ada', onLine(2), VAGUE);
+      page.editItem('Unclear', VAGUE);
+      const {comments = []} = gradeOfStudent(trial, 's100');
+      expect(comments.map(({text}) => text)).to.deep.equal([VAGUE.value]);
+    });
+
     it('part when the joining edit is undone, and each student keeps what they got', async () => {
       page.add('Ada', COMMENT, {value: 'Unclear', points: '-3'});
       page.add('Ben', COMMENT, VAGUE);
@@ -263,7 +306,8 @@ describe('entries', () => {
       expect(totals(CLASS)).to.deep.equal([5, 5, 9]);
     });
 
-    it('have one dispute if two clones change them, which one choice settles', () => {
+    /** Two clones change the points of a joined item. */
+    function disputeTwins(): void {
       addTwin('ada');
       addTwin('ben');
       const grades = currentGrades(trial.open());
@@ -273,10 +317,37 @@ describe('entries', () => {
         const act = changes.toAct({lab: 1, save: {id: '', summary: ''}});
         new CourseJournal(trial.open()).record(act);
       }
+    }
+
+    it('have one dispute if two clones change them, which one choice settles', () => {
+      disputeTwins();
       expect(page.describe().doubts).to.have.length(1);
+      expect(findStatus('Two people')).to.include('changed the same cell,');
       expectSaved(page.settle('rubric', 'Keep this', '-2'));
       expect(page.describe().doubts).to.deep.equal([]);
       expect(totals(CLASS)).to.deep.equal([6, 4, 10]);
+    });
+
+    it('have no dispute left once a marker has typed a new value', () => {
+      disputeTwins();
+      expectSaved(page.editItem('Vague', {value: 'Vague', points: '-4'}));
+      expect(page.describe().doubts).to.deep.equal([]);
+      expect(totals(CLASS)).to.deep.equal([4, 2, 10]);
+    });
+
+    it('are joined by the first command on an older course, which prints the move', async () => {
+      addTwin('ada', 'ben');
+      addTwin('ada');
+      const course = trial.open();
+      new CourseJournal({...course, policy: withFormerRules(course.policy)}).record();
+      const report = (): Promise<string> => printedBy(() => reportCourse(trial.open()));
+      const first = await report();
+      expect(first.match(/In this version.*| {2}.* -> .*/g)).to.deep.equal([
+        'In this version of the kit, equal items of a rubric count once. That moves the points ' +
+          'of: Ada Lovelace (s100)',
+        '  Ada Lovelace (s100)  lab 1: 6 -> 7',
+      ]);
+      expect(await report()).to.include('Nobody\'s points moved.').and.not.to.include('count once');
     });
 
     it('stay apart in a journal that has not taken up the new rules', () => {

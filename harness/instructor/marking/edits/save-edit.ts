@@ -11,7 +11,7 @@ import {newActId} from '../../journal/acts';
 import type {ActLine} from '../../journal/acts';
 import type {Edit as Recorded} from '../../journal/edits';
 import type {ClassGrades} from '../../points/class-grades';
-import {agree, listCountingIds} from '../../points/entries';
+import {agree, haveSameSides, listCountingIds} from '../../points/entries';
 import {settledPoints} from '../../points/grade';
 import {Changes} from '../changes';
 import {notesOnMarking} from '../mark-notes';
@@ -111,14 +111,15 @@ function setForGroup(plan: Plan, field: Field, mine: Saving & Pick<Setting, 'isP
   else changeForPartners(plan, field, saving);
 }
 
-/** A twin's dispute stays listed, because the marker has not seen it in this field. */
+/** A twin's dispute stays listed, unless the marker has seen the same one in this field. */
 function setItem({marked: {grades, lab}, changes, notes}: Plan, field: Field, mine: Saving): void {
   const twins = field.stored === undefined ? [] : grades.entries.twinsOf(field.stored);
   setField(changes, field, mine);
   const [change] = changes.list;
   if (change === undefined) return;
   for (const twin of twins.filter(other => other !== field.stored)) {
-    changes.set({...twin, seen: listCountingIds(twin)}, change);
+    const seen = haveSameSides(twin, field.stored!) ? twin.seen : listCountingIds(twin);
+    changes.set({...twin, seen}, change);
   }
   const joins = grades.entries.rubric(lab)
     .some(item => !twins.includes(item) && agree(item.parts[0]!, change));
