@@ -8,7 +8,7 @@
 import {replayCommandFor} from '../../../../scenario/token';
 import type {AskedAbout} from '../../../exams/ask-submission';
 import {waitsForSandbox} from '../../../grader/sandbox/sandbox-identity';
-import {settledPoints} from '../../../points/grade';
+import {roundPoints, settledPoints, sumOf} from '../../../points/grade';
 import type {Grade, LabGrade} from '../../../points/grade';
 import {feedbackOf} from '../../feedback';
 import type {ReportContext} from '../../formats/report-maker';
@@ -72,12 +72,9 @@ export function staffPage(entry: Entry, setting: StaffSetting): string {
 
 export function feedbackPage(grade: Grade, setting: PageSetting): string {
   const seen = feedbackOf(grade);
-  const unseenPoints = grade.pointsMost - seen.pointsMost;
-  const unseen = unseenPoints <= 0 ? [] : [html`<li>Tests that are not shown here are worth
-${pointsText(unseenPoints)} further points. The points on this page are without them.</li>`];
   return framePage(seen, setting, {
     title: `Feedback: ${nameOf(seen)}`,
-    notices: [...listNotices(seen, []), ...unseen],
+    notices: [...listNotices(seen, []), ...unseenNotice(grade, seen)],
     tabs: gradeTabs(seen, {...STUDENT, studentName: nameOf(seen)}, setting),
   });
 }
@@ -89,9 +86,17 @@ export function sharedPage(shared: Grade, setting: PageSetting): string {
   const details = {id: 'details', label: 'Details', content: detailsTab(seen)};
   return framePage(seen, setting, {
     title: `Feedback: ${nameOf(seen)}`,
-    notices: [html`<li>${SHARED_ONLY}</li>`, ...listNotices(seen, [])],
+    notices: [
+      html`<li>${SHARED_ONLY}</li>`, ...listNotices(seen, []), ...unseenNotice(shared, seen),
+    ],
     tabs: [...labTabs(seen, reader, setting), details],
   });
+}
+
+function unseenNotice(whole: Grade, seen: Grade): readonly Content[] {
+  const points = roundPoints(sumOf(whole.labs, 'pointsMost') - sumOf(seen.labs, 'pointsMost'));
+  return points <= 0 ? [] : [html`<li>Tests that are not shown here are worth
+${pointsText(points)} further points. The points on this page are without them.</li>`];
 }
 
 function gradeTabs(grade: Grade, reader: Reader, setting: PageSetting): readonly Tab[] {

@@ -1,6 +1,7 @@
 /** The page that a student is given: what they may see, and a way to nobody else's. */
 import {expect} from 'chai';
 import {feedbackOf} from '../../../../../harness/instructor/reports/feedback';
+import {groupPage} from '../../../../../harness/instructor/reports/html/html-report';
 import {checksumOf} from '../../../../../harness/submission/checksum';
 import {allOf, linksOf, pagesOf, tabOf, textOf} from './made-pages';
 import {MISTAKES, changeFailures, gradeFor} from './sample-class';
@@ -107,6 +108,8 @@ describe('the page of a student', () => {
       .and.not.include('the secret').and.not.include('steps down when it returns')
       .and.not.include('Students see');
     expect(feedbackOf(told).pointsMost).to.equal(97.5);
+    expect(textOf(groupPage({...told, pointsMost: 0}, {kit: told.kit})))
+      .to.include('Tests that are not shown here are worth 2.5 further points');
   });
 
   it('opens on the newest submission, even if only an older one has failures', () => {
