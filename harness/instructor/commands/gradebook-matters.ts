@@ -61,8 +61,8 @@ function withoutConfirmed(matters: readonly Matter[], {grades}: ClassGrades): re
     adjustments: grades.flatMap(({adjustments = []}) => adjustments),
     comments: grades.flatMap(({comments = []}) => comments),
   };
-  return matters.flatMap(matter => {
-    const code = doubtCode(ofClass, [matter.text, matter.labs, matter.submissions]);
+  return matters.flatMap(({facts = [], ...matter}) => {
+    const code = doubtCode(ofClass, [matter.text, matter.labs, matter.submissions, ...facts]);
     return code === undefined ? [] : {...matter, code};
   });
 }

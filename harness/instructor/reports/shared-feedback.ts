@@ -67,6 +67,16 @@ export function listWithPersonalPart(group: GroupUpload): readonly Grade[] {
       listShownComments(member).length);
 }
 
+/** Staff must send a member's page again when this changes. A new version of the kit leaves it. */
+export function describeResults(member: Grade): unknown {
+  const {labs, adjustments, columns, late, total} = member;
+  return [
+    labs.map(({lab, checksum, points}) => [lab, checksum, points]),
+    adjustments, columns, late, total, listShownComments(member),
+    PERSONAL_FIELDS.map(field => member[field]),
+  ];
+}
+
 function nameGroup(
   {name, members}: GroupUpload,
 ): Pick<Grade, 'submission' | 'student' | 'students'> {

@@ -37,11 +37,11 @@ for (const {kind, name, file} of PLATFORMS) {
     const matter = (): string =>
       statusLines(trial.open()).filter(line => line.includes('feedback.zip')).join('\n');
 
-    async function gradePair(day = 0): Promise<void> {
-      const code = strToU8('// 7\nconst a = 1;\nconst b = 2;\n');
-      trial.write(`lab1/${file}`, file.endsWith('.zip') ? zipSync({'log.ts': code}) : code);
+    async function gradePair(day = 0, lab = 1): Promise<void> {
+      const code = strToU8(`// 7\nconst a = ${lab};\nconst b = 2;\n`);
+      trial.write(`lab${lab}/${file}`, file.endsWith('.zip') ? zipSync({'log.ts': code}) : code);
       const roster = trial.write('roster.csv', `file,id\n${name},s100\n${name},s101\n`);
-      await trial.grade(1, 'lab1', {roster, at: handedInOn(day)});
+      await trial.grade(lab, `lab${lab}`, {roster, at: handedInOn(day)});
     }
 
     function readFeedback(): string {
@@ -72,6 +72,21 @@ for (const {kind, name, file} of PLATFORMS) {
       expect(readFeedback()).not.to.match(/Absent from|Come and see|\b4 of 10/);
       expect(readFeedback()).not.to.match(TOTAL);
       expect(matter()).to.include('personal part').and.include('Ben').and.not.include('Ada');
+    });
+
+    it('lists a confirmed personal part again when it grows, and in the next lab', async () => {
+      const confirm = async (): Promise<void> => {
+        await adjust('s100', '0', /checked \w{6}/.exec(matter())![0]);
+        expect(matter()).to.equal('');
+      };
+      await gradePair();
+      await adjust('s101', '-2', 'Absent from the review');
+      await confirm();
+      await adjust('s101', '0', 'Come and see me');
+      expect(matter()).to.include('personal part');
+      await confirm();
+      await gradePair(0, 2);
+      expect(matter()).to.include('personal part');
     });
 
     it('keeps an item of the rubric that the two have on different lines', async () => {

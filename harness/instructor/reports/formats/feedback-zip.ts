@@ -16,7 +16,7 @@ import {feedbackFile, groupPage, studentPage} from '../html/html-report';
 import {summarizeItems} from '../matters';
 import type {CountedWords} from '../matters';
 import {
-  findSharedPart, haveEqualPages, joinEqualGrades, listWithPersonalPart,
+  describeResults, findSharedPart, haveEqualPages, joinEqualGrades, listWithPersonalPart,
 } from '../shared-feedback';
 import {groupText, groupsOf} from './groups';
 import {listed} from './match-students';
@@ -166,10 +166,12 @@ function listMembers(uploads: readonly Upload[]): ReadonlySet<Grade> {
 
 function tellMatter(
   context: ReportContext, why: string, grades: readonly Grade[], words: CountedWords,
+  facts: readonly unknown[] = [],
 ): void {
   if (grades.length === 0) return;
   const gist = summarizeItems(grades.map(({submission}) => ({submission})), words);
-  context.tell(`feedback.zip: ${why}: ${listed(grades.map(({submission}) => submission))}`, gist);
+  const names = listed(grades.map(({submission}) => submission));
+  context.tell(`feedback.zip: ${why}: ${names}`, {...gist, facts});
 }
 
 function tellMissing(grades: readonly Grade[], context: ReportContext): void {
@@ -190,8 +192,9 @@ function tellPersonalParts(answers: readonly PlannedAnswer[], context: ReportCon
     .filter(group => !haveEqualPages(group))
     .flatMap(listWithPersonalPart)
     .filter(member => !withOwnFile.has(member));
-  tellMatter(context, 'a group\'s file has only what its members share. These have a personal ' +
-    'part too, so send them their page in feedback/', [...new Set(members)], ONLY_SHARED);
+  const why = 'a group\'s file has only what its members share. These have a personal part too, ' +
+    'so send them their page in feedback/';
+  tellMatter(context, why, [...new Set(members)], ONLY_SHARED, members.map(describeResults));
 }
 
 /**

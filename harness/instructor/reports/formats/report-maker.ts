@@ -89,6 +89,8 @@ export interface Matter {
   readonly page?: string;
   /** The platform may refuse the whole gradebook for this. */
   readonly stopsImport?: true;
+  /** A confirmation ends when these change, even if the text stays the same. */
+  readonly facts?: readonly unknown[];
   /** Staff can confirm the whole matter with this code, on any student. */
   readonly code?: string;
 }
