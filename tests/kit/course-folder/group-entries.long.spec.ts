@@ -319,6 +319,16 @@ describe('entries', () => {
       }
     }
 
+    it('are one row after a resubmission, which one choice removes', async () => {
+      addTwin('ada');
+      addTwin('ada');
+      trial.handIn('again/s100', 9, {version: '\nconst b = 2;'});
+      await trial.grade(1, 'again');
+      expect(page.open('Ada').doubts.flatMap(({rows}) => rows)).to.have.length(1);
+      expectSaved(page.settle('Ada', 'Remove'));
+      expect(totals(['s100'])).to.deep.equal([9]);
+    });
+
     it('have one dispute if two clones change them, which one choice settles', () => {
       disputeTwins();
       expect(page.describe().doubts).to.have.length(1);

@@ -6,6 +6,7 @@
  * Read next: marking-matters.ts, which lists the same under "Before you upload".
  */
 import crypto from 'node:crypto';
+import {groupedBy} from '../../../system/grouped-by';
 import type {Side} from '../../points/entries';
 import {earnedPoints, settledPoints} from '../../points/grade';
 import {findTogetherIdOfSide} from '../../points/made-together';
@@ -140,9 +141,12 @@ function recallWork({marked: {grades, lab}, owner: {student}}: Field, {parts}: S
 
 function askAboutResubmission(fields: readonly Field[]): Question | undefined {
   if (fields.length === 0) return undefined;
-  const rows = fields.map(makeMarkRow);
-  if (fields.length > 1) rows.push({text: '', decisions: keepOrRemove(fields)});
-  const marks = fields.length > 1 ? 'These marks were' : 'This mark was';
+  // A student may have several twins of one item, which are one mark to the reader.
+  const twins = groupedBy(fields, field =>
+    (field.stored!.kind === 'use' ? makeMarkRow(field).text : field));
+  const rows = [...twins.values()].map(([first, ...others]) => makeMarkRow(first!, others));
+  if (twins.size > 1) rows.push({text: '', decisions: keepOrRemove(fields)});
+  const marks = twins.size > 1 ? 'These marks were' : 'This mark was';
   return {kind: 'other submission', text: `${marks} given on another submission.`, rows};
 }
 
@@ -187,14 +191,15 @@ function askAboutScore(marked: MarkedLab, owner: Owner): Question | undefined {
   return {kind: 'unsure score', text, rows: [{...comment, decisions: [decision]}]};
 }
 
-function makeMarkRow(field: Field): Row {
+function makeMarkRow(field: Field, twins: readonly Field[] = []): Row {
   const title = makeSentence(describeField(field).replace(/^the (mark for )?/, ''), ':');
-  return {text: `${title} ${entryInWords(readValue(field))}`, decisions: keepOrRemove([field])};
+  const decisions = keepOrRemove([field, ...twins], {isOneMark: true});
+  return {text: `${title} ${entryInWords(readValue(field))}`, decisions};
 }
 
-function keepOrRemove(fields: readonly Field[]): readonly Decision[] {
-  const all = fields.length > 1 ? ' all' : '';
-  const marks = fields.length > 1 ? `${fields.length} marks` : describeField(fields[0]!);
+function keepOrRemove(fields: readonly Field[], {isOneMark = false} = {}): readonly Decision[] {
+  const all = isOneMark ? '' : ' all';
+  const marks = isOneMark ? describeField(fields[0]!) : `${fields.length} marks`;
   return [
     {
       label: `Keep${all}`, summary: `Confirmed ${marks}`, fields,
