@@ -37,10 +37,11 @@ export class StudentMentions {
 
   occurIn(text: string): boolean {
     const spaced = ` ${splitWords(text).join(' ')} `;
+    const capitalized = (text.match(/\p{Lu}[\p{L}\p{M}]*/gu) ?? []).flatMap(splitWords);
     for (const phrase of this.phrases) {
       if (UNSPACED.test(phrase) && spaced.includes(phrase)) return true;
-      // A possessive may lack its apostrophe.
-      if (spaced.includes(` ${phrase} `) || spaced.includes(` ${phrase}s `)) return true;
+      // A possessive may lack its apostrophe. It has a capital, so "does" does not name Doe.
+      if (spaced.includes(` ${phrase} `) || capitalized.includes(`${phrase}s`)) return true;
     }
     return this.namesForgotten(text);
   }

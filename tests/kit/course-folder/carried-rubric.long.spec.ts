@@ -74,9 +74,9 @@ describe('the rubric of a class', () => {
       'Night Owls', 'Cleo Ash', 's102', 'Cleo', 'Zoe', '王伟的',
     ];
     for (const word of words) give(`As in ${word} code`);
-    give('Prevent the benign case');
+    give('Prevent the benign case, which does harm');
     await printedBy(() => forgetInCourse(trial.open(), 'Cleo'));
-    const newcomers = 'Zoë Ng,7,z7,,Raft,,,,\r\n王伟,8,w8,,,,,,\r\n';
+    const newcomers = 'Zoë Ng,7,z7,,Raft,,,,\r\n王伟,8,w8,,,,,,\r\nJo Doe,9,d9,,,,,,\r\n';
     fs.appendFileSync(trial.at('course/students.csv'), newcomers);
     const printed = await startNextYear();
     expect(printed).to.include('Prevent the benign case').and.include('that may mention a student');
