@@ -22,7 +22,7 @@ export function listFormerVersions(
     !renewed.has(digest) && ((schema ?? 0) < 8 || refused === undefined);
   const ofLab = handIns.filter(handIn => isFormer(handIn) && handIn.asked.includes(lab));
   const keys = [...new Set(ofLab.map(handIn => keyOf(handIn, lab)).reverse())].reverse();
-  return keys.flatMap(files => {
+  return keys.flatMap((files): readonly Version[] => {
     const all = handIns.filter(handIn => keyOf(handIn, lab) === files);
     const same = all.filter(isFormer);
     // Before schema 5 a version kept only one grading, which may have been renewed since.
