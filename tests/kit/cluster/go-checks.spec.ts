@@ -63,6 +63,18 @@ describe('the checks of the Go labs', () => {
     expect(await cluster.checkOneLeader({among: ['S1']})).to.equal('S1');
   });
 
+  it('checkOneLeader is not misled by an old leader that comes later in the list', async () => {
+    const {cluster} = new Stage(leader(2), leader(1), follower(2));
+    expect(await cluster.checkOneLeader()).to.equal('S1');
+  });
+
+  it('checkOneLeader returns the first of two leaders of a term', async () => {
+    for (const term of [0, 1]) {
+      const {cluster} = new Stage(leader(term), leader(term), follower(term));
+      expect(await cluster.checkOneLeader()).to.equal('S1');
+    }
+  });
+
   it('checkOneLeader waits five seconds, and does not take a leader left behind', async () => {
     const {cluster} = new Stage(leader(1), follower(2), follower(2));
     expect(await claimOf(() => cluster.checkOneLeader()))
@@ -94,6 +106,10 @@ describe('the checks of the Go labs', () => {
     expect(cluster.checkTerm()).to.equal(3);
   });
 
+  it('checkTerm says so if no server is left to ask', () => {
+    expect(() => new Stage().cluster.checkTerm({among: []})).to.throw('no server is connected');
+  });
+
   it('checkNoLeader refuses a leader that is connected, and no other', async () => {
     const {cluster} = new Stage(follower(1), leader(4), follower(4));
     expect(await claimOf(() => cluster.checkNoLeader())).to.match(/^S2 is leader of term 4 — /);
@@ -108,6 +124,13 @@ describe('the checks of the Go labs', () => {
     expect(stage.cluster.nCommitted(1)).to.deep.equal({count: 2, command: 'x'});
     stage.applies('S2', 'y');
     expect(await claimOf(() => stage.cluster.nCommitted(1)))
-      .to.match(/^State Machine Safety is broken/);
+      .to.equal('State Machine Safety is broken: S1 and S2 applied different commands at log ' +
+        'index 1.');
+  });
+
+  it('nCommitted counts a server whose snapshot covers the index', () => {
+    const {cluster, watch} = new Stage();
+    watch.effect('S2', {kind: 'restore', index: 5, snapshot: '{}'});
+    expect([4, 5, 6].map(index => cluster.nCommitted(index).count)).to.deep.equal([1, 1, 0]);
   });
 });

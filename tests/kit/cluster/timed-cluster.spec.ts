@@ -67,6 +67,42 @@ describe('a cluster with clocks', () => {
       .to.match(/^\w+ of term \d+.*; (started no|stood for) election.*heard .*; applied \d+/);
   });
 
+  it('one does not accept another command at the index that the leader gave', async () => {
+    await passes(async ({cluster}) => {
+      const lostIndex = await cluster.one('before', {servers: 3}) + 1;
+      const leader = await cluster.checkOneLeader();
+      for (const other of cluster.others(leader)) cluster.cutOneWay(leader, other);
+
+      const index = await cluster.one('x', {servers: 2});
+
+      expect(cluster.nCommitted(lostIndex).count).to.be.at.least(2);
+      expect(cluster.nCommitted(lostIndex).command).to.not.equal('x');
+      expect(cluster.nCommitted(index).command).to.equal('x');
+    });
+  });
+
+  it('one does not accept its command on fewer servers than it was asked for', async () => {
+    const {claim} = await failureOf(async ({cluster}) => {
+      cluster.crash('S3');
+      await cluster.one('x', {servers: 3, retry: false});
+    });
+    expect(claim).to.match(/^No agreement on "x" among 3 servers/);
+  });
+
+  for (const [withinMs, waitedMs] of [[0, 0], [120, 150]] as const) {
+    it(`one counts ${withinMs} ms from its call, and looks for a leader every 50 ms`, async () => {
+      const {outcome, trace} = await run(async ({cluster}) => {
+        cluster.crash('S2', 'S3');
+        await cluster.runFor(1_000);
+        await cluster.one('x', {servers: 1, withinMs});
+      });
+      expect(outcome.failure?.parts.claim).to.include(` within ${waitedMs}ms `);
+      const waits = trace.steps.filter(step => step.kind === 'act' && step.act?.kind === 'wait');
+      expect(waits).to.have.length(1);
+      expect(waits[0]).to.include({atMs: 1_000, text: 'begins to wait for: "x" on 1 servers'});
+    });
+  }
+
   it('one and checkOneLeader give up after some election timeouts, and ask why', async () => {
     const alone = async ({cluster}: Scene): Promise<void> => {
       cluster.crash('S2', 'S3');

@@ -3,7 +3,7 @@
  *
  * docs/test-cluster.md states the rule of each, its numbers, and what differs from Go.
  * Promises: looks at the views it is given and at nothing else. What every event must satisfy (one
- * leader a term, one command an index) is not left to samples: harness/checks sees each event.
+ * leader a term, one command an index) is not left to samples: ../checks/ sees each event.
  * Read next: cluster.ts, which chooses the servers, and waits.
  */
 import type {Command, ServerId} from '../../../raft/messages';
