@@ -168,6 +168,7 @@ function previewGrading(
     const change = new CourseChange(copy, {reporting: trial});
     try {
       await checkRun(trial.run, {...request, anyway: true});
+      change.journal.record();
       const {grades, run, moved = []} = await gradeAndUpdate(copy, trial, {change, grade});
       for (const {submission, lab, because} of moved) {
         for (const reason of because) change.say(`${submission}, lab ${lab}: ${reason}`);
