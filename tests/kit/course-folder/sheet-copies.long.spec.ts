@@ -107,7 +107,7 @@ describe('a sheet that lacks values which it has given', () => {
     await printedBy(() =>
       adjustPoints(trial.open(), {student: 's100', part: 'review', points: '2', reason: 'Oral.'}));
     expect(await sheet.copyTo('kim.csv').set('s102', {[REVIEW]: '1'}).give())
-      .to.match(/is 2 \("Oral."\) by .* and not 5 by/);
+      .to.match(/is 2 \("Oral."\) by .* and not 5 \("Oral."\) by/);
   });
 
   it('can be corrected once it was given under its new name', async () => {
