@@ -89,6 +89,10 @@ const eventLoop = Object.freeze<EventLoop>({
     process.on('unhandledRejection', listener);
     return () => process.removeListener('unhandledRejection', listener);
   },
+  watchHandled(listener) {
+    process.on('rejectionHandled', listener);
+    return () => process.removeListener('rejectionHandled', listener);
+  },
 });
 
 const notes = Object.freeze<Notes>({

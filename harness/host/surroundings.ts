@@ -72,6 +72,8 @@ export interface EventLoop {
   readonly later: (work: () => void) => void;
   /** Returns a function that removes the listener. */
   watchRejections(listener: RejectionListener): () => void;
+  /** Reports a rejection that is handled late. Returns the listener's remover. */
+  watchHandled(listener: (promise: Promise<unknown>) => void): () => void;
   /** Calls the listener once nothing is left to run. Returns its remover. Absent in a browser. */
   watchIdle?(listener: () => void): () => void;
   /** Absent in a browser, where the page ends a worker that is silent. */

@@ -2,7 +2,7 @@
  * Listens for the rejections of unit tests in a process of Node.js.
  *
  * Promises: a box's rejection stays the box's. While a test of the kit runs, this file takes none
- * at all. During a scenario it takes them only if a unit test's work is still pending.
+ * at all. During a lab's scenario it takes them only if a unit test's work is still pending.
  * Read next: unawaited-promises.ts; host/rejections.ts; unit-test-limits.ts, which calls this.
  */
 import path from 'node:path';
@@ -75,7 +75,7 @@ export class UnitTestRejections {
 
   private readonly onRejection = (reason: unknown, promise: Promise<unknown>): void => {
     if (rejections.running !== undefined || !rejections.isWatchedOutsideBoxes) return;
-    if (this.seen.has(promise)) return;
+    if (rejections.isWatchedByScenario || this.seen.has(promise)) return;
     this.seen.add(promise);
     this.promises.noteRejected(reason, promise);
     if (this.hasSeenAny) return;

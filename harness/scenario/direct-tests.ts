@@ -12,6 +12,7 @@ import {kitModules, path, root} from '../host/surroundings';
 import {LabFailure} from '../world/lab-failure';
 import {howMany} from '../world/text-layout';
 import type {Scene} from './definition';
+import {REJECTED} from './fault-watch';
 import {folderOf, labNumbered} from './labs';
 import {scenario, section} from './language';
 import {registry} from './registry';
@@ -66,11 +67,16 @@ async function runAllCases(scene: Scene, found: TestInFile): Promise<void> {
   // A case makes all its calls within one event, so a count of events would mislead.
   announceWork(found.test.work ?? howMany(found.test.cases.length, 'case'));
   while (news.passedCase < found.test.cases.length - 1) {
+    const passedBefore = news.passedCase;
     try {
       await scene.again(fresh => runInBox(fresh, found, {news, tellsStory: false}));
     } catch (error) {
       if (!(error instanceof LabFailure)) throw error;
-      await scene.again(fresh => runInBox(fresh, found, {news, tellsStory: true}));
+      const lastSuspect = Math.min(news.passedCase + 1, found.test.cases.length - 1);
+      // A rejection that nobody awaits is reported only after the later cases have passed.
+      if (error.parts.rule === REJECTED) news.passedCase = passedBefore;
+      do await scene.again(fresh => runInBox(fresh, found, {news, tellsStory: true}));
+      while (news.passedCase < lastSuspect);
     }
   }
 }

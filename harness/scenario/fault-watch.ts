@@ -133,6 +133,7 @@ export const MISSING_FILE = RULES.missing.id;
 /** A test's own code can break these rules too, if it runs in a box. */
 export const ERROR_RULES: readonly RuleId[] =
   [THROWN, RULES.rejection.id, RULES.import.id, BAD_IMPORT, MISSING_FILE];
+export const REJECTED: RuleId = RULES.rejection.id;
 
 /** Why a contract asks for plain JSON, where that is what was broken. */
 const WHY_JSON = 'Messages, records and commands travel as JSON text. A value that JSON cannot ' +

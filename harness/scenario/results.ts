@@ -106,11 +106,16 @@ function caseOf(seed: number, cases: number): number {
   return (seed + cases - 1) % cases + 1;
 }
 
+/** A course's test runs alone, because a rejection names no world (unawaited-work.ts). */
+function countTogether({courseFile}: ScenarioDefinition, {together = 1}: ResultOptions): number {
+  return courseFile === undefined ? together : 1;
+}
+
 /** Runs seeds in order, and stops after the first group in which one failed. */
 async function runSeeds(
   definition: ScenarioDefinition, seeds: readonly number[], options: ResultOptions,
 ): Promise<readonly SeedRun[]> {
-  const together = options.together ?? 1;
+  const together = countTogether(definition, options);
   const runs: SeedRun[] = [];
   for (let first = 0; first < seeds.length; first += together) {
     const group = seeds.slice(first, first + together);
@@ -169,7 +174,7 @@ export async function explained(
   // What fails in a world without any fault needs none of them, and that is soon known.
   if ((await without(faults)).verdict !== 'passed') return outcome;
   const needs: string[] = [];
-  const {together = 1} = options;
+  const together = countTogether(definition, options);
   for (let first = 0; first < faults.length; first += together) {
     // Half a list would say that the other faults are not needed.
     if (!isAffordable()) return outcome;

@@ -87,14 +87,18 @@ export class Rig {
     await this.stage.boot();
   }
 
-  /** Runs a scenario's body. A student's own is watched for its mistakes. */
+  /** Runs a scenario's body. A course's and a student's are watched for their mistakes. */
   playBody(body: ScenarioDefinition['body'], subject: Subject): Promise<void> {
     const {definition, scene, stage} = this;
-    const isOwn = definition.courseFile === undefined && registry.findOwnFile(definition);
-    if (!isOwn) return body(scene);
+    const isOfCourse = definition.courseFile !== undefined;
+    if (!isOfCourse && registry.findOwnFile(definition) === undefined) return body(scene);
+    const {UnawaitedWork} = require('./unawaited-work') as typeof import('./unawaited-work');
+    const work = new UnawaitedWork(scene);
+    if (isOfCourse) return work.play(body);
     const {OwnTestWatch} = require('./own-test-watch') as typeof import('./own-test-watch');
     const owners = Object.keys(stage.verbs);
-    return new OwnTestWatch(scene, {subject, owners, judge: stage.judgeOfTests?.()}).play(body);
+    const options = {subject, owners, judge: stage.judgeOfTests?.()};
+    return work.play(watched => new OwnTestWatch(watched, options).play(body));
   }
 
   /** The checks that look at a run when it is over. @throws LabFailure */
@@ -109,7 +113,7 @@ export class Rig {
   }
 
   get remark(): string | undefined {
-    return this.stage.remark;
+    return this.stage.remark ?? this.scene.studentTests.remark;
   }
 
   /** The servers as a failure draws them. */

@@ -30,11 +30,11 @@ export function resultsIn(text: string): readonly StudentTestResult[] {
 }
 
 function resultOf(value: unknown): StudentTestResult {
-  const {title, passed, error} = fieldsOf(value);
+  const {title, passed, error, isNested} = fieldsOf(value);
   if (typeof passed !== 'boolean') throw new BadResults('a test that neither passed nor failed');
   const named = textOf(title, TITLE_CHARACTERS);
-  if (error === undefined) return {title: named, passed};
-  return {title: named, passed, error: thrown(error)};
+  const result = {title: named, passed, ...isNested === true && {isNested}};
+  return error === undefined ? result : {...result, error: thrown(error)};
 }
 
 function thrown(value: unknown): Thrown {

@@ -38,6 +38,8 @@ const SERVED: ModuleSource = {
 export interface StudentTestsRun {
   readonly passed: readonly string[];
   readonly failed: readonly FailedTest[];
+  /** These are the titles of tests inside tests, if there are any. */
+  readonly nested?: readonly string[];
   /** Why the run ended before its end: a loop, a refused import. */
   readonly stopped?: LabFailure;
 }
@@ -83,6 +85,9 @@ export interface StudentTestsParts {
 }
 
 export class StudentTests {
+  /** A scenario may set this note, which its report shows if it passes. */
+  remark: string | undefined;
+
   constructor(private readonly subject: Subject, private readonly parts: StudentTestsParts) {}
 
   /** @throws NotWrittenFault if there are no tests yet. */
@@ -144,7 +149,9 @@ export async function runIn(world: World, tests: ModuleSource, {options, modules
   const answer = await answerOf(world);
   if (answer instanceof LabFailure) return {passed: [], failed: [], stopped: answer};
   if (answer.length === 0) throw notWritten(options, tests);
+  const nested = answer.filter(({isNested}) => isNested).map(({title}) => title);
   return {
+    ...nested.length > 0 && {nested},
     passed: answer.filter(({passed}) => passed).map(({title}) => title),
     failed: answer.filter(({passed}) => !passed).map(result => failedTest(result, name, tests)),
   };

@@ -74,7 +74,7 @@ export class World {
   private readonly inputLimit: number;
   /** Batches since time last passed, or since the world was last told to run. */
   private inThisInstant = 0;
-  private isRunning = false;
+  currentRun: Promise<unknown> | undefined;
   private takeover: {readonly atMs: number; readonly then: () => void} | undefined;
   /** The error of the check or the fault that has ended the run. */
   broken: Error | undefined;
@@ -242,8 +242,7 @@ export class World {
    * @throws LabFailure or Error of the check that broke, now and ever after.
    */
   run(limitMs: number, until: () => boolean = () => false): Promise<boolean> {
-    if (this.isRunning) return Promise.reject(new Error('this world is running already'));
-    this.isRunning = true;
+    if (this.currentRun) return Promise.reject(new Error('this world is running already'));
     this.inThisInstant = 0;
     const ran = new Promise<boolean>((resolve, reject) => {
       const advance = (): void => {
@@ -256,12 +255,13 @@ export class World {
       // Boxes must be run from a macrotask, and a test calls this from a microtask.
       inMacrotask(advance);
     });
-    return ran.finally(() => { this.isRunning = false; });
+    this.currentRun = ran;
+    return ran.finally(() => { this.currentRun = undefined; });
   }
 
   /** Moves on to a time without a turn of the event loop. False if `run` is needed. */
   skipTo(atMs: number): boolean {
-    if (this.isRunning || this.broken !== undefined || this.takeover !== undefined) return false;
+    if (this.currentRun || this.broken !== undefined || this.takeover !== undefined) return false;
     if ((this.agenda.nextAtMs ?? Infinity) <= atMs) return false;
     this.nowMs = atMs;
     return true;
@@ -342,7 +342,7 @@ export class World {
     const {takeover} = this;
     if (takeover === undefined || nextMs <= takeover.atMs) return false;
     this.takeover = undefined;
-    this.isRunning = false;
+    this.currentRun = undefined;
     takeover.then();
     return true;
   }

@@ -31,6 +31,11 @@ class NextTask {
 }
 
 const listeners = new Set<RejectionListener>();
+const handledListeners = new Set<(promise: Promise<unknown>) => void>();
+
+scope.onrejectionhandled = ({promise}) => {
+  for (const listener of handledListeners) listener(promise);
+};
 
 scope.onunhandledrejection = event => {
   const {reason, promise} = event;
@@ -67,5 +72,9 @@ export const eventLoop: EventLoop = {
   watchRejections(listener) {
     listeners.add(listener);
     return () => listeners.delete(listener);
+  },
+  watchHandled(listener) {
+    handledListeners.add(listener);
+    return () => handledListeners.delete(listener);
   },
 };

@@ -18,6 +18,7 @@ import {runSeed} from '../../../scenario/run';
 import type {SeedRun} from '../../../scenario/run';
 import type {ServedStudentTests} from '../../../scenario/student-tests';
 import type {Subject} from '../../../scenario/subject';
+import {inTurn} from '../../../scenario/unawaited-work';
 import {safetyBrokenBy} from '../../points/safety';
 import {confirm} from './confirm';
 import type {RecordedWorld} from './confirm';
@@ -246,7 +247,7 @@ class TaskRun {
     const isConfirmed = task.confirmedSeeds.has(seed);
     if (isConfirmed) this.recordedOf(task).set(seed, recording);
     const {subject, servedTests} = this.grounds;
-    return runSeed(task.definition, {
+    const run = (): Promise<SeedRun> => runSeed(task.definition, {
       subject, servedTests: {
         run: (...asked) => {
           this.withTests.add(task);
@@ -255,6 +256,7 @@ class TaskRun {
       },
       seed, host: isConfirmed ? recording : host,
     });
+    return task.definition.courseFile === undefined ? run() : inTurn(run);
   }
 
   private recordedOf(task: Task): Map<number, RecordingHost> {
