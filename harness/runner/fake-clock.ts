@@ -27,7 +27,7 @@ export function removeFakeClock(): void {
 }
 
 /**
- * Takes a fake clock away from one test. Call it in `beforeEach`.
+ * Takes a fake clock away from one scenario. Call it in `beforeEach`.
  *
  * @returns a function that puts the clock back, because a root hook may keep it for later tests.
  */
@@ -43,7 +43,8 @@ export function runOnRealClock(test: Mocha.Test): () => void {
   return () => resume?.();
 }
 
-function suspendFakeClock(): (() => void) | undefined {
+/** Returns a function that puts the clock back, or undefined if no clock is fake. */
+export function suspendFakeClock(): (() => void) | undefined {
   const values = readValues();
   if (!values.some(isFaked)) return undefined;
   writeValues(REAL_VALUES);

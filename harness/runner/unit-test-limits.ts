@@ -3,6 +3,7 @@
  *
  * Promises: a loop that does not end fails its test, with the student's line, and the other tests
  * still run. Stacks have the right lines under nyc too, and quote the student's line.
+ * No test times out while a debugger is attached.
  * A rejected promise that nobody awaits fails its test (unit-test-rejections.ts).
  * Read next: host/work-limit.ts; cli/mocha-setup.ts, cli/run-process.ts and mocha-tests.ts.
  */
@@ -19,7 +20,7 @@ import {registry} from '../scenario/registry';
 import type {TestWatch} from '../scenario/registry';
 import {computedOnce} from '../system/computed-once';
 import {isTestSource} from '../system/source-names';
-import {removeFakeClock, runOnRealClock} from './fake-clock';
+import {removeFakeClock, runOnRealClock, suspendFakeClock} from './fake-clock';
 import {isLabExample} from './lab-examples';
 import {HANGS_AFTER_MS} from './mocha-run';
 import {UnitTestRejections} from './unit-test-rejections';
@@ -32,13 +33,17 @@ interface Compiling {
   _compile(code: string, file: string, ...others: readonly unknown[]): unknown;
 }
 
+type Timeout = (this: Mocha.Runnable, ...values: unknown[]) => unknown;
+
 interface UnitTestHooks extends RootHookObject {
+  readonly beforeAll: Mocha.Func;
   /** A caller that has hooks of its own adds them to these. */
   readonly beforeEach: Mocha.Func[];
   readonly afterAll: Mocha.Func[];
 }
 
 const limit = new WorkLimit(throwEndless);
+const liftedPrototypes = new WeakSet<object>();
 const countedFolders = new Set<string>();
 const watchRejections = computedOnce(() =>
   new UnitTestRejections(error => addQuote(error, [...countedFolders].at(-1)!)));
@@ -59,7 +64,9 @@ export function limitUnitTests(folder: string): UnitTestHooks {
   const watch = findTestWatch();
   const subject = {name: path.basename(folder), folder};
   let resumeFakeClock: (() => void) | undefined;
+  let rootTestCount = 0;
   return {
+    beforeAll: liftTimeoutsForDebugger,
     beforeEach: [function unawaitedPromises(this: Mocha.Context, done) {
       const test: Mocha.Test & TestWithResult = this.currentTest!;
       if (test.scenario === undefined) done();
@@ -67,9 +74,9 @@ export function limitUnitTests(folder: string): UnitTestHooks {
     }, function beginTest(this: Mocha.Context) {
       limit.beginStep();
       const test: Mocha.Test & TestWithResult = this.currentTest!;
-      if (test.scenario !== undefined || isLabExample(test.file ?? '')) {
-        resumeFakeClock = runOnRealClock(test);
-      }
+      if (test.scenario !== undefined) resumeFakeClock = runOnRealClock(test);
+      else if (isLabExample(test.file ?? '')) resumeFakeClock = suspendFakeClock();
+      rootTestCount = this.runnable().parent!.tests.length;
       const hasKitsTimeout = test.timeout() === HANGS_AFTER_MS;
       if (hasKitsTimeout && isUnitTest(test.file ?? '')) test.timeout(TIMEOUT_MS);
       rejections.beginTest(test);
@@ -81,6 +88,7 @@ export function limitUnitTests(folder: string): UnitTestHooks {
       resumeFakeClock?.();
       resumeFakeClock = undefined;
       rejections.endTest(test, this.runnable());
+      noteNestedTests(test, this.runnable().parent!, rootTestCount);
       // A scenario's failure has its quote already.
       if (test.err !== undefined && test.flotilla === undefined) addQuote(test.err, folder);
     },
@@ -92,6 +100,24 @@ export function limitUnitTests(folder: string): UnitTestHooks {
       });
     }],
   };
+}
+
+/** Mocha reads a limit again when it is reached, so a debugger may attach at any time. */
+function liftTimeoutsForDebugger(this: Mocha.Context): void {
+  const hookPrototype: unknown = Object.getPrototypeOf(this.runnable());
+  const runnable = Object.getPrototypeOf(hookPrototype) as {timeout: Timeout};
+  if (liftedPrototypes.has(runnable)) return;
+  liftedPrototypes.add(runnable);
+  const {timeout} = runnable;
+  runnable.timeout = function timeoutUnlessDebugged(...values) {
+    return values.length === 0 && isDebugged() ? 0 : timeout.apply(this, values);
+  };
+}
+
+function noteNestedTests(test: Mocha.Test, suite: Mocha.Suite, countBefore: number): void {
+  if (suite.tests.length <= countBefore) return;
+  const {describeNestedTests} = require('./nested-tests') as typeof import('./nested-tests');
+  process.stderr.write(`${describeNestedTests(test, suite, countBefore)}\n`);
 }
 
 /** A new watch must start before any test file loads, because that file may fake the timers. */

@@ -73,7 +73,7 @@ lab(1, 'log', () => {
     scenario('your tests pass on every correct log, and fail on a broken one', {
       points: 0.6, name: 'own-tests',
     }, async scene => {
-      await expectAccepted(scene);
+      scene.studentTests.remark = await expectAccepted(scene);
       if (!await findsAny(scene, broken.map(({name}) => name))) throw foundNone(broken.length);
     });
   });

@@ -41,14 +41,25 @@ const DEEP_EQUAL_HINT =
 const IMPORTS: readonly RuleId[] = ['imports-what-it-may', 'files-are-there'];
 const MAY_IMPORT = 'it may import mocha, chai, sinon, #raft, #testing and #solution/log';
 
-/** Runs the tests on every correct log. @throws LabFailure if one is refused */
-export async function expectAccepted({studentTests}: Scene): Promise<void> {
+/**
+ * Runs the tests on every correct log, and returns a note if one is inside another.
+ * @throws LabFailure if a log is refused
+ */
+export async function expectAccepted({studentTests}: Scene): Promise<string | undefined> {
+  let nested: string | undefined;
   for (const name of CORRECT) {
     const run = await runOn(studentTests, 'correct', name);
     if (run.stopped !== undefined) throw stoppedOn(name, run.stopped);
     const [failed] = run.failed;
-    if (failed !== undefined) throw refusedCorrect(name, failed, run.failed.length);
+    if (failed !== undefined) throw refusedCorrect(name, failed, run);
+    nested ??= run.nested?.[0];
   }
+  return nested === undefined ? undefined : describeNested(nested);
+}
+
+function describeNested(title: string): string {
+  return `"${title}" is a test inside a test. It counts here, but mocha does not run it. ` +
+    'Write describe instead of the outer it.';
 }
 
 /**
@@ -153,7 +164,8 @@ function placeOf(kind: Kind, name: string): string {
   return `tests/1-log/variants/${kind}/${name}.ts`;
 }
 
-function refusedCorrect(name: string, failed: FailedTest, count: number): LabFailure {
+function refusedCorrect(name: string, failed: FailedTest, run: StudentTestsRun): LabFailure {
+  const count = run.failed.length;
   const others: Fact[] = count === 1 ? [] : [{who: '', what: `and ${count - 1} more tests`}];
   const isFrozen = /read.only|not extensible|Cannot delete property|non-(writable|configurable)/
     .test(failed.said);
@@ -173,6 +185,7 @@ function refusedCorrect(name: string, failed: FailedTest, count: number): LabFai
     ...(isFrozen ? {hint: 'May a log return frozen objects? Reflect.set(entry, \'term\', 9) ' +
       'tries to change one without throwing.'} : {}),
     ...COMPARES_OBJECTS.test(failed.said) ? {hint: DEEP_EQUAL_HINT} : {},
+    ...run.nested?.includes(failed.title) === true ? {hint: describeNested(failed.title)} : {},
     stack: failed.frames, code: [],
   });
 }

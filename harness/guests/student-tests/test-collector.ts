@@ -14,6 +14,8 @@ export interface StudentTestResult {
   readonly title: string;
   readonly passed: boolean;
   readonly error?: Thrown;
+  /** True for a test that was declared while another ran. Mocha would not run it. */
+  readonly isNested?: boolean;
 }
 
 type Done = (error?: unknown) => void;
@@ -31,6 +33,7 @@ interface Suite {
 interface Test {
   readonly title: string;
   readonly body: Body;
+  readonly isNested: boolean;
 }
 
 /** The names a test file may use beside those of any box. */
@@ -78,6 +81,7 @@ class Context extends Limits {
 export class TestCollector {
   private readonly root = newSuite('', new Context());
   private place = this.root;
+  private hasBegunTest = false;
 
   /** The functions behind TEST_NAMES. */
   globals(): Readonly<Record<(typeof TEST_NAMES)[number], unknown>> {
@@ -101,7 +105,8 @@ export class TestCollector {
   /** Runs what was collected, one test after the other. */
   async run(): Promise<readonly StudentTestResult[]> {
     const results: StudentTestResult[] = [];
-    await runSuite(this.root, {titles: [], beforeEach: [], afterEach: []}, results);
+    const onTest = (): void => { this.hasBegunTest = true; };
+    await runSuite(this.root, {titles: [], beforeEach: [], afterEach: [], onTest}, results);
     return results;
   }
 
@@ -121,7 +126,9 @@ export class TestCollector {
 
   /** Without a body a test is only a plan. */
   private it(title: string, body: Body | undefined): Limits {
-    if (body !== undefined) this.place.parts.push({title, body: body.bind(this.place.context)});
+    const {place, hasBegunTest} = this;
+    const isNested = hasBegunTest && place === this.root;
+    if (body !== undefined) place.parts.push({title, body: body.bind(place.context), isNested});
     return new Limits();
   }
 }
@@ -131,6 +138,7 @@ interface Surroundings {
   readonly titles: readonly string[];
   readonly beforeEach: readonly Body[];
   readonly afterEach: readonly Body[];
+  readonly onTest: () => void;
 }
 
 async function runSuite(
@@ -142,6 +150,7 @@ async function runSuite(
     titles,
     beforeEach: [...outer.beforeEach, ...hooks.beforeEach],
     afterEach: [...hooks.afterEach, ...outer.afterEach],
+    onTest: outer.onTest,
   };
   const broken = await tried(hooks.before);
   if (broken !== undefined && broken !== SKIPPED) {
@@ -161,12 +170,14 @@ async function runSuite(
 async function runTest(
   test: Test, around: Surroundings, results: StudentTestResult[],
 ): Promise<void> {
+  around.onTest();
   const ending = await tried([...around.beforeEach, test.body]);
   const late = await tried(around.afterEach);
   const error = [ending, late].find(thrown => typeof thrown === 'object');
   const title = titled(around.titles, test.title);
-  if (error !== undefined) results.push({title, passed: false, error});
-  else if (ending !== SKIPPED) results.push({title, passed: true});
+  const named = test.isNested ? {title, isNested: true} : {title};
+  if (error !== undefined) results.push({...named, passed: false, error});
+  else if (ending !== SKIPPED) results.push({...named, passed: true});
 }
 
 /** Runs functions until one throws, and says what it threw. */

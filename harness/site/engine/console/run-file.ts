@@ -7,12 +7,13 @@
 import {Buffer, kitModules} from '../../../host/surroundings';
 import {ownCodeReader} from '../../../report/own-code';
 import {stackWithQuote} from '../../../report/plain-test';
+import {describeNestedTests} from '../../../runner/nested-tests';
 import {UnawaitedPromises} from '../../../runner/unawaited-promises';
 import {findSubject} from '../../../scenario/subject';
 import {isTestSource} from '../../../system/source-names';
 import {SKELETON_FOLDER, image} from '../kit-image';
 import type {Done, StudentFiles} from '../messages';
-import {eventLoop, scope} from '../worker-loop';
+import {eventLoop} from '../worker-loop';
 import {output} from '../worker-output';
 import {textsByFile} from '../worker-surroundings';
 import {BusyLimit} from './busy-limit';
@@ -91,7 +92,7 @@ class FileRun {
   private watchUnawaitedPromises(): UnawaitedPromises {
     const promises = new UnawaitedPromises(this.timers);
     eventLoop.watchRejections((reason, promise) => promises.noteRejected(reason, promise));
-    scope.onrejectionhandled = ({promise}) => promises.noteHandled(promise);
+    eventLoop.watchHandled(promise => promises.noteHandled(promise));
     // A rejection while the file loads must not count against its first test.
     mocha.suite.beforeAll(done => this.timers.later(done));
     mocha.suite.beforeEach(function watchTest(this: Mocha.Context) {
@@ -108,8 +109,9 @@ class FileRun {
     kitModules.load('mocha');
     mocha.setup({ui: 'bdd', timeout: 0, fullTrace: true, reporter: 'base'});
     const promises = this.watchUnawaitedPromises();
-    loadTests();
     const warn = (text: string): void => output.send({kind: 'thrown', text});
+    noteNestedTests(warn);
+    loadTests();
     // The file's own root hooks come first, because they may stop what a test has started.
     mocha.suite.afterAll('unawaitedPromises', function endRun(this: Mocha.Context, done) {
       promises.endRun(this.runnable(), done, warn);
@@ -142,6 +144,15 @@ class FileRun {
     output.send(done);
     this.onEnd(done);
   }
+}
+
+function noteNestedTests(warn: (text: string) => void): void {
+  let countBefore = 0;
+  mocha.suite.beforeEach(() => { countBefore = mocha.suite.tests.length; });
+  mocha.suite.afterEach(function noteNested(this: Mocha.Context) {
+    const note = describeNestedTests(this.currentTest!, mocha.suite, countBefore);
+    if (note !== undefined) warn(note);
+  });
 }
 
 function sendResult(test: Mocha.Test, state: OwnTestResult['state']): void {
