@@ -31,6 +31,7 @@ function addTest(program: Command): void {
     .option('--seed <number>', 'run random tests with this seed only')
     .option('--seeds <count>',
       'run random tests with seeds 1 to <count>, or a range such as 201-400')
+    .option('-b, --bail', 'stop after the first failing test, and explain it')
     .option('--list', 'list the tests and their points, without running them')
     .option('--watch', 'run again whenever you save, and move on when the tests pass')
     .option('--verbose', 'show every test and every problem, with values')

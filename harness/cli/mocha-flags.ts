@@ -17,7 +17,7 @@ import {addLabCommands} from './lab-commands';
 import {seedsAsked} from './options';
 
 const OBEYED = ['subject', 'program', 'step', 'id', 'seed', 'seeds', 'trace'] as const;
-const SHARED_WITH_MOCHA = ['grep', 'watch', 'reporter', 'reporter-option'];
+const SHARED_WITH_MOCHA = ['bail', 'grep', 'watch', 'reporter', 'reporter-option'];
 /** These options are checked against all tests of a run, and a worker sees only one file. */
 const NOT_PARALLEL = ['program', 'step', 'id'] as const;
 /** Mocha's workers and restarts get this variable, but not the command line. */

@@ -8,6 +8,7 @@ import type {RootHookObject} from 'mocha';
 import {supplyNewerBuiltIns} from '../host/newer-built-ins';
 import {kitModules} from '../host/surroundings';
 import type {PlainMochaSession} from '../runner/mocha-session';
+import {guardRuns} from '../runner/run-guard';
 import {unitTestHooks} from '../runner/unit-test-hooks';
 import {hasEndlessWork} from '../runner/unit-test-limits';
 import {courseSpecFiles} from '../scenario/course-tests';
@@ -76,6 +77,7 @@ Error.stackTraceLimit = Infinity;
 const session = new SessionOnDemand();
 registry.mochaSession = session;
 useRunningMocha();
+guardRuns();
 // A unit test runs the student's code outside a box, but it needs the same built-ins.
 supplyNewerBuiltIns();
 const hooks = unitTestHooks(subject, {tests: tests ?? [subject.folder]});

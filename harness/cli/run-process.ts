@@ -56,13 +56,13 @@ async function run(file: string, solution: string): Promise<void> {
     return;
   }
   const mocha = await loadedMocha([file], {rootHooks: limitUnitTests(solution)});
-  // Node.js exits by itself if a test has broken its event loop, and that is no pass.
-  process.exitCode = 1;
   // Mocha reports an uncaught error as a failure while it runs.
   process.off('uncaughtException', endWithError);
   mocha.run(failures => {
     process.prependListener('uncaughtException', endWithError);
     process.exitCode = failures === 0 ? 0 : 1;
+    // Work that a test has left behind may still change the exit code.
+    if (failures > 0) process.on('exit', () => { process.exitCode = 1; });
     if (hasEndlessWork()) void leave(process.exitCode);
   });
 }

@@ -18,7 +18,7 @@ import {paintFor, tidy} from './look';
 import type {PlainTest} from './plain-test';
 import type {PostponedTest} from './postponed-lines';
 import type {PrintOptions} from './print-lines';
-import type {NotRun, ReportEnd} from './report-ending';
+import type {NotRun, ReportEnd, UnreachedTests} from './report-ending';
 import {endingLines, unwrittenLines} from './report-ending';
 import {groupLines, labLine, partLines} from './run-summary';
 import type {SummaryLine} from './run-summary';
@@ -39,6 +39,8 @@ export interface LabReportOptions extends PrintOptions {
   readonly isSelection?: boolean;
   /** Whether the first failure is also named at once. */
   readonly hasNews?: boolean;
+  /** Whether the run stops after its first failure. */
+  readonly bails?: boolean;
   readonly write: (text: string) => void;
   /** What is tested and who said so: 'reference (from package.json)'. */
   readonly subject?: string;
@@ -68,6 +70,7 @@ export class LabReport {
   private readonly heldGroupLines: string[] = [];
   private readonly heldLabLines: SummaryLine[] = [];
   private testsOfLab: (ScenarioResult | NotRun)[] = [];
+  private unreachedTests: UnreachedTests = {scenarios: [], plainCount: 0};
   private lab: LabName | null = null;
   private headings: readonly string[] = [];
   private begun = false;
@@ -131,6 +134,13 @@ export class LabReport {
     this.testsOfLab.push(test);
   }
 
+  /** The run has stopped before these tests. A lab that it has not begun gets no line. */
+  unreached(tests: UnreachedTests): void {
+    this.unreachedTests = tests;
+    const heading = this.lab && headingOf(this.lab);
+    this.testsOfLab.push(...tests.scenarios.filter(test => headingOf(test) === heading));
+  }
+
   /** One test that is no scenario is over. */
   plainTest(test: PlainTest): void {
     this.finishLab();
@@ -169,6 +179,7 @@ export class LabReport {
     const printNotes = results.length === 1 ? [] : prints;
     this.write(endingLines({
       results, plainTests, notRun: this.left, end, options, hasLabLines, linesUsed, printNotes,
+      unreached: this.unreachedTests,
     }));
   }
 
@@ -186,7 +197,9 @@ export class LabReport {
   private example({exampleFile, path, title, state}: PlainTest): void {
     const heldCount = this.heldTestLines.length;
     this.heading([`An example of a unit test: ${exampleFile}`], 0);
-    this.row(this.mark(state === 'passed'), [...path, title].join(' '), '');
+    const name = [...path, title].join(' ');
+    if (state === 'skipped') this.row('-', `${name}   (skipped)`, '');
+    else this.row(this.mark(state === 'passed'), name, '');
     this.heldGroupLines.push(...this.heldTestLines.slice(heldCount));
   }
 

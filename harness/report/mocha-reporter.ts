@@ -46,8 +46,8 @@ export class FlotillaReporter implements Mocha.reporters.Base {
     if (flotilla !== undefined) return this.report.result(flotilla);
     // The runner tells the error that kept a scenario from its verdict.
     if (scenario !== undefined && state === 'failed') return;
-    // The lab's own tests have said why its example cannot run yet.
-    if (exampleFile !== undefined && state === 'skipped') return;
+    // A failed test has said why the example cannot run yet. A passing run must name it.
+    if (exampleFile !== undefined && state === 'skipped' && this.failures.length > 0) return;
     const path = test.titlePath();
     this.report.plainTest({
       path: path.slice(0, -1), title: path.at(-1) ?? '', state, error,

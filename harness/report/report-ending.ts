@@ -60,10 +60,17 @@ export interface NotRun extends LabName {
   readonly needsNode?: true;
 }
 
+/** These tests were chosen, but the run stopped before their turn. */
+export interface UnreachedTests {
+  readonly scenarios: readonly NotRun[];
+  readonly plainCount: number;
+}
+
 interface Ending {
   readonly results: readonly ScenarioResult[];
   readonly plainTests: readonly PlainTest[];
   readonly notRun: readonly NotRun[];
+  readonly unreached?: UnreachedTests;
   readonly end: ReportEnd;
   readonly options: LabReportOptions & QuotingLook;
   /** True if each lab has had one line with its points, in place of the lines of its tests. */
@@ -178,6 +185,7 @@ function noteLines(ending: Ending, fitting: {readonly isFitted: boolean}): strin
     ...skippedLines(ending.plainTests).map(line => tidy(line, options)),
     ...typeErrorLines(end.typeErrors ?? [], options, fitting),
     ...notRunLines(ending.notRun, options.verboseCommand).map(line => tidy(line, options)),
+    ...unreachedLines(ending),
     ...postponedNotes(options, fitting),
     ...remarkLines(ending),
     ...ending.printNotes ?? [],
@@ -260,6 +268,18 @@ function notRunLines(notRun: readonly NotRun[], verboseCommand?: string): readon
   return [...lines, `Not run in a browser${remark}:`, ...titles];
 }
 
+function countUnreached({unreached}: Ending): number {
+  return unreached === undefined ? 0 : unreached.scenarios.length + unreached.plainCount;
+}
+
+function unreachedLines(ending: Ending): readonly string[] {
+  const count = countUnreached(ending);
+  if (count === 0) return [];
+  const reason = ending.options.bails === true
+    ? '--bail stops after the first failure' : 'a unit test or a hook has stopped the run';
+  return [`${counted(count, 'test')} did not run, because ${reason}.`];
+}
+
 function leftOutLines(notRun: readonly NotRun[], verboseCommand?: string): readonly string[] {
   return [...new Set(notRun.map(({loop}) => loop))].flatMap(loop => {
     const alike = notRun.filter(one => one.loop === loop);
@@ -304,7 +324,7 @@ function sumLines(ending: Ending, {isFitted}: {readonly isFitted: boolean}): str
   const passed = results.filter(result => result.verdict === 'passed').length
     + plainTests.filter(test => test.state === 'passed').length;
   const skippedTests = plainTests.filter(test => test.state === 'skipped').length;
-  const skipped = skippedTests + notRun.length;
+  const skipped = skippedTests + notRun.length + countUnreached(ending);
   const failed = results.length + plainTests.length - passed - skippedTests;
   const sum = `${passed} passed, ${failed} failed${skipped === 0 ? '' : `, ${skipped} skipped`}`;
   const waiting = results.filter(({verdict}) => verdict === 'not written').length;
@@ -312,10 +332,12 @@ function sumLines(ending: Ending, {isFitted}: {readonly isFitted: boolean}): str
   if (failed === 0) colour = paint.green;
   let counts = [...unwrittenLine(ending, failed), paint.bold(colour(sum + later))];
   // Scripts read the last line of a run of all labs, or with --verbose, so that keeps its form.
-  if (waiting > 0 && waiting === failed && ending.options.brief && !ending.options.isSummary) {
+  const isOnlyWaiting = waiting > 0 && waiting === failed && countUnreached(ending) === 0;
+  if (isOnlyWaiting && ending.options.brief && !ending.options.isSummary) {
     counts = [paint.bold(`${passed} passed, ${waiting} to go${later}`)];
   }
-  const earned = pointLines(results, [...notRun, ...postponed], plainTests);
+  const withoutVerdict = [...notRun, ...ending.unreached?.scenarios ?? [], ...postponed];
+  const earned = pointLines(results, withoutVerdict, plainTests);
   const labs = results.filter(({verdict}) => !isFitted || verdict === 'failed').map(({lab}) => lab);
   // Beside a problem there is room for one due date, and none for the rule about late work.
   const dates = courseLines([...new Set(labs)]).slice(0, isFitted ? 1 : undefined);

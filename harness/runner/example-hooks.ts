@@ -76,7 +76,10 @@ export class ExampleHooks {
     test.run = finish => process.nextTick(run, (error?: unknown) => {
       const isUnwritten = error instanceof Error && error.name === 'NotWritten';
       const mustWait = isUnfinished || isUnwritten || this.imports.hasFailedToLoad;
-      if (error !== undefined && mustWait) test.pending = true;
+      if (error !== undefined && mustWait) {
+        test.pending = true;
+        test.skipReason = 'it needs code that is not written yet, or does not load';
+      }
       finish(error);
     });
   }

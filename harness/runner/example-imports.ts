@@ -5,10 +5,12 @@
  * cannot stop mocha. Each test gets fresh modules, so `--watch` never tests old code.
  * Read next: example-hooks.ts; solution-imports.ts.
  */
+import fs from 'node:fs';
 import Module from 'node:module';
 import path from 'node:path';
 import {builtin} from '../host/box-builtins';
 import {SINON} from '../host/box-packages';
+import {refuseMisspelledImport} from '../host/import-advice';
 import type {Subject} from '../scenario/subject';
 import {isLabExample} from './lab-examples';
 import {findSolutionFile} from './solution-imports';
@@ -69,6 +71,7 @@ export class ExampleImports {
 
   private load(request: string, loadByNode: Load): object {
     if (this.subject === undefined) return loadByNode(request);
+    refuseMissingImport(request, this.subject);
     try {
       return loadByNode(findSolutionFile(request, this.subject) ?? request);
     } catch (error) {
@@ -76,6 +79,16 @@ export class ExampleImports {
       throw error;
     }
   }
+}
+
+/** A test that names a missing file has a mistake of its own, which no scenario reports. */
+function refuseMissingImport(request: string, {name, folder}: Subject): void {
+  const [, file] = /^#solution\/(.+)$/.exec(request) ?? [];
+  if (file === undefined || fs.existsSync(path.join(folder, `${file}.ts`))) return;
+  refuseMisspelledImport(request);
+  const error = new Error(`Cannot import '${request}', because there is no ${name}/${file}.ts`);
+  error.stack = error.stack!.split('\n').filter(line => !line.includes(__filename)).join('\n');
+  throw error;
 }
 
 /** Compiled code reads an imported name each time that it uses it. */

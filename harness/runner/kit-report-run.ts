@@ -14,7 +14,7 @@ import {output} from '../report/output';
 import type {NotRun} from '../report/report-ending';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {ScenarioResult} from '../scenario/outcome';
-import {resultOf} from '../scenario/results';
+import {describeScenario, resultOf} from '../scenario/results';
 import {computedOnce} from '../system/computed-once';
 import {hasOnlyLabs, scenariosAmong} from './mocha-choice';
 import type {ChosenTests, LoadedTest} from './mocha-choice';
@@ -36,6 +36,7 @@ export class KitReportRun implements ReportedRun {
   private report: LabReport | undefined;
   private secondCore: SecondCore | undefined;
   private judgedResults: ResultsByTest | undefined;
+  private tests: readonly LoadedTest[] = [];
   private failedBesideCount = 0;
 
   constructor(
@@ -43,8 +44,9 @@ export class KitReportRun implements ReportedRun {
   ) {
     this.shown = shown;
     this.turns = new Turns(running, {run: test => this.findResult(test), signal: shown.signal});
-    // A title is looked for among all tests, so this process loads them all.
-    const hasOtherProcesses = kit.length > 0 && run.options.grep === undefined;
+    // --grep looks among all tests, and --bail needs one order, so this process loads them all.
+    const {grep, bail} = run.options;
+    const hasOtherProcesses = kit.length > 0 && grep === undefined && bail !== true;
     this.files = [...labs, ...examples, ...hasOtherProcesses ? [] : kit];
     if (hasOtherProcesses) this.specProcesses = startSpecProcesses(kit, run);
   }
@@ -52,6 +54,7 @@ export class KitReportRun implements ReportedRun {
   async open(mocha: Mocha, {tests, postponed}: ChosenTests): Promise<readonly LoadedTest[]> {
     this.shown = {...this.shown, postponed};
     const reportedTests = await this.judge(tests);
+    this.tests = reportedTests;
     this.report = openReport(this.shown);
     mocha.reporter(FlotillaReporter, {report: this.report});
     if (!hasOnlyLabs(this.run) || this.judgedResults !== undefined) return reportedTests;
@@ -74,12 +77,21 @@ export class KitReportRun implements ReportedRun {
 
   async end(): Promise<number> {
     await this.reportSpecProcesses();
+    this.reportUnreachedTests();
     await endReport(this.report!, this.shown);
     return this.failedBesideCount;
   }
 
   stop(): void {
     this.secondCore?.stop();
+  }
+
+  /** Mocha says nothing of the tests after --bail has stopped it, or after a hook has failed. */
+  private reportUnreachedTests(): void {
+    const unreached = this.tests.filter(test => test.state === undefined && !wasRetried(test));
+    const scenarios = scenariosAmong(unreached).map(describeScenario);
+    const plainCount = this.shown.bails === true ? unreached.length - scenarios.length : 0;
+    this.report!.unreached({scenarios, plainCount});
   }
 
   private async findResult(definition: ScenarioDefinition): Promise<ScenarioResult> {
@@ -120,6 +132,11 @@ export class KitReportRun implements ReportedRun {
     const {recordCosts} = require('./spec-costs') as typeof import('./spec-costs');
     recordCosts(specProcesses.costsOfPassedFiles());
   });
+}
+
+/** Mocha gives the verdict of a retried test to a copy. Only a test that ran has a duration. */
+function wasRetried({duration}: LoadedTest): boolean {
+  return duration !== undefined;
 }
 
 function startSpecProcesses(files: readonly string[], {options}: TestRun): SpecProcesses {

@@ -8,6 +8,7 @@
  */
 import path from 'node:path';
 import {root} from '../host/register.js';
+import {guardRuns, settleOnly} from './run-guard';
 
 export const HANGS_AFTER_MS = 30 * 60_000;
 const KIT_TESTS = path.join(root, 'tests/kit', path.sep);
@@ -19,6 +20,7 @@ export async function loadedMocha(
   files: readonly string[], options: Mocha.MochaOptions, onLoading?: (file: string) => void,
 ): Promise<Mocha> {
   if (files.some(file => path.resolve(file).startsWith(KIT_TESTS))) hideSlowNotices();
+  guardRuns();
   const {Mocha: Runner} = require('mocha') as {Mocha: typeof import('mocha')};
   const mocha = new Runner({timeout: HANGS_AFTER_MS, ...options});
   for (const file of files) mocha.addFile(file);
@@ -26,6 +28,8 @@ export async function loadedMocha(
   mocha.suite.on('pre-require', (_context, file) => onLoading?.(file));
   if (files.every(file => file.endsWith('.ts'))) requireFiles(mocha);
   else await mocha.loadFilesAsync();
+  // The caller chooses among the tests that `.only` has left.
+  settleOnly(mocha.suite);
   return mocha;
 }
 

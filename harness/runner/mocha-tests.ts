@@ -5,7 +5,6 @@
  * Read next: mocha-files.ts; mocha-choice.ts; kit-report-run.ts; other-reporter-run.ts.
  */
 import path from 'node:path';
-import {output} from '../report/output';
 import {ScenarioFailed} from '../scenario/mocha-bridge';
 import {registry} from '../scenario/registry';
 import type {MochaSession} from '../scenario/registry';
@@ -83,8 +82,12 @@ async function loadTests(
   if (hasOwnFiles(run)) await run.typesChecked;
   // `mine`, or an earlier run of `--watch`, has loaded them without this mocha.
   for (const file of reported.files) forgetTestFile(file);
+  const settings = {...reported.settings, rootHooks, bail: run.options.bail === true};
+  const usualLimit = Error.stackTraceLimit;
+  // The loader's own frames would fill a stack before the line of a failed import.
+  Error.stackTraceLimit = Infinity;
   try {
-    return await loadedMocha(reported.files, {...reported.settings, rootHooks}, file => {
+    return await loadedMocha(reported.files, settings, file => {
       registry.mochaFile = file;
     });
   } catch (error) {
@@ -93,10 +96,13 @@ async function loadTests(
     if ((error as NodeJS.ErrnoException | null)?.code === 'ERR_MOCHA_INVALID_REPORTER') {
       throw new WrongUse(`mocha has no reporter "${reporter}": try spec, dot, tap, json or xunit`);
     }
-    tellUnloadedTests(blameUnloadedTest(error, registry.mochaFile ?? ''), run);
+    const file = registry.mochaFile ?? '';
+    const {tellUnloadedTests} = require('./unloaded-tests') as typeof import('./unloaded-tests');
+    tellUnloadedTests(blameUnloadedTest(error, file), file, run);
     return undefined;
   } finally {
     registry.mochaFile = undefined;
+    Error.stackTraceLimit = usualLimit;
   }
 }
 
@@ -116,22 +122,6 @@ function prepareUnitTests(
   return unitTestHooks(subject, {
     tests: [...labs, ...examples], beforeExamples: () => reported.finishOtherWork(),
   });
-}
-
-/** Mocha stops if a student's own test file does not load, and that is no bug of the kit. */
-function tellUnloadedTests(error: unknown, {specs, subject, options}: TestRun): void {
-  const own = (specs?.labs ?? []).filter(file => file.startsWith(subject.folder + path.sep))
-    .map(file => ({file: subject.name + file.slice(subject.folder.length).replaceAll('\\', '/')}));
-  if (error instanceof WrongUse || own.length === 0) throw error;
-  const {findLoadErrors, loadReportLines} =
-    require('../report/load-report') as typeof import('../report/load-report');
-  const {ownCodeReader} = require('../report/own-code') as typeof import('../report/own-code');
-  const {renderError} = require('../report/plain-test') as typeof import('../report/plain-test');
-  const look = output.look({plain: options.plain === true});
-  const read = ownCodeReader(subject);
-  const lines = loadReportLines(findLoadErrors([], own, subject), read, look);
-  if (lines.length === 0) lines.push('', ...renderError(error, look, read));
-  process.stderr.write(`${['Your tests could not be loaded.', ...lines].join('\n')}\n`);
 }
 
 /** Returns the number of failures. @throws the error that kept a scenario from its verdict. */

@@ -72,7 +72,7 @@ function reportOptions(
     screen: isVerbose ? undefined : chooseScreen(run),
     typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options), brief: !isVerbose,
     isSummary: isSummary(run), hasNews: true, signal, before: lastRun?.verdicts, linesAround,
-    plain: options.plain === true, isSelection: isSelection(options),
+    plain: options.plain === true, isSelection: isSelection(options), bails: options.bail === true,
     openingLines: async look => run.progress?.recheck(look, {host: tests.running.host, signal}),
     brokenLines: look => run.progress?.brokenLines(look),
     nextLines: async look =>
@@ -146,6 +146,7 @@ function writeRunCommand(
     const value = options[name];
     return value === undefined ? [] : shellOption(`--${name}`, value);
   });
+  if (options.bail === true) kept.push('--bail');
   return testCommandHere({
     words: words.map(shellWord),
     step: options.step === undefined ? undefined : Number(options.step),

@@ -14,6 +14,8 @@ export interface TestOptions {
   readonly id?: string;
   readonly seed?: string;
   readonly seeds?: string;
+  /** Stops after the first failing test. */
+  readonly bail?: boolean;
   /** Runs nothing. */
   readonly list?: boolean;
   readonly watch?: boolean;

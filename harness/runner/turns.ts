@@ -17,7 +17,7 @@ import {RepeatedLoop} from '../scenario/repeated-loop';
 import {describeScenario, resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
 import {tellFirstNews} from './first-news';
-import {SlowFailures} from './slow-failures';
+import type {SlowFailures} from './slow-failures';
 
 export interface TurnOptions {
   /** Replaces `resultOf`, for a caller that has some results already. */
@@ -29,6 +29,7 @@ export class Turns {
   private readonly resultsByTest = new Map<ScenarioDefinition, ScenarioResult>();
   private readonly loops = new RepeatedLoop();
   private slowFailures: SlowFailures | undefined;
+  private mayLeaveOutLongTests = false;
   private testCount: number | undefined;
 
   constructor(readonly running: ResultOptions, private readonly options: TurnOptions = {}) {}
@@ -40,13 +41,15 @@ export class Turns {
     this.testCount = definitions.length;
     // A CI job runs every test, because nobody waits for it.
     const isInCi = !['', 'false'].includes(variables()['CI'] ?? '');
-    if (shown.isWhole === true && !isInCi) this.slowFailures = new SlowFailures();
+    this.mayLeaveOutLongTests = shown.isWhole === true && !isInCi;
     const runnable = definitions.filter(canRunHere);
     const opening = await shown.openingLines?.(report.options) ?? [];
     const first = opening.length > 0 ? runnable[0] : undefined;
     // A file that does not load breaks the earlier steps too, and has a report of its own.
     const hasLoaded = first === undefined || !failedToLoad((await this.runOnce(first)).shown);
     if (hasLoaded) report.notice(opening);
+    // With --bail, a test that ran early might never get its turn.
+    if (shown.bails === true) return;
     await tellFirstNews(runnable, test => this.runOnce(test), {report, before: shown.before});
   }
 
@@ -59,8 +62,15 @@ export class Turns {
     const result = await this.runOnce(definition);
     await this.running.onResult?.(definition, result);
     this.loops.note(result);
-    this.slowFailures?.note(definition, result);
+    if (result.verdict === 'failed') this.noteFailure(definition, result);
     return result;
+  }
+
+  private noteFailure(definition: ScenarioDefinition, result: ScenarioResult): void {
+    if (!this.mayLeaveOutLongTests) return;
+    const loaded = require('./slow-failures') as typeof import('./slow-failures');
+    this.slowFailures ??= new loaded.SlowFailures();
+    this.slowFailures.note(definition, result);
   }
 
   private async runOnce(definition: ScenarioDefinition): Promise<ScenarioResult> {

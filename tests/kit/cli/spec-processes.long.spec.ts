@@ -40,7 +40,7 @@ describe('tests beside', () => {
       [
         'a deadly file: passes first: passed',
         'tests/kit/cli/fixtures/deadly.ts: comes to its end: failed, ' +
-          'the process that ran this file ended before it was over (code 7)',
+          'the process that ran this file ended before it was over (code 1)',
       ],
       sound,
     ]);

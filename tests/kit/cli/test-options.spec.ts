@@ -4,7 +4,7 @@ import {withSwallowed} from '../../../harness/cli/test';
 
 const GIVEN = {
   all: true, rest: true, subject: 'mine', grep: 'a vote', seed: '3', seeds: '1-9', list: true,
-  watch: true, trace: true, plain: true, verbose: true,
+  watch: true, trace: true, plain: true, verbose: true, bail: true,
 };
 
 describe('options of a test run', () => {

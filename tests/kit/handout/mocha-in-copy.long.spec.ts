@@ -102,9 +102,29 @@ describe('in a copy with only lab 12', () => {
   describe('mocha reports', () => testReports(copy));
   describe('mocha', () => testOptions(copy));
   describe('a unit test', () => testUnitLimits(copy));
+  describe('a student\'s file in a lab\'s folder', () => testFileBesideLab(copy));
   describe('mocha --watch', () => testWatch(copy));
   describe('another tool', () => testOtherTools(copy));
 });
+
+function testFileBesideLab(copy: Copy): void {
+  const file = 'tests/12-own-raft/mine.test.ts';
+  afterEach(() => fs.rmSync(path.join(copy.folder, file)));
+
+  for (const [mistake, source] of Object.entries({
+    'a syntax error': 'it("a", () => { let = ; });',
+    'a missing neighbour': 'import {x} from "./gone"; it("a", () => x());',
+    'a missing file of the solution': 'import {x} from "#solution/gone"; it("a", () => x());',
+  })) {
+    it(`fails with its line if it has ${mistake}`, () => {
+      copy.write(file, `\n${source}`);
+      const {status, stdout, stderr} = copy.node('harness/cli/flotilla.js', 'test', file);
+
+      expect(stdout + stderr).to.include(`${file}:2`).and.not.include('harness/');
+      expect(status).to.equal(1);
+    });
+  }
+}
 
 function testFiles(copy: Copy): void {
   it('all labs and the student\'s own tests', () => {

@@ -1,0 +1,42 @@
+/**
+ * Reports a student's file of tests that does not load. Mocha then runs no test at all.
+ *
+ * Promises: such a file is no bug of the kit, whether it lies in the subject or in a lab's folder.
+ * Read next: mocha-tests.ts; scenario/test-error.ts, for a lab's spec files.
+ */
+import path from 'node:path';
+import {root} from '../host/register.js';
+import {findLoadErrors, loadReportLines} from '../report/load-report';
+import {output} from '../report/output';
+import {ownCodeReader} from '../report/own-code';
+import {renderError} from '../report/plain-test';
+import type {Subject} from '../scenario/subject';
+import {WrongUse} from '../system/wrong-use';
+import {isLabExample} from './lab-examples';
+import type {TestRun} from './test-run';
+
+const HARNESS = path.join(root, 'harness', path.sep);
+const LABS_TESTS: Subject = {name: 'tests', folder: path.join(root, 'tests')};
+
+/** @param file is the one that mocha was loading. @throws the error, if it is not the student's. */
+export function tellUnloadedTests(error: unknown, file: string, run: TestRun): void {
+  const isBesideLab = isLabExample(file);
+  const owner = isBesideLab ? LABS_TESTS : run.subject;
+  const files = isBesideLab ? [file] : run.specs?.labs ?? [];
+  const own = files.filter(place => place.startsWith(owner.folder + path.sep))
+    .map(place => ({file: owner.name + place.slice(owner.folder.length).replaceAll('\\', '/')}));
+  if (error instanceof WrongUse || own.length === 0) throw error;
+  const look = output.look({plain: run.options.plain === true});
+  const read = ownCodeReader(owner);
+  const lines = loadReportLines(findLoadErrors([], own, owner), read, look);
+  if (lines.length === 0) lines.push('', ...renderError(withOwnFrames(error), look, read));
+  process.stderr.write(`${['Your tests could not be loaded.', ...lines].join('\n')}\n`);
+}
+
+/** The kit's loaders and Node's list of importers would hide the student's line. */
+function withOwnFrames(error: unknown): unknown {
+  if (!(error instanceof Error)) return error;
+  const stack = (error.stack ?? '').split('\n').filter(line => !line.includes(HARNESS)).join('\n');
+  const [message = ''] = error.message.split('\nRequire stack:');
+  return Object.assign(new Error(message), {name: error.name, stack});
+}
