@@ -14,7 +14,7 @@ import type {Student} from '../points/grade';
 import type {Submission} from '../grader/intake/submission';
 import {CourseClock} from '../points/course-clock';
 import {withRoster} from './lists/roster';
-import {statedOf} from '../grader/grade-class';
+import {statedOf} from '../grader/attempt-record';
 import type {HandIn} from '../journal/hand-ins';
 import type {JournalLine, Member, PeopleLine, SeenLine} from '../journal/journal';
 import {isNews} from '../grader/known';
