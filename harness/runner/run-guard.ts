@@ -21,8 +21,9 @@ const PLACE = /^\s+at (?:[^/\\]*? \()?((?:\/|file:|[A-Za-z]:\\).*:\d+):\d+\)?$/;
 
 type Test = Mocha.Test & TestWithResult;
 
-/** Mocha's types leave out what `.only` has marked. */
-interface OnlyMarks {
+/** Mocha's types hide what `.only` has marked. */
+interface MarkedSuite {
+  readonly tests: readonly Test[];
   _onlyTests: Mocha.Test[];
   _onlySuites: Mocha.Suite[];
   filterOnly(): void;
@@ -52,8 +53,8 @@ class GuardedRun {
   }
 
   private noteChosenTests(): void {
-    const grep = this.runner['_grep'] as RegExp;
-    const isInverted = Boolean(this.runner['_invert']);
+    const grep = Reflect.get(this.runner, '_grep') as RegExp;
+    const isInverted = Boolean(Reflect.get(this.runner, '_invert'));
     this.runner.suite.eachTest(test => {
       const matches = test.fullTitle().search(grep) !== -1;
       if (matches !== isInverted) this.unreported.add(test);
@@ -112,7 +113,7 @@ export function settleOnly(rootSuite: Mocha.Suite): void {
   const suites = listSuites(rootSuite);
   const [first, ...others] = suites.flatMap(suite => [...suite._onlyTests, ...suite._onlySuites]);
   if (first === undefined) return;
-  if (suites.some(({tests}) => tests.some((test: Test) => test.scenario !== undefined))) {
+  if (suites.some(({tests}) => tests.some(test => test.scenario !== undefined))) {
     const more = others.length === 0 ? '' : `, and ${others.length} more`;
     warn(`.only is ignored in a run with a lab's tests: "${first.fullTitle()}" in ` +
       `${shorten(first.file ?? '')}${more}. Run that file alone to narrow it.`);
@@ -125,8 +126,8 @@ export function settleOnly(rootSuite: Mocha.Suite): void {
   }
 }
 
-function listSuites(suite: Mocha.Suite): readonly (Mocha.Suite & OnlyMarks)[] {
-  return [suite as Mocha.Suite & OnlyMarks, ...suite.suites.flatMap(listSuites)];
+function listSuites(suite: Mocha.Suite): readonly MarkedSuite[] {
+  return [Object(suite) as MarkedSuite, ...suite.suites.flatMap(listSuites)];
 }
 
 function checkExit(): void {

@@ -21,7 +21,7 @@ import {OWN_LAB_PAGE, inlineCode, isAction} from './snippets';
 
 /** These belong to npm, GNU parallel, redis-cli, Docker, javac and ESLint. */
 const FOREIGN_FLAGS = [
-  '--allow-git', '--sshloginfile', '--cluster', '--dry-run', '--parallel',
+  '--allow-git', '--sshloginfile', '--cluster', '--fgrep', '--dry-run', '--parallel',
   '--pid', '--privileged', '--release', '--suppressions-location',
 ];
 
