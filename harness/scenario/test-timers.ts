@@ -12,12 +12,12 @@ type Undo = () => void;
 type Call = (...values: unknown[]) => unknown;
 
 interface PendingTimer {
-  readonly delayMs: number;
+  readonly dueMs: number;
   readonly over: Promise<unknown>;
   clear(): void;
 }
 
-/** After a body has returned, its run waits for timers whose delays add up to this. */
+/** After a body has returned, its run waits for the timers that are due within this time. */
 const WAIT_MS_MAX = 1000;
 const HARNESS = path.join(root, 'harness', path.sep);
 /** A read counts as a timer of one millisecond. */
@@ -26,7 +26,8 @@ const KINDS = ['Timeout', 'Immediate', 'Interval'] as const;
 
 export class TestTimers {
   private readonly pendingByHandle = new Map<unknown, PendingTimer>();
-  private waitMsLeft = WAIT_MS_MAX;
+  /** This clock starts when the body returns, and moves by the delays alone. */
+  private nowMs = 0;
 
   /** Returns a function that ends the watch, and clears the timers that are left. */
   watch(): Undo {
@@ -49,8 +50,9 @@ export class TestTimers {
   /** Returns a promise for the end of a timer, or undefined if none is worth the wait. */
   takeNext(): Promise<unknown> | undefined {
     const timers = [...this.pendingByHandle.values()];
-    const timer = timers.find(({delayMs}) => delayMs <= this.waitMsLeft);
-    this.waitMsLeft -= timer?.delayMs ?? 0;
+    const [timer] = timers.filter(({dueMs}) => dueMs <= WAIT_MS_MAX)
+      .sort((one, other) => one.dueMs - other.dueMs);
+    this.nowMs = timer?.dueMs ?? this.nowMs;
     return timer?.over;
   }
 
@@ -70,7 +72,7 @@ export class TestTimers {
         void new Promise(resolve => resolve((callback as Call)(...given)));
       }, ...values);
       const delayMs = {Timeout: readDelay(values[0]), Immediate: 1, Interval: Infinity}[kind];
-      this.pendingByHandle.set(handle, {delayMs, over, clear: () => {
+      this.pendingByHandle.set(handle, {dueMs: this.nowMs + delayMs, over, clear: () => {
         clearTimer(handle);
         end();
       }});
@@ -91,7 +93,7 @@ export class TestTimers {
     return intercept(owner, name, (wait, values) => {
       const over = wait(...values) as Promise<unknown>;
       const delayMs = name === 'setTimeout' ? readDelay(values[0]) : 1;
-      this.pendingByHandle.set(over, {delayMs, over, clear: () => undefined});
+      this.pendingByHandle.set(over, {dueMs: this.nowMs + delayMs, over, clear: () => undefined});
       // A cleared timer never settles, so the code after it does not run.
       return new Promise(resolve => {
         const settle = (): void => {
