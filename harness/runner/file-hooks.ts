@@ -8,6 +8,12 @@
 import type {TestWithResult} from '../scenario/mocha-bridge';
 import {isLabExample} from './lab-examples';
 
+/** Returns the file whose top level is running. That is `testFile`, or a file that it imports. */
+export function findLoadingFile(testFile: string): string {
+  const loading = Object.keys(require.cache).filter(file => require.cache[file]?.loaded === false);
+  return loading.includes(testFile) ? loading.at(-1)! : testFile;
+}
+
 /** Call this when the file has loaded. */
 export function keepHookToFile(hook: Mocha.Hook, file: string): void {
   const isShared = !hasTestsOf(hook.parent!, file);

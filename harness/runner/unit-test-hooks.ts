@@ -27,21 +27,22 @@ interface RootHooks {
 const watchFileHooks = computedOnce((): true => {
   const {prototype} = (require('mocha') as typeof import('mocha')).Suite;
   const emit = Reflect.get(prototype, 'emit') as (...values: unknown[]) => boolean;
-  let hooksBefore: readonly Mocha.Hook[] = [];
+  const filesByHook = new Map<Mocha.Hook, string>();
+  let testFile: string | undefined;
   prototype.emit = function emitWatched(this: Mocha.Suite, event: unknown, ...values: unknown[]) {
-    if (event === 'pre-require') hooksBefore = listEachHooks(this);
+    if (event === 'pre-require') testFile = String(values[1]);
+    if ((event === 'beforeEach' || event === 'afterEach') && this.root && testFile !== undefined) {
+      filesByHook.set(values[0] as Mocha.Hook, loadFileHooks().findLoadingFile(testFile));
+    }
     if (event === 'post-require') {
-      const added = listEachHooks(this).filter(hook => !hooksBefore.includes(hook));
-      for (const hook of added) loadFileHooks().keepHookToFile(hook, String(values[1]));
+      for (const [hook, file] of filesByHook) loadFileHooks().keepHookToFile(hook, file);
+      filesByHook.clear();
+      testFile = undefined;
     }
     return emit.call(this, event, ...values);
   };
   return true;
 });
-
-function listEachHooks(suite: Mocha.Suite): readonly Mocha.Hook[] {
-  return [...suite['_beforeEach'] as Mocha.Hook[], ...suite['_afterEach'] as Mocha.Hook[]];
-}
 
 function loadFileHooks(): typeof import('./file-hooks') {
   return require('./file-hooks') as typeof import('./file-hooks');

@@ -68,6 +68,19 @@ describe('a habit from mocha in a unit test', () => {
     }
   });
 
+  it('runs the hook of an imported file for each file that imports it', async () => {
+    fs.writeFileSync(place('setup.ts'), `export const state = {isFresh: false};
+      beforeEach(() => { state.isFresh = true; });`);
+    const files = ['first.test.ts', 'second.test.ts'].map(place);
+    for (const file of files) {
+      fs.writeFileSync(file, `import {expect} from 'chai';
+        import {state} from './setup';
+        it('is set up', () => { expect(state.isFresh).to.equal(true); state.isFresh = false; });`);
+    }
+    const {code, output} = await run(MOCHA, ...files);
+    expect(code, output).to.equal(0);
+  });
+
   it('counts a test inside a test in lab 1, with a note', async () => {
     fs.appendFileSync(place('log.test.ts'), FILES['nested.test.ts']);
     const {code, output} = await run(program, 'test', 'log', '--id', 'own-tests');
