@@ -189,7 +189,7 @@ function noteLines(ending: Ending, fitting: {readonly isFitted: boolean}): strin
     ...postponedNotes(options, fitting),
     ...remarkLines(ending),
     ...ending.printNotes ?? [],
-    ...sinceLastRun(results, end.before, options),
+    ...sinceLastRun(results, end.before, options, {isComplete: countUnreached(ending) === 0}),
   ];
 }
 

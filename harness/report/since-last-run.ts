@@ -17,9 +17,13 @@ export function verdictsOf(results: readonly ScenarioResult[]): Verdicts {
   return new Map(results.map(result => [verdictKey(result), result.verdict]));
 }
 
-/** @param before the run before; undefined if this is the first. */
+/**
+ * @param before the run before; undefined if this is the first.
+ * @param isComplete is false if the run has stopped before some of its tests.
+ */
 export function sinceLastRun(
   results: readonly ScenarioResult[], before: Verdicts | undefined, look: Look,
+  {isComplete}: {readonly isComplete: boolean},
 ): readonly string[] {
   if (before === undefined) return [];
   const changed = results.filter(result => {
@@ -30,7 +34,7 @@ export function sinceLastRun(
     ...group('started passing', changed.filter(({verdict}) => verdict === 'passed'), look),
     ...group('stopped passing', changed.filter(({verdict}) => verdict !== 'passed'), look),
   ];
-  return lines.length === 0 ? ['Since the last save, the same tests pass.'] : lines;
+  return lines.length === 0 && isComplete ? ['Since the last save, the same tests pass.'] : lines;
 }
 
 function group(what: string, results: readonly ScenarioResult[], look: Look): readonly string[] {
