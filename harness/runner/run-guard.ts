@@ -78,10 +78,10 @@ class GuardedRun {
 interface ProcessRuns {
   /** The kit's own tests start one mocha inside another. The innermost is the last. */
   open: readonly GuardedRun[];
-  hasEndedOne: boolean;
+  lastEnded?: Mocha.Runner;
 }
 
-const processRuns = computedOnce((): ProcessRuns => ({open: [], hasEndedOne: false}));
+const processRuns = computedOnce((): ProcessRuns => ({open: []}));
 
 /** Call this before any file of tests loads. */
 export const guardExit = computedOnce((): void => {
@@ -102,7 +102,7 @@ export const guardRuns = computedOnce((): void => {
     process.off('exit', checkExit).on('exit', checkExit);
     this.prependOnceListener('end', () => {
       runs.open = runs.open.filter(other => other !== guarded);
-      runs.hasEndedOne = true;
+      runs.lastEnded = this;
     });
     return run.apply(this, given);
   };
@@ -151,9 +151,10 @@ function describeEarlyExit(caller: string | undefined): string | undefined {
   }
   const ended = `process.exit() at ${shorten(caller)} ended the process`;
   if (moment !== undefined) return `${ended} ${moment}.`;
-  if (!runs.hasEndedOne) return `${ended} before the first test.`;
+  if (runs.lastEnded === undefined) return `${ended} before the first test.`;
   // An editor's test explorer ends its own process after the run.
-  return /\.ts:\d+$/.test(caller) ? `${ended} after the last test.` : undefined;
+  const hidesFailure = runs.lastEnded.failures > 0 && Number(process.exitCode ?? 0) === 0;
+  return hidesFailure || /\.ts:\d+$/.test(caller) ? `${ended} after the last test.` : undefined;
 }
 
 /** Returns the file and line that called `process.exit`. Listeners run inside that call. */

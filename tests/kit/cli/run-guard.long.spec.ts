@@ -97,6 +97,14 @@ describe('the verdict of a run', () => {
     expect(commands.run(file).code).to.equal(1);
   });
 
+  it('is kept under mocha if a teardown in JavaScript exits with 0', () => {
+    const teardown = write('exports.mochaGlobalTeardown = () => process.exit(0);', 'teardown.js');
+    const runWith = (source: string): Ran => commands.mocha(write(source), '--require', teardown);
+
+    expect(runWith(FAILING).code).to.equal(1);
+    expect(runWith('it("passes", () => {});').code).to.equal(0);
+  });
+
   it('is a failure if a file of `mine` exits while it loads', () => {
     write('process.exit(0);', 'own.spec.ts');
     const {code, err} = test(['mine']);
