@@ -14,7 +14,7 @@ import {fullTitleOf} from '../report/scenario-list';
 import {runUnselectedDirectTests} from '../runner/unselected-direct-tests';
 import {judgedAs} from '../scenario/diagnosis';
 import type {
-  EarlierLab, FixFirst, FixFirstSearch, FunctionToFix, Judged,
+  EarlierLab, FixFirst, FixFirstSearch, FunctionToFix, Judged, OpenSearch,
 } from '../scenario/diagnosis';
 import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
@@ -47,11 +47,19 @@ interface NamedFunction extends FunctionToFix {
 export async function findFixFirst(
   judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
 ): Promise<FixFirst | undefined> {
+  const open = await openSearch(judged, subject, search);
+  if (open?.earlierLab === undefined) return open?.findFunction();
+  return {kind: 'earlier lab', ...open.earlierLab};
+}
+
+export async function openSearch(
+  judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
+): Promise<OpenSearch | undefined> {
   const inquiry = Inquiry.open(judged, subject, search);
   if (inquiry === undefined) return undefined;
   const passed = judged.filter(({verdict}) => verdict === 'passed');
-  const earlier = await findEarlierLab(inquiry, passed);
-  return earlier === undefined ? conclude(inquiry) : {kind: 'earlier lab', ...earlier};
+  const earlierLab = await findEarlierLab(inquiry, passed);
+  return {earlierLab, findFunction: () => conclude(inquiry)};
 }
 
 async function findEarlierLab(

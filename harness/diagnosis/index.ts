@@ -13,6 +13,7 @@ function loadFixFirst(): typeof import('./fix-first') {
 
 export const diagnosis: Diagnosis = {
   explain: explainFailure,
+  openSearch: (...asked) => loadFixFirst().openSearch(...asked),
   findFixFirst: (...asked) => loadFixFirst().findFixFirst(...asked),
   functionToFix: (...asked) => loadFixFirst().functionToFix(...asked),
   findSuspectStep: (...asked) => {

@@ -108,6 +108,14 @@ export interface EarlierLab extends NamedLab {
 
 export type FixFirst = FunctionToFix | ({readonly kind: 'earlier lab'} & EarlierLab);
 
+/** The earlier labs have been checked. The ranking and the trial edits are still to come. */
+export interface OpenSearch {
+  /** This lab fails too. */
+  readonly earlierLab: EarlierLab | undefined;
+  /** Takes the earlier labs to be right. The search's host must still be open. */
+  findFunction(): Promise<FunctionToFix | undefined>;
+}
+
 export interface SuspectStep {
   /** The place of the act in its story. */
   readonly act: number;
@@ -120,6 +128,10 @@ export type WatchedReplay =
 
 export interface Diagnosis {
   explain(run: RunToExplain): Explanation;
+  /** Checks the earlier labs. Undefined unless the problem is one of the student's code. */
+  openSearch(
+    judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
+  ): Promise<OpenSearch | undefined>;
   /** Finds an earlier lab that fails too, or else a function. Undefined if it knows neither. */
   findFixFirst(
     judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
