@@ -16,6 +16,8 @@ export interface ProcessCost {
   /** Null if the process was ended, by the time limit or otherwise. */
   readonly exitCode: number | null;
   readonly output: Buffer;
+  /** The pieces of the output, each with the time that was spent when it arrived. */
+  readonly pieces: readonly {readonly text: string; readonly seconds: number}[];
 }
 
 export const HAS_CPU_TIMES = fs.existsSync(`/proc/self/task/${process.pid}/children`);
@@ -37,18 +39,22 @@ export async function measureFlotilla(
     `--max-semi-space-size=${semiSpaceMb}`, path.join(kit, 'harness/cli/flotilla.js'), ...words,
   ], {cwd: kit, stdio: ['ignore', 'pipe', 'pipe'], timeout: LIMIT_MS, killSignal: 'SIGKILL'});
   const chunks: Buffer[] = [];
-  for (const stream of [child.stdout, child.stderr]) {
-    stream.on('data', (chunk: Buffer) => chunks.push(chunk));
-  }
+  const pieces: {text: string; seconds: number}[] = [];
   const ticksByPid = new Map<string, number>();
+  const secondsSoFar = (): number => {
+    if (!HAS_CPU_TIMES) return (performance.now() - beganMs) / 1000;
+    return [...ticksByPid.values()].reduce((sum, ticks) => sum + ticks, 0) * TICK_SECONDS;
+  };
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.on('data', (chunk: Buffer) => {
+      chunks.push(chunk);
+      pieces.push({text: chunk.toString(), seconds: secondsSoFar()});
+    });
+  }
   const sampling = setInterval(() => sampleTree(String(child.pid), ticksByPid), SAMPLE_EVERY_MS);
   await once(child, 'close');
   clearInterval(sampling);
-  const ticks = [...ticksByPid.values()].reduce((sum, one) => sum + one, 0);
-  return {
-    seconds: HAS_CPU_TIMES ? ticks * TICK_SECONDS : (performance.now() - beganMs) / 1000,
-    exitCode: child.exitCode, output: Buffer.concat(chunks),
-  };
+  return {seconds: secondsSoFar(), exitCode: child.exitCode, output: Buffer.concat(chunks), pieces};
 }
 
 function sampleTree(pid: string, ticksByPid: Map<string, number>): void {

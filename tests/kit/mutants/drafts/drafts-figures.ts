@@ -50,15 +50,24 @@ function adviceLines(failed: readonly DraftResult[]): readonly string[] {
   ];
 }
 
+function timeLines(event: string, seconds: readonly number[]): readonly string[] {
+  if (seconds.length === 0) return [];
+  return [
+    `  ${event} after ${median(seconds).toFixed(1)} s at the median, and after at most ` +
+      `${Math.max(...seconds).toFixed(1)} s (${HAS_CPU_TIMES ? 'CPU' : 'wall'} time).`,
+  ];
+}
+
 export function figureLines({checkout, results}: Measurement): readonly string[] {
   const failed = results.filter(({hasFailed}) => hasFailed);
-  const seconds = results.map(result => result.seconds);
   const lengths = results.map(countLines);
   return [
     `In ${checkout}, ${failed.length} of ${results.length} drafts fail their step.`,
     ...adviceLines(failed),
-    `  A run takes ${median(seconds).toFixed(1)} s at the median, and at most ` +
-      `${Math.max(...seconds).toFixed(1)} s (${HAS_CPU_TIMES ? 'CPU' : 'wall'} time).`,
+    ...timeLines('The tests end', failed.flatMap(result => result.secondsOfTests ?? [])),
+    ...timeLines('The explanation comes',
+      failed.flatMap(result => result.secondsToExplanation ?? [])),
+    ...timeLines('The run ends', failed.map(result => result.seconds)),
     `  Reports have ${Math.min(...lengths)} to ${Math.max(...lengths)} lines.`,
   ];
 }

@@ -12,6 +12,7 @@ import path from 'node:path';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
 import {measureFlotilla} from '../../../../harness/tools/slowest/process-cost';
+import type {ProcessCost} from '../../../../harness/tools/slowest/process-cost';
 import {codeAtLine, draftText, functionAtLine, writeDraft} from './drafts-mistakes';
 import type {Mistake} from './drafts-mistakes';
 import type {Draft} from './drafts-sample';
@@ -29,7 +30,13 @@ interface NamedCode {
   readonly linesNamed: number;
 }
 
-export interface DraftResult extends Advice, NamedCode {
+/** A run without a problem has neither. */
+interface Waits {
+  readonly secondsOfTests?: number | undefined;
+  readonly secondsToExplanation?: number | undefined;
+}
+
+export interface DraftResult extends Advice, NamedCode, Waits {
   readonly name: string;
   readonly step: string;
   readonly mistakes: readonly string[];
@@ -85,6 +92,14 @@ export function measureNamedCode(report: string, {step, mistakes}: Omit<Draft, '
   return {mistakesInside: found.length, linesNamed: lines.size};
 }
 
+/** The tests have ended with the last line of a test before the first problem. */
+export function measureWaits(pieces: ProcessCost['pieces']): Waits {
+  const explanation = pieces.findIndex(({text}) => /^Problem 1 /m.test(text));
+  const lastTest = pieces.slice(0, explanation + 1)
+    .findLast(({text}) => /^ *(ok|FAIL) /m.test(text));
+  return {secondsOfTests: lastTest?.seconds, secondsToExplanation: pieces[explanation]?.seconds};
+}
+
 /** A student's folder, with the progress that a checkout keeps for it. */
 class Student {
   private readonly folder = path.join(makeTemporaryFolder('flotilla-drafts-'), 'mine');
@@ -101,8 +116,9 @@ class Student {
     const {lab, number} = splitStep(step);
     writeDraft(this.folder, step, mistakes);
     const words = ['test', lab, '--step', number, '--plain', '--subject', this.folder];
-    const {exitCode, seconds, output} = await measureFlotilla(words, SEMI_SPACE_MB, this.checkout);
-    return {exitCode, seconds, report: output.toString()};
+    const {exitCode, seconds, output, pieces} =
+      await measureFlotilla(words, SEMI_SPACE_MB, this.checkout);
+    return {exitCode, seconds, report: output.toString(), waits: measureWaits(pieces)};
   }
 
   saveHistory(): History {
@@ -128,9 +144,9 @@ class Student {
 async function runDraft(student: Student, draft: Draft, history: History): Promise<DraftResult> {
   const {name, step, mistakes} = draft;
   student.restoreHistory(history);
-  const {exitCode, seconds, report} = await student.test(step, mistakes);
+  const {exitCode, seconds, report, waits} = await student.test(step, mistakes);
   return {
-    name, step, exitCode, seconds, report,
+    name, step, exitCode, seconds, report, ...waits,
     mistakes: mistakes.map(mistake => mistake.name),
     hasFailed: /^(FAIL|Problem 1) /m.test(report),
     ...judgeAdvice(report, draft),

@@ -34,6 +34,7 @@ export interface Draft {
 interface SampleOptions {
   readonly seed: number;
   readonly count: number;
+  readonly firstStep?: string | undefined;
   readonly lastStep: string;
   /** The drafts with these names are taken again, if their mistakes still exist. */
   readonly recordedNames: readonly string[];
@@ -128,19 +129,23 @@ class StepDrafts {
 }
 
 /** Lists the step of each draft. The steps with code get equal shares, in their order. */
-export function spreadOverSteps(count: number, lastStep: string): readonly string[] {
-  assert(STEPS.includes(lastStep), `There is no step ${lastStep}. The steps: ${STEPS.join(' ')}`);
+export function spreadOverSteps(
+  count: number, lastStep: string, firstStep = STEPS[0]!,
+): readonly string[] {
+  for (const step of [firstStep, lastStep]) {
+    assert(STEPS.includes(step), `There is no step ${step}. The steps: ${STEPS.join(' ')}`);
+  }
   assert(Number.isInteger(count) && count > 0, `${count} is not a number of drafts.`);
-  const steps = STEPS.slice(0, STEPS.indexOf(lastStep) + 1)
+  const steps = STEPS.slice(STEPS.indexOf(firstStep), STEPS.indexOf(lastStep) + 1)
     .filter(step => filesWrittenIn(step).length > 0);
   return Array.from({length: count}, (_, position) =>
     steps[Math.floor((position + 0.5) * steps.length / count)]!);
 }
 
 export async function sampleDrafts(options: SampleOptions): Promise<readonly Draft[]> {
-  const {seed, count, lastStep, recordedNames} = options;
+  const {seed, count, firstStep, lastStep, recordedNames} = options;
   assert(Number.isInteger(seed), `${seed} is not a seed.`);
-  const steps = spreadOverSteps(count, lastStep);
+  const steps = spreadOverSteps(count, lastStep, firstStep);
   const folder = makeTemporaryFolder('flotilla-stages-');
   const watchdog = Watchdog.start();
   const host = new InProcessHost({watchdog});

@@ -15,7 +15,7 @@ import {Baseline} from '../baselines/baseline';
 import type {CaseResult, ResultsByCase} from '../baselines/baseline';
 import {comparisonLines, countLines, figureLines, isFixFirstReliable} from './drafts-figures';
 import {draftText, listMistakes} from './drafts-mistakes';
-import {judgeAdvice, measureDrafts, measureNamedCode} from './drafts-run';
+import {judgeAdvice, measureDrafts, measureNamedCode, measureWaits} from './drafts-run';
 import type {DraftResult, Measurement} from './drafts-run';
 import {sampleDrafts, spreadOverSteps} from './drafts-sample';
 import type {Draft} from './drafts-sample';
@@ -24,8 +24,10 @@ import {STEPS, stageText} from './drafts-stages';
 const LINES_MAX = 45;
 const FIRST_NAME = new Baseline('The first name is right in a draft');
 const FIX_FIRST = new Baseline('"Fix first" is right in a draft');
-const {DRAFTS_SEED, DRAFTS_COUNT, DRAFTS_LAST_STEP, DRAFTS_CHECKOUT} = process.env;
-const IS_USUAL_SAMPLE = (DRAFTS_SEED ?? DRAFTS_COUNT ?? DRAFTS_LAST_STEP) === undefined;
+const {DRAFTS_SEED, DRAFTS_COUNT, DRAFTS_FIRST_STEP, DRAFTS_LAST_STEP, DRAFTS_CHECKOUT} =
+  process.env;
+const IS_USUAL_SAMPLE =
+  (DRAFTS_SEED ?? DRAFTS_COUNT ?? DRAFTS_FIRST_STEP ?? DRAFTS_LAST_STEP) === undefined;
 const HAS_BASELINES = IS_USUAL_SAMPLE && DRAFTS_CHECKOUT === undefined;
 const OWN_FILE = path.join(buildFolder, 'drafts.json');
 const OTHER_FILE = path.join(buildFolder, 'drafts-other.json');
@@ -107,6 +109,12 @@ describe('a draft of one step', () => {
     expect(ofNone).to.equal(0);
   });
 
+  it('is timed until its last test, and until its first problem', () => {
+    const texts = ['    ok a\n', 'FAIL b\n', '\nProblem 1 (lab 5)\n', 'FAIL again\n'];
+    expect(measureWaits(texts.map((text, seconds) => ({text, seconds}))))
+      .to.deep.equal({secondsOfTests: 1, secondsToExplanation: 2});
+  });
+
   it('is left out of a comparison, and listed, if it fails in only one checkout', () => {
     const measured = (checkout: string, hasFailed: boolean): Measurement =>
       ({checkout, reportsByFailedStep: {}, results: [RIGHT, {...RIGHT, name: 'b', hasFailed}]});
@@ -141,6 +149,7 @@ describe('a draft of one step', () => {
     const drafts = await sampleDrafts({
       seed: Number(DRAFTS_SEED ?? 1),
       count: Number(DRAFTS_COUNT ?? 100),
+      firstStep: DRAFTS_FIRST_STEP,
       lastStep: DRAFTS_LAST_STEP ?? STEPS.at(-1)!,
       recordedNames: IS_USUAL_SAMPLE ? Object.keys(FIRST_NAME.recordedResults()) : [],
     });
