@@ -3,10 +3,12 @@
  *
  * A problem is the failures of one lab that broke the same rule in the same form. A direct test's
  * failure comes first, because it needs no guess and often causes the others. Damage that a run
- * showed comes before a risk. Other ties keep the order of the tests.
+ * showed comes before a risk. Other ties keep the order of the tests. In a run's report, a
+ * problem that only reports a limit comes after those that name a line, even if it is direct.
  * Promises: it compares ids, and reads no sentence.
  * Read next: problem-lines.ts; scenario/protection.ts.
  */
+import type {RuleRow} from '../rules/row';
 import {RULE_TABLE} from '../rules/table';
 import {labNumbered} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
@@ -65,8 +67,23 @@ export function groupIntoProblems<Failure>(
 /** The problems of a run. Results that did not fail are ignored. */
 export function findProblems(results: readonly ScenarioResult[]): readonly Problem[] {
   const failures = results.filter(({verdict}) => verdict === 'failed');
-  return withWidestCrashFirst(groupIntoProblems(failures,
-    result => failureSymptom(String(result.lab), result.shown.failure!.parts)));
+  const problems = groupIntoProblems(failures,
+    result => failureSymptom(String(result.lab), result.shown.failure!.parts));
+  return withLimitsAfterLines(withWidestCrashFirst(problems));
+}
+
+/** A limit is a symptom, and a line of the same lab that breaks a rule may be its cause. */
+function withLimitsAfterLines(problems: readonly Problem[]): readonly Problem[] {
+  const reports = ({failures: [told]}: Problem): RuleRow['reports'] =>
+    RULE_TABLE.get(ruleOf(told.shown.failure!.parts))?.reports;
+  const placed = problems.map((problem, position) => {
+    if (reports(problem) !== 'limit') return {problem, position, isLimit: false};
+    const lastLine = problems.findLastIndex(other =>
+      reports(other) === 'line' && other.failures[0].lab === problem.failures[0].lab);
+    return {problem, position: Math.max(position, lastLine), isLimit: true};
+  });
+  placed.sort((a, b) => a.position - b.position || Number(a.isLimit) - Number(b.isLimit));
+  return placed.map(({problem}) => problem);
 }
 
 /** In a lab from scratch, a crash that fails more tests than the worst problem hides the most. */

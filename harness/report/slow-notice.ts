@@ -12,6 +12,8 @@ import {howMany} from '../world/text-layout';
 const SHARE_MIN = 0.25;
 /** A second line is named if it takes this share of the slowest line's time. */
 const SECOND_LINE_SHARE_MIN = 0.15;
+/** The notice comes after about five seconds, so this many events took under 1 ms each. */
+const MANY_EVENTS = 5_000;
 
 export interface TimedPlace {
   readonly functionName: string;
@@ -34,19 +36,19 @@ export function describeSlowTest(test: SlowTest): readonly string[] {
   if (test.slowest === undefined) return lines;
   const {functionName, place, isExact} = test.slowest;
   const name = functionName || 'a function without a name';
-  return [
-    ...lines,
-    isExact ? `Much of the time goes into ${place}, in ${name}.`
-      : `Much of the time seems to go into ${name}, near ${place}.`,
-    'Does that code copy, search, sort or serialize all its data each time?',
-  ];
+  lines.push(isExact ? `Much of the time goes into ${place}, in ${name}.`
+    : `Much of the time seems to go into ${name}, near ${place}.`);
+  // Quick code takes long too, if it is called often enough.
+  if (test.inputCount >= MANY_EVENTS) return lines;
+  return [...lines, 'Does that code copy, search, sort or serialize all its data each time?'];
 }
 
 function describeAskedWork({work, inputCount}: SlowTest, runCount: number): string {
-  if (work !== undefined) return `It tries ${work}.`;
-  const runs = `It asks for ${howMany(runCount, 'run')}.`;
-  if (inputCount === 0) return runs;
-  return `${runs} So far, your code has been given about ${howMany(inputCount, 'event')}.`;
+  const asked = work === undefined ? `It asks for ${howMany(runCount, 'run')}.`
+    : `It tries ${work}.`;
+  const eventsMin = work === undefined ? 1 : MANY_EVENTS;
+  if (inputCount < eventsMin) return asked;
+  return `${asked} So far, your code has been given about ${howMany(inputCount, 'event')}.`;
 }
 
 /** Returns the slowest line or two of the slowest function, unless the time is spread widely. */

@@ -61,6 +61,12 @@ export interface RuleRow extends Advice {
   readonly harm: Protection;
   /** True if the rule breaks only once data is gone, an answer is wrong, or servers disagree. */
   readonly isDamage?: boolean;
+  /**
+   * What a failure of this rule gives the student. A report puts a 'limit' after a 'line'.
+   * - limit: only the news that some count is too high, which may have many causes.
+   * - line: the line of the student's code that broke the rule.
+   */
+  readonly reports?: 'limit' | 'line';
   readonly cases?: readonly RuleCase[];
 }
 

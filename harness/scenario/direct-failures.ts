@@ -90,13 +90,13 @@ export function failureOfFault(reported: FailureParts, failed: FailedCase): LabF
     return new LabFailure({...fault, facts: storyFacts(story), code: []});
   }
   const {why, ...parts} = fault;
-  // The reason for this rule speaks of a server in a cluster, and the object may be none.
-  const hasThrown = fault.rule === THROWN;
+  // The reasons for these rules speak of servers in a cluster, and not of this case.
+  const isAboutCluster = fault.rule === THROWN || fault.kind === 'cost';
   return new LabFailure({
     ...parts, isDirect: true, facts: [...storyFacts(story), ...setUpFacts(story)],
     functions: [test.calls, ...test.alsoCalls ?? []], code: [],
     ...fault.namesItsMistake !== true && {claim: describeFault(fault, story)},
-    ...why !== undefined && (!hasThrown || fault.namesItsMistake === true) && {why},
+    ...why !== undefined && (!isAboutCluster || fault.namesItsMistake === true) && {why},
     ...last.name !== undefined && {call: last.name},
   });
 }

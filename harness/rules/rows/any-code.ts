@@ -30,7 +30,7 @@ export const CODE_RULES = {
   },
   'events-come-to-an-end': {
     title: 'The code causes an endless stream of events',
-    harm: 'progress',
+    harm: 'progress', reports: 'limit',
     hint: 'Which message or timer causes more than one new message or timer?',
   },
   'few-effects-of-an-input': {
@@ -48,13 +48,13 @@ export const CODE_RULES = {
   },
   'finishes-each-input': {
     title: 'The code loops forever or is far too slow',
-    harm: 'progress',
+    harm: 'progress', reports: 'line',
     hint: 'What must change for that loop to end? Nothing else runs until your function has ' +
       'returned.',
   },
   'handles-its-rejections': {
     title: 'The code leaves a rejected promise unhandled',
-    harm: 'progress',
+    harm: 'progress', reports: 'line',
     hint: 'Which promise is rejected there? If that error can happen in a correct run, where ' +
       'does your code catch it? If it cannot, why was it thrown?',
     cases: [
@@ -151,7 +151,7 @@ export const CODE_RULES = {
   },
   'survives-every-input': {
     title: 'The code throws an error that nothing catches',
-    harm: 'progress', causes: ['restart'],
+    harm: 'progress', reports: 'line', causes: ['restart'],
     cases: [
       {
         form: / at a restart$/, harm: 'data',
@@ -197,13 +197,13 @@ export const CODE_RULES = {
   },
   'timers-do-not-multiply': {
     title: 'A server piles up running timers',
-    harm: 'progress',
+    harm: 'progress', reports: 'line',
     hint: 'When that line sets a timer, which clearTimeout or clearInterval stops the previous ' +
       'one?',
   },
   'timers-take-time': {
     title: 'Timers without a delay set each other forever',
-    harm: 'progress',
+    harm: 'progress', reports: 'line',
     hint: 'Which delay does that timer get? Can it be 0, negative or NaN?',
   },
   'works-at-the-extremes': {

@@ -42,7 +42,7 @@ export const HANDLER_RULES = {
   },
   'few-append-entries': {
     title: 'The leader sends too many requests, entries or bytes to a follower',
-    harm: 'nothing',
+    harm: 'nothing', reports: 'limit',
   },
   'follows-in-a-later-term': {
     title: 'A candidate or leader does not step down when it must',

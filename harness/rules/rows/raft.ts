@@ -302,7 +302,7 @@ export const RAFT_RULES = {
   },
   'no-storm-of-messages': {
     title: 'The servers flood the network with messages',
-    harm: 'progress', causes: ['traffic'], hint: TRAFFIC,
+    harm: 'progress', reports: 'limit', causes: ['traffic'], hint: TRAFFIC,
   },
   'one-leader': {
     title: 'Two servers lead the same term',
@@ -381,7 +381,7 @@ export const RAFT_RULES = {
   },
   'servers-come-to-rest': {
     title: 'The servers never stop sending messages',
-    harm: 'progress',
+    harm: 'progress', reports: 'limit',
     why: {
       source: '§5.3',
       text: 'Messages that trigger each other endlessly keep the servers busy for nothing.',

@@ -43,7 +43,7 @@ export const SERVICE_RULES = {
   },
   'client-does-not-flood': {
     title: 'A client floods the servers with requests',
-    harm: 'progress', functions: [userOf('kv-client', 'leaderHint')],
+    harm: 'progress', reports: 'limit', functions: [userOf('kv-client', 'leaderHint')],
     hint: 'Does the client pause after a refusal that names nobody? Does it also pause when ' +
       'servers keep pointing to each other? Does the next request wait until the pause is over?',
   },

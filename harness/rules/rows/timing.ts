@@ -27,11 +27,11 @@ export const TIMING_RULES = {
   },
   'few-messages': {
     title: 'The servers send too many messages, entries or bytes',
-    harm: 'nothing', causes: ['traffic'], hint: TRAFFIC,
+    harm: 'nothing', reports: 'limit', causes: ['traffic'], hint: TRAFFIC,
   },
   'few-timers-ring': {
     title: 'A server fires more and more timers as it runs',
-    harm: 'progress',
+    harm: 'progress', reports: 'limit',
   },
   'heartbeats-at-once': {
     title: 'A new leader does not send its first heartbeats at once',

@@ -33,11 +33,19 @@ const IS_ALONE = {
   why: 'The leader counts itself. In a cluster of one that is a majority, and no answer ever ' +
     'comes.',
 };
-const NEEDS_MAJORITY = {
-  status: PENDING,
-  why: 'A leader waits until a majority has answered, because the others may have elected a new ' +
-    'one. It counts itself, and a follower counts once, however often it answers.',
-};
+
+/** A read that is allowed too early may come from a wrong count, or from counting old answers. */
+function explainMinority(servers: number, silentCount: number): string {
+  const answering = servers - silentCount;
+  const count = `${answering} of ${servers} servers`;
+  if (answering === 1) {
+    return 'Nobody has answered since this read arrived, and answers to an earlier round do not ' +
+      `count. The leader alone is ${count}, which is not more than half.`;
+  }
+  return 'Only one follower has answered since this read arrived, and answers to an earlier ' +
+    `round do not count. A follower counts once, so with the leader that is ${count}, which is ` +
+    'not more than half.';
+}
 
 /** Starts a leader that has answered one read, so an entry of its term is applied. */
 async function startAfterRead(run: CaseRun, servers = 3): Promise<RunningServer> {
@@ -110,7 +118,7 @@ export const tests = [
     const leader = await startAfterRead(run, servers);
     leader.letAnswer(silent, 'nothing');
     const read = beginRead(run, leader);
-    await expectSoon(run, [read], NEEDS_MAJORITY);
+    await expectSoon(run, [read], {status: PENDING, why: explainMinority(servers, silent.length)});
     leader.letAnswer(silent.slice(0, 1), 'everything');
     await expectSoon(run, [read], {
       status: ALLOWED,
@@ -196,8 +204,9 @@ export const tests = [
     }
     await expectSoon(run, [beginRead(run, leader)], {
       status: PENDING,
-      why: 'A leader waits until an entry of its own term is committed. Until then, an earlier ' +
-        'leader may have committed entries that are not applied here.',
+      why: 'A leader waits until an entry of its own term is committed. ' + (hasLedBefore
+        ? 'This server leads again, and the entry of its earlier term does not count.'
+        : 'Until then, an earlier leader may have committed entries that are not applied here.'),
     });
   }),
 

@@ -102,6 +102,14 @@ describe('the notice about a slow test', () => {
     expect(show.returnValues.join()).to.match(/logs with up to 30000 entries,+\d+ cases?$/);
   });
 
+  it('guesses no cause if the time goes into the number of events', () => {
+    const slowest = {functionName: 'ask', place: 'a.ts:9', time: 1, isExact: true};
+    const notice = (inputCount: number): string =>
+      describeSlowTest({title: 'asks', runCount: 1, work: '1 case', inputCount, slowest}).join();
+    expect(notice(3)).to.include('Does that code copy').and.to.not.include('events');
+    expect(notice(20_000)).to.include('20,000 events').and.to.not.include('Does that code');
+  });
+
   it('counts the runs and events of a test that names no size', () => {
     expect(describeSlowTest({title: 'agrees', runCount: 20, inputCount: 4_000}).at(-1))
       .to.equal('It asks for 20 runs. So far, your code has been given about 4,000 events.');
