@@ -9,7 +9,7 @@
  * crashes and earlier changes of those boxes. Each link adds to a step's distance, and the nearest
  * steps are shown. If something failed to happen, the traffic during the wait is shown too.
  * Promises: no wording of the failure is read. More room only adds steps.
- * Read next: deciding-step.ts; trace-turns.ts; render-failure.ts.
+ * Read next: deciding-step.ts; trace-turns.ts; fitted-steps.ts.
  */
 import type {FailureParts} from '../world/lab-failure';
 import {fieldsOf} from '../world/notation';
@@ -47,20 +47,34 @@ export interface ShownStep extends StepLine {
   readonly isWhole?: boolean;
 }
 
+export interface RankedStep {
+  readonly shown: ShownStep;
+  /** True if the failure's claim rests on this step. */
+  readonly isEvidence: boolean;
+}
+
 /** Returns at most `most` steps, in the order of the trace. */
 export function stepsThatMatter(failure: TracedFailure, most: number): ShownStep[] {
+  const steps = rankSteps(failure, most).map(({shown}) => shown);
+  return steps.sort((a, b) => a.step.sequence - b.step.sequence);
+}
+
+/** Returns at most `most` steps, the most important first. */
+export function rankSteps(failure: TracedFailure, most: number): RankedStep[] {
   const run = readTurns(failure);
   const {delaySteps} = failure;
   const deciding = findDecidingTurn(run.turns, failure);
   const decidingSteps = new Set(delaySteps ?? (deciding && stepsDuring(deciding)));
   const needed = run.turns.filter(turn => isNeeded(turn, failure));
-  const lines = new StepRanking(run, failure).nearest(most, deciding);
-  lines.sort((a, b) => a.step.sequence - b.step.sequence);
+  const ranking = new StepRanking(run, failure);
+  const lines = ranking.nearest(most, deciding);
+  const evidence = ranking.evidenceAmong(lines);
   return lines.map(line => {
     const note = run.notes.find(({step}) => step.sequence === line.step.sequence + 1);
     const isDeciding = decidingSteps.has(line.step);
     const isWhole = isDeciding || needed.some(({start}) => start.step === line.step);
-    return {...line, aside: note?.text ?? '', isDeciding, isWhole};
+    const shown = {...line, aside: note?.text ?? '', isDeciding, isWhole};
+    return {shown, isEvidence: evidence.has(line.step)};
   });
 }
 
@@ -123,6 +137,18 @@ class StepRanking {
     const ranked = [...this.ranked.values()];
     ranked.sort((a, b) => a.distance - b.distance || b.line.step.sequence - a.line.step.sequence);
     return this.withoutRepeats(ranked.map(({line}) => line)).slice(0, most);
+  }
+
+  /** Chooses one step for each witness: its result, or else its message, or else its input. */
+  evidenceAmong(lines: readonly StepLine[]): ReadonlySet<Step | undefined> {
+    const shown = new Set(lines.map(({step}) => step));
+    const ofWitnesses = [...this.witnesses].map(turn => {
+      const own = [turn.start, ...effectsOf(turn, 'send'), ...resultLines(turn)];
+      return own.findLast(({step}) => shown.has(step))?.step;
+    });
+    // If the test plays the servers, no fact can name a turn of theirs.
+    const answer = this.run.acts.findLast(line => kindOfAct(line) === 'answer');
+    return new Set([...ofWitnesses, answer?.step]);
   }
 
   /** Offers the input with its results and its reply, or with the crash that cut it short. */

@@ -14,18 +14,18 @@ import {failedToLoad, handoutOf} from '../scenario/outcome';
 import type {FailureReport, ScenarioResult, ServerRow} from '../scenario/outcome';
 import {playCommandFor, replayCommandFor} from '../scenario/token';
 import type {Fact, FailureKind, FailureParts} from '../world/lab-failure';
-import {stepsThatMatter} from './causal-steps';
 import type {CodeAdvice} from './code-advice';
 import type {CodeQuote} from './code-quote';
 import {layOutFacts} from './fact-layout';
 import {claimSentences} from './failure-card';
+import {fitSteps} from './fitted-steps';
 import {loadErrorLines} from './load-report';
 import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
 import {paintQuote} from './report-quotes';
 import type {QuoteLook} from './report-quotes';
 import {serverTable} from './server-table';
-import {markLegend, stepTable} from './step-table';
+import {gapLegend, markLegend, stepTable} from './step-table';
 import {counted, cut, wrap} from '../world/text-layout';
 
 export {claimSentences};
@@ -267,11 +267,14 @@ export class FailureWriter {
 
   lastSteps(most: number): string[] {
     if (this.report.parts.code !== undefined) return [];
-    const shown = stepsThatMatter(this.report, most);
-    if (shown.length === 0) return [];
-    const lines = stepTable(shown, FAILURE_WIDTH, this.options);
+    const {parts} = this.report;
+    const full = parts.stateSteps === undefined ? ROOMS[0]!.steps : LONG_STORIES[0]!;
+    const fitted = fitSteps(this.report, {most, full});
+    if (fitted.steps.length === 0) return [];
+    const lines = stepTable(fitted, FAILURE_WIDTH, this.options);
     if (most > 1 && most <= STEPS_MIN && lines.length > STEPS_MIN) return this.lastSteps(most - 1);
-    return [this.heading(`The last steps${markLegend(shown, this.report.parts)}`), ...lines];
+    const legend = markLegend(fitted.steps, parts) + gapLegend(fitted, this.options);
+    return [this.heading(`The last steps${legend}`), ...lines];
   }
 
   /** A failure that is told as code has no steps, which would show the student's output. */

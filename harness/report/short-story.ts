@@ -14,8 +14,8 @@ import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
 import {FAILURE_WIDTH} from './render-failure';
 import {changesTold} from './describe-step';
-import {stepsThatMatter} from './causal-steps';
 import type {TracedFailure} from './deciding-step';
+import {fitSteps} from './fitted-steps';
 import {markLegend, stepTable} from './step-table';
 import {alignColumns, counted, cut, wrap} from '../world/text-layout';
 
@@ -48,6 +48,14 @@ export function storyLines(short: ShortRun, look: Look): readonly string[] {
     paintFor(look).bold(`The failure in ${sizeOf(short.story)}`),
     ...actLines(short, look), ...harmLines(short.harm?.told, look),
   ];
+}
+
+/** A story that was printed before its suspect was known gets this sentence as its mark. */
+export function describeMark({story: {acts}, suspectStep}: ShortRun): string | undefined {
+  if (suspectStep === undefined) return undefined;
+  const {act, inside} = suspectStep;
+  const text = withoutDigest(writeAct(acts[act]!));
+  return `${inside} last ran in step ${act + 1} of the short story: ${text}`;
 }
 
 function sizeOf({acts, servers}: ShortRun['story']): string {
@@ -87,10 +95,12 @@ function actLines({story, outcome, suspectStep}: ShortRun, look: Look): string[]
 }
 
 /** The end of what happened, if all of it is too long. */
-function harmLines(harm: readonly string[] | undefined, look: Look): readonly string[] {
+function harmLines(
+  harm: readonly string[] | undefined, look: Look, gap = '',
+): readonly string[] {
   if (harm === undefined || harm.length === 0) return [];
-  const lines = wrap(tidy(`Result: ${harm.join('. ')}.`, look), FAILURE_WIDTH);
-  return lines.length > HARM_LINES_MOST ? harmLines(harm.slice(1), look) : lines;
+  const lines = wrap(tidy(`Result: ${gap}${harm.join('. ')}.`, look), FAILURE_WIDTH);
+  return lines.length > HARM_LINES_MOST ? harmLines(harm.slice(1), look, '… ') : lines;
 }
 
 /** The same of a run that is no story: labs 6 and 7, and failures of what a lab ends with. */
@@ -101,10 +111,10 @@ export function renderCalmed(
   const clean = (text: string): string => tidy(text, look);
   const {parts} = failure;
   const claim = wrap(clean(parts.claim), FAILURE_WIDTH).map(line => paint.bold(paint.red(line)));
-  const steps = stepsThatMatter(failure, STEPS_MOST);
-  const heading = clean(`The same failure in a simpler run${markLegend(steps, parts)}`);
+  const fitted = fitSteps(failure, {most: STEPS_MOST, full: STEPS_MOST});
+  const heading = clean(`The same failure in a simpler run${markLegend(fitted.steps, parts)}`);
   return [
-    paint.bold(heading), '', ...stepTable(steps, FAILURE_WIDTH, look), '', ...claim, '',
+    paint.bold(heading), '', ...stepTable(fitted, FAILURE_WIDTH, look), '', ...claim, '',
     ...endOf(replay, picture, paint),
   ];
 }

@@ -1,5 +1,5 @@
 /**
- * Lays out the steps of a failure in columns, and marks the deciding one.
+ * Lays out the steps of a failure in columns, and marks the deciding one and the gaps.
  *
  * Promises: the deciding step and the messages that the failure needs are wrapped. Others are cut.
  * Read next: causal-steps.ts.
@@ -8,14 +8,17 @@ import type {FailureParts} from '../world/lab-failure';
 import {alignColumns, cutAtWord, wrap} from '../world/text-layout';
 import type {ShownStep} from './causal-steps';
 import {namedSteps} from './deciding-step';
+import type {FittedSteps} from './fitted-steps';
 import {paintFor, tidy} from './look';
 import type {Look} from './look';
 
 export const MARK = '▶';
+const GAP_MARK = '⋮';
+const PLAIN_GAP_MARK = ':';
 /** A huge message must not push all else out of the report. */
 const STEP_LINES_MAX = 4;
 const TEXT_WIDTH_MIN = 20;
-/** The margin holds the mark and a space. */
+/** The margin has room for both marks. */
 const MARGIN_WIDTH = 2;
 const COLUMN_GAP = 2;
 
@@ -32,23 +35,34 @@ export function markLegend(steps: readonly ShownStep[], parts: FailureParts): st
   return ` (${MARK} marks the deciding step)`;
 }
 
-export function stepTable(steps: readonly ShownStep[], width: number, look: Look): string[] {
+export function gapLegend({gaps}: FittedSteps, look: Look): string {
+  return gaps.size === 0 ? '' : ` (${gapMark(look)} follows a gap)`;
+}
+
+function gapMark({plain}: Look): string {
+  return plain ? PLAIN_GAP_MARK : GAP_MARK;
+}
+
+/** A gap takes no row of its own, except at the end. */
+export function stepTable({steps, gaps}: FittedSteps, width: number, look: Look): string[] {
   const ellipsis = tidy('…', look);
   const cells = steps.map(({step, who}) => [`t=${step.atMs}ms`, tidy(who, look)]);
   const heads = alignColumns(cells, ['right']);
   const headWidth = Math.max(...heads.map(({length}) => length)) + COLUMN_GAP;
   const lineWidth = width - MARGIN_WIDTH;
   const textWidth = Math.max(TEXT_WIDTH_MIN, lineWidth - headWidth);
-  return steps.flatMap(({kind, brief, aside, isDeciding, isWhole}, position) => {
+  const rows = steps.flatMap(({kind, brief, aside, isDeciding, isWhole}, position) => {
     const text = tidy(aside === '' ? brief : `${brief}    ${aside}`, look);
     const pieces = isWhole ? wrap(text, textWidth) : [text];
     const rest = pieces.splice(STEP_LINES_MAX - 1);
     if (rest.length > 0) pieces.push(rest.join(' '));
+    const marks = (isDeciding ? tidy(MARK, look) : '') + (gaps.has(position) ? gapMark(look) : '');
     return pieces.map((piece, row) => {
       const head = row === 0 ? heads[position]! : '';
-      const margin = row === 0 && isDeciding ? tidy(MARK, look) : ' ';
+      const margin = (row === 0 ? marks : '').padEnd(MARGIN_WIDTH);
       const line = cutAtWord((head.padEnd(headWidth) + piece).trimEnd(), lineWidth, ellipsis);
-      return `${margin} ${kind === 'act' || isDeciding ? paintFor(look).bold(line) : line}`;
+      return `${margin}${kind === 'act' || isDeciding ? paintFor(look).bold(line) : line}`;
     });
   });
+  return gaps.has(steps.length) ? [...rows, `${gapMark(look)} (later steps are left out)`] : rows;
 }

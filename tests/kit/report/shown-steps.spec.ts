@@ -10,6 +10,8 @@ import {userFolder} from '../../../harness/host/folders.js';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {clientNames} from '../../../harness/report/client-names';
 import {stepsThatMatter} from '../../../harness/report/causal-steps';
+import {PLAIN} from '../../../harness/report/look';
+import {FailureWriter} from '../../../harness/report/render-failure';
 import {shortReplay, tokenIn} from '../../../harness/runner/token-file';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
@@ -75,6 +77,33 @@ describe('the last steps', () => {
       expect(stepsThatMatter(wordless, 3 * STEPS)).to.include.deep.members(steps);
     });
   }
+});
+
+describe('the steps in a tight room', () => {
+  const host = new InProcessHost();
+  after(() => host.close());
+
+  it('keep the answer and the request of the claim, and mark each gap', async () => {
+    const [mutant] = mutantsOf(7, 'kv-client.ts', {
+      'forgets-who-answered': {
+        mistake: 'Stays with the server that it asked last.', says: /asked S2 first/,
+        caughtBy: ['stays-with-the-late'], edits: [['      this.asked = from;\n', '']],
+      },
+    });
+    const test = registry.find(findLab('7'), 'stays-with-the-late');
+    const result = await resultOf(test, {subject: layOver(mutant!), host, explain: false});
+    const writer = new FailureWriter(result, result.shown.failure!, {...PLAIN, plain: false});
+    const whole = writer.lastSteps(8).slice(1);
+    const [heading, ...short] = writer.lastSteps(3);
+
+    expect(short.join('\n')).to.match(/S1 answers C1[^]*C1 → S2 +KvRequest #2/);
+    expect(heading).to.include('⋮ follows a gap');
+    expect(whole.join()).to.not.include('⋮');
+    const texts = (rows: readonly string[]) => rows.map(row => row.slice(2).replace(/ +/g, ' '));
+    const positions = texts(short).map(text => texts(whole).indexOf(text));
+    const gaps = positions.map((position, row) => position !== (positions[row - 1] ?? -1) + 1);
+    expect(short.map(row => row.includes('⋮'))).to.deep.equal(gaps).and.to.include(true);
+  });
 });
 
 describe('names of clients', () => {
