@@ -14,16 +14,20 @@ import type {LabName, ScenarioResult} from '../scenario/outcome';
 import {counted, wrap} from '../world/text-layout';
 import type {CodeReader} from './code-quote';
 import type {Paint} from './look';
-import {paintFor, tidy} from './look';
+import {paintFor, tidy, visibleWidth} from './look';
 import type {PlainTest} from './plain-test';
 import type {PostponedTest} from './postponed-lines';
 import type {PrintOptions} from './print-lines';
+import type {ExplainedProblems} from './problem-lines';
 import type {NotRun, ReportEnd, UnreachedTests} from './report-ending';
-import {endingLines, unwrittenLines} from './report-ending';
+import {endingLines, previewLines, unwrittenLines} from './report-ending';
 import {groupLines, labLine, partLines} from './run-summary';
 import type {SummaryLine} from './run-summary';
 
 const WIDTH = 100;
+const WIDTH_MIN = 30;
+/** Spaces between a test's title and its costs. */
+const GAP_MIN = 3;
 /** A brief report lists this many passing tests one by one. */
 const TESTS_LISTED_MAX = 12;
 const NEWS_LABELS = {
@@ -42,6 +46,10 @@ export interface LabReportOptions extends PrintOptions {
   /** Whether the run stops after its first failure. */
   readonly bails?: boolean;
   readonly write: (text: string) => void;
+  /** Removes the lines that were written last. Only a report with a `screen` does that. */
+  readonly erase?: (lines: readonly string[]) => void;
+  /** The terminal's size. A pipe has none. */
+  readonly size?: {readonly columns: number; readonly rows: number} | undefined;
   /** What is tested and who said so: 'reference (from package.json)'. */
   readonly subject?: string;
   /** The names of labs by number, so that a lab not run can be pointed to. */
@@ -58,6 +66,14 @@ export interface LabReportOptions extends PrintOptions {
   readonly screen?: {readonly rows: number; readonly command?: string | undefined} | undefined;
   /** The short way has left these out of the run. */
   readonly postponed?: readonly PostponedTest[];
+}
+
+type Lines = readonly string[];
+
+interface WrittenResults {
+  readonly hasLabLines: boolean;
+  readonly linesUsed: number;
+  readonly printNotes: Lines;
 }
 
 export class LabReport {
@@ -77,6 +93,8 @@ export class LabReport {
   private isFailureTold = false;
   private hasSummaryLines = false;
   private linesWritten = 0;
+  private summary: WrittenResults | undefined;
+  private firstPart: {readonly told: ExplainedProblems; readonly lines: Lines} | undefined;
 
   constructor(readonly options: LabReportOptions) {
     this.paint = paintFor(options);
@@ -105,7 +123,7 @@ export class LabReport {
     }
     this.row(this.mark(true), result.title, costs(result));
     const {remark} = result.shown;
-    if (remark !== undefined) this.print(this.clean(`      ${remark}`));
+    if (remark !== undefined) this.print(...this.fit('      ', remark));
     const trace = this.options.tracePathOf?.(result) ?? null;
     if (trace !== null) this.print(this.clean(`      ${trace}`));
   }
@@ -116,7 +134,7 @@ export class LabReport {
     this.isFailureTold = verdict === 'failed';
     this.start();
     const text = this.clean(`${NEWS_LABELS[verdict]}: ${title}`);
-    const [first = '', ...rest] = text.length <= WIDTH ? [text] : wrap(text, WIDTH - 2);
+    const [first = '', ...rest] = text.length <= this.width ? [text] : wrap(text, this.width - 2);
     this.write([first, ...rest.map(line => `  ${line}`)]);
   }
 
@@ -157,8 +175,40 @@ export class LabReport {
     return this.results.some(({shown}) => failedToLoad(shown));
   }
 
+  /** The tests are over, and the search for suspects begins. Writes the first problem. */
+  tellFirst(end: ReportEnd & {readonly explained: ExplainedProblems}): void {
+    const {screen, size} = this.options;
+    this.summary ??= this.writeResults();
+    // The cursor needs a row too, and rows that have scrolled away cannot be erased.
+    const rowsMax = Math.min(screen?.rows ?? 0, (size?.rows ?? Infinity) - 1);
+    const lines = screen === undefined ? this.describeEnd(end)
+      : previewLines(end.explained, this.options, rowsMax);
+    this.write(lines);
+    this.firstPart = {told: end.explained, lines};
+  }
+
   /** Everything is over: the problems, type errors, points, and the sum. */
   end(end: ReportEnd = {}): void {
+    const {firstPart, options: {screen, erase}} = this;
+    if (screen === undefined || firstPart === undefined) return this.write(this.describeEnd(end));
+    this.firstPart = undefined;
+    const lines = this.describeEnd(end);
+    erase?.(firstPart.lines);
+    this.write(lines);
+  }
+
+  private describeEnd(end: ReportEnd): Lines {
+    this.summary ??= this.writeResults();
+    const {options, results, summary, firstPart} = this;
+    return endingLines({
+      ...summary, results, end, options,
+      plainTests: this.listToldPlainTests(), notRun: this.left, unreached: this.unreachedTests,
+      linesUsed: summary.linesUsed + (firstPart?.lines.length ?? 0), told: firstPart?.told,
+    });
+  }
+
+  /** Writes the lines of tests or labs that were held back. */
+  private writeResults(): WrittenResults {
     this.finishLab();
     this.start();
     const {options, results} = this;
@@ -176,11 +226,7 @@ export class LabReport {
     // The prints of a single test take no room from its failure.
     const prints = this.describePrints();
     if (results.length === 1 && prints.length > 0) this.write(['', ...prints]);
-    const printNotes = results.length === 1 ? [] : prints;
-    this.write(endingLines({
-      results, plainTests, notRun: this.left, end, options, hasLabLines, linesUsed, printNotes,
-      unreached: this.unreachedTests,
-    }));
+    return {hasLabLines, linesUsed, printNotes: results.length === 1 ? [] : prints};
   }
 
   /** A brief report of a failure has no room for the examples, unless one of them has failed. */
@@ -236,7 +282,8 @@ export class LabReport {
     }
     this.print(...unwritten);
     const heading = this.paint.bold(this.clean(headingOf(this.lab)));
-    this.heldGroupLines.push('', heading, ...groupLines(tests, this.options), ...unwritten);
+    const groups = groupLines(tests, this.options, this.width);
+    this.heldGroupLines.push('', heading, ...groups, ...unwritten);
     // A lab that is not begun gets no line.
     const postponed = this.options.postponed?.filter(test => test.lab === this.lab?.lab &&
       test.part === this.lab.part);
@@ -254,7 +301,7 @@ export class LabReport {
     const from = same === -1 ? path.length : same;
     if (from === 0) this.print('');
     path.slice(from).forEach((name, offset) => {
-      this.print(this.clean(`${'  '.repeat(level + from + offset)}${name}`));
+      this.print(...this.fit('  '.repeat(level + from + offset), name));
     });
     this.headings = path;
   }
@@ -266,12 +313,29 @@ export class LabReport {
   /** A line of a test: its mark, its title, and what it cost at the right edge. */
   private row(mark: string, title: string, right: string): void {
     const depth = this.lab === null ? this.headings.length : 2;
-    const text = `${'  '.repeat(depth)}${mark} ${this.clean(title)}`;
-    const seen = text.replace(/\u001b\[\d+m/g, '').length;
-    const gap = Math.max(3, WIDTH - seen - right.length);
-    const {brief, isSelection} = this.options;
-    const isTooWide = brief && !isSelection && seen + gap + right.length > WIDTH;
-    this.print(right === '' || isTooWide ? text : text + ' '.repeat(gap) + this.paint.dim(right));
+    const lines = this.fit(`${'  '.repeat(depth)}${mark} `, title);
+    const {brief, isSelection, size} = this.options;
+    const gap = this.width - visibleWidth(lines.at(-1)!) - right.length;
+    const isTooWide = gap < GAP_MIN;
+    if (right === '' || isTooWide && brief && !isSelection) return this.print(...lines);
+    const dimmed = this.paint.dim(right);
+    if (isTooWide && size !== undefined) {
+      return this.print(...lines, ' '.repeat(Math.max(0, this.width - right.length)) + dimmed);
+    }
+    this.print(...lines.with(-1, lines.at(-1)! + ' '.repeat(Math.max(GAP_MIN, gap)) + dimmed));
+  }
+
+  /** A terminal would break a line inside a word. A pipe gets it whole, so that grep finds it. */
+  private fit(margin: string, text: string): Lines {
+    const {size} = this.options;
+    if (size === undefined) return [margin + this.clean(text)];
+    const indent = visibleWidth(margin);
+    return wrap(this.clean(text), Math.max(1, size.columns - indent))
+      .map((line, position) => (position === 0 ? margin : ' '.repeat(indent)) + line);
+  }
+
+  private get width(): number {
+    return Math.max(WIDTH_MIN, Math.min(WIDTH, this.options.size?.columns ?? WIDTH));
   }
 
   private clean(text: string): string {

@@ -11,7 +11,7 @@ import {ERROR_OF_TEST} from '../scenario/test-error';
 import {counted, wrap} from '../world/text-layout';
 import {isSamePlace, quotePlace} from './code-quote';
 import {hasDelay} from './deciding-delay';
-import {paintFor, tidy} from './look';
+import {countRows, paintFor, tidy} from './look';
 import {
   labelledLines, nextStepLines, otherProblemLines, problemHeading, repairedLines, retryLines,
   suspectLines, withoutRepaired,
@@ -23,7 +23,6 @@ import {paintQuote} from './report-quotes';
 
 const WIDTH = 100;
 const OTHER_PROBLEM_LINES = 10;
-const COLOURS = /\u001b\[\d+m/g;
 const COMPARED = /^ {2}(?:Call|[Ee]xpected|Got)\b/;
 
 type Lines = readonly string[];
@@ -60,6 +59,7 @@ export function layOutLastScreen(
   const writer = new FailureWriter(result, result.shown.failure!, look);
   const title = indent(wrap(tidy(`${result.section}  ${result.title}:`, options), WIDTH - 2));
   const typeNote = `Your code has ${counted(typeErrorsAbove, 'type error')} (see above).`;
+  const replay = writer.command('Replay', writer.replayCommand());
   const sections: Sections = {
     heading: [[], [problemHeading(explained.problems[0]!, 1, options).at(-1)!, ...title]],
     ...failureSections(writer, look),
@@ -68,7 +68,7 @@ export function layOutLastScreen(
     picture: indentForms([[], writer.picture()]),
     gap: [[], ['']],
     suspects: suspectForms(explained, options) ?? indentForms([writer.places(1), writer.places(3)]),
-    next: [nextCommandLines(explained, options)],
+    next: [explained.isSearching === true ? indent(replay) : nextCommandLines(explained, options)],
   };
   const shown = growSections(sections, rowsMax);
   const leftOut = READING_ORDER.flatMap(name => {
@@ -76,7 +76,6 @@ export function layOutLastScreen(
     const isDispensable = name === 'gap' || name === 'steps' && look.story === undefined;
     return isDispensable || whole.join() === shown.get(name)!.join() ? [] : whole;
   });
-  const replay = writer.command('Replay', writer.replayCommand());
   const more = writer.command('More', options.verboseCommand ?? '');
   const others = withoutRepaired(explained);
   return {
@@ -102,12 +101,6 @@ function growSections(sections: Sections, rowsMax: number): ReadonlyMap<SectionN
     if (otherRows + countRows(longer) <= rowsMax) shown.set(name, longer);
   }
   return shown;
-}
-
-/** The terminal wraps a long command. */
-function countRows(lines: Lines): number {
-  const widths = lines.map(line => line.replace(COLOURS, '').length);
-  return widths.reduce((sum, width) => sum + Math.max(1, Math.ceil(width / WIDTH)), 0);
 }
 
 function chooseToldRun(
@@ -169,7 +162,10 @@ function adviceForms(writer: FailureWriter, look: FailureOptions & ProblemOption
   return [[...shorten(lines, 2), ...help], [...lines, ...code, ...help]];
 }
 
-function suspectForms({fixFirst}: ExplainedProblems, options: ProblemOptions): Forms | undefined {
+function suspectForms(
+  {fixFirst, isSearching}: ExplainedProblems, options: ProblemOptions,
+): Forms | undefined {
+  if (isSearching === true) return [[]];
   if (fixFirst === undefined) return undefined;
   if (fixFirst.kind === 'earlier lab') return [[]];
   const look = {...options, hasShortQuotes: true};

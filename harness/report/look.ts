@@ -40,3 +40,13 @@ export function tidy(text: string, look: Look): string {
   const safe = escapeControls(text);
   return look.plain ? toAscii(safe) : safe;
 }
+
+/** Colours take no room. */
+export function visibleWidth(line: string): number {
+  return line.replace(/\u001b\[\d+m/g, '').length;
+}
+
+/** A terminal wraps a line that is too wide. */
+export function countRows(lines: readonly string[], columns = 100): number {
+  return lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(visibleWidth(line) / columns)), 0);
+}

@@ -11,7 +11,7 @@ import type {ScenarioResult} from '../scenario/outcome';
 import {progress} from '../system/progress';
 import {toAscii} from '../world/text-layout';
 import type {Trace} from '../world/trace';
-import {chooseLook} from './look';
+import {chooseLook, countRows} from './look';
 import type {Look} from './look';
 import type {TracePageOptions} from './trace-picture';
 
@@ -32,6 +32,10 @@ export interface Output extends TraceFiles {
   /** The folder that has traces/. */
   readonly folder: string;
   isTerminal(): boolean;
+  /** Undefined unless the output is a terminal that knows its size. */
+  size(): {readonly columns: number; readonly rows: number} | undefined;
+  /** Removes the lines that were printed last, if the terminal can do that. */
+  erase(lines: readonly string[]): void;
   look(asked: {readonly plain?: boolean}): Look;
   print(text: string): void;
   /** Waits until a pipe has taken all that was printed. */
@@ -42,12 +46,25 @@ export interface Output extends TraceFiles {
 export const output: Output = {
   folder: userFolder,
   isTerminal: () => process.stdout.isTTY === true,
+  size: () => {
+    const {isTTY, columns, rows} = process.stdout;
+    return isTTY && columns > 0 && rows > 0 ? {columns, rows} : undefined;
+  },
+  erase: eraseLines,
   look: asked => chooseLook({...asked, terminal: process.stdout.isTTY}, process.env),
   print: text => process.stdout.write(text),
   flush: () => new Promise(resolve => process.stdout.write('', () => resolve())),
   showProgress: text => progress.show(toAscii(text)),
   ...traceFilesIn(path.join(userFolder, 'traces'), 'traces'),
 };
+
+function eraseLines(lines: readonly string[]): void {
+  const {isInForeground} = require('../system/foreground') as typeof import('../system/foreground');
+  // Below a background job's lines, the terminal shows the work of others.
+  if (!output.isTerminal() || process.env['TERM'] === 'dumb' || !isInForeground()) return;
+  const rows = countRows(lines, output.size()?.columns);
+  output.print(`\r\u001b[${rows}A\u001b[J`);
+}
 
 export function traceFilesIn(folder: string, shownAs: string): TraceFiles {
   return {

@@ -16,7 +16,7 @@ import type {LabReportOptions} from './lab-report';
 import {paintFor, tidy} from './look';
 import type {Look} from './look';
 import type {Problem} from './problems';
-import {renderFailure} from './render-failure';
+import {FailureWriter, renderFailure} from './render-failure';
 import type {FailureOptions} from './render-failure';
 import {paintQuote} from './report-quotes';
 import type {QuotingLook} from './report-quotes';
@@ -42,6 +42,9 @@ export interface ShortFailure {
   readonly options: Pick<FailureOptions, 'story' | 'replayCommand' | 'tracePath'>;
   /** The text that follows the whole failure, where there is room for both. */
   readonly lines: readonly string[];
+  /** Tells the story again, with a mark at the last step in which the suspect ran. */
+  readonly withMark?: (suspect: string | undefined) => Promise<ShortFailure>;
+  readonly markInWords?: string | undefined;
 }
 
 /** `fixFirst`, `short` and `advice` are about the first problem. */
@@ -50,43 +53,109 @@ export interface ExplainedProblems {
   readonly fixFirst?: FixFirst | undefined;
   readonly short?: ShortFailure | undefined;
   readonly advice?: CodeAdvice | undefined;
+  /** True if the search for the function to fix is still to come. */
+  readonly isSearching?: boolean;
 }
+
+/** Shows the first problem while its suspects are not known. */
+export type ProblemTeller = (known: ExplainedProblems) => void | Promise<void>;
 
 /** Exceeds `linesMax` only if the sentences of the first problem need more. */
 export function briefProblemLines(
   explained: ExplainedProblems, options: ProblemOptions, linesMax: number,
 ): readonly string[] {
-  const others = withoutRepaired(explained);
-  const heading = problemHeading(explained.problems[0]!, 1, options);
-  const room = linesMax - heading.length;
-  const othersMax = Math.max(OTHER_LINES_MIN, room - TOLD_LINES_MIN);
-  const reserved = otherProblemLines(others, othersMax, options).length;
-  const told = briefFailureLines(explained, options, room - reserved);
-  return [...heading, ...told, ...otherProblemLines(others, room - told.length, options)];
+  const first = briefFirstLines(explained, options, linesMax);
+  const room = linesMax - first.length;
+  return [...first, ...otherProblemLines(withoutRepaired(explained), room, options)];
 }
 
 export function allProblemLines(
-  {problems, short, fixFirst, advice}: ExplainedProblems, options: ProblemOptions,
+  explained: ExplainedProblems, options: ProblemOptions,
+): readonly string[] {
+  return [...wholeFirstLines(explained, options), ...wholeLaterLines(explained, options)];
+}
+
+/** Writes the first problem alone. `linesMax` is the room for all problems. */
+export function firstProblemLines(
+  explained: ExplainedProblems, options: ProblemOptions, linesMax: number,
+): readonly string[] {
+  if (options.brief === true) return briefFirstLines(explained, options, linesMax);
+  return wholeFirstLines(explained, options);
+}
+
+/** Writes what the search has added to the first problem, and then the other problems. */
+export function laterProblemLines(
+  {told, explained}: {readonly told: ExplainedProblems; readonly explained: ExplainedProblems},
+  options: ProblemOptions, linesMax: number,
+): readonly string[] {
+  const added = addedLines(told, explained, options).map(line => `  ${line}`);
+  if (options.brief !== true) {
+    return [...added.length > 0 ? ['', ...added] : [], ...wholeLaterLines(explained, options)];
+  }
+  const room = linesMax - added.length;
+  return [...added, ...otherProblemLines(withoutRepaired(explained), room, options)];
+}
+
+function addedLines(
+  told: ExplainedProblems, {problems, short, fixFirst, advice}: ExplainedProblems,
+  options: ProblemOptions,
+): readonly string[] {
+  const [result] = problems[0]!.failures;
+  const writer = new FailureWriter(result, result.shown.failure!, options);
+  const isBrief = options.brief === true;
+  const lines = writer.label('Story', short?.markInWords ?? '');
+  if (advice?.typeError !== undefined && told.advice?.typeError === undefined) {
+    const {file, line} = advice.typeError;
+    const pointer = `First fix the type error in ${file}:${line} (see below).`;
+    lines.push(...writer.label('Types', pointer));
+  }
+  if (advice?.hint !== told.advice?.hint) lines.push(...writer.label('Hint', advice?.hint ?? ''));
+  if (isBrief && fixFirst === undefined) lines.push(...writer.places(SINGLE_PLACES_MAX));
+  return lines;
+}
+
+function briefFirstLines(
+  explained: ExplainedProblems, options: ProblemOptions, linesMax: number,
+): readonly string[] {
+  const heading = problemHeading(explained.problems[0]!, 1, options);
+  const room = linesMax - heading.length;
+  const othersMax = Math.max(OTHER_LINES_MIN, room - TOLD_LINES_MIN);
+  const reserved = otherProblemLines(withoutRepaired(explained), othersMax, options).length;
+  return [...heading, ...briefFailureLines(explained, options, room - reserved)];
+}
+
+function wholeFirstLines(explained: ExplainedProblems, options: ProblemOptions): readonly string[] {
+  const lines = wholeProblemLines(explained, 0, options);
+  const {short} = explained;
+  return short === undefined ? lines : [...lines, '', ...short.lines.map(line => `  ${line}`)];
+}
+
+function wholeLaterLines(explained: ExplainedProblems, options: ProblemOptions): readonly string[] {
+  const {problems: [first, ...others], fixFirst} = explained;
+  return [
+    ...fixFirst?.kind === 'function' ? valueLines(fixFirst, first!, options) : [],
+    ...others.flatMap((_, position) => wholeProblemLines(explained, position + 1, options)),
+  ];
+}
+
+function wholeProblemLines(
+  {problems, fixFirst, advice}: ExplainedProblems, position: number, options: ProblemOptions,
 ): readonly string[] {
   const hasFixFirst = fixFirst?.kind === 'earlier lab';
-  return problems.flatMap((problem, position) => {
-    const [told, ...others] = problem.failures;
-    const quote = options.quotes?.ofFailures.get(told);
-    const lines = [
-      ...problemHeading(problem, position + 1, options),
-      ...failureLines(told, {...options, quote, hasFixFirst, ...position === 0 && {advice}}),
-    ];
-    if (others.length > 0) lines.push('', '  The same rule broke in:');
-    for (const other of others) {
-      const details = [other.shown.failure!.parts.claim, commandFor(other, options)];
-      lines.push(`    ${tidy(other.title, options)}`);
-      lines.push(...details.map(text => `      ${tidy(text, options)}`));
-    }
-    if (position > 0) return lines;
-    if (short !== undefined) lines.push('', ...short.lines.map(line => `  ${line}`));
-    if (fixFirst?.kind === 'function') lines.push(...valueLines(fixFirst, problem, options));
-    return lines;
-  });
+  const problem = problems[position]!;
+  const [told, ...others] = problem.failures;
+  const quote = options.quotes?.ofFailures.get(told);
+  const lines = [
+    ...problemHeading(problem, position + 1, options),
+    ...failureLines(told, {...options, quote, hasFixFirst, ...position === 0 && {advice}}),
+  ];
+  if (others.length > 0) lines.push('', '  The same rule broke in:');
+  for (const other of others) {
+    const details = [other.shown.failure!.parts.claim, commandFor(other, options)];
+    lines.push(`    ${tidy(other.title, options)}`);
+    lines.push(...details.map(text => `      ${tidy(text, options)}`));
+  }
+  return lines;
 }
 
 /** The function or lab to fix, if it is known, and the page to read. */
@@ -178,10 +247,10 @@ function describeTestCount(failures: readonly ScenarioResult[]): string {
 
 /** A story cannot be cut, so the failure's own steps are shown if the story is too long. */
 function briefFailureLines(
-  {problems, short, fixFirst, advice}: ExplainedProblems, options: ProblemOptions,
+  {problems, short, fixFirst, advice, isSearching}: ExplainedProblems, options: ProblemOptions,
   linesMax: number,
 ): readonly string[] {
-  const hasFixFirst = fixFirst !== undefined;
+  const hasFixFirst = fixFirst !== undefined || isSearching === true;
   const [told] = problems[0]!.failures;
   const quote = options.quotes?.ofFailures.get(told);
   const brief = {...options, hasFixFirst, quote, advice, linesAtMost: linesMax - 1};

@@ -1,6 +1,7 @@
 /**
  * The end of a report: its problems, tests skipped, type errors, points, and the sum.
  *
+ * While the search for suspects is still to come, only the part up to the first problem is written.
  * Promises: what to do comes last; the wall clock appears in one line only, 'Took 0.8 s'.
  * Read next: load-report.ts; problem-lines.ts.
  */
@@ -23,6 +24,8 @@ import {alignColumns, counted, cutAtWord, wrap} from '../world/text-layout';
 
 /** One screen. */
 const REPORT_LINES_MAX = 45;
+/** The first part of a brief report leaves this many lines for the suspects. */
+const SUSPECT_LINES = 5;
 const WIDTH = 100;
 /** A brief report lists this many type errors beside a problem. */
 const TYPE_ERRORS_MAX = 2;
@@ -78,6 +81,8 @@ interface Ending {
   readonly linesUsed: number;
   /** In a run of several tests, this line says that some of them printed. */
   readonly printNotes?: readonly string[];
+  /** Set if the first part has been printed, with these problems. Only the rest is then written. */
+  readonly told?: ExplainedProblems | undefined;
 }
 
 /** Code that does not load comes first. Its failures and its type errors are not told again. */
@@ -89,7 +94,8 @@ export function endingLines(ending: Ending): string[] {
   const {findLoadErrors, listOtherTypeErrors, loadReportLines} =
     require('./load-report') as typeof import('./load-report');
   const errors = findLoadErrors(results, end.typeErrors, options.testedSubject);
-  const lines = loadReportLines(errors, options.readCode ?? (() => undefined), options);
+  const lines = ending.told !== undefined ? []
+    : loadReportLines(errors, options.readCode ?? (() => undefined), options);
   // A brief report shows only the first few, so the one in the failing code leads.
   const leading = end.explained?.advice?.typeError;
   const typeErrors = listOtherTypeErrors(end.typeErrors ?? [], errors)
@@ -122,7 +128,8 @@ function linesOfLoadedCode(ending: Ending): string[] {
   // Problem 1 explains the mistake better than an example does, and needs the room.
   const plainTests = ending.plainTests
     .filter(({exampleFile}) => exampleFile === undefined || options.brief !== true);
-  const plainFailures = spaced(plainFailureBlocks({...ending, plainTests}));
+  const plainFailures = ending.told === undefined
+    ? spaced(plainFailureBlocks({...ending, plainTests})) : [];
   let lines: string[] = [];
   for (const look of quotingLooks({...explained, typeErrors: end.typeErrors ?? []}, options)) {
     const quoting = {...ending, options: {...options, ...look}};
@@ -130,10 +137,22 @@ function linesOfLoadedCode(ending: Ending): string[] {
     if (options.screen !== undefined) {
       return [...plainFailures, ...linesForScreen(quoting, explained, options.screen.rows)];
     }
-    lines = linesWithProblems(quoting, explained);
-    if (options.brief !== true || linesUsed + lines.length <= REPORT_LINES_MAX) break;
+    const {written, countToCome} = linesWithProblems(quoting, explained);
+    lines = written.map(line => line.trimEnd());
+    if (options.brief !== true || linesUsed + lines.length + countToCome <= REPORT_LINES_MAX) break;
   }
   return [...plainFailures, ...lines];
+}
+
+/** A terminal shows these rows during the search. The finished report then takes their place. */
+export function previewLines(
+  explained: ExplainedProblems, options: LabReportOptions, rowsMax: number,
+): readonly string[] {
+  const {layOutLastScreen} = require('./last-screen') as typeof import('./last-screen');
+  const {quotingLooks} = require('./report-quotes') as typeof import('./report-quotes');
+  const [look] = quotingLooks({...explained, typeErrors: []}, options);
+  const layout = {rowsMax: rowsMax - 1, typeErrorsAbove: 0};
+  return spaced([layOutLastScreen(explained, {...options, ...look}, layout).screen]);
 }
 
 function linesWithoutProblems(ending: Ending): string[] {
@@ -144,18 +163,29 @@ function linesWithoutProblems(ending: Ending): string[] {
   ]);
 }
 
-function linesWithProblems(ending: Ending, explained: ExplainedProblems): string[] {
+/** `countToCome` estimates the lines of the second part, if only the first is written. */
+function linesWithProblems(
+  ending: Ending, explained: ExplainedProblems,
+): {readonly written: readonly string[]; readonly countToCome: number} {
   const texts = require('./problem-lines') as typeof import('./problem-lines');
-  const {end, options} = ending;
+  const {end, options, told} = ending;
   const isFitted = options.brief === true;
   const last = spaced([
     [...noteLines(ending, {isFitted}), ...end.nextLines ?? []],
     [...texts.nextStepLines(explained, options), ...sumLines(ending, {isFitted})],
   ]);
   const room = REPORT_LINES_MAX - ending.linesUsed - last.length;
-  const problems = isFitted ? texts.briefProblemLines(explained, options, room)
-    : texts.allProblemLines(explained, options);
-  return [...problems.map(line => line.trimEnd()), ...last];
+  if (explained.isSearching === true) {
+    const written = texts.firstProblemLines(explained, options, room - SUSPECT_LINES);
+    const othersRoom = room - SUSPECT_LINES - written.length;
+    const others = texts.otherProblemLines(texts.withoutRepaired(explained), othersRoom, options);
+    return {written, countToCome: others.length + last.length};
+  }
+  let problems: readonly string[];
+  if (told !== undefined) problems = texts.laterProblemLines({told, explained}, options, room);
+  else if (isFitted) problems = texts.briefProblemLines(explained, options, room);
+  else problems = texts.allProblemLines(explained, options);
+  return {written: [...problems, ...last], countToCome: 0};
 }
 
 function linesForScreen(ending: Ending, explained: ExplainedProblems, rows: number): string[] {

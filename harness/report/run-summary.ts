@@ -16,8 +16,9 @@ import type {NotRun} from './report-ending';
 import {pointsOf} from './scenario-list';
 
 const NAME_WIDTH = 34;
-const GROUP_WIDTH = 80;
-const REMARK_WIDTH = 94;
+/** A group's line needs this many columns for its margin and its count. */
+const BESIDE_GROUP = 20;
+const REMARK_INDENT = 6;
 const COUNT_WIDTH = 4;
 /** Tests in mocha's own words may also stand in a lab's spec files. */
 const WITHOUT_PART = 'Other tests';
@@ -50,20 +51,22 @@ export function labLine(
 }
 
 /** Gives one line to each group of a lab's tests, with the remarks of its tests below it. */
-export function groupLines(tests: readonly (ScenarioResult | NotRun)[], look: Look): string[] {
+export function groupLines(
+  tests: readonly (ScenarioResult | NotRun)[], look: Look, width = 100,
+): string[] {
   const results = tests.filter(test => 'verdict' in test);
   const groups = [...groupedBy(results, ({section, group}) => `${group} (${section})`)];
   const rows = alignColumns(groups.map(([name, all]) => {
     const passed = all.filter(({verdict}) => verdict === 'passed').length;
     const marked = tidy(`${passed === all.length ? '✔' : '·'} ${name}`, look);
-    return [cut(marked, GROUP_WIDTH, '...'), `${passed} of ${all.length} pass`];
+    return [cut(marked, width - BESIDE_GROUP, '...'), `${passed} of ${all.length} pass`];
   }), ['left', 'right']);
   return groups.flatMap(([, all], position) => {
     const remarks = all.filter(({shown}) => shown.remark !== undefined)
       .flatMap(({title, shown}) => [`${title}:`, shown.remark!])
-      .flatMap(text => wrap(tidy(text, look), REMARK_WIDTH));
+      .flatMap(text => wrap(tidy(text, look), width - REMARK_INDENT));
     const row = rows[position]!.replace(/^✔/, paintFor(look).green);
-    return [`  ${row}`, ...remarks.map(line => `      ${line}`)];
+    return [`  ${row}`, ...remarks.map(line => ' '.repeat(REMARK_INDENT) + line)];
   });
 }
 

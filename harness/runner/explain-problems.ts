@@ -2,6 +2,7 @@
  * Makes the further runs that explain the worst problem, when all tests are over.
  *
  * Promises: no verdict depends on them. "Fix first" and the short run are about the first problem.
+ * That problem is told before any ranking or trial edit.
  * Read next: report/problem-lines.ts; told-in-short.ts.
  */
 import {InProcessHost} from '../host/in-process-host';
@@ -12,7 +13,7 @@ import {adviseOnCode} from '../report/code-advice';
 import type {Look} from '../report/look';
 import {output} from '../report/output';
 import {ownCodeReader} from '../report/own-code';
-import type {ExplainedProblems, ShortFailure} from '../report/problem-lines';
+import type {ExplainedProblems, ProblemTeller, ShortFailure} from '../report/problem-lines';
 import {findProblems} from '../report/problems';
 import type {Problem} from '../report/problems';
 import type {TypeErrorLine} from '../report/report-ending';
@@ -21,7 +22,7 @@ import {withBulkNoted} from '../scenario/bounded-runs';
 import {isRandom} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {PASSED_LABS_FOLDER, judgedAs, loadDiagnosis} from '../scenario/diagnosis';
-import type {FixFirst, FixFirstSearch, History} from '../scenario/diagnosis';
+import type {FixFirst, FixFirstSearch, History, OpenSearch} from '../scenario/diagnosis';
 import {labNumbered} from '../scenario/labs';
 import {endedInTimeout, isCostly} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
@@ -55,26 +56,78 @@ export interface FinishedRun {
   readonly look: Look;
   readonly isVerbose: boolean;
   readonly signal?: AbortSignal | undefined;
+  /** Called at most once, and only if a search for the function to fix follows. */
+  readonly tellFirst?: ProblemTeller | undefined;
+}
+
+interface SearchedRun extends FinishedRun {
+  /** This host notes which statements run. */
+  readonly watchedHost: InProcessHost;
+}
+
+/** It has at most one of `earlierLab` and `search`. */
+interface FirstProblem {
+  readonly first: Problem;
+  readonly earlierLab?: FixFirst;
+  readonly search?: OpenSearch | undefined;
 }
 
 /** At least one test must have failed. */
 export async function explainProblems(run: FinishedRun): Promise<ExplainedProblems> {
-  output.showProgress('Looking for the function to fix');
+  const running = {...run.running, budget: run.running.budget?.until(run.signal)};
+  const watchedHost = new InProcessHost({watchdog: run.watchdog, reach: new Reach()});
+  try {
+    return await explainInTwoParts({...run, running, watchedHost});
+  } finally {
+    await watchedHost.close();
+  }
+}
+
+async function explainInTwoParts(run: SearchedRun): Promise<ExplainedProblems> {
   const sorted = withOpenStepsLast(findProblems([...run.definitionsByResult.keys()]), run);
   const found = withObjectTestsFirst(sorted, result => run.definitionsByResult.get(result)!);
-  const {first, fixFirst} = await chooseProblem(found[0]!, found, run);
+  output.showProgress('Checking the earlier labs');
+  const {first, earlierLab, search} = await chooseProblem(found[0]!, found, run);
   run.signal?.throwIfAborted();
   output.showProgress('Shortening the failures');
-  const problems = [first, ...found.filter(problem => problem !== first)];
-  for (const [position, problem] of problems.slice(0, run.isVerbose ? TRACES_MAX : 1).entries()) {
+  // The search comes last, so these runs must leave it a part of the budget.
+  const budget = search === undefined ? run.running.budget : run.running.budget?.half();
+  const known = await shortenProblems([first, ...found.filter(problem => problem !== first)],
+    {...run, running: {...run.running, budget}});
+  run.signal?.throwIfAborted();
+  const {parts} = first.failures[0].shown.failure!;
+  const {typeErrors = []} = run;
+  const read = ownCodeReader(run.running.subject);
+  if (search !== undefined) {
+    const advice = adviseOnCode({parts: {...parts, places: []}, typeErrors}, read);
+    await run.tellFirst?.({...known, advice, isSearching: true});
+    output.showProgress('Looking for the function to fix');
+  }
+  const fixFirst = earlierLab ?? await search?.findFunction();
+  return {
+    problems: known.problems, fixFirst,
+    short: await markStory(known.short, fixFirst),
+    advice: adviseOnCode({parts, fixFirst, typeErrors}, read),
+  };
+}
+
+async function shortenProblems(
+  found: readonly Problem[], run: FinishedRun,
+): Promise<ExplainedProblems> {
+  const problems = [...found];
+  for (const [position, problem] of found.slice(0, run.isVerbose ? TRACES_MAX : 1).entries()) {
     problems[position] = await withTrace(problem, run);
   }
+  return {problems, short: await shrinkProblem(found[0]!, run)};
+}
+
+/** An error here must not cost the report, which can tell the story without its mark. */
+async function markStory(
+  short: ShortFailure | undefined, fixFirst: FixFirst | undefined,
+): Promise<ShortFailure | undefined> {
   const isSure = fixFirst?.kind === 'function' && fixFirst.isUnsure !== true;
-  const short = await shrinkProblem(first, run, isSure ? fixFirst.place.split(' ')[0] : undefined);
-  const {parts} = first.failures[0].shown.failure!;
-  const {typeErrors = [], running: {subject}} = run;
-  const advice = adviseOnCode({parts, fixFirst, typeErrors}, ownCodeReader(subject));
-  return {problems, fixFirst, short, advice};
+  const suspect = isSure ? fixFirst.place.split(' ')[0] : undefined;
+  return await short?.withMark?.(suspect).catch(() => undefined) ?? short;
 }
 
 /** A step that may stay open must not push a later lab's problem out of the report. */
@@ -93,21 +146,23 @@ function withOpenStepsLast(
 
 /** A problem waits if it ran on an earlier lab that has a harmful problem in this run. */
 async function chooseProblem(
-  worst: Problem, problems: readonly Problem[], run: FinishedRun,
-): Promise<{readonly first: Problem; readonly fixFirst: FixFirst | undefined}> {
-  const fixFirst = await diagnose(worst, run, 'findFixFirst');
-  if (fixFirst?.kind !== 'earlier lab') return {first: worst, fixFirst};
+  worst: Problem, problems: readonly Problem[], run: SearchedRun,
+): Promise<FirstProblem> {
+  const search = await openSearch(worst, run);
+  const failing = search?.earlierLab;
+  if (failing === undefined) return {first: worst, search};
   const earlier = problems.find(({failures}) => failures.some(({lab, part}) =>
-    lab === fixFirst.lab.number && part?.letter === fixFirst.part?.letter));
-  if (earlier === undefined || earlier === worst) return {first: worst, fixFirst};
+    lab === failing.lab.number && part?.letter === failing.part?.letter));
+  if (earlier === undefined || earlier === worst) {
+    return {first: worst, earlierLab: {kind: 'earlier lab', ...failing}};
+  }
   if (earlier.harm !== 'nothing') return chooseProblem(earlier, problems, run);
-  return {first: worst, fixFirst: await diagnose(worst, run, 'functionToFix')};
+  return {first: worst, search};
 }
 
-async function diagnose(
-  {failures}: Problem, {definitionsByResult, running, search, watchdog, historyFor}: FinishedRun,
-  question: 'findFixFirst' | 'functionToFix',
-): Promise<FixFirst | undefined> {
+async function openSearch(
+  {failures}: Problem, {definitionsByResult, running, search, watchedHost, historyFor}: SearchedRun,
+): Promise<OpenSearch | undefined> {
   const {subject, host: plainHost, budget} = codeForLab(running, failures[0]);
   if (subject.program !== undefined) return undefined;
   if (failures[0].shown.failure!.parts.namesItsMistake === true) return undefined;
@@ -117,13 +172,10 @@ async function diagnose(
   const judged = [...definitionsByResult].map(([{shown}, test]) => judgedAs(test, shown));
   const problem = failures.map(result => definitionsByResult.get(result)!);
   const history = historyFor?.(problem[0]!);
-  const host = new InProcessHost({watchdog, reach: new Reach()});
-  try {
-    return await loadDiagnosis()[question](withBulkNoted(judged, outcomes), subject,
-      {...search, problem, history, host, plainHost, budget, notesFolder: PASSED_LABS_FOLDER});
-  } finally {
-    await host.close();
-  }
+  return loadDiagnosis().openSearch(withBulkNoted(judged, outcomes), subject, {
+    ...search, problem, history, plainHost, budget,
+    host: watchedHost, notesFolder: PASSED_LABS_FOLDER,
+  });
 }
 
 /** Finds the faults and messages that the told failure needs, and writes its trace. */
@@ -142,7 +194,6 @@ async function withTrace(
 export async function shrinkProblem(
   {failures}: Problem,
   run: Pick<FinishedRun, 'definitionsByResult' | 'running' | 'look' | 'isVerbose'>,
-  suspect?: string,
 ): Promise<ShortFailure | undefined> {
   const {definitionsByResult, look, running: {subject, host, budget: reportBudget}} = run;
   const random = failures.find(result =>
@@ -154,6 +205,8 @@ export async function shrinkProblem(
   if (budget?.allows(RUNS_MIN * random.shown.events) === false) return undefined;
   // A written test is short already. Only a story that ends in damage says more.
   const needsDamage = random !== failures[0] && !run.isVerbose;
-  return shrinkFailure(definitionsByResult.get(random)!,
-    {subject, host, budget, reportBudget, look, suspect, needsDamage, seed: random.shown.seed});
+  return shrinkFailure(definitionsByResult.get(random)!, {
+    subject, host, budget, reportBudget, look, needsDamage,
+    seed: random.shown.seed, marksLater: true,
+  });
 }

@@ -77,10 +77,10 @@ function reportOptions(
     brokenLines: look => run.progress?.brokenLines(look),
     nextLines: async look =>
       run.progress?.finish([...tests.definitionsByResult.keys()], await typesChecked, look),
-    explain: async look => {
+    explain: async (look, tellFirst) => {
       const results = [...withoutLoadFailures(tests.definitionsByResult).keys()];
       if (results.every(({verdict}) => verdict !== 'failed')) return undefined;
-      output.showProgress('Looking for the function to fix');
+      output.showProgress('Running the tests that explain the failure');
       const {explainProblems} =
         require('./explain-problems') as typeof import('./explain-problems');
       const search = {
@@ -95,7 +95,7 @@ function reportOptions(
         ? await withEarlierDirectTests(tests.definitionsByResult, tests.running)
         : tests.definitionsByResult);
       return explainProblems({
-        ...tests, definitionsByResult, search, look, isVerbose, signal,
+        ...tests, definitionsByResult, search, look, isVerbose, signal, tellFirst,
         typeErrors: await typesChecked,
         historyFor: failed => run.progress?.historyFor(failed),
       });

@@ -8,13 +8,14 @@ import type {Look} from '../report/look';
 import {output} from '../report/output';
 import type {TraceFiles} from '../report/output';
 import type {ShortFailure} from '../report/problem-lines';
-import {renderCalmed, renderShort, storyLines} from '../report/short-story';
+import {describeMark, renderCalmed, renderShort, storyLines} from '../report/short-story';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {Outcome} from '../scenario/outcome';
 import type {RerunBudget} from '../scenario/rerun-budget';
 import {resultOfRun} from '../scenario/results';
 import {runSeed} from '../scenario/run';
-import {calmedRunOf, shortRunOf} from '../scenario/short-run';
+import {calmedRunOf, shortRunOf, withSuspectStep} from '../scenario/short-run';
+import type {ShortRun} from '../scenario/short-run';
 import type {Subject} from '../scenario/subject';
 import {ranHere} from '../scenario/diagnosis';
 import {replayCommandFor} from '../scenario/token';
@@ -40,8 +41,8 @@ export interface FailingSeed {
   readonly seed: number;
   readonly off?: readonly string[];
   readonly look: Look;
-  /** The function that is most likely wrong, if that is known. */
-  readonly suspect?: string | undefined;
+  /** Leaves the mark of the suspect's step to `ShortFailure.withMark`. */
+  readonly marksLater?: boolean;
   /** Asks only for a story that ends in real damage. */
   readonly needsDamage?: boolean;
   readonly staff?: StaffRun | undefined;
@@ -57,19 +58,31 @@ export function shrinkFailure(
 
 export async function toldInShort(
   definition: ScenarioDefinition,
-  {seed, off = [], look, suspect, needsDamage = false, staff, ...from}: FailingSeed,
+  {seed, off = [], look, marksLater = false, needsDamage = false, staff, ...from}: FailingSeed,
 ): Promise<ShortFailure | undefined> {
   const {outcome, trace} = await runSeed(definition, {...from, seed, off, wholeTrace: true});
   const short = await shortRunOf(definition, {outcome, steps: trace.steps},
-    {...from, suspect, isSandboxed: staff !== undefined});
+    {...from, isUnmarked: marksLater || staff !== undefined});
   if (needsDamage && short?.harm === undefined) return undefined;
   if (short === undefined) return calmedFailure(definition, outcome, {...from, seed, look, staff});
+  const failing = {...from, seed, look, staff};
+  const withMark = async (suspect: string | undefined): Promise<ShortFailure> =>
+    toldStory(definition, {short: await withSuspectStep(short, from, suspect), outcome}, failing);
+  return {...toldStory(definition, {short, outcome}, failing), ...marksLater && {withMark}};
+}
+
+/** Writes the story's file and its picture. `outcome` is that of the whole run. */
+function toldStory(
+  definition: ScenarioDefinition,
+  {short, outcome}: {readonly short: ShortRun; readonly outcome: Outcome},
+  {seed, look, staff, subject}: FailingSeed,
+): ShortFailure {
   const name = `${definition.name}-s${seed}`;
   const {story, suspectStep} = short;
   const remarks = suspectStep === undefined ? {} : {[suspectStep.act]: ranHere(suspectStep)};
   const files = staff?.files ?? output;
   const token = keepStory(name, {...story, remarks}, files) ?? outcome.failure?.token ?? '';
-  if (staff === undefined) noteDigest(token, digestOf(from.subject, definition.lab));
+  if (staff === undefined) noteDigest(token, digestOf(subject, definition.lab));
   const told = resultOfRun(definition, short.outcome);
   const replay = staff?.commandFor(token) ?? replayCommandFor(token, outcome.failure?.subject);
   const picture = files.keepPicture(`${story.lab}-${name}.html`,
@@ -78,13 +91,14 @@ export async function toldInShort(
   return {
     result: told, options: {story: storyLines(short, look), replayCommand: replay, tracePath},
     lines: renderShort(short, {...look, replay, picture: tracePath}),
+    markInWords: describeMark(short),
   };
 }
 
 /** A run that no story can tell is the same world, with less going wrong. */
 async function calmedFailure(
   definition: ScenarioDefinition, failing: Outcome,
-  {look, staff, ...run}: Omit<FailingSeed, 'off' | 'suspect'>,
+  {look, staff, ...run}: Omit<FailingSeed, 'off'>,
 ): Promise<ShortFailure | undefined> {
   const calmed = await calmedRunOf(definition, failing, run);
   const failure = calmed?.outcome.failure;

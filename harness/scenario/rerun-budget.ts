@@ -16,14 +16,28 @@ export class RerunBudget {
   /** Events that were charged so far. */
   spent = 0;
 
-  /** @param whole a budget that pays for everything that this one pays for. */
+  /**
+   * @param whole a budget that pays for everything that this one pays for.
+   * @param signal once it is aborted, a run on this budget throws instead of starting.
+   */
   constructor(
     private readonly eventsMax = REPORT_EVENTS_MAX, private readonly whole?: RerunBudget,
+    readonly signal: AbortSignal | undefined = whole?.signal,
   ) {}
 
   /** Returns a budget for one step of the report, so that it leaves something for the next. */
   share(eventsMax: number): RerunBudget {
     return new RerunBudget(eventsMax, this);
+  }
+
+  /** Returns a share that has all that is left, and ends with the signal. */
+  until(signal: AbortSignal | undefined): RerunBudget {
+    return new RerunBudget(this.eventsMax - this.spent, this, signal);
+  }
+
+  /** Returns a share that has half of what is left. */
+  half(): RerunBudget {
+    return this.share((this.eventsMax - this.spent) / 2);
   }
 
   /** Whether a run of about this length may start. */

@@ -94,6 +94,7 @@ export async function runSeed(definition: ScenarioDefinition, run: RunOptions): 
 async function runWithoutControl(
   definition: ScenarioDefinition, run: RunOptions,
 ): Promise<SeedRun> {
+  run.budget?.signal?.throwIfAborted();
   try {
     const ran = await runToEnd(withPastOptions(definition, run.seed), codeForLab(run, definition));
     run.budget?.charge(ran.outcome.events);

@@ -36,8 +36,8 @@ type CodeThatRuns = Pick<RunOptions, 'subject' | 'host' | 'budget'>;
 export interface ShortRunOptions extends CodeThatRuns {
   /** The function that is most likely wrong, if that is known. */
   readonly suspect?: string | undefined;
-  /** True if the code may run only on `host`. The search for a suspect runs it in this process. */
-  readonly isSandboxed?: boolean;
+  /** Leaves out the search for the suspect's step, which runs the code in this process. */
+  readonly isUnmarked?: boolean;
 }
 
 type Shortens = Pick<OwnStories<object>, 'withFewerServers'>;
@@ -82,18 +82,22 @@ export async function shortRunOf(
 
 /** Undefined if the story does not break the rule. */
 async function toldRun(
-  story: Story, rule: string, {suspect, isSandboxed = false, ...options}: ShortRunOptions,
+  story: Story, rule: string, {suspect, isUnmarked = false, ...options}: ShortRunOptions,
 ): Promise<ShortRun | undefined> {
   const {outcome} = await runSeed(scenarioOf(story, 'short'), {...options, seed: 1});
   if (whatBroke(outcome) !== rule) return undefined;
-  const suspectStep = isSandboxed ? undefined
-    : await loadDiagnosis().findSuspectStep({story, outcome}, options.subject, suspect);
   const harm = await harmOf(story, options);
-  return {
-    story, ...harm === undefined ? {} : {harm},
-    ...suspectStep === undefined ? {outcome}
-      : {suspectStep, outcome: await marked(story, suspectStep, options)},
-  };
+  const run = {story, outcome, ...harm === undefined ? {} : {harm}};
+  return isUnmarked ? run : withSuspectStep(run, options, suspect);
+}
+
+/** @param suspect the function that is most likely wrong, if that is known. */
+export async function withSuspectStep(
+  run: ShortRun, options: CodeThatRuns, suspect?: string,
+): Promise<ShortRun> {
+  const suspectStep = await loadDiagnosis().findSuspectStep(run, options.subject, suspect);
+  if (suspectStep === undefined) return run;
+  return {...run, suspectStep, outcome: await marked(run.story, suspectStep, options)};
 }
 
 /** The acts that the failure needs, as they happened. */

@@ -107,6 +107,8 @@ export type Answer =
   /** The tests that are about to run, in the order of their files. */
   | {readonly kind: 'plan'; readonly tests: readonly PlannedTest[]}
   | {readonly kind: 'verdict'; readonly test: TestVerdict}
+  /** The first problem, before the search for its suspects. `problems` follows. */
+  | {readonly kind: 'explanation'; readonly problem: ProblemCard; readonly picture: Picture}
   | {readonly kind: 'problems'; readonly problems: readonly ProblemCard[]}
   | {readonly kind: 'lines'; readonly linesByStep: readonly (readonly RanLine[])[]}
   /** The run that the output tells. If no test fails, it is a run of the lab's cluster. */

@@ -40,6 +40,10 @@ export function describeProblems(
   const first = describeFailure(toldResult(explained), problems[0]!.failures.length, read);
   const quote = first.quote ?? quoteFixFirst(fixFirst, read);
   const hint = advice?.hint ?? first.hint;
+  if (explained.isSearching === true) {
+    const remark = 'Looking for the function to fix…';
+    return [{...first, hint, remark, typeError: advice?.typeError, places: []}];
+  }
   return [
     withFixFirst({...first, quote, hint, typeError: advice?.typeError}, fixFirst),
     ...others.map(({failures}) => describeFailure(failures[0], failures.length, read)),

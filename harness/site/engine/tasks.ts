@@ -30,6 +30,7 @@ import {Turns} from '../../runner/turns';
 import {canRunHere, hasServers} from '../../scenario/definition';
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {findAllNamed} from '../../scenario/labs';
+import {failedToLoad} from '../../scenario/outcome';
 import type {ScenarioResult} from '../../scenario/outcome';
 import {registry} from '../../scenario/registry';
 import {describeScenario, resultOf, resultOfRun} from '../../scenario/results';
@@ -41,7 +42,7 @@ import {traceCutAtMs} from '../../world/trace';
 import {PrintingHost} from './console/printing-host';
 import {runFile} from './console/run-file';
 import {ROOT, image} from './kit-image';
-import type {Done, TestTask, TestVerdict, WorkerRequest} from './messages';
+import type {Done, Picture, TestTask, TestVerdict, WorkerRequest} from './messages';
 import {describeLoadError, describeProblems, toldResult} from './problem-cards';
 import {sampleSlowTests} from './slow-tests';
 import {findStepLines} from './step-lines';
@@ -107,8 +108,12 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
     return result;
   };
   let explained: ExplainedProblems | undefined;
-  const explain: RunSetup['shown']['explain'] = async look => {
-    if (!task.isUnreported) explained = await setup.shown.explain?.(look);
+  const explain: RunSetup['shown']['explain'] = async (look, tellFirst) => {
+    if (task.isUnreported) return undefined;
+    explained = await setup.shown.explain?.(look, known => {
+      sendExplanation(known, setup);
+      return tellFirst?.(known);
+    });
     return explained;
   };
   const otherPrintsHint = 'The Console tab has more of them.';
@@ -166,6 +171,13 @@ async function planTests(
     output.send({kind: 'verdict', test: {...verdictOf(definition), isPostponed: true, neededLab}});
   }
   return {tests: asked.filter(test => !postponed.has(test)), postponed: [...postponed.values()]};
+}
+
+/** Beside code that does not load, the first card is about that code, so this one waits. */
+function sendExplanation(known: ExplainedProblems, {definitionsByResult, shown}: RunSetup): void {
+  if ([...definitionsByResult.keys()].some(result => failedToLoad(result.shown))) return;
+  const [problem] = describeProblems(known, {}, shown.readCode);
+  output.send({kind: 'explanation', problem: problem!, picture: drawPicture(toldRun(known))});
 }
 
 /** Code that does not load comes first, as in the terminal. */
@@ -233,13 +245,16 @@ async function runToWatch(
   return {result, trace};
 }
 
-function sendPicture({result, trace, token = seedToken(result)}: DrawnRun): void {
+function sendPicture(run: DrawnRun): void {
+  output.send({kind: 'picture', picture: drawPicture(run)});
+}
+
+function drawPicture({result, trace, token = seedToken(result)}: DrawnRun): Picture {
   const whole = timelineOfResult(result, trace);
   const timeline = timelineEnd(whole, DRAWN_EVENTS_MAX, whole.failedEvent ?? Infinity);
   const claim = result.shown.failure?.parts.claim;
   const cutAtMs = timeline.firstEvent > 0 ? timeline.events[0]!.atMs : traceCutAtMs(trace.steps);
-  const picture = {title: result.title, claim, token, cutAtMs, runs: [{timeline}]};
-  output.send({kind: 'picture', picture});
+  return {title: result.title, claim, token, cutAtMs, runs: [{timeline}]};
 }
 
 function readReleasedReplay(text: string): ReturnType<typeof readReplay> {

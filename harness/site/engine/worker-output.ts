@@ -42,6 +42,8 @@ class WorkerOutput implements Output {
   }
 
   readonly isTerminal: Output['isTerminal'] = () => false;
+  readonly size: Output['size'] = () => undefined;
+  readonly erase: Output['erase'] = () => undefined;
   readonly look: Output['look'] = () => ({plain: false, colour: false});
   readonly flush: Output['flush'] = () => Promise.resolve();
 

@@ -149,6 +149,11 @@ export class TestsPanel {
       run.verdicts.push(answer.test);
       byId('activity').textContent = sumUpVerdicts(run.verdicts);
     }
+    if (answer.kind === 'explanation') {
+      const {problem, picture} = answer;
+      const {typeErrors} = run;
+      this.cards.showProblems({problems: [problem], picture, typeErrors, isSearching: true});
+    }
     if (answer.kind === 'problems') run.problems = answer.problems;
     if (answer.kind === 'picture') run.picture = answer.picture;
     if (answer.kind === 'refused') {

@@ -21,6 +21,8 @@ export interface FoundProblems {
   readonly typeErrors: readonly TypeErrorLine[];
   /** This is the run of the first problem that has one. Code that does not load has none. */
   readonly picture?: Picture;
+  /** True while the suspects and the other problems are still to come. */
+  readonly isSearching?: boolean;
 }
 
 const PAGE_TURNS = [
@@ -31,6 +33,7 @@ const PAGE_TURNS = [
 export class ResultCards {
   private readonly pane = new CardPane();
   private isOutdated = false;
+  private earlyPicture: Picture | undefined;
   private lastProblem: ProblemCard | undefined;
 
   constructor(private readonly actions: CardActions, private readonly runView: RunView) {}
@@ -46,8 +49,13 @@ export class ResultCards {
   }
 
   showProblems(found: FoundProblems): void {
+    const drawn = this.isOutdated ? undefined : this.earlyPicture;
     this.isOutdated = false;
-    this.showProblem(found, 0);
+    this.earlyPicture = found.isSearching ? found.picture : undefined;
+    // The student may be stepping through the picture when the suspects come.
+    const isDrawn = drawn !== undefined && JSON.stringify(drawn) === JSON.stringify(found.picture);
+    if (!isDrawn) this.showRun(found, 0);
+    this.showCard(found, 0);
   }
 
   /** A pause in the middle of a line must not take away the hint that the student works from. */
@@ -64,17 +72,22 @@ export class ResultCards {
     this.runView.outdate();
   }
 
-  private showProblem(found: FoundProblems, position: number): void {
-    const {actions, runView, pane} = this;
-    const {problems, typeErrors, picture} = found;
+  private showRun({problems, picture}: FoundProblems, position: number): void {
+    const {runView, pane} = this;
     const problem = problems[position]!;
     const hasRun = problem.brokenFile === undefined;
-    this.lastProblem = hasRun ? problem : undefined;
     // After an edit, the token would bring back another run than the one that the card tells.
     if (this.isOutdated || !hasRun) runView.show(undefined);
     else if (problem === problems.find(({brokenFile}) => !brokenFile)) runView.show(picture);
     else runView.load(problem.token, () => pane.fit());
+  }
 
+  private showCard(found: FoundProblems, position: number): void {
+    const {actions, runView, pane} = this;
+    const {problems, typeErrors} = found;
+    const problem = problems[position]!;
+    const hasRun = problem.brokenFile === undefined;
+    this.lastProblem = hasRun ? problem : undefined;
     // A type error is often the cause, so one comes before the hint. The failing code's is best.
     const inFailingCode = typeErrors.filter(error => isSamePlace(error, problem.typeError));
     const ordered = hasRun ? [...new Set([...inFailingCode, ...typeErrors])] : [];
@@ -86,7 +99,7 @@ export class ResultCards {
     if (problems.length > 1) buttons.push(this.createPager(found, position));
     pane.show({
       ...card, buttons,
-      label: `Problem ${position + 1} of ${problems.length}`,
+      label: found.isSearching ? 'Problem 1' : `Problem ${position + 1} of ${problems.length}`,
       details: [...notes.slice(1), ...card.details ?? []],
     });
     if (this.isOutdated) pane.outdate();
@@ -100,7 +113,9 @@ export class ResultCards {
     const count = found.problems.length;
     const [back, on] = PAGE_TURNS.map(({id, ariaLabel, sign, move}) => {
       const turn = button(sign, () => {
-        this.showProblem(found, (position + move + count) % count);
+        const next = (position + move + count) % count;
+        this.showRun(found, next);
+        this.showCard(found, next);
         byId(id).focus();
       });
       return Object.assign(turn, {id, ariaLabel, title: ariaLabel});
