@@ -18,7 +18,7 @@ const PLAIN_GAP_MARK = ':';
 /** A huge message must not push all else out of the report. */
 const STEP_LINES_MAX = 4;
 const TEXT_WIDTH_MIN = 20;
-/** The margin has room for both marks. */
+/** The margin holds a mark and a space. */
 const MARGIN_WIDTH = 2;
 const COLUMN_GAP = 2;
 
@@ -36,14 +36,14 @@ export function markLegend(steps: readonly ShownStep[], parts: FailureParts): st
 }
 
 export function gapLegend({gaps}: FittedSteps, look: Look): string {
-  return gaps.size === 0 ? '' : ` (${gapMark(look)} follows a gap)`;
+  return gaps.size === 0 ? '' : ` (${gapMark(look)} marks a gap)`;
 }
 
 function gapMark({plain}: Look): string {
   return plain ? PLAIN_GAP_MARK : GAP_MARK;
 }
 
-/** A gap takes no row of its own, except at the end. */
+/** A gap is marked in the margin of the next step. It gets a row if that margin is taken. */
 export function stepTable({steps, gaps}: FittedSteps, width: number, look: Look): string[] {
   const ellipsis = tidy('…', look);
   const cells = steps.map(({step, who}) => [`t=${step.atMs}ms`, tidy(who, look)]);
@@ -56,13 +56,15 @@ export function stepTable({steps, gaps}: FittedSteps, width: number, look: Look)
     const pieces = isWhole ? wrap(text, textWidth) : [text];
     const rest = pieces.splice(STEP_LINES_MAX - 1);
     if (rest.length > 0) pieces.push(rest.join(' '));
-    const marks = (isDeciding ? tidy(MARK, look) : '') + (gaps.has(position) ? gapMark(look) : '');
-    return pieces.map((piece, row) => {
+    const gap = gaps.has(position) ? gapMark(look) : '';
+    const mark = isDeciding ? tidy(MARK, look) : gap;
+    const lines = pieces.map((piece, row) => {
       const head = row === 0 ? heads[position]! : '';
-      const margin = (row === 0 ? marks : '').padEnd(MARGIN_WIDTH);
+      const margin = (row === 0 ? mark : '').padEnd(MARGIN_WIDTH);
       const line = cutAtWord((head.padEnd(headWidth) + piece).trimEnd(), lineWidth, ellipsis);
       return `${margin}${kind === 'act' || isDeciding ? paintFor(look).bold(line) : line}`;
     });
+    return isDeciding && gap !== '' ? [gap, ...lines] : lines;
   });
   return gaps.has(steps.length) ? [...rows, `${gapMark(look)} (later steps are left out)`] : rows;
 }

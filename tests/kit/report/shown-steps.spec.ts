@@ -97,7 +97,7 @@ describe('the steps in a tight room', () => {
     const [heading, ...short] = writer.lastSteps(3);
 
     expect(short.join('\n')).to.match(/S1 answers C1[^]*C1 → S2 +KvRequest #2/);
-    expect(heading).to.include('⋮ follows a gap');
+    expect(heading).to.include('⋮ marks a gap');
     expect(whole.join()).to.not.include('⋮');
     const texts = (rows: readonly string[]) => rows.map(row => row.slice(2).replace(/ +/g, ' '));
     const positions = texts(short).map(text => texts(whole).indexOf(text));
