@@ -59,11 +59,11 @@ export class Reads implements ReadRules {
   /**
    * A client wants to read. The promise resolves to false if this server does not lead, or no
    * longer leads before the read is safe. A leader that is not sure yet waits, however long. The
-   * promise resolves to true when all of this has happened:
+   * promise resolves to true when both of these have happened:
    * - An entry of this leader's term is applied, and with it everything that earlier leaders
    *   committed.
    * - Since the read arrived, a majority has confirmed this leader. The leader counts itself.
-   * - The state machine has applied everything that was committed when the read arrived.
+   * The given half makes the read wait until the state machine has caught up with commitIndex.
    * Danger: S1 has confirmed that it leads, and a read comes; S1 relies on that confirmation;
    * between the two S2 was elected and committed a write. Only a round that began after the read
    * arrived counts.
