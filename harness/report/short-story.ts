@@ -51,7 +51,7 @@ export function storyLines(short: ShortRun, look: Look): readonly string[] {
 }
 
 /** A story that was printed before its suspect was known gets this sentence as its mark. */
-export function describeMark({story: {acts}, suspectStep}: ShortRun): string | undefined {
+export function describeSuspectStep({story: {acts}, suspectStep}: ShortRun): string | undefined {
   if (suspectStep === undefined) return undefined;
   const {act, inside} = suspectStep;
   const text = withoutDigest(writeAct(acts[act]!));

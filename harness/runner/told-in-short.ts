@@ -8,7 +8,7 @@ import type {Look} from '../report/look';
 import {output} from '../report/output';
 import type {TraceFiles} from '../report/output';
 import type {ShortFailure} from '../report/problem-lines';
-import {describeMark, renderCalmed, renderShort, storyLines} from '../report/short-story';
+import {describeSuspectStep, renderCalmed, renderShort, storyLines} from '../report/short-story';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {Outcome} from '../scenario/outcome';
 import type {RerunBudget} from '../scenario/rerun-budget';
@@ -91,7 +91,7 @@ function toldStory(
   return {
     result: told, options: {story: storyLines(short, look), replayCommand: replay, tracePath},
     lines: renderShort(short, {...look, replay, picture: tracePath}),
-    markInWords: describeMark(short),
+    markInWords: describeSuspectStep(short),
   };
 }
 
