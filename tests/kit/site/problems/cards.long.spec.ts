@@ -62,6 +62,22 @@ describe('the result of a run on the site', () => {
 });
 
 function testFailure(shared: Shared): void {
+  it('has the claim before the suspect', async () => {
+    const {page} = shared.student;
+    await shared.student.sees('#problem-tab', 'Problem 1 of 1');
+    const early = await page.evaluate(`new Promise(resolve => {
+      const card = document.getElementById('card');
+      new MutationObserver(() => {
+        if (document.getElementById('problem-tab').textContent.trim() === 'Problem 1') {
+          resolve(card.textContent);
+        }
+      }).observe(card, {childList: true, subtree: true});
+      document.getElementById('run').click();
+    })`);
+    await shared.student.sees('#problem-tab', 'Problem 1 of 1');
+    expect(early).to.include(await page.textContent('#card h2'));
+  });
+
   it('has the claim, the hint, the place and the picture in sight', async () => {
     const {student} = shared;
     await student.sees('#problem-tab', 'Problem 1 of 1');
