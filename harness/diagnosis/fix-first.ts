@@ -7,7 +7,6 @@
  * Read next: ranking/inquiry.ts; ranking/ranking.ts; trials/repair-search.ts.
  */
 import type {AnyNode} from 'acorn';
-import {path} from '../host/surroundings';
 import {readUnit} from '../progress/read-unit';
 import {findStepNumber} from '../progress/units';
 import {fullTitleOf} from '../report/scenario-list';
@@ -21,14 +20,19 @@ import {subjectOptions} from '../scenario/token';
 import {labWord} from '../stories/lab-words';
 import {writeTestCommand} from '../system/test-command';
 import {isEmptyConstructor, usesInitialValue} from './code/initial-values';
-import {blameIn} from './ranking/clues';
+import {onlyComputes} from './code/pure-functions';
+import {blameIn, listSuspects} from './ranking/clues';
 import {earlierLabThatFails} from './ranking/earlier-labs';
 import {holderOf, ranIn, withHelpers} from './ranking/evidence';
 import type {Evidence} from './ranking/evidence';
+import {isFlood, withSendersFirst} from './ranking/floods';
 import type {SourceFunction} from './ranking/functions';
 import {Inquiry} from './ranking/inquiry';
 import {rankSuspects} from './ranking/ranking';
+import type {Ranking} from './ranking/ranking';
+import {findOnlyTested, fullNameOf, isTestOf, startFromTest} from './ranking/tested-function';
 import {listTestedFunctions} from './trials/avoidance';
+import {listAccusedSkipped} from './trials/bypasses';
 import {findRepairs} from './trials/repair-search';
 import type {Repair} from './trials/repair-search';
 import {suspectValues} from './values/suspect-values';
@@ -42,6 +46,13 @@ const ONLY_A_GUESS = 'This is a guess. The mistake may also be in other code tha
 interface NamedFunction extends FunctionToFix {
   readonly suspect: SourceFunction;
   readonly edit?: Repair['edit'];
+}
+
+interface RankedEvidence {
+  readonly evidence: Evidence;
+  /** This evidence leaves out empty constructors. */
+  readonly withCode: Evidence;
+  readonly ranking: Ranking;
 }
 
 export async function findFixFirst(
@@ -95,43 +106,84 @@ async function conclude(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
 }
 
 async function nameFunction(inquiry: Inquiry): Promise<NamedFunction | undefined> {
-  const evidence = await inquiry.gatherEvidence();
-  if (evidence === undefined) return undefined;
-  const withCode = evidence.functions.filter(known => !isEmptySetUp(known, inquiry));
-  const {suspects, leaders, hasThrown} = rankSuspects({...evidence, functions: withCode});
+  const ranked = await rank(inquiry);
+  if (ranked === undefined) return undefined;
+  const {evidence, withCode, ranking} = ranked;
+  const {suspects, hasThrown} = ranking;
   // An edit elsewhere may keep a test away from a fault that was seen, and leave it in the code.
-  const editable = listEditable(hasThrown ? leaders : suspects, inquiry, evidence);
+  const editable = listEditable(hasThrown ? suspects.slice(0, 1) : suspects, inquiry, evidence);
   const repairs = await findRepairs(editable, inquiry, {
     listRequired: suspect => listRequiredFailures(suspect, inquiry, evidence),
     tested: listTestedFunctions(evidence),
+    skippable: listSuspects(withCode),
   });
   const full = repairs.filter(({curesAll}) => curesAll);
   const best = full.length > 0 ? full : repairs;
-  const repairable = new Set(full.map(({suspect}) => suspect));
-  if (repairable.size === 1) return describeFunction(full[0]!.suspect, full);
+  const listed = listInOrder([...full, ...repairs], ranked, inquiry);
+  const isOfFirst = ({suspect}: Repair): boolean => suspect === listed[0];
+  if (full.length > 0 && full.every(repair => isOfFirst(repair) && repair.skipped.length === 0)) {
+    return describeFunction(listed[0]!, full);
+  }
   const ran = evidence.functions.filter(known => inquiry.hasRun(known));
-  if (ran.length === 1 && withCode.includes(ran[0]!)) return describeAlone(ran[0]!, best, inquiry);
+  if (ran.length === 1 && withCode.functions.includes(ran[0]!)) {
+    return describeAlone(ran[0]!, best, inquiry);
+  }
 
-  const uncleared = listUncleared(leaders, inquiry, {...evidence, functions: withCode});
-  const listed = new Set([
-    ...repairable,
-    ...repairs.map(({suspect}) => suspect),
-    ...leaders,
-    ...suspects.filter(suspect => uncleared.includes(suspect)),
-    ...uncleared,
-  ]);
-  if (listed.size === 0) return undefined;
   const [first, ...rivals] = listed;
-  const named = {...describeFunction(first!, best), isUnsure: true};
+  if (first === undefined) return undefined;
+  const showsLine = best.every(repair => isOfFirst(repair) && !repair.switchesOff);
+  const named = {...describeFunction(first, showsLine ? best : []), isUnsure: true};
   if (rivals.length > 0) {
     // In a list, the remark must say whose line it is.
     const remark = named.line === undefined ? {}
-      : {remark: lookNear(`line ${named.line}, in ${first!.name}`)};
+      : {remark: lookNear(`line ${named.line}, in ${first.name}`)};
     return {...named, ...remark, otherPlaces: rivals.map(functionPlace)};
   }
   const ofLab = ran.filter(({file}) => inquiry.isOfLab(file));
   const isAloneInLab = ofLab.length === 1 && ofLab[0] === first;
   return {remark: isAloneInLab ? ALONE_IN_LAB : ONLY_A_GUESS, ...named};
+}
+
+/** The grader tries no edits, so it always needs the whole ranking. */
+async function rank(inquiry: Inquiry): Promise<RankedEvidence | undefined> {
+  const ofTold = inquiry.search.watchdog && await inquiry.gatherTold();
+  const tested = ofTold && findOnlyTested(ofTold);
+  const evidence = ofTold && tested ? await inquiry.withDirectFailures(ofTold)
+    : await inquiry.gatherEvidence();
+  if (evidence === undefined) return undefined;
+  const functions = evidence.functions.filter(known => !isEmptySetUp(known, inquiry));
+  const withCode = {...evidence, functions};
+  const ranking = tested === undefined ? rankSuspects(withCode) : startFromTest(tested, withCode);
+  return {evidence, withCode, ranking};
+}
+
+/** Lists the suspects for the report. An edit that switches a function off is no evidence. */
+function listInOrder(
+  repairs: readonly Repair[], {withCode: evidence, ranking}: RankedEvidence, inquiry: Inquiry,
+): readonly SourceFunction[] {
+  const {suspects, leaders} = ranking;
+  const telling = repairs.filter(({switchesOff}) => !switchesOff);
+  const skipped = repairs.flatMap(repair => repair.skipped);
+  const uncleared = listUncleared(leaders, inquiry, evidence);
+  const listed = [...new Set([
+    ...repairs.flatMap(repair => listAccusedSkipped(repair, evidence)),
+    ...telling.map(({suspect}) => suspect),
+    ...leaders.filter(leader => !skipped.includes(leader)).slice(0, 1),
+    ...repairs.map(({suspect}) => suspect),
+    ...skipped,
+    ...leaders,
+    ...suspects.filter(suspect => uncleared.includes(suspect)),
+    ...uncleared,
+  ])];
+  if (!isFlood(evidence.failing[0]!.parts)) return listed;
+  return withSendersFirst(listed, suspects, known => isPure(known, inquiry));
+}
+
+function isPure(known: SourceFunction, inquiry: Inquiry): boolean {
+  return [...withHelpers([known])].every(helper => {
+    const syntax = inquiry.parsed(helper.file).functionAt(helper);
+    return syntax !== undefined && onlyComputes(syntax);
+  });
 }
 
 function isEmptySetUp(known: SourceFunction, inquiry: Inquiry): boolean {
@@ -179,11 +231,6 @@ function listRequiredFailures(
 /** Finds the function that a failed direct test is about. Two classes may each have one. */
 function findTested(inquiry: Inquiry, {functions}: Evidence): readonly SourceFunction[] {
   return functions.filter(known => isTestOf(known, inquiry.problem[0]!) && inquiry.hasRun(known));
-}
-
-function isTestOf(known: SourceFunction, {directFailure}: Judged): boolean {
-  const label = directFailure?.functions?.[0];
-  return typeof label === 'string' && path.basename(label) === fullNameOf(known);
 }
 
 /**
@@ -274,10 +321,6 @@ function describeFunction(suspect: SourceFunction, repairs: readonly Repair[]): 
 
 function lookNear(place: string): string {
   return `Look near ${place}. A small change there fixed this problem in a trial run.`;
-}
-
-function fullNameOf({file, name}: SourceFunction): string {
-  return `${path.basename(file, '.ts')}.${name}`;
 }
 
 export function functionPlace({name, file, line}: SourceFunction): string {

@@ -32,9 +32,8 @@ export class Inquiry {
   readonly problem: readonly Judged[];
   readonly otherFailures: readonly Judged[];
   readonly passed: Judged[];
-  private failing: readonly WatchedFailure[] | undefined;
+  private told: readonly WatchedFailure[] | undefined;
   private statements: WhatRan['statements'] = [];
-  private functions: readonly SourceFunction[] | undefined;
   private ranInTold: readonly number[] | undefined;
   private filesOfLab: readonly string[] | undefined;
   private hasLooped = false;
@@ -67,37 +66,41 @@ export class Inquiry {
   }
 
   async filesThatRan(): Promise<ReadonlySet<string>> {
-    await this.repeatProblem();
+    await this.repeatTold();
     return new Set(this.ranInTold?.map(mark => this.statements[mark]?.file ?? ''));
   }
 
   async describeFailure(): Promise<LaterFailure> {
-    const [told] = await this.repeatProblem();
+    const [told] = await this.repeatTold();
     const functions = new Set(this.ranInTold?.map(mark => this.statements[mark]?.inside ?? ''));
     return {functions, isHarmless: told !== undefined && protectedBy(told.parts) === 'nothing'};
   }
 
+  /** Repeats only the told failure. Undefined if it does not come back. */
+  async gatherTold(): Promise<Evidence | undefined> {
+    const told = await this.repeatTold();
+    return told.length === 0 ? undefined : this.toEvidence(told);
+  }
+
   /** Undefined if the problem does not come back, so that what ran says nothing. */
   async gatherEvidence(): Promise<Evidence | undefined> {
-    const failing = await this.repeatProblem();
+    const failing = [
+      ...await this.repeatTold(),
+      ...await this.repeatFailures(this.listRepeatable().slice(1).filter(mayBeShort)),
+    ];
     if (failing.length === 0) return undefined;
-    const functions = await this.listFunctions();
-    const ofProblem: Evidence = {
-      functions, failing, otherFailing: [], passing: [], history: this.readHistory(),
-      isOfLab: file => this.isOfLab(file),
-    };
+    const ofProblem = this.toEvidence(failing);
     // A single suspect needs no ranking.
     if (listSuspects(ofProblem).length < 2) return ofProblem;
     const otherFailing = await this.repeatFailures(this.otherFailures.filter(mayBeShort));
     return {...ofProblem, otherFailing, passing: await this.repeatPassed()};
   }
 
-  /** Lists the student's functions in the files that the problem's failures have loaded. */
-  async listFunctions(): Promise<readonly SourceFunction[]> {
-    await this.repeatProblem();
-    this.functions ??= functionsOf(this.statements, file => this.helperFilesOf(file))
-      .filter(({file}) => this.pathOf(file) !== undefined);
-    return this.functions;
+  /** Adds the other direct tests that failed, because their functions are listed too. */
+  async withDirectFailures(ofTold: Evidence): Promise<Evidence> {
+    const direct = [...this.listRepeatable().slice(1), ...this.otherFailures]
+      .filter(test => test.directFailure !== undefined && mayBeShort(test));
+    return {...ofTold, otherFailing: await this.repeatFailures(direct)};
   }
 
   /** Whether a function ran in the told failure. */
@@ -132,6 +135,16 @@ export class Inquiry {
     return this.filesByName.get(shownAs)!;
   }
 
+  /** The functions are those of the files that the failures have loaded. */
+  private toEvidence(failing: readonly WatchedFailure[]): Evidence {
+    const functions = functionsOf(this.statements, file => this.helperFilesOf(file))
+      .filter(({file}) => this.pathOf(file) !== undefined);
+    return {
+      functions, failing, otherFailing: [], passing: [], history: this.readHistory(),
+      isOfLab: file => this.isOfLab(file),
+    };
+  }
+
   private readHistory(): WorkHistory | undefined {
     const {subject, search: {history}} = this;
     if (history === undefined) return undefined;
@@ -155,13 +168,14 @@ export class Inquiry {
     return sources.find(source => source.shownAs === shownAs)?.file;
   }
 
-  private async repeatProblem(): Promise<readonly WatchedFailure[]> {
-    const repeatable = this.problem.filter(({events = 0}) => events <= LONG_EVENTS);
-    this.failing ??= [
-      ...await this.repeatFailures(repeatable.slice(0, 1), LONG_EVENTS),
-      ...await this.repeatFailures(repeatable.slice(1).filter(mayBeShort)),
-    ];
-    return this.failing;
+  private listRepeatable(): readonly Judged[] {
+    return this.problem.filter(({events = 0}) => events <= LONG_EVENTS);
+  }
+
+  /** Empty if the failure does not come back. */
+  private async repeatTold(): Promise<readonly WatchedFailure[]> {
+    this.told ??= await this.repeatFailures(this.listRepeatable().slice(0, 1), LONG_EVENTS);
+    return this.told;
   }
 
   private async repeatFailures(

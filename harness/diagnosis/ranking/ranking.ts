@@ -18,7 +18,7 @@ export interface Ranking {
   readonly suspects: readonly SourceFunction[];
   /** The first suspect and its close rivals. Empty if the evidence points nowhere. */
   readonly leaders: readonly SourceFunction[];
-  /** True if the only leader threw, or did not end. */
+  /** True if the first suspect threw or did not end, and no rival is worth an edit. */
   readonly hasThrown: boolean;
 }
 
@@ -64,7 +64,7 @@ function narrow(
   return kept.length > 0 ? kept : scores;
 }
 
-function isSettled(suspect: SourceFunction, {history}: Evidence): boolean {
+export function isSettled(suspect: SourceFunction, {history}: Evidence): boolean {
   return history !== undefined && history.isUnchanged(suspect) && !history.isOfStep(suspect);
 }
 

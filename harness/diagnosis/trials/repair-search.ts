@@ -8,6 +8,7 @@
 import {mayBeShort} from '../../scenario/bounded-runs';
 import type {Judged} from '../../scenario/diagnosis';
 import {RerunBudget} from '../../scenario/rerun-budget';
+import {withHelpers} from '../ranking/evidence';
 import type {SourceFunction} from '../ranking/functions';
 import type {Inquiry} from '../ranking/inquiry';
 import {AvoidanceCheck} from './avoidance';
@@ -27,13 +28,19 @@ export interface Repair extends Candidate {
   readonly repaired: readonly Judged[];
   /** True if every short test that had failed is seen to pass with this edit. */
   readonly curesAll: boolean;
+  /** The suspects that ran in the failed test, and that this edit keeps from running there. */
+  readonly skipped: readonly SourceFunction[];
+  /** True if one of them runs in no other test either. */
+  readonly switchesOff: boolean;
 }
 
 interface Demands {
   /** Lists the failures of other problems that an edit of a function must fix too. */
   readonly listRequired: (suspect: SourceFunction) => readonly Judged[];
   /** The functions that must still run after an edit. */
-  readonly tested?: readonly SourceFunction[];
+  readonly tested: readonly SourceFunction[];
+  /** The functions that may have the mistake, so that an edit could go round it. */
+  readonly skippable: readonly SourceFunction[];
 }
 
 /** Compiling an edit and running it cold costs about as much as this many events. */
@@ -45,16 +52,17 @@ const REPAIRS_MAX = 2;
 
 /** The search ends at the second function that has a repair which cures all. */
 export async function findRepairs(
-  suspects: readonly SourceFunction[], inquiry: Inquiry, {listRequired, tested = []}: Demands,
+  suspects: readonly SourceFunction[], inquiry: Inquiry, demands: Demands,
 ): Promise<readonly Repair[]> {
+  const {listRequired, tested, skippable} = demands;
   const {watchdog, budget: whole = new RerunBudget()} = inquiry.search;
   if (watchdog === undefined) return [];
-  await inquiry.addUnselected();
   const budget = whole.share(EVENTS_MAX);
   const runs = new TrialRuns(inquiry.subject, watchdog, budget);
-  const tests = new TrialTests([...inquiry.problem, ...inquiry.passed], runs);
+  const tests = new TrialTests(inquiry.problem, runs);
   const others = inquiry.otherFailures.filter(mayBeShort);
-  const avoidance = new AvoidanceCheck(tested, inquiry.subject, watchdog, budget);
+  const watched = [...new Set([...tested, ...skippable])];
+  const avoidance = new AvoidanceCheck(watched, inquiry.subject, watchdog, budget);
   const repairs: Repair[] = [];
   try {
     for await (const {suspect, edit} of listCandidates(suspects, inquiry, tests)) {
@@ -65,17 +73,33 @@ export async function findRepairs(
       budget.charge(EVENTS_PER_EDIT);
       const edited = inquiry.parsed(suspect.file).edited(edit);
       if (!await tests.removesProblem(edited)) continue;
-      if (await avoidance.avoids(tests.shortestFailure!, edited, suspect.file)) continue;
+      const idle = await avoidance.listSkipped(tests.shortestFailure!, edited, suspect.file);
+      if (idle.some(known => tested.includes(known))) continue;
       const effect = await tryOnOthers(others, listRequired(suspect), tests);
       if (effect === undefined) continue;
       if (!effect.curesAll && !addsLine({suspect, edit}, repairs)) continue;
-      if (await tests.breaksNothing()) repairs.push({suspect, edit, ...effect});
+      // Most searches never get this far, and so need no further tests.
+      await inquiry.addUnselected();
+      const sample = tests.sampleOf(inquiry.passed);
+      if (!await tests.breaksNothing(sample)) continue;
+      const skipped = withoutReplaced(idle, {suspect, edit}, inquiry);
+      const switchesOff = await avoidance.switchesOff(skipped, sample);
+      repairs.push({suspect, edit, ...effect, skipped, switchesOff});
     }
     return repairs;
   } finally {
     await runs.close();
     await avoidance.close();
   }
+}
+
+/** An edit that reads another getter changes a value, and no condition. */
+function withoutReplaced(
+  idle: readonly SourceFunction[], {suspect, edit}: Candidate, inquiry: Inquiry,
+): readonly SourceFunction[] {
+  const oldText = inquiry.parsed(suspect.file).source({start: edit.at, end: edit.until ?? edit.at});
+  const replaced = withHelpers(idle.filter(({name}) => name === oldText));
+  return idle.filter(known => !replaced.has(known));
 }
 
 /** Whether an edit is in a new line of a function that has too few repairs to end its search. */

@@ -34,15 +34,17 @@ const RANDOM_EVENTS_MAX = 3_000;
 
 export class TrialTests {
   private failing: readonly TrialTest[];
-  private readonly passing: readonly TrialTest[];
   /** The tests that have refused an edit, the latest first. */
   private refusers: readonly TrialTest[] = [];
 
-  constructor(all: readonly Judged[], private readonly runs: TrialRuns) {
-    const judged = all.filter(mayBeShort);
-    const failed = shortestFailures(all);
-    this.failing = failed.slice(0, FAILURES_MAX).map(trialOfFailure);
-    this.passing = [...otherSample(judged, failed), ...longSample(all)];
+  constructor(private readonly problem: readonly Judged[], private readonly runs: TrialRuns) {
+    this.failing = shortestFailures(problem).slice(0, FAILURES_MAX).map(trialOfFailure);
+  }
+
+  /** Chooses the tests that an edit must not break. The short ones are first. */
+  sampleOf(passed: readonly Judged[]): readonly TrialTest[] {
+    const all = [...this.problem, ...passed];
+    return [...otherSample(all.filter(mayBeShort), shortestFailures(all)), ...longSample(all)];
   }
 
   get shortestFailure(): TrialTest | undefined {
@@ -78,8 +80,8 @@ export class TrialTests {
   }
 
   /** Tries the loaded edit on the sample of other tests. */
-  breaksNothing(): Promise<boolean> {
-    return this.noneFails(new Set(this.passing));
+  breaksNothing(sample: readonly TrialTest[]): Promise<boolean> {
+    return this.noneFails(new Set(sample));
   }
 
   /**

@@ -14,10 +14,11 @@ import {runUnselectedDirectTests} from '../../../harness/runner/unselected-direc
 import {isTableOrStory} from '../../../harness/scenario/bounded-runs';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {judgedAs} from '../../../harness/scenario/diagnosis';
-import type {FixFirst, FunctionToFix} from '../../../harness/scenario/diagnosis';
+import type {FixFirst, FixFirstSearch, FunctionToFix} from '../../../harness/scenario/diagnosis';
 import {findNamed} from '../../../harness/scenario/labs';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';
+import {RerunBudget} from '../../../harness/scenario/rerun-budget';
 import {resultOf} from '../../../harness/scenario/results';
 import {copyOf, edit, flotilla} from '../cli/run-flotilla';
 import type {Freedom} from '../freedoms/freedom';
@@ -30,6 +31,7 @@ interface Draft {
   /** The default is the lab's direct tests. */
   readonly selects?: (test: ScenarioDefinition) => boolean;
   readonly isSelection?: boolean;
+  readonly search?: Partial<FixFirstSearch>;
 }
 
 const KEEPS_LEADER = ['state.leaderId = null;', ''] as const;
@@ -41,7 +43,8 @@ function isDirect({options}: ScenarioDefinition): boolean {
 }
 
 async function diagnose(
-  {lab, edits, selects = isDirect, isSelection = false}: Draft, question: typeof findFixFirst,
+  {lab, edits, selects = isDirect, isSelection = false, search}: Draft,
+  question: typeof findFixFirst,
 ): Promise<FixFirst | undefined> {
   const id = JSON.stringify(edits);
   const subject = layOver({id, change: id, edits});
@@ -56,7 +59,8 @@ async function diagnose(
     const [worst] = findProblems([...testsByResult.keys()]);
     const problem = worst!.failures.map(result => testsByResult.get(result)!);
     const judged = [...testsByResult].map(([{shown}, test]) => judgedAs(test, shown));
-    return await question(judged, subject, {host, plainHost, watchdog, problem, isSelection});
+    return await question(judged, subject,
+      {host, plainHost, watchdog, problem, isSelection, ...search});
   } finally {
     await Promise.all([plainHost.close(), host.close(), watchdog?.stop()]);
   }
@@ -66,6 +70,78 @@ async function blame(draft: Draft): Promise<FunctionToFix & {readonly name: stri
   const found = await diagnose(draft, functionToFix) as FunctionToFix;
   return {...found, name: found.place.split(' ')[0]!};
 }
+
+function listNames({place, otherPlaces = []}: FunctionToFix): readonly string[] {
+  return [place, ...otherPlaces].map(suspect => suspect.split(' ')[0]!);
+}
+
+describe('a direct test of one function', () => {
+  it('names that function without the runs that the grader\'s ranking needs', async () => {
+    const wrong = ['lastLogTerm: log.lastTerm', 'lastLogTerm: log.entryAt(1)?.term ?? 0'] as const;
+    const draft = {lab: '7b', edits: {'election.ts': [wrong]}, isSelection: true};
+    const [atHome, inGrader] = [new RerunBudget(), new RerunBudget()];
+    const found = await blame({...draft, search: {budget: atHome}});
+    await blame({...draft, search: {budget: inGrader, watchdog: undefined}});
+
+    expect([found.name, found.isUnsure]).to.deep.equal(['requestVoteFor', true]);
+    expect(atHome.spent).to.be.below(inGrader.spent / 2);
+  });
+});
+
+describe('an edit that keeps a function from running', () => {
+  const FORGETS_SYNC = {
+    lab: '7a', edits: {'persistence.ts': [[
+      'send(message));\n    this.appendChanges(changes);',
+      'send(message));\n    if (changes.log) this.disk.append(changes.log as LogRecord & Json);',
+    ]]},
+  } as const;
+
+  it('lists the function and the condition, without proof or a line', async () => {
+    const found = await blame(FORGETS_SYNC);
+
+    expect(listNames(found).slice(0, 3))
+      .to.deep.equal(['answer', 'areOwnEntries', 'saveWhileTheyTravel']);
+    expect([found.isUnsure, found.line]).to.deep.equal([true, undefined]);
+  });
+
+  it('puts the function first if the student has changed it', async () => {
+    const unchanged = new Set(['persistence.ts answer', 'persistence.ts areOwnEntries']);
+    const found = await blame({...FORGETS_SYNC, search: {history: {unchanged, ofStep: new Set()}}});
+
+    expect(found.name).to.equal('saveWhileTheyTravel');
+    expect(listNames(found)).to.include('areOwnEntries');
+  });
+
+  it('leads to a wrong majority in a helper, although becomeLeader is new too', async () => {
+    const history = {unchanged: new Set<string>(), ofStep: new Set<string>()};
+    const found = await blame({lab: '5', search: {history}, edits: {'election.ts': [
+      ['state.votesGranted.size > server.servers.length / 2) becomeLeader(server);\n}',
+        'hasWon(server)) becomeLeader(server);\n}\n\nfunction hasWon(server: RaftServer) {\n' +
+        '  return server.state.votesGranted.size >= server.servers.length / 2;\n}'],
+    ]}});
+
+    expect([found.name, found.isUnsure]).to.deep.equal(['hasWon', true]);
+    expect(found.remark).to.include(`Look near line ${found.line}, in hasWon.`);
+    expect(listNames(found)).to.include('becomeLeader');
+  });
+});
+
+describe('a flood', () => {
+  it('is blamed on the sender before the pure helpers that it asks', async () => {
+    const unchanged = new Set(['resultsReceived', 'sendTo', 'onHeartbeat', 'leadershipBegan']
+      .map(name => `timing.ts ${name}`));
+    const found = await blame({
+      lab: '6', search: {history: {unchanged, ofStep: new Set(['timing.ts isWaitingFor'])}},
+      selects: ({title}) => title.startsWith('leadershipBegan sends AppendEntries'),
+      edits: {'timing.ts': [['hasMore && !this.isWaitingFor(from)) this.sendTo(from);',
+        '!this.isWaitingFor(from)) for (const other of this.followers) this.sendTo(other);']]},
+    });
+    const names = listNames(found);
+
+    expect(names).to.include('isWaitingFor');
+    expect(names.slice(0, names.indexOf('isWaitingFor'))).to.include('resultsReceived');
+  });
+});
 
 describe('the failure of a direct test', () => {
   it('is proof if it ran only one function', async () => {
@@ -208,12 +284,18 @@ describe('a mistake in a helper of the tested code', () => {
   const LACKS_STORE = ['this.values.set(key, value);', ''] as const;
   const isOfStore = (test: ScenarioDefinition): boolean =>
     isDirect(test) && test.title.includes('KvStore');
-  const listNames = ({place, otherPlaces = []}: FunctionToFix): readonly string[] =>
-    [place, ...otherPlaces].map(suspect => suspect.split(' ')[0]!);
 
-  it('makes it the first suspect if only failures took one of its branches', async () => {
+  it('lists it right after the tested function', async () => {
     const edits = {'kv-store.ts': [LACKS_STORE]};
     const found = await blame({lab: '7c', edits, selects: isOfStore});
+
+    expect(listNames(found).slice(0, 2)).to.deep.equal(['apply', 'perform']);
+  });
+
+  it('is first for the grader if only failures took one of its branches', async () => {
+    const edits = {'kv-store.ts': [LACKS_STORE]};
+    const search = {watchdog: undefined};
+    const found = await blame({lab: '7c', edits, selects: isOfStore, search});
 
     expect(listNames(found)).to.include('apply');
     expect([found.name, found.isUnsure, found.line]).to.deep.equal(['perform', true, undefined]);
@@ -259,7 +341,7 @@ describe('a mistake in a helper of the tested code', () => {
       selects: ({name}) => name === 'basic',
     });
 
-    expect(found.name).to.equal('perform');
+    expect(listNames(found).slice(0, 2)).to.deep.equal(['apply', 'perform']);
     expect(found.remark).to.include('fails too: npx flotilla test');
   });
 });
