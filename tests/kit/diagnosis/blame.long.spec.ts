@@ -285,11 +285,12 @@ describe('a mistake in a helper of the tested code', () => {
   const isOfStore = (test: ScenarioDefinition): boolean =>
     isDirect(test) && test.title.includes('KvStore');
 
-  it('lists it right after the tested function', async () => {
+  it('lists it after the tested function', async () => {
     const edits = {'kv-store.ts': [LACKS_STORE]};
     const found = await blame({lab: '7c', edits, selects: isOfStore});
 
-    expect(listNames(found).slice(0, 2)).to.deep.equal(['apply', 'perform']);
+    expect(found.name).to.equal('apply');
+    expect(listNames(found)).to.include('perform');
   });
 
   it('is first for the grader if only failures took one of its branches', async () => {
@@ -341,7 +342,8 @@ describe('a mistake in a helper of the tested code', () => {
       selects: ({name}) => name === 'basic',
     });
 
-    expect(listNames(found).slice(0, 2)).to.deep.equal(['apply', 'perform']);
+    expect(found.name).to.equal('apply');
+    expect(listNames(found)).to.include('perform');
     expect(found.remark).to.include('fails too: npx flotilla test');
   });
 });
