@@ -37,6 +37,15 @@ const OPTIONS = {
   minifyWhitespace: true,
 } as const satisfies esbuild.BuildOptions;
 
+/** No failure shows the names inside the parser, so they can be short. */
+const MINIFIED_PARSER: esbuild.Plugin = {
+  name: 'minified parser',
+  setup: build => build.onLoad({filter: /[\\/]acorn\.mjs$/}, async ({path: file}) => {
+    const {code} = await esbuild.transform(fs.readFileSync(file), {minify: true, format: 'esm'});
+    return {contents: code};
+  }),
+};
+
 export interface Bundle {
   readonly script: string;
   /** The absolute paths of the bundled files. */
@@ -95,10 +104,10 @@ async function bundleText(
   const {metafile, outputFiles} = await esbuild.build({
     ...OPTIONS,
     stdin: {contents, resolveDir: __dirname},
-    plugins: [fromCopy(copy)],
+    plugins: [fromCopy(copy), MINIFIED_PARSER],
     external: [...plan.unusedPackages],
     minifyIdentifiers: !plan.keepsNames,
-    minifySyntax: !plan.keepsNames,
+    minifySyntax: true,
     ...options,
   });
   const bundled = Object.keys(metafile.inputs).map(file => path.resolve(root, file));

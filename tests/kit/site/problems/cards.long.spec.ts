@@ -51,6 +51,7 @@ describe('the result of a run on the site', () => {
     shared.host?.close();
   });
 
+  describe('during the search', () => testSearch(shared));
   describe('for a failure', () => testFailure(shared));
   describe('in each view', () => testAccessibility(shared));
   describe('for other runs', () => testOtherRuns(shared));
@@ -61,7 +62,7 @@ describe('the result of a run on the site', () => {
   describe('in lab 5', () => testElection(shared));
 });
 
-function testFailure(shared: Shared): void {
+function testSearch(shared: Shared): void {
   it('has the claim before the suspect', async () => {
     const {page} = shared.student;
     await shared.student.sees('#problem-tab', 'Problem 1 of 1');
@@ -77,7 +78,9 @@ function testFailure(shared: Shared): void {
     await shared.student.sees('#problem-tab', 'Problem 1 of 1');
     expect(early).to.include(await page.textContent('#card h2'));
   });
+}
 
+function testFailure(shared: Shared): void {
   it('has the claim, the hint, the place and the picture in sight', async () => {
     const {student} = shared;
     await student.sees('#problem-tab', 'Problem 1 of 1');
@@ -244,7 +247,7 @@ function testLog(shared: Shared): void {
     const {student, student: {page}} = shared;
     await student.openLab('lab-1/2');
     await student.paste(mutated('log.ts', '?? this.lastIncludedTerm', '?? -1'));
-    await student.sees('#problem-tab', 'Problem 1');
+    await student.sees('#problem-tab', 'Problem 1 of');
     expect(await page.isVisible('#picture')).to.equal(false);
     expect(await page.isVisible('#evidence dl')).to.equal(true);
     await student.press('See it yourself');
