@@ -30,7 +30,9 @@ import type {SourceFunction} from './ranking/functions';
 import {Inquiry} from './ranking/inquiry';
 import {rankSuspects} from './ranking/ranking';
 import type {Ranking} from './ranking/ranking';
-import {findOnlyTested, fullNameOf, isTestOf, startFromTest} from './ranking/tested-function';
+import {
+  findOnlyTested, fullNameOf, isTestOf, startFromTest,
+} from './ranking/function-under-test';
 import {listTestedFunctions} from './trials/avoidance';
 import {listAccusedSkipped} from './trials/bypasses';
 import {findRepairs} from './trials/repair-search';
