@@ -3,7 +3,7 @@
  *
  * Load it with `--require`.
  */
-import type {Context, RootHookObject, Suite} from 'mocha';
+import type {Runner, Suite} from 'mocha';
 import fs from 'node:fs';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Watchdog} from '../../../harness/host/watchdog';
@@ -14,12 +14,11 @@ registry.options = {
   subject: findSubject(), host: new InProcessHost({watchdog: Watchdog.start()}), seeds: [1],
 };
 
-export const mochaHooks: RootHookObject = {
-  beforeAll(this: Context): void {
-    const files = JSON.parse(fs.readFileSync('sample.json', 'utf8')) as string[];
-    keepFirstTests(this.runnable().parent!, new Set(files));
-  },
-};
+/** The choice is made before the run starts, because a run fails if a hook drops chosen tests. */
+export function mochaGlobalSetup(this: Runner): void {
+  const files = JSON.parse(fs.readFileSync('sample.json', 'utf8')) as string[];
+  keepFirstTests(this.suite, new Set(files));
+}
 
 function keepFirstTests(suite: Suite, waitingFiles: Set<string | undefined>): void {
   suite.tests = suite.tests.filter(({file}) => waitingFiles.delete(file));

@@ -117,8 +117,16 @@ describe('a mistake in a student\'s own scenario', () => {
     expect(stdout).to.include('never settles').and.include(`${mistakes.length} failing`);
   });
 
-  it('ends the run in one line if nothing awaits it', () => {
-    const {code, err} = runOwn(['void Promise.reject(new Error("no")); await cluster.now()']);
+  it('fails its own test if nothing awaits it', () => {
+    const {code, out} = runOwn(['void Promise.reject(new Error("no")); await cluster.now()']);
+
+    expect(out).to.include('own.spec.ts:3').and.include('0 passed, 1 failed');
+    expect(code).to.equal(1);
+  });
+
+  it('ends the run in one line if it is thrown outside every promise', () => {
+    const body = 'process.nextTick(() => { throw new Error("no"); }); await cluster.now()';
+    const {code, err} = runOwn([body]);
 
     expect(err).to.equal('flotilla: an error escaped from your own tests: Error: no\n');
     expect(code).to.equal(1);

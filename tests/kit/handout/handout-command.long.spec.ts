@@ -100,7 +100,7 @@ describe('a copy from npm run handout', () => {
     const [labs, points] = bySize<[string[], number]>(
       {usual: [['election'], 20], full: [['log', 'election'], 28]});
     expect(inCopy(clone, ['test', ...labs, ...seeds]).out)
-      .to.include(`${points} of ${points} points`).and.match(/, 0 failed\n$/);
+      .to.include(`${points} of ${points} points`).and.match(/, 0 failed, \d skipped\n$/);
     expect(inCopy(clone, ['grade']).err).to.match(/unknown command 'grade'/);
     const asked = [['test', 'commit'], ['test', 'log', '4-commit'], ['test', 'terms'],
       ['coverage', '7b'], ['test', 'snapshots'], ['replay', '6-timer-1-s1-v0.2.0'],
