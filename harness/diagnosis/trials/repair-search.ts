@@ -82,7 +82,10 @@ export async function findRepairs(
       await inquiry.addUnselected();
       const sample = tests.sampleOf(inquiry.passed);
       if (!await tests.breaksNothing(sample)) continue;
-      const skipped = withoutReplaced(idle, {suspect, edit}, inquiry);
+      const replaced = listReplaced(idle, {suspect, edit}, inquiry);
+      // Reading another getter changes only a value, unless the old getter is then left unused.
+      const exempt = withHelpers(await avoidance.switchesOff(replaced, sample) ? [] : replaced);
+      const skipped = idle.filter(known => !exempt.has(known));
       const switchesOff = await avoidance.switchesOff(skipped, sample);
       repairs.push({suspect, edit, ...effect, skipped, switchesOff});
     }
@@ -93,13 +96,12 @@ export async function findRepairs(
   }
 }
 
-/** An edit that reads another getter changes a value, and no condition. */
-function withoutReplaced(
+/** Lists the getters whose name an edit replaces. */
+function listReplaced(
   idle: readonly SourceFunction[], {suspect, edit}: Candidate, inquiry: Inquiry,
 ): readonly SourceFunction[] {
   const oldText = inquiry.parsed(suspect.file).source({start: edit.at, end: edit.until ?? edit.at});
-  const replaced = withHelpers(idle.filter(({name}) => name === oldText));
-  return idle.filter(known => !replaced.has(known));
+  return idle.filter(({name}) => name === oldText);
 }
 
 /** Whether an edit is in a new line of a function that has too few repairs to end its search. */

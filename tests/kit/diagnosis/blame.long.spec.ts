@@ -112,6 +112,18 @@ describe('an edit that keeps a function from running', () => {
     expect(listNames(found)).to.include('areOwnEntries');
   });
 
+  it('is no proof if it reads another getter, and so leaves the wrong one unused', async () => {
+    const found = await blame({lab: '7a', edits: {'persistence.ts': [[
+      'return {currentTerm, votedFor};\n  }',
+      'return {currentTerm: this.savedTerm, votedFor};\n  }\n\n' +
+        '  get term() { return this.server.state.currentTerm; }\n\n' +
+        '  get savedTerm() { return Math.min(this.term, 1); }',
+    ]]}});
+
+    expect([found.isUnsure, found.line]).to.deep.equal([true, undefined]);
+    expect(listNames(found).slice(0, 3)).to.include.members(['vote', 'savedTerm']);
+  });
+
   it('leads to a wrong majority in a helper, although becomeLeader is new too', async () => {
     const history = {unchanged: new Set<string>(), ofStep: new Set<string>()};
     const found = await blame({lab: '5', search: {history}, edits: {'election.ts': [
