@@ -44,6 +44,8 @@ const GROWTH_ORDER: readonly SectionName[] = [
 
 interface ScreenLayout {
   readonly rowsMax: number;
+  /** The terminal's width, if the rows are counted for it. */
+  readonly columns?: number | undefined;
   readonly typeErrorsAbove: number;
 }
 
@@ -53,8 +55,9 @@ export interface LastScreen {
 }
 
 export function layOutLastScreen(
-  explained: ExplainedProblems, options: ProblemOptions, {rowsMax, typeErrorsAbove}: ScreenLayout,
+  explained: ExplainedProblems, options: ProblemOptions, layout: ScreenLayout,
 ): LastScreen {
+  const {typeErrorsAbove} = layout;
   const {result, look} = chooseToldRun(explained, options);
   const writer = new FailureWriter(result, result.shown.failure!, look);
   const title = indent(wrap(tidy(`${result.section}  ${result.title}:`, options), WIDTH - 2));
@@ -70,7 +73,7 @@ export function layOutLastScreen(
     suspects: suspectForms(explained, options) ?? indentForms([writer.places(1), writer.places(3)]),
     next: [explained.isSearching === true ? indent(replay) : nextCommandLines(explained, options)],
   };
-  const shown = growSections(sections, rowsMax);
+  const shown = growSections(sections, layout);
   const leftOut = READING_ORDER.flatMap(name => {
     const whole = sections[name].at(-1)!;
     const isDispensable = name === 'gap' || name === 'steps' && look.story === undefined;
@@ -89,7 +92,10 @@ export function layOutLastScreen(
   };
 }
 
-function growSections(sections: Sections, rowsMax: number): ReadonlyMap<SectionName, Lines> {
+function growSections(
+  sections: Sections, {rowsMax, columns = WIDTH}: ScreenLayout,
+): ReadonlyMap<SectionName, Lines> {
+  const rowsOf = (lines: Lines): number => countRows(lines, Math.min(columns, WIDTH));
   const shown = new Map(READING_ORDER.map(name => [name, sections[name][0]!]));
   const turnsByName = new Map<SectionName, number>();
   for (const name of GROWTH_ORDER) {
@@ -97,8 +103,8 @@ function growSections(sections: Sections, rowsMax: number): ReadonlyMap<SectionN
     turnsByName.set(name, turn);
     const longer = sections[name][turn];
     if (longer === undefined) continue;
-    const otherRows = countRows([...shown.values()].flat()) - countRows(shown.get(name)!);
-    if (otherRows + countRows(longer) <= rowsMax) shown.set(name, longer);
+    const otherRows = rowsOf([...shown.values()].flat()) - rowsOf(shown.get(name)!);
+    if (otherRows + rowsOf(longer) <= rowsMax) shown.set(name, longer);
   }
   return shown;
 }

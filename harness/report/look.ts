@@ -50,3 +50,8 @@ export function visibleWidth(line: string): number {
 export function countRows(lines: readonly string[], columns = 100): number {
   return lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(visibleWidth(line) / columns)), 0);
 }
+
+/** Erases row by row, because tmux copies a screen that is cleared at once to its history. */
+export function writeErasure(lines: readonly string[], columns?: number): string {
+  return `\r\u001b[2K${'\u001b[A\u001b[2K'.repeat(countRows(lines, columns))}`;
+}

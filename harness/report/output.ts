@@ -11,7 +11,7 @@ import type {ScenarioResult} from '../scenario/outcome';
 import {progress} from '../system/progress';
 import {toAscii} from '../world/text-layout';
 import type {Trace} from '../world/trace';
-import {chooseLook, countRows} from './look';
+import {chooseLook, writeErasure} from './look';
 import type {Look} from './look';
 import type {TracePageOptions} from './trace-picture';
 
@@ -62,8 +62,7 @@ function eraseLines(lines: readonly string[]): void {
   const {isInForeground} = require('../system/foreground') as typeof import('../system/foreground');
   // Below a background job's lines, the terminal shows the work of others.
   if (!output.isTerminal() || process.env['TERM'] === 'dumb' || !isInForeground()) return;
-  const rows = countRows(lines, output.size()?.columns);
-  output.print(`\r\u001b[${rows}A\u001b[J`);
+  output.print(writeErasure(lines, output.size()?.columns));
 }
 
 export function traceFilesIn(folder: string, shownAs: string): TraceFiles {

@@ -151,7 +151,7 @@ export function previewLines(
   const {layOutLastScreen} = require('./last-screen') as typeof import('./last-screen');
   const {quotingLooks} = require('./report-quotes') as typeof import('./report-quotes');
   const [look] = quotingLooks({...explained, typeErrors: []}, options);
-  const layout = {rowsMax: rowsMax - 1, typeErrorsAbove: 0};
+  const layout = {rowsMax: rowsMax - 1, columns: options.size?.columns, typeErrorsAbove: 0};
   return spaced([layOutLastScreen(explained, {...options, ...look}, layout).screen]);
 }
 

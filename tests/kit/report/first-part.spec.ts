@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import {LabReport} from '../../../harness/report/lab-report';
 import type {LabReportOptions} from '../../../harness/report/lab-report';
-import {PLAIN, countRows} from '../../../harness/report/look';
+import {PLAIN, countRows, writeErasure} from '../../../harness/report/look';
 import type {ExplainedProblems} from '../../../harness/report/problem-lines';
 import {findProblems} from '../../../harness/report/problems';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
@@ -83,6 +83,19 @@ describe('the first part of a report', () => {
     const {first} = printInParts([safetyStory()], {}, {...SCREEN, size: {columns: 100, rows: 14}});
     const [, , ...preview] = first.split('\n');
     expect(countRows(preview)).to.be.below(14);
+  });
+
+  it('fits a narrow terminal, so that the claim stays on the screen', () => {
+    for (const columns of [60, 70, 80]) {
+      const {first} = printInParts([safetyStory()], {}, {...SCREEN, size: {columns, rows: 24}});
+      const preview = first.slice(first.indexOf('\nProblem 1')).split('\n');
+      expect(countRows(preview, columns), `${columns} columns`).to.be.below(24);
+    }
+  });
+
+  it('is erased row by row, so that no copy stays in a terminal\'s history', () => {
+    const rowAbove = '\u001b[A\u001b[2K';
+    expect(writeErasure(['', 'x'.repeat(61)], 60)).to.equal(`\r\u001b[2K${rowAbove.repeat(3)}`);
   });
 
   it('is one card without a suspect on the site', () => {
