@@ -12,7 +12,6 @@ import path from 'node:path';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
 import {measureFlotilla} from '../../../../harness/tools/slowest/process-cost';
-import type {ProcessCost} from '../../../../harness/tools/slowest/process-cost';
 import {codeAtLine, draftText, functionAtLine, writeDraft} from './drafts-mistakes';
 import type {Mistake} from './drafts-mistakes';
 import type {Draft} from './drafts-sample';
@@ -30,9 +29,10 @@ interface NamedCode {
   readonly linesNamed: number;
 }
 
-/** A run without a problem has neither. */
 interface Waits {
-  readonly secondsOfTests?: number | undefined;
+  /** This is the time of a second run, whose reporter explains nothing. */
+  readonly secondsOfTests?: number;
+  /** A run without a problem has none. */
   readonly secondsToExplanation?: number | undefined;
 }
 
@@ -92,14 +92,6 @@ export function measureNamedCode(report: string, {step, mistakes}: Omit<Draft, '
   return {mistakesInside: found.length, linesNamed: lines.size};
 }
 
-/** The tests have ended with the last line of a test before the first problem. */
-export function measureWaits(pieces: ProcessCost['pieces']): Waits {
-  const explanation = pieces.findIndex(({text}) => /^Problem 1 /m.test(text));
-  const lastTest = pieces.slice(0, explanation + 1)
-    .findLast(({text}) => /^ *(ok|FAIL) /m.test(text));
-  return {secondsOfTests: lastTest?.seconds, secondsToExplanation: pieces[explanation]?.seconds};
-}
-
 /** A student's folder, with the progress that a checkout keeps for it. */
 class Student {
   private readonly folder = path.join(makeTemporaryFolder('flotilla-drafts-'), 'mine');
@@ -112,13 +104,14 @@ class Student {
     assert.equal(path.basename(path.dirname(this.progressFolder)), 'progress');
   }
 
-  async test(step: string, mistakes: readonly Mistake[]) {
+  async test(step: string, mistakes: readonly Mistake[], options: readonly string[] = []) {
     const {lab, number} = splitStep(step);
     writeDraft(this.folder, step, mistakes);
     const words = ['test', lab, '--step', number, '--plain', '--subject', this.folder];
     const {exitCode, seconds, output, pieces} =
-      await measureFlotilla(words, SEMI_SPACE_MB, this.checkout);
-    return {exitCode, seconds, report: output.toString(), waits: measureWaits(pieces)};
+      await measureFlotilla([...words, ...options], SEMI_SPACE_MB, this.checkout);
+    const secondsToExplanation = pieces.find(({text}) => /^Problem 1 /m.test(text))?.seconds;
+    return {exitCode, seconds, secondsToExplanation, report: output.toString()};
   }
 
   saveHistory(): History {
@@ -144,9 +137,11 @@ class Student {
 async function runDraft(student: Student, draft: Draft, history: History): Promise<DraftResult> {
   const {name, step, mistakes} = draft;
   student.restoreHistory(history);
-  const {exitCode, seconds, report, waits} = await student.test(step, mistakes);
+  const {exitCode, seconds, secondsToExplanation, report} = await student.test(step, mistakes);
+  student.restoreHistory(history);
+  const {seconds: secondsOfTests} = await student.test(step, mistakes, ['--reporter', 'dot']);
   return {
-    name, step, exitCode, seconds, report, ...waits,
+    name, step, exitCode, seconds, report, secondsOfTests, secondsToExplanation,
     mistakes: mistakes.map(mistake => mistake.name),
     hasFailed: /^(FAIL|Problem 1) /m.test(report),
     ...judgeAdvice(report, draft),

@@ -15,7 +15,7 @@ import {Baseline} from '../baselines/baseline';
 import type {CaseResult, ResultsByCase} from '../baselines/baseline';
 import {comparisonLines, countLines, figureLines, isFixFirstReliable} from './drafts-figures';
 import {draftText, listMistakes} from './drafts-mistakes';
-import {judgeAdvice, measureDrafts, measureNamedCode, measureWaits} from './drafts-run';
+import {judgeAdvice, measureDrafts, measureNamedCode} from './drafts-run';
 import type {DraftResult, Measurement} from './drafts-run';
 import {sampleDrafts, spreadOverSteps} from './drafts-sample';
 import type {Draft} from './drafts-sample';
@@ -109,12 +109,6 @@ describe('a draft of one step', () => {
     expect(ofNone).to.equal(0);
   });
 
-  it('is timed until its last test, and until its first problem', () => {
-    const texts = ['    ok a\n', 'FAIL b\n', '\nProblem 1 (lab 5)\n', 'FAIL again\n'];
-    expect(measureWaits(texts.map((text, seconds) => ({text, seconds}))))
-      .to.deep.equal({secondsOfTests: 1, secondsToExplanation: 2});
-  });
-
   it('is left out of a comparison, and listed, if it fails in only one checkout', () => {
     const measured = (checkout: string, hasFailed: boolean): Measurement =>
       ({checkout, reportsByFailedStep: {}, results: [RIGHT, {...RIGHT, name: 'b', hasFailed}]});
@@ -137,6 +131,7 @@ describe('a draft of one step', () => {
     expect(reportsByFailedStep).to.deep.equal({});
     expect(result, result.report).to.include({hasFailed: true, isRight: true});
     expect(countLines(result), result.report).to.be.at.most(LINES_MAX);
+    expect(result.secondsToExplanation).to.be.within(0, result.seconds);
   });
 
   if (HAS_BASELINES) {
