@@ -14,6 +14,8 @@ import {registry} from '../../../harness/scenario/registry';
 import {shippedLabs} from '../shipped-labs';
 
 const COURSE = choose('0-12');
+/** A stage of a step has a command of its own. progress/stages.long.spec.ts runs those. */
+const STAGE_COMMAND = /^npx flotilla test \w+ --step \d+ --grep "[^"]+"$/gm;
 const UNITS = unitsOf([warmUp, ...shippedLabs()], readKitFile);
 
 function section(page: string, heading: string): string {
@@ -32,11 +34,16 @@ for (const unit of UNITS) {
       for (const {number, greps} of unit.steps) {
         const {text} = stepTextsIn(page)
           .find(step => step.number === number && (step.partId ?? unit.id) === unit.id)!;
-        const commands = text.match(/^(npm|npx flotilla) test (?!mine).*/gm) ?? [];
+        for (const stage of text.match(STAGE_COMMAND) ?? []) {
+          expect(stage).to.include(` test ${unit.word} --step ${number} `);
+        }
+        const commands =
+          text.replace(STAGE_COMMAND, '').match(/^(npm|npx flotilla) test (?!mine).*/gm) ?? [];
         const wanted = greps.length > 0 ? [`npm test ${unit.word} step ${number}`] : [];
         expect(commands, `step ${number}`).to.deep.equal(wanted);
       }
-      expect(page.match(/--grep|npm test --|[✔✘]|^Replay /gm)).to.equal(null);
+      expect(page.replace(STAGE_COMMAND, '').match(/--grep|npm test --|[✔✘]|^Replay /gm))
+        .to.equal(null);
     });
 
     it('has steps that name only tests which exist', () => {
