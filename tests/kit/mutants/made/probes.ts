@@ -23,14 +23,15 @@ interface Probe {
 }
 
 /** Where a box leaves what has run. Of all that it can reach, this alone is there for all boxes. */
-const RAN = 'Buffer.ran';
+const RAN = 'Buffer[Symbol.for("ran")]';
 /** The value there without the change. */
 const UNCHANGED = '$unchanged';
 
 /** Notes the numbers of probes that run in this process, as 1 at their places. */
 export function noteProbes(count: number): Uint8Array {
   const ran = new Uint8Array(count);
-  Object.assign(Buffer, {ran});
+  // A later spec in this process would take a named field for a new function of Node.js.
+  Object.assign(Buffer, {[Symbol.for('ran')]: ran});
   return ran;
 }
 
