@@ -77,7 +77,7 @@ export interface ClassGrades {
   rowOf(grade: Grade): Row | undefined;
   /** The grade that a row would have if it had only these submissions. */
   gradeFrom(row: Row, handIns: readonly HandIn[]): Grade;
-  /** The same class, as a kit before `rulesVersion` would settle it. */
+  /** Settles the class again, as a kit before `rulesVersion` would. */
   byFormerRules(): ClassGrades;
   /** One of the grades with all there is to know, read from its journal. */
   whole(grade: Grade): Grade;

@@ -54,7 +54,7 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
   ]);
 }
 
-/** The same for the part that a group shares, which has no total. */
+/** Summarizes the part that a group shares, which has no total. */
 export function summarizeSharedPart(shared: Grade): string {
   const notes = [...refusalSentences(shared), ...adjustmentsInWords(withoutRubric(shared))];
   return [
