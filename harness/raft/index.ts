@@ -4,7 +4,8 @@
  * Promises: types only, and todo() for what is not written yet. No rule of Raft lives here.
  * Given. You need not change this file.
  * Read next: messages.ts, state.ts, log-interface.ts, raft-server.ts, in this
- * order; network-interface.ts is for lab 2, timed-server.ts for lab 6, the others for lab 7.
+ * order; network-interface.ts is for lab 2, timed-server.ts for lab 6, members.ts for lab 13,
+ * the others for lab 7.
  */
 export type {
   AppendEntriesArguments, AppendEntriesRefusal, AppendEntriesResults, AppendEntriesSuccess, Command,
@@ -29,4 +30,8 @@ export type {
   Connection, DriverDisk, DriverParts, Introduction, Machine, MachineEffect, MachineInput, Sockets,
   TransportParts,
 } from './runtime-interfaces';
+export type {
+  ChangeRefusal, Configuration, MemberChange, MemberServer, Members, PreVoteArguments,
+  PreVoteResults, TimeoutNowArguments,
+} from './members';
 export {todo} from './todo';

@@ -44,6 +44,8 @@ export interface LabNeeds {
   readonly labs: readonly number[];
   /** Further labs whose files it uses, if they are written: some scenarios do with less. */
   readonly mayUse?: readonly number[];
+  /** An elective's files run together with those of labs 1 to 7, and may import them. */
+  readonly isOnRaft?: boolean;
   /** What makes its servers act: the tests, or the student's own timers. */
   readonly time: 'tests' | 'timers';
   /** Who chooses the form of the records on a server's disk. */

@@ -8,16 +8,13 @@ import {sourcesOfModule} from '../host/definition-line';
 import {originalName} from '../host/joined-exports';
 import {fileSystem, path, root} from '../host/surroundings';
 import {PLACEHOLDERS, RAFT_FILES} from '../protocols/given-files';
-import {compiledSources, importName, modulesOf} from './subject';
+import {modulesOf, modulesOfWholeRaft} from './subject';
 import type {Subject} from './subject';
 
 type Modules = BoxSpec['modules'];
 
 /** The elective's own service takes the place of lab 7's, which need not be written. */
 const REPLACED = 'kv-server';
-
-/** The lab whose servers have all files of Raft, also where a copy was made without it. */
-const WHOLE_RAFT = 7;
 
 export interface OnRaft {
   /** Number of the elective, and its file that all servers run alike: 'shards/shard-server'. */
@@ -33,9 +30,7 @@ export function modulesOnRaft(
   const own = modulesOf(subject, lab);
   const shownAs = `${PLACEHOLDERS}/${REPLACED}.ts`;
   const name = `#solution/${stateMachine}`;
-  const compiled = [...compiledSources(raft)].map(([file, source]) => [importName(file), source]);
-  const ofRaft: Modules = {...Object.fromEntries(compiled), ...modulesOf(raft, WHOLE_RAFT)};
-  const modules = {...ofRaft, ...own};
+  const modules = {...modulesOfWholeRaft(raft), ...own};
   const service = `#solution/${REPLACED}`;
   const original = modules[originalName(service)] ?? modules[service];
   return {

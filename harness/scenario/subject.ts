@@ -130,6 +130,9 @@ export function subjectForLab(subject: Subject, lab: number): Subject {
 
 type Modules = Readonly<Record<string, ModuleSource>>;
 
+/** The lab whose servers have all files of Raft, also where a copy was made without it. */
+const WHOLE_RAFT = 7;
+
 /** A subject's files do not change while a process runs, so each table is made once. */
 const tables = new WeakMap<Subject, Map<number, Modules>>();
 
@@ -165,8 +168,16 @@ function makeTable(subject: Subject, number: number): Modules {
   }
   const given = lab.isFromScratch === true ? contractModules([lab])
     : {...GIVEN_MODULES, ...trialTable(lab.elective)};
-  const modules = {...given, ...electiveTable(subject, lab.elective)};
+  const below = lab.needs?.isOnRaft === true ? modulesOfWholeRaft(subject) : {};
+  const modules = {...below, ...given, ...electiveTable(subject, lab.elective)};
   return withOriginals(modules, subject, {roots: lab.files.map(({file}) => file), lab});
+}
+
+/** Lists the files of labs 1 to 7: the subject's own, or compiled ones of labs that it lacks. */
+export function modulesOfWholeRaft(subject: Subject): Modules {
+  const compiled = [...compiledSources(subject)]
+    .map(([file, source]) => [importName(file), source] as const);
+  return {...Object.fromEntries(compiled), ...modulesOf(subject, WHOLE_RAFT)};
 }
 
 function coreTable(subject: Subject, lab: number): Modules {

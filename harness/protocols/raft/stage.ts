@@ -8,11 +8,14 @@ import {needsOf} from '../../scenario/labs';
 import type {ServerRow} from '../../scenario/outcome';
 import type {Ground, ServerDetails, Stage, TestJudge} from '../../scenario/protocol';
 import {scaleFor} from '../../scenario/scale';
+import type {Observer} from '../../world/observer';
 import type {World} from '../../world/world';
 import {expectLogMatching} from './checks/log-matching';
 import {CallAnswers} from './cluster/call-answers';
 import {Clients} from './cluster/clients';
+import type {ClusterParts} from './cluster/cluster-parts';
 import {RaftWatch} from './cluster/raft-watch';
+import type {FindVoters, RaftCheck} from './cluster/raft-watch';
 import {drawHeld} from './cluster/server-view';
 import type {ServerView} from './cluster/server-view';
 import {TimedCluster} from './cluster/timed-cluster';
@@ -32,16 +35,34 @@ const SPARED: NonNullable<Stage<RaftVerbs>['spared']> = {
   begin: (client, operation) => ({client, operation, isOver: true, outcome: undefined}),
 };
 
+/** Lab 13 has its own program and verbs, and voters that change. */
+export interface RaftVariant<OwnCluster extends TimedCluster> {
+  readonly program: string;
+  readonly findVoters?: FindVoters;
+  /** These checks see each event before Raft's own. */
+  readonly firstChecks?: readonly RaftCheck[];
+  observe?(watch: RaftWatch): Observer;
+  createCluster(parts: ClusterParts): OwnCluster;
+}
+
 export function setRaftStage(ground: Ground, options: RaftOptions): Stage<RaftVerbs> {
+  return setStageOn(ground, options, {
+    program: 'server.ts', createCluster: parts => new TimedCluster(parts),
+  });
+}
+
+export function setStageOn<OwnCluster extends TimedCluster>(
+  ground: Ground, options: RaftOptions, variant: RaftVariant<OwnCluster>,
+): Stage<RaftVerbs & {readonly cluster: OwnCluster}> {
   const {world, lab, specOf, isUnjudged = false} = ground;
   const isTimed = needsOf(lab).time === 'timers';
   const servers = boxNames('S', options.servers);
   const harm = isUnjudged ? newHarmWatch() : undefined;
-  const {watch, requests} = watchServers(ground, servers, options, harm);
-  const cluster = new TimedCluster({
+  const {watch, requests} = watchServers(ground, {...options, ...variant}, harm);
+  const cluster = variant.createCluster({
     world, watch, servers, isTimed, settings: settingsWith(options),
     hasClients: options.clients !== undefined,
-    initial: options.initial ?? {}, specOf: id => specOf(id, 'server.ts'),
+    initial: options.initial ?? {}, specOf: id => specOf(id, variant.program),
   });
   const clients = new Clients({
     world, servers, clients: boxNames('C', options.clients), isAsked: options.clients !== undefined,
@@ -87,22 +108,25 @@ function newHarmWatch(): HarmWatch {
 }
 
 function watchServers(
-  {world, lab, reached}: Ground, servers: readonly string[], options: RaftOptions,
+  {world, lab, reached}: Ground, options: RaftOptions & RaftVariant<TimedCluster>,
   harm: HarmWatch | undefined,
 ): {readonly watch: RaftWatch; requests(): number} {
-  const watch = new RaftWatch(servers, () => world.nowMs);
+  const servers = boxNames('S', options.servers);
+  const watch = new RaftWatch(servers, () => world.nowMs, options.findVoters);
   let requests = 0;
   world.observe(new CallAnswers(() => world.nowMs));
   if (servers.length > 0) {
     // Labs 1 and 2 have no servers, and start sooner without the checks.
     const {raftChecks} = require('./checks') as typeof import('./checks');
-    watch.add(new GoalWatch(reached));
+    watch.add(...options.firstChecks ?? [], new GoalWatch(reached));
     watch.add({sent: (_server, _to, {type}) => { if (!type.endsWith('Results')) requests++; }});
-    const isRecording = serviceOf(options) === undefined && options.snapshotEvery !== undefined;
+    // A snapshot of changing members holds more than the notes.
+    const isRecording = serviceOf(options) === undefined && options.snapshotEvery !== undefined &&
+      options.findVoters === undefined;
     const ownRecords = needsOf(lab).records === 'student';
     watch.add(...harm !== undefined ? [harm]
       : raftChecks({servers, ownRecords, isRecording, isChecked: world.isChecked}));
-    world.observe(watch);
+    world.observe(options.observe?.(watch) ?? watch);
   }
   return {watch, requests: () => requests};
 }

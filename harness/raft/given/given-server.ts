@@ -25,7 +25,7 @@ export interface Waiting extends Outgoing {
   readonly culprit: Culprit;
 }
 
-type ServerContext =
+export type ServerContext =
   Pick<GuestContext, 'self' | 'servers' | 'settings' | 'log' | 'runWithLease' | 'noteWrongCall'>;
 
 /** No timer of a reset is needed after this many election timeouts. The longest wait is two. */

@@ -44,9 +44,12 @@ export class ServerProgram implements Guest {
   /** The last index the service was given, by itself or within a snapshot. */
   private servedIndex = 0;
 
-  constructor(private readonly context: GuestContext, solution: Solution) {
+  constructor(
+    private readonly context: GuestContext, solution: Solution,
+    server: GivenServer = new GivenServer(context, solution),
+  ) {
     const later = (answer: () => void): void => { this.answers.push(answer); };
-    const server = this.server = new GivenServer(context, solution);
+    this.server = server;
     this.classes = new Classes(context, server, solution);
     server.guard.run(RESTORE, () => this.classes.persistence.restore());
     const {state} = server;

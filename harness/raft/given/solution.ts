@@ -5,6 +5,7 @@
  * Read next: server.ts.
  */
 import type {RaftService, Service} from '../service';
+import type {ReadRules, TimedServer, TimingRules} from '../timed-server';
 
 export interface Solution {
   readonly commit: typeof import('#solution/commit');
@@ -14,6 +15,6 @@ export interface Solution {
   readonly KvServer: new (raft: RaftService) => Service;
   readonly Persistence: typeof import('#solution/persistence').Persistence;
   readonly RaftLog: typeof import('#solution/log').RaftLog;
-  readonly Reads: typeof import('#solution/reads').Reads;
-  readonly Timing: typeof import('#solution/timing').Timing;
+  readonly Reads: new (server: TimedServer) => ReadRules;
+  readonly Timing: new (server: TimedServer) => TimingRules;
 }

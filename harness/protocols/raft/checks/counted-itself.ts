@@ -8,7 +8,8 @@ import type {ServerView} from '../cluster/server-view';
 import type {ServerId} from '../../../raft/messages';
 
 /** Whether the followers alone are no majority: then its own disk is one of those that count. */
-export function hadToCountItself({id, state}: ServerView, servers: readonly ServerId[]): boolean {
+export function hadToCountItself(leader: ServerView, all: readonly ServerId[]): boolean {
+  const {id, state, voters: servers = all} = leader;
   const followers = servers.filter(one =>
     one !== id && (state.matchIndex[one] ?? 0) >= state.commitIndex);
   return 2 * followers.length <= servers.length;

@@ -35,7 +35,9 @@ export function votesWon(servers: readonly ServerId[], handling: Handling): Raft
       if (before.role === 'leader' && before.currentTerm === currentTerm) return;
       const votes = won.get(id);
       const voters = votes?.term === currentTerm ? votes.atMs : new Map<ServerId, number>();
-      if (2 * (1 + voters.size) <= servers.length) tooFew(server, servers, voters, atMs);
+      const counted = server.voters ?? servers;
+      const supporters = counted.filter(voter => voter === id || voters.has(voter));
+      if (2 * supporters.length <= counted.length) tooFew(server, counted, voters, atMs);
     },
     // What reached an earlier life is not known in this one.
     crashed({id}) {

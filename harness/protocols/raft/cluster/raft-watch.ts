@@ -57,6 +57,8 @@ const EVENTS: Readonly<Record<keyof RaftCheck, true>> = {
   crashed: true, booted: true,
 };
 
+export type FindVoters = (log: readonly LogEntry[]) => readonly ServerId[];
+
 type Changed = Extract<Effect, {kind: 'changed'}>;
 
 const NOTHING: readonly LogEntry[] = [];
@@ -69,7 +71,11 @@ class KnownServer implements ServerView {
   applied: Applied[] = [];
   restoredIndex = 0;
 
-  constructor(readonly id: ServerId) {}
+  constructor(readonly id: ServerId, private readonly findVoters: FindVoters | undefined) {}
+
+  get voters(): readonly ServerId[] | undefined {
+    return this.findVoters?.(this.log);
+  }
 }
 
 export class RaftWatch implements Observer {
@@ -83,8 +89,10 @@ export class RaftWatch implements Observer {
   private readonly messages = new ReadMessages();
 
   /** @param now the world's virtual time in ms. */
-  constructor(ids: readonly ServerId[], private readonly now: () => number) {
-    for (const id of ids) this.servers.set(id, new KnownServer(id));
+  constructor(
+    ids: readonly ServerId[], private readonly now: () => number, findVoters?: FindVoters,
+  ) {
+    for (const id of ids) this.servers.set(id, new KnownServer(id, findVoters));
   }
 
   /** From now on checks see each event, until the returned function is called. */

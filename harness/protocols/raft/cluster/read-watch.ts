@@ -30,6 +30,8 @@ interface Asked {
   /** How many results had reached leaders by then, all counted together. */
   readonly after: number;
   readonly floor: Seen;
+  /** A majority of any voters that the server has had since then may confirm the read. */
+  readonly voterSets: (readonly ServerId[])[];
 }
 
 /** A follower's last results since some question. */
@@ -75,7 +77,8 @@ export class ReadWatch implements RaftCheck {
 
   /** A read is given to a server at this instant. */
   asked(call: Call): void {
-    this.open.add({call, atMs: this.now(), after: this.results, floor: this.latest});
+    const voterSets = [this.view(call.box).voters ?? this.servers];
+    this.open.add({call, atMs: this.now(), after: this.results, floor: this.latest, voterSets});
   }
 
   /** Reads that are not answered, the oldest first. A crash ends those of its server. */
@@ -110,6 +113,13 @@ export class ReadWatch implements RaftCheck {
     last.set(from, {server: from, round: message.round, number: ++this.results});
   }
 
+  logChanged(server: ServerView): void {
+    for (const {call, voterSets} of this.open) {
+      const voters = call.box === server.id ? server.voters : undefined;
+      if (voters !== undefined) voterSets.push(voters);
+    }
+  }
+
   crashed({id}: ServerView): void {
     for (const asked of this.open) if (asked.call.box === id) this.open.delete(asked);
   }
@@ -133,9 +143,9 @@ export class ReadWatch implements RaftCheck {
     if (lastApplied === undefined) return;
     if (lastApplied < asked.floor.index) this.stale(asked, server, lastApplied);
     const followers = this.answersTo(asked).map(one => one.server);
-    if (2 * (followers.length + 1) <= this.servers.length) {
-      this.unconfirmed(asked, server, followers);
-    }
+    const isMajority = (voters: readonly ServerId[]): boolean =>
+      2 * voters.filter(id => id === server || followers.includes(id)).length > voters.length;
+    if (!asked.voterSets.some(isMajority)) this.unconfirmed(asked, server, followers);
   }
 
   private stale(asked: Asked, server: ServerId, lastApplied: number): never {

@@ -49,6 +49,8 @@ export interface ServerView {
   readonly applied: readonly Applied[];
   /** The index of the snapshot that was last given to its state machine in this life, or 0. */
   readonly restoredIndex: number;
+  /** In lab 13, its log names the servers whose majority counts. Elsewhere all servers count. */
+  readonly voters?: readonly ServerId[] | undefined;
 }
 
 /** The view a boot begins with. */

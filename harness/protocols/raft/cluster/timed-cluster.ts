@@ -209,7 +209,9 @@ export class TimedCluster extends Cluster {
     const {connected, servers, world} = this;
     if (world.isPaused(server)) return false;
     if (this.view(server).state.role !== 'leader') return true;
-    return connected.includes(server) && 2 * connected.length > servers.length &&
+    const voters = this.view(server).voters ?? servers;
+    const reached = voters.filter(id => connected.includes(id));
+    return connected.includes(server) && 2 * reached.length > voters.length &&
       !world.mail.isHolding && world.network.isCalmAmong(connected);
   }
 

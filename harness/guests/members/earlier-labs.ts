@@ -1,0 +1,162 @@
+/**
+ * Your files of labs 3 to 7, fitted to a cluster in which only the voters count.
+ *
+ * Three places there count a majority of all machines: votes, commits and reads. Each of them asks
+ * your quorum.ts instead.
+ * Given. You need not change this file.
+ * Read next: server.ts.
+ */
+import * as quorum from '#solution/members/quorum';
+import {Applier} from '../../raft/given/applier';
+import type {Culprit} from '../../raft/given/contract';
+import type {Solution} from '../../raft/given/solution';
+import type {Json, ServerId} from '../../raft/messages';
+import type {RaftServer} from '../../raft/raft-server';
+import type {RaftService, Service} from '../../raft/service';
+import type {ReadRules, TimingRules} from '../../raft/timed-server';
+import {inMembers, membersIn, requireBoolean, requireResult} from './contract';
+import type {MemberSettings, SnapshotData} from './contract';
+import type {Member} from './member';
+
+/** Your classes of lab 13 hear of these events right after your Timing. */
+export interface Leadership {
+  began(): void;
+  ended(): void;
+  followerAnswered(from: ServerId): void;
+  isTransferring(): boolean;
+}
+
+export function withQuorums(
+  earlier: Solution, leadership: Leadership, settings: MemberSettings,
+): Solution {
+  const {commit, compaction, election, replication} = earlier;
+  return {
+    ...earlier,
+    commit: {
+      ...commit,
+      advanceCommitIndex: server =>
+        runRule(server, inMembers('quorum', 'advanceCommitIndex'), quorum.advanceCommitIndex),
+    },
+    election: {
+      ...election,
+      receiveRequestVoteResults: (server, from, results) =>
+        runRule(server, inMembers('quorum', 'receiveRequestVoteResults'),
+          member => quorum.receiveRequestVoteResults(member, from, results)),
+    },
+    replication: {
+      ...replication,
+      // Lab 3 lets a server ignore an old leader. A trial starts no election that would depose
+      // that leader, so only this refusal tells it of the later term.
+      handleAppendEntries: (server, request) => {
+        const results = replication.handleAppendEntries(server, request);
+        const {currentTerm: term} = server.state;
+        if (results !== undefined || request.term >= term) return results;
+        return {term, success: false, prevLogIndex: request.prevLogIndex};
+      },
+    },
+    compaction: {
+      ...compaction,
+      takeSnapshot: (server, index, service) => {
+        const configuration = (server as Member).configurationAt(index);
+        return compaction.takeSnapshot(server, index, {configuration, service});
+      },
+    },
+    Timing: classOf(server => timingFor(new earlier.Timing(server), leadership)),
+    Reads: classOf(server => readsFor(new earlier.Reads(server), server as Member)),
+    KvServer: classOf(raft => serviceFor(raft, leadership, paused =>
+      settings.takesNotes === true ? newApplier(paused, settings) : new earlier.KvServer(paused))),
+  };
+}
+
+/** Runs a function of quorum.ts, so that a failure names it, and not the one that it replaces. */
+function runRule(server: RaftServer, culprit: Culprit, rule: (member: Member) => unknown): void {
+  const member = server as Member;
+  member.rules.lastCalled = culprit;
+  requireResult(culprit, member.guard.run(culprit, () => rule(member)));
+}
+
+function timingFor(timing: TimingRules, leadership: Leadership): TimingRules {
+  return {
+    start: () => timing.start(),
+    electionTimerReset: () => timing.electionTimerReset(),
+    entriesAppended: () => timing.entriesAppended(),
+    leadershipBegan(): void {
+      timing.leadershipBegan();
+      leadership.began();
+    },
+    leadershipEnded(): void {
+      timing.leadershipEnded();
+      leadership.ended();
+    },
+    resultsReceived(from): void {
+      timing.resultsReceived(from);
+      leadership.followerAnswered(from);
+    },
+  };
+}
+
+/** Your Reads hears no answer to a round until a quorum has answered, and then hears all. */
+function readsFor(reads: ReadRules, member: Member): ReadRules {
+  const roundsByFollower = new Map<ServerId, number>();
+  let confirmedRound = 0;
+  const isConfirmed = (round: number): boolean => {
+    const followers = member.others.filter(id => (roundsByFollower.get(id) ?? 0) >= round);
+    const answer = quorum.isQuorum(member, [member.self, ...followers]);
+    return requireBoolean(inMembers('quorum', 'isQuorum'), answer);
+  };
+  return {
+    leadershipEnded: () => reads.leadershipEnded(),
+    read: () => reads.read(),
+    currentRound: () => reads.currentRound(),
+    entriesApplied: () => reads.entriesApplied(),
+    leadershipBegan(): void {
+      roundsByFollower.clear();
+      confirmedRound = 0;
+      reads.leadershipBegan();
+    },
+    roundAnswered(from, round): void {
+      roundsByFollower.set(from, Math.max(round, roundsByFollower.get(from) ?? 0));
+      if (round <= confirmedRound || !isConfirmed(round)) return;
+      confirmedRound = round;
+      for (const id of member.others) reads.roundAnswered(id, round);
+    },
+  };
+}
+
+/** A service sees a configuration entry as a no-op, and cannot submit during a transfer. */
+function serviceFor(
+  raft: RaftService, leadership: Leadership, createService: (raft: RaftService) => Service,
+): Service {
+  const submit: RaftService['submit'] =
+    command => (leadership.isTransferring() ? null : raft.submit(command));
+  // A spread would copy today's values of the getters.
+  const service = createService(Object.create(raft, {submit: {value: submit}}) as RaftService);
+  return {
+    apply: (index, term, command) =>
+      service.apply(index, term, membersIn(command) === undefined ? command : null),
+    restore: (index, data: Json) => service.restore(index, (data as SnapshotData).service),
+    leadershipEnded: () => service.leadershipEnded(),
+    handleRequest: (request, respond) => {
+      if (leadership.isTransferring()) return respond({ok: false, leaderHint: null});
+      return service.handleRequest(request, respond);
+    },
+  };
+}
+
+function newApplier(raft: RaftService, {snapshotEvery = 0}: MemberSettings): Service {
+  return new Applier({
+    snapshotEvery,
+    takeSnapshot: (index, data) => raft.takeSnapshot(index, data),
+    log: line => raft.log(line),
+  });
+}
+
+/** Makes a constructor of a factory. `new` yields the object that a function returns. */
+function classOf<Given, Made extends object>(
+  create: (given: Given) => Made,
+): new (given: Given) => Made {
+  function Constructor(given: Given): Made {
+    return create(given);
+  }
+  return Constructor as object as new (given: Given) => Made;
+}

@@ -1,0 +1,192 @@
+/**
+ * The server that your files of lab 13 are given.
+ *
+ * Your code of labs 3 to 7 still sends to all machines. This server drops what goes to non-members.
+ * Promises: a file of yours is loaded only when a test reaches it.
+ * Given. You need not change this file.
+ * Read next: server.ts, which calls your classes.
+ */
+import {ContractError} from '../../host/guest';
+import {showArgument} from '../../host/json';
+import {GivenServer} from '../../raft/given/given-server';
+import type {ServerContext} from '../../raft/given/given-server';
+import type {Solution} from '../../raft/given/solution';
+import type {
+  ChangeRefusal, Configuration, MemberChange, MemberMessage, MemberServer, Members,
+  PreVoteArguments,
+} from '../../raft/members';
+import type {ServerId} from '../../raft/messages';
+import {
+  FEATURES, VOTERS_MIN, findChangeFlaw, findConfigurationFlaw, findMessageFlaw, inMembers,
+  membersIn, requireBoolean, requireResult,
+} from './contract';
+import type {Feature, MemberSettings, SnapshotData} from './contract';
+
+const loadConfiguration = (): typeof import('#solution/members/configuration') =>
+  require('#solution/members/configuration') as typeof import('#solution/members/configuration');
+
+const loadTerms = (): typeof import('#solution/terms') =>
+  require('#solution/terms') as typeof import('#solution/terms');
+
+interface KnownConfiguration {
+  readonly configuration: Configuration;
+  readonly lastIncludedIndex: number;
+  readonly lastIndex: number;
+  readonly lastTerm: number;
+  readonly commitIndex: number;
+}
+
+export class Member extends GivenServer implements MemberServer {
+  readonly firstConfiguration: Configuration;
+  /** The new messages wait here until the input is over. */
+  readonly newMessages: {readonly to: ServerId; readonly message: MemberMessage}[] = [];
+  /** The last term in which `stepDown` ended a leadership. */
+  steppedDownInTerm = -1;
+  /** The given half replaces this by your beginTrial. */
+  onElectionTimeout = (): void => this.standForElection();
+  private readonly upTo: Feature;
+  private known: KnownConfiguration | undefined;
+
+  constructor(context: ServerContext, solution: Solution) {
+    super(context, solution);
+    const {voters, upTo = 'leaving'} = context.settings as object as MemberSettings;
+    this.firstConfiguration = freeze({voters, learners: [], index: 0});
+    this.upTo = upTo;
+  }
+
+  has(feature: Feature): boolean {
+    return FEATURES.indexOf(feature) <= FEATURES.indexOf(this.upTo);
+  }
+
+  get configuration(): Configuration {
+    const {log, commitIndex} = this.state;
+    const {lastIncludedIndex, lastIndex, lastTerm} = log;
+    const configuration = this.findUnchanged() ?? this.configurationAt(lastIndex);
+    this.known = {configuration, lastIncludedIndex, lastIndex, lastTerm, commitIndex};
+    return configuration;
+  }
+
+  get snapshotConfiguration(): Configuration | undefined {
+    return (this.state.snapshot?.data as SnapshotData | undefined)?.configuration;
+  }
+
+  membersAt(index: number): Members | undefined {
+    const {log} = this.state;
+    const isInLog = index > log.lastIncludedIndex && index <= log.lastIndex;
+    return isInLog ? membersIn(log.entryAt(index)?.command) : undefined;
+  }
+
+  configurationAt(index: number): Configuration {
+    if (!this.has('changes')) return this.firstConfiguration;
+    const found = loadConfiguration().configurationAt(this, index);
+    const flaw = findConfigurationFlaw(found, this.servers);
+    requireResult(inMembers('configuration', 'configurationAt'), found, flaw);
+    return freeze(found);
+  }
+
+  mayLead(): boolean {
+    if (!this.has('leaving')) return this.configuration.voters.includes(this.self);
+    return requireBoolean(inMembers('configuration', 'mayLead'), loadConfiguration().mayLead(this));
+  }
+
+  /** Makes a change on a leader, and returns the index of its entry. */
+  change({kind, id}: MemberChange): number | ChangeRefusal {
+    const {voters} = this.configuration;
+    const isTooFew = kind === 'remove' && voters.includes(id) && voters.length <= VOTERS_MIN;
+    if (isTooFew || !this.servers.includes(id)) return 'invalid';
+    const next = loadConfiguration().changeFor(this, {kind, id});
+    const flaw = findChangeFlaw(next, this.servers);
+    requireResult(inMembers('configuration', 'changeFor'), next, flaw);
+    if (typeof next !== 'string') {
+      return this.append({members: {voters: [...next.voters], learners: [...next.learners]}});
+    }
+    // Lab 6 lets a leader put off its no-op, but a change waits for an entry of this term.
+    if (this.state.log.lastTerm !== this.state.currentTerm) this.append(null);
+    return next;
+  }
+
+  /** Your Timing calls this when the election timer runs out. */
+  override startElection(): void {
+    const {role, currentTerm} = this.state;
+    if (role === 'leader') return;
+    // Timing would go on asking for the votes of the election that a candidate has lost.
+    if (role === 'candidate') loadTerms().becomeFollower(this, currentTerm);
+    this.resetElectionTimer();
+    if (this.mayLead()) this.onElectionTimeout();
+  }
+
+  standForElection(): void {
+    if (this.mayLead()) super.startElection();
+  }
+
+  stepDown(): void {
+    const {state} = this;
+    if (state.role !== 'leader') return;
+    this.steppedDownInTerm = state.currentTerm;
+    loadTerms().becomeFollower(this, state.currentTerm);
+    state.leaderId = null;
+  }
+
+  sendPreVote(voter: ServerId, request: PreVoteArguments): void {
+    const call = `server.sendPreVote(${showArgument(voter)}, ${showArgument(request)})`;
+    const flaw = this.findReceiverFlaw(voter) ?? findMessageFlaw('PreVote', request);
+    if (flaw !== undefined) refuseCall(call, flaw, ['pre-vote', 'beginTrial']);
+    this.newMessages.push({to: voter, message: {type: 'PreVote', ...request}});
+  }
+
+  sendTimeoutNow(target: ServerId): void {
+    const call = `server.sendTimeoutNow(${showArgument(target)})`;
+    const flaw = this.findReceiverFlaw(target);
+    if (flaw !== undefined) refuseCall(call, flaw, ['transfer', 'transferTo']);
+    const {currentTerm: term} = this.state;
+    this.newMessages.push({to: target, message: {type: 'TimeoutNow', term}});
+  }
+
+  override sendRequestVote(voter: ServerId): void {
+    if (this.configuration.voters.includes(voter)) super.sendRequestVote(voter);
+  }
+
+  override sendAppendEntries(follower: ServerId): void {
+    if (this.isMember(follower)) super.sendAppendEntries(follower);
+  }
+
+  override sendHeartbeat(follower: ServerId): void {
+    if (this.isMember(follower)) super.sendHeartbeat(follower);
+  }
+
+  private isMember(id: ServerId): boolean {
+    const {voters, learners} = this.configuration;
+    return voters.includes(id) || learners.includes(id);
+  }
+
+  private findReceiverFlaw(id: ServerId): string | undefined {
+    if (this.others.includes(id)) return undefined;
+    return `it takes the name of another server, one of ${this.others.join(', ')}`;
+  }
+
+  /** Your configurationAt may walk the whole log, so ordinary entries do not make it run again. */
+  private findUnchanged(): Configuration | undefined {
+    const {known, state: {log, commitIndex}} = this;
+    if (known?.lastIncludedIndex !== log.lastIncludedIndex) return undefined;
+    if (known.lastIndex > log.lastIndex) return undefined;
+    const isAtEnd = known.lastIndex === log.lastIndex;
+    if ((isAtEnd ? log.lastTerm : log.termAt(known.lastIndex)) !== known.lastTerm) return undefined;
+    const firstNew = known.commitIndex === commitIndex ? known.lastIndex : known.commitIndex;
+    for (let index = firstNew + 1; index <= log.lastIndex; index++) {
+      if (this.membersAt(index) !== undefined) return undefined;
+    }
+    return known.configuration;
+  }
+}
+
+/** A configuration is shared with the log and the snapshot, so nobody may change it. */
+function freeze({voters, learners, index}: Configuration): Configuration {
+  return Object.freeze({
+    voters: Object.freeze([...voters]), learners: Object.freeze([...learners]), index,
+  });
+}
+
+function refuseCall(call: string, flaw: string, [file, name]: readonly [string, string]): never {
+  throw new ContractError(`${call} is refused: ${flaw} (harness/raft/members.ts).`,
+    {...inMembers(file, name), isOnStack: true});
+}

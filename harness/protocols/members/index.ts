@@ -1,0 +1,71 @@
+/**
+ * Lab 13's tests import this file. Its stage is Raft's, with voters that can change.
+ *
+ * Read next: member-cluster.ts for the verbs; change-rules.ts for the new rules.
+ */
+import type {Feature, MemberSettings} from '../../guests/members/contract';
+import {wordsOf} from '../../scenario/language';
+import type {Ground, Protocol, Stage} from '../../scenario/protocol';
+import {raft} from '../raft';
+import type {Clients} from '../raft/cluster/clients';
+import {raftNotation} from '../raft/notation';
+import {boxNames, serviceOf} from '../raft/options';
+import type {RaftOptions} from '../raft/options';
+import {setStageOn} from '../raft/stage';
+import {changeRules, snapshotRule} from './change-rules';
+import {findConfiguration} from './configurations';
+import {MemberCluster} from './member-cluster';
+import {configurationShapes, watchMembers} from './member-watch';
+
+export type {MemberCluster};
+
+export interface MemberOptions extends RaftOptions {
+  /** This counts all machines, members or not. */
+  readonly servers: number;
+  /** The first machines vote at the start. The default is all of them. */
+  readonly voters?: number;
+  /** The servers call none of the student's code for later features. The default is all. */
+  readonly upTo?: Feature;
+  /** True turns off the rules about changes, so that a story goes on until data is lost. */
+  readonly waitsForHarm?: boolean;
+}
+
+export interface MemberVerbs {
+  readonly cluster: MemberCluster;
+  readonly clients: Clients;
+}
+
+const protocol: Protocol<MemberOptions, MemberVerbs> = {
+  notation: raftNotation,
+  usesEarlierLabs: () => true,
+  settingsOf: options => {
+    const settings: MemberSettings = {
+      voters: listFirstVoters(options), upTo: options.upTo,
+      takesNotes: serviceOf(options) === undefined,
+    };
+    return {...raft.settingsOf?.(options), ...settings, service: 'kv'};
+  },
+  setStage,
+};
+
+function setStage(ground: Ground, options: MemberOptions): Stage<MemberVerbs> {
+  const firstVoters = listFirstVoters(options);
+  const isJudged = ground.isUnjudged !== true && options.waitsForHarm !== true;
+  const {ownActs: _raftActs, ...stage} = setStageOn(ground, options, {
+    program: 'members/server.ts',
+    findVoters: log => findConfiguration(log, firstVoters).voters,
+    firstChecks: [
+      configurationShapes(boxNames('S', options.servers)),
+      ...isJudged ? [changeRules(firstVoters), snapshotRule(firstVoters)] : [],
+    ],
+    observe: watch => watchMembers(watch, () => ground.world.nowMs),
+    createCluster: parts => new MemberCluster(parts, firstVoters),
+  });
+  return stage;
+}
+
+function listFirstVoters({servers, voters = servers}: MemberOptions): readonly string[] {
+  return boxNames('S', voters);
+}
+
+export const {scenario, table} = wordsOf(protocol);

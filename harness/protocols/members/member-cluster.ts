@@ -1,0 +1,67 @@
+/**
+ * The verbs that lab 13 adds to those of labs 3 to 7: changes of members, and transfers.
+ *
+ * Read next: member-watch.ts, which checks them.
+ */
+import type {ChangeRefusal, Configuration, MemberChange} from '../../raft/members';
+import type {ServerId} from '../../raft/messages';
+import type {ClusterParts} from '../raft/cluster/cluster-parts';
+import {callServer} from '../raft/cluster/server-calls';
+import {TimedCluster} from '../raft/cluster/timed-cluster';
+import {findConfiguration} from './configurations';
+
+export type Refusal = ChangeRefusal | 'not leader';
+
+interface Answer {
+  readonly index?: number;
+  readonly refusal?: Refusal;
+}
+
+/** A learner may need this many heartbeats to catch up, because Timing waits for lost answers. */
+const CHANGE_ATTEMPTS = 40;
+
+export class MemberCluster extends TimedCluster {
+  constructor(parts: ClusterParts, private readonly firstVoters: readonly ServerId[]) {
+    super(parts);
+  }
+
+  /** Returns the latest configuration in a server's log. The student's code is not asked. */
+  configurationOf(server: ServerId): Configuration {
+    return findConfiguration(this.view(server).log, this.firstVoters);
+  }
+
+  /** Asks once, and returns the entry's index or the refusal. A crash or a pause gives null. */
+  async askToChange(
+    server: ServerId, kind: MemberChange['kind'], id: ServerId,
+  ): Promise<number | Refusal | null> {
+    this.world.act(`ask ${server} to ${kind} ${id}`, {kind: 'change', boxes: [server, id]});
+    const answer = await callServer(this.world, server, 'change', {kind, id}) as Answer | null;
+    return answer?.index ?? answer?.refusal ?? null;
+  }
+
+  /** Asks until the leader accepts the change, and waits until it has committed it. */
+  async change(leader: ServerId, kind: MemberChange['kind'], id: ServerId): Promise<number> {
+    let answer = await this.askToChange(leader, kind, id);
+    for (let attempt = 1; attempt < CHANGE_ATTEMPTS; attempt++) {
+      if (answer !== 'busy' && answer !== 'behind') break;
+      await this.runFor(this.settings.heartbeatIntervalMs);
+      answer = await this.askToChange(leader, kind, id);
+    }
+    const found = typeof answer === 'number' ? 'accepted' : answer;
+    this.expectSame(leader, `answer to "${kind} ${id}"`, found, 'accepted');
+    const index = Number(answer);
+    await this.runUntil(() => this.view(leader).state.commitIndex >= index, {
+      withinMs: 2 * this.settings.electionTimeoutMs, what: `commit of "${kind} ${id}"`,
+    });
+    return index;
+  }
+
+  /** Asks once, and does not wait for the new leader. A crash or a pause gives null. */
+  async askToTransfer(leader: ServerId, target: ServerId): Promise<'begun' | Refusal | null> {
+    this.world.act(`ask ${leader} to hand over to ${target}`, {
+      kind: 'transfer', boxes: [leader, target],
+    });
+    const answer = await callServer(this.world, leader, 'transfer', {target}) as Answer | null;
+    return answer === null ? null : answer.refusal ?? 'begun';
+  }
+}

@@ -1,0 +1,47 @@
+/**
+ * The rules of labs 4 and 5 that count a majority, for a cluster where not every machine votes.
+ *
+ * Source: Ongaro's dissertation, §4.1.
+ * Promises: any two quorums of one configuration share a voter.
+ * Read next: harness/raft/members.ts, what `server` offers; then pre-vote.ts.
+ */
+import {todo} from '#raft';
+import type {MemberServer, RequestVoteResults, ServerId} from '#raft';
+
+/**
+ * Says whether more than half of server.configuration.voters are among `ids`.
+ *
+ * `ids` may name a machine that does not vote, and may name one twice. This server counts like any
+ * other: only if it is a voter, and only if it is in `ids`.
+ * Danger: S1, S2 and S3 vote, and S4 is a learner. S1 and S4 store an entry, and S1 counts two of
+ * three. S2 and S3 then elect a leader that lacks the entry.
+ */
+export function isQuorum(server: MemberServer, ids: Iterable<ServerId>): boolean {
+  // TODO(lab 13): how many of the voters are named, and how many are enough (§4.1)?
+  return todo(13, 'isQuorum', server, ids);
+}
+
+/**
+ * Counts a vote. This replaces your function of lab 5, and differs from it in one place: a
+ * candidate wins when state.votesGranted is a quorum.
+ *
+ * You may import observeTerm from '#solution/terms' and becomeLeader from '#solution/election'.
+ */
+export function receiveRequestVoteResults(
+  server: MemberServer, from: ServerId, results: RequestVoteResults,
+): void {
+  // TODO(lab 13): start from your function of lab 5. When are the votes enough now (§4.1)?
+  return todo(13, 'receiveRequestVoteResults', server, from, results);
+}
+
+/**
+ * Moves the leader's commitIndex to the last entry of currentTerm that a quorum stores. This
+ * replaces your function of lab 4.
+ *
+ * The leader stores its whole log, though it is not in matchIndex. Leave it to isQuorum whether the
+ * leader counts: in lab 13b, a leader may be removing itself.
+ */
+export function advanceCommitIndex(server: MemberServer): void {
+  // TODO(lab 13): which servers store an entry, and are they a quorum (§4.1)?
+  return todo(13, 'advanceCommitIndex', server);
+}

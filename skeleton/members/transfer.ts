@@ -1,0 +1,61 @@
+/**
+ * A leader hands over to a voter of its choice, and nobody waits for an election timeout.
+ *
+ * Source: Ongaro's dissertation, §3.10.
+ * Promises: the target stands only when it has the leader's whole log, so it can win.
+ * Read next: configuration.ts.
+ */
+import {todo} from '#raft';
+import type {MemberServer, ServerId, TimeoutNowArguments} from '#raft';
+
+export class Transfer {
+  constructor(protected readonly server: MemberServer) {}
+
+  /**
+   * Begins a transfer, and returns true. This server leads, and no transfer is running. Return
+   * false and do nothing if `target` is this server, or is not a voter.
+   *
+   * As soon as the target stores the leader's whole log, call server.sendTimeoutNow(target). That
+   * may be right now. Give up if this server still leads after electionTimeoutMs.
+   * Danger: S3 is told to stand while it lacks the last entry. Its term deposes the leader, but
+   * nobody votes for it.
+   */
+  transferTo(target: ServerId): boolean {
+    // TODO(lab 13): may this server take over, is it ready, and when do you give up (§3.10)?
+    return todo(13, 'transferTo', target);
+  }
+
+  /**
+   * Says whether a transfer is running, before or after TimeoutNow was sent. While one is, the
+   * given half refuses commands and changes, so that the target can catch up.
+   */
+  isTransferring(): boolean {
+    // TODO(lab 13): is a transfer running (§3.10)?
+    return todo(13, 'isTransferring');
+  }
+
+  /**
+   * A follower has answered in this term, and matchIndex is up to date. TimeoutNow may get lost,
+   * so you may send it again on each answer of the target.
+   */
+  followerAnswered(from: ServerId): void {
+    // TODO(lab 13): has the target caught up (§3.10)?
+    return todo(13, 'Transfer.followerAnswered', from);
+  }
+
+  /** This server no longer leads, so its transfer is over. It may lead again soon. */
+  leadershipEnded(): void {
+    // TODO(lab 13): what must not be left for this server's next term as the leader (§3.10)?
+    return todo(13, 'Transfer.leadershipEnded');
+  }
+
+  /**
+   * The leader of request.term hands over to this server. If that is currentTerm, call
+   * server.standForElection(). Skip the trial: the others still hear the leader, and would refuse.
+   * A message of an earlier term is late or a duplicate, and does nothing.
+   */
+  handleTimeoutNow(request: TimeoutNowArguments): void {
+    // TODO(lab 13): does this message still count, and what follows (§3.10)?
+    return todo(13, 'handleTimeoutNow', request);
+  }
+}
