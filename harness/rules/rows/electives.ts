@@ -1,5 +1,5 @@
 /**
- * The rules of labs 8 to 10: global snapshots, Paxos and MapReduce.
+ * The rules of labs 8 to 10 and 13: global snapshots, Paxos, MapReduce and changes of members.
  *
  * Read next: ../row.ts, which explains the columns.
  */
@@ -161,6 +161,22 @@ export const ELECTIVE_RULES = {
   },
   'workers-agree-on-partitions': {
     title: 'Workers assign the same key to different reduce tasks',
+    harm: 'data',
+  },
+  'changes-one-voter': {
+    title: 'A leader adds or removes several voters in one entry',
+    harm: 'data',
+  },
+  'one-change-at-a-time': {
+    title: 'A leader changes the members before its last change is committed',
+    harm: 'data',
+  },
+  'changes-after-own-commit': {
+    title: 'A leader changes the members before it has committed in its term',
+    harm: 'data',
+  },
+  'snapshot-has-its-configuration': {
+    title: 'A snapshot holds other members than those at its last index',
     harm: 'data',
   },
 } satisfies RuleRows;
