@@ -7,7 +7,7 @@
  */
 import {readActs} from '../protocols';
 import {CrashPoints, repeatedBy} from '../search/crash-points';
-import {StoryPlayer, playStory} from '../stories/play-story';
+import type {StoryPlayer} from '../stories/play-story';
 import {Chance} from '../world/chance';
 import type {Fact, FailureParts} from '../world/lab-failure';
 import type {Conditions} from '../world/network';
@@ -142,7 +142,7 @@ export class Rig {
   }
 
   private async play(lines: string): Promise<void> {
-    this.player ??= new StoryPlayer(this.scene);
+    this.player ??= new (loadStories().StoryPlayer)(this.scene);
     const {servers = 0} = this.definition.options;
     for (const act of readActs(lines, servers)) await this.player.play(act);
   }
@@ -160,7 +160,7 @@ export class Rig {
     this.searches.push(found);
     const {acts, goals} = found;
     for (const goal of goals) this.reached.add(goal);
-    if (acts !== undefined) await playStory(acts, scene);
+    if (acts !== undefined) await loadStories().playStory(acts, scene);
   }
 
   private setStage({seed, subject, isUnjudged = false}: RunOptions): Stage<object> {
@@ -204,6 +204,11 @@ export class Rig {
       },
     };
   }
+}
+
+/** Most scenarios play no story. */
+function loadStories(): typeof import('../stories/play-story') {
+  return require('../stories/play-story') as typeof import('../stories/play-story');
 }
 
 function studentTestsOf(run: RunOptions): StudentTests {
