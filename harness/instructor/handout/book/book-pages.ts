@@ -118,9 +118,10 @@ export function hasWholeBook({labs, isSelfStudy}: BookChoice): boolean {
   return coreLabs().every(core => labs.some(({number}) => number === core.number));
 }
 
-/** A chapter comes with its lab, and the closing chapters come with the last core lab. */
+/** A chapter comes with its lab. The closing ones come with the last core lab, or one on top. */
 export function isPageReleased(page: BookPage, choice: BookChoice): boolean {
   if (hasWholeBook(choice)) return true;
+  if (page.part === 'closing' && choice.labs.some(lab => lab.needs?.isOnRaft)) return true;
   const lab = findOpeningLab(page);
   return lab === undefined || choice.labs.some(({number}) => number === lab);
 }
