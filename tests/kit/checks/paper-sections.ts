@@ -50,6 +50,18 @@ export const PAPER: Readonly<Record<string, string>> = {
   'Figure 16': 'How long it takes to replace a leader',
 };
 
+/** Lab 13 cites these sections of Diego Ongaro's dissertation. */
+export const DISSERTATION: Readonly<Record<string, string>> = {
+  '§3.10': 'Handing over the leadership',
+  '§4.1': 'Why changes of one server are safe',
+  '§4.2.1': 'Letting a new server catch up',
+  '§4.2.2': 'Removing the leader',
+  '§4.2.3': 'Removed servers that disrupt the cluster',
+  '§5.1': 'Snapshots of a state machine in memory',
+  '§6.2': 'Finding the leader, and a leader that steps down',
+  '§9.6': 'A trial before each election',
+};
+
 /** The sections and figures a text names: '§5.3; Figures 6 and 8 (e)' names three. */
 export function citations(text: string): readonly string[] {
   const sections = [...text.matchAll(/§\d+(?:\.\d+)*/g)].map(([section]) => section);

@@ -5,7 +5,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {
-  citations, isInThePaper, PAPER,
+  citations, DISSERTATION, isInThePaper, PAPER,
 } from './paper-sections';
 import {root} from '../../../harness/host/register.js';
 import {allLabs, folderOf} from '../../../harness/scenario/labs';
@@ -19,12 +19,19 @@ function filesBelow(folder: string): readonly string[] {
     .filter(file => CODE_AND_TEXT.test(file)).map(file => path.join(folder, file)).sort();
 }
 
+/** Only lab 13's files, and texts that name the dissertation, can mean one of its sections. */
+function listUnknownCitations(text: string, place: string): readonly string[] {
+  const citesDissertation = place.includes('members') || /dissertation/i.test(text);
+  return citations(text).filter(cited =>
+    !isInThePaper(cited) && !(citesDissertation && Object.hasOwn(DISSERTATION, cited)));
+}
+
 describe('sources', () => {
   for (const folder of FOLDERS) {
     it(`cited in ${folder}/ are in the paper`, () => {
       const wrong = filesBelow(folder).flatMap(file =>
-        citations(fs.readFileSync(path.join(root, file), 'utf8'))
-          .filter(cited => !isInThePaper(cited)).map(cited => `${file} cites ${cited}`));
+        listUnknownCitations(fs.readFileSync(path.join(root, file), 'utf8'), file)
+          .map(cited => `${file} cites ${cited}`));
       expect(wrong).to.deep.equal([]);
     });
   }
@@ -32,11 +39,8 @@ describe('sources', () => {
   for (const lab of allLabs()) {
     it(`of the scenarios of ${folderOf(lab)} are in the paper, or named in its lab.ts`, () => {
       const all = [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)];
-      const unknown = all.filter(({section}) => {
-        const cited = citations(section);
-        return !lab.sources.includes(section) &&
-          (cited.length === 0 || !cited.every(isInThePaper));
-      });
+      const unknown = all.filter(({section}) => !lab.sources.includes(section) &&
+        (citations(section).length === 0 || listUnknownCitations(section, lab.name).length > 0));
       expect(unknown.map(({section, title}) => `${section}: ${title}`)).to.deep.equal([]);
     });
   }
@@ -53,6 +57,7 @@ describe('sources', () => {
       const known = citations(`§${number}, Figure ${number}`).filter(isInThePaper);
       expect(known, `${number}`).to.deep.equal([]);
     }
+    expect(listUnknownCitations('§9.6', 'skeleton/timing.ts')).to.deep.equal(['§9.6']);
     expect(isInThePaper('toString')).to.equal(false);
   });
 

@@ -27,6 +27,8 @@ const FORMS: Readonly<Record<string, readonly string[]>> = {
   '7': ['The key/value system', 'labs/7-kv/README.md'],
   '9': ['skeleton/paxos', 'paxos.ts:12'],
   '12': ['labs/12-own-raft/README.md', 'raft.py:12', 'skeleton/own-raft/raft.py'],
+  '13': ['labs/13-members/README.md', 'skeleton/members'],
+  '13a': ['Lab 13a', 'quorum', 'pre-vote.ts:12'],
   'warm-up': ['the warm-up', 'vote.ts:20', 'labs/warm-up/README.md'],
 };
 
@@ -56,7 +58,7 @@ describe('a printed name', () => {
         const heading = headingOf(name);
         const titled = heading.replace(/· .*/, `· ${(part ?? lab).title}`);
         for (const text of [heading, tidy(heading, PLAIN), titled]) expectToName(text, named);
-        expectToName(handoutOf(name), lab.isFromScratch === true ? {lab} : named);
+        expectToName(handoutOf(name), part?.handout === 'README.md' ? {lab} : named);
         const files = part?.files ?? (lab.parts ? [] : lab.files.map(({file}) => file));
         for (const file of files.filter(own => !own.startsWith('tests/'))) {
           expectToName(`skeleton/${file}:7`, named);

@@ -44,7 +44,9 @@ function listDeadLinks(pages: ReadonlyMap<string, string>): readonly string[] {
 }
 
 describe('the book in a copy', () => {
-  for (const labs of ['1', '1-2', '1-3', '1-4', '1-5', '1-6', '1-7', '3,5', '9', '12', '0-12']) {
+  for (const labs of [
+    '1', '1-2', '1-3', '1-4', '1-5', '1-6', '1-7', '3,5', '9', '12', '13', '0-13',
+  ]) {
     it(`has no dead link, and no picture without a page: labs ${labs}`, () => {
       for (const options of [{}, {guidance: 'less'}, {isSelfStudy: true}] as const) {
         const pages = pagesOfCopy({...choose(labs), ...options});

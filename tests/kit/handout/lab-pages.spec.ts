@@ -13,7 +13,7 @@ import {warmUp} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {shippedLabs} from '../shipped-labs';
 
-const COURSE = choose('0-12');
+const COURSE = choose('0-13');
 /** A stage of a step has a command of its own. progress/stages.long.spec.ts runs those. */
 const STAGE_COMMAND = /^npx flotilla test \w+ --step \d+ --grep "[^"]+"$/gm;
 const UNITS = unitsOf([warmUp, ...shippedLabs()], readKitFile);

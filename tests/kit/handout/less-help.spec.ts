@@ -8,7 +8,7 @@ import {studentPackage} from '../../../harness/instructor/handout/student-packag
 import {unitsOf} from '../../../harness/progress/units';
 import {readKit} from './sample-block';
 
-const FULL = choose('0-12');
+const FULL = choose('0-13');
 const LESS = {...FULL, guidance: 'less'} as const;
 
 function count(text: string, part: string): number {

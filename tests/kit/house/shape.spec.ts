@@ -46,7 +46,8 @@ describe('skeleton and reference', () => {
     });
 
     it(`imports no lab that its own does not need: ${file}`, () => {
-      const used = [lab.number, ...needsOf(lab.number).labs];
+      const {labs, mayUse = [], isOnRaft = false} = needsOf(lab.number);
+      const used = [lab.number, ...labs, ...isOnRaft ? mayUse : []];
       const others = files.filter(one => !used.includes(one.lab.number)).map(one => one.file);
       for (const folder of ['skeleton', 'reference']) {
         for (const [, name] of read(folder, file).matchAll(/'#solution\/([\w-]+)'/g)) {

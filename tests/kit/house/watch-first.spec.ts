@@ -27,7 +27,7 @@ describe('the page of a lab', () => {
       const offers = (command: string) => text.includes(`flotilla ${command} ${lab.name}\``);
       expect(['play', 'quiz', 'hunt'].map(offers))
         .to.deep.equal([isPlayed(lab), isAsked(lab), isSearched(lab)]);
-      const withoutHunts = {...choose('0-12'), hasHunts: false};
+      const withoutHunts = {...choose('0-13'), hasHunts: false};
       for (const page of pages) expect(labPage(page, withoutHunts)).to.not.include('flotilla hunt');
     });
   }

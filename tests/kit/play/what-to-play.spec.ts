@@ -59,7 +59,7 @@ describe('what to play', () => {
     const own = ownLabs().filter(isPlayed).map(lab => `, ${folderOf(lab)}`).join('');
     expect(await said('log')).to.equal('there are no servers in lab 1, log, to ' +
       'play with: they are in labs 3-replication, 4-commit, 5-election, 6-timing, 7-kv, ' +
-      `8-global-snapshots, 9-paxos, 10-mapreduce, 11-shards, 12-own-raft${own}`);
+      `8-global-snapshots, 9-paxos, 10-mapreduce, 11-shards, 12-own-raft, 13-members${own}`);
     expect(await said('state-abc')).to.include('cut off or mistyped');
   });
 });
