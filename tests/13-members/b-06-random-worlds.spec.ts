@@ -1,32 +1,33 @@
-/** Random worlds in which members change while clients work and everything else fails. */
+/**
+ * Members and leaders change while clients work, and while servers and links fail.
+ *
+ * Source: Ongaro's dissertation, chapter 4.
+ */
 import {scenario} from '../../harness/protocols/members';
 import {lab, section, seedsUpTo} from '../../harness/scenario';
-import type {Scene} from '../../harness/scenario';
-import {cruelPhase, FAULTS} from '../6-timing/random-world';
+import {
+  changeAmongClients, changeAmongCommands, replaceVoters, WITH_CLIENTS, WITH_COMMANDS,
+} from './b-random-world';
 
 lab('13b', 'changes', () => {
   section('dissertation', 'changes in trouble', () => {
-    scenario('members change while servers and links fail', {
-      points: 9, name: 'random-changes', servers: 5, voters: 3, snapshotEvery: 7,
-      seeds: seedsUpTo(10), faults: FAULTS, mustReach: ['promote', 'remove'],
-    }, async scene => {
-      const {cluster, chance, world} = scene;
-      for (let round = 0; round < 30; round++) {
-        await cruelPhase(scene as Scene, {rounds: 1});
-        const leader = cluster.leader();
-        if (leader === null || world.isPaused(leader)) continue;
-        const id = chance.pick([...cluster.servers]);
-        const {voters, learners} = cluster.configurationOf(leader);
-        const kind = learners.includes(id) ? 'promote' : voters.includes(id) ? 'remove' : 'add';
-        if (chance.happens(0.15)) await cluster.askToTransfer(leader, id);
-        else if (typeof await cluster.askToChange(leader, kind, id) === 'number') scene.reached(kind);
-      }
-      for (const id of cluster.servers) world.crashAfter(id, () => false);
-      cluster.heal();
-      cluster.calm();
-      await cluster.restart(...cluster.servers.filter(id => !cluster.view(id).isUp));
-      await cluster.resume(...cluster.servers.filter(id => world.isPaused(id)));
-      await cluster.one('in the end', {servers: 2});
-    });
+    scenario('clients are served while every voter is replaced', {
+      points: 0.3, name: 'all-replaced', servers: 6, voters: 3, clients: 3, snapshotBytes: 1_000,
+      seeds: seedsUpTo(3),
+    }, replaceVoters);
+
+    scenario('no committed entry is lost while members change and everything fails', {
+      ...WITH_COMMANDS, points: 0.4, name: 'random-changes', servers: 5, voters: 3,
+      seeds: seedsUpTo(6),
+      mustReach: [
+        'promote', 'remove', 'leader removes itself', 'transfer', 'restart', 'snapshot taken',
+      ],
+    }, scene => changeAmongCommands(scene, 30));
+
+    scenario('clients get linearizable answers while members change and everything fails', {
+      ...WITH_CLIENTS, points: 0.3, name: 'random-changes-clients', servers: 5, voters: 3,
+      clients: 3, seeds: seedsUpTo(4),
+      mustReach: ['promote', 'remove', 'transfer', 'restart', 'snapshot taken'],
+    }, scene => changeAmongClients(scene, 20));
   });
 });

@@ -1,0 +1,163 @@
+/**
+ * A leader adds, promotes and removes servers. No change here has to wait for another.
+ *
+ * Source: Ongaro's dissertation, §4.1, §4.2.1 and §4.2.3.
+ */
+import {scenario} from '../../harness/protocols/members';
+import {lab, section} from '../../harness/scenario';
+import {
+  DISTURBS_NOBODY, FITS_THE_SERVER, ONLY_TO_VOTERS, PAUSES, VOTES_UNAWARE,
+} from './b-because';
+import {
+  ask, beginChange, beginTransfer, beginWithS1, expectAnswer, expectLeaderAmong, expectRefusal,
+  makeChanges, MOMENT_MS, settle, standInVain, TIMEOUT_NOW,
+} from './b-expectations';
+
+const upTo = 'changes';
+
+lab('13b', 'changes', () => {
+  section('dissertation', 'adding and removing', () => {
+    scenario('a learner gets the log, but cannot help to commit', {
+      points: 0.2, name: 'learner', servers: 4, voters: 3, upTo,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      await makeChanges(cluster, 'S1', 'add S4');
+
+      cluster.partition(['S1', 'S4']);
+      await cluster.submit('S1', 'y = 1');
+      await cluster.runFor(MOMENT_MS);
+
+      cluster.heal();
+      await settle(cluster, 'S1');
+    });
+
+    scenario('a cluster grows to five voters, outlives two of them, and shrinks again', {
+      points: 0.3, name: 'grows-and-shrinks', servers: 6, voters: 3, upTo,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      await makeChanges(cluster, 'S1', 'add S4', 'add S5', 'add S6', 'promote S5', 'promote S4');
+
+      cluster.switchOff('S2', 'S3');
+      await makeChanges(cluster, 'S1', 'remove S2', 'remove S6', 'remove S3');
+
+      cluster.switchOff('S1');
+      await expectLeaderAmong(cluster, ['S4', 'S5']);
+      await cluster.one('y = 1', {servers: 2});
+    });
+
+    scenario('a change that does not fit its server is refused', {
+      points: 0.2, name: 'invalid-changes', servers: 5, voters: 3, upTo,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      await makeChanges(cluster, 'S1', 'add S4');
+      for (const change of ['add S2', 'add S4', 'promote S2', 'remove S5'] as const) {
+        await expectRefusal(cluster, change, 'invalid', FITS_THE_SERVER);
+      }
+
+      // S5 is no learner, and lacks the log too. Either reason is right.
+      const answer = await ask(cluster, 'S1', 'promote S5');
+      if (answer === 'behind') return;
+      const asked = 'promote S5';
+      expectAnswer(cluster, {leader: 'S1', asked, answer}, 'invalid', FITS_THE_SERVER);
+    });
+
+    scenario('a configuration counts before it is committed, for commits and for votes', {
+      points: 0.3, name: 'counts-at-once', servers: 4, voters: 3, upTo,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      await makeChanges(cluster, 'S1', 'add S4');
+
+      // S1 and S2 are a quorum of the three old voters, but not of the four new ones.
+      cluster.partition(['S1', 'S2']);
+      await beginChange(cluster, 'S1', 'promote S4');
+      await cluster.runFor(MOMENT_MS);
+      await standInVain(cluster, 'S2', 'S1');
+
+      await cluster.one('y = 1', {servers: 4});
+    });
+
+    scenario('a configuration that is overwritten counts no more', {
+      points: 0.3, name: 'overwritten', servers: 4, upTo,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      cluster.isolate('S1');
+      await beginChange(cluster, 'S1', 'remove S3');
+      await cluster.letLead('S2');
+      cluster.heal();
+      await settle(cluster, 'S2');
+
+      // Two votes would be enough if S3 were still removed.
+      await standInVain(cluster, 'S1', 'S4');
+      await cluster.one('y = 1', {servers: 4});
+    });
+
+    // After its restart, S1 does not know which of its configurations are committed.
+    scenario('a restarted server loses two entries, and returns to the configuration before', {
+      points: 0.2, name: 'overwritten-after-restart', servers: 4, voters: 3, upTo,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      await makeChanges(cluster, 'S1', 'add S4', 'promote S4');
+      cluster.isolate('S1');
+      await cluster.submit('S1', 'y = 1');
+      await beginChange(cluster, 'S1', 'remove S4');
+      await cluster.runFor(MOMENT_MS);
+      cluster.crash('S1');
+      await cluster.letLead('S2');
+
+      await cluster.restart('S1');
+      cluster.heal();
+      await settle(cluster, 'S2');
+
+      // Two votes are enough in every configuration that S1 has had, except in the right one.
+      await standInVain(cluster, 'S1', 'S3');
+      await cluster.one('y = 2', {servers: 4});
+    });
+
+    scenario('a promoted learner votes before it has heard of its promotion', {
+      points: 0.2, name: 'votes-unaware', servers: 3, voters: 2, upTo,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      await makeChanges(cluster, 'S1', 'add S3');
+      cluster.isolate('S3');
+      await makeChanges(cluster, 'S1', 'promote S3');
+
+      cluster.switchOff('S1');
+      cluster.heal();
+      await expectLeaderAmong(cluster, ['S2'], VOTES_UNAWARE);
+      await cluster.one('y = 1', {servers: 2});
+    });
+
+    scenario('a removed server disturbs nobody, and can be added again', {
+      points: 0.3, name: 'removed-is-quiet', servers: 4, upTo,
+    }, async ({cluster}) => {
+      const term = await beginWithS1(cluster);
+      cluster.hold({type: 'AppendEntriesResults', from: 'S4'});
+      await settle(cluster, 'S1');
+      await makeChanges(cluster, 'S1', 'remove S4');
+      await cluster.runFor(6 * cluster.settings.electionTimeoutMs);
+      cluster.expectTerm('S1', term, DISTURBS_NOBODY);
+
+      // The answers that arrive now are from S4's time as a voter.
+      await beginChange(cluster, 'S1', 'add S4');
+      cluster.hold();
+      await cluster.release();
+      await settle(cluster, 'S1');
+      await makeChanges(cluster, 'S1', 'promote S4');
+    });
+
+    scenario('the target of a transfer is a voter, and stays one while the transfer runs', {
+      points: 0.2, name: 'target-votes', servers: 4, voters: 3, upTo,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      await makeChanges(cluster, 'S1', 'add S4');
+      const answer = await cluster.askToTransfer('S1', 'S4');
+      const asked = 'hand over to S4';
+      expectAnswer(cluster, {leader: 'S1', asked, answer}, 'invalid', ONLY_TO_VOTERS);
+
+      await makeChanges(cluster, 'S1', 'promote S4');
+      cluster.hold(TIMEOUT_NOW);
+      await beginTransfer(cluster, 'S1', 'S4');
+      await expectRefusal(cluster, 'remove S4', 'busy', PAUSES);
+    });
+  });
+});
