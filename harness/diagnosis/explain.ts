@@ -6,6 +6,7 @@
  */
 import type {Advice} from '../rules/row';
 import {CORE_RULES, RULE_TABLE, fitsForm} from '../rules/table';
+import {protocolOf} from '../scenario/definition';
 import type {Explanation, RunToExplain} from '../scenario/diagnosis';
 import {authorOf} from '../scenario/mixed-cluster';
 import {modulesOf} from '../scenario/subject';
@@ -25,8 +26,10 @@ export function explainFailure(run: RunToExplain): Explanation {
   if (subject.isUnreadable === true || parts.kind === 'kit') return texts;
 
   const modules = modulesOf(subject, lab);
-  const locate = (names: readonly CodeName[]): (readonly string[])[] =>
-    names.map(name => findPlaces(name, modules)).filter(places => places.length > 0);
+  const {replacedFunctions} = protocolOf(run.definition.options);
+  const locate = (names: readonly CodeName[]): (readonly string[])[] => names
+    .map(name => findPlaces(replacedFunctions?.get(name) ?? name, modules))
+    .filter(places => places.length > 0);
   const origin = parts.origin ?? findCause(run, causes);
   const ofCause = locate(origin?.functions ?? []);
   const placesByName = ofCause.length > 0 ? ofCause : locate(responsibleFunctions(run, functions));

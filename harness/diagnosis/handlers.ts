@@ -32,6 +32,9 @@ const FUNCTIONS_BY_INPUT: ReadonlyMap<string, readonly string[]> = new Map(Objec
   submit: ['timing.entriesAppended', ...COMMITTING, ...SENDING],
   replicate: SENDING,
   read: ['reads.read'],
+  PreVote: ['members/pre-vote.handlePreVote'],
+  PreVoteResults: ['members/pre-vote.receivePreVoteResults', ...STANDING, ...TERMS],
+  TimeoutNow: ['members/transfer.handleTimeoutNow', ...STANDING],
   timer: [...STANDING, ...SENDING],
 }));
 

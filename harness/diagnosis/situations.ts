@@ -39,7 +39,8 @@ export const SITUATIONS: Readonly<Record<Situation, (run: SituatedRun) => boolea
 };
 
 export function isOfCoreLab({definition}: SituatedRun): boolean {
-  return protocolOf(definition.options) === usual;
+  const protocol = protocolOf(definition.options);
+  return protocol === usual || protocol.replacedFunctions !== undefined;
 }
 
 export function lastInputStep({steps}: SituatedRun): Extract<Step, {kind: 'input'}> | undefined {

@@ -18,7 +18,7 @@ const COLUMNS: readonly Column[] = [
   {name: 'id', align: 'left'}, {name: 'role', align: 'left'},
   {name: 'currentTerm', align: 'right'}, {name: 'votedFor', align: 'left'},
   {name: 'commitIndex', align: 'right'}, {name: 'lastApplied', align: 'right'},
-  {name: 'log', align: 'left'},
+  {name: 'voters', align: 'left'}, {name: 'log', align: 'left'},
 ];
 
 /** Those of Raft, and then those that the rows bring. */
@@ -34,8 +34,9 @@ function columnsOf(rows: readonly ServerRow[]): readonly Column[] {
 export function namesOf(rows: readonly ServerRow[]): readonly string[] {
   const brought = new Set(rows.flatMap(({cells = {}}) => Object.keys(cells)));
   const role = rows.some(row => row.role !== undefined) ? ['role'] : [];
+  const hidden = rows.some(row => row.voters !== undefined) ? ['id'] : ['id', 'voters'];
   return brought.size > 0 ? [...role, ...brought]
-    : COLUMNS.map(({name}) => name).filter(name => name !== 'id');
+    : COLUMNS.map(({name}) => name).filter(name => !hidden.includes(name));
 }
 
 export function valueOf(row: ServerRow, name: string): unknown {

@@ -20,6 +20,8 @@ export interface ServerRow {
   readonly votedFor?: string | null;
   readonly commitIndex?: number;
   readonly lastApplied?: number;
+  /** In lab 13, the voters of its latest configuration: 'S1 S2 S3'. */
+  readonly voters?: string;
   /** The terms of its log, in order, as Figure 7 draws them: '1 1 2'. */
   readonly log?: string;
   /** Further columns, by their names: what else the protocol's servers hold. */

@@ -12,7 +12,7 @@ import type {Act, Protocol as SearchProtocol} from '../search/protocol';
 import type {OwnActs} from '../stories/play-story';
 import type {OwnLines, Story} from '../stories/story';
 import type {ToldCall} from '../stories/told-steps';
-import type {Fact, FailureParts, Origin, RuleFilter, RuleId} from '../world/lab-failure';
+import type {CodeName, Fact, FailureParts, Origin, RuleFilter, RuleId} from '../world/lab-failure';
 import type {Notation} from '../world/notation';
 import type {Observer} from '../world/observer';
 import type {Step} from '../world/trace';
@@ -203,6 +203,8 @@ export interface Protocol<Asked extends object, Verbs extends object> {
   readonly stories?: OwnStories<Asked>;
   /** @deprecated Nothing reads it. The `functions` of a failure say whose task its rule is. */
   readonly blame?: object;
+  /** Set if its servers run the core labs' files. It maps the functions that it replaces. */
+  readonly replacedFunctions?: ReadonlyMap<CodeName, CodeName>;
   /** Adds advice to a failure. The kit's own rules have theirs in rules/table.ts. */
   advise?(run: FailedRun, asked: Asked): FailureParts;
   /** Advice for runs that broke no rule, but missed these goals of `mustReach`. */

@@ -35,6 +35,8 @@ export interface Notation {
   readonly legend: readonly string[];
   /** The heading of its table of servers, which then takes the place of the logs in a picture. */
   readonly tableTitle?: string;
+  /** True if pictures draw logs, but take each server's role from the table of servers. */
+  readonly hasRolesInTable?: boolean;
   /** The word before a line that a server prints. The default is 'console.log'. */
   readonly printLabel?: string;
   /** The dots of messages by type, for a protocol without picture hints. */
@@ -69,10 +71,10 @@ export interface Notation {
   lane(view: BoxView): Lane;
 }
 
-/** Whether pictures may draw the table of servers in the place of logs. */
+/** Whether pictures may show something of the table of servers. */
 export function showsTable(notation: Notation | undefined): boolean {
-  return notation !== undefined &&
-    (notation.pictureHints === undefined || notation.tableTitle !== undefined);
+  return notation !== undefined && (notation.hasRolesInTable === true ||
+    notation.pictureHints === undefined || notation.tableTitle !== undefined);
 }
 
 /** The fields of a JSON object, or null if the text is anything else. */

@@ -54,9 +54,11 @@ export class FailedCluster {
     return leaders.sort((a, b) => b.state.currentTerm - a.state.currentTerm)[0];
   }
 
-  /** Whether a server and this many others are a majority. */
-  isMajorityWith(others: number): boolean {
-    return 2 * (others + 1) > this.size;
+  /** Whether a server and these others are a majority. In lab 13 only its voters count. */
+  isMajorityWith(server: string, others: readonly string[]): boolean {
+    const voters = this.views.find(({id}) => id === server)?.voters;
+    const counted = [server, ...others].filter(id => voters?.includes(id) ?? true);
+    return 2 * counted.length > (voters?.length ?? this.size);
   }
 
   /** Lists the turns of a box since its last start. */

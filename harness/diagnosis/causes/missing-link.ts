@@ -40,6 +40,7 @@ export function missingLink(cluster: FailedCluster): Origin | undefined {
   const {leader} = cluster;
   if (leader === undefined) return undefined;
   const followers = cluster.views.filter(({id, state}) => id !== leader.id &&
+    leader.voters?.includes(id) !== false &&
     state.currentTerm <= leader.state.currentTerm && !cluster.exchanges.isBlocked(leader.id, id));
   return firstFound(followers, follower => notStored(leader, follower, cluster)) ??
     notCommitted(leader, followers, cluster) ??
@@ -119,21 +120,22 @@ function notSent(gap: Gap, lastTry: Passage | undefined, isTimed: boolean): Orig
 }
 
 function notCommitted(
-  leader: ServerView, followers: readonly ServerView[], {size, exchanges}: FailedCluster,
+  leader: ServerView, followers: readonly ServerView[], cluster: FailedCluster,
 ): Origin | undefined {
+  const {exchanges} = cluster;
   const {id, log, state: {commitIndex, currentTerm, matchIndex}} = leader;
   const index = log.findIndex(({term}, n) => n >= commitIndex && term === currentTerm) + 1;
-  const isMajority = ({length}: readonly unknown[]): boolean => 2 * (length + 1) > size;
   if (index === 0) return undefined;
   const what = `Entry ${index} is stored on a majority, but it was not committed`;
-  if (isMajority(Object.entries(matchIndex).filter(([one, has]) => one !== id && has >= index))) {
+  const holders = Object.keys(matchIndex).filter(one => one !== id && matchIndex[one]! >= index);
+  if (cluster.isMajorityWith(id, holders)) {
     return {text: `${what}, though the matchIndex of ${id} shows that ` +
       'majority.', functions: ['commit.advanceCommitIndex']};
   }
   const confirming = followers.filter(follower => onLink(exchanges.arrived, follower.id, id)
     .some(({message}) => message.type === 'AppendEntriesResults' && message.success &&
       message.term === currentTerm && message.matchIndex >= index));
-  return !isMajority(confirming) ? undefined : {
+  return !cluster.isMajorityWith(id, confirming.map(follower => follower.id)) ? undefined : {
     text: `${what}. The confirmations arrived, but the matchIndex of ${id} does not show them.`,
     functions: [RESULTS],
   };

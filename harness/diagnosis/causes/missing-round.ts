@@ -104,7 +104,7 @@ function notConfirmed(
   const confirmers = new Set(answers.map(({from}) => from));
   const hasAppliedOwn = log[state.lastApplied - 1]?.term === state.currentTerm;
   if (!hasAppliedOwn || confirmers.size === 0) return undefined;
-  if (!cluster.isMajorityWith(confirmers.size)) return undefined;
+  if (!cluster.isMajorityWith(id, [...confirmers])) return undefined;
   return {
     text: `The read arrived at t=${read.atMs}ms. A majority has answered a later round, and ` +
       `${id} has applied an entry of its term, but it did not allow the read.`,

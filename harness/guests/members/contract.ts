@@ -9,6 +9,7 @@ import {ContractError} from '../../host/guest';
 import {isRecord, showArgument} from '../../host/json';
 import {refusePromise} from '../../raft/given/contract';
 import type {Culprit} from '../../raft/given/contract';
+import type {GivenServer} from '../../raft/given/given-server';
 import type {Configuration, Members} from '../../raft/members';
 import type {Json, ServerId} from '../../raft/messages';
 
@@ -34,6 +35,7 @@ export type SnapshotData = {readonly configuration: Configuration; readonly serv
 export const VOTERS_MIN = 2;
 
 const REFUSALS: readonly unknown[] = ['busy', 'behind', 'invalid'];
+const PREDICATES = ['isQuorum', 'isTransferring', 'transferTo', 'mayLead'];
 
 const FIELDS_BY_MESSAGE: ReadonlyMap<unknown, readonly string[]> = new Map([
   ['PreVote', ['nextTerm', 'lastLogIndex', 'lastLogTerm']],
@@ -41,72 +43,80 @@ const FIELDS_BY_MESSAGE: ReadonlyMap<unknown, readonly string[]> = new Map([
   ['TimeoutNow', ['term']],
 ]);
 
-export function isMemberMessage(message: unknown): boolean {
-  return isRecord(message) && FIELDS_BY_MESSAGE.has(message['type']);
+/** A server that runs up to a feature has that one and all earlier ones. */
+export function hasFeature({upTo = 'leaving'}: Partial<MemberSettings>, feature: Feature): boolean {
+  return FEATURES.indexOf(feature) <= FEATURES.indexOf(upTo);
 }
 
-/** Returns the members that a log entry's command names. */
+/** Returns the members that a log entry's command names, if they are two lists of names. */
 export function membersIn(command: unknown): Members | undefined {
-  return isRecord(command) ? command['members'] as Members | undefined : undefined;
+  return isRecord(command) && isMembers(command['members']) ? command['members'] : undefined;
 }
 
 /** Returns the rule that a new message's fields break, if any. They come without the `type`. */
-export function findMessageFlaw(type: string, fields: unknown): string | undefined {
-  const names = FIELDS_BY_MESSAGE.get(type) ?? [];
-  if (!isRecord(fields)) return `${type} is an object with ${names.join(', ')}`;
+export function findMessageFlaw(type: unknown, fields: unknown): string | undefined {
+  const names = FIELDS_BY_MESSAGE.get(type);
+  if (names === undefined) return 'lab 13 has no such message';
+  if (!isRecord(fields)) return `the message is an object with ${names.join(', ')}`;
   for (const name of names) {
-    if (name !== 'voteGranted' && !isCount(fields[name])) return `${name} is a whole number`;
-    if (name === 'voteGranted' && typeof fields[name] !== 'boolean') {
-      return `${name} is true or false`;
-    }
+    const isFlag = name === 'voteGranted';
+    if (isFlag && typeof fields[name] !== 'boolean') return `${name} is true or false`;
+    if (!isFlag && !isCount(fields[name])) return `${name} is a whole number`;
   }
   const extra = Object.keys(fields).find(name => !names.includes(name));
-  return extra === undefined ? undefined : `${type} has no field ${extra}`;
+  return extra === undefined ? undefined : `the message has no field ${extra}`;
 }
 
 export function findMembersFlaw(value: unknown, servers: readonly ServerId[]): string | undefined {
-  const {voters, learners} = isRecord(value) ? value : {} as Record<string, unknown>;
-  if (!Array.isArray(voters) || !Array.isArray(learners)) {
-    return 'members are an object with two arrays, voters and learners';
-  }
-  const names = [...voters as ServerId[], ...learners as ServerId[]];
+  if (!isMembers(value)) return 'members are an object with two arrays, voters and learners';
+  const {voters, learners, ...rest} = value;
+  const extra = Object.keys(rest).find(name => name !== 'index');
+  if (extra !== undefined) return `members have no field ${extra}`;
+  const names = [...voters, ...learners];
   if (!names.every(id => servers.includes(id))) return `a member is one of ${servers.join(', ')}`;
   if (new Set(names).size < names.length) return 'a member is a voter or a learner, and only once';
   return voters.length < VOTERS_MIN ? `there are at least ${VOTERS_MIN} voters` : undefined;
 }
 
-export function findConfigurationFlaw(
-  value: unknown, servers: readonly ServerId[],
-): string | undefined {
-  if (isRecord(value) && isCount(value['index'])) return findMembersFlaw(value, servers);
-  return 'a configuration is {voters, learners, index}';
-}
-
-export function findChangeFlaw(value: unknown, servers: readonly ServerId[]): string | undefined {
+/** Returns the rule that a result of this function breaks, if any. */
+function findResultFlaw(name: string, value: unknown, {servers}: GivenServer): string | undefined {
+  if (PREDICATES.includes(name) && typeof value !== 'boolean') return 'it returns true or false';
+  if (name === 'handlePreVote') return findMessageFlaw('PreVoteResults', value);
+  if (name === 'configurationAt') {
+    const hasIndex = isRecord(value) && isCount(value['index']);
+    return hasIndex ? findMembersFlaw(value, servers) : 'it returns {voters, learners, index}';
+  }
+  if (name !== 'changeFor' || REFUSALS.includes(value)) return undefined;
   if (isRecord(value)) return findMembersFlaw(value, servers);
-  if (REFUSALS.includes(value)) return undefined;
   return 'it returns {voters, learners}, "busy", "behind" or "invalid"';
 }
 
-/** @throws ContractError if the function returned a promise, or a value with this flaw. */
-export function requireResult(culprit: Culprit, value: unknown, flaw?: string): void {
-  refusePromise(value, culprit);
-  if (flaw === undefined) return;
-  throw new ContractError(
-    `${culprit.function} returned ${showArgument(value)}: ${flaw} (harness/raft/members.ts).`,
-    culprit);
-}
-
-/** @throws ContractError */
-export function requireBoolean(culprit: Culprit, value: unknown): boolean {
-  const flaw = typeof value === 'boolean' ? undefined : 'it returns true or false';
-  requireResult(culprit, value, flaw);
-  return value as boolean;
+/** Wraps the exports of one of your files, or an object of its class, so each call is checked. */
+export function checked<Code extends object>(file: string, code: Code, server: GivenServer): Code {
+  const call = (name: string, given: readonly unknown[]): unknown => {
+    const culprit = inMembers(file, name);
+    const method: unknown = Reflect.get(code, name);
+    if (typeof method !== 'function') throw new TypeError(`${name} is not a function`);
+    const value = server.guard.run(culprit, (): unknown => Reflect.apply(method, code, given));
+    refusePromise(value, culprit);
+    const flaw = findResultFlaw(name, value, server);
+    if (flaw === undefined) return value;
+    throw new ContractError(
+      `${name} returned ${showArgument(value)}: ${flaw} (harness/raft/members.ts).`, culprit);
+  };
+  return new Proxy({} as Code, {
+    get: (_target, name: string) => (...given: unknown[]) => call(name, given),
+  });
 }
 
 /** Names a function in skeleton/members/. */
 export function inMembers(file: string, name: string): Culprit {
   return {module: `#solution/members/${file}`, function: name};
+}
+
+function isMembers(value: unknown): value is Members {
+  return isRecord(value) && [value['voters'], value['learners']]
+    .every(names => Array.isArray(names) && names.every(name => typeof name === 'string'));
 }
 
 function isCount(value: unknown): boolean {

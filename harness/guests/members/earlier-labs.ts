@@ -8,13 +8,12 @@
  */
 import * as quorum from '#solution/members/quorum';
 import {Applier} from '../../raft/given/applier';
-import type {Culprit} from '../../raft/given/contract';
 import type {Solution} from '../../raft/given/solution';
 import type {Json, ServerId} from '../../raft/messages';
 import type {RaftServer} from '../../raft/raft-server';
 import type {RaftService, Service} from '../../raft/service';
 import type {ReadRules, TimingRules} from '../../raft/timed-server';
-import {inMembers, membersIn, requireBoolean, requireResult} from './contract';
+import {checked, membersIn} from './contract';
 import type {MemberSettings, SnapshotData} from './contract';
 import type {Member} from './member';
 
@@ -34,14 +33,12 @@ export function withQuorums(
     ...earlier,
     commit: {
       ...commit,
-      advanceCommitIndex: server =>
-        runRule(server, inMembers('quorum', 'advanceCommitIndex'), quorum.advanceCommitIndex),
+      advanceCommitIndex: server => quorumOf(server).advanceCommitIndex(server as Member),
     },
     election: {
       ...election,
       receiveRequestVoteResults: (server, from, results) =>
-        runRule(server, inMembers('quorum', 'receiveRequestVoteResults'),
-          member => quorum.receiveRequestVoteResults(member, from, results)),
+        quorumOf(server).receiveRequestVoteResults(server as Member, from, results),
     },
     replication: {
       ...replication,
@@ -68,11 +65,8 @@ export function withQuorums(
   };
 }
 
-/** Runs a function of quorum.ts, so that a failure names it, and not the one that it replaces. */
-function runRule(server: RaftServer, culprit: Culprit, rule: (member: Member) => unknown): void {
-  const member = server as Member;
-  member.rules.lastCalled = culprit;
-  requireResult(culprit, member.guard.run(culprit, () => rule(member)));
+export function quorumOf(server: RaftServer): typeof quorum {
+  return checked('quorum', quorum, server as Member);
 }
 
 function timingFor(timing: TimingRules, leadership: Leadership): TimingRules {
@@ -101,8 +95,7 @@ function readsFor(reads: ReadRules, member: Member): ReadRules {
   let confirmedRound = 0;
   const isConfirmed = (round: number): boolean => {
     const followers = member.others.filter(id => (roundsByFollower.get(id) ?? 0) >= round);
-    const answer = quorum.isQuorum(member, [member.self, ...followers]);
-    return requireBoolean(inMembers('quorum', 'isQuorum'), answer);
+    return quorumOf(member).isQuorum(member, [member.self, ...followers]);
   };
   return {
     leadershipEnded: () => reads.leadershipEnded(),
@@ -151,12 +144,8 @@ function newApplier(raft: RaftService, {snapshotEvery = 0}: MemberSettings): Ser
   });
 }
 
-/** Makes a constructor of a factory. `new` yields the object that a function returns. */
-function classOf<Given, Made extends object>(
-  create: (given: Given) => Made,
-): new (given: Given) => Made {
-  function Constructor(given: Given): Made {
-    return create(given);
-  }
-  return Constructor as object as new (given: Given) => Made;
+/** Makes a class whose `new` calls a factory. */
+function classOf<Given, Made>(create: (given: Given) => Made): new (given: Given) => Made {
+  const Class = class {} as new (given: Given) => Made;
+  return new Proxy(Class, {construct: (_class, [given]) => create(given as Given) as object});
 }

@@ -6,8 +6,10 @@
  * Given. You need not change this file.
  * Read next: server.ts, which calls your classes.
  */
+import {becomeFollower} from '#solution/terms';
 import {ContractError} from '../../host/guest';
-import {showArgument} from '../../host/json';
+import {acrossBox, showArgument} from '../../host/json';
+import type {Culprit} from '../../raft/given/contract';
 import {GivenServer} from '../../raft/given/given-server';
 import type {ServerContext} from '../../raft/given/given-server';
 import type {Solution} from '../../raft/given/solution';
@@ -16,17 +18,10 @@ import type {
   PreVoteArguments,
 } from '../../raft/members';
 import type {ServerId} from '../../raft/messages';
-import {
-  FEATURES, VOTERS_MIN, findChangeFlaw, findConfigurationFlaw, findMessageFlaw, inMembers,
-  membersIn, requireBoolean, requireResult,
-} from './contract';
+import {VOTERS_MIN, checked, findMessageFlaw, hasFeature, inMembers, membersIn} from './contract';
 import type {Feature, MemberSettings, SnapshotData} from './contract';
 
-const loadConfiguration = (): typeof import('#solution/members/configuration') =>
-  require('#solution/members/configuration') as typeof import('#solution/members/configuration');
-
-const loadTerms = (): typeof import('#solution/terms') =>
-  require('#solution/terms') as typeof import('#solution/terms');
+type ConfigurationFile = typeof import('#solution/members/configuration');
 
 interface KnownConfiguration {
   readonly configuration: Configuration;
@@ -44,18 +39,17 @@ export class Member extends GivenServer implements MemberServer {
   steppedDownInTerm = -1;
   /** The given half replaces this by your beginTrial. */
   onElectionTimeout = (): void => this.standForElection();
-  private readonly upTo: Feature;
+  readonly memberSettings: MemberSettings;
   private known: KnownConfiguration | undefined;
 
   constructor(context: ServerContext, solution: Solution) {
     super(context, solution);
-    const {voters, upTo = 'leaving'} = context.settings as object as MemberSettings;
-    this.firstConfiguration = freeze({voters, learners: [], index: 0});
-    this.upTo = upTo;
+    this.memberSettings = acrossBox<MemberSettings>(context.settings);
+    this.firstConfiguration = freeze({voters: this.memberSettings.voters, learners: [], index: 0});
   }
 
   has(feature: Feature): boolean {
-    return FEATURES.indexOf(feature) <= FEATURES.indexOf(this.upTo);
+    return hasFeature(this.memberSettings, feature);
   }
 
   get configuration(): Configuration {
@@ -78,25 +72,21 @@ export class Member extends GivenServer implements MemberServer {
 
   configurationAt(index: number): Configuration {
     if (!this.has('changes')) return this.firstConfiguration;
-    const found = loadConfiguration().configurationAt(this, index);
-    const flaw = findConfigurationFlaw(found, this.servers);
-    requireResult(inMembers('configuration', 'configurationAt'), found, flaw);
-    return freeze(found);
+    return freeze(this.configurationFile.configurationAt(this, index));
   }
 
   mayLead(): boolean {
     if (!this.has('leaving')) return this.configuration.voters.includes(this.self);
-    return requireBoolean(inMembers('configuration', 'mayLead'), loadConfiguration().mayLead(this));
+    return this.configurationFile.mayLead(this);
   }
 
   /** Makes a change on a leader, and returns the index of its entry. */
   change({kind, id}: MemberChange): number | ChangeRefusal {
     const {voters} = this.configuration;
     const isTooFew = kind === 'remove' && voters.includes(id) && voters.length <= VOTERS_MIN;
-    if (isTooFew || !this.servers.includes(id)) return 'invalid';
-    const next = loadConfiguration().changeFor(this, {kind, id});
-    const flaw = findChangeFlaw(next, this.servers);
-    requireResult(inMembers('configuration', 'changeFor'), next, flaw);
+    const isKnown = ['add', 'promote', 'remove'].includes(kind) && this.servers.includes(id);
+    if (isTooFew || !isKnown) return 'invalid';
+    const next = this.configurationFile.changeFor(this, {kind, id});
     if (typeof next !== 'string') {
       return this.append({members: {voters: [...next.voters], learners: [...next.learners]}});
     }
@@ -110,7 +100,7 @@ export class Member extends GivenServer implements MemberServer {
     const {role, currentTerm} = this.state;
     if (role === 'leader') return;
     // Timing would go on asking for the votes of the election that a candidate has lost.
-    if (role === 'candidate') loadTerms().becomeFollower(this, currentTerm);
+    if (role === 'candidate') becomeFollower(this, currentTerm);
     this.resetElectionTimer();
     if (this.mayLead()) this.onElectionTimeout();
   }
@@ -123,23 +113,17 @@ export class Member extends GivenServer implements MemberServer {
     const {state} = this;
     if (state.role !== 'leader') return;
     this.steppedDownInTerm = state.currentTerm;
-    loadTerms().becomeFollower(this, state.currentTerm);
+    becomeFollower(this, state.currentTerm);
     state.leaderId = null;
   }
 
   sendPreVote(voter: ServerId, request: PreVoteArguments): void {
-    const call = `server.sendPreVote(${showArgument(voter)}, ${showArgument(request)})`;
-    const flaw = this.findReceiverFlaw(voter) ?? findMessageFlaw('PreVote', request);
-    if (flaw !== undefined) refuseCall(call, flaw, ['pre-vote', 'beginTrial']);
-    this.newMessages.push({to: voter, message: {type: 'PreVote', ...request}});
+    this.queue(voter, {...request, type: 'PreVote'}, inMembers('pre-vote', 'beginTrial'));
   }
 
   sendTimeoutNow(target: ServerId): void {
-    const call = `server.sendTimeoutNow(${showArgument(target)})`;
-    const flaw = this.findReceiverFlaw(target);
-    if (flaw !== undefined) refuseCall(call, flaw, ['transfer', 'transferTo']);
     const {currentTerm: term} = this.state;
-    this.newMessages.push({to: target, message: {type: 'TimeoutNow', term}});
+    this.queue(target, {type: 'TimeoutNow', term}, inMembers('transfer', 'transferTo'));
   }
 
   override sendRequestVote(voter: ServerId): void {
@@ -154,14 +138,25 @@ export class Member extends GivenServer implements MemberServer {
     if (this.isMember(follower)) super.sendHeartbeat(follower);
   }
 
+  private get configurationFile(): ConfigurationFile {
+    const file = require('#solution/members/configuration') as ConfigurationFile;
+    return checked('configuration', file, this);
+  }
+
   private isMember(id: ServerId): boolean {
     const {voters, learners} = this.configuration;
     return voters.includes(id) || learners.includes(id);
   }
 
-  private findReceiverFlaw(id: ServerId): string | undefined {
-    if (this.others.includes(id)) return undefined;
-    return `it takes the name of another server, one of ${this.others.join(', ')}`;
+  private queue(to: ServerId, message: MemberMessage, culprit: Culprit): void {
+    const {type, ...fields} = message;
+    const flaw = this.others.includes(to) ? findMessageFlaw(type, fields)
+      : `it goes to another server, one of ${this.others.join(', ')}`;
+    if (flaw !== undefined) {
+      throw new ContractError(`${type} ${showArgument(fields)} for ${showArgument(to)} is ` +
+        `refused: ${flaw} (harness/raft/members.ts).`, {...culprit, isOnStack: true});
+    }
+    this.newMessages.push({to, message});
   }
 
   /** Your configurationAt may walk the whole log, so ordinary entries do not make it run again. */
@@ -184,9 +179,4 @@ function freeze({voters, learners, index}: Configuration): Configuration {
   return Object.freeze({
     voters: Object.freeze([...voters]), learners: Object.freeze([...learners]), index,
   });
-}
-
-function refuseCall(call: string, flaw: string, [file, name]: readonly [string, string]): never {
-  throw new ContractError(`${call} is refused: ${flaw} (harness/raft/members.ts).`,
-    {...inMembers(file, name), isOnStack: true});
 }

@@ -10,14 +10,15 @@ import type {PreVote} from '#solution/members/pre-vote';
 import type {Transfer} from '#solution/members/transfer';
 import {ContractError} from '../../host/guest';
 import type {Guest, GuestContext} from '../../host/guest';
+import {acrossBox} from '../../host/json';
 import {ServerProgram} from '../../raft/given/server';
 import type {Solution} from '../../raft/given/solution';
 import type {MemberChange, MemberMessage} from '../../raft/members';
 import type {Json, RaftMessage, ServerId} from '../../raft/messages';
 import {solution} from '../server';
-import {findMessageFlaw, inMembers, requireBoolean, requireResult} from './contract';
+import {checked} from './contract';
 import type {MemberSettings} from './contract';
-import {withQuorums} from './earlier-labs';
+import {quorumOf, withQuorums} from './earlier-labs';
 import type {Leadership} from './earlier-labs';
 import {Member} from './member';
 
@@ -45,32 +46,33 @@ export class MemberProgram implements Guest {
       this.checkQuorum?.followerAnswered(from);
       this.transfer?.followerAnswered(from);
     },
-    isTransferring: () => this.transfer !== undefined && this.member.state.role === 'leader' &&
-      requireBoolean(inMembers('transfer', 'isTransferring'), this.transfer.isTransferring()),
+    isTransferring: () =>
+      this.member.state.role === 'leader' && this.transfer?.isTransferring() === true,
   };
 
   /** The term that this server led at the end of the last input, or -1. */
   private ledTerm = -1;
 
   constructor(private readonly context: GuestContext, earlier: Solution) {
-    const settings = context.settings as object as MemberSettings;
+    const settings = acrossBox<MemberSettings>(context.settings);
     const fitted = withQuorums(earlier, this.leadership, settings);
     const member = new Member(context, fitted);
     this.member = member;
     this.program = new ServerProgram(context, fitted, member);
+    // Your own calls of isQuorum are not checked, and would take a promise for a yes.
+    quorumOf(member).isQuorum(member, []);
     if (member.has('pre-vote')) {
       const file = require('#solution/members/pre-vote') as {PreVote: typeof PreVote};
-      const preVote = new file.PreVote(member);
-      this.preVote = preVote;
-      member.onElectionTimeout = () => preVote.beginTrial();
+      this.preVote = checked('pre-vote', new file.PreVote(member), member);
+      member.onElectionTimeout = () => this.preVote?.beginTrial();
     }
     if (member.has('check-quorum')) {
       const file = require('#solution/members/check-quorum') as {CheckQuorum: typeof CheckQuorum};
-      this.checkQuorum = new file.CheckQuorum(member);
+      this.checkQuorum = checked('check-quorum', new file.CheckQuorum(member), member);
     }
     if (member.has('transfer')) {
       const file = require('#solution/members/transfer') as {Transfer: typeof Transfer};
-      this.transfer = new file.Transfer(member);
+      this.transfer = checked('transfer', new file.Transfer(member), member);
     }
   }
 
@@ -101,7 +103,7 @@ export class MemberProgram implements Guest {
   }
 
   call(callId: number, method: string, given: Json): void {
-    const value = this.answerCall(method, given);
+    const value = this.answerCall(method, given ?? {});
     if (value === undefined) this.program.call(callId, method, given);
     else this.answers.push({callId, value});
   }
@@ -126,8 +128,6 @@ export class MemberProgram implements Guest {
     if (this.preVote === undefined) return;
     const {type: _type, ...request} = message;
     const results = this.preVote.handlePreVote(request);
-    const flaw = findMessageFlaw('PreVoteResults', results);
-    requireResult(inMembers('pre-vote', 'handlePreVote'), results, flaw);
     this.member.newMessages.push({to: from, message: {type: 'PreVoteResults', ...results}});
   }
 
@@ -144,15 +144,13 @@ export class MemberProgram implements Guest {
     if (method !== 'change' && method !== 'transfer') return undefined;
     if (member.state.role !== 'leader') return {refusal: 'not leader'};
     if (this.leadership.isTransferring()) return {refusal: 'busy'};
-    if (method === 'transfer') return this.beginTransfer((given as {target: ServerId}).target);
+    if (method === 'transfer') {
+      const {target} = given as {target: ServerId};
+      const hasBegun = member.servers.includes(target) && this.transfer?.transferTo(target);
+      return hasBegun === true ? {target} : {refusal: 'invalid'};
+    }
     const answer = member.change(given as MemberChange);
     return typeof answer === 'number' ? {index: answer} : {refusal: answer};
-  }
-
-  private beginTransfer(target: ServerId): Json {
-    const hasBegun = this.transfer !== undefined &&
-      requireBoolean(inMembers('transfer', 'transferTo'), this.transfer.transferTo(target));
-    return hasBegun ? {target} : {refusal: 'invalid'};
   }
 }
 

@@ -5,17 +5,16 @@
  * Read next: index.ts.
  */
 import {membersIn} from '../../guests/members/contract';
-import type {SnapshotData} from '../../guests/members/contract';
-import type {Configuration} from '../../raft/members';
+import {isRecord} from '../../host/json';
+import type {Configuration, Members} from '../../raft/members';
 import type {ServerId} from '../../raft/messages';
+import {shortValue} from '../../world/notation';
 import {fact, listed, refuse} from '../raft/checks/failures';
 import type {RaftCheck} from '../raft/cluster/raft-watch';
 import type {ServerView} from '../raft/cluster/server-view';
-import {findConfiguration} from './configurations';
+import {describeMembers, findConfiguration} from './configurations';
 
-const OF_CHANGES = {
-  source: 'dissertation §4.1', functions: ['members/configuration.changeFor'],
-} as const;
+const OF_CHANGES = {source: 'dissertation §4.1', functions: ['members/configuration.changeFor']};
 
 export function changeRules(firstVoters: readonly ServerId[]): RaftCheck {
   let hasAppendedChange = false;
@@ -71,12 +70,15 @@ function checkChange(
 }
 
 export function snapshotRule(firstVoters: readonly ServerId[]): RaftCheck {
+  const describe = (members: Members | undefined, index: unknown): string => members === undefined
+    ? 'no members' : `the ${describeMembers(members)} from index ${shortValue(index)}`;
   const check = ({id, log}: ServerView, index: number, data: unknown, atMs: number): void => {
-    const savedIndex = (data as Partial<SnapshotData> | null)?.configuration?.index;
-    const rightIndex = findConfiguration(log, firstVoters, index).index;
-    if (savedIndex === rightIndex) return;
-    refuse(`${id} has a snapshot up to index ${index} with the configuration of index ` +
-      `${savedIndex} — it must be that of index ${rightIndex}.`,
+    const saved = isRecord(data) && isRecord(data['configuration']) ? data['configuration'] : {};
+    const right = findConfiguration(log, firstVoters, index);
+    const found = describe(membersIn({members: saved}), saved['index']);
+    const expected = describe(right, right.index);
+    if (found === expected) return;
+    refuse(`${id} has a snapshot up to index ${index} with ${found} — it must have ${expected}.`,
     [fact(id, 'restored or sent that snapshot', atMs)], {
       rule: 'snapshot-has-its-configuration', source: 'dissertation §5.1',
       functions: ['members/configuration.configurationAt'],

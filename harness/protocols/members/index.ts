@@ -5,17 +5,18 @@
  */
 import type {Feature, MemberSettings} from '../../guests/members/contract';
 import {wordsOf} from '../../scenario/language';
+import type {ServerRow} from '../../scenario/outcome';
 import type {Ground, Protocol, Stage} from '../../scenario/protocol';
 import {raft} from '../raft';
 import type {Clients} from '../raft/cluster/clients';
-import {raftNotation} from '../raft/notation';
 import {boxNames, serviceOf} from '../raft/options';
 import type {RaftOptions} from '../raft/options';
 import {setStageOn} from '../raft/stage';
+import {REPLACED_FUNCTIONS, adviseOnMembers} from './advice';
 import {changeRules, snapshotRule} from './change-rules';
-import {findConfiguration} from './configurations';
+import {configurationShapes, findConfiguration, isMemberMessage} from './configurations';
 import {MemberCluster} from './member-cluster';
-import {configurationShapes, watchMembers} from './member-watch';
+import {notation, withMembers} from './notation';
 
 export type {MemberCluster};
 
@@ -36,7 +37,12 @@ export interface MemberVerbs {
 }
 
 const protocol: Protocol<MemberOptions, MemberVerbs> = {
-  notation: raftNotation,
+  notation, advise: adviseOnMembers, replacedFunctions: REPLACED_FUNCTIONS,
+  calls: [
+    {method: 'submit', example: '{"command":"tea"}'},
+    {method: 'change', example: '{"kind":"add","id":"S4"}'},
+    {method: 'transfer', example: '{"target":"S2"}'},
+  ],
   usesEarlierLabs: () => true,
   settingsOf: options => {
     const settings: MemberSettings = {
@@ -53,15 +59,19 @@ function setStage(ground: Ground, options: MemberOptions): Stage<MemberVerbs> {
   const isJudged = ground.isUnjudged !== true && options.waitsForHarm !== true;
   const {ownActs: _raftActs, ...stage} = setStageOn(ground, options, {
     program: 'members/server.ts',
-    findVoters: log => findConfiguration(log, firstVoters).voters,
+    extension: {
+      findVoters: log => findConfiguration(log, firstVoters).voters, isOwnMessage: isMemberMessage,
+    },
     firstChecks: [
       configurationShapes(boxNames('S', options.servers)),
       ...isJudged ? [changeRules(firstVoters), snapshotRule(firstVoters)] : [],
     ],
-    observe: watch => watchMembers(watch, () => ground.world.nowMs),
     createCluster: parts => new MemberCluster(parts, firstVoters),
   });
-  return stage;
+  const {cluster} = stage.verbs;
+  const rows = (): ServerRow[] =>
+    stage.rows().map(row => withMembers(row, cluster.configurationOf(row.id)));
+  return {...stage, rows};
 }
 
 function listFirstVoters({servers, voters = servers}: MemberOptions): readonly string[] {

@@ -1,8 +1,9 @@
 /**
  * The verbs that lab 13 adds to those of labs 3 to 7: changes of members, and transfers.
  *
- * Read next: member-watch.ts, which checks them.
+ * Read next: change-rules.ts, which checks them.
  */
+import type {Explanation} from '../../cluster/boxes';
 import type {ChangeRefusal, Configuration, MemberChange} from '../../raft/members';
 import type {ServerId} from '../../raft/messages';
 import type {ClusterParts} from '../raft/cluster/cluster-parts';
@@ -63,5 +64,10 @@ export class MemberCluster extends TimedCluster {
     });
     const answer = await callServer(this.world, leader, 'transfer', {target}) as Answer | null;
     return answer === null ? null : answer.refusal ?? 'begun';
+  }
+
+  /** Lab 6's advice is about timers. A trial may fail although they work: see advice.ts. */
+  protected override explainNoLeader(): Explanation {
+    return {};
   }
 }

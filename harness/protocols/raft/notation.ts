@@ -28,6 +28,11 @@ const MESSAGES: Readonly<Record<string, Describe>> = {
   RequestVoteResults: requestVoteResults,
   InstallSnapshot: installSnapshot,
   InstallSnapshotResults: installSnapshotResults,
+  PreVote: ({type, lastLogIndex, lastLogTerm, ...rest}) => words(
+    ['PreVote', ...others(rest), `last=${shortValue(lastLogIndex)}/${shortValue(lastLogTerm)}`]),
+  PreVoteResults: ({type, voteGranted, ...rest}) =>
+    results('PreVote', voteGranted, ['granted', 'refused'], others(rest)),
+  TimeoutNow: ({type, ...rest}) => words(['TimeoutNow', ...others(rest)]),
   KvRequest: kvRequest,
   KvResults: kvResults,
   Packet: packet,

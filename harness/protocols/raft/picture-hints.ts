@@ -18,6 +18,8 @@ const SIGNS_BY_TYPE: ReadonlyMap<unknown, Pick<MessageHint, 'sign' | 'meaning'>>
   ['RequestVote', {sign: '?', meaning: 'vote request'}],
   ['AppendEntries', {sign: '', meaning: 'heartbeat'}],
   ['InstallSnapshot', {sign: 'S', meaning: 'snapshot'}],
+  ['PreVote', {sign: 'P', meaning: 'PreVote'}],
+  ['TimeoutNow', {sign: '!', meaning: 'TimeoutNow'}],
   ['KvRequest', {sign: '#', meaning: 'client request'}],
 ]);
 

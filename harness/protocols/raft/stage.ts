@@ -8,14 +8,13 @@ import {needsOf} from '../../scenario/labs';
 import type {ServerRow} from '../../scenario/outcome';
 import type {Ground, ServerDetails, Stage, TestJudge} from '../../scenario/protocol';
 import {scaleFor} from '../../scenario/scale';
-import type {Observer} from '../../world/observer';
 import type {World} from '../../world/world';
 import {expectLogMatching} from './checks/log-matching';
 import {CallAnswers} from './cluster/call-answers';
 import {Clients} from './cluster/clients';
 import type {ClusterParts} from './cluster/cluster-parts';
 import {RaftWatch} from './cluster/raft-watch';
-import type {FindVoters, RaftCheck} from './cluster/raft-watch';
+import type {Extension, RaftCheck} from './cluster/raft-watch';
 import {drawHeld} from './cluster/server-view';
 import type {ServerView} from './cluster/server-view';
 import {TimedCluster} from './cluster/timed-cluster';
@@ -38,10 +37,9 @@ const SPARED: NonNullable<Stage<RaftVerbs>['spared']> = {
 /** Lab 13 has its own program and verbs, and voters that change. */
 export interface RaftVariant<OwnCluster extends TimedCluster> {
   readonly program: string;
-  readonly findVoters?: FindVoters;
+  readonly extension?: Extension;
   /** These checks see each event before Raft's own. */
   readonly firstChecks?: readonly RaftCheck[];
-  observe?(watch: RaftWatch): Observer;
   createCluster(parts: ClusterParts): OwnCluster;
 }
 
@@ -112,7 +110,7 @@ function watchServers(
   harm: HarmWatch | undefined,
 ): {readonly watch: RaftWatch; requests(): number} {
   const servers = boxNames('S', options.servers);
-  const watch = new RaftWatch(servers, () => world.nowMs, options.findVoters);
+  const watch = new RaftWatch(servers, () => world.nowMs, options.extension);
   let requests = 0;
   world.observe(new CallAnswers(() => world.nowMs));
   if (servers.length > 0) {
@@ -122,11 +120,11 @@ function watchServers(
     watch.add({sent: (_server, _to, {type}) => { if (!type.endsWith('Results')) requests++; }});
     // A snapshot of changing members holds more than the notes.
     const isRecording = serviceOf(options) === undefined && options.snapshotEvery !== undefined &&
-      options.findVoters === undefined;
+      options.extension === undefined;
     const ownRecords = needsOf(lab).records === 'student';
     watch.add(...harm !== undefined ? [harm]
       : raftChecks({servers, ownRecords, isRecording, isChecked: world.isChecked}));
-    world.observe(options.observe?.(watch) ?? watch);
+    world.observe(watch);
   }
   return {watch, requests: () => requests};
 }

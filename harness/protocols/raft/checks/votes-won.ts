@@ -9,7 +9,7 @@
 import type {RaftCheck} from '../cluster/raft-watch';
 import type {ServerView} from '../cluster/server-view';
 import type {ServerId} from '../../../raft/messages';
-import {fact, listed, refuse} from './failures';
+import {electorate, fact, listed, refuse} from './failures';
 import type {Handling} from './handling';
 
 interface Votes {
@@ -47,14 +47,14 @@ export function votesWon(servers: readonly ServerId[], handling: Handling): Raft
 }
 
 function tooFew(
-  {id, state}: ServerView, servers: readonly ServerId[], voters: ReadonlyMap<ServerId, number>,
-  atMs: number,
+  {id, state, voters: configured}: ServerView, servers: readonly ServerId[],
+  voters: ReadonlyMap<ServerId, number>, atMs: number,
 ): never {
   const term = state.currentTerm;
   const votes = voters.size === 0 ? 'no vote but its own'
     : `votes from only ${listed([id, ...voters.keys()])}`;
   refuse(`${id} leads term ${term} with ${votes} — it needs votes from more than half of the ` +
-    `${servers.length} servers.`, [
+    `${electorate(configured, servers.length)}.`, [
     ...[...voters].map(([voter, votedAtMs]) => (
       fact(voter, `its vote in term ${term} reached ${id}`, votedAtMs))),
     fact(id, `became leader of term ${term}`, atMs),

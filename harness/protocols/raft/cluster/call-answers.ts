@@ -48,6 +48,8 @@ export class CallAnswers implements Observer {
     switch (method) {
       case 'submit': return isRefusal(given) || isWhole(given['index']) && isWhole(given['term']);
       case 'read': return isRefusal(given) || isWhole(given['lastApplied']);
+      case 'change': return isAnswerToAdmin(given, isWhole(given['index']));
+      case 'transfer': return isAnswerToAdmin(given, typeof given['target'] === 'string');
       case 'inspect': return isWholeState(given);
       case 'request': return ruleBrokenByAnswer(value, this.servers) === undefined;
       case 'get':
@@ -67,6 +69,12 @@ function isWhole(value: unknown): boolean {
 
 function isRefusal({notLeader, leaderId}: Unread): boolean {
   return notLeader === true && (leaderId === null || typeof leaderId === 'string');
+}
+
+/** Lab 13's calls are answered with one field: a result or a refusal. */
+function isAnswerToAdmin(given: Unread, isResult: boolean): boolean {
+  const refusals: readonly unknown[] = ['busy', 'behind', 'invalid', 'not leader'];
+  return Object.keys(given).length === 1 && (isResult || refusals.includes(given['refusal']));
 }
 
 function isWholeState({log, ...state}: Unread): boolean {

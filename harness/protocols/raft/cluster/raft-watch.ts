@@ -57,7 +57,12 @@ const EVENTS: Readonly<Record<keyof RaftCheck, true>> = {
   crashed: true, booted: true,
 };
 
-export type FindVoters = (log: readonly LogEntry[]) => readonly ServerId[];
+/** In lab 13 the log names the voters, and servers have messages that the checks do not know. */
+export interface Extension {
+  findVoters(log: readonly LogEntry[]): readonly ServerId[];
+  /** The checks take the arrival of such a message for a timer: the server acts by itself. */
+  isOwnMessage(text: WireText): boolean;
+}
 
 type Changed = Extract<Effect, {kind: 'changed'}>;
 
@@ -71,10 +76,10 @@ class KnownServer implements ServerView {
   applied: Applied[] = [];
   restoredIndex = 0;
 
-  constructor(readonly id: ServerId, private readonly findVoters: FindVoters | undefined) {}
+  constructor(readonly id: ServerId, private readonly extension: Extension | undefined) {}
 
   get voters(): readonly ServerId[] | undefined {
-    return this.findVoters?.(this.log);
+    return this.extension?.findVoters(this.log);
   }
 }
 
@@ -90,9 +95,10 @@ export class RaftWatch implements Observer {
 
   /** @param now the world's virtual time in ms. */
   constructor(
-    ids: readonly ServerId[], private readonly now: () => number, findVoters?: FindVoters,
+    ids: readonly ServerId[], private readonly now: () => number,
+    private readonly extension?: Extension,
   ) {
-    for (const id of ids) this.servers.set(id, new KnownServer(id, findVoters));
+    for (const id of ids) this.servers.set(id, new KnownServer(id, extension));
   }
 
   /** From now on checks see each event, until the returned function is called. */
@@ -114,6 +120,7 @@ export class RaftWatch implements Observer {
     const server = this.servers.get(box);
     if (server === undefined) return;
     const atMs = this.now();
+    const isOwn = input.kind === 'receive' && this.extension?.isOwnMessage(input.message) === true;
     if (input.kind === 'boot') {
       server.isUp = true;
       server.incarnation = input.incarnation;
@@ -121,7 +128,7 @@ export class RaftWatch implements Observer {
       server.log = [];
       server.applied = [];
       server.restoredIndex = 0;
-    } else if (input.kind === 'timer') {
+    } else if (input.kind === 'timer' || isOwn) {
       for (const check of this.checks.by.fired) check.fired(server, atMs);
     } else if (input.kind === 'receive' && this.servers.has(input.from)) {
       const {from} = input;
@@ -140,7 +147,7 @@ export class RaftWatch implements Observer {
         return;
       case 'send': {
         const {to} = effect;
-        if (!this.servers.has(to)) return;
+        if (!this.servers.has(to) || this.extension?.isOwnMessage(effect.message) === true) return;
         const message = this.messages.readSent(effect.message, to, {id: server.id, atMs});
         for (const check of this.checks.by.sent) check.sent(server, to, message, atMs);
         return;

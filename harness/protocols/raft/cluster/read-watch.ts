@@ -12,6 +12,7 @@ import type {RaftMessage, ServerId} from '../../../raft/messages';
 import type {Call} from '../../../world/calls';
 import {LabFailure, userOf} from '../../../world/lab-failure';
 import type {CodeName, Fact, FailureParts} from '../../../world/lab-failure';
+import {electorate} from '../checks/failures';
 import type {RaftCheck} from './raft-watch';
 import type {Applied, ServerView} from './server-view';
 
@@ -173,8 +174,8 @@ export class ReadWatch implements RaftCheck {
       rule: 'reads-are-confirmed-by-a-majority',
       form: followers.length === 0 ? 'nobody' : 'too few',
       claim: `${server} allowed a read, but ${who} had responded since the read arrived — more ` +
-        `than half of ${this.servers.length} servers must first confirm that it leads, itself ` +
-        'included.',
+        `than half of ${electorate(this.view(server).voters, this.servers.length)} must first ` +
+        'confirm that it leads, itself included.',
       facts: this.ask(asked, server), why: REPLACED,
       hint: this.view(server).state.role !== 'leader' ? NOT_LEADING
         : `Does each read wait for a round that began after it arrived? ${counting}`,

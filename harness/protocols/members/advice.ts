@@ -1,0 +1,69 @@
+/**
+ * Rewords the failures of Raft's own checks for lab 13, where only the voters count.
+ *
+ * Promises: it suspects no function that the test's servers leave out.
+ * Read next: ../raft/checks/, which find these failures.
+ */
+import {hasFeature} from '../../guests/members/contract';
+import type {Feature, MemberSettings} from '../../guests/members/contract';
+import type {FailedRun} from '../../scenario/advice';
+import type {FailureParts} from '../../world/lab-failure';
+
+const IS_QUORUM = 'members/quorum.isQuorum';
+const COMMITS = 'members/quorum.advanceCommitIndex';
+const COUNTS_VOTES = 'members/quorum.receiveRequestVoteResults';
+const FINDS_VOTERS = 'members/configuration.configurationAt';
+
+export const REPLACED_FUNCTIONS = new Map([
+  ['commit.advanceCommitIndex', COMMITS], ['election.receiveRequestVoteResults', COUNTS_VOTES],
+]);
+
+const OVERLAP = {
+  why: {
+    source: 'dissertation §4.1',
+    text: 'A quorum is more than half of the voters in a server’s latest configuration, ' +
+      'committed or not. Changes must keep any two quorums overlapping, or each decides alone.',
+  },
+  hint: 'Does a learner or a non-member count, or a server twice? Does a leader count itself ' +
+    'only if it votes? Is exactly half a quorum?',
+};
+const AFTER_CHANGES = ['members/configuration.changeFor', FINDS_VOTERS, IS_QUORUM];
+
+const SUSPECTS_BY_RULE = new Map([
+  ['commits-by-majority', [COMMITS, IS_QUORUM, FINDS_VOTERS]],
+  ['leads-by-majority', [COUNTS_VOTES, IS_QUORUM, FINDS_VOTERS]],
+  ['reads-are-confirmed-by-a-majority', [IS_QUORUM, FINDS_VOTERS, 'reads.read']],
+  ['leader-completeness', AFTER_CHANGES], ['one-leader', AFTER_CHANGES],
+]);
+
+const PROGRESS = {
+  source: 'dissertation §4.2, §6.2, §9.6',
+  text: 'While a quorum of the voters reach each other in both directions, one of them leads ' +
+    'and commits. A leader that hears no quorum makes way for it.',
+};
+const NO_LEADER = {
+  hint: 'No server leads. Who asks for a trial, who refuses it, and how many answers must say yes?',
+  functions: ['members/pre-vote.receivePreVoteResults', 'members/pre-vote.handlePreVote',
+    COUNTS_VOTES, 'members/configuration.mayLead'],
+};
+const STUCK_LEADER = {
+  hint: 'Does the leader commit what a quorum stores, and step down if it hears no quorum?',
+  functions: [COMMITS, 'members/check-quorum.leadershipBegan', 'members/transfer.isTransferring'],
+};
+
+export function adviseOnMembers(
+  {parts, servers}: FailedRun, settings: Pick<MemberSettings, 'upTo'>,
+): FailureParts {
+  const isInUse = (name: string): boolean => {
+    const file = /^members\/(.*)\./.exec(name)?.[1] ?? 'quorum';
+    return hasFeature(settings, file === 'configuration' ? 'changes' : file as Feature);
+  };
+  const suspects = SUSPECTS_BY_RULE.get(parts.rule ?? '');
+  if (suspects !== undefined) return {...parts, ...OVERLAP, functions: suspects.filter(isInUse)};
+  const isAgreement = parts.rule === 'agreement-in-time';
+  if (!isAgreement && parts.rule !== 'gets-there-in-time') return parts;
+  const {hint, functions} = servers.some(({role}) => role === 'leader') ? STUCK_LEADER : NO_LEADER;
+  // A test that waits for something else may have given its own advice.
+  const why = isAgreement ? PROGRESS : parts.why ?? PROGRESS;
+  return {hint, functions: functions.filter(isInUse), ...parts, why};
+}
