@@ -33,7 +33,7 @@ lab('13b', 'changes', () => {
     });
 
     scenario('a learner, a spare machine and a leader that has left do not stand', {
-      points: 0.3, name: 'stays-out', servers: 5, voters: 3,
+      points: 0.3, name: 'stays-out', servers: 5, voters: 3, isPlayed: true,
     }, async ({cluster}) => {
       await beginWithS1(cluster);
       await makeChanges(cluster, 'S1', 'add S4');

@@ -6,8 +6,8 @@
  * Read next: member.ts.
  */
 import {ContractError} from '../../host/guest';
-import {isRecord, showArgument} from '../../host/json';
-import {refusePromise} from '../../raft/given/contract';
+import {isRecord} from '../../host/json';
+import {refusePromise, show} from '../../raft/given/contract';
 import type {Culprit} from '../../raft/given/contract';
 import type {GivenServer} from '../../raft/given/given-server';
 import type {Configuration, Members} from '../../raft/members';
@@ -23,9 +23,6 @@ export type MemberSettings = {
   readonly voters: readonly ServerId[];
   /** The default is the whole lab. */
   readonly upTo?: Feature | undefined;
-  /** True runs the service that only takes notes, in place of the student's KvServer. */
-  readonly takesNotes?: boolean;
-  readonly snapshotEvery?: number | undefined;
 };
 
 /** A snapshot's data holds the configuration at its index beside the service's state. */
@@ -102,7 +99,7 @@ export function checked<Code extends object>(file: string, code: Code, server: G
     const flaw = findResultFlaw(name, value, server);
     if (flaw === undefined) return value;
     throw new ContractError(
-      `${name} returned ${showArgument(value)}: ${flaw} (harness/raft/members.ts).`, culprit);
+      `${name} returned ${show(value)}: ${flaw} (harness/raft/members.ts).`, culprit);
   };
   return new Proxy({} as Code, {
     get: (_target, name: string) => (...given: unknown[]) => call(name, given),

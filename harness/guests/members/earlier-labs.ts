@@ -7,14 +7,13 @@
  * Read next: server.ts.
  */
 import * as quorum from '#solution/members/quorum';
-import {Applier} from '../../raft/given/applier';
 import type {Solution} from '../../raft/given/solution';
 import type {Json, ServerId} from '../../raft/messages';
 import type {RaftServer} from '../../raft/raft-server';
 import type {RaftService, Service} from '../../raft/service';
 import type {ReadRules, TimingRules} from '../../raft/timed-server';
 import {checked, membersIn} from './contract';
-import type {MemberSettings, SnapshotData} from './contract';
+import type {SnapshotData} from './contract';
 import type {Member} from './member';
 
 /** Your classes of lab 13 hear of these events right after your Timing. */
@@ -25,9 +24,7 @@ export interface Leadership {
   isTransferring(): boolean;
 }
 
-export function withQuorums(
-  earlier: Solution, leadership: Leadership, settings: MemberSettings,
-): Solution {
+export function withQuorums(earlier: Solution, leadership: Leadership): Solution {
   const {commit, compaction, election, replication} = earlier;
   return {
     ...earlier,
@@ -60,8 +57,7 @@ export function withQuorums(
     },
     Timing: classOf(server => timingFor(new earlier.Timing(server), leadership)),
     Reads: classOf(server => readsFor(new earlier.Reads(server), server as Member)),
-    KvServer: classOf(raft => serviceFor(raft, leadership, paused =>
-      settings.takesNotes === true ? newApplier(paused, settings) : new earlier.KvServer(paused))),
+    wrapService: (raft, create) => serviceFor(raft, leadership, create),
   };
 }
 
@@ -130,18 +126,12 @@ function serviceFor(
     restore: (index, data: Json) => service.restore(index, (data as SnapshotData).service),
     leadershipEnded: () => service.leadershipEnded(),
     handleRequest: (request, respond) => {
-      if (leadership.isTransferring()) return respond({ok: false, leaderHint: null});
+      // A real cluster's orders about snapshots have an empty key, and must not get lost.
+      const isPaused = leadership.isTransferring() && request.operation.key !== '';
+      if (isPaused) return respond({ok: false, leaderHint: null});
       return service.handleRequest(request, respond);
     },
   };
-}
-
-function newApplier(raft: RaftService, {snapshotEvery = 0}: MemberSettings): Service {
-  return new Applier({
-    snapshotEvery,
-    takeSnapshot: (index, data) => raft.takeSnapshot(index, data),
-    log: line => raft.log(line),
-  });
 }
 
 /** Makes a class whose `new` calls a factory. */

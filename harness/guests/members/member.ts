@@ -8,7 +8,8 @@
  */
 import {becomeFollower} from '#solution/terms';
 import {ContractError} from '../../host/guest';
-import {acrossBox, showArgument} from '../../host/json';
+import {acrossBox} from '../../host/json';
+import {show} from '../../raft/given/contract';
 import type {Culprit} from '../../raft/given/contract';
 import {GivenServer} from '../../raft/given/given-server';
 import type {ServerContext} from '../../raft/given/given-server';
@@ -153,8 +154,8 @@ export class Member extends GivenServer implements MemberServer {
     const flaw = this.others.includes(to) ? findMessageFlaw(type, fields)
       : `it goes to another server, one of ${this.others.join(', ')}`;
     if (flaw !== undefined) {
-      throw new ContractError(`${type} ${showArgument(fields)} for ${showArgument(to)} is ` +
-        `refused: ${flaw} (harness/raft/members.ts).`, {...culprit, isOnStack: true});
+      throw new ContractError(`${type} ${show(fields)} for ${show(to)} is refused: ${flaw} ` +
+        '(harness/raft/members.ts).', {...culprit, isOnStack: true});
     }
     this.newMessages.push({to, message});
   }

@@ -10,14 +10,12 @@ import type {PreVote} from '#solution/members/pre-vote';
 import type {Transfer} from '#solution/members/transfer';
 import {ContractError} from '../../host/guest';
 import type {Guest, GuestContext} from '../../host/guest';
-import {acrossBox} from '../../host/json';
 import {ServerProgram} from '../../raft/given/server';
 import type {Solution} from '../../raft/given/solution';
 import type {MemberChange, MemberMessage} from '../../raft/members';
 import type {Json, RaftMessage, ServerId} from '../../raft/messages';
 import {solution} from '../server';
 import {checked} from './contract';
-import type {MemberSettings} from './contract';
 import {quorumOf, withQuorums} from './earlier-labs';
 import type {Leadership} from './earlier-labs';
 import {Member} from './member';
@@ -54,8 +52,7 @@ export class MemberProgram implements Guest {
   private ledTerm = -1;
 
   constructor(private readonly context: GuestContext, earlier: Solution) {
-    const settings = acrossBox<MemberSettings>(context.settings);
-    const fitted = withQuorums(earlier, this.leadership, settings);
+    const fitted = withQuorums(earlier, this.leadership);
     const member = new Member(context, fitted);
     this.member = member;
     this.program = new ServerProgram(context, fitted, member);

@@ -19,22 +19,25 @@ export const REPLACED_FUNCTIONS = new Map([
 ]);
 
 const OVERLAP = {
-  why: {
-    source: 'dissertation §4.1',
-    text: 'A quorum is more than half of the voters in a server’s latest configuration, ' +
-      'committed or not. Changes must keep any two quorums overlapping, or each decides alone.',
-  },
-  hint: 'Does a learner or a non-member count, or a server twice? Does a leader count itself ' +
-    'only if it votes? Is exactly half a quorum?',
+  source: 'dissertation §4.1',
+  text: 'A quorum is more than half of the voters in a server’s latest configuration, committed ' +
+    'or not. Changes must keep any two quorums overlapping, or each decides alone.',
 };
-const AFTER_CHANGES = ['members/configuration.changeFor', FINDS_VOTERS, IS_QUORUM];
+const COUNTING = 'Does a learner or a non-member count, or a server twice? Does a leader count ' +
+  'itself only if it votes? Is exactly half a quorum?';
+const SPLIT = {
+  hint: 'Which voters did each of the two servers count? Could those differ by more than one?',
+  functions: ['members/configuration.changeFor', FINDS_VOTERS, IS_QUORUM],
+};
 
-const SUSPECTS_BY_RULE = new Map([
-  ['commits-by-majority', [COMMITS, IS_QUORUM, FINDS_VOTERS]],
-  ['leads-by-majority', [COUNTS_VOTES, IS_QUORUM, FINDS_VOTERS]],
-  ['reads-are-confirmed-by-a-majority', [IS_QUORUM, FINDS_VOTERS, 'reads.read']],
-  ['leader-completeness', AFTER_CHANGES], ['one-leader', AFTER_CHANGES],
-]);
+const ADVICE_BY_RULE = new Map(Object.entries({
+  'commits-by-majority': {hint: COUNTING, functions: [COMMITS, IS_QUORUM, FINDS_VOTERS]},
+  'leads-by-majority': {hint: COUNTING, functions: [COUNTS_VOTES, IS_QUORUM, FINDS_VOTERS]},
+  'reads-are-confirmed-by-a-majority':
+    {hint: COUNTING, functions: [IS_QUORUM, FINDS_VOTERS, 'reads.read']},
+  'leader-completeness': SPLIT,
+  'one-leader': SPLIT,
+}));
 
 const PROGRESS = {
   source: 'dissertation §4.2, §6.2, §9.6',
@@ -58,8 +61,10 @@ export function adviseOnMembers(
     const file = /^members\/(.*)\./.exec(name)?.[1] ?? 'quorum';
     return hasFeature(settings, file === 'configuration' ? 'changes' : file as Feature);
   };
-  const suspects = SUSPECTS_BY_RULE.get(parts.rule ?? '');
-  if (suspects !== undefined) return {...parts, ...OVERLAP, functions: suspects.filter(isInUse)};
+  const advice = ADVICE_BY_RULE.get(parts.rule ?? '');
+  if (advice !== undefined) {
+    return {...parts, why: OVERLAP, hint: advice.hint, functions: advice.functions.filter(isInUse)};
+  }
   const isAgreement = parts.rule === 'agreement-in-time';
   if (!isAgreement && parts.rule !== 'gets-there-in-time') return parts;
   const {hint, functions} = servers.some(({role}) => role === 'leader') ? STUCK_LEADER : NO_LEADER;

@@ -3,14 +3,13 @@
  *
  * Read next: member-cluster.ts for the verbs; change-rules.ts for the new rules.
  */
-import type {Feature, MemberSettings} from '../../guests/members/contract';
+import type {Feature} from '../../guests/members/contract';
 import {wordsOf} from '../../scenario/language';
 import type {ServerRow} from '../../scenario/outcome';
 import type {Ground, Protocol, Stage} from '../../scenario/protocol';
 import {raft} from '../raft';
-import type {Clients} from '../raft/cluster/clients';
-import {boxNames, serviceOf} from '../raft/options';
-import type {RaftOptions} from '../raft/options';
+import {boxNames} from '../raft/options';
+import type {RaftOptions, RaftVerbs} from '../raft/options';
 import {setStageOn} from '../raft/stage';
 import {REPLACED_FUNCTIONS, adviseOnMembers} from './advice';
 import {changeRules, snapshotRule} from './change-rules';
@@ -31,10 +30,7 @@ export interface MemberOptions extends RaftOptions {
   readonly waitsForHarm?: boolean;
 }
 
-export interface MemberVerbs {
-  readonly cluster: MemberCluster;
-  readonly clients: Clients;
-}
+export type MemberVerbs = RaftVerbs & {readonly cluster: MemberCluster};
 
 const protocol: Protocol<MemberOptions, MemberVerbs> = {
   notation, advise: adviseOnMembers, replacedFunctions: REPLACED_FUNCTIONS,
@@ -45,17 +41,14 @@ const protocol: Protocol<MemberOptions, MemberVerbs> = {
   ],
   usesEarlierLabs: () => true,
   settingsOf: options => {
-    const settings: MemberSettings = {
-      voters: listFirstVoters(options), upTo: options.upTo,
-      takesNotes: serviceOf(options) === undefined,
-    };
-    return {...raft.settingsOf?.(options), ...settings, service: 'kv'};
+    const {servers, voters = servers, upTo} = options;
+    return {...raft.settingsOf?.(options), voters: boxNames('S', voters), upTo};
   },
   setStage,
 };
 
 function setStage(ground: Ground, options: MemberOptions): Stage<MemberVerbs> {
-  const firstVoters = listFirstVoters(options);
+  const firstVoters = boxNames('S', options.voters ?? options.servers);
   const isJudged = ground.isUnjudged !== true && options.waitsForHarm !== true;
   const {ownActs: _raftActs, ...stage} = setStageOn(ground, options, {
     program: 'members/server.ts',
@@ -72,10 +65,6 @@ function setStage(ground: Ground, options: MemberOptions): Stage<MemberVerbs> {
   const rows = (): ServerRow[] =>
     stage.rows().map(row => withMembers(row, cluster.configurationOf(row.id)));
   return {...stage, rows};
-}
-
-function listFirstVoters({servers, voters = servers}: MemberOptions): readonly string[] {
-  return boxNames('S', voters);
 }
 
 export const {scenario, table} = wordsOf(protocol);

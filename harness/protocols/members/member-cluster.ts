@@ -13,10 +13,8 @@ import {findConfiguration} from './configurations';
 
 export type Refusal = ChangeRefusal | 'not leader';
 
-interface Answer {
-  readonly index?: number;
-  readonly refusal?: Refusal;
-}
+/** ../raft/cluster/call-answers.ts has checked this shape. */
+type Answer = {readonly index?: number; readonly refusal?: Refusal} | null;
 
 /** A learner may need this many heartbeats to catch up, because Timing waits for lost answers. */
 const CHANGE_ATTEMPTS = 40;
@@ -36,7 +34,7 @@ export class MemberCluster extends TimedCluster {
     server: ServerId, kind: MemberChange['kind'], id: ServerId,
   ): Promise<number | Refusal | null> {
     this.world.act(`ask ${server} to ${kind} ${id}`, {kind: 'change', boxes: [server, id]});
-    const answer = await callServer(this.world, server, 'change', {kind, id}) as Answer | null;
+    const answer = await callServer(this.world, server, 'change', {kind, id}) as Answer;
     return answer?.index ?? answer?.refusal ?? null;
   }
 
@@ -62,7 +60,7 @@ export class MemberCluster extends TimedCluster {
     this.world.act(`ask ${leader} to hand over to ${target}`, {
       kind: 'transfer', boxes: [leader, target],
     });
-    const answer = await callServer(this.world, leader, 'transfer', {target}) as Answer | null;
+    const answer = await callServer(this.world, leader, 'transfer', {target}) as Answer;
     return answer === null ? null : answer.refusal ?? 'begun';
   }
 

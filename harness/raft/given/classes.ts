@@ -42,7 +42,7 @@ export class Classes {
 
   constructor(
     private readonly context: GuestContext, private readonly server: GivenServer,
-    {KvServer, Persistence, Reads, Timing}: Solution,
+    {KvServer, Persistence, Reads, Timing, wrapService}: Solution,
   ) {
     this.disk = new GivenDisk(context);
     this.persistence =
@@ -51,7 +51,8 @@ export class Classes {
     this.reads = new Reads(server);
     server.connect(this.timing, this.reads);
     this.applier = context.settings['service'] === 'kv' ? undefined : this.newApplier();
-    this.service = this.applier ?? new KvServer(this.raftService());
+    const create = (raft: RaftService): Service => this.applier ?? new KvServer(raft);
+    this.service = wrapService?.(this.raftService(), create) ?? create(this.raftService());
   }
 
   /** Reads first: what they append to the log goes out with the first AppendEntries (§8). */

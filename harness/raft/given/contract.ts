@@ -257,7 +257,7 @@ function refuseExtra(given: Record<string, unknown>, shape: Shape, culprit: Culp
 const SHOWN_LENGTH_MAX = 200;
 
 /** The value as JSON, with words for what JSON cannot say, cut to one line's length. */
-function show(value: unknown): string {
+export function show(value: unknown): string {
   const inWords = (_key: string, part: unknown): unknown =>
     typeof part === 'bigint' || typeof part === 'number' && !Number.isFinite(part)
       ? String(part)

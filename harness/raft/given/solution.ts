@@ -17,4 +17,6 @@ export interface Solution {
   readonly RaftLog: typeof import('#solution/log').RaftLog;
   readonly Reads: new (server: TimedServer) => ReadRules;
   readonly Timing: new (server: TimedServer) => TimingRules;
+  /** Lab 13 stands between Raft and the service, whichever service runs. */
+  readonly wrapService?: (raft: RaftService, create: (raft: RaftService) => Service) => Service;
 }
