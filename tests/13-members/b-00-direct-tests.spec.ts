@@ -1,0 +1,11 @@
+/**
+ * Each of these tests calls one function and looks at the result. They earn no points.
+ *
+ * Read next: direct/transfer.ts.
+ */
+import {lab} from '../../harness/scenario';
+import {directTests} from '../../harness/scenario/direct-tests';
+
+lab('13b', 'changes', () => {
+  directTests({transfer: 'dissertation', configuration: 'dissertation', changes: 'dissertation'});
+});
