@@ -14,15 +14,17 @@ import {FaultInjector} from './fault-injector';
 import {freePorts} from './free-ports';
 import {adviseOtherLabs, chooseLab} from './lab-choice';
 import {
-  describeServers, loadOwnServers, loadTimingServers, OWN_LAB, TIMING_LAB,
+  describeServers, KV_LAB, loadOwnServers, loadTimingServers, MEMBERS_LAB, OWN_LAB, TIMING_LAB,
 } from './own-servers';
 import type {OwnServers} from './own-servers';
+import type {KindOptions} from './server-options';
 import {StatusLines} from './status-lines';
-import {ordersInTurn} from './typed-orders';
+import {MEMBER_ORDERS, ordersInTurn} from './typed-orders';
+import {loadService} from '../parts/all-parts';
 import {findSubject} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import {checkCluster} from './check-command';
-import type {Check} from './check-command';
+import type {Check, CheckKind} from './check-command';
 import {Interrupts} from '../cli/interrupts';
 import {leave, print} from '../cli/leave';
 import {swallowed, wholeNumber} from '../cli/options';
@@ -56,10 +58,17 @@ export interface ClusterFlags {
   readonly seed?: string;
 }
 
+/** @throws WrongUse if a function is not written, or if --servers was given. */
+export type PrepareMemberServers =
+  (subject: Subject, servers?: string) => Pick<Chosen, 'servers' | 'kind' | 'check'>;
+
 export interface Chosen {
   readonly subject: Subject;
   /** It is undefined for the servers of lab 7. */
   readonly own: OwnServers | undefined;
+  /** Only lab 13 has a kind of servers and a check of its own. */
+  readonly kind?: KindOptions;
+  readonly check?: CheckKind;
   /** In each group, if there are groups. */
   readonly servers: number;
   readonly groups: number | undefined;
@@ -161,7 +170,7 @@ async function checkChosen(
   all: Chosen & {readonly seed: number}, given: ClusterFlags, loadGroups: LoadGroups,
 ): Promise<never> {
   const {groups, raft, ...chosen} = {...all, ...await portsOfCheck(given, all)};
-  if (groups === undefined) return checkCluster(chosen);
+  if (groups === undefined) return checkCluster(chosen, chosen.check);
   if (groups === 1) {
     throw new WrongUse('--check moves shards between groups: give it --groups 2, or no --groups');
   }
@@ -197,7 +206,6 @@ async function choose(given: ClusterFlags, purpose: {readonly isCheck: boolean})
   const isSet = (name: 'holdUnsynced' | 'plain', option: string): boolean =>
     given[name] === true || swallowed(option) === 'true';
   const subject = findSubject(text('subject', 'subject'));
-  const servers = wholeNumber(text('servers', 'servers') ?? '3', '--servers', 1, SERVERS_MOST);
   const groupsText = text('groups', 'groups');
   const groups = groupsText === undefined ? undefined
     : wholeNumber(groupsText, '--groups', 1, GROUPS_MOST);
@@ -207,6 +215,10 @@ async function choose(given: ClusterFlags, purpose: {readonly isCheck: boolean})
   }
   const program = text('program', 'program');
   const lab = chooseLab({lab: text('lab', 'lab'), program, groups});
+  const count = text('servers', 'servers');
+  const members = lab !== MEMBERS_LAB ? undefined
+    : (loadService('runtime/members') as PrepareMemberServers)(subject, count);
+  const servers = members?.servers ?? wholeNumber(count ?? '3', '--servers', 1, SERVERS_MOST);
   const all = servers * (groups ?? 1);
   const portMost = PORT_MOST - all + 1;
   const port = wholeNumber(text('port', 'port') ?? '7001', '--port', 1, portMost);
@@ -224,9 +236,9 @@ async function choose(given: ClusterFlags, purpose: {readonly isCheck: boolean})
   let own: OwnServers | undefined;
   if (lab === OWN_LAB) own = await loadOwnServers(subject, program);
   if (lab === TIMING_LAB) own = await loadTimingServers(subject, purpose);
-  const name = nameForData(subject, own);
+  const name = nameForData(subject, lab, own);
   return {
-    subject, own, servers, groups, port, serverPort, killEveryMs,
+    ...members, subject, own, servers, groups, port, serverPort, killEveryMs,
     raft: raft === undefined ? undefined : findSubject(raft),
     data: path.resolve(text('data', 'data') ?? path.join(
       'cluster-data', `${name}-${groups === undefined ? '' : `${groups}x`}${servers}`)),
@@ -235,10 +247,10 @@ async function choose(given: ClusterFlags, purpose: {readonly isCheck: boolean})
   };
 }
 
-function nameForData({name}: Subject, own: OwnServers | undefined): string {
-  if (own === undefined) return name;
-  const withLab = `${name}-lab${own.code.lab}`;
-  return own.language === undefined ? withLab : `${withLab}-${own.language}`;
+function nameForData({name}: Subject, lab: number, own: OwnServers | undefined): string {
+  if (lab === KV_LAB) return name;
+  const withLab = `${name}-lab${lab}`;
+  return own?.language === undefined ? withLab : `${withLab}-${own.language}`;
 }
 
 /** Options that a check decides for itself. */
@@ -288,7 +300,7 @@ function duration(text: string): number {
 
 /** What a person can do now. */
 function introduction(
-  {groups, servers, data, port, holdUnsynced, killEveryMs}: Chosen,
+  {groups, servers, data, port, holdUnsynced, killEveryMs, kind}: Chosen,
 ): string {
   const shape = servers === 1 ? 'One server' : `${servers} servers`;
   return [
@@ -302,6 +314,7 @@ function introduction(
         : 'and until it is back nobody leads.'}`,
     ],
     'Type set foo 42, get foo, kill S1, status or help, each with Enter. Ctrl-C stops all.',
+    ...kind === undefined ? [] : [`To see and change who votes, type one of: ${MEMBER_ORDERS}`],
     `Redis clients find the servers, too: redis-cli -c -p ${port} get foo`,
     ...groups === undefined ? [] : [
       'In another terminal, npx flotilla shards shows who serves what, and moves shards' +

@@ -25,8 +25,9 @@ import {lastWordsOf, ownReasonOf} from './server-end';
 import type {ServerEnd} from './server-end';
 import {EXIT, SHORT_LIVED} from './server-options';
 import type {KindOptions, ServerOptions, ServerOrder, ServerReport} from './server-options';
+import {standingOf} from './server-status';
 import type {StatusNow} from './server-status';
-import {leaderOf} from './who-leads';
+import {findMembers, leaderOf} from './who-leads';
 
 export interface ClusterOptions {
   readonly servers: number;
@@ -85,6 +86,9 @@ export interface ServerView {
   readonly reportedAtMs: number;
 }
 
+/** A spare of lab 13 gets no messages from the leader, so the cluster tells it who leads. */
+export type LeaderNews = {readonly leaderId: ServerId | null; readonly spares: readonly ServerId[]};
+
 interface Server {
   readonly id: ServerId;
   process: ChildProcess | undefined;
@@ -137,9 +141,10 @@ export class Cluster {
 
   /** @throws ClusterRefused */
   async start(): Promise<void> {
-    const {data, own} = this.options;
+    const {data, own, kind} = this.options;
+    const lab = own?.code.lab ?? kind?.lab;
     try {
-      this.clusterId = prepareDataFolder(data, Object.keys(this.addresses), own?.code.lab);
+      this.clusterId = prepareDataFolder(data, Object.keys(this.addresses), lab);
       this.unlock = lockFolder(data);
       this.generation = generationOf(data, Object.keys(this.addresses));
       refuseOlderFolders(this.generation);
@@ -203,6 +208,8 @@ export class Cluster {
 
   /** Takes a message of a client of lab 7c to a server. One that is down does not get it. */
   send(to: ServerId, from: string, message: Json): void {
+    // A spare's store would name a former leader, which may send the client back to the spare.
+    if (standingOf(to, findMembers(this.view())) === 'spare') return;
     this.order(to, {kind: 'message', from, message});
   }
 
@@ -373,7 +380,15 @@ export class Cluster {
     }, restartAfterMs);
   }
 
+  private tellSpares(): void {
+    const members = findMembers(this.view());
+    if (members === undefined) return;
+    const spares = Object.keys(this.addresses).filter(id => standingOf(id, members) === 'spare');
+    this.inform({leaderId: this.leader() ?? null, spares} satisfies LeaderNews);
+  }
+
   private changed(): void {
+    this.tellSpares();
     const waiting = this.onChange;
     this.onChange = [];
     for (const go of waiting) go();

@@ -8,9 +8,9 @@ import {lazily, SUBJECT} from '../cli/command-words';
 
 export function addClusterCommand(program: Command): void {
   program.command('cluster')
-    .description('start a real cluster of processes that redis-cli can talk to (lab 6, 7 or 12)')
-    .option('--lab <lab>', 'whose servers to run: 6 for labs 1 and 3 to 6, 7, or 12 for your own ' +
-      'Raft (default: the first of 7, 12 and 6 that you have)')
+    .description('start a real cluster of processes that redis-cli can talk to (lab 6, 7, 12, 13)')
+    .option('--lab <lab>', 'whose servers to run: 6 for labs 1 and 3 to 6, 7, 12 for your own ' +
+      'Raft, or 13 to change members (default: the first of 7, 12 and 6 that you have)')
     .option('--program <command>', 'lab 12: the command that starts your server (default: that ' +
       'of your language)')
     .option('--servers <count>', 'number of servers, 1 to 9 (default: 3)')

@@ -9,10 +9,11 @@
 import {setTimeout as wait} from 'node:timers/promises';
 import type {ServerId} from '../raft/messages';
 import type {Cluster, ServerView} from './cluster';
-import {isSilent, isWith, leaderOf} from './who-leads';
+import {isSilent, isWith, keepVoters, leaderOf} from './who-leads';
 
-/** The servers of which one may be killed now. */
-export function killable(servers: readonly ServerView[], nowMs: number): readonly ServerId[] {
+/** The voters of which one may be killed now. */
+export function killable(all: readonly ServerView[], nowMs: number): readonly ServerId[] {
+  const servers = keepVoters(all);
   const leader = leaderOf(servers);
   const well = servers.filter(server => isWith(leader, server) && !isSilent(server, nowMs))
     .map(({id}) => id);

@@ -1,12 +1,12 @@
 /**
- * Decides whether `flotilla cluster` runs the servers of lab 6, lab 7 or lab 12.
+ * Decides whether `flotilla cluster` runs the servers of lab 6, 7, 12 or 13.
  *
  * Read next: cluster-command.ts.
  */
 import {refuseAbsentLabs} from '../cli/absent-labs';
 import {findLab, labNumbered} from '../scenario/labs';
 import {WrongUse} from '../system/wrong-use';
-import {KV_LAB, OWN_LAB, TIMING_LAB} from './own-servers';
+import {KV_LAB, MEMBERS_LAB, OWN_LAB, TIMING_LAB} from './own-servers';
 
 interface LabFlags {
   readonly lab: string | undefined;
@@ -15,7 +15,7 @@ interface LabFlags {
 }
 
 /** Without --lab, the command takes the first of these that the copy has. */
-const LABS_WITH_SERVERS = [KV_LAB, OWN_LAB, TIMING_LAB];
+const LABS_WITH_SERVERS = [KV_LAB, OWN_LAB, TIMING_LAB, MEMBERS_LAB];
 
 /** @throws WrongUse, UnknownLab */
 export function chooseLab({lab: named, program, groups}: LabFlags): number {
@@ -28,6 +28,10 @@ export function chooseLab({lab: named, program, groups}: LabFlags): number {
     const choices = new Intl.ListFormat('en-GB', {type: 'disjunction'}).format(numbers);
     throw new WrongUse(`a real cluster runs the servers of lab ${choices}, not those of lab ${
       number}`);
+  }
+  if (number === MEMBERS_LAB && !isHere(KV_LAB)) {
+    throw new WrongUse(`the real cluster of lab ${number} needs your driver and transport of lab ${
+      KV_LAB}, which is not part of this copy`);
   }
   if (number !== OWN_LAB && program !== undefined) {
     throw new WrongUse(isHere(OWN_LAB)

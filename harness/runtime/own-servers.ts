@@ -13,6 +13,7 @@ import type {Advice} from './check/advice';
 export const TIMING_LAB = 6;
 export const KV_LAB = 7;
 export const OWN_LAB = 12;
+export const MEMBERS_LAB = 13;
 
 /** A server's process needs this much to run a lab's code. */
 export interface OwnCode {

@@ -15,6 +15,8 @@ import type {ServerOptions} from './server-options';
 export interface KindsFrontEndParts extends FrontEndParts {
   /** Its service understands whatever its front end asks. */
   request(callId: number, operation: Json): void;
+  /** Calls the program in the box. The answer goes to the front end's `answered`. */
+  call(callId: number, method: string, given: Json): void;
 }
 
 export interface ServerKind {
@@ -32,25 +34,18 @@ export type MakeKind =
   (options: ServerOptions, given: Json, tell: (news: Json) => void) => ServerKind;
 
 export function makeServerKind(options: ServerOptions, tell: (news: Json) => void): ServerKind {
-  if (options.kind === undefined) return new StoreKind(options.subject);
+  if (options.kind === undefined) return makeStoreKind(options.subject);
   const {makeKind} = require(options.kind.file) as {readonly makeKind: MakeKind};
   return makeKind(options, options.kind.given, tell);
 }
 
-class StoreKind implements ServerKind {
-  readonly program = path.join(__dirname, 'redis/counting-program.ts');
-  readonly modules: BoxSpec['modules'];
-  readonly settings = {};
-
-  constructor(subject: string) {
-    this.modules = modulesOfProcess(findSubject(subject));
-  }
-
-  frontEnd(parts: FrontEndParts): RespFrontEnd {
-    return new RespFrontEnd(parts);
-  }
-
-  hear(): void {
-    // There is no news for a store.
-  }
+/** There is no news for a store. */
+function makeStoreKind(subject: string): ServerKind {
+  return {
+    program: path.join(__dirname, 'redis/counting-program.ts'),
+    modules: modulesOfProcess(findSubject(subject)),
+    settings: {},
+    frontEnd: parts => new RespFrontEnd(parts),
+    hear: () => undefined,
+  };
 }

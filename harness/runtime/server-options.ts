@@ -36,6 +36,8 @@ export const SHORT_LIVED = 'short-lived';
 export interface KindOptions {
   readonly file: string;
   readonly given: Json;
+  /** The data folder names this lab, if its records differ from those of lab 7. */
+  readonly lab?: number;
 }
 
 /** The cluster's order to a running server, over the channel between them. */

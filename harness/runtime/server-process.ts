@@ -108,11 +108,11 @@ class ServerProcess implements ShellServer {
     const {machine, options: {self, addresses, clusterId}} = this;
     const parts = loadStudentParts(this.kind.modules, log);
     this.frontEnd = this.kind.frontEnd({
-      self, addresses, clusterId, status: machine.status,
+      self, addresses, clusterId, notice, status: machine.status,
       file: () => ({bytes: file.size, syncs: file.syncs}),
-      notice,
       request: (callId: number, operation: Json) =>
         driver.call(callId, 'request', {session: null, operation}),
+      call: (callId, method, given) => driver.call(callId, method, given),
     });
     const driver = this.driver = parts.driver({
       machine, now: this.clock.now,

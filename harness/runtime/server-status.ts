@@ -5,6 +5,7 @@
  * Read next: status-lines.ts, which shows it.
  */
 import type {WireText} from '../host/box';
+import type {Configuration, Members} from '../raft/members';
 import type {ServerId} from '../raft/messages';
 
 export interface StatusNow {
@@ -17,21 +18,25 @@ export interface StatusNow {
   readonly logTo: number;
   /** If it leads: how much of its log each follower is known to have. */
   readonly matchIndex: Readonly<Record<ServerId, number>>;
+  /** Only a server of lab 13 has this. */
+  readonly members?: Configuration;
 }
 
-interface Fields {
-  readonly role?: string;
-  readonly currentTerm?: number;
-  readonly leaderId?: string | null;
-  readonly commitIndex?: number;
+interface Fields extends Partial<Omit<StatusNow, 'logFrom' | 'logTo'>> {
   readonly lastIncludedIndex?: number;
-  readonly matchIndex?: Readonly<Record<ServerId, number>>;
+}
+
+/** Outside lab 13 there is no list of members, and every server votes. */
+export function standingOf(id: ServerId, members?: Members): 'voter' | 'learner' | 'spare' {
+  if (members === undefined || members.voters.includes(id)) return 'voter';
+  return members.learners.includes(id) ? 'learner' : 'spare';
 }
 
 export class ServerStatus {
   role = 'follower';
   leaderId: string | null = null;
   currentTerm = 0;
+  members?: Configuration | undefined;
   private commitIndex = 0;
   private lastIncludedIndex = 0;
   private matchIndex: Readonly<Record<ServerId, number>> = {};
@@ -42,9 +47,10 @@ export class ServerStatus {
   changed(fields: WireText, log: WireText | null): void {
     if (log !== null) this.logText = log;
     if (fields === '{}') return;
-    const {role, currentTerm, leaderId, commitIndex, lastIncludedIndex, matchIndex} =
+    const {role, currentTerm, leaderId, commitIndex, lastIncludedIndex, matchIndex, members} =
       JSON.parse(fields) as Fields;
     this.role = role ?? this.role;
+    this.members = members ?? this.members;
     this.currentTerm = currentTerm ?? this.currentTerm;
     if (leaderId !== undefined) this.leaderId = leaderId;
     this.commitIndex = commitIndex ?? this.commitIndex;
@@ -63,6 +69,7 @@ export class ServerStatus {
     return {
       role, currentTerm, leaderId, commitIndex, matchIndex: role === 'leader' ? matchIndex : {},
       logFrom: this.lastIncludedIndex + 1, logTo: Math.max(this.logTo, this.lastIncludedIndex),
+      ...this.members && {members: this.members},
     };
   }
 }

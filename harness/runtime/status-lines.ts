@@ -9,8 +9,9 @@
 import type {ServerId} from '../raft/messages';
 import {groupedBy} from '../system/grouped-by';
 import type {ClusterEvent, ServerView} from './cluster';
+import {standingOf} from './server-status';
 import {Story} from './story';
-import {isSilent, isWith, leaderOf} from './who-leads';
+import {findMembers, isSilent, isWith, leaderOf} from './who-leads';
 import {WriteRate} from './write-rate';
 
 const LOOK_EVERY_MS = 250;
@@ -18,7 +19,7 @@ const LOOK_EVERY_MS = 250;
 const LEADER_WITHIN_MS = 5_000;
 
 const HEADINGS = ['server', 'port', 'pid', 'role', 'term', 'log', 'commitIndex', 'behind'];
-const WIDTHS = [8, 7, 9, 11, 6, 17, 13, 6];
+const WIDTHS = [8, 7, 9, 11, 6, 17, 13, 8];
 
 export interface Screen {
   readonly isTTY?: boolean | undefined;
@@ -182,11 +183,13 @@ function groupsIn(
 
 /** A line a server, in columns. */
 function tableOf(servers: readonly ServerView[], nowMs: number): readonly string[] {
+  const members = findMembers(servers);
   const rows = [...groupsIn(servers).values()].flatMap(own => {
     const leader = own.find(({id}) => id === leaderOf(own)?.id);
-    return own.map(server => cells({server, leader, nowMs}));
+    return own.map(server =>
+      [...cells({server, leader, nowMs}), ...members ? [standingOf(server.id, members)] : []]);
   });
-  return [HEADINGS, ...rows].map(parts =>
+  return [members ? [...HEADINGS, 'member'] : HEADINGS, ...rows].map(parts =>
     parts.map((part, n) => part.padEnd(WIDTHS[n] ?? 0)).join('').trimEnd());
 }
 
@@ -207,6 +210,7 @@ function cells({server, leader, nowMs}: {
 /** As the leader knows it: a new one knows nothing before it has heard of a follower. */
 function entriesBehind(follower: ServerId, leader: ServerView | undefined): string {
   const matchIndex = leader?.status?.matchIndex[follower] ?? 0;
+  if (standingOf(follower, leader?.status?.members) === 'spare') return '-';
   return matchIndex === 0 ? '-' : String(Math.max(0, leader!.status!.logTo - matchIndex));
 }
 

@@ -8,7 +8,7 @@
  */
 import type {ServerId} from '../raft/messages';
 import type {ClusterEvent, ServerView} from './cluster';
-import {isSilent, leaderOf} from './who-leads';
+import {isSilent, keepVoters, leaderOf} from './who-leads';
 import type {Leader} from './who-leads';
 
 /** An election takes a second or so; this is none. */
@@ -95,8 +95,10 @@ export class Story {
   private lookForNobody(servers: readonly ServerView[], nowMs: number): readonly string[] {
     if (nowMs - this.ledAtMs < LEADERLESS_AFTER_MS) return [];
     this.ledAtMs = Infinity;
-    const up = servers.filter(server => server.isUp && !isSilent(server, nowMs)).length;
-    return [`Nobody leads: ${up} of ${servers.length} servers ${up === 1 ? 'is' : 'are'} up`];
+    const voters = keepVoters(servers);
+    const up = voters.filter(server => server.isUp && !isSilent(server, nowMs)).length;
+    const noun = voters.length < servers.length ? 'voters' : 'servers';
+    return [`Nobody leads: ${up} of ${voters.length} ${noun} ${up === 1 ? 'is' : 'are'} up`];
   }
 }
 

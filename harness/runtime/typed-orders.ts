@@ -14,6 +14,9 @@ import type {Cluster} from './cluster';
 import {replyText} from './redis/reply-text';
 import {repeatRequest} from './repeat-order';
 import type {RequestOutcome} from './repeat-order';
+import {findMembers} from './who-leads';
+
+export const MEMBER_ORDERS = 'members, add S4, promote S4, remove S1, transfer S2';
 
 export interface OrderParts {
   readonly cluster: Pick<Cluster, 'addresses' | 'view' | 'leader' | 'kill' | 'startAgain'> & {
@@ -66,9 +69,11 @@ export async function carryOutOrder(line: string, parts: OrderParts): Promise<st
   return (await request(line.slice(first.length).trim(), named, cluster)).text;
 }
 
-function helpFor({parts = []}: OrderParts['cluster']): string {
-  return `kill S2, kill leader${parts.length > 1 ? ' G2' : ''}, start S2 (if it has ended), ` +
-    'set foo 42, get foo, S2 get foo (asks S2 first), repeat 100 get foo, status, stop';
+function helpFor(cluster: OrderParts['cluster']): string {
+  const {parts = []} = cluster;
+  const changes = findMembers(cluster.view()) === undefined ? '' : `${MEMBER_ORDERS}, `;
+  return `${changes}kill S2, kill leader${parts.length > 1 ? ' G2' : ''}, start S2 (if it has ` +
+    'ended), set foo 42, get foo, S2 get foo (asks S2 first), repeat 100 get foo, status, stop';
 }
 
 async function showServers(table: OrderParts['table']): Promise<string> {
@@ -133,7 +138,9 @@ interface Reply extends RequestOutcome {
   readonly mayRepeat: boolean;
 }
 
-async function requestPatiently(line: string, cluster: OrderParts['cluster']): Promise<Reply> {
+export async function requestPatiently(
+  line: string, cluster: OrderParts['cluster'],
+): Promise<Reply> {
   for (let tries = 1; ; tries++) {
     const server = cluster.leader() ?? cluster.view().find(({isUp}) => isUp)?.id;
     const reply = server === undefined ? {text: 'no server is up', isDone: false, mayRepeat: true}

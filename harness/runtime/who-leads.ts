@@ -3,8 +3,10 @@
  *
  * Read next: story.ts, status-lines.ts and fault-injector.ts, which want to know.
  */
+import type {Configuration} from '../raft/members';
 import type {ServerId} from '../raft/messages';
 import type {ServerView} from './cluster';
+import {standingOf} from './server-status';
 
 /** A server that has reported nothing for so long is stuck, or the machine is. */
 const SILENT_AFTER_MS = 3_000;
@@ -28,4 +30,16 @@ export function leaderOf(servers: readonly ServerView[]): Leader | undefined {
 /** Whether a server is this leader, or has heard of it. */
 export function isWith(leader: Leader | undefined, {id, isUp, status}: ServerView): boolean {
   return leader !== undefined && isUp && (id === leader.id || status?.leaderId === leader.id);
+}
+
+/** Returns the leader's members, or else the latest ones. Only lab 13 has any. */
+export function findMembers(servers: readonly ServerView[]): Configuration | undefined {
+  const leader = servers.find(({id}) => id === leaderOf(servers)?.id);
+  const reported = servers.flatMap(({status}) => status?.members ?? []);
+  return leader?.status?.members ?? reported.sort((a, b) => b.index - a.index)[0];
+}
+
+export function keepVoters(servers: readonly ServerView[]): readonly ServerView[] {
+  const members = findMembers(servers);
+  return servers.filter(({id}) => standingOf(id, members) === 'voter');
 }

@@ -33,7 +33,7 @@ export interface LeastSeen {
 }
 
 export interface CheckOptions extends Pick<ClusterOptions, 'servers' | 'data' | 'port'
-  | 'serverPort' | 'own'> {
+  | 'serverPort' | 'own' | 'kind'> {
   readonly subject: Subject;
   readonly seed: number;
   /** The kit's own tests ask for less than the command does. */
@@ -46,13 +46,15 @@ export type CheckResult =
   /** `during` says what happened meanwhile, if a check counts it. */
   | {readonly kind: 'explained'; readonly answers: number; readonly during?: string}
   | {readonly kind: 'contradiction'; readonly contradiction: Contradiction}
-  /** A server has ended by itself, and says why. */
+  /** A server has ended by itself, or members were not changed. The line says why. */
   | {readonly kind: 'ended'; readonly line: string}
   | {readonly kind: 'unknown'; readonly reason: string};
 
 export interface ClusterCheckOptions extends CheckOptions {
   /** These faults come first, however long they take. */
   readonly firstFaults?: readonly FaultName[];
+  /** These follow again and again, until the check has seen enough. */
+  readonly laterFaults?: readonly FaultName[];
 }
 
 const SECONDS = 30;
@@ -75,22 +77,22 @@ const SECOND_PART: readonly FaultName[] = ['all', 'all', 'deposed', 'all', 'behi
 export class ClusterCheck {
   private readonly answers = new Answers();
   private readonly happenings: Happening[] = [];
-  private readonly cluster: Cluster;
+  protected readonly cluster: Cluster;
   private readonly questions: Questions;
   private readonly sessions: readonly SessionClient[];
   private readonly load: Load;
-  private readonly faults: Faults;
+  protected readonly faults: Faults;
   private faultsDone = 0;
   private led: string | undefined;
   /** Set once there is nothing more to find out. */
-  private result: CheckResult | undefined;
+  protected result: CheckResult | undefined;
 
   constructor(private readonly options: ClusterCheckOptions) {
-    const {subject, seed, servers, data, port, serverPort, own} = options;
+    const {subject, seed, servers, data, port, serverPort, own, kind} = options;
     const {answers} = this;
     const cluster = this.cluster = new Cluster({
       servers, data, port, serverPort, subject: subject.named ?? subject.name, holdUnsynced: true,
-      own, isShortLived: true, restartAfterMs: RESTART_AFTER_MS,
+      own, ...kind && {kind}, isShortLived: true, restartAfterMs: RESTART_AFTER_MS,
       receive: (to, from, message) =>
         this.sessions.find(({name}) => name === to)?.receive(from, message),
     }, event => this.hear(event));
@@ -143,7 +145,7 @@ export class ClusterCheck {
   }
 
   private async harmAndJudge(): Promise<void> {
-    const {least = LEAST, firstFaults = FIRST_PART} = this.options;
+    const {least = LEAST, firstFaults = FIRST_PART, laterFaults = SECOND_PART} = this.options;
     const beganAtMs = this.answers.nowMs();
     const isOver = (): boolean => {
       const tookMs = this.answers.nowMs() - beganAtMs;
@@ -152,19 +154,16 @@ export class ClusterCheck {
     };
     for (const name of firstFaults) await this.suffer(name);
     while (this.result === undefined && !isOver()) {
-      for (const name of SECOND_PART) if (!isOver()) await this.suffer(name);
+      for (const name of laterFaults) if (!isOver()) await this.suffer(name);
     }
   }
 
   /** One fault, and a look at what clients were answered before, during and after it. */
-  private async suffer(name: FaultName): Promise<void> {
+  protected async suffer(name: FaultName): Promise<void> {
     const {cluster, questions, load} = this;
     const fault = FAULTS[name];
     if (this.result !== undefined || cluster.view().length < fault.serversLeast) return;
-    if (name === 'all') {
-      questions.hasLongValues = false;
-      cluster.snapshotBytes = SMALL_SNAPSHOT_BYTES;
-    }
+    if (name === 'all') this.beginSmallSnapshots();
     if (!questions.hasLongValues) await load.askAll(questions.removals(), READ_ALL_WITHIN_MS);
     await fault.run(this.faults);
     this.faultsDone++;
@@ -185,6 +184,11 @@ export class ClusterCheck {
         }not every key could be read within ${READ_ALL_WITHIN_MS / 1_000} s`,
       };
     }
+  }
+
+  protected beginSmallSnapshots(): void {
+    this.questions.hasLongValues = false;
+    this.cluster.snapshotBytes = SMALL_SNAPSHOT_BYTES;
   }
 
   private hasSeenEnough(): boolean {
@@ -217,7 +221,7 @@ export class ClusterCheck {
     this.led = led;
   }
 
-  private happened(what: string): void {
+  protected happened(what: string): void {
     const atMs = this.answers.nowMs();
     this.happenings.push({atMs, what});
     this.options.tell(`t=${atMs}ms  ${what}`);

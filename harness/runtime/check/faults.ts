@@ -9,7 +9,7 @@ import {setTimeout as wait} from 'node:timers/promises';
 import type {ServerId} from '../../raft/messages';
 import {Chance} from '../../world/chance';
 import type {Cluster} from '../cluster';
-import {isWith, leaderOf} from '../who-leads';
+import {isWith, keepVoters, leaderOf} from '../who-leads';
 import type {FaultName} from './advice';
 import type {Load} from './load';
 import type {SessionClient} from './session-client';
@@ -136,7 +136,7 @@ export class Faults {
   }
 
   private get servers(): readonly ServerId[] {
-    return Object.keys(this.parts.cluster.addresses);
+    return keepVoters(this.parts.cluster.view()).map(({id}) => id);
   }
 
   /** The answers to their last questions are lost, and the servers fall: they must ask again. */
@@ -148,13 +148,13 @@ export class Faults {
     for (const client of sessions) client.isDeaf = false;
   }
 
-  private async leader(): Promise<ServerId> {
+  async leader(): Promise<ServerId> {
     const {cluster} = this.parts;
     await within(ELECTION_WITHIN_MS, () => cluster.leader() !== undefined);
     return cluster.leader() ?? this.servers[0]!;
   }
 
-  private kill(ids: readonly ServerId[]): void {
+  kill(ids: readonly ServerId[]): void {
     const {cluster} = this.parts;
     const leader = cluster.leader();
     for (const id of ids) cluster.kill(id);

@@ -8,6 +8,7 @@
  */
 import type {Json, ServerId} from '../../raft/messages';
 import type {ReachedSnapshot, SnapshotOrder, TakenSnapshot} from './filed-snapshots';
+import {standingOf} from '../server-status';
 import type {ServerStatus} from '../server-status';
 import type {SnapshotFiles} from './snapshot-files';
 import {filedIn} from './snapshot-names';
@@ -31,7 +32,7 @@ export interface SnapshotExchangeParts {
   readonly self: ServerId;
   readonly servers: readonly ServerId[];
   readonly files: SnapshotFiles;
-  readonly status: Pick<ServerStatus, 'role' | 'now'>;
+  readonly status: Pick<ServerStatus, 'role' | 'members' | 'now'>;
   folderOf(server: ServerId): string;
   send(to: ServerId, message: Json): void;
   /** Takes a message to the server's driver. */
@@ -68,13 +69,11 @@ export class SnapshotExchange {
 
   /** This server's own service has handed over its state. */
   async save({index, state}: TakenSnapshot): Promise<void> {
-    const {self, servers, files, send, order, failed} = this.parts;
+    const {files, send, order, failed} = this.parts;
     try {
       const file = await files.save(index, state);
       order({op: 'useSnapshot', key: '', index, file});
-      for (const server of servers) {
-        if (server !== self) send(server, {snapshots: 'made', index, file});
-      }
+      for (const server of this.otherMembers()) send(server, {snapshots: 'made', index, file});
     } catch (error) {
       failed(error);
     }
@@ -98,13 +97,13 @@ export class SnapshotExchange {
 
   /** The leader names a follower, again and again; a server alone names itself. */
   private appoint(): void {
-    const {self, servers, status, send} = this.parts;
+    const {servers, status, send} = this.parts;
     if (status.role !== 'leader') {
       this.maker = undefined;
     } else if (servers.length === 1) {
       this.appointedAtMs = performance.now();
     } else {
-      const maker = this.chosen(servers.filter(server => server !== self));
+      const maker = this.chosen(this.otherMembers());
       if (maker !== undefined) send(maker, {snapshots: 'make'});
     }
     this.tellBox();
@@ -118,7 +117,7 @@ export class SnapshotExchange {
     const {matchIndex, commitIndex} = this.parts.status.now();
     const now = performance.now();
     const {maker} = this;
-    if (maker !== undefined) {
+    if (maker !== undefined && followers.includes(maker.server)) {
       const index = matchIndex[maker.server] ?? 0;
       if (index > maker.matchIndex || index >= commitIndex) maker.movedAtMs = now;
       maker.matchIndex = index;
@@ -129,6 +128,12 @@ export class SnapshotExchange {
     const index = matchIndex[server] ?? 0;
     this.maker = index === 0 ? undefined : {server, matchIndex: index, movedAtMs: now};
     return this.maker?.server;
+  }
+
+  /** A spare of lab 13 gets no entries, so it can neither make a snapshot nor use one. */
+  private otherMembers(): readonly ServerId[] {
+    const {self, servers, status} = this.parts;
+    return servers.filter(id => id !== self && standingOf(id, status.members) !== 'spare');
   }
 
   private tellBox(): void {
@@ -151,7 +156,10 @@ export class SnapshotExchange {
 
   /** An InstallSnapshot that names files waits until they are here. */
   private async receiveSnapshot(from: ServerId, message: string): Promise<void> {
-    const named = filedIn((JSON.parse(message) as {readonly data: Json}).data);
+    const {data} = JSON.parse(message) as {readonly data: Json};
+    // Lab 13 keeps the members beside the service's data.
+    const hasMembers = this.parts.status.members !== undefined;
+    const named = filedIn(hasMembers ? (data as {readonly service: Json}).service : data);
     for (const file of Object.values(named ?? {})) {
       if (!await this.fetch(from, file)) return;
     }

@@ -28,6 +28,8 @@ describe('a students\' copy', () => {
     {labs: [10], parts: ['mapreduce']},
     {labs: [11], parts: ['shards']},
     {labs: [7, 11], parts: ['runtime', 'kv-servers', 'shards', 'groups']},
+    {labs: [6, 13], parts: ['runtime', 'timing-servers', 'members']},
+    {labs: [7, 13], parts: ['runtime', 'kv-servers', 'members', 'member-servers']},
   ];
   for (const {labs, parts} of rows) {
     it(`with labs ${labs.join(' and ')} adds these parts: ${parts.join(', ') || 'none'}`, () => {

@@ -9,6 +9,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {useFakeTimers} from 'sinon';
+import type {Configuration} from '../../../harness/raft/members';
 import type {Json} from '../../../harness/raft/messages';
 import type {Change, SnapshotOrder} from '../../../harness/runtime/storage/filed-snapshots';
 import type {StatusNow} from '../../../harness/runtime/server-status';
@@ -31,12 +32,12 @@ class World {
   readonly files: SnapshotFiles;
   readonly exchange: SnapshotExchange;
 
-  constructor() {
+  constructor(members?: Configuration) {
     for (const folder of [this.mine, this.theirs]) fs.mkdirSync(folder);
     this.files = new SnapshotFiles(this.mine);
     this.exchange = new SnapshotExchange({
       self: 'S1', servers: ['S1', 'S2', 'S3'], files: this.files,
-      status: {role: 'follower', now: () => { throw new Error('S1 does not lead'); }},
+      status: {role: 'follower', members, now: () => { throw new Error('S1 does not lead'); }},
       folderOf: server => path.join(this.folder, server),
       send: (to, message) => { this.sent.push([to, message]); },
       deliver: (_from, message) => { this.delivered.push(message); },
@@ -157,6 +158,19 @@ describe('servers that share their snapshot files', () => {
     await world.exchange.receive('S2', message);
     expect(world.delivered).to.deep.equal([message]);
     expect(world.kept).to.deep.equal([snapshotFile, changesFile].sort());
+  });
+
+  it('find the files beside the members of lab 13, and offer none to a spare', async () => {
+    const configuration = {voters: ['S1', 'S2'], learners: [], index: 3};
+    removeFolder(world.folder);
+    world = new World(configuration);
+    const snapshotFile = await world.make(7);
+    const data = {configuration, service: {snapshotFile}};
+    await world.exchange.receive('S2', JSON.stringify({type: 'InstallSnapshot', data}));
+    expect(world.kept).to.deep.equal([snapshotFile]);
+
+    await world.exchange.save({index: 8, state: LATER});
+    expect(world.sent.map(([to]) => to)).to.deep.equal(['S2']);
   });
 
   it('save what is applied while they save, until little is missing', async () => {

@@ -25,6 +25,7 @@ const DISCOVERED = [
   'harness/protocols/*/index.ts',
   'harness/raft/given/placeholders/*.ts',
   'harness/runtime/shards/{group-kind,shards-command}.ts',
+  'harness/runtime/members/member-kind.ts',
 ];
 
 const PROGRAMS_OF_BOXES = [

@@ -1,0 +1,15 @@
+/**
+ * The real cluster of lab 13. It needs lab 7's driver and transport, which lab 13's tests do not.
+ *
+ * Read next: member-servers.ts; parts/declaration.ts.
+ */
+import type {Part} from '../../parts/declaration';
+
+export const part: Part = {
+  name: 'member-servers',
+  audience: 'students',
+  layers: [['harness/runtime/members']],
+  needs: ['kv-servers', 'members'],
+  service: () =>
+    (require('./member-servers') as typeof import('./member-servers')).prepareMemberServers,
+};
