@@ -7,6 +7,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import {prepareMemberServers} from '../../../harness/runtime/members/member-servers';
 import {loadOwnServers} from '../../../harness/runtime/own-servers';
 import {TIMING_SERVERS} from '../../../harness/runtime/timing/timing-servers';
 import {findSubject} from '../../../harness/scenario/subject';
@@ -71,6 +72,25 @@ describe('a data folder of lab 6', () => {
     try {
       await real.start();
       expect(await valuesOf(real, Object.keys(expected))).to.deep.equal(expected);
+    } finally {
+      await real.remove();
+    }
+  });
+});
+
+describe('a data folder of lab 13', () => {
+  const stored = unpacked('members-data-1', 'data');
+
+  it('opens with the members and values of its snapshot and of its log', async () => {
+    const at = (name: string): string => path.join(stored.folder, name);
+    const expected = JSON.parse(fs.readFileSync(at('answers.json'), 'utf8')) as Answers[string];
+    const {servers, kind} = prepareMemberServers(findSubject('reference'));
+    const real = await RealCluster.make({servers, kind: kind!, data: at('data')});
+    try {
+      await real.start();
+      expect(await valuesOf(real, Object.keys(expected))).to.deep.equal(expected);
+      expect(await real.ask(client => client.call('RAFT', 'MEMBERS')))
+        .to.equal('voters S2 S3 S4, learners S5, spares S1 S6');
     } finally {
       await real.remove();
     }
