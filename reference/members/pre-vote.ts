@@ -70,8 +70,8 @@ export class PreVote {
    * Counts an answer. When a quorum has said yes in the running trial, the trial is over, and this
    * server calls server.standForElection(). Answers may come late, twice, or from an earlier term.
    *
-   * results.term is a real term, so give it to observeTerm from '#solution/terms'. Danger: S2 has
-   * the best log but an old term. Everybody refuses its nextTerm, and it never learns why.
+   * results.term is a real term, so give it to observeTerm. Danger: S2 has the best log but an old
+   * term. Everybody refuses its nextTerm, and it never learns why.
    */
   receivePreVoteResults(from: ServerId, results: PreVoteResults): void {
     const {server, supporters} = this;

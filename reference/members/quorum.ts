@@ -26,8 +26,6 @@ export function isQuorum(server: MemberServer, ids: Iterable<ServerId>): boolean
 /**
  * Counts a vote. This replaces your function of lab 5, and differs from it in one place: a
  * candidate wins when state.votesGranted is a quorum.
- *
- * You may import observeTerm from '#solution/terms' and becomeLeader from '#solution/election'.
  */
 export function receiveRequestVoteResults(
   server: MemberServer, from: ServerId, results: RequestVoteResults,

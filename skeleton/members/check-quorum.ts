@@ -7,6 +7,7 @@
  */
 import {todo} from '#raft';
 import type {MemberServer, ServerId} from '#raft';
+import {isQuorum} from '#solution/members/quorum';
 
 /*
  * PreVote needs this. A leader that can send but not hear commits nothing. Its heartbeats still

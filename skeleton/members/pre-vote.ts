@@ -7,6 +7,8 @@
  */
 import {todo} from '#raft';
 import type {MemberServer, PreVoteArguments, PreVoteResults, ServerId} from '#raft';
+import {isQuorum} from '#solution/members/quorum';
+import {observeTerm} from '#solution/terms';
 
 /* One object lives as long as its server. Date.now() is the server's own clock, as in lab 6. */
 export class PreVote {
@@ -53,8 +55,8 @@ export class PreVote {
    * Counts an answer. When a quorum has said yes in the running trial, the trial is over, and this
    * server calls server.standForElection(). Answers may come late, twice, or from an earlier term.
    *
-   * results.term is a real term, so give it to observeTerm from '#solution/terms'. Danger: S2 has
-   * the best log but an old term. Everybody refuses its nextTerm, and it never learns why.
+   * results.term is a real term, so give it to observeTerm. Danger: S2 has the best log but an old
+   * term. Everybody refuses its nextTerm, and it never learns why.
    */
   receivePreVoteResults(from: ServerId, results: PreVoteResults): void {
     // TODO(lab 13): does this answer belong to the running trial, and is it enough (§9.6)?
