@@ -24,13 +24,8 @@ import type {Feature, MemberSettings, SnapshotData} from './contract';
 
 type ConfigurationFile = typeof import('#solution/members/configuration');
 
-interface KnownConfiguration {
-  readonly configuration: Configuration;
-  readonly lastIncludedIndex: number;
-  readonly lastIndex: number;
-  readonly lastTerm: number;
-  readonly commitIndex: number;
-}
+type KnownConfiguration = {readonly configuration: Configuration} &
+  Readonly<Record<'lastIncludedIndex' | 'lastIndex' | 'lastTerm' | 'commitIndex', number>>;
 
 export class Member extends GivenServer implements MemberServer {
   readonly firstConfiguration: Configuration;
@@ -103,7 +98,9 @@ export class Member extends GivenServer implements MemberServer {
     // Timing would go on asking for the votes of the election that a candidate has lost.
     if (role === 'candidate') becomeFollower(this, currentTerm);
     this.resetElectionTimer();
+    // A removed learner hears of no later term, and would send clients to its last leader for ever.
     if (this.mayLead()) this.onElectionTimeout();
+    else this.state.leaderId = null;
   }
 
   standForElection(): void {
@@ -154,8 +151,8 @@ export class Member extends GivenServer implements MemberServer {
     const flaw = this.others.includes(to) ? findMessageFlaw(type, fields)
       : `it goes to another server, one of ${this.others.join(', ')}`;
     if (flaw !== undefined) {
-      throw new ContractError(`${type} ${show(fields)} for ${show(to)} is refused: ${flaw} ` +
-        '(harness/raft/members.ts).', {...culprit, isOnStack: true});
+      throw new ContractError(`server.send${type} cannot send ${show(to)} ${show(fields)}: ` +
+        `${flaw} (harness/raft/members.ts).`, {...culprit, isOnStack: true});
     }
     this.newMessages.push({to, message});
   }

@@ -23,8 +23,8 @@ const OVERLAP = {
   text: 'A quorum is more than half of the voters in a server’s latest configuration, committed ' +
     'or not. Changes must keep any two quorums overlapping, or each decides alone.',
 };
-const COUNTING = 'Does a learner or a non-member count, or a server twice? Does a leader count ' +
-  'itself only if it votes? Is exactly half a quorum?';
+const COUNTING = 'Does the server count the voters named above, each once, and itself only if it ' +
+  'votes? Is exactly half of them a quorum?';
 const SPLIT = {
   hint: 'Which voters did each of the two servers count? Could those differ by more than one?',
   functions: ['members/configuration.changeFor', FINDS_VOTERS, IS_QUORUM],
@@ -35,8 +35,7 @@ const ADVICE_BY_RULE = new Map(Object.entries({
   'leads-by-majority': {hint: COUNTING, functions: [COUNTS_VOTES, IS_QUORUM, FINDS_VOTERS]},
   'reads-are-confirmed-by-a-majority':
     {hint: COUNTING, functions: [IS_QUORUM, FINDS_VOTERS, 'reads.read']},
-  'leader-completeness': SPLIT,
-  'one-leader': SPLIT,
+  'leader-completeness': SPLIT, 'one-leader': SPLIT,
 }));
 
 const PROGRESS = {

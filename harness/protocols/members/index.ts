@@ -11,6 +11,7 @@ import {raft} from '../raft';
 import {boxNames} from '../raft/options';
 import type {RaftOptions, RaftVerbs} from '../raft/options';
 import {setStageOn} from '../raft/stage';
+import {isUpToDate} from '../raft/stories/could-win';
 import {REPLACED_FUNCTIONS, adviseOnMembers} from './advice';
 import {changeRules, snapshotRule} from './change-rules';
 import {configurationShapes, findConfiguration, isMemberMessage} from './configurations';
@@ -62,8 +63,12 @@ function setStage(ground: Ground, options: MemberOptions): Stage<MemberVerbs> {
     createCluster: parts => new MemberCluster(parts, firstVoters),
   });
   const {cluster} = stage.verbs;
-  const rows = (): ServerRow[] =>
-    stage.rows().map(row => withMembers(row, cluster.configurationOf(row.id)));
+  const rows = (): ServerRow[] => {
+    const {id: newest} = cluster.servers.map(id => cluster.view(id))
+      .reduce((best, view) => (isUpToDate(view, best) ? view : best));
+    const members = cluster.configurationOf(newest);
+    return stage.rows().map(row => withMembers(row, cluster.configurationOf(row.id), members));
+  };
   return {...stage, rows};
 }
 

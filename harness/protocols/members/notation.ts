@@ -21,16 +21,22 @@ export const notation: Notation = {
   },
   pictureHints: () => {
     const hints = raftNotation.pictureHints!();
-    return {...hints, entry: command => hints.entry(describeChange(command) ?? command)};
+    return {...hints, entry: command => hints.entry(abbreviate(command) ?? command)};
   },
 };
 
-/** A row shows the members that its own log names. A removed server may not know it yet. */
-export function withMembers(row: ServerRow, {voters, learners}: Members): ServerRow {
+/** The column shows a server's own voters. Its role follows the newest log, which it may lack. */
+export function withMembers(row: ServerRow, own: Members, {voters, learners}: Members): ServerRow {
   if (row.log === undefined) return row;
   const standing = learners.includes(row.id) ? 'learner' : 'not a member';
   const isOutside = row.role === 'follower' && !voters.includes(row.id);
-  return {...row, voters: voters.toSorted().join(' '), ...isOutside && {role: standing}};
+  return {...row, voters: own.voters.toSorted().join(' '), ...isOutside && {role: standing}};
+}
+
+/** A cell of a picture has room for 'S123+4': three voters and a learner. */
+function abbreviate(command: unknown): string | undefined {
+  return describeChange(command)?.replace('voters ', '').replace(', learners', '+')
+    .replaceAll(' S', '');
 }
 
 function describeChange(command: unknown): string | undefined {

@@ -1,0 +1,78 @@
+/**
+ * Traces, pictures and `play` show lab 13's messages, its entries and who votes.
+ *
+ * Read next: ../../../../harness/protocols/members/notation.ts.
+ */
+import {expect} from 'chai';
+import {InProcessHost} from '../../../../harness/host/in-process-host';
+import {TimelineRecorder} from '../../../../harness/picture/timeline-recorder';
+import {readStory} from '../../../../harness/protocols';
+import {StepDescriber} from '../../../../harness/report/describe-step';
+import {scenarioOf} from '../../../../harness/scenario/played-story';
+import {runSeed} from '../../../../harness/scenario/run';
+import {findSubject} from '../../../../harness/scenario/subject';
+import {writeStory} from '../../../../harness/stories/story';
+import {Game} from '../../../../harness/tutor/play/game';
+import {whatToPlay} from '../../../../harness/tutor/play/what-to-play';
+import type {Trace} from '../../../../harness/world/trace';
+import {runActs} from './broken-runs';
+
+function linesOf(trace: Trace): string {
+  const describer = new StepDescriber(true, trace.notation);
+  return trace.steps.map(step => describer.describe(step).text).join('\n');
+}
+
+describe('a run of lab 13', () => {
+  let trace: Trace;
+  before(async () => {
+    ({trace} = await runActs(async cluster => {
+      const leader = await cluster.checkOneLeader();
+      await cluster.change(leader, 'add', 'S4');
+      await cluster.change(leader, 'promote', 'S4');
+      await cluster.change(leader, 'remove', 'S4');
+      await cluster.askToTransfer(leader, leader === 'S1' ? 'S2' : 'S1');
+      await cluster.runFor(100);
+    }));
+  });
+
+  it('has the new messages and entries in its trace', () => {
+    expect(linesOf(trace)).to.include('PreVote nextTerm=1 last=0/0')
+      .and.include('PreVote results: granted, term=0, nextTerm=1')
+      .and.include('TimeoutNow term=1')
+      .and.include('log from index 2: 2/1 (voters S1 S2 S3, learners S4)')
+      .and.include('applied index 3 voters S1 S2 S3 S4');
+  });
+
+  it('has them in its picture, which shows who votes', () => {
+    const {boxes, entries, flights, tableTitle} = new TimelineRecorder(trace).record();
+    const roles = boxes.find(({name}) => name === 'S4')!.states.map(({role}) => role);
+    expect(roles.filter((role, n) => role !== roles[n - 1]).slice(-4))
+      .to.deep.equal(['not a member', 'learner', 'follower', 'not a member']);
+    expect(entries.map(({text}) => text)).to.include.members(['S123+4', 'S1234', 'S123']);
+    expect(flights.map(({meaning}) => meaning)).to.include.members(['PreVote', 'TimeoutNow']);
+    expect(tableTitle, 'the logs are drawn').to.equal(undefined);
+  });
+});
+
+describe('play members', () => {
+  const host = new InProcessHost();
+  const code = {subject: findSubject('reference'), host};
+  after(() => host.close());
+
+  it('writes, changes members and hands over, and its story replays', async () => {
+    const game = await Game.open((await whatToPlay('members', {}, code)).story, code);
+    for (const line of [
+      'S1\'s timer fires', 'wait 50 ms', 'S1: submit {"command":"tea"}', 'S1: change {"kind":"x"}',
+      'S1: transfer {}', 'S1: change {"kind":"add","id":"S4"}', 'wait 300 ms',
+      'S1: transfer {"target":"S2"}', 'wait 50 ms',
+    ]) await game.playLine(line);
+    expect(game.now.moment.servers.map(({row}) => row.role))
+      .to.deep.equal(['follower', 'leader', 'follower', 'learner', 'not a member']);
+
+    const saved = scenarioOf(readStory(writeStory(game.told)), 'saved');
+    const {outcome, trace} = await runSeed(saved, {...code, seed: 1, wholeTrace: true});
+    expect(outcome.verdict).to.equal('passed');
+    expect(linesOf(trace)).to.include('applied index 2 "tea"').and.include('TimeoutNow term=1')
+      .and.include('returned {"refusal":"invalid"}');
+  });
+});
