@@ -25,7 +25,7 @@ import {lastWordsOf, ownReasonOf} from './server-end';
 import type {ServerEnd} from './server-end';
 import {EXIT, SHORT_LIVED} from './server-options';
 import type {KindOptions, ServerOptions, ServerOrder, ServerReport} from './server-options';
-import {standingOf} from './server-status';
+import {membershipOf} from './server-status';
 import type {StatusNow} from './server-status';
 import {findMembers, leaderOf} from './who-leads';
 
@@ -209,7 +209,7 @@ export class Cluster {
   /** Takes a message of a client of lab 7c to a server. One that is down does not get it. */
   send(to: ServerId, from: string, message: Json): void {
     // A spare's store would name a former leader, which may send the client back to the spare.
-    if (standingOf(to, findMembers(this.view())) === 'spare') return;
+    if (membershipOf(to, findMembers(this.view())) === 'spare') return;
     this.order(to, {kind: 'message', from, message});
   }
 
@@ -383,7 +383,7 @@ export class Cluster {
   private tellSpares(): void {
     const members = findMembers(this.view());
     if (members === undefined) return;
-    const spares = Object.keys(this.addresses).filter(id => standingOf(id, members) === 'spare');
+    const spares = Object.keys(this.addresses).filter(id => membershipOf(id, members) === 'spare');
     this.inform({leaderId: this.leader() ?? null, spares} satisfies LeaderNews);
   }
 

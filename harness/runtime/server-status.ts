@@ -27,7 +27,7 @@ interface Fields extends Partial<Omit<StatusNow, 'logFrom' | 'logTo'>> {
 }
 
 /** Outside lab 13 there is no list of members, and every server votes. */
-export function standingOf(id: ServerId, members?: Members): 'voter' | 'learner' | 'spare' {
+export function membershipOf(id: ServerId, members?: Members): 'voter' | 'learner' | 'spare' {
   if (members === undefined || members.voters.includes(id)) return 'voter';
   return members.learners.includes(id) ? 'learner' : 'spare';
 }

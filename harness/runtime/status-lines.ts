@@ -9,7 +9,7 @@
 import type {ServerId} from '../raft/messages';
 import {groupedBy} from '../system/grouped-by';
 import type {ClusterEvent, ServerView} from './cluster';
-import {standingOf} from './server-status';
+import {membershipOf} from './server-status';
 import {Story} from './story';
 import {findMembers, isSilent, isWith, leaderOf} from './who-leads';
 import {WriteRate} from './write-rate';
@@ -187,7 +187,7 @@ function tableOf(servers: readonly ServerView[], nowMs: number): readonly string
   const rows = [...groupsIn(servers).values()].flatMap(own => {
     const leader = own.find(({id}) => id === leaderOf(own)?.id);
     return own.map(server =>
-      [...cells({server, leader, nowMs}), ...members ? [standingOf(server.id, members)] : []]);
+      [...cells({server, leader, nowMs}), ...members ? [membershipOf(server.id, members)] : []]);
   });
   return [members ? [...HEADINGS, 'member'] : HEADINGS, ...rows].map(parts =>
     parts.map((part, n) => part.padEnd(WIDTHS[n] ?? 0)).join('').trimEnd());
@@ -210,7 +210,7 @@ function cells({server, leader, nowMs}: {
 /** As the leader knows it: a new one knows nothing before it has heard of a follower. */
 function entriesBehind(follower: ServerId, leader: ServerView | undefined): string {
   const matchIndex = leader?.status?.matchIndex[follower] ?? 0;
-  if (standingOf(follower, leader?.status?.members) === 'spare') return '-';
+  if (membershipOf(follower, leader?.status?.members) === 'spare') return '-';
   return matchIndex === 0 ? '-' : String(Math.max(0, leader!.status!.logTo - matchIndex));
 }
 

@@ -6,7 +6,7 @@
 import type {Configuration} from '../raft/members';
 import type {ServerId} from '../raft/messages';
 import type {ServerView} from './cluster';
-import {standingOf} from './server-status';
+import {membershipOf} from './server-status';
 
 /** A server that has reported nothing for so long is stuck, or the machine is. */
 const SILENT_AFTER_MS = 3_000;
@@ -41,5 +41,5 @@ export function findMembers(servers: readonly ServerView[]): Configuration | und
 
 export function keepVoters(servers: readonly ServerView[]): readonly ServerView[] {
   const members = findMembers(servers);
-  return servers.filter(({id}) => standingOf(id, members) === 'voter');
+  return servers.filter(({id}) => membershipOf(id, members) === 'voter');
 }

@@ -82,6 +82,7 @@ export class ClusterCheck {
   private readonly sessions: readonly SessionClient[];
   private readonly load: Load;
   protected readonly faults: Faults;
+  protected firstAdvice = '';
   private faultsDone = 0;
   private led: string | undefined;
   /** Set once there is nothing more to find out. */
@@ -175,7 +176,8 @@ export class ClusterCheck {
       this.result = {
         kind: 'contradiction',
         contradiction: contradictionInRaft(verdict, {
-          answers: this.answers, happenings: this.happenings, lastFault: advice[name], advice,
+          answers: this.answers, happenings: this.happenings, advice,
+          lastFault: this.firstAdvice + advice[name],
         }),
       };
     } else if (!isRead) {

@@ -9,7 +9,7 @@ import type {FaultName} from '../check/advice';
 import {ClusterCheck} from '../check/cluster-check';
 import type {CheckOptions} from '../check/cluster-check';
 import {requestPatiently} from '../typed-orders';
-import {listMembers} from './raft-command';
+import {describeMembership} from './raft-command';
 
 export const VOTERS = ['S1', 'S2', 'S3'];
 export const SPARES = ['S4', 'S5', 'S6'];
@@ -26,6 +26,7 @@ export class MembersCheck extends ClusterCheck {
   constructor(options: CheckOptions, private readonly orderWithinMs = 60_000) {
     super({...options, firstFaults: FAULTS, laterFaults: FAULTS});
     this.beginSmallSnapshots();
+    this.firstAdvice = 'If lab 7 passes its own check, look at members/ first (lab 13). ';
   }
 
   protected override async suffer(name: FaultName): Promise<void> {
@@ -46,7 +47,7 @@ export class MembersCheck extends ClusterCheck {
   private async insist(order: string, members?: Members): Promise<void> {
     const {cluster, faults} = this;
     const ask = async (line: string) => (await requestPatiently(line, cluster)).text;
-    const wanted = members && listMembers(Object.keys(cluster.addresses), members);
+    const wanted = members && describeMembership(Object.keys(cluster.addresses), members);
     const isDone = async (): Promise<boolean> => (wanted === undefined
       ? order === `transfer ${cluster.leader()}` : await ask('members') === wanted);
     if (this.result !== undefined) return;
@@ -59,8 +60,9 @@ export class MembersCheck extends ClusterCheck {
     const untilMs = performance.now() + this.orderWithinMs;
     for (let answer = 'none'; !await isDone(); answer = await ask(order)) {
       if (performance.now() > untilMs) {
-        this.result ??= {kind: 'ended', line: `The voters were not replaced: "${order}" had no ` +
-          `effect within ${this.orderWithinMs / 1_000} s. The last answer was: ${answer}`};
+        this.result ??= {kind: 'ended', line: `The voters were not replaced: "${order}" did not ` +
+          `work within ${this.orderWithinMs / 1_000} s.\n${order}: ${answer}\n` +
+          `members: ${await ask('members')}\nexpected: ${wanted ?? 'a new leader'}`};
       }
       if (this.result !== undefined) return;
       await wait(PAUSE_MS);

@@ -1,7 +1,5 @@
 /**
  * The real cluster of lab 13. It needs lab 7's driver and transport, which lab 13's tests do not.
- *
- * Read next: member-servers.ts; parts/declaration.ts.
  */
 import type {Part} from '../../parts/declaration';
 

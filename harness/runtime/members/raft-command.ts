@@ -13,7 +13,7 @@ import type {Command} from '../redis/command';
 import {RespFrontEnd} from '../redis/front-end';
 import {RedisConnection} from '../redis/redis-connection';
 import type {KindsFrontEndParts} from '../server-kind';
-import {standingOf} from '../server-status';
+import {membershipOf} from '../server-status';
 import {MEMBER_ORDERS} from '../typed-orders';
 
 type Answer = {readonly index?: number; readonly refusal?: ChangeRefusal | 'not leader'};
@@ -67,7 +67,8 @@ export class MemberFrontEnd extends RespFrontEnd {
     if (word === 'transfer' && id === this.self) return `${id} leads already`;
     if (isChange) return this.change(word, id);
     const {members, commitIndex} = this.status();
-    return listMembers(servers, members!) + (members!.index > commitIndex ? ' (uncommitted)' : '');
+    const note = members!.index > commitIndex ? ' (uncommitted)' : '';
+    return describeMembership(servers, members!) + note;
   }
 
   private async passOn(leader: ServerId, words: readonly string[]): Promise<string> {
@@ -89,7 +90,8 @@ export class MemberFrontEnd extends RespFrontEnd {
     });
     if (refusal === 'not leader') refuse(NO_LEADER);
     if (refusal === 'invalid') {
-      refuse(`ERR ${id} is a ${standingOf(id, this.status().members)}: ${RULES_BY_WORD.get(word)}`);
+      const membership = membershipOf(id, this.status().members);
+      refuse(`ERR ${id} is a ${membership}: ${RULES_BY_WORD.get(word)}`);
     }
     const mayRetry = refusal !== undefined && tries < TRIES_MAX;
     if (mayRetry) return wait(PAUSE_MS).then(() => this.change(word, id, tries + 1));
@@ -106,10 +108,10 @@ export class MemberFrontEnd extends RespFrontEnd {
 }
 
 /** Returns a line such as 'voters S1 S2 S3, learners S4, spares S5 S6'. */
-export function listMembers(servers: readonly ServerId[], members: Members): string {
-  return ['voter', 'learner', 'spare'].map(standing => {
-    const ids = servers.filter(id => standingOf(id, members) === standing);
-    return `${standing}s ${ids.join(' ') || 'none'}`;
+export function describeMembership(servers: readonly ServerId[], members: Members): string {
+  return ['voter', 'learner', 'spare'].map(kind => {
+    const ids = servers.filter(id => membershipOf(id, members) === kind);
+    return `${kind}s ${ids.join(' ') || 'none'}`;
   }).join(', ');
 }
 

@@ -8,7 +8,7 @@
  */
 import type {Json, ServerId} from '../../raft/messages';
 import type {ReachedSnapshot, SnapshotOrder, TakenSnapshot} from './filed-snapshots';
-import {standingOf} from '../server-status';
+import {membershipOf} from '../server-status';
 import type {ServerStatus} from '../server-status';
 import type {SnapshotFiles} from './snapshot-files';
 import {filedIn} from './snapshot-names';
@@ -133,7 +133,7 @@ export class SnapshotExchange {
   /** A spare of lab 13 gets no entries, so it can neither make a snapshot nor use one. */
   private otherMembers(): readonly ServerId[] {
     const {self, servers, status} = this.parts;
-    return servers.filter(id => id !== self && standingOf(id, status.members) !== 'spare');
+    return servers.filter(id => id !== self && membershipOf(id, status.members) !== 'spare');
   }
 
   private tellBox(): void {

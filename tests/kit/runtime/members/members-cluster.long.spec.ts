@@ -101,6 +101,6 @@ describe('the check of lab 13', () => {
     fs.writeFileSync(file, fs.readFileSync(file, 'utf8')
       .replace(/^export function changeFor\(.*\{$/m, '$& return \'invalid\';'));
     expect(await check(subject, 1_000)).to.include({kind: 'ended'})
-      .and.have.property('line').that.includes('not replaced: "add S4" had no effect');
+      .and.have.property('line').that.includes('not replaced: "add S4" did not work');
   });
 });
