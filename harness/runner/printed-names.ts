@@ -6,6 +6,7 @@
  * Promises: words that name tests as they are keep their meaning. An unknown word stays as it is.
  * Read next: named-specs.ts; scenario/labs.ts.
  */
+import fs from 'node:fs';
 import path from 'node:path';
 import {absentFiles, allLabs, findNamed, isLabName, warmUp} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
@@ -34,7 +35,8 @@ export interface TypedTests {
 
 /** @throws WrongUse */
 export function readPrintedNames(typed: readonly string[], subject: Subject): TypedTests {
-  const isKnown = (word: string): boolean => word === MINE || namesTests(word);
+  const isKnown = (word: string): boolean =>
+    word === MINE || namesTests(word) && !hidesFileOfElective(word, subject);
   if (typed.every(isKnown)) return {words: typed};
   const kitAt = typed.includes(KIT) ? typed.indexOf(KIT) : typed.length;
   const left = typed.slice(0, kitAt).flatMap(word => (isKnown(word) ? word : splitQuoted(word)));
@@ -129,12 +131,18 @@ function readSourceName(file: string, subject: Subject): string | undefined {
   const folders = file.split('/');
   const subjectAt = folders.findLastIndex(name => ['skeleton', subject.name].includes(name));
   const name = folders.slice(subjectAt + 1).join('/');
-  if (isLabName(name)) return name;
+  if (isLabName(name) && !hidesFileOfElective(name, subject)) return name;
   // 'election.js' is no program of lab 12.
   const owner = findOwner(name.replace(/\.js$/, '.ts'), subject) ?? findOwner(name, subject);
   if (owner !== undefined) return wordOf(owner);
   // A copy may lack the file's lab, and says so if it gets the file's name.
   return absentFiles().has(name) ? name : undefined;
+}
+
+/** A student's added 'quorum.ts' keeps its name, although lab 13 has 'members/quorum.ts'. */
+function hidesFileOfElective(name: string, {folder}: Subject): boolean {
+  if (!/^[^/]+\.ts$/.test(name) || !isLabName(name)) return false;
+  return findNamed(name).lab.elective !== undefined && fs.existsSync(path.join(folder, name));
 }
 
 /** A file that the student has added belongs to the first lab that imports it. */

@@ -80,9 +80,15 @@ describe('a printed name', () => {
   it('may be a file that the student has added, in a folder of any name', () => {
     const copy = copyOf('skeleton');
     try {
-      fs.writeFileSync(path.join(copy.path, 'aid.ts'), '');
-      fs.appendFileSync(path.join(copy.path, 'kv-store.ts'), 'import \'#solution/aid\';');
-      expect(labsNamed(['mine/aid.ts:3'], findSubject(copy.path))).to.deep.equal([findNamed('7c')]);
+      for (const name of ['aid', 'quorum']) {
+        fs.writeFileSync(path.join(copy.path, `${name}.ts`), '');
+        fs.appendFileSync(path.join(copy.path, 'kv-store.ts'), `import '#solution/${name}';`);
+      }
+      const named = (word: string) => labsNamed([word], findSubject(copy.path));
+      for (const word of ['mine/aid.ts:3', 'mine/quorum.ts:3', 'quorum.ts']) {
+        expect(named(word), word).to.deep.equal([findNamed('7c')]);
+      }
+      expect(named('mine/members/quorum.ts:3')).to.deep.equal([findNamed('13a')]);
     } finally {
       copy.clean();
     }

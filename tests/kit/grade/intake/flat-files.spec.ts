@@ -47,6 +47,15 @@ describe('files of an elective without their folder', () => {
     });
   }
 
+  it('leave helpers where they are, although lab 13 has files of those names', async () => {
+    const files = {
+      'commit.ts': 'import \'#solution/quorum\';', 'quorum.ts': '// core',
+      'own-raft/raft.ts': 'import \'#solution/own-raft/configuration\';',
+      'own-raft/configuration.ts': '// own',
+    };
+    expect(textsIn(await handIn(files))).to.deep.equal(files);
+  });
+
   it('count only in their latest copy, if they are a program\'s main file', async () => {
     expect(textsIn(await handIn({'raft-2.go': 'old', 'raft-10.go': 'new'})))
       .to.deep.equal({'own-raft/raft.go': 'new'});
