@@ -28,6 +28,7 @@ const NAMES_BY_LAB: Readonly<Record<string, readonly string[]>> = {
   mapreduce: ['same-partition', 'one-worker'],
   shards: ['next', 'placed-1', 'own-shards', 'extremes', 'leaders-crash'],
   'own-raft': ['initial-election'],
+  members: ['two-of-three', 'all-replaced'],
 };
 
 /**

@@ -38,6 +38,9 @@ describe('what is handed out', () => {
     expect(files('1,2,5', [])).to.deep.equal(['terms.ts', 'replication.ts', 'commit.ts']);
     expect(files('1,2,5', ['3'])).to.deep.equal(['commit.ts']);
     expect(files('3', [])).to.deep.equal(['log.ts', 'framing.ts', 'network.ts']);
+    expect(files('1-6,13', [])).to.include.members([
+      'persistence.ts', 'compaction.ts', 'kv-store.ts', 'kv-server.ts', 'kv-client.ts',
+    ]);
   });
 });
 

@@ -28,6 +28,22 @@ interface Change {
 const NOTES = {file: 'notes.ts', find: '', replace: ''};
 const ALL = coreLabs().map(({number}) => number);
 
+/** `only` names a test of the elective, and one of an earlier lab that shows the bug in Raft. */
+const ELECTIVES_ON_RAFT = [
+  {
+    elective: 11, only: ['leaders-crash', 'no-majority'],
+    ofRaft: {file: 'commit.ts', find: 'Math.floor(servers.length / 2)]', replace: '0]'},
+    ofElective: {
+      file: 'shards/shard-server.ts', find: 'if (!isServed || data === null)', replace: 'if (true)',
+    },
+  },
+  {
+    elective: 13, only: ['trial-succeeds', 'timer-1'],
+    ofRaft: {file: 'timing.ts', find: 'this.server.startElection();', replace: ''},
+    ofElective: {file: 'members/pre-vote.ts', find: 'server.standForElection();', replace: ''},
+  },
+];
+
 /** Random scenarios run on one seed, except at full size. */
 const SEEDS = bySize<Partial<Policy>>({
   usual: {seeds: 1, hiddenSeeds: {...DEFAULT_POLICY.hiddenSeeds, count: 0}}, full: {},
@@ -60,7 +76,7 @@ async function gradeChanged(
   }
   return grader.grade(submission, {
     labs: allLabs().filter(({number}) => labs.includes(number)), only,
-    policy: {...DEFAULT_POLICY, ...SEEDS, hiddenShare, labs: {11: {points: 12}}},
+    policy: {...DEFAULT_POLICY, ...SEEDS, hiddenShare, labs: {11: {points: 12}, 13: {points: 14}}},
   });
 }
 
@@ -132,21 +148,17 @@ describe('the grade of a submission', () => {
     expect(grade.total).to.equal(0);
   });
 
-  it('loses points in lab 11 for its own mistakes, and none for its Raft', async () => {
-    const ofRaft = {
-      file: 'commit.ts', find: 'Math.floor(servers.length / 2)]', replace: '0]',
-    };
-    const ofGroups = {
-      file: 'shards/shard-server.ts', find: 'if (!isServed || data === null)', replace: 'if (true)',
-    };
-    for (const [change, counted, share] of [
-      [ofRaft, 'stand-ins', 1], [ofGroups, 'own', 0],
-    ] as const) {
-      const {labs: [lab]} = await gradeChanged(grader, {
-        from: 'reference', changes: [change], labs: [11], only: ['leaders-crash', 'no-majority'],
-      });
-      expect(lab).to.include({counted, points: share * lab!.scenarios[0]!.pointsMost});
-      expect(lab!.ownPoints).to.equal(0);
-    }
-  });
+  for (const {elective, only, ofRaft, ofElective} of ELECTIVES_ON_RAFT) {
+    it(`loses points in lab ${elective} for its own mistakes, and none for its Raft`, async () => {
+      for (const [change, counted, share] of [
+        [ofRaft, 'stand-ins', 1], [ofElective, 'own', 0],
+      ] as const) {
+        const {labs: [lab]} = await gradeChanged(grader, {
+          from: 'reference', changes: [change], labs: [elective], only,
+        });
+        expect(lab).to.include({counted, points: share * lab!.scenarios[0]!.pointsMost});
+        expect(lab!.ownPoints).to.equal(0);
+      }
+    });
+  }
 });
