@@ -3,7 +3,9 @@
  *
  * Read next: README.md, the handout.
  */
+import type {ElectivePart} from '../../harness/parts/declaration';
 import type {Lab, LabPart} from '../../harness/scenario/labs';
+import {WrongUse} from '../../harness/system/wrong-use';
 
 const available: LabPart = {
   letter: 'a', name: 'available', title: 'Stay available', points: 5, handout: 'README.md',
@@ -56,5 +58,17 @@ export const lab: Lab = {
   sources: ['dissertation'],
   needs: {
     labs: [], mayUse: [1, 3, 4, 5, 6, 7], isOnRaft: true, time: 'timers', records: 'student',
+  },
+};
+
+/** A copy without labs 6, 7 and 12 has no real cluster, so this says what it would need. */
+export const part: ElectivePart = {
+  addCommands(program): void {
+    if (program.commands.some(command => command.name() === 'cluster')) return;
+    program.command('cluster', {hidden: true}).allowUnknownOption().allowExcessArguments()
+      .action(() => {
+        throw new WrongUse('the real cluster of lab 13 needs your driver and transport of lab 7, ' +
+          'which is not part of this copy');
+      });
   },
 };

@@ -3,6 +3,10 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {root} from '../../../../harness/host/register.js';
+import {choose} from '../../../../harness/instructor/handout/choice';
+import {copyFiles} from '../../../../harness/instructor/handout/copy-files';
+import {writeFiles} from '../../../../harness/instructor/handout/write-copy';
 import type {CheckResult} from '../../../../harness/runtime/check/cluster-check';
 import {freePorts} from '../../../../harness/runtime/free-ports';
 import {prepareMemberServers} from '../../../../harness/runtime/members/member-servers';
@@ -14,6 +18,7 @@ import {findSubject} from '../../../../harness/scenario/subject';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {eventually, HANGS_AFTER_MS, untilAnswered} from '../../waiting';
 import {RealCluster} from '../real-cluster';
+import {Running} from '../running-command';
 
 /** These values together are too large for a snapshot in the records. */
 const KEYS = 50;
@@ -103,4 +108,21 @@ describe('the check of lab 13', () => {
     expect(await check(subject, 1_000)).to.include({kind: 'ended'})
       .and.have.property('line').that.includes('not replaced: "add S4" did not work');
   });
+});
+
+describe('a copy with lab 13 and without lab 7', () => {
+  let copy: string;
+  beforeEach(() => { copy = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-members-')); });
+  afterEach(() => removeFolder(copy));
+
+  for (const labs of ['13', '6,13']) {
+    it(`says what the cluster needs, if it has labs ${labs}`, async () => {
+      writeFiles(copyFiles(choose(labs)), copy);
+      fs.symlinkSync(path.join(root, 'node_modules'), path.join(copy, 'node_modules'), 'junction');
+      const program = path.join(copy, 'harness/cli/flotilla.js');
+      const {code, err} = await new Running(['cluster', '--lab', '13'], [], program).ended();
+      expect(err).to.match(/^flotilla: .* needs your driver and transport of lab 7, .*\n$/);
+      expect(code).to.equal(2);
+    });
+  }
 });
