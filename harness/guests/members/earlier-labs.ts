@@ -6,7 +6,9 @@
  * Given. You need not change this file.
  * Read next: server.ts.
  */
+import type {CheckQuorum} from '#solution/members/check-quorum';
 import * as quorum from '#solution/members/quorum';
+import type {Transfer} from '#solution/members/transfer';
 import type {Solution} from '../../raft/given/solution';
 import type {Json, ServerId} from '../../raft/messages';
 import type {RaftServer} from '../../raft/raft-server';
@@ -16,11 +18,10 @@ import {checked, membersIn} from './contract';
 import type {SnapshotData} from './contract';
 import type {Member} from './member';
 
-/** Your classes of lab 13 hear of these events right after your Timing. */
-export interface Leadership {
-  began(): void;
-  ended(): void;
-  followerAnswered(from: ServerId): void;
+/** Your classes of lab 13 hear of an event right after your Timing. */
+interface Leadership {
+  readonly checkQuorum: CheckQuorum | undefined;
+  readonly transfer: Transfer | undefined;
   isTransferring(): boolean;
 }
 
@@ -72,15 +73,17 @@ function timingFor(timing: TimingRules, leadership: Leadership): TimingRules {
     entriesAppended: () => timing.entriesAppended(),
     leadershipBegan(): void {
       timing.leadershipBegan();
-      leadership.began();
+      leadership.checkQuorum?.leadershipBegan();
     },
     leadershipEnded(): void {
       timing.leadershipEnded();
-      leadership.ended();
+      leadership.checkQuorum?.leadershipEnded();
+      leadership.transfer?.leadershipEnded();
     },
     resultsReceived(from): void {
       timing.resultsReceived(from);
-      leadership.followerAnswered(from);
+      leadership.checkQuorum?.followerAnswered(from);
+      leadership.transfer?.followerAnswered(from);
     },
   };
 }
@@ -136,6 +139,6 @@ function serviceFor(
 
 /** Makes a class whose `new` calls a factory. */
 function classOf<Given, Made>(create: (given: Given) => Made): new (given: Given) => Made {
-  const Class = class {} as new (given: Given) => Made;
-  return new Proxy(Class, {construct: (_class, [given]) => create(given as Given) as object});
+  const construct = (_class: object, [given]: Given[]): object => create(given!) as object;
+  return new Proxy<object>(class {}, {construct}) as new (given: Given) => Made;
 }

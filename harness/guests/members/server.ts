@@ -17,7 +17,6 @@ import type {Json, RaftMessage, ServerId} from '../../raft/messages';
 import {solution} from '../server';
 import {checked} from './contract';
 import {quorumOf, withQuorums} from './earlier-labs';
-import type {Leadership} from './earlier-labs';
 import {Member} from './member';
 
 const TAKE_IT_OUT = 'take that out: lab 13 replaces it, and the earlier labs pass without it.';
@@ -28,31 +27,16 @@ export function boot(context: GuestContext): Guest {
 
 export class MemberProgram implements Guest {
   readonly member: Member;
+  readonly checkQuorum: CheckQuorum | undefined;
+  readonly transfer: Transfer | undefined;
   private readonly program: ServerProgram;
   private readonly preVote: PreVote | undefined;
-  private readonly checkQuorum: CheckQuorum | undefined;
-  private readonly transfer: Transfer | undefined;
   private readonly answers: {readonly callId: number; readonly value: Json}[] = [];
-
-  private readonly leadership: Leadership = {
-    began: () => this.checkQuorum?.leadershipBegan(),
-    ended: () => {
-      this.checkQuorum?.leadershipEnded();
-      this.transfer?.leadershipEnded();
-    },
-    followerAnswered: from => {
-      this.checkQuorum?.followerAnswered(from);
-      this.transfer?.followerAnswered(from);
-    },
-    isTransferring: () =>
-      this.member.state.role === 'leader' && this.transfer?.isTransferring() === true,
-  };
-
   /** The term that this server led at the end of the last input, or -1. */
   private ledTerm = -1;
 
   constructor(private readonly context: GuestContext, earlier: Solution) {
-    const fitted = withQuorums(earlier, this.leadership);
+    const fitted = withQuorums(earlier, this);
     const member = new Member(context, fitted);
     this.member = member;
     this.program = new ServerProgram(context, fitted, member);
@@ -81,6 +65,10 @@ export class MemberProgram implements Guest {
 
   get hasMore(): boolean {
     return this.program.hasMore;
+  }
+
+  isTransferring(): boolean {
+    return this.member.state.role === 'leader' && this.transfer?.isTransferring() === true;
   }
 
   receive(from: ServerId, json: Json): void {
@@ -135,12 +123,10 @@ export class MemberProgram implements Guest {
       member.standForElection();
       return {currentTerm: member.state.currentTerm, role: member.state.role};
     }
-    if (method === 'submit' && this.leadership.isTransferring()) {
-      return {notLeader: true, leaderId: null};
-    }
+    if (method === 'submit' && this.isTransferring()) return {notLeader: true, leaderId: null};
     if (method !== 'change' && method !== 'transfer') return undefined;
     if (member.state.role !== 'leader') return {refusal: 'not leader'};
-    if (this.leadership.isTransferring()) return {refusal: 'busy'};
+    if (this.isTransferring()) return {refusal: 'busy'};
     if (method === 'transfer') {
       const {target} = given as {target: ServerId};
       const hasBegun = member.servers.includes(target) && this.transfer?.transferTo(target);

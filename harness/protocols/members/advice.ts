@@ -39,7 +39,7 @@ const ADVICE_BY_RULE = new Map(Object.entries({
 }));
 
 const PROGRESS = {
-  source: 'dissertation §4.2, §6.2, §9.6',
+  source: 'dissertation §4.2.2, §6.2, §9.6',
   text: 'While a quorum of the voters reach each other in both directions, one of them leads ' +
     'and commits. A leader that hears no quorum makes way for it.',
 };
@@ -64,10 +64,9 @@ export function adviseOnMembers(
   if (advice !== undefined) {
     return {...parts, why: OVERLAP, hint: advice.hint, functions: advice.functions.filter(isInUse)};
   }
-  const isAgreement = parts.rule === 'agreement-in-time';
-  if (!isAgreement && parts.rule !== 'gets-there-in-time') return parts;
+  // A test that waits for something special gives its own reason.
+  const isPlainWait = parts.rule === 'gets-there-in-time' && parts.why === undefined;
+  if (!isPlainWait && parts.rule !== 'agreement-in-time') return parts;
   const {hint, functions} = servers.some(({role}) => role === 'leader') ? STUCK_LEADER : NO_LEADER;
-  // A test that waits for something else may have given its own advice.
-  const why = isAgreement ? PROGRESS : parts.why ?? PROGRESS;
-  return {hint, functions: functions.filter(isInUse), ...parts, why};
+  return {hint, functions: functions.filter(isInUse), ...parts, why: PROGRESS};
 }
