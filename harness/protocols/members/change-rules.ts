@@ -2,13 +2,13 @@
  * The rules that make a change of members safe, and the rule for a snapshot's configuration.
  *
  * Source: Ongaro's dissertation, §4.1 and §5.1.
+ * Promises: only the voters are judged, because a mistake about learners cannot lose an entry.
  * Read next: index.ts.
  */
 import {membersIn} from '../../guests/members/contract';
 import {isRecord} from '../../host/json';
-import type {Configuration, Members} from '../../raft/members';
+import type {Members} from '../../raft/members';
 import type {ServerId} from '../../raft/messages';
-import {shortValue} from '../../world/notation';
 import {fact, listed, refuse} from '../raft/checks/failures';
 import type {RaftCheck} from '../raft/cluster/raft-watch';
 import type {ServerView} from '../raft/cluster/server-view';
@@ -26,32 +26,32 @@ export function changeRules(firstVoters: readonly ServerId[]): RaftCheck {
     stateChanged(server, {commitIndex}, atMs): void {
       if (!hasAppendedChange) return;
       hasAppendedChange = false;
-      const before = findConfiguration(server.log, firstVoters, server.log.length - 1);
-      checkChange(server, {before, after: findConfiguration(server.log, firstVoters)},
-        {commitIndex, atMs});
+      checkChange(server, firstVoters, {commitIndex, atMs});
     },
   };
 }
 
 function checkChange(
-  {id, log, state}: ServerView, {before, after}: Record<'before' | 'after', Configuration>,
+  {id, log, state}: ServerView, firstVoters: readonly ServerId[],
   {commitIndex, atMs}: Record<'commitIndex' | 'atMs', number>,
 ): void {
+  const before = findConfiguration(log, firstVoters, log.length - 1);
+  const after = findConfiguration(log, firstVoters);
   const facts = [
     fact(id, `had the voters ${listed(before.voters)}, and commitIndex ${commitIndex}`, atMs),
     fact(id, `appended the voters ${listed(after.voters)} at index ${after.index}`, atMs),
   ];
-  const moved = [...before.voters, ...after.voters]
-    .filter(voter => before.voters.includes(voter) !== after.voters.includes(voter));
-  if (moved.length > 1) {
-    refuse(`${id} added or removed ${moved.length} voters in one entry — a change moves at most ` +
+  const moved = countMovedVoters(before, after);
+  if (moved === 0) return;
+  if (moved > 1) {
+    refuse(`${id} added or removed ${moved} voters in one entry — a change moves at most ` +
       'one voter.', facts, {
       ...OF_CHANGES, rule: 'changes-one-voter',
       text: 'A quorum of the old voters and a quorum of the new ones share a server only if the ' +
         'two sets differ by one voter. Otherwise each quorum can elect its own leader.',
     });
   }
-  if (before.index > commitIndex) {
+  if (countMovedVoters(findConfiguration(log, firstVoters, commitIndex), before) > 0) {
     refuse(`${id} began a change while the one at index ${before.index} was not committed — a ` +
       'leader makes one change at a time.', facts, {
       ...OF_CHANGES, rule: 'one-change-at-a-time',
@@ -69,16 +69,18 @@ function checkChange(
   }
 }
 
+function countMovedVoters({voters: before}: Members, {voters: after}: Members): number {
+  return [...before, ...after].filter(id => before.includes(id) !== after.includes(id)).length;
+}
+
 export function snapshotRule(firstVoters: readonly ServerId[]): RaftCheck {
-  const describe = (members: Members | undefined, index: unknown): string => members === undefined
-    ? 'no members' : `the ${describeMembers(members)} from index ${shortValue(index)}`;
   const check = ({id, log}: ServerView, index: number, data: unknown, atMs: number): void => {
-    const saved = isRecord(data) && isRecord(data['configuration']) ? data['configuration'] : {};
+    const saved = isRecord(data) ? membersIn({members: data['configuration']}) : undefined;
     const right = findConfiguration(log, firstVoters, index);
-    const found = describe(membersIn({members: saved}), saved['index']);
-    const expected = describe(right, right.index);
-    if (found === expected) return;
-    refuse(`${id} has a snapshot up to index ${index} with ${found} — it must have ${expected}.`,
+    if (saved !== undefined && countMovedVoters(saved, right) === 0) return;
+    const found = saved === undefined ? 'no members' : `the ${describeMembers(saved)}`;
+    refuse(`${id} has a snapshot up to index ${index} with ${found} — it must have the ` +
+      `${describeMembers(right)}.`,
     [fact(id, 'restored or sent that snapshot', atMs)], {
       rule: 'snapshot-has-its-configuration', source: 'dissertation §5.1',
       functions: ['members/configuration.configurationAt'],
