@@ -6,7 +6,8 @@
 import {scenario} from '../../harness/protocols/members';
 import {lab, section} from '../../harness/scenario';
 import {
-  CATCHES_UP_FIRST, ENDS_WITH_LEADERSHIP, GIVES_UP, IGNORES_OLD_TIMEOUT_NOW, ONLY_TO_VOTERS, PAUSES,
+  CATCHES_UP_FIRST, ENDS_WITH_LEADERSHIP, GIVES_UP, IGNORES_OLD_TIMEOUT_NOW, ONLY_THE_TARGET,
+  ONLY_TO_VOTERS, PAUSES,
 } from './b-because';
 import {
   beginTransfer, beginWithS1, expectAnswer, expectCommand, expectTakeover, handOver, loseHeld,
@@ -53,7 +54,7 @@ lab('13b', 'changes', () => {
         const answer = await cluster.askToTransfer('S1', target);
         const asked = `hand over to ${target}`;
         expectAnswer(cluster, {leader: 'S1', asked, answer}, 'invalid', ONLY_TO_VOTERS);
-        await expectCommand(cluster, 'S1', 'taken', ONLY_TO_VOTERS);
+        await expectCommand(cluster, 'S1', 'yes', ONLY_TO_VOTERS);
       }
     });
 
@@ -66,11 +67,12 @@ lab('13b', 'changes', () => {
       await settle(cluster, 'S1', ['S1', 'S2']);
 
       await beginTransfer(cluster, 'S1', 'S3');
-      await expectCommand(cluster, 'S1', 'refused', PAUSES);
+      await expectCommand(cluster, 'S1', 'no', PAUSES);
       await cluster.runFor(0.8 * electionTimeoutMs);
-      await expectCommand(cluster, 'S1', 'refused', PAUSES);
+      cluster.expectTerm('S2', term, ONLY_THE_TARGET);
+      await expectCommand(cluster, 'S1', 'no', PAUSES);
       await cluster.runFor(0.4 * electionTimeoutMs);
-      await expectCommand(cluster, 'S1', 'taken', GIVES_UP);
+      await expectCommand(cluster, 'S1', 'yes', GIVES_UP);
 
       await cluster.restart('S3');
       await cluster.runFor(2 * electionTimeoutMs);
@@ -84,10 +86,10 @@ lab('13b', 'changes', () => {
       cluster.hold(TIMEOUT_NOW);
       await beginTransfer(cluster, 'S1', 'S2');
       await cluster.runFor(2 * MOMENT_MS);
-      await expectCommand(cluster, 'S1', 'refused', PAUSES);
+      await expectCommand(cluster, 'S1', 'no', PAUSES);
 
       await cluster.runFor(1.1 * cluster.settings.electionTimeoutMs);
-      await expectCommand(cluster, 'S1', 'taken', GIVES_UP);
+      await expectCommand(cluster, 'S1', 'yes', GIVES_UP);
 
       loseHeld(cluster);
       await handOver(cluster, 'S1', 'S2');
@@ -119,7 +121,7 @@ lab('13b', 'changes', () => {
       await handOver(cluster, 'S2', 'S1');
       const term = termOf(cluster, 'S1');
 
-      await expectCommand(cluster, 'S1', 'taken', ENDS_WITH_LEADERSHIP);
+      await expectCommand(cluster, 'S1', 'yes', ENDS_WITH_LEADERSHIP);
       await cluster.runFor(cluster.settings.electionTimeoutMs);
       cluster.expectTerm('S1', term, ENDS_WITH_LEADERSHIP);
     });

@@ -132,7 +132,7 @@ lab('13b', 'changes', () => {
     }, async ({cluster}) => {
       const term = await beginWithS1(cluster);
       cluster.hold({type: 'AppendEntriesResults', from: 'S4'});
-      await settle(cluster, 'S1');
+      await settle(cluster, 'S1', cluster.others('S4'));
       await makeChanges(cluster, 'S1', 'remove S4');
       await cluster.runFor(6 * cluster.settings.electionTimeoutMs);
       cluster.expectTerm('S1', term, DISTURBS_NOBODY);

@@ -92,9 +92,9 @@ lab('13b', 'changes', () => {
     scenario('every kind of change waits for both commits, and no longer', {
       points: 0.3, name: 'busy', servers: 6, voters: 3, upTo,
     }, async ({cluster}) => {
-      const changes = ['add S6', 'promote S4', 'remove S4', 'remove S3'] as const;
+      const changes = ['remove S3', 'promote S4', 'remove S4', 'add S6'] as const;
       await beginWithS1(cluster);
-      await makeChanges(cluster, 'S1', 'add S4');
+      await makeChanges(cluster, 'S1', 'add S4', 'add S5');
       cluster.hold({type: 'AppendEntriesResults', from: 'S1'});
       cluster.switchOff('S3');
       await cluster.letLead('S2');
@@ -103,11 +103,11 @@ lab('13b', 'changes', () => {
 
       cluster.hold();
       await cluster.release();
-      await settle(cluster, 'S2', ['S1', 'S2', 'S4']);
-      await beginChange(cluster, 'S2', 'add S5');
+      await settle(cluster, 'S2', cluster.others('S3', 'S6'));
+      await beginChange(cluster, 'S2', 'promote S5');
       for (const change of changes) await expectRefusal(cluster, change, 'busy', ONE_AT_A_TIME);
 
-      await settle(cluster, 'S2', ['S1', 'S2', 'S4']);
+      await settle(cluster, 'S2', cluster.others('S3', 'S6'));
       await makeChanges(cluster, 'S2', 'promote S4');
     });
   });

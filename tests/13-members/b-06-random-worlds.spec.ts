@@ -11,23 +11,35 @@ import {
 
 lab('13b', 'changes', () => {
   section('dissertation', 'changes in trouble', () => {
+    // S4 never hears of another leader than S3, and a client may try S4 right after S3.
+    scenario('a removed learner does not send clients to a dead leader for ever', {
+      points: 0.1, name: 'stale-hint', servers: 4, voters: 3, clients: 1,
+    }, async ({cluster, clients}) => {
+      await cluster.letLead('S3');
+      await cluster.change('S3', 'add', 'S4');
+      await cluster.runFor(cluster.settings.electionTimeoutMs);
+      await clients.set('C1', 'x', 'before');
+      await cluster.change('S3', 'remove', 'S4');
+
+      cluster.switchOff('S3');
+      await clients.get('C1', 'x');
+    });
+
     scenario('clients are served while every voter is replaced', {
-      points: 0.3, name: 'all-replaced', servers: 6, voters: 3, clients: 3, snapshotBytes: 1_000,
+      points: 0.2, name: 'all-replaced', servers: 6, voters: 3, clients: 3, snapshotBytes: 1_000,
       seeds: seedsUpTo(3),
     }, replaceVoters);
 
     scenario('no committed entry is lost while members change and everything fails', {
       ...WITH_COMMANDS, points: 0.4, name: 'random-changes', servers: 5, voters: 3,
-      seeds: seedsUpTo(6),
-      mustReach: [
-        'promote', 'remove', 'leader removes itself', 'transfer', 'restart', 'snapshot taken',
-      ],
+      seeds: seedsUpTo(10),
+      mustReach: ['promote', 'remove', 'transfer', 'restart', 'snapshot installed'],
     }, scene => changeAmongCommands(scene, 30));
 
     scenario('clients get linearizable answers while members change and everything fails', {
       ...WITH_CLIENTS, points: 0.3, name: 'random-changes-clients', servers: 5, voters: 3,
-      clients: 3, seeds: seedsUpTo(4),
+      clients: 3, seeds: seedsUpTo(6),
       mustReach: ['promote', 'remove', 'transfer', 'restart', 'snapshot taken'],
-    }, scene => changeAmongClients(scene, 20));
+    }, scene => changeAmongClients(scene, 40));
   });
 });

@@ -25,6 +25,10 @@ export const CATCHES_UP_FIRST: Because = {
     'not. Otherwise its new term deposes the leader, and servers with a longer log refuse to ' +
     'vote for it.',
 };
+export const ONLY_THE_TARGET: Because = {
+  source: 'dissertation §3.10', functions: [FOLLOWER_ANSWERED],
+  text: 'Only the target gets TimeoutNow. The answers of other followers start no election.',
+};
 export const ONLY_TO_VOTERS: Because = {
   source: 'dissertation §3.10', functions: [TRANSFER_TO],
   text: 'Only another voter can take over. For any other target, transferTo returns false and ' +
@@ -126,3 +130,14 @@ export const STILL_STANDS: Because = {
   text: 'A removed voter stands for election until it knows that its removal is committed. Here ' +
     'the others need its vote but have shorter logs, so nobody else can win.',
 };
+
+/** A test that waits in vain asks one of these questions. */
+export const HINTS_BY_REASON: ReadonlyMap<Because, string> = new Map([
+  [TAKES_OVER, 'Did the leader send TimeoutNow after the target had caught up? If so, what did ' +
+    'the target do next?'],
+  [REPLICATES_TO_MEMBERS, 'Does configurationAt find the leader’s latest entry that names ' +
+    'members, even if that is the last entry and is not committed?'],
+  [VOTES_UNAWARE, 'How does a server answer a trial while its own log says that it is a learner?'],
+  [LEADS_UNTIL_COMMITTED, 'What does mayLead return while the removal is not yet committed?'],
+  [STILL_STANDS, 'What does mayLead return for a follower whose removal is not yet committed?'],
+]);

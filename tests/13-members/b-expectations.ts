@@ -3,8 +3,8 @@ import type {MemberCluster} from '../../harness/protocols/members';
 import type {ServerId} from '../../harness/raft/messages';
 import type {Because} from '../../harness/scenario';
 import {
-  BEGINS_TRANSFER, CHANGES_ONE, ELECTS_AMONG_VOTERS, LEADS_UNTIL_COMMITTED, NEED_NOT_WAIT,
-  REPLICATES_TO_MEMBERS, TAKES_OVER,
+  BEGINS_TRANSFER, CHANGES_ONE, ELECTS_AMONG_VOTERS, HINTS_BY_REASON, LEADS_UNTIL_COMMITTED,
+  NEED_NOT_WAIT, REPLICATES_TO_MEMBERS, TAKES_OVER,
 } from './b-because';
 
 /** A change is written as an operator would type it. */
@@ -63,7 +63,7 @@ export function expectAnswer(
   cluster: MemberCluster, {leader, asked, answer}: Exchange, wanted: string, because: Because,
 ): void {
   const found = typeof answer === 'number' || answer === 'begun' ? 'yes' : answer;
-  cluster.expectSame(leader, `answered "${asked}" with`, found, wanted, because);
+  cluster.expectSame(leader, `given "${asked}" the answer`, found, wanted, because);
 }
 
 export async function expectRefusal(
@@ -141,10 +141,10 @@ export async function handOver(
 }
 
 export async function expectCommand(
-  cluster: MemberCluster, leader: ServerId, wanted: 'taken' | 'refused', because: Because,
+  cluster: MemberCluster, leader: ServerId, wanted: 'yes' | 'no', because: Because,
 ): Promise<void> {
-  const found = await cluster.offer(leader, 'y = 1') === null ? 'refused' : 'taken';
-  cluster.expectSame(leader, 'a new command', found, wanted, because);
+  const found = await cluster.offer(leader, 'y = 1') === null ? 'no' : 'yes';
+  cluster.expectSame(leader, 'given a new command the answer', found, wanted, because);
 }
 
 /** Waits until one of these servers leads, and returns it. */
@@ -152,8 +152,8 @@ export async function expectLeaderAmong(
   cluster: MemberCluster, servers: readonly ServerId[], because = ELECTS_AMONG_VOTERS,
 ): Promise<ServerId> {
   await cluster.runUntil(() => cluster.leader(servers) !== null, {
-    withinMs: 20 * cluster.settings.electionTimeoutMs, what: `leader among ${servers.join(' ')}`,
-    explain: () => explain(because),
+    withinMs: 20 * cluster.settings.electionTimeoutMs, explain: () => explain(because),
+    what: `election won by ${servers.join(' or ')}`,
   });
   return cluster.leader(servers)!;
 }
@@ -181,6 +181,8 @@ export function loseHeld(cluster: MemberCluster): void {
   cluster.dropHeld();
 }
 
-function explain({functions = [], ...why}: Because) {
-  return {why, functions};
+function explain(because: Because) {
+  const {functions = [], ...why} = because;
+  const hint = HINTS_BY_REASON.get(because);
+  return {why, functions, ...hint !== undefined && {hint}};
 }

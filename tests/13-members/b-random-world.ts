@@ -45,8 +45,9 @@ export async function changeAmongCommands(scene: MemberScene, rounds: number): P
 }
 
 export async function changeAmongClients(scene: MemberScene, rounds: number): Promise<void> {
+  await scene.cluster.checkOneLeader();
   for (let round = 0; round < rounds; round++) {
-    await service.cruelPhase(scene, {rounds: 3});
+    await service.cruelPhase(scene, {rounds: 2});
     await operate(scene);
   }
   await endFaults(scene);
@@ -82,7 +83,7 @@ async function operate(scene: MemberScene): Promise<void> {
   const {cluster, chance, world} = scene;
   for (const leader of cluster.servers) {
     for (const id of chance.shuffle(cluster.servers).slice(0, 2)) {
-      const isTransfer = chance.happens(0.15);
+      const isTransfer = chance.happens(0.25);
       const {isUp, state} = cluster.view(leader);
       if (!isUp || state.role !== 'leader' || world.isPaused(leader)) continue;
       if (!isTransfer) await changeRoleOf(scene, {leader, id});
@@ -100,7 +101,7 @@ async function changeRoleOf(
   if (learners.includes(id)) kind = 'promote';
   if (voters.includes(id)) kind = 'remove';
   if (typeof await cluster.askToChange(leader, kind, id) !== 'number') return;
-  scene.reached(id === leader ? 'leader removes itself' : kind);
+  scene.reached(kind);
 }
 
 async function endFaults({cluster, world}: MemberScene): Promise<void> {

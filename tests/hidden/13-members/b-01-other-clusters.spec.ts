@@ -30,9 +30,9 @@ hiddenLab('13b', 'changes', () => {
       cluster.switchOff('S2');
       await beginTransfer(cluster, leader, 'S2');
       await cluster.runFor(0.8 * electionTimeoutMs);
-      await expectCommand(cluster, leader, 'refused', PAUSES);
+      await expectCommand(cluster, leader, 'no', PAUSES);
       await cluster.runFor(0.4 * electionTimeoutMs);
-      await expectCommand(cluster, leader, 'taken', GIVES_UP);
+      await expectCommand(cluster, leader, 'yes', GIVES_UP);
     });
   });
 
@@ -94,12 +94,12 @@ hiddenLab('13b', 'changes', () => {
   section('dissertation', 'other worlds', () => {
     scenario('no committed entry is lost among seven machines', {
       ...WITH_COMMANDS, points: 2, name: 'random-changes-seven', servers: 7, voters: 4,
-      seeds: [101, 102], mustReach: ['promote', 'remove'],
+      seeds: [101, 102], mustReach: ['add'],
     }, scene => changeAmongCommands(scene, 40));
 
     scenario('clients get linearizable answers from a cluster that began with two voters', {
       ...WITH_CLIENTS, points: 1, name: 'random-changes-from-two', servers: 4, voters: 2,
-      clients: 4, seeds: [101, 102], mustReach: ['promote'],
-    }, scene => changeAmongClients(scene, 25));
+      clients: 4, seeds: [101, 102], mustReach: ['add'],
+    }, scene => changeAmongClients(scene, 40));
   });
 });

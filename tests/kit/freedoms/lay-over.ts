@@ -17,6 +17,8 @@ import {writeSharedFile} from '../../../harness/system/cache-file.js';
 import type {Freedom} from './freedom';
 import {freedoms as globalSnapshots} from './global-snapshots';
 import {freedoms as mapReduce} from './mapreduce';
+import {freedoms as memberChanges} from './member-changes';
+import {freedoms as memberQuorums} from './member-quorums';
 import {freedoms as paxos} from './paxos';
 import {freedoms as rules} from './rules';
 import {freedoms as service} from './service';
@@ -29,12 +31,13 @@ const reference = path.join(root, 'reference');
 export function allFreedoms(): readonly Freedom[] {
   return [
     ...rules, ...timing, ...service, ...states, ...globalSnapshots, ...paxos, ...mapReduce,
-    ...shards,
+    ...shards, ...memberQuorums, ...memberChanges,
   ];
 }
 
 /** Whether a lab runs one of the files that a variant changes. */
-export function isFor(lab: Lab, {of = '', firstLab = 0, edits}: Freedom): boolean {
+export function isFor(lab: Lab, {of = '', firstLab = 0, takenOutIn, edits}: Freedom): boolean {
+  if (lab.number === takenOutIn) return false;
   if (lab.number < Math.max(firstLab, Number.parseInt(`0${of}`, 10))) return false;
   const {labs: needed, mayUse = []} = needsOf(lab.number);
   const labs = [lab.number, ...needed, ...mayUse];

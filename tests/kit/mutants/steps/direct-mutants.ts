@@ -6,9 +6,12 @@
 import type {Mutant} from '../mutant';
 import {DIRECT_MISTAKES} from './direct-mistakes';
 import type {DirectMistake} from './direct-mistakes';
+import {CHANGE_MISTAKES} from './direct-mistakes-changes';
+import {QUORUM_MISTAKES} from './direct-mistakes-quorums';
 import {TIMED_MISTAKES} from './direct-mistakes-timed';
 
-export const MISTAKES: readonly DirectMistake[] = [...DIRECT_MISTAKES, ...TIMED_MISTAKES];
+export const MISTAKES: readonly DirectMistake[] =
+  [...DIRECT_MISTAKES, ...TIMED_MISTAKES, ...QUORUM_MISTAKES, ...CHANGE_MISTAKES];
 
 export function asMutant({mistake, harms, lab, test, file, edits}: DirectMistake): Mutant {
   return {

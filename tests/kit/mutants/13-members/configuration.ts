@@ -1,0 +1,216 @@
+/** Mistakes in members/configuration.ts. */
+import {mutantsOf} from '../mutants-of';
+
+export const mutants = mutantsOf(13, 'members/configuration.ts', {
+  'CF-once-committed': {
+    mistake: 'uses a configuration only when it is committed',
+    harms: 'data',
+    edits: [[
+      'let index = lastIndex;',
+      'let index = Math.min(lastIndex, server.state.commitIndex);',
+    ]],
+    caughtBy: ['counts-at-once'],
+    says: /^The commit rule is broken: .* 2 of 4 voters/,
+  },
+  'CF-followers-wait': {
+    mistake: 'lets only a leader use a configuration that is not committed',
+    harms: 'data',
+    edits: [[
+      'let index = lastIndex;',
+      'let index = server.state.role === \'leader\' ? lastIndex\n' +
+      '    : Math.min(lastIndex, server.state.commitIndex);',
+    ]],
+    caughtBy: ['counts-at-once'],
+    says: /^S2 leads term 2 with votes from only/,
+  },
+  'CF-skips-the-last-entry': {
+    mistake: 'begins its search one entry too early',
+    harms: 'data',
+    edits: [['let index = lastIndex;', 'let index = lastIndex - 1;']],
+    caughtBy: ['leader-leaves'],
+    says: /^The commit rule is broken: .* 1 of 2 voters/,
+  },
+  'CF-skips-the-first-entry': {
+    mistake: 'misses the first entry after the snapshot',
+    harms: 'data',
+    edits: [[
+      'index > server.state.log.lastIncludedIndex;',
+      'index > server.state.log.lastIncludedIndex + 1;',
+    ]],
+    caughtBy: ['change-after-snapshot'],
+    says: /^The commit rule is broken: .* 2 of 4 voters/,
+  },
+  'CF-stays-a-learner': {
+    mistake: 'leaves a promoted server among the learners',
+    harms: 'progress',
+    edits: [['[...voters, id], learners: otherLearners}', '[...voters, id], learners}']],
+    caughtBy: ['grows-and-shrinks'],
+    says: /a member is a voter or a learner, and only once/,
+  },
+  'CF-ignores-the-snapshot': {
+    mistake: 'returns to the first configuration after a snapshot',
+    harms: 'data',
+    edits: [[
+      'return server.snapshotConfiguration ?? server.firstConfiguration;',
+      'return server.firstConfiguration;',
+    ]],
+    caughtBy: ['snapshot-keeps-members'],
+    says: /^S2 leads term 2 with votes from only/,
+  },
+  'CF-snapshot-first': {
+    mistake: 'prefers the snapshot to the log',
+    harms: 'data',
+    edits: [[
+      '  for (let index',
+      '  if (server.snapshotConfiguration !== undefined) return server.snapshotConfiguration;\n' +
+      '  for (let index',
+    ]],
+    caughtBy: ['change-after-snapshot'],
+    says: /^The commit rule is broken: .* 2 of 4 voters/,
+  },
+  'CF-adds-a-voter': {
+    mistake: 'makes a new server a voter at once',
+    harms: 'progress',
+    edits: [['{voters, learners: [...learners, id]}', '{voters: [...voters, id], learners}']],
+    caughtBy: ['learner'],
+    says: /appended the voters \["S1","S2","S3","S4"\]/,
+  },
+  'CF-pushes': {
+    mistake: 'changes the array of the configuration in force',
+    harms: 'progress',
+    edits: [[
+      '{voters, learners: [...learners, id]}',
+      '((learners as string[]).push(id), {voters, learners})',
+    ]],
+    caughtBy: ['learner'],
+    says: /^S1 threw TypeError/,
+  },
+  'CF-drops-other-learners': {
+    mistake: 'forgets the other learners when it adds one',
+    harms: 'progress',
+    edits: [['[...learners, id]', '[id]']],
+    caughtBy: ['grows-and-shrinks'],
+    says: /appended the learners \["S5"\]/,
+  },
+  'CF-promotes-all': {
+    mistake: 'promotes all learners in one entry',
+    harms: 'data',
+    edits: [[
+      '{voters: [...voters, id], learners: otherLearners}',
+      '{voters: [...voters, ...learners], learners: []}',
+    ]],
+    caughtBy: ['grows-and-shrinks'],
+    says: /added or removed 3 voters in one entry/,
+  },
+  'CF-keeps-a-removed-learner': {
+    mistake: 'removes only voters',
+    harms: 'progress',
+    edits: [['voter !== id), learners: otherLearners}', 'voter !== id), learners}']],
+    caughtBy: ['grows-and-shrinks'],
+    says: /appended the learners \["S6"\]/,
+  },
+  'CF-removes-a-stranger': {
+    mistake: 'agrees to remove a machine that is no member',
+    harms: 'nothing',
+    edits: [['    if (!isMember) return \'invalid\';\n', '']],
+    caughtBy: ['invalid-changes'],
+    says: /given "remove S5" the answer yes — it must be invalid/,
+  },
+  'CF-keeps-the-leader': {
+    mistake: 'refuses to remove the leader',
+    harms: 'progress',
+    edits: [['if (!isMember) return', 'if (!isMember || id === server.self) return']],
+    caughtBy: ['leader-leaves'],
+    says: /given "remove S1" the answer invalid — it must be yes/,
+  },
+  'CF-promotes-at-once': {
+    mistake: 'promotes a learner that is behind',
+    harms: 'progress',
+    edits: [['if ((matchIndex[id] ?? 0) < commitIndex) return \'behind\';', '']],
+    caughtBy: ['learner-behind'],
+    says: /given "promote S4" the answer yes — it must be behind/,
+  },
+  'CF-wants-the-whole-log': {
+    mistake: 'promotes only a learner that has every entry, committed or not',
+    harms: 'progress',
+    edits: [['(matchIndex[id] ?? 0) < commitIndex', '(matchIndex[id] ?? 0) < log.lastIndex']],
+    caughtBy: ['change-under-load'],
+    says: /given "promote S4" the answer behind — it must be yes/,
+  },
+  'CF-waits-for-every-entry': {
+    mistake: 'is busy while any entry is not committed',
+    harms: 'progress',
+    edits: [['if (index > commitIndex)', 'if (log.lastIndex > commitIndex)']],
+    caughtBy: ['change-under-load'],
+    says: /given "add S4" the answer busy — it must be yes/,
+  },
+  'CF-two-changes': {
+    mistake: 'begins a change while another one is not committed',
+    harms: 'data',
+    edits: [['if (index > commitIndex) return \'busy\';', '']],
+    caughtBy: ['two-changes', 'two-promotions'],
+    says: /^Leader Completeness is broken/,
+  },
+  'CF-own-entry-appended': {
+    mistake: 'takes an entry of its term in the log for a committed one',
+    harms: 'data',
+    edits: [['log.termAt(commitIndex)', 'log.lastTerm']],
+    caughtBy: ['bug-of-2015'],
+    says: /^Leader Completeness is broken/,
+  },
+  'CF-any-commit-will-do': {
+    mistake: 'waits for a committed entry of any term',
+    harms: 'data',
+    edits: [['log.termAt(commitIndex) !== currentTerm', 'commitIndex === 0']],
+    caughtBy: ['busy'],
+    says: /before it had committed an entry of its term/,
+  },
+  'CF-busy-one-entry-late': {
+    mistake: 'lets a change follow one that is right after commitIndex',
+    harms: 'data',
+    edits: [['if (index > commitIndex)', 'if (index > commitIndex + 1)']],
+    caughtBy: ['busy'],
+    says: /while the one at index \d+ was not committed/,
+  },
+  'CF-adds-while-busy': {
+    mistake: 'lets a new learner skip both waits',
+    harms: 'nothing',
+    edits: [
+      ['if (index > commitIndex)', 'if (change.kind !== \'add\' && index > commitIndex)'],
+      ['if (log.termAt(', 'if (change.kind !== \'add\' && log.termAt('],
+    ],
+    caughtBy: ['busy'],
+    says: /given "add S6" the answer yes — it must be busy/,
+  },
+  'CF-leaves-at-once': {
+    mistake: 'steps down as soon as it has appended its own removal',
+    harms: 'progress',
+    edits: [[' || index > server.state.commitIndex', '']],
+    caughtBy: ['leader-leaves'],
+    says: /^S1 has role follower — it must be leader/,
+  },
+  'CF-never-leaves': {
+    mistake: 'goes on leading after its removal is committed',
+    harms: 'progress',
+    edits: [['index > server.state.commitIndex', 'server.state.role === \'leader\'']],
+    caughtBy: ['leader-leaves'],
+    says: /^S1 has role leader — it must be follower/,
+  },
+  'CF-leaves-one-entry-late': {
+    mistake: 'takes the entry at commitIndex for one that is not committed',
+    harms: 'progress',
+    edits: [['index > server.state.commitIndex', 'index >= server.state.commitIndex']],
+    caughtBy: ['leader-leaves'],
+    says: /^S1 has role leader — it must be follower/,
+  },
+  'CF-learner-stands': {
+    mistake: 'lets a learner stand for election',
+    harms: 'progress',
+    edits: [[
+      'return voters.includes(server.self) ||',
+      'return [...voters, ...server.configuration.learners].includes(server.self) ||',
+    ]],
+    caughtBy: ['stays-out'],
+    says: /^S4 has currentTerm 2 — it must be 1/,
+  },
+});

@@ -1,0 +1,61 @@
+/**
+ * Mistakes that a direct test of lab 13b must catch, with the words of its failure.
+ *
+ * Read next: direct-mistakes.ts, which explains the fields.
+ */
+import type {DirectMistake} from './direct-mistakes';
+
+const TRANSFER = {lab: 13, file: 'members/transfer.ts'};
+const CONFIGURATION = {lab: 13, file: 'members/configuration.ts'};
+
+export const CHANGE_MISTAKES: readonly DirectMistake[] = [
+  {
+    ...TRANSFER, test: 'direct-transfer-ends', mistake: 'lets an old timer end the next transfer',
+    harms: 'nothing',
+    edits: [['    clearTimeout(this.timer);\n', '']],
+    says: 'isTransferring() is false', why: 'The timer of the first transfer',
+  },
+  {
+    ...TRANSFER, test: 'direct-transfer-gives-up', mistake: 'gives a transfer a fixed 500 ms',
+    harms: 'progress',
+    edits: [['settings.electionTimeoutMs);', '500);']],
+    says: 'isTransferring() is true', why: 'The target may be dead',
+  },
+  {
+    ...TRANSFER, test: 'direct-transfer-waits', mistake: 'trusts nextIndex before a transfer',
+    harms: 'progress',
+    edits: [['matchIndex[target] === log', 'this.server.state.nextIndex[target]! > log']],
+    says: 'got TimeoutNow', why: 'Only matchIndex says',
+  },
+  {
+    ...CONFIGURATION, test: 'direct-latest-configuration',
+    mistake: 'returns lastIndex as the index of a configuration', harms: 'progress',
+    edits: [['return {...members, index};', 'return {...members, index: lastIndex};']],
+    says: 'result.index is 5', why: 'is the entry that names the members',
+  },
+  {
+    ...CONFIGURATION, test: 'direct-change-invalid', mistake: 'promotes a non-member',
+    harms: 'progress',
+    edits: [['if (!learners.includes(id))', 'if (voters.includes(id))']],
+    says: 'it must be \'invalid\'', why: 'only a learner can be promoted',
+  },
+  {
+    ...CONFIGURATION, test: 'direct-change-need-not-wait',
+    mistake: 'does not remove a server that is behind', harms: 'progress',
+    edits: [[
+      '    if (!isMember) return \'invalid\';',
+      '    if (!isMember) return \'invalid\';\n' +
+      '    if ((matchIndex[id] ?? commitIndex) < commitIndex) return \'behind\';',
+    ]],
+    says: 'the result is \'behind\'', why: 'Only a promotion needs its server to keep up',
+  },
+  {
+    ...CONFIGURATION, test: 'direct-change-after-snapshot',
+    mistake: 'looks for its own commit only after the snapshot', harms: 'progress',
+    edits: [[
+      'if (log.termAt(commitIndex)',
+      'if (commitIndex === log.lastIncludedIndex || log.termAt(commitIndex)',
+    ]],
+    says: 'the result is \'busy\'', why: 'log.termAt knows its last term',
+  },
+];
