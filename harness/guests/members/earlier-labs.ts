@@ -108,9 +108,12 @@ function readsFor(reads: ReadRules, member: Member): ReadRules {
     },
     roundAnswered(from, round): void {
       roundsByFollower.set(from, Math.max(round, roundsByFollower.get(from) ?? 0));
-      if (round <= confirmedRound || !isConfirmed(round)) return;
-      confirmedRound = round;
-      for (const id of member.others) reads.roundAnswered(id, round);
+      // Each request may have a round of its own, so this answer can confirm an earlier one.
+      const newRounds = [...roundsByFollower.values()].filter(known => known > confirmedRound);
+      const latest = newRounds.sort((a, b) => b - a).find(isConfirmed);
+      if (latest === undefined) return;
+      confirmedRound = latest;
+      for (const id of member.others) reads.roundAnswered(id, latest);
     },
   };
 }
