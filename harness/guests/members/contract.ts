@@ -7,7 +7,7 @@
  */
 import {ContractError} from '../../host/guest';
 import {isRecord} from '../../host/json';
-import {refusePromise, show} from '../../raft/given/contract';
+import {refusePromise, showResult} from '../../raft/given/contract';
 import type {Culprit} from '../../raft/given/contract';
 import type {GivenServer} from '../../raft/given/given-server';
 import type {Configuration, Members} from '../../raft/members';
@@ -99,7 +99,7 @@ export function checked<Code extends object>(file: string, code: Code, server: G
     const flaw = findResultFlaw(name, value, server);
     if (flaw === undefined) return value;
     throw new ContractError(
-      `${name} returned ${show(value)}: ${flaw} (harness/raft/members.ts).`, culprit);
+      `${name} returned ${showResult(value)}: ${flaw} (harness/raft/members.ts).`, culprit);
   };
   return new Proxy({} as Code, {
     get: (_target, name: string) => (...given: unknown[]) => call(name, given),

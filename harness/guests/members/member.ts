@@ -9,7 +9,7 @@
 import {becomeFollower} from '#solution/terms';
 import {ContractError} from '../../host/guest';
 import {acrossBox} from '../../host/json';
-import {show} from '../../raft/given/contract';
+import {showResult} from '../../raft/given/contract';
 import type {Culprit} from '../../raft/given/contract';
 import {GivenServer} from '../../raft/given/given-server';
 import type {ServerContext} from '../../raft/given/given-server';
@@ -151,8 +151,8 @@ export class Member extends GivenServer implements MemberServer {
     const flaw = this.others.includes(to) ? findMessageFlaw(type, fields)
       : `it goes to another server, one of ${this.others.join(', ')}`;
     if (flaw !== undefined) {
-      throw new ContractError(`server.send${type} cannot send ${show(to)} ${show(fields)}: ` +
-        `${flaw} (harness/raft/members.ts).`, {...culprit, isOnStack: true});
+      const call = `server.send${type} cannot send ${showResult(to)} ${showResult(fields)}`;
+      throw new ContractError(`${call}: ${flaw}.`, {...culprit, isOnStack: true});
     }
     this.newMessages.push({to, message});
   }

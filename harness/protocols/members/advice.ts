@@ -39,7 +39,7 @@ const ADVICE_BY_RULE = new Map(Object.entries({
 }));
 
 const PROGRESS = {
-  source: 'dissertation §4.2.2, §6.2, §9.6',
+  source: 'dissertation §6.2, §9.6',
   text: 'While a quorum of the voters reach each other in both directions, one of them leads ' +
     'and commits. A leader that hears no quorum makes way for it.',
 };

@@ -257,7 +257,7 @@ function refuseExtra(given: Record<string, unknown>, shape: Shape, culprit: Culp
 const SHOWN_LENGTH_MAX = 200;
 
 /** The value as JSON, with words for what JSON cannot say, cut to one line's length. */
-export function show(value: unknown): string {
+function show(value: unknown): string {
   const inWords = (_key: string, part: unknown): unknown =>
     typeof part === 'bigint' || typeof part === 'number' && !Number.isFinite(part)
       ? String(part)
@@ -272,3 +272,5 @@ export function show(value: unknown): string {
   if (text === undefined) return String(value);
   return text.length <= SHOWN_LENGTH_MAX ? text : `${text.slice(0, SHOWN_LENGTH_MAX)}…`;
 }
+
+export {show as showResult};
