@@ -6,7 +6,7 @@ import path from 'node:path';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {inMacrotask} from '../../../harness/host/macrotask';
 import {readKitFile} from '../../../harness/parts/kit-files';
-import {testsOfStep, unitsOf} from '../../../harness/progress/units';
+import {stepTextsIn, testsOfStep, unitsOf} from '../../../harness/progress/units';
 import type {Unit} from '../../../harness/progress/units';
 import {fullTitleOf} from '../../../harness/report/scenario-list';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
@@ -82,7 +82,8 @@ describe('the steps of a page', () => {
     const first = names[0]!;
 
     it(`turn a test green with ${first}, the first function of lab ${unit.id}`, async () => {
-      const text = readKitFile(unit.page).split(`### ${step}. `)[1]!;
+      const {text} = stepTextsIn(readKitFile(unit.page))
+        .find(({number, partId = unit.id}) => number === Number(step) && partId === unit.id)!;
       expect(/write\s`(.+?)`/i.exec(text)?.[1]).to.equal(first.replace('.constructor', ''));
       const untouched = stagedSolution(unit, [], folder);
       const begun = stagedSolution(unit, [first], folder);
@@ -100,7 +101,7 @@ describe('the steps of a page', () => {
   }
 
   const listed = units.filter(({lab, part}) => (part ?? lab).functionsByStep !== undefined);
-  const quick = listed.filter(({id}) => ['3', '4', '5', '7a', '8', '10'].includes(id));
+  const quick = listed.filter(({id}) => /^(3|4|5|7a|8|10|13a|13b)$/.test(id));
   for (const unit of casesToTest({usual: quick, full: listed})) {
     it(`pass in lab ${unit.id} without the functions of later steps`, async () => {
       const written = (unit.part ?? unit.lab).functionsByStep!;
