@@ -5,10 +5,9 @@
  */
 import {scenario} from '../../harness/protocols/members';
 import {lab, section} from '../../harness/scenario';
-import {
-  FRESH_START, KEEPS_LEADING, STEPS_DOWN, TRIAL_SUCCEEDS, VOTERS_COMMIT, VOTERS_ELECT,
-} from './a-because';
-import {PRE_VOTES, copyLog, cutOff, raiseTerm} from './a-played-messages';
+import type {Because} from '../../harness/scenario';
+import {FRESH_START, KEEPS_LEADING, STEPS_DOWN, TRIAL_SUCCEEDS, VOTERS_COMMIT} from './a-because';
+import {copyLog, cutOff, raiseTerm} from './a-played-messages';
 import {replaceDeafLeader} from './a-stories';
 import {
   commit, expectLeadsFor, listSpares, listVoters, timeouts, waitFor, waitForLeader, waitForStepDown,
@@ -51,7 +50,7 @@ lab('13a', 'available', () => {
       }
 
       await waitFor(cluster, () => !isLeading(), {
-        what: `call of server.stepDown() on ${leader}, after two timeouts without a quorum,`,
+        what: `step-down of ${leader}, which no voter has answered for two timeouts,`,
         withinMs: timeouts(cluster, 0.25), because: STEPS_DOWN,
       });
     });
@@ -78,24 +77,19 @@ lab('13a', 'available', () => {
     scenario('a server that leads again gets a whole timeout to hear from a quorum', {
       ...THREE_OF_FIVE, points: 0.2, name: 'leads-again',
     }, async ({cluster}) => {
-      // Only the test starts elections here.
-      cluster.hold(PRE_VOTES);
+      cluster.switchOff(...listVoters(cluster, 'S1'));
+      const lead = async (count: number, because: Because): Promise<void> => {
+        await cluster.appoint('S1', {term: cluster.view('S1').state.currentTerm + 1});
+        await expectLeadsFor(cluster, 'S1', {durationMs: timeouts(cluster, count), because});
+      };
+
       for (const pause of [0.1, 0.5, 2.5]) {
-        await cluster.letLead('S1', VOTERS_ELECT);
-        await expectLeadsFor(cluster, 'S1', {
-          durationMs: timeouts(cluster, 0.3), because: KEEPS_LEADING,
-        });
-        const {currentTerm} = cluster.view('S1').state;
-        await raiseTerm(cluster, 'S1', currentTerm + 1);
-        cutOff(cluster, 'S1');
+        await lead(0.3, KEEPS_LEADING);
+        await raiseTerm(cluster, 'S1', cluster.view('S1').state.currentTerm + 1);
         await cluster.runFor(timeouts(cluster, pause));
 
-        await cluster.appoint('S1', {term: currentTerm + 2});
-        await expectLeadsFor(cluster, 'S1', {
-          durationMs: timeouts(cluster, 0.95), because: FRESH_START,
-        });
+        await lead(0.95, FRESH_START);
         await waitForStepDown(cluster, 'S1', STEPS_DOWN);
-        cluster.heal();
       }
     });
   });

@@ -11,13 +11,13 @@ lab('13a', 'available', () => {
   section('dissertation §9.6', 'broken networks', () => {
     scenario('three voters find a lasting leader, whichever links of one of them break', {
       servers: 4, voters: 3, upTo: 'check-quorum', points: 0.3, name: 'links-three',
-      seeds: seedsUpTo(4), mustReach: ['leader replaced'],
-    }, scene => breakLinks(scene, {rounds: 3}));
+      seeds: seedsUpTo(4), mustReach: ['leader replaced', 'leader kept'],
+    }, scene => breakLinks(scene, {rounds: 4}));
 
     scenario('five voters find a lasting leader while any three reach each other', {
       servers: 5, upTo: 'check-quorum', points: 0.3, name: 'links-five',
-      seeds: seedsUpTo(4), mustReach: ['leader replaced'],
-    }, scene => breakLinks(scene, {rounds: 3}));
+      seeds: seedsUpTo(4), mustReach: ['leader replaced', 'leader kept'],
+    }, scene => breakLinks(scene, {rounds: 4}));
 
     scenario('four voters among five machines agree again after random faults of every kind', {
       ...CRUEL, servers: 5, voters: 4, upTo: 'check-quorum', points: 0.4, name: 'random-faults',

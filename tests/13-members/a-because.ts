@@ -124,3 +124,9 @@ export const STAYS_AVAILABLE: Because = {
   text: 'While a quorum of the voters reach each other, the cluster finds a leader that lasts, ' +
     'whatever the other links do. A deaf leader steps down, and no trial deposes a working one.',
 };
+
+export const UNDISTURBED: Because = {
+  source: 'dissertation §6.2, §9.6', functions: [ANSWERS_TRIAL, COUNTS_ANSWERS, BEGAN],
+  text: 'This leader and a quorum of the voters reach each other. So it has no reason to step ' +
+    'down, and that quorum says no to every trial, whatever the other links do.',
+};

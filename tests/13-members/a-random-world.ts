@@ -9,8 +9,8 @@ import type {ServerId} from '../../harness/raft/messages';
 import type {Scene, ScenarioOptions} from '../../harness/scenario';
 import {FAULTS, cruelPhase, drift} from '../6-timing/random-world';
 import {readAt} from '../6-timing/reads';
-import {STAYS_AVAILABLE} from './a-because';
-import {commit, listVoters, timeouts, waitFor} from './a-verbs';
+import {STAYS_AVAILABLE, UNDISTURBED} from './a-because';
+import {commit, expectLeadsFor, listVoters, timeouts, waitFor} from './a-verbs';
 
 type RandomScene = Scene & {readonly cluster: MemberCluster};
 
@@ -34,7 +34,7 @@ export async function breakLinks(
   const {cluster, chance} = scene;
   let leader = await waitForLastingLeader(cluster);
   for (let round = 0; round < rounds; round++) {
-    const quorum = drawQuorum(scene, chance.happens(0.7) ? [leader] : []);
+    const quorum = drawQuorum(scene, chance.happens(0.6) ? [leader] : []);
     cluster.heal();
     for (const from of listVoters(cluster)) {
       for (const to of listVoters(cluster, from)) {
@@ -43,6 +43,12 @@ export async function breakLinks(
       }
     }
 
+    if (quorum.includes(leader)) {
+      const durationMs = timeouts(cluster, LASTING_TIMEOUTS);
+      await expectLeadsFor(cluster, leader, {durationMs, because: UNDISTURBED});
+      scene.reached('leader kept');
+      continue;
+    }
     const before = leader;
     leader = await waitForLastingLeader(cluster);
     if (leader !== before) scene.reached('leader replaced');

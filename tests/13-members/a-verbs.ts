@@ -1,7 +1,7 @@
 /**
  * The waits and expectations that lab 13a's stories share. Each failure gives the story's reason.
  *
- * Read next: a-trial-messages.ts.
+ * Read next: a-played-messages.ts.
  */
 import type {MemberCluster} from '../../harness/protocols/members';
 import type {ServerId} from '../../harness/raft/messages';
@@ -95,7 +95,7 @@ export async function waitForStepDown(
   cluster: MemberCluster, leader: ServerId, because: Because,
 ): Promise<void> {
   await waitFor(cluster, () => cluster.view(leader).state.role !== 'leader', {
-    what: `call of server.stepDown() on ${leader}, which no quorum answers,`,
+    what: `step-down of ${leader}, which no quorum answers,`,
     withinMs: timeouts(cluster, 2) + 2 * SLACK_MS, because,
   });
 }

@@ -93,7 +93,8 @@ export const tests = [
   ], async (run, [state, voters, request]) => {
     const {server, preVote} = await TrialServer.start(run, state);
     run.call(preVote, 'beginTrial');
-    const asked = server.configuration.voters.filter(id => server.preVotes.some(({to}) => to === id));
+    const receivers = server.preVotes.map(({to}) => to);
+    const asked = server.configuration.voters.filter(voter => receivers.includes(voter));
     run.expect('the list of voters that were asked', asked, voters);
     for (const sent of server.preVotes) run.expect('request', sent.request, request);
   }),
@@ -101,13 +102,15 @@ export const tests = [
   directCase({
     ...BEGINS, name: 'direct-trial-is-free',
     title: 'beginTrial changes nothing in the server\'s state',
-    why: 'A server that cannot win must leave no trace. A later term would depose the leader.',
   }, async run => {
     const trial = await TrialServer.start(run, {votedFor: 'S2'});
     const before = readFields(trial.server);
     run.call(trial.preVote, 'beginTrial');
-    trial.expectElections(0);
-    expectFields(run, trial.server, before);
+    run.because('A server that cannot win must leave no trace. A later term would depose the ' +
+      'leader.', () => {
+      trial.expectElections(0);
+      expectFields(run, trial.server, before);
+    });
   }),
 
   directTest<readonly [nextTerm: number, voteGranted: boolean]>({

@@ -256,7 +256,10 @@ export const tests = [
   directCase({
     ...COMMITS, name: 'direct-commits-after-snapshot',
     title: 'advanceCommitIndex works on a log that begins after a snapshot',
-    why: {commitIndex: 'A follower\'s matchIndex may lie before the first entry of the log.'},
+    why: {
+      commitIndex: 'An index is no position in the log. A matchIndex may even lie before the ' +
+        'first entry.',
+    },
   }, run => {
     const configuration = {voters: THREE, learners: [], index: 0};
     const snapshot = {lastIncludedIndex: 5, lastIncludedTerm: 1, configuration};

@@ -23,6 +23,8 @@ export interface Freedom {
   readonly excludes?: Sentence & {readonly id: string};
   /** The first lab in which it changes anything, if it also edits files of earlier labs. */
   readonly firstLab?: number;
+  /** A later lab that replaces this design, and tells the student to take it out. */
+  readonly takenOutIn?: number;
   /** The sentence that students read which allows it, if there is one. */
   readonly allowedBy?: Sentence;
   /** The sentence that forbids it after all: only then may it lose points. */

@@ -33,7 +33,7 @@ export const freedoms: readonly Freedom[] = [
     allowedBy: {page: RULES, says: 'You may use one timer per deadline, or a ticker'},
   },
   {
-    id: 'beats-then-steps-down', of: '6-timing/hears-its-leader',
+    id: 'beats-then-steps-down', of: '6-timing/hears-its-leader', takenOutIn: 13,
     change: 'a leader that no majority answers sends heartbeats, and then steps down',
     edits: {'timing.ts': [
       ['  private beat(): void {\n', `  private beat(): void {
@@ -57,7 +57,7 @@ export const freedoms: readonly Freedom[] = [
     excludes: ANSWERS_OLD_LEADERS,
   },
   {
-    id: 'deaf-beside-a-leader', firstLab: 6,
+    id: 'deaf-beside-a-leader', firstLab: 6, takenOutIn: 13,
     change: 'a server ignores candidates for T after any message of a leader, and as a leader',
     edits: {
       'election.ts': [

@@ -24,7 +24,8 @@ import {stagedSolution} from './staged-solution';
 
 const FIXTURES = path.join(__dirname, '../mutants/made/fixtures');
 
-const labs = allLabs().filter(({number}) => number <= LAST_LAB_WITH_DIRECT_TESTS);
+const labs = allLabs()
+  .filter(({number, name}) => number <= LAST_LAB_WITH_DIRECT_TESTS || name === 'members');
 
 function directTestsOf(unit: Unit) {
   return registry.homeScenariosOf(unit).filter(({options}) => options.isUngraded);

@@ -34,11 +34,17 @@ interface ScenarioRun {
 }
 
 export function describeTeams(labs: readonly Lab[]): void {
-  describe('correct alternatives and freedoms', () => {
-    const plans = casesToTest({
-      usual: labs.flatMap(lab => planTeams(lab)),
-      full: labs.flatMap(lab => planTeams(lab, {isFull: true})),
-    });
+  describePlans('correct alternatives and freedoms', {
+    usual: labs.flatMap(lab => planTeams(lab)),
+    full: labs.flatMap(lab => planTeams(lab, {isFull: true})),
+  });
+}
+
+export function describePlans(
+  subjects: string, plansBySize: Record<'usual' | 'full', readonly TeamPlan[]>,
+): void {
+  describe(subjects, () => {
+    const plans = casesToTest(plansBySize);
     const watchdog = Watchdog.start();
     const host = new InProcessHost({watchdog});
     before(() => compileAhead(
