@@ -95,8 +95,9 @@ export class Member extends GivenServer implements MemberServer {
   override startElection(): void {
     const {role, currentTerm} = this.state;
     if (role === 'leader') return;
-    // Timing would go on asking for the votes of the election that a candidate has lost.
+    // A candidate has lost its election. Timing may have asked for votes just now, and would go on.
     if (role === 'candidate') becomeFollower(this, currentTerm);
+    this.outgoing = this.outgoing.filter(({message}) => message.type !== 'RequestVote');
     this.resetElectionTimer();
     // A removed learner hears of no later term, and would send clients to its last leader for ever.
     if (this.mayLead()) this.onElectionTimeout();
