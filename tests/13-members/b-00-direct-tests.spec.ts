@@ -7,5 +7,8 @@ import {lab} from '../../harness/scenario';
 import {directTests} from '../../harness/scenario/direct-tests';
 
 lab('13b', 'changes', () => {
-  directTests({transfer: 'dissertation', configuration: 'dissertation', changes: 'dissertation'});
+  directTests({
+    transfer: 'dissertation §3.10', configuration: 'dissertation §4.1',
+    changes: 'dissertation §4.1',
+  });
 });

@@ -17,7 +17,7 @@ import {
 const upTo = 'transfer';
 
 lab('13b', 'changes', () => {
-  section('dissertation', 'handing over', () => {
+  section('dissertation §3.10', 'handing over', () => {
     // With three servers, the old leader's vote would be enough.
     scenario('the target wins the next term, though four servers still hear the leader', {
       points: 0.3, name: 'transfer', servers: 5, upTo,

@@ -16,7 +16,7 @@ import {
 const upTo = 'changes';
 
 lab('13b', 'changes', () => {
-  section('dissertation', 'adding and removing', () => {
+  section('dissertation §4.1', 'adding and removing', () => {
     scenario('a learner gets the log, but cannot help to commit', {
       points: 0.2, name: 'learner', servers: 4, voters: 3, upTo,
     }, async ({cluster}) => {

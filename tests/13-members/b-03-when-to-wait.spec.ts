@@ -15,7 +15,7 @@ import {
 const upTo = 'changes';
 
 lab('13b', 'changes', () => {
-  section('dissertation', 'when to wait', () => {
+  section('dissertation §4.1', 'when to wait', () => {
     scenario('a learner is promoted only when it has every committed entry', {
       points: 0.3, name: 'learner-behind', servers: 4, voters: 3, upTo,
     }, async ({cluster}) => {

@@ -12,7 +12,7 @@ import {
 } from './b-expectations';
 
 lab('13b', 'changes', () => {
-  section('dissertation', 'a leader leaves', () => {
+  section('dissertation §4.2.2', 'a leader leaves', () => {
     scenario('a leader that removes itself leads until that is committed, and no longer', {
       points: 0.5, name: 'leader-leaves', servers: 3,
     }, async ({cluster}) => {

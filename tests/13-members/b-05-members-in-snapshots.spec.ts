@@ -11,7 +11,7 @@ import {
 } from './b-expectations';
 
 lab('13b', 'changes', () => {
-  section('dissertation', 'members in snapshots', () => {
+  section('dissertation §5.1', 'members in snapshots', () => {
     scenario('the members outlast two snapshots and a restart of every server', {
       points: 0.3, name: 'snapshot-keeps-members', servers: 4, voters: 3,
     }, async ({cluster}) => {

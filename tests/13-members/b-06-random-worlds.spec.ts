@@ -10,7 +10,7 @@ import {
 } from './b-random-world';
 
 lab('13b', 'changes', () => {
-  section('dissertation', 'changes in trouble', () => {
+  section('dissertation §4.1', 'changes in trouble', () => {
     // S4 never hears of another leader than S3, and a client may try S4 right after S3.
     scenario('a removed learner does not send clients to a dead leader for ever', {
       points: 0.1, name: 'stale-hint', servers: 4, voters: 3, clients: 1,

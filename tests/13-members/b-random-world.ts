@@ -54,7 +54,7 @@ export async function changeAmongClients(scene: MemberScene, rounds: number): Pr
   await finishClients(scene);
 }
 
-/** Each new server joins, and an old one leaves, while clients work. Removed servers keep running. */
+/** New servers join and old ones leave while clients work. Removed servers keep running. */
 export async function replaceVoters(scene: MemberScene): Promise<void> {
   const {cluster} = scene;
   const oldVoters = cluster.configurationOf(await cluster.checkOneLeader()).voters;
