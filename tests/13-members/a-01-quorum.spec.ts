@@ -6,7 +6,7 @@
 import {scenario} from '../../harness/protocols/members';
 import {lab, section} from '../../harness/scenario';
 import {expectAllowed} from '../6-timing/reads';
-import {LATER_TERM, OWN_TERM, VOTERS_COMMIT, VOTERS_ELECT} from './a-because';
+import {LATER_TERM, ONLY_CANDIDATES, OWN_TERM, VOTERS_COMMIT, VOTERS_ELECT} from './a-because';
 import {appendAlone, copyLog, cutOff, raiseTerm} from './a-played-messages';
 import {goOnWithBareQuorum} from './a-stories';
 import {commit, listSpares, listVoters, timeouts, waitForLeader} from './a-verbs';
@@ -16,7 +16,7 @@ const THREE_OF_FIVE = {servers: 5, voters: 3, upTo: 'quorum'} as const;
 lab('13a', 'available', () => {
   section('dissertation §4.1', 'counting a quorum', () => {
     scenario('two of three voters elect, commit and read, although there are five machines', {
-      ...THREE_OF_FIVE, points: 0.3, name: 'two-of-three',
+      ...THREE_OF_FIVE, points: 0.2, name: 'two-of-three',
     }, scene => goOnWithBareQuorum(scene, VOTERS_ELECT));
 
     scenario('the votes of spare machines elect nobody', {
@@ -103,6 +103,20 @@ lab('13a', 'available', () => {
       cluster.expectTerm('S1', 7, LATER_TERM);
     });
 
+    scenario('votes that arrive after a restart elect nobody', {
+      ...THREE_OF_FIVE, points: 0.05, name: 'late-votes',
+    }, async ({cluster}) => {
+      cluster.hold({type: 'RequestVoteResults'});
+      await cluster.startElection('S1');
+      await cluster.deliver();
+
+      cluster.crash('S1');
+      await cluster.restart('S1');
+      await cluster.release();
+
+      cluster.expectRole('S1', 'follower', ONLY_CANDIDATES);
+    });
+
     // This is Figure 8 of the paper. S3 could still win with S2's vote, and overwrite S1's entries.
     scenario('a leader does not commit an entry of an earlier term by counting copies', {
       ...THREE_OF_FIVE, points: 0.15, name: 'earlier-term',
@@ -117,6 +131,22 @@ lab('13a', 'available', () => {
       await copyLog(cluster, 'S1', {to: ['S2'], lastIndex});
 
       cluster.expectCommitIndex('S1', 0, OWN_TERM);
+    });
+
+    scenario('a voter that lags behind does not hold commitIndex back', {
+      ...THREE_OF_FIVE, points: 0.05, name: 'lagging-voter',
+    }, async ({cluster}) => {
+      const leader = await waitForLeader(cluster, VOTERS_ELECT);
+      await cluster.limitService(leader, 0);
+
+      for (const behind of listVoters(cluster, leader)) {
+        await commit(cluster, leader, VOTERS_COMMIT);
+        cluster.isolate(behind);
+        await commit(cluster, leader, VOTERS_COMMIT);
+        cluster.heal();
+        await cluster.runFor(2 * cluster.settings.rpcTimeoutMs);
+      }
+      await cluster.limitService(leader);
     });
 
     scenario('a leader commits as far as a quorum has come, and no further', {

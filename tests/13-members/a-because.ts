@@ -29,10 +29,16 @@ export const VOTERS_COMMIT: Because = {
     'and only then. The leader\'s own log is one of the copies.',
 };
 
+export const ONLY_CANDIDATES: Because = {
+  source: 'Raft paper §5.2', functions: [COUNTS_VOTES],
+  text: 'Only a candidate counts votes. A server that has restarted may already have led this ' +
+    'term, and have lost entries that it had sent.',
+};
+
 export const OWN_TERM: Because = {
   source: 'Raft paper §5.4.2', functions: [COMMITS],
-  text: 'An entry of an earlier term can be on a quorum and still be overwritten. A leader counts ' +
-    'copies only for entries of its own term.',
+  text: 'An entry of an earlier term can be on a quorum and still be overwritten. A leader ' +
+    'counts copies only for entries of its own term.',
 };
 
 export const LATER_TERM: Because = {

@@ -5,6 +5,7 @@
  * voters that it plays.
  * Read next: a-01-quorum.spec.ts.
  */
+import {acrossBox} from '../../harness/host/json';
 import type {MemberCluster} from '../../harness/protocols/members';
 import type {PreVoteArguments, PreVoteResults, ServerId} from '../../harness/raft';
 import type {Because, Scene} from '../../harness/scenario';
@@ -138,6 +139,6 @@ export class Trials {
   }
 
   private async give(server: ServerId, sender: ServerId, message: TrialMessage): Promise<void> {
-    await this.cluster.receive(server, sender, message as object as RaftMessage);
+    await this.cluster.receive(server, sender, acrossBox<RaftMessage>(message));
   }
 }

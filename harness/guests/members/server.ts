@@ -146,7 +146,7 @@ function refuseIgnoredCandidate(candidate: ServerId, term: number): never {
 
 function refuseOwnStepDown(): never {
   throw new ContractError(
-    'a leader became a follower in its own term without server.stepDown(). Call that in ' +
+    'leadershipBegan or a timer ended a leadership without server.stepDown(). Call that in ' +
       `check-quorum.ts. If your lab 6 steps down when too few servers answer, ${TAKE_IT_OUT}`,
     {module: '#solution/timing', function: 'leadershipBegan'});
 }

@@ -245,8 +245,8 @@ export const tests = [
     ...COMMITS, name: 'direct-keeps-commit',
     title: 'advanceCommitIndex never lowers commitIndex',
     why: {
-      commitIndex: 'A committed entry stays committed, even if matchIndex shows no quorum for it. ' +
-        'That happens after an election, and when the voters change.',
+      commitIndex: 'A committed entry stays committed, even if matchIndex shows no quorum for ' +
+        'it. That happens after an election, and when the voters change.',
     },
   }, [
     [{log: '1 1 2', commitIndex: 2}, 2],

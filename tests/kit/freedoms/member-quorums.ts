@@ -30,7 +30,7 @@ export const freedoms: readonly Freedom[] = [
     ]]},
   },
   {
-    id: 'leader-of-this-term', change: 'a later term makes a server forget the leader that it heard',
+    id: 'leader-of-this-term', change: 'a later term makes a server forget its last leader',
     edits: {[PRE_VOTE]: [[
       '|| hearsLeader;', '|| (hearsLeader && this.server.state.leaderId !== null);',
     ]]},

@@ -51,7 +51,7 @@ export async function runMade(
   ];
   if (problems.length > 0) {
     print('');
-    problems.forEach(print);
+    for (const problem of problems) print(problem);
     print('A survivor needs a scenario that catches it, or its reason in ' +
       'tests/kit/mutants/made/survivors/.');
   }

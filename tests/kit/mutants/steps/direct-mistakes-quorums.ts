@@ -38,7 +38,7 @@ export const QUORUM_MISTAKES: readonly DirectMistake[] = [
     says: 'the result is true — it must be false', why: 'changes while the server runs',
   },
   {
-    ...QUORUM, mistake: 'counts votes on a follower', harms: 'progress', test: 'direct-late-votes',
+    ...QUORUM, mistake: 'counts votes on a follower', harms: 'data', test: 'direct-late-votes',
     edits: [['state.role !== \'candidate\'', 'state.role === \'leader\'']],
     says: 'role is \'leader\' — it must be \'follower\'', why: 'has given up its election',
   },
