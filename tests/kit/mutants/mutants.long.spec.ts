@@ -148,7 +148,10 @@ function describeTogether(mutants: readonly Mutant[], seen: Seen): void {
     it('show what docs/rules.md says', function () {
       // With --grep some are left out.
       if (seen.mutants.size < mutants.length) this.skip();
-      const page = rulesPage(new Map([...seen.samples, ...seen.examples]));
+      // A mutant of lab 13 explains a core rule in that lab's words, so a sample comes before it.
+      const examples = [...seen.examples].filter(([rule, {why}]) =>
+        !seen.samples.has(rule) || why?.source.startsWith('dissertation') !== true);
+      const page = rulesPage(new Map([...seen.samples, ...examples]));
       if (IS_UPDATING) fs.writeFileSync(RULES_PAGE, page);
       expect(page).to.equal(fs.readFileSync(RULES_PAGE, 'utf8'));
     });
