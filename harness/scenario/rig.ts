@@ -142,7 +142,9 @@ export class Rig {
   }
 
   private async play(lines: string): Promise<void> {
-    this.player ??= new (loadStories().StoryPlayer)(this.scene);
+    // Most scenarios play no story.
+    const stories = require('../stories/play-story') as typeof import('../stories/play-story');
+    this.player ??= new stories.StoryPlayer(this.scene);
     const {servers = 0} = this.definition.options;
     for (const act of readActs(lines, servers)) await this.player.play(act);
   }
@@ -153,6 +155,7 @@ export class Rig {
   ): Promise<void> {
     // Most scenarios search nothing.
     const {searchSchedules} = require('./every-schedule') as typeof import('./every-schedule');
+    const {playStory} = require('../stories/play-story') as typeof import('../stories/play-story');
     const {definition, scene} = this;
     const {isChecked} = this.world;
     const found = run.searches?.[this.searches.length] ??
@@ -160,7 +163,7 @@ export class Rig {
     this.searches.push(found);
     const {acts, goals} = found;
     for (const goal of goals) this.reached.add(goal);
-    if (acts !== undefined) await loadStories().playStory(acts, scene);
+    if (acts !== undefined) await playStory(acts, scene);
   }
 
   private setStage({seed, subject, isUnjudged = false}: RunOptions): Stage<object> {
@@ -204,11 +207,6 @@ export class Rig {
       },
     };
   }
-}
-
-/** Most scenarios play no story. */
-function loadStories(): typeof import('../stories/play-story') {
-  return require('../stories/play-story') as typeof import('../stories/play-story');
 }
 
 function studentTestsOf(run: RunOptions): StudentTests {
