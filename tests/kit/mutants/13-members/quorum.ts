@@ -35,6 +35,13 @@ export const mutants = mutantsOf(13, 'members/quorum.ts', {
     caughtBy: ['two-of-three'],
     says: /No leader among/,
   },
+  'Q-first-voters': {
+    mistake: 'counts the first voters for ever, which does harm only when they change in lab 13b',
+    harms: 'data',
+    edits: [['{voters} = server.configuration', '{voters} = server.firstConfiguration']],
+    caughtBy: ['grows-and-shrinks'],
+    says: /2 of 4 voters/,
+  },
   'Q-votes-as-in-lab-5': {
     mistake: 'still counts the votes against all machines',
     harms: 'data',

@@ -32,12 +32,6 @@ export const QUORUM_MISTAKES: readonly DirectMistake[] = [
     says: 'the result is false — it must be true', why: 'take any iterable',
   },
   {
-    ...QUORUM, mistake: 'counts the first voters for ever', harms: 'data',
-    test: 'direct-current-voters',
-    edits: [['{voters} = server.configuration', '{voters} = server.firstConfiguration']],
-    says: 'the result is true — it must be false', why: 'changes while the server runs',
-  },
-  {
     ...QUORUM, mistake: 'counts votes on a follower', harms: 'data', test: 'direct-late-votes',
     edits: [['state.role !== \'candidate\'', 'state.role === \'leader\'']],
     says: 'role is \'leader\' — it must be \'follower\'', why: 'has given up its election',
