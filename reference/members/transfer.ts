@@ -18,7 +18,8 @@ export class Transfer {
    * false and do nothing if `target` is this server, or is not a voter.
    *
    * As soon as the target stores the leader's whole log, call server.sendTimeoutNow(target). That
-   * may be right now. Give up if this server still leads after electionTimeoutMs.
+   * may be right now, though you may also wait for the target's next answer.
+   * Give up if this server still leads after electionTimeoutMs.
    * Danger: S3 is told to stand while it lacks the last entry. Its term deposes the leader, but
    * nobody votes for it.
    */

@@ -6,8 +6,8 @@
 import {scenario} from '../../harness/protocols/members';
 import {lab, section} from '../../harness/scenario';
 import {
-  CATCHES_UP_FIRST, ENDS_WITH_LEADERSHIP, GIVES_UP, IGNORES_OLD_TIMEOUT_NOW, ONLY_THE_TARGET,
-  ONLY_TO_VOTERS, PAUSES,
+  CATCHES_UP_FIRST, ENDS_WITH_LEADERSHIP, GIVES_UP, HAS_ITS_OWN_TIME, IGNORES_OLD_TIMEOUT_NOW,
+  ONLY_THE_TARGET, ONLY_TO_VOTERS, PAUSES,
 } from './b-because';
 import {
   beginTransfer, beginWithS1, expectAnswer, expectCommand, expectTakeover, handOver, loseHeld,
@@ -122,8 +122,13 @@ lab('13b', 'changes', () => {
       const term = termOf(cluster, 'S1');
 
       await expectCommand(cluster, 'S1', 'yes', ENDS_WITH_LEADERSHIP);
-      await cluster.runFor(cluster.settings.electionTimeoutMs);
+      await cluster.runFor(0.5 * cluster.settings.electionTimeoutMs);
       cluster.expectTerm('S1', term, ENDS_WITH_LEADERSHIP);
+
+      cluster.crash('S3');
+      await beginTransfer(cluster, 'S1', 'S3');
+      await cluster.runFor(0.8 * cluster.settings.electionTimeoutMs);
+      await expectCommand(cluster, 'S1', 'no', HAS_ITS_OWN_TIME);
     });
   });
 });

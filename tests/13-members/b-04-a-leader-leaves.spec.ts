@@ -14,9 +14,11 @@ import {
 lab('13b', 'changes', () => {
   section('dissertation §4.2.2', 'a leader leaves', () => {
     scenario('a leader that removes itself leads until that is committed, and no longer', {
-      points: 0.5, name: 'leader-leaves', servers: 3,
-    }, async ({cluster}) => {
+      points: 0.5, name: 'leader-leaves', servers: 3, cases: 2,
+    }, async ({cluster, seed}) => {
       await beginWithS1(cluster);
+      // In the second case, the removal is committed but never applied.
+      if (seed === 2) await cluster.limitService('S1', cluster.view('S1').state.lastApplied);
       // S1 no longer counts itself, so it needs both S2 and S3.
       cluster.hold({type: 'AppendEntries', to: 'S3'});
       await beginChange(cluster, 'S1', 'remove S1');

@@ -32,6 +32,8 @@ lab('13b', 'changes', () => {
     scenario('a configuration in the log counts before the one in the snapshot', {
       points: 0.2, name: 'change-after-snapshot', servers: 4, voters: 3,
     }, async ({cluster}) => {
+      // Lost elections make the snapshot's term larger than its index.
+      for (let count = 0; count < 8; count++) await standInVain(cluster, 'S1');
       await beginWithS1(cluster);
       await makeChanges(cluster, 'S1', 'add S4');
       await takeSnapshots(cluster, ...cluster.servers);

@@ -49,6 +49,11 @@ export const ENDS_WITH_LEADERSHIP: Because = {
   text: 'A transfer ends when its leader steps down. If that server leads again, it takes ' +
     'commands at once, and does not hand over again.',
 };
+export const HAS_ITS_OWN_TIME: Because = {
+  source: 'dissertation §3.10', functions: ['members/transfer.leadershipEnded', TRANSFER_TO],
+  text: 'Each transfer runs for a whole electionTimeoutMs. The timer of an earlier transfer must ' +
+    'not end it.',
+};
 export const IGNORES_OLD_TIMEOUT_NOW: Because = {
   source: 'dissertation §3.10', functions: [HANDLE_TIMEOUT_NOW],
   text: 'A TimeoutNow of an earlier term is late or a duplicate. An election for it would depose ' +

@@ -12,6 +12,7 @@ const SENDS = 'this.server.sendTimeoutNow(target);';
 export const freedoms: readonly Freedom[] = [
   {
     id: 'timeout-now-after-an-answer', change: 'TimeoutNow waits for the target’s next answer',
+    allowedBy: {page: `skeleton/${TRANSFER}`, says: 'you may also wait'},
     edits: {[TRANSFER]: [['    this.sendIfCaughtUp(target);\n', '']]},
   },
   {
