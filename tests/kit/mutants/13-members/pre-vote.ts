@@ -31,7 +31,7 @@ export const mutants = mutantsOf(13, 'members/pre-vote.ts', {
     says: /changed currentTerm from \d to \d/,
   },
   'V-trusts-leader-id': {
-    mistake: 'says no while leaderId names a server, even to that one (hashicorp/raft, pull 605)',
+    mistake: 'says no while leaderId names a server, however long that one has been silent',
     harms: 'progress',
     edits: [[HEARS, 'this.server.state.leaderId !== null']],
     caughtBy: ['trial-succeeds', 'misses-leader'],

@@ -1,4 +1,9 @@
-/** Mistakes that real implementations of Raft have made, as they would look in lab 13. */
+/**
+ * Mistakes that real implementations of Raft have made, as they would look in lab 13.
+ *
+ * Does not: have hashicorp/raft's pull request 605, where a follower refused the trial of its own
+ * leader. handlePreVote is not told who asks, so it refuses everybody for one election timeout.
+ */
 import {mutantsOf} from '../mutants-of';
 
 const ofConfiguration = mutantsOf(13, 'members/configuration.ts', {
