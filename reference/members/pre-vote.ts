@@ -47,7 +47,8 @@ export class PreVote {
   /**
    * Says whether this server would vote for the sender. It would if all of this holds:
    * - nextTerm is later than currentTerm.
-   * - The sender's log is at least as up to date as this one, as in lab 5.
+   * - The sender's log is at least as up to date as this one, as in lab 5. That means a later last
+   *   term, or the same last term and at least as many entries.
    * - This server does not lead, and has not heard a leader for electionTimeoutMs.
    *
    * An answer is no promise. It changes neither server.state nor the election timer, and several

@@ -26,6 +26,9 @@ export function isQuorum(server: MemberServer, ids: Iterable<ServerId>): boolean
 /**
  * Counts a vote. This replaces your function of lab 5, and differs from it in one place: a
  * candidate wins when state.votesGranted is a quorum.
+ *
+ * Call observeTerm(server, results.term) first. Only a candidate counts a vote, and only one that
+ * was granted in currentTerm. The winner calls becomeLeader(server).
  */
 export function receiveRequestVoteResults(
   server: MemberServer, from: ServerId, results: RequestVoteResults,

@@ -4,7 +4,7 @@
  * Source: Ongaro's dissertation, §4.1, §4.2.1, §4.2.2 and §5.1.
  * Promises: any two configurations that are in use at once have overlapping quorums.
  * Does not: append or send anything. The given half does that with what you return.
- * Read next: labs/13-members/README.md, for the real cluster.
+ * Read next: labs/13-members/README.md, step 6 of lab 13b.
  */
 import {todo} from '#raft';
 import type {ChangeRefusal, Configuration, MemberChange, MemberServer, Members} from '#raft';

@@ -125,8 +125,8 @@ lab('13b', 'changes', () => {
       await cluster.runFor(0.5 * cluster.settings.electionTimeoutMs);
       cluster.expectTerm('S1', term, ENDS_WITH_LEADERSHIP);
 
-      cluster.crash('S3');
-      await beginTransfer(cluster, 'S1', 'S3');
+      cluster.crash('S2');
+      await beginTransfer(cluster, 'S1', 'S2');
       await cluster.runFor(0.8 * cluster.settings.electionTimeoutMs);
       await expectCommand(cluster, 'S1', 'no', HAS_ITS_OWN_TIME);
     });

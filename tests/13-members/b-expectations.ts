@@ -14,6 +14,9 @@ type Answer = Awaited<ReturnType<MemberCluster['askToChange']>>;
 /** This is enough for a few round trips, and too short for any timeout. */
 export const MOMENT_MS = 30;
 
+/** A learner may need this many heartbeats to catch up, because Timing waits for lost answers. */
+const CHANGE_ATTEMPTS = 40;
+
 /** `hold` has types only for the messages of labs 3 to 7. */
 export const TIMEOUT_NOW: object = {type: 'TimeoutNow'};
 
@@ -63,7 +66,7 @@ export function expectAnswer(
   cluster: MemberCluster, {leader, asked, answer}: Exchange, wanted: string, because: Because,
 ): void {
   const found = typeof answer === 'number' || answer === 'begun' ? 'yes' : answer;
-  cluster.expectSame(leader, `given "${asked}" the answer`, found, wanted, because);
+  cluster.expectSame(leader, `answered "${asked}" with`, found, wanted, because);
 }
 
 export async function expectRefusal(
@@ -102,6 +105,23 @@ export async function makeChanges(
     const reached = membersOf(cluster, leader).filter(id => cluster.connected.includes(id));
     await settle(cluster, leader, reached);
   }
+}
+
+/** Asks until the leader accepts the change, and waits until it has committed it. */
+export async function insistOn(
+  cluster: MemberCluster, leader: ServerId, change: Change,
+): Promise<void> {
+  let answer = await ask(cluster, leader, change);
+  for (let attempt = 1; attempt < CHANGE_ATTEMPTS; attempt++) {
+    if (answer !== 'busy' && answer !== 'behind') break;
+    await cluster.runFor(cluster.settings.heartbeatIntervalMs);
+    answer = await ask(cluster, leader, change);
+  }
+  const found = typeof answer === 'number' ? 'accepted' : answer;
+  cluster.expectSame(leader, `answer to "${change}"`, found, 'accepted');
+  await cluster.runUntil(() => cluster.view(leader).state.commitIndex >= Number(answer), {
+    withinMs: 2 * cluster.settings.electionTimeoutMs, what: `commit of "${change}"`,
+  });
 }
 
 export async function expectRemovalCommitted(
@@ -144,7 +164,7 @@ export async function expectCommand(
   cluster: MemberCluster, leader: ServerId, wanted: 'yes' | 'no', because: Because,
 ): Promise<void> {
   const found = await cluster.offer(leader, 'y = 1') === null ? 'no' : 'yes';
-  cluster.expectSame(leader, 'given a new command the answer', found, wanted, because);
+  cluster.expectSame(leader, 'answered a new command with', found, wanted, because);
 }
 
 /** Waits until one of these servers leads, and returns it. */

@@ -87,7 +87,7 @@ export const tests = [
 
   directTest<readonly [MemberServerOptions, readonly ServerId[], everyMs: number]>({
     ...CHECKS, name: 'direct-stays',
-    title: 'followerAnswered keeps a leader that hears from a quorum in every timeout',
+    title: 'CheckQuorum keeps a leader that hears from a quorum in every timeout',
   }, [
     [{}, ['S2', 'S3'], 200],
     [{}, ['S3'], 200],
@@ -102,7 +102,7 @@ export const tests = [
 
   directTest({
     ...CHECKS, name: 'direct-answers-stop',
-    title: 'followerAnswered counts only for one or two timeouts',
+    title: 'CheckQuorum counts an answer only for one or two timeouts',
   }, [1, 4, 5, 13], async (run, times) => {
     const leader = new CheckedLeader(run);
     await run.setUp('a leader whose followers answer', async () => {
@@ -114,7 +114,7 @@ export const tests = [
 
   directTest<readonly [MemberServerOptions, readonly ServerId[]]>({
     ...CHECKS, name: 'direct-too-few-answer',
-    title: 'followerAnswered does not keep a leader that hears from too few voters',
+    title: 'CheckQuorum does not keep a leader that hears from too few voters',
   }, [
     [{servers: 5}, ['S2']],
     [{servers: 4}, ['S2']],
@@ -141,7 +141,7 @@ export const tests = [
 
   directCase({
     ...CHECKS, name: 'direct-take-turns',
-    title: 'followerAnswered keeps a leader whose followers take turns to answer',
+    title: 'CheckQuorum keeps a leader whose followers take turns to answer',
   }, async run => {
     const leader = new CheckedLeader(run, {servers: 5});
     for (const follower of ['S2', 'S3', 'S4', 'S5', 'S2', 'S3', 'S4', 'S5']) {

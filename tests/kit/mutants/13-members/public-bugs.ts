@@ -107,7 +107,7 @@ const ofTransfer = mutantsOf(13, 'members/transfer.ts', {
       '![...configuration.voters, ...configuration.learners].includes(target)',
     ]],
     caughtBy: ['target-votes'],
-    says: /given "hand over to S4" the answer yes — it must be invalid/,
+    says: /answered "hand over to S4" with yes — it must be invalid/,
   },
   // After etcd-io/etcd, issue 11326.
   'PB-target-can-be-removed': {
@@ -120,7 +120,7 @@ const ofTransfer = mutantsOf(13, 'members/transfer.ts', {
       '    this.end();',
     ]],
     caughtBy: ['target-votes'],
-    says: /given "remove S4" the answer yes — it must be busy/,
+    says: /answered "remove S4" with yes — it must be busy/,
   },
 });
 
