@@ -74,11 +74,14 @@ export class MemberFrontEnd extends RespFrontEnd {
   private async passOn(leader: ServerId, words: readonly string[]): Promise<string> {
     const connection = new RedisConnection(this.addresses[leader]!);
     const silence = wait(2 * DONE_WITHIN_MS, undefined, {ref: false});
-    const reply = await Promise.race([connection.ask(['RAFT', ...words]), silence]);
+    const ask = (request: readonly string[]) => Promise.race([connection.ask(request), silence]);
+    // A leader that is already down or paused gets no change, so the client may safely ask again.
+    const isUp = await ask(['PING']) !== undefined;
+    const reply = isUp ? await ask(['RAFT', ...words]) : undefined;
     connection.end();
     if (typeof reply === 'string') return reply;
     if (typeof reply === 'object' && reply !== null) refuse(reply.error);
-    return refuse(words.length === 1 ? NO_LEADER : UNCERTAIN);
+    return refuse(isUp && words.length > 1 ? UNCERTAIN : NO_LEADER);
   }
 
   private async change(word: string, id: ServerId, tries = 1): Promise<string> {

@@ -4,12 +4,15 @@
  * Read next: harness/runtime/members/raft-command.ts.
  */
 import {expect} from 'chai';
+import {once} from 'node:events';
+import net from 'node:net';
 import {useFakeTimers} from 'sinon';
 import type {Json} from '../../../../harness/raft/messages';
 import {makeKind} from '../../../../harness/runtime/members/member-kind';
 import type {CommandCall, FrontEnd} from '../../../../harness/runtime/redis/command';
 import type {ServerOptions} from '../../../../harness/runtime/server-options';
 import {ServerStatus} from '../../../../harness/runtime/server-status';
+import {eventually} from '../../waiting';
 
 const MEMBERS = {voters: ['S1', 'S2', 'S3'], learners: ['S4'], index: 4};
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -125,6 +128,27 @@ describe('a server of lab 13', () => {
     server.report({leaderId: 'S2'});
     expect(await replyAfter(100)).to.equal('done');
   });
+
+  const falls = [
+    {when: 'before it could get the change', pong: '', reply: /^CLUSTERDOWN/},
+    {when: 'with the change in its hands', pong: '+PONG\r\n', reply: /^UNCERTAIN/},
+  ];
+  for (const {when, pong, reply} of falls) {
+    it(`answers ${reply.source} if its leader falls ${when}`, async () => {
+      const leader = net.createServer(socket => socket.on('data', bytes => {
+        if (pong !== '' && bytes.includes('PING')) socket.write(pong);
+        else socket.destroy();
+      })).listen(0, '127.0.0.1');
+      await once(leader, 'listening');
+      const {port} = leader.address() as net.AddressInfo;
+      Object.assign(server.frontEnd.addresses.S2!, {port});
+      server.report({role: 'follower', leaderId: 'S2'});
+      server.type('add S5');
+      await eventually('S1 answers', () => server.reply !== undefined);
+      leader.close();
+      expect(server.reply).to.match(reply);
+    });
+  }
 
   it('redirects by the command\'s news only while it is a spare', async () => {
     const read = () => server.frontEnd.ask({op: 'get', key: 'foo'});
