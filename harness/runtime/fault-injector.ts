@@ -17,7 +17,7 @@ export function killable(all: readonly ServerView[], nowMs: number): readonly Se
   const leader = leaderOf(servers);
   const well = servers.filter(server => isWith(leader, server) && !isSilent(server, nowMs))
     .map(({id}) => id);
-  const downMost = Math.max(1, Math.floor((servers.length - 1) / 2));
+  const downMost = all.length <= 2 ? 1 : Math.floor((servers.length - 1) / 2);
   const isLed = leader !== undefined && well.includes(leader.id);
   return isLed && servers.length - well.length < downMost ? well : [];
 }

@@ -29,6 +29,11 @@ describe('the real cluster of lab 13', () => {
     expect(killable(servers.with(2, down(3)), T0_MS)).to.deep.equal([]);
   });
 
+  it('kills neither of two voters', () => {
+    const two = leading(1, {members: {...members, voters: ['S1', 'S3']}});
+    expect(killable(servers.with(0, two), T0_MS)).to.deep.equal([]);
+  });
+
   const unwritten = [{file: 'members/transfer.ts', lab: 13}, {file: 'driver.ts', lab: 7}];
   for (const {file, lab} of unwritten) {
     it(`names an unwritten function of ${file}`, () => {
