@@ -19,13 +19,12 @@ import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {alternativesOf} from '../alternatives/all-alternatives';
 import {allFreedoms, groupsOf, layOver} from '../freedoms/lay-over';
 import {layOver as layOverEdits} from '../mutants/lay-over';
-import {LAST_LAB_WITH_DIRECT_TESTS} from '../mutants/steps/own-steps';
+import {hasDirectTests} from '../mutants/steps/own-steps';
 import {stagedSolution} from './staged-solution';
 
 const FIXTURES = path.join(__dirname, '../mutants/made/fixtures');
 
-const labs = allLabs()
-  .filter(({number, name}) => number <= LAST_LAB_WITH_DIRECT_TESTS || name === 'members');
+const labs = allLabs().filter(({number}) => hasDirectTests(number));
 
 function directTestsOf(unit: Unit) {
   return registry.homeScenariosOf(unit).filter(({options}) => options.isUngraded);

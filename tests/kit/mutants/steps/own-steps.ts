@@ -21,10 +21,12 @@ export interface LabStep {
 }
 
 /** Labs 11 and 12 leave the design to the student, so their steps have no direct tests. */
-export const LAST_LAB_WITH_DIRECT_TESTS = 10;
+export function hasDirectTests(lab: number): boolean {
+  return lab !== 11 && lab !== 12;
+}
 
 export function stepsThatWrite(): readonly LabStep[] {
-  const labs = allLabs().filter(({number}) => number <= LAST_LAB_WITH_DIRECT_TESTS);
+  const labs = allLabs().filter(({number}) => hasDirectTests(number));
   return unitsOf(labs, readKitFile).flatMap(unit => unit.steps.map(({number}) => {
     const begun = (unit.part ?? unit.lab).functionsByStep?.[number] ?? [];
     const extended = (unit.part ?? unit.lab).extendedByStep?.[number] ?? [];

@@ -17,7 +17,7 @@ import type {MadeMutant} from '../made/made-mutants';
 import {runMutants} from '../made/made-run';
 import {Trials} from '../made/trials';
 import {readLateMutants} from './late-mutants';
-import {LAST_LAB_WITH_DIRECT_TESTS} from './own-steps';
+import {hasDirectTests} from './own-steps';
 import {runOwnSteps} from './step-run';
 import type {StepFate} from './step-run';
 
@@ -44,7 +44,7 @@ export async function runSteps(named: readonly string[], options: StepsOptions):
   if (!/^[1-9]\d*$/.test(sample)) throw new WrongUse('--sample needs a whole number, 1 or more');
   const folder = subject === undefined ? undefined : findSubject(subject).folder;
   const all = makeMutants(chosenFiles(named), folder).flatMap(made => made.mutants)
-    .filter(({lab}) => lab <= LAST_LAB_WITH_DIRECT_TESTS);
+    .filter(({lab}) => hasDirectTests(lab));
   const mutants = all.filter((_, position) => position % Number(sample) === 0);
   const results = await judgeMutants(mutants, folder);
 

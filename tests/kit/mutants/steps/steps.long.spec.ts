@@ -4,7 +4,7 @@ import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {casesToTest} from '../../full-size';
-import {LAST_LAB_WITH_DIRECT_TESTS, functionsOfStep, stepsThatWrite} from './own-steps';
+import {functionsOfStep, hasDirectTests, stepsThatWrite} from './own-steps';
 import {runSteps} from './steps-command';
 
 /** Their steps have only short tests. */
@@ -26,7 +26,7 @@ describe('generated mutants in their own steps', () => {
   });
 
   const wholeLabs = allLabs()
-    .filter(lab => lab.number <= LAST_LAB_WITH_DIRECT_TESTS)
+    .filter(lab => hasDirectTests(lab.number))
     .map(lab => [String(lab.number)]);
   for (const named of casesToTest({usual: [USUAL_FILES], full: [USUAL_FILES, ...wholeLabs]})) {
     it(`leave no gap under mutants --steps ${named.join(' ')}`, () => expectNoGaps(named));
