@@ -1,8 +1,12 @@
 /**
  * Mistakes that real implementations of Raft have made, as they would look in lab 13.
  *
- * Does not: have hashicorp/raft's pull request 605, where a follower refused the trial of its own
- * leader. handlePreVote is not told who asks, so it refuses everybody for one election timeout.
+ * Three others cannot occur here:
+ * - hashicorp/raft, pull request 605, adds an exception for the trial of a follower's own leader.
+ *   handlePreVote is not told who asks, so it refuses everybody for one election timeout.
+ * - tikv/raft-rs, issue 571, trusted an old answer of a server that had returned with an empty
+ *   disk. A removed machine keeps its log here, so its old answers stay true.
+ * - etcd-io/etcd, pull request 4246, needs a cluster that shrinks to one voter.
  */
 import {mutantsOf} from '../mutants-of';
 
