@@ -6,7 +6,7 @@
  * Read next: member.ts.
  */
 import {ContractError} from '../../host/guest';
-import {isRecord} from '../../host/json';
+import {isCount, isRecord} from '../../host/json';
 import {refusePromise, showResult} from '../../raft/given/contract';
 import type {Culprit} from '../../raft/given/contract';
 import type {GivenServer} from '../../raft/given/given-server';
@@ -21,7 +21,7 @@ export type Feature = (typeof FEATURES)[number];
 
 export type MemberSettings = {
   readonly voters: readonly ServerId[];
-  /** The default is the whole lab. */
+  /** The servers call none of your code for later features. The default is the whole lab. */
   readonly upTo?: Feature | undefined;
 };
 
@@ -114,8 +114,4 @@ export function inMembers(file: string, name: string): Culprit {
 function isMembers(value: unknown): value is Members {
   return isRecord(value) && [value['voters'], value['learners']]
     .every(names => Array.isArray(names) && names.every(name => typeof name === 'string'));
-}
-
-function isCount(value: unknown): boolean {
-  return Number.isSafeInteger(value) && (value as number) >= 0;
 }

@@ -6,11 +6,9 @@
  * Given. You need not change this file.
  * Read next: server.ts.
  */
-import type {CheckQuorum} from '#solution/members/check-quorum';
 import * as quorum from '#solution/members/quorum';
-import type {Transfer} from '#solution/members/transfer';
 import type {Solution} from '../../raft/given/solution';
-import type {Json, ServerId} from '../../raft/messages';
+import type {Command, Json, ServerId} from '../../raft/messages';
 import type {RaftServer} from '../../raft/raft-server';
 import type {RaftService, Service} from '../../raft/service';
 import type {ReadRules, TimingRules} from '../../raft/timed-server';
@@ -18,14 +16,7 @@ import {checked, membersIn} from './contract';
 import type {SnapshotData} from './contract';
 import type {Member} from './member';
 
-/** Your classes of lab 13 hear of an event right after your Timing. */
-interface Leadership {
-  readonly checkQuorum: CheckQuorum | undefined;
-  readonly transfer: Transfer | undefined;
-  isTransferring(): boolean;
-}
-
-export function withQuorums(earlier: Solution, leadership: Leadership): Solution {
+export function withQuorums(earlier: Solution): Solution {
   const {commit, compaction, election, replication} = earlier;
   return {
     ...earlier,
@@ -56,9 +47,9 @@ export function withQuorums(earlier: Solution, leadership: Leadership): Solution
         return compaction.takeSnapshot(server, index, {configuration, service});
       },
     },
-    Timing: classOf(server => timingFor(new earlier.Timing(server), leadership)),
+    Timing: classOf(server => timingFor(new earlier.Timing(server), server as Member)),
     Reads: classOf(server => readsFor(new earlier.Reads(server), server as Member)),
-    wrapService: (raft, create) => serviceFor(raft, leadership, create),
+    wrapService: (server, raft, create) => serviceFor(server as Member, raft, create),
   };
 }
 
@@ -66,24 +57,25 @@ export function quorumOf(server: RaftServer): typeof quorum {
   return checked('quorum', quorum, server as Member);
 }
 
-function timingFor(timing: TimingRules, leadership: Leadership): TimingRules {
+/** Your classes of lab 13 hear of an event right after your Timing. */
+function timingFor(timing: TimingRules, member: Member): TimingRules {
   return {
     start: () => timing.start(),
     electionTimerReset: () => timing.electionTimerReset(),
     entriesAppended: () => timing.entriesAppended(),
     leadershipBegan(): void {
       timing.leadershipBegan();
-      leadership.checkQuorum?.leadershipBegan();
+      member.checkQuorum?.leadershipBegan();
     },
     leadershipEnded(): void {
       timing.leadershipEnded();
-      leadership.checkQuorum?.leadershipEnded();
-      leadership.transfer?.leadershipEnded();
+      member.checkQuorum?.leadershipEnded();
+      member.transfer?.leadershipEnded();
     },
     resultsReceived(from): void {
       timing.resultsReceived(from);
-      leadership.checkQuorum?.followerAnswered(from);
-      leadership.transfer?.followerAnswered(from);
+      member.checkQuorum?.followerAnswered(from);
+      member.transfer?.followerAnswered(from);
     },
   };
 }
@@ -118,30 +110,26 @@ function readsFor(reads: ReadRules, member: Member): ReadRules {
   };
 }
 
-/** A service sees a configuration entry as a no-op, and cannot submit during a transfer. */
+/** A service sees a configuration entry as a no-op. During a transfer, it sees no leader. */
 function serviceFor(
-  raft: RaftService, leadership: Leadership, createService: (raft: RaftService) => Service,
+  member: Member, raft: RaftService, createService: (raft: RaftService) => Service,
 ): Service {
-  const submit: RaftService['submit'] =
-    command => (leadership.isTransferring() ? null : raft.submit(command));
   // A spread would copy today's values of the getters.
-  const service = createService(Object.create(raft, {submit: {value: submit}}) as RaftService);
+  const service = createService(Object.create(raft, {
+    leaderId: {get: () => (member.isTransferring() ? null : raft.leaderId)},
+    submit: {value: (command: Command) => (member.isTransferring() ? null : raft.submit(command))},
+  }) as RaftService);
   return {
     apply: (index, term, command) =>
       service.apply(index, term, membersIn(command) === undefined ? command : null),
     restore: (index, data: Json) => service.restore(index, (data as SnapshotData).service),
     leadershipEnded: () => service.leadershipEnded(),
-    handleRequest: (request, respond) => {
-      // A real cluster's orders about snapshots have an empty key, and must not get lost.
-      const isPaused = leadership.isTransferring() && request.operation.key !== '';
-      if (isPaused) return respond({ok: false, leaderHint: null});
-      return service.handleRequest(request, respond);
-    },
+    handleRequest: (request, respond) => service.handleRequest(request, respond),
   };
 }
 
 /** Makes a class whose `new` calls a factory. */
 function classOf<Given, Made>(create: (given: Given) => Made): new (given: Given) => Made {
   const construct = (_class: object, [given]: Given[]): object => create(given!) as object;
-  return new Proxy<object>(class {}, {construct}) as new (given: Given) => Made;
+  return new Proxy<object>(class {}, {construct}) as unknown as new (given: Given) => Made;
 }

@@ -6,6 +6,9 @@
  * Given. You need not change this file.
  * Read next: server.ts, which calls your classes.
  */
+import type {CheckQuorum} from '#solution/members/check-quorum';
+import type {PreVote} from '#solution/members/pre-vote';
+import type {Transfer} from '#solution/members/transfer';
 import {becomeFollower} from '#solution/terms';
 import {ContractError} from '../../host/guest';
 import {acrossBox} from '../../host/json';
@@ -33,9 +36,11 @@ export class Member extends GivenServer implements MemberServer {
   readonly newMessages: {readonly to: ServerId; readonly message: MemberMessage}[] = [];
   /** The last term in which `stepDown` ended a leadership. */
   steppedDownInTerm = -1;
-  /** The given half replaces this by your beginTrial. */
-  onElectionTimeout = (): void => this.standForElection();
-  readonly memberSettings: MemberSettings;
+  /** Each of your classes is made only if the test has reached its step. */
+  preVote: PreVote | undefined;
+  checkQuorum: CheckQuorum | undefined;
+  transfer: Transfer | undefined;
+  private readonly memberSettings: MemberSettings;
   private known: KnownConfiguration | undefined;
 
   constructor(context: ServerContext, solution: Solution) {
@@ -76,6 +81,10 @@ export class Member extends GivenServer implements MemberServer {
     return this.configurationFile.mayLead(this);
   }
 
+  isTransferring(): boolean {
+    return this.state.role === 'leader' && this.transfer?.isTransferring() === true;
+  }
+
   /** Makes a change on a leader, and returns the index of its entry. */
   change({kind, id}: MemberChange): number | ChangeRefusal {
     const {voters} = this.configuration;
@@ -100,8 +109,9 @@ export class Member extends GivenServer implements MemberServer {
     this.outgoing = this.outgoing.filter(({message}) => message.type !== 'RequestVote');
     this.resetElectionTimer();
     // A removed learner hears of no later term, and would send clients to its last leader for ever.
-    if (this.mayLead()) this.onElectionTimeout();
-    else this.state.leaderId = null;
+    if (!this.mayLead()) this.state.leaderId = null;
+    else if (this.preVote === undefined) this.standForElection();
+    else this.preVote.beginTrial();
   }
 
   standForElection(): void {

@@ -3,7 +3,7 @@
  *
  * Read next: member-cluster.ts for the verbs; change-rules.ts for the new rules.
  */
-import type {Feature} from '../../guests/members/contract';
+import type {MemberSettings} from '../../guests/members/contract';
 import {wordsOf} from '../../scenario/language';
 import type {ServerRow} from '../../scenario/outcome';
 import type {Ground, Protocol, Stage} from '../../scenario/protocol';
@@ -20,13 +20,11 @@ import {notation, withMembers} from './notation';
 
 export type {MemberCluster};
 
-export interface MemberOptions extends RaftOptions {
+export interface MemberOptions extends RaftOptions, Pick<MemberSettings, 'upTo'> {
   /** This counts all machines, members or not. */
   readonly servers: number;
   /** The first machines vote at the start. The default is all of them. */
   readonly voters?: number;
-  /** The servers call none of the student's code for later features. The default is all. */
-  readonly upTo?: Feature;
   /** True turns off the rules about changes, so that a story goes on until data is lost. */
   readonly waitsForHarm?: boolean;
 }

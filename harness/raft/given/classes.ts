@@ -52,7 +52,7 @@ export class Classes {
     server.connect(this.timing, this.reads);
     this.applier = context.settings['service'] === 'kv' ? undefined : this.newApplier();
     const create = (raft: RaftService): Service => this.applier ?? new KvServer(raft);
-    this.service = wrapService?.(this.raftService(), create) ?? create(this.raftService());
+    this.service = wrapService?.(server, this.raftService(), create) ?? create(this.raftService());
   }
 
   /** Reads first: what they append to the log goes out with the first AppendEntries (§8). */

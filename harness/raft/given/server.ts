@@ -36,7 +36,7 @@ export class ServerProgram implements Guest {
   /** What leaves last of all: answers to calls and to clients. */
   private answers: (() => void)[] = [];
   /** The term this server led when it was settled last; -1 if it did not lead. */
-  private ledTerm = -1;
+  protected ledTerm = -1;
   /** What was saved, or found on the disk. */
   private savedTerm: number;
   private savedVote: ServerId | null;
@@ -45,7 +45,7 @@ export class ServerProgram implements Guest {
   private servedIndex = 0;
 
   constructor(
-    private readonly context: GuestContext, solution: Solution,
+    protected readonly context: GuestContext, solution: Solution,
     server: GivenServer = new GivenServer(context, solution),
   ) {
     const later = (answer: () => void): void => { this.answers.push(answer); };

@@ -18,5 +18,6 @@ export interface Solution {
   readonly Reads: new (server: TimedServer) => ReadRules;
   readonly Timing: new (server: TimedServer) => TimingRules;
   /** Lab 13 stands between Raft and the service, whichever service runs. */
-  readonly wrapService?: (raft: RaftService, create: (raft: RaftService) => Service) => Service;
+  readonly wrapService?:
+    (server: TimedServer, raft: RaftService, create: (raft: RaftService) => Service) => Service;
 }
