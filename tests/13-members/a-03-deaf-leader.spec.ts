@@ -18,7 +18,7 @@ const THREE_OF_FIVE = {servers: 5, voters: 3, upTo: 'check-quorum'} as const;
 lab('13a', 'available', () => {
   section('dissertation §6.2', 'a deaf leader', () => {
     scenario('a leader that can send but not hear is replaced', {
-      servers: 3, upTo: 'check-quorum', points: 0.3, name: 'deaf-leader',
+      servers: 3, upTo: 'check-quorum', points: 0.3, name: 'deaf-leader', isPlayed: true,
     }, replaceDeafLeader);
 
     // The leader reaches one follower, which then refuses the trials of the other two:

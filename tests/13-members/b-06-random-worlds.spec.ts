@@ -5,6 +5,7 @@
  */
 import {scenario} from '../../harness/protocols/members';
 import {lab, section, seedsUpTo} from '../../harness/scenario';
+import {insistOn} from './b-expectations';
 import {
   changeAmongClients, changeAmongCommands, replaceVoters, WITH_CLIENTS, WITH_COMMANDS,
 } from './b-random-world';
@@ -16,10 +17,10 @@ lab('13b', 'changes', () => {
       points: 0.1, name: 'stale-hint', servers: 4, voters: 3, clients: 1,
     }, async ({cluster, clients}) => {
       await cluster.letLead('S3');
-      await cluster.change('S3', 'add', 'S4');
+      await insistOn(cluster, 'S3', 'add S4');
       await cluster.runFor(cluster.settings.electionTimeoutMs);
       await clients.set('C1', 'x', 'before');
-      await cluster.change('S3', 'remove', 'S4');
+      await insistOn(cluster, 'S3', 'remove S4');
 
       cluster.switchOff('S3');
       await clients.get('C1', 'x');

@@ -10,7 +10,7 @@ import type {Scene, ScenarioOptions} from '../../harness/scenario';
 import * as servers from '../6-timing/random-world';
 import * as service from '../7-kv/c-random-world';
 import {BRISK, drawn} from '../7-kv/c-workload';
-import {membersOf} from './b-expectations';
+import {insistOn, membersOf} from './b-expectations';
 
 type MemberScene = Scene & {readonly cluster: MemberCluster};
 
@@ -74,7 +74,7 @@ async function changeUnderLoad(
   for (const client of clients.names) {
     clients.begin(client, drawn(scene, client, {n: cluster.nowMs, sharedKeys: true}));
   }
-  await cluster.change(leader, kind, id);
+  await insistOn(cluster, leader, `${kind} ${id}`);
   await clients.finish();
 }
 

@@ -16,9 +16,6 @@ export type Refusal = ChangeRefusal | 'not leader';
 /** ../raft/cluster/call-answers.ts has checked this shape. */
 type Answer = {readonly index?: number; readonly refusal?: Refusal} | null;
 
-/** A learner may need this many heartbeats to catch up, because Timing waits for lost answers. */
-const CHANGE_ATTEMPTS = 40;
-
 export class MemberCluster extends TimedCluster {
   constructor(parts: ClusterParts, private readonly firstVoters: readonly ServerId[]) {
     super(parts);
@@ -36,23 +33,6 @@ export class MemberCluster extends TimedCluster {
     this.world.act(`ask ${server} to ${kind} ${id}`, {kind: 'change', boxes: [server, id]});
     const answer = await callServer(this.world, server, 'change', {kind, id}) as Answer;
     return answer?.index ?? answer?.refusal ?? null;
-  }
-
-  /** Asks until the leader accepts the change, and waits until it has committed it. */
-  async change(leader: ServerId, kind: MemberChange['kind'], id: ServerId): Promise<number> {
-    let answer = await this.askToChange(leader, kind, id);
-    for (let attempt = 1; attempt < CHANGE_ATTEMPTS; attempt++) {
-      if (answer !== 'busy' && answer !== 'behind') break;
-      await this.runFor(this.settings.heartbeatIntervalMs);
-      answer = await this.askToChange(leader, kind, id);
-    }
-    const found = typeof answer === 'number' ? 'accepted' : answer;
-    this.expectSame(leader, `answer to "${kind} ${id}"`, found, 'accepted');
-    const index = Number(answer);
-    await this.runUntil(() => this.view(leader).state.commitIndex >= index, {
-      withinMs: 2 * this.settings.electionTimeoutMs, what: `commit of "${kind} ${id}"`,
-    });
-    return index;
   }
 
   /** Asks once, and does not wait for the new leader. A crash or a pause gives null. */

@@ -127,11 +127,12 @@ function storyOf(word: string, {servers = '3'}: AskedServers): Story<AnyAct> {
   } catch (error) {
     throw new WrongUse(withModelOffer((error as Error).message));
   }
-  const {lab} = labNamed(word);
+  const {lab, part} = labNamed(word);
   const count = wholeNumber(servers, '--servers', 1, 9);
   if (isExplored(lab)) return {lab: lab.number, servers: count, acts: []};
-  const searched = registry.scenariosOf(lab)
-    .find(({options}) => options.isSearched === true || options.isPlayed === true);
+  // Each part of a lab may have its own, and the last one runs all of the lab's code.
+  const searched = registry.scenariosOf(lab, part).findLast(({options}) => options.isPlayed) ??
+    registry.scenariosOf(lab).find(({options}) => options.isSearched === true || options.isPlayed);
   if (searched !== undefined) {
     return {lab: lab.number, servers: 0, scenario: searched.name, acts: []};
   }

@@ -23,7 +23,7 @@ type Options = Partial<MemberOptions> & {readonly mistake?: Mistake};
 
 /** There are five machines by default, and S1 to S3 vote. */
 export async function runActs(acts: Acts, {mistake, ...options}: Options = {}): Promise<SeedRun> {
-  const played = registry.scenariosOf(findLab('members')).find(one => one.options.isPlayed)!;
+  const played = registry.scenariosOf(findLab('members')).findLast(one => one.options.isPlayed)!;
   const definition: ScenarioDefinition = {
     ...played, options: {...played.options, servers: 5, ...{voters: 3}, ...options},
     body: async ({cluster}) => { await acts(cluster as MemberCluster); },
@@ -48,7 +48,7 @@ export async function electS1(cluster: MemberCluster): Promise<void> {
   await cluster.one('x', {servers: 3});
 }
 
-function subjectWith(mistake: Mistake | undefined) {
+export function subjectWith(mistake: Mistake | undefined) {
   if (mistake === undefined) return findSubject('reference');
   const [id, file, find, replace] = mistake;
   return layOver({

@@ -15,7 +15,8 @@ import {writeStory} from '../../../../harness/stories/story';
 import {Game} from '../../../../harness/tutor/play/game';
 import {whatToPlay} from '../../../../harness/tutor/play/what-to-play';
 import type {Trace} from '../../../../harness/world/trace';
-import {runActs} from './broken-runs';
+import {insistOn} from '../../../13-members/b-expectations';
+import {runActs, subjectWith} from './broken-runs';
 
 function linesOf(trace: Trace): string {
   const describer = new StepDescriber(true, trace.notation);
@@ -27,9 +28,9 @@ describe('a run of lab 13', () => {
   before(async () => {
     ({trace} = await runActs(async cluster => {
       const leader = await cluster.checkOneLeader();
-      await cluster.change(leader, 'add', 'S4');
-      await cluster.change(leader, 'promote', 'S4');
-      await cluster.change(leader, 'remove', 'S4');
+      await insistOn(cluster, leader, 'add S4');
+      await insistOn(cluster, leader, 'promote S4');
+      await insistOn(cluster, leader, 'remove S4');
       await cluster.askToTransfer(leader, leader === 'S1' ? 'S2' : 'S1');
       await cluster.runFor(100);
     }));
@@ -58,6 +59,19 @@ describe('play members', () => {
   const host = new InProcessHost();
   const code = {subject: findSubject('reference'), host};
   after(() => host.close());
+
+  it('needs no code of 13b if it is asked for 13a', async () => {
+    const subject = subjectWith(['no-transfer', 'transfer', 'return this.target !== undefined;',
+      'throw new Error(\'not written\');']);
+    const game = await Game.open((await whatToPlay('13a', {}, code)).story, {subject, host});
+    for (const line of ['S1\'s timer fires', 'wait 50 ms', 'S1: submit {"command":"tea"}']) {
+      await game.playLine(line);
+    }
+    const saved = scenarioOf(game.told, 'saved');
+    const {outcome, trace} = await runSeed(saved, {subject, host, seed: 1, wholeTrace: true});
+    expect(outcome.verdict, outcome.failure?.parts.claim).to.equal('passed');
+    expect(linesOf(trace)).to.include('PreVote nextTerm=1').and.include('log from index 2');
+  });
 
   it('writes, changes members and hands over, and its story replays', async () => {
     const game = await Game.open((await whatToPlay('members', {}, code)).story, code);

@@ -5,6 +5,7 @@
  */
 import {expect} from 'chai';
 import type {FailureReport} from '../../../../harness/scenario/outcome';
+import {insistOn} from '../../../13-members/b-expectations';
 import {electS1, failureIn} from './broken-runs';
 import type {Acts, Mistake} from './broken-runs';
 
@@ -17,7 +18,7 @@ const suspectsOf = ({parts}: FailureReport): string[] => namesIn(parts.places);
 
 const addS4: Acts = async cluster => {
   await electS1(cluster);
-  await cluster.change('S1', 'add', 'S4');
+  await insistOn(cluster, 'S1', 'add S4');
 };
 
 describe('a failure of lab 13', () => {
@@ -43,7 +44,7 @@ describe('a failure of lab 13', () => {
       'isQuorum(server, [self, ...followers]) || !server.configuration.voters.includes(self)'];
     const {parts} = await failureIn(async cluster => {
       await electS1(cluster);
-      await cluster.change('S1', 'remove', 'S1');
+      await insistOn(cluster, 'S1', 'remove S1');
     }, {mistake});
     expect(parts.claim).to.include('no voter has it — 0 of 2 voters (S2 S3) is not a majority.');
   });
@@ -130,7 +131,7 @@ describe('a value of the wrong shape in lab 13', () => {
     it(`is refused in the name of ${file}.ts: ${id}`, async () => {
       const {parts} = await failureIn(async cluster => {
         const leader = await cluster.checkOneLeader();
-        await cluster.change(leader, 'add', 'S4');
+        await insistOn(cluster, leader, 'add S4');
         await cluster.askToTransfer(leader, leader === 'S1' ? 'S2' : 'S1');
         await cluster.runFor(300);
       }, {mistake});
