@@ -131,5 +131,5 @@ function serviceFor(
 /** Makes a class whose `new` calls a factory. */
 function classOf<Given, Made>(create: (given: Given) => Made): new (given: Given) => Made {
   const construct = (_class: object, [given]: Given[]): object => create(given!) as object;
-  return new Proxy<object>(class {}, {construct}) as unknown as new (given: Given) => Made;
+  return new Proxy<object>(class {}, {construct}) as new (given: Given) => Made;
 }
