@@ -95,7 +95,8 @@ export function checked<Code extends object>(file: string, code: Code, server: G
     const method: unknown = Reflect.get(code, name);
     if (typeof method !== 'function') throw new TypeError(`${name} is not a function`);
     const value = server.guard.run(culprit, (): unknown => Reflect.apply(method, code, given));
-    refusePromise(value, culprit);
+    // As in lab 6, a new leader may start a loop that awaits its timers.
+    if (name !== 'leadershipBegan') refusePromise(value, culprit);
     const flaw = findResultFlaw(name, value, server);
     if (flaw === undefined) return value;
     throw new ContractError(

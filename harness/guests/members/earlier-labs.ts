@@ -8,7 +8,7 @@
  */
 import * as quorum from '#solution/members/quorum';
 import type {Solution} from '../../raft/given/solution';
-import type {Command, Json, ServerId} from '../../raft/messages';
+import type {Json, ServerId} from '../../raft/messages';
 import type {RaftServer} from '../../raft/raft-server';
 import type {RaftService, Service} from '../../raft/service';
 import type {ReadRules, TimingRules} from '../../raft/timed-server';
@@ -18,19 +18,16 @@ import type {Member} from './member';
 
 export function withQuorums(earlier: Solution): Solution {
   const {commit, compaction, election, replication} = earlier;
+  // Your other files may import this function, so it is replaced in its own module.
+  Reflect.set(commit, 'advanceCommitIndex',
+    (server: Member): void => quorumOf(server).advanceCommitIndex(server));
   return {
     ...earlier,
-    commit: {
-      ...commit,
-      advanceCommitIndex: server => quorumOf(server).advanceCommitIndex(server as Member),
-    },
-    election: {
-      ...election,
+    election: overlay(election, {
       receiveRequestVoteResults: (server, from, results) =>
         quorumOf(server).receiveRequestVoteResults(server as Member, from, results),
-    },
-    replication: {
-      ...replication,
+    }),
+    replication: overlay(replication, {
       // Lab 3 lets a server ignore an old leader. A trial starts no election that would depose
       // that leader, so only this refusal tells it of the later term.
       handleAppendEntries: (server, request) => {
@@ -39,14 +36,13 @@ export function withQuorums(earlier: Solution): Solution {
         if (results !== undefined || request.term >= term) return results;
         return {term, success: false, prevLogIndex: request.prevLogIndex};
       },
-    },
-    compaction: {
-      ...compaction,
+    }),
+    compaction: overlay(compaction, {
       takeSnapshot: (server, index, service) => {
         const configuration = (server as Member).configurationAt(index);
         return compaction.takeSnapshot(server, index, {configuration, service});
       },
-    },
+    }),
     Timing: classOf(server => timingFor(new earlier.Timing(server), server as Member)),
     Reads: classOf(server => readsFor(new earlier.Reads(server), server as Member)),
     wrapService: (server, raft, create) => serviceFor(server as Member, raft, create),
@@ -114,11 +110,10 @@ function readsFor(reads: ReadRules, member: Member): ReadRules {
 function serviceFor(
   member: Member, raft: RaftService, createService: (raft: RaftService) => Service,
 ): Service {
-  // A spread would copy today's values of the getters.
-  const service = createService(Object.create(raft, {
-    leaderId: {get: () => (member.isTransferring() ? null : raft.leaderId)},
-    submit: {value: (command: Command) => (member.isTransferring() ? null : raft.submit(command))},
-  }) as RaftService);
+  const service = createService(overlay(raft, {
+    get leaderId(): ServerId | null { return member.isTransferring() ? null : raft.leaderId; },
+    submit: command => (member.isTransferring() ? null : raft.submit(command)),
+  }));
   return {
     apply: (index, term, command) =>
       service.apply(index, term, membersIn(command) === undefined ? command : null),
@@ -126,6 +121,11 @@ function serviceFor(
     leadershipEnded: () => service.leadershipEnded(),
     handleRequest: (request, respond) => service.handleRequest(request, respond),
   };
+}
+
+/** A spread would read every getter now, and would load a file that a stand-in has replaced. */
+function overlay<Base extends object>(base: Base, changes: Partial<Base>): Base {
+  return Object.create(base, Object.getOwnPropertyDescriptors<object>(changes)) as Base;
 }
 
 /** Makes a class whose `new` calls a factory. */

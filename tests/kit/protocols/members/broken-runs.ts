@@ -3,6 +3,7 @@
  *
  * Read next: the specs beside it.
  */
+import path from 'node:path';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import type {MemberCluster, MemberOptions} from '../../../../harness/protocols/members';
 import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
@@ -16,7 +17,7 @@ import {layOver} from '../../mutants/lay-over';
 
 export type Acts = (cluster: MemberCluster) => Promise<unknown>;
 
-/** `file` is within reference/members/, without its ending. */
+/** `file` is a path from reference/members/, without its ending. */
 export type Mistake = readonly [id: string, file: string, find: string, replace: string];
 
 type Options = Partial<MemberOptions> & {readonly mistake?: Mistake};
@@ -52,7 +53,7 @@ export function subjectWith(mistake: Mistake | undefined) {
   if (mistake === undefined) return findSubject('reference');
   const [id, file, find, replace] = mistake;
   return layOver({
-    id: `report-${id}`, lab: 13, file: `members/${file}.ts`, edits: [{find, replace}],
-    mistake: id, caughtBy: [], says: /./,
+    id: `report-${id}`, lab: 13, file: path.posix.join('members', `${file}.ts`),
+    edits: [{find, replace}], mistake: id, caughtBy: [], says: /./,
   });
 }

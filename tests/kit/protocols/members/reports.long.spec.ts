@@ -110,7 +110,6 @@ const ADDED = '{voters, learners: [...learners, id]}';
 
 const WRONG_SHAPES: readonly (readonly [Mistake, string])[] = [
   [['async-quorum', 'quorum', 'function isQuorum', 'async function isQuorum'], 'a promise'],
-  [['async-began', 'check-quorum', 'leadershipBegan()', 'async leadershipBegan()'], 'a promise'],
   [['async-heard', 'pre-vote', 'leaderHeard()', 'async leaderHeard()'], 'a promise'],
   [['async-told', 'transfer', 'handleTimeoutNow(', 'async handleTimeoutNow('], 'a promise'],
   [['no-answer', 'pre-vote', ANSWER, ''], 'undefined: the message is an object with term,'],
