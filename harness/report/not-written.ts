@@ -10,7 +10,8 @@ import {alignColumns, counted} from '../world/text-layout';
 
 interface Waiting {
   readonly todo: NotWrittenYet;
-  readonly section: string;
+  /** The test's section says nothing about a function of another lab, so this is empty then. */
+  readonly source: string;
   count: number;
 }
 
@@ -19,12 +20,13 @@ export function notWrittenLines(
   waiting: readonly ScenarioResult[], labNames: ReadonlyMap<number, string>,
 ): string[] {
   const functions = new Map<string, Waiting>();
-  for (const {shown, section} of waiting) {
+  for (const {shown, section, lab} of waiting) {
     const todo = shown.notWritten;
     if (todo === undefined) continue;
     const key = `${todo.lab} ${todo.functionName}`;
     const known = functions.get(key);
-    if (known === undefined) functions.set(key, {todo, section, count: 1});
+    const source = todo.lab === lab ? `(${section})` : '';
+    if (known === undefined) functions.set(key, {todo, source, count: 1});
     else known.count += 1;
   }
   const all = [...functions.values()];
@@ -39,12 +41,12 @@ export function notWrittenLines(
   ];
 }
 
-function row({todo, section, count}: Waiting, several: boolean): string[] {
+function row({todo, source, count}: Waiting, several: boolean): string[] {
   const place = todo.file === null ? ''
     : todo.line === null ? todo.file : `${todo.file}:${todo.line}`;
   const share = several ? counted(count, 'test') : '';
   const missing = todo.functionName === 'describe' ? 'your tests' : `${todo.functionName}()`;
-  return [`not written yet: ${missing}`, place, `(${section})`, share];
+  return [`not written yet: ${missing}`, place, source, share];
 }
 
 /** The handout of the function's lab: that of its part, if the scenarios are of the same lab. */

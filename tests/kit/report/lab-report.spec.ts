@@ -125,6 +125,15 @@ describe('the report of a lab', () => {
     }, {subject: 'skeleton (from package.json)'}), 'report-not-written.txt');
   });
 
+  it('gives a function of an earlier lab no section of the test that waits for it', () => {
+    const text = printed(report => {
+      report.result(waiting('becomeLeader', 90, {lab: 13, section: 'dissertation §4.1'}));
+      report.end();
+    });
+
+    expect(text).to.match(/not written yet: becomeLeader\(\) +skeleton\/election\.ts:90\n/);
+  });
+
   it('prints tests that are no scenarios', () => {
     expectGolden(printed(report => {
       const path = ['the virtual clock', 'when it is paused'];
