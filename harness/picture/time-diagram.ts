@@ -3,7 +3,7 @@
  *
  * Promises: it shows nothing that happens after the cursor. If the rows do not fit, it shows the
  * latest ones, and says so.
- * Read next: tests/kit/chapters/diagram-rows.ts, which chooses the rows.
+ * Read next: harness/tools/figures/diagram-rows.ts, which chooses the rows.
  */
 import type {Content, Markup} from '../report/markup';
 import {clamp, element, tenths, termColour, textLine, textWidth, viewSvg} from './shapes';

@@ -1,5 +1,6 @@
 /**
- * The makers' tools: mutation testing, benchmarks, long random runs, and other versions of Node.js.
+ * The makers' tools: mutation testing, benchmarks, long random runs, other versions of Node.js, and
+ * the sources of the book's figures.
  *
  * Read next: parts/declaration.ts.
  */
@@ -18,7 +19,7 @@ export const part: Part = {
     ['harness/tools'],
     ['tests/kit/mutants/drafts'],
   ],
-  needs: ['instructor', 'runtime'],
+  needs: ['instructor', 'mapreduce', 'runtime', 'site'],
   addCommands: program => (require('./commands') as typeof import('./commands'))
     .addMakersCommands(program),
   service: () => (require('./changed/changed-choice') as

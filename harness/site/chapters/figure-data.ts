@@ -1,7 +1,7 @@
 /**
  * The recording behind a chapter's figure. It lies beside the figure's SVG file, and holds no code.
  *
- * Read next: tests/kit/chapters/figure.ts, which declares a figure; chapter-markup.ts.
+ * Read next: harness/tools/figures/figure.ts, which declares a figure; chapter-markup.ts.
  */
 import type {TimeDiagram} from '../../picture/time-diagram';
 import type {Stop, Timeline} from '../../picture/timeline';

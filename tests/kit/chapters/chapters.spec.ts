@@ -9,7 +9,7 @@ import {html} from '../../../harness/report/markup';
 import {findPredictions} from '../../../harness/site/chapters/predictions';
 import {headingAnchor, renderMarkdown} from '../../../harness/site/markdown';
 import {shippedLabs} from '../shipped-labs';
-import {allPageFigures} from './all-figures';
+import {allPageFigures} from '../../../harness/tools/figures/all-figures';
 
 const IMAGE = /^!\[(.*)\]\(figures\/([\w-]+)\.svg\)$/gm;
 const units = unitsOf(shippedLabs(), readKitFile);

@@ -1,10 +1,10 @@
 /** Each cell of the table of faults and cures in "Raft in production" equals its run. */
 import {expect} from 'chai';
 import {readKitFile} from '../../../harness/parts/kit-files';
-import type {Extension} from './extensions';
-import {page} from './figures/production';
-import {recordFigure} from './record-figure';
-import {CUT_TOWARDS_S1, timedOpening} from './story-lines';
+import type {Extension} from '../../../harness/tools/figures/extensions';
+import {page} from '../../../harness/tools/figures/pages/production';
+import {recordFigure} from '../../../harness/tools/figures/record-figure';
+import {CUT_TOWARDS_S1, timedOpening} from '../../../harness/tools/figures/story-lines';
 
 const FAULTS = [
   `${timedOpening('S3')}\ncut S1 and S3\nsubmit pie=5 to S3`,

@@ -4,7 +4,7 @@ import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
 import {drawTimeDiagram} from '../../../harness/picture/time-diagram';
 import {ARRIVED} from '../../../harness/picture/timeline';
 import type {FigureData} from '../../../harness/site/chapters/figure-data';
-import {drawStill} from './draw-still';
+import {drawStill} from '../../../harness/tools/figures/draw-still';
 
 function readRecording(folder: string, name: string): FigureData {
   return JSON.parse(readKitFile(`labs/${folder}/figures/${name}.json`)) as FigureData;

@@ -9,10 +9,10 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {findPredictions} from '../../../harness/site/chapters/predictions';
-import {allPageFigures} from './all-figures';
-import {drawSketch, drawStill} from './draw-still';
-import type {RunFigure} from './figure';
-import {recordFigure} from './record-figure';
+import {allPageFigures} from '../../../harness/tools/figures/all-figures';
+import {drawSketch, drawStill} from '../../../harness/tools/figures/draw-still';
+import type {RunFigure} from '../../../harness/tools/figures/figure';
+import {recordFigure} from '../../../harness/tools/figures/record-figure';
 
 const RENEW = 'UPDATE_GOLDENS=1 npx mocha tests/kit/chapters/figures.long.spec.ts draws it again';
 

@@ -6,8 +6,8 @@ import {
   GLOSSARY_PAGE, QUESTIONS_PAGE, RULES_PAGE, RUNS_PAGE,
 } from '../../../harness/instructor/handout/book/book-pages';
 import {readKitFile} from '../../../harness/parts/kit-files';
-import {allPageFigures} from './all-figures';
-import type {Figure} from './figure';
+import {allPageFigures} from '../../../harness/tools/figures/all-figures';
+import type {Figure} from '../../../harness/tools/figures/figure';
 
 const CHAPTER_LINK = /\]\([^)]*chapter\.md[#)]/;
 const RUN_LINK = /✗\s\[[^\]]+\]\(([^)#]+)#([^)]+)\)/;

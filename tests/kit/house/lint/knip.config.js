@@ -23,6 +23,7 @@ const PUBLIC = [
 const DISCOVERED = [
   'harness/**/part.ts',
   'harness/protocols/*/index.ts',
+  'harness/tools/figures/{all-figures,draw-still,record-figure,pages/*}.ts',
   'harness/raft/given/placeholders/*.ts',
   'harness/runtime/shards/{group-kind,shards-command}.ts',
   'harness/runtime/members/member-kind.ts',
@@ -64,7 +65,7 @@ const SCRIPTS_OF_PAGES = [
 const TESTS = [
   'tests/kit/**/*.spec.ts',
   'tests/kit/{alternatives,mutants}/*/**/*.ts',
-  'tests/kit/{attacks/tables,chapters/figures}/*.ts',
+  'tests/kit/attacks/tables/*.ts',
   'tests/kit/**/fixtures/**/*.{ts,js}',
 ];
 

@@ -3,10 +3,10 @@
  *
  * Read next: figure.ts.
  */
-import {entriesByIndex, messagesAt, stateAt} from '../../../harness/picture/frame';
-import {cursorAtTime} from '../../../harness/picture/timeline';
-import type {BoxState, Cursor, DrawnEntry, Timeline} from '../../../harness/picture/timeline';
-import type {Safety} from '../../../harness/tutor/play/safety';
+import {entriesByIndex, messagesAt, stateAt} from '../../picture/frame';
+import {cursorAtTime} from '../../picture/timeline';
+import type {BoxState, Cursor, DrawnEntry, Timeline} from '../../picture/timeline';
+import type {Safety} from '../../tutor/play/safety';
 
 export class Moment {
   private readonly cursor: Cursor;

@@ -1,11 +1,12 @@
 /**
- * The declaration of a figure in a lab's chapter or page. figures/ has a file for each page.
+ * The declaration of a figure in a lab's chapter or page. pages/ has a file for each page.
  *
- * Read next: figures.long.spec.ts, which draws and checks them; moment.ts; sketch.ts.
+ * tests/kit/chapters/figures.long.spec.ts checks the figures, and draws them with UPDATE_GOLDENS=1.
+ * Read next: moment.ts; sketch.ts.
  */
-import type {FigureView, Notes} from '../../../harness/site/chapters/figure-data';
-import type {Markup} from '../../../harness/report/markup';
-import type {Mutant} from '../mutants/mutant';
+import type {FigureView, Notes} from '../../site/chapters/figure-data';
+import type {Markup} from '../../report/markup';
+import type {Mutant} from '../../../tests/kit/mutants/mutant';
 import type {DiagramWording} from './diagram-rows';
 import type {Extension} from './extensions';
 import type {Moment} from './moment';

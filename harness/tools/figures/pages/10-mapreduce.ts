@@ -1,6 +1,6 @@
 /** The figures of lab 10's chapter. */
-import {JOBS} from '../../../../harness/guests/mapreduce/jobs';
-import {harbourTexts} from '../../../../harness/protocols/mapreduce/texts';
+import {JOBS} from '../../../guests/mapreduce/jobs';
+import {harbourTexts} from '../../../protocols/mapreduce/texts';
 import type {DiagramWording} from '../diagram-rows';
 import type {Figure} from '../figure';
 import type {Moment} from '../moment';

@@ -1,12 +1,12 @@
 /**
  * Shapes for the drawings that show a structure. They take the colours of the kit's views.
  *
- * Read next: figure.ts; figures/introduction.ts, which uses them all.
+ * Read next: figure.ts; pages/introduction.ts, which uses them all.
  */
-import {element, tenths, termColour, textLine} from '../../../harness/picture/shapes';
-import type {Point, Size} from '../../../harness/picture/shapes';
-import {html} from '../../../harness/report/markup';
-import type {Markup} from '../../../harness/report/markup';
+import {element, tenths, termColour, textLine} from '../../picture/shapes';
+import type {Point, Size} from '../../picture/shapes';
+import {html} from '../../report/markup';
+import type {Markup} from '../../report/markup';
 
 const LINE_PX = 17;
 

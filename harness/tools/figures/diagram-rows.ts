@@ -4,9 +4,9 @@
  * A message that is sent and delivered within one step is one straight arrow, at its arrival.
  * Read next: harness/picture/time-diagram.ts, which draws the rows.
  */
-import type {DiagramRow, TimeDiagram} from '../../../harness/picture/time-diagram';
-import {ARRIVED, cursorAtTime} from '../../../harness/picture/timeline';
-import type {BoxTrack, DrawnFlight, Stop, Timeline} from '../../../harness/picture/timeline';
+import type {DiagramRow, TimeDiagram} from '../../picture/time-diagram';
+import {ARRIVED, cursorAtTime} from '../../picture/timeline';
+import type {BoxTrack, DrawnFlight, Stop, Timeline} from '../../picture/timeline';
 import {NAMES_BY_CLIENT} from './plain-requests';
 
 export type Cells = Readonly<Record<string, string>>;

@@ -3,16 +3,16 @@
  *
  * Read next: figure.ts; draw-still.ts.
  */
-import {readStory} from '../../../harness/protocols';
-import {findSubject} from '../../../harness/scenario/subject';
-import type {Subject} from '../../../harness/scenario/subject';
-import type {FigureData} from '../../../harness/site/chapters/figure-data';
-import type {AnyAct, Story} from '../../../harness/stories/story';
-import {readLecture} from '../../../harness/tutor/play/lecture-game';
-import {LECTURES} from '../../../harness/tutor/play/lectures';
-import {modelForStory} from '../../../harness/tutor/play/model/model-game';
-import {recordSteps, stepsOfStory} from '../../../harness/tutor/play/recorded-steps';
-import {allMutants, layOver} from '../mutants/lay-over';
+import {readStory} from '../../protocols';
+import {findSubject} from '../../scenario/subject';
+import type {Subject} from '../../scenario/subject';
+import type {FigureData} from '../../site/chapters/figure-data';
+import type {AnyAct, Story} from '../../stories/story';
+import {readLecture} from '../../tutor/play/lecture-game';
+import {LECTURES} from '../../tutor/play/lectures';
+import {modelForStory} from '../../tutor/play/model/model-game';
+import {recordSteps, stepsOfStory} from '../../tutor/play/recorded-steps';
+import {allMutants, layOver} from '../../../tests/kit/mutants/lay-over';
 import {makeTimeDiagram} from './diagram-rows';
 import {extendReference} from './extensions';
 import type {RunFigure} from './figure';

@@ -1,6 +1,6 @@
 /** The figures of lab 9's chapter. */
-import {ARRIVED} from '../../../../harness/picture/timeline';
-import type {Edit} from '../../mutants/mutant';
+import {ARRIVED} from '../../../picture/timeline';
+import type {Edit} from '../../../../tests/kit/mutants/mutant';
 import type {Cells, DiagramWording, LaneMark} from '../diagram-rows';
 import type {Figure} from '../figure';
 import type {Moment} from '../moment';

@@ -1,5 +1,5 @@
 /** Lines that many figures' stories need. */
-import {readKitFile} from '../../../harness/parts/kit-files';
+import {readKitFile} from '../../parts/kit-files';
 
 /** Returns a lecture's acts up to the caption with these words, for a figure that begins alike. */
 export function lectureOpening(name: string, words: string): string {

@@ -3,11 +3,11 @@
  *
  * Paper: Ongaro's dissertation, sections 9.6 and 6.2.
  * Does not: pass the labs' tests, which know no trial votes.
- * Read next: figures/production.ts; extensions.long.spec.ts.
+ * Read next: pages/production.ts; tests/kit/chapters/extensions.long.spec.ts.
  */
-import type {Subject} from '../../../harness/scenario/subject';
-import {layOver} from '../mutants/lay-over';
-import type {Edit} from '../mutants/mutant';
+import type {Subject} from '../../scenario/subject';
+import {layOver} from '../../../tests/kit/mutants/lay-over';
+import type {Edit} from '../../../tests/kit/mutants/mutant';
 
 export type Extension = 'PreVote' | 'CheckQuorum';
 

@@ -3,23 +3,23 @@
  *
  * Read next: record-figure.ts; harness/picture/panels.ts, which has the views.
  */
-import {messagesAt} from '../../../harness/picture/frame';
-import type {MessageInFlight} from '../../../harness/picture/frame';
-import {Film} from '../../../harness/picture/film';
-import {VIEWS} from '../../../harness/picture/panels';
-import type {ViewName} from '../../../harness/picture/panels';
-import {WALL_HEIGHT, findPartitionWall} from '../../../harness/picture/partition-wall';
-import {element, textLine} from '../../../harness/picture/shapes';
-import type {Size} from '../../../harness/picture/shapes';
-import {NO_FILTER} from '../../../harness/picture/step-rows';
-import {diagramHeights, diagramUpTo, drawTimeDiagram} from '../../../harness/picture/time-diagram';
+import {messagesAt} from '../../picture/frame';
+import type {MessageInFlight} from '../../picture/frame';
+import {Film} from '../../picture/film';
+import {VIEWS} from '../../picture/panels';
+import type {ViewName} from '../../picture/panels';
+import {WALL_HEIGHT, findPartitionWall} from '../../picture/partition-wall';
+import {element, textLine} from '../../picture/shapes';
+import type {Size} from '../../picture/shapes';
+import {NO_FILTER} from '../../picture/step-rows';
+import {diagramHeights, diagramUpTo, drawTimeDiagram} from '../../picture/time-diagram';
 import {
   DAY_COLOURS, FIGURE_STYLE, NIGHT_COLOURS, VIEW_STYLE,
-} from '../../../harness/picture/view-style';
-import {constant, html} from '../../../harness/report/markup';
-import type {Content} from '../../../harness/report/markup';
-import type {FigureData} from '../../../harness/site/chapters/figure-data';
-import {Commentator} from '../../../harness/site/engine/commentary/commentator';
+} from '../../picture/view-style';
+import {constant, html} from '../../report/markup';
+import type {Content} from '../../report/markup';
+import type {FigureData} from '../../site/chapters/figure-data';
+import {Commentator} from '../../site/engine/commentary/commentator';
 import type {Drawing} from './figure';
 import {SKETCH_STYLE} from './sketch';
 
