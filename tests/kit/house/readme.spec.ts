@@ -1,5 +1,5 @@
 /**
- * The code and the table of labs in README.md say what the labs say. Its sample report is checked
+ * The test and the table of labs in README.md say what the labs say. Its sample report is checked
  * by handout/page-samples.long.spec.ts.
  *
  * Read next: points.spec.ts.
@@ -16,10 +16,9 @@ const read = (file: string): string => fs.readFileSync(path.join(root, file), 'u
 describe('README.md', () => {
   const page = read('README.md');
 
-  it('quotes the skeleton and a test as they are', () => {
+  it('quotes a test as it is', () => {
     const unindent = (text: string): string => text.replace(/^ +/gm, '');
-    const [skeleton, test] = [...page.matchAll(/^```ts\n([^]*?)^```/gm)].map(([, code]) => code!);
-    expect(read('skeleton/election.ts')).to.include(skeleton);
+    const [, test] = /^```ts\n([^]*?)^```/m.exec(page)!;
     expect(unindent(read('tests/6-timing/03-leaders.spec.ts'))).to.include(unindent(test!));
   });
 
