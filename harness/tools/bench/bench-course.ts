@@ -3,6 +3,8 @@
  *
  * Promises: each command runs in a process of its own, and reports its own CPU time and peak
  * memory. So other work on the machine changes the figures little.
+ * The bench needs several GB in the temporary folder. Do not edit the kit while it runs, because
+ * the next command would make all reports again.
  * Read next: made-course.ts.
  */
 import {spawnSync} from 'node:child_process';

@@ -3,7 +3,7 @@
  *
  * A baseline lists its cases by name, so it also fixes the sample. RECORD_BASELINES=1 records every
  * figure that is measured.
- * Read next: docs/figures.md, "Baselines".
+ * Read next: README.md.
  */
 import fs from 'node:fs';
 import path from 'node:path';
