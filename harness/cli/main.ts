@@ -18,19 +18,19 @@ import {refuseNpmOptions} from './npm-options';
 import {useCourseTestsAround} from '../scenario/course-tests';
 import {WrongUse} from '../system/wrong-use';
 
-/** What they write is worth more than what they say, so they go on when nobody listens. */
+/** These commands write files, so they finish even if nobody reads their output any more. */
 const FINISHED_UNREAD = new Set([
   'course', 'grade', 'grade-one', 'gradescope', 'handout', 'languages', 'samples',
 ]);
 
-/** Errors of other rooms that are a person's mistake, not a bug. */
+/** An error with one of these names reports a user's mistake, and not a bug of the kit. */
 const MISTAKES = new Set([
   'FolderInUse', 'RemovedImport', 'UnknownLab', 'UnknownSubject', 'UnusableFile', 'WrongUse',
 ]);
 
-/** Answers of the system to a program that may not write, or has no room. */
+/** These error codes mean that a file may not be written, or that the disk is full. */
 const DISK_REFUSALS = new Set(['EACCES', 'EBUSY', 'EDQUOT', 'EFBIG', 'ENOSPC', 'EPERM', 'EROFS']);
-/** Error codes like these, but about ports and processes. */
+/** These system calls give the same codes, but about ports and processes. */
 const OF_NO_DISK = /^(bind|connect|kill|listen|spawn)/;
 
 /** Runs a command and sets the process's exit code. */

@@ -41,7 +41,7 @@ export function partsOfUnexpected(
   return {...partsOfKitError(error), ...testError && {testError}};
 }
 
-/** Of a run of which nothing else can be told. */
+/** Makes the failed outcome of a run that threw an unexpected error. It has no trace. */
 export function kitErrorOf(definition: ScenarioDefinition, seed: number, error: unknown): Outcome {
   const {lab, name} = definition;
   const parts = partsOfUnexpected(definition, error);
