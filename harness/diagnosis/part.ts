@@ -1,7 +1,7 @@
 /**
  * Diagnosis: hints, causes, "Fix first", trial edits and values. It decides no verdict.
  *
- * Read next: index.ts; docs/diagnosis.md.
+ * Read next: index.ts; README.md.
  */
 import type {Part} from '../parts/declaration';
 

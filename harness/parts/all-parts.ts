@@ -3,7 +3,7 @@
  *
  * A part is a `part.ts` in a folder of `harness/` or one level deeper, or an elective's `lab.ts`.
  * Nothing lists them, so a students' copy leaves out a part by leaving out its files.
- * Read next: declaration.ts; ../../docs/architecture.md.
+ * Read next: declaration.ts; ../README.md.
  */
 import {kitModules, path, root} from '../host/surroundings';
 import {computedOnce} from '../system/computed-once';

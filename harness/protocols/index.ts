@@ -1,7 +1,7 @@
 /**
  * The protocol of the core labs: the one that a scenario is about if it names no other.
  *
- * Read next: raft/index.ts; docs/protocols.md.
+ * Read next: raft/index.ts; docs/own-lab.md.
  */
 import {StoryReader} from '../stories/story';
 import type {AnyAct, Story} from '../stories/story';

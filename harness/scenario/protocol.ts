@@ -5,7 +5,7 @@
  * World, hosts, faults, tokens, grading and reports are the same for all protocols, and know none.
  * Promises: a protocol stands in `harness/protocols/`, in the folder that its elective names. One
  * that a scenario does not name is the one that core labs are about.
- * Read next: rig.ts, which sets the stage; docs/protocols.md.
+ * Read next: rig.ts, which sets the stage; docs/own-lab.md.
  */
 import type {BoxId, BoxSpec} from '../host/box';
 import type {Act, Protocol as SearchProtocol} from '../search/protocol';

@@ -4,7 +4,7 @@
  * Promises: everything here is plain JSON, so that a state can be hashed, renamed and compared.
  * Names of servers stand alone, as a text or as a key ('S1'): the search renames them to find out
  * which states are the same but for the names.
- * Read next: search.ts; docs/protocols.md, for who answers all of this.
+ * Read next: search.ts; docs/own-lab.md, for who answers all of this.
  */
 import type {BoxId, BoxSpec, Effect, Input, WireText} from '../host/box';
 import type {Json} from '../host/json';

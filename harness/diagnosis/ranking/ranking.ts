@@ -1,5 +1,5 @@
 /**
- * Ranks the functions that ran in all failures of a problem. docs/diagnosis.md has the rules.
+ * Ranks the functions that ran in all failures of a problem.
  *
  * Promises: direct and graded tests count alike. A function that has passed its step and has not
  * changed comes after all that the student is working on. Apart from that, if the told failure has

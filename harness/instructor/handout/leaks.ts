@@ -36,7 +36,7 @@ const INSTRUCTORS = /^(harness|tests\/(hidden|kit))\//;
 const TEXT_FILES = /\.(ts|js|md|py|go|java|c|svg)$/;
 const TEXTS_IN_JSON = /^harness\/(tutor\/play\/recorded\/.*|runner\/former-titles)\.json$/;
 /** These pages are part of the manual, which a course's own pages may quote. */
-const MANUAL_PAGES = /^harness\/.*\/README\.md$/;
+const MANUAL_PAGES = /^harness\/(.*\/)?README\.md$/;
 /** What everybody may know: log-notation.ts is how tests of lab 1 write entries. */
 const KNOWN_ANYWAY =
   /^(skeleton|harness\/raft|labs\/[^/]+\/starters)\/|^tests\/1-log\/log-notation\.ts$/;

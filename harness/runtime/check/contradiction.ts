@@ -1,7 +1,7 @@
 /**
  * Answers that no order explains, told with what happened to the servers between them.
  *
- * Read next: docs/linearizability.md, how the few operations are found.
+ * Read next: ../../linearizability/README.md, how the few operations are found.
  */
 import {examine, explain} from '../../linearizability/explain';
 import {checkHistory} from '../../linearizability/check-history';

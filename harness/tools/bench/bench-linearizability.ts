@@ -3,7 +3,7 @@
  *
  * Promises: the histories are the same in every run, and right; the bench fails if a check says
  * anything else.
- * Read next: docs/linearizability.md.
+ * Read next: ../../linearizability/README.md.
  */
 import {print} from '../../cli/leave';
 import {checkLinearizable} from '../../linearizability/check';

@@ -207,6 +207,7 @@ describe('a copy with labs 1, 2 and 5, of which lab 1 is finished', () => {
       'labs/1-log/notes.md': `See:\n${body.slice(body.indexOf('handleAppendEntries('))}`,
       // A course's page may quote the manual, also where that lies beside the code.
       'labs/1-log/limits.md': kit('harness/world/README.md'),
+      'labs/1-log/folders.md': kit('harness/README.md'),
       'harness/report/extra.js': kit('harness/instructor/handout/leaks.ts'),
       'harness/cli/replay.ts':
         kit('harness/cli/replay.ts') + kit('harness/instructor/handout/proof.ts'),

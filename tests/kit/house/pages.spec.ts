@@ -35,10 +35,12 @@ describe('pages', () => {
   });
 
   it('in the harness are READMEs, which the table of parts links to', () => {
-    const architecture = read('docs/architecture.md');
-    const table = architecture.slice(architecture.indexOf('| part |')).split('\n\n')[0]!;
+    const tables = read('harness/README.md').split('\n\n')
+      .filter(block => block.startsWith('| part |')).join('\n');
     const unlisted = pages.filter(page => page.startsWith('harness/'))
-      .filter(page => !page.endsWith('/README.md') || !table.includes(`(../${page})`));
+      .map(page => page.slice('harness/'.length))
+      .filter(page => page !== 'README.md')
+      .filter(page => !page.endsWith('/README.md') || !tables.includes(`(${page})`));
     expect(unlisted).to.deep.equal([]);
   });
 

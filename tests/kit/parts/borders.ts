@@ -12,8 +12,10 @@ export function missingPaths(parts: readonly Part[]): readonly string[] {
   ].filter(place => !existsInKit(place)).map(place => `${part.name} names ${place}`));
 }
 
+/** The harness's own README is about all parts, so it needs no owner. */
 export function unownedFiles(parts: readonly Part[]): readonly string[] {
-  return listKitFiles('harness').filter(file => findOwner(file, parts) === undefined);
+  return listKitFiles('harness')
+    .filter(file => file !== 'harness/README.md' && findOwner(file, parts) === undefined);
 }
 
 export function pathsOwnedTwice(parts: readonly Part[]): readonly string[] {

@@ -73,20 +73,21 @@ describe('the parts', () => {
     expect(inside).to.deep.equal([]);
   });
 
-  it('are all in docs/architecture.md, with their folders', () => {
-    const page = readKitFile('docs/architecture.md');
+  it('are all in harness/README.md, with their folders', () => {
+    const page = readKitFile('harness/README.md');
     const ownNames = ownLabs().flatMap(({name, elective}) => [name, elective]);
     const words = [
       ...parts.filter(({name}) => !ownNames.includes(name)).map(({name}) => `\`${name}\``),
       ...listSubfolders('harness').map(folder => `\`${folder.replace('harness/', '')}/\``),
     ];
-    const table = page.slice(page.indexOf('| part |')).split('\n\n')[0]!;
-    expect(words.filter(word => !table.includes(word))).to.deep.equal([]);
+    const tables = page.split('\n\n').filter(block => block.startsWith('| part |')).join('\n');
+    expect(words.filter(word => !tables.includes(word))).to.deep.equal([]);
   });
 
   it('keep their READMEs out of the sandbox, the digest and the students\' copy', () => {
     const isPage = (file: string): boolean => liesIn(file, 'harness') && file.endsWith('.md');
-    expect(listKitFiles('harness').filter(isPage)).to.include('harness/world/README.md');
+    expect(listKitFiles('harness').filter(isPage))
+      .to.include.members(['harness/README.md', 'harness/world/README.md']);
     expect(sandboxFiles().filter(isPage), 'the sandbox').to.deep.equal([]);
     expect(verdictFiles().filter(isPage), 'the digest').to.deep.equal([]);
     expect(copiedCode(allLabs()).files.filter(isPage), 'the copy').to.deep.equal([]);

@@ -104,13 +104,18 @@ export async function versionsOfPage(file: string): Promise<readonly Excerpt[]> 
 export function kindOfBlock(
   {file, language, text}: Pick<Snippet, 'file' | 'language' | 'text'>,
 ): BlockKind | undefined {
-  if (file === OWN_LAB_PAGE && ['ts', 'md'].includes(language)) return 'own lab';
+  if (file === OWN_LAB_PAGE && isWholeFile(language, text)) return 'own lab';
   if (language === 'ts' && isStepExample(file, text)) return 'step example';
   if (language !== '') return KINDS_BY_LANGUAGE[language];
   if (text.startsWith('→ {')) return 'dialogue';
   const lines = text.split('\n');
   if (lines.some(line => SHELL_LINE.test(line)) || ORDER_LINE.test(text)) return 'session';
   return ILLUSTRATION.test(text) ? 'illustration' : undefined;
+}
+
+/** A source file opens with its head comment. The examples of a protocol are only excerpts. */
+function isWholeFile(language: string, block: string): boolean {
+  return language === 'md' || (language === 'ts' && block.startsWith('/**'));
 }
 
 /** Such a block shows a result, and has no imports. house/step-examples.spec.ts runs it. */
