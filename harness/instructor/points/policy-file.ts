@@ -158,13 +158,14 @@ function mistakesIn(found: unknown, validate: ValidateFunction): ReadonlySet<str
   return new Set(validate(found) ? [] : (validate.errors ?? []).map(inWords));
 }
 
-/** The schema's descriptions say what would be right. */
+/** A description's first line says what would be right. Its other lines are for editors. */
 function inWords({instancePath, keyword, params, parentSchema, data}: ErrorObject): string {
   const place = instancePath.split('/').slice(1)
     .map(part => part.replaceAll('~1', '/').replaceAll('~0', '~'));
-  const {description, properties, patternProperties} = parentSchema as {
+  const {description = '', properties, patternProperties} = parentSchema as {
     description?: string; properties?: object; patternProperties?: object;
   };
+  const [expected] = description.split('\n');
   if (keyword === 'additionalProperties') {
     const extra = [...place, String((params as Loose)['additionalProperty'])].join('.');
     return patternProperties === undefined
@@ -173,10 +174,10 @@ function inWords({instancePath, keyword, params, parentSchema, data}: ErrorObjec
   }
   if (keyword === 'required') {
     const missing = String((params as Loose)['missingProperty']);
-    return `${[...place, missing].join('.')}: is missing; ${place.join('.')} takes ${description}`;
+    return `${[...place, missing].join('.')}: is missing; ${place.join('.')} takes ${expected}`;
   }
   const value = (JSON.stringify(data) ?? '').slice(0, VALUE_SHOWN);
-  return `${place.join('.') || 'the whole'}: takes ${description}, not ${value}`;
+  return `${place.join('.') || 'the whole'}: takes ${expected}, not ${value}`;
 }
 
 /** Labs and scenarios that are named but do not exist: without this, nobody would notice. */

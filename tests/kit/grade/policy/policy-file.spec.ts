@@ -129,6 +129,14 @@ describe('a policy file', () => {
     expect(() => readPolicy(path.join(folder, 'none'), [])).to.throw(/none: cannot be read: /);
   });
 
+  it('has no setting that the guide leaves out', () => {
+    const guide = fs.readFileSync(path.join(root, 'docs/policy.md'), 'utf8');
+    const schema = fs.readFileSync(path.join(root, 'harness/grade/policy.schema.json'), 'utf8');
+    const settings = Object.keys((JSON.parse(schema) as {properties: object}).properties);
+    const missing = settings.filter(name => name !== '$schema' && !guide.includes(`\`${name}`));
+    expect(missing).to.deep.equal([]);
+  });
+
   it('may be what the guide shows', () => {
     const guide = fs.readFileSync(path.join(root, 'docs/policy.md'), 'utf8');
     const examples = [...guide.matchAll(/^```json\n(.*?)^```/gms)].map(([, text]) => text ?? '');
