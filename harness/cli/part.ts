@@ -74,8 +74,6 @@ export const part: Part = {
     'harness/runner/example-imports.ts': 'It gives an example the timers that sinon fakes.',
     'harness/runner/second-core.ts': 'It looks for an idle core now and then.',
     'harness/runner/slow-test-alarm.ts': 'It samples a slow test for a moment.',
-    'harness/runner/spec-process.ts': 'It yields to the event loop between spec files.',
-    'harness/runner/spec-processes.ts': 'It times spec files, and shows progress.',
     'harness/runner/unit-test-rejections.ts': 'It waits for the real timers of a unit test.',
     'harness/scenario/type-check.ts': 'It ends a type checker that takes too long.',
   },

@@ -1,7 +1,7 @@
 /**
  * Measures how many of the machine's cores had nothing to do.
  *
- * Read next: spec-processes.ts, which gives them work.
+ * Read next: second-core.ts, which gives them work.
  */
 import os from 'node:os';
 

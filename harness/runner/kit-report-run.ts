@@ -3,9 +3,8 @@
  *
  * Promises: running a scenario early, or on a second core, only prepares a result. Mocha's test
  * takes it from there.
- * Read next: turns.ts; second-core.ts; spec-processes.ts.
+ * Read next: turns.ts; second-core.ts; makers-tools.ts.
  */
-import os from 'node:os';
 import {endReport, openReport} from '../report/console-report';
 import type {ConsoleReportOptions} from '../report/console-report';
 import type {LabReport} from '../report/lab-report';
@@ -16,6 +15,7 @@ import type {ScenarioDefinition} from '../scenario/definition';
 import type {ScenarioResult} from '../scenario/outcome';
 import {describeScenario, resultOf} from '../scenario/results';
 import {computedOnce} from '../system/computed-once';
+import type {KitSpecRun} from './makers-tools';
 import {hasOnlyLabs, scenariosAmong} from './mocha-choice';
 import type {ChosenTests, LoadedTest} from './mocha-choice';
 import {wantsLongTests} from './mocha-files';
@@ -23,7 +23,6 @@ import type {MochaFiles} from './mocha-files';
 import type {ReportedRun} from './mocha-tests';
 import type {RunSetup} from './run-setup';
 import {SecondCore} from './second-core';
-import type {SpecProcesses} from './spec-processes';
 import type {ResultsByTest, TestRun} from './test-run';
 import {Turns} from './turns';
 
@@ -31,7 +30,7 @@ export class KitReportRun implements ReportedRun {
   readonly files: readonly string[];
   readonly settings = {};
   private readonly turns: Turns;
-  private readonly specProcesses: SpecProcesses | undefined;
+  private readonly kitSpecs: KitSpecRun | undefined;
   private shown: ConsoleReportOptions;
   private report: LabReport | undefined;
   private secondCore: SecondCore | undefined;
@@ -44,11 +43,8 @@ export class KitReportRun implements ReportedRun {
   ) {
     this.shown = shown;
     this.turns = new Turns(running, {run: test => this.findResult(test), signal: shown.signal});
-    // --grep looks among all tests, and --bail needs one order, so this process loads them all.
-    const {grep, bail} = run.options;
-    const hasOtherProcesses = kit.length > 0 && grep === undefined && bail !== true;
-    this.files = [...labs, ...examples, ...hasOtherProcesses ? [] : kit];
-    if (hasOtherProcesses) this.specProcesses = startSpecProcesses(kit, run);
+    this.kitSpecs = startKitSpecs(kit, run);
+    this.files = [...labs, ...examples, ...this.kitSpecs === undefined ? kit : []];
   }
 
   async open(mocha: Mocha, {tests, postponed}: ChosenTests): Promise<readonly LoadedTest[]> {
@@ -71,12 +67,12 @@ export class KitReportRun implements ReportedRun {
 
   readonly finishOtherWork = computedOnce(async (): Promise<void> => {
     this.stop();
-    await this.reportSpecProcesses();
+    await this.reportKitSpecs();
     await this.run.typesChecked;
   });
 
   async end(): Promise<number> {
-    await this.reportSpecProcesses();
+    await this.reportKitSpecs();
     this.reportUnreachedTests();
     await endReport(this.report!, this.shown);
     return this.failedBesideCount;
@@ -120,17 +116,11 @@ export class KitReportRun implements ReportedRun {
     return results;
   }
 
-  private readonly reportSpecProcesses = computedOnce(async (): Promise<void> => {
-    const {specProcesses} = this;
-    if (specProcesses === undefined) return;
-    // The labs are over, so their core is free.
-    void specProcesses.work();
-    for await (const tests of specProcesses.all()) {
+  private readonly reportKitSpecs = computedOnce(async (): Promise<void> => {
+    await this.kitSpecs?.finish(tests => {
       for (const test of tests) this.report!.plainTest(test);
       this.failedBesideCount += tests.filter(({state}) => state === 'failed').length;
-    }
-    const {recordCosts} = require('./spec-costs') as typeof import('./spec-costs');
-    recordCosts(specProcesses.costsOfPassedFiles());
+    });
   });
 }
 
@@ -139,11 +129,12 @@ function wasRetried({duration}: LoadedTest): boolean {
   return duration !== undefined;
 }
 
-function startSpecProcesses(files: readonly string[], {options}: TestRun): SpecProcesses {
-  const loaded = require('./spec-processes') as typeof import('./spec-processes');
-  const specProcesses = new loaded.SpecProcesses(files);
-  // Long tests wait for other processes half of their time.
-  const count = os.availableParallelism() - (wantsLongTests(options) ? 0 : 1);
-  for (let started = 0; started < count; started++) void specProcesses.work();
-  return specProcesses;
+/** Returns undefined if this process must run the files itself. */
+function startKitSpecs(files: readonly string[], {options}: TestRun): KitSpecRun | undefined {
+  // --grep looks among all tests, and --bail needs one order.
+  if (files.length === 0 || options.grep !== undefined || options.bail === true) return undefined;
+  const {hasMakersTools, loadMakersTools} =
+    require('./makers-tools') as typeof import('./makers-tools');
+  if (!hasMakersTools()) return undefined;
+  return loadMakersTools().startKitSpecs(files, {withLong: wantsLongTests(options)});
 }

@@ -4,7 +4,7 @@
  * Promises: no test fails because a machine is slow. All have one limit, which only a test that
  * hangs reaches; a scenario has none, because virtual time and the watchdog end it.
  * `.mocharc.json` says the same to a mocha that is started by hand.
- * Read next: mocha-tests.ts, spec-process.ts.
+ * Read next: mocha-tests.ts.
  */
 import path from 'node:path';
 import {root} from '../host/register.js';

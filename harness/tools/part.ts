@@ -1,6 +1,6 @@
 /**
- * The makers' tools: mutation testing, benchmarks, long random runs, other versions of Node.js, and
- * the sources of the book's figures.
+ * The makers' tools: mutation testing, benchmarks, long random runs, other versions of Node.js, the
+ * runner of the kit's own specs, and the sources of the book's figures.
  *
  * Read next: parts/declaration.ts.
  */
@@ -22,8 +22,7 @@ export const part: Part = {
   needs: ['instructor', 'mapreduce', 'runtime', 'site'],
   addCommands: program => (require('./commands') as typeof import('./commands'))
     .addMakersCommands(program),
-  service: () => (require('./changed/changed-choice') as
-    typeof import('./changed/changed-choice')).chooseChanged,
+  service: () => (require('./service') as typeof import('./service')).makersTools,
   tests: [
     'tests/kit/compatibility', 'tests/kit/house', 'tests/kit/install', 'tests/kit/mutants',
     'tests/kit/surroundings',

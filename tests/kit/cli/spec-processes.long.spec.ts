@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import path from 'node:path';
 import sinon from 'sinon';
 import {idleCoresMeter} from '../../../harness/runner/idle-cores';
-import {SpecProcesses} from '../../../harness/runner/spec-processes';
+import {SpecProcesses} from '../../../harness/tools/spec-runner/spec-processes';
 import {renderError} from '../../../harness/report/plain-test';
 import type {PlainTest} from '../../../harness/report/plain-test';
 

@@ -20,7 +20,7 @@ const TOO_OLD = ['0.12.18', '8.17.0', '12.22.12', '18.20.8', '20.0.0', '20.18.3'
 
 /** Node.js starts these: each loads register.js first. */
 const PROGRAMS = [
-  'harness/cli/flotilla.js', 'harness/runner/spec-process.js',
+  'harness/cli/flotilla.js', 'harness/tools/spec-runner/spec-process.js',
   'harness/instructor/grader/worker.js',
   'harness/host/process-guest.js',
 ];

@@ -13,7 +13,7 @@ import {importedFiles} from '../../../harness/parts/imports';
 import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
 import {sandboxFiles} from '../../../harness/parts/sandbox-files';
 import {testedPart} from '../../../harness/runner/spec-choice';
-import {findLab} from '../../../harness/scenario/labs';
+import {allLabs, findLab} from '../../../harness/scenario/labs';
 import {kitVersion, replaysExactly} from '../../../harness/scenario/token';
 
 const ALWAYS = ['simulator', 'labs', 'diagnosis', 'tutor'];
@@ -45,6 +45,15 @@ describe('a students\' copy', () => {
     expect(files.filter(file => /paxos|\/shards\/|sound-log/.test(file))).to.deep.equal([]);
     expect(packages).to.include.members(['chai', 'nyc', 'typescript-native', '@types/sinon']);
     expect(packages).to.not.include.oneOf(['redis-parser', 'terser']);
+  });
+
+  it('lacks the runner of the kit\'s own specs, and the sources of the book\'s figures', () => {
+    const names = /\/(spec-(costs|process|processes)|cpu-meter|draw-still|record-figure)\.[jt]s$/;
+    // The simulator has a meter of its own.
+    const inKit = listKitFiles('harness')
+      .filter(file => names.test(file) && !file.startsWith('harness/host/'));
+    expect(inKit).to.have.length(7);
+    expect(copiedCode(allLabs()).files.filter(file => inKit.includes(file))).to.deep.equal([]);
   });
 
   for (const labs of [[1, 2], [1, 7]]) {

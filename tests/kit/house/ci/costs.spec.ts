@@ -6,8 +6,8 @@ import {toKitPath} from '../../../../harness/parts/kit-files';
 import {chooseSpecs} from '../../../../harness/runner/spec-choice';
 import {
   COMMITTED_COSTS, describeDearestFiles, readCosts, recordCosts, writeCosts,
-} from '../../../../harness/runner/spec-costs';
-import type {SpecCosts} from '../../../../harness/runner/spec-costs';
+} from '../../../../harness/tools/spec-runner/spec-costs';
+import type {SpecCosts} from '../../../../harness/tools/spec-runner/spec-costs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {makeTemporaryFolder} from '../../../../harness/system/temporary-folder';
 import {cutIntoPieces, listJobs, listPiece, sumCpuSeconds} from './pieces';

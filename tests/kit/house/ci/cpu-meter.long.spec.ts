@@ -1,7 +1,7 @@
 /** The meter of CPU time misses no child process, and gives no figure where it cannot count. */
 import {expect} from 'chai';
 import {spawn, spawnSync} from 'node:child_process';
-import {CpuMeter} from '../../../../harness/runner/cpu-meter';
+import {CpuMeter} from '../../../../harness/tools/spec-runner/cpu-meter';
 import {skipBecause} from '../../skip';
 import {eventually} from '../../waiting';
 

@@ -2,13 +2,13 @@
  * Cuts the work of .ci/run into pieces of about equal CPU time.
  *
  * Promises: each job is in exactly one piece. Only committed files decide, so all machines agree.
- * Read next: harness/runner/spec-costs.ts.
+ * Read next: harness/tools/spec-runner/spec-costs.ts.
  */
 import type {KitPath} from '../../../../harness/parts/declaration';
 import {toKitPath} from '../../../../harness/parts/kit-files';
 import {chooseSpecs, isLong, kitSpecs} from '../../../../harness/runner/spec-choice';
-import {COMMITTED_COSTS, readCosts} from '../../../../harness/runner/spec-costs';
-import type {SpecCosts} from '../../../../harness/runner/spec-costs';
+import {COMMITTED_COSTS, readCosts} from '../../../../harness/tools/spec-runner/spec-costs';
+import type {SpecCosts} from '../../../../harness/tools/spec-runner/spec-costs';
 
 export interface Job {
   /** Each is a spec file, 'usual' for `npm test`, or 'versions'. */

@@ -3,7 +3,7 @@ import {toKitPath} from '../../../../harness/parts/kit-files';
 import {kitSpecs} from '../../../../harness/runner/spec-choice';
 import {
   COMMITTED_COSTS, LOCAL_COSTS, readCosts, writeCosts,
-} from '../../../../harness/runner/spec-costs';
+} from '../../../../harness/tools/spec-runner/spec-costs';
 import {WrongUse} from '../../../../harness/system/wrong-use';
 
 /** Drops files that are gone, and returns a line for the user. @throws WrongUse */

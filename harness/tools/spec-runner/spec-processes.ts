@@ -4,21 +4,21 @@
  * Promises: the tests of a file are told together, files in their order; a process that dies is a
  * failed test that names the file, and the others still run. Whoever watches sees how far it is.
  * Tests often wait for timers or the disk, so a further file starts whenever a core is idle.
- * Read next: spec-process.ts, the other side; cli/test.ts.
+ * Read next: spec-process.ts, the other side; kit-spec-run.ts.
  */
 import {fork} from 'node:child_process';
 import type {ChildProcess} from 'node:child_process';
 import path from 'node:path';
-import {root} from '../host/register.js';
-import {toKitPath} from '../parts/kit-files';
-import type {PlainTest} from '../report/plain-test';
+import {root} from '../../host/register.js';
+import {toKitPath} from '../../parts/kit-files';
+import type {PlainTest} from '../../report/plain-test';
 import {CpuMeter} from './cpu-meter';
-import {idleCoresMeter} from './idle-cores';
-import {testedPart} from './spec-choice';
+import {idleCoresMeter} from '../../runner/idle-cores';
+import {testedPart} from '../../runner/spec-choice';
 import {describeDearestFiles, expectedSeconds, knownCosts} from './spec-costs';
 import type {SpecCost, SpecCosts} from './spec-costs';
 import type {SentTest} from './spec-process';
-import {progress} from '../system/progress';
+import {progress} from '../../system/progress';
 
 /** A terminal rewrites one line of progress. A log gets a new line each time. */
 const PROGRESS_EVERY_MS = process.stderr.isTTY ? 1_000 : 30_000;

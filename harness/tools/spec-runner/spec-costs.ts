@@ -7,11 +7,11 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {buildFolder} from '../host/folders.js';
-import {root} from '../host/register.js';
-import type {KitPath} from '../parts/declaration';
-import {writeSharedFile} from '../system/cache-file.js';
-import {isLong} from './spec-choice';
+import {buildFolder} from '../../host/folders.js';
+import {root} from '../../host/register.js';
+import type {KitPath} from '../../parts/declaration';
+import {writeSharedFile} from '../../system/cache-file.js';
+import {isLong} from '../../runner/spec-choice';
 
 export interface SpecCost {
   /** This is wall time, while other files ran too. */

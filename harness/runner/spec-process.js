@@ -1,4 +1,0 @@
-/** Starts tests-beside.ts; it only makes TypeScript run. */
-'use strict';
-require('../host/register.js');
-require('./spec-process.ts');
