@@ -1,5 +1,5 @@
 /**
- * The rules of docs/marking-sheet.md for files that lack values, and for copies of a sheet.
+ * The rules of docs/marking.md for copies of a sheet, and for files with emptied cells.
  *
  * It imports nothing of the kit. It says which values a cell may have after `course mark`, and
  * allows two only where several files have given that cell, or several copies share a path.

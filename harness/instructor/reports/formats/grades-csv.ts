@@ -32,7 +32,7 @@ export const gradesCsv: ReportMaker = {
   write: grades => new Map([['grades.csv', csvOf(grades)], [TOTALS_FILE, totalsCsv(grades)]]),
 };
 
-/** Scripts read columns by their position, so a new one goes to the very end of this table. */
+/** An update of the kit must move no column, so a new one goes to the very end of this table. */
 function columnsFor(grades: readonly Grade[]): readonly Column[] {
   const labs = labsOf(grades);
   const isAdjusted = grades.some(({adjustments}) => adjustments !== undefined);
