@@ -37,6 +37,8 @@ const NEXT_BY_WAY = /^(Next \w+ \[the short way\].*\n(?:.+\n)*)\nNext: (.*\n)/m;
 const NEXT_IS_LAB_1 = /^Next: \[.*\]\(\.\.\/1-log\/README\.md\)/m;
 /** The lab that examples of commands are about. */
 const EXAMPLE = 'election';
+/** These are that lab's other names. A course's own copy of the handout may also list a file. */
+const OTHER_NAMES = /`\d`(?:,| and) `\d-\w+`(?: and `\w+` \(a file\))?/;
 /** Of a table that has nothing to say. */
 const HEADER_ROWS = 2;
 const ABOUT_CHAPTERS = `
@@ -213,7 +215,6 @@ function withExamples(text: string, {labs}: Choice): string {
     .replace(/(flotilla hunt )commit\b/g, `$1${labs.findLast(isSearched)?.name ?? ''}`)
     .replace(/(flotilla play )election\b/g, `$1${playedIn(labs)?.name ?? ''}`);
   if (shown === undefined || labs.some(({name}) => name === EXAMPLE)) return section;
-  const file = shown.files[0]?.file.replace(/\.ts$/, '') ?? shown.name;
   const firstPart = shown.parts?.[0];
   const unit = firstPart === undefined ? shown.name : `${shown.number}${firstPart.letter}`;
   const withShownLab = (command: string): string => {
@@ -224,8 +225,7 @@ function withExamples(text: string, {labs}: Choice): string {
   return section
     .replaceAll(new RegExp(`${EXAMPLE}( --step \\d+)`, 'g'), `${unit}$1`)
     .replaceAll(TEST_COMMANDS, withShownLab)
-    .replace(/`\d`, `\d-\w+` and `\w+` \(a file\)/,
-      `\`${shown.number}\`, \`${folderOf(shown)}\` and \`${file}\` (a file)`);
+    .replace(OTHER_NAMES, `\`${shown.number}\` and \`${folderOf(shown)}\``);
 }
 
 /** The lab that a person plays with first: elections, if they are there. */
