@@ -46,7 +46,7 @@ function addCommands(program: Command): void {
     .option('--failfast', 'stop at the first failure')
     .option('--short', 'make testing.Short() true')
     .option('--timeout <time>', 'end a test after this much simulated time (default: 10m)')
-    // Only somebody with a seed from kit 0.4.0 needs this option. docs/commands.md describes it.
+    // Only somebody with a seed from kit 0.4.0 needs this option. CHANGELOG.md describes it.
     .addOption(program.createOption('--kit <version>', 'repeat the runs of that kit').hideHelp())
     .option('--jobs <count>', 'number of tests to run at once (default: one per core)')
     .option('-v, --verbose', 'print what go test -v prints')

@@ -6,6 +6,19 @@
 import type {Command} from 'commander';
 import {lazily, SUBJECT} from '../cli/command-words';
 
+const MUTANTS_CHECKS = `
+The exit code is 1 if a mutant passes all tests, or if its edit does not apply
+to the reference. With --grep, neither counts. These options have other checks:
+  --made      a mutant passes all tests, and is not listed with a reason
+  --steps     a mutant passes its own step's tests and is not listed with a
+              reason, or a direct test fails a correct variant
+  --points    a mutant that harms data keeps more than the safety cap allows,
+              or the figure for harmless mutants is clearly below its baseline
+  --slowest   a mutant takes over three times as long as the reference, or
+              writes over 20 MB
+  --wrapped   the figure is clearly below its baseline
+  --freedoms  a correct variant of the reference fails a test`;
+
 function addMutantsCommand(program: Command): void {
   program.command('mutants')
     .description('mutation testing: run each mutant against every scenario of its lab')
@@ -30,6 +43,7 @@ function addMutantsCommand(program: Command): void {
       'with --slowest: how many of the slowest to time in the grader (default: 1)')
     .option('--json <file>', 'save results here; --points and --slowest resume from them')
     .option('--fix-first', 'with --json: also note the function that "Fix first" names')
+    .addHelpText('after', MUTANTS_CHECKS)
     .action(lazily(() => require('./mutants') as typeof import('./mutants'), 'mutantsCommand'));
 }
 
