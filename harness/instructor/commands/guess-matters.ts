@@ -66,9 +66,9 @@ function findGivenTimeMatters(grades: ClassGrades): readonly Matter[] {
 function findLateInputMatters(grades: ClassGrades): readonly Matter[] {
   const items = findLateInputs(grades).map(({submission, lab}) =>
     ({shown: `${submission} (lab ${lab})`, submission, labs: [lab]}));
-  return listingMatter('These labs have the time of their own files, but ran on an earlier ' +
-    'lab\'s file that changed after the deadline (grade the earlier submission too, or give ' +
-    'this one a single time)', items,
+  return listingMatter('These labs were tested with an earlier lab\'s file that changed after ' +
+    'the deadline, but that change cost no late penalty (also grade the submission as it was ' +
+    'before the change, or give this one a single time for all labs)', items,
   ['submission may have late work for free', 'submissions may have late work for free']);
 }
 
@@ -89,14 +89,16 @@ function findSuppliedWorkMatters(grades: ClassGrades): readonly Matter[] {
     if (notRerunCount > 0) facts.push(`${countOf(notRerunCount, 'failed test')} not rerun`);
     if (changedCount > 0) facts.push(`${countOf(changedCount, 'different failure')} on stand-ins`);
     if (work.lackingCount > 0) {
-      facts.push(`${countOf(work.lackingCount, 'test')} may need an addition that stand-ins lack`);
+      facts.push(`${countOf(work.lackingCount, 'test')} may need an addition that stand-ins ` +
+        'lack, such as a field or a parameter');
     }
     facts.push(`checksum ${checksum}`);
     return {shown: `${submission} (${facts.join(', ')})`, submission, labs: [lab]};
   });
   return listingMatter('These labs have code in a broken earlier lab\'s file, so points won on ' +
-    'stand-ins may be unearned, and failures may not be the lab\'s fault (read the files, then ' +
-    'run course adjust with 0 or a correction, and put the checksum in the reason)', items,
+    'stand-ins may be unearned, and failures may not be the lab\'s fault (read the files in ' +
+    'hand-ins/CHECKSUM/, then run course adjust with 0 or a correction, and put the checksum in ' +
+    'the reason; without a course, give an override in the policy)', items,
   ['score may be too high or too low', 'scores may be too high or too low']);
 }
 

@@ -103,7 +103,10 @@ describe('a stand-in for a file in which a later part continues', () => {
 
   it('is listed for any part that needs a member which it cannot keep', async () => {
     await grade(LOG, {part: 'a', stoodIn: {...PASSED, verdict: 'failed', lacksMember: true}});
-    expect(listed()).to.include('(lab 7a, log.ts, 1 test may need an addition');
+    expect(listed()).to.include('(lab 7a, log.ts, 1 test may need an addition')
+      .and.include('such as a field or a parameter')
+      .and.include('read the files in hand-ins/CHECKSUM/')
+      .and.include('without a course, give an override');
     await adjust('0', `Checked ${checksum()}.`);
     expect(listed()).to.equal('');
   });
