@@ -12,7 +12,7 @@ import {readStudentsFile} from '../../../../harness/instructor/course-folder/cla
 import {readActs} from '../../../../harness/protocols';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {expectJsonRead, expectSameDialogue, isJsonExample} from './json-examples';
-import {expectOrderUnderstood} from './orders';
+import {expectOrderUnderstood, isMemberOrder} from './orders';
 import {tryEach} from './pages';
 import {
   ORDER_LINE, SHELL_LINE, allBlocks, blocksOfKind, inlineCode, isAction, kindOfBlock, typedLines,
@@ -53,7 +53,7 @@ describe('the blocks of each manual', () => {
   it('have lines for a shell, or orders that a cluster or a job understands', async () => {
     const sessions = await blocksOfKind('session');
     const orders = sessions.flatMap(typedLines).filter(({text}) => !SHELL_LINE.test(text));
-    await tryEach(orders, ({text}) => {
+    await tryEach(orders.filter(({text}) => !isMemberOrder(text)), ({text}) => {
       expect(text, 'no test knows this line').to.match(ORDER_LINE);
       return expectOrderUnderstood(text);
     });

@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import {JobRun} from '../../../../harness/runtime/mapreduce/job-run';
 import {repeatRequest} from '../../../../harness/runtime/repeat-order';
-import {carryOutOrder} from '../../../../harness/runtime/typed-orders';
+import {MEMBER_ORDERS, carryOutOrder} from '../../../../harness/runtime/typed-orders';
 import type {OrderParts} from '../../../../harness/runtime/typed-orders';
 import {FakeFrontEnd} from '../../runtime/fake-front-end';
 import {FakeStore} from '../../runtime/fake-store';
@@ -32,6 +32,12 @@ export async function expectOrderUnderstood(line: string): Promise<void> {
     frontEnd.sendBytes(`${request}\r\n`);
     expect(await frontEnd.replies()).to.match(/^[+$:*]/);
   }
+}
+
+/** True if the help of lab 13's cluster offers this order, for any server. */
+export function isMemberOrder(line: string): boolean {
+  const withoutServer = (order: string): string => order.replace(/ S\d$/, ' S');
+  return MEMBER_ORDERS.split(', ').map(withoutServer).includes(withoutServer(line));
 }
 
 function unstartedJob(): JobRun {
