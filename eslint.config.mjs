@@ -166,6 +166,11 @@ const BLOCKS = [
     ignores: [...SUBMISSIONS, 'tests/kit/waiting.ts'],
     rules: {'flotilla/no-race': 'error'},
   },
+  // Labs from number 20 on are a course's own.
+  {
+    files: ['tests/{warm-up,[0-9]-*,1[0-9]-*}/**', 'tests/hidden/{[0-9]-*,1[0-9]-*}/**'],
+    rules: {'flotilla/public-imports': 'error'},
+  },
   // The skeleton has imports and parameters that only a solution uses.
   {files: ['skeleton/**'], rules: {'@typescript-eslint/no-unused-vars': 'off'}},
   {files: ['**/*.spec.ts'], rules: {'flotilla/no-test-timeout': 'error'}},

@@ -1,8 +1,9 @@
 /**
- * Every path and every value that a release exported still works, or says what replaces it.
+ * Every promised path of a release still works with its values, or says what replaces it.
  *
+ * A file that was never public and is newer than version 0.7.0 may move or go without a trace.
  * An offered name, or a path that a manual named, must work.
- * Read next: docs/imports.md; former-exports.spec.ts, for the tables that make it so.
+ * Read next: promised-paths.ts; former-exports.spec.ts, for the tables that make it so.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
@@ -14,6 +15,9 @@ import {filesBelow} from './archive';
 import {isImportable, readExports, withoutEnding} from './exported-names';
 import type {KitExports} from './exported-names';
 import {RELEASES, unpacked} from './fixtures';
+import {
+  isWhollyPromised, keepPromisedPaths, LAST_WHOLLY_PROMISED, listTestImports,
+} from './promised-paths';
 
 const ADVICE = 'see "When code moves or goes" in tests/kit/compatibility/README.md';
 
@@ -25,17 +29,20 @@ const today = computedOnce(() => {
 for (const release of RELEASES) {
   describe(`the imports of ${release}`, () => {
     const kept = unpacked(release, 'exports');
+    const keepPromised = promiseFilter(release);
     const manual = unpacked(release, 'manual');
     let former: KitExports;
-    let formerPaths: readonly string[];
+    let allPaths: readonly string[];
     before(() => {
-      former = JSON.parse(fs.readFileSync(path.join(kept.folder, 'exports.json'), 'utf8'));
-      formerPaths = Object.keys(former.exportsByPath);
-      expect(formerPaths).to.have.length.above(400);
+      const all = readKeptExports(kept.folder);
+      allPaths = Object.keys(all.exportsByPath);
+      const promised = keepPromised(allPaths).map(place => [place, all.exportsByPath[place]!]);
+      former = {...all, exportsByPath: Object.fromEntries(promised)};
+      expect(promised).to.have.length.above(400);
     });
 
     it('find each file, or say what replaces it', () => {
-      const lost = formerPaths.filter(formerPath => locate(formerPath) === 'lost');
+      const lost = Object.keys(former.exportsByPath).filter(place => locate(place) === 'lost');
       expect(lost, ADVICE).to.deep.equal([]);
     });
 
@@ -58,12 +65,27 @@ for (const release of RELEASES) {
     });
 
     it('find each file that its manual named', () => {
-      const named = listNamedPaths(manual.folder, formerPaths);
+      const named = listNamedPaths(manual.folder, allPaths);
       expect(named).to.have.length.above(10);
       const gone = named.filter(formerPath => ['lost', 'removed'].includes(locate(formerPath)));
       expect(gone, ADVICE).to.deep.equal([]);
     });
   });
+}
+
+function readKeptExports(folder: string): KitExports {
+  return JSON.parse(fs.readFileSync(path.join(folder, 'exports.json'), 'utf8')) as KitExports;
+}
+
+/** Call it inside a group, because it may unpack archives for that group's tests. */
+function promiseFilter(release: string): (paths: readonly string[]) => readonly string[] {
+  if (isWhollyPromised(release)) return paths => paths;
+  const old = unpacked(LAST_WHOLLY_PROMISED, 'exports');
+  const tests = unpacked(release, 'tests');
+  return paths => {
+    const oldPaths = Object.keys(readKeptExports(old.folder).exportsByPath);
+    return keepPromisedPaths(paths, oldPaths, listTestImports(tests.folder));
+  };
 }
 
 /** A removal is announced, and a loss is not. */

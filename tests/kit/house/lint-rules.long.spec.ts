@@ -14,6 +14,7 @@ import {plugin} from './lint/plugin';
 
 const HEAD = '/** An example for the rules of the linter. */\n';
 const ONE_VOTE = 'harness/protocols/raft/checks/one-vote.ts';
+const INTERNAL = '../../harness/runner/turns';
 
 interface Examples {
   readonly refused: readonly string[];
@@ -43,6 +44,21 @@ const EXAMPLES: Readonly<Record<string, Examples>> = {
   'flotilla/max-function-lines': {
     refused: [`function f() {\n${calls(49)}}`, `it('a', () => {\n${calls(49)}})`],
     accepted: [`function f() {\n${calls(48)}}`, `describe('a', () => {\n${calls(49)}})`],
+  },
+  'flotilla/public-imports': {
+    file: 'tests/1-log/01-appending.spec.ts',
+    refused: [
+      `import {a} from '${INTERNAL}'`, `import type {A} from '${INTERNAL}'`, `import '${INTERNAL}'`,
+      `export {a} from '${INTERNAL}'`, `export * from '${INTERNAL}.ts'`, `require('${INTERNAL}')`,
+      `import a = require('${INTERNAL}')`, `type A = import('${INTERNAL}').A`,
+      `import('${INTERNAL}')`, `require.resolve('${INTERNAL}.js')`, 'require(name)',
+      'import \'flotilla/harness/runner/turns\'', 'import \'../kit/waiting\'',
+    ],
+    accepted: [
+      'import {a} from \'../../harness/scenario\'', 'import type {A} from \'#raft\'',
+      'require(\'../../harness/protocols/members\')', 'import \'./helper\'', 'import \'chai\'',
+      'import \'#solution/log\'', `f('${INTERNAL}')`,
+    ],
   },
   'flotilla/subject-first': {
     file: 'harness/new.ts',
@@ -185,6 +201,19 @@ describe('ESLint', () => {
     for (const file of [...guarded, ...free]) {
       expect(await brokenRules(`${HEAD}Date.now();`, file), file)
         .to.deep.equal(guarded.includes(file) ? ['flotilla/no-real-time'] : []);
+    }
+  });
+
+  it('keeps the tests of the kit\'s labs to public files, and no other tests', async () => {
+    const guarded = [
+      ...[...readOldFiles()].filter(file => /^tests\/\d/.test(file)).slice(0, 1),
+      'tests/warm-up/a.ts', 'tests/13-members/direct/a.ts', 'tests/hidden/12-own-raft/a.spec.ts',
+      'tests/1-log/variants/a.ts',
+    ];
+    const free = ['tests/20-new/a.ts', 'tests/hidden/100-new/a.ts', 'tests/kit/a.spec.ts'];
+    for (const file of [...guarded, ...free]) {
+      expect(await brokenRules(`${HEAD}import 'flotilla/harness/runner/turns';`, file), file)
+        .to.deep.equal(guarded.includes(file) ? ['flotilla/public-imports'] : []);
     }
   });
 

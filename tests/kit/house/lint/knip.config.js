@@ -8,7 +8,7 @@
 const fs = require('node:fs');
 const path = require('node:path');
 
-/** docs/imports.md calls these public, along with everything that the labs' tests import. */
+/** docs/imports.md calls these public, along with the files in public-files.txt. */
 const PUBLIC = [
   'harness/{scenario,world}/{index.ts,door.js}',
   'harness/{raft,guests/testing}/index.ts',

@@ -7,6 +7,7 @@ import {digestKitFiles} from '../../../../harness/parts/build';
 import {listKitFiles, toKitPath} from '../../../../harness/parts/kit-files';
 import {noDoubleCast, typedRequire} from './casts';
 import {fileHead, subjectFirst} from './comments';
+import {publicImports} from './public-files';
 import {noRace, noRealTime} from './real-time';
 import {refuseSelector} from './rule';
 import {serverWords} from './server-words';
@@ -44,6 +45,7 @@ export const plugin = {
     'no-test-timeout': refuseSelector(
       `CallExpression > ${memberNamed('timeout')}.callee`,
       'A test must not fail on a slow machine. All tests share the limit in .mocharc.json.'),
+    'public-imports': publicImports,
     'server-words': serverWords,
     'subject-first': subjectFirst,
     'typed-require': typedRequire,

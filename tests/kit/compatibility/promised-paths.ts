@@ -1,0 +1,56 @@
+/**
+ * Decides which paths of a release must go on working, or say what replaces them.
+ *
+ * Up to version 0.7.0 these are all of its paths. A path that is newer counts only if it is public.
+ * Read next: imports.long.spec.ts; README.md, "When code moves or goes".
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import type {KitPath} from '../../../harness/parts/declaration';
+import {namesImportedByText} from '../../../harness/parts/imports';
+import {isScript} from '../../../harness/parts/kit-files';
+import {findWrittenPath} from '../house/lint/public-files';
+import {filesBelow} from './archive';
+import {withoutEnding} from './exported-names';
+import {RELEASES} from './fixtures';
+
+/** This is version 0.7.0. */
+export const LAST_WHOLLY_PROMISED = '2de50f70';
+
+/** These are the labs, their tests' helpers, and the files behind the package's entry points. */
+const ALWAYS_PUBLIC = [
+  /^(labs|tests)\//,
+  /^harness\/(scenario|world)\/(index|door)$/,
+  /^harness\/(raft\/index|guests\/testing\/index|guests\/own-raft\/contract|cli\/flotilla)$/,
+];
+
+export interface TestImport {
+  readonly test: KitPath;
+  readonly specifier: string;
+}
+
+export function isWhollyPromised(release: string): boolean {
+  return RELEASES.indexOf(release) <= RELEASES.indexOf(LAST_WHOLLY_PROMISED);
+}
+
+/** @param folder has the unpacked tests of a release. */
+export function listTestImports(folder: string): readonly TestImport[] {
+  return filesBelow(folder).filter(isScript).flatMap(file =>
+    namesImportedByText(fs.readFileSync(path.join(folder, file), 'utf8'))
+      .map(({specifier}) => ({test: `tests/${file}`, specifier})));
+}
+
+/**
+ * Keeps the promised paths of a later release. All paths are without their endings.
+ * @param oldPaths are those of version 0.7.0.
+ */
+export function keepPromisedPaths(
+  paths: readonly string[], oldPaths: readonly string[], imports: readonly TestImport[],
+): readonly string[] {
+  const imported = imports
+    .flatMap(({test, specifier}) => findWrittenPath(specifier, test) ?? [])
+    .flatMap(place => [withoutEnding(place), `${place}/index`]);
+  const promised = new Set([...oldPaths, ...imported]);
+  return paths.filter(place =>
+    promised.has(place) || ALWAYS_PUBLIC.some(pattern => pattern.test(place)));
+}
