@@ -36,9 +36,10 @@ interface Links {
 
 type NamedFiles = Pick<Links, 'uses' | 'scans'>;
 
-/** These two load files that they find by their places. */
+/** These load files that they find by their places. */
 export const COMMAND_LOADER = 'harness/cli/commands.ts';
 export const LAB_LOADER = 'harness/scenario/labs.ts';
+const FIGURE_LOADER = 'harness/tools/figures/all-figures.ts';
 
 /** Helpers take paths from these folders. */
 const USUAL_BASES = ['harness', 'harness/guests', 'docs', 'docs/examples'];
@@ -155,6 +156,7 @@ export class FileLinks {
 
   private foundByPlace(file: KitPath): readonly KitPath[] {
     if (file === COMMAND_LOADER) return [...this.tree.files].filter(isDeclaration);
+    if (file === FIGURE_LOADER) return this.tree.list('harness/tools/figures/pages');
     const labs = file === LAB_LOADER
       ? [warmUp, ...allLabs().filter(lab => !this.electives.includes(lab))]
       : this.electives.filter(lab => isSpecOf(lab, file));

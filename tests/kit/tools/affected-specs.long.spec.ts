@@ -32,6 +32,7 @@ const LINKS = [
   ['a folder of pages', 'docs/policy.md', 'compatibility/manual/blocks.long'],
   ['a folder of sources', 'harness/tools/soak.ts', 'house/read-next'],
   ['a folder of tables', 'tests/kit/mutants/9-paxos/acceptor.ts', 'mutants/mutants.long'],
+  ['a folder of figures', 'harness/tools/figures/pages/1-log.ts', 'chapters/figures.long'],
   ['a fixture', 'tests/kit/go-labs/solution/raft.go', 'go-labs/go-labs.long'],
   ['another language', 'harness/go-labs/go/main.go', 'compatibility/go-seeds.long'],
   ['an elective', 'reference/paxos/paxos.ts', 'protocols/paxos-schedules.long'],
