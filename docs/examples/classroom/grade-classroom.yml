@@ -70,7 +70,7 @@ jobs:
       fail-fast: false
       max-parallel: 10
       matrix:
-        # At most 256: for more, split the prefix, or grade the class with shards.
+        # At most 256: for more, split the prefix, or grade the class with --shard.
         repository: ${{ fromJSON(needs.find.outputs.repositories) }}
     steps:
       - name: Take the kit
