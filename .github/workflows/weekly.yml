@@ -1,6 +1,6 @@
 # Runs every test once a week: the labs and the versions of Node.js by .ci/run, and the kit's own
 # tests with FULL_SIZE=1. Both come in pieces, which run side by side. A job may take six hours.
-# The two runs of mutants compare figures with their baselines (docs/figures.md).
+# The two runs of mutants compare figures with their baselines in tests/kit/mutants/baselines/.
 name: Weekly
 
 on:
