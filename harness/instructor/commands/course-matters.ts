@@ -23,7 +23,9 @@ import {notesOnLost} from '../people/who-is-who';
 import {FINDINGS, Findings} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
 import {notesOnLostFailures} from '../reports/lost-failures';
-import {joinedMatter, listingMatter, matterTexts, summarizeItems} from '../reports/matters';
+import {
+  joinedMatter, listingMatter, matterTexts, summarizeItems, withRemedy,
+} from '../reports/matters';
 import type {CountedWords, MatterItem} from '../reports/matters';
 import {findPairMatters, listStandingPairs} from '../reports/similar-pairs';
 import {countOf} from '../../report/markup';
@@ -53,11 +55,14 @@ export function courseMatters(course: CourseFolder, grades: ClassGrades): readon
     ...findOutdatedMatters(course, grades), ...findUngradedLabs(course, grades),
     ...findTimeMatters(grades), ...findOutranked(grades),
     ...joinedMatter(notesOnOffsets(course.policy), 'due dates'),
-    ...joinedMatter(course.classList().notes, 'students.csv'), ...findIgnoredSectionColumns(course),
+    ...withRemedy(joinedMatter(course.classList().notes, 'students.csv'),
+      'Correct students.csv, and run: course report'),
+    ...findIgnoredSectionColumns(course),
     ...findClassMatters(grades), ...findPointMatters(grades), ...findGuessMatters(grades),
     ...findPairMatters(listStandingPairs(findings, grades)),
-    ...listingMatter('Held back', held.map(({submission}) => ({submission})),
+    ...withRemedy(listingMatter('Held back', held.map(({submission}) => ({submission})),
       ['grade is held back', 'grades are held back']),
+    'To release a grade, remove its "held" from course.json, and run: course report'),
     ...listingMatter(`Damaged in ${FINDINGS}/, or from a newer kit (restore or delete them)`,
       findings.damaged.map(shown => ({shown})),
       ['finding cannot be read', 'findings cannot be read']),
@@ -103,15 +108,17 @@ function findReleaseMatters({folder, studentKitFolder, policy}: CourseFolder): r
     };
     return [
       ...changes.length === 0 ? [] : [unreleased],
-      ...listingMatter('In no release, because no page links to them',
+      ...withRemedy(listingMatter('In no release, because no page links to them',
         unused.map(file => ({shown: `${PAGES_FOLDER}/${file}`})),
         [`file in ${PAGES_FOLDER}/ is not used`, `files in ${PAGES_FOLDER}/ are not used`]),
+      'Link to them from a page, or remove them'),
     ];
   } catch (error) {
     // A missing git has this name too, but another class.
     if (!(error instanceof Error) || error.name !== 'WrongUse') throw error;
     const text = `No release can be made: ${error.message}`;
-    return [{text, headline: '1 fault stops the next release'}];
+    const remedy = 'Correct or remove that file';
+    return [{text, remedy, headline: '1 fault stops the next release'}];
   }
 }
 
@@ -138,8 +145,9 @@ function findUngradedLabs({policy}: CourseFolder, grades: ClassGrades): readonly
   });
   // Such a lab has no class page yet, so all other pages show it.
   const items = overdue.map(({number}) => ({shown: `lab ${number}`}));
-  return listingMatter('Due, and not graded yet', items,
-    ['lab is due and not graded', 'labs are due and not graded']);
+  return withRemedy(listingMatter('Due, and not graded yet', items,
+    ['lab is due and not graded', 'labs are due and not graded']),
+  'Download the submissions, and run: course grade LAB DOWNLOAD');
 }
 
 function findPointMatters(classGrades: ClassGrades): readonly Matter[] {
@@ -157,7 +165,8 @@ function findPointMatters(classGrades: ClassGrades): readonly Matter[] {
       ['submission is late by the times of files', 'submissions are late by the times of files']),
     ...summarized(notesOnDoubts(grades), toItems(namesakes),
       ['name may be of several students', 'names may be of several students']),
-    ...joinedMatter(notesOnExtras(classGrades), 'the points of exams and hunts'),
+    ...withRemedy(joinedMatter(notesOnExtras(classGrades), 'the points of exams and hunts'),
+      'Correct or complete that list, and run: course report'),
     ...summarized(notesOnLostFailures({...classGrades, grades: textless}), toItems(textless),
       ['page lacks the texts of its failures', 'pages lack the texts of their failures']),
   ];

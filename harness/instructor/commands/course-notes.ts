@@ -19,13 +19,15 @@ import {findUnknownTimes} from '../points/unknown-times';
 import type {UnknownTime} from '../points/unknown-times';
 import {naming, notesOnStudents} from '../people/who-is-who';
 import type {Matter} from '../reports/formats/report-maker';
-import {joinedMatter, listingMatter, matterTexts, summarizeItems} from '../reports/matters';
+import {
+  joinedMatter, listingMatter, matterTexts, summarizeItems, withRemedy,
+} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {hasDoubledAdjustment} from '../marking/outdated-marks';
 import {findLab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 
-const IF_WRONG = 'if one is wrong, grade again with --roster';
+const IF_WRONG = 'to confirm or correct them, grade again with --roster';
 const BY_NAME = `Matched by name alone (${IF_WRONG})`;
 const CARRIED_OVER = `The same students as under these names in another lab (${IF_WRONG})`;
 const RESTORED_IDS =
@@ -55,8 +57,10 @@ function notesOnEndings({people}: ClassGrades, names?: ReadonlySet<string>): rea
 export function findClassMatters(grades: ClassGrades): readonly Matter[] {
   return [
     ...findListMatters(grades), ...findUnsureMatches(grades), ...findRestoredIds(grades),
-    ...joinedMatter(notesOnPolicyNames(grades, {onlyDoubts: true}),
+    ...withRemedy(joinedMatter(notesOnPolicyNames(grades, {onlyDoubts: true}),
       'students or sections in course.json'),
+    'Correct or remove these entries in course.json. If an entry is meant for a whole group, ' +
+      'move it to the group\'s name'),
   ];
 }
 
@@ -74,13 +78,14 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
     ['student is not in students.csv', 'students are not in students.csv']);
   const ofEmptyList = {
     text: 'students.csv lists nobody, so the class is whoever has handed in',
+    remedy: 'Save your class list as students.csv',
     headline: 'students.csv lists 0 students',
   };
   return [
     ...listed.size === 0 ? [ofEmptyList] : strangers.map(matter =>
       ({...matter, text: `${matter.text}. Add them there, or name their students with --roster`})),
-    ...listingMatter('Taken off students.csv, and so in no report (if they have left, add ' +
-      '"ID": {} to the students in course.json)',
+    ...listingMatter('Taken off students.csv, and so in no report (put them back, or if they ' +
+      'have left, add "ID": {} to the students in course.json)',
     listItems(person => removed.has(person) && !isKnownToHaveLeft(person, grades)),
     ['student was taken off students.csv', 'students were taken off students.csv']),
   ];
@@ -108,8 +113,9 @@ export function describeHandIn(
 
 function findRestoredIds({people}: ClassGrades): readonly Matter[] {
   const items = people.restoredIds.map(({listed, id}) => ({shown: `${id} (now ${listed})`}));
-  return listingMatter(RESTORED_IDS, items,
-    ['id was changed by a spreadsheet', 'ids were changed by a spreadsheet']);
+  return withRemedy(listingMatter(RESTORED_IDS, items,
+    ['id was changed by a spreadsheet', 'ids were changed by a spreadsheet']),
+  'Write the earlier ids into students.csv again, or export the list again');
 }
 
 function notesOnPolicyNames(grades: ClassGrades, options = {onlyDoubts: false}): readonly string[] {
@@ -180,7 +186,7 @@ export function findDoubledBonus(grades: ClassGrades): readonly Matter[] {
   return notesOnDoubledBonus(grades).map(text => {
     const gist = summarizeItems(listExcess(withDoubledOnly(grades)),
       ['bonus was entered twice', 'bonuses were entered twice']);
-    return {text, ...gist};
+    return {text, ...gist, remedy: 'Undo one of the two, or keep both with course open'};
   });
 }
 
@@ -202,8 +208,8 @@ export function findOverriddenAdjustments({grades}: ClassGrades): readonly Matte
     const code = hidden.length === 0 ? undefined : doubtCode(grade, ['override', hidden.sort()]);
     return code === undefined ? [] : {shown: `${submission} [${code}]`, submission};
   });
-  return listingMatter('An override in course.json keeps the total, despite points by hand (if ' +
-    `that is right, run ${HOW_TO_CONFIRM})`, items,
+  return listingMatter('An override in course.json keeps the total, despite points by hand ' +
+    `(remove one of the two, or if that is right, run ${HOW_TO_CONFIRM})`, items,
   ['override hides points by hand', 'overrides hide points by hand']);
 }
 

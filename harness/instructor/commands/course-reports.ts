@@ -85,7 +85,8 @@ function findGradebookMatters(
   } catch (error) {
     if (!(error instanceof WrongUse)) throw error;
     const text = `No report can be written: ${error.message}`;
-    return [{text, headline: '1 fault stops the reports'}];
+    const remedy = 'Correct that, and run: course report';
+    return [{text, remedy, headline: '1 fault stops the reports'}];
   }
 }
 

@@ -14,7 +14,7 @@ import {momentInWords} from '../points/lateness';
 import {findMarkedLabs} from '../points/marked-by-hand';
 import {worthOf} from '../points/policy';
 import type {Matter} from '../reports/formats/report-maker';
-import {flagCode, flagsOf, flagTitle} from '../reports/html/flags';
+import {FLAG_REMEDIES, flagCode, flagsOf, flagTitle} from '../reports/html/flags';
 import {countLabStates, countStudents, LAB_STATES} from '../reports/lab-states';
 import type {ClassGrades} from '../points/class-grades';
 import {journalFile} from '../journal/journal';
@@ -127,9 +127,10 @@ function needsALook(
   ];
 }
 
-function describeMatter({text, code}: Matter): string {
-  if (code === undefined) return text;
-  return `${text} [to accept that, run for any student: ${HOW_TO_CONFIRM.replace('CODE', code)}]`;
+function describeMatter({text, remedy, code}: Matter): string {
+  const line = remedy === undefined ? text : `${text.replace(/\.$/, '')}. ${remedy}`;
+  if (code === undefined) return line;
+  return `${line} [to accept that, run for any student: ${HOW_TO_CONFIRM.replace('CODE', code)}]`;
 }
 
 /** One line for each kind of flag. The class page has each submission's reason. */
@@ -143,11 +144,12 @@ function notesOnFlags(grades: ClassGrades): readonly string[] {
       return code === undefined ? [] : `${flag.grade.submission} [${code}]`;
     });
     const advice =
-      codes.length === 0 ? '' : `. To accept that, run ${HOW_TO_CONFIRM}: ${nameList(codes)}`;
+      codes.length === 0 ? '' : `. If nothing is wrong, run ${HOW_TO_CONFIRM}: ${nameList(codes)}`;
     const first = own[0]!;
     const whose = own.every(({text}) => text === first.text) ? '' : `${first.grade.submission}: `;
     const reason = whose + cut(first.text, FLAG_WIDTH);
-    return `${counted(own.length, 'submission')}, ${word}: ${names} (${reason})${advice}`;
+    const problem = `${counted(own.length, 'submission')}, ${word}: ${names} (${reason})`;
+    return `${problem}. ${FLAG_REMEDIES[first.kind]}${advice}`;
   });
 }
 

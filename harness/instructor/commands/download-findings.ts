@@ -27,7 +27,7 @@ import {HOW_TO_CONFIRM, doubtCode} from '../points/confirmations';
 import {Findings} from '../reports/findings';
 import type {StoredFinding} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
-import {joinedMatter, listingMatter} from '../reports/matters';
+import {joinedMatter, listingMatter, withRemedy} from '../reports/matters';
 import type {Setup} from './grade-setup';
 
 export type GradingAct = Extract<ActLine, {type: 'grade'}>;
@@ -133,7 +133,8 @@ export function findDownloadMatters(findings: Findings, grades: ClassGrades): re
         `otherwise see: course undo): ${doubts.join(' ')}`,
       headline: `${countOf(doubts.length, 'doubt')} about ${download}`,
     }];
-    const warned = joinedMatter(warnings, download)
+    const warned = withRemedy(joinedMatter(warnings, download),
+      'Correct the download or its roster and grade it again, or grade a newer download')
       .map(matter => ({...matter, text: `In ${source}: ${matter.text}`}));
     return [...overruled, ...warned, ...findLeftBehind(act, finding, grades)]
       .map(matter => ({...matter, labs}));

@@ -86,8 +86,8 @@ export function undoIn(results: Results, asked: number | undefined): void {
       const undone = history.findLast(({act}) => undo.type === 'undo' && act.id === undo.undoes)!;
       const {number} = history.findLast(({act}) => act.id === undo.id)!;
       notesOnUndo(results.grades(), undo).forEach(print);
-      print(`To take this back, give the number ${number} to undo.`);
       finish(`Undid change ${undone.number} (${actInWords(undone.act, history)}).`);
+      print(`If that was a mistake, repeat this command as "undo ${number}".`);
     },
   });
 }

@@ -47,6 +47,10 @@ export function joinedMatter(notes: readonly string[], subject: string): readonl
   return [{text: sentences.join(' '), headline}];
 }
 
+export function withRemedy(matters: readonly Matter[], remedy: string): readonly Matter[] {
+  return matters.map(matter => ({...matter, remedy}));
+}
+
 export function matterTexts(matters: readonly Matter[]): readonly string[] {
   return matters.map(({text}) => text);
 }

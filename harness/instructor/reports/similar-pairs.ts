@@ -105,7 +105,8 @@ export function findPairMatters(pairs: readonly StandingPair[]): readonly Matter
     const text = `${headline} in ${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}, which ` +
       `is a lead and no proof (see report/${SIMILAR_PAGE}): ` +
       nameList(submissions.map(names => names.join(' and ')));
-    return {text, headline, labs, submissions, page: SIMILAR_PAGE};
+    const remedy = 'Read the code. To dismiss a harmless pair, delete the file that the page names';
+    return {text, remedy, headline, labs, submissions, page: SIMILAR_PAGE};
   });
 }
 

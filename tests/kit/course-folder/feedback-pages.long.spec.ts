@@ -4,6 +4,7 @@ import {unzipSync} from 'fflate';
 import fs from 'node:fs';
 import sinon from 'sinon';
 import {reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {commitAll, git} from './course-clones';
 import {printedBy, tickOnEachLook, TrialCourse} from './trial-course';
@@ -48,6 +49,19 @@ describe('feedback.zip of a course', () => {
     await trial.grade(1, 'mail/s101', {at: '2021-01-02 10:00'});
     expect(pages()).to.have.all.keys(ADA, BEN);
     expect(pageOf(BEN)).to.match(/\b9 of 10\b/);
+  });
+
+  it('gets a missing page back from a download that has the student, as status says', async () => {
+    const status = (): string => statusLines(trial.open()).join('\n');
+    trial.write(`again/${ADA}`, '// 7');
+    trial.write('again/raocy_4102_73_log.ts', '// 5');
+    await trial.grade(1, 'again');
+    expect(pages()).not.to.have.property(BEN);
+    expect(status()).to.match(/no page .*moogben.* or grade a download that includes them/);
+    trial.write(`again/${BEN}`, '// 4');
+    await trial.grade(1, 'again');
+    expect(pageOf(BEN)).to.match(/\b4 of 10\b/);
+    expect(status()).not.to.include('no page');
   });
 
   it('answers only the newest download, until that is undone', async () => {

@@ -405,7 +405,7 @@ describe('an input with two readings', () => {
     trial.edit({quiz: {points: 8}});
     expect(status()).to.include('s100 and ada@school.example are one student')
       .and.include('the line of cleo@school.example also names s101')
-      .and.match(/two cells\): s103$/m)
+      .and.match(/two cells\): s103\. Correct or complete that list/)
       .and.not.include('eve@');
   });
 

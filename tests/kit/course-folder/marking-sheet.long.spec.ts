@@ -134,7 +134,7 @@ describe('a marking sheet', () => {
       expect(await sheet.set('s101', {comment: 'Good.'}).give())
         .to.include('Comments recorded for: Ben Moog (s101)');
       const undone = await printedBy(() => undoInCourse(trial.open()));
-      const number = Number(/give the number (\d+) to undo/.exec(undone)![1]);
+      const number = Number(/^Undid change .*\nIf that .* as "undo (\d+)"/m.exec(undone)![1]);
       await printedBy(() => undoInCourse(trial.open(), number));
       expect(commentsOf('s101')).to.deep.equal(['Good.']);
     });

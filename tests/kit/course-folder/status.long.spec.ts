@@ -198,6 +198,15 @@ describe('the status of a course', () => {
     });
   }
 
+  it('says what to do after a matter, and after a flag', async () => {
+    trial.reports = ['html'];
+    await grade('2', 'lab1', grader({sandbox: {tier: 4, name: 'none', isSecure: false}}));
+    const remedy = 'Download the submissions, and run: course grade LAB DOWNLOAD';
+    expect(status()).to.include(`not graded yet: lab 1. ${remedy}`)
+      .and.match(/weak sandbox: .*\)\. Repeat its course grade with --force/);
+    expect(classPage()).to.include(remedy);
+  });
+
   it('loads neither the compiler nor the player', async () => {
     await grade('1', 'lab1');
     const counting = path.join(__dirname, '../cli/counting.js');

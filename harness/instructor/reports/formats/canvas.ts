@@ -40,6 +40,15 @@ const TEST_STUDENT = /^(?:Student, Test|Test Student)$/;
 /** Canvas takes a column with these words for one of its own totals. */
 const TITLE_OF_TOTAL = /(?:Current|Final) (?:Score|Points|Grade)|Override (?:Score|Grade|Status)/;
 
+const UNCOUNTED_COLUMN: MatterGist = {
+  headline: '1 column in Canvas gets no points',
+  remedy: 'Add those points to course.json, or take the column out of gradebook.columns',
+};
+const NOT_ASSIGNED = {
+  words: ['student is not assigned in Canvas', 'students are not assigned in Canvas'],
+  remedy: 'Assign it to them in Canvas, and export the gradebook again',
+} as const;
+
 export const canvas: ReportMaker = {
   name: 'canvas',
   write: (grades, context) => (context.canvas === undefined
@@ -71,7 +80,7 @@ function filledIn(
     const position = columnNamed(table, column);
     const why = whyUncounted(grades, column);
     if (why !== undefined) {
-      tell(`canvas.csv: ${why}`, {headline: '1 column in Canvas gets no points'});
+      tell(`canvas.csv: ${why}`, UNCOUNTED_COLUMN);
       continue;
     }
     warnOfIgnoredTitle(upload, {...column, title: table.header[position]!});
@@ -88,7 +97,7 @@ function filledIn(
       else unassigned.push({...cell, shown: student.shown, ...labsOfPart(column)});
     }
     upload.raise(`Canvas would skip the points, because "${column.title}" is not assigned to`,
-      unassigned, ['student is not assigned in Canvas', 'students are not assigned in Canvas']);
+      unassigned, NOT_ASSIGNED);
     if (isTotal(column)) {
       tellExcused(matched, 'canvas.csv', tell);
       tellDoubts([...matched.grades.values()], 'canvas.csv', tell);
@@ -129,7 +138,8 @@ function gistOfScale(
   const isPartial = isTotal(column) && allLabs().some(lab =>
     worthOf(policy, lab) > 0 && mostOf(grades, {lab: lab.number}) === 0);
   if (isPartial) return undefined;
-  return {headline: '1 column has another maximum in Canvas', ...labsOfPart(column)};
+  const remedy = 'Correct the maximum in Canvas, and export the gradebook again';
+  return {headline: '1 column has another maximum in Canvas', remedy, ...labsOfPart(column)};
 }
 
 /** Canvas places a row by its ids, so they go back without the changes of a spreadsheet. */

@@ -20,7 +20,7 @@ import {
 } from '../shared-feedback';
 import {groupText, groupsOf} from './groups';
 import {listed} from './match-students';
-import type {GroupUpload, ReportContext} from './report-maker';
+import type {GroupUpload, MatterGist, ReportContext} from './report-maker';
 import {makerInTurn, wholeOf} from './report-maker';
 import {summarizeSharedPart, summaryOf} from './summary';
 import {ZipDirectory, zipEntry, zipOfOneFile} from './zip-parts';
@@ -142,7 +142,7 @@ export function chooseAnswered(
     listMembers(uploads.filter(({files}) => files.some(name => pattern.test(name))));
   const [ofCanvas, unnumbered, withHeld] = [named(CANVAS), named(UNNUMBERED), listMembers(held)];
   const tell = (why: string, some: readonly Grade[]): void =>
-    tellMatter(context, why, some, NO_PAGE);
+    tellMatter(context, why, some, {words: NO_PAGE});
   tell('no page for these, because a partner\'s grade is held back. Send them their page in ' +
     'feedback/', without.filter(grade => withHeld.has(grade)));
   const unexplained = without.filter(grade => !withHeld.has(grade));
@@ -165,20 +165,21 @@ function listMembers(uploads: readonly Upload[]): ReadonlySet<Grade> {
 }
 
 function tellMatter(
-  context: ReportContext, why: string, grades: readonly Grade[], words: CountedWords,
-  facts: readonly unknown[] = [],
+  context: ReportContext, why: string, grades: readonly Grade[],
+  {words, ...rest}: MatterGist & {readonly words: CountedWords},
 ): void {
   if (grades.length === 0) return;
   const gist = summarizeItems(grades.map(({submission}) => ({submission})), words);
   const names = listed(grades.map(({submission}) => submission));
-  context.tell(`feedback.zip: ${why}: ${names}`, {...gist, facts});
+  context.tell(`feedback.zip: ${why}: ${names}`, {...gist, ...rest});
 }
 
 function tellMissing(grades: readonly Grade[], context: ReportContext): void {
   const hasLatestLab = ({labs}: Grade): boolean =>
     labs.some(({lab}) => context.latestLabs?.includes(lab) !== false);
   const why = 'no page for these, because nothing of theirs is in this download';
-  tellMatter(context, why, grades.filter(hasLatestLab), NO_PAGE);
+  const remedy = 'Send them their page in feedback/, or grade a download that includes them';
+  tellMatter(context, why, grades.filter(hasLatestLab), {words: NO_PAGE, remedy});
   // A student who missed the lab has no page of it to wait for.
   const missing = grades.filter(grade => !hasLatestLab(grade)).map(({submission}) => submission);
   if (missing.length > 0) context.tell(`feedback.zip: ${why}: ${listed(missing)}`);
@@ -194,7 +195,8 @@ function tellPersonalParts(answers: readonly PlannedAnswer[], context: ReportCon
     .filter(member => !withOwnFile.has(member));
   const why = 'a group\'s file has only what its members share. These have a personal part too, ' +
     'so send them their page in feedback/';
-  tellMatter(context, why, [...new Set(members)], ONLY_SHARED, members.map(describeResults));
+  tellMatter(context, why, [...new Set(members)],
+    {words: ONLY_SHARED, facts: members.map(describeResults)});
 }
 
 /**

@@ -223,8 +223,9 @@ export function tellUnmatched(
     const items = unmatched.map(shown => ({shown, submission: shown.replace(/ \([^()]*\)$/, '')}));
     const gist = summarizeItems(items,
       [`submission has no row in ${where}`, `submissions have no row in ${where}`]);
+    const remedy = 'Correct the class list or the platform\'s list, and export that again';
     tell(`${where}: no row, or more than one, for ${counted(unmatched.length, 'submission')}: ` +
-      listed(unmatched), gist);
+      listed(unmatched), {...gist, remedy});
   }
   if (doubtful.length > 0) {
     const gist = summarizeItems(doubtful,

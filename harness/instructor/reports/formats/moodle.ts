@@ -34,6 +34,11 @@ const IDENTITY_TITLES = [
   'Last modified (grade)',
 ];
 
+const WITH_NEW_WORKSHEET = 'and repeat course grade with a new worksheet';
+const LOCKED = {
+  words: ['grade is locked in Moodle', 'grades are locked in Moodle'],
+  remedy: `Unlock these grades in Moodle, ${WITH_NEW_WORKSHEET}`,
+} as const;
 const ABOVE_MAXIMUM =
   ['grade is above Moodle\'s maximum', 'grades are above Moodle\'s maximum'] as const;
 
@@ -64,12 +69,13 @@ function importFile(grades: readonly Grade[], {tell, warn = tell}: ReportContext
   const graded = grades.filter(grade => gradebookPoints(grade) !== undefined);
   tellHeld(grades, 'moodle.csv', tell);
   const unknown = graded.filter(grade => !membersOf(grade).every(isKnown));
+  const remedy = 'Give the e-mails in the class list or in a roster (--roster)';
   if (unknown.length > 0) {
+    const gist = summarizeItems(unknown.map(({submission}) => ({submission})),
+      ['submission is missing from moodle.csv', 'submissions are missing from moodle.csv']);
     tell(`moodle.csv: ${counted(unknown.length, 'submission')} left out, because no email and no ` +
       'ID number is known: ' +
-      listed(unknown.map(({submission}) => submission)), summarizeItems(
-      unknown.map(({submission}) => ({submission})),
-      ['submission is missing from moodle.csv', 'submissions are missing from moodle.csv']));
+      listed(unknown.map(({submission}) => submission)), {...gist, remedy});
   }
   const labs = labsOf(graded);
   const isLost = ({student}: Row, lab: number): boolean => unknown.some(grade =>
@@ -83,7 +89,7 @@ function importFile(grades: readonly Grade[], {tell, warn = tell}: ReportContext
     const gist = summarizeItems(lost!.map(({grade: {submission}}) => ({submission})),
       ['student is missing from moodle.csv', 'students are missing from moodle.csv']);
     tell('moodle.csv: left out, because submissions of which no email and no ID number is known ' +
-      `may be theirs: ${listed(lost!.map(({grade}) => grade.submission))}`, gist);
+      `may be theirs: ${listed(lost!.map(({grade}) => grade.submission))}`, {...gist, remedy});
   }
   return importTable(sure!, graded, (line, gist) => warn(`moodle.csv: ${line}`, gist));
 }
@@ -175,10 +181,11 @@ function filledIn(
     }
     if (shown !== '' && numberInCell(shown) !== pointsMost) otherScale.add(shown);
   }
-  upload.raise('Moodle lets nobody change the grade of', locked,
-    ['grade is locked in Moodle', 'grades are locked in Moodle']);
-  upload.raise('Moodle skips points above its maximum, so these get no grade', skipped,
-    ABOVE_MAXIMUM);
+  upload.raise('Moodle lets nobody change the grade of', locked, LOCKED);
+  upload.raise('Moodle skips points above its maximum, so these get no grade', skipped, {
+    words: ABOVE_MAXIMUM,
+    remedy: `Lower the points or raise the maximum in Moodle, ${WITH_NEW_WORKSHEET}`,
+  });
   warnOfScale(upload, {part, pointsMost, otherScale, hasScale: table.columnOf('Scale') >= 0});
   if (isTotal(part)) {
     tellExcused(matched, 'moodle-worksheet.csv', tell);
@@ -198,7 +205,8 @@ interface Scale {
 }
 
 function warnOfScale(upload: Upload, {part, pointsMost, otherScale, hasScale}: Scale): void {
-  const gist = {headline: '1 assignment has another scale in Moodle', ...labsOfPart(part)};
+  const remedy = `Set the assignment to ${pointsMost} points in Moodle, ${WITH_NEW_WORKSHEET}`;
+  const gist = {headline: '1 assignment has another scale in Moodle', remedy, ...labsOfPart(part)};
   if (hasScale) upload.warn('Moodle skips all points, because it uses a scale', gist);
   for (const shown of otherScale) {
     upload.warn(`the maximum grade in Moodle is ${shown}, but the points are out of ${pointsMost}`,

@@ -77,8 +77,10 @@ export interface GivenMarks {
 
 /** Something that staff should settle before they upload. */
 export interface Matter {
-  /** The whole matter with its remedy, as `course status` prints it. */
+  /** The matter as every command prints it. Codes of confirmation may depend on its words. */
   readonly text: string;
+  /** A sentence on what to do, unless the text says that. It follows the text in lists. */
+  readonly remedy?: string;
   /** The same in a few words, for the class page: '12 students have no mark for Code review'. */
   readonly headline?: string;
   /** The labs that it concerns. The default is all. */

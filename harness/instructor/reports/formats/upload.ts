@@ -26,6 +26,11 @@ export function labsOfPart({lab}: GradePart): Pick<MatterGist, 'labs'> {
   return lab === undefined ? {} : {labs: [lab]};
 }
 
+interface Raised {
+  readonly words: CountedWords;
+  readonly remedy: string;
+}
+
 interface FilledCell {
   readonly column: number;
   readonly part: GradePart;
@@ -67,10 +72,10 @@ export class Upload {
   }
 
   /** Warns of something that staff should settle. */
-  raise(what: string, items: readonly MatterItem[], words: CountedWords): void {
+  raise(what: string, items: readonly MatterItem[], {words, remedy}: Raised): void {
     if (items.length === 0) return;
     const names = items.map(({shown, submission = ''}) => shown ?? submission);
-    this.warn(`${what}: ${listed(names)}`, summarizeItems(items, words));
+    this.warn(`${what}: ${listed(names)}`, {...summarizeItems(items, words), remedy});
   }
 
   /** @param titles of the columns that the platform needs in order to place a row. */
@@ -79,8 +84,11 @@ export class Upload {
     const parts = [...partsByColumn];
     this.warnOf('fills in', parts.map(([column, part]) => `"${table.header[column]}" (${part})`));
     this.raise('replaces marks that somebody else may have set. To keep one, adjust the points ' +
-      'before you upload', this.replaced,
-    ['mark in the gradebook would be replaced', 'marks in the gradebook would be replaced']);
+      'before you upload', this.replaced, {
+      words: ['mark in the gradebook would be replaced',
+        'marks in the gradebook would be replaced'],
+      remedy: 'Otherwise upload, and export the gradebook again',
+    });
     this.warnOf('has no points for these, and repeats the export in their cells. If ' +
       'somebody has marked them since, get those marks before you upload',
     [...filled].flatMap(([{shown}, columns]) => parts

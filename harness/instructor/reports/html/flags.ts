@@ -35,6 +35,19 @@ export const FLAG_WORDS: Readonly<Record<FlagKind, Readonly<Record<'mark' | 'wor
   sandbox: {mark: '⚠', word: 'weak sandbox'},
 };
 
+/** `course status` prints these after the flags of each kind. */
+export const FLAG_REMEDIES: Readonly<Record<FlagKind, string>> = {
+  refused: 'Grade a repaired submission. If no other submission counts in that lab, you can also ' +
+    'give this one points or a comment with course open',
+  compile: 'Give each submission points or a comment with course open, or grade a repaired one',
+  files: 'Check the student\'s page, and grade a repaired submission if the wrong file counted',
+  waiting: 'Repeat its course grade on a machine with sandbox tier 1 or 2',
+  grader: 'Repeat its course grade, and report a bug in the kit if the error returns',
+  unconfirmed: 'Read the code, and correct the points with course adjust if they are wrong',
+  pasted: 'Read those lines, and correct the points with course adjust if they are unearned',
+  sandbox: 'Repeat its course grade with --force and --require-sandbox',
+};
+
 /** Only the student could remove the causes of these. */
 const CONFIRMABLE: readonly FlagKind[] = ['refused', 'files', 'unconfirmed', 'pasted'];
 

@@ -67,7 +67,7 @@ function box(state: 'open' | 'settled', content: Content): Content {
 }
 
 function matterItem(matter: Matter, {entries}: ClassView, lab: number | undefined): Content {
-  const {text, headline = text, submissions = [], page} = matter;
+  const {text, headline = text, submissions = [], page, remedy} = matter;
   const entriesByName = new Map(entries.map(entry => [entry.grade.submission, entry]));
   const link = (name: string): Content => {
     const entry = entriesByName.get(name);
@@ -76,6 +76,7 @@ function matterItem(matter: Matter, {entries}: ClassView, lab: number | undefine
   const lines = submissions.map(names => joined(names.map(link), ' and '));
   return item(brief(headline, HEADLINE_LENGTH_MAX), [
     html`<p>${brief(text, 1000)}</p>`,
+    remedy === undefined ? NOTHING : html`<p>${remedy}.</p>`,
     page === undefined ? NOTHING : html`<p><a href="${page}">See them side by side</a></p>`,
     namedLines(lines),
   ]);
