@@ -1,5 +1,5 @@
 /**
- * Who the members are, and how a leader changes them, one server at a time.
+ * The members come from the log, and a leader changes them one server at a time.
  *
  * Source: Ongaro's dissertation, §4.1, §4.2.1, §4.2.2 and §5.1.
  * Promises: any two configurations that are in use at once have overlapping quorums.
