@@ -9,7 +9,7 @@ import path from 'node:path';
 import type {KitPath} from '../../../harness/parts/declaration';
 import {namesImportedByText} from '../../../harness/parts/imports';
 import {isScript} from '../../../harness/parts/kit-files';
-import {findWrittenPath} from '../house/lint/public-files';
+import {ENTRY_POINTS, findWrittenPath} from '../house/lint/public-files';
 import {filesBelow} from './archive';
 import {withoutEnding} from './exported-names';
 import {RELEASES} from './fixtures';
@@ -18,11 +18,7 @@ import {RELEASES} from './fixtures';
 export const LAST_WHOLLY_PROMISED = '2de50f70';
 
 /** These are the labs, their tests' helpers, and the files behind the package's entry points. */
-const ALWAYS_PUBLIC = [
-  /^(labs|tests)\//,
-  /^harness\/(scenario|world)\/(index|door)$/,
-  /^harness\/(raft\/index|guests\/testing\/index|guests\/own-raft\/contract|cli\/flotilla)$/,
-];
+const ALWAYS_PUBLIC = [/^(labs|tests)\//, ...ENTRY_POINTS];
 
 export interface TestImport {
   readonly test: KitPath;

@@ -5,7 +5,7 @@
  */
 import {expect} from 'chai';
 import {isKitFile} from '../../../harness/parts/kit-files';
-import {findImportedKitFile, readPublicFiles} from '../house/lint/public-files';
+import {ENTRY_POINTS, findImportedKitFile, readPublicFiles} from '../house/lint/public-files';
 import {shippedLabs} from '../shipped-labs';
 import {labsOf, RELEASES, unpacked} from './fixtures';
 import {keepPromisedPaths, listTestImports} from './promised-paths';
@@ -21,7 +21,9 @@ describe('the list of public files', () => {
 
   it('has every file that a released test imports, where it is today', () => {
     expect(released).to.include('harness/scenario/index.ts');
-    expect(released.filter(file => !readPublicFiles().includes(file))).to.deep.equal([]);
+    const unlisted = released.filter(file => !readPublicFiles().includes(file));
+    expect(unlisted.filter(file => !ENTRY_POINTS.some(entry => entry.test(file))))
+      .to.deep.equal([]);
     expect(readPublicFiles().filter(file => !isKitFile(file))).to.deep.equal([]);
   });
 

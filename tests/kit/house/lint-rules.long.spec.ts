@@ -53,11 +53,13 @@ const EXAMPLES: Readonly<Record<string, Examples>> = {
       `import a = require('${INTERNAL}')`, `type A = import('${INTERNAL}').A`,
       `import('${INTERNAL}')`, `require.resolve('${INTERNAL}.js')`, 'require(name)',
       'import \'flotilla/harness/runner/turns\'', 'import \'../kit/waiting\'',
+      'import \'../shared/helper\'', 'import \'../hidden/helper\'',
     ],
     accepted: [
       'import {a} from \'../../harness/scenario\'', 'import type {A} from \'#raft\'',
       'require(\'../../harness/protocols/members\')', 'import \'./helper\'', 'import \'chai\'',
-      'import \'#solution/log\'', `f('${INTERNAL}')`,
+      'import \'#solution/log\'', `f('${INTERNAL}')`, 'import \'../hidden/1-log/helper\'',
+      'import \'flotilla/scenario\'', 'import \'flotilla/simulator\'', 'import \'#own-raft\'',
     ],
   },
   'flotilla/subject-first': {

@@ -13,7 +13,14 @@ import {computedOnce} from '../../../../harness/system/computed-once';
 import {defineRule} from './rule';
 
 const LIST = 'tests/kit/house/lint/public-files.txt';
-const LAB_TEST = /^tests\/(?!kit\/)/;
+/** The rule checks these folders too, so no import can pass through them unseen. */
+const LAB_TEST = /^tests\/(hidden\/)?(warm-up|1?\d-[^/]+)(\/|$)/;
+
+/** The package's entry points lead to these files, which are public without a line in the list. */
+export const ENTRY_POINTS = [
+  /^harness\/(scenario|world)\/(index|door)(\.[jt]s)?$/,
+  /^harness\/((raft|guests\/testing)\/index|guests\/own-raft\/contract|cli\/flotilla)(\.[jt]s)?$/,
+];
 
 const MODULE_NAMES = [
   ':matches(ImportDeclaration, ExportNamedDeclaration, ExportAllDeclaration) > .source',
@@ -50,6 +57,7 @@ export const publicImports = defineRule({
     }
     const file = findImportedKitFile(node.value, toKitPath(context.filename));
     if (file === undefined || readPublicFiles().includes(file)) return;
+    if (ENTRY_POINTS.some(pattern => pattern.test(file))) return;
     context.report({node, messageId: 'unlisted', data: {file}});
   },
 }));
