@@ -24,7 +24,7 @@ import {FINDINGS, Findings} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
 import {notesOnLostFailures} from '../reports/lost-failures';
 import {
-  joinedMatter, listingMatter, matterTexts, summarizeItems, withRemedy,
+  IN_TEXT, joinedMatter, listingMatter, matterTexts, summarizeItems,
 } from '../reports/matters';
 import type {CountedWords, MatterItem} from '../reports/matters';
 import {findPairMatters, listStandingPairs} from '../reports/similar-pairs';
@@ -54,19 +54,20 @@ export function courseMatters(course: CourseFolder, grades: ClassGrades): readon
     ...findDownloadGaps(grades), ...findDoubtfulPushes(grades),
     ...findOutdatedMatters(course, grades), ...findUngradedLabs(course, grades),
     ...findTimeMatters(grades), ...findOutranked(grades),
-    ...joinedMatter(notesOnOffsets(course.policy), 'due dates'),
-    ...withRemedy(joinedMatter(course.classList().notes, 'students.csv'),
+    ...joinedMatter(notesOnOffsets(course.policy), 'due dates', IN_TEXT),
+    ...joinedMatter(course.classList().notes, 'students.csv',
       'Correct students.csv, and run: course report'),
     ...findIgnoredSectionColumns(course),
     ...findClassMatters(grades), ...findPointMatters(grades), ...findGuessMatters(grades),
     ...findPairMatters(listStandingPairs(findings, grades)),
-    ...withRemedy(listingMatter('Held back', held.map(({submission}) => ({submission})),
-      ['grade is held back', 'grades are held back']),
-    'To release a grade, remove its "held" from course.json, and run: course report'),
+    ...listingMatter('Held back', held.map(({submission}) => ({submission})),
+      ['grade is held back', 'grades are held back'],
+      'To release a grade, remove its "held" from course.json, and run: course report'),
     ...listingMatter(`Damaged in ${FINDINGS}/, or from a newer kit (restore or delete them)`,
       findings.damaged.map(shown => ({shown})),
-      ['finding cannot be read', 'findings cannot be read']),
-    ...joinedMatter(notesOnSize(journalFile(course.resultsFolder)), 'the size of the journal'),
+      ['finding cannot be read', 'findings cannot be read'], IN_TEXT),
+    ...joinedMatter(notesOnSize(journalFile(course.resultsFolder)), 'the size of the journal',
+      IN_TEXT),
   ];
 }
 
@@ -81,7 +82,7 @@ function findUnfinished({waiting, acts}: ClassGrades): readonly Matter[] {
     const what = `The grading of lab ${lab} is unfinished (give ${download} to course grade ` +
       `${lab} again). Not graded yet`;
     return listingMatter(what, own.map(({submission}) => ({submission, labs: [Number(lab)]})),
-      ['submission waits to be graded', 'submissions wait to be graded']);
+      ['submission waits to be graded', 'submissions wait to be graded'], IN_TEXT);
   });
 }
 
@@ -90,11 +91,12 @@ function findUnmerged({folder, resultsFolder}: CourseFolder): readonly Matter[] 
   const shardCount = shardJournalsBeside(journal).length;
   const shards = `${countOf(shardCount, 'shard')} to merge`;
   return [
-    ...shardCount === 0 ? [] : [{text: `${shards}: course merge`, headline: shards}],
+    ...shardCount === 0 ? []
+      : [{text: `${shards}: course merge`, remedy: IN_TEXT, headline: shards}],
     ...listingMatter('Conflicted copies of the journal (course report merges them)',
       conflictedCopies(journal).map(file => ({shown: path.basename(file)})),
-      ['copy of the journal is not merged', 'copies of the journal are not merged']),
-    ...joinedMatter(notesOnConflictedFiles(folder), 'conflicted files'),
+      ['copy of the journal is not merged', 'copies of the journal are not merged'], IN_TEXT),
+    ...joinedMatter(notesOnConflictedFiles(folder), 'conflicted files', IN_TEXT),
   ];
 }
 
@@ -104,20 +106,21 @@ function findReleaseMatters({folder, studentKitFolder, policy}: CourseFolder): r
     const changes = unreleasedChanges(studentKitFolder, policy, sources);
     const unreleased = {
       text: `Not released to students yet (run: course release): ${changes.join(' ')}`,
+      remedy: IN_TEXT,
       headline: countOf(changes.length, 'change is not released', 'changes are not released'),
     };
     return [
       ...changes.length === 0 ? [] : [unreleased],
-      ...withRemedy(listingMatter('In no release, because no page links to them',
+      ...listingMatter('In no release, because no page links to them',
         unused.map(file => ({shown: `${PAGES_FOLDER}/${file}`})),
-        [`file in ${PAGES_FOLDER}/ is not used`, `files in ${PAGES_FOLDER}/ are not used`]),
-      'Link to them from a page, or remove them'),
+        [`file in ${PAGES_FOLDER}/ is not used`, `files in ${PAGES_FOLDER}/ are not used`],
+        'Link to them from a page, or remove them'),
     ];
   } catch (error) {
     // A missing git has this name too, but another class.
     if (!(error instanceof Error) || error.name !== 'WrongUse') throw error;
     const text = `No release can be made: ${error.message}`;
-    const remedy = 'Correct or remove that file';
+    const remedy = 'Correct that, and run: course release';
     return [{text, remedy, headline: '1 fault stops the next release'}];
   }
 }
@@ -145,9 +148,9 @@ function findUngradedLabs({policy}: CourseFolder, grades: ClassGrades): readonly
   });
   // Such a lab has no class page yet, so all other pages show it.
   const items = overdue.map(({number}) => ({shown: `lab ${number}`}));
-  return withRemedy(listingMatter('Due, and not graded yet', items,
-    ['lab is due and not graded', 'labs are due and not graded']),
-  'Download the submissions, and run: course grade LAB DOWNLOAD');
+  return listingMatter('Due, and not graded yet', items,
+    ['lab is due and not graded', 'labs are due and not graded'],
+    'Download the submissions, and run: course grade LAB DOWNLOAD');
 }
 
 function findPointMatters(classGrades: ClassGrades): readonly Matter[] {
@@ -165,16 +168,16 @@ function findPointMatters(classGrades: ClassGrades): readonly Matter[] {
       ['submission is late by the times of files', 'submissions are late by the times of files']),
     ...summarized(notesOnDoubts(grades), toItems(namesakes),
       ['name may be of several students', 'names may be of several students']),
-    ...withRemedy(joinedMatter(notesOnExtras(classGrades), 'the points of exams and hunts'),
+    ...joinedMatter(notesOnExtras(classGrades), 'the points of exams and hunts',
       'Correct or complete that list, and run: course report'),
     ...summarized(notesOnLostFailures({...classGrades, grades: textless}), toItems(textless),
       ['page lacks the texts of its failures', 'pages lack the texts of their failures']),
   ];
 }
 
-/** Gives a headline to notes that other commands print too. */
+/** Gives a headline to notes that other commands print too. Each note says what to do. */
 function summarized(
   notes: readonly string[], items: readonly MatterItem[], words: CountedWords,
 ): readonly Matter[] {
-  return notes.map(text => ({text, ...summarizeItems(items, words)}));
+  return notes.map(text => ({text, remedy: IN_TEXT, ...summarizeItems(items, words)}));
 }

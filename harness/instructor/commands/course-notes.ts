@@ -20,7 +20,7 @@ import type {UnknownTime} from '../points/unknown-times';
 import {naming, notesOnStudents} from '../people/who-is-who';
 import type {Matter} from '../reports/formats/report-maker';
 import {
-  joinedMatter, listingMatter, matterTexts, summarizeItems, withRemedy,
+  IN_TEXT, joinedMatter, listingMatter, matterTexts, summarizeItems,
 } from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {hasDoubledAdjustment} from '../marking/outdated-marks';
@@ -57,9 +57,9 @@ function notesOnEndings({people}: ClassGrades, names?: ReadonlySet<string>): rea
 export function findClassMatters(grades: ClassGrades): readonly Matter[] {
   return [
     ...findListMatters(grades), ...findUnsureMatches(grades), ...findRestoredIds(grades),
-    ...withRemedy(joinedMatter(notesOnPolicyNames(grades, {onlyDoubts: true}),
-      'students or sections in course.json'),
-    'Correct or remove these entries in course.json. If an entry is meant for a whole group, ' +
+    ...joinedMatter(notesOnPolicyNames(grades, {onlyDoubts: true}),
+      'students or sections in course.json',
+      'Correct or remove these entries in course.json. If an entry is meant for a whole group, ' +
       'move it to the group\'s name'),
   ];
 }
@@ -75,7 +75,7 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
       ({shown: studentLabel(person, own), submission: gradesByPerson.get(person)?.submission}));
   const strangers = listingMatter('Handed in, but not in students.csv',
     listItems(person => !listed.has(person) && !removed.has(person)),
-    ['student is not in students.csv', 'students are not in students.csv']);
+    ['student is not in students.csv', 'students are not in students.csv'], IN_TEXT);
   const ofEmptyList = {
     text: 'students.csv lists nobody, so the class is whoever has handed in',
     remedy: 'Save your class list as students.csv',
@@ -87,7 +87,7 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
     ...listingMatter('Taken off students.csv, and so in no report (put them back, or if they ' +
       'have left, add "ID": {} to the students in course.json)',
     listItems(person => removed.has(person) && !isKnownToHaveLeft(person, grades)),
-    ['student was taken off students.csv', 'students were taken off students.csv']),
+    ['student was taken off students.csv', 'students were taken off students.csv'], IN_TEXT),
   ];
 }
 
@@ -113,9 +113,9 @@ export function describeHandIn(
 
 function findRestoredIds({people}: ClassGrades): readonly Matter[] {
   const items = people.restoredIds.map(({listed, id}) => ({shown: `${id} (now ${listed})`}));
-  return withRemedy(listingMatter(RESTORED_IDS, items,
-    ['id was changed by a spreadsheet', 'ids were changed by a spreadsheet']),
-  'Write the earlier ids into students.csv again, or export the list again');
+  return listingMatter(RESTORED_IDS, items,
+    ['id was changed by a spreadsheet', 'ids were changed by a spreadsheet'],
+    'Write the earlier ids into students.csv again, or export the list again');
 }
 
 function notesOnPolicyNames(grades: ClassGrades, options = {onlyDoubts: false}): readonly string[] {
@@ -139,7 +139,8 @@ export function findTimeMatters(
       ({shown: `${submission} (lab ${lab})`, submission, labs: [lab]}));
     const what = `Canvas marks these late but gives no time, so ${guess} (to give the times, ` +
       'repeat course grade with --roster or --at)';
-    return listingMatter(what, items, [`submission is ${late}`, `submissions are ${late}`]);
+    return listingMatter(what, items, [`submission is ${late}`, `submissions are ${late}`],
+      IN_TEXT);
   });
 }
 
@@ -157,7 +158,7 @@ export function findOutranked({grades}: ClassGrades): readonly Matter[] {
   const what = 'An earlier submission counts, although the newest one would earn more on time ' +
     `(--at corrects a time; if the times are right, run ${HOW_TO_CONFIRM})`;
   return listingMatter(what, items,
-    ['newer submission does not count', 'newer submissions do not count']);
+    ['newer submission does not count', 'newer submissions do not count'], IN_TEXT);
 }
 
 /** More than a lab's points may be a bonus, or an adjustment that was entered twice. */
@@ -210,7 +211,7 @@ export function findOverriddenAdjustments({grades}: ClassGrades): readonly Matte
   });
   return listingMatter('An override in course.json keeps the total, despite points by hand ' +
     `(remove one of the two, or if that is right, run ${HOW_TO_CONFIRM})`, items,
-  ['override hides points by hand', 'overrides hide points by hand']);
+  ['override hides points by hand', 'overrides hide points by hand'], IN_TEXT);
 }
 
 interface Suggestions {
@@ -247,9 +248,10 @@ function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
     ({...describe(handIn), shown: `${handIn.submission} as ${students}`}));
   return [
     ...listingMatter(BY_NAME, matches,
-      ['submission was matched by name alone', 'submissions were matched by name alone']),
+      ['submission was matched by name alone', 'submissions were matched by name alone'], IN_TEXT),
     ...listingMatter(CARRIED_OVER, carriedOver.map(describe),
-      ['submission was matched by another lab', 'submissions were matched by another lab']),
+      ['submission was matched by another lab', 'submissions were matched by another lab'],
+      IN_TEXT),
   ];
 }
 

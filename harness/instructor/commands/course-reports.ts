@@ -18,6 +18,7 @@ import {columnsOfClass} from '../points/extras';
 import {gradebookPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
 import type {Matter, ReportContext, ReportedCourse} from '../reports/formats/report-maker';
+import {IN_TEXT} from '../reports/matters';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
 import type {ActLine} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
@@ -127,7 +128,7 @@ function findColumnMatters(course: CourseFolder, {grades}: ClassGrades): readonl
   const hasPoints = labs.length + ownColumns.length > 0;
   if (hasPoints && course.settings.platform === 'canvas' && !canvasGradebook(course)) {
     const text = 'To get canvas.csv, export the gradebook from Canvas and save it as students.csv';
-    return [{text, headline: '1 export is missing: the Canvas gradebook'}];
+    return [{text, remedy: IN_TEXT, headline: '1 export is missing: the Canvas gradebook'}];
   }
   const columns = chooseColumns(course);
   const ofOwnColumns = ownColumns.flatMap(({name, title: ownTitle}) => {
@@ -137,7 +138,7 @@ function findColumnMatters(course: CourseFolder, {grades}: ClassGrades): readonl
       : `its column may be "${candidates.join('" or "')}"`;
     const text = `The marks for "${ownTitle}" have no column in canvas.csv, because ${why}: name ` +
       `it in course.json, as in "gradebook": {"columns": {"${name}": "Its title (905)"}}`;
-    return {text, headline: `1 column is not in canvas.csv: ${ownTitle}`};
+    return {text, remedy: IN_TEXT, headline: `1 column is not in canvas.csv: ${ownTitle}`};
   });
   const ofLabs = labs.flatMap(({number: lab}) => {
     const {title, candidates} = columns.get(lab) ?? {};
@@ -146,7 +147,8 @@ function findColumnMatters(course: CourseFolder, {grades}: ClassGrades): readonl
       : `Lab ${lab} is not in canvas.csv, because its column may be "${candidates.join('" or "')}"`;
     const text = `${why}: name it in course.json, as in "gradebook": {"columns": {"${lab}": ` +
       '"Its title (901)"}}';
-    return {text, headline: `1 lab is not in canvas.csv: lab ${lab}`, labs: [lab]};
+    const headline = `1 lab is not in canvas.csv: lab ${lab}`;
+    return {text, remedy: IN_TEXT, headline, labs: [lab]};
   });
   return [...ofLabs, ...ofOwnColumns];
 }

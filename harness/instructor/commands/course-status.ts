@@ -143,8 +143,8 @@ function notesOnFlags(grades: ClassGrades): readonly string[] {
       const code = flagCode(flag.grade, flag);
       return code === undefined ? [] : `${flag.grade.submission} [${code}]`;
     });
-    const advice =
-      codes.length === 0 ? '' : `. If nothing is wrong, run ${HOW_TO_CONFIRM}: ${nameList(codes)}`;
+    const advice = codes.length === 0 ? ''
+      : `. To take a submission off this list, run ${HOW_TO_CONFIRM}: ${nameList(codes)}`;
     const first = own[0]!;
     const whose = own.every(({text}) => text === first.text) ? '' : `${first.grade.submission}: `;
     const reason = whose + cut(first.text, FLAG_WIDTH);

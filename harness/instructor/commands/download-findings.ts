@@ -27,7 +27,7 @@ import {HOW_TO_CONFIRM, doubtCode} from '../points/confirmations';
 import {Findings} from '../reports/findings';
 import type {StoredFinding} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
-import {joinedMatter, listingMatter, withRemedy} from '../reports/matters';
+import {IN_TEXT, joinedMatter, listingMatter} from '../reports/matters';
 import type {Setup} from './grade-setup';
 
 export type GradingAct = Extract<ActLine, {type: 'grade'}>;
@@ -131,9 +131,10 @@ export function findDownloadMatters(findings: Findings, grades: ClassGrades): re
     const overruled = doubts.length === 0 ? [] : [{
       text: `${source} was graded with --anyway (if that was right, grade it once more; ` +
         `otherwise see: course undo): ${doubts.join(' ')}`,
+      remedy: IN_TEXT,
       headline: `${countOf(doubts.length, 'doubt')} about ${download}`,
     }];
-    const warned = withRemedy(joinedMatter(warnings, download),
+    const warned = joinedMatter(warnings, download,
       'Correct the download or its roster and grade it again, or grade a newer download')
       .map(matter => ({...matter, text: `In ${source}: ${matter.text}`}));
     return [...overruled, ...warned, ...findLeftBehind(act, finding, grades)]
@@ -226,7 +227,8 @@ function findLeftBehind(
     `Not in ${act.source}, but an earlier submission still counts (course withdraw takes it ` +
       `out; if it should count, run ${HOW_TO_CONFIRM})`,
     items,
-    ['submission is not in the newest download', 'submissions are not in the newest download']);
+    ['submission is not in the newest download', 'submissions are not in the newest download'],
+    IN_TEXT);
 }
 
 /** The doubts hold for as long as the tests and the kit are the same. */
@@ -236,6 +238,7 @@ export function findTestMatters(findings: Findings, grades: ClassGrades): readon
     .filter(finding => finding.kitDigest === kitDigest())
     .map(({labs, doubts}) => ({
       text: `${doubts.join(' ')} Correct the test, and run: course regrade`,
+      remedy: IN_TEXT,
       headline: 'The reference fails at least 1 test of your own', labs,
     }));
 }

@@ -15,7 +15,7 @@ import type {Grade} from '../points/grade';
 import {worthOf} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
-import {joinedMatter, listingMatter} from '../reports/matters';
+import {IN_TEXT, joinedMatter, listingMatter} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {listGradings} from './download-findings';
 import type {GradingAct} from './download-findings';
@@ -57,7 +57,7 @@ export function findDownloadGaps(
   return [...byRemedy].flatMap(([remedy, own]) => listingMatter(
     remedy,
     own.flatMap(gap => listUnconfirmed(gap, grades)),
-    ['submission needs its download again', 'submissions need their download again']));
+    ['submission needs its download again', 'submissions need their download again'], IN_TEXT));
 }
 
 function listUnconfirmed({grade, lab, line}: Gap, grades: ClassGrades): readonly MatterItem[] {
@@ -78,7 +78,7 @@ export function findDoubtfulPushes(grades: ClassGrades): readonly Matter[] {
   const texts = [...new Set(doubts.map(({text}) => text))];
   let remedy = 'Correct or delete such a push in the download, and grade that again';
   if (isOfCourse(grades)) remedy += `. If the points are right, run ${HOW_TO_CONFIRM}`;
-  return joinedMatter(texts, 'pushes')
+  return joinedMatter(texts, 'pushes', IN_TEXT)
     .map(matter => ({...matter, labs, text: `${matter.text}. ${remedy}`}));
 }
 

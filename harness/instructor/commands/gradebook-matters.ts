@@ -14,7 +14,7 @@ import {chooseAnswered} from '../reports/formats/feedback-zip';
 import type {Matter, MatterGist, ReportContext} from '../reports/formats/report-maker';
 import {locateReports} from '../reports/held-uploads';
 import {findUploads} from '../reports/last-download';
-import {listingMatter} from '../reports/matters';
+import {IN_TEXT, listingMatter} from '../reports/matters';
 import {ReportMemory} from '../reports/report-memory';
 import {writeWhole} from '../reports/report-writer';
 import {ANSWERS_FILE} from '../reports/reports';
@@ -49,7 +49,8 @@ export function findUploadMatters(
   const removed = wanted.flatMap(file => {
     const {labs = []} = answers[file] ?? {};
     if (isThere(file) || !labs.some(lab => latestLabs(grades).includes(lab))) return [];
-    return {text: describeRemoval(file), headline: `1 file for upload was removed: ${file}`, labs};
+    const headline = `1 file for upload was removed: ${file}`;
+    return {text: describeRemoval(file), remedy: IN_TEXT, headline, labs};
   });
   const ofWorksheet = !isWriting && isThere(WORKSHEET) ? answers[WORKSHEET]?.matters : undefined;
   return withoutConfirmed([...matters, ...ofWorksheet ?? [], ...removed], grades);
@@ -91,7 +92,7 @@ export function rememberAnswers(uploads: Uploads, grades: ClassGrades): void {
 export function findWorksheetGaps({grades}: ClassGrades): readonly Matter[] {
   return listingMatter(`${WORKSHEET} has no column for these marks, so import them from moodle.csv`,
     columnsOfClass(grades).map(({title}) => ({shown: `"${title}"`})),
-    ['column is not in Moodle\'s worksheet', 'columns are not in Moodle\'s worksheet']);
+    ['column is not in Moodle\'s worksheet', 'columns are not in Moodle\'s worksheet'], IN_TEXT);
 }
 
 function tryUploads(

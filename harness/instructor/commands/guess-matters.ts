@@ -20,7 +20,7 @@ import {PolicyNames} from '../points/policy-names';
 import {StudentRules} from '../points/student-rules';
 import {findSuppliedWork} from '../points/supplied-work';
 import type {Matter} from '../reports/formats/report-maker';
-import {listingMatter} from '../reports/matters';
+import {IN_TEXT, listingMatter} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {findLoneSections} from './section-matters';
 
@@ -55,11 +55,12 @@ function findGivenTimeMatters(grades: ClassGrades): readonly Matter[] {
     ...listingMatter('These new files were given the time of an earlier submission, so the ' +
       'roster may be an old one (grade them again with a time of their own; if you repaired ' +
       'them, add a second to the time, or withdraw the earlier files)', listItems('reused'),
-    ['submission has the time of an earlier one', 'submissions have the time of earlier ones']),
+    ['submission has the time of an earlier one', 'submissions have the time of earlier ones'],
+    IN_TEXT),
     ...listingMatter('These times are over half a year from the due date (write them as ' +
       `2026-11-30 23:59 in the roster, and grade again; if they are right, run ${HOW_TO_CONFIRM})`,
     listItems('other semester'),
-    ['time is far from its due date', 'times are far from their due dates']),
+    ['time is far from its due date', 'times are far from their due dates'], IN_TEXT),
   ];
 }
 
@@ -69,7 +70,7 @@ function findLateInputMatters(grades: ClassGrades): readonly Matter[] {
   return listingMatter('These labs were tested with an earlier lab\'s file that changed after ' +
     'the deadline, but that change cost no late penalty (also grade the submission as it was ' +
     'before the change, or give this one a single time for all labs)', items,
-  ['submission may have late work for free', 'submissions may have late work for free']);
+  ['submission may have late work for free', 'submissions may have late work for free'], IN_TEXT);
 }
 
 function findLateSplitMatters(grades: ClassGrades): readonly Matter[] {
@@ -78,7 +79,7 @@ function findLateSplitMatters(grades: ClassGrades): readonly Matter[] {
   return listingMatter('Late work has split a group, so these students do not share what their ' +
     'partner has (if it was meant for both, give it to each, or withdraw the late work; ' +
     `otherwise run ${HOW_TO_CONFIRM})`, items,
-  ['student lacks what a former partner has', 'students lack what a former partner has']);
+  ['student lacks what a former partner has', 'students lack what a former partner has'], IN_TEXT);
 }
 
 function findSuppliedWorkMatters(grades: ClassGrades): readonly Matter[] {
@@ -99,7 +100,7 @@ function findSuppliedWorkMatters(grades: ClassGrades): readonly Matter[] {
     'stand-ins may be unearned, and failures may not be the lab\'s fault (read the files in ' +
     'hand-ins/CHECKSUM/, then run course adjust with 0 or a correction, and put the checksum in ' +
     'the reason; without a course, give an override in the policy)', items,
-  ['score may be too high or too low', 'scores may be too high or too low']);
+  ['score may be too high or too low', 'scores may be too high or too low'], IN_TEXT);
 }
 
 function findRepeatedSettings(policyFile: string | undefined): readonly Matter[] {
@@ -108,7 +109,7 @@ function findRepeatedSettings(policyFile: string | undefined): readonly Matter[]
     const names = findRepeatedNames(readGivenFile(policyFile, 'json'));
     return listingMatter(`${path.basename(policyFile)} has these settings twice, and only the ` +
       'last one counts (join them)', names.map(shown => ({shown})),
-    ['setting is written twice', 'settings are written twice']);
+    ['setting is written twice', 'settings are written twice'], IN_TEXT);
   } catch (error) {
     // The results keep their policy after its file is gone or broken.
     if (error instanceof UnreadableFile || error instanceof JsonMistake) return [];
@@ -122,7 +123,7 @@ function findOverruledEntries({run, people: {rows, currentIds}}: ClassGrades): r
   const items = rows.flatMap(row => rules.overruledNames(row).map(shown => ({shown})));
   return listingMatter('In the policy\'s students, another entry for the same student or group ' +
     'overrules these (join them)', items,
-  ['entry of the policy is overruled', 'entries of the policy are overruled']);
+  ['entry of the policy is overruled', 'entries of the policy are overruled'], IN_TEXT);
 }
 
 function findOwnerlessChanges({acts, people}: ClassGrades): readonly Matter[] {
@@ -133,5 +134,6 @@ function findOwnerlessChanges({acts, people}: ClassGrades): readonly Matter[] {
   return listingMatter('Adjustments or extensions of these anonymous submissions count for ' +
     'nobody, because their files do not identify one student (undo those changes, and enter them ' +
     'under the real names)', items,
-  ['anonymous submission has lost its changes', 'anonymous submissions have lost their changes']);
+  ['anonymous submission has lost its changes', 'anonymous submissions have lost their changes'],
+  IN_TEXT);
 }

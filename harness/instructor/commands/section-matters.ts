@@ -11,7 +11,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {isSameSection} from '../points/due-dates';
 import type {Policy} from '../points/policy';
 import type {Matter} from '../reports/formats/report-maker';
-import {joinedMatter, listingMatter} from '../reports/matters';
+import {IN_TEXT, joinedMatter, listingMatter} from '../reports/matters';
 
 export function findLoneSections({run: {policy}, people}: ClassGrades): readonly Matter[] {
   if (Object.keys(policy.sections ?? {}).length === 0) return [];
@@ -23,7 +23,7 @@ export function findLoneSections({run: {policy}, people}: ClassGrades): readonly
     .map(({section, submission}) => ({shown: `${section} (${submission})`, submission}));
   return listingMatter('These tutor groups have only one student and no dates of their own, so ' +
     'they may be misspelled (correct them, or add "NAME": {"labs": {}} to the policy\'s sections)',
-  items, ['tutor group may be misspelled', 'tutor groups may be misspelled']);
+  items, ['tutor group may be misspelled', 'tutor groups may be misspelled'], IN_TEXT);
 }
 
 /** Only the first column of tutor groups counts, but the policy may mean another one. */
@@ -39,7 +39,7 @@ export function findIgnoredSectionColumns(course: CourseFolder): readonly Matter
   const notes = ignored.filter(disagrees).map(column =>
     `students.csv: tutor groups come from the column "${header[used]}", but "${header[column]}" ` +
     'also names groups of course.json. Rename the column that you do not mean');
-  return joinedMatter(notes, 'tutor groups');
+  return joinedMatter(notes, 'tutor groups', IN_TEXT);
 }
 
 function isInPolicy(section: string, {sections = {}}: Policy): boolean {

@@ -18,7 +18,7 @@ import {settledPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
-import {listingMatter} from '../reports/matters';
+import {IN_TEXT, listingMatter} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {MarkedLab} from './edits/marked-lab';
 import {makeUnmarkedRule} from './edits/unmarked';
@@ -46,10 +46,11 @@ export function findUnsettledMarks(grades: ClassGrades): readonly Matter[] {
     ...findDisputedMarks(grades),
     ...listingMatter(`These marks still count, but were given on another submission (${advice})`,
       listItems('other submission'),
-      ['grade has marks from another submission', 'grades have marks from another submission']),
+      ['grade has marks from another submission', 'grades have marks from another submission'],
+      IN_TEXT),
     ...listingMatter(`These adjustments now take a lab above its maximum (${advice})`,
       listItems('above maximum'),
-      ['grade has gone above the maximum', 'grades have gone above the maximum']),
+      ['grade has gone above the maximum', 'grades have gone above the maximum'], IN_TEXT),
   ];
 }
 
@@ -84,7 +85,7 @@ function findGroupGaps(grades: ClassGrades, lab: number): readonly Matter[] {
   });
   return listingMatter(`In lab ${lab}, these students lack entries that their group has (give ` +
     `them on the student's page in course open, or run ${HOW_TO_CONFIRM})`, items,
-  ['student lacks entries of their group', 'students lack entries of their group']);
+  ['student lacks entries of their group', 'students lack entries of their group'], IN_TEXT);
 }
 
 /** Leaves out the students who are listed for a column. */
@@ -108,7 +109,8 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
   const headline = `${counted(unmarked.length, 'student')} ${verb} not marked in lab ${lab}`;
   const text = `${headline}, whose rubric is in use (mark them with course open): ${
     nameBySection(unmarked)}`;
-  return [{text, headline, code, labs: [lab], submissions: listSubmissions(unmarked)}];
+  const submissions = listSubmissions(unmarked);
+  return [{text, remedy: IN_TEXT, headline, code, labs: [lab], submissions}];
 }
 
 /** Returns undefined once staff have confirmed these facts, on any student. */
@@ -132,7 +134,7 @@ function findColumnGaps(grades: ClassGrades): readonly Matter[] {
     const headline = `${counted(unmarked.length, 'student')} ${verb} no mark for ${column}`;
     const text = `${headline}, so it is not in their maximum (enter a mark or 0 with course ` +
       `open or course sheet): ${nameBySection(unmarked)}`;
-    const matter = {text, headline, submissions: listSubmissions(unmarked)};
+    const matter = {text, remedy: IN_TEXT, headline, submissions: listSubmissions(unmarked)};
     return lab === undefined ? matter : {...matter, labs: [lab]};
   });
 }
@@ -168,7 +170,7 @@ export function findDisputedMarks(grades: ClassGrades): readonly Matter[] {
   const inSheet = isInSheet ? `, or in a new sheet for lab ${labs.join(', ')}` : '';
   const text = `${headline}, and only one value counts (settle it with course open${inSheet}): ${
     nameList(disputes.map(entry => describeDispute(grades, entry)))}`;
-  return [{text, headline, labs, submissions: listSubmissions(students)}];
+  return [{text, remedy: IN_TEXT, headline, labs, submissions: listSubmissions(students)}];
 }
 
 /** Marks follow an anonymous submission to its student, if its files tell who that is. */
@@ -183,7 +185,7 @@ export function findOwnerlessMarks({acts, people}: ClassGrades): readonly Matter
   const headline = `The marks of ${counted(distinct.length, 'anonymous submission')} reach nobody`;
   const text = `${headline}, because the files lead to no single student (enter them again ` +
     `with course open or in a new sheet): ${nameList(distinct)}`;
-  return [{text, headline}];
+  return [{text, remedy: IN_TEXT, headline}];
 }
 
 function listSubmissions(students: readonly SheetStudent[]): readonly (readonly string[])[] {

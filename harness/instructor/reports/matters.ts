@@ -19,7 +19,12 @@ export interface MatterItem {
   readonly labs?: readonly number[];
 }
 
-export function summarizeItems(items: readonly MatterItem[], words: CountedWords): MatterGist {
+/** The remedy of a matter whose text already says what to do. */
+export const IN_TEXT = undefined;
+
+export function summarizeItems(
+  items: readonly MatterItem[], words: CountedWords,
+): Omit<MatterGist, 'remedy'> {
   const submissions = [...new Set(items.flatMap(({submission}) => submission ?? []))];
   const labs = [...new Set(items.flatMap(item => item.labs ?? []))].sort((a, b) => a - b);
   const isOfLabs = items.every(item => item.labs !== undefined) && labs.length > 0;
@@ -32,23 +37,22 @@ export function summarizeItems(items: readonly MatterItem[], words: CountedWords
 
 /** Returns no matter if there are no items. @param what is the text before their names. */
 export function listingMatter(
-  what: string, items: readonly MatterItem[], words: CountedWords,
+  what: string, items: readonly MatterItem[], words: CountedWords, remedy: Matter['remedy'],
 ): readonly Matter[] {
   if (items.length === 0) return [];
-  return [{text: `${what}: ${nameList(listShown(items))}`, ...summarizeItems(items, words)}];
+  const text = `${what}: ${nameList(listShown(items))}`;
+  return [{text, remedy, ...summarizeItems(items, words)}];
 }
 
 /** Makes one matter of several notes. @param subject ends the headline, as in 'students.csv'. */
-export function joinedMatter(notes: readonly string[], subject: string): readonly Matter[] {
+export function joinedMatter(
+  notes: readonly string[], subject: string, remedy: Matter['remedy'],
+): readonly Matter[] {
   if (notes.length === 0) return [];
   const sentences = notes.map((note, position) =>
     (position === notes.length - 1 || note.endsWith('.') ? note : `${note}.`));
   const headline = `${countOf(notes.length, 'warning')} about ${subject}`;
-  return [{text: sentences.join(' '), headline}];
-}
-
-export function withRemedy(matters: readonly Matter[], remedy: string): readonly Matter[] {
-  return matters.map(matter => ({...matter, remedy}));
+  return [{text: sentences.join(' '), remedy, headline}];
 }
 
 export function matterTexts(matters: readonly Matter[]): readonly string[] {

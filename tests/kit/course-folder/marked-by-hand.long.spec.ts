@@ -55,6 +55,16 @@ describe('a submission that the tests could not judge', () => {
     expect(status()).to.include('does not compile in labs 1, 2');
   });
 
+  it('is repaired without a late penalty, in the way that status says', async () => {
+    trial.edit({late: {penaltyPerDay: 0.1}});
+    await trial.grade(1, 'lab1', {at: '2020-11-10 11:00'});
+    expect(status()).to.match(/does not compile.* with --at and a time just after the original's/);
+    trial.handIn('repaired/s100', 10, {day: 3});
+    await trial.grade(1, 'repaired', {at: '2020-11-10 11:01'});
+    expect(trial.gradebook().s100).to.match(/^10,/);
+    expect(status()).not.to.include('does not compile').and.not.include('time of an earlier');
+  });
+
   it('is settled in the same way if it was refused', async () => {
     const handInDamaged = (at: string): Promise<string> => {
       trial.write('damaged/s102.zip', `no archive at ${at}`);

@@ -203,7 +203,7 @@ describe('the status of a course', () => {
     await grade('2', 'lab1', grader({sandbox: {tier: 4, name: 'none', isSecure: false}}));
     const remedy = 'Download the submissions, and run: course grade LAB DOWNLOAD';
     expect(status()).to.include(`not graded yet: lab 1. ${remedy}`)
-      .and.match(/weak sandbox: .*\)\. Repeat its course grade with --force/);
+      .and.match(/weak sandbox: .*\)\. Repeat its course grade with --force.* a secure sandbox$/m);
     expect(classPage()).to.include(remedy);
   });
 

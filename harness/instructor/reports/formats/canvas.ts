@@ -15,7 +15,7 @@ import {worthOf} from '../../points/policy';
 import type {Table} from '../../people/lists/table';
 import {areSimilarIds, canvasNumber, lessChangedId} from '../../people/lists/saved-ids';
 import {titleKey} from '../../people/lists/titles';
-import {summarizeItems} from '../matters';
+import {IN_TEXT, summarizeItems} from '../matters';
 import type {MatterItem} from '../matters';
 import {readGradebook} from './gradebook-table';
 import {
@@ -122,7 +122,8 @@ function warnOfIgnoredTitle(upload: Upload, column: CanvasColumn): void {
   if (words === undefined) return;
   const text = `Canvas ignores "${column.title}" in an import, because its title contains ` +
     `"${words}". Rename the assignment, and export the gradebook again`;
-  upload.warn(text, {headline: '1 column would be ignored by Canvas', ...labsOfPart(column)});
+  const headline = '1 column would be ignored by Canvas';
+  upload.warn(text, {headline, remedy: IN_TEXT, ...labsOfPart(column)});
 }
 
 function tellWhoIsLeftOut(matched: Matched, tell: ReportContext['tell']): void {
@@ -178,7 +179,8 @@ function tellLoneMembers(
   tell(`canvas.csv: ${names}: these look like groups, and Canvas names only one member. ` +
     'For the others to get points, give a roster (--roster) with a line for each member: file, ' +
     `email${advice}`,
-  summarizeItems(groups, ['group may lack members', 'groups may lack members']));
+  {...summarizeItems(groups, ['group may lack members', 'groups may lack members']),
+    remedy: IN_TEXT});
 }
 
 /** Canvas's number of a student is what the column ID holds, and no other column. */

@@ -13,7 +13,7 @@ import type {Grade} from '../../points/grade';
 import {feedbackOf, releasedOf} from '../feedback';
 import {fileNamesOf} from '../html/file-names';
 import {feedbackFile, groupPage, studentPage} from '../html/html-report';
-import {summarizeItems} from '../matters';
+import {IN_TEXT, summarizeItems} from '../matters';
 import type {CountedWords} from '../matters';
 import {
   describeResults, findSharedPart, haveEqualPages, joinEqualGrades, listWithPersonalPart,
@@ -142,7 +142,7 @@ export function chooseAnswered(
     listMembers(uploads.filter(({files}) => files.some(name => pattern.test(name))));
   const [ofCanvas, unnumbered, withHeld] = [named(CANVAS), named(UNNUMBERED), listMembers(held)];
   const tell = (why: string, some: readonly Grade[]): void =>
-    tellMatter(context, why, some, {words: NO_PAGE});
+    tellMatter(context, why, some, {words: NO_PAGE, remedy: IN_TEXT});
   tell('no page for these, because a partner\'s grade is held back. Send them their page in ' +
     'feedback/', without.filter(grade => withHeld.has(grade)));
   const unexplained = without.filter(grade => !withHeld.has(grade));
@@ -196,7 +196,7 @@ function tellPersonalParts(answers: readonly PlannedAnswer[], context: ReportCon
   const why = 'a group\'s file has only what its members share. These have a personal part too, ' +
     'so send them their page in feedback/';
   tellMatter(context, why, [...new Set(members)],
-    {words: ONLY_SHARED, facts: members.map(describeResults)});
+    {words: ONLY_SHARED, remedy: IN_TEXT, facts: members.map(describeResults)});
 }
 
 /**

@@ -10,7 +10,7 @@ import {counted} from '../../../world/text-layout';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {gradebookPoints} from '../../points/grade';
 import type {Grade, Student} from '../../points/grade';
-import {summarizeItems} from '../matters';
+import {IN_TEXT, summarizeItems} from '../matters';
 import type {MatterItem} from '../matters';
 import {isAddress} from '../../people/identity-keys';
 import {areSimilarIds, isRoundedId, SimilarIds} from '../../people/lists/saved-ids';
@@ -231,7 +231,8 @@ export function tellUnmatched(
     const gist = summarizeItems(doubtful,
       [`row of ${where} may be a namesake's`, `rows of ${where} may be namesakes'`]);
     tell(`${where}: these points went into a row with another id or e-mail, which may be a ` +
-      `namesake's (make the lists agree): ${listed(doubtful.map(({shown}) => shown!))}`, gist);
+      `namesake's (make the lists agree): ${listed(doubtful.map(({shown}) => shown!))}`,
+    {...gist, remedy: IN_TEXT});
   }
   if (withoutGrade.length > 0) {
     tell(`${where}: no submission for ${counted(withoutGrade.length, 'student')}: ` +

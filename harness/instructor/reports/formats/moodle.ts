@@ -13,7 +13,7 @@ import {gradebookPoints} from '../../points/grade';
 import type {Grade, Student} from '../../points/grade';
 import type {Table} from '../../people/lists/table';
 import {titleKey} from '../../people/lists/titles';
-import {summarizeItems} from '../matters';
+import {IN_TEXT, summarizeItems} from '../matters';
 import type {MatterItem} from '../matters';
 import {readGradebook} from './gradebook-table';
 import {labsOf} from './grades-csv';
@@ -125,7 +125,7 @@ function importTable(
     const text = 'Moodle refuses the whole file if one grade is above its item\'s maximum, ' +
       'unless your site allows unlimited grades. Lower these, or raise the maximum in Moodle: ' +
       names;
-    warn(text, {...summarizeItems(tooHigh, ABOVE_MAXIMUM), stopsImport: true});
+    warn(text, {...summarizeItems(tooHigh, ABOVE_MAXIMUM), remedy: IN_TEXT, stopsImport: true});
   }
   return stringify([
     ['Email address', 'ID number', 'Full name', ...parts.map(({title}) => plainCell(title))],

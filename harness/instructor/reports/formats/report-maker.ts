@@ -79,8 +79,11 @@ export interface GivenMarks {
 export interface Matter {
   /** The matter as every command prints it. Codes of confirmation may depend on its words. */
   readonly text: string;
-  /** A sentence on what to do, unless the text says that. It follows the text in lists. */
-  readonly remedy?: string;
+  /**
+   * A sentence on what to do, which follows the text in lists. It is IN_TEXT if the text says that.
+   * Every matter needs one, because the manual does not list the matters.
+   */
+  readonly remedy: string | undefined;
   /** The same in a few words, for the class page: '12 students have no mark for Code review'. */
   readonly headline?: string;
   /** The labs that it concerns. The default is all. */

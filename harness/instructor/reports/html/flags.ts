@@ -35,17 +35,20 @@ export const FLAG_WORDS: Readonly<Record<FlagKind, Readonly<Record<'mark' | 'wor
   sandbox: {mark: '⚠', word: 'weak sandbox'},
 };
 
+/** Without a time, a repaired submission would count as handed in on the day of the repair. */
+const REPAIR = 'repair it, and grade it with --at and a time just after the original\'s';
+
 /** `course status` prints these after the flags of each kind. */
 export const FLAG_REMEDIES: Readonly<Record<FlagKind, string>> = {
-  refused: 'Grade a repaired submission. If no other submission counts in that lab, you can also ' +
-    'give this one points or a comment with course open',
-  compile: 'Give each submission points or a comment with course open, or grade a repaired one',
-  files: 'Check the student\'s page, and grade a repaired submission if the wrong file counted',
+  refused: `If it should count, ${REPAIR}. If no other submission counts in that lab, you can ` +
+    'also give it points or a comment with course open',
+  compile: `Give each submission points or a comment with course open. Or ${REPAIR}`,
+  files: `Check the student's page. If the wrong file of a submission counted, ${REPAIR}`,
   waiting: 'Repeat its course grade on a machine with sandbox tier 1 or 2',
   grader: 'Repeat its course grade, and report a bug in the kit if the error returns',
   unconfirmed: 'Read the code, and correct the points with course adjust if they are wrong',
   pasted: 'Read those lines, and correct the points with course adjust if they are unearned',
-  sandbox: 'Repeat its course grade with --force and --require-sandbox',
+  sandbox: 'Repeat its course grade with --force, on a machine with a secure sandbox',
 };
 
 /** Only the student could remove the causes of these. */
