@@ -60,8 +60,9 @@ export interface AnyScene extends Ground {
   /**
    * A world beside this one, with the same seed, options and checks: up to the first thing that is
    * done differently, the same happens in it. If it fails, its trace and its servers are shown.
+   * With `isRepeat`, it does only what an earlier world did, and its prints are not listed again.
    */
-  again(body: (scene: Scene) => Promise<void>): Promise<void>;
+  again(body: (scene: Scene) => Promise<void>, options?: {isRepeat?: boolean}): Promise<void>;
   /**
    * Labs 3 to 5, and electives: tries every order in which messages can reach the servers, lost and
    * doubled ones too. If one breaks a rule, it happens to the servers of this world, and they fail.

@@ -75,7 +75,9 @@ async function runAllCases(scene: Scene, found: TestInFile): Promise<void> {
       const lastSuspect = Math.min(news.passedCase + 1, found.test.cases.length - 1);
       // A rejection that nobody awaits is reported only after the later cases have passed.
       if (error.parts.rule === REJECTED) news.passedCase = passedBefore;
-      do await scene.again(fresh => runInBox(fresh, found, {news, tellsStory: true}));
+      const retell = (fresh: Scene): Promise<void> =>
+        runInBox(fresh, found, {news, tellsStory: true});
+      do await scene.again(retell, {isRepeat: true});
       while (news.passedCase < lastSuspect);
     }
   }

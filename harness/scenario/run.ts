@@ -153,8 +153,9 @@ async function runToEnd(definition: ScenarioDefinition, asked: RunOptions): Prom
   }
   /** These rigs are still running. `again` nests them, so a failure belongs to the last one. */
   const rigs: Rig[] = [];
-  const play = async (body: ScenarioDefinition['body']): Promise<Rig> => {
-    const rig = new Rig(definition, run, {again, tryOut});
+  const play = async (body: ScenarioDefinition['body'], isRepeat = false): Promise<Rig> => {
+    const ofRig = isRepeat ? {...run, onPrint: undefined} : run;
+    const rig = new Rig(definition, ofRig, {again, tryOut});
     rigs.push(rig);
     await rig.boot();
     await playPast(definition, rig.scene);
@@ -162,8 +163,8 @@ async function runToEnd(definition: ScenarioDefinition, asked: RunOptions): Prom
     await rig.checkEnd();
     return rig;
   };
-  const again: Scene['again'] = async body => {
-    const {world} = await play(body);
+  const again: Scene['again'] = async (body, {isRepeat} = {}) => {
+    const {world} = await play(body, isRepeat);
     world.end();
     rigs.pop();
   };

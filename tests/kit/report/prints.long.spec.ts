@@ -48,6 +48,16 @@ describe('prints on the command line', () => {
     }
   });
 
+  it('shows the print of a failing direct test once, though its case runs again', async () => {
+    const start = 'append(entry: LogEntry): number {';
+    const broken = copyOf('reference');
+    edit(broken.path, 'log.ts', start, `${start} console.log('peek'); if (entry) return 7;`);
+    const words = ['test', '1', '--id', 'first-append', '--subject', broken.path, '--plain'];
+    const {out} = await commands.flotilla(words).finally(() => broken.clean());
+
+    expect(out).to.include('Your code printed:\n  t=0ms  your code  peek\n\n');
+  });
+
   it('gives a larger run a command that works as it is printed', async () => {
     const report = await run('test', '2', '--grep', 'a frame holds the length');
     const [, command = ''] =
