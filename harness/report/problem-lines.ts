@@ -93,7 +93,11 @@ export function laterProblemLines(
     return [...added.length > 0 ? ['', ...added] : [], ...wholeLaterLines(explained, options)];
   }
   const room = linesMax - added.length;
-  return [...added, ...otherProblemLines(withoutRepaired(explained), room, options)];
+  const others = withoutRepaired(explained);
+  const listed = otherProblemLines(others, room, options);
+  if (listed.length <= room || others.problems.length === 0) return [...added, ...listed];
+  // The first problem has been printed, so it can give up no lines for another one.
+  return [...added, '', ...repairedLines(others.repairedCount), othersHeading(others.problems, 0)];
 }
 
 function addedLines(
@@ -329,7 +333,7 @@ function othersHeading(problems: readonly Problem[], listedCount: number): strin
   let text = counted(problems.length, 'other problem');
   if (listedCount < problems.length) text += `, ${problems.length - listedCount} not shown`;
   if (problems.some(({harm}) => harm === 'data')) text += ` (! ${LOSES_DATA})`;
-  return `${text}:`;
+  return listedCount === 0 ? `${text}.` : `${text}:`;
 }
 
 function commandFor(result: ScenarioResult, options: LabReportOptions): string {
