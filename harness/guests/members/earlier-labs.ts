@@ -18,11 +18,22 @@ import type {Member} from './member';
 
 export function withQuorums(earlier: Solution): Solution {
   const {commit, compaction, election, replication} = earlier;
-  // Your other files may import this function, so it is replaced in its own module.
-  Reflect.set(commit, 'advanceCommitIndex',
-    (server: Member): void => quorumOf(server).advanceCommitIndex(server));
+  const ofLab4 = commit.advanceCommitIndex;
+  let isInQuorumFile = false;
+  const advanceCommitIndex = (server: RaftServer): void => {
+    if (isInQuorumFile) return ofLab4(server);
+    isInQuorumFile = true;
+    try {
+      quorumOf(server).advanceCommitIndex(server as Member);
+    } finally {
+      isInQuorumFile = false;
+    }
+  };
+  // Your lab 3 may import this function too. This does nothing to a re-export.
+  Reflect.set(commit, 'advanceCommitIndex', advanceCommitIndex);
   return {
     ...earlier,
+    commit: overlay(commit, {advanceCommitIndex}),
     election: overlay(election, {
       receiveRequestVoteResults: (server, from, results) =>
         quorumOf(server).receiveRequestVoteResults(server as Member, from, results),
