@@ -97,7 +97,10 @@ export function laterProblemLines(
   const listed = otherProblemLines(others, room, options);
   if (listed.length <= room || others.problems.length === 0) return [...added, ...listed];
   // The first problem has been printed, so it can give up no lines for another one.
-  return [...added, '', ...repairedLines(others.repairedCount), othersHeading(others.problems, 0)];
+  const isHarmful = others.problems.some(({harm}) => harm === 'data');
+  const count = `Not shown: ${counted(others.problems.length, 'other problem')}`;
+  const note = isHarmful ? `${count}. At least one ${LOSES_DATA}.` : `${count}.`;
+  return [...added, '', ...repairedLines(others.repairedCount), note];
 }
 
 function addedLines(
@@ -333,7 +336,7 @@ function othersHeading(problems: readonly Problem[], listedCount: number): strin
   let text = counted(problems.length, 'other problem');
   if (listedCount < problems.length) text += `, ${problems.length - listedCount} not shown`;
   if (problems.some(({harm}) => harm === 'data')) text += ` (! ${LOSES_DATA})`;
-  return listedCount === 0 ? `${text}.` : `${text}:`;
+  return `${text}:`;
 }
 
 function commandFor(result: ScenarioResult, options: LabReportOptions): string {

@@ -64,7 +64,7 @@ describe('the first part of a report', () => {
   it('only counts the other problems if the first part has left no room for one', () => {
     const options = {brief: true, linesAround: 30};
     const {finished} = printInParts([safetyStory(), failWithPlace()], {}, options);
-    expect(finished).to.include('1 other problem, 1 not shown').and.not.include('It broke.');
+    expect(finished).to.include('Not shown: 1 other problem.').and.not.include('It broke.');
   });
 
   it('is followed by the failure\'s own places only if the search finds nothing', () => {
