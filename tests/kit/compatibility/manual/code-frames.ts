@@ -53,6 +53,17 @@ export const CODE_FRAMES: readonly CodeFrame[] = [
       }));`,
   },
   {
+    fits: /^await cluster\.appoint/,
+    prints: COURSE_TEST.prints,
+    file: 'tests/4-commit/example.spec.ts',
+    command: ['test', '4', '--grep', 'my tests'],
+    complete: example => `
+      import {lab, scenario, section} from 'flotilla/scenario';
+      lab(4, 'commit', () => section('§5.3', 'my tests', () => {
+        scenario('it commits', {points: 1, servers: 3}, async ({cluster}) => {${example}});
+      }));`,
+  },
+  {
     fits: /^export function handleRequestVote/,
     complete: example => `
       import {todo} from '#raft';
