@@ -25,7 +25,7 @@ const TWO_CHANGES: MemberServerOptions =
 /** The order of the members does not matter. */
 export function inAnyOrder({voters, learners}: Members): Record<keyof Members, Choice> {
   const listOf = (ids: readonly ServerId[]): Choice => anyValueThat(
-    ids.length === 0 ? 'an empty array' : `an array with exactly ${ids.join(', ')}`,
+    `[${ids.map(id => `'${id}'`).join(', ')}]`,
     value => Array.isArray(value) && value.length === ids.length &&
       ids.every(id => value.includes(id)));
   return {voters: listOf(voters), learners: listOf(learners)};
