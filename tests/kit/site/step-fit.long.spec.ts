@@ -130,6 +130,8 @@ describe('the steps on the site', () => {
     expect(await page.isVisible('#editor')).to.equal(false);
     expect(await violationsOf(page)).to.deep.equal([]);
     await page.press('#skip', 'Enter');
-    expect(await page.isVisible('.cm-focused')).to.equal(true);
+    // The editor sets this class in a timer, after it has got the focus.
+    await page.waitForSelector('.cm-focused');
+    expect(await page.isVisible('#editor')).to.equal(true);
   });
 });
