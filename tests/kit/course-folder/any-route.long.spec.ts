@@ -21,7 +21,8 @@ import {CourseStaff, keepCommandsInProcess, PlainStaff} from './trial-routes';
 import type {Staff} from './trial-routes';
 
 const ROUNDING = 0.011;
-const COMMAND = /\bcourse grade\b|\bgrade \S+ --lab\b/;
+/** A lab that is due and has no download yet asks for one, which no route can give. */
+const COMMAND = /\bcourse grade\b(?! LAB DOWNLOAD)|\bgrade \S+ --lab\b/;
 
 type Check = (route: Route, direct: Staff, roundabout: Staff) => Promise<void>;
 
