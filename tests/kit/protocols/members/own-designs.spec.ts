@@ -52,6 +52,21 @@ describe('lab 13 on other correct designs', () => {
     });
   }
 
+  it('lets the new voters confirm a read that arrived before a change', async () => {
+    let answer: string | undefined;
+    const {outcome} = await runActs(async cluster => {
+      await electS1(cluster);
+      cluster.partition(['S1', 'S2']);
+      const read = cluster.beginRead('S1');
+      await cluster.askToChange('S1', 'remove', 'S4');
+      await cluster.runFor(200);
+      answer = read.value;
+    }, {voters: 4});
+
+    expect(outcome.failure?.parts.claim).to.equal(undefined);
+    expect(answer).to.include('lastApplied');
+  });
+
   it('lets leadershipBegan be async, as lab 6 does for a loop that waits', async () => {
     const {outcome} = await runActs(electS1, {mistake: ASYNC_START});
 
