@@ -23,6 +23,7 @@ const VERSIONS = [
   {release: '4b0f9c97', archive: 'reference', folder: ''},
   {release: '6ddbd054', archive: 'reference', folder: ''},
   {release: '2de50f70', archive: 'reference', folder: ''},
+  {release: '837bfbce', archive: 'reference', folder: ''},
 ];
 
 const labOf = ({token}: KeptRun): number => readToken(token)!.lab;
