@@ -165,14 +165,12 @@ describe('the build', () => {
   });
 
   it('replays the tokens of version 0.1.0 exactly, and promises nothing for later ones', () => {
+    const since5 = ['0.5.0', '0.6.0', '0.7.0', '0.8.0', kitVersion()];
     const exactVersions = (lab: number, name = 'late-vote'): string[] =>
-      ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0', kitVersion(), '9.0.0']
+      ['0.1.0', '0.2.0', '0.3.0', '0.4.0', ...since5, '9.0.0']
         .filter(version => replaysExactly({version, lab, name}));
-    expect(exactVersions(5))
-      .to.deep.equal(['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0', kitVersion()]);
-    expect(exactVersions(12))
-      .to.deep.equal(['0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0', kitVersion()]);
-    expect(exactVersions(12, 'snapshot-late'))
-      .to.deep.equal(['0.5.0', '0.6.0', '0.7.0', kitVersion()]);
+    expect(exactVersions(5)).to.deep.equal(['0.1.0', '0.2.0', '0.3.0', '0.4.0', ...since5]);
+    expect(exactVersions(12)).to.deep.equal(['0.3.0', '0.4.0', ...since5]);
+    expect(exactVersions(12, 'snapshot-late')).to.deep.equal(since5);
   });
 });
