@@ -224,7 +224,7 @@ interface Suggestions {
 export function notesOnSuggestions(
   grades: ClassGrades, names: ReadonlySet<string>,
 ): readonly string[] {
-  const newest = new Map(grades.people.sightings.parts.map(part => [part.handIn.submission, part]));
+  const newest = new Map(grades.people.parts.map(part => [part.handIn.submission, part]));
   const graded = [...newest.values()].filter(({handIn}) => names.has(handIn.submission));
   const {byName, carriedOver} = findSuggestions(grades, graded);
   const matches = byName.map(({handIn, students}) => `  ${handIn.submission}: ${students}`);
@@ -237,7 +237,7 @@ export function notesOnSuggestions(
 /** A match stays in doubt until a roster confirms it, or its submission is withdrawn. */
 function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
   const {people} = grades;
-  const newest = new Map(people.sightings.parts.map(part =>
+  const newest = new Map(people.parts.map(part =>
     [`${part.handIn.assignment} ${part.handIn.submission}`, part]));
   const standing = [...newest.values()].filter(({handIn}) =>
     handIn.assignment.some(lab => !people.isWithdrawn(handIn, lab)));
@@ -256,12 +256,12 @@ function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
 }
 
 function findSuggestions(
-  {people}: ClassGrades, parts: ClassGrades['people']['sightings']['parts'],
+  {people}: ClassGrades, parts: ClassGrades['people']['parts'],
 ): Suggestions {
-  const byName = parts.flatMap(({handIn, sighting}) => {
+  const byName = parts.flatMap(({handIn, sighting, named}) => {
     const owners = people.owners.get(handIn) ?? [];
     const isByName = sighting.isSuggested === true ||
-      sighting.isCarriedOver === true && owners.length > 1 ||
+      sighting.isCarriedOver === true && named.length > 1 ||
       owners.some(({matchedByName}) => matchedByName.has(handIn.submission));
     const students = owners.map(owner => studentLabel(owner, [])).join(', ');
     return isByName ? [{handIn, students}] : [];

@@ -61,7 +61,7 @@ export async function doubtsAboutDownload(
     }
     const same = earlier.filter(({digest}) => digest === taken.digest);
     arrivals.push({
-      submission, taken, owners: () => people().behind(line.members[position]!, line),
+      submission, taken, owners: () => people().ownersBehind(line.members[position]!, line),
       knownLabs: same.flatMap(({assignment}) => assignment),
     });
   }

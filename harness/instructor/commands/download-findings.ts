@@ -276,7 +276,7 @@ function areOfOtherStudents(later: GradingAct, earlier: GradingAct, grades: Clas
   if (isSamePlace && !hasEnrolledStudent(oldRun, grades)) return false;
   const listStudents = (run: RunLine): readonly unknown[] => run.members
     .filter(({handedInNothing}) => handedInNothing !== true)
-    .flatMap(member => [member.name, ...grades.people.behind(member, run)]);
+    .flatMap(member => [member.name, ...grades.people.ownersBehind(member, run)]);
   // Anonymous names may be anybody's.
   if (oldRun.members.some(({name}) => ANONYMOUS.test(name))) return false;
   const known = new Set(listStudents(oldRun));
@@ -294,7 +294,7 @@ function listPresent(run: RunLine | undefined, {people}: ClassGrades): readonly 
   if (run === undefined) return [];
   return run.members
     .filter(({handedInNothing}) => handedInNothing !== true)
-    .flatMap(member => people.behind(member, run));
+    .flatMap(member => people.ownersBehind(member, run));
 }
 
 /** A line of a compacted journal no longer names its act. */

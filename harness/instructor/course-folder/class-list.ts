@@ -107,7 +107,7 @@ interface NamingColumns {
 }
 
 /** Some exports have several kinds of id. The first is the id, and the others count as logins. */
-function namingColumns(table: Table): NamingColumns {
+export function namingColumns(table: Table): NamingColumns {
   // GitHub Classroom calls the course's own id of a student 'identifier'.
   const ofClassroom = table.columnOf('github username') >= 0 ? ['identifier'] : [];
   const accounts = [...ACCOUNT_TITLES, ...ofClassroom].map(title => table.columnOf(title))
@@ -127,7 +127,7 @@ export function readStudentTable(file: string): Table {
     {what, isHeader: titles => titles.some(isStudentTitle)});
 }
 
-function isStudentTitle(title: string): boolean {
+export function isStudentTitle(title: string): boolean {
   const column = rosterColumn(title)?.column ?? '';
   return ['id', 'email', 'name', 'lastName', 'file'].includes(column) ||
     LOGIN_TITLES.some(login => titleKey(login) === titleKey(title));

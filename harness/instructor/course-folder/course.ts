@@ -16,6 +16,8 @@ import {returnToOwnerAtExit} from '../../system/folder-owner';
 import {WrongUse} from '../../system/wrong-use';
 import {readStudentsFile} from './class-list';
 import type {ClassList} from './class-list';
+import {readTeamRanges, withTeams} from './course-teams';
+import type {TeamsSetting} from './course-teams';
 import {refreshKitLink} from './kit-link';
 
 export const PLATFORMS = ['canvas', 'moodle', 'gradescope', 'other'] as const;
@@ -24,6 +26,7 @@ export const PLATFORMS = ['canvas', 'moodle', 'gradescope', 'other'] as const;
 export interface CourseSettings {
   readonly name?: string;
   readonly platform?: typeof PLATFORMS[number];
+  readonly teams?: TeamsSetting;
   /** Further reports, as `grade --format` names them. */
   readonly formats?: readonly string[];
   /** A gradebook that Canvas exported, and the titles of its columns by lab. */
@@ -56,7 +59,7 @@ export interface CourseFolder extends CoursePaths {
   readonly name: string;
   readonly settings: CourseSettings;
   readonly policy: Policy;
-  /** Reads students.csv on the first call. @throws ListMistake */
+  /** Reads students.csv and the files of teams on the first call. @throws WrongUse */
   classList(): ClassList;
 }
 
@@ -97,6 +100,7 @@ export function openCourse({course}: CourseOption = {}): CourseFolder {
   const settings = readJson(fs.readFileSync(paths.file)) as CourseSettings;
   return {
     ...paths, name: settings.name ?? path.basename(paths.folder), settings, policy,
-    classList: computedOnce(() => readStudentsFile(paths.studentsFile)),
+    classList: computedOnce(() => withTeams(
+      readStudentsFile(paths.studentsFile), readTeamRanges(settings.teams ?? {}, paths.folder))),
   };
 }

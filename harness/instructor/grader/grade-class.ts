@@ -390,7 +390,7 @@ class ClassRun {
     const dueFor = this.dueDates()(submission);
     const grade = gradeAlone(found, submission, {...this.options, dueFor});
     const {uploads: _uploads, ...member} = submission;
-    const owners = this.people().behind(member, this.means.run);
+    const owners = this.people().ownersBehind(member, this.means.run);
     const rows = this.people().rows.filter(row => row.people.some(who => owners.includes(who)));
     const others = [...this.means.known.of(submission.name), ...rows.flatMap(row => row.handIns)];
     watcher.onGraded(grade, hasRivalHandIns(grade, others));

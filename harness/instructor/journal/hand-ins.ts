@@ -306,7 +306,7 @@ function lineKey(line: JournalLine): string {
   if (kind === 'run') {
     const {labs, shard, kitDigest, policy, policyDigest, members} = line;
     return JSON.stringify([kind, at, labs, shard, kitDigest, policyDigest, policy.rulesVersion,
-      members.map(({name}) => name)]);
+      members.map(({name, teams}) => [name, teams])]);
   }
   if (kind === 'act') return line.id;
   if (kind === 'doubt') return JSON.stringify([kind, at, line.finding]);

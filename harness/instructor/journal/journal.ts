@@ -73,6 +73,8 @@ export interface Member {
   readonly excused?: readonly number[];
   /** In a class list: the student's other names on platforms, such as a login. */
   readonly accounts?: readonly string[];
+  /** In a class list: the name of the student's declared team, by lab. */
+  readonly teams?: Readonly<Record<string, string>>;
   /** In a correction or a worksheet since schema 4: the labs that it is for. */
   readonly labs?: readonly number[];
   /** Schema 1 only: ISO 8601. Later journals say it beside what was handed in. */

@@ -15,6 +15,8 @@ import type {Student} from '../points/grade';
 import type {StudentReference, Withdrawal} from '../journal/acts';
 import {inOrder} from '../journal/hand-in-order';
 import type {HandIn, HandIns} from '../journal/hand-ins';
+import {DeclaredTeams} from './declared-teams';
+import type {TeamPart} from './declared-teams';
 import {certainKeysOf} from './identity-keys';
 import type {Member, PeopleLine, RunLine} from '../journal/journal';
 import {Register} from './register';
@@ -62,6 +64,9 @@ export class People {
   readonly restoredIds: readonly {readonly listed: string; readonly id: string}[];
   /** The owners of each hand-in, in the order of time. */
   readonly owners = new Map<HandIn, readonly Person[]>();
+  /** The same hand-ins, each with the students whom its source names. */
+  readonly parts: readonly TeamPart[];
+  readonly teams: DeclaredTeams;
   readonly sightings: Sightings;
   readonly register: Register;
   private readonly seen = new Map<Person, Seen>();
@@ -80,6 +85,10 @@ export class People {
     this.listed = new Set(classLists.at(-1));
     this.restoredIds = this.findRestoredIds(classListsIn(handIns.runs).at(-1)?.members ?? []);
     this.removed = new Set(classLists.flat().filter(person => !this.listed.has(person)));
+    this.teams =
+      new DeclaredTeams(classListsIn(handIns.runs), (member, list) => this.behind(member, list));
+    this.parts = withoutRevealed(this.sightings.parts)
+      .flatMap(part => this.teams.split(part, this.register.peopleBehind(part.sighting)));
     this.seeAll(telling, handIns);
     for (const act of handIns.acts.filter(line => line.type === 'withdraw')) {
       for (const person of act.entries.flatMap(({who}) => this.find(who))) {
@@ -95,9 +104,18 @@ export class People {
     });
   }
 
-  /** Finds the students of a line in a run or a list. */
+  /** Finds the students whom a line of a run or a list names, without their declared teams. */
   behind(member: Member, list: RunLine | PeopleLine): readonly Person[] {
     return this.register.peopleBehind(this.sightings.ofMember(member, list));
+  }
+
+  /** Finds the owners of a run's submission in any of these labs, with their declared teams. */
+  ownersBehind(member: Member, run: RunLine, labs = run.labs): readonly Person[] {
+    const sighting = this.sightings.ofMember(member, run);
+    const named = this.register.peopleBehind(sighting);
+    if (sighting.isAbsent || labs.length === 0) return named;
+    const source = {sighting, named, at: run.at};
+    return [...new Set(labs.flatMap(lab => this.teams.findOwners(source, lab)))];
   }
 
   /** Finds the students whom an act names. */
@@ -194,11 +212,10 @@ export class People {
     for (const {member, run} of newest.values()) {
       const isAbsent = member.handedInNothing === true && run.schema >= 4;
       if (handedIn.has(member.name) && !isAbsent) continue;
-      for (const person of this.behind(member, run)) this.see(person, member.name);
+      for (const person of this.ownersBehind(member, run)) this.see(person, member.name);
     }
     const byName = new Map<string, HandIn[]>();
-    for (const {handIn, sighting} of withoutRevealed(this.sightings.parts)) {
-      const people = this.register.peopleBehind(sighting);
+    for (const {handIn, owners: people} of this.parts) {
       this.owners.set(handIn, people);
       for (const person of people) this.see(person, handIn.submission).handIns.push(handIn);
       byName.set(handIn.submission, [...byName.get(handIn.submission) ?? [], handIn]);

@@ -146,11 +146,7 @@ export class Sightings {
     }
     return [...byStudents].map(([key, owner]) => {
       const own = owners.filter(one => JSON.stringify(one.students) === key).map(({lab}) => lab);
-      const part = {
-        ...handIn, assignment: own, asked: handIn.asked.filter(lab => own.includes(lab)),
-        labs: handIn.labs.filter(({lab}) => own.includes(lab)),
-      };
-      return {handIn: part, sighting: sightingFrom(mention, owner)};
+      return {handIn: cutToLabs(handIn, own), sighting: sightingFrom(mention, owner)};
     });
   }
 
@@ -183,6 +179,13 @@ export class Sightings {
     return students.length === 0 || students.length > 1 && isInCourse
       ? {students: []} : {students, isCarriedOver: true};
   }
+}
+
+export function cutToLabs(handIn: HandIn, labs: readonly number[]): HandIn {
+  return {
+    ...handIn, assignment: labs, asked: handIn.asked.filter(lab => labs.includes(lab)),
+    labs: handIn.labs.filter(({lab}) => labs.includes(lab)),
+  };
 }
 
 function listStemKeys({members, labs}: RunLine): readonly string[] {

@@ -210,7 +210,7 @@ export function knownDueDates(
   const people = knownPeople ?? new People(runs, known);
   const of = classOf(runs, {handIns: known, people, teams: people.rows});
   return submission => {
-    const owners = people.behind(submission, run);
+    const owners = people.ownersBehind(submission, run);
     const rows = people.rows.filter(row => row.people.some(person => owners.includes(person)));
     const stated = studentsOf(submission);
     if (rows.length === 0 || owners.length < stated.length) return undefined;

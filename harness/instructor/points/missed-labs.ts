@@ -39,7 +39,7 @@ export function findStrictLabs({runs, acts}: HandIns, {owners, listed}: People):
 }
 
 export function findWaiting(
-  runs: readonly RunLine[], handIns: HandIns, {register, sightings}: People,
+  runs: readonly RunLine[], handIns: HandIns, people: People,
 ): readonly Waiting[] {
   return runs.flatMap(run => run.members.flatMap(member => {
     if (member.handedInNothing === true) return [];
@@ -48,7 +48,7 @@ export function findWaiting(
       .flatMap(({assignment}) => assignment);
     return run.labs.filter(lab => !graded.includes(lab)).map(lab => ({
       submission: member.name, lab, act: run.act,
-      people: register.peopleBehind(sightings.ofMember(member, run)),
+      people: people.ownersBehind(member, run, [lab]),
     }));
   }));
 }

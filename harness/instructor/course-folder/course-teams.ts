@@ -1,0 +1,83 @@
+/**
+ * Adds the teams that course.json declares to the class list: `"teams": {"1-3": "pairs.csv"}`.
+ *
+ * Promises: a lab has one file at most. A student whom a file does not name works alone.
+ * Read next: teams-file.ts; people/declared-teams.ts, which reads the teams from the journal.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {findLab} from '../../scenario/labs';
+import {WrongUse} from '../../system/wrong-use';
+import {labNamesIn} from '../handout/choice';
+import type {Member} from '../journal/journal';
+import {COURSE_FILE} from '../points/policy-file';
+import {oneLine} from '../reports/formats/plain-text';
+import type {ClassList} from './class-list';
+import {TeamsFile} from './teams-file';
+import type {TeamLine} from './teams-file';
+
+/** Files by their labs, such as '1-3'. */
+export type TeamsSetting = Readonly<Record<string, string>>;
+
+export interface TeamRange {
+  /** The key in the setting. */
+  readonly range: string;
+  readonly labs: readonly number[];
+  /** An absolute path. */
+  readonly file: string;
+}
+
+/** @throws WrongUse */
+export function readTeamRanges(setting: TeamsSetting, folder: string): readonly TeamRange[] {
+  const rangeByLab = new Map<number, string>();
+  return Object.entries(setting).map(([range, name]) => {
+    const labs = readLabs(range);
+    for (const lab of labs) {
+      const other = rangeByLab.get(lab);
+      if (other !== undefined) {
+        throw mistakeInSetting(`lab ${lab} is in both "${other}" and "${range}". A lab has one file`);
+      }
+      rangeByLab.set(lab, range);
+    }
+    const file = path.resolve(folder, name);
+    if (!fs.existsSync(file)) throw mistakeInSetting(`there is no file "${name}" for "${range}"`);
+    return {range, labs, file};
+  });
+}
+
+/** @throws WrongUse */
+export function withTeams(list: ClassList, ranges: readonly TeamRange[]): ClassList {
+  const members = new Map(list.members.map(member => [member, member]));
+  const notes = new Set(list.notes);
+  for (const {labs, file} of ranges) {
+    const teamsFile = new TeamsFile(file);
+    for (const note of teamsFile.table.notes) notes.add(note);
+    for (const line of teamsFile.readLines(list.members)) {
+      members.set(line.member, withLine(members.get(line.member)!, line, labs));
+    }
+  }
+  return {...list, members: [...members.values()], notes: [...notes]};
+}
+
+/** A download of Canvas names the uploader only by her number, which the class list may lack. */
+function withLine(member: Member, {team, canvasId}: TeamLine, labs: readonly number[]): Member {
+  const student = {...member.student};
+  if (canvasId !== undefined) student.canvasId ??= canvasId;
+  if (team === undefined) return {...member, student};
+  const teams = Object.fromEntries(labs.map(lab => [lab, team]));
+  return {...member, student, teams: {...member.teams, ...teams}};
+}
+
+function readLabs(range: string): readonly number[] {
+  try {
+    const names = labNamesIn(range.replace(/\s*[-–]\s*(?=\d)/g, '-'));
+    return [...new Set(names.map(name => findLab(name).number))];
+  } catch (error) {
+    if (!(error instanceof Error)) throw error;
+    throw mistakeInSetting(`"${range}" is no range of labs such as "1-3": ${error.message}`);
+  }
+}
+
+function mistakeInSetting(text: string): WrongUse {
+  return new WrongUse(oneLine(`${COURSE_FILE}: teams: ${text}`));
+}

@@ -1,0 +1,155 @@
+/**
+ * Reads one file of teams, which may be typed by hand or be Canvas's or Moodle's export of groups.
+ *
+ * Promises: a line that puts a stranger into a team, or a student into two, is refused. A student
+ * without a team may be missing from the class list, because Moodle also lists the staff.
+ * Read next: course-teams.ts, which adds the teams to the class list.
+ */
+import path from 'node:path';
+import type {Member} from '../journal/journal';
+import {withLogins} from '../people/class-lookup';
+import {certainKeysOf, PLACEHOLDER} from '../people/identity-keys';
+import {readGivenFile} from '../people/lists/given-file';
+import {ListMistake} from '../people/lists/list-mistake';
+import {canvasNumber} from '../people/lists/saved-ids';
+import {Table} from '../people/lists/table';
+import {titleKey} from '../people/lists/titles';
+import {cellsOfStudent, Resolver} from '../people/resolver';
+import type {Student} from '../points/grade';
+import {studentLabel} from '../points/point-changes';
+import {groupKey} from '../reports/formats/group-names';
+import {oneLine} from '../reports/formats/plain-text';
+import {isStudentTitle, namingColumns, studentsInTable} from './class-list';
+
+export interface TeamLine {
+  /** The position among the table's rows. */
+  readonly row: number;
+  readonly member: Member;
+  /** Absent for a student who works alone. */
+  readonly team: string | undefined;
+  readonly canvasId: string | undefined;
+}
+
+/** The first title that a file has counts, because `group` may also be a tutor group. */
+const TEAM_TITLES = ['team', 'team name', 'pair', 'group_name', 'group', 'Gruppe'];
+const CANVAS_USER = 'canvas_user_id';
+/** Moodle lists all students without a group under such a name. */
+const NO_GROUP = /^\[?(?:no group|not in a group|default group|keine gruppe|standardgruppe)\]?$/i;
+
+export class TeamsFile {
+  /** The file as messages name it. */
+  readonly shown: string;
+  readonly table: Table;
+  readonly teamColumn: number;
+
+  /** @throws ListMistake */
+  constructor(file: string) {
+    this.shown = path.relative(process.cwd(), file);
+    const hasStudents = (titles: readonly string[]): boolean =>
+      titles.some(title => isStudentTitle(title) || titleKey(title) === titleKey(CANVAS_USER));
+    const table = Table.read(readGivenFile(this.shown, 'list'),
+      {what: this.shown, isHeader: hasStudents});
+    this.table = table;
+    this.teamColumn = TEAM_TITLES.map(title => table.columnOf(title)).find(at => at >= 0) ?? -1;
+    if (!hasStudents(table.header) || this.teamColumn < 0) {
+      throw new ListMistake(`${this.shown}: it needs a column "id", "email" or "name", and a ` +
+        `column "team"; it has ${oneLine(table.header.join(', ')) || 'no columns'}`);
+    }
+    const {id, accounts} = namingColumns(table);
+    table.refuseRoundedIds(this.shown, [id, table.columnOf(CANVAS_USER), ...accounts]);
+  }
+
+  /** Returns the lines of the class's students. @throws ListMistake */
+  readLines(members: readonly Member[]): readonly TeamLine[] {
+    const resolver = new Resolver(members.map(member => [member, withLogins(member)]));
+    const teams = this.readTeamNames();
+    const lines = this.readStudents().flatMap((student, row) => {
+      const team = teams[row];
+      const member = this.findMember(student, {resolver, row, hasTeam: team !== undefined});
+      return member === undefined ? [] : {row, member, team, canvasId: student.canvasId};
+    });
+    this.refuseSecondTeams(lines);
+    return lines;
+  }
+
+  private readStudents(): readonly Student[] {
+    const column = this.table.columnOf(CANVAS_USER);
+    return studentsInTable(this.table).map(({student, accounts}, row) => {
+      const canvasId = canvasNumber(this.table.idCell(row, column));
+      return {...student, logins: accounts, ...canvasId === '' ? {} : {canvasId}};
+    });
+  }
+
+  /** A platform tells its groups apart exactly. In a typed file, 'Otters' is 'otters'. */
+  private readTeamNames(): readonly (string | undefined)[] {
+    const {table, teamColumn} = this;
+    const isExport = table.columnOf(CANVAS_USER, 'Grouping', 'Gruppierung') >= 0;
+    const numberColumn = table.columnOf('canvas_group_id');
+    const namesByKey = new Map<string, string>();
+    return table.rows.map((_, row) => {
+      const name = oneLine(table.cell(row, teamColumn)).normalize('NFC');
+      const number = table.idCell(row, numberColumn);
+      if (number === '' && isNoTeam(name)) return undefined;
+      const key = isExport ? `${name} ${number}` : groupKey(name);
+      if (!namesByKey.has(key)) {
+        const isTaken = [...namesByKey.values()].includes(name);
+        namesByKey.set(key, isTaken ? `${name} (${number})` : name);
+      }
+      return namesByKey.get(key);
+    });
+  }
+
+  private findMember(student: Student, {resolver, row, hasTeam}: {
+    readonly resolver: Resolver<Member>; readonly row: number; readonly hasTeam: boolean;
+  }): Member | undefined {
+    const {canvasId, ...words} = student;
+    const number = cellsOfStudent(canvasId === undefined ? {} : {canvasId});
+    const cells = [...number, ...cellsOfStudent(words)];
+    if (cells.length === 0) return undefined;
+    const {kind, people, cell, contradiction} = resolver.resolveLine(cells);
+    if (contradiction !== undefined) throw this.mistake(row, contradiction);
+    const [member] = people;
+    const isFound = kind === 'student' && !(cell?.column === 'name' && isNamesake(member!, student));
+    if (!hasTeam) return isFound ? member : undefined;
+    const label = oneLine(studentLabel({student}, student.logins ?? []) || student.name!);
+    if (kind === 'several') {
+      throw this.mistake(row, `"${label}" fits several students. Name one by id or e-mail`);
+    }
+    if (!isFound) {
+      throw this.mistake(row, `"${label}" is not in students.csv. Correct this line, or remove ` +
+        'it if the student has left');
+    }
+    if (certainKeysOf(member!.student ?? {}).length === 0) {
+      throw this.mistake(row, `to be in a team, "${label}" needs an id or e-mail in students.csv`);
+    }
+    return member;
+  }
+
+  private refuseSecondTeams(lines: readonly TeamLine[]): void {
+    const firstLines = new Map<Member, TeamLine>();
+    for (const line of lines.filter(({team}) => team !== undefined)) {
+      const first = firstLines.get(line.member) ?? line;
+      firstLines.set(line.member, first);
+      if (first.team === line.team) continue;
+      const hasGroupings = this.table.columnOf('Grouping', 'Gruppierung') >= 0;
+      throw this.mistake(line.row, `${studentLabel(line.member, [line.member.name])} is in ` +
+        `"${line.team}", and on line ${this.table.rows[first.row]!.line} in "${first.team}". ` +
+        (hasGroupings ? 'Export only the grouping of the teams' : 'A student has one team'));
+    }
+  }
+
+  private mistake(row: number, text: string): ListMistake {
+    return new ListMistake(`${this.shown}:${this.table.rows[row]!.line}: ${text}`);
+  }
+}
+
+/** A name of signs, such as an emoji, is a name. A dash is not. */
+function isNoTeam(name: string): boolean {
+  return NO_GROUP.test(name) || PLACEHOLDER.test(name) && !/\p{So}/u.test(name);
+}
+
+/** A line that only fits by its name is another student's if it has another number. */
+function isNamesake({student: listed = {}}: Member, student: Student): boolean {
+  return (['id', 'canvasId'] as const)
+    .some(field => listed[field] !== undefined && student[field] !== undefined);
+}
