@@ -11,7 +11,7 @@ import {nameKey, plainKey} from '../reports/formats/name-keys';
 import {isTextCell} from '../journal/acts';
 import type {ActLine, StudentReference} from '../journal/acts';
 import type {Edit, Owner} from '../journal/edits';
-import {certainKeysOf, isFullName} from './identity-keys';
+import {certainKeysOf, fullNameKey, isFullName} from './identity-keys';
 import type {People} from './people';
 import type {Person} from './register';
 import type {Marks} from './tombstone';
@@ -93,12 +93,13 @@ export class ForgottenStudent {
     const keysOfKind = (kind: string): readonly string[] =>
       [...keys].filter(key => key.startsWith(`${kind} `)).map(key => key.slice(kind.length + 1));
     const others = [...this.people.everybody.keys()].filter(other => other !== this.person);
+    const namesOfOthers = new Set(others.flatMap(other => [...other.fullNames].map(fullNameKey)));
     return {
       id: keysOfKind('id'),
       email: keysOfKind('email'),
       canvas: keysOfKind('canvas'),
       login: student?.logins ?? [],
-      name: [...fullNames].filter(name => !others.some(other => other.fullNames.has(name))),
+      name: [...new Set([...fullNames].map(fullNameKey))].filter(name => !namesOfOthers.has(name)),
       mailbox: keysOfKind('email').map(email => email.split('@')[0]!)
         .filter(mailbox => !this.ofOthers.has(mailbox)),
       submission: [...this.submissions],

@@ -34,6 +34,11 @@ export function fullNameKey(name: string): string {
     .reduce((least, one) => (one < least ? one : least), letters);
 }
 
+/** A platform's name may be a group's, and 'Team 1.2' is neither 'Team 12' nor 'Team 2.1'. */
+export function joiningKey(name: string): string {
+  return [fullNameKey(name), ...name.match(/\d+/g) ?? []].join(' ');
+}
+
 /** A list may call many students 'Kim', but hardly two 'Kim Lee'. */
 export function isFullName(name: string): boolean {
   return /\S[\s,]+\S/.test(name);

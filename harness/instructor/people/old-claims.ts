@@ -7,7 +7,8 @@
  */
 import type {Student} from '../points/grade';
 import type {PlatformName} from '../grader/intake/submission';
-import {fullNameKey, isForOneAssignment, platformNameIn} from './identity-keys';
+import {groupKey} from '../reports/formats/group-names';
+import {isForOneAssignment, platformNameIn} from './identity-keys';
 import type {Mention, Owners} from './sightings';
 
 type OldMention = Omit<Mention, 'at' | 'labs' | 'isOld'>;
@@ -26,7 +27,7 @@ export class OldClaims {
   constructor(claims: readonly Mention[]) {
     for (const claim of claims) {
       this.byName.set(claim.submission, claim);
-      const team = fullNameKey(claim.platformName?.name ?? '');
+      const team = groupKey(claim.platformName?.name ?? '');
       if (claim.students.length > 1 && team !== '') this.byTeam.set(team, claim);
     }
   }
@@ -37,7 +38,7 @@ export class OldClaims {
     const newest = this.byName.get(submission);
     const isUnique = platformName !== undefined && isForOneAssignment(platformName);
     return (students.length > 0 && !isUnique ? mention : newest) ??
-      this.byTeam.get(fullNameKey(platformName?.name ?? ''));
+      this.byTeam.get(groupKey(platformName?.name ?? ''));
   }
 }
 

@@ -10,7 +10,7 @@
 import type {Student} from '../points/grade';
 import {haveNoNameInCommon, isSameName, plainKey} from '../reports/formats/name-keys';
 import {IdHistory} from './id-history';
-import {certainKeysOf, fullNameKey, isFullName} from './identity-keys';
+import {certainKeysOf, fullNameKey, isFullName, joiningKey} from './identity-keys';
 import type {Sighting, SightingList} from './sightings';
 
 export class Person {
@@ -108,7 +108,7 @@ export class Register {
       for (const key of [...certain, ...byName]) this.give(key, person);
       const names = [student?.name ?? ''].filter(isFullName);
       if (sighting.students.length < 2) names.push(sighting.name ?? '');
-      for (const name of names.map(fullNameKey)) if (name !== '') person.fullNames.add(name);
+      for (const name of names) if (fullNameKey(name) !== '') person.fullNames.add(name);
       if (certain.length > 0) person.namedIn.add(list);
       if (!sighting.isAbsent) person.handedIn.add(list);
     }
@@ -152,7 +152,7 @@ export class Register {
   private joinByNames(): void {
     const byName = new Map<string, Set<Person>>();
     for (const person of new Set(this.byKey.values())) {
-      for (const name of person.fullNames) {
+      for (const name of [...person.fullNames].map(joiningKey)) {
         byName.set(name, (byName.get(name) ?? new Set()).add(person));
       }
     }

@@ -29,12 +29,15 @@ export function findUploads(
     const owners = newest === undefined ? [] : people.ownersOf(newest);
     const members = [...new Set(owners.flatMap(person => gradeByPerson.get(person) ?? []))];
     const hasOutsider = owners.some(person => !gradeByPerson.has(person));
-    if (members.length > 1 || (members.length === 1 && hasOutsider)) {
+    const [first] = members;
+    if (first === undefined) continue;
+    // Partners who share a grade may each have uploaded, and each upload gets an answer.
+    if (members.length > 1 || hasOutsider || uploads.has(first.submission)) {
       const commonLabs = findCommonLabs(classGrades, members, owners);
       groupUploads.push({name, files, members, commonLabs, hasOutsider});
     } else {
       // A later hand-in by mail may have given the grade another name.
-      uploads.set(members[0]?.submission ?? name, files);
+      uploads.set(first.submission, files);
     }
   }
   return {uploads, groupUploads};

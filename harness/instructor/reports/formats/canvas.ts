@@ -22,7 +22,7 @@ import {
   isTotal, listed, matchStudents, membersOf, mostOf, surePoints, tellDoubts, tellExcused, tellKept,
   tellUnmatched, whyUncounted,
 } from './match-students';
-import type {Matched, RowsOfDownload, StudentRow} from './match-students';
+import type {Matched, StudentRow} from './match-students';
 import {isNameWithin} from './name-keys';
 import {UnusableFile} from './report-maker';
 import type {
@@ -74,7 +74,7 @@ function filledIn(
   const upload = new Upload(table, 'canvas.csv', context);
   for (const note of table.notes) tell(note);
   const students = studentsIn(table);
-  const matched = matchStudents(grades, students, rowsOfDownload(students));
+  const matched = matchStudents(grades, students, name => rowsOfDownload(students, name));
   repairIds(table, students, matched);
   for (const column of columns) {
     const position = columnNamed(table, column);
@@ -112,7 +112,7 @@ function filledIn(
         String(most), gistOfScale(grades, column, context));
     }
   }
-  tellLoneMembers(matched, students, {tell, canConfirm: isForTerm === true});
+  tellLoneMembers(matched, students, {...context, canConfirm: isForTerm === true});
   tellWhoIsLeftOut(matched, tell);
   return upload.write(students, IDENTITY_TITLES);
 }
@@ -163,12 +163,13 @@ function repairIds(table: Table, rows: readonly StudentRow[], {grades}: Matched)
 /** Canvas names a group's download by the group, with the number of one member. */
 function tellLoneMembers(
   {grades}: Matched, rows: readonly StudentRow[],
-  {tell, canConfirm}: {tell: ReportContext['tell']; canConfirm: boolean},
+  {tell, groupUploads = [], canConfirm}: ReportContext & {canConfirm: boolean},
 ): void {
   const groups = rows.flatMap(({row, shown, number}) => {
     const {submission = '', students} = grades.get(row) ?? {};
     const [, name, owner] = /^(.+)_(\d+)$/.exec(submission) ?? [];
-    const isGroup = owner === number && students === undefined && !isNameWithin(shown, name ?? '');
+    const isAlone = students === undefined && groupUploads.every(own => own.name !== submission);
+    const isGroup = owner === number && isAlone && !isNameWithin(shown, name ?? '');
     const code = isGroup ? doubtCode(grades.get(row)!, ['group', submission]) : undefined;
     if (code === undefined) return [];
     return {submission, shown: `${submission}${canConfirm ? ` [${code}]` : ''} (${shown})`};
@@ -183,21 +184,11 @@ function tellLoneMembers(
     remedy: IN_TEXT});
 }
 
-/** Canvas's number of a student is what the column ID holds, and no other column. */
-function rowsOfDownload(rows: readonly StudentRow[]): RowsOfDownload {
-  return grade => {
-    const own = membersOf(grade).flatMap(student => student?.canvasId ?? []);
-    const numbers = own.length > 0 ? own : [canvasIdIn(grade.submission)];
-    return numbers.flatMap(number => {
-      const found = rows.filter(row => row.number === number);
-      return found.length === 1 ? found : [];
-    });
-  };
-}
-
-/** Of a single file's name: 'lovelaceada_1234_56_x' or 'lovelaceada_LATE_1234_56_x'. */
-function canvasIdIn(submission: string): string | undefined {
-  return /^.*?_(?:LATE_)?(\d+)_\d+_/.exec(submission)?.[1];
+/** A single file is named 'lovelaceada_1234_56_x' or 'lovelaceada_LATE_1234_56_x'. */
+function rowsOfDownload(rows: readonly StudentRow[], submission: string): readonly StudentRow[] {
+  const number = /^.*?_(?:LATE_)?(\d+)_\d+_/.exec(submission)?.[1];
+  const found = rows.filter(row => row.number === number);
+  return found.length === 1 ? found : [];
 }
 
 /** What students' rows say; other rows are Canvas's own. */

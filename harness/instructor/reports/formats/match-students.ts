@@ -1,9 +1,9 @@
 /**
- * Finds the rows of a gradebook that a submission belongs to: one a student, so several a group.
+ * Finds each student's row in a gradebook, whether or not they share their grade with partners.
  *
- * Promises: the surest key that both sides have decides. A key that two rows share, or a row that
- * two submissions claim, decides nothing. Students without a row, rows without points, and rows
- * with another id than their student's are reported.
+ * Promises: the surest key that both sides have decides, and a submission's name only if there is
+ * none. A key that two rows share, or a row that two grades claim, decides nothing. Students
+ * without a row, rows without points, and rows with another id than their student's are reported.
  * Read next: ../../people/student-index.ts; canvas.ts, moodle.ts.
  */
 import {counted} from '../../../world/text-layout';
@@ -35,7 +35,7 @@ export interface StudentRow {
 }
 
 /** The rows that a platform means by what it calls a download; none if it is no download of its. */
-export type RowsOfDownload = (grade: HandedIn) => readonly StudentRow[];
+export type RowsOfDownload = (submission: string) => readonly StudentRow[];
 
 export interface Matched<One extends HandedIn = Grade> {
   /** By row. */
@@ -47,37 +47,39 @@ export interface Matched<One extends HandedIn = Grade> {
   readonly doubtful?: readonly MatterItem[];
 }
 
+/** One student, with a grade that may be a whole group's. */
+interface Member<One extends HandedIn = HandedIn> {
+  readonly grade: One;
+  readonly student: Student;
+}
+
 export function matchStudents<One extends HandedIn>(
   grades: readonly One[], rows: readonly StudentRow[], rowsOfDownload: RowsOfDownload,
 ): Matched<One> {
-  const findRow = rowSearch(grades, rows);
-  const wanted = new Map<number, One[]>();
+  const members =
+    grades.flatMap(grade => membersOf(grade).map((student = {}) => ({grade, student})));
+  const findRows = rowSearch(members, rows, rowsOfDownload);
+  const wanted = new Map<number, Member<One>[]>();
   const unmatched: string[] = [];
-  const isIdle = ({handedInNothing, adjustments, columns}: One): boolean =>
+  const isIdle = ({grade: {handedInNothing, adjustments, columns}}: Member): boolean =>
     handedInNothing === true && (adjustments ?? columns) === undefined;
-  for (const grade of grades.filter(grade => !isIdle(grade))) {
-    const found = new Set(rowsOfDownload(grade));
-    // The platform's own word on a single student needs no second.
-    const isSure = found.size > 0 && grade.students === undefined;
-    for (const student of isSure ? [] : membersOf(grade)) {
-      const row = findRow(grade, student);
-      if (row !== undefined) found.add(row);
-      else unmatched.push(shownMember(grade, student));
-    }
-    for (const {row} of found) wanted.set(row, [...wanted.get(row) ?? [], grade]);
+  for (const member of members.filter(member => !isIdle(member))) {
+    const found = findRows(member);
+    if (found.length === 0) unmatched.push(shownMember(member));
+    for (const {row} of found) wanted.set(row, [...wanted.get(row) ?? [], member]);
   }
-  const matched = new Map<number, One>();
+  const matched = new Map<number, Member<One>>();
   for (const [row, claims] of wanted) {
-    if (claims.length === 1) matched.set(row, claims[0]!);
-    else unmatched.push(...claims.map(({submission}) => submission));
+    if (claims.every(({grade}) => grade === claims[0]!.grade)) matched.set(row, claims[0]!);
+    else unmatched.push(...claims.map(shownMember));
   }
   // A 0 for missing work goes only into a row that no submission may belong to.
-  for (const grade of grades.filter(grade => isIdle(grade) && grade.missed !== undefined)) {
-    const found = findRow(grade, grade.student);
-    if (found !== undefined && !wanted.has(found.row)) matched.set(found.row, grade);
+  for (const member of members.filter(one => isIdle(one) && one.grade.missed !== undefined)) {
+    for (const {row} of findRows(member)) if (!wanted.has(row)) matched.set(row, member);
   }
   return {
-    grades: matched, unmatched: [...new Set(unmatched)],
+    grades: new Map([...matched].map(([row, {grade}]) => [row, grade])),
+    unmatched: [...new Set(unmatched)],
     withoutGrade: rows.filter(({row}) => !matched.has(row)),
     doubtful: findDoubtfulRows(matched, rows),
   };
@@ -85,11 +87,11 @@ export function matchStudents<One extends HandedIn>(
 
 /** A gradebook may use other ids than the course. They count only if some student's id agrees. */
 function findDoubtfulRows(
-  matched: ReadonlyMap<number, HandedIn>, rows: readonly StudentRow[],
+  matched: ReadonlyMap<number, Member>, rows: readonly StudentRow[],
 ): readonly MatterItem[] {
   const pairs = rows.flatMap(row => {
-    const grade = matched.get(row.row);
-    return grade === undefined ? [] : {row, grade, agrees: compareKeys(row, grade)};
+    const {grade, student} = matched.get(row.row) ?? {};
+    return grade === undefined ? [] : {row, grade, agrees: compareKeys(row, student!)};
   });
   const kinds = (['id', 'email'] as const).filter(kind => pairs.some(({agrees}) => agrees[kind]));
   return pairs
@@ -99,14 +101,14 @@ function findDoubtfulRows(
 
 /** A result is undefined if one side has no such key. */
 function compareKeys(
-  {student, number}: StudentRow, grade: HandedIn,
+  {student, number}: StudentRow, own: Student,
 ): Record<'id' | 'email', boolean | undefined> {
   const {id = '', email = '', logins = []} = student;
   const words = [id, email, number, ...logins];
   const compare = (kind: 'id' | 'email', isInRow: boolean): boolean | undefined => {
-    const keys = membersOf(grade).map(member => member?.[kind] ?? '');
-    if (keys.some(key => words.some(word => areSimilarIds(key, word)))) return true;
-    return isInRow && !keys.includes('') ? false : undefined;
+    const key = own[kind] ?? '';
+    if (words.some(word => areSimilarIds(key, word))) return true;
+    return isInRow && key !== '' ? false : undefined;
   };
   return {
     id: compare('id', id !== '' && !isRoundedId(id)),
@@ -142,8 +144,8 @@ export function tellDoubts(
     'name alone does not tell which submissions are theirs: name them in the roster');
 }
 
-function shownMember({submission, students}: HandedIn, student: Student | undefined): string {
-  const name = student?.name ?? student?.email ?? student?.id;
+function shownMember({grade: {submission, students}, student}: Member): string {
+  const name = student.name ?? student.email ?? student.id;
   return students === undefined || name === undefined ? submission : `${submission} (${name})`;
 }
 
@@ -153,12 +155,13 @@ type RowById = (word: string, name: string) => StudentRow | undefined;
 const ID_KINDS: readonly WordKind[] = ['id', 'account', 'number'];
 
 /**
- * Returns a search for the row of a member of a grade. One student's number at the university may
- * be another's on the platform, so all numbers are looked up in the column that knows most of them.
+ * Returns a search for a student's row, or for the rows of a group whose members are unknown. One
+ * student's number at the university may be another's on the platform, so all numbers are looked up
+ * in the column that knows most of them.
  */
 function rowSearch(
-  grades: readonly HandedIn[], rows: readonly StudentRow[],
-): (grade: HandedIn, student: Student | undefined) => StudentRow | undefined {
+  members: readonly Member[], rows: readonly StudentRow[], rowsOfDownload: RowsOfDownload,
+): (member: Member) => readonly StudentRow[] {
   const index = new StudentIndex(rows.map(row => [row, row.student, [row.number]]));
   const byId = (words: readonly string[], kinds: readonly WordKind[]): RowById => {
     const numbers = words.filter(isNumber);
@@ -170,30 +173,35 @@ function rowSearch(
       return haveNoNameInCommon(row?.student.name ?? '', name) ? undefined : row;
     };
   };
-  const ofStudent = byId(grades.flatMap(membersOf).map(student => student?.id ?? ''), ID_KINDS);
-  const ofSubmission = byId(grades.map(({submission}) => submission), [...ID_KINDS, 'submission']);
-  const bySimilarId = similarIdSearch(grades, rows);
-  const byKey = ({id = '', email = '', name = ''}: Student = {}): StudentRow | undefined =>
-    ofStudent(email, name) ?? ofStudent(id, name);
-  const ownedRows = new Set(grades.flatMap(membersOf).map(byKey));
-  return (grade, student = {}) => {
+  const ofStudent = byId(members.map(({student}) => student.id ?? ''), ID_KINDS);
+  const ofSubmission =
+    byId(members.map(({grade}) => grade.submission), [...ID_KINDS, 'submission']);
+  const bySimilarId = similarIdSearch(members, rows);
+  const byName = (word: string): StudentRow | undefined => index.findOne(word, [['name']]);
+  const byKey = ({canvasId = '', id = '', email = '', name = ''}: Student) =>
+    index.findOne(canvasId, [['number']]) ?? ofStudent(email, name) ?? ofStudent(id, name);
+  const ownedRows = new Set(members.map(({student}) => byKey(student)));
+  return ({grade, student}) => {
+    const own = byKey(student);
+    if (own !== undefined) return [own];
     const {id = '', email = '', name = ''} = student;
-    const byName = (word: string): StudentRow | undefined => {
-      const named = index.findOne(word, [['name']]);
-      const belongsToNamesake = (id !== '' || email !== '') && ownedRows.has(named);
-      return belongsToNamesake ? undefined : named;
-    };
-    const row = byKey(student) ?? byName(name);
-    if (row !== undefined || membersOf(grade).length > 1) return row ?? bySimilarId(id, name);
-    return ofSubmission(grade.submission, name) ?? byName(grade.submission) ??
-      bySimilarId(id, name) ?? bySimilarId(grade.submission, name);
+    const count = membersOf(grade).length;
+    const submission = count === 1 ? grade.submission : '';
+    const download = rowsOfDownload(grade.submission);
+    const guesses = [
+      // Moodle's name for a group may be the name of one member.
+      submission.startsWith(`${name}_`) ? download : [], [byName(name)],
+      download.length >= count ? download : [], [ofSubmission(submission, name)],
+      [byName(submission)], [bySimilarId(id, name)], [bySimilarId(submission, name)],
+    ].map(guess => guess.filter(row => row !== undefined));
+    const isFree = (row: StudentRow): boolean => (id === '' && email === '') || !ownedRows.has(row);
+    return guesses.find(guess => guess.length > 0 && guess.every(isFree)) ?? [];
   };
 }
 
 /** A spreadsheet may have changed the id on either side. An id that fits as it is keeps its row. */
-function similarIdSearch(grades: readonly HandedIn[], rows: readonly StudentRow[]): RowById {
-  const exactWords = new Set(grades.flatMap(grade =>
-    [grade.submission, ...membersOf(grade).map(student => student?.id)]));
+function similarIdSearch(members: readonly Member[], rows: readonly StudentRow[]): RowById {
+  const exactWords = new Set(members.flatMap(({grade, student}) => [grade.submission, student.id]));
   const freeRows = new SimilarIds(rows.filter(({student}) => !exactWords.has(student.id ?? ''))
     .map(row => [row.student.id ?? '', row]));
   return (word, name) => {

@@ -6,8 +6,9 @@
  * Read next: moodle.ts, which fills in grades; moodle-times.ts.
  */
 import type {Table} from '../../people/lists/table';
+import {findGroupNamesOfFolder} from './group-names';
 import type {StudentRow} from './match-students';
-import {isSameName, nameKey} from './name-keys';
+import {isSameName} from './name-keys';
 
 export const WORKSHEET = {what: 'the Moodle worksheet', titles: ['Identifier', 'Grade']};
 
@@ -43,19 +44,11 @@ export function rowsOfDownload(
   const [, name, number] = /^(.+?)(?:_(\d+))?_assignsubmission_/.exec(`${submission}_`) ?? [];
   if (name === undefined) return [];
   if (rows.some(({group}) => group !== '')) {
-    const members = rows.filter(({group}) => folderKeys(group).includes(nameKey(name)));
-    // Moodle gives 'Tue 10:00' and 'Tue 1000' the same folder name, so it tells nothing.
-    return new Set(members.map(({group}) => nameKey(group))).size === 1 ? members : [];
+    const groups = findGroupNamesOfFolder(name, rows.map(({group}) => group));
+    return groups.length === 1 ? rows.filter(({group}) => group === groups[0]) : [];
   }
   // With another name this number is a group's, and nobody has told its members.
   const found = rows.filter(row => row.number === number && (name === 'Participant' ||
     row.student.name === '' || isSameName(row.shown, name)));
   return found.length === 1 ? found : [];
-}
-
-/** Moodle escapes a group's name for HTML, and then drops what no file name may hold. */
-function folderKeys(group: string): readonly string[] {
-  const escaped = group.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
-  const spellings = [group, escaped, escaped.replaceAll('"', '&quot;').replaceAll('\'', '&#039;')];
-  return [group, ...spellings.map(one => one.replace(/[&<>"`|':\\/]/g, ''))].map(nameKey);
 }

@@ -1,8 +1,8 @@
 /**
  * When submissions were handed in, as a worksheet says that Moodle exported.
  *
- * Promises: a row's time is for the submission that gets the row's points; a time that is known
- * already stays; a worksheet whose times cannot be read is told, and still takes grades.
+ * Promises: a row's time is for its download, or else for its student's submission; a time that is
+ * known already stays; a worksheet whose times cannot be read is told, and still takes grades.
  * Read next: ../../people/lists/moments.ts; moodle-rows.ts.
  */
 import type {Submission} from '../../grader/intake/submission';
@@ -32,11 +32,11 @@ export function withMoodleTimes(
   try {
     const {moments, isByClock, serials} = momentsIn(table, clock);
     const rows = moodleRows(table);
-    const {grades: handedIn} = matchStudents(
-      submissions.map(submission => ({...submission, submission: submission.name})), rows,
-      ({submission}) => rowsOfDownload(rows, submission));
+    const ofDownload = (name: string): typeof rows => rowsOfDownload(rows, name);
+    const {grades: handedIn} = matchStudents(submissions.map(({name, ...whose}) =>
+      ({...ofDownload(name).length === 0 && whose, submission: name})), rows, ofDownload);
     const times = new Map([...handedIn].filter(([row]) => moments[row] !== '')
-      .map(([row, {name}]) => [name, moments[row]!]));
+      .map(([row, {submission}]) => [submission, moments[row]!]));
     return {
       submissions: submissions.map(submission => {
         const submittedAt = submission.submittedAt ?? times.get(submission.name);

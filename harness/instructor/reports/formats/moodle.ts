@@ -156,8 +156,7 @@ function filledIn(
   for (const note of table.notes) tell(note);
   const {grade: column, most, changeable} = columnsOf(table);
   const students = moodleRows(table);
-  const matched = matchStudents(grades, students,
-    ({submission}) => rowsOfDownload(students, submission));
+  const matched = matchStudents(grades, students, name => rowsOfDownload(students, name));
   const locked: MatterItem[] = [];
   const skipped: MatterItem[] = [];
   const otherScale = new Set<string>();

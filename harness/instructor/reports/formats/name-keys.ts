@@ -2,7 +2,7 @@
  * How names and identifiers are compared: as people write them, not letter by letter.
  *
  * Promises: case, order of the names, punctuation and the two ways to store an accent make no
- * difference; letters do.
+ * difference; letters do, and so does the order of numbers.
  * Read next: match-students.ts.
  */
 
@@ -13,7 +13,10 @@ export function plainKey(text: string): string {
 
 /** 'Lovelace, Ada', 'Ada Lovelace' and 'ada-lovelace' are one name. */
 export function nameKey(text: string): string {
-  return partsOf(text).sort().join(' ');
+  const parts = partsOf(text);
+  // A group whose members are unknown counts as a student, with a name such as 'Team 1.2'.
+  const numbers = parts.filter(part => /^\d/.test(part));
+  return [...numbers, ...parts.filter(part => !numbers.includes(part)).sort()].join(' ');
 }
 
 /**

@@ -80,6 +80,13 @@ describe('Moodle', () => {
       .to.deep.equal(['Identifier Grade', 'Participant 502 2,5', 'Participant 503 2,5']);
   });
 
+  it('gives no student the row of the partner after whom their folder is named', () => {
+    const ada = of('ada@example.org (Ada)', {email: 'ada@example.org'}, 1);
+    const {read, told} = files([ada, of('ada@example.org', {email: 'gone@example.org'})], SHEET);
+    expect(read.get('moodle-worksheet.csv')).to.include('ada@example.org,1,');
+    expect(told[0]).to.match(/no row, or more than one, for 1 submission: ada@example.org$/);
+  });
+
   it('fills in its worksheet, in its own way of writing numbers', () => {
     const {read, told, warned} = files([
       of('Ada Lovelace_501_assignsubmission_file'), of('b', {email: 'george@example.org'}),
