@@ -389,6 +389,23 @@ describe('marking on the page', () => {
     expect(incidents).to.deep.equal(['beforeunload']);
   });
 
+  it('follows the links to a pair\'s page after a mark has renamed it', async () => {
+    trial.handIn('pair/s103+s104', 7);
+    await trial.grade(1, 'pair');
+    await open('lab-1.html');
+    await page.locator('table.class').getByRole('link', {name: /Dan/}).first().click();
+    await page.getByText('Save for the whole group').click();
+    const fromClass = page.url().split('#')[0]!;
+    await press('Escape', 'm', '3', 'Enter');
+    await sees(page.locator('.story > .lead'), '3 of 5');
+    await page.locator('.marks').getByRole('link', {name: /Eve/}).click();
+    await page.locator('.marks').getByRole('link', {name: /Dan/}).waitFor();
+    expect(await page.locator('.story > .lead').first().innerText()).not.to.include('3 of 5');
+    await page.goto(fromClass);
+    await sees(page.locator('.story > .lead'), '3 of 5');
+    await page.locator('.marks').getByRole('link', {name: /Eve/}).waitFor();
+  });
+
   it('puts no comment on a line of a resubmission that the marker has not seen', async () => {
     await open('submissions/s100.html');
     await typeOnLine('Name this constant.');

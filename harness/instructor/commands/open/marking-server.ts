@@ -12,10 +12,12 @@ import {errorAnswer, KeyedServer, leadTo} from '../../../tutor/play/keyed-server
 import type {Answer, KeyedRequest} from '../../../tutor/play/keyed-server';
 import {listCodeChanges} from '../../marking/edits/code-changes';
 import {describeLab, describeMarks} from '../../marking/edits/lab-marking';
+import {MarkedLab} from '../../marking/edits/marked-lab';
 import {MARKING_PATHS} from '../../marking/edits/protocol';
 import type {EditAnswer} from '../../marking/edits/protocol';
 import {fileNamesOf} from '../../reports/html/file-names';
 import type {CourseState, LiveCourse} from './live-course';
+import {PageOwners} from './page-owners';
 import {servedPages} from './served-pages';
 import type {DrawPage} from './served-pages';
 
@@ -24,12 +26,14 @@ const SAVE_TRIES = 10;
 const PAUSE_MS = 100;
 const CONFLICT = 409;
 const BUSY = 'Another command is writing to the course, so save again when it has finished.';
+const STUDENT_PAGE = /^(report\/submissions|feedback)\/([^/]+)\.html$/;
 const ERRORS_OF_FOLDER = ['WrongUse', 'CannotWrite', 'UnusableFile'];
 
 export class MarkingServer extends KeyedServer {
   /** An edit has up to four texts of 10,000 characters, and JSON may take six bytes for each. */
   protected readonly bodyBytesMax = 300_000;
   private readonly pagesByState = new WeakMap<CourseState, DrawPage>();
+  private readonly owners = new PageOwners();
 
   constructor(private readonly live: LiveCourse) {
     super();
@@ -40,7 +44,7 @@ export class MarkingServer extends KeyedServer {
     const {grades} = this.readGraded().grades;
     const files = fileNamesOf(grades.map(({submission}) => submission));
     const position = grades.findIndex(({labs}) => labs.length > 0);
-    this.drawPage(`report/submissions/${files[Math.max(position, 0)]}.html`);
+    this.readPages()(`report/submissions/${files[Math.max(position, 0)]}.html`);
   }
 
   protected async respond(request: KeyedRequest): Promise<Answer | undefined> {
@@ -65,11 +69,21 @@ export class MarkingServer extends KeyedServer {
       }
       case MARKING_PATHS.changes:
         return jsonAnswer(listCodeChanges(this.live.source(), query.get('key') ?? ''));
-      default: {
-        const text = this.drawPage(decodePath(page));
-        return text === undefined ? undefined : {type: 'html', text, hasOwnPolicy: true};
-      }
+      default: return this.answerPage(decodePath(page), query.get('student'));
     }
+  }
+
+  private answerPage(name: string, student: string | null): Answer | undefined {
+    const draw = this.readPages();
+    const [, folder, file] = STUDENT_PAGE.exec(name) ?? [];
+    const owned = file === undefined ? undefined
+      : this.owners.find(new MarkedLab(this.live.source()), file, student);
+    // The script could not tell whose page it is from an outdated name alone.
+    if (owned !== undefined && owned.file !== file && student === null) {
+      return leadTo(`${owned.file}.html?student=${encodeURIComponent(owned.key)}`);
+    }
+    const text = draw(owned === undefined ? name : `${folder}/${owned.file}.html`);
+    return text === undefined ? undefined : {type: 'html', text, hasOwnPolicy: true};
   }
 
   private async save(edit: unknown): Promise<EditAnswer> {
@@ -86,11 +100,13 @@ export class MarkingServer extends KeyedServer {
     }
   }
 
-  private drawPage(name: string): string | undefined {
+  private readPages(): DrawPage {
     const state = this.readGraded();
-    const draw = this.pagesByState.get(state) ?? servedPages(state, this.live.lab);
-    this.pagesByState.set(state, draw);
-    return draw(name);
+    if (!this.pagesByState.has(state)) {
+      this.pagesByState.set(state, servedPages(state, this.live.lab));
+      this.owners.remember(new MarkedLab(this.live.source()));
+    }
+    return this.pagesByState.get(state)!;
   }
 
   /** `course undo` can take the grading back at any time. @throws WrongUse */

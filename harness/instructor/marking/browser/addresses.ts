@@ -23,14 +23,14 @@ export function currentPath(): string {
   return location.pathname.slice(rootPath().length) + location.search;
 }
 
-/** Partners share a page, so the address also names the student. */
+/** Partners share a page, and a mark may rename it. So the student in the address decides. */
 export function studentAddress({file, key}: ListedStudent, lab: number): string {
   const query = `student=${encodeURIComponent(key)}`;
   return servedAddress(`report/submissions/${file}.html?${query}#lab-${lab}`);
 }
 
-export function feedbackAddress({file}: ListedStudent, lab: number): string {
-  return servedAddress(`feedback/${file}.html#lab-${lab}`);
+export function feedbackAddress({file, key}: ListedStudent, lab: number): string {
+  return servedAddress(`feedback/${file}.html?student=${encodeURIComponent(key)}#lab-${lab}`);
 }
 
 export function classAddress(lab: number): string {
@@ -40,7 +40,8 @@ export function classAddress(lab: number): string {
 export function findStudentOfPage(students: readonly ListedStudent[]): ListedStudent | undefined {
   const [, file] = STUDENT_PAGE.exec(currentPath().split('?')[0]!) ?? [];
   if (file === undefined) return undefined;
-  const members = students.filter(student => student.file === decodeURIComponent(file));
   const named = new URLSearchParams(location.search).get('student');
-  return members.find(({key}) => key === named) ?? members[0];
+  const withPage = students.filter(student => student.file !== undefined);
+  return withPage.find(({key}) => key === named) ??
+    withPage.find(student => student.file === decodeURIComponent(file));
 }
