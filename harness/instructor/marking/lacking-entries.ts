@@ -36,6 +36,8 @@ export function findLackingMembers(grades: ClassGrades, lab: number): readonly L
 
 function isLacking(grades: ClassGrades, member: SheetStudent, entry: Entry): boolean {
   const {kind, lab, column, item} = entry;
+  // A column of no lab is personal.
+  if (column !== undefined && grades.run.policy.columns?.[column]?.lab === undefined) return false;
   const own = grades.entries.all(member.person)
     .filter(other => other.kind === kind && other.column === column && other.item === item)
     .filter(other => other.lab === lab || kind === 'column')

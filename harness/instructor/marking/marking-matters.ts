@@ -95,7 +95,7 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
   const marked = new MarkedLab({grades, lab, readFiles: () => undefined});
   const rule = makeUnmarkedRule(marked);
   const begun = columnsOfClass(grades.grades)
-    .filter(({name}) => marked.columns.some(column => column.name === name));
+    .filter(({name}) => marked.columns.some(column => column.name === name && !column.isShared));
   const students = marked.students().filter(student => marked.hasHandedIn(student));
   const unmarked = students
     .filter(({grade}) => begun.every(({name}) => columnPoints(grade, name) !== undefined))

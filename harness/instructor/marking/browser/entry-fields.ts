@@ -57,7 +57,7 @@ export function itemFields(
 
 export function columnFields({title, pointsMax, isShared}: MarkedColumn): EntryFields {
   const value = textTag('input', {inputMode: 'decimal', autocomplete: 'off'});
-  const limit = `of ${pointsMax}${isShared ? ', the same in every lab' : ''}`;
+  const limit = `of ${pointsMax}${isShared ? ', personal and the same in every lab' : ''}`;
   const reason = textTag('textarea', {rows: 1, ariaLabel: `Reason for ${title}`});
   const parts = [textTag('label', {}, textTag('b', {}, title), ' ', value, ' ', limit), reason];
   return {title, parts, value, reason, hidesEmptyReason: true, isComment: false};

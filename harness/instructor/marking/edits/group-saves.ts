@@ -3,6 +3,7 @@
  *
  * Promises: a new entry goes to every partner who has no value of their own there. An edit or a
  * removal reaches only the entries that were made together with it. A note names everybody else.
+ * A mark in a column of no lab, such as a midterm, never reaches a partner.
  * Read next: points/made-together.ts; save-edit.ts; tick-item.ts.
  */
 import {agree} from '../../points/entries';
@@ -29,6 +30,11 @@ export interface Plan {
   readonly wasUndone: boolean;
   readonly changes: Changes;
   readonly notes: string[];
+}
+
+export function isPersonalField({marked, address}: Field): boolean {
+  return address.kind === 'column' &&
+    marked.columns.some(({name, isShared}) => name === address.name && isShared);
 }
 
 /** @param repeat returns the reason if a partner keeps what they have. */
@@ -69,7 +75,9 @@ export function changeForPartners(plan: Plan, field: Field, saving: Saving): voi
 
 export function settleForPartners(plan: Plan, decision: Decision, choice: string): void {
   const {marked, changes} = plan;
-  const {fields, applyToTwin, isForGroup = plan.isForGroup} = decision;
+  const {applyToTwin, isForGroup = plan.isForGroup} = decision;
+  const fields = decision.fields.filter(field => !isPersonalField(field));
+  if (fields.length === 0 && decision.fields.length > 0) return;
   repeatForPartners({...plan, isForGroup}, partner => {
     const twins = fields.flatMap(field => findTwin(field, partner) ?? []);
     if (twins.length === 0 && fields.length > 0) return NOT_TOGETHER;

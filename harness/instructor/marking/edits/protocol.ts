@@ -46,7 +46,7 @@ export interface MarkedColumn {
   readonly name: string;
   readonly title: string;
   readonly pointsMax: number;
-  /** True if the column belongs to no lab, so that every lab shows the same mark. */
+  /** True if the column belongs to no lab. Its mark is personal, and every lab shows it. */
   readonly isShared: boolean;
 }
 

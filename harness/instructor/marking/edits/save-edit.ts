@@ -19,7 +19,7 @@ import {explainUndo, findClash} from './conflicts';
 import {findDecisions} from './doubts';
 import {isEdit} from './edit-shape';
 import {entryInWords, takesComments} from './entry-values';
-import {addForPartners, changeForPartners, settleForPartners} from './group-saves';
+import {addForPartners, changeForPartners, isPersonalField, settleForPartners} from './group-saves';
 import type {Plan} from './group-saves';
 import {describeOwner} from './lab-marking';
 import {MarkedLab} from './marked-lab';
@@ -104,9 +104,10 @@ function setForGroup(plan: Plan, field: Field, mine: Saving & Pick<Setting, 'isP
   const fillsEmptyField = !takesComments(address) && stored?.isRemoved === true && !mine.isPutBack;
   const isNew = stored === undefined || fillsEmptyField;
   const origin = {together: newActId(), ...isNew && {isPersonal: false}};
-  const saving = plan.isForGroup ? {...mine, origin} : mine;
+  const isForGroup = plan.isForGroup && !isPersonalField(field);
+  const saving = isForGroup ? {...mine, origin} : mine;
   setField(plan.changes, field, saving);
-  if (plan.changes.list.length === 0) return;
+  if (!isForGroup || plan.changes.list.length === 0) return;
   if (isNew) addForPartners(plan, field, saving);
   else changeForPartners(plan, field, saving);
 }

@@ -1,12 +1,12 @@
 /**
  * Decides which students of a lab still wait for a marker.
  *
- * Promises: everybody whom `course status` lists for a column of this lab, or for one of no lab, is
- * unmarked. In a lab without a column, so is everybody whose submission nobody has answered.
+ * Promises: everybody whom `course status` lists for a column of this lab is unmarked. In a lab
+ * without a column, so is everybody whose submission nobody has answered. A column of no lab, such
+ * as a midterm, makes no difference.
  * Read next: lab-marking.ts; marking-matters.ts.
  */
 import {withoutConfirmations} from '../../points/confirmations';
-import {columnsOfClass} from '../../points/extras';
 import {findMarkedLabs} from '../../points/marked-by-hand';
 import {labState} from '../../reports/lab-states';
 import {notLoaded} from '../../reports/not-loaded';
@@ -19,25 +19,20 @@ export interface UnmarkedRule {
 
 export function makeUnmarkedRule(marked: MarkedLab): UnmarkedRule {
   const {grades, lab, columns} = marked;
-  const begun = new Set(columnsOfClass(grades.grades).map(({name}) => name));
-  const needed = columns.filter(({name, isShared}) => !isShared || begun.has(name));
-  const hasOwnColumn = columns.some(({isShared}) => !isShared);
+  const needed = columns.filter(({isShared}) => !isShared);
   const lacksMark = `has no mark for ${needed.map(({title}) => title).join(' or for ')}`;
-  const lacksAnswer = 'has handed in and has no comment, mark or adjustment in this lab (an ' +
+  const lacksAnswer = 'has handed in and has no comment or adjustment in this lab (an ' +
     'adjustment of 0 says that you have looked)';
-  const conditions = needed.length > 0 ? [lacksMark] : [];
-  if (!hasOwnColumn) conditions.push(lacksAnswer);
   return {
-    text: `A student is unmarked who ${conditions.join(', or who ')}.`,
-    isUnmarked(owner) {
-      const {student} = owner;
-      const isExcused = labState(student.grade, lab) === 'excused';
+    text: `A student is unmarked who ${needed.length > 0 ? lacksMark : lacksAnswer}.`,
+    isUnmarked({student}) {
+      if (labState(student.grade, lab) === 'excused') return false;
       const entries = grades.entries.standing(student.person);
-      const lacksColumn = needed.some(({name, isShared}) =>
-        (isShared || !isExcused) && entries.every(({column}) => column !== name));
-      if (lacksColumn) return true;
-      if (hasOwnColumn || isExcused || !marked.hasHandedIn(student)) return false;
-      return entries.filter(entry => entry.lab === lab)
+      if (needed.length > 0) {
+        return needed.some(({name}) => entries.every(({column}) => column !== name));
+      }
+      return marked.hasHandedIn(student) && entries
+        .filter(entry => entry.lab === lab && entry.kind !== 'column')
         .every(({text, points}) => points === undefined && withoutConfirmations(text) === '');
     },
   };
