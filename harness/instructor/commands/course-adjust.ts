@@ -8,32 +8,29 @@ import {readStudentTable, studentsInTable} from '../course-folder/class-list';
 import type {ListedLine} from '../course-folder/class-list';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
-import type {Student} from '../points/grade';
 import {momentInWords} from '../points/lateness';
 import {CourseClock} from '../points/course-clock';
 import {readMoments} from '../people/lists/moments';
 import {findSplitNumber} from '../people/lists/split-numbers';
 import type {Table} from '../people/lists/table';
-import {
-  areSimilarIds, EQUAL_IDS_ADVICE, isNumericId, isRoundedId,
-} from '../people/lists/saved-ids';
+import {isRoundedId} from '../people/lists/saved-ids';
+import {ROSTER_TITLES} from '../people/lists/titles';
 import {lastMomentMs} from '../points/due-day';
 import {dueDatesIn, worthOf} from '../points/policy';
 import type {Extension, Policy} from '../points/policy';
 import {newAct} from '../journal/acts';
 import type {ActLine} from '../journal/acts';
-import {findStudent} from '../people/find-student';
+import {StudentFinder} from '../people/find-student';
 import type {FoundStudent} from '../people/find-student';
-import {mayHaveSameName} from '../people/id-history';
 import type {People} from '../people/people';
-import type {Person} from '../people/register';
-import {pointsByStudent, studentLabel} from '../points/point-changes';
+import {cellsOfStudent} from '../people/resolver';
+import type {Cell} from '../people/resolver';
+import {pointsByStudent} from '../points/point-changes';
 import {cleanStaffText, STAFF_TEXT_LENGTH_MAX} from '../points/staff-text';
 import {makeAdjustAct} from '../marking/adjust-entries';
 import type {AdjustLine} from '../marking/adjust-entries';
 import {TITLES} from '../marking/sheet-cells';
 import {naming} from '../people/who-is-who';
-import {plainKey} from '../reports/formats/name-keys';
 import {UnknownLab} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
 import {actInWords} from './act-words';
@@ -43,7 +40,7 @@ import {wholeLab} from './grade-options';
 import {recordOnce} from './unfinished-acts';
 
 export interface AdjustRequest {
-  /** A student, or a CSV file with a line for each. */
+  /** A student, a team, or a CSV file with a line for each. */
   readonly student: string;
   /** A lab, or the name of a column. */
   readonly part: string;
@@ -72,7 +69,8 @@ export function adjustPoints(course: CourseFolder, request: AdjustRequest): void
   const {people} = before;
   const target = targetNamed(request.part, course.policy);
   const lines = /\.csv$/i.test(request.student) ? linesInList(request, people, target)
-    : [{...findInClass(people, request.student), points: pointsFrom(request, target)}];
+    : findAllInClass(people, request.student, labOf(target))
+      .map(student => ({...student, points: pointsFrom(request, target)}));
   const {act, warnings} = makeAdjustAct(lines, before, reportedCourse(course).readFiles);
   const cell = 'lab' in target ? `lab ${target.lab}` : target.column;
   recordOnce(change.journal.file, {
@@ -117,6 +115,10 @@ function targetNamed(part: string, policy: Policy): Target {
   }
 }
 
+function labOf(target: Target): number | undefined {
+  return 'lab' in target ? target.lab : undefined;
+}
+
 function pointsFrom(
   {points: text = '', reason: given = ''}: Pick<AdjustRequest, 'points' | 'reason'>, target: Target,
 ): AdjustLine['points'] {
@@ -148,7 +150,9 @@ function linesInList(
     throw new WrongUse(`${file} is a marking sheet: give it back with course mark`);
   }
   const [points, reason] = [table.columnOf('points'), table.columnOf('reason', 'comment')];
-  const lines = studentsInTable(table).flatMap(({student, accounts}, row) => {
+  const submissions = table.columnOf(...ROSTER_TITLES.file);
+  const finder = new StudentFinder(people);
+  const lines = studentsInTable(table).flatMap((listed, row) => {
     const text = table.cell(row, points);
     if (text === '') return [];
     const {line} = table.rows[row]!;
@@ -156,11 +160,11 @@ function linesInList(
     const signed = 'lab' in target && /^\d/.test(text) ? `+${text}` : text;
     try {
       refuseSplitNumber(table, row, points);
-      return [{
-        isFromList: true,
-        ...findListed(people, {student, accounts}),
+      const cells = cellsOfLine(listed, table.idCell(row, submissions));
+      return refuseRemoved(people, finder.find(cells, labOf(target))).map(student => ({
+        isFromList: true, ...student,
         points: pointsFrom({points: signed, reason: table.cell(row, reason)}, target),
-      }];
+      }));
     } catch (error) {
       throw error instanceof WrongUse ? new WrongUse(`${file}:${line}: ${error.message}`) : error;
     }
@@ -180,34 +184,36 @@ function refuseSplitNumber(table: Table, row: number, column: number): void {
     `${table.cell(row, column)}.0, or separate the columns with semicolons`);
 }
 
+/** The class may not know a Canvas number or a rounded id, so they never come first. */
+function cellsOfLine({student, accounts}: ListedLine, submission: string): readonly Cell[] {
+  const {canvasId, ...facts} = student;
+  const logins = accounts.filter(account => account !== submission.normalize('NFC'));
+  const own = cellsOfStudent({...facts, logins});
+  const cells = own.filter(({word}) => !isRoundedId(word));
+  const isNameOnly = cells.every(({column}) => column === 'name');
+  if (isNameOnly && logins.length < accounts.length) {
+    cells.unshift({word: submission, column: 'submission'});
+  }
+  if (cells.length === 0) return own;
+  return canvasId === undefined ? cells : [...cells, {word: canvasId, column: 'number'}];
+}
+
 /** @throws WrongUse */
-function findListed(people: People, {student, accounts}: ListedLine): FoundStudent {
-  const words = [student.id, student.email, accounts[0], student.name]
-    .filter(word => word !== undefined);
-  const word = words.find(candidate => !isRoundedId(candidate)) ?? words[0] ?? '';
-  const found = findInClass(people, word);
-  if (!isNumericId(word) || fitsLine(found.person, student)) return found;
-  // A spreadsheet may have turned the id into that of another student.
-  const other = [...people.listed].find(person =>
-    fitsLine(person, student) && areSimilarIds(person.student?.id ?? '', word));
-  if (other === undefined) return found;
-  throw new WrongUse(`"${word}" is the id of ${found.label}, but the rest of the line fits ` +
-    `${studentLabel(other, [])}. ${EQUAL_IDS_ADVICE}`);
-}
-
-function fitsLine({student = {}}: Person, line: Student): boolean {
-  if (line.email === undefined || student.email === undefined) {
-    return mayHaveSameName(student, line);
-  }
-  return plainKey(line.email) === plainKey(student.email);
-}
-
 export function findInClass(people: People, word: string): FoundStudent {
-  const found = findStudent(people, word);
-  if (people.removed.has(found.person)) {
-    throw new WrongUse(`${found.label} is no longer in students.csv`);
-  }
-  return found;
+  return findAllInClass(people, word, undefined)[0]!;
+}
+
+function findAllInClass(
+  people: People, word: string, lab: number | undefined,
+): readonly FoundStudent[] {
+  return refuseRemoved(people, new StudentFinder(people).find([{word}], lab));
+}
+
+/** A team keeps its members who are still in the class. @throws WrongUse */
+function refuseRemoved(people: People, found: readonly FoundStudent[]): readonly FoundStudent[] {
+  const present = found.filter(({person}) => !people.removed.has(person));
+  if (present.length > 0) return present;
+  throw new WrongUse(`${found[0]!.label} is no longer in students.csv`);
 }
 
 export interface ExtendRequest {
@@ -228,8 +234,9 @@ export async function courseExtendCommand(
 export function extendDueDate(course: CourseFolder, request: ExtendRequest): void {
   const change = new CourseChange(course);
   const {people, acts} = change.journal.currentGrades();
-  const {who, label} = findInClass(people, request.student);
   const {number: lab} = wholeLab(request.lab, 'extend');
+  const members = findAllInClass(people, request.student, lab);
+  const labels = members.map(({label}) => label);
   const dates = dueDatesIn(course.policy, lab);
   if (dates.length === 0) {
     throw new WrongUse(`lab ${lab} has no due date: set labs.${lab}.due in course.json first`);
@@ -243,16 +250,24 @@ export function extendDueDate(course: CourseFolder, request: ExtendRequest): voi
   const after = acts
     .filter(({type, at}) => type === 'extend' && Date.parse(at) > Date.now())
     .map(({id}) => id);
-  const act = newAct({type: 'extend', who, lab, extension, ...after.length > 0 && {after}});
+  const extensions = members.map(({who}) =>
+    newAct({type: 'extend', who, lab, extension, ...after.length > 0 && {after}}));
   recordOnce(change.journal.file, {
-    request: ['extend', label, lab, extension],
-    record: id => change.record({...act, id}),
+    request: ['extend', ...labels, lab, extension],
+    record(id) {
+      // The act with the id comes last, so that a command which was cut off is repeated whole.
+      for (const act of extensions.slice(0, -1)) change.record(act);
+      change.record({...extensions.at(-1)!, id});
+    },
     finish: () => {
       const grades = change.record();
-      const own = pointsByStudent(grades).find(student => student.label === label)?.grade;
-      const matters = findTimeMatters(grades, time => time.grade === own && time.lab === lab);
+      const own = pointsByStudent(grades)
+        .filter(({label}) => labels.includes(label))
+        .map(({grade}) => grade);
+      const matters = findTimeMatters(grades, time => own.includes(time.grade) && time.lab === lab);
       for (const {text} of matters) change.say(text);
-      change.finish(grades, `${actInWords(act)}.`, student => student.label === label);
+      const words = extensions.map(act => `${actInWords(act)}.`).join(' ');
+      change.finish(grades, words, ({label}) => labels.includes(label));
     },
   });
 }

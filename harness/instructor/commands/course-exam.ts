@@ -7,10 +7,14 @@ import path from 'node:path';
 import {openCourse} from '../course-folder/course';
 import type {CourseOption} from '../course-folder/course';
 import {openDownload} from '../course-folder/download';
-import {withListedStudents} from '../course-folder/exam-students';
+import {withDeclaredTeams, withListedStudents} from '../course-folder/exam-students';
 import {CourseClock} from '../points/course-clock';
 import {readKeptExam} from '../exams/kept-exam';
 import {classGradesInFolder} from '../points/class-grades';
+import {choose} from '../handout/choice';
+import type {Member} from '../journal/journal';
+import {refuseContradictions} from '../people/contradictions';
+import type {Row} from '../people/people';
 import {whoIsWho} from '../people/who-is-who';
 import {removeFolder} from '../../system/remove-folder.js';
 import {makeTemporaryFolder} from '../../system/temporary-folder';
@@ -39,9 +43,15 @@ export async function courseExamCommand(
     {folder, roster: options.roster, policy: course.policy});
   const known =
     forgottenIn(course.resultsFolder, [...members, ...all.submissions]).filterDownload(all);
-  const {submissions, strangers} = withListedStudents(
-    known.submissions, members, classGradesInFolder(course.resultsFolder)?.people.rows ?? []);
-  for (const line of [...notes, ...known.notes, ...unlisted(strangers)]) {
+  refuseContradictions(known, members, 'students.csv');
+  const rows = classGradesInFolder(course.resultsFolder)?.people.rows ?? [];
+  const listed = withListedStudents(known.submissions, members, rows);
+  const lab = labOfTeams(options, members, rows);
+  const {submissions, strangers} =
+    lab === undefined ? listed : withDeclaredTeams(listed, members, lab);
+  const ofTeams = lab === undefined ? []
+    : [`The teams are those of lab ${lab}. With --labs, they are those of the newest lab named.`];
+  for (const line of [...notes, ...known.notes, ...ofTeams, ...unlisted(strangers)]) {
     process.stdout.write(`${line}\n`);
   }
   const out = options.out ??
@@ -50,4 +60,17 @@ export async function courseExamCommand(
   const secret = readKeptExam(out)?.secret;
   const examinees = {named: download, submissions, isCourse: true, policy: course.policy};
   await makeSheets(examinees, out, {...options, ...secret === undefined ? {} : {secret}});
+}
+
+/** Returns the newest lab that the exam asks about, or else that was graded, if it has teams. */
+function labOfTeams(
+  {labs}: CourseExamOptions, members: readonly Member[], rows: readonly Row[],
+): number | undefined {
+  const declared = members.flatMap(({teams = {}}) => Object.keys(teams).map(Number));
+  if (declared.length === 0) return undefined;
+  const asked = labs === undefined
+    ? rows.flatMap(({handIns}) => handIns.flatMap(({assignment}) => assignment))
+    : choose(labs).labs.map(({number}) => number);
+  const lab = asked.length === 0 ? Math.min(...new Set(declared)) : Math.max(...new Set(asked));
+  return declared.includes(lab) ? lab : undefined;
 }

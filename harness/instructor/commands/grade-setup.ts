@@ -25,6 +25,7 @@ import {isSampleRun} from '../journal/sample-runs';
 import {worthOf} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {withLooseFiles} from '../people/loose-files';
+import {makeTeamWorkTest} from '../people/team-uploads';
 import type {Sources, WhoIsWho} from '../people/who-is-who';
 import type {Lab} from '../../scenario/labs';
 import type {Member} from '../journal/journal';
@@ -89,6 +90,8 @@ export interface Setup extends Reporting {
 
 /** The facts that `course grade` adds to the options of `grade`. */
 export interface CourseSource {
+  /** The numbers of the labs to grade. */
+  readonly labs?: readonly number[];
   readonly classList: readonly Member[];
   /** The download as the instructor named it. */
   readonly shown: string;
@@ -122,11 +125,11 @@ export function setUp(
   const {submissions, notes: ofTimes} = withTimes(known, {reporting, policy, course});
   if (options.requireTimes === true) refuseFileTimes(submissions, labs, policy);
   const listed = filter.filterList(inGradebooks);
-  refuseContradictions(known, listed, 'the gradebook');
-  refuseContradictions(known, course?.classList ?? [], 'students.csv');
+  refuseContradictions(download, listed, 'the gradebook');
+  refuseContradictions(download, course?.classList ?? [], 'students.csv');
   const ofEntries = course ? [] : notesOnLostSettings(filter.filterPolicy(asked), known);
   const ofDates = notesOnDateOrder(all.timeColumns ?? [], labs, policy);
-  const ofDownload = [...ofFolder, ...notesOnOwners(download), ...ofDates];
+  const ofDownload = [...ofFolder, ...notesOnOwners(download, course), ...ofDates];
   const said = [
     ...shard === undefined ? [] : [`Shard ${shard.index} of ${shard.count}`],
     ...ofPolicy, ...notesOnWorth(options.lab, policy), ...notesOnOffsets(policy), ...ofDownload,
@@ -178,10 +181,14 @@ function withAliases(names: ReadonlySet<string>, filter: ForgottenFilter): Reado
   return new Set(filter.filterList(named).map(({name}) => name));
 }
 
-function notesOnOwners({submissions, notes, absent, unknown}: WhoIsWho): readonly string[] {
+function notesOnOwners(
+  {submissions, notes, absent, unknown}: WhoIsWho, course: CourseSource | undefined,
+): readonly string[] {
+  const hasTeamWork = makeTeamWorkTest(submissions, course);
+  const idle = absent.filter(line => !studentsOf(line).some(hasTeamWork));
   return [
     ...notesOnCopies(submissions), ...notes,
-    ...naming('In the roster, but nothing was handed in', absent.map(({name}) => name)),
+    ...naming('In the roster, but nothing was handed in', idle.map(({name}) => name)),
     ...naming(NOT_IN_ROSTER, unknown),
     ...notesOnSharedAddresses([...submissions, ...absent].flatMap(studentsOf)),
   ];
@@ -211,7 +218,7 @@ function listFolder(
   if (course?.alone !== undefined) return {all: whoIsWho([course.alone], sources), notes: []};
   const {folder} = sources;
   const found = submissionsNamed(course?.shown ?? named, folder, undefined, pattern);
-  const submissions = withLooseFiles(found, sources, course?.classList);
+  const submissions = withLooseFiles(found, sources, course);
   return {all: whoIsWho(submissions, sources), notes: notesOnFolder(folder, submissions, pattern)};
 }
 

@@ -3,15 +3,17 @@
  *
  * An id or an email in the download or its roster counts first. Then come the submission's name,
  * the course's results, and a platform's name or number.
+ * A submission that names one student is also her declared team's.
  * Promises: pure. A submission is reported if one of its students is not in the list.
  * Read next: exams/examinees.ts; people/class-lookup.ts.
  */
 import {studentsOf} from '../points/grade';
 import type {Student} from '../points/grade';
 import type {Submission} from '../grader/intake/submission';
-import {findInClassLists, indexClassList} from '../people/class-lookup';
+import {findByWholeName, findInClassLists, indexClassList} from '../people/class-lookup';
 import type {Member} from '../journal/journal';
 import type {Named} from '../points/student-rules';
+import {findGroupNames} from '../reports/formats/group-names';
 
 export interface ExamStudents {
   readonly submissions: readonly Submission[];
@@ -24,7 +26,7 @@ export function withListedStudents(
 ): ExamStudents {
   const lists = [indexClassList(members)];
   const lookUp = (word: string): readonly Student[] | undefined =>
-    findInClassLists(lists, word)?.students;
+    (findInClassLists(lists, word) ?? findByWholeName(lists, word))?.students;
   const listed = members.flatMap(({student}) => student ?? []);
   const inList = ({id, email, canvasId, name}: Student): Student | undefined => {
     // A name is asked only where there is no id, because different ids are different people.
@@ -34,16 +36,42 @@ export function withListedStudents(
   };
   const strangers: string[] = [];
   const submissions = all.map(submission => {
+    const {name} = submission;
     const stated = studentsOf(submission);
-    const graded = rows.filter(({names}) => names[0] === submission.name)
-      .flatMap(row => row.students);
+    const graded = rows.filter(({names}) => names[0] === name).flatMap(row => row.students);
     // Platforms name a group by its title or by one member's number, and give no id with either.
     const isSure = stated.some(({id, email}) => (id ?? email) !== undefined);
-    const found = isSure ? stated
-      : lookUp(submission.name) ?? (graded.length > 0 ? graded : stated);
-    if (found.length === 0 || !found.every(inList)) strangers.push(submission.name);
-    const students = found.map(one => inList(one) ?? one);
-    return students.length === 0 ? submission : {...submission, student: students[0]!, students};
+    const found = isSure ? stated : lookUp(name) ?? (graded.length > 0 ? graded : stated);
+    if (found.length === 0 || !found.every(inList)) strangers.push(name);
+    return withStudents(submission, found.map(student => inList(student) ?? student));
   });
   return {submissions, strangers};
+}
+
+/** A partner who has a submission of her own in the download is asked about that one. */
+export function withDeclaredTeams(
+  {submissions, strangers}: ExamStudents, members: readonly Member[], lab: number,
+): ExamStudents {
+  const teamByStudent = new Map(members.map(({student, teams}) => [student, teams?.[lab]]));
+  const names = [...teamByStudent.values()].filter(name => name !== undefined);
+  const seated = new Set(submissions.flatMap(studentsOf));
+  const known = new Set<string>();
+  const withTeams = submissions.map(submission => {
+    const stated = studentsOf(submission);
+    if (stated.length > 1) return submission;
+    const own = stated.filter(student => teamByStudent.has(student));
+    const [team, rival] = own.length > 0 ? [teamByStudent.get(own[0])]
+      : findGroupNames(stated[0]?.name ?? submission.name, names);
+    if (team === undefined || rival !== undefined) return submission;
+    const partners = members.flatMap(({student}) => student ?? [])
+      .filter(student => teamByStudent.get(student) === team && !seated.has(student));
+    for (const partner of partners) seated.add(partner);
+    if (partners.length > 0) known.add(submission.name);
+    return withStudents(submission, [...own, ...partners]);
+  });
+  return {submissions: withTeams, strangers: strangers.filter(name => !known.has(name))};
+}
+
+function withStudents(submission: Submission, students: readonly Student[]): Submission {
+  return students.length === 0 ? submission : {...submission, student: students[0]!, students};
 }

@@ -180,10 +180,10 @@ class SheetReader {
         if (isEdited) this.unread.push(`row ${row} ("${shown}") needs an id if it is ${student}`);
         return [];
       }
-      if (!subjects.showsAnother(owner, visible)) continue;
-      throw new WrongUse(`${this.place(index)} shows "${shown}", but has the ${
-        isAdded ? 'id' : 'key'} of ${describeSubject(this.grades, owner)}. Sort or copy only ` +
-        'whole rows');
+      const stranger = subjects.describeStranger(owner, visible);
+      if (stranger === undefined) continue;
+      throw new WrongUse(`${this.place(index)} has the ${isAdded ? 'id' : 'key'} of ${
+        describeSubject(this.grades, owner)}, but ${stranger}. Sort or copy only whole rows`);
     }
     if (!isAdded) this.checkReadOnlyPoints(index, key);
     if (this.saysKeep(index)) {

@@ -8,12 +8,10 @@
 import {computedOnce} from '../../system/computed-once';
 import {areSimilarIds} from '../people/lists/saved-ids';
 import {ANONYMOUS} from '../people/people';
-import type {Person} from '../people/register';
-import {CERTAIN, StudentIndex} from '../people/student-index';
-import type {Ranks} from '../people/student-index';
+import {classResolver, quoteCell} from '../people/resolver';
+import type {Cell} from '../people/resolver';
 import type {ClassGrades} from '../points/class-grades';
 import type {Subject} from '../points/entries';
-import {plainKey} from '../reports/formats/name-keys';
 import {subjectToken} from './row-key';
 import type {RowKey} from './row-key';
 import {listSheetMistakes} from './sheet-mistakes';
@@ -27,21 +25,15 @@ export interface VisibleNames {
   readonly submission: string;
 }
 
-const WHOLE_NAMES: Ranks = [...CERTAIN, ['submission'], ['number'], ['name']];
-const SHORT_NAMES: Ranks = [['mailbox'], ['part of name']];
-
 export class RowSubjects {
   readonly studentByPerson: ReadonlyMap<Subject, SheetStudent>;
   private readonly mistakes: readonly string[];
   private readonly subjectByToken = new Map<string, Subject>();
-  private readonly visibleWords = computedOnce(() => new Set([
-    ...this.mistakes.map(plainKey),
-    ...[...this.studentByPerson.values()].flatMap(listVisibleWords),
-  ]));
-  private readonly index = computedOnce(() => new StudentIndex<Person>(
-    [...this.grades.people.everybody].map(([who, names]) => [who, who.student ?? {}, names])));
+  private readonly resolver = computedOnce(() => classResolver(this.grades.people));
+  private readonly lab: number;
 
   constructor(private readonly grades: ClassGrades, {lab, sheet}: Pick<RowKey, 'lab' | 'sheet'>) {
+    this.lab = lab;
     const students = listSheetStudents(grades);
     this.studentByPerson = new Map(students.map(student => [student.person, student]));
     this.mistakes = listSheetMistakes(grades, lab).map(({id}) => id);
@@ -68,32 +60,34 @@ export class RowSubjects {
 
   findByNames({id, name}: VisibleNames): readonly Subject[] {
     if (this.mistakes.includes(id)) return [id];
-    const word = id || name;
-    const exact = this.index().find(word, [...WHOLE_NAMES, ...SHORT_NAMES]);
-    const found = exact.length > 0 ? exact : this.index().findSimilar(word);
-    return found.length === 1 && this.studentByPerson.has(found[0]!) ? found : [];
+    const {people} =
+      this.resolver().resolve(namingCell({id, name}), {lab: this.lab, acceptsShortForms: true});
+    return people.length === 1 && this.studentByPerson.has(people[0]!) ? people : [];
   }
 
   /** True for a row such as "Max", which may be a student's or hold the highest marks. */
   hasOnlyShortName({id, name}: VisibleNames): boolean {
-    const fits = (ranks: Ranks): boolean => this.index().find(id || name, ranks).length > 0;
-    return !fits(WHOLE_NAMES) && fits(SHORT_NAMES);
+    const cell = namingCell({id, name});
+    return /\p{L}/u.test(cell.word) && this.resolver().resolve(cell).kind === 'nobody';
   }
 
-  /** True if the row shows somebody else, as it does after only some columns were sorted. */
-  showsAnother(subject: Subject, {id, name, submission}: VisibleNames): boolean {
-    const student = this.studentByPerson.get(subject);
-    const own = student === undefined ? [plainKey(subject as string)] : listVisibleWords(student);
-    const shown = id === '' && name === '' ? [submission] : [id, name];
-    return shown.map(plainKey)
-      .filter(word => this.visibleWords().has(word))
-      .some(word => !own.some(ownWord => ownWord === word || areSimilarIds(ownWord, word)));
+  /** Describes a cell that shows somebody else, as it does after only some columns were sorted. */
+  describeStranger(subject: Subject, {id, name, submission}: VisibleNames): string | undefined {
+    if (id !== subject && this.mistakes.includes(id)) {
+      return `${quoteCell({word: id, column: 'id'})} is that of a mistake`;
+    }
+    const {person} = this.studentByPerson.get(subject) ?? {};
+    const shown: readonly Cell[] = id === '' && name === ''
+      ? [{word: submission, column: 'submission'}]
+      : [{word: id, column: 'id'}, {word: name, column: 'name'}];
+    // The sheet may be older than a corrected id, or a spreadsheet may have changed it.
+    const ownIds = person === undefined ? [subject as string] : person.ids;
+    const cells = shown.filter(({word}) => !ownIds.some(own => areSimilarIds(own, word)));
+    const stranger = this.resolver().findStranger(cells, person === undefined ? [] : [person]);
+    return stranger && this.resolver().describe(stranger);
   }
 }
 
-function listVisibleWords({person, names}: SheetStudent): readonly string[] {
-  const {id, email, name} = person.student ?? {};
-  return [id, email, name, ...person.ids, ...names]
-    .filter(word => word !== undefined)
-    .map(plainKey);
+function namingCell({id, name}: Pick<VisibleNames, 'id' | 'name'>): Cell {
+  return id === '' ? {word: name, column: 'name'} : {word: id, column: 'id'};
 }

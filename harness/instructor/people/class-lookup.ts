@@ -79,6 +79,14 @@ export function findBySimilarId(
   return undefined;
 }
 
+/** Finds the student of a submission such as 王小明, if that is her whole name. */
+export function findByWholeName(
+  lists: readonly StudentIndex<Student>[], submission: string,
+): ClassMatch | undefined {
+  const students = lists.map(list => list.find(submission, [['name']])).find(all => all.length > 0);
+  return students?.length === 1 ? {students, isSuggested: true} : undefined;
+}
+
 /** Lists the ways to read a name: as one student's, and as a group's. */
 function wordsInName(submission: string): readonly (readonly string[])[] {
   return [[submission], ...SEPARATORS.map(separator => submission.split(separator))];

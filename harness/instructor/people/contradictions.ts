@@ -2,55 +2,66 @@
  * Stops a run whose lists disagree about who handed in a submission.
  *
  * Promises: it only reads. A roster whose columns were sorted apart is the usual cause.
- * Read next: who-is-who.ts; register.ts.
+ * Read next: resolver.ts; who-is-who.ts.
  */
 import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
+import {studentsOf} from '../points/grade';
 import type {Student} from '../points/grade';
-import type {Submission} from '../grader/intake/submission';
-import {haveNoNameInCommon, nameKey} from '../reports/formats/name-keys';
-import {certainKeysOf} from './identity-keys';
+import {plainKey} from '../reports/formats/name-keys';
+import {withLogins} from './class-lookup';
 import type {Member} from '../journal/journal';
+import type {Listed} from './lists/roster';
 import {studentLabel} from '../points/point-changes';
 import {sharedAddressKeys} from './register';
+import {cellsOfStudent, quoteCell, Resolver} from './resolver';
+import type {Cell} from './resolver';
 
 /** @param what names the list in the message. @throws WrongUse */
 export function refuseContradictions(
-  submissions: readonly Submission[], listed: readonly Member[], what: string,
+  stated: Pick<Listed, 'submissions' | 'absent' | 'elsewhere'>, listed: readonly Member[],
+  what: string,
 ): void {
-  const find = indexOf(listed);
-  const shared = sharedAddressKeys(submissions.flatMap(({student}) => student ?? []));
-  const wrong = submissions.flatMap(({name, student, students}) => {
-    if (student === undefined || students !== undefined) return [];
-    const keys = [...certainKeysOf(student), `submission ${name}`];
-    const fits = keys.filter(key => !shared.includes(key)).flatMap(find);
-    const called = student.name ?? '';
-    if (fits.some(one => haveNoNameInCommon(one.name ?? '', called))) {
-      fits.push(...find(`name ${nameKey(called)}`));
-    }
-    const labels = [...new Set(fits.map(one => studentLabel({student: one}, [])))];
-    return labels.length < 2 ? [] : [`${name} is both ${labels.join(' and ')}`];
+  const submissions = [...stated.submissions, ...stated.absent, ...stated.elsewhere];
+  const resolver = resolverOfLabels(listed);
+  const shared = sharedAddressKeys(submissions.flatMap(studentsOf));
+  const isOwn = ({word}: Cell): boolean => !shared.includes(`email ${plainKey(word)}`);
+  const wrong = submissions.flatMap(submission => {
+    const {name} = submission;
+    const isGroup = submission.students !== undefined;
+    const folder: readonly Cell[] = isGroup ? [] : [{word: name, column: 'submission'}];
+    return studentsOf(submission)
+      .flatMap(student => describeMixUp(resolver, cellsOfStudent(student).filter(isOwn), folder))
+      .slice(0, 1)
+      .map(mixUp => `${isGroup ? 'a member of ' : ''}${name} is ${mixUp}`);
   });
   if (wrong.length === 0) return;
   throw new WrongUse(`${what} contradicts the roster or the download about ` +
     `${counted(wrong.length, 'submission')}: ${wrong[0]}. Correct one of the lists`);
 }
 
-/** A key finds a student only if nobody else in the list has it. */
-function indexOf(listed: readonly Member[]): (key: string) => readonly Student[] {
-  const byKey = new Map<string, Map<string, Student>>();
-  for (const {name, student, students, handedInNothing} of listed) {
-    if (student === undefined || students !== undefined) continue;
-    const keys = [
-      ...certainKeysOf(student), `name ${nameKey(student.name ?? '')}`,
-      ...handedInNothing === true ? [] : [`submission ${name}`],
-    ];
-    for (const key of keys) {
-      const known = byKey.get(key) ?? new Map<string, Student>();
-      byKey.set(key, known.set(JSON.stringify(student), student));
-    }
-  }
-  return key => (byKey.get(key)?.size === 1 ? [...byKey.get(key)!.values()] : []);
+/** Two gradebooks may have a line for one student, so a student is known by her label. */
+function resolverOfLabels(listed: readonly Member[]): Resolver<string> {
+  const single = listed.filter(({student, students}) => student && students === undefined);
+  const labelOf = ({student = {}}: Member): string => studentLabel({student}, []);
+  const teams = single.filter(({handedInNothing}) => handedInNothing !== true)
+    .map(member => ({name: member.name, members: [labelOf(member)]}));
+  return new Resolver(single.map(member => [labelOf(member), withLogins(member)]), teams);
+}
+
+/** A name alone settles nothing, because the list may lack the student and have a namesake. */
+function describeMixUp(
+  resolver: Resolver<string>, own: readonly Cell[], folder: readonly Cell[],
+): readonly string[] {
+  const cells = [...own, ...folder.filter(cell => resolver.resolve(cell).kind === 'team')];
+  const sure = cells
+    .filter(({column}) => column !== 'name')
+    .flatMap(cell => resolver.findStranger([cell], []) ?? [])
+    .find(({people}) => people.length === 1);
+  const stranger = sure && resolver.findStranger(cells, sure.people);
+  if (sure === undefined || stranger === undefined) return [];
+  return [`both ${stranger.people.join(' or ')} and ${sure.people[0]}, by ` +
+    `${quoteCell(stranger.cell)} and ${quoteCell(sure.cell)}`];
 }
 
 export function notesOnSharedAddresses(students: readonly Student[]): readonly string[] {

@@ -1,21 +1,21 @@
 /**
- * Finds the one student whom an instructor names in a command.
+ * Finds the students whom an instructor names in a command, or in a line of a list of points.
  *
- * Promises: the surest kind of name decides. A word that fits several students is refused, and the
- * message names them.
- * Read next: student-index.ts.
+ * Promises: a word that fits several students is refused, unless it is the name of one team in the
+ * command's lab. So is a line whose cells mean different students. The message names them.
+ * Read next: resolver.ts.
  */
 import {checksumOf} from '../../submission/checksum';
 import {WrongUse} from '../../system/wrong-use';
 import type {StudentReference} from '../journal/acts';
-import {isRoundedId, roundedIdMessage} from './lists/saved-ids';
+import {areSimilarIds, EQUAL_IDS_ADVICE, isRoundedId, roundedIdMessage} from './lists/saved-ids';
 import {nameList} from './name-list';
 import {ANONYMOUS} from './people';
 import type {People} from './people';
 import {referenceTo, studentLabel} from '../points/point-changes';
 import type {Person} from './register';
-import {CERTAIN, StudentIndex} from './student-index';
-import type {Ranks} from './student-index';
+import {classResolver} from './resolver';
+import type {Cell, Resolver} from './resolver';
 
 export interface FoundStudent {
   readonly person: Person;
@@ -23,25 +23,67 @@ export interface FoundStudent {
   readonly label: string;
 }
 
-const TYPED_WORDS: Ranks =
-  [...CERTAIN, ['submission'], ['number'], ['name', 'mailbox'], ['part of name']];
-
 /** @throws WrongUse */
 export function findStudent(people: People | undefined, word: string): FoundStudent {
-  const everybody = [...people?.everybody ?? []];
-  const index = new StudentIndex(everybody.map(([person, names]) =>
-    [{person, names}, person.student ?? {}, names]));
-  const exact = index.find(word, TYPED_WORDS);
-  const found = (exact.length > 0 ? exact : index.findSimilar(word)).map(({person, names}) =>
-    ({person, who: referenceTo(person, names), label: studentLabel(person, names)}));
-  if (found.length === 1) return withChecksum(found[0]!, people!);
-  if (found.length > 1) {
-    throw new WrongUse(`"${word}" fits several students: ${nameList(found.map(one => one.label))}` +
-      '. Name one by id or e-mail');
+  if (people === undefined) throw unknownWord(word);
+  return new StudentFinder(people).find([{word}])[0]!;
+}
+
+export class StudentFinder {
+  private readonly resolver: Resolver<Person>;
+  private readonly namesByPerson: People['everybody'];
+
+  constructor(private readonly people: People) {
+    this.resolver = classResolver(people);
+    this.namesByPerson = people.everybody;
   }
-  if (isRoundedId(word)) throw new WrongUse(roundedIdMessage(word));
-  throw new WrongUse(`no student is called "${word}": give an id, an e-mail, a login, a name, or ` +
-    'the name of a submission');
+
+  /**
+   * Returns one student, or the members of a team in the lab.
+   *
+   * @param cells the first one must name somebody, because a mistyped id may be a namesake's.
+   * @throws WrongUse
+   */
+  find(cells: readonly Cell[], lab?: number): readonly FoundStudent[] {
+    const {resolver} = this;
+    const [first = {word: ''}] = cells;
+    const context = {lab, acceptsShortForms: true};
+    const meaning = resolver.resolve(first, context);
+    if (meaning.kind === 'nobody') throw unknownWord(first.word);
+    const {people, contradiction} =
+      resolver.resolveLine(meaning.kind === 'several' ? [first] : cells, context);
+    if (contradiction !== undefined) {
+      throw new WrongUse(`${contradiction}. ${this.adviseOn(cells, people)}`);
+    }
+    const found = people.map(person => this.describe(person));
+    // A pair's folder may have the name of one member, whom the instructor may mean.
+    const mayBeName = first.column !== 'submission' &&
+      resolver.resolve({...first, column: 'name'}, context).kind !== 'team';
+    const isOneTeam = meaning.isOfLab === true && meaning.hasChangedMembers !== true;
+    if (found.length === 1 || isOneTeam && cells.length === 1 && !mayBeName) return found;
+    throw new WrongUse(`"${first.word}" fits several students: ` +
+      `${nameList(found.map(({label}) => label))}. Name one by id or e-mail`);
+  }
+
+  private describe(person: Person): FoundStudent {
+    const names = this.namesByPerson.get(person) ?? [];
+    const found = {person, who: referenceTo(person, names), label: studentLabel(person, names)};
+    return withChecksum(found, this.people);
+  }
+
+  /** A spreadsheet may have turned the id into that of another student. */
+  private adviseOn(cells: readonly Cell[], meant: readonly Person[]): string {
+    const others = this.resolver.findStranger(cells, meant)?.people ?? [];
+    const hasSimilarId =
+      others.some(({student}) => areSimilarIds(student?.id ?? '', cells[0]!.word));
+    return hasSimilarId ? EQUAL_IDS_ADVICE : 'Correct the line, and sort only whole rows';
+  }
+}
+
+function unknownWord(word: string): WrongUse {
+  if (isRoundedId(word)) return new WrongUse(roundedIdMessage(word));
+  return new WrongUse(`no student is called "${word}": give an id, an e-mail, a login, a name, ` +
+    'or the name of a submission');
 }
 
 /** The files of an anonymous submission lead to its student once the names are shown. */

@@ -44,8 +44,16 @@ export interface Meaning<Item> {
   readonly kind: 'student' | 'team' | 'several' | 'nobody';
   /** For `several`, these are the candidates, and the word means none of them. */
   readonly people: readonly Item[];
-  /** True if a team's name has had different members, and no lab has decided between them. */
+  /** True if the team's name was used in the lab that was asked for. */
+  readonly isOfLab?: boolean;
+  /** True if the name has had different members, and the lab has not decided between them. */
   readonly hasChangedMembers?: boolean;
+}
+
+/** A cell, and the students whom it means. */
+export interface Claim<Item> {
+  readonly cell: Cell;
+  readonly people: readonly Item[];
 }
 
 export interface LineMeaning<Item> extends Meaning<Item> {
@@ -83,38 +91,49 @@ export class Resolver<Item> {
   }
 
   resolve({word, column}: Cell, {lab, acceptsShortForms}: Context = {}): Meaning<Item> {
-    const own = this.findStudents(word, COLUMNS[column ?? 'id'].ranks);
+    const shortForms = acceptsShortForms === true ? SHORT_FORMS : [];
+    const own = this.findStudents(word, ranksBeforeTeams(column, shortForms));
     if (own.length > 0 || column === 'number') return asStudents(own);
     const team = asTeam(this.teams.find(word, [['submission']]), lab);
     if (team.kind === 'team') return team;
-    const ranks = [...COLUMNS.student.ranks, ...acceptsShortForms === true ? SHORT_FORMS : []];
-    const others = this.findStudents(word, ranks);
+    const others = this.findStudents(word, [...COLUMNS.student.ranks, ...shortForms]);
     if (others.length > 0 || acceptsShortForms !== true) return asStudents(others);
     const similar = this.students.findSimilar(word);
     return similar.length > 0 ? asStudents(similar) : asTeam(this.teams.findSimilar(word), lab);
   }
 
-  /** @param cells the surest first. The first one that means a student or a team decides. */
+  /**
+   * The first cell that means a student or a team decides. A line that names a team and one of its
+   * members means the member.
+   */
   resolveLine(cells: readonly Cell[], context: Context = {}): LineMeaning<Item> {
     const meanings = cells.map(cell => ({...this.resolve(cell, context), cell}));
-    const meaning = meanings.find(({kind}) => kind === 'student' || kind === 'team') ??
-      meanings.find(({kind}) => kind === 'several');
-    if (meaning === undefined) return {kind: 'nobody', people: []};
-    if (meaning.kind === 'several') return meaning;
-    const {cell, people} = meaning;
-    const other = this.describeStranger(cells.filter(rest => rest !== cell), people);
-    if (other === undefined) return meaning;
-    return {...meaning, contradiction: `${this.describe(cell, people)}, but ${other}`};
+    const first = meanings.find(({kind}) => kind === 'student' || kind === 'team');
+    if (first === undefined) return meanings.find(({kind}) => kind === 'several') ?? asStudents([]);
+    const meaning = meanings
+      .find(({kind, people}) => kind === 'student' && first.people.includes(people[0]!)) ?? first;
+    const stranger = this.findStranger(cells.filter(cell => cell !== first.cell), meaning.people);
+    if (stranger === undefined) return meaning;
+    return {...meaning, contradiction: `${this.describe(meaning)}, but ${this.describe(stranger)}`};
   }
 
-  /** Describes the first cell that means another student, and none of these. */
-  describeStranger(cells: readonly Cell[], meant: readonly Item[]): string | undefined {
+  /** Finds the first cell that means other students, and none of those who are meant. */
+  findStranger(cells: readonly Cell[], meant: readonly Item[]): Claim<Item> | undefined {
     for (const cell of cells) {
-      const named = this.findStudents(cell.word, COLUMNS[cell.column ?? 'student'].ranks);
-      if (named.length === 0 || named.some(item => meant.includes(item))) continue;
-      if (!meant.some(item => this.isOwnWord(cell.word, item))) return this.describe(cell, named);
+      const {word, column = 'student'} = cell;
+      const people = column === 'submission'
+        ? this.resolve(cell).people : this.findStudents(word, COLUMNS[column].ranks);
+      const fits = meant.some(item => people.includes(item) || this.isOwnWord(word, item));
+      if (people.length > 0 && !fits) return {cell, people};
     }
     return undefined;
+  }
+
+  /** Returns a clause such as 'the id "s2" means Kim Lee (s2)'. */
+  describe({cell, people}: Claim<Item>): string {
+    const labels = people.map(item =>
+      studentLabel({student: this.studentByItem.get(item) ?? {}}, [cell.word]));
+    return `${quoteCell(cell)} means ${oneLine(nameList(labels))}`;
   }
 
   /** 'Kim' is Kim Lee's own word, even if it is all that the list has of another student's name. */
@@ -130,12 +149,17 @@ export class Resolver<Item> {
     return this.students
       .find(word, ranks.filter(kinds => mayBeJoined || !kinds.includes('joined name')));
   }
+}
 
-  private describe({word, column = 'student'}: Cell, people: readonly Item[]): string {
-    const labels =
-      people.map(item => studentLabel({student: this.studentByItem.get(item) ?? {}}, [word]));
-    return oneLine(`${COLUMNS[column].title} "${word}" means ${nameList(labels)}`);
-  }
+export function quoteCell({word, column = 'student'}: Cell): string {
+  return `${COLUMNS[column].title} "${oneLine(word)}"`;
+}
+
+function ranksBeforeTeams(column: Column | undefined, shortForms: Ranks): Ranks {
+  if (column === undefined) return CERTAIN;
+  const {ranks} = COLUMNS[column];
+  if (column === 'submission' || column === 'number') return ranks;
+  return [...ranks, ...CERTAIN, ...column === 'name' ? shortForms : []];
 }
 
 function asStudents<Item>(people: readonly Item[]): Meaning<Item> {
@@ -149,9 +173,9 @@ function asTeam<Item>(all: readonly TeamName<Item>[], lab: number | undefined): 
   const teams = ofLab.length > 0 ? ofLab : all;
   const people = [...new Set(teams.flatMap(({members}) => members))];
   if (people.length === 0) return {kind: 'nobody', people};
-  const hasChangedMembers = ofLab.length === 0 &&
+  const hasChangedMembers =
     teams.some(({labs, members}) => labs !== undefined && members.length < people.length);
-  return {kind: 'team', people, hasChangedMembers};
+  return {kind: 'team', people, isOfLab: ofLab.length > 0, hasChangedMembers};
 }
 
 /** Lists the cells of a line, the surest first. */
@@ -162,15 +186,27 @@ export function cellsOfStudent(
     ['id', id], ['email', email], ['number', canvasId],
     ...logins.map(login => ['login', login] as const), ['name', name],
   ];
-  return cells.flatMap(([column, word]) => (word === undefined || word === '' ? [] : {word, column}));
+  return cells.flatMap(([column, word]) => (word ? {word, column} : []));
+}
+
+/** Lists the names of all submissions and of the declared teams. */
+export function listTeamNames(
+  {owners, teams}: Pick<People, 'owners' | 'teams'>,
+): readonly TeamName<Person>[] {
+  return [
+    ...[...owners].map(([{submission, assignment}, members]) =>
+      ({name: submission, members, labs: assignment})),
+    ...teams.all.map(({name, members, lab}) => ({name, members, labs: [lab]})),
+  ];
 }
 
 /** Builds the resolver of everybody who was ever in the class. */
-export function classResolver({everybody, owners}: People): Resolver<Person> {
-  const handedIn = [...owners].map(([{submission, assignment}, members]) =>
-    ({name: submission, members, labs: assignment}));
-  const listed = [...everybody].flatMap(([person, names]) =>
+export function classResolver(
+  people: People, moreTeams: readonly TeamName<Person>[] = [],
+): Resolver<Person> {
+  const everybody = [...people.everybody];
+  const inLists = everybody.flatMap(([person, names]) =>
     names.map(name => ({name, members: [person]})));
-  return new Resolver([...everybody.keys()].map(person => [person, person.student ?? {}]),
-    [...handedIn, ...listed]);
+  return new Resolver(everybody.map(([person]) => [person, person.student ?? {}]),
+    [...listTeamNames(people), ...moreTeams, ...inLists]);
 }

@@ -13,12 +13,14 @@ import {studentsOf} from '../points/grade';
 import type {Student} from '../points/grade';
 import type {Submission} from '../grader/intake/submission';
 import {CourseClock} from '../points/course-clock';
+import {refuseContradictions} from './contradictions';
 import {withRoster} from './lists/roster';
 import {statedOf} from '../grader/attempt-record';
 import type {HandIn} from '../journal/hand-ins';
 import type {JournalLine, Member, PeopleLine, SeenLine} from '../journal/journal';
 import {isNews} from '../grader/known';
 import type {Merged} from '../journal/merge';
+import {classListsIn} from '../journal/telling-runs';
 
 /** @param named the labs that the roster is for. @throws ListMistake, WrongUse */
 export function linesOfRoster(
@@ -28,6 +30,8 @@ export function linesOfRoster(
   const at = new Date().toISOString();
   const {submissions, absent, elsewhere} = withRoster(
     handIns.submissions.map(name => ({name, path: name})), roster, CourseClock.of(run.policy));
+  const classList = classListsIn(handIns.runs).at(-1)?.members ?? [];
+  refuseContradictions({submissions, absent, elsewhere}, classList, 'students.csv');
   const owned = new Map<string, Owned[]>();
   for (const {handIn, sighting: {students}} of people.sightings.parts) {
     owned.set(handIn.submission, [...owned.get(handIn.submission) ?? [], {handIn, students}]);

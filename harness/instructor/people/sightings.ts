@@ -11,10 +11,14 @@ import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
 import {studentsOf} from '../points/grade';
 import type {Student} from '../points/grade';
+import {hasRules3} from '../points/policy';
+import type {Policy} from '../points/policy';
 import {stemOf} from '../grader/intake/open-file-tree';
 import type {PlatformName} from '../grader/intake/submission';
 import {plainKey} from '../reports/formats/name-keys';
-import {findBySimilarId, findInClassLists, indexClassList, withLogins} from './class-lookup';
+import {
+  findBySimilarId, findByWholeName, findInClassLists, indexClassList, withLogins,
+} from './class-lookup';
 import {IdHistory} from './id-history';
 import type {HandIn, HandIns} from '../journal/hand-ins';
 import {accountKey, isForOneAssignment, platformNameIn, studentBy} from './identity-keys';
@@ -90,11 +94,17 @@ export class Sightings {
   private readonly claimsByName: ReadonlyMap<string, readonly Mention[]>;
   private readonly oldClaims: OldClaims;
   private readonly classLists: readonly StudentIndex<Student>[];
+  /** Kits before 0.9.0 gave a folder to nobody if its name had no space. */
+  private readonly listsOfWholeNames: readonly StudentIndex<Student>[];
   private readonly courseBeganAt: string | undefined;
 
-  constructor({runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>) {
+  constructor(
+    {runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>,
+    policy: Pick<Policy, 'rulesVersion'>,
+  ) {
     const classLists = classListsIn(runs);
     this.classLists = classLists.map(({members}) => indexClassList(members)).reverse();
+    this.listsOfWholeNames = hasRules3(policy) ? this.classLists : [];
     this.courseBeganAt = classLists[0]?.at;
     const told = inTime([...runs.filter(run => run.isClassList !== true), ...lists]);
     this.ids = new IdHistory([
@@ -168,7 +178,7 @@ export class Sightings {
       return this.ownersOf({...mention, submission: stem}, lab);
     }
     return findBySimilarId(this.classLists, mention.submission, this.submissionKeys) ??
-      {students: []};
+      findByWholeName(this.listsOfWholeNames, mention.submission) ?? {students: []};
   }
 
   /** Plain `grade` has always taken the last roster for a run without one. */

@@ -1,16 +1,16 @@
 /**
- * The one lookup of a student by a word: an id, an e-mail, a login, a submission or a name.
+ * Compares a word with those of each student: an id, an e-mail, a login, a submission or a name.
  *
  * A caller says which kinds of word it trusts, because a typed first name is good enough for a
  * command, but not for a gradebook.
  * Promises: the surest kind that knows the word decides. It returns everybody whom the word fits.
- * Read next: find-student.ts; register.ts, which says who is one student.
+ * Read next: resolver.ts, which says whom a word means; register.ts, which says who is one student.
  */
 import type {Student} from '../points/grade';
 import {stemOf} from '../grader/intake/open-file-tree';
 import {nameKey, plainKey} from '../reports/formats/name-keys';
 import {oneLine} from '../reports/formats/plain-text';
-import {fullNameKey, isAddress, isFullName} from './identity-keys';
+import {fullNameKey, isAddress, isFullName, joiningKey} from './identity-keys';
 import {SimilarIds} from './lists/saved-ids';
 
 type Words = (student: Student, submissions: readonly string[]) => readonly (string | undefined)[];
@@ -26,7 +26,7 @@ const KINDS = {
   number: [plainKey, ({canvasId}) => [canvasId]],
   name: [nameKey, ({name}) => [name]],
   mailbox: [nameKey, student => [mailbox(student)]],
-  'joined name': [fullNameKey, ({name = ''}) => (isFullName(name) ? [name] : [])],
+  'joined name': [joiningKey, ({name = ''}) => (isFullName(name) ? [name] : [])],
   'joined mailbox': [fullNameKey, student => [mailbox(student)]],
   'part of name': [nameKey, ({name = ''}) => nameKey(name).split(' ')],
 } satisfies Record<string, readonly [(word: string) => string, Words]>;

@@ -8,13 +8,15 @@
 import {EXTRAS} from './extras';
 import type {ExtraAnswers, ExtraKind} from './extras';
 import type {Student} from './grade';
+import {hasRules3} from './policy';
 import type {Policy, ExtraLine} from './policy';
-import {findFormerOwners} from './former-line-owners';
-import {findRows, indexRows, LineOwners, studentsIn} from './line-owners';
+import {findFormerOwners, formerStudentSearch} from './former-line-owners';
+import {LineOwners} from './line-owners';
 import type {OwnedLine, Owner, Team} from './line-owners';
-import {areSimilarIds} from '../people/lists/saved-ids';
 import type {People} from '../people/people';
-import {StudentIndex} from '../people/student-index';
+import type {Person} from '../people/register';
+import {listTeamNames, Resolver} from '../people/resolver';
+import type {TeamName} from '../people/resolver';
 import type {Named} from './student-rules';
 
 export type AnswersByKind = {readonly [kind in ExtraKind]?: ExtraAnswers};
@@ -36,15 +38,16 @@ export class ExtraResults {
   /** @param all everybody in the class: only they show whether a name is one student's. */
   constructor(
     policy: Pick<Policy, ExtraKind | 'rulesVersion'>, all: readonly Team[],
-    handedIn: People['owners'] = new Map(),
+    people?: Pick<People, 'owners' | 'teams'>,
   ) {
     for (const {kind} of EXTRAS) {
       const list = policy[kind];
       if (list?.lines === undefined || list.lines.length === 0) continue;
-      const isFormer = policy.rulesVersion === undefined;
-      const index = indexRows(all, isFormer && list.followsOwners !== true ? new Map() : handedIn);
-      const owned = isFormer
-        ? findFormerOwners(index, list) : new LineOwners(all, handedIn).findAll(list.lines);
+      const teams = people === undefined ? [] : listTeamNames(people);
+      const lineOwners =
+        new LineOwners(all, teams, hasRules3(policy) ? undefined : formerStudentSearch(all));
+      const owned = policy.rulesVersion === undefined
+        ? findFormerOwners(all, teams, list) : list.lines.map(line => lineOwners.find(line));
       for (const {line, owners} of owned) this.give(kind, line, owners);
       this.strangers[kind] = owned
         .filter(({owners}) => owners.length === 0)
@@ -55,9 +58,9 @@ export class ExtraResults {
         return [{name, meaning: isOfSubmission ? 'submission' : 'student'} as const];
       });
       this.conflicts[kind] = [
-        ...findMixedLines(index, owned),
+        ...findMixedLines(lineOwners, owned),
         ...findRivalLines(owned),
-        ...findUnclearGroups(owned, handedIn),
+        ...findUnclearGroups(owned, teams),
       ];
     }
   }
@@ -113,18 +116,15 @@ function hasMemberLines(owner: Owner, owned: readonly OwnedLine[]): boolean {
 
 /** Finds the lines of split groups that may be meant for only some of the students. */
 function findUnclearGroups(
-  owned: readonly OwnedLine[], handedIn: People['owners'],
+  owned: readonly OwnedLine[], teams: readonly TeamName<Person>[],
 ): readonly string[] {
-  const groupsByName =
-    new StudentIndex([...handedIn].map(([{submission}, people]) => [people, {}, [submission]]));
+  const resolver = new Resolver([], teams);
   return owned.filter(({owners}) => owners.length > 1).flatMap(({line, owners}) => {
     const reached = owners.filter(owner => !hasMemberLines(owner, owned));
     if (reached.length === 0) return [];
     const [name = ''] = line.names;
     const advice = `(replace it with a line "${name} / ID" for each student whom you mean)`;
-    const groups = groupsByName.find(name, [['submission']]);
-    const memberCount = new Set(groups.flat()).size;
-    if (groups.some(group => group.length < memberCount)) {
+    if (resolver.resolve({word: name}).hasChangedMembers === true) {
       return `${name} has had different members, and its line counts for all of them ${advice}`;
     }
     return reached.flatMap(owner => linesOnlyFor(owner, owned))
@@ -134,21 +134,12 @@ function findUnclearGroups(
 }
 
 /** A line names two students if one column was sorted without the others. */
-function findMixedLines(
-  index: StudentIndex<Named>, owned: readonly OwnedLine[],
-): readonly string[] {
-  return owned.flatMap(({line: {names}, owners, otherStudent, twofoldName}) => {
-    const students = studentsIn(owners);
-    const isOwner = (row: Named): boolean =>
-      owners.includes(row) || row.students.some(student => students.includes(student));
-    const stranger = otherStudent ?? names.find(name => {
-      if (name === twofoldName) return false;
-      if (students.some(({id = ''}) => areSimilarIds(id, name))) return false;
-      const rows = findRows(index, name);
-      return rows.length > 0 && !rows.some(isOwner);
-    });
+function findMixedLines(lineOwners: LineOwners, owned: readonly OwnedLine[]): readonly string[] {
+  return owned.flatMap(ownedLine => {
+    const stranger = lineOwners.findStranger(ownedLine);
     if (stranger === undefined) return [];
-    return `the line of ${names[0]} also names ${stranger}, who gets nothing from it`;
+    const [name] = ownedLine.line.names;
+    return `the line of ${name} also names ${stranger}, who gets nothing from it`;
   });
 }
 

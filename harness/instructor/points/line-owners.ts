@@ -1,18 +1,17 @@
 /**
  * Finds the students whom a line in the list of an exam or a hunt means.
  *
- * An id, an email or a full name means that student, and so does 'team1 / s17'. A submission's name
- * means everybody who has handed in under it, even after their group has split. If a word is both,
- * its column decides. A line that names a group and one of its members means the member.
+ * An id, an email or a whole name means that student, and so does 'team1 / s17'. A team's name
+ * means everybody who has used it, even after their group has split. If a word is both, its column
+ * decides. A line that names a group and one of its members means the member.
  * Promises: pure. A name that may be two students is nobody's.
- * Read next: extra-results.ts, which gives them the line's result.
+ * Read next: people/resolver.ts; extra-results.ts, which gives them the line's result.
  */
 import {isFullName, platformNameIn} from '../people/identity-keys';
 import {areSimilarIds} from '../people/lists/saved-ids';
-import type {People} from '../people/people';
 import type {Person} from '../people/register';
-import {CERTAIN, StudentIndex} from '../people/student-index';
-import type {Ranks} from '../people/student-index';
+import {Resolver} from '../people/resolver';
+import type {TeamName} from '../people/resolver';
 import type {Student} from './grade';
 import type {ExtraLine} from './policy';
 import type {Named} from './student-rules';
@@ -25,9 +24,10 @@ export interface OwnedLine {
   readonly owners: readonly Owner[];
   /** Set if the column has decided between a student and a submission that has the same name. */
   readonly twofoldName?: string;
-  /** Set if another cell names a student who gets nothing from the line. */
-  readonly otherStudent?: string;
 }
+
+/** Finds the one student whom a word means, in the whole class or among some owners. */
+export type StudentSearch = (word: string, among?: readonly Owner[]) => Student | undefined;
 
 /** The meaning of one cell of a line. */
 interface Reading {
@@ -37,58 +37,112 @@ interface Reading {
 }
 
 export class LineOwners {
-  private readonly rows: StudentIndex<Named>;
-  private readonly students: StudentIndex<Student>;
-  private readonly submissions: StudentIndex<string>;
+  private readonly students: Resolver<Student>;
+  private readonly findStudent: StudentSearch;
+  private readonly teams: Resolver<Owner>;
+  private readonly submissions: Resolver<unknown>;
 
-  /** @param handedIn may be empty. The names of the rows are then those of submissions. */
-  constructor(all: readonly Team[], handedIn: People['owners']) {
-    this.rows = indexRows(all, handedIn);
-    this.students = indexStudents(all);
+  /**
+   * @param teams may be empty. The names of the rows are then those of submissions.
+   * @param formerSearch replaces the resolver's search for a student, for a stored policy.
+   */
+  constructor(
+    private readonly rows: readonly Team[], teams: readonly TeamName<Person>[],
+    formerSearch?: StudentSearch,
+  ) {
+    this.students = resolverOf(rows);
+    this.findStudent = formerSearch ??
+      ((word, among) => findOne(among === undefined ? this.students : resolverOf(among), word));
+    const rowByPerson = new Map(rows.flatMap(row => (row.people ?? []).map(who => [who, row])));
+    // A declared team may have only some of the students who have handed in together so far.
+    const ownersOf = (members: readonly Person[]): readonly Owner[] => members.flatMap(person => {
+      const row = rowByPerson.get(person);
+      if (row === undefined) return [];
+      return row.people!.every(who => members.includes(who)) ? row : person.student ?? [];
+    });
+    const ofRows = rows.flatMap(row => row.names.map(name => ({name, members: [row]})));
+    const ofTeams = teams.map(({name, members}) => ({name, members: ownersOf(members)}));
+    this.teams = new Resolver<Owner>([], [...ofRows, ...ofTeams]);
     // In a course, each member's id is also one of the row's names.
-    const names = handedIn.size === 0 ? all.flatMap(row => row.names)
-      : [...handedIn.keys()].map(({submission}) => submission);
-    this.submissions = new StudentIndex([...new Set(names)].map(name => [name, {}, [name]]));
+    this.submissions = new Resolver<unknown>([], teams.length === 0 ? ofRows : teams);
   }
 
-  findAll(lines: readonly ExtraLine[]): readonly OwnedLine[] {
-    return lines.map(line => this.find(line));
-  }
-
-  private find(line: ExtraLine): OwnedLine {
-    const member = findMember(this.rows, line.names);
+  find(line: ExtraLine): OwnedLine {
+    const member = line.names.flatMap(name => this.findMember(name) ?? [])[0];
     if (member !== undefined) return {line, owners: [member]};
-    const readings = line.names
-      .map((name, position) => this.read(name, {prefersGroup: position === 0 && !line.isPersonal}))
-      .filter(({owners}) => owners.length > 0);
+    const readings = this.readAll(line).filter(({owners}) => owners.length > 0);
     const chosen = chooseReading(readings);
     if (chosen === undefined) return {line, owners: []};
     const meant = studentsIn(chosen.owners);
     const closer = readings.find(other => other !== chosen && isOneOf(other.owners, meant));
     const {owners} = closer ?? chosen;
-    const stranger = readings.find(other => isOtherStudent(other, owners));
-    return {
-      line, owners, ...stranger === undefined ? {} : {otherStudent: stranger.name},
-      ...closer === undefined && chosen.isTwofold ? {twofoldName: chosen.name} : {},
-    };
+    const isTwofold = closer === undefined && chosen.isTwofold;
+    return {line, owners, ...isTwofold && {twofoldName: chosen.name}};
+  }
+
+  /** Finds a cell that names only students who get nothing from the line. */
+  findStranger({line, owners}: OwnedLine): string | undefined {
+    const meant = studentsIn(owners);
+    if (owners.length === 0) return undefined;
+    return this.readAll(line).find(({name: word, owners: named}) => {
+      if (meant.some(({id = ''}) => areSimilarIds(id, word))) return false;
+      const fits = named.some(owner => owners.includes(owner)) ||
+        studentsIn(named).some(student => meant.includes(student));
+      if (fits) return false;
+      const isFolder = named.length > 0 && named[0] !== this.findStudent(word);
+      return isFolder || this.students.findStranger([{word}], meant) !== undefined;
+    })?.name;
+  }
+
+  private readAll({names, isPersonal}: ExtraLine): readonly Reading[] {
+    return names
+      .map((name, position) => this.read(name, {prefersGroup: position === 0 && !isPersonal}));
   }
 
   private read(name: string, {prefersGroup}: {readonly prefersGroup: boolean}): Reading {
-    const rows = findRows(this.rows, name);
-    const members = studentsIn(rows);
+    const named = this.findTeam(name);
+    const members = studentsIn(named);
     // A submission of one student is as much her own as her id is.
-    const group = rows.length === 1 && members.length === 1 ? members : rows;
-    const student = this.students.findOne(name, ranksFor(name)) ??
-      indexStudents(rows).findOne(name, [...CERTAIN, ['name']]);
-    if (student === undefined) {
-      const isKnown = platformNameIn(name) !== undefined ||
-        this.rows.find(name, [['submission']]).length > 0;
-      return {name, owners: isKnown ? group : [], isTwofold: false};
-    }
-    const isTwofold =
-      this.submissions.find(name, [['submission']]).length > 0 && !isOneOf(group, [student]);
+    const group = named.length === 1 && members.length === 1 ? members : named;
+    const student = this.findStudent(name) ?? this.findStudent(name, named);
+    if (student === undefined) return {name, owners: group, isTwofold: false};
+    const isSubmission = this.submissions.resolve({word: name}).kind === 'team';
+    const isTwofold = isSubmission && !isOneOf(group, [student]);
     return {name, owners: isTwofold && prefersGroup ? group : [student], isTwofold};
   }
+
+  /** Finds the student of a cell such as 'team1 / s17'. */
+  private findMember(name: string): Student | undefined {
+    const [, word] = / \/ (.+)$/.exec(name) ?? [];
+    if (word === undefined) return undefined;
+    const team = this.findTeam(word);
+    return this.findStudent(word, team.length > 0 ? team : this.findRowOf(word));
+  }
+
+  /** Moodle gives a student's folder a new number for each assignment. */
+  private findTeam(word: string): readonly Owner[] {
+    const {people} = this.teams.resolve({word, column: 'submission'});
+    const called = platformNameIn(word)?.name;
+    return people.length > 0 || called === undefined ? people : this.findRowOf(called);
+  }
+
+  /** Partners may have the same name. */
+  private findRowOf(word: string): readonly Owner[] {
+    const student = this.findStudent(word);
+    if (student !== undefined) return this.rows.filter(row => row.students.includes(student));
+    const {kind, people} = this.students.resolve({word, column: 'student'});
+    if (kind !== 'several' || !isFullName(word)) return [];
+    return this.rows.filter(row => people.every(namesake => row.students.includes(namesake)));
+  }
+}
+
+function resolverOf(owners: readonly Owner[]): Resolver<Student> {
+  return new Resolver(studentsIn(owners).map(student => [student, student]));
+}
+
+function findOne(resolver: Resolver<Student>, word: string): Student | undefined {
+  const {kind, people} = resolver.resolve({word, column: 'student'});
+  return kind === 'student' ? people[0] : undefined;
 }
 
 /** The first cell that names anybody counts. */
@@ -106,53 +160,6 @@ export function studentsIn(owners: readonly Owner[]): readonly Student[] {
   return owners.flatMap(owner => ('students' in owner ? owner.students : owner));
 }
 
-function isOtherStudent({name, owners: named}: Reading, owners: readonly Owner[]): boolean {
-  const meant = studentsIn(owners);
-  if (named.some(owner => 'students' in owner) || isOneOf(named, meant)) return false;
-  return !meant.some(({id = ''}) => areSimilarIds(id, name));
-}
-
 function isOneOf(owners: readonly Owner[], students: readonly Student[]): boolean {
   return owners.length === 1 && students.some(student => student === owners[0]);
-}
-
-export function indexRows(all: readonly Team[], handedIn: People['owners']): StudentIndex<Named> {
-  const namesByPerson = new Map<Person, Set<string>>();
-  for (const [{submission}, people] of handedIn) {
-    for (const person of people) {
-      namesByPerson.set(person, (namesByPerson.get(person) ?? new Set<string>()).add(submission));
-    }
-  }
-  return new StudentIndex(all.flatMap(row => {
-    const used = (row.people ?? []).flatMap(person => [...namesByPerson.get(person) ?? []]);
-    return [{}, ...row.students].map(student => [row, student, [...row.names, ...used]] as const);
-  }));
-}
-
-function indexStudents(rows: readonly Named[]): StudentIndex<Student> {
-  return new StudentIndex(studentsIn(rows).map(student => [student, student]));
-}
-
-/** Finds the student of the first name that looks like 'team1 / s17'. */
-export function findMember(
-  index: StudentIndex<Named>, names: readonly string[],
-): Student | undefined {
-  return names.flatMap(name => {
-    const [, word] = / \/ (.+)$/.exec(name) ?? [];
-    if (word === undefined) return [];
-    return indexStudents(findRows(index, word)).findOne(word, [...CERTAIN, ['name']]) ?? [];
-  })[0];
-}
-
-export function findRows(index: StudentIndex<Named>, name: string): readonly Named[] {
-  // Members of a group that has changed since have a row each.
-  const handedIn = index.find(name, [['submission']]);
-  if (handedIn.length > 0) return handedIn;
-  const word = platformNameIn(name)?.name ?? name;
-  const row = index.findOne(word, ranksFor(word));
-  return row === undefined ? [] : [row];
-}
-
-function ranksFor(word: string): Ranks {
-  return [['id', 'account', 'number'], isFullName(word) ? ['joined name'] : []];
 }

@@ -3,7 +3,8 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {withListedStudents} from '../../../harness/instructor/course-folder/exam-students';
+import {withDeclaredTeams, withListedStudents}
+  from '../../../harness/instructor/course-folder/exam-students';
 import type {Submission} from '../../../harness/instructor/grader/intake/submission';
 import {examWithSheets, writeExam} from '../../../harness/instructor/exams/exam';
 import {examineesAmong} from '../../../harness/instructor/exams/examinees';
@@ -66,6 +67,17 @@ describe('the people in an exam', () => {
     expect(found.submissions.map(({students = []}) => students.map(one => one.id ?? one.name)))
       .to.deep.equal([['s1', 'Ben Bo'], ['s3', 's1'], ['s3'], ['s9'], []]);
     expect(found.strangers).to.deep.equal(['other', 'x']);
+  });
+
+  it('include the declared partners of an uploader, unless they have uploaded too', () => {
+    const members = ['a', 'a', 'b', 'b', 'c', 'c'].map((team, n) =>
+      ({name: `s${n}`, student: {id: `s${n}`}, teams: {1: team}}));
+    const uploads = ['s1', 's2', 's3', 'c'].map(name => ({name, path: ''}));
+    const idsIn = (lab: number): readonly string[] =>
+      withDeclaredTeams(withListedStudents(uploads, members, []), members, lab).submissions
+        .map(({students = []}) => students.map(({id}) => id).join());
+    expect(idsIn(1)).to.deep.equal(['s1,s0', 's2', 's3', 's4,s5']);
+    expect(idsIn(2)).to.deep.equal(['s1', 's2', 's3', '']);
   });
 
   it('are all asked about the same labs, also if one comes late', () => {

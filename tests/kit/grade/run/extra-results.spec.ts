@@ -80,6 +80,18 @@ describe('answers in an exam', () => {
     expect(rightInTeam(results)).to.deep.equal([3, 3]);
   });
 
+  it('go to a unique name without a space, except under the stored rules of 0.8.0', () => {
+    const names = ['王小明', 'Sukarno', '李华', '李华', '张 伟'];
+    const rows =
+      names.map((name, n): Named => ({names: [`f${n}`], students: [{id: `s${n}`, name}]}));
+    const policy = policyWith(['王小明', 'Sukarno', '李华', '张伟'].map(name => line(name)));
+    const results = new ExtraResults(policy, rows);
+    expect(rows.map(row => results.sharedBy(row).quiz?.right))
+      .to.deep.equal([3, 3, undefined, undefined, 3]);
+    expect(results.strangers.quiz).to.deep.equal(['李华']);
+    expect(new ExtraResults(withFormerRules(policy, 2), rows).strangers.quiz).to.have.length(4);
+  });
+
   it('are those of a former group for each member who has a row now', () => {
     const rows = ['ada', 'ben'].map((name): Named => ({names: [name, 'team 7'], students: []}));
     const results = new ExtraResults(policyWith([line('team 7')]), rows);
