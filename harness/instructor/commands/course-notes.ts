@@ -9,7 +9,7 @@ import {worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
 import {HOW_TO_CONFIRM, doubtCode} from '../points/confirmations';
 import {isArchive} from '../grader/intake/open-file-tree';
-import {StudentRules} from '../points/student-rules';
+import {SubmissionEntries} from '../points/named-entries';
 import {namedStudents} from '../journal/acts';
 import type {HandIn} from '../journal/hand-ins';
 import {nameList} from '../people/name-list';
@@ -59,8 +59,7 @@ export function findClassMatters(grades: ClassGrades): readonly Matter[] {
     ...findListMatters(grades), ...findUnsureMatches(grades), ...findRestoredIds(grades),
     ...joinedMatter(notesOnPolicyNames(grades, {onlyDoubts: true}),
       'students or sections in course.json',
-      'Correct or remove these entries in course.json. If an entry is meant for a whole group, ' +
-      'move it to the group\'s name'),
+      'Correct or remove these entries in course.json'),
   ];
 }
 
@@ -93,7 +92,7 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
 
 function isKnownToHaveLeft(person: Person, {run, people}: ClassGrades): boolean {
   const named = {names: people.everybody.get(person) ?? [], students: [person.student ?? {}]};
-  return new StudentRules(run.policy, [named]).entriesFor(named)
+  return new SubmissionEntries(run.policy, [named]).settingsFor(named.names[0] ?? '')
     .some(entry => Object.keys(entry).length === 0);
 }
 
@@ -119,9 +118,13 @@ function findRestoredIds({people}: ClassGrades): readonly Matter[] {
 }
 
 function notesOnPolicyNames(grades: ClassGrades, options = {onlyDoubts: false}): readonly string[] {
-  return notesOnStudents(grades.run.policy,
-    grades.grades.map(grade => ({names: grades.namesOf(grade), students: studentsOf(grade)})),
-    grades.people.currentIds, options);
+  const {teams, currentIds} = grades.people;
+  const all = grades.grades.map(grade => {
+    const declared = grades.rowOf(grade)?.people.flatMap(person => teams.listNames(person)) ?? [];
+    const names = [...new Set([...grades.namesOf(grade), ...declared])];
+    return {names, students: studentsOf(grade)};
+  });
+  return notesOnStudents(grades.run.policy, all, currentIds, options);
 }
 
 /** @param isMeant chooses the submissions. By default all are listed. */

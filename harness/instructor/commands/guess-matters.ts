@@ -16,12 +16,11 @@ import {findRepeatedNames, JsonMistake} from '../points/json-text';
 import {findLateInputs} from '../points/late-inputs';
 import {findLateSplits} from '../points/late-splits';
 import {momentInWords} from '../points/lateness';
-import {PolicyNames} from '../points/policy-names';
-import {StudentRules} from '../points/student-rules';
 import {findSuppliedWork} from '../points/supplied-work';
 import type {Matter} from '../reports/formats/report-maker';
 import {IN_TEXT, listingMatter} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
+import {findPartnerMatters} from './partner-matters';
 import {findLoneSections} from './section-matters';
 
 export function findGuessMatters(grades: ClassGrades): readonly Matter[] {
@@ -29,7 +28,7 @@ export function findGuessMatters(grades: ClassGrades): readonly Matter[] {
     ...findGivenTimeMatters(grades), ...findRepeatedSettings(grades.run.policyFile),
     ...findOverruledEntries(grades), ...findOwnerlessChanges(grades), ...findLoneSections(grades),
     ...findLateInputMatters(grades), ...findLateSplitMatters(grades),
-    ...findSuppliedWorkMatters(grades),
+    ...findSuppliedWorkMatters(grades), ...findPartnerMatters(grades),
   ];
 }
 
@@ -117,10 +116,8 @@ function findRepeatedSettings(policyFile: string | undefined): readonly Matter[]
   }
 }
 
-function findOverruledEntries({run, people: {rows, currentIds}}: ClassGrades): readonly Matter[] {
-  if (Object.keys(run.policy.students).length < 2) return [];
-  const rules = new StudentRules(new PolicyNames(rows, currentIds).rename(run.policy), rows);
-  const items = rows.flatMap(row => rules.overruledNames(row).map(shown => ({shown})));
+function findOverruledEntries({reach}: ClassGrades): readonly Matter[] {
+  const items = reach?.listOverruled().map(shown => ({shown})) ?? [];
   return listingMatter('In the policy\'s students, another entry for the same student or group ' +
     'overrules these (join them)', items,
   ['entry of the policy is overruled', 'entries of the policy are overruled'], IN_TEXT);

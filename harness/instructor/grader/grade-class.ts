@@ -204,7 +204,7 @@ async function gradeWith(
     const former = inTime(known.runs);
     const people = options.readGrades?.().people;
     const checksums = await keepSubmissions(chosenOf(submissions, options), options);
-    const line = runLineOf(options.regrades === undefined ? submissions : [], options, former);
+    const line = runLineOf(options.regrades === undefined ? submissions : [], options);
     const members = line.members.map(member => ({...member, ...checksums.get(member.name)}));
     const run = {...line, members};
     const journal = new Journal(file, wholeBytes, options.act);

@@ -13,6 +13,7 @@ import {removeFailures} from './failure-files';
 import {lineHash, parseLine, testListsIn, wholeLinesIn} from './journal-lines';
 import {keptFolderBeside, readNamedChecksums} from './kept-files';
 import {withPackedMembers} from './packed-lines';
+import {fenced} from './rules-fence';
 import type {TestLists} from './test-lists';
 import {readFailureChecksums} from './unused-failures';
 
@@ -75,7 +76,7 @@ function filterText(text: Buffer, filter: ForgottenFilter, lists: TestLists): Bu
   if (kept === line) return text;
   if (JSON.stringify(kept) === JSON.stringify(line)) return text;
   if (kept.kind !== 'found') {
-    return Buffer.from(JSON.stringify(withPackedMembers(kept)));
+    return Buffer.from(JSON.stringify(fenced(withPackedMembers(kept))));
   }
   // The filter changes only these fields of a grading, and they are never packed.
   const {submission, stated} = kept;

@@ -10,10 +10,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {ACT_START} from './acts';
 import type {ActLine} from './acts';
+import {RULES_VERSION} from '../points/policy';
 import {SCHEMA_MOST} from './journal';
 import type {JournalLine} from './journal';
 import {isPacked, unpackLine} from './packed-lines';
 import type {PackedLine} from './packed-lines';
+import {unfenced} from './rules-fence';
 import {foundLineFrom} from './schema-1';
 import type {GradeLine} from './schema-1';
 import {isTestsLine, TestLists} from './test-lists';
@@ -57,12 +59,22 @@ export function readLines(
     const stored = parseStored(text.toString('utf8'));
     const line = stored && unpackIfSound(stored, lists);
     if (line === undefined) damaged.push(number);
-    else if ((line.schema ?? 0) > SCHEMA_MOST) {
-      throw new NewerResults(`${file} was written by a newer version of the kit (schema ` +
-        `${line.schema}, and this one reads ${SCHEMA_MOST}): use that version here`);
-    } else visit(withWholePath(line, file), line === stored ? place : {...place, lists}, text);
+    else {
+      refuseNewer(line, file);
+      visit(withWholePath(line, file), line === stored ? place : {...place, lists}, text);
+    }
   }
   return {wholeBytes: end, damaged};
+}
+
+function refuseNewer(line: JournalLine, file: string): void {
+  const refuse = (what: string, known: number): never => {
+    throw new NewerResults(`${file} was written by a newer version of the kit (${what}, and this ` +
+      `one reads ${known}): use that version here`);
+  };
+  if ((line.schema ?? 0) > SCHEMA_MOST) refuse(`schema ${line.schema}`, SCHEMA_MOST);
+  const {rulesVersion = 1} = (line.kind === 'run' ? line.policy : undefined) ?? {};
+  if (rulesVersion > RULES_VERSION) refuse(`version ${rulesVersion} of the rules`, RULES_VERSION);
 }
 
 export function testListsIn(file: string): TestLists {
@@ -157,7 +169,7 @@ function unpackIfSound(line: JournalLine | PackedLine, lists: TestLists): Journa
 
 function parseStored(text: string): JournalLine | PackedLine | undefined {
   try {
-    const line = JSON.parse(text) as JournalLine | GradeLine;
+    const line = unfenced(JSON.parse(text) as JournalLine | GradeLine);
     if (line.kind === 'grade') return foundLineFrom(line);
     const isKnown = ['run', 'found', 'seen', 'people', 'act', 'doubt'].includes(line.kind);
     // A newer kit may have kinds of its own, and they have a schema.

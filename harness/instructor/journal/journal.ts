@@ -32,6 +32,8 @@ export interface RunLine extends ActStamps {
    * a run replaced the members of earlier runs of its labs. Since then it only adds members.
    */
   readonly schema: 1 | 2 | 4;
+  /** Runs without this have copied each folder's excuses from earlier runs. */
+  readonly hasOwnExcuses?: true;
   /** True if the run graded the kit's own samples. */
   readonly isSample?: true;
   /** True if the line only records a course's class list and policy. It has no labs. */
@@ -161,7 +163,7 @@ export interface PeopleLine extends ActStamps {
 }
 
 /** The newest schema that this kit reads. */
-export const SCHEMA_MOST = 9;
+export const SCHEMA_MOST = 10;
 
 export type JournalLine = RunLine | FoundLine | SeenLine | PeopleLine | ActLine | DoubtLine;
 

@@ -10,7 +10,7 @@ import path from 'node:path';
 import {allLabs} from '../../scenario/labs';
 import {stemOf} from '../grader/intake/open-file-tree';
 import type {ExtraKind} from '../points/extras';
-import {DEFAULT_POLICY, digestOf, hasDigest, withoutSecret} from '../points/policy';
+import {DEFAULT_POLICY, digestOf, hasDigest, RULES_VERSION, withoutSecret} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {withRenamedEntries} from '../points/policy-entries';
 import {readPolicy, readRules} from '../points/policy-file';
@@ -72,9 +72,9 @@ export function editedPolicy(
  */
 export function withTodaysRules(last: PolicyFrom, resultsFolder: string): PolicyFrom {
   const {policy, policyFile} = last;
-  if (policy.rulesVersion !== undefined) return last;
-  if (policyFile === undefined || !fs.existsSync(policyFile)) {
-    return {...last, policy: {...policy, rulesVersion: 2}};
+  if (policy.rulesVersion === RULES_VERSION) return last;
+  if (policy.rulesVersion !== undefined || policyFile === undefined || !fs.existsSync(policyFile)) {
+    return {...last, policy: {...policy, rulesVersion: RULES_VERSION}};
   }
   const read = withRecordedNames(readPolicy(policyFile, allLabs()), policy, resultsFolder);
   return {policyFile, policy: {...read, hiddenSeeds: policy.hiddenSeeds}};
@@ -85,7 +85,7 @@ export function withTodaysRules(last: PolicyFrom, resultsFolder: string): Policy
  * defaults, which have no dates and no lists, or if the secret is lost.
  */
 export function renewedPolicy(line: PolicyLine, resultsFolder: string): PolicyFrom | undefined {
-  if (line.policy.rulesVersion !== undefined) return undefined;
+  if (line.policy.rulesVersion === RULES_VERSION) return undefined;
   if (line.policyDigest === digestOf(DEFAULT_POLICY)) return undefined;
   const policy = findWholePolicy(line);
   if (policy === undefined) return undefined;

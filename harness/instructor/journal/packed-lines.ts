@@ -15,6 +15,7 @@ import {compressJson, decompressJson} from './compression';
 import {keepFailures} from './failure-files';
 import type {FoundLine, JournalLine, Member, PeopleLine, RunLine} from './journal';
 import {listTests, testsLineText} from './test-lists';
+import {fenced} from './rules-fence';
 import type {ListedTest, TestList, TestLists} from './test-lists';
 
 type PackedField =
@@ -68,8 +69,8 @@ export class LinePacker {
   /** The text may begin with lists of tests. */
   text(line: JournalLine): string {
     const hasFile = line.kind === 'found' && line.failures !== undefined;
-    if (isShardJournal(this.file) && !hasFile) return `${JSON.stringify(line)}\n`;
-    if (line.kind !== 'found') return `${JSON.stringify(withPackedMembers(line))}\n`;
+    if (isShardJournal(this.file) && !hasFile) return `${JSON.stringify(fenced(line))}\n`;
+    if (line.kind !== 'found') return `${JSON.stringify(fenced(withPackedMembers(line)))}\n`;
     const lists = line.found.labs.map(({scenarios}) => listTests(scenarios));
     const failures = line.failures ?? keepFailures(path.dirname(this.file), line.found.labs);
     const packed = packFound({...line, ...definedFields({failures})}, lists);

@@ -16,7 +16,7 @@ import type {HandIns} from './hand-ins';
 import type {Member, PeopleLine, RunLine} from './journal';
 import {kitDigest} from '../grader/kit-digest';
 import {policyLine} from './last-policy';
-import {hasSamePolicy, excusedIn} from './telling-runs';
+import {hasSamePolicy} from './telling-runs';
 import type {RunMember} from '../people/sightings';
 import {ALIAS} from '../people/tombstone';
 
@@ -36,21 +36,16 @@ export function policyForWorkers({policy, hasOneSeed}: ClassOptions): Policy {
     : {...policy, seeds: 1, hiddenSeeds: {...policy.hiddenSeeds, count: 0}};
 }
 
-/** @param former runs and lists: excused labs stay so until a roster says otherwise. */
-export function runLineOf(
-  submissions: readonly Submission[], options: ClassOptions,
-  former: readonly (RunLine | PeopleLine)[],
-): RunLine {
+export function runLineOf(submissions: readonly Submission[], options: ClassOptions): RunLine {
   const {policy, shard, missing} = options;
-  const excusedBefore = excusedIn(former);
   return {
     kind: 'run', schema: 4, at: new Date().toISOString(), kit: kitBuild(),
     kitDigest: options.kitDigest ?? kitDigest(),
     ...policyLine(options), runDigest: runDigestOf(policy),
-    labs: labsWorthPoints(options),
+    labs: labsWorthPoints(options), hasOwnExcuses: true,
     ...definedFields({shard}), ...options.isSample === true ? {isSample: true} : {},
     members: [
-      ...submissions.map(one => memberFrom(one, excusedBefore.get(one.name))),
+      ...submissions.map(memberFrom),
       ...missing?.map(one => ({...one, handedInNothing: true})) ?? [],
     ],
   };
@@ -58,13 +53,11 @@ export function runLineOf(
 
 function memberFrom(
   {name, path: place, uploads: files, platformName, student, students, excused}: Submission,
-  excusedBefore: readonly number[] | undefined,
 ): RunMember {
-  const labs = excused ?? excusedBefore;
   const uploads = (files ?? [{path: place}]).map(file => path.basename(file.path))
     .filter(isPlatformUpload);
   return {
-    name, ...definedFields({platformName, student, students, excused: labs}),
+    name, ...definedFields({platformName, student, students, excused}),
     ...uploads.length === 0 || ALIAS.test(name) ? {} : {uploads},
     ...isArchive(name) || isForeignArchive(place) ? {isMatchedByStem: true} : {},
   };

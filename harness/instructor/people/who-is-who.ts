@@ -28,7 +28,7 @@ import type {Timed} from '../reports/formats/moodle-times';
 import type {MoodleWorksheet} from '../reports/formats/report-maker';
 import {idleExtensions, isSameSection} from '../points/due-dates';
 import {PolicyNames} from '../points/policy-names';
-import {StudentRules} from '../points/student-rules';
+import {SubmissionEntries} from '../points/named-entries';
 import type {Named} from '../points/student-rules';
 import type {Lab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
@@ -79,11 +79,11 @@ export function submissionsWithoutTime(
   submissions: readonly Submission[], labs: readonly Lab[], policy: Policy,
 ): readonly Submission[] {
   const due = labs.filter(({number}) => dueDatesIn(policy, number).length > 0);
-  const rules = new StudentRules(policy, submissions.map(namedAs));
+  const entries = new SubmissionEntries(policy, submissions.map(namedAs));
   return submissions.filter(submission => {
     const {excused, submittedAt, submittedAtByLab = {}} = submission;
     const free = [...excused ?? [],
-      ...rules.entriesFor(namedAs(submission)).flatMap(entry => entry.excused ?? [])];
+      ...entries.settingsFor(submission.name).flatMap(entry => entry.excused ?? [])];
     return submittedAt === undefined && due.some(({number}) =>
       submittedAtByLab[number] === undefined && !free.includes(number));
   });
@@ -188,24 +188,22 @@ export function notesOnStudents(
   {onlyDoubts = false} = {},
 ): readonly string[] {
   const names = new PolicyNames(all, currentIds);
-  const renamed = names.rename(policy);
-  const rules = new StudentRules(renamed, all);
-  // Partners are meant to share their dates, but a total or an excuse may be one student's.
-  const isPersonal = (name: string): boolean =>
-    (renamed.students[name]!.override ?? renamed.students[name]!.excused) !== undefined;
-  const hasSettings = (name: string): boolean => Object.keys(renamed.students[name]!).length > 0;
+  const resolved = new SubmissionEntries(names.rename(policy), all);
+  const listNames = (kind: 'nobody' | 'several'): readonly string[] => resolved.entries
+    .filter(entry => entry.kind === kind && Object.keys(entry.settings).length > 0)
+    .map(({name}) => name);
+  const ofMembers = resolved.listOfMembers().filter(({settings}) => settings.alone !== true);
   const known = all.flatMap(({students}) => students.flatMap(listedSections));
   const strangers = Object.keys(policy.sections ?? {})
     .filter(section => !known.some(one => isSameSection(one, section)));
   return [
-    ...naming('In the policy\'s students, but nothing was handed in',
-      rules.unknownNames.filter(hasSettings)),
+    ...naming('In the policy\'s students, but nothing was handed in', listNames('nobody')),
     ...naming('In the policy\'s students, an id that the class spells differently was read',
       names.guesses(policy)),
     ...naming('In the policy\'s students, but it may be several students, so it changes nothing',
-      rules.unclearNames),
+      listNames('several')),
     ...naming('In the policy\'s students, a member of a group: it counts for the whole group',
-      rules.namesOfMembers(all).filter(name => !onlyDoubts || isPersonal(name))),
+      onlyDoubts ? [] : ofMembers.map(({name}) => name)),
     ...naming('In the policy\'s students, an extension that moves no due date',
       idleExtensions(policy)),
     ...naming('In the policy\'s sections, but the roster has no student of it', strangers),

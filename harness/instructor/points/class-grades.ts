@@ -8,13 +8,14 @@
  * Read next: people/people.ts, for rows; row-grade.ts, for the grade of each; reports/reports.ts.
  */
 import path from 'node:path';
+import {isDeepStrictEqual} from 'node:util';
 import {allLabs} from '../../scenario/labs';
 import {listedSections} from '../people/listed-sections';
 import {NO_SECTION} from './due-dates';
 import type {DueFor} from './due-dates';
 import {studentsOf} from './grade';
 import type {Grade} from './grade';
-import {withFormerRules, worthByDefault, worthOf} from './policy';
+import {hasRules3, withFormerRules, worthByDefault, worthOf} from './policy';
 import type {Policy} from './policy';
 import {HandIns} from '../journal/hand-ins';
 import type {HandIn} from '../journal/hand-ins';
@@ -31,13 +32,13 @@ import {ExtraResults} from './extra-results';
 import {FailureTexts} from './failure-texts';
 import {deadlinesMs, dueFor, gradeOf, gradeOfNobody, wholeGradeOf} from './row-grade';
 import type {Class, ClassLab} from './row-grade';
+import {joinSettings} from './settle';
 import {shareOf} from '../grader/shards';
 import {StaffComments} from './staff-comments';
 import {StaffEntries} from './staff-entries';
-import {StudentRules} from './student-rules';
-import {
-  excusedByStudent, policyThatStands, runsWithMembers, wholeRuns,
-} from '../journal/telling-runs';
+import {FormerReach} from './former-reach';
+import {Reach} from './reach';
+import {policyThatStands, runsWithMembers, wholeRuns} from '../journal/telling-runs';
 import {versionsOf} from '../journal/versions';
 import type {Version} from '../journal/versions';
 
@@ -77,8 +78,10 @@ export interface ClassGrades {
   rowOf(grade: Grade): Row | undefined;
   /** The grade that a row would have if it had only these submissions. */
   gradeFrom(row: Row, handIns: readonly HandIn[]): Grade;
-  /** Settles the class again, as a kit before `rulesVersion` would. */
-  byFormerRules(): ClassGrades;
+  /** Settles the class again, by an earlier version of the rules. */
+  byFormerRules(version?: Policy['rulesVersion']): ClassGrades;
+  /** Says whom the settings reach. A policy that an older kit has stored has none. */
+  readonly reach?: Reach | undefined;
   /** One of the grades with all there is to know, read from its journal. */
   whole(grade: Grade): Grade;
   /** A text that changes whenever `whole` may add other texts to this lab. */
@@ -155,8 +158,9 @@ export function classGradesOf(
     lastDownload: runs.findLast(one => one.members.some(({uploads}) => uploads)),
     rowOf: ({submission}) => rowOf.get(submission),
     gradeFrom: (row, some) => gradeOfRow({...row, handIns: some}, of),
-    byFormerRules: () =>
-      classGradesOf(runs.with(-1, {...run, policy: withFormerRules(run.policy)}), handIns, people),
+    byFormerRules: version =>
+      classGradesOf(runs.with(-1, {...run, policy: withFormerRules(run.policy, version)}), handIns),
+    reach: of.reach instanceof Reach ? of.reach : undefined,
     isOutdatedAt: ms => grades
       .flatMap(({submission, notGraded = []}) => deadlinesMs(rowOf.get(submission)!, notGraded, of))
       .some(deadline => of.nowMs <= deadline && deadline < ms),
@@ -234,13 +238,13 @@ function classOf(runs: readonly RunLine[], {handIns, people, teams}: {
   const run = runs.at(-1)!;
   const policy = new PolicyNames(teams, people.currentIds).rename(run.policy);
   const entries = new StaffEntries(handIns.acts, people, run.policy);
-  const rules = new StudentRules(policy, teams);
+  const reach = hasRules3(policy)
+    ? new Reach(policy, people, handIns) : new FormerReach(policy, {runs, handIns, people, teams});
   return {
     entries, comments: new StaffComments(entries, handIns.home),
     run, labs: labsOf(runs, handIns, run.policy),
-    excused: excusedByStudent([...runs, ...handIns.lists], teams),
-    rules, extras: new ExtraResults(policy, teams, people.owners),
-    acts: new PersonalActs(handIns.acts, people, rules),
+    reach, extras: new ExtraResults(policy, teams, people),
+    acts: new PersonalActs(handIns.acts, people, reach),
     waiting: findWaiting(runs, handIns, people),
     isCourse: runs.some(({isClassList}) => isClassList),
     nowMs: Date.parse(run.at ?? ''), strictLabs: findStrictLabs(handIns, people),
@@ -269,8 +273,10 @@ function gradedFiles(handIns: readonly HandIn[], lab: number): string {
 }
 
 /** The members of a group share a row only while nothing is one member's own. */
-function needsOwnRows(team: Row, {entries, comments, extras}: Class): boolean {
+function needsOwnRows(team: Row, {entries, comments, extras, reach}: Class): boolean {
   if (team.people.length < 2) return false;
+  const [first, ...others] = splitRow(team).map(row => joinSettings(reach.settingsFor(row)));
+  if (others.some(settings => !isDeepStrictEqual(settings, first))) return true;
   return entries.adjustmentsFor(team).some(({lab, points}) => lab === undefined || points !== 0) ||
     !comments.areEqualFor(team.people) ||
     team.students.some(student => extras.hasOwnLine(student));

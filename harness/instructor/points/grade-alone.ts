@@ -16,10 +16,10 @@ import type {Submission} from '../grader/intake/submission';
 import {digestOf, worthOf} from './policy';
 import type {Policy} from './policy';
 import {ExtraResults} from './extra-results';
+import {SubmissionEntries} from './named-entries';
 import {timeWithoutList} from '../journal/hand-in-times';
 import {settle} from './settle';
 import type {LabHandIn} from './settle';
-import {StudentRules} from './student-rules';
 
 export interface AloneOptions {
   /** Those that were to be graded. */
@@ -75,6 +75,6 @@ function dueRulesAlone(submission: Submission, policy: Policy): DueFor {
   const named = {names: [submission.name], students: studentsOf(submission)};
   const sections = named.students.flatMap(member =>
     (member.section === undefined ? NO_SECTION : listedSections(member)));
-  const entries = new StudentRules(policy, [named]).entriesFor(named);
+  const entries = new SubmissionEntries(policy, [named]).settingsFor(submission.name);
   return {entries, sectionsFor: () => sections};
 }

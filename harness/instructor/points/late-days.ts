@@ -59,14 +59,17 @@ export interface LateDays {
   readonly hoursLeft?: number;
 }
 
-/** @param labs in order, each with its hand-ins, the newest last. */
+/**
+ * @param labs in order, each with its hand-ins, the newest last.
+ * @param earning is a hand-in that must keep some points, even if other labs lose their free time.
+ */
 export function countLateDays(
-  labs: readonly (readonly HandedIn[])[], policy: Policy, excusedDays: number,
+  labs: readonly (readonly HandedIn[])[], policy: Policy, excusedDays: number, earning?: HandedIn,
 ): LateDays {
   const rule = lateRuleFrom(policy.late);
   const given = {excused: excusedDays * rule.unitsPerDay, free: rule.free};
   const candidates = labs.map(lab => dropOutdone(worthChoosing(lab, policy), policy));
-  const {choices, left} = bestOf(candidates, given, policy);
+  const {choices, left} = bestOf(candidates, given, {policy, earning});
   return {
     counted: choices.map(({handedIn}) => handedIn),
     late: choices.flatMap(({late}) => late ?? []),
@@ -132,7 +135,8 @@ function daysLateOf({grade, submittedAt}: HandedIn, policy: Policy): number {
 }
 
 function bestOf(
-  labs: readonly (readonly HandedIn[])[], given: TimeLeft, policy: Policy,
+  labs: readonly (readonly HandedIn[])[], given: TimeLeft,
+  {policy, earning}: {readonly policy: Policy; readonly earning: HandedIn | undefined},
 ): Chosen {
   const rule = lateRuleFrom(policy.late);
   const delays = new Map(labs.flat().map(one => [one, delayOf(one, policy, rule)]));
@@ -152,7 +156,8 @@ function bestOf(
     for (const {handedIn, late, left: after} of options) {
       const rest = from(first + 1, after);
       const earned = handedIn.grade.points - (late?.points ?? 0) + (handedIn.adjustment ?? 0);
-      const points = roundPoints(Math.max(0, earned) + rest.points);
+      const isBarred = handedIn === earning && late?.points === handedIn.grade.points;
+      const points = isBarred ? -Infinity : roundPoints(Math.max(0, earned) + rest.points);
       if (best !== undefined && points < best.points) continue;
       const choice = {handedIn, ...late === undefined ? {} : {late}};
       const chosen = {choices: [choice, ...rest.choices], points, left: rest.left};

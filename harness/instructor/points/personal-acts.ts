@@ -10,7 +10,8 @@ import type {ActLine, ExtendEntry} from '../journal/acts';
 import type {Version} from '../journal/versions';
 import type {People, Row} from '../people/people';
 import type {Person} from '../people/register';
-import type {StudentRules} from './student-rules';
+import {teamIn} from './reach';
+import type {ReachedSettings} from './reach';
 
 export class PersonalActs {
   private readonly extensions = new Map<Person, readonly ExtendEntry[]>();
@@ -18,7 +19,7 @@ export class PersonalActs {
 
   constructor(
     acts: readonly ActLine[], private readonly people: People,
-    private readonly rules?: StudentRules,
+    private readonly reach?: ReachedSettings,
   ) {
     for (const act of acts.toSorted((a, b) => Number(a.at > b.at) - Number(a.at < b.at))) {
       if (act.type === 'extend') this.extend(act, this.extensions);
@@ -26,25 +27,18 @@ export class PersonalActs {
     }
   }
 
-  /** The row's students, and all who handed in this lab with them. */
-  partnersIn({people, handIns}: Row, lab: number): readonly Person[] {
-    return [...new Set([...people, ...handIns.filter(({asked}) => asked.includes(lab))
-      .flatMap(handIn => this.people.ownersOf(handIn))])];
-  }
-
   /** The extensions of one lab, in the form of a policy's entries. */
   extensionsFor(row: Row, lab: number): readonly StudentPolicy[] {
-    const ofActs = [
-      ...this.partnersIn(row, lab).flatMap(person => this.extensions.get(person) ?? []),
+    return [
+      ...teamIn(row, lab, this.people).flatMap(person => this.extensions.get(person) ?? []),
       ...row.people.flatMap(person => this.kept.get(person) ?? []),
     ].filter(entry => entry.lab === lab).map(({extension}) => ({labs: {[lab]: extension}}));
-    return [...ofActs, ...this.partnersPolicyExtensions(row, lab)];
   }
 
   /** The excused days that the partners in this version have beyond the row's own. */
   partnerDaysFor(row: Row, {found, grading}: Version): number {
-    const {people, rules} = this;
-    if (rules === undefined) return 0;
+    const {people, reach} = this;
+    if (reach === undefined) return 0;
     const team = row.team ?? row;
     const groups = row.handIns
       .filter(({digest, asked}) => digest === grading.digest && asked.includes(found.lab))
@@ -54,8 +48,7 @@ export class PersonalActs {
       const names = row.handIns
         .filter(handIn => group.every(person => people.ownersOf(handIn).includes(person)))
         .map(({submission}) => submission).reverse();
-      const students = group.flatMap(({student}) => student ?? []);
-      const days = rules.excusedDaysFor({names, students}) - rules.excusedDaysFor(team);
+      const days = reach.excusedDaysOf(group, names) - reach.excusedDaysOf(team.people, team.names);
       const {schema = 0} = grading;
       return days > 0 && (schema >= 8 || this.hasSplitSinceSchema8(group)) ? days : 0;
     }));
@@ -67,14 +60,6 @@ export class PersonalActs {
       group.some(person => owners.includes(person)) &&
       group.some(person => !owners.includes(person)));
     return apart.length > 0 && apart.every(([{schema = 0}]) => schema >= 8);
-  }
-
-  /** Gradings before schema 8 missed these extensions, and keep their totals until a regrade. */
-  private partnersPolicyExtensions(row: Row, lab: number): readonly StudentPolicy[] {
-    const handIns = row.handIns.filter(({schema = 0}) => schema >= 8);
-    return this.partnersIn({...row, handIns}, lab)
-      .filter(partner => !row.people.includes(partner))
-      .flatMap(({student = {}}) => this.rules?.extensionsUnderOwnName(student, lab) ?? []);
   }
 
   private extend(

@@ -10,6 +10,7 @@ import {roundPoints, settledPoints} from './grade';
 import type {Grade, LabGrade} from './grade';
 import type {StudentReference} from '../journal/acts';
 import type {ClassGrades} from './class-grades';
+import type {Policy} from './policy';
 import {mayHaveSameName} from '../people/id-history';
 import {certainKeysOf} from '../people/identity-keys';
 import type {Person} from '../people/register';
@@ -29,8 +30,8 @@ export interface StudentPoints {
   readonly total: number | undefined;
   readonly isHeld: boolean;
   readonly grade: Grade;
-  /** True if the points are by a stored policy without `rulesVersion`. */
-  readonly hasFormerRules?: boolean;
+  /** The version of the rules that settled these points. */
+  readonly rulesVersion?: Policy['rulesVersion'] | undefined;
 }
 
 /** One side is absent if the student has joined the class, or left it. */
@@ -57,7 +58,7 @@ export function pointsByStudent(classGrades: ClassGrades | undefined): readonly 
     return people.map(person => ({
       who: referenceTo(person, names), label: studentLabel(person, names), submissions,
       cells: cellsIn(grade), total: settledPoints(grade), isHeld: grade.held !== undefined,
-      grade, ids: person.ids, hasFormerRules: classGrades.run.policy.rulesVersion === undefined,
+      grade, ids: person.ids, rulesVersion: classGrades.run.policy.rulesVersion,
     }));
   }) ?? [];
 }

@@ -9,6 +9,9 @@ import crypto from 'node:crypto';
 import type {Languages} from '../../programs/languages';
 import {leftOutLabs} from './left-out-labs';
 
+/** A kit refuses a journal with a newer version of the rules. */
+export const RULES_VERSION = 3;
+
 /** What a failure tells a student: its whole text, its claim alone, or only that there is one. */
 export type Reveal = 'full' | 'claim' | 'nothing';
 
@@ -74,6 +77,8 @@ export interface StudentPolicy {
   /** Numbers of labs that count neither for nor against the student. */
   readonly excused?: readonly number[];
   readonly override?: {readonly points: number; readonly why: string};
+  /** True if the override, the hold and the excused labs do not reach the student's partners. */
+  readonly alone?: boolean;
 }
 
 /** Points for an exam or a hunt. */
@@ -101,12 +106,11 @@ export interface ExtraLine {
 
 export interface Policy {
   /**
-   * The version of the kit's own rules. In version 2 a due day lasts until midnight, a list's line
-   * about a person is hers alone, and equal items of a rubric are one item. No file states this
-   * field. Policies in older journals lack it, so their totals stand until a command records the
-   * policy again and prints what has moved.
+   * The version of the kit's own rules: rule-changes.ts lists what each has changed. No file states
+   * this field, and the oldest journals lack it. A stored policy is settled by its own version, so
+   * its totals stand until a command records the policy again and prints what has moved.
    */
-  readonly rulesVersion?: 2;
+  readonly rulesVersion?: 2 | typeof RULES_VERSION;
   /** By number: '5'. */
   readonly labs: Readonly<Record<string, LabPolicy>>;
   /**
@@ -164,7 +168,7 @@ export interface ColumnPolicy {
 export const NEW_COURSE_CAP = 0.7;
 
 export const DEFAULT_POLICY: Policy = {
-  rulesVersion: 2,
+  rulesVersion: RULES_VERSION,
   labs: {},
   hiddenSeeds: {count: 2, secret: 'set a secret of your own'},
   hiddenShare: 0.2,
@@ -222,8 +226,20 @@ export function hasOpenSeeds(policy: Policy, digest = digestOf(policy)): boolean
   return policy.hiddenSeeds.count > 0 && digestOf(open) === digest;
 }
 
-/** Returns the policy as a kit before `rulesVersion` would have read it from the same files. */
-export function withFormerRules({rulesVersion: _version, ...policy}: Policy): Policy {
+/** False for a policy that a kit before 0.9.0 has stored. */
+export function hasRules3({rulesVersion}: Pick<Policy, 'rulesVersion'>): boolean {
+  return (rulesVersion ?? 1) >= 3;
+}
+
+/**
+ * Returns the policy as an older kit would have read it from the same files.
+ *
+ * @param version is absent for a kit before `rulesVersion`.
+ */
+export function withFormerRules(
+  {rulesVersion: _version, ...policy}: Policy, version?: Policy['rulesVersion'],
+): Policy {
+  if (version !== undefined) return {...policy, rulesVersion: version};
   const lists = (['quiz', 'hunt'] as const).flatMap(kind => {
     const lines = policy[kind]?.lines?.map(({isPersonal: _isPersonal, ...line}) => line);
     return lines === undefined ? [] : [[kind, {...policy[kind], lines}] as const];

@@ -20,13 +20,13 @@ import type {Waiting} from './missed-labs';
 import type {Row} from '../people/people';
 import type {ExtraResults} from './extra-results';
 import type {PersonalActs} from './personal-acts';
+import type {ReachedSettings} from './reach';
 import {findRefusals} from './refusals';
 import {sectionsIn} from '../people/sections';
 import {settle} from './settle';
 import type {Settled, Unsettled} from './settle';
 import type {StaffComments} from './staff-comments';
 import type {StaffEntries} from './staff-entries';
-import type {StudentRules} from './student-rules';
 import {versionsOf} from '../journal/versions';
 import type {Version} from '../journal/versions';
 
@@ -40,10 +40,7 @@ export interface ClassLab {
 export interface Class {
   readonly run: RunLine;
   readonly labs: readonly ClassLab[];
-  /** By the name of a submission, the labs from which the newest roster excuses its student. */
-  readonly excused: ReadonlyMap<string, readonly number[]>;
-  /** The rules of the run's policy for single students. */
-  readonly rules: StudentRules;
+  readonly reach: ReachedSettings;
   readonly extras: ExtraResults;
   readonly acts: PersonalActs;
   readonly entries: StaffEntries;
@@ -172,20 +169,10 @@ function describedBy(handIns: readonly HandIn[]): Grading {
   return good.findLast(({digest}) => digest === newest) ?? good.at(-1) ?? gradings.at(-1)!;
 }
 
-/** The policy's entries for a row. Extensions are looked up for each lab by itself. */
-function entriesFor(row: Row, {labs, rules, acts, labsByName}: Class): readonly StudentPolicy[] {
-  const team = row.team ?? row;
-  const extensions = labs.flatMap(({lab}) => {
-    const names = new Set([
-      ...row.handIns.filter(({asked}) => asked.includes(lab)).map(({submission}) => submission),
-      ...row.names.filter(name => labsByName.get(name)?.includes(lab) !== true),
-    ]);
-    const students = acts.partnersIn(row, lab).flatMap(({student}) => student ?? []);
-    return [
-      ...rules.extensionsFor({names: [...names], students}, lab), ...acts.extensionsFor(row, lab),
-    ];
-  });
-  return [...rules.entriesFor(team).map(({labs: _extensions, ...entry}) => entry), ...extensions];
+function entriesFor(row: Row, {labs, reach, acts}: Class): readonly StudentPolicy[] {
+  const extensions = labs.flatMap(({lab}) =>
+    [...reach.extensionsFor(row, lab), ...acts.extensionsFor(row, lab)]);
+  return [...reach.settingsFor(row), ...extensions];
 }
 
 export function dueFor(row: Row, of: Class): DueFor {
@@ -209,10 +196,9 @@ type LabStandings =
 function settledFor(
   row: Row, {labs, typeErrors = []}: Partial<Unsettled> & Pick<Unsettled, 'labs'>, of: Class,
 ): Settled & LabStandings & Pick<Grade, 'comments'> {
-  const {run: {policy}, labs: ofClass, excused, extras, entries} = of;
+  const {run: {policy}, labs: ofClass, extras, entries} = of;
   const settled = settle({
     ...dueFor(row, of), typeErrors, isCourse: of.isCourse,
-    excused: row.names.map(name => excused.get(name)).find(one => one !== undefined) ?? [],
     labs: labs.filter(([first]) => ofClass.some(({lab}) => lab === first?.found.lab)),
     answers: extras.of(row.team ?? row, row.students[0]),
     adjustments: entries.adjustmentsFor(row),

@@ -1,5 +1,5 @@
 /**
- * Explains the points that move when a journal takes up version 2 of the kit's rules.
+ * Explains the points that move when a journal takes up a newer version of the kit's rules.
  *
  * Promises: pure. Both sides have the same facts and settings, so only the rules can be the cause.
  * Read next: policy.ts, for `rulesVersion`; commands/moved-elsewhere.ts, which prints this.
@@ -9,8 +9,11 @@ import {naming} from '../people/who-is-who';
 import type {ClassGrades} from './class-grades';
 import {EXTRAS} from './extras';
 import type {Grade} from './grade';
+import type {Policy} from './policy';
 import {changesIn, pairStudents, pointsByStudent} from './point-changes';
-import type {StudentPoints} from './point-changes';
+import type {StudentPair, StudentPoints} from './point-changes';
+
+type Moves = readonly StudentPair[];
 
 interface RuleChange {
   readonly text: string;
@@ -18,7 +21,7 @@ interface RuleChange {
   decides(grade: Grade): unknown;
 }
 
-const RULE_CHANGES: readonly RuleChange[] = [
+const CHANGES_IN_2: readonly RuleChange[] = [
   {
     text: 'a due day lasts until midnight',
     decides: ({labs, late}) =>
@@ -34,24 +37,75 @@ const RULE_CHANGES: readonly RuleChange[] = [
   },
 ];
 
+/** Each of these can change what the later ones decide, so only the first that fits is named. */
+const CHANGES_IN_3: readonly RuleChange[] = [
+  {
+    text: 'a withdrawal holds for everybody who owns the submission now',
+    decides: ({withdrawn}) => withdrawn,
+  },
+  {
+    text: 'an excuse stays with the student, or with the team that had the name in that lab',
+    decides: ({excused}) => excused,
+  },
+  {
+    text: 'a folder that has a student\'s name is hers, even if that name has no space',
+    decides: ({notGraded}) => notGraded,
+  },
+  {
+    text: 'an id, an e-mail or a name in the policy means that student, and not a folder',
+    decides: ({override, held, ownDueDates, daysLeft, hoursLeft}) =>
+      [override, held, ownDueDates, daysLeft, hoursLeft],
+  },
+  {
+    text: 'a name without a space counts in the list of an exam or a hunt',
+    decides: grade => EXTRAS.map(({kind}) => grade[kind]?.points),
+  },
+  {
+    text: 'work that earns no points neither adds nor removes a penalty for type errors',
+    decides: ({typePenalty}) => typePenalty,
+  },
+  {
+    text: 'excused days cover everybody who owns the submission',
+    decides: ({late}) => late,
+  },
+];
+
 /** Returns a line per rule that has moved points. There are none unless the rules have changed. */
 export function explainNewRules(
   before: readonly StudentPoints[], after: ClassGrades | undefined,
 ): readonly string[] {
-  if (after?.run.policy.rulesVersion === undefined) return [];
-  if (!before.some(({hasFormerRules}) => hasFormerRules)) return [];
+  const [{rulesVersion: from} = {}] = before;
+  const to = after?.run.policy.rulesVersion;
+  if (after === undefined || before.length === 0 || (from ?? 1) >= (to ?? 1)) return [];
   const now = pointsByStudent(after);
-  const shown = new Set(pairStudents(before, now)
-    .filter(pair => changesIn(pair).length > 0)
-    .map(pair => pair.after));
+  const shown = new Set(pairStudents(before, now).filter(hasMoved).map(pair => pair.after?.label));
   if (shown.size === 0) return [];
-  const moved = pairStudents(pointsByStudent(after.byFormerRules()), now)
-    .filter(pair => shown.has(pair.after) && changesIn(pair).length > 0);
-  return RULE_CHANGES.flatMap(({text, decides}) => {
-    const labels = moved.flatMap(({before: was, after: is}) => {
-      if (was === undefined || is === undefined) return [];
-      return isDeepStrictEqual(decides(was.grade), decides(is.grade)) ? [] : [is.label];
-    });
-    return naming(`In this version of the kit, ${text}. That moves the points of`, labels);
-  });
+  const listMoves = (older: Policy['rulesVersion'], newer: Policy['rulesVersion']): Moves => {
+    const [was, is] = [older, newer].map(version => pointsByStudent(after.byFormerRules(version)));
+    return pairStudents(was!, is!).filter(pair => shown.has(pair.after?.label) && hasMoved(pair));
+  };
+  const movesIn2 = from === undefined ? listMoves(undefined, 2) : [];
+  const movesIn3 = to === 3 ? listMoves(2, 3) : [];
+  const isFirstCause = (change: RuleChange, pair: StudentPair): boolean =>
+    CHANGES_IN_3.find(candidate => isCause(candidate, pair)) === change;
+  return [
+    ...CHANGES_IN_2.flatMap(change =>
+      describe(change, movesIn2.filter(pair => isCause(change, pair)))),
+    ...CHANGES_IN_3.flatMap(change =>
+      describe(change, movesIn3.filter(pair => isFirstCause(change, pair)))),
+  ];
+}
+
+function hasMoved(pair: StudentPair): boolean {
+  return changesIn(pair).length > 0 || pair.before?.isHeld !== pair.after?.isHeld;
+}
+
+function isCause({decides}: RuleChange, {before, after}: StudentPair): boolean {
+  if (before === undefined || after === undefined) return false;
+  return !isDeepStrictEqual(decides(before.grade), decides(after.grade));
+}
+
+function describe({text}: RuleChange, moves: Moves): readonly string[] {
+  const labels = moves.map(({after}) => after!.label);
+  return naming(`In this version of the kit, ${text}. That moves the points of`, labels);
 }

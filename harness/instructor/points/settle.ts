@@ -12,6 +12,7 @@ import type {ExtraGrades, ExtraKind} from './extras';
 import type {LabFound} from '../grader/found';
 import {pointsByHand, roundPoints, sumOf} from './grade';
 import type {Grade, LabGrade} from './grade';
+import {hasRules3} from './policy';
 import type {Policy, StudentPolicy} from './policy';
 import type {Adjustment} from '../journal/acts';
 import {ownDueDates, withDueDates} from './due-dates';
@@ -31,7 +32,7 @@ export interface LabHandIn extends Omit<HandedIn, 'grade'> {
 }
 
 export interface Unsettled {
-  /** The policy's entries for the students who handed this in: student-rules.ts finds them. */
+  /** The policy's entries for the students who handed this in: reach.ts finds them. */
   readonly entries: readonly StudentPolicy[];
   /** Tutor groups that they were in when a lab was handed in, and are in now. */
   sectionsFor(lab: number): readonly string[];
@@ -55,7 +56,7 @@ export type Settled = Pick<Grade,
 
 export function settle(unsettled: Unsettled, policy: Policy): Settled {
   const {entries, sectionsFor, labs, excused: byRoster = [], answers = {}} = unsettled;
-  const {excused: byPolicy = [], excusedDays = 0, override, held} = together(entries);
+  const {excused: byPolicy = [], excusedDays = 0, override, held} = joinSettings(entries);
   const excused = [...new Set([...byRoster, ...byPolicy])].sort((a, b) => a - b);
   const own = ownDueDates({entries, sectionsFor}, policy,
     labs.flatMap(([first]) => first?.found.lab ?? []).filter(lab => !excused.includes(lab)));
@@ -99,7 +100,11 @@ function chooseHandIns(
   labs: readonly (readonly HandedIn[])[], policy: Policy,
   {excusedDays, adjustments, typeErrors}: ChoiceTerms,
 ): ChargedChoice {
-  const choose = (allowed: typeof labs): LateDays => countLateDays(allowed, policy, excusedDays);
+  // Before version 3 of the rules, work that earned nothing could decide the penalty.
+  const isStrict = hasRules3(policy);
+  const choose = (allowed: typeof labs, earning?: HandedIn): LateDays =>
+    countLateDays(allowed, policy, excusedDays, isStrict ? earning : undefined);
+  if (isStrict && labs.length === 0) return {choice: choose(labs), typeErrors, typePenalty: 0};
   if (!chargesTypeErrors(policy) || !labs.flat().some(({dated}) => dated?.hasOwnResult)) {
     return chargeTypeErrors(choose(labs), typeErrors, policy);
   }
@@ -157,11 +162,11 @@ function settleExtras(answersByKind: AnswersByKind, policy: Policy): ExtraGrades
 }
 
 /** Merges the entries for one grade. The most generous excuse counts, and the first override. */
-function together(entries: readonly StudentPolicy[]): StudentPolicy {
+export function joinSettings(entries: readonly StudentPolicy[]): StudentPolicy {
   const override = entries.find(one => one.override !== undefined)?.override;
   const held = entries.find(one => one.held !== undefined)?.held;
   return {
-    excused: entries.flatMap(one => one.excused ?? []),
+    excused: [...new Set(entries.flatMap(one => one.excused ?? []))].sort((a, b) => a - b),
     excusedDays: Math.max(0, ...entries.map(one => one.excusedDays ?? 0)),
     ...definedFields({override, held}),
   };

@@ -1,13 +1,10 @@
 /**
- * The rules that a policy has for one row of a class: extensions, excused days, a held grade.
+ * Looks up a row's entries in a policy that was stored before version 3 of the rules.
  *
- * An entry of `students` names a submission, or else one student by id, email or login. A group has
- * one grade, so an entry for one member is for the whole group.
- * Promises: pure. Of several dates for one lab the latest counts. A name that may be two students
- * is nobody's, and `unclearNames` tells it.
- * Read next: due-dates.ts; settle.ts, which asks; docs/policy.md, "Due dates and late days".
+ * An entry of `students` names a submission, or else one student by id, email or login.
+ * Promises: pure. A name that may be two students is nobody's.
+ * Read next: former-reach.ts, which asks; named-entries.ts, for today's lookup.
  */
-import {isDeepStrictEqual} from 'node:util';
 import type {Student} from './grade';
 import type {Policy, StudentPolicy} from './policy';
 
@@ -38,20 +35,6 @@ export class StudentRules {
   /** The entry of the submission first, then those of its students. */
   entriesFor(row: Named): readonly StudentPolicy[] {
     return this.entryNames(row).map(name => this.policy.students[name]!);
-  }
-
-  /** Finds the entries that lose a setting to another entry for the same row. */
-  overruledNames(row: Named): readonly string[] {
-    const {students} = this.policy;
-    const used = this.entryNames(row);
-    const counted = used.flatMap(name => Object.entries(students[name]!));
-    // An extension counts under the name that its lab was handed in with.
-    const isLost = (setting: readonly [string, unknown]): boolean =>
-      setting[0] !== 'labs' && !counted.some(other => isDeepStrictEqual(other, setting));
-    const unused = row.names.filter(name => Object.entries(students[name] ?? {}).some(isLost));
-    const overriding = used.filter(name => students[name]!.override !== undefined);
-    const totals = overriding.map(name => students[name]!.override!.points);
-    return [...unused, ...overriding.filter((_, index) => totals[index] !== totals[0])];
   }
 
   private entryNames({names, students}: Named): readonly string[] {
@@ -89,27 +72,6 @@ export class StudentRules {
   private ownNames(student: Student): readonly string[] {
     const keys = keysOf(student);
     return this.namesByStudent.get(student)?.filter(name => keys.includes(keyOf(name))) ?? [];
-  }
-
-  /** Names in the policy that fit several students, and so change nothing. */
-  get unclearNames(): readonly string[] {
-    return Object.keys(this.policy.students).filter(name =>
-      !this.keysOfSubmissions.has(name) && this.peopleByKey.has(keyOf(name)) &&
-      !this.isOneStudent(name));
-  }
-
-  /** Names in the policy that fit no submission and no student. */
-  get unknownNames(): readonly string[] {
-    return Object.keys(this.policy.students).filter(name =>
-      !this.keysOfSubmissions.has(name) && !this.peopleByKey.has(keyOf(name)));
-  }
-
-  /** Names in the policy that are one member's of a group. */
-  namesOfMembers(all: readonly Named[]): readonly string[] {
-    const members = new Set(all.filter(({students}) => students.length > 1)
-      .flatMap(({students}) => students.flatMap(keysOf)));
-    return Object.keys(this.policy.students)
-      .filter(name => members.has(keyOf(name)) && this.isOneStudent(name));
   }
 
   private isOneStudent(name: string): boolean {

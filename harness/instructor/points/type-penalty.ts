@@ -22,7 +22,8 @@ export interface ChargedChoice {
 interface Chooser {
   /** It has the student's own due dates. */
   readonly policy: Policy;
-  choose(labs: Labs): LateDays;
+  /** @param earning is a late hand-in that must earn points in this choice. */
+  choose(labs: Labs, earning?: HandedIn): LateDays;
   /** Returns the labs' points after lateness and adjustments. */
   pointsAfter(choice: LateDays): number;
 }
@@ -67,7 +68,7 @@ function listChoices(labs: Labs, {policy, choose}: Chooser): readonly ChargedCho
       if (newest !== undefined && newest !== punctual && lab.includes(newest)) return [newest];
       return lab.filter(handIn => !isHandInLate(handIn, policy) || !isAfter(handIn, newest));
     });
-    const choice = choose(allowed.filter(lab => lab.length > 0));
+    const choice = choose(allowed.filter(lab => lab.length > 0), newest);
     return chargeTypeErrors(choice, newest?.typeErrors ?? [], policy);
   });
 }

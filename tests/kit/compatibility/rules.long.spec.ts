@@ -29,20 +29,55 @@ describe('the version of the rules', () => {
 
   const recorded = () => new CourseJournal(trial.open()).recordedGrades()!;
   const totals = () => pointsByStudent(recorded()).map(({total}) => total);
+  const totalsById = () =>
+    Object.fromEntries(pointsByStudent(recorded()).map(({who, total}) => [who.student?.id, total]));
   const report = () => printedBy(() => reportCourse(trial.open()));
   const movesIn = (text: string) => text.match(/\(s\d\) {2}.* -> .*/g) ?? [];
 
-  async function unpackCourse(name: string): Promise<void> {
+  async function unpackCourse(name: string, archive = 'pairs.tar.br'): Promise<void> {
     trial = new TrialCourse();
     fs.rmSync(trial.folder, {recursive: true});
     fs.mkdirSync(trial.folder);
-    await unpack(fixture(name, 'pairs.tar.br'), trial.folder);
+    await unpack(fixture(name, archive), trial.folder);
   }
 
   it('is 2 in a course that began with it, and nothing moves there', async () => {
     await unpackCourse('rules-2');
     expect(totals()).to.deep.equal(TOTALS);
     expect(await report()).to.include('Nobody\'s points moved.');
+  });
+
+  it('moves only the wrong totals of 837bfbce, and names each cause', async () => {
+    await unpackCourse('837bfbce', 'teams.tar.br');
+    expect(totalsById()).to.include({s1: 3, s2: 3, s3: 0, s5: undefined, s6: 7, s7: 7});
+    const first = await report();
+    expect(first).to.match(/and not a folder\. .* of: Learner s2 \(s2\)\n/);
+    expect(first).to.match(/an excuse stays .* of: Learner s3 \(s3\)\n/);
+    expect(first).to.match(/a withdrawal holds .* of: Learner s6 \(s6\)\n/);
+    expect(movesIn(first)).to.have.length(3);
+    expect(totalsById()).to.include({s1: 3, s2: 7, s3: 7, s5: undefined, s6: undefined, s7: 7});
+    expect(await report()).to.include('Nobody\'s points moved.');
+  });
+
+  it('is 3 in a course of schema 10, which has its declared team', async () => {
+    await unpackCourse('schema-10', 'teams.tar.br');
+    expect(totalsById()).to.include({s1: 3, s2: 7, s3: 7, s7: 7, s8: 7});
+    expect(await report()).to.include('Nobody\'s points moved.');
+  });
+
+  it('gives a journal a schema that older kits refuse, also after compact', async () => {
+    await unpackCourse('rules-2');
+    await report();
+    await printedBy(() => compactCourse(trial.open()));
+    expect(trial.read('results/journal.jsonl')).to.include('"kind":"run","schema":10');
+  });
+
+  it('is refused if a newer kit has written it', async () => {
+    await unpackCourse('schema-10', 'teams.tar.br');
+    const journal = trial.read('results/journal.jsonl');
+    trial.write('course/results/journal.jsonl',
+      journal.replaceAll('"rulesVersion":3', '"rulesVersion":4'));
+    expect(recorded).to.throw('newer version of the kit (version 4 of the rules');
   });
 
   describe('in a course of 2de50f70', () => {
@@ -121,7 +156,7 @@ describe('the version of the rules', () => {
       const here = policyHere(undefined, resultsFolder);
       expect(here.notes.join()).to.include('as in the last run');
       for (const {policy} of [here, renewedPolicy(run, resultsFolder)!]) {
-        expect(policy).to.deep.include({rulesVersion: 2, hiddenSeeds});
+        expect(policy).to.deep.include({rulesVersion: 3, hiddenSeeds});
         expect(runDigestOf(policy)).to.equal(run.runDigest);
       }
     });

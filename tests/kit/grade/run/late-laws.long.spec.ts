@@ -194,6 +194,15 @@ describe('the laws of lateness', () => {
     expect(total(work(0, 1, 0), work(1, 4, 2))).to.equal(3 + 9 - 1 - 4);
   });
 
+  it('remove no type errors by work that finds the free days spent', () => {
+    const rules = {late: {daysFree: 2, penaltyPerDay: 1}, errorCost: 1};
+    const faulty = {day: 2, labs: [4], versions: [0, 0, 0, 3]};
+    const clean = {day: 2, labs: [7], versions: [0, 0, 0, 0]};
+    expect(pointsOf(clean, 7)).to.be.below(9 - 3);
+    expect(gradeInOrder([faulty], rules).total).to.equal(9 - 3);
+    expect(gradeInOrder([faulty, clean], rules).total).to.equal(9 - 3);
+  });
+
   it('use a partner\'s days for joint work that repeats an earlier submission', () => {
     const handIns = new HandIns();
     const works = [1, 2, 3].map(day => ({day, labs: [4], versions: [0, 0, 0, day]}));

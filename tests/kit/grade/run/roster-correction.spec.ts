@@ -43,7 +43,7 @@ describe('a later run', () => {
   for (const [which, roster] of [['without', {}], ['with', {missing: []}]] as const) {
     it(`${which} a roster keeps the students who had handed in nothing`, () => {
       const run = runLineOf([{name: 'kim', path: 'kim'}],
-        {labs: [], outFolder: '', jobs: 1, policy: DEFAULT_POLICY, ...roster}, [former]);
+        {labs: [], outFolder: '', jobs: 1, policy: DEFAULT_POLICY, ...roster});
       const {grades} = standingFrom(former, foundLine('kim', [foundLab(1)]), run);
       expect(grades.map(({submission}) => submission)).to.deep.equal(['Max M', 'kim']);
     });

@@ -34,6 +34,12 @@ describe('settling', () => {
     expect([points, pointsMost, total, late, typePenalty]).to.deep.equal([15, 30, 15, [], 0]);
   });
 
+  it('charges no type errors if every lab that was handed in is excused', () => {
+    const policy = {typeErrors: {each: 1, most: 5}, students: {kim: {excused: [1]}}};
+    expect(settled(policy, undefined, [foundLab(1)]).typePenalty).to.equal(0);
+    expect(settled(policy).typePenalty).to.equal(3);
+  });
+
   it('stretches a lab to what it is worth, and everything in it', () => {
     const {labs, points, pointsMost} = settled({labs: {1: {points: 30}, 2: {points: 4}}});
     expect(labs.map(lab => [lab.points, lab.ownPoints, lab.pointsMost]))

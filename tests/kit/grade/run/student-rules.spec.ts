@@ -1,45 +1,60 @@
-/** Names in a policy's `students`: a submission, or one student by id or email. */
+/** Names in a policy's `students`: a submission, or one student by id, email or name. */
 import {expect} from 'chai';
+import {SubmissionEntries} from '../../../../harness/instructor/points/named-entries';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
+import type {Policy} from '../../../../harness/instructor/points/policy';
 import {StudentRules} from '../../../../harness/instructor/points/student-rules';
 import type {Named} from '../../../../harness/instructor/points/student-rules';
 
-const KIM: Named = {names: ['kim'], students: [{id: '17', email: 'kim@uni.example'}]};
+const KIM: Named = {names: ['kim'], students: [{id: '17', email: 'kim@uni.example', name: '王小明'}]};
 const LEE: Named = {names: ['lee', '18'], students: [{id: '19', email: 'lee@uni.example'}]};
 const ANN: Named = {names: ['ann'], students: [{id: '18', email: 'ann@uni.example'}]};
+const ALL = [KIM, LEE, ANN];
 
-function rules(...names: readonly string[]): StudentRules {
+function policyWith(...names: readonly string[]): Policy {
   const students = Object.fromEntries(names.map((name, n) => [name, {excusedDays: n + 1}]));
-  return new StudentRules({...DEFAULT_POLICY, students}, [KIM, LEE, ANN]);
+  return {...DEFAULT_POLICY, students};
 }
 
-function daysOf(found: StudentRules, named: Named): readonly (number | undefined)[] {
-  return found.entriesFor(named).map(({excusedDays}) => excusedDays);
+function daysOf(policy: Policy, named: Named, all = ALL): readonly (number | undefined)[] {
+  return new SubmissionEntries(policy, all).settingsFor(named.names[0]!)
+    .map(({excusedDays}) => excusedDays);
 }
 
 describe('a name in a policy\'s students', () => {
-  it('is a submission\'s, a student\'s id or a student\'s email', () => {
-    for (const name of ['kim', '17', 'KIM@uni.example']) {
-      expect(daysOf(rules(name), KIM), name).to.deep.equal([1]);
-      expect(daysOf(rules(name), LEE), name).to.deep.equal([]);
+  it('is a submission\'s, or a student\'s id, email or name', () => {
+    for (const name of ['kim', '17', 'KIM@uni.example', '王小明']) {
+      expect(daysOf(policyWith(name), KIM), name).to.deep.equal([1]);
+      expect(daysOf(policyWith(name), LEE), name).to.deep.equal([]);
     }
   });
 
-  it('is the submission\'s where it is also another student\'s id', () => {
-    expect(daysOf(rules('18'), LEE)).to.deep.equal([1]);
-    expect(daysOf(rules('18'), ANN)).to.deep.equal([]);
+  it('is the student\'s where it is also another student\'s folder', () => {
+    expect(daysOf(policyWith('18'), LEE)).to.deep.equal([]);
+    expect(daysOf(policyWith('18'), ANN)).to.deep.equal([1]);
+  });
+
+  it('stays that folder\'s in a policy that an older kit has stored', () => {
+    const stored = new StudentRules(policyWith('18'), ALL);
+    expect([LEE, ANN].map(named => stored.entriesFor(named).length)).to.deep.equal([1, 0]);
   });
 
   it('may stand beside another name of the same student', () => {
-    expect(daysOf(rules('17', 'kim'), KIM)).to.deep.equal([2, 1]);
+    expect(daysOf(policyWith('17', 'kim'), KIM)).to.deep.equal([2, 1]);
   });
 
   it('is nobody\'s and is told where it fits two students, or none', () => {
-    const other: Named = {names: ['zoe'], students: [{id: 'kim@uni.example'}]};
-    const students = {'kim@uni.example': {excusedDays: 1}, 'tim': {excusedDays: 1}};
-    const found = new StudentRules({...DEFAULT_POLICY, students}, [KIM, other]);
-    expect([daysOf(found, KIM), daysOf(found, other)]).to.deep.equal([[], []]);
-    expect(found.unclearNames).to.deep.equal(['kim@uni.example']);
-    expect(found.unknownNames).to.deep.equal(['tim']);
+    const other: Named = {names: ['zoe'], students: [{id: '20', email: 'kim@uni.example'}]};
+    const [policy, all] = [policyWith('kim@uni.example', 'tim'), [KIM, other]];
+    expect(all.map(named => daysOf(policy, named, all))).to.deep.equal([[], []]);
+    expect(new SubmissionEntries(policy, all).entries.map(({kind}) => kind))
+      .to.deep.equal(['several', 'nobody']);
+  });
+
+  it('gives a group with one result only the dates of an entry for one member alone', () => {
+    const pair = {names: ['otters'], students: [...KIM.students, ...LEE.students]};
+    const students = {17: {alone: true, held: 'why', excusedDays: 2}};
+    const entries = new SubmissionEntries({...DEFAULT_POLICY, students}, [pair]);
+    expect(entries.settingsFor('otters')).to.deep.equal([{alone: true, excusedDays: 2}]);
   });
 });

@@ -23,7 +23,6 @@ import type {JournalLine} from '../../../../harness/instructor/journal/journal';
 import {isNews, keyOf, keysDone} from '../../../../harness/instructor/grader/known';
 import {gatherFolder, gatherInto} from '../../../../harness/instructor/journal/one-journal';
 import {listOf, runLineOf} from '../../../../harness/instructor/journal/run-line';
-import {inTime} from '../../../../harness/instructor/journal/telling-runs';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {foundLab, foundLine} from './made-grades';
 
@@ -69,7 +68,7 @@ async function gradeRound(
   const known = new HandIns();
   known.read(file);
   const {at, gradebooks = {}} = grading;
-  const run = {...runLineOf(submissions, options, inTime(known.runs)), at};
+  const run = {...runLineOf(submissions, options), at};
   const lines: JournalLine[] = [run];
   const list = listOf(studentsListedIn(gradebooks, submissions), run.labs, known);
   if (list !== undefined) lines.push({...list, at});

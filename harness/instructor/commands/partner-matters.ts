@@ -1,0 +1,154 @@
+/**
+ * Lists the partners who may share too much, or too little.
+ *
+ * Promises: no points change, because the kit cannot know what was meant.
+ * Read next: points/reach.ts; guess-matters.ts, which collects these.
+ */
+import {checksumOf} from '../../submission/checksum';
+import {groupedBy} from '../../system/grouped-by';
+import type {HandIn} from '../journal/hand-ins';
+import {labInputsKey} from '../journal/lab-inputs';
+import type {Row} from '../people/people';
+import type {Person} from '../people/register';
+import type {ClassGrades} from '../points/class-grades';
+import {doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
+import {settledPoints} from '../points/grade';
+import type {Grade} from '../points/grade';
+import {studentLabel} from '../points/point-changes';
+import type {Grant} from '../points/reach';
+import type {Matter} from '../reports/formats/report-maker';
+import {IN_TEXT, listingMatter} from '../reports/matters';
+import type {MatterItem} from '../reports/matters';
+import {mapGradesByPerson} from './course-notes';
+
+type GradesByPerson = ReadonlyMap<Person, Grade>;
+
+export function findPartnerMatters(grades: ClassGrades): readonly Matter[] {
+  const gradesByPerson = mapGradesByPerson(grades);
+  return [
+    ...findUnnamed(grades, gradesByPerson), ...findRivalUploads(grades, gradesByPerson),
+    ...findPartnersApart(grades, gradesByPerson),
+  ];
+}
+
+function findUnnamed({reach, rowOf}: ClassGrades, byPerson: GradesByPerson): readonly Matter[] {
+  const listItems = (isOfChangedTeam: boolean): readonly MatterItem[] =>
+    (reach?.listUnnamed() ?? [])
+      .filter(({grant}) => grant.isOfChangedTeam === isOfChangedTeam)
+      .flatMap(({grant, unnamed}) => unnamed.flatMap(person => {
+        const grade = byPerson.get(person);
+        if (grade === undefined) return [];
+        const label = studentLabel(person, rowOf(grade)!.names);
+        return {shown: `${label} (${describeGrant(grant)})`, submission: grade.submission};
+      }));
+  return [
+    ...listingMatter('An entry in the policy\'s students also reaches these partners (add ' +
+      '"alone": true to it, or if it is meant for both, give the partner the same entry)',
+    listItems(false), ['partner shares another student\'s entry', 'partners share others\' entries'],
+    IN_TEXT),
+    ...listingMatter('An entry in the policy\'s students names a team whose members have ' +
+      'changed, and it reaches these students (name the students whom you mean by their ids)',
+    listItems(true), ['student has a changed team\'s entry', 'students have changed teams\' entries'],
+    IN_TEXT),
+  ];
+}
+
+function describeGrant({entry, setting: {override, excused}}: Grant): string {
+  if (override !== undefined) return `the override of ${entry.name}`;
+  if (excused !== undefined) return `the excuse of ${entry.name} from lab ${excused.join()}`;
+  return `the hold of ${entry.name}`;
+}
+
+/** Finds the teams that have different work under several names in one download. */
+function findRivalUploads(grades: ClassGrades, byPerson: GradesByPerson): readonly Matter[] {
+  const items = grades.grades.flatMap(grade => {
+    const row = grades.rowOf(grade)!;
+    const shared = row.handIns.filter(handIn => grades.people.ownersOf(handIn).length > 1);
+    return grade.labs.flatMap(({lab}) => listRivals(shared, lab).flatMap(rivals => {
+      const team = [...new Set(rivals.flatMap(handIn => grades.people.ownersOf(handIn)))];
+      const code = teamCode(team, ['rivals', lab, rivals.map(({digest}) => digest)], byPerson);
+      if (code === undefined) return [];
+      const scores = rivals.map(handIn => describeUpload(handIn, {lab, row, grade, grades}));
+      const shown = `lab ${lab}, ${scores.join(' and ')} [${code}]`;
+      return {shown, submission: grade.submission, labs: [lab]};
+    }));
+  });
+  return listingMatter('Members of one team have uploaded different work (course withdraw ' +
+    `STUDENT LAB CHECKSUM takes one out; if the right one counts, run ${HOW_TO_CONFIRM})`, items,
+  ['team has uploaded different work', 'teams have uploaded different work'], IN_TEXT);
+}
+
+/** Returns the last upload under each name, for each download in which they differ. */
+function listRivals(handIns: readonly HandIn[], lab: number): readonly (readonly HandIn[])[] {
+  const ofLab = handIns.filter(({asked, refused}) => asked.includes(lab) && refused === undefined);
+  const byDownload = groupedBy(ofLab, ({actIds}) => actIds[0] ?? '');
+  return [...byDownload.values()]
+    .map(uploads => [...new Map(uploads.map(handIn => [handIn.submission, handIn])).values()])
+    .filter(uploads => new Set(uploads.map(handIn => labInputsKey(handIn, lab))).size > 1)
+    .map(uploads => uploads.sort((a, b) => a.digest.localeCompare(b.digest)));
+}
+
+interface UploadPlace {
+  readonly lab: number;
+  readonly row: Row;
+  readonly grade: Grade;
+  readonly grades: ClassGrades;
+}
+
+function describeUpload(handIn: HandIn, {lab, row, grade, grades}: UploadPlace): string {
+  const copies = row.handIns.filter(({digest}) => digest === handIn.digest);
+  const {points = 0} = grades.gradeFrom(row, copies).labs.find(one => one.lab === lab) ?? {};
+  const checksum = checksumOf(handIn.digest);
+  const counts = countedChecksum(grade, lab) === checksum ? ', counts' : '';
+  return `${handIn.submission} earns ${points} (checksum ${checksum}${counts})`;
+}
+
+/** Finds the students who stay on a shared submission, while a partner's own one counts for her. */
+function findPartnersApart(grades: ClassGrades, byPerson: GradesByPerson): readonly Matter[] {
+  const describe = (person: Person, lab: number): string => {
+    const grade = byPerson.get(person)!;
+    const label = studentLabel(person, grades.rowOf(grade)!.names);
+    return `${label} has ${settledPoints({...grade, adjustments: []}, lab) ?? 0}`;
+  };
+  const items = [...byPerson].flatMap(([person, grade]) => grade.labs.flatMap(({lab}) =>
+    listLeavers(person, lab, {grades, byPerson}).flatMap(leaver => {
+      const checksums = [person, leaver].map(one => countedChecksum(byPerson.get(one)!, lab));
+      const code = teamCode([person, leaver], ['apart', lab, checksums], byPerson);
+      if (code === undefined) return [];
+      const shown = `${describe(person, lab)} in lab ${lab}, and ${describe(leaver, lab)} [${code}]`;
+      return {shown, submission: grade.submission, labs: [lab]};
+    })));
+  return listingMatter('These students stay on a shared submission, while their partner\'s own ' +
+    'one counts (if that is for both, declare the team, or grade it under a name such as s1+s2; ' +
+    `otherwise run ${HOW_TO_CONFIRM})`, items,
+  ['student lacks a partner\'s submission', 'students lack a partner\'s submission'], IN_TEXT);
+}
+
+/** Lists the co-owners of her counted submission who have other points from work that she lacks. */
+function listLeavers(
+  person: Person, lab: number, {grades, byPerson}: {grades: ClassGrades; byPerson: GradesByPerson},
+): readonly Person[] {
+  const grade = byPerson.get(person)!;
+  const own = grades.rowOf(grade)!.handIns.filter(({asked}) => asked.includes(lab));
+  const findOwn = (checksum: string | undefined): readonly HandIn[] =>
+    own.filter(({digest}) => checksumOf(digest) === checksum);
+  const owners = findOwn(countedChecksum(grade, lab)).flatMap(one => grades.people.ownersOf(one));
+  const points = grade.labs.find(one => one.lab === lab)?.points;
+  return [...new Set(owners)].filter(partner => {
+    const theirs = byPerson.get(partner)?.labs.find(one => one.lab === lab);
+    return theirs !== undefined && theirs.points !== points && findOwn(theirs.checksum).length === 0;
+  });
+}
+
+function countedChecksum({labs}: Grade, lab: number): string | undefined {
+  return labs.find(one => one.lab === lab)?.checksum;
+}
+
+/** Returns undefined once staff have confirmed the doubt for any member. */
+function teamCode(
+  team: readonly Person[], facts: readonly unknown[], byPerson: GradesByPerson,
+): string | undefined {
+  const codes = team.flatMap(person => byPerson.get(person) ?? [])
+    .map(grade => doubtCode(grade, facts));
+  return codes.includes(undefined) ? undefined : codes[0];
+}

@@ -1,0 +1,200 @@
+/**
+ * The table of whom each act or setting reaches.
+ *
+ * | an act or setting                               | reaches                   | decided in     |
+ * | ----------------------------------------------- | ------------------------- | -------------- |
+ * | points by hand, an exam's line, her roster line | the person                | resolver.ts    |
+ * | results, their time, a withdrawal, excused days | the submission's owners   | people.ts      |
+ * | an extension, a tutor group, a team's excuse    | that lab's team           | teamIn         |
+ * | an entry that a page saves for the group        | a copy for each member    | group-saves.ts |
+ * | the policy's override, hold or excuse           | she and constant partners | widen          |
+ *
+ * Promises: pure. A student whom the last row reaches without naming her is in `listUnnamed`.
+ * Read next: named-entries.ts; former-reach.ts, for the policies that older kits have stored.
+ */
+import {isDeepStrictEqual} from 'node:util';
+import {definedFields} from '../../host/json';
+import {groupedBy} from '../../system/grouped-by';
+import type {HandIns} from '../journal/hand-ins';
+import {runsWithMembers} from '../journal/telling-runs';
+import type {People, Row} from '../people/people';
+import type {Person} from '../people/register';
+import {classResolver} from '../people/resolver';
+import type {Resolver, TeamName} from '../people/resolver';
+import {findRosterExcuses} from '../people/roster-excuses';
+import {groupKey} from '../reports/formats/group-names';
+import {hasEffect, resolveEntries} from './named-entries';
+import type {NamedEntry} from './named-entries';
+import type {Policy, StudentPolicy} from './policy';
+
+/** The settings of a policy and of the rosters, as they count for the students of a row. */
+export interface ReachedSettings {
+  /** Overrides, holds, excuses and excused days. */
+  settingsFor(row: Row): readonly StudentPolicy[];
+  extensionsFor(row: Row, lab: number): readonly StudentPolicy[];
+  /** The most excused days that a group or any of its members has. */
+  excusedDaysOf(group: readonly Person[], names: readonly string[]): number;
+}
+
+interface Members {
+  readonly named: readonly Person[];
+  /** True if the entry has the name of a team whose members have changed. */
+  readonly isOfChangedTeam: boolean;
+}
+
+/** One setting of an entry, with the students whom the entry names for it. */
+export interface Grant extends Members {
+  readonly entry: NamedEntry<Person>;
+  readonly setting: Pick<StudentPolicy, 'override' | 'held' | 'excused'>;
+  readonly reached: readonly Person[];
+}
+
+/** Returns the row's students, and everybody who has handed in this lab with them. */
+export function teamIn(
+  {people: own, handIns}: Pick<Row, 'people' | 'handIns'>, lab: number, people: People,
+): readonly Person[] {
+  const ofLab = handIns.filter(({asked}) => asked.includes(lab));
+  return [...new Set([...own, ...ofLab.flatMap(handIn => people.ownersOf(handIn))])];
+}
+
+export class Reach implements ReachedSettings {
+  private readonly entries: readonly NamedEntry<Person>[];
+  private readonly grants: readonly Grant[];
+  private readonly resolver: Resolver<Person>;
+  private readonly rosterExcuses: ReadonlyMap<Person, readonly number[]>;
+  private readonly rowByPerson: ReadonlyMap<Person, Row>;
+  private readonly membersByNameAndLab = new Map<string, Members>();
+
+  constructor(policy: Policy, private readonly people: People, journal: HandIns) {
+    const hasEntries = Object.keys(policy.students).length > 0;
+    this.resolver = classResolver(people, hasEntries ? listAbsentTeams(people, journal) : []);
+    this.entries = resolveEntries(policy, this.resolver).filter(hasEffect);
+    this.rowByPerson = new Map(people.rows.flatMap(row => row.people.map(one => [one, row])));
+    this.rosterExcuses = findRosterExcuses(people, journal);
+    this.grants = this.entries.flatMap(entry => this.grantsOf(entry));
+  }
+
+  settingsFor(row: Row): readonly StudentPolicy[] {
+    const [person] = row.people;
+    const own = this.grantsFor(person!);
+    const {people: partners} = row.team ?? row;
+    const days = this.entries
+      .filter(({settings}) => settings.excusedDays !== undefined)
+      .filter(entry => this.membersIn(entry).named.some(one => partners.includes(one)))
+      .map(({settings}) => settings.excusedDays!);
+    return [
+      ...own.map(({setting}) => setting),
+      {excused: this.rosterExcuses.get(person!) ?? [], excusedDays: Math.max(0, ...days)},
+    ];
+  }
+
+  extensionsFor(row: Row, lab: number): readonly StudentPolicy[] {
+    const entries = this.entries.filter(({settings}) => settings.labs?.[lab] !== undefined);
+    if (entries.length === 0) return [];
+    const team = teamIn(row.team ?? row, lab, this.people);
+    return entries
+      .filter(entry => this.membersIn(entry, lab).named.some(one => team.includes(one)))
+      .map(({settings}) => ({labs: {[lab]: settings.labs![lab]!}}));
+  }
+
+  excusedDaysOf(group: readonly Person[], names: readonly string[]): number {
+    const keys = names.map(groupKey);
+    const isOfGroup = ({kind, name, people}: NamedEntry<Person>): boolean => {
+      if (kind === 'student') return group.includes(people[0]!);
+      return keys.includes(groupKey(name)) || isSameGroup(group, people);
+    };
+    return Math.max(0, ...this.entries.filter(isOfGroup).map(one => one.settings.excusedDays ?? 0));
+  }
+
+  /** Lists the settings that reach students whom no entry gives them by name. */
+  listUnnamed(): readonly {readonly grant: Grant; readonly unnamed: readonly Person[]}[] {
+    const isNamed = (person: Person, {setting}: Grant): boolean => this.grants.some(other =>
+      !other.isOfChangedTeam && other.named.includes(person) && hasSameEffect(other.setting, setting));
+    return this.grants
+      .map(grant => ({grant, unnamed: grant.reached.filter(person => !isNamed(person, grant))}))
+      .filter(({unnamed}) => unnamed.length > 0);
+  }
+
+  /** Lists the names of the entries whose override loses to another one with other points. */
+  listOverruled(): readonly string[] {
+    const overrides = this.grants.filter(({setting}) => setting.override !== undefined);
+    const findWinner = (person: Person): Grant['setting'] =>
+      this.grantsFor(person).find(grant => overrides.includes(grant))!.setting;
+    return overrides
+      .filter(({reached, setting}) => reached.some(one => !hasSameEffect(findWinner(one), setting)))
+      .map(({entry}) => entry.name);
+  }
+
+  /** The first override counts, so an entry for her alone comes before all others. */
+  private grantsFor(person: Person): readonly Grant[] {
+    const isHers = ({entry}: Grant): number =>
+      Number(entry.kind === 'student' && entry.settings.alone === true);
+    return this.grants
+      .filter(({reached}) => reached.includes(person))
+      .sort((a, b) => isHers(b) - isHers(a));
+  }
+
+  private grantsOf(entry: NamedEntry<Person>): readonly Grant[] {
+    const {override, held, excused = []} = entry.settings;
+    const grant = (setting: Grant['setting'], lab?: number): Grant => {
+      const members = this.membersIn(entry, lab);
+      return {entry, setting, ...members, reached: this.widen(entry, members.named)};
+    };
+    return [
+      ...override === undefined ? [] : [grant({override})],
+      ...held === undefined ? [] : [grant({held})],
+      ...excused.map(lab => grant({excused: [lab]}, lab)),
+    ];
+  }
+
+  /** Adds a student's constant partners, who have shared every submission with her. */
+  private widen({kind, settings}: NamedEntry<Person>, named: readonly Person[]): readonly Person[] {
+    if (kind === 'team' || settings.alone === true) return named;
+    return this.rowByPerson.get(named[0]!)?.people ?? named;
+  }
+
+  private membersIn(entry: NamedEntry<Person>, lab?: number): Members {
+    const key = `${lab} ${entry.name}`;
+    const members = this.membersByNameAndLab.get(key) ?? this.findMembers(entry, lab);
+    this.membersByNameAndLab.set(key, members);
+    return members;
+  }
+
+  /** A team's name that no lab decides means the students who have that name now, if any do. */
+  private findMembers({name}: NamedEntry<Person>, lab: number | undefined): Members {
+    const {people, hasChangedMembers = false} = this.resolver.resolve({word: name}, {lab});
+    if (!hasChangedMembers) return {named: people, isOfChangedTeam: false};
+    const key = groupKey(name);
+    const holders = people.filter(person =>
+      this.rowByPerson.get(person)?.names.some(own => groupKey(own) === key));
+    return {named: holders.length > 0 ? holders : people, isOfChangedTeam: true};
+  }
+}
+
+/** A team that is excused from a lab often hands in nothing, so only a roster has its members. */
+function listAbsentTeams(people: People, {runs}: HandIns): readonly TeamName<Person>[] {
+  const handInsByName = groupedBy([...people.owners.keys()], ({submission}) => submission);
+  const isUsed = (name: string, lab: number): boolean =>
+    handInsByName.get(name)?.some(({assignment}) => assignment.includes(lab)) === true;
+  const newest = new Map<string, TeamName<Person>>();
+  for (const run of runsWithMembers(runs)) {
+    for (const member of run.members.filter(({handedInNothing}) => handedInNothing)) {
+      const {name} = member;
+      for (const lab of run.labs.filter(asked => !isUsed(name, asked))) {
+        newest.set(`${lab} ${name}`, {name, labs: [lab], members: people.behind(member, run)});
+      }
+    }
+  }
+  return [...newest.values()];
+}
+
+function isSameGroup(one: readonly Person[], other: readonly Person[]): boolean {
+  return one.length === other.length && one.every(person => other.includes(person));
+}
+
+/** The reason for a hold or an override makes no difference. */
+function hasSameEffect(one: Grant['setting'], other: Grant['setting']): boolean {
+  const describe = ({override, held, excused}: Grant['setting']): unknown =>
+    definedFields({points: override?.points, isHeld: held && true, excused});
+  return isDeepStrictEqual(describe(one), describe(other));
+}

@@ -1,0 +1,169 @@
+/** Whom the policy's entries, a roster's excuses and a withdrawal reach, and who is listed. */
+import {expect} from 'chai';
+import sinon from 'sinon';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
+import {handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+
+const OVERRIDE = {override: {points: 3, why: 'oral exam'}};
+
+describe('the reach of a setting', () => {
+  let course: TrialCourse;
+  let downloads: number;
+  beforeEach(() => {
+    tickOnEachLook();
+    course = new TrialCourse();
+    downloads = 0;
+  });
+  afterEach(() => {
+    sinon.restore();
+    course.remove();
+  });
+
+  const status = () => statusLines(course.open()).join('\n');
+  const students = () => pointsByStudent(currentGrades(course.open()))
+    .toSorted((a, b) => a.label.localeCompare(b.label, 'en')).slice(0, 3);
+  const totals = () => students().map(({total}) => total);
+  const excuses = () => students().map(({grade}) => grade.excused?.join() ?? '');
+  const withdraw = (student: string, checksum?: string) =>
+    printedBy(() => withdrawHandIn(course.open(), {student, lab: '1', checksum}));
+
+  function grade(lab: number, uploads: Record<string, number>, roster?: string, day = 0) {
+    const download = `download-${downloads++}`;
+    for (const [name, points] of Object.entries(uploads)) {
+      course.handIn(`${download}/${name}`, points, {version: `${lab}`});
+    }
+    const given = roster === undefined ? {} : {roster: course.write(`${download}.csv`, roster)};
+    return course.grade(lab, download, {at: handedInOn(day), ...given});
+  }
+
+  function confirm(student: string) {
+    const reason = `checked ${/has 9 \[(\w{6})]/.exec(status())![1]}`;
+    return printedBy(() => adjustPoints(course.open(), {student, part: '1', points: '0', reason}));
+  }
+
+  describe('under an id that is also a later pair\'s folder', () => {
+    beforeEach(async () => {
+      await grade(1, {s100: 6, s101: 7}, undefined, 1);
+      await grade(2, {s100: 8}, 'file,id\ns100,s100\ns100,s101\n');
+    });
+
+    it('is that student, for an override, a hold and an excuse', () => {
+      course.edit({students: {s100: {...OVERRIDE, held: 'a talk', excused: [1]}}});
+      expect(totals()).to.deep.equal([3, 14, 0]);
+      expect(students().map(({isHeld}) => isHeld)).to.deep.equal([true, false, false]);
+    });
+
+    it('forgives no lateness of the partner\'s own work', () => {
+      course.edit({students: {s100: {excusedDays: 1, labs: {1: {extraDays: 1}}}}});
+      expect(totals()).to.deep.equal([14, 14, 0]);
+    });
+  });
+
+  describe('in a constant pair', () => {
+    beforeEach(() => grade(1, {'s100+s101': 8}));
+
+    it('includes the partner, who is listed until she has the entry too', () => {
+      course.edit({students: {s100: OVERRIDE}});
+      expect(totals()).to.deep.equal([3, 3, 0]);
+      expect(status()).to.match(/also reaches .*: Ben Moog \(s101\) \(the override of s100\)/);
+      course.edit({students: {s100: OVERRIDE, s101: OVERRIDE}});
+      expect(status()).not.to.include('also reaches');
+    });
+
+    it('ends at the named student with "alone", but her extension is still shared', async () => {
+      await grade(2, {'s100+s101': 8}, undefined, 1);
+      const entry = {alone: true, held: 'a talk', excused: [1], labs: {2: {extraDays: 1}}};
+      course.edit({students: {s100: entry}});
+      expect(totals()).to.deep.equal([8, 16, 0]);
+      expect(students().map(({isHeld}) => isHeld)).to.deep.equal([true, false, false]);
+      expect(status()).not.to.include('also reaches');
+    });
+
+    it('gives each partner the override that is hers alone', () => {
+      const own = {alone: true, override: {points: 5, why: 'her own exam'}};
+      course.edit({students: {s100: OVERRIDE, s101: own}});
+      expect(totals()).to.deep.equal([3, 5, 0]);
+    });
+  });
+
+  describe('under the name of a team that has changed', () => {
+    const roster = (partner: string) => `file,id\nteam1,s100\nteam1,${partner}\n`;
+
+    it('is that lab\'s team for an excuse, and today\'s for an override', async () => {
+      await grade(1, {team1: 6, s102: 5}, roster('s101'));
+      await grade(2, {team1: 8, s101: 4}, roster('s102'));
+      course.edit({students: {team1: {excused: [1]}}});
+      expect(excuses()).to.deep.equal(['1', '1', '']);
+      expect(status()).not.to.include('members have changed');
+      course.edit({students: {team1: OVERRIDE}});
+      expect(totals()).to.deep.equal([3, 10, 3]);
+      expect(status()).to.match(/members have changed.*Cleo Ash \(s102\) \(the override of team1/);
+    });
+
+    it('is the roster\'s team if that has handed in nothing', async () => {
+      await grade(1, {s102: 5}, roster('s101'));
+      await grade(2, {team1: 8}, roster('s102'));
+      course.edit({students: {team1: {excused: [1]}}});
+      expect(excuses()).to.deep.equal(['1', '1', '']);
+    });
+
+    it('stays with the team that a roster has excused', async () => {
+      await grade(1, {team1: 6, s102: 5}, 'file,id,excused\nteam1,s100,1\nteam1,s101,1\n');
+      await grade(2, {team1: 8}, roster('s102'));
+      expect(excuses()).to.deep.equal(['1', '1', '']);
+    });
+  });
+
+  for (const [excused, other] of [['s100', 's101'], ['s101', 's100']] as const) {
+    it(`keeps the roster's excuse of ${excused} from her later partner`, async () => {
+      await grade(1, {[other]: 6}, `file,id,excused\n${other},${other},\n,${excused},1\n`);
+      await grade(2, {'s100+s101': 8});
+      expect(excuses().slice(0, 2)).to.deep.equal(excused === 's100' ? ['1', ''] : ['', '1']);
+    });
+  }
+
+  for (const members of [['s100', 's101'], ['s101', 's102']]) {
+    it(`keeps a submission withdrawn when a roster gives it to ${members.join()}`, async () => {
+      await grade(1, {otters: 6}, 'file,id\notters,s100\n');
+      await withdraw('s100');
+      await grade(1, {otters: 6}, `file,id\n${members.map(id => `otters,${id}\n`).join('')}`);
+      expect(totals()).to.deep.equal([0, 0, 0]);
+    });
+  }
+
+  it('names the partner whom a resubmission leaves behind, until that is confirmed', async () => {
+    await grade(1, {'s100+s101': 4}, undefined, -1);
+    const listed = 'Ben Moog (s101) has 4 in lab 1, and Ada Lovelace (s100) has 9';
+    expect(await grade(1, {s100: 9})).to.include(listed).and.include('before you upload');
+    expect(status()).to.include(listed);
+    await confirm('s100');
+    expect(status()).not.to.include(listed);
+  });
+
+  describe('in a declared team', () => {
+    beforeEach(() => {
+      course.write('course/pairs.csv', 'id,team\ns100,otters\ns101,otters\n');
+      course.edit({teams: {'1-3': 'pairs.csv'}});
+    });
+
+    it('lists both scores of different uploads, until one is withdrawn', async () => {
+      const printed = await grade(1, {s100: 9, s101: 2});
+      expect(printed).to.include('s100 earns 9').and.include('s101 earns 2');
+      expect(printed).to.include('Check course status before you upload');
+      await withdraw('s101', /s101 earns 2 \(checksum (\w+)/.exec(status())![1]);
+      expect(status()).not.to.include('different work');
+      expect(totals()).to.deep.equal([9, 9, 0]);
+    });
+
+    it('lists neither equal uploads nor a later resubmission', async () => {
+      await grade(1, {s100: 5, s101: 5}, undefined, -1);
+      await grade(1, {s101: 9});
+      expect(status()).not.to.include('different work');
+      expect(totals()).to.deep.equal([9, 9, 0]);
+    });
+  });
+});
