@@ -98,6 +98,7 @@ function addGradingCommands(course: Command): void {
     .action(lazily(load, 'courseMergeCommand'));
   addCourseCommand(course, 'report')
     .description('rewrite the reports, for example after you edit course.json or students.csv')
+    .option('--anyway', 'accept an edit of the teams that gives graded work to other students')
     .action(lazily(load, 'courseReportCommand'));
 }
 

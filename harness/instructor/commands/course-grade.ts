@@ -10,13 +10,14 @@ import {exitOnSignals} from '../../system/exit-on-signals.js';
 import {leave} from '../../cli/leave';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
-import {currentGrades} from '../course-folder/course-journal';
+import {CourseJournal, currentGrades} from '../course-folder/course-journal';
 import {openDownload, withScratchFolder} from '../course-folder/download';
 import {conflictedCopies} from '../course-folder/sharing';
 import {CourseClock} from '../points/course-clock';
 import {worthOf} from '../points/policy';
 import {copyFindings} from '../reports/findings';
 import {labStatesInWords} from '../reports/lab-states';
+import {matterTexts} from '../reports/matters';
 import {newAct} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
 import {controlAhead} from '../grader/grade-class';
@@ -56,6 +57,7 @@ import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, mergedScope, movesSince} from './moved-elsewhere';
 import {checkRun, warn} from './run-checks';
+import {describeTeamEdit, findTeamMatters} from './team-matters';
 import {adviseOnFailure} from './unfinished-acts';
 import {withDownloadWarnings} from './download-warnings';
 import {releasedVersions} from './unreleased';
@@ -70,6 +72,11 @@ export interface GradeRequest extends CourseGradeOptions {
   /** '1', '1-2' or 'log,network'. */
   readonly labs: string;
   readonly download: string;
+}
+
+interface ReportRequest {
+  /** Accepts an edit of the teams that gives graded work to other students. */
+  readonly anyway?: boolean;
 }
 
 type Grader = typeof runGrading;
@@ -133,6 +140,7 @@ function notesOnGrading(grades: ClassGrades, setup: Setup, today: Today): readon
   const labs = labsWorthPoints(setup.run);
   return [
     ...notesOnClass(grades, gradedNames(setup)), ...notesOnDownload(grades, setup),
+    ...matterTexts(findTeamMatters(grades)),
     ...notesOnOutdated(findOutdated(grades, today), grades),
     ...naming('Another submission counts, by its time or its points (--at corrects a time)',
       [...gradedNames(setup)].filter(name => isOutranked(name, labs, grades))),
@@ -198,7 +206,7 @@ async function setUpCourse(
   }
   const lab = asked.map(({number}) => String(number));
   const submittedAt = at === undefined ? undefined : dueDateFrom(at, '--at', course.policy);
-  const {members, notes} = course.classList();
+  const {members, notes, teamNotes = []} = course.classList();
   const {fileNames = course.policy.fileNames} = options;
   const {folder, alone, notes: ofZip} =
     await openDownload(download, scratch, {fileNames, clock: CourseClock.of(course.policy)});
@@ -209,7 +217,10 @@ async function setUpCourse(
     ...reportingOptionsFor(course), ...options, lab,
     policy: path.relative(process.cwd(), course.file),
     ...options.moodle !== undefined && lab.length === 1 ? {moodleLab: lab[0]!} : {},
-  }, {classList: members, shown: download, submittedAt, ...alone === undefined ? {} : {alone}});
+  }, {
+    classList: members, labs: lab.map(Number), shown: download, submittedAt,
+    ...alone === undefined ? {} : {alone},
+  });
   const run = {
     ...setup.run, keptFolder: keptFolderBeside(course.resultsFolder),
     releasedVersions: releasedVersions(course.studentKitFolder),
@@ -217,7 +228,8 @@ async function setUpCourse(
   };
   const ofDate = notesOnDateOrder([{cells: [{place: '--at', text: at ?? ''}]}], asked, run.policy);
   const warnings = [...ofZip, ...ofDate, ...setup.warnings];
-  return {...setup, run, warnings, notes: [...notes, ...ofZip, ...ofDate, ...setup.notes]};
+  const allNotes = [...notes, ...teamNotes, ...ofZip, ...ofDate, ...setup.notes];
+  return {...setup, run, warnings, notes: allNotes};
 }
 
 /** The plan also covers the outdated hand-ins, which are graded after the download. */
@@ -302,13 +314,20 @@ export function mergeIntoCourse(course: CourseFolder, folders: readonly string[]
   return grades.absent.length > 0 ? 1 : code;
 }
 
-export async function courseReportCommand(options: CourseOption): Promise<void> {
-  await leave(reportCourse(openCourse(options)));
+export async function courseReportCommand(options: CourseOption & ReportRequest): Promise<void> {
+  await leave(reportCourse(openCourse(options), options));
 }
 
-/** Returns the exit code. */
-export function reportCourse(course: CourseFolder): number {
-  const change = new CourseChange(course);
+/** Returns the exit code. @throws WrongUse */
+export function reportCourse(course: CourseFolder, {anyway = false}: ReportRequest = {}): number {
+  const journal = new CourseJournal(course, {acceptsNewOwners: true});
+  const change = new CourseChange(course, {journal});
+  const ownerChanges = anyway ? [] : journal.findOwnerChanges();
+  if (ownerChanges.length > 0) {
+    const moves = movesSince(change.before, journal.currentGrades()).lines;
+    for (const line of describeTeamEdit(course, ownerChanges, moves)) change.say(line);
+    throw new WrongUse('nothing was changed, because that edit needs --anyway');
+  }
   const hasNews = hasStamp(course.resultsFolder) &&
     areReportsBehind(course.resultsFolder, change.journal.recordedGrades());
   const grades = change.record();

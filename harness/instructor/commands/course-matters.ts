@@ -42,6 +42,7 @@ import {notesOnOffsets} from './grade-options';
 import {notesOnDoubts} from './grade-report';
 import {findGuessMatters} from './guess-matters';
 import {findIgnoredSectionColumns} from './section-matters';
+import {findTeamMatters} from './team-matters';
 import {unreleasedChanges} from './unreleased';
 import {lastMomentMs} from '../points/due-day';
 
@@ -57,7 +58,9 @@ export function courseMatters(course: CourseFolder, grades: ClassGrades): readon
     ...joinedMatter(notesOnOffsets(course.policy), 'due dates', IN_TEXT),
     ...joinedMatter(course.classList().notes, 'students.csv',
       'Correct students.csv, and run: course report'),
-    ...findIgnoredSectionColumns(course),
+    ...joinedMatter(course.classList().teamNotes ?? [], 'the teams',
+      'Correct that file, and run: course report'),
+    ...findIgnoredSectionColumns(course), ...findTeamMatters(grades),
     ...findClassMatters(grades), ...findPointMatters(grades), ...findGuessMatters(grades),
     ...findPairMatters(listStandingPairs(findings, grades)),
     ...listingMatter('Held back', held.map(({submission}) => ({submission})),

@@ -14,11 +14,14 @@ import {
 } from '../course-folder/carried-rubric';
 import {readStudentsFile} from '../course-folder/class-list';
 import {openCourse, PLATFORMS} from '../course-folder/course';
+import type {CourseFolder} from '../course-folder/course';
+import {CourseJournal} from '../course-folder/course-journal';
 import {refuseUsedFolder, writeNewCourse} from '../course-folder/new-course';
 import {readLastYear} from '../course-folder/next-year';
 import {
-  policySettings, readOldResults, takeOverResults, writePointLists,
+  makeTeamFiles, policySettings, readOldResults, takeOverResults, writePointLists,
 } from '../course-folder/take-over';
+import type {OldResults} from '../course-folder/take-over';
 import {OwnPages, PAGES_FOLDER} from '../handout/own-pages';
 import {naming} from '../people/who-is-who';
 import {isTimeZone} from '../points/calendar';
@@ -128,8 +131,10 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   const old = from === undefined || lastYear !== undefined ? undefined : readOldResults(from);
   const rubric = lastYear && readCarriedRubric(from!);
   const policy = policyFor(options, (lastYear ?? old)?.policy);
+  const teamFiles = old === undefined ? [] : makeTeamFiles(old.grades.people);
+  const teams = Object.fromEntries(teamFiles.map(file => [file.range, file.name]));
   const paths = writeNewCourse(folder, {
-    ...lastYear?.settings,
+    ...lastYear?.settings, ...teamFiles.length === 0 ? {} : {teams},
     ...name === undefined ? {} : {name}, ...platform === undefined ? {} : {platform},
     ...policySettings(policy),
   });
@@ -158,9 +163,13 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   if (policy.hiddenSeeds.secret === '') {
     print('The course has a new secret, so a lab that is graded again runs on other hidden seeds.');
   }
-  const before = pointsByStudent(old.grades);
-  const change = new CourseChange(openCourse({course: folder}), {before});
-  change.finish(change.record(), `Took over ${options.from}.`);
+  reportTakeOver(openCourse({course: folder}), old, from!);
+}
+
+function reportTakeOver(course: CourseFolder, {grades}: OldResults, from: string): void {
+  const journal = new CourseJournal(course, {acceptsNewOwners: true});
+  const change = new CourseChange(course, {before: pointsByStudent(grades), journal});
+  change.finish(change.record(), `Took over ${from}.`);
 }
 
 /** The pages' bases come along, so a newer kit's changes are still merged in. */

@@ -9,7 +9,7 @@ import {shellOption} from '../../system/shell-option';
 import {WrongUse} from '../../system/wrong-use';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
-import {currentGrades} from '../course-folder/course-journal';
+import {CourseJournal} from '../course-folder/course-journal';
 import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
 import {gradeLabel} from './replay-choice';
 import {replayStudent} from './student-replay';
@@ -31,7 +31,8 @@ export function replayInCourse(
   const keptFolder = keptFolderBeside(resultsFolder);
   const place = request.course === undefined ? '' : ` ${shellOption('--course', request.course)}`;
   return replayStudent({
-    grades: currentGrades(course), policy, resultsFolder,
+    grades: new CourseJournal(course, {acceptsNewOwners: true}).currentGrades(),
+    policy, resultsFolder,
     command: `npx flotilla course replay${place}`,
     regradeCommand: ({lab, grade}) => `npx flotilla course regrade${place} ${lab.number} ` +
       shellOption('--student', grade.student?.id ?? grade.submission),

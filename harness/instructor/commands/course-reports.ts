@@ -16,7 +16,7 @@ import {
 } from '../marking/marking-matters';
 import {columnsOfClass} from '../points/extras';
 import {gradebookPoints} from '../points/grade';
-import {worthOf} from '../points/policy';
+import {RULES_VERSION, worthOf} from '../points/policy';
 import type {Matter, ReportContext, ReportedCourse} from '../reports/formats/report-maker';
 import {IN_TEXT} from '../reports/matters';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
@@ -43,6 +43,7 @@ import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
 import type {MoveOptions, Scope} from './moved-elsewhere';
+import {findTeamMatters} from './team-matters';
 
 /** @throws WrongUse */
 export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
@@ -180,6 +181,7 @@ export class CourseChange {
     const {reporting, journal, before, answersBefore} = options;
     this.reporting = reporting ?? setUpReporting(reportingOptionsFor(course));
     this.journal = journal ?? new CourseJournal(course);
+    this.journal.refuseNewOwners();
     this.answersBefore = answersBefore ?? listAnswers(this.reporting.outFolder);
     this.before = before ?? pointsByStudent(this.journal.recordedGrades());
   }
@@ -203,7 +205,7 @@ export class CourseChange {
    */
   async recordBefore<Result>(work: () => Promise<Result>): Promise<Result> {
     this.journal.record();
-    if (!this.before.some(({hasFormerRules}) => hasFormerRules)) return work();
+    if (this.before.every(({rulesVersion}) => rulesVersion === RULES_VERSION)) return work();
     const grades = this.journal.recordedGrades()!;
     const tell = (): void => this.tellMovesOfEdits(grades);
     process.once('exit', tell);
@@ -253,7 +255,7 @@ export class CourseChange {
     for (const note of unfinished) this.say(note);
     let advice = 'Upload';
     const hasDoubts = [...findGuessMatters(grades), ...findOwnerlessMarks(grades)].length > 0 ||
-      findDoubtfulPushes(grades).length > 0 ||
+      findDoubtfulPushes(grades).length > 0 || findTeamMatters(grades).length > 0 ||
       hasDownloadWarnings(this.course.resultsFolder, grades);
     if (hasDoubts) advice = 'Check course status before you upload';
     const ofImport = upload === 'moodle.csv' ? findGradebookMatters(this.course, grades) : [];

@@ -20,7 +20,6 @@ import type {ClassGrades} from '../points/class-grades';
 import {journalFile} from '../journal/journal';
 import {nameList} from '../people/name-list';
 import {pointsByStudent} from '../points/point-changes';
-import type {StudentPoints} from '../points/point-changes';
 import {explainNewRules} from '../points/rule-changes';
 import {areReportsBehind} from '../reports/report-stamp';
 import {historyIn} from '../journal/undo';
@@ -31,6 +30,7 @@ import {alignColumns, counted, cut, escapeControls} from '../../world/text-layou
 import {historyLines} from './act-words';
 import {reportedCourse} from './course-reports';
 import {movesSince} from './moved-elsewhere';
+import {describeTeamEdit} from './team-matters';
 
 const FLAG_WIDTH = 100;
 const REPORTS_BEHIND =
@@ -58,14 +58,16 @@ export function courseHistory(course: CourseFolder): readonly string[] {
 }
 
 export function statusLines(course: CourseFolder): readonly string[] {
-  const journal = new CourseJournal(course);
+  const journal = new CourseJournal(course, {acceptsNewOwners: true});
   const grades = journal.currentGrades();
   const recorded = journal.recordedGrades();
   const looks = [
     ...areReportsBehind(course.resultsFolder, recorded) ? [REPORTS_BEHIND] : [],
     ...journal.notesOnDamage(),
     ...journal.notesOnForgotten(),
-    ...needsALook(course, grades, pointsByStudent(recorded)),
+    ...describeEdits(course, journal, grades),
+    ...reportedCourse(course).findMatters(grades).map(describeMatter),
+    ...notesOnFlags(grades),
   ];
   return [
     `${course.name}: ${counted(countStudents(everybodyIn(grades)), 'student')}`, '',
@@ -111,19 +113,19 @@ function labTable(course: CourseFolder, grades: ClassGrades): readonly string[] 
     ['left', 'right', 'left', 'left', ...countTitles.map(() => 'right' as const)]);
 }
 
-function needsALook(
-  course: CourseFolder, grades: ClassGrades, recorded: readonly StudentPoints[],
+function describeEdits(
+  course: CourseFolder, journal: CourseJournal, grades: ClassGrades,
 ): readonly string[] {
+  const recorded = pointsByStudent(journal.recordedGrades());
   const edits = recorded.length === 0 ? [] : movesSince(recorded, grades).lines;
+  const ownerChanges = journal.findOwnerChanges();
+  if (ownerChanges.length > 0) return describeTeamEdit(course, ownerChanges, edits);
+  if (edits.length === 0) return [];
   const isNewKit = explainNewRules(recorded, grades).length > 0;
   const cause = isNewKit ? 'this version of the kit' : 'your edits';
   return [
-    ...edits.length === 0 ? [] : [
-      `The reports are older than ${cause}. Write them again with: course report`,
-      ...edits.map(line => `  ${line}`),
-    ],
-    ...reportedCourse(course).findMatters(grades).map(describeMatter),
-    ...notesOnFlags(grades),
+    `The reports are older than ${cause}. Write them again with: course report`,
+    ...edits.map(line => `  ${line}`),
   ];
 }
 

@@ -16,7 +16,7 @@ import {journalFile} from '../journal/journal';
 import type {Member} from '../journal/journal';
 import {ANONYMOUS, People} from '../people/people';
 import type {Person} from '../people/register';
-import {runLineOf} from '../journal/run-line';
+import {listOf, runLineOf} from '../journal/run-line';
 import {coreLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {computedOnce} from '../../system/computed-once';
@@ -46,8 +46,10 @@ export async function doubtsAboutDownload(
 ): Promise<readonly string[]> {
   const handIns = new HandIns();
   handIns.read(journalFile(run.outFolder));
-  const line = runLineOf(submissions, {...run, kitDigest: ''}, []);
+  const line = runLineOf(submissions, {...run, kitDigest: ''});
   handIns.runs.push({...line, isClassList: true, labs: [], members: classList}, line);
+  const worksheet = listOf(run.listed, line.labs, handIns);
+  if (worksheet !== undefined) handIns.lists.push(worksheet);
   const people = computedOnce(() => new People([], handIns));
   const earlier = handIns.all;
   const arrivals: Arrival[] = [];

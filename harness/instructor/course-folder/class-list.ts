@@ -24,6 +24,8 @@ export interface ClassList {
   readonly members: readonly Member[];
   /** Lines for the instructor about the list itself. */
   readonly notes: readonly string[];
+  /** Lines for the instructor about the files of teams. */
+  readonly teamNotes?: readonly string[];
   /** True if the file is a gradebook of Canvas, which can be filled in. */
   readonly isFromCanvas: boolean;
   readonly table: Table;

@@ -1,7 +1,7 @@
 /**
- * Brings course.json and students.csv into the course's journal.
+ * Brings course.json, students.csv and the files of teams into the course's journal.
  *
- * The two files are the truth, and the journal keeps the version that the reports were made from.
+ * The files are the truth, and the journal keeps the version that the reports were made from.
  * So a command can tell which points an edit has moved. Such a line belongs to no act, and an undo
  * leaves it alone.
  * Read next: journal/journal.ts; class-list.ts.
@@ -29,6 +29,8 @@ import {computedOnce} from '../../system/computed-once';
 import type {CourseFolder} from './course';
 import {refuseMergedIds, refuseUnclearIdEdits} from './id-edits';
 import {conflictedCopies, notesOnConflictedFiles, reuniteJournal, setUpGit} from './sharing';
+import {findOwnerChanges, haveSameTeams, refuseOwnerChanges} from './team-edits';
+import type {OwnerChange} from './team-edits';
 
 interface JournalState {
   /** It changes whenever the file does. */
@@ -38,6 +40,11 @@ interface JournalState {
   readonly handIns: HandIns;
   readonly filter: ForgottenFilter;
   grades(): ClassGrades | undefined;
+}
+
+interface JournalOptions {
+  /** If true, an edit of the teams may give graded work to other students. */
+  readonly acceptsNewOwners?: boolean;
 }
 
 const CHANGING_OTHER_LINES: readonly ActLine['type'][] = ['undo', 'forget', 'readmit'];
@@ -51,7 +58,9 @@ export class CourseJournal {
   private reunitedStamp: string | undefined;
   private isLocked = false;
 
-  constructor(private readonly course: CourseFolder) {
+  constructor(
+    private readonly course: CourseFolder, private readonly options: JournalOptions = {},
+  ) {
     this.file = journalFile(course.resultsFolder);
   }
 
@@ -64,7 +73,22 @@ export class CourseJournal {
   currentGrades(): ClassGrades {
     const edits = changedFiles(this.course, this.read());
     if (edits.length === 0) return this.recordedGrades()!;
+    this.refuseNewOwners();
     return this.gradesAfter(edits);
+  }
+
+  /** The graded work that today's teams give to other students. @throws WrongUse */
+  findOwnerChanges(): readonly OwnerChange[] {
+    const state = this.read();
+    const lists = classListsIn(state.handIns.runs);
+    const {members} = withoutForgotten(this.course, state).classList();
+    if (haveSameTeams(lists.at(-1)?.members ?? [], members)) return [];
+    return findOwnerChanges(this.gradesAfter(changedFiles(this.course, state)).people, lists);
+  }
+
+  /** @throws WrongUse */
+  refuseNewOwners(): void {
+    if (this.options.acceptsNewOwners !== true) refuseOwnerChanges(this.findOwnerChanges());
   }
 
   /** True if `record` would add course.json or students.csv to the journal. */
@@ -79,6 +103,7 @@ export class CourseJournal {
       const state = this.read();
       const edits = changedFiles(this.course, state);
       if (changesClassList(edits, state)) this.gradesAfter(edits);
+      this.refuseNewOwners();
       const lines = [...edits, ...act === undefined ? [] : [act]];
       if (lines.length === 0) return;
       const journal = new Journal(this.file, state.wholeBytes);
@@ -218,7 +243,7 @@ function readJournal(file: string, stamp: string): JournalState {
 
 function withoutForgotten(course: CourseFolder, {filter}: JournalState): CourseFolder {
   const list = course.classList();
-  const members = filter.filterList(list.members);
+  const members = filter.filterClassList(list.members);
   const policy = filter.filterPolicy(course.policy);
   return {...course, policy, classList: () => ({...list, members})};
 }

@@ -6,7 +6,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {findLab} from '../../scenario/labs';
+import {findGraded, UnknownLab} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
 import {labNamesIn} from '../handout/choice';
 import type {Member} from '../journal/journal';
@@ -35,7 +35,7 @@ export function readTeamRanges(setting: TeamsSetting, folder: string): readonly 
     for (const lab of labs) {
       const other = rangeByLab.get(lab);
       if (other !== undefined) {
-        throw mistakeInSetting(`lab ${lab} is in both "${other}" and "${range}". A lab has one file`);
+        throw mistakeInSetting(`lab ${lab} is in both "${other}" and "${range}"`);
       }
       rangeByLab.set(lab, range);
     }
@@ -48,15 +48,25 @@ export function readTeamRanges(setting: TeamsSetting, folder: string): readonly 
 /** @throws WrongUse */
 export function withTeams(list: ClassList, ranges: readonly TeamRange[]): ClassList {
   const members = new Map(list.members.map(member => [member, member]));
-  const notes = new Set(list.notes);
+  const notes = new Set<string>();
   for (const {labs, file} of ranges) {
     const teamsFile = new TeamsFile(file);
+    const lines = teamsFile.readLines(list.members);
     for (const note of teamsFile.table.notes) notes.add(note);
-    for (const line of teamsFile.readLines(list.members)) {
+    if (!hasPartners(lines)) {
+      notes.add(`${teamsFile.shown} has no team of two or more. Each member needs a line`);
+    }
+    for (const line of lines) {
       members.set(line.member, withLine(members.get(line.member)!, line, labs));
     }
   }
-  return {...list, members: [...members.values()], notes: [...notes]};
+  return {...list, members: [...members.values()], teamNotes: [...notes]};
+}
+
+function hasPartners(lines: readonly TeamLine[]): boolean {
+  const inTeams = lines.filter(({team}) => team !== undefined);
+  const memberCount = new Set(inTeams.map(({member}) => member)).size;
+  return memberCount > new Set(inTeams.map(({team}) => team)).size;
 }
 
 /** A download of Canvas names the uploader only by her number, which the class list may lack. */
@@ -71,11 +81,17 @@ function withLine(member: Member, {team, canvasId}: TeamLine, labs: readonly num
 function readLabs(range: string): readonly number[] {
   try {
     const names = labNamesIn(range.replace(/\s*[-–]\s*(?=\d)/g, '-'));
-    return [...new Set(names.map(name => findLab(name).number))];
+    return [...new Set(names.map(findWholeLab))];
   } catch (error) {
-    if (!(error instanceof Error)) throw error;
+    if (!(error instanceof UnknownLab)) throw error;
     throw mistakeInSetting(`"${range}" is no range of labs such as "1-3": ${error.message}`);
   }
+}
+
+function findWholeLab(name: string): number {
+  const {lab, part} = findGraded(name);
+  if (part === undefined) return lab.number;
+  throw new UnknownLab(`all parts of lab ${lab.number} have the same teams`);
 }
 
 function mistakeInSetting(text: string): WrongUse {

@@ -18,6 +18,7 @@ import {EXAM_FILE} from '../exams/exam-files';
 import {readKeptExam} from '../exams/kept-exam';
 import type {SoughtStudent} from '../people/forgotten-student';
 import {isFullName} from '../people/identity-keys';
+import {isTellingName, withoutTellingTeams} from '../people/team-names';
 import {journalFile} from '../journal/journal';
 import {keptFolderBeside, removeUnnamedFiles} from '../journal/kept-files';
 import {writeWhole} from '../reports/report-writer';
@@ -30,7 +31,9 @@ import {WrongUse} from '../../system/wrong-use';
 import {readStudentTable, studentsInTable} from './class-list';
 import {unpackedPath, unzipClass, visitZip} from './class-zip';
 import type {CourseFolder} from './course';
+import {readTeamRanges} from './course-teams';
 import {LINK_FOLDER} from './kit-link';
+import {TeamsFile} from './teams-file';
 
 interface Forgetting {
   readonly student: SoughtStudent;
@@ -50,7 +53,9 @@ const CANVAS_UPLOAD = /^(.+?)_(?:LATE_)?(\d+)_\d+_/;
 export async function forgetInFiles(
   course: CourseFolder, student: SoughtStudent,
 ): Promise<readonly string[]> {
-  const changed = forgetInSettings(course.file, student) ? [course.file] : [];
+  // The teams come first, because their files may only name students of students.csv.
+  const changed = [...forgetInTeams(course, student)];
+  if (forgetInSettings(course.file, student)) changed.push(course.file);
   const keptFolder = keptFolderBeside(course.resultsFolder);
   if (removeUnnamedFiles(journalFile(course.resultsFolder))) changed.push(keptFolder);
   const isOwn = (place: string): boolean =>
@@ -61,7 +66,7 @@ export async function forgetInFiles(
   for (const place of walkCourse(course.folder)) {
     if (ZIP.test(place) && await forgetInZip(place, forgetting)) changed.push(place);
   }
-  return changed.map(file => path.relative(course.folder, file));
+  return [...new Set(changed)].map(file => path.relative(course.folder, file));
 }
 
 /** Lists the files in a folder whose name or text mentions the student. In a zip, names count. */
@@ -162,6 +167,28 @@ function forgetInSettings(file: string, student: SoughtStudent): boolean {
   const students = Object.fromEntries(others);
   writeWhole(file, `${JSON.stringify({...settings, students}, undefined, 2)}\n`);
   return true;
+}
+
+/** Returns the files that it has changed. They may lie outside the course's folder. */
+function forgetInTeams(course: CourseFolder, student: SoughtStudent): readonly string[] {
+  const {members} = course.classList();
+  const others = members.filter(member => !student.is(member.student ?? {}, member.name));
+  const renamed = withoutTellingTeams(others, name => isTellingName(name, student));
+  return readTeamRanges(course.settings.teams ?? {}, course.folder).flatMap(({file, labs}) => {
+    const teamsFile = new TeamsFile(file);
+    const {table, teamColumn} = teamsFile;
+    let isChanged = false;
+    for (const {row, member, team} of teamsFile.readLines(members)) {
+      const kept = renamed[others.indexOf(member)];
+      const name = team && kept?.teams?.[labs[0]!];
+      if (kept === undefined) table.remove(row);
+      else if (name !== team) table.set(row, teamColumn, name!);
+      else continue;
+      isChanged = true;
+    }
+    if (isChanged) writeWhole(file, table.write());
+    return isChanged ? file : [];
+  });
 }
 
 function forgetInList(file: string, student: SoughtStudent): boolean {

@@ -27,7 +27,14 @@ import {CannotMerge, journalFilesOf} from '../journal/merge';
 import {gatherInto} from '../journal/one-journal';
 import type {People} from '../people/people';
 import {isRecord} from '../../host/json';
+import {groupedBy} from '../../system/grouped-by';
 import type {CoursePaths} from './course';
+
+interface TeamFileText {
+  readonly range: string;
+  readonly name: string;
+  readonly text: string;
+}
 
 export interface OldResults {
   readonly journals: readonly string[];
@@ -103,6 +110,22 @@ export function takeOverResults(course: CoursePaths, {journals, grades}: OldResu
   const oldFolder = keptFolderWithin(path.dirname(journals[0]!));
   copyKeptFiles(oldFolder, keptFolderBeside(course.resultsFolder), readNamedChecksums([file]));
   fs.writeFileSync(course.studentsFile, stringify(classTable(grades.people)));
+  for (const {name, text} of makeTeamFiles(grades.people)) {
+    fs.writeFileSync(path.join(course.folder, name), text);
+  }
+}
+
+/** The results of a course may have declared teams. Labs with the same teams share a file. */
+export function makeTeamFiles({teams}: People): readonly TeamFileText[] {
+  const labs = [...new Set(teams.all.map(({lab}) => lab))].sort((a, b) => a - b);
+  const labsByText = groupedBy(labs, lab => stringify([
+    ['id', 'email', 'canvas_user_id', 'team'],
+    ...teams.all.filter(team => team.lab === lab).flatMap(({name, members}) =>
+      members.map(({student: {id, email, canvasId} = {}}) =>
+        [id, email, canvasId, plainCell(name)])),
+  ]));
+  return [...labsByText].map(([text, own]) =>
+    ({range: own.join(), name: `teams-${own[0]}.csv`, text}));
 }
 
 /** A student without an id or an e-mail is listed under the name of their own submission. */

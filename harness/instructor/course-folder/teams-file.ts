@@ -1,8 +1,8 @@
 /**
  * Reads one file of teams, which may be typed by hand or be Canvas's or Moodle's export of groups.
  *
- * Promises: a line that puts a stranger into a team, or a student into two, is refused. A student
- * without a team may be missing from the class list, because Moodle also lists the staff.
+ * Promises: a stranger's line is refused, and so is a student in two teams. Only an export may list
+ * strangers without a team, because Moodle also lists the staff.
  * Read next: course-teams.ts, which adds the teams to the class list.
  */
 import path from 'node:path';
@@ -41,6 +41,8 @@ export class TeamsFile {
   readonly shown: string;
   readonly table: Table;
   readonly teamColumn: number;
+  private readonly isFromMoodle: boolean;
+  private readonly isExport: boolean;
 
   /** @throws ListMistake */
   constructor(file: string) {
@@ -50,6 +52,8 @@ export class TeamsFile {
     const table = Table.read(readGivenFile(this.shown, 'list'),
       {what: this.shown, isHeader: hasStudents});
     this.table = table;
+    this.isFromMoodle = table.columnOf('Grouping', 'Gruppierung') >= 0;
+    this.isExport = this.isFromMoodle || table.columnOf(CANVAS_USER) >= 0;
     this.teamColumn = TEAM_TITLES.map(title => table.columnOf(title)).find(at => at >= 0) ?? -1;
     if (!hasStudents(table.header) || this.teamColumn < 0) {
       throw new ListMistake(`${this.shown}: it needs a column "id", "email" or "name", and a ` +
@@ -65,7 +69,7 @@ export class TeamsFile {
     const teams = this.readTeamNames();
     const lines = this.readStudents().flatMap((student, row) => {
       const team = teams[row];
-      const member = this.findMember(student, {resolver, row, hasTeam: team !== undefined});
+      const member = this.findMember(student, {resolver, row, team});
       return member === undefined ? [] : {row, member, team, canvasId: student.canvasId};
     });
     this.refuseSecondTeams(lines);
@@ -83,14 +87,13 @@ export class TeamsFile {
   /** A platform tells its groups apart exactly. In a typed file, 'Otters' is 'otters'. */
   private readTeamNames(): readonly (string | undefined)[] {
     const {table, teamColumn} = this;
-    const isExport = table.columnOf(CANVAS_USER, 'Grouping', 'Gruppierung') >= 0;
     const numberColumn = table.columnOf('canvas_group_id');
     const namesByKey = new Map<string, string>();
     return table.rows.map((_, row) => {
       const name = oneLine(table.cell(row, teamColumn)).normalize('NFC');
       const number = table.idCell(row, numberColumn);
       if (number === '' && isNoTeam(name)) return undefined;
-      const key = isExport ? `${name} ${number}` : groupKey(name);
+      const key = this.isExport ? `${name} ${number}` : groupKey(name);
       if (!namesByKey.has(key)) {
         const isTaken = [...namesByKey.values()].includes(name);
         namesByKey.set(key, isTaken ? `${name} (${number})` : name);
@@ -99,18 +102,21 @@ export class TeamsFile {
     });
   }
 
-  private findMember(student: Student, {resolver, row, hasTeam}: {
-    readonly resolver: Resolver<Member>; readonly row: number; readonly hasTeam: boolean;
+  private findMember(student: Student, {resolver, row, team}: {
+    readonly resolver: Resolver<Member>; readonly row: number; readonly team: string | undefined;
   }): Member | undefined {
     const {canvasId, ...words} = student;
     const number = cellsOfStudent(canvasId === undefined ? {} : {canvasId});
     const cells = [...number, ...cellsOfStudent(words)];
-    if (cells.length === 0) return undefined;
+    // Moodle gives an empty group a line too.
+    if (cells.length === 0 && (team === undefined || this.isFromMoodle)) return undefined;
+    if (cells.length === 0) throw this.mistake(row, `this line of "${team}" names no student`);
     const {kind, people, cell, contradiction} = resolver.resolveLine(cells);
     if (contradiction !== undefined) throw this.mistake(row, contradiction);
     const [member] = people;
-    const isFound = kind === 'student' && !(cell?.column === 'name' && isNamesake(member!, student));
-    if (!hasTeam) return isFound ? member : undefined;
+    const isByName = cell?.column === 'name';
+    const isFound = kind === 'student' && !(isByName && isNamesake(member!, student));
+    if (team === undefined && (isFound || this.isExport)) return isFound ? member : undefined;
     const label = oneLine(studentLabel({student}, student.logins ?? []) || student.name!);
     if (kind === 'several') {
       throw this.mistake(row, `"${label}" fits several students. Name one by id or e-mail`);
@@ -131,10 +137,9 @@ export class TeamsFile {
       const first = firstLines.get(line.member) ?? line;
       firstLines.set(line.member, first);
       if (first.team === line.team) continue;
-      const hasGroupings = this.table.columnOf('Grouping', 'Gruppierung') >= 0;
       throw this.mistake(line.row, `${studentLabel(line.member, [line.member.name])} is in ` +
         `"${line.team}", and on line ${this.table.rows[first.row]!.line} in "${first.team}". ` +
-        (hasGroupings ? 'Export only the grouping of the teams' : 'A student has one team'));
+        (this.isFromMoodle ? 'Export only the grouping of the teams' : 'A student has one team'));
     }
   }
 

@@ -30,11 +30,13 @@ import {lineHash, readLines, wholeLinesIn} from './journal-lines';
 import {withPolicyEdit} from './last-policy';
 import {nameList} from '../people/name-list';
 import {absorbShards} from './one-journal';
+import type {TeamPart} from '../people/declared-teams';
 import type {People} from '../people/people';
 import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
 import type {StudentPair, StudentPoints} from '../points/point-changes';
 import type {Person} from '../people/register';
 import {clearReports, removeTraces} from '../reports/reports';
+import {isTellingName, withoutTellingTeams} from '../people/team-names';
 import {Tombstone} from '../people/tombstone';
 import {appendAct} from './undo';
 
@@ -117,7 +119,9 @@ class Rewrite {
     private readonly student: ForgottenStudent, private readonly people: People,
     tombstone: Tombstone,
   ) {
-    for (const [{submission, stated}, owners] of people.owners) {
+    for (const part of people.parts) {
+      const {submission, stated} = part.handIn;
+      const owners = this.findTold(part);
       const isNamedByPlatform = stated.platformName?.name !== undefined &&
         owners.includes(student.person) && stated.platformName.platform !== 'clones';
       const tells = isNamedByPlatform || (owners.includes(student.person)
@@ -128,17 +132,24 @@ class Rewrite {
   }
 
   *lines(handIns: HandIns): Generator<JournalLine> {
-    const kept = [...this.people.owners].flatMap(([handIn, owners]) => this.handIn(handIn, owners));
+    const kept = this.people.parts.flatMap(part => this.handIn(part.handIn, this.findTold(part)));
     for (const line of linesThatStand(runsThatStand(handIns), handIns, kept)) {
       if (line.kind === 'act') yield* this.act(line);
       else if (line.kind === 'found' || line.kind === 'seen') yield line;
       else if (line.kind === 'doubt') yield this.doubt(line, kept);
       else {
-        const members = line.members.flatMap(member => this.member(member, line));
+        const others = line.members.flatMap(member => this.member(member, line));
+        const members = withoutTellingTeams(others, name => isTellingName(name, this.student));
         yield line.kind === 'people' ? {...line, members}
           : {...line, members, ...withPolicyEdit(line, one => this.student.withoutEntries(one))};
       }
     }
+  }
+
+  /** A partner's upload does not tell the student, so it need not name its owners from now on. */
+  private findTold({handIn, named, owners}: TeamPart): readonly Person[] {
+    const {student} = this;
+    return named.includes(student.person) || student.isPartOf(handIn.submission) ? owners : named;
   }
 
   private doubt(line: DoubtLine, kept: readonly HandIn[]): DoubtLine {

@@ -6,9 +6,13 @@
  * an owner of her team's earlier work, and her own uploads stay the team's.
  * Read next: people.ts, which asks; course-folder/course-teams.ts, which reads the files.
  */
+import {computedOnce} from '../../system/computed-once';
+import {groupedBy} from '../../system/grouped-by';
 import type {HandIn} from '../journal/hand-ins';
 import type {Member, RunLine} from '../journal/journal';
-import {findGroupNames, findGroupNamesOfFolder} from '../reports/formats/group-names';
+import {
+  findGroupNames, findGroupNamesOfFolder, groupKey, listSpellings,
+} from '../reports/formats/group-names';
 import type {Person} from './register';
 import {cutToLabs} from './sightings';
 import type {OwnedPart, Sighting} from './sightings';
@@ -46,7 +50,11 @@ export class DeclaredTeams {
   /** Each team appears once for each of its labs. */
   readonly all: readonly DeclaredTeam[];
   private readonly teamsByPerson: ReadonlyMap<Person, TeamsByLab>;
+  private readonly declaredLabs: ReadonlySet<number>;
   private readonly leavers = new Map<Person, Leaver>();
+  private readonly teamsBySpelling = computedOnce(() => groupedBy(
+    this.all.flatMap(team => listSpellings(team.name).map(spelling => ({team, spelling}))),
+    ({team, spelling}) => `${team.lab} ${groupKey(spelling)}`));
 
   /** @param classLists the newest last. */
   constructor(classLists: readonly RunLine[], findPeople: FindPeople) {
@@ -62,6 +70,7 @@ export class DeclaredTeams {
     for (const person of current.keys()) this.leavers.delete(person);
     this.teamsByPerson = current;
     this.all = [...new Set([...current.values()].flatMap(teams => [...teams.values()]))];
+    this.declaredLabs = new Set(this.all.map(({lab}) => lab));
   }
 
   teamOf(person: Person, lab: number): DeclaredTeam | undefined {
@@ -69,7 +78,13 @@ export class DeclaredTeams {
   }
 
   isDeclared(lab: number): boolean {
-    return this.all.some(team => team.lab === lab);
+    return this.declaredLabs.has(lab);
+  }
+
+  /** The teams of a lab whose names are like this word, apart from case, spaces and signs. */
+  findNamesakes(word: string, lab: number): readonly DeclaredTeam[] {
+    const found = this.teamsBySpelling().get(`${lab} ${groupKey(word)}`) ?? [];
+    return [...new Set(found.map(({team}) => team))];
   }
 
   listNames(person: Person): readonly string[] {
@@ -99,11 +114,10 @@ export class DeclaredTeams {
   /** Returns the owners of a submission in a lab. A team has the order of the class list. */
   findOwners(source: Source, lab: number): readonly Person[] {
     const {named, at} = source;
-    if (named.length !== 1) return named;
+    if (named.length !== 1 || !this.isDeclared(lab)) return named;
     const uploader = named[0]!;
-    const team = this.findByName(source, lab) ?? this.teamOf(uploader, lab) ??
-      this.leavers.get(uploader)?.teams.get(lab);
-    const members = team?.members ?? named;
+    const team = this.findByName(source, lab) ?? this.teamOf(uploader, lab);
+    const members = team?.members ?? [uploader, ...this.findFormerTeam(uploader, lab)];
     const formerPartners = [...this.leavers]
       .filter(([, {leftAt}]) => at !== undefined && at < leftAt)
       .filter(([, {teams}]) => teams.get(lab)?.members.includes(this.firstListed(members)))
@@ -119,13 +133,22 @@ export class DeclaredTeams {
     const {submission, name, students, byPlatform, isSuggested, isCarriedOver} = sighting;
     const isGuess = isSuggested === true || isCarriedOver === true;
     const isKnown = students.length > 0 || named.some(person => this.isInClass(person));
-    if (this.all.length === 0 || named.length > 1 || isKnown && !isGuess) return undefined;
+    if (named.length > 1 || isKnown && !isGuess) return undefined;
     if (byPlatform?.canvasId !== undefined) return undefined;
-    const teams = this.all.filter(team => team.lab === lab);
+    const teams = this.findNamesakes(name ?? submission, lab);
     const names = teams.map(team => team.name);
     const found = name === undefined
       ? findGroupNames(submission, names) : findGroupNamesOfFolder(name, names);
     return found.length === 1 ? teams.find(team => team.name === found[0]) : undefined;
+  }
+
+  /** If the team still has its name, a later correction of its members counts too. */
+  private findFormerTeam(leaver: Person, lab: number): readonly Person[] {
+    const former = this.leavers.get(leaver)?.teams.get(lab);
+    if (former === undefined) return [];
+    const successor = former.members.map(person => this.teamOf(person, lab))
+      .find(team => team?.name === former.name);
+    return (successor ?? former).members;
   }
 
   private isInClass(person: Person): boolean {

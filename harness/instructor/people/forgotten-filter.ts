@@ -22,11 +22,13 @@ import {lineHash, readActLines, readLines} from '../journal/journal-lines';
 import {withPolicyEdit} from '../journal/last-policy';
 import {nameList} from './name-list';
 import {CERTAIN, StudentIndex} from './student-index';
+import {isTellingName, withoutTellingTeams} from './team-names';
 import {ALIAS, Tombstone} from './tombstone';
 import type {WhoIsWho} from './who-is-who';
 
 /** A submission, or a line of a list. */
-type Named = Pick<Member, 'name' | 'platformName' | 'student' | 'students' | 'accounts'>;
+type Named = Pick<Member, 'name' | 'platformName' | 'student' | 'students' | 'accounts' |
+  'handedInNothing'>;
 
 /** A word is a whole e-mail address, or a run of letters and digits: 'kim@uni.example', 's17'. */
 const WORD = /[\p{L}\p{N}.+_-]+@[\p{L}\p{N}.-]*[\p{L}\p{N}]|[\p{L}\p{N}]+/gu;
@@ -63,6 +65,12 @@ export class ForgottenFilter {
   filterList<Item extends Named>(items: readonly Item[]): readonly Item[] {
     return this.students.reduce(
       (left, student) => left.flatMap(item => student.removeFrom(item) ?? []), items);
+  }
+
+  filterClassList(members: readonly Member[]): readonly Member[] {
+    if (this.students.length === 0) return members;
+    return withoutTellingTeams(this.filterList(members), name =>
+      this.students.some(student => isTellingName(name, student)));
   }
 
   /** @throws WrongUse if it has nobody else. */
@@ -122,7 +130,7 @@ export class ForgottenFilter {
   }
 
   private filterMembers(members: readonly Member[]): readonly Member[] {
-    return this.filterList(members).map(member => {
+    return this.filterClassList(members).map(member => {
       const {uploads: _tellingNames, ...rest} = member;
       return ALIAS.test(member.name) ? rest : member;
     });
@@ -224,6 +232,10 @@ export class MarkedStudent implements SoughtStudent {
       [name, uploader].some(word => this.is(studentBy(platformName), word));
     const isNamed = isUploader || this.isCalled(name);
     const isShared = this.tombstone.has(name, 'shared') || partners !== undefined;
+
+    // A team's upload may be named by her id, but so is her own line of the class list.
+    const isOwnLine = item.handedInNothing === true && stated.length === 1;
+    if (isOwnLine && remaining.length === 0) return undefined;
 
     if (!isShared) {
       // An item that lists no students is judged by its name.

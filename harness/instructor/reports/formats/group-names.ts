@@ -38,7 +38,7 @@ function findBySpellings(
 }
 
 /** Moodle escapes a group's name for HTML, and then drops what no file name may hold. */
-function listSpellings(name: string): readonly string[] {
+export function listSpellings(name: string): readonly string[] {
   const escaped = name.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
   const withQuotes = escaped.replaceAll('"', '&quot;').replaceAll('\'', '&#039;');
   const folders = [name, escaped, withQuotes]

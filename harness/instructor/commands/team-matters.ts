@@ -1,0 +1,92 @@
+/**
+ * Words what needs a look in a course's declared teams.
+ *
+ * Read next: course-folder/team-edits.ts; people/declared-teams.ts.
+ */
+import path from 'node:path';
+import {allLabs} from '../../scenario/labs';
+import type {CourseFolder} from '../course-folder/course';
+import {readTeamRanges} from '../course-folder/course-teams';
+import {summarizeOwnerChanges} from '../course-folder/team-edits';
+import type {OwnerChange} from '../course-folder/team-edits';
+import {areSamePeople} from '../people/declared-teams';
+import type {TeamPart} from '../people/declared-teams';
+import type {People} from '../people/people';
+import type {Person} from '../people/register';
+import type {ClassGrades} from '../points/class-grades';
+import {studentLabel} from '../points/point-changes';
+import {oneLine} from '../reports/formats/plain-text';
+import type {Matter} from '../reports/formats/report-maker';
+import {listingMatter} from '../reports/matters';
+import {describeHandIn, mapGradesByPerson} from './course-notes';
+
+/** @param moves the lines about the points that the edit moves. */
+export function describeTeamEdit(
+  course: CourseFolder, changes: readonly OwnerChange[], moves: readonly string[],
+): readonly string[] {
+  const owners = changes.map(({submission, lab, before, after}) =>
+    oneLine(`lab ${lab}, ${submission}: ${listOwners(before)} -> ${listOwners(after)}`));
+  return [
+    `Your ${summarizeOwnerChanges(changes)}:`,
+    ...[...owners, ...moves.length === 0 ? ['No points move.'] : moves].map(line => `  ${line}`),
+    ...suggestRange(course, changes.at(-1)!),
+    'If the edit is a correction, accept it with: course report --anyway',
+  ];
+}
+
+function suggestRange(
+  {settings, folder}: CourseFolder, {lab, wasDeclared}: OwnerChange,
+): readonly string[] {
+  const next = allLabs().find(({number}) => number > lab)?.number;
+  const range = readTeamRanges(settings.teams ?? {}, folder).find(({labs}) => labs.includes(lab));
+  if (next === undefined) return [];
+  if (range === undefined) {
+    return [`If the teams only end after lab ${lab}, keep their range in course.json up to it.`];
+  }
+  if (!wasDeclared) return [`If the teams only begin later, start their range at lab ${next}.`];
+  const file = settings.teams![range.range]!;
+  const suggestion = [
+    `"${rangeInWords(Math.min(...range.labs), lab)}": ${JSON.stringify(file)}`,
+    `"${rangeInWords(next, Math.max(next, ...range.labs))}": "new-${path.basename(file)}"`,
+  ];
+  return ['If the new teams are only for later labs, restore the earlier ones, and add a second ' +
+    `range to "teams" in course.json: ${suggestion.join(', ')}`];
+}
+
+function rangeInWords(first: number, last: number): string {
+  return first === last ? String(first) : `${first}-${last}`;
+}
+
+/** Lists the submissions whose folder, platform or roster disagrees with the declared teams. */
+export function findTeamMatters(grades: ClassGrades): readonly Matter[] {
+  const {people} = grades;
+  if (people.teams.all.length === 0) return [];
+  const gradesByPerson = mapGradesByPerson(grades);
+  const items = people.parts.flatMap(part => part.handIn.assignment
+    .filter(lab => !people.isWithdrawn(part.handIn, lab) && differsFromTeams(part, lab, people))
+    .map(lab => ({
+      ...describeHandIn(part.handIn, grades, gradesByPerson), labs: [lab],
+      shown: `${part.handIn.submission} in lab ${lab} counts for ${listOwners(part.owners)}`,
+    })));
+  return listingMatter('Not as the teams are declared', items,
+    ['submission differs from the teams', 'submissions differ from the teams'],
+    'Correct the file of teams, or grade that download again with a --roster that agrees with it');
+}
+
+function differsFromTeams({handIn, owners}: TeamPart, lab: number, people: People): boolean {
+  const {teams, removed} = people;
+  const staying = owners.filter(person => !removed.has(person));
+  if (!teams.isDeclared(lab) || staying.length === 0) return false;
+  // A team may have been filled up since a member left.
+  if (staying.length < owners.length && staying.length === 1) return false;
+  const isTeam = areSamePeople(teams.teamOf(staying[0]!, lab)?.members ?? [staying[0]!], staying);
+  // A folder such as '2' may be both a team's name and the id of a student in another team.
+  const namesakes = teams.findNamesakes(handIn.submission, lab);
+  const isOwnName = namesakes.some(({members}) => members.includes(staying[0]!));
+  return !isTeam || namesakes.length > 0 && !isOwnName;
+}
+
+function listOwners(owners: readonly Person[]): string {
+  return owners.map(person => studentLabel(person, []) || 'nobody in the class').join(' and ') ||
+    'nobody in the class';
+}

@@ -1,0 +1,62 @@
+/**
+ * Finds the graded submissions that an edit of the teams gives to other students.
+ *
+ * Somebody may overwrite the file of teams when the pairs change, which would rewrite earlier labs.
+ * Promises: pure. A renamed team, or a student who has left the class, changes no owners.
+ * Read next: course-journal.ts, which refuses to record such an edit; commands/team-matters.ts.
+ */
+import {WrongUse} from '../../system/wrong-use';
+import type {Member, RunLine} from '../journal/journal';
+import {areSamePeople, DeclaredTeams} from '../people/declared-teams';
+import type {Source} from '../people/declared-teams';
+import type {People} from '../people/people';
+import type {Person} from '../people/register';
+
+export interface OwnerChange {
+  readonly submission: string;
+  readonly lab: number;
+  readonly before: readonly Person[];
+  readonly after: readonly Person[];
+  /** False if the lab had no teams before the edit. */
+  readonly wasDeclared: boolean;
+}
+
+export function haveSameTeams(some: readonly Member[], others: readonly Member[]): boolean {
+  const listTeams = (members: readonly Member[]): string => JSON.stringify(
+    members.filter(({teams}) => teams).map(({student, teams}) => [student, teams]));
+  return listTeams(some) === listTeams(others);
+}
+
+/** @param people the class after the edit. @param formerLists the class lists before it. */
+export function findOwnerChanges(
+  people: People, formerLists: readonly RunLine[],
+): readonly OwnerChange[] {
+  const former = new DeclaredTeams(formerLists, (member, list) => people.behind(member, list));
+  const findOwners = (teams: DeclaredTeams, source: Source, lab: number): readonly Person[] =>
+    teams.findOwners(source, lab).filter(person => !people.removed.has(person));
+  const changes = new Map<string, OwnerChange>();
+  for (const {handIn: {submission, assignment, at}, sighting} of people.sightings.parts) {
+    const source = {sighting, named: people.register.peopleBehind(sighting), at};
+    for (const lab of assignment) {
+      const before = findOwners(former, source, lab);
+      const after = findOwners(people.teams, source, lab);
+      if (areSamePeople(before, after)) continue;
+      const wasDeclared = former.isDeclared(lab);
+      changes.set(`${lab} ${submission}`, {submission, lab, before, after, wasDeclared});
+    }
+  }
+  return [...changes.values()].sort((a, b) => a.lab - b.lab);
+}
+
+export function summarizeOwnerChanges(changes: readonly OwnerChange[]): string {
+  const labs = [...new Set(changes.map(({lab}) => lab))];
+  const graded = labs.length === 1 ? `lab ${labs[0]}` : `labs ${labs.join(', ')}`;
+  return `edit of the teams changes who owns graded work in ${graded}`;
+}
+
+/** @throws WrongUse if there are any. */
+export function refuseOwnerChanges(changes: readonly OwnerChange[]): void {
+  if (changes.length === 0) return;
+  throw new WrongUse(`your ${summarizeOwnerChanges(changes)}. See its moves with course status. ` +
+    'Then take it back, or accept it with: course report --anyway');
+}
