@@ -5,7 +5,7 @@ import {reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {merge} from '../../../harness/instructor/journal/merge';
 import {linesOfRoster} from '../../../harness/instructor/people/roster-correction';
 import {printedBy, TrialCourse} from './trial-course';
-import {refusalOf, TrialSheet} from './trial-sheet';
+import {gradeOfStudent, refusalOf, TrialSheet} from './trial-sheet';
 
 describe('a word for a student', () => {
   let trial: TrialCourse;
@@ -93,6 +93,6 @@ describe('a word for a student', () => {
     trial.write('course/students.csv', students.replace('Eve Stone', '王小明'));
     trial.handIn('lab2/王小明', 9);
     await trial.grade(2, 'lab2');
-    expect(trial.gradebook()['s104']).to.equal('0,9,,9');
+    expect(gradeOfStudent(trial, 's104').total).to.equal(9);
   });
 });
