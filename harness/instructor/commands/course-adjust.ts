@@ -203,7 +203,7 @@ export function findInClass(people: People, word: string): FoundStudent {
   return findAllInClass(people, word, undefined)[0]!;
 }
 
-function findAllInClass(
+export function findAllInClass(
   people: People, word: string, lab: number | undefined,
 ): readonly FoundStudent[] {
   return refuseRemoved(people, new StudentFinder(people).find([{word}], lab));

@@ -18,7 +18,7 @@ import {checksumOf} from '../../submission/checksum';
 import {WrongUse} from '../../system/wrong-use';
 import {counted} from '../../world/text-layout';
 import {actInWords} from './act-words';
-import {findInClass} from './course-adjust';
+import {findAllInClass} from './course-adjust';
 import {pointsByStudent} from '../points/point-changes';
 import {CourseChange} from './course-reports';
 import {listGiven, listLacking} from './download-findings';
@@ -45,8 +45,8 @@ export function withdrawHandIn(course: CourseFolder, request: WithdrawRequest): 
   const change = new CourseChange(course);
   const grades = change.journal.currentGrades();
   const {people} = grades;
-  const student = findInClass(people, request.student);
   const {number: lab} = wholeLab(request.lab, 'withdraw');
+  const student = findAllInClass(people, request.student, lab)[0]!;
   recordOnce(change.journal.file, {
     request: ['withdraw', student.label, lab, request.checksum],
     addsUp: true,
@@ -68,7 +68,7 @@ export function withdrawHandIn(course: CourseFolder, request: WithdrawRequest): 
 }
 
 function hasMissed({grades, people, rowOf}: ClassGrades, word: string, lab: number): boolean {
-  const {person} = findInClass(people, word);
+  const {person} = findAllInClass(people, word, lab)[0]!;
   return grades.some(grade => rowOf(grade)?.people.includes(person) && grade.missed?.includes(lab));
 }
 

@@ -12,6 +12,7 @@ import {computedOnce} from '../../system/computed-once';
 import {groupedBy} from '../../system/grouped-by';
 import {studentsOf} from '../points/grade';
 import type {Student} from '../points/grade';
+import {hasRules3} from '../points/policy';
 import type {StudentReference, Withdrawal} from '../journal/acts';
 import {inOrder} from '../journal/hand-in-order';
 import type {HandIn, HandIns} from '../journal/hand-ins';
@@ -78,7 +79,7 @@ export class People {
 
   /** @param telling runs that say who is in the class. */
   constructor(telling: readonly RunLine[], handIns: HandIns) {
-    this.sightings = new Sightings(handIns);
+    this.sightings = new Sightings(handIns, telling.at(-1)?.policy ?? {});
     this.register = new Register(this.sightings.lists, this.sightings.ids);
     const classLists = classListsIn(handIns.runs)
       .map(run => run.members.flatMap(member => this.behind(member, run)));
@@ -90,10 +91,11 @@ export class People {
     this.parts = withoutRevealed(this.sightings.parts)
       .flatMap(part => this.teams.split(part, this.register.peopleBehind(part.sighting)));
     this.seeAll(telling, handIns);
+    const followsOwners = hasRules3(telling.at(-1)?.policy ?? {});
     for (const act of handIns.acts.filter(line => line.type === 'withdraw')) {
-      for (const person of act.entries.flatMap(({who}) => this.find(who))) {
-        this.withdraw(person, act);
-      }
+      const named = act.entries.flatMap(({who}) => this.find(who));
+      const owners = followsOwners ? this.findWithdrawnOwners(act, named) : [];
+      for (const person of new Set([...named, ...owners])) this.withdraw(person, act);
     }
     const rows = this.makeRows(inTime(handIns.runs).flatMap(({at}) => at ?? []));
     const sections = this.readSections(handIns);
@@ -188,6 +190,18 @@ export class People {
 
   private original(handIn: HandIn): HandIn {
     return this.originals.get(handIn) ?? handIn;
+  }
+
+  /** A roster or a declaration may have changed the submission's owners since the withdrawal. */
+  private findWithdrawnOwners(
+    act: Withdrawal & {readonly at: string}, named: readonly Person[],
+  ): readonly Person[] {
+    const findStated = ({submission, stated: {students = []}}: HandIn): readonly Person[] =>
+      students.flatMap(student => this.find({student, submission}));
+    const part = this.parts.findLast(({handIn, owners}) =>
+      (handIn.at ?? '') <= act.at && isWithdrawnBy(handIn, act) &&
+      [...owners, ...findStated(handIn)].some(person => named.includes(person)));
+    return part?.owners ?? [];
   }
 
   private withdraw(person: Person, withdrawal: Withdrawal): void {

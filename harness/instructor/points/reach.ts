@@ -162,12 +162,13 @@ export class Reach implements ReachedSettings {
 
   /** A team's name that no lab decides means the students who have that name now, if any do. */
   private findMembers({name}: NamedEntry<Person>, lab: number | undefined): Members {
-    const {people, hasChangedMembers = false} = this.resolver.resolve({word: name}, {lab});
-    if (!hasChangedMembers) return {named: people, isOfChangedTeam: false};
+    const {kind, people, isOfLab, hasChangedMembers} = this.resolver.resolve({word: name}, {lab});
+    if (kind === 'student' || isOfLab === true) return {named: people, isOfChangedTeam: false};
     const key = groupKey(name);
     const holders = people.filter(person =>
       this.rowByPerson.get(person)?.names.some(own => groupKey(own) === key));
-    return {named: holders.length > 0 ? holders : people, isOfChangedTeam: true};
+    const named = holders.length > 0 ? holders : people;
+    return {named, isOfChangedTeam: hasChangedMembers === true || named.length < people.length};
   }
 }
 

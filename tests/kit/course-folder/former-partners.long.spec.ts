@@ -67,7 +67,7 @@ describe('a late submission without the partner', () => {
     course.edit({students: {s100: {excused: [2]}, s101: {excused: [2, 3]}}});
     await handInTogether();
     await handInAlone();
-    expect(matters()).to.include('s100 (excused from lab 3)').and.not.include('s101');
+    expect(matters()).to.match(/has split a group[^:]*: s100 \(excused from lab 3\) \[\w+]"/);
   });
 
   it('is not listed if it is within the grace period', async () => {

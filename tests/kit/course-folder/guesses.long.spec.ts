@@ -18,7 +18,7 @@ import {withOwnNames} from '../../../harness/instructor/people/who-is-who';
 import {wholeClassGrades} from '../../../harness/instructor/points/class-grades';
 import type {Grade} from '../../../harness/instructor/points/grade';
 import {findRepeatedNames} from '../../../harness/instructor/points/json-text';
-import {DEFAULT_POLICY} from '../../../harness/instructor/points/policy';
+import {DEFAULT_POLICY, withFormerRules} from '../../../harness/instructor/points/policy';
 import {useVariables} from '../variables';
 import {dueOn, handedInOn, printedBy, TrialCourse} from './trial-course';
 
@@ -283,7 +283,8 @@ describe('an input with two readings', () => {
         trial.handIn(`lab${lab}/${name}`, lab);
         await trial.grade(lab, `lab${lab}`, roster('file,id', `${name},s100`));
       }
-      expect(status()).to.match(/overrules these \(join them\): ben@school.example, old$/m);
+      expect(status()).to.match(/overrules these \(join them\): ben@school.example$/m);
+      expect(gradeFor('s100')).to.deep.include({excused: [3], daysLeft: 2});
     });
 
     it('counts the entries under both names of one submission', () => {
@@ -347,7 +348,10 @@ describe('an input with two readings', () => {
 
       const older = new HandIns();
       older.read(trial.at('course/results/journal.jsonl'), {
-        filter: {filterLine: line => (line.kind === 'found' ? {...line, schema: 5} : line)},
+        filter: {filterLine: line => {
+          if (line.kind === 'run') return {...line, policy: withFormerRules(line.policy, 2)};
+          return line.kind === 'found' ? {...line, schema: 5} : line;
+        }},
       });
       expect(gradeFor('s101', wholeClassGrades(older)).total).to.equal(14);
     });

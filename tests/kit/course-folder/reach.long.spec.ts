@@ -154,7 +154,7 @@ describe('the reach of a setting', () => {
       const printed = await grade(1, {s100: 9, s101: 2});
       expect(printed).to.include('s100 earns 9').and.include('s101 earns 2');
       expect(printed).to.include('Check course status before you upload');
-      await withdraw('s101', /s101 earns 2 \(checksum (\w+)/.exec(status())![1]);
+      await withdraw('otters', /s101 earns 2 \(checksum (\w+)/.exec(status())![1]);
       expect(status()).not.to.include('different work');
       expect(totals()).to.deep.equal([9, 9, 0]);
     });

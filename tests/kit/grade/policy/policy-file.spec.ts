@@ -82,7 +82,7 @@ describe('a policy file', () => {
     [{students: {kim: {override: {points: 3}}}}, 'students.kim.override.why: is missing; ' +
       'students.kim.override takes an object with points and why'],
     [{students: {'a/b~c': {days: 3}}}, 'students.a/b~c.days: there is no such setting; there are ' +
-      'excusedDays, override, excused, labs, held'],
+      'excusedDays, override, excused, labs, alone, held'],
     [{students: {kim: {labs: {99: {extraDays: 1}}}}},
       `students.kim.labs.99: there is no lab 99; the labs are ${LABS}`],
     [{students: {kim: {labs: {2: {extraDays: 0.5}}}}}, 'students.kim.labs.2.extraDays: takes a ' +

@@ -8,6 +8,7 @@ import {CannotWrite, Journal, journalsIn} from '../../../../harness/instructor/j
 import type {JournalLine} from '../../../../harness/instructor/journal/journal';
 import {lineAt, readLines} from '../../../../harness/instructor/journal/journal-lines';
 import type {Place} from '../../../../harness/instructor/journal/journal-lines';
+import {fenced} from '../../../../harness/instructor/journal/rules-fence';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {foundLab, foundLine, madeRun, seenLine} from './made-grades';
 
@@ -55,7 +56,7 @@ describe('a journal', () => {
     const long = lengths.map(length => madeRun(['kim'], {kit: 'ü'.repeat(length)}));
     write(long);
     expect(read().places.map(({bytes}) => bytes)).to.deep.equal(
-      long.map(line => Buffer.byteLength(JSON.stringify(line))));
+      long.map(line => Buffer.byteLength(JSON.stringify(fenced(line)))));
     expect(read().places.map(lineAt)).to.deep.equal(long);
   });
 
@@ -111,9 +112,9 @@ describe('a journal', () => {
   });
 
   it('of a newer kit is refused, with what to do', () => {
-    fs.writeFileSync(file, '{"kind": "people", "schema": 10, "members": []}\n');
-    expect(() => read()).to.throw(/was written by a newer version of the kit \(schema 10, and/);
-    fs.writeFileSync(file, '{"kind": "rooms", "schema": 10}\n');
-    expect(() => read()).to.throw(/newer version of the kit \(schema 10/);
+    fs.writeFileSync(file, '{"kind": "people", "schema": 11, "members": []}\n');
+    expect(() => read()).to.throw(/was written by a newer version of the kit \(schema 11, and/);
+    fs.writeFileSync(file, '{"kind": "rooms", "schema": 11}\n');
+    expect(() => read()).to.throw(/newer version of the kit \(schema 11/);
   });
 });
