@@ -9,6 +9,7 @@ import fc from 'fast-check';
 import crypto from 'node:crypto';
 import sinon from 'sinon';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {Exports} from './agreeing-exports';
 import {randomRuns, SEED} from './random-runs';
 import {tickOnEachLook, TrialCourse} from './trial-course';
 import {ADJUSTMENT, expectSaved, makeEdit, onLine, REVIEW_MARK, TrialPage} from './trial-page';
@@ -17,12 +18,20 @@ import {gradeOfStudent, REVIEW, TrialSheet} from './trial-sheet';
 const MEMBERS = ['s103', 's104', 's102'];
 const TEST_POINTS = 10;
 const ITEM = {value: 'Vague name', points: '-1'};
-const ADDRESSES = {adjustment: ADJUSTMENT, review: REVIEW_MARK};
+/** The midterm belongs to no lab, so its marks are personal. */
+const COLUMNS = {review: {points: 5, title: 'Code review', lab: 1}, midterm: {points: 5}};
+const ADDRESSES = {
+  adjustment: ADJUSTMENT,
+  review: REVIEW_MARK,
+  midterm: {kind: 'column', name: 'midterm'},
+} as const;
+const SHEET_TITLES = {adjustment: 'adjustment', review: REVIEW, midterm: 'midterm (of 5)'};
+const FIELDS = ['adjustment', 'review', 'midterm'] as const;
 
 const anyStep = fc.record({
   action: fc.constantFrom('save', 'save', 'save', 'sheet', 'put item', 'press twice'),
   member: fc.nat(5),
-  field: fc.constantFrom('adjustment', 'review'),
+  field: fc.constantFrom(...FIELDS, 'adjustment', 'review'),
   // Marks have few values, so that members often have equal ones by chance.
   value: fc.constantFrom('1', '1', '2', ''),
   isForGroup: fc.constantFrom(true, true, false),
@@ -68,7 +77,7 @@ class MarkedGroup {
     if (step.action === 'put item') this.putItem(id, step);
     if (step.action === 'press twice') this.pressTwice(id, step);
     for (const member of this.members) {
-      const byHand = Number(this.read(member, 'adjustment')) + Number(this.read(member, 'review'));
+      const byHand = FIELDS.reduce((sum, field) => sum + Number(this.read(member, field)), 0);
       expect(gradeOfStudent(this.trial, member).total, `the total of ${member}`)
         .to.equal(TEST_POINTS + byHand - Number(this.itemUsers.has(member)));
     }
@@ -85,6 +94,11 @@ class MarkedGroup {
     this.events.add('listed');
   }
 
+  async checkExports(): Promise<void> {
+    await this.page.writeReports();
+    new Exports(this.trial).expectEqualGradebooks();
+  }
+
   private read(id: string, field: Step['field']): string {
     return this.marks.get(`${id} ${field}`)?.value ?? '';
   }
@@ -96,7 +110,8 @@ class MarkedGroup {
     const before = this.read(id, field);
     if (before === value) return;
     const origin = this.marks.get(`${id} ${field}`)?.step;
-    for (const member of isForGroup ? this.members : [id]) {
+    const isShared = isForGroup && field !== 'midterm';
+    for (const member of isShared ? this.members : [id]) {
       const key = `${member} ${field}`;
       const isReached =
         before === '' ? this.read(member, field) === '' : this.marks.get(key)?.step === origin;
@@ -109,7 +124,7 @@ class MarkedGroup {
   private async giveSheet(id: string, step: Step): Promise<void> {
     const {field, value} = step;
     const sheet = await TrialSheet.write(this.trial);
-    await sheet.set(id, {[field === 'review' ? REVIEW : field]: value}).give();
+    await sheet.set(id, {[SHEET_TITLES[field]]: value}).give();
     if (this.read(id, field) !== value) this.marks.set(`${id} ${field}`, {value, step});
   }
 
@@ -140,7 +155,8 @@ describe('any marking of a group', () => {
   it('reaches a partner only with a new entry, or with an edit of a twin', async () => {
     const events = new Set<string>();
     await fc.assert(fc.asyncProperty(anySteps, anySteps, async (early, late) => {
-      const trial = new TrialCourse({columns: {review: {points: 5, title: 'Code review'}}});
+      const trial = new TrialCourse({columns: COLUMNS, formats: ['moodle']});
+      trial.reports = ['csv'];
       try {
         const group = new MarkedGroup(trial, events);
         await group.gradeWith(MEMBERS.slice(0, -1));
@@ -148,6 +164,7 @@ describe('any marking of a group', () => {
         await group.gradeWith(MEMBERS);
         group.checkNewMember();
         for (const step of late) await group.take(step);
+        await group.checkExports();
       } finally {
         trial.remove();
       }

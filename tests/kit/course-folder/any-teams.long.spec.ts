@@ -1,0 +1,218 @@
+/**
+ * Four laws about whose grade is whose, on drawn terms with changing teams.
+ *
+ * No law computes points. Each compares two courses, two moments, or two files.
+ * random-runs.ts says how to draw more.
+ * Read next: drawn-teams.ts; team-reach.ts; agreeing-exports.ts.
+ */
+import {expect} from 'chai';
+import fc from 'fast-check';
+import sinon from 'sinon';
+import {Exports} from './agreeing-exports';
+import {drawTeamTerms, makeTermWithNewPartners} from './drawn-teams';
+import type {Download, Step, TeamTerm} from './drawn-teams';
+import {randomRuns, SEED} from './random-runs';
+import {nameFolder, STUDENTS} from './team-files';
+import type {Route} from './team-files';
+import {Reach} from './team-reach';
+import {idOf, NAMES, tickOnEachLook} from './trial-course';
+import {TeamStaff, withStaff} from './trial-teams';
+import type {Standing} from './trial-teams';
+
+const OTHER_ROUTES: readonly Route[] =
+  ['declaration', 'ids in names', 'worksheet', 'corrected roster', 'late declaration'];
+const HOLD_NEWS = /^(?:Held back now|No longer held back): /;
+
+interface Terms {
+  readonly drawn: fc.Arbitrary<TeamTerm>;
+  readonly examples: readonly TeamTerm[];
+}
+
+const termsWithRosters: Terms =
+  {drawn: drawTeamTerms({needsRoster: true}), examples: [makeTermWithNewPartners()]};
+const termsForAnyRoute: Terms = {drawn: drawTeamTerms({needsRoster: false}), examples: []};
+
+function checkTerms(
+  {drawn, examples}: Terms, usual: number, check: (term: TeamTerm) => Promise<void>,
+): Promise<void> {
+  const show = (term: TeamTerm) => ({...term, [fc.toStringMethod]: () => 'the term below'});
+  return fc.assert(fc.asyncProperty(drawn.map(show), check), {
+    ...randomRuns({usual, full: 100}),
+    seed: SEED,
+    examples: examples.map<[TeamTerm]>(term => [show(term)]),
+  });
+}
+
+function enterWithPlainRosters(term: TeamTerm): Promise<readonly Standing[]> {
+  return withStaff(new TeamStaff(term, 'roster'), async staff => {
+    await staff.enterTerm();
+    return staff.readStandings();
+  });
+}
+
+function expectSameStandings(
+  term: TeamTerm, route: Route, expected: readonly Standing[],
+): Promise<void> {
+  return withStaff(new TeamStaff(term, route), async staff => {
+    await staff.enterTerm();
+    for (const [who, standing] of staff.readStandings().entries()) {
+      if (isListedAsLateMember(staff, who)) continue;
+      expectSame(describeStanding(standing), describeStanding(expected[who]!), idOf(who));
+    }
+  });
+}
+
+/** An entry for the group is copied when it is saved, so a later member is only listed. */
+function isListedAsLateMember(staff: TeamStaff, who: number): boolean {
+  if (staff.route !== 'corrected roster' && staff.route !== 'late declaration') return false;
+  const hasMissedEntry = staff.term.steps.some(step =>
+    step.type === 'entry for the group' && step.upload.members.indexOf(who) > 0);
+  return hasMissedEntry && isListed(staff.readStatus(), who, /lack entries/);
+}
+
+function isListed(status: readonly string[], who: number, topic: RegExp): boolean {
+  return status.some(line => topic.test(line) && line.includes(idOf(who)));
+}
+
+/** Chai's own message would cut both texts short. */
+function expectSame(actual: string, expected: string, student: string): void {
+  if (actual !== expected) expect.fail(`${student} has {${actual}}, and not {${expected}}`);
+}
+
+function describeStanding({cells, total, rulings}: Standing): string {
+  const parts = Object.entries(cells).map(([cell, points]) => `${cell}: ${points}`);
+  return [...parts.sort(), `total: ${total ?? 'none'}`, ...rulings].join(', ');
+}
+
+/** The first line of an exam, or the first grading of a lab, gives everybody else a 0. */
+function describeWithoutZeros({cells, total = 0, rulings}: Standing): string {
+  const earned = Object.entries(cells).filter(([, points]) => points !== 0);
+  return describeStanding({cells: Object.fromEntries(earned), total, rulings});
+}
+
+function expectStepsWithinReach(term: TeamTerm, route: Route): Promise<void> {
+  return withStaff(new TeamStaff(term, route), async staff => {
+    const reach = new Reach(term);
+    let before = staff.readStandings();
+    for (const step of term.steps) {
+      const printed = await staff.take(step);
+      const reached = reach.take(step);
+      const after = staff.readStandings();
+      for (const who of STUDENTS) {
+        expectPrintedMoves(printed, {step, who, before: before[who]!, after: after[who]!});
+        if (reached.includes(who)) continue;
+        expectSame(describeWithoutZeros(after[who]!), describeWithoutZeros(before[who]!),
+          `${idOf(who)}, who is out of reach,`);
+      }
+      expectRulings(staff, reach, after);
+      before = after;
+    }
+  });
+}
+
+interface Move {
+  readonly step: Step;
+  readonly who: number;
+  readonly before: Standing;
+  readonly after: Standing;
+}
+
+function expectPrintedMoves(printed: string, {step, who, before, after}: Move): void {
+  // The marker sees the effect of a save on the page.
+  if (step.type === 'entry for the group') return;
+  const label = `${NAMES[who]} (${idOf(who)})`;
+  const cells = new Set([...Object.keys(before.cells), ...Object.keys(after.cells)]);
+  const moved = [...cells].filter(cell => before.cells[cell] !== after.cells[cell]);
+  for (const cell of moved) {
+    const [from = 'none', to = 'none'] = [before.cells[cell], after.cells[cell]];
+    const isInTable = step.type === 'download' && cell === `lab ${step.lab}` && from === 'none';
+    if (!isInTable) expect(printed).to.include(`${label}  ${cell}: ${from} -> ${to}`);
+  }
+  if (moved.length === 0 && (before.total ?? 0) !== (after.total ?? 0)) {
+    expect(printed).to.include(`${label}  total: `);
+  }
+  if (before.rulings.includes('hold') !== after.rulings.includes('hold')) {
+    const lines = printed.split('\n').filter(line => HOLD_NEWS.test(line));
+    expect(lines.join()).to.include(label);
+  }
+}
+
+function expectRulings(staff: TeamStaff, reach: Reach, standings: readonly Standing[]): void {
+  const all = reach.listRulings();
+  for (const {name, surely} of all) {
+    for (const who of surely) {
+      expect(standings[who]!.rulings, `the rulings of ${idOf(who)}`).to.include(name);
+    }
+  }
+  const unnamed = new Set<number>();
+  for (const [who, {rulings}] of standings.entries()) {
+    for (const name of rulings) {
+      const causes = all.filter(ruling => ruling.name === name && ruling.atMost.includes(who));
+      expect(causes.length, `the causes of "${name}" for ${idOf(who)}`).to.be.above(0);
+      if (causes.every(({named}) => !named.includes(who))) unnamed.add(who);
+    }
+  }
+  const status = unnamed.size === 0 ? [] : staff.readStatus();
+  for (const who of unnamed) {
+    expect(isListed(status, who, /"alone"/), `status lists ${idOf(who)}\n${status.join('\n')}\n`)
+      .to.equal(true);
+  }
+}
+
+function expectAgreeingExports(term: TeamTerm, route: Route): Promise<void> {
+  const settings = {formats: ['moodle', 'feedback']};
+  return withStaff(new TeamStaff(term, route, settings), async staff => {
+    const exports = new Exports(staff.trial);
+    const last = term.steps.findLast((step): step is Download => step.type === 'download')!;
+    const marks = STUDENTS.map((who): Step => ({type: 'midterm', who, lab: 1, amount: who}));
+    const withdrawn = term.steps.flatMap(step => (step.type === 'withdrawal' ? [step.upload] : []));
+    const teamsByFolder = new Map(last.uploads
+      .filter(upload => !withdrawn.includes(upload))
+      .map(upload => [nameFolder(upload, route), upload.members]));
+    const expectEqualPoints = (step: Step): void => {
+      exports.expectEqualGradebooks();
+      if (step.type === 'download' && route === 'worksheet') exports.expectEqualWorksheet(step.lab);
+    };
+    // Different marks for everybody split every row. Only a grading fills in the worksheet.
+    for (const steps of [term.steps, marks]) {
+      staff.trial.reports = ['csv'];
+      for (const step of steps) {
+        await staff.take(step);
+        expectEqualPoints(step);
+      }
+      staff.trial.reports = ['csv', 'html'];
+      await staff.take(last);
+      expectEqualPoints(last);
+      exports.expectOwnPages();
+      exports.expectAnswersInZip(teamsByFolder);
+    }
+  });
+}
+
+describe('any term with changing teams', () => {
+  beforeEach(() => void tickOnEachLook());
+  afterEach(() => sinon.restore());
+
+  it('has the same grades under any names', () =>
+    checkTerms(termsWithRosters, 8, async term => {
+      await expectSameStandings(term, 'roster and reused names', await enterWithPlainRosters(term));
+    }));
+
+  it('keeps each act within its reach, with rosters', () =>
+    checkTerms(termsWithRosters, 10, term =>
+      expectStepsWithinReach(term, 'roster and reused names')));
+
+  it('keeps each act within its reach, with declared teams', () =>
+    checkTerms(termsForAnyRoute, 4, term => expectStepsWithinReach(term, 'declaration')));
+
+  it('has the same grades by any route', () =>
+    checkTerms(termsForAnyRoute, 4, async term => {
+      const expected = await enterWithPlainRosters(term);
+      for (const route of OTHER_ROUTES) await expectSameStandings(term, route, expected);
+    }));
+
+  for (const route of ['worksheet', 'declaration on Canvas'] as const) {
+    it(`has the same points in all exports by the route "${route}"`, () =>
+      checkTerms(termsForAnyRoute, 2, term => expectAgreeingExports(term, route)));
+  }
+});
