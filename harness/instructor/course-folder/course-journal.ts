@@ -29,7 +29,7 @@ import {computedOnce} from '../../system/computed-once';
 import type {CourseFolder} from './course';
 import {refuseMergedIds, refuseUnclearIdEdits} from './id-edits';
 import {conflictedCopies, notesOnConflictedFiles, reuniteJournal, setUpGit} from './sharing';
-import {findOwnerChanges, haveSameTeams, refuseOwnerChanges} from './team-edits';
+import {findOwnerChanges, mayChangeTeams, refuseOwnerChanges} from './team-edits';
 import type {OwnerChange} from './team-edits';
 
 interface JournalState {
@@ -82,7 +82,7 @@ export class CourseJournal {
     const state = this.read();
     const lists = classListsIn(state.handIns.runs);
     const {members} = withoutForgotten(this.course, state).classList();
-    if (haveSameTeams(lists.at(-1)?.members ?? [], members)) return [];
+    if (!mayChangeTeams(lists, members)) return [];
     return findOwnerChanges(this.gradesAfter(changedFiles(this.course, state)).people, lists);
   }
 

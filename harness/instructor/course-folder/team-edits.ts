@@ -21,10 +21,11 @@ export interface OwnerChange {
   readonly wasDeclared: boolean;
 }
 
-export function haveSameTeams(some: readonly Member[], others: readonly Member[]): boolean {
-  const listTeams = (members: readonly Member[]): string => JSON.stringify(
-    members.filter(({teams}) => teams).map(({student, teams}) => [student, teams]));
-  return listTeams(some) === listTeams(others);
+/** A student who returns to the class list changes the teams too, even if she now has none. */
+export function mayChangeTeams(formerLists: readonly RunLine[], list: readonly Member[]): boolean {
+  const lists = [...formerLists.map(({members}) => members), list];
+  if (!lists.some(members => members.some(({teams}) => teams))) return false;
+  return JSON.stringify(lists.at(-2)) !== JSON.stringify(list);
 }
 
 /** @param people the class after the edit. @param formerLists the class lists before it. */

@@ -241,6 +241,14 @@ describe('declared teams', () => {
       expect(points(1)).to.equal('8 6 6 4');
     });
 
+    it('may also be the return of an uploader who had left, without her team', async () => {
+      const students = course.read('students.csv');
+      removeStudent('s100');
+      await report();
+      course.write('course/students.csv', students);
+      expect(await failureOf(report())).to.include('--anyway');
+    });
+
     it('follows an id that students.csv corrects', async () => {
       for (const file of ['students.csv', 'pairs.csv']) {
         course.write(`course/${file}`, course.read(file).replace('s100', 's900'));
@@ -275,6 +283,29 @@ describe('declared teams', () => {
         expect(points(1)).to.equal('8 6 6 4');
       });
     }
+
+    for (const id of ['s100', 's101']) {
+      it(`forgets ${id} in Canvas's export, and grades the same download again`, async () => {
+        declare('name,canvas_user_id,group_name\nA,4100,otters\nB,4101,otters\nC,4102,\n');
+        course.write('canvas/otters_4100_901_log.ts', '// 8\n');
+        course.write('canvas/ashcleo_4102_902_log.ts', '// 6\n');
+        await course.grade(1, 'canvas');
+        await forget(id);
+        await course.grade(1, 'canvas');
+        expect(mentions(new RegExp(`\\b${id}\\b|["_,]4${id.slice(1)}["_,]`))).to.deep.equal([]);
+        expect(points(1)).to.equal('8 6 - -');
+        expect(status()).not.to.include('not in students.csv');
+      });
+    }
+
+    it('forgets a member of one of two teams that share an upload', async () => {
+      course.write('course/new.csv', SWAPPED);
+      course.edit({teams: {1: 'pairs.csv', 2: 'new.csv'}});
+      await gradeUploads('1-2', {s100: 8, s103: 6});
+      await forget('s101');
+      await printedBy(() => compactCourse(course.open()));
+      expect([points(1), points(2)]).to.deep.equal(['8 6 6 -', '8 8 6 -']);
+    });
 
     it('keeps a forgotten uploader out if fresh exports still have her', async () => {
       const students = course.read('students.csv');
