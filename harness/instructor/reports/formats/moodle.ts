@@ -26,6 +26,7 @@ import {haveNoNameInCommon} from './name-keys';
 import {plainCell} from './plain-text';
 import {UnusableFile} from './report-maker';
 import type {GradePart, MoodleWorksheet, ReportContext, ReportMaker} from './report-maker';
+import {listCountingLabs} from './totals-csv';
 import {labsOfPart, numberInCell, partInWords, Upload} from './upload';
 
 /** Moodle refuses a worksheet without the time of the last grade. */
@@ -98,7 +99,8 @@ function importTable(
   rows: readonly Row[], graded: readonly Grade[], warn: ReportContext['tell'],
 ): string {
   const parts: readonly (GradePart & {readonly title: string})[] = [
-    ...labsOf(graded).map(({lab, title}) => ({lab, title: `Lab ${lab} ${title}`})),
+    ...listCountingLabs(graded)
+      .map(([lab, {title = ''} = {}]) => ({lab, title: `Lab ${lab} ${title}`.trim()})),
     {title: 'Total'},
     ...extrasOfClass(graded).map(({kind, heading}) => ({extra: kind, title: heading})),
     ...columnsOfClass(graded).map(({name, title}) => ({column: name, title})),
@@ -112,7 +114,8 @@ function importTable(
   }
   const tooHigh = parts.flatMap(part => {
     const pointsMost = mostOf(graded, part);
-    return rows.filter(({grade}) => (surePoints(grade, part) ?? 0) > pointsMost)
+    // A lab in which nobody is graded has no known maximum.
+    return rows.filter(({grade}) => pointsMost > 0 && (surePoints(grade, part) ?? 0) > pointsMost)
       .map(({grade}) => {
         const {submission} = grade;
         const points = `${surePoints(grade, part)} of ${pointsMost}`;

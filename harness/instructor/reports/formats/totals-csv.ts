@@ -8,7 +8,7 @@
 import {stringify} from 'csv-stringify/sync';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {exactPoints, gradebookPoints, settledPoints, studentsOf} from '../../points/grade';
-import type {Grade} from '../../points/grade';
+import type {Grade, LabGrade} from '../../points/grade';
 import {refusalSentences} from '../lab-states';
 import {labsInWords} from '../remarks';
 import {membersOf} from './match-students';
@@ -65,18 +65,23 @@ function listSummands(grades: readonly Grade[]): readonly Summand[] {
 }
 
 /** A lab can count before anybody is graded in it, if it was missed or has an adjustment. */
-function listLabs(grades: readonly Grade[]): readonly Summand[] {
-  const titles = new Map<number, string>();
+export function listCountingLabs(
+  grades: readonly Grade[],
+): readonly [number, LabGrade | undefined][] {
+  const gradedByLab = new Map<number, LabGrade | undefined>();
   for (const {missed = [], adjustments = []} of grades) {
-    for (const lab of missed) titles.set(lab, `lab ${lab}`);
-    for (const {lab} of adjustments) titles.set(lab, `lab ${lab}`);
+    for (const lab of missed) gradedByLab.set(lab, undefined);
+    for (const {lab} of adjustments) gradedByLab.set(lab, undefined);
   }
-  for (const {lab, name, pointsMost} of grades.flatMap(({labs}) => labs)) {
-    titles.set(lab, `lab ${lab} ${name} (of ${pointsMost})`);
-  }
-  return [...titles]
-    .sort(([a], [b]) => a - b)
-    .map(([lab, title]) => ({title, pointsOf: grade => settledPoints(grade, lab)}));
+  for (const graded of grades.flatMap(({labs}) => labs)) gradedByLab.set(graded.lab, graded);
+  return [...gradedByLab].sort(([a], [b]) => a - b);
+}
+
+function listLabs(grades: readonly Grade[]): readonly Summand[] {
+  return listCountingLabs(grades).map(([lab, graded]) => ({
+    title: graded ? `lab ${lab} ${graded.name} (of ${graded.pointsMost})` : `lab ${lab}`,
+    pointsOf: grade => settledPoints(grade, lab),
+  }));
 }
 
 function listExtras(grades: readonly Grade[]): readonly Summand[] {

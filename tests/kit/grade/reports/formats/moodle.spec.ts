@@ -57,6 +57,13 @@ describe('Moodle', () => {
       .to.deep.equal(['ada@example.org,,,2,2.5', 'kit@example.org,,Kit,2,2.5', '']);
   });
 
+  it('imports a lab in which nobody is graded, if it was missed or has an adjustment', () => {
+    const adjustments = [{lab: 1, points: 2, reason: 'oral'}];
+    const {read, warned} = files([{...of('ben', {id: '7'}), adjustments, missed: [2]}]);
+    expect(read.get('moodle.csv')).to.include(',Lab 1,Lab 2,Lab 5 Election,Total\n,7,,2,0,2,');
+    expect(warned.join()).not.to.include('maximum');
+  });
+
   it('keeps the grade of who was refused', () => {
     const graded = SHEET.replace('"No submission",,', '"No submission","7,00",');
     const {read, told} = files([{...REFUSED, submission: 'Kit ONeil_503_assignsubmission_file'}],
