@@ -23,14 +23,16 @@ describe('the files for upload of a course with groups', () => {
 
   /** @param groups has the group of each student, in the order of the class list. */
   function gradeWithWorksheet(groups: readonly string[], lab = 1): Promise<string> {
-    const lines = groups.map((group, n) => `Participant 50${n},${NAMES[n]},${emailOf(n)},${group},`);
+    const lines =
+      groups.map((group, n) => `Participant 50${n},${NAMES[n]},${emailOf(n)},${group},`);
     const header = 'Identifier,Full name,Email address,Group,Grade';
     const moodle = trial.write('worksheet.csv', [header, ...lines].join('\n'));
     return trial.grade(lab, `lab${lab}`, {moodle});
   }
 
   function readWorksheet(): readonly string[] {
-    return parse<Record<string, string>>(trial.read('results/moodle-worksheet.csv'), {columns: true})
+    const text = trial.read('results/moodle-worksheet.csv');
+    return parse<Record<string, string>>(text, {columns: true})
       .map(row => `${row['Full name']!.split(' ')[0]} ${row['Grade']}`);
   }
 

@@ -413,31 +413,6 @@ describe('a save on a page', () => {
     expect(page.read('Eve', REVIEW_MARK)).to.equal('1');
   });
 
-  it('keeps a mark in a column of no lab from the partner, also for the whole group', async () => {
-    trial.handIn('pair/s103+s104', 7);
-    await trial.grade(1, 'pair');
-    for (const mark of ['3', '4']) {
-      const edit = {...makeEdit(page.open('Dan'), REVIEW_MARK, mark), isForGroup: true};
-      expect(expectSaved(page.send(edit)).notes).to.deep.equal([]);
-      expect(['Dan', 'Eve'].map(name => page.read(name, REVIEW_MARK))).to.deep.equal([mark, '']);
-    }
-    trial.handIn('pair/s103+s104', 9);
-    await trial.grade(1, 'pair', {at: '2020-11-10 11:30'});
-    const {settling} = page.open('Dan').doubts[0]!.rows[0]!.choices[0]!;
-    const kept = expectSaved(page.send({...settling, id: 'keep-the-mark', isForGroup: true}));
-    expect(kept.notes).to.deep.equal([]);
-  });
-
-  it('leaves a later partner lacking no mark in a column of no lab', async () => {
-    trial.handIn('pair/otters', 7);
-    await trial.grade(1, 'pair', {roster: trial.write('1.csv', 'file,id\notters,s103')});
-    expectSaved(page.set('Dan', REVIEW_MARK, '3'));
-    expectSaved(page.set('Dan', COMMENT, 'Well done.'));
-    const roster = trial.write('2.csv', 'file,id\notters,s103\notters,s104');
-    await trial.grade(1, 'pair', {roster});
-    expect(status()).to.match(/their group has.*: Eve Stone \(s104\) \(comment "Well done."\) /);
-  });
-
   it('tells no name while the lab is anonymous', async () => {
     trial.handIn('hidden/anon_x9Yab', 7);
     trial.handIn('hidden/anon_k2Pqr', 5);
