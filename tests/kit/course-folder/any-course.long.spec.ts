@@ -20,6 +20,7 @@ import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {checksumOf} from '../../../harness/submission/checksum';
+import {Exports} from './agreeing-exports';
 import {isNoGradebook, onFullDisk} from './full-disk';
 import {randomRuns, SEED} from './random-runs';
 import {TermModel} from './term-model';
@@ -30,13 +31,13 @@ import {
 import {ADJUSTMENT, expectSaved, makeEdit, TrialPage} from './trial-page';
 import {ALL_REPORTS} from './trial-shortcuts';
 
-/** One term in so many writes all reports. The others write only the gradebook. */
+/** One term in so many writes all reports. The others write only the gradebooks. */
 const WHOLE_EVERY = 40;
 
 type Grading = Extract<ModelAct, {type: 'grade'}>;
 
 class Term {
-  readonly trial = new TrialCourse();
+  readonly trial = new TrialCourse({formats: ['moodle']});
   readonly model = new TermModel();
   /** The download of each step that graded one, with its right roster. */
   readonly gradings = new Map<readonly ModelAct[], Grading>();
@@ -59,7 +60,7 @@ class Term {
     this.downloads.set(lab, version);
     const download = `lab-${lab}-${version}`;
     for (const {name, points, day} of submitted) {
-      const own = name.startsWith('team') ? '' : download;
+      const own = name.startsWith('team') || shared !== undefined ? '' : download;
       this.trial.handIn(`${download}/${name}`, points,
         {day, version: `${shared ?? version} ${own}`});
       this.trial.write(`${download}/${name}/release-${this.release}.md`, '');
@@ -110,6 +111,7 @@ class Term {
       const total = labs.reduce((sum, one) => (one === undefined ? sum : (sum ?? 0) + one));
       return [idOf(who), [...labs, total].join()];
     })));
+    new Exports(this.trial).expectEqualGradebooks();
     for (const {who, lab, key, now} of printed === undefined ? [] : cells) {
       const before = reported.get(key);
       const isInTable = before === undefined && lab === graded?.lab;
@@ -150,14 +152,18 @@ const personal = fc.record({lab, who: upTo(4), amount: upTo(3), work});
 /** Each student joins one of three teams, or hands in nothing. */
 const teams = fc.record({
   lab, joined: fc.array(upTo(3), {minLength: 5, maxLength: 5}), works: fc.tuple(work, work, work),
+  namedAfterMember: fc.subarray([0, 1, 2], {maxLength: 2}),
 });
 
 type Teams = typeof teams extends fc.Arbitrary<infer Value> ? Value : never;
 
-function submittedBy({model}: Readonly<Term>, {joined, works}: Teams): readonly Submitted[] {
-  return works.map((one, n) => (
-    {...one, name: `team${n}`, members: model.students.filter(who => joined[who] === n)}))
-    .filter(({members}) => members.length > 0);
+function submittedBy({model}: Readonly<Term>, drawn: Teams): readonly Submitted[] {
+  return drawn.works.flatMap((teamWork, n) => {
+    const members = model.students.filter(who => drawn.joined[who] === n);
+    if (members.length === 0) return [];
+    const name = drawn.namedAfterMember.includes(n) ? idOf(members[0]!) : `team${n}`;
+    return [{...teamWork, name, members}];
+  });
 }
 
 const hasTeams = (term: Readonly<Term>, drawn: Teams): boolean =>
@@ -379,7 +385,7 @@ describe('any term of a course', () => {
     await fc.assert(fc.asyncProperty(commands, async drawn => {
       const term = new Term();
       count++;
-      if (count % WHOLE_EVERY === 1) term.trial.reports = ALL_REPORTS;
+      term.trial.reports = count % WHOLE_EVERY === 1 ? ALL_REPORTS : ['csv'];
       try {
         await fc.asyncModelRun(() => ({model: term, real: undefined}), drawn);
         for (const name of term.commandsRun) kindsRun.add(name);
