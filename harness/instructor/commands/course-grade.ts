@@ -124,7 +124,7 @@ export function gradeCourse(
       await change.recordBefore(() => gradeAndUpdate(course, setup, {change, grade}));
     const grades = keepDownloadFindings(setup, keepDoubtsAboutTests(setup.run, graded, aboutTests),
       {...warned, leftBehind: listLeftBehind(graded, setup)});
-    const tellSimilar = await compareCode(request, setup);
+    const tellSimilar = await compareCode(request, setup, grades);
     const code = report(grades, setup, {only: gradedNames(setup)});
     reportMoved(moved, setup);
     const labs = labsWorthPoints(setup.run);
@@ -310,6 +310,7 @@ export function mergeIntoCourse(course: CourseFolder, folders: readonly string[]
   copyFindings(all.map(other => path.dirname(other)), course.resultsFolder, grades);
   const code = report(grades, change.reporting);
   for (const note of notesOnClass(grades)) change.say(note);
+  for (const note of matterTexts(findTeamMatters(grades))) change.say(note);
   change.tellMoves(grades, `Merged ${counted(all.length + copies.length, 'journal')}.`, {scope});
   return grades.absent.length > 0 ? 1 : code;
 }

@@ -89,8 +89,8 @@ function findUnfinished({waiting, acts}: ClassGrades): readonly Matter[] {
   });
 }
 
-function findUnmerged({folder, resultsFolder}: CourseFolder): readonly Matter[] {
-  const journal = journalFile(resultsFolder);
+function findUnmerged(course: CourseFolder): readonly Matter[] {
+  const journal = journalFile(course.resultsFolder);
   const shardCount = shardJournalsBeside(journal).length;
   const shards = `${countOf(shardCount, 'shard')} to merge`;
   return [
@@ -99,7 +99,7 @@ function findUnmerged({folder, resultsFolder}: CourseFolder): readonly Matter[] 
     ...listingMatter('Conflicted copies of the journal (course report merges them)',
       conflictedCopies(journal).map(file => ({shown: path.basename(file)})),
       ['copy of the journal is not merged', 'copies of the journal are not merged'], IN_TEXT),
-    ...joinedMatter(notesOnConflictedFiles(folder), 'conflicted files', IN_TEXT),
+    ...joinedMatter(notesOnConflictedFiles(course), 'conflicted files', IN_TEXT),
   ];
 }
 

@@ -6,7 +6,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {print} from '../../cli/leave';
+import {groupedBy} from '../../system/grouped-by';
 import {labsWorthPoints} from '../journal/run-line';
+import type {People} from '../people/people';
+import type {ClassGrades} from '../points/class-grades';
 import {Findings} from '../reports/findings';
 import type {Excerpt, PairFinding, PairSide} from '../reports/findings';
 import {writeWhole} from '../reports/report-writer';
@@ -26,11 +29,14 @@ const LINE_LENGTH_MAX = 200;
 /** Returns a function that prints the list, for when the reports are written. @throws WrongUse */
 export async function keepSimilarPairs(
   past: readonly string[], {folder, fileNames, outFolder, outShown, run}: Setup,
+  {people}: ClassGrades,
 ): Promise<() => void> {
   const filter = forgottenIn(outFolder, []);
-  const report = await compareFolders(
-    {folder, past, fileNames, top: PAIRS_TOLD, choose: all => filter.filterList(all)});
   const labs = labsWorthPoints(run);
+  const report = await compareFolders({
+    folder, past, fileNames, top: PAIRS_TOLD, choose: all => filter.filterList(all),
+    teams: numberTeams(people, labs),
+  });
   const found = [report.pairs, report.files]
     .flatMap(pairs => pairs.map((pair, position) => toFinding(pair, labs, position + 1)));
   const findings = new Findings(outFolder);
@@ -47,6 +53,22 @@ export async function keepSimilarPairs(
     const page = `report/${SIMILAR_PAGE}`;
     if (fs.existsSync(path.join(outFolder, page))) print(`The code is in ${outShown}/${page}`);
   };
+}
+
+/** Submissions get one number if the same students own them in all of these labs. */
+function numberTeams({owners}: People, labs: readonly number[]): ReadonlyMap<string, number> {
+  const numbersByPerson = new Map([...new Set([...owners.values()].flat())]
+    .map((person, number) => [person, number]));
+  const keysByName = new Map<string, Record<number, string>>();
+  for (const [{submission, assignment}, people] of owners) {
+    const key = people.map(person => numbersByPerson.get(person)).sort().join();
+    for (const lab of assignment.filter(own => labs.includes(own) && people.length > 1)) {
+      keysByName.set(submission, {...keysByName.get(submission), [lab]: key});
+    }
+  }
+  const teams = groupedBy([...keysByName], ([, keys]) => JSON.stringify(keys));
+  return new Map([...teams.values()]
+    .flatMap((uploads, number) => uploads.map(([name]) => [name, number] as const)));
 }
 
 function pairKey({labs, one, other, files}: PairFinding): string {

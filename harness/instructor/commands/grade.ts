@@ -15,6 +15,7 @@ import {makeSandboxPlanner, planRun} from '../grader/sandbox-plan';
 import {journalFile} from '../journal/journal';
 import {pointsByStudent} from '../points/point-changes';
 import {labsWorthPoints} from '../journal/run-line';
+import type {ClassGrades} from '../points/class-grades';
 import {RunningPage, watchedBy} from '../reports/running-page';
 import {counted} from '../../world/text-layout';
 import {FolderInUse} from '../../system/folder-lock';
@@ -76,7 +77,7 @@ async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void>
     setup,
     keepDoubtsAboutTests(setup.run, graded, aboutTests),
     {doubts: [], warnings: setup.warnings, leftBehind: []});
-  const tellSimilar = await compareCode(options, setup);
+  const tellSimilar = await compareCode(options, setup, classGrades);
   const code = report(
     classGrades, options.questions === true ? await withQuestions(setup, classGrades) : setup,
     {...definedFields({only}), ...isTour ? {table: tourTable, countsFiles: false} : {}});
@@ -120,11 +121,11 @@ export function checkComparison({similarity, past = []}: Comparison, {fileNames}
 
 /** Keeps the similar pairs for the reports, and returns a function that prints them. */
 export async function compareCode(
-  {similarity, past = []}: Comparison, setup: Setup,
+  {similarity, past = []}: Comparison, setup: Setup, grades: ClassGrades,
 ): Promise<() => void> {
   if (similarity !== true) return () => undefined;
   const {keepSimilarPairs} = require('./grade-similarity') as typeof import('./grade-similarity');
-  return await keepSimilarPairs(past, setup);
+  return await keepSimilarPairs(past, setup, grades);
 }
 
 /** Loaded only where code is compared: it takes a compiler with it. */

@@ -37,7 +37,7 @@ export async function similarityCommand(
   await leave(0);
 }
 
-export interface Asked extends Pick<SimilarityOptions, 'choose'> {
+export interface Asked extends Pick<SimilarityOptions, 'choose' | 'teams'> {
   readonly folder: string;
   readonly past: readonly string[];
   readonly fileNames: string | undefined;
@@ -54,7 +54,7 @@ export async function tellSimilarity(asked: Asked): Promise<void> {
 
 /** @throws WrongUse */
 export function compareFolders(
-  {folder, past, fileNames, top, choose}: Asked,
+  {folder, past, fileNames, top, choose, teams}: Asked,
 ): Promise<SimilarityReport> {
   return withScratchFolder(async scratch => {
     const folders: string[] = [];
@@ -62,7 +62,7 @@ export function compareFolders(
       folders.push(await unzipped(named, path.join(scratch, String(n)), fileNames));
     }
     return similarityReport({submissions: folders[0]!, past: folders.slice(1), fileNames},
-      {top, choose});
+      {top, choose, teams});
   });
 }
 

@@ -5,33 +5,38 @@
  */
 import path from 'node:path';
 import {allLabs} from '../../scenario/labs';
+import {groupedBy} from '../../system/grouped-by';
 import type {CourseFolder} from '../course-folder/course';
 import {readTeamRanges} from '../course-folder/course-teams';
-import {summarizeOwnerChanges} from '../course-folder/team-edits';
+import {findUnseenOwnerChanges, summarizeOwnerChanges} from '../course-folder/team-edits';
 import type {OwnerChange} from '../course-folder/team-edits';
 import {areSamePeople} from '../people/declared-teams';
 import type {TeamPart} from '../people/declared-teams';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
+import {doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
 import {studentLabel} from '../points/point-changes';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
-import {listingMatter} from '../reports/matters';
+import {IN_TEXT, listingMatter} from '../reports/matters';
 import {describeHandIn, mapGradesByPerson} from './course-notes';
 
 /** @param moves the lines about the points that the edit moves. */
 export function describeTeamEdit(
   course: CourseFolder, changes: readonly OwnerChange[], moves: readonly string[],
 ): readonly string[] {
-  const owners = changes.map(({submission, lab, before, after}) =>
-    oneLine(`lab ${lab}, ${submission}: ${listOwners(before)} -> ${listOwners(after)}`));
+  const owners = changes.map(describeChange);
   return [
     `Your ${summarizeOwnerChanges(changes)}:`,
     ...[...owners, ...moves.length === 0 ? ['No points move.'] : moves].map(line => `  ${line}`),
     ...suggestRange(course, changes.at(-1)!),
     'If the edit is a correction, accept it with: course report --anyway',
   ];
+}
+
+function describeChange({submission, lab, before, after}: OwnerChange): string {
+  return oneLine(`lab ${lab}, ${submission}: ${listOwners(before)} -> ${listOwners(after)}`);
 }
 
 function suggestRange(
@@ -57,8 +62,29 @@ function rangeInWords(first: number, last: number): string {
   return first === last ? String(first) : `${first}-${last}`;
 }
 
-/** Lists the submissions whose folder, platform or roster disagrees with the declared teams. */
 export function findTeamMatters(grades: ClassGrades): readonly Matter[] {
+  return [...findDifferences(grades), ...findOtherOwners(grades)];
+}
+
+function findOtherOwners(grades: ClassGrades): readonly Matter[] {
+  const changes = findUnseenOwnerChanges(grades.people);
+  if (changes.length === 0) return [];
+  const gradesByPerson = mapGradesByPerson(grades);
+  const items = [...groupedBy(changes, ({lab}) => lab)].flatMap(([lab, own]) => {
+    const shown = [...new Set(own.map(describeChange))];
+    const concerned = own.flatMap(({before, after}) => [...before, ...after])
+      .flatMap(person => gradesByPerson.get(person) ?? []);
+    const codes = concerned.map(grade => doubtCode(grade, ['owners', shown]));
+    if (codes.length === 0 || codes.includes(undefined)) return [];
+    return shown.map(text => ({shown: `${text} [${codes[0]}]`, labs: [lab]}));
+  });
+  return listingMatter('Graded with other teams than this course declares (correct the file of ' +
+    `teams, or if it is right, run for one of these students: ${HOW_TO_CONFIRM})`, items,
+  ['submission was graded with other teams', 'submissions were graded with other teams'], IN_TEXT);
+}
+
+/** Lists the submissions whose folder, platform or roster disagrees with the declared teams. */
+function findDifferences(grades: ClassGrades): readonly Matter[] {
   const {people} = grades;
   if (people.teams.all.length === 0) return [];
   const gradesByPerson = mapGradesByPerson(grades);

@@ -103,8 +103,11 @@ export class CourseJournal {
       const state = this.read();
       const edits = changedFiles(this.course, state);
       if (changesClassList(edits, state)) this.gradesAfter(edits);
-      this.refuseNewOwners();
-      const lines = [...edits, ...act === undefined ? [] : [act]];
+      const ownerChanges = this.findOwnerChanges();
+      if (this.options.acceptsNewOwners !== true) refuseOwnerChanges(ownerChanges);
+      const lists = ownerChanges.length === 0
+        ? edits : edits.map(edit => ({...edit, hasNewOwners: true as const}));
+      const lines = [...lists, ...act === undefined ? [] : [act]];
       if (lines.length === 0) return;
       const journal = new Journal(this.file, state.wholeBytes);
       try {
@@ -131,7 +134,7 @@ export class CourseJournal {
 
   /** Notes on the shared folder, for the command to print. */
   takeNotes(): readonly string[] {
-    const conflicts = notesOnConflictedFiles(this.course.folder);
+    const conflicts = notesOnConflictedFiles(this.course);
     return [
       ...this.notes.splice(0), ...conflicts, ...this.notesOnDamage(), ...this.notesOnForgotten(),
     ];

@@ -13,6 +13,7 @@ import type {Member} from '../journal/journal';
 import {COURSE_FILE} from '../points/policy-file';
 import {oneLine} from '../reports/formats/plain-text';
 import type {ClassList} from './class-list';
+import type {CourseFolder} from './course';
 import {TeamsFile} from './teams-file';
 import type {TeamLine} from './teams-file';
 
@@ -25,6 +26,11 @@ export interface TeamRange {
   readonly labs: readonly number[];
   /** An absolute path. */
   readonly file: string;
+}
+
+/** Returns absolute paths, also of files that are missing. */
+export function listTeamFiles({settings, folder}: CourseFolder): readonly string[] {
+  return [...new Set(Object.values(settings.teams ?? {}).map(name => path.resolve(folder, name)))];
 }
 
 /** @throws WrongUse */

@@ -19,6 +19,8 @@ import {FORMER, REPORTS, submissionIn} from '../reports/reports';
 import {VERDICTS} from '../grader/verdicts/store';
 import {removeNow} from '../../system/remove-folder.js';
 import {runUserGit} from '../../system/user-git';
+import type {CourseFolder} from './course';
+import {listTeamFiles} from './course-teams';
 
 const GENERATED = [...REPORTS, FORMER, VERDICTS, MOVED_POINTS];
 /** GitHub warns of files from 50 MB on, and refuses those of 100 MB. */
@@ -55,10 +57,20 @@ export function notesOnSize(journal: string): readonly string[] {
     'large files. To make it smaller, run: course compact'];
 }
 
-/** Only a person can merge two versions of course.json or of students.csv. */
-export function notesOnConflictedFiles(courseFolder: string): readonly string[] {
-  return fs.readdirSync(courseFolder).filter(name => /^(?:course|students)\b.*conflict/i.test(name))
+/** Only a person can merge two versions of course.json, of students.csv or of a file of teams. */
+export function notesOnConflictedFiles(course: CourseFolder): readonly string[] {
+  return [course.file, course.studentsFile, ...listTeamFiles(course)]
+    .flatMap(findCopiesInConflict)
+    .map(file => path.relative(course.folder, file))
     .map(name => `${name} is a conflicted copy, and is not read: merge it by hand, and delete it`);
+}
+
+function findCopiesInConflict(file: string): readonly string[] {
+  const {dir, name: stem} = path.parse(file);
+  const isCopy = (name: string): boolean => name.toLowerCase().startsWith(stem.toLowerCase()) &&
+    /^(?!\w).*conflict/i.test(name.slice(stem.length));
+  const names = fs.existsSync(dir) ? fs.readdirSync(dir) : [];
+  return names.filter(isCopy).map(name => path.join(dir, name));
 }
 
 /** Writes git's settings for results/ and hand-ins/, unless they are there. Returns notes. */

@@ -38,6 +38,8 @@ export interface RunLine extends ActStamps {
   readonly isSample?: true;
   /** True if the line only records a course's class list and policy. It has no labs. */
   readonly isClassList?: true;
+  /** In a class list: staff have accepted that its teams give graded work to other students. */
+  readonly hasNewOwners?: true;
   /** ISO 8601: when the run began. Schema 1 does not say. */
   readonly at?: string;
   readonly kit: string;

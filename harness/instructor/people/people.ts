@@ -68,6 +68,7 @@ export class People {
   /** The same hand-ins, each with the students whom its source names. */
   readonly parts: readonly TeamPart[];
   readonly teams: DeclaredTeams;
+  readonly runs: readonly RunLine[];
   readonly sightings: Sightings;
   readonly register: Register;
   private readonly seen = new Map<Person, Seen>();
@@ -79,6 +80,7 @@ export class People {
 
   /** @param telling runs that say who is in the class. */
   constructor(telling: readonly RunLine[], handIns: HandIns) {
+    this.runs = handIns.runs;
     this.sightings = new Sightings(handIns, telling.at(-1)?.policy ?? {});
     this.register = new Register(this.sightings.lists, this.sightings.ids);
     const classLists = classListsIn(handIns.runs)
@@ -198,8 +200,13 @@ export class People {
   ): readonly Person[] {
     const findStated = ({submission, stated: {students = []}}: HandIn): readonly Person[] =>
       students.flatMap(student => this.find({student, submission}));
-    const part = this.parts.findLast(({handIn, owners}) =>
-      (handIn.at ?? '') <= act.at && isWithdrawnBy(handIn, act) &&
+    const candidates = this.parts
+      .filter(({handIn}) => (handIn.at ?? '') <= act.at && isWithdrawnBy(handIn, act));
+    // Another team of one of these students may have handed in the same files.
+    const isUnchanged = candidates.some(({owners}) =>
+      owners.length === named.length && owners.every(person => named.includes(person)));
+    if (isUnchanged) return named;
+    const part = candidates.findLast(({handIn, owners}) =>
       [...owners, ...findStated(handIn)].some(person => named.includes(person)));
     return part?.owners ?? [];
   }

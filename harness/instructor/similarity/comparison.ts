@@ -111,6 +111,7 @@ function countDocuments(places: readonly number[], sides: readonly Side[]): numb
 
 function isOfInterest(one: Side, other: Side): boolean {
   if (one.document === other.document) return false;
+  if (one.document.team !== undefined && one.document.team === other.document.team) return false;
   return one.document.origin === 'class' || other.document.origin === 'class';
 }
 

@@ -31,6 +31,8 @@ export interface Document {
   readonly origin: Origin;
   /** The reference has none. */
   readonly checksum?: string;
+  /** Partners' uploads have the same number, and are not compared with each other. */
+  readonly team?: number | undefined;
   readonly files: readonly ComparedFile[];
 }
 

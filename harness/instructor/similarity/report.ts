@@ -40,6 +40,8 @@ export interface SimilarityFolders {
 export interface SimilarityOptions {
   /** Returns the submissions of a folder that may be compared. */
   readonly choose?: ((all: readonly Submission[]) => readonly Submission[]) | undefined;
+  /** Maps the names of this class's submissions to their teams. */
+  readonly teams?: ReadonlyMap<string, number> | undefined;
   /** How many pairs are wanted, of submissions and of single files each; 20 if absent. */
   readonly top?: number;
 }
@@ -64,7 +66,7 @@ const SHARED_LEAST = 5;
 
 export async function similarityReport(
   {submissions, past = [], fileNames}: SimilarityFolders,
-  {top = TOP, choose = all => all}: SimilarityOptions = {},
+  {top = TOP, choose = all => all, teams}: SimilarityOptions = {},
 ): Promise<SimilarityReport> {
   const reader = new Reader();
   await reader.read(choose(submissionsIn(submissions, fileNames)), 'class');
@@ -73,7 +75,9 @@ export async function similarityReport(
     await reader.read(choose(submissionsIn(folder, fileNames)), 'past', prefix);
   }
   reader.readReference();
-  const {documents, notCompared} = reader;
+  const {notCompared} = reader;
+  const documents = reader.documents.map(document =>
+    (document.origin === 'class' ? {...document, team: teams?.get(document.name)} : document));
   const options = {commonMost: commonMostFor(documents.length), sharedLeast: SHARED_LEAST};
   const isMeant = rareIn(documents, options);
   const detailed = (pair: Pair): SimilarPair => ({...pair, regions: regionsFor(pair, isMeant)});

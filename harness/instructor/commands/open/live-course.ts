@@ -13,6 +13,7 @@ import {WrongUse} from '../../../system/wrong-use';
 import {coursePaths, openCourse} from '../../course-folder/course';
 import type {CourseFolder, CoursePaths} from '../../course-folder/course';
 import {CourseJournal} from '../../course-folder/course-journal';
+import {listTeamFiles} from '../../course-folder/course-teams';
 import {conflictedCopies} from '../../course-folder/sharing';
 import {authorIn} from '../../journal/acts';
 import type {ActLine} from '../../journal/acts';
@@ -38,6 +39,7 @@ export interface CourseState {
 
 interface Stamps {
   readonly settings: string;
+  readonly teams: string;
   readonly journal: string;
 }
 
@@ -61,7 +63,11 @@ export class LiveCourse {
     if (this.last === undefined || !areSame(this.last.stamps, stamps)) {
       // A large course should not be in memory twice.
       this.last = undefined;
-      this.last = {stamps, state: this.load()};
+      const course = this.open();
+      const teams = stampTeams(course);
+      const journal = new CourseJournal(course);
+      const state = {course, journal, grades: journal.currentGrades(), isOwn: false};
+      this.last = {stamps: {...stamps, teams}, state};
     }
     return this.last.state;
   }
@@ -113,29 +119,33 @@ export class LiveCourse {
     return grades;
   }
 
-  private load(): CourseState {
+  private open(): CourseFolder {
     const {folder, file, studentsFile, resultsFolder} = this.paths;
     const conflicted = [file, studentsFile, journalFile(resultsFolder)].find(hasGitConflict);
     if (conflicted !== undefined) {
       const name = path.relative(folder, conflicted);
       throw new WrongUse(`${name} has a conflict from git: resolve it`);
     }
-    const course = openCourse({course: folder});
-    const journal = new CourseJournal(course);
-    return {course, journal, grades: journal.currentGrades(), isOwn: false};
+    return openCourse({course: folder});
   }
 
   private readStamps(): Stamps {
     const {file, studentsFile, resultsFolder} = this.paths;
     return {
       settings: [file, studentsFile].map(stampFile).join(),
+      teams: this.last === undefined ? '' : stampTeams(this.last.state.course),
       journal: stampFile(journalFile(resultsFolder)),
     };
   }
 }
 
+function stampTeams(course: CourseFolder): string {
+  return listTeamFiles(course).map(stampFile).join();
+}
+
 function areSame(one: Stamps, other: Stamps): boolean {
-  return one.settings === other.settings && one.journal === other.journal;
+  return one.settings === other.settings && one.teams === other.teams &&
+    one.journal === other.journal;
 }
 
 function hasGitConflict(file: string): boolean {

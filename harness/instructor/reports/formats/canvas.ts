@@ -160,6 +160,8 @@ function repairIds(table: Table, rows: readonly StudentRow[], {grades}: Matched)
   }
 }
 
+const DECLARE_TEAMS = 'name Canvas\'s export of the groups under "teams" in course.json, or ';
+
 /** Canvas names a group's download by the group, with the number of one member. */
 function tellLoneMembers(
   {grades}: Matched, rows: readonly StudentRow[],
@@ -178,8 +180,8 @@ function tellLoneMembers(
   const names = listed(groups.map(({shown}) => shown));
   const advice = canConfirm ? `. For a student who worked alone, run ${HOW_TO_CONFIRM}` : '';
   tell(`canvas.csv: ${names}: these look like groups, and Canvas names only one member. ` +
-    'For the others to get points, give a roster (--roster) with a line for each member: file, ' +
-    `email${advice}`,
+    `For the others to get points, ${canConfirm ? DECLARE_TEAMS : ''}give a roster (--roster) ` +
+    `with a line for each member: file, id${advice}`,
   {...summarizeItems(groups, ['group may lack members', 'groups may lack members']),
     remedy: IN_TEXT});
 }
