@@ -29,8 +29,10 @@ export function actInWords(act: ActLine, history: readonly HistoryEntry[] = []):
     case 'mark':
       return act.summary === undefined ? sheetInWords(act.source, act.lab, act.entries)
         : saveInWords(act.summary, act.lab, act.entries);
-    case 'extend':
-      return `Extended lab ${act.lab} for ${whoInWords(act.who)} ${timeInWords(act.extension)}`;
+    case 'extend': {
+      const students = [act.who, ...act.partners ?? []].map(who => whoInWords(who)).join(', ');
+      return `Extended lab ${act.lab} for ${students} ${timeInWords(act.extension)}`;
+    }
     case 'forget': return 'Forgot a student';
     case 'readmit': return 'Readmitted a forgotten student';
     case 'withdraw': {

@@ -250,15 +250,14 @@ export function extendDueDate(course: CourseFolder, request: ExtendRequest): voi
   const after = acts
     .filter(({type, at}) => type === 'extend' && Date.parse(at) > Date.now())
     .map(({id}) => id);
-  const extensions = members.map(({who}) =>
-    newAct({type: 'extend', who, lab, extension, ...after.length > 0 && {after}}));
+  const [who, ...partners] = members.map(member => member.who);
+  const act = newAct({
+    type: 'extend', who: who!, lab, extension,
+    ...partners.length > 0 && {partners}, ...after.length > 0 && {after},
+  });
   recordOnce(change.journal.file, {
     request: ['extend', ...labels, lab, extension],
-    record(id) {
-      // The act with the id comes last, so that a command which was cut off is repeated whole.
-      for (const act of extensions.slice(0, -1)) change.record(act);
-      change.record({...extensions.at(-1)!, id});
-    },
+    record: id => change.record({...act, id}),
     finish: () => {
       const grades = change.record();
       const own = pointsByStudent(grades)
@@ -266,8 +265,7 @@ export function extendDueDate(course: CourseFolder, request: ExtendRequest): voi
         .map(({grade}) => grade);
       const matters = findTimeMatters(grades, time => own.includes(time.grade) && time.lab === lab);
       for (const {text} of matters) change.say(text);
-      const words = extensions.map(act => `${actInWords(act)}.`).join(' ');
-      change.finish(grades, words, ({label}) => labels.includes(label));
+      change.finish(grades, `${actInWords(act)}.`, ({label}) => labels.includes(label));
     },
   });
 }

@@ -112,6 +112,8 @@ export interface ExtendEntry {
   readonly who: StudentReference;
   readonly lab: number;
   readonly extension: Extension;
+  /** The other members, if the command has named a team. */
+  readonly partners?: readonly StudentReference[];
   /** The extensions that were known already, although another machine's clock dated them later. */
   readonly after?: readonly string[];
 }
@@ -191,7 +193,7 @@ export function newActAfter(known: readonly ActLine[], details: ActDetails): Act
 
 /** The students whose points or dates an act changes. */
 export function namedStudents(act: ActLine): readonly StudentReference[] {
-  if (act.type === 'extend') return [act.who];
+  if (act.type === 'extend') return [act.who, ...act.partners ?? []];
   if (act.type === 'forget') return act.kept.map(({who}) => who);
   if (act.type === 'edit') return act.changes.flatMap(({who}) => who ?? []);
   if (act.type === 'mark') return act.entries.flatMap(({who}) => who ?? []);

@@ -129,7 +129,11 @@ export function actWithout(
   act: ActLine, student: SoughtStudent, isMeant: (who: StudentReference) => boolean,
 ): ActLine | undefined {
   if (act.type === 'grade') return {...act, source: student.withoutMentions(act.source)};
-  if (act.type === 'extend') return isMeant(act.who) ? undefined : act;
+  if (act.type === 'extend') {
+    const {who: first, partners: others = [], ...rest} = act;
+    const [who, ...partners] = [first, ...others].filter(member => !isMeant(member));
+    return who && {...rest, who, ...partners.length > 0 && {partners}};
+  }
   if (act.type === 'forget') return {...act, kept: act.kept.filter(({who}) => !isMeant(who))};
   if (act.type === 'withdraw') {
     const entries = act.entries.filter(({who}) => !isMeant(who));

@@ -94,7 +94,8 @@ export class Resolver<Item> {
     const shortForms = acceptsShortForms === true ? SHORT_FORMS : [];
     const own = this.findStudents(word, ranksBeforeTeams(column, shortForms));
     if (own.length > 0 || column === 'number') return asStudents(own);
-    const team = asTeam(this.teams.find(word, [['submission']]), lab);
+    const uses = this.teams.find(word, [['submission']]);
+    const team = asTeam(column === undefined ? withoutLookalikes(uses, word) : uses, lab);
     if (team.kind === 'team') return team;
     const others = this.findStudents(word, [...COLUMNS.student.ranks, ...shortForms]);
     if (others.length > 0 || acceptsShortForms !== true) return asStudents(others);
@@ -165,6 +166,14 @@ function ranksBeforeTeams(column: Column | undefined, shortForms: Ranks): Ranks 
 function asStudents<Item>(people: readonly Item[]): Meaning<Item> {
   if (people.length === 0) return {kind: 'nobody', people};
   return {kind: people.length === 1 ? 'student' : 'several', people};
+}
+
+/** If 'kim' and 'Kim' are the folders of different students, the exact spelling decides. */
+function withoutLookalikes<Item>(
+  uses: readonly TeamName<Item>[], word: string,
+): readonly TeamName<Item>[] {
+  const meant = new Set(uses.filter(({name}) => name === word).flatMap(({members}) => members));
+  return meant.size === 0 ? uses : uses.filter(({members}) => members.some(one => meant.has(one)));
 }
 
 /** A name that nobody has used in the lab is read as if there were no lab. */

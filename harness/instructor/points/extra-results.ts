@@ -124,7 +124,7 @@ function findUnclearGroups(
     if (reached.length === 0) return [];
     const [name = ''] = line.names;
     const advice = `(replace it with a line "${name} / ID" for each student whom you mean)`;
-    if (resolver.resolve({word: name}).hasChangedMembers === true) {
+    if (resolver.resolve({word: name, column: 'submission'}).hasChangedMembers === true) {
       return `${name} has had different members, and its line counts for all of them ${advice}`;
     }
     return reached.flatMap(owner => linesOnlyFor(owner, owned))

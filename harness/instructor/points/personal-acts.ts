@@ -65,7 +65,8 @@ export class PersonalActs {
   private extend(
     entry: ExtendEntry & {readonly id?: string}, byPerson: Map<Person, readonly ExtendEntry[]>,
   ): void {
-    for (const person of this.people.find(entry.who)) {
+    const named = [entry.who, ...entry.partners ?? []].flatMap(who => this.people.find(who));
+    for (const person of named) {
       const known = byPerson.get(person) ?? [];
       const standing = known.find(({lab}) => lab === entry.lab);
       if (standing?.after?.some(id => id === entry.id)) continue;

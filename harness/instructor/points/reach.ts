@@ -101,15 +101,17 @@ export class Reach implements ReachedSettings {
     const keys = names.map(groupKey);
     const isOfGroup = ({kind, name, people}: NamedEntry<Person>): boolean => {
       if (kind === 'student') return group.includes(people[0]!);
-      return keys.includes(groupKey(name)) || isSameGroup(group, people);
+      const isTheirName = keys.includes(groupKey(name)) && people.some(one => group.includes(one));
+      return isTheirName || isSameGroup(group, people);
     };
     return Math.max(0, ...this.entries.filter(isOfGroup).map(one => one.settings.excusedDays ?? 0));
   }
 
   /** Lists the settings that reach students whom no entry gives them by name. */
   listUnnamed(): readonly {readonly grant: Grant; readonly unnamed: readonly Person[]}[] {
-    const isNamed = (person: Person, {setting}: Grant): boolean => this.grants.some(other =>
-      !other.isOfChangedTeam && other.named.includes(person) && hasSameEffect(other.setting, setting));
+    const clear = this.grants.filter(({isOfChangedTeam}) => !isOfChangedTeam);
+    const isNamed = (person: Person, {setting}: Grant): boolean =>
+      clear.some(other => other.named.includes(person) && hasSameEffect(other.setting, setting));
     return this.grants
       .map(grant => ({grant, unnamed: grant.reached.filter(person => !isNamed(person, grant))}))
       .filter(({unnamed}) => unnamed.length > 0);

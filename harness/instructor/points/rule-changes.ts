@@ -53,8 +53,11 @@ const CHANGES_IN_3: readonly RuleChange[] = [
   },
   {
     text: 'an id, an e-mail or a name in the policy means that student, and not a folder',
-    decides: ({override, held, ownDueDates, daysLeft, hoursLeft}) =>
-      [override, held, ownDueDates, daysLeft, hoursLeft],
+    decides: ({override, held}) => [override, held],
+  },
+  {
+    text: 'an extension is for the students whom it names, and for their partners in that lab',
+    decides: ({ownDueDates}) => ownDueDates,
   },
   {
     text: 'a name without a space counts in the list of an exam or a hunt',
@@ -65,8 +68,8 @@ const CHANGES_IN_3: readonly RuleChange[] = [
     decides: ({typePenalty}) => typePenalty,
   },
   {
-    text: 'excused days cover everybody who owns the submission',
-    decides: ({late}) => late,
+    text: 'excused days cover each submission of the students whom the policy names',
+    decides: ({late, daysLeft, hoursLeft}) => [late, daysLeft, hoursLeft],
   },
 ];
 

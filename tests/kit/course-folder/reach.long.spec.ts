@@ -1,11 +1,13 @@
 /** Whom the policy's entries, a roster's excuses and a withdrawal reach, and who is listed. */
 import {expect} from 'chai';
 import sinon from 'sinon';
-import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {withdrawHandIn} from '../../../harness/instructor/commands/course-withdraw';
 import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
+import {explainNewRules} from '../../../harness/instructor/points/rule-changes';
 import {handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 const OVERRIDE = {override: {points: 3, why: 'oral exam'}};
@@ -134,6 +136,51 @@ describe('the reach of a setting', () => {
       expect(totals()).to.deep.equal([0, 0, 0]);
     });
   }
+
+  it('withdraws no other pair\'s submission that has the same files', async () => {
+    await grade(1, {'s100+s101': 6});
+    await grade(1, {'s101+s102': 6});
+    await withdraw('s100');
+    expect(totals()).to.deep.equal([0, 0, 6]);
+  });
+
+  it('tells apart two students\' folders that differ only in case', async () => {
+    await grade(1, {kim: 6}, 'file,id\nkim,s100\n');
+    await grade(1, {Kim: 5}, 'file,id\nKim,s101\n');
+    course.edit({students: {kim: OVERRIDE}});
+    expect(totals()).to.deep.equal([3, 5, 0]);
+  });
+
+  it('names the extension as the cause if the new rules pass it to a partner', async () => {
+    await grade(1, {otters: 6}, 'file,id\notters,s100\notters,s101\n');
+    await grade(2, {'s100+s102': 6, s101: 4}, undefined, 1);
+    course.edit({students: {otters: {labs: {2: {extraDays: 1}}}}});
+    const grades = currentGrades(course.open())!;
+    expect(explainNewRules(pointsByStudent(grades.byFormerRules(2)), grades).join())
+      .to.match(/an extension .* Cleo Ash/);
+  });
+
+  describe('of an extension under a team\'s name', () => {
+    beforeEach(async () => {
+      await grade(1, {otters: 8}, 'file,id\notters,s100\notters,s101\n', 2);
+      const request = {student: 'otters', lab: '1', time: '3d'};
+      await printedBy(() => extendDueDate(course.open(), request));
+    });
+
+    it('ends for all members with one undo', async () => {
+      expect(totals()).to.deep.equal([8, 8, 0]);
+      expect(await printedBy(() => undoInCourse(course.open()))).to.match(/Ada .*, Ben .* by 3/);
+      expect(totals()).to.deep.equal([6, 6, 0]);
+    });
+
+    for (const id of ['s100', 's101']) {
+      it(`stays with the partner if ${id} is forgotten`, async () => {
+        await printedBy(() => forgetInCourse(course.open(), id));
+        expect(totals()).to.deep.equal([8, 0, 0]);
+        expect(course.read('results/journal.jsonl')).not.to.include(id);
+      });
+    }
+  });
 
   it('names the partner whom a resubmission leaves behind, until that is confirmed', async () => {
     await grade(1, {'s100+s101': 4}, undefined, -1);
