@@ -78,13 +78,14 @@ function findRivalUploads(grades: ClassGrades, byPerson: GradesByPerson): readon
   ['team has uploaded different work', 'teams have uploaded different work'], IN_TEXT);
 }
 
-/** Returns the last upload under each name, for each download in which they differ. */
+/** Returns the last upload under each name, for the last download in which they differ. */
 function listRivals(handIns: readonly HandIn[], lab: number): readonly (readonly HandIn[])[] {
   const ofLab = handIns.filter(({asked, refused}) => asked.includes(lab) && refused === undefined);
   const byDownload = groupedBy(ofLab, ({actIds}) => actIds[0] ?? '');
   return [...byDownload.values()]
     .map(uploads => [...new Map(uploads.map(handIn => [handIn.submission, handIn])).values()])
     .filter(uploads => new Set(uploads.map(handIn => labInputsKey(handIn, lab))).size > 1)
+    .slice(-1)
     .map(uploads => uploads.sort((a, b) => a.digest.localeCompare(b.digest)));
 }
 

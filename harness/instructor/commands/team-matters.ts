@@ -49,10 +49,11 @@ function suggestRange(
     return [`If the teams only end after lab ${lab}, keep their range in course.json up to it.`];
   }
   if (!wasDeclared) return [`If the teams only begin later, start their range at lab ${next}.`];
+  if (!range.labs.includes(next)) return [];
   const file = settings.teams![range.range]!;
   const suggestion = [
     `"${rangeInWords(Math.min(...range.labs), lab)}": ${JSON.stringify(file)}`,
-    `"${rangeInWords(next, Math.max(next, ...range.labs))}": "new-${path.basename(file)}"`,
+    `"${rangeInWords(next, Math.max(...range.labs))}": "new-${path.basename(file)}"`,
   ];
   return ['If the new teams are only for later labs, restore the earlier ones, and add a second ' +
     `range to "teams" in course.json: ${suggestion.join(', ')}`];

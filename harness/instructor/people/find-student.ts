@@ -61,7 +61,9 @@ export class StudentFinder {
       resolver.resolve({...first, column: 'name'}, context).kind !== 'team';
     const isOneTeam = meaning.isOfLab === true && meaning.hasChangedMembers !== true;
     if (found.length === 1 || isOneTeam && cells.length === 1 && !mayBeName) return found;
-    throw new WrongUse(`"${first.word}" fits several students: ` +
+    const isOtherLabsTeam = meaning.kind === 'team' && lab !== undefined && !meaning.isOfLab;
+    const why = isOtherLabsTeam ? `is not a team in lab ${lab}, and ` : '';
+    throw new WrongUse(`"${first.word}" ${why}fits several students: ` +
       `${nameList(found.map(({label}) => label))}. Name one by id or e-mail`);
   }
 

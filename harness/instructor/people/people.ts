@@ -16,7 +16,7 @@ import {hasRules3} from '../points/policy';
 import type {StudentReference, Withdrawal} from '../journal/acts';
 import {inOrder} from '../journal/hand-in-order';
 import type {HandIn, HandIns} from '../journal/hand-ins';
-import {DeclaredTeams} from './declared-teams';
+import {areSamePeople, DeclaredTeams} from './declared-teams';
 import type {TeamPart} from './declared-teams';
 import {certainKeysOf} from './identity-keys';
 import type {Member, PeopleLine, RunLine} from '../journal/journal';
@@ -32,6 +32,8 @@ import {isWithdrawnBy, withoutLab} from '../journal/withdrawals';
 export interface Row {
   /** Of the submission, as the newest run names it. */
   readonly name: string;
+  /** The name without the word that tells it from other rows. */
+  readonly title?: string;
   /** All names of its submissions, the newest first; but for it, none that is another row's now. */
   readonly names: readonly string[];
   readonly people: readonly Person[];
@@ -269,7 +271,15 @@ export class People {
       const handIns = [...inOrder(seen.handIns, begun)];
       rows.set(key, [...rows.get(key) ?? [], {...seen, handIns}]);
     }
-    return withNames([...rows.values()]);
+    return withNames([...rows.values()], seen => this.findTeamName(seen));
+  }
+
+  /** A declared team keeps its name in the reports, whichever member has uploaded last. */
+  private findTeamName({person, handIns}: Seen): string | undefined {
+    const lab = handIns.at(-1)?.assignment.at(-1);
+    const team = lab === undefined ? undefined : this.teams.teamOf(person, lab);
+    if (team === undefined || team.members.length < 2) return undefined;
+    return areSamePeople(team.members, this.ownersOf(handIns.at(-1)!)) ? team.name : undefined;
   }
 }
 
@@ -287,21 +297,25 @@ function withoutRevealed(parts: readonly OwnedPart[]): readonly OwnedPart[] {
  * A group that has changed leaves rows that would share its name. What a platform or a policy says
  * of '01' is meant for who has that name now.
  */
-function withNames(rows: readonly (readonly Seen[])[]): readonly Row[] {
-  const named = rows.map(people => ({
-    people, names: [...new Set(people.flatMap(one => [...one.names].reverse()))],
-  }));
+function withNames(
+  rows: readonly (readonly Seen[])[], findTeamName: (seen: Seen) => string | undefined,
+): readonly Row[] {
+  const named = rows.map(people => {
+    const names = [...new Set(people.flatMap(one => [...one.names].reverse()))];
+    return {people, names, title: findTeamName(people[0]!) ?? names[0] ?? ''};
+  });
+  const newestNames = new Set(named.map(({names}) => names[0]));
   const sharing = new Map<string, Student[]>();
-  for (const {people, names: [name = '']} of named) {
-    sharing.set(name, [...sharing.get(name) ?? [], people[0]!.person.student ?? {}]);
+  for (const {people, title} of named) {
+    sharing.set(title, [...sharing.get(title) ?? [], people[0]!.person.student ?? {}]);
   }
-  const nameOf = new Map(named.flatMap(({people, names: [name = '']}) => {
-    const shown = nameApart(name, people[0]!.person.student ?? {}, sharing.get(name)!);
+  const nameOf = new Map(named.flatMap(({people, title}) => {
+    const shown = nameApart(title, people[0]!.person.student ?? {}, sharing.get(title)!);
     return people.map(({person}) => [person, shown] as const);
   }));
-  return named.map(({people, names}) => ({
-    name: nameOf.get(people[0]!.person)!, handIns: people[0]!.handIns,
-    names: names.filter((name, n) => n === 0 || !sharing.has(name)),
+  return named.map(({people, names, title}) => ({
+    name: nameOf.get(people[0]!.person)!, title, handIns: people[0]!.handIns,
+    names: names.filter((name, n) => n === 0 || !newestNames.has(name)),
     people: people.map(({person}) => person),
     students: people.flatMap(({person}) => person.student ?? []),
     maybeAlso: people.flatMap(({person}) =>
@@ -314,7 +328,7 @@ export function splitRow(team: Row): readonly Row[] {
   if (team.people.length < 2) return [team];
   return team.people.map(person => ({
     ...team, team, people: [person], students: person.student === undefined ? [] : [person.student],
-    name: nameApart(team.names[0] ?? '', person.student ?? {}, team.students),
+    name: nameApart(team.title ?? team.names[0] ?? '', person.student ?? {}, team.students),
   }));
 }
 

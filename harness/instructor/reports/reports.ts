@@ -138,7 +138,10 @@ export function writeReportFiles(
   const allMakers = pairs.length === 0 ? makers : [...makers, similarityMaker(pairs)];
   const {names, counts} = runMakers(allMakers, grades, {outFolder, remembered, context: around});
   for (const note of notesOnLostFailures(classGrades)) (context.warn ?? context.tell)(note);
-  const formerNames = new Set(grades.flatMap(grade => namesOf(grade)));
+  const formerNames = new Set([
+    ...grades.flatMap(grade => namesOf(grade)),
+    ...classGrades.people.teams.all.map(({name}) => name),
+  ]);
   let setAside = tidied(outFolder, new Set([...names, MEMORY_FILE]), formerNames);
   memory.save();
   remembered?.written.save();
@@ -210,10 +213,15 @@ function tidied(
     removeOutdated(outFolder, names);
     if (areUploadsHeld(outFolder)) removeOutdated(heldFolder(outFolder), names);
     removeUnfinished(outFolder, names);
-    return setFormerAside(outFolder, names).filter(name => !formerNames.has(name));
+    return setFormerAside(outFolder, names).filter(name => !isRenamed(name, formerNames));
   } catch (error) {
     throw new CannotWrite(`cannot tidy up ${outFolder}`, error);
   }
+}
+
+/** Partners with different points have rows such as 'otters (Ada Lovelace)'. */
+function isRenamed(rowName: string, knownNames: ReadonlySet<string>): boolean {
+  return knownNames.has(rowName) || knownNames.has(rowName.replace(/ \(.*\)$/, ''));
 }
 
 /** What an earlier run was asked for would be out of date: nobody may upload that by mistake. */

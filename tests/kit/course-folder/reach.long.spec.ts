@@ -191,6 +191,13 @@ describe('the reach of a setting', () => {
     expect(status()).not.to.include(listed);
   });
 
+  it('does not take partners whose rows are renamed for gone', async () => {
+    course.reports = ['json'];
+    course.edit({students: {s100: {...OVERRIDE, alone: true}}});
+    await grade(1, {otters: 4}, 'file,id\notters,s100\notters,s101\n');
+    expect(await grade(2, {'s100+s101': 5})).not.to.include('Not in these results');
+  });
+
   describe('in a declared team', () => {
     beforeEach(() => {
       course.write('course/pairs.csv', 'id,team\ns100,otters\ns101,otters\n');
@@ -204,6 +211,19 @@ describe('the reach of a setting', () => {
       await withdraw('otters', /s101 earns 2 \(checksum (\w+)/.exec(status())![1]);
       expect(status()).not.to.include('different work');
       expect(totals()).to.deep.equal([9, 9, 0]);
+    });
+
+    it('lists only the last download that has different uploads', async () => {
+      await grade(1, {s100: 9, s101: 2}, undefined, -1);
+      await grade(1, {s100: 9, s101: 3});
+      expect(status()).to.include('s101 earns 3').and.not.include('s101 earns 2');
+    });
+
+    it('shows nobody under her partner\'s id', async () => {
+      await grade(1, {s101: 9});
+      course.edit({students: {s100: {...OVERRIDE, alone: true}}});
+      expect(students().map(({grade: {submission}}) => submission))
+        .to.deep.equal(['otters (Ada Lovelace)', 'otters (Ben Moog)', 's102']);
     });
 
     it('lists neither equal uploads nor a later resubmission', async () => {
