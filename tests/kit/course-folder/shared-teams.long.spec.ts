@@ -99,6 +99,13 @@ describe('declared teams in a shared course', () => {
     expect(status()).to.include('pairs (conflicted copy).csv is a conflicted copy');
   });
 
+  it('are the advice for a download of Canvas\'s groups', async () => {
+    course.edit({teams: undefined});
+    course.write('canvas/otters_4100_901_log.ts', '// 8\n');
+    course.write('canvas/voles_4102_902_log.ts', '// 6\n');
+    expect(await course.grade(1, 'canvas')).to.match(/look like groups.*"teams".*: file, id/);
+  });
+
   it('keep partners\' uploads out of the similar pairs', async () => {
     const code = fs.readFileSync(require.resolve('../../../harness/world/text-layout.ts'), 'utf8');
     for (const id of ['s100', 's101', 's104']) {
