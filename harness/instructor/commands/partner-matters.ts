@@ -44,12 +44,12 @@ function findUnnamed({reach, rowOf}: ClassGrades, byPerson: GradesByPerson): rea
   return [
     ...listingMatter('An entry in the policy\'s students also reaches these partners (add ' +
       '"alone": true to it, or if it is meant for both, give the partner the same entry)',
-    listItems(false), ['partner shares another student\'s entry', 'partners share others\' entries'],
-    IN_TEXT),
+    listItems(false),
+    ['partner shares another student\'s entry', 'partners share others\' entries'], IN_TEXT),
     ...listingMatter('An entry in the policy\'s students names a team whose members have ' +
       'changed, and it reaches these students (name the students whom you mean by their ids)',
-    listItems(true), ['student has a changed team\'s entry', 'students have changed teams\' entries'],
-    IN_TEXT),
+    listItems(true),
+    ['student has a changed team\'s entry', 'students have changed teams\' entries'], IN_TEXT),
   ];
 }
 
@@ -116,7 +116,8 @@ function findPartnersApart(grades: ClassGrades, byPerson: GradesByPerson): reado
       const checksums = [person, leaver].map(one => countedChecksum(byPerson.get(one)!, lab));
       const code = teamCode([person, leaver], ['apart', lab, checksums], byPerson);
       if (code === undefined) return [];
-      const shown = `${describe(person, lab)} in lab ${lab}, and ${describe(leaver, lab)} [${code}]`;
+      const facts = `${describe(person, lab)} in lab ${lab}, and ${describe(leaver, lab)}`;
+      const shown = `${facts} [${code}]`;
       return {shown, submission: grade.submission, labs: [lab]};
     })));
   return listingMatter('These students stay on a shared submission, while their partner\'s own ' +
@@ -137,7 +138,8 @@ function listLeavers(
   const points = grade.labs.find(one => one.lab === lab)?.points;
   return [...new Set(owners)].filter(partner => {
     const theirs = byPerson.get(partner)?.labs.find(one => one.lab === lab);
-    return theirs !== undefined && theirs.points !== points && findOwn(theirs.checksum).length === 0;
+    if (theirs === undefined || theirs.points === points) return false;
+    return findOwn(theirs.checksum).length === 0;
   });
 }
 

@@ -7,7 +7,6 @@
  */
 import type {Student} from '../points/grade';
 import type {PlatformName} from '../grader/intake/submission';
-import {groupKey} from '../reports/formats/group-names';
 import {isForOneAssignment, platformNameIn} from './identity-keys';
 import type {Mention, Owners} from './sightings';
 
@@ -24,10 +23,10 @@ export class OldClaims {
   private readonly byTeam = new Map<string, Mention>();
 
   /** @param claims the one that counts most comes last. */
-  constructor(claims: readonly Mention[]) {
+  constructor(claims: readonly Mention[], private readonly teamKey: (name: string) => string) {
     for (const claim of claims) {
       this.byName.set(claim.submission, claim);
-      const team = groupKey(claim.platformName?.name ?? '');
+      const team = teamKey(claim.platformName?.name ?? '');
       if (claim.students.length > 1 && team !== '') this.byTeam.set(team, claim);
     }
   }
@@ -38,7 +37,7 @@ export class OldClaims {
     const newest = this.byName.get(submission);
     const isUnique = platformName !== undefined && isForOneAssignment(platformName);
     return (students.length > 0 && !isUnique ? mention : newest) ??
-      this.byTeam.get(groupKey(platformName?.name ?? ''));
+      this.byTeam.get(this.teamKey(platformName?.name ?? ''));
   }
 }
 

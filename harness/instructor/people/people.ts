@@ -18,7 +18,7 @@ import {inOrder} from '../journal/hand-in-order';
 import type {HandIn, HandIns} from '../journal/hand-ins';
 import {areSamePeople, DeclaredTeams} from './declared-teams';
 import type {TeamPart} from './declared-teams';
-import {certainKeysOf} from './identity-keys';
+import {certainKeysOf, fullNameKey, joiningKey} from './identity-keys';
 import type {Member, PeopleLine, RunLine} from '../journal/journal';
 import {Register} from './register';
 import type {Person} from './register';
@@ -83,8 +83,10 @@ export class People {
   /** @param telling runs that say who is in the class. */
   constructor(telling: readonly RunLine[], handIns: HandIns) {
     this.runs = handIns.runs;
-    this.sightings = new Sightings(handIns, telling.at(-1)?.policy ?? {});
-    this.register = new Register(this.sightings.lists, this.sightings.ids);
+    const {policy = {}} = telling.at(-1) ?? {};
+    this.sightings = new Sightings(handIns, policy);
+    const keyOfName = hasRules3(policy) ? joiningKey : fullNameKey;
+    this.register = new Register(this.sightings.lists, this.sightings.ids, keyOfName);
     const classLists = classListsIn(handIns.runs)
       .map(run => run.members.flatMap(member => this.behind(member, run)));
     this.listed = new Set(classLists.at(-1));
@@ -95,10 +97,9 @@ export class People {
     this.parts = withoutRevealed(this.sightings.parts)
       .flatMap(part => this.teams.split(part, this.register.peopleBehind(part.sighting)));
     this.seeAll(telling, handIns);
-    const followsOwners = hasRules3(telling.at(-1)?.policy ?? {});
     for (const act of handIns.acts.filter(line => line.type === 'withdraw')) {
       const named = act.entries.flatMap(({who}) => this.find(who));
-      const owners = followsOwners ? this.findWithdrawnOwners(act, named) : [];
+      const owners = hasRules3(policy) ? this.findWithdrawnOwners(act, named) : [];
       for (const person of new Set([...named, ...owners])) this.withdraw(person, act);
     }
     const rows = this.makeRows(inTime(handIns.runs).flatMap(({at}) => at ?? []));

@@ -15,13 +15,16 @@ import {hasRules3} from '../points/policy';
 import type {Policy} from '../points/policy';
 import {stemOf} from '../grader/intake/open-file-tree';
 import type {PlatformName} from '../grader/intake/submission';
+import {groupKey} from '../reports/formats/group-names';
 import {plainKey} from '../reports/formats/name-keys';
 import {
   findBySimilarId, findByWholeName, findInClassLists, indexClassList, withLogins,
 } from './class-lookup';
 import {IdHistory} from './id-history';
 import type {HandIn, HandIns} from '../journal/hand-ins';
-import {accountKey, isForOneAssignment, platformNameIn, studentBy} from './identity-keys';
+import {
+  accountKey, fullNameKey, isForOneAssignment, platformNameIn, studentBy,
+} from './identity-keys';
 import type {Member, PeopleLine, RunLine, Stated} from '../journal/journal';
 import {OldClaims, oldMention} from './old-claims';
 import type {StudentIndex} from './student-index';
@@ -122,7 +125,8 @@ export class Sightings {
     ].filter(({submission, students}) => submission !== '' && students.length > 0)
       .sort(compareClaims);
     this.claimsByName = groupedBy(claims, ({submission}) => submission);
-    this.oldClaims = new OldClaims(claims.filter(({isOld}) => isOld));
+    this.oldClaims =
+      new OldClaims(claims.filter(({isOld}) => isOld), hasRules3(policy) ? groupKey : fullNameKey);
     this.parts = all.flatMap(handIn => this.partsOf(handIn));
     this.lists = [
       // The class list is the instructor's own word, so it counts before all others.

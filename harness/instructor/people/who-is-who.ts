@@ -193,6 +193,8 @@ export function notesOnStudents(
     .filter(entry => entry.kind === kind && Object.keys(entry.settings).length > 0)
     .map(({name}) => name);
   const ofMembers = resolved.listOfMembers().filter(({settings}) => settings.alone !== true);
+  const ofTeams = resolved.entries
+    .filter(({kind, people, settings}) => kind === 'team' && people.length > 1 && settings.alone);
   const known = all.flatMap(({students}) => students.flatMap(listedSections));
   const strangers = Object.keys(policy.sections ?? {})
     .filter(section => !known.some(one => isSameSection(one, section)));
@@ -204,6 +206,8 @@ export function notesOnStudents(
       listNames('several')),
     ...naming('In the policy\'s students, a member of a group: it counts for the whole group',
       onlyDoubts ? [] : ofMembers.map(({name}) => name)),
+    ...naming('In the policy\'s students, "alone" has no effect under a group\'s name (name the ' +
+      'student by id)', ofTeams.map(({name}) => name)),
     ...naming('In the policy\'s students, an extension that moves no due date',
       idleExtensions(policy)),
     ...naming('In the policy\'s sections, but the roster has no student of it', strangers),

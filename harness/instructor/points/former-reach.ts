@@ -1,5 +1,5 @@
 /**
- * Whom the settings reach in a policy that was stored before version 3 of the rules.
+ * The reach of the settings in a policy that was stored before version 3 of the rules.
  *
  * Those kits looked names up in rows, so an id could mean a pair's folder. Stored totals must stay
  * until a command records today's policy and prints what moves.

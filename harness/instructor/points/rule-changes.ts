@@ -48,7 +48,7 @@ const CHANGES_IN_3: readonly RuleChange[] = [
     decides: ({excused}) => excused,
   },
   {
-    text: 'a folder that has a student\'s name is hers, even if that name has no space',
+    text: 'a folder\'s name needs no space to be a student\'s, and the order of its numbers counts',
     decides: ({notGraded}) => notGraded,
   },
   {

@@ -1,4 +1,4 @@
-/** Whom the policy's entries, a roster's excuses and a withdrawal reach, and who is listed. */
+/** The reach of the policy's entries, a roster's excuses and a withdrawal. */
 import {expect} from 'chai';
 import sinon from 'sinon';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
@@ -83,6 +83,11 @@ describe('the reach of a setting', () => {
       expect(totals()).to.deep.equal([8, 16, 0]);
       expect(students().map(({isHeld}) => isHeld)).to.deep.equal([true, false, false]);
       expect(status()).not.to.include('also reaches');
+    });
+
+    it('is listed if it says "alone" under the name of both', () => {
+      course.edit({students: {'s100+s101': {...OVERRIDE, alone: true}}});
+      expect(status()).to.match(/"alone" has no effect .*: s100\+s101/);
     });
 
     it('gives each partner the override that is hers alone', () => {
