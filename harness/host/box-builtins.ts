@@ -6,7 +6,9 @@
 import {kitModules} from './surroundings';
 import {guardModule} from './version-gaps';
 
-const ALLOWED = new Set(['events', 'assert', 'assert/strict', 'util', 'buffer', 'timers/promises']);
+/** A student's file may import these modules, with or without 'node:'. */
+export const ALLOWED_BUILTINS: ReadonlySet<string> =
+  new Set(['events', 'assert', 'assert/strict', 'util', 'buffer', 'timers/promises']);
 
 interface Clock {
   setTimeout(callback: () => void, delayMs: number): unknown;
@@ -15,7 +17,7 @@ interface Clock {
 
 /** Says whether a student's file may import it. @param name without 'node:'. */
 export function isAllowedBuiltin(name: string): boolean {
-  return ALLOWED.has(name);
+  return ALLOWED_BUILTINS.has(name);
 }
 
 /** @param name without 'node:'. */

@@ -100,6 +100,7 @@ function settingsFiles(student: ReturnType<typeof studentPackage>): ReadonlyMap<
     ['package-lock.json', inJson(studentLock(student))],
     ['tsconfig.json', inJson(typeSettings())],
     ['tests/tsconfig.json', inJson(TEST_TYPE_SETTINGS)],
+    ['harness/tsconfig.json', inJson({extends: '../tests/tsconfig.json'})],
     ['.mocharc.js', mochaSettings()],
     ['.vscode/extensions.json', inJson(EDITOR_EXTENSIONS)],
   ]);

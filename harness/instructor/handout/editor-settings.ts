@@ -5,12 +5,19 @@
  * tree, and a link in a stack trace still opens it.
  * Read next: copy-files.ts.
  */
+import path from 'node:path';
+import {TEST_PACKAGES} from '../../guests/student-tests/test-collector';
+import {ALLOWED_BUILTINS} from '../../host/box-builtins';
 import type {KitPath} from '../../parts/declaration';
 import {readKitFile} from '../../parts/kit-files';
+import {TEST_MODULES} from '../../protocols/given-files';
+import {warmUp} from '../../scenario/labs';
+import {contractModules} from '../../scenario/subject';
 import {FORMER_OPTIONS, STUDENT_OPTIONS} from '../../scenario/type-check';
 import {readJson} from './student-package';
 
 export const EDITOR_SETTINGS = '.vscode/settings.json';
+export const EDITOR_TASKS = '.vscode/tasks.json';
 
 const READ_BY_STUDENTS = 'harness/raft';
 /** Placeholders and compiled files have the same names as the files that students edit. */
@@ -18,19 +25,68 @@ const ALSO_HIDDEN = [
   'harness/raft/absent', 'harness/raft/finished', 'harness/raft/given/placeholders',
   'tests/*/variants', 'package-lock.json',
 ];
+const PREVIEW = 'vscode.markdown.preview.editor';
+/** A student's own scenarios in `skeleton/tests/` import this. */
+const SCENARIO_IMPORT = '../../harness/scenario';
 
-/** Adds `search.exclude` to the kit's settings. Its patterns cannot say "all except". */
+/** Adds the settings for students to those of the kit. */
 export function editorSettings(files: Iterable<KitPath>): string {
-  const folders = [...files].filter(file => file.startsWith('harness/'))
+  const names = [...files];
+  const lines = [
+    '// Releases replace this file. Keep your personal settings in the user\'s settings.',
+    '// Search and the file picker skip these.',
+    formatSetting('search.exclude', excludeFromSearch(names)),
+    '// The given pages open rendered, because their source shows every hint.',
+    formatSetting('workbench.editorAssociations', associatePages(names)),
+    formatSetting('workbench.startupEditor', 'readme'),
+    '// Auto-import offers only the modules that you may use. Each setting has two names.',
+    ...['js/ts', 'typescript'].flatMap(prefix => [
+      formatSetting(`${prefix}.preferences.autoImportSpecifierExcludeRegexes`, [forbiddenImports()]),
+      formatSetting(`${prefix}.preferences.includePackageJsonAutoImports`, 'off'),
+    ]),
+  ];
+  const added = lines.join('\n').replace(/^/gm, '  ');
+  return readKitFile(EDITOR_SETTINGS).replace('{', () => `{\n${added}`);
+}
+
+function formatSetting(name: string, value: unknown): string {
+  return `"${name}": ${JSON.stringify(value, null, 2)},`;
+}
+
+/** The patterns of `search.exclude` cannot say "all except". */
+function excludeFromSearch(files: readonly KitPath[]): Readonly<Record<string, boolean>> {
+  const folders = files.filter(file => file.startsWith('harness/'))
     .map(file => file.split('/', 2).join('/')).filter(folder => folder !== READ_BY_STUDENTS);
   const patterns = [...new Set([...folders, ...ALSO_HIDDEN])].sort();
-  return readKitFile(EDITOR_SETTINGS).replace('{', [
-    '{',
-    '  // Search and the file picker skip these. Remove a line to search there, too.',
-    '  "search.exclude": {',
-    patterns.map(pattern => `    "${pattern}": true`).join(',\n'),
-    '  },',
-  ].join('\n'));
+  return Object.fromEntries(patterns.map(pattern => [pattern, true]));
+}
+
+/**
+ * VS Code matches a pattern against a file's absolute path, and the longest match wins. A pattern
+ * for all of `labs/` would catch a student's own notes if her copy lay in a folder of that name.
+ */
+function associatePages(files: readonly KitPath[]): Readonly<Record<string, string>> {
+  const pages = files.filter(file => /^(labs|docs)\/.*\.md$/.test(file)).sort();
+  const patterns = pages.map(page =>
+    (page.startsWith('labs/') ? `**/${path.posix.dirname(page)}/*.md` : `**/${page}`));
+  return {
+    'README.md': PREVIEW,
+    'HANDOUT.md': PREVIEW,
+    ...Object.fromEntries(patterns.map(pattern => [pattern, PREVIEW])),
+    '**/skeleton/**/README.md': 'default',
+  };
+}
+
+/** Returns a regular expression that matches every import except the allowed ones. */
+function forbiddenImports(): string {
+  const allowed = [
+    ...Object.keys({...TEST_MODULES, ...contractModules()}),
+    `#solution/(?!${warmUp.elective}/).+`,
+    `(node:)?(${[...ALLOWED_BUILTINS].join('|')})`,
+    ...TEST_PACKAGES,
+    SCENARIO_IMPORT.replaceAll('.', '\\.'),
+  ];
+  return `^(?!(${allowed.join('|')})$)`;
 }
 
 /** The project of the tests and the harness, which need the kit's own options. */
