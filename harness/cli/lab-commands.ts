@@ -37,6 +37,7 @@ function addTest(program: Command): void {
     .option('--verbose', 'show every test and every problem, with values')
     .option('--trace', 'write every test\'s full trace to traces/')
     .option('--plain', 'no colours, ASCII only')
+    .option('--problem-line', 'for editors: also print the first problem as FILE:LINE: error: TEXT')
     .option('--reporter <name>', 'print with a mocha reporter, such as dot, json or xunit')
     .option('--reporter-option <key=value>', 'an option of that reporter, such as output=lab.xml',
       (text: string, former: readonly string[] = []) => [...former, text])

@@ -51,6 +51,7 @@ export class FlotillaReporter implements Mocha.reporters.Base {
     const path = test.titlePath();
     this.report.plainTest({
       path: path.slice(0, -1), title: path.at(-1) ?? '', state, error,
+      ...state === 'failed' && test.file !== undefined && {file: test.file},
       ...reason === undefined ? {} : {reason}, ...exampleFile === undefined ? {} : {exampleFile},
     });
   }

@@ -33,7 +33,8 @@ export function quoteOwnCode({failure}: Outcome, subject: Subject): CodeQuote | 
   return failure && quoteFailure(failure.parts, ownCodeReader(subject));
 }
 
-function findOwnFile(shownAs: string, subject: Subject): string | undefined {
+/** Returns the path of a file that a failure names, or undefined if it is not the student's. */
+export function findOwnFile(shownAs: string, subject: Subject): string | undefined {
   if (subject.isUnreadable === true || subject.box !== undefined) return undefined;
   if (subject.program !== undefined && !isTypeScriptSource(shownAs)) {
     return findProgramFile(shownAs, subject.program);

@@ -26,6 +26,8 @@ export interface PlainTest {
   readonly title: string;
   readonly state: 'passed' | 'failed' | 'skipped';
   readonly error?: unknown;
+  /** A failed test has the path of its file here, if mocha knows it. */
+  readonly file?: string;
   /** Why it was skipped. */
   readonly reason?: string;
   /** The name of the kit's part that it tests. */

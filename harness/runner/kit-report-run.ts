@@ -51,7 +51,7 @@ export class KitReportRun implements ReportedRun {
     this.shown = {...this.shown, postponed};
     const reportedTests = await this.judge(tests);
     this.tests = reportedTests;
-    this.report = openReport(this.shown);
+    this.report = openReport(this.shown, this.chooseReportClass());
     mocha.reporter(FlotillaReporter, {report: this.report});
     if (!hasOnlyLabs(this.run) || this.judgedResults !== undefined) return reportedTests;
     const scenarios = scenariosAmong(tests);
@@ -80,6 +80,13 @@ export class KitReportRun implements ReportedRun {
 
   stop(): void {
     this.secondCore?.stop();
+  }
+
+  private chooseReportClass(): typeof LabReport | undefined {
+    if (this.run.options.problemLine !== true) return undefined;
+    const {EditorReport} =
+      require('../report/editor-report') as typeof import('../report/editor-report');
+    return EditorReport;
   }
 
   /** Mocha says nothing of the tests after --bail has stopped it, or after a hook has failed. */

@@ -23,6 +23,8 @@ export interface TestOptions {
   /** Lists every test, and tells every problem in full. */
   readonly verbose?: boolean;
   readonly plain?: boolean;
+  /** Adds the first problem in the form that compilers use. */
+  readonly problemLine?: boolean;
   /** One of mocha's reporters replaces the kit's report. */
   readonly reporter?: string;
   readonly reporterOption?: readonly string[];
