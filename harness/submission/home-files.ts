@@ -38,9 +38,10 @@ interface Entry {
   readonly stats: fs.Stats | undefined;
 }
 
-/** Systems, editors and the kit itself leave these in a skeleton. Nobody expects them graded. */
-const LEFT_BY_TOOLS =
-  /^(?:\..*(?<!\.ts)|.*~|Thumbs\.db|desktop\.ini|node_modules|releases|hand-in\.(?:zip|json))$/is;
+/** Systems and editors leave these in a skeleton. Nobody expects them graded. */
+const LEFT_BY_TOOLS = /^(?:\..*(?<!\.ts)|.*~|Thumbs\.db|desktop\.ini|node_modules)$/is;
+/** The kit itself puts these there. */
+const LEFT_BY_KIT = /^(?:releases|hand-in\.(?:zip|json)|tsconfig\.json)$/i;
 /** Compilers leave these beside a program of lab 12. */
 const BUILT = /^(?:.*\.(?:class|exe|jar|o|pdb)|__pycache__|target|Cargo\.lock|raft)$/;
 const NAMES_SHOWN = 5;
@@ -92,7 +93,8 @@ export function submissionWarnings(
 /** Lists the graded folders. Any other folder is one entry. */
 function entriesBelow(top: string, inside: string): readonly Entry[] {
   const found = fs.readdirSync(path.join(top, inside), {withFileTypes: true});
-  return found.filter(({name}) => !LEFT_BY_TOOLS.test(name) && !isSideFile(name))
+  return found.filter(({name}) => !LEFT_BY_TOOLS.test(name) && !LEFT_BY_KIT.test(name))
+    .filter(({name}) => !isSideFile(name))
     .filter(({name}) => !(PROGRAM_FOLDERS.has(inside) && BUILT.test(name)))
     .sort((a, b) => (a.name < b.name ? -1 : 1)).flatMap(dirent => {
       const file = path.join(top, inside, dirent.name);

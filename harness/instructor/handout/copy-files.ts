@@ -22,8 +22,8 @@ import {copiedCode} from './copied-code';
 import {withCoursePoints} from './course-pages';
 import {publicCourseTests} from './course-test-files';
 import {
-  EDITOR_EXTENSIONS, EDITOR_SETTINGS, TEST_TYPE_SETTINGS, editorSettings, mochaSettings,
-  typeSettings,
+  EDITOR_EXTENSIONS, EDITOR_PROJECTS, EDITOR_SETTINGS, EDITOR_TASKS, TEST_TYPE_SETTINGS,
+  editorSettings, mochaSettings, typeSettings,
 } from './editor-settings';
 import {compiledFile, declarationsOf, stillToWrite, unlockedFile} from './finished-files';
 import {withCommentsOf, withFullComments, withLinesIn} from './full-comments';
@@ -37,7 +37,7 @@ export type CopyFiles = ReadonlyMap<KitPath, Buffer>;
 
 const AS_THEY_ARE = [
   'LICENSE', '.gitattributes', '.devcontainer/devcontainer.json', '.vscode/launch.json',
-  ...warmUp.files.map(({file}) => `skeleton/${file}`),
+  EDITOR_TASKS, ...warmUp.files.map(({file}) => `skeleton/${file}`),
 ];
 /** What a student's commands make. npm installs no .gitignore, so an installed kit has none. */
 const IGNORED = [
@@ -100,7 +100,7 @@ function settingsFiles(student: ReturnType<typeof studentPackage>): ReadonlyMap<
     ['package-lock.json', inJson(studentLock(student))],
     ['tsconfig.json', inJson(typeSettings())],
     ['tests/tsconfig.json', inJson(TEST_TYPE_SETTINGS)],
-    ['harness/tsconfig.json', inJson({extends: '../tests/tsconfig.json'})],
+    ...[...EDITOR_PROJECTS].map(([file, project]) => [file, inJson(project)] as const),
     ['.mocharc.js', mochaSettings()],
     ['.vscode/extensions.json', inJson(EDITOR_EXTENSIONS)],
   ]);

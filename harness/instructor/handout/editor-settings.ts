@@ -32,16 +32,18 @@ const SCENARIO_IMPORT = '../../harness/scenario';
 /** Adds the settings for students to those of the kit. */
 export function editorSettings(files: Iterable<KitPath>): string {
   const names = [...files];
+  const forbidden = [forbiddenImports()];
   const lines = [
     '// Releases replace this file. Keep your personal settings in the user\'s settings.',
     '// Search and the file picker skip these.',
     formatSetting('search.exclude', excludeFromSearch(names)),
+    formatSetting('files.exclude', {'{harness,labs,skeleton,tests}/**/tsconfig.json': true}),
     '// The given pages open rendered, because their source shows every hint.',
     formatSetting('workbench.editorAssociations', associatePages(names)),
     formatSetting('workbench.startupEditor', 'readme'),
     '// Auto-import offers only the modules that you may use. Each setting has two names.',
     ...['js/ts', 'typescript'].flatMap(prefix => [
-      formatSetting(`${prefix}.preferences.autoImportSpecifierExcludeRegexes`, [forbiddenImports()]),
+      formatSetting(`${prefix}.preferences.autoImportSpecifierExcludeRegexes`, forbidden),
       formatSetting(`${prefix}.preferences.includePackageJsonAutoImports`, 'off'),
     ]),
   ];
@@ -96,12 +98,33 @@ export const TEST_TYPE_SETTINGS = {
   include: ['.', '../harness', '../labs', '../skeleton'],
 };
 
-/** The project of the student's files. It is small, so an editor loads it quickly. */
+/** Every command reads these options. `unlocked/` and `revised/` come with later releases. */
 export function typeSettings(): object {
   const settings = readJson('tsconfig.json');
   const compilerOptions = {...settings['compilerOptions'] as object, ...STUDENT_OPTIONS};
-  return {compilerOptions, include: ['skeleton'], exclude: ['tests/*/variants']};
+  const include = ['skeleton', 'unlocked', 'revised'];
+  return {compilerOptions, include, exclude: ['tests/*/variants']};
 }
+
+/**
+ * An editor takes the tsconfig.json that is nearest to a file, and offers imports from that
+ * project's files. So a server's files and their tests are separate projects.
+ */
+export const EDITOR_PROJECTS: ReadonlyMap<KitPath, object> = new Map<KitPath, object>([
+  ['harness/tsconfig.json', {extends: '../tests/tsconfig.json'}],
+  ['labs/tsconfig.json', {extends: '../tests/tsconfig.json'}],
+  ['skeleton/tsconfig.json', {
+    extends: '../tsconfig.json',
+    compilerOptions: {types: ['node']},
+    include: ['.'],
+    exclude: ['tests'],
+  }],
+  ['skeleton/tests/tsconfig.json', {
+    extends: '../../tsconfig.json',
+    compilerOptions: {types: ['node', ...TEST_PACKAGES]},
+    include: ['..', ...Object.values(TEST_MODULES).map(({shownAs}) => `../../${shownAs}`)],
+  }],
+]);
 
 /** A copy has one file of mocha's settings, because an explorer may list the tests for each. */
 export function mochaSettings(): string {

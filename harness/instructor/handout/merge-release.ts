@@ -21,7 +21,7 @@ interface MergedRelease {
 
 /** @throws PlaceRefused */
 export function mergeRelease(
-  {files, ownPages}: NextRelease, last: LastRelease | undefined,
+  {files, ownPages, ownEditorFiles = []}: NextRelease, last: LastRelease | undefined,
 ): MergedRelease {
   const written = new Map<KitPath, Buffer>();
   const edited = new Set<KitPath>();
@@ -46,6 +46,10 @@ export function mergeRelease(
   if (conflicts.length > 0) {
     throw new PlaceRefused('your own commits in the copy conflict with this release ' +
       `(${conflicts.join(', ')}): remove those files in a commit, release, and edit them again`);
+  }
+  for (const file of ownEditorFiles) {
+    notes.push(`${file} stays, so students do not get the kit's file of that name. ` +
+      'To give them that one, remove yours in a commit, and release again');
   }
   if (last?.isOutdated === true) {
     notes.push(`release ${last.number} was rewritten in git, so the kit cannot tell your edits ` +

@@ -14,6 +14,7 @@ import {isUnlocked} from './choice';
 import type {Choice} from './choice';
 import {copyFiles} from './copy-files';
 import type {CopyFiles} from './copy-files';
+import {EDITOR_PROJECTS, EDITOR_TASKS} from './editor-settings';
 import {changedFiles, changesOfLab, changesOfText, newVersions} from './release-changes';
 import {isSameText} from './release-record';
 import {readCopyRecord} from './releases';
@@ -28,6 +29,8 @@ export interface NextRelease {
   readonly changes: readonly string[];
   /** These files come from the course's pages/. */
   readonly ownPages?: readonly KitPath[];
+  /** The release leaves these files out, because the instructor has her own in their place. */
+  readonly ownEditorFiles?: readonly KitPath[];
 }
 
 export const SKELETON = 'skeleton/';
@@ -46,6 +49,8 @@ export function nextRelease(choice: Choice, last?: LastRelease): NextRelease {
     }
     files.set(file, content);
   }
+  const ownEditorFiles = last === undefined ? [] : listOwnEditorFiles(last, files);
+  for (const file of ownEditorFiles) files.delete(file);
   const changed = changedFiles(last?.files ?? new Map(), files);
   if (last !== undefined && changed.length === 0) {
     return {number: last.number, isNew: false, files, changes: []};
@@ -61,7 +66,14 @@ export function nextRelease(choice: Choice, last?: LastRelease): NextRelease {
   ];
   files.set(releaseNotesFile(number), Buffer.from(releaseNotes(number, changes, choice)));
   const ownPages = [...choice.ownPages?.keys() ?? []].filter(file => files.has(file));
-  return {number, isNew: true, changes, ownPages, files: new Map([...files].sort(byName))};
+  const sorted = new Map([...files].sort(byName));
+  return {number, isNew: true, changes, ownPages, ownEditorFiles, files: sorted};
+}
+
+/** Earlier kits brought none of these files, and the labs work without the kit's versions. */
+function listOwnEditorFiles({headFiles, ids}: LastRelease, files: CopyFiles): readonly KitPath[] {
+  return [EDITOR_TASKS, ...EDITOR_PROJECTS.keys()].filter(file =>
+    headFiles.has(file) && !ids.has(file) && !isSameText(headFiles.get(file), files.get(file)));
 }
 
 function byName([a]: readonly [string, Buffer], [b]: readonly [string, Buffer]): number {

@@ -55,6 +55,8 @@ const DEPTH_MOST = 5;
 const PASSED_OVER_SHOWN = 30;
 const NAME_SHOWN = 120;
 const TESTS = 'tests/';
+/** A students' copy has these files for the editor. */
+const GIVEN_PROJECT = /(?:^|\/)skeleton\/(?:tests\/)?tsconfig\.json$/;
 
 /** @param labFiles the names that labs give their files: 'log.ts'. @throws Refused */
 export function choose(
@@ -88,7 +90,9 @@ export function choose(
     const isTaken = whyPassedOver(name) === undefined && !isOlderCopy(named, gaps) &&
       isOrdinary(item, name, labFiles);
     if (isTaken) chosen.push([name, item]);
-    else if (name !== RECEIPT_FILE && !isInWarmUp(name)) left.push(item);
+    else if (name !== RECEIPT_FILE && !isInWarmUp(name) && !GIVEN_PROJECT.test(named)) {
+      left.push(item);
+    }
   }
   const refusal = whyRefused(chosen.map(([name, {bytes}]) => ({name, bytes})));
   if (refusal !== undefined) throw new Refused(refusal);
