@@ -7,6 +7,7 @@
  */
 import {Command, CommanderError} from 'commander';
 import {OPTIMIZE_LATE, setV8Flags} from '../host/inline-little';
+import {isDebugged} from '../host/register.js';
 import {kitBuild} from '../parts/build';
 import {progress} from '../system/progress';
 import {removeLeftovers} from '../system/remove-folder.js';
@@ -62,7 +63,8 @@ export async function main(typed: readonly string[]): Promise<void> {
     if (isInstructor && /^status( --plain)?$/.test(words.join(' '))) words = ['course', 'status'];
     addCommands(program, words[0]);
     refuseNpmOptions(program, words);
-    progress.start();
+    // The line would go on counting seconds at a breakpoint.
+    if (!isDebugged()) progress.start();
     progress.show(`Running ${words[0]}`);
     await program.parseAsync([...words], {from: 'user'});
     progress.hide();

@@ -1,9 +1,9 @@
 /**
- * `flotilla replay <token>`: the failing world again, with every step.
+ * `flotilla replay <token>`: the failing world again, with every step. `last` stands for a token.
  *
  * Promises: says whether the subject's code is still what it was when the token was printed: the
  * same code gives the same run, changed code the same faults in a new run.
- * Read next: runner/replayed-run.ts; scenario/token.ts.
+ * Read next: runner/replayed-run.ts; replay-last.ts; scenario/token.ts.
  */
 import {Watchdog} from '../host/watchdog';
 import {warnOfStaleBuild} from '../programs/stale-build';
@@ -16,11 +16,24 @@ import {escapeControls} from '../world/text-layout';
 import {refuseAbsentLabs} from './absent-labs';
 import {leave, print} from './leave';
 import {hostFor, noticeSlowTests} from '../runner/subject-host';
-import {printReplay, readReplay} from '../runner/replayed-run';
+import {DirectReplay} from '../runner/direct-replay';
+import {printReplay, readReplay, replayedScenario} from '../runner/replayed-run';
 import type {ReplayOptions} from '../runner/replayed-run';
 import {withProgramFor} from './options';
+import type {ChosenReplay} from './replay-last';
 
-export async function replayCommand(text: string, options: ReplayOptions): Promise<void> {
+const LAST = 'last';
+
+export async function replayCommand(word: string, options: ReplayOptions): Promise<void> {
+  if (word !== LAST) return replayScenario({text: word}, options);
+  const {answerLast} = require('./replay-last') as typeof import('./replay-last');
+  const answer = await answerLast(options);
+  return 'exitCode' in answer ? leave(answer.exitCode) : replayScenario(answer, options);
+}
+
+async function replayScenario(
+  {text, program, failedCase, closingLines = []}: ChosenReplay, options: ReplayOptions,
+): Promise<void> {
   const replay = readReplay(text);
   const {token, story} = replay;
   const namesModel = story?.rulesOff !== undefined;
@@ -30,16 +43,21 @@ export async function replayCommand(text: string, options: ReplayOptions): Promi
   }
   refuseAbsentLabs([String(token.lab)]);
   const lab = findLab(String(token.lab));
-  const subject = withProgramFor([lab], findSubject(options.subject), options.program);
+  // A run of several labs gives its program only to lab 12.
+  const programOfLab = lab.isFromScratch === true ? program : undefined;
+  const subject =
+    withProgramFor([lab], findSubject(options.subject), options.program ?? programOfLab);
+  const direct = DirectReplay.open(replayedScenario(replay, subject), failedCase);
   const watchdog = Watchdog.start();
   noticeSlowTests(watchdog);
   const host = await hostFor(subject, watchdog);
-  const {result} = await printReplay(replay, {subject, host, watchdog}, options)
+  const {result} = await printReplay(replay, {subject, host, watchdog, direct}, options)
     .finally(() => host.close());
   for (const line of warnOfStaleBuild(subject.program)) print(escapeControls(line));
   if (subject.name === 'reference' && options.subject === undefined && isInCourse()) {
     print('', 'This ran the reference solution, and no student\'s code. For a student\'s, run:',
       `npx flotilla course replay STUDENT ${shellWord(text)}`);
   }
+  print(...closingLines);
   await leave(result.verdict === 'passed' ? 0 : 1);
 }

@@ -35,6 +35,8 @@ export async function loadedMocha(
 
 /** The kit's own tests compare the output of commands, which must not depend on their speed. */
 export function hideSlowNotices(): void {
+  // Their commands also leave this checkout's notes of the last run alone (test-run.ts).
+  process.env['FLOTILLA_TESTED_KIT'] = root;
   process.env['FLOTILLA_SLOW_NOTICE'] = 'off';
 }
 

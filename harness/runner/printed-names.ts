@@ -60,7 +60,7 @@ export function readPrintedNames(typed: readonly string[], subject: Subject): Ty
 
 /** A name in quotes is read like one without them. A path may have spaces, and stays whole. */
 function splitQuoted(word: string): readonly string[] {
-  return /^(?:lab|part|the|warm-up,) /i.test(word) ? word.split(/ +/) : [word];
+  return /^(?:lab|part|the|warm-up,) | step(?: [^/\\]*)?$/i.test(word) ? word.split(/ +/) : [word];
 }
 
 /** Leaves out the case, and the signs that a heading or a sentence has between its words. */

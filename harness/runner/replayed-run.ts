@@ -4,6 +4,7 @@
  * Read next: cli/replay.ts; token-run.ts.
  */
 import {isPrint} from '../host/box';
+import {scripts} from '../host/surroundings';
 import type {Guard} from '../host/watchdog';
 import {withDelaySteps} from '../report/deciding-delay';
 import {tidy} from '../report/look';
@@ -18,6 +19,8 @@ import {scenarioOf, seedOfStory} from '../scenario/played-story';
 import {isRandom} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {failedToLoad} from '../scenario/outcome';
+import type {Outcome} from '../scenario/outcome';
+import {registry} from '../scenario/registry';
 import {resultOfRun} from '../scenario/results';
 import {runKeepingPrints} from '../scenario/run';
 import type {RunOptions, SeedRun} from '../scenario/run';
@@ -26,6 +29,7 @@ import {crashedAfterPrints, kitVersion, replaysExactly} from '../scenario/token'
 import type {Token} from '../scenario/token';
 import {passedOverLines} from '../stories/passed-over-acts';
 import type {AnyAct, Story} from '../stories/story';
+import type {DirectReplay} from './direct-replay';
 import {withNeededDelay} from './needed-delay';
 import {withNeededInputs} from './needed-inputs';
 import {shrinkFailure} from './told-in-short';
@@ -62,12 +66,15 @@ interface RunningCode extends Pick<RunOptions, 'subject' | 'host' | 'servedTests
 
 interface ReplayedCode extends RunningCode {
   readonly watchdog: Guard | undefined;
+  /** This takes the place of a direct test's own run, and of its steps. */
+  readonly direct?: DirectReplay | undefined;
 }
 
 interface RunLook {
   readonly look: Look;
   /** Makes the lines that replace the run's steps. */
-  readonly listSteps?: (() => Promise<readonly string[]>) | undefined;
+  readonly listSteps?: ((outcome: Outcome) => Promise<readonly string[]> | readonly string[]) |
+    undefined;
 }
 
 /** @throws WrongUse */
@@ -90,17 +97,19 @@ export async function printReplay(
   replay: Replay, code: ReplayedCode, options: ReplayOptions,
 ): Promise<DrawnRun> {
   const {text, token} = replay;
-  const {subject, watchdog} = code;
+  const {subject, watchdog, direct} = code;
   const definition = replayedScenario(replay, subject);
   const look = output.look(options);
   const listCalls = options.values === undefined ? undefined
     : loadDiagnosis().watchFunction(options.values, definition, subject);
   print(`Subject: ${subject.program?.command ?? subject.name}`,
     ...newsAbout(token, text, digestOf(subject, token.lab)));
-  const listSteps = listCalls && ((): Promise<readonly string[]> =>
-    listCalls({subject, seed: token.seed, watchdog, look, ...sparedBy(token, definition)}));
+  const listSteps: RunLook['listSteps'] = listCalls
+    ? () => listCalls({subject, seed: token.seed, watchdog, look, ...sparedBy(token, definition)})
+    : direct && (({verdict}) => direct.listCases(verdict === 'failed', look));
+  const replayed = direct?.definition ?? definition;
   return runUnderWatch(definition, {subject, runCount: 1},
-    () => printRun({...replay, definition}, code, {look, listSteps}));
+    () => printRun({...replay, definition: replayed}, code, {look, listSteps}));
 }
 
 /** Runs a replay, and prints its steps and how it ended. */
@@ -119,12 +128,14 @@ export async function printRun(
     print('', ...renderFailure(result, {...look, quote: quoteOwnCode(run.outcome, subject)}));
     return {result, trace, token: text};
   }
-  const outcome = await withNeededDelay(definition, run.outcome, {subject, host});
+  const outcome = mayRunAgain(run.outcome)
+    ? await withNeededDelay(definition, run.outcome, {subject, host}) : run.outcome;
   const listed = withDelaySteps(trace, outcome.failure);
-  // Tests of the student's own tests happen in no world: there are no steps to show.
-  const steps = await listSteps?.() ?? (trace.steps.length === 0 ? [] : renderTrace(listed, look));
+  // Tests of the student's own tests happen in no world. A direct test's steps are the kit's own.
+  const hasSteps = trace.steps.length > 0 && !registry.directFiles.has(definition.body);
+  const steps = await listSteps?.(outcome) ?? (hasSteps ? renderTrace(listed, look) : []);
   print('', ...steps.length === 0 ? [] : [steps.join('\n'), '']);
-  const shownSteps = listSteps === undefined ? trace.steps : [];
+  const shownSteps = listSteps === undefined && hasSteps ? trace.steps : [];
   const shownPrints = shownSteps.filter(step => step.kind === 'effect' && isPrint(step.effect));
   if (prints !== undefined && prints.count > shownPrints.length) {
     const printing = {...resultOfRun(definition, outcome), prints: [prints]};
@@ -150,7 +161,8 @@ async function printFailure(
   // Prints once moved crashes, so only the old token brings such a failure back.
   const isFormerRun = prints !== undefined && crashedAfterPrints(token);
   const isWholeSeed = story === undefined && token.spared === undefined && !isFormerRun;
-  const tested = await withNeededInputs(definition, outcome, {subject, host});
+  const tested = mayRunAgain(outcome)
+    ? await withNeededInputs(definition, outcome, {subject, host}) : outcome;
   const {failure} = tested;
   const shown = failure === undefined || isWholeSeed
     ? tested : {...tested, failure: {...failure, token: text}};
@@ -158,9 +170,14 @@ async function printFailure(
   const command = staff && {replayCommand: staff.commandFor(text)};
   print(...renderFailure(resultOfRun(definition, shown), {...look, quote, ...command}));
   const {seed, off} = token;
-  const short = isRandom(definition) && isWholeSeed
+  const short = isRandom(definition) && isWholeSeed && mayRunAgain(outcome)
     ? await shrinkFailure(definition, {subject, host, seed, off, look, staff}) : undefined;
   if (short !== undefined) print('', ...short.lines);
+}
+
+/** An experiment would stop at every breakpoint again. A direct test has no messages to lose. */
+function mayRunAgain({failure}: Outcome): boolean {
+  return !scripts.isDebugged() && failure?.parts.isDirect !== true;
 }
 
 function print(...lines: readonly string[]): void {

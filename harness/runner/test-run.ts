@@ -5,7 +5,9 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {notes, root} from '../host/surroundings';
 import {Watchdog} from '../host/watchdog';
+import type {ExplainedProblems} from '../report/problem-lines';
 import type {Verdicts} from '../report/since-last-run';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {listUsedFiles} from '../scenario/labs';
@@ -14,12 +16,18 @@ import type {ScenarioResult} from '../scenario/outcome';
 import {subjectForLab} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import type {TypeError} from '../scenario/type-check';
+import type {EndedRun, FailedUnitTest, LastRunNote} from './last-run';
 import {runWithMocha} from './mocha-tests';
+import type {ProgressStore} from './progress-store';
 import type {RunProgress} from './run-progress';
 import {keepVerdicts, setUpRun} from './run-setup';
+import type {RunSetup} from './run-setup';
 import type {ChosenSpecs} from './spec-choice';
 import {hostFor, noticeSlowTests} from './subject-host';
 import type {TestOptions} from './test-options';
+
+/** A test of this checkout has started the command. Loading such a test sets the variable too. */
+const IS_UNDER_TEST = process.env['FLOTILLA_TESTED_KIT'] === root;
 
 export type ResultsByTest = ReadonlyMap<ScenarioDefinition, ScenarioResult>;
 
@@ -48,7 +56,10 @@ export interface TestRun {
   readonly linesAround?: number;
   /** Sees all results before anything is printed. */
   readonly judge?: (results: ResultsByTest) => Judgement;
-  readonly progress?: Pick<RunProgress,
+  /** This is told of each failure outside the scenarios. */
+  readonly onUnitTestFailure?: (failed: FailedUnitTest) => void;
+  /** A run without it records nothing, and leaves no note for `replay last`. */
+  readonly progress?: Pick<RunProgress, 'store' |
     'select' | 'isOnShortWay' | 'postpone' | 'recheck' | 'finish' | 'brokenLines' | 'historyFor'>;
 }
 
@@ -68,13 +79,51 @@ export async function runTests(run: TestRun): Promise<boolean> {
   const host = await hostFor(run.subject, watchdog);
   const setup = setUpRun(run, host, watchdog);
   try {
-    return !await runWithMocha(run, setup, filesGone(run));
+    return await runAndNote(run, setup);
   } finally {
     const results = [...setup.definitionsByResult.keys()];
     if (run.lastRun !== undefined) keepVerdicts(run.lastRun, results);
     await host.close();
     void watchdog?.stop();
   }
+}
+
+/** Returns the file that has the note of a subject's last run. */
+export function findLastRunFile({folder}: ProgressStore): string {
+  return path.join(notes.folderFor('last-run'), `${path.basename(folder)}.v1`);
+}
+
+/** Runs the tests, and leaves the note for `replay last`. Returns whether all passed. */
+async function runAndNote(run: TestRun, setup: RunSetup): Promise<boolean> {
+  let explained: ExplainedProblems | undefined;
+  let failedUnitTest: FailedUnitTest | undefined;
+  const explain: RunSetup['shown']['explain'] = async (look, tellFirst) => {
+    explained = await setup.shown.explain?.(look, tellFirst);
+    return explained;
+  };
+  const onUnitTestFailure = (failed: FailedUnitTest): void => {
+    failedUnitTest ??= failed;
+  };
+  const hasFailed = await runWithMocha(
+    {...run, onUnitTestFailure}, {...setup, shown: {...setup.shown, explain}}, filesGone(run));
+
+  const {progress, specs, subject} = run;
+  if (progress === undefined || IS_UNDER_TEST || specs?.labs.length === 0) return !hasFailed;
+  const results = [...setup.definitionsByResult.keys()];
+  const ended = {results, explained, failedUnitTest, program: subject.namedProgram};
+  const note = await describeEnd(run, ended);
+  notes.write(findLastRunFile(progress.store), JSON.stringify(note));
+  return !hasFailed;
+}
+
+async function describeEnd({typesChecked}: TestRun, ended: EndedRun): Promise<LastRunNote> {
+  const {results, failedUnitTest} = ended;
+  if (failedUnitTest !== undefined || results.some(({verdict}) => verdict !== 'passed')) {
+    const {findFirstFailure} = require('./last-run') as typeof import('./last-run');
+    return findFirstFailure(ended);
+  }
+  const [typeError] = await typesChecked;
+  return {kind: 'passed', lastLab: Math.max(-1, ...results.map(({lab}) => lab)), typeError};
 }
 
 /** Files of the labs asked for, and of those that they need, that the subject does not have. */

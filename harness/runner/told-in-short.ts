@@ -91,7 +91,7 @@ function toldStory(
   return {
     result: told, options: {story: storyLines(short, look), replayCommand: replay, tracePath},
     lines: renderShort(short, {...look, replay, picture: tracePath}),
-    markInWords: describeSuspectStep(short),
+    markInWords: describeSuspectStep(short), token,
   };
 }
 
@@ -117,7 +117,7 @@ async function calmedFailure(
   const result = resultOfRun(definition, outcome);
   const tracePath = files.keepPicture(`${name}.html`, {result, trace, replay, token}) ?? undefined;
   return {
-    result, options: {replayCommand: replay, tracePath},
+    result, token, options: {replayCommand: replay, tracePath},
     lines: renderCalmed(outcome.failure!, {...look, replay, picture: tracePath}),
   };
 }

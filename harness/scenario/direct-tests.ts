@@ -23,7 +23,7 @@ const BOX = 'your code';
 const CASE_MS_MAX = 120_000;
 const NEVER_ENDS: Mismatch = {name: 'a promise', actual: 'still pending', expected: 'settled'};
 
-interface TestInFile {
+export interface TestInFile {
   readonly test: DirectTest;
   readonly file: string;
   readonly source: string;
@@ -83,13 +83,13 @@ async function runAllCases(scene: Scene, found: TestInFile): Promise<void> {
   }
 }
 
-interface BoxRun {
+export interface BoxRun {
   /** The run begins after `passedCase`, and keeps this up to date. */
   readonly news: {passedCase: number; story?: CaseStory};
   readonly tellsStory: boolean;
 }
 
-async function runInBox(
+export async function runInBox(
   {world, addBox}: Scene, found: TestInFile, {news, tellsStory}: BoxRun,
 ): Promise<void> {
   const {test: {name, caseMsMax = CASE_MS_MAX}, file} = found;
