@@ -20,7 +20,7 @@ import type {PostponedTest} from './postponed-lines';
 import type {PrintOptions} from './print-lines';
 import type {ExplainedProblems} from './problem-lines';
 import type {NotRun, ReportEnd, UnreachedTests} from './report-ending';
-import {endingLines, previewLines, unwrittenLines} from './report-ending';
+import {endingLines, hasBailed, previewLines, unwrittenLines} from './report-ending';
 import {groupLines, labLine, partLines} from './run-summary';
 import type {SummaryLine} from './run-summary';
 
@@ -50,6 +50,8 @@ export interface LabReportOptions extends PrintOptions {
   readonly erase?: (lines: readonly string[]) => void;
   /** The terminal's size. A pipe has none. */
   readonly size?: {readonly columns: number; readonly rows: number} | undefined;
+  /** Returns the terminal's present size, which may have changed during the run. */
+  readonly measure?: () => LabReportOptions['size'];
   /** What is tested and who said so: 'reference (from package.json)'. */
   readonly subject?: string;
   /** The names of labs by number, so that a lab not run can be pointed to. */
@@ -177,12 +179,9 @@ export class LabReport {
 
   /** The tests are over, and the search for suspects begins. Writes the first problem. */
   tellFirst(end: ReportEnd & {readonly explained: ExplainedProblems}): void {
-    const {screen, size} = this.options;
     this.summary ??= this.writeResults();
-    // The cursor needs a row too, and rows that have scrolled away cannot be erased.
-    const rowsMax = Math.min(screen?.rows ?? 0, (size?.rows ?? Infinity) - 1);
-    const lines = screen === undefined ? this.describeEnd(end)
-      : previewLines(end.explained, this.options, rowsMax);
+    const lines = this.options.screen === undefined ? this.describeEnd(end)
+      : previewLines(end.explained, this.withPresentSize());
     this.write(lines);
     this.firstPart = {told: end.explained, lines};
   }
@@ -197,11 +196,16 @@ export class LabReport {
     this.write(lines);
   }
 
+  private withPresentSize(): LabReportOptions {
+    const {options} = this;
+    return {...options, size: options.measure?.() ?? options.size};
+  }
+
   private describeEnd(end: ReportEnd): Lines {
     this.summary ??= this.writeResults();
-    const {options, results, summary, firstPart} = this;
+    const {results, summary, firstPart} = this;
     return endingLines({
-      ...summary, results, end, options,
+      ...summary, results, end, options: this.withPresentSize(),
       plainTests: this.listToldPlainTests(), notRun: this.left, unreached: this.unreachedTests,
       linesUsed: summary.linesUsed + (firstPart?.lines.length ?? 0), told: firstPart?.told,
     });
@@ -287,7 +291,8 @@ export class LabReport {
     // A lab that is not begun gets no line.
     const postponed = this.options.postponed?.filter(test => test.lab === this.lab?.lab &&
       test.part === this.lab.part);
-    if (waiting.length < tests.length) this.heldLabLines.push(labLine(tests, postponed));
+    const run = {hasBailed: hasBailed({options: this.options, unreached: this.unreachedTests})};
+    if (waiting.length < tests.length) this.heldLabLines.push(labLine(tests, postponed, run));
     if (this.options.isSummary === true) this.writeSummary(this.heldLabLines.splice(0));
     this.testsOfLab = [];
     this.lab = null;

@@ -3,7 +3,7 @@
  *
  * Each section begins in its shortest form, and grows in order of importance while there is room.
  * Promises: a section that does not fit is printed above the screen, except for older steps.
- * Read next: report-ending.ts, which adds the rest of the report; render-failure.ts.
+ * Read next: short-screen.ts, for a short terminal; report-ending.ts, which adds the rest.
  */
 import {handoutOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
@@ -11,7 +11,7 @@ import {ERROR_OF_TEST} from '../scenario/test-error';
 import {counted, wrap} from '../world/text-layout';
 import {isSamePlace, quotePlace} from './code-quote';
 import {hasDelay} from './deciding-delay';
-import {countRows, paintFor, tidy} from './look';
+import {paintFor, tidy} from './look';
 import {
   labelledLines, nextStepLines, otherProblemLines, problemHeading, repairedLines, retryLines,
   suspectLines, withoutRepaired,
@@ -20,21 +20,20 @@ import type {ExplainedProblems, ProblemOptions} from './problem-lines';
 import {FailureWriter, withQuote} from './render-failure';
 import type {FailureOptions} from './render-failure';
 import {paintQuote} from './report-quotes';
+import {growSections, indent, indentForms} from './screen-sections';
+import type {Forms, Lines, ScreenRoom} from './screen-sections';
+import {SHORT_GROWTH_ORDER, shortSections, textWidthIn} from './short-screen';
 
 const WIDTH = 100;
 const OTHER_PROBLEM_LINES = 10;
 const COMPARED = /^ {2}(?:Call|[Ee]xpected|Got)\b/;
 
-type Lines = readonly string[];
-/** The forms of a section, from the shortest to the whole one. */
-type Forms = readonly Lines[];
-
 const READING_ORDER = [
   'heading', 'claim', 'facts', 'why', 'snippet', 'steps', 'stack', 'cause', 'types', 'advice',
   'picture', 'gap', 'suspects', 'next',
 ] as const;
-type SectionName = (typeof READING_ORDER)[number];
-type Sections = Readonly<Record<SectionName, Forms>>;
+export type SectionName = (typeof READING_ORDER)[number];
+export type Sections = Readonly<Record<SectionName, Forms>>;
 
 /** Each mention lets a section take its next form. */
 const GROWTH_ORDER: readonly SectionName[] = [
@@ -47,6 +46,8 @@ interface ScreenLayout {
   /** The terminal's width, if the rows are counted for it. */
   readonly columns?: number | undefined;
   readonly typeErrorsAbove: number;
+  /** A short terminal has only this room, which replaces `rowsMax` and `columns`. */
+  readonly shortRoom?: ScreenRoom | undefined;
 }
 
 export interface LastScreen {
@@ -57,13 +58,16 @@ export interface LastScreen {
 export function layOutLastScreen(
   explained: ExplainedProblems, options: ProblemOptions, layout: ScreenLayout,
 ): LastScreen {
-  const {typeErrorsAbove} = layout;
-  const {result, look} = chooseToldRun(explained, options);
+  const {typeErrorsAbove, rowsMax, columns = WIDTH, shortRoom} = layout;
+  const told = chooseToldRun(explained, options);
+  const {result} = told;
+  const look = {...told.look, ...shortRoom && {width: textWidthIn(shortRoom)}};
   const writer = new FailureWriter(result, result.shown.failure!, look);
-  const title = indent(wrap(tidy(`${result.section}  ${result.title}:`, options), WIDTH - 2));
+  const titleText = tidy(`${result.section}  ${result.title}:`, options);
+  const title = indent(wrap(titleText, look.width ?? WIDTH - 2));
   const typeNote = `Your code has ${counted(typeErrorsAbove, 'type error')} (see above).`;
   const replay = writer.command('Replay', writer.replayCommand());
-  const sections: Sections = {
+  const usual: Sections = {
     heading: [[], [problemHeading(explained.problems[0]!, 1, options).at(-1)!, ...title]],
     ...failureSections(writer, look),
     types: indentForms([[], typeErrorsAbove === 0 ? [] : writer.label('Note', typeNote)]),
@@ -73,10 +77,17 @@ export function layOutLastScreen(
     suspects: suspectForms(explained, options) ?? indentForms([writer.places(1), writer.places(3)]),
     next: [explained.isSearching === true ? indent(replay) : nextCommandLines(explained, options)],
   };
-  const shown = growSections(sections, layout);
+  const sections = shortRoom === undefined ? usual
+    : shortSections(usual, {explained, result, look, writer}, shortRoom);
+  const shown = growSections(sections, {
+    readingOrder: READING_ORDER,
+    growthOrder: shortRoom === undefined ? GROWTH_ORDER : SHORT_GROWTH_ORDER,
+    ...shortRoom ?? {rowsMax, columns: Math.min(columns, WIDTH)},
+  });
   const leftOut = READING_ORDER.flatMap(name => {
     const whole = sections[name].at(-1)!;
-    const isDispensable = name === 'gap' || name === 'steps' && look.story === undefined;
+    const hasSpareSteps = look.story === undefined && shortRoom === undefined;
+    const isDispensable = name === 'gap' || name === 'steps' && hasSpareSteps;
     return isDispensable || whole.join() === shown.get(name)!.join() ? [] : whole;
   });
   const more = writer.command('More', options.verboseCommand ?? '');
@@ -90,23 +101,6 @@ export function layOutLastScreen(
     ],
     screen: [...shown.values()].flat(),
   };
-}
-
-function growSections(
-  sections: Sections, {rowsMax, columns = WIDTH}: ScreenLayout,
-): ReadonlyMap<SectionName, Lines> {
-  const rowsOf = (lines: Lines): number => countRows(lines, Math.min(columns, WIDTH));
-  const shown = new Map(READING_ORDER.map(name => [name, sections[name][0]!]));
-  const turnsByName = new Map<SectionName, number>();
-  for (const name of GROWTH_ORDER) {
-    const turn = (turnsByName.get(name) ?? 0) + 1;
-    turnsByName.set(name, turn);
-    const longer = sections[name][turn];
-    if (longer === undefined) continue;
-    const otherRows = rowsOf([...shown.values()].flat()) - rowsOf(shown.get(name)!);
-    if (otherRows + rowsOf(longer) <= rowsMax) shown.set(name, longer);
-  }
-  return shown;
 }
 
 function chooseToldRun(
@@ -194,12 +188,4 @@ function nextCommandLines(explained: ExplainedProblems, options: ProblemOptions)
 function shorten(lines: Lines, linesMax: number): Lines {
   if (lines.length <= linesMax) return lines;
   return [...lines.slice(0, linesMax - 1), '  (the rest is above)'];
-}
-
-function indentForms(forms: Forms): Forms {
-  return forms.map(indent);
-}
-
-function indent(lines: Lines): Lines {
-  return lines.map(line => `  ${line}`);
 }

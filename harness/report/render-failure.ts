@@ -22,6 +22,7 @@ import {fitSteps} from './fitted-steps';
 import {loadErrorLines} from './load-report';
 import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
+import {output} from './output';
 import {paintQuote} from './report-quotes';
 import type {QuoteLook} from './report-quotes';
 import {serverTable} from './server-table';
@@ -41,6 +42,7 @@ const STEPS_MIN = 3;
 const QUOTE_LAYOUT = {indent: 4, width: FAILURE_WIDTH};
 /** The callers are all that leads from a program's exception to its mistake. */
 const PROGRAM_FRAMES_MIN = 4;
+const URL_START = /^https?:/;
 
 export interface FailureOptions extends QuoteLook {
   /** The student's code at the line that the failure names. */
@@ -60,6 +62,8 @@ export interface FailureOptions extends QuoteLook {
   /** True if the report ends with a function or an earlier lab to fix. That replaces "Code". */
   readonly hasFixFirst?: boolean;
   readonly advice?: CodeAdvice | undefined;
+  /** The width of the sections. The default is `FAILURE_WIDTH`. */
+  readonly width?: number;
 }
 
 /** How the first line of each kind of failure begins; the kit's tests hold every check to it. */
@@ -178,6 +182,7 @@ export class FailureWriter {
   private readonly paint: Paint;
   private readonly facts: readonly Fact[];
   private readonly isBrief: boolean;
+  private readonly width: number;
 
   constructor(
     private readonly result: ScenarioResult,
@@ -187,6 +192,7 @@ export class FailureWriter {
     this.paint = paintFor(options);
     this.facts = report.parts.facts ?? [];
     this.isBrief = options.linesAtMost !== undefined;
+    this.width = options.width ?? FAILURE_WIDTH;
   }
 
   lines(room: Room): string[] {
@@ -205,19 +211,19 @@ export class FailureWriter {
 
   claim(most: number): string[] {
     const lines = claimSentences(this.report.parts)
-      .flatMap(text => wrap(tidy(text, this.options), FAILURE_WIDTH));
+      .flatMap(text => wrap(tidy(text, this.options), this.width));
     const shown = this.report.parts.isDirect === true ? lines : this.atMost(lines, most);
     return shown.map(line => this.paint.bold(this.paint.red(line)));
   }
 
   factLines(linesMax: number): string[] {
-    return indent(layOutFacts(this.facts, this.options, {width: FAILURE_WIDTH, linesMax}));
+    return indent(layOutFacts(this.facts, this.options, {width: this.width, linesMax}));
   }
 
   why(most: number): string[] {
     const {why} = this.report.parts;
     if (why === undefined) return [];
-    const text = this.atMost(wrap(tidy(why.text, this.options), FAILURE_WIDTH - 2), most);
+    const text = this.atMost(wrap(tidy(why.text, this.options), this.width - 2), most);
     return [this.heading(`Why it matters (${why.source})`), ...indent(text)];
   }
 
@@ -233,7 +239,7 @@ export class FailureWriter {
     ].slice(0, most).sort((a, b) => servers.indexOf(a) - servers.indexOf(b));
     const left = this.report.servers.length - chosen.length;
     const title = left === 0 ? 'The cluster' : `The cluster (${left} more not shown)`;
-    const table = serverTable(chosen, FAILURE_WIDTH - 2).map(line => tidy(line, this.options));
+    const table = serverTable(chosen, this.width - 2).map(line => tidy(line, this.options));
     return [this.heading(`${title.padEnd(44)}t=${atMs}ms`), ...indent(table)];
   }
 
@@ -255,7 +261,7 @@ export class FailureWriter {
       ...code.slice(0, most - 1 - tail),
       `// ... ${code.length - most + 1} more lines ...`, ...code.slice(-tail),
     ];
-    const clean = shown.map(line => cut(tidy(line, this.options), FAILURE_WIDTH - 2));
+    const clean = shown.map(line => cut(tidy(line, this.options), this.width - 2));
     return [this.heading('To see it yourself'), ...indent(clean)];
   }
 
@@ -271,7 +277,7 @@ export class FailureWriter {
     const full = parts.stateSteps === undefined ? ROOMS[0]!.steps : LONG_STORIES[0]!;
     const fitted = fitSteps(this.report, {most, full});
     if (fitted.steps.length === 0) return [];
-    const lines = stepTable(fitted, FAILURE_WIDTH, this.options);
+    const lines = stepTable(fitted, this.width, this.options);
     if (most > 1 && most <= STEPS_MIN && lines.length > STEPS_MIN) return this.lastSteps(most - 1);
     const legend = markLegend(fitted.steps, parts) + gapLegend(fitted, this.options);
     return [this.heading(`The last steps${legend}`), ...lines];
@@ -286,7 +292,7 @@ export class FailureWriter {
     const ellipsis = tidy('…', this.options);
     return [
       this.heading('The last console.log lines of the whole test'),
-      ...indent(shown.map(line => cut(line, FAILURE_WIDTH - 2, ellipsis))),
+      ...indent(shown.map(line => cut(line, this.width - 2, ellipsis))),
     ];
   }
 
@@ -333,12 +339,16 @@ export class FailureWriter {
     const {tracePath} = this.options;
     const steps = this.report.trace.length;
     if (tracePath === undefined || steps === 0) return [];
-    return this.label('Picture', `${tracePath} (${counted(steps, 'step')})`);
+    const advice = output.adviseOnPicture?.(tracePath);
+    const count = counted(steps, 'step');
+    const text = `${tracePath} (${advice === undefined ? count : `${count}; ${advice}`})`;
+    // A link that is broken into lines opens nothing.
+    return URL_START.test(tracePath) ? this.command('Picture', text) : this.label('Picture', text);
   }
 
   label(name: string, text: string): string[] {
     if (text === '') return [];
-    return wrap(tidy(text, this.options), FAILURE_WIDTH - 8).map((line, position) => (
+    return wrap(tidy(text, this.options), this.width - 8).map((line, position) => (
       position === 0 ? `${this.paint.bold(name.padEnd(8))}${line}` : `        ${line}`
     ));
   }
@@ -354,7 +364,7 @@ export class FailureWriter {
     const places = (this.report.parts.places ?? []).slice(0, most);
     return places.map((place, position) => (
       `${position === 0 ? this.paint.bold('Code    ') : '        '}` +
-      cut(tidy(place, this.options), FAILURE_WIDTH - 8)
+      cut(tidy(place, this.options), this.width - 8)
     ));
   }
 
@@ -362,7 +372,7 @@ export class FailureWriter {
     const isOfProgram = this.options.quote?.callers !== undefined;
     const most = isOfProgram ? Math.max(room, PROGRAM_FRAMES_MIN) : room;
     return chooseFrames(this.report.parts.stack ?? [], most).map(frame => (
-      this.paint.dim(cut(` at ${tidy(frame, this.options)}`, FAILURE_WIDTH))
+      this.paint.dim(cut(` at ${tidy(frame, this.options)}`, this.width))
     ));
   }
 
@@ -373,7 +383,7 @@ export class FailureWriter {
   private atMost(lines: readonly string[], most: number): string[] {
     if (lines.length <= most) return [...lines];
     const last = lines[most - 1] ?? '';
-    return [...lines.slice(0, most - 1), `${last.slice(0, FAILURE_WIDTH - 8)} ...`];
+    return [...lines.slice(0, most - 1), `${last.slice(0, this.width - 8)} ...`];
   }
 }
 

@@ -14,14 +14,19 @@ import {addPoints, roundPoints} from '../scenario/points';
 import {groupedBy} from '../system/grouped-by';
 import type {CodeQuote} from './code-quote';
 import type {LabReportOptions} from './lab-report';
-import {paintFor, tidy} from './look';
+import {countRows, paintFor, tidy} from './look';
 import type {PlainTest} from './plain-test';
 import type {ExplainedProblems} from './problem-lines';
 import type {QuotingLook} from './report-quotes';
+import type {ScreenRoom} from './screen-sections';
 import {sinceLastRun} from './since-last-run';
 import type {Verdicts} from './since-last-run';
 import {alignColumns, counted, cutAtWord, wrap} from '../world/text-layout';
 
+/** A terminal with fewer rows gets a shorter last screen. */
+export const USUAL_TERMINAL_ROWS = 24;
+/** VS Code pins the command over the first row of its terminal. */
+const PINNED_ROWS = 1;
 /** One screen. */
 const REPORT_LINES_MAX = 45;
 /** The first part of a brief report leaves this many lines for the suspects. */
@@ -69,7 +74,7 @@ export interface UnreachedTests {
   readonly plainCount: number;
 }
 
-interface Ending {
+export interface Ending {
   readonly results: readonly ScenarioResult[];
   readonly plainTests: readonly PlainTest[];
   readonly notRun: readonly NotRun[];
@@ -85,8 +90,35 @@ interface Ending {
   readonly told?: ExplainedProblems | undefined;
 }
 
-/** Code that does not load comes first. Its failures and its type errors are not told again. */
 export function endingLines(ending: Ending): string[] {
+  const room = findShortRoom(ending.options);
+  if (room === undefined || hasProblem(ending) || hasPassed(ending)) {
+    return usualEndingLines(ending);
+  }
+  const {shortEndingLines} = require('./short-ending') as typeof import('./short-ending');
+  return shortEndingLines(ending, room, usualEndingLines);
+}
+
+/** Returns undefined unless the report has a last screen, and the terminal is too short for it. */
+function findShortRoom({screen, size}: LabReportOptions): ScreenRoom | undefined {
+  if (screen === undefined || size === undefined) return undefined;
+  const missingRows = USUAL_TERMINAL_ROWS - size.rows;
+  if (missingRows <= 0) return undefined;
+  // The sum takes the report's last row.
+  return {rowsMax: screen.rows - missingRows - PINNED_ROWS - 1, columns: size.columns};
+}
+
+function hasProblem({results}: Ending): boolean {
+  return results.some(({verdict, shown}) => verdict === 'failed' && !failedToLoad(shown));
+}
+
+function hasPassed({results, plainTests, end: {typeErrors = []}}: Ending): boolean {
+  return typeErrors.length === 0 && results.every(({verdict}) => verdict === 'passed') &&
+    plainTests.every(({state}) => state !== 'failed');
+}
+
+/** Code that does not load comes first. Its failures and its type errors are not told again. */
+function usualEndingLines(ending: Ending): string[] {
   const {results, end, options} = ending;
   const hasStoppedTests = results.some(({shown}) => failedToLoad(shown));
   if (!hasStoppedTests && (end.typeErrors ?? []).length === 0) return linesOfLoadedCode(ending);
@@ -107,10 +139,11 @@ export function endingLines(ending: Ending): string[] {
   return [...lines, ...linesOfLoadedCode({...ending, end: rest, linesUsed})];
 }
 
-/** If there is another problem too, its screen has the command. */
-function reloadLines({results, options}: Ending): readonly string[] {
-  const hasOther = results.some(({verdict, shown}) => verdict === 'failed' && !failedToLoad(shown));
-  if (options.screen === undefined || hasOther) return [];
+/** Another problem's screen has the command, and so has the ending for a short terminal. */
+function reloadLines(ending: Ending): readonly string[] {
+  const {options} = ending;
+  if (options.screen === undefined || hasProblem(ending)) return [];
+  if (findShortRoom(options) !== undefined) return [];
   const {retryLines} = require('./problem-lines') as typeof import('./problem-lines');
   return retryLines('fix the code that does not load', options);
 }
@@ -146,13 +179,20 @@ function linesOfLoadedCode(ending: Ending): string[] {
 
 /** A terminal shows these rows during the search. The finished report then takes their place. */
 export function previewLines(
-  explained: ExplainedProblems, options: LabReportOptions, rowsMax: number,
+  explained: ExplainedProblems, options: LabReportOptions,
 ): readonly string[] {
   const {layOutLastScreen} = require('./last-screen') as typeof import('./last-screen');
   const {quotingLooks} = require('./report-quotes') as typeof import('./report-quotes');
   const [look] = quotingLooks({...explained, typeErrors: []}, options);
-  const layout = {rowsMax: rowsMax - 1, columns: options.size?.columns, typeErrorsAbove: 0};
-  return spaced([layOutLastScreen(explained, {...options, ...look}, layout).screen]);
+  const {screen, size} = options;
+  const layout = {
+    rowsMax: screen!.rows - 1, columns: size?.columns, typeErrorsAbove: 0,
+    shortRoom: findShortRoom(options),
+  };
+  const lines = spaced([layOutLastScreen(explained, {...options, ...look}, layout).screen]);
+  // The cursor needs a row too, and rows that have scrolled away cannot be erased.
+  while (size !== undefined && countRows(lines, size.columns) >= size.rows) lines.pop();
+  return lines;
 }
 
 function linesWithoutProblems(ending: Ending): string[] {
@@ -197,8 +237,9 @@ function linesForScreen(ending: Ending, explained: ExplainedProblems, rows: numb
   const {typeErrors = []} = end;
   // The screen has that error. If there are others, the list counts and shows it too.
   const listed = typeErrors.every(error => error === explained.advice?.typeError) ? [] : typeErrors;
-  const {above, screen} =
-    layOutLastScreen(explained, options, {rowsMax: rows - 1, typeErrorsAbove: listed.length});
+  const {above, screen} = layOutLastScreen(explained, options, {
+    rowsMax: rows - 1, typeErrorsAbove: listed.length, shortRoom: findShortRoom(options),
+  });
   const notes = noteLines({...ending, end: {...end, typeErrors: []}}, fitting);
   return [
     ...spaced([
@@ -298,7 +339,12 @@ function notRunLines(notRun: readonly NotRun[], verboseCommand?: string): readon
   return [...lines, `Not run in a browser${remark}:`, ...titles];
 }
 
-function countUnreached({unreached}: Ending): number {
+/** Returns true if --bail has kept tests from running. The run's points are then unknown. */
+export function hasBailed(run: Pick<Ending, 'options' | 'unreached'>): boolean {
+  return run.options.bails === true && countUnreached(run) > 0;
+}
+
+function countUnreached({unreached}: Pick<Ending, 'unreached'>): number {
   return unreached === undefined ? 0 : unreached.scenarios.length + unreached.plainCount;
 }
 
@@ -367,7 +413,7 @@ function sumLines(ending: Ending, {isFitted}: {readonly isFitted: boolean}): str
     counts = [paint.bold(`${passed} passed, ${waiting} to go${later}`)];
   }
   const withoutVerdict = [...notRun, ...ending.unreached?.scenarios ?? [], ...postponed];
-  const earned = pointLines(results, withoutVerdict, plainTests);
+  const earned = hasBailed(ending) ? [] : pointLines(results, withoutVerdict, plainTests);
   const labs = results.filter(({verdict}) => !isFitted || verdict === 'failed').map(({lab}) => lab);
   // Beside a problem there is room for one due date, and none for the rule about late work.
   const dates = courseLines([...new Set(labs)]).slice(0, isFitted ? 1 : undefined);

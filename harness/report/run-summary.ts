@@ -29,9 +29,13 @@ export interface SummaryLine {
   readonly text: string;
 }
 
-/** @param tests all tests of one lab or part, with those that did not run. */
+/**
+ * @param tests all tests of one lab or part, with those that did not run.
+ * @param hasBailed is true if --bail has stopped the run, so that the lab's points are unknown.
+ */
 export function labLine(
   tests: readonly (ScenarioResult | NotRun)[], postponed: readonly NotRun[] = [],
+  {hasBailed}: {readonly hasBailed: boolean} = {hasBailed: false},
 ): SummaryLine {
   const withVerdict = (verdict: Verdict): typeof tests =>
     tests.filter(test => 'verdict' in test && test.verdict === verdict);
@@ -43,7 +47,7 @@ export function labLine(
   }
   if (postponed.length > 0) text += `, ${postponed.length} postponed`;
   const pointsMax = pointsOf([...tests, ...postponed]);
-  if (tests[0]!.isHidden !== true && pointsMax > 0) {
+  if (tests[0]!.isHidden !== true && pointsMax > 0 && !hasBailed) {
     const earned = roundPoints(pointsAtHome(tests.filter(test => 'verdict' in test)));
     text += `   ${earned} of ${pointsMax} points`;
   }

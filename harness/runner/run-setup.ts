@@ -8,6 +8,7 @@ import type {Guard} from '../host/watchdog';
 import type {CodeReader} from '../report/code-quote';
 import type {ConsoleReportOptions} from '../report/console-report';
 import {output} from '../report/output';
+import {USUAL_TERMINAL_ROWS} from '../report/report-ending';
 import {verdictsOf} from '../report/since-last-run';
 import {allowsTrialEdits} from '../scenario/course';
 import {allLabs} from '../scenario/labs';
@@ -31,8 +32,8 @@ import {isWarmUp, labWord} from '../stories/lab-words';
 import {writeTestCommand} from '../system/test-command';
 import type {LastRun, TestRun} from './test-run';
 
-/** A terminal has 24 rows, and the cursor takes the last. */
-const SCREEN_ROWS = 23;
+/** The cursor takes the last row. The report itself adapts to a shorter terminal. */
+const SCREEN_ROWS = USUAL_TERMINAL_ROWS - 1;
 
 export interface RunSetup extends Pick<FinishedRun, 'definitionsByResult' | 'running'> {
   readonly shown: ConsoleReportOptions;
@@ -69,7 +70,7 @@ function reportOptions(
     tracePathOf: result => tests.traces.pathOf(result),
     commandFor: result => commandForTest(result, run), testedSubject: run.subject,
     readCode: readerOnDemand(run.subject), verboseCommand: writeRunCommand(run, ['--verbose']),
-    screen: isVerbose ? undefined : chooseScreen(run),
+    screen: isVerbose ? undefined : chooseScreen(run), measure: output.size,
     typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options), brief: !isVerbose,
     isSummary: isSummary(run), hasNews: true, signal, before: lastRun?.verdicts, linesAround,
     plain: options.plain === true, isSelection: isSelection(options), bails: options.bail === true,

@@ -1,0 +1,117 @@
+/**
+ * Ends a report for a short terminal, if the run has failed without a scenario's problem.
+ *
+ * The causes are code that does not load, a unit test, an unwritten function and a type error.
+ * Promises: the usual report stays whole, and a summary of its first failure precedes the sum.
+ * Read next: short-screen.ts, the same for a scenario's problem.
+ */
+import {handoutOf} from '../scenario/outcome';
+import {LabFailure} from '../world/lab-failure';
+import {wrap} from '../world/text-layout';
+import {findLoadErrors} from './load-report';
+import {countRows, tidy} from './look';
+import {notWrittenYet} from './not-written';
+import {projectFrames} from './plain-test';
+import type {Ending} from './report-ending';
+import {paintQuote, quoteBrokenFile} from './report-quotes';
+import {clipLines, growSections, indentForms} from './screen-sections';
+import type {Lines, ScreenRoom, SizedLook} from './screen-sections';
+import {claimForms, labelLines, shortRetryLines, textWidthIn} from './short-screen';
+
+const READING_ORDER = ['claim', 'facts', 'place', 'quote', 'hint', 'next'] as const;
+const GROWTH_ORDER = [
+  'claim', 'hint', 'quote', 'claim', 'facts', 'claim', 'hint', 'next', 'next',
+] as const;
+
+interface Summary {
+  readonly claim: string;
+  /** The words that follow "Next:". */
+  readonly task: string;
+  readonly facts?: readonly {readonly who: string; readonly what: string}[];
+  readonly place?: string | undefined;
+  readonly quote?: Lines;
+  readonly hint?: string | undefined;
+  /** True if the usual ending only says what to write, and the failure is further up. */
+  readonly isUnwritten?: boolean;
+}
+
+/** @param writeUsual writes the ending that a taller terminal gets. */
+export function shortEndingLines(
+  ending: Ending, room: ScreenRoom, writeUsual: (ending: Ending) => string[],
+): string[] {
+  const look = {...ending.options, width: textWidthIn(room)};
+  const summary = summarizeLoadError(ending, look) ?? summarizeUnitTest(ending, look) ??
+    summarizeUnwritten(ending) ?? summarizeTypeError(ending);
+  const lines = writeUsual(ending);
+  if (summary === undefined) return lines;
+  const {claim, task, facts = [], place, quote = [], hint, isUnwritten = false} = summary;
+  const retry = shortRetryLines(task, look);
+  const fits = countRows([...lines.slice(0, -1), ...retry], room.columns) <= room.rowsMax;
+  if (fits && !isUnwritten) return lines.toSpliced(-1, 0, ...retry);
+
+  const {end} = ending;
+  const usualNext = isUnwritten && end.nextLines?.length ? end.nextLines : retry;
+  const hintLines = (linesMax: number): Lines =>
+    (hint === undefined ? [] : labelLines('Hint:', hint, look, linesMax));
+  const factLines = (shown: typeof facts, linesMax: number): Lines =>
+    shown.flatMap(({who, what}) =>
+      clipLines(wrap(tidy(`${who.padEnd(8)} ${what}`, look), look.width), linesMax, look));
+  const shown = growSections({
+    claim: indentForms(claimForms([claim], look)),
+    facts: indentForms([factLines(facts.slice(-2), 1), factLines(facts, 2)]),
+    place: [place === undefined ? [] : labelLines('Code:', place, look, 1)],
+    quote: [[], quote],
+    hint: [[], hintLines(2), hintLines(Infinity)],
+    next: [shortRetryLines(task, look, 1), retry, usualNext],
+  }, {...room, readingOrder: READING_ORDER, growthOrder: GROWTH_ORDER});
+  const hasTakenNext = shown.get('next') === end.nextLines;
+  const above = hasTakenNext ? writeUsual({...ending, end: {...end, nextLines: []}}) : lines;
+  return above.toSpliced(-1, 0, '', ...[...shown.values()].flat());
+}
+
+function summarizeLoadError({results, end, options}: Ending, look: SizedLook): Summary | undefined {
+  const [error] = findLoadErrors(results, end.typeErrors, options.testedSubject);
+  if (error === undefined) return undefined;
+  const {claim, hint, brokenFile} = error;
+  const {file, line} = brokenFile;
+  const quote = options.readCode && quoteBrokenFile(brokenFile, options.readCode);
+  return {
+    claim, hint,
+    task: 'fix the code that does not load',
+    place: line === undefined ? file : `${file}:${line}`,
+    quote: paintQuote(quote, {...look, hasShortQuotes: true}, {indent: 2, width: look.width}),
+  };
+}
+
+function summarizeUnitTest({plainTests}: Ending, look: SizedLook): Summary | undefined {
+  const test = plainTests.find(({state}) => state === 'failed');
+  if (test === undefined) return undefined;
+  const {error, title} = test;
+  const task = 'make this test pass';
+  const name = {who: 'Test', what: title};
+  if (!(error instanceof Error)) return {claim: `thrown: ${String(error)}`, facts: [name], task};
+  const [frame] = projectFrames(error.stack ?? '', look);
+  const place = frame?.replace(/^ at /, '');
+  if (error instanceof LabFailure) {
+    const {claim, facts = [], hint} = error.parts;
+    return {claim, facts, hint, place, task};
+  }
+  const message = (error.message || error.name).replace(/\s+/g, ' ');
+  return {claim: message, facts: [name], place, task};
+}
+
+function summarizeUnwritten({results}: Ending): Summary | undefined {
+  const waiting = results.filter(({shown}) => shown.notWritten !== undefined);
+  const [first] = waiting.toSorted((a, b) => a.shown.notWritten!.lab - b.shown.notWritten!.lab);
+  if (first === undefined) return undefined;
+  const todo = first.shown.notWritten!;
+  const task = todo.lab === first.lab ? `write it (see ${handoutOf(first)})` : 'write it';
+  return {claim: notWrittenYet(todo), task, isUnwritten: true};
+}
+
+function summarizeTypeError({end: {typeErrors = []}}: Ending): Summary | undefined {
+  const [error] = typeErrors;
+  if (error === undefined) return undefined;
+  const {file, line, column, text, hint} = error;
+  return {claim: text, hint, place: `${file}:${line}:${column}`, task: 'fix this type error'};
+}
