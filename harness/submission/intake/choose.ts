@@ -55,8 +55,8 @@ const DEPTH_MOST = 5;
 const PASSED_OVER_SHOWN = 30;
 const NAME_SHOWN = 120;
 const TESTS = 'tests/';
-/** A students' copy has these files for the editor. */
-const GIVEN_PROJECT = /(?:^|\/)skeleton\/(?:tests\/)?tsconfig\.json$/;
+/** A given skeleton has both of these for the editor. One alone is the student's own. */
+const GIVEN_PROJECTS = ['tsconfig.json', 'tests/tsconfig.json'];
 
 /** @param labFiles the names that labs give their files: 'log.ts'. @throws Refused */
 export function choose(
@@ -79,6 +79,8 @@ export function choose(
     .map(name => name.slice(root.length));
   const isFlatProgram = programFolder !== undefined && exactRoot === undefined &&
     (addsToProgram || inRoot.some(isMainOfProgram)) && !inRoot.some(isProgramFile);
+  const hasGivenProjects = GIVEN_PROJECTS.every(name => inRoot.includes(name));
+  const fromKit = [RECEIPT_FILE, ...hasGivenProjects ? GIVEN_PROJECTS : []];
   const chosen: (readonly [string, HandedIn])[] = [];
   const left: HandedIn[] = [];
   for (const {item, name: named} of items) {
@@ -90,9 +92,7 @@ export function choose(
     const isTaken = whyPassedOver(name) === undefined && !isOlderCopy(named, gaps) &&
       isOrdinary(item, name, labFiles);
     if (isTaken) chosen.push([name, item]);
-    else if (name !== RECEIPT_FILE && !isInWarmUp(name) && !GIVEN_PROJECT.test(named)) {
-      left.push(item);
-    }
+    else if (!fromKit.includes(name) && !isInWarmUp(name)) left.push(item);
   }
   const refusal = whyRefused(chosen.map(([name, {bytes}]) => ({name, bytes})));
   if (refusal !== undefined) throw new Refused(refusal);
