@@ -8,11 +8,14 @@
 import fs from 'node:fs';
 import {isOfPackage} from '../host/of-package';
 import {stackMapper} from '../host/register.js';
+import {output} from '../report/output';
 import type {LastRun} from '../runner/test-run';
 import {progress} from '../system/progress';
 import {explain} from './main';
 import {runOnce} from './test';
 import type {RunEnded, WatchedRun} from './watch';
+import {ServedPictures} from './watch-pictures';
+import type {PictureAddress} from './watch-pictures';
 import {WatchRoute} from './watch-route';
 
 const MEMORY_MOST = 1_500_000_000;
@@ -20,6 +23,10 @@ const beganMs = Date.now();
 
 stackMapper.keepNoMaps();
 progress.start();
+
+const pictures = new ServedPictures(request => process.send?.(request));
+// The output of a pipe may be read when the watch has ended, so it names the files.
+if (output.isTerminal()) output.pictureLinks = pictures;
 
 class WatchedRuns {
   private readonly lastRun: LastRun = {};
@@ -58,8 +65,9 @@ class WatchedRuns {
     }
   }
 
-  readonly take = (message: WatchedRun | 'overtaken'): void => {
+  readonly take = (message: WatchedRun | PictureAddress | 'overtaken'): void => {
     if (message === 'overtaken') this.stopper.abort();
+    else if ('pictureAddress' in message) pictures.take(message);
     else void this.run(message);
   };
 }

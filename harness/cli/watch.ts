@@ -12,6 +12,8 @@ import {output} from '../report/output';
 import type {Subject} from '../scenario/subject';
 import {FolderWatch} from '../system/folder-watch';
 import type {TestOptions} from '../runner/test-options';
+import {PictureHost} from './watch-pictures';
+import type {PictureRequest} from './watch-pictures';
 
 const DIVIDER = '='.repeat(30);
 
@@ -31,6 +33,7 @@ export class WatchLoop {
   private running = false;
   private again = false;
   private runCount = 0;
+  private readonly pictures = new PictureHost();
 
   constructor(private readonly run: WatchedRun, private readonly ended: () => void) {}
 
@@ -39,7 +42,8 @@ export class WatchLoop {
     if (this.running) return void this.process?.send('overtaken', () => undefined);
     this.running = true;
     this.runCount++;
-    // A short report would otherwise look like a part of the one above it.
+    // A short report would otherwise look like a part of the one above it. The editor's task
+    // (.vscode/tasks.json) also waits for this line, and for "Waiting for a save".
     if (this.runCount > 1 && output.isTerminal()) {
       output.print(`\n${DIVIDER} Run ${this.runCount} ${DIVIDER}\n\n`);
     }
@@ -57,7 +61,10 @@ export class WatchLoop {
         child.removeAllListeners();
         resolve(how);
       };
-      child.on('message', end);
+      child.on('message', (message: RunEnded | PictureRequest) => {
+        if (typeof message === 'string') end(message);
+        else void this.pictures.take(message, answer => child.send(answer, () => undefined));
+      });
       child.on('close', () => {
         this.process = undefined;
         end('over');

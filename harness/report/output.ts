@@ -28,7 +28,18 @@ export interface TraceFiles {
   keepPicture(name: string, run: DrawnRun): string | null;
 }
 
+/** A server that gives pictures an address. */
+export interface PictureLinks {
+  /** This must have finished before `linkTo` can give an address. */
+  open(): Promise<void>;
+  linkTo(file: string): string | undefined;
+}
+
 export interface Output extends TraceFiles {
+  /** A watch sets this at a terminal. `keepPicture` then returns a link in place of a path. */
+  pictureLinks?: PictureLinks | undefined;
+  /** Says how to open a picture that a report names so, unless a click does that. */
+  adviseOnPicture?(shownAs: string): string | undefined;
   /** The folder that has traces/. */
   readonly folder: string;
   isTerminal(): boolean;
@@ -43,6 +54,9 @@ export interface Output extends TraceFiles {
   showProgress(text: string): void;
 }
 
+const TRACES = 'traces';
+const traceFiles = traceFilesIn(path.join(userFolder, TRACES), TRACES);
+
 export const output: Output = {
   folder: userFolder,
   isTerminal: () => process.stdout.isTTY === true,
@@ -55,8 +69,22 @@ export const output: Output = {
   print: text => process.stdout.write(text),
   flush: () => new Promise(resolve => process.stdout.write('', () => resolve())),
   showProgress: text => progress.show(toAscii(text)),
-  ...traceFilesIn(path.join(userFolder, 'traces'), 'traces'),
+  ...traceFiles,
+  keepPicture: keepLinkedPicture,
+  adviseOnPicture,
 };
+
+function keepLinkedPicture(name: string, run: DrawnRun): string | null {
+  const shownAs = traceFiles.keepPicture(name, run);
+  if (shownAs === null) return null;
+  return output.pictureLinks?.linkTo(path.join(userFolder, shownAs)) ?? shownAs;
+}
+
+/** An editor would open the file as source code. */
+function adviseOnPicture(shownAs: string): string | undefined {
+  const isPage = shownAs.startsWith(`${TRACES}/`) && shownAs.endsWith('.html');
+  return isPage ? 'open it in a browser' : undefined;
+}
 
 function eraseLines(lines: readonly string[]): void {
   const {isInForeground} = require('../system/foreground') as typeof import('../system/foreground');

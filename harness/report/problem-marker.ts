@@ -135,7 +135,7 @@ function markPlainTest({plainTests, subject}: MarkedRun): Marker | undefined {
   if (place !== undefined) return {...place, severity: 'error', claim};
   // A timeout or a thrown string has no frame of the test.
   const file = failed.file ?? path.join(root, 'README.md');
-  return {file, line: 1, severity: 'warning', claim: `${failed.title}: ${claim}`};
+  return {file, line: 1, severity: 'error', claim: `${failed.title}: ${claim}`};
 }
 
 function describeError(error: unknown): string {

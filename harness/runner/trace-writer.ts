@@ -71,6 +71,7 @@ export class TraceWriter {
     const written = output.keepTrace(`${token}.txt`,
       this.options.all ? asText(listed) : fitted(listed, asText));
     const drawn = trace.steps.length <= STEPS_IN_PICTURE ? trace : trace.last(STEPS_IN_PICTURE);
+    await output.pictureLinks?.open();
     const picture = output.keepPicture(`${token}.html`, {result, trace: drawn});
     const shown = picture ?? written;
     if (shown !== null) this.paths.set(result, shown);

@@ -1,5 +1,5 @@
 /**
- * The tutor: `play`, `quiz` and `hunt`.
+ * The tutor: `play`, `quiz` and `hunt`. It also serves the pictures of a watch.
  *
  * Read next: parts/declaration.ts.
  */
@@ -22,6 +22,7 @@ export const part: Part = {
   ],
   addCommands: program => (require('./tutor-commands') as typeof import('./tutor-commands'))
     .addTutorCommands(program),
+  service: () => (require('./picture-server') as typeof import('./picture-server')).PictureServer,
   tests: ['tests/kit/hunt', 'tests/kit/play', 'tests/kit/quiz'],
   nondeterministic: {
     'harness/tutor/play/keyed-server.ts': 'It draws a secret key.',
