@@ -42,7 +42,7 @@ describe('a copy with labs 1 and 2', () => {
     expect(names).to.include.members([
       'AGENTS.md', 'HANDOUT.md', 'README.md', 'LICENSE', 'package.json', 'package-lock.json',
       'tsconfig.json', '.gitignore', '.gitattributes', '.vscode/launch.json',
-      '.vscode/settings.json',
+      '.vscode/settings.json', '.vscode/tasks.json',
       '.devcontainer/devcontainer.json', 'labs/1-log/README.md',
       'labs/2-network/lab.ts', 'skeleton/log.ts', 'skeleton/tests/log.test.ts',
       'skeleton/network.ts', 'tests/2-network/10-random-worlds.spec.ts',

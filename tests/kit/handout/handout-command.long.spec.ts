@@ -139,7 +139,7 @@ describe('npm run handout', () => {
     expect(out)
       .to.include(`\n  cd "${at('my raft')}"\n  npm ci\n  npm test warm-up step 1\n`);
     expect(fs.readdirSync(at('my raft', 'labs')))
-      .to.have.members(fs.readdirSync(path.join(root, 'labs')));
+      .to.have.members([...fs.readdirSync(path.join(root, 'labs')), 'tsconfig.json']);
     expect(fs.readdirSync(at('my raft'))).to.not.include('reference');
     expect(fs.readFileSync(at('my raft', 'HANDOUT.md'), 'utf8')).to.include('flotilla hunt');
     expect(out).to.include('hunts contain compiled solutions').and.include('on the short way');

@@ -269,9 +269,11 @@ function testOtherTools(copy: Copy): void {
 
   it('a test explorer lists the labs, and runs one test', () => {
     const {stdout} = copy.node(path.join(__dirname, 'test-explorer.js'), 'one candidate wins');
-    const {labs, stacks, count} =
-      JSON.parse(stdout) as {labs: string[]; stacks: string[]; count: number};
+    const {labs, stacks, count, importedFiles} = JSON.parse(stdout) as
+      {labs: string[]; stacks: string[]; count: number; importedFiles: string[]};
 
+    // import() does harm only where Node.js strips types, and this must fail on any version.
+    expect(importedFiles).to.deep.equal([]);
     expect(labs).to.include.members(['Warm-up', 'Lab 12a · own-election', 'mine']);
     expect(count).to.equal(1);
     expect(stacks[0]).to.include('The last steps').and.include('01-two-leaders.spec.ts:14:');

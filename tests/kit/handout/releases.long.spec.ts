@@ -45,6 +45,24 @@ function git(folder: string, ...words: readonly string[]): string {
     {cwd: folder, encoding: 'utf8', stdio: 'pipe'}).trim();
 }
 
+/** Returns the notes for the instructor. */
+function publishIn(folder: string, release: NextRelease): readonly string[] {
+  const building = beginAt(folder);
+  try {
+    const {notes} = writeCopy(release, building);
+    building.finish();
+    return notes;
+  } finally {
+    building.clean();
+  }
+}
+
+function publishFormerCopy(folder: string): void {
+  const files = new Map(Object.entries(FORMER_COPY)
+    .map(([file, text]) => [file, Buffer.from(text)] as const));
+  publishIn(folder, {number: 1, isNew: true, changes: [], files});
+}
+
 describe('releases of a students\' copy', () => {
   const top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-releases-'));
   const [kit, clone, unpacked] = ['kit', 'clone', 'unpacked/kit']
@@ -56,13 +74,7 @@ describe('releases of a students\' copy', () => {
   after(() => removeFolder(top));
 
   function publish(release: NextRelease): NextRelease {
-    const building = beginAt(kit);
-    try {
-      writeCopy(release, building);
-      building.finish();
-    } finally {
-      building.clean();
-    }
+    publishIn(kit, release);
     return release;
   }
 
@@ -85,8 +97,7 @@ describe('releases of a students\' copy', () => {
   }
 
   before(() => {
-    const files = Object.entries(FORMER_COPY).map(([file, text]) => [file, Buffer.from(text)]);
-    publish({number: 1, isNew: true, changes: [], files: new Map(files as [string, Buffer][])});
+    publishFormerCopy(kit);
     git(top, 'clone', kit, clone);
     unpack();
     const pull = (): unknown => git(clone, 'pull', '--no-rebase', '--no-edit');
@@ -183,5 +194,34 @@ describe('releases of a students\' copy', () => {
     const files = new Map([...made[2]!.files, ['HANDOUT.md', Buffer.from('the kit\'s\n')]]);
     expect(() => publish({...made[2]!, number: 5, files})).to.throw(/conflict .*\(HANDOUT\.md\)/);
     expect([git(kit, 'rev-parse', 'HEAD'), read(kit, 'HANDOUT.md')]).to.eql([head, 'mine\n']);
+  });
+});
+
+describe('an instructor\'s own tasks.json', () => {
+  const tasks = '.vscode/tasks.json';
+  const ownText = '{"version": "2.0.0", "tasks": []}\n';
+  const top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-tasks-'));
+  const kit = path.join(top, 'kit');
+  const readTasks = (): string => fs.readFileSync(path.join(kit, tasks), 'utf8');
+  const prepareRelease = (): NextRelease => {
+    const last = readLastRelease(kit);
+    return nextRelease(carriedChoice(AS_BEFORE, last), last);
+  };
+  after(() => removeFolder(top));
+
+  it('stays with a note, until she removes it', () => {
+    publishFormerCopy(kit);
+    writeFiles(new Map([[tasks, Buffer.from(ownText)]]), kit);
+    git(kit, 'add', '--all');
+    git(kit, 'commit', '--message', 'Add our tasks');
+
+    expect(publishIn(kit, prepareRelease()).join()).to.include(`${tasks} stays`);
+    expect(readTasks()).to.equal(ownText);
+    expect(prepareRelease().isNew).to.equal(false);
+
+    git(kit, 'rm', tasks);
+    git(kit, 'commit', '--message', 'Remove our tasks');
+    expect(publishIn(kit, prepareRelease())).to.deep.equal([]);
+    expect(readTasks()).to.equal(readKitFile(tasks));
   });
 });
