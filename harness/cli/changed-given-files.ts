@@ -18,6 +18,8 @@ const AFFECTS_TESTS =
   /^(?:(?:harness|tests|labs)\/|(?:ts|js)config.*\.json$|package\.json$|\.mocharc)/;
 const PAGE_OR_PICTURE = /\.(?:md|svg|png)$/;
 const NAMES_SHOWN = 10;
+/** `npm ci` refuses a package.json that does not fit this file, so both are restored together. */
+const LOCK_FILE = 'package-lock.json';
 
 /** Maps a file's path to git's id of its released text. */
 type Ids = ReadonlyMap<string, string>;
@@ -35,7 +37,8 @@ export function describeChangedGivenFiles(
     : 'The tests may now give wrong results';
   const origin = isInCourse ? 'the course\'s zip or repository' : 'a fresh copy of the labs';
   const restoring = findRestoringCommand(copy, changed, ids);
-  const advice = restoring === undefined ? `To restore these files, copy them from ${origin}.`
+  const copied = changed.includes('package.json') ? `them and ${LOCK_FILE}` : 'them';
+  const advice = restoring === undefined ? `To restore these files, copy ${copied} from ${origin}.`
     : `To restore these files: ${restoring}`;
   return [
     `These given files have changed. ${consequence}:`,
@@ -74,17 +77,21 @@ function isAsReleased(copy: string, file: string, ids: Ids): boolean {
 function findRestoringCommand(
   copy: string, changed: readonly string[], ids: Ids,
 ): string | undefined {
-  const commit = findReleaseCommit(copy, changed, ids);
-  if (commit === undefined) return undefined;
+  const release = findReleaseCommit(copy, changed, ids);
+  if (release === undefined) return undefined;
   const places = changed.length <= NAMES_SHOWN ? changed : changed.map(file => file.split('/')[0]);
-  return `git checkout ${commit} -- ${[...new Set(places)].join(' ')}`;
+  const lock = release.hasLock && changed.includes('package.json') ? [LOCK_FILE] : [];
+  return `git checkout ${release.commit} -- ${[...new Set(places), ...lock].join(' ')}`;
 }
 
 /** HEAD will not do, because the student may have committed the change. */
-function findReleaseCommit(copy: string, files: readonly string[], ids: Ids): string | undefined {
+function findReleaseCommit(
+  copy: string, files: readonly string[], ids: Ids,
+): {readonly commit: string; readonly hasLock: boolean} | undefined {
   const {runUserGit} = require('../system/user-git') as typeof import('../system/user-git');
   const commit = runUserGit(copy, ['log', '-1', '--format=%h', '--', RECORD_FILE]).output?.trim();
   if (!commit) return undefined;
   const listing = runUserGit(copy, ['ls-tree', '-r', '-z', commit]).output ?? '';
-  return files.every(file => listing.includes(`${ids.get(file)}\t${file}\0`)) ? commit : undefined;
+  if (!files.every(file => listing.includes(`${ids.get(file)}\t${file}\0`))) return undefined;
+  return {commit, hasLock: listing.includes(`\t${LOCK_FILE}\0`)};
 }

@@ -82,6 +82,24 @@ describe('the check of a copy\'s given files', () => {
       .to.include(GIVEN[0]).and.not.match(/course|grader/);
   });
 
+  it('restores the lock file with package.json, and with no other file', () => {
+    runGit(copy, ['init', '--quiet', '--template=']);
+    commit();
+    for (const file of ['tsconfig.json', 'package-lock.json']) write(file, 'Mine.');
+    expect(describeChangedGivenFiles(copy).at(-1)).to.match(/ -- tsconfig\.json$/);
+    write('package.json', 'Mine.');
+
+    const [, command = ''] = describeChangedGivenFiles(copy).at(-1)!.split(': git ');
+    runGit(copy, command.split(' '));
+
+    expect(fs.readFileSync(path.join(copy, 'package-lock.json'), 'utf8')).to.equal(TEXT);
+  });
+
+  it('names the lock file to a student without git too', () => {
+    write('package.json', '{}');
+    expect(describeChangedGivenFiles(copy).at(-1)).to.include('them and package-lock.json');
+  });
+
   it('gives a git command that restores committed changes, and keeps the student\'s work', () => {
     runGit(copy, ['init', '--quiet', '--template=']);
     commit();
