@@ -9,11 +9,14 @@ import type {FailedRun} from '../scenario/advice';
 import {protocolOf} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {needsOf} from '../scenario/labs';
+import type {Subject} from '../scenario/subject';
 import type {Step} from '../world/trace';
+import {mayHaveLostThis} from './code/lost-this';
 import {inputName} from './handlers';
 
 export interface SituatedRun extends FailedRun {
   readonly definition: Pick<ScenarioDefinition, 'options'>;
+  readonly subject?: Subject;
 }
 
 type Server = SituatedRun['servers'][number];
@@ -34,7 +37,8 @@ export const SITUATIONS: Readonly<Record<Situation, (run: SituatedRun) => boolea
   logsDiffer: run =>
     hasTimers(run) && hasFollower(run, (follower, leader) => follower.log !== leader.log),
   noLeader: run => hasTimers(run) && run.servers.every(({role}) => role !== 'leader'),
-  callback: run => endsWith(run, 'timer') && (run.parts.stack ?? []).length <= 1,
+  callback: run => endsWith(run, 'timer') && (run.parts.stack ?? []).length <= 1 &&
+    mayHaveLostThis(run.parts, run.lab, run.subject),
   notJson: ({steps}) => steps.some(isJsonFault),
 };
 

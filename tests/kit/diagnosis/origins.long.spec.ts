@@ -257,8 +257,11 @@ describe('the cause of a failure', () => {
     ['this.onElectionTimeout', /that line use `this`/],
     ['function () { this.onElectionTimeout(); }', /that line use `this`/],
     ['() => [null].forEach(one => one.x)', /^$/],
+    ['() => this.server.state.snapshot.data', /^$/],
+    ['() => {\n const none = null;\n none.x; // Not this.x\n}', /^$/],
   ] as const) {
-    it(`is a lost this only if it can be, when a timer calls ${callback}`, async () => {
+    const shown = callback.replaceAll('\n', '');
+    it(`is a lost this only if it can be, when a timer calls ${shown}`, async () => {
       const {rule, hint = ''} = await failureWith(6, 'first-timeout', {
         file: 'timing.ts', edits: [['() => this.onElectionTimeout()', callback]],
       });
