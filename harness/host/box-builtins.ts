@@ -15,14 +15,16 @@ interface Clock {
   setImmediate(callback: () => void): unknown;
 }
 
+type WrongCallListener = (call: string, problem: string) => void;
+
 /** Says whether a student's file may import it. @param name without 'node:'. */
 export function isAllowedBuiltin(name: string): boolean {
   return ALLOWED_BUILTINS.has(name);
 }
 
 /** @param name without 'node:'. */
-export function builtin(name: string, clock: Clock): unknown {
-  if (name === 'timers/promises') return timersPromises(clock);
+export function builtin(name: string, clock: Clock, noteWrongCall?: WrongCallListener): unknown {
+  if (name === 'timers/promises') return timersPromises(clock, noteWrongCall);
   if (kitModules.ofNode !== undefined) {
     guardModule(name);
     return kitModules.ofNode(name);
@@ -32,20 +34,31 @@ export function builtin(name: string, clock: Clock): unknown {
 }
 
 /** `node:timers/promises` on the box's own clock. */
-function timersPromises(clock: Clock): object {
+function timersPromises(clock: Clock, noteWrongCall: WrongCallListener | undefined): object {
   const wait = (delayMs = 0, value?: unknown): Promise<unknown> =>
     new Promise(done => { clock.setTimeout(() => done(value), delayMs); });
   const next = (value?: unknown): Promise<unknown> =>
     new Promise(done => { clock.setImmediate(() => done(value)); });
-  return {
-    setTimeout: wait,
-    setImmediate: next,
-    async *setInterval(everyMs = 1, value?: unknown): AsyncGenerator {
-      for (;;) {
-        await wait(Math.max(1, everyMs));
-        yield value;
+  async function* repeat(everyMs = 1, value?: unknown): AsyncGenerator {
+    for (;;) {
+      await wait(Math.max(1, everyMs));
+      yield value;
+    }
+  }
+  // These have the names of the global timers, so a stray import hides those.
+  const watched = <First>(name: string, timer: (first?: First, value?: unknown) => unknown) =>
+    (first?: First, value?: unknown): unknown => {
+      if (typeof first === 'function') {
+        noteWrongCall?.(`${name} with a function`, `This ${name} is imported from ` +
+          '\'node:timers/promises\', and never calls a function. Delete that import, and use the ' +
+          `global ${name}.`);
       }
-    },
+      return timer(first, value);
+    };
+  return {
+    setTimeout: watched('setTimeout', wait),
+    setImmediate: watched('setImmediate', next),
+    setInterval: watched('setInterval', repeat),
     scheduler: {wait, yield: () => next()},
   };
 }

@@ -282,7 +282,7 @@ export class BoxRunner implements LoadingBox {
     return this.randomOf();
   }
 
-  private readonly noteWrongCall = (call: string, problem: string): void => {
+  readonly noteWrongCall = (call: string, problem: string): void => {
     if (this.hasWrongCall || this.dead || this.spec.isRealTime === true) return;
     this.hasWrongCall = true;
     const [frame] = studentFrames(String(new Error().stack), this.spec, 1);

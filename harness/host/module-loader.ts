@@ -107,6 +107,7 @@ export interface LoadingBox {
   readonly limit?: WorkLimit;
   /** Runs the top level of a student's file, so that the box knows which faults are of loading. */
   readonly runTopLevel?: (run: () => void) => void;
+  readonly noteWrongCall?: (call: string, problem: string) => void;
 }
 
 export class ModuleLoader {
@@ -126,7 +127,7 @@ export class ModuleLoader {
   }
 
   /** Evaluates a box's program and all it imports, and returns the program's exports. */
-  load(spec: BoxSpec, {environment, clock, limit, runTopLevel}: LoadingBox): object {
+  load(spec: BoxSpec, {environment, clock, limit, runTopLevel, noteWrongCall}: LoadingBox): object {
     const loaded = new Map<string, LoadedModule>();
     const {sources} = this.tableOf(spec);
 
@@ -148,7 +149,7 @@ export class ModuleLoader {
         if (typeof target === 'string') return evaluate(target);
         if ('original' in target) return importOriginal(target, file);
         if ('package' in target) return readFromKit(name, () => packageFor(environment, name));
-        return builtin(target.builtin, clock);
+        return builtin(target.builtin, clock, noteWrongCall);
       };
       const run = (): void => {
         instantiate(module.exports, importFrom, module, file, path.dirname(file));

@@ -22,6 +22,10 @@ type Edit = readonly [file: string, from: string, to: string];
 const NO_INTERVAL: Edit =
   ['timing.ts', 'this.server.settings.heartbeatIntervalMs', 'this.server.heartbeatIntervalMs'];
 const POSITION: Edit = ['timing.ts', 'sendAppendEntries(follower);', 'sendAppendEntries(\'0\');'];
+const importTimer = (name: string): Edit => [
+  'timing.ts', 'export class Timing',
+  `import {${name}} from 'node:timers/promises'; export class Timing`,
+];
 const SNAPSHOT = 'takeSnapshot(index, data)';
 
 /** Each row has a lab, a test, a mistake, and the note of its failure. */
@@ -32,6 +36,11 @@ const MISTAKES: readonly (readonly [string, string, Edit, RegExp])[] = [
     /^S\d called setTimeout\(…, NaN\) in .*timing.ts:\d+\)\. This delay is not a number/,
   ],
   ['6', 'direct-heartbeats', POSITION, /server.sendAppendEntries\('0'\) .* server: S2, S3\.$/],
+  [
+    '6', 'first-timeout', importTimer('setTimeout'),
+    /^S\d called setTimeout with a function in .*timing.ts:\d+.* from 'node:timers\/promises'/,
+  ],
+  ['6', 'direct-heartbeats', importTimer('setInterval'), /setInterval is imported from 'node:/],
   ['6', 'calm', POSITION, /server.sendAppendEntries\('0'\)/],
   [
     '6', 'calm', ['reads.ts', 'this.server.append(null)', 'this.server.append()'],
