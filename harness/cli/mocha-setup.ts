@@ -7,6 +7,7 @@
 import type {RootHookObject} from 'mocha';
 import {supplyNewerBuiltIns} from '../host/newer-built-ins';
 import {kitModules} from '../host/surroundings';
+import {noteFilteredScenario, watchDeclarations} from '../runner/declared-tests';
 import type {PlainMochaSession} from '../runner/mocha-session';
 import {guardRuns} from '../runner/run-guard';
 import {unitTestHooks} from '../runner/unit-test-hooks';
@@ -41,6 +42,7 @@ class SessionOnDemand implements MochaSession {
       }
       const isWanted = this.load().wants(test);
       if (isWanted) this.wantedCount++;
+      else noteFilteredScenario();
       return isWanted;
     } catch (error) {
       return endIfWrongUse(error);
@@ -78,6 +80,7 @@ const session = new SessionOnDemand();
 registry.mochaSession = session;
 useRunningMocha();
 guardRuns();
+watchDeclarations(tests ?? []);
 // A unit test runs the student's code outside a box, but it needs the same built-ins.
 supplyNewerBuiltIns();
 const hooks = unitTestHooks(subject, {tests: tests ?? [subject.folder]});

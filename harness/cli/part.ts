@@ -71,6 +71,7 @@ export const part: Part = {
     'harness/programs/home-build.ts': 'It notes when a build was used, to delete the oldest.',
     'harness/programs/line-pipe.ts': 'It waits for the last output of a program that has ended.',
     'harness/programs/program-host.ts': 'It yields to the event loop for error output.',
+    'harness/runner/declared-tests.ts': 'It waits for a test that a real timer declares too late.',
     'harness/runner/example-imports.ts': 'It gives an example the timers that sinon fakes.',
     'harness/runner/second-core.ts': 'It looks for an idle core now and then.',
     'harness/runner/slow-test-alarm.ts': 'It samples a slow test for a moment.',

@@ -14,6 +14,7 @@ import {removeFakeClock} from './fake-clock';
 import {KitReportRun} from './kit-report-run';
 import {isLabExample} from './lab-examples';
 import {chooseTests, keepTests, listAskedTests, scenariosAmong} from './mocha-choice';
+import type {FailedUnitTest} from './last-run';
 import type {ChosenTests, LoadedTest} from './mocha-choice';
 import {forgetTestFile, listMochaFiles} from './mocha-files';
 import type {MochaFiles} from './mocha-files';
@@ -58,7 +59,7 @@ export async function runWithMocha(
     }
     const chosen = await chooseTests(mocha.suite, run, setup.running.host);
     keepTests(mocha.suite, new Set(await reported.open(mocha, chosen)));
-    const failureCount = await runLoadedTests(mocha);
+    const failureCount = await runLoadedTests(mocha, run);
     removeFakeClock();
     return failureCount + await reported.end() > 0;
   } finally {
@@ -97,6 +98,7 @@ async function loadTests(
       throw new WrongUse(`mocha has no reporter "${reporter}": try spec, dot, tap, json or xunit`);
     }
     const file = registry.mochaFile ?? '';
+    run.onUnitTestFailure?.({kind: 'unit test', file});
     const {tellUnloadedTests} = require('./unloaded-tests') as typeof import('./unloaded-tests');
     tellUnloadedTests(blameUnloadedTest(error, file), file, run);
     return undefined;
@@ -114,10 +116,15 @@ function hasOwnFiles({specs, subject}: TestRun): boolean {
 
 /** Scenarios need none of this, so a step does not load it. */
 function prepareUnitTests(
-  {specs, subject}: TestRun, {labs, examples}: MochaFiles, reported: ReportedRun,
+  {specs, subject, words}: TestRun, {labs, examples}: MochaFiles, reported: ReportedRun,
 ): Mocha.RootHookObject {
   const hasNamedFiles = specs !== undefined && labs.length > 0;
   if (!hasNamedFiles && examples.length === 0) return {};
+  if (hasNamedFiles) {
+    const {watchDeclarations} = require('./declared-tests') as typeof import('./declared-tests');
+    const {listNamedFiles} = require('./named-specs') as typeof import('./named-specs');
+    watchDeclarations(listNamedFiles(words));
+  }
   const {unitTestHooks} = require('./unit-test-hooks') as typeof import('./unit-test-hooks');
   return unitTestHooks(subject, {
     tests: [...labs, ...examples], beforeExamples: () => reported.finishOtherWork(),
@@ -125,7 +132,7 @@ function prepareUnitTests(
 }
 
 /** Returns the number of failures. @throws the error that kept a scenario from its verdict. */
-async function runLoadedTests(mocha: Mocha): Promise<number> {
+async function runLoadedTests(mocha: Mocha, run: TestRun): Promise<number> {
   const errors: unknown[] = [];
   const failureCount = await new Promise<number>(resolve => {
     const runner = mocha.run(count => {
@@ -134,6 +141,7 @@ async function runLoadedTests(mocha: Mocha): Promise<number> {
       resolve(count);
     });
     runner.on('fail', (test: LoadedTest, error: unknown) => {
+      if (test.scenario === undefined) run.onUnitTestFailure?.(describeUnitTest(test));
       if (test.scenario === undefined || error instanceof ScenarioFailed) return;
       errors.push(error);
       runner.abort();
@@ -141,4 +149,14 @@ async function runLoadedTests(mocha: Mocha): Promise<number> {
   });
   if (errors.length > 0) throw errors[0];
   return failureCount;
+}
+
+/** A hook's failure comes back with the test that it ran for, or else with its suite. */
+function describeUnitTest(failed: Mocha.Test | Mocha.Hook): FailedUnitTest {
+  const test = failed.type === 'test' ? failed : failed.ctx?.currentTest;
+  const fullTitle = (test ?? failed.parent)?.fullTitle() ?? '';
+  const file = test?.file ?? failed.file ?? failed.parent?.file ?? '';
+  // A failure that run-guard.ts adds has never run, and no file has its title.
+  const isOfGuard = failed.type === 'test' && failed.duration === undefined;
+  return {kind: 'unit test', file, ...fullTitle !== '' && !isOfGuard && {fullTitle}};
 }

@@ -66,6 +66,11 @@ export function namesTests(word: string): boolean {
   return isFolder(place) ? specsBelow(place).length > 0 : isTestSource(place);
 }
 
+/** Lists the files that a word names by itself, and not through a lab, a part or a folder. */
+export function listNamedFiles(words: readonly string[]): readonly string[] {
+  return words.filter(isTestSource).flatMap(word => findPlace(word) ?? []);
+}
+
 /** Each word asks for these, and there may be a word for every spec file. */
 const partNames = computedOnce((): readonly string[] =>
   (kitSpecs().length === 0 ? [] : allParts().map(({name}) => name)));

@@ -29,18 +29,42 @@ interface MarkedSuite {
   filterOnly(): void;
 }
 
+export interface RunProblem {
+  /** The report shows this as the title of a failed test. */
+  readonly title: string;
+  readonly message: string;
+  readonly file?: string | undefined;
+  readonly frames?: readonly string[];
+}
+
+/** A further check of one run, which only some commands load. */
+export interface RunCheck {
+  prepare(runner: Mocha.Runner, start: () => void): void;
+  listProblems(): readonly RunProblem[];
+}
+
+type CheckFinder = (rootSuite: Mocha.Suite) => RunCheck | undefined;
+
+const lateTests = new WeakSet<Mocha.Test>();
+
 class GuardedRun {
   private readonly unreported = new Set<Mocha.Runnable>();
 
-  constructor(private readonly runner: Mocha.Runner) {
+  constructor(private readonly runner: Mocha.Runner, check: RunCheck | undefined) {
     runner.once('start', () => this.noteChosenTests());
     for (const verdict of ['pass', 'fail', 'pending']) {
       runner.on(verdict, (test: Mocha.Runnable & {retriedTest?(): Mocha.Test | undefined}) => {
         this.unreported.delete(test.retriedTest?.() ?? test);
       });
     }
-    // The reporters must see this failure before they print their sums.
-    runner.prependOnceListener('end', () => this.failIfIncomplete());
+    // The reporters must see these failures before they print their sums.
+    runner.prependOnceListener('end', () => {
+      const problems = check?.listProblems() ?? [];
+      // `--watch` aborts a run that is outdated.
+      if (runner['_abort'] === true) return;
+      for (const problem of problems) this.fail(problem);
+      this.failIfIncomplete();
+    });
   }
 
   describeMoment(): string {
@@ -61,17 +85,26 @@ class GuardedRun {
     });
   }
 
-  /** A failure explains why later tests did not run. `--watch` aborts a run that is outdated. */
+  /** A failure explains why later tests did not run. */
   private failIfIncomplete(): void {
     const {runner, unreported} = this;
     const [first] = unreported;
-    if (first === undefined || runner.failures > 0 || runner['_abort'] === true) return;
-    const check = new (loadMocha().Test)('every chosen test runs', () => undefined);
-    check.parent = runner.suite;
-    const error = new Error(`${countTests(unreported.size)} did not run, because a test or a ` +
-      `hook has changed mocha's suites. The first is "${first.fullTitle()}".`);
-    error.stack = `Error: ${error.message}`;
-    runner['fail'](check, error);
+    if (first === undefined || runner.failures > 0) return;
+    this.fail({
+      file: first.file,
+      title: 'every chosen test runs',
+      message: `${countTests(unreported.size)} did not run, because a test or a hook has ` +
+        `changed mocha's suites. The first is "${first.fullTitle()}".`,
+    });
+  }
+
+  private fail({title, message, file, frames = []}: RunProblem): void {
+    const check = new (loadMocha().Test)(title, () => undefined);
+    check.parent = this.runner.suite;
+    if (file !== undefined) check.file = file;
+    const error = new Error(message);
+    error.stack = [`Error: ${message}`, ...frames].join('\n');
+    this.runner['fail'](check, error);
   }
 }
 
@@ -79,6 +112,7 @@ interface ProcessRuns {
   /** The kit's own tests start one mocha inside another. The innermost is the last. */
   open: readonly GuardedRun[];
   lastEnded?: Mocha.Runner;
+  findCheck?: CheckFinder;
 }
 
 const processRuns = computedOnce((): ProcessRuns => ({open: []}));
@@ -96,7 +130,8 @@ export const guardRuns = computedOnce((): void => {
   const run = Reflect.get(prototype, 'run');
   prototype.run = function runGuarded(this: Mocha.Runner, ...given) {
     settleOnly(this.suite);
-    const guarded = new GuardedRun(this);
+    const check = runs.findCheck?.(this.suite);
+    const guarded = new GuardedRun(this, check);
     runs.open = [...runs.open, guarded];
     // The last listener decides the exit code, and a file of tests may have added one.
     process.off('exit', checkExit).on('exit', checkExit);
@@ -104,9 +139,30 @@ export const guardRuns = computedOnce((): void => {
       runs.open = runs.open.filter(other => other !== guarded);
       runs.lastEnded = this;
     });
-    return run.apply(this, given);
+    if (check === undefined) return run.apply(this, given);
+    check.prepare(this, () => run.apply(this, given));
+    return this;
   };
 });
+
+export function addRunCheck(findCheck: CheckFinder): void {
+  processRuns().findCheck = findCheck;
+}
+
+/** Tells a problem that has come after the report, and makes the process fail. */
+export function failAfterRun({message, frames = []}: RunProblem): void {
+  warn([`The run fails. ${message}`, ...frames].join('\n'));
+  // Mocha sets its own exit code in an earlier listener.
+  process.once('exit', () => { process.exitCode ||= 1; });
+}
+
+export function markAsLate(test: Mocha.Test): void {
+  lateTests.add(test);
+}
+
+export function isDeclaredLate(test: Mocha.Test): boolean {
+  return lateTests.has(test);
+}
 
 /** Obeys `.only` among unit tests, or ignores it beside scenarios. Then it removes the marks. */
 export function settleOnly(rootSuite: Mocha.Suite): void {
@@ -168,7 +224,7 @@ function findExitCaller(): string | undefined {
 }
 
 /** A passing run must not load the source maps. */
-function readRawStack(): string {
+export function readRawStack(): string {
   const usual = Reflect.get(Error, 'prepareStackTrace');
   Error.prepareStackTrace = (_error, frames) =>
     frames.map(frame => `    at ${frame.getFileName()}:${frame.getLineNumber()}:1`).join('\n');

@@ -23,6 +23,7 @@ import {isTestSource} from '../system/source-names';
 import {removeFakeClock, runOnRealClock, suspendFakeClock} from './fake-clock';
 import {isLabExample} from './lab-examples';
 import {HANGS_AFTER_MS} from './mocha-run';
+import {isDeclaredLate} from './run-guard';
 import {UnitTestRejections} from './unit-test-rejections';
 
 /** A test that waits longer has forgotten to call `done`, or to advance its fake clock. */
@@ -115,7 +116,8 @@ function liftTimeoutsForDebugger(this: Mocha.Context): void {
 }
 
 function noteNestedTests(test: Mocha.Test, suite: Mocha.Suite, countBefore: number): void {
-  if (suite.tests.length <= countBefore) return;
+  const added = suite.tests.slice(countBefore);
+  if (added.length === 0 || added.some(isDeclaredLate)) return;
   const {describeNestedTests} = require('./nested-tests') as typeof import('./nested-tests');
   process.stderr.write(`${describeNestedTests(test, suite, countBefore)}\n`);
 }

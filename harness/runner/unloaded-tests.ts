@@ -18,19 +18,43 @@ import type {TestRun} from './test-run';
 const HARNESS = path.join(root, 'harness', path.sep);
 const LABS_TESTS: Subject = {name: 'tests', folder: path.join(root, 'tests')};
 
+interface UnloadedFiles {
+  readonly heading: string;
+  readonly files: readonly string[];
+  /** Only the files in this folder are quoted. */
+  readonly owner: Subject;
+  readonly plain: boolean;
+}
+
 /** @param file is the one that mocha was loading. @throws the error, if it is not the student's. */
 export function tellUnloadedTests(error: unknown, file: string, run: TestRun): void {
-  const isBesideLab = isLabExample(file);
-  const owner = isBesideLab ? LABS_TESTS : run.subject;
-  const files = isBesideLab ? [file] : run.specs?.labs ?? [];
+  const owner = findOwner(file, run);
+  const files = isLabExample(file) ? [file] : run.specs?.labs ?? [];
+  const hasOwn = files.some(place => place.startsWith(owner.folder + path.sep));
+  if (error instanceof WrongUse || !hasOwn) throw error;
+  const heading = 'Your tests could not be loaded.';
+  tellLoadError(error, {heading, files, owner, plain: run.options.plain === true});
+}
+
+/** Prints the error with its line. It prefers the short report on a file that does not parse. */
+export function tellLoadError(error: unknown, {heading, files, owner, plain}: UnloadedFiles): void {
   const own = files.filter(place => place.startsWith(owner.folder + path.sep))
     .map(place => ({file: owner.name + place.slice(owner.folder.length).replaceAll('\\', '/')}));
-  if (error instanceof WrongUse || own.length === 0) throw error;
-  const look = output.look({plain: run.options.plain === true});
+  const look = output.look({plain});
   const read = ownCodeReader(owner);
   const lines = loadReportLines(findLoadErrors([], own, owner), read, look);
   if (lines.length === 0) lines.push('', ...renderError(withOwnFrames(error), look, read));
-  process.stderr.write(`${['Your tests could not be loaded.', ...lines].join('\n')}\n`);
+  process.stderr.write(`${[heading, ...lines].join('\n')}\n`);
+}
+
+/** A student may name a file of tests that lies outside her solution. */
+function findOwner(file: string, {subject, specs}: TestRun): Subject {
+  if (isLabExample(file)) return LABS_TESTS;
+  const isInKnownFolder =
+    [subject, LABS_TESTS].some(({folder}) => file.startsWith(folder + path.sep));
+  if (isInKnownFolder || specs?.labs.includes(file) !== true) return subject;
+  const folder = path.dirname(file);
+  return {name: path.basename(folder), folder};
 }
 
 /** The kit's loaders and Node's list of importers would hide the student's line. */
