@@ -7,6 +7,7 @@
  */
 import {handoutOf} from '../scenario/outcome';
 import {LabFailure} from '../world/lab-failure';
+import type {Fact} from '../world/lab-failure';
 import {wrap} from '../world/text-layout';
 import {findLoadErrors} from './load-report';
 import {countRows, tidy} from './look';
@@ -16,7 +17,9 @@ import type {Ending} from './report-ending';
 import {paintQuote, quoteBrokenFile} from './report-quotes';
 import {clipLines, growSections, indentForms} from './screen-sections';
 import type {Lines, ScreenRoom, SizedLook} from './screen-sections';
-import {claimForms, labelLines, shortRetryLines, textWidthIn} from './short-screen';
+import {
+  claimForms, findComparedValues, labelLines, shortRetryLines, textWidthIn,
+} from './short-screen';
 
 const READING_ORDER = ['claim', 'facts', 'place', 'quote', 'hint', 'next'] as const;
 const GROWTH_ORDER = [
@@ -27,7 +30,7 @@ interface Summary {
   readonly claim: string;
   /** The words that follow "Next:". */
   readonly task: string;
-  readonly facts?: readonly {readonly who: string; readonly what: string}[];
+  readonly facts?: readonly Fact[];
   readonly place?: string | undefined;
   readonly quote?: Lines;
   readonly hint?: string | undefined;
@@ -56,9 +59,11 @@ export function shortEndingLines(
   const factLines = (shown: typeof facts, linesMax: number): Lines =>
     shown.flatMap(({who, what}) =>
       clipLines(wrap(tidy(`${who.padEnd(8)} ${what}`, look), look.width), linesMax, look));
+  const values = findComparedValues(facts);
+  const firstFacts = values.length > 0 ? values : facts.slice(0, 1);
   const shown = growSections({
     claim: indentForms(claimForms([claim], look)),
-    facts: indentForms([factLines(facts.slice(-2), 1), factLines(facts, 2)]),
+    facts: indentForms([factLines(firstFacts, 1), factLines(facts, 2)]),
     place: [place === undefined ? [] : labelLines('Code:', place, look, 1)],
     quote: [[], quote],
     hint: [[], hintLines(2), hintLines(Infinity)],

@@ -8,8 +8,9 @@
 import {handoutOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {ERROR_OF_TEST} from '../scenario/test-error';
+import type {Fact} from '../world/lab-failure';
 import {wrap} from '../world/text-layout';
-import {layOutFacts} from './fact-layout';
+import {isChronicle, layOutFacts} from './fact-layout';
 import {fitSteps} from './fitted-steps';
 import type {SectionName, Sections} from './last-screen';
 import {paintFor, tidy} from './look';
@@ -27,7 +28,7 @@ const WIDTH_MIN = 30;
 /** Longer lines are hard to read, even if the terminal has room for them. */
 const WIDTH_MAX = 130;
 const STEPS_MAX = 8;
-const VALUE = /^(?:[Ee]xpected|[Gg]ot)\b/;
+const EXPECTED = /^[Ee]xpected\b/;
 
 export const SHORT_GROWTH_ORDER: readonly SectionName[] = [
   'claim', 'steps', 'facts', 'claim', 'facts', 'claim', 'suspects', 'advice', 'facts', 'stack',
@@ -51,7 +52,7 @@ export function textWidthIn({columns}: ScreenRoom): number {
 export function shortSections(usual: Sections, told: ToldProblem, room: ScreenRoom): Sections {
   const look = {...told.look, width: textWidthIn(room)};
   const {parts} = told.result.shown.failure!;
-  const hasValues = parts.facts?.some(({who}) => VALUE.test(who)) === true;
+  const hasValues = findComparedValues(parts.facts ?? []).length > 0;
   const deciding = decidingForms(told.result, look);
   const needsStep = deciding[0]!.length > 0 && !hasValues;
   return {
@@ -85,20 +86,24 @@ function decidingForms(result: ScenarioResult, look: ShortLook): Forms {
   return [rows.slice(0, 1), ends, writeTable(deciding)];
 }
 
+/** A direct test names the actual value "Got". Other tests put it before the expected one. */
+export function findComparedValues(facts: readonly Fact[]): readonly Fact[] {
+  const position = facts.findIndex(({who}) => EXPECTED.test(who));
+  if (position === -1) return [];
+  const first = facts[position + 1]?.who === 'Got' ? position : position - 1;
+  return facts.slice(Math.max(0, first), first + 2);
+}
+
 /** The two values come first, then the call, and then the state. */
 function factForms(
   {result, writer}: ToldProblem, look: ShortLook, {needsStep}: {readonly needsStep: boolean},
 ): Forms {
   const facts = result.shown.failure!.parts.facts ?? [];
   const whole = writer.factLines(10);
-  const values = facts.filter(({who}) => VALUE.test(who));
+  const values = findComparedValues(facts);
   const compared = facts.filter(fact => fact.who === 'Call' || values.includes(fact));
-  if (compared.length === 0) {
-    const firstForm = needsStep ? [] : clipLines(whole, 1, look);
-    return [firstForm, clipLines(whole, 2, look), writer.factLines(4), writer.factLines(6), whole];
-  }
   const narrow = {...look, width: look.width - MARGIN};
-  const layOut = (chosen: typeof facts, linesMax: number): Lines => {
+  const layOut = (chosen: readonly Fact[], linesMax: number): Lines => {
     const labelWidth = Math.max(...chosen.map(({who}) => who.length));
     return indent(chosen.flatMap(fact => {
       const padded = {...fact, who: fact.who.padEnd(labelWidth)};
@@ -106,11 +111,20 @@ function factForms(
       return clipLines(lines, linesMax, narrow);
     }));
   };
+  if (compared.length === 0) {
+    const fewFacts = [needsStep ? 0 : 1, 2, 3].map(count => layOut(chooseFacts(facts, count), 1));
+    return [...fewFacts, writer.factLines(6), whole];
+  }
   const firstFacts = values.length === 0 ? compared : values;
   return [
-    layOut(firstFacts.slice(0, 2), 1), layOut(compared, 1), layOut(compared, 2),
+    layOut(firstFacts, 1), layOut(compared, 1), layOut(compared, 2),
     layOut(compared, Infinity), whole,
   ];
+}
+
+function chooseFacts(facts: readonly Fact[], count: number): readonly Fact[] {
+  const start = isChronicle(facts) ? Math.max(0, facts.length - count) : 0;
+  return facts.slice(start, start + count);
 }
 
 function suspectForms({explained, result}: ToldProblem, look: ShortLook): Forms {

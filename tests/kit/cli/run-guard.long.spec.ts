@@ -166,6 +166,7 @@ describe('the verdict of a run', () => {
       const [, passed, leftOut] = /\n(\d+) passed, 1 failed, (\d+) skipped\n$/.exec(out) ?? [];
       expect(out).to.include(`${leftOut} tests did not run, because --bail stops`);
       expect(out).to.include('Problem 1').and.include('learnCommitIndex');
+      expect(out).to.not.match(/\d of [\d.]+ points/);
       expect(readRecords().filter(record => !before.includes(record)))
         .to.have.length(Number(passed) + 1);
       expect(code).to.equal(1);

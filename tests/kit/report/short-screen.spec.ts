@@ -1,0 +1,161 @@
+/** In a terminal of fewer than 24 rows, the rows that stay in view are enough to start on a fix. */
+import {expect} from 'chai';
+import {LabReport} from '../../../harness/report/lab-report';
+import type {LabReportOptions} from '../../../harness/report/lab-report';
+import {PLAIN, countRows} from '../../../harness/report/look';
+import type {PlainTest} from '../../../harness/report/plain-test';
+import type {ExplainedProblems} from '../../../harness/report/problem-lines';
+import {findProblems} from '../../../harness/report/problems';
+import type {ReportEnd} from '../../../harness/report/report-ending';
+import {WATCH_LINES} from '../../../harness/runner/test-options';
+import {findLab} from '../../../harness/scenario/labs';
+import type {ScenarioResult} from '../../../harness/scenario/outcome';
+import type {FailureParts} from '../../../harness/world/lab-failure';
+import {progressStory, safetyStory} from './stories';
+import {failed, passed, waiting} from './trace-builder';
+
+interface Terminal {
+  readonly rows: number;
+  readonly columns: number;
+  readonly isWatch?: boolean;
+}
+
+interface Run {
+  readonly result?: ScenarioResult;
+  readonly plainTest?: PlainTest;
+  readonly found?: Partial<ExplainedProblems>;
+  readonly end?: ReportEnd;
+}
+
+const COMMAND = 'npm test election step 2';
+const LONG = 'word '.repeat(60);
+const SUSPECT = {
+  kind: 'function', place: 'vote (skeleton/a.ts:1)', isUnsure: true, remark: LONG,
+  otherPlaces: Array.from({length: 9}, (_, count) => `helper${count} (skeleton/a.ts:9)`),
+} as const;
+const PARTS: FailureParts = {
+  kind: 'contract', rule: 'one-vote', claim: `It broke ${LONG}`, hint: `${LONG}end-of-hint`,
+};
+const DIRECT = failed({
+  ...PARTS, code: [], isDirect: true,
+  facts: ['State', 'Call', 'Expected', 'Got'].map(who => ({who, what: `${LONG}end-of-${who}`})),
+});
+const TYPE_ERRORS = Array.from({length: 20}, (_, count) => (
+  {file: 'skeleton/a.ts', line: count + 1, column: 1, text: 'TS1: No such name.'}
+));
+const TERMINALS: readonly Terminal[] = [11, 12, 15, 19, 23].flatMap(rows =>
+  [80, 125].flatMap(columns => [{rows, columns}, {rows, columns, isWatch: true}]));
+
+/** A step is marked only after the experiments on the run's messages. */
+function withDecidingStep({shown}: ScenarioResult): ScenarioResult {
+  const failure = shown.failure!;
+  return failed(failure.parts, {...failure, experiments: []});
+}
+
+function optionsFor({rows, columns, isWatch}: Terminal): Omit<LabReportOptions, 'write'> {
+  const screen = isWatch ? {rows: 23 - WATCH_LINES} : {rows: 23, command: COMMAND};
+  return {...PLAIN, brief: true, screen, size: {rows, columns}};
+}
+
+function print(run: Run, options: Omit<LabReportOptions, 'write'>): string {
+  let text = '';
+  const report = new LabReport({...options, write: more => { text += more; }});
+  const results = run.result === undefined ? [] : [run.result];
+  for (const result of results) report.result(result);
+  if (run.plainTest !== undefined) report.plainTest(run.plainTest);
+  const explained = {problems: findProblems(results), fixFirst: SUSPECT, ...run.found};
+  report.end({...run.end, explained});
+  return text;
+}
+
+/** The prompt takes a row, and VS Code pins the command over another. */
+function findVisibleText(run: Run, terminal: Terminal): string {
+  const row = new RegExp(`.{1,${terminal.columns}}`, 'g');
+  const lines = print(run, optionsFor(terminal)).trimEnd().split('\n');
+  const count = terminal.rows - 2 - (terminal.isWatch ? WATCH_LINES : 0);
+  return lines.flatMap(line => line.match(row) ?? ['']).slice(-count).join('\n');
+}
+
+describe('the last screen of a short terminal', () => {
+  const compared = [{who: 'S1', what: 'sent nothing'}, {who: 'expected', what: 'a vote'}];
+  const error = new Error(`expected 1 to equal 2 ${LONG}`);
+  const cases: readonly [string, Run, RegExp][] = [
+    ['a direct test', {result: DIRECT}, /It broke.*Expected +word.*Got +word.*vote \(/s],
+    ['a comparison in a scenario', {result: failed({...PARTS, facts: compared})},
+      /It broke.*sent nothing.*a vote.*vote \(/s],
+    ['a broken rule', {result: withDecidingStep(safetyStory())}, /is broken.*\n +> +t=.*vote \(/s],
+    ['a stall', {result: progressStory()}, /No .*\n +(S\d|> +t=).*vote \(/s],
+    ['a thrown error without a suspect', {
+      result: failed({...PARTS, stack: ['ask (skeleton/a.ts:7)']}), found: {fixFirst: undefined},
+    }, /It broke.*ask \(skeleton\/a.ts:7\)/s],
+    ['a failure beside type errors', {
+      result: DIRECT, found: {advice: {typeError: TYPE_ERRORS[0]!}}, end: {typeErrors: TYPE_ERRORS},
+    }, /It broke.*Expected.*Got.*vote \(/s],
+    ['code that does not load',
+      {result: failed({...PARTS, brokenFile: {file: 'skeleton/a.ts', line: 3}})}, /It broke/],
+    ['a unit test', {plainTest: {path: ['mine'], title: 'counts', state: 'failed', error}},
+      /expected 1 to equal 2/],
+    ['an unwritten function', {result: waiting('vote', 31), end: {nextLines: Array(30).fill('.')}},
+      /vote\(\) is not written yet: skeleton\/election.ts:31/],
+    ['type errors alone', {result: passed(), end: {typeErrors: TYPE_ERRORS}},
+      /No such name.*skeleton\/a.ts:1:1/s],
+  ];
+
+  for (const [name, run, essentials] of cases) {
+    it(`has the failure and the next command for ${name}`, () => {
+      for (const terminal of TERMINALS) {
+        const visible = findVisibleText(run, terminal);
+        const where = `${JSON.stringify(terminal)}\n${visible}\n`;
+        expect(visible, where).to.match(essentials);
+        expect(visible, where).to.include(terminal.isWatch ? 'and save.' : COMMAND);
+        expect(visible, where).to.match(/\n\d+ passed, [^\n]+$/);
+      }
+    });
+  }
+
+  it('names an earlier lab that fails too', () => {
+    const found = {fixFirst: {kind: 'earlier lab', lab: findLab('log')}} as const;
+    for (const terminal of TERMINALS) {
+      expect(findVisibleText({result: DIRECT, found}, terminal))
+        .to.match(/It broke.*Expected.*Got.*Fix lab 1 first/s);
+    }
+  });
+
+  it('prints above the screen all that it has shortened', () => {
+    const text = print({result: DIRECT}, optionsFor({rows: 11, columns: 80}));
+    for (const end of ['end-of-Call', 'end-of-Got', 'end-of-hint', ...SUSPECT.otherPlaces]) {
+      expect(text.replace(/\s+/g, ' ')).to.include(end);
+    }
+  });
+
+  it('leaves the report of a taller terminal, and of a passing run, as it is', () => {
+    const {size: _size, ...unmeasured} = optionsFor({rows: 24, columns: 100});
+    for (const [, run] of cases.slice(0, 7)) {
+      expect(print(run, optionsFor({rows: 24, columns: 100}))).to.equal(print(run, unmeasured));
+    }
+    expect(print({result: passed()}, optionsFor({rows: 11, columns: 100})))
+      .to.equal(print({result: passed()}, optionsFor({rows: 24, columns: 100})));
+  });
+
+  it('follows a resize during the run', () => {
+    const size = {rows: 11, columns: 80};
+    const resized = {...optionsFor({rows: 40, columns: 80}), measure: () => size};
+    expect(print({result: DIRECT}, resized)).to.equal(print({result: DIRECT}, optionsFor(size)));
+  });
+
+  it('erases a first part that has stayed in view', () => {
+    for (const terminal of [...TERMINALS, {rows: 4, columns: 40}, {rows: 24, columns: 20}]) {
+      let erasedRows = Infinity;
+      const report = new LabReport({
+        ...optionsFor(terminal),
+        write: () => undefined,
+        erase: lines => { erasedRows = countRows(lines, terminal.columns); },
+      });
+      const problems = findProblems([DIRECT]);
+      report.result(DIRECT);
+      report.tellFirst({explained: {problems, isSearching: true}});
+      report.end({explained: {problems}});
+      expect(erasedRows, JSON.stringify(terminal)).to.be.within(1, terminal.rows - 1);
+    }
+  });
+});
