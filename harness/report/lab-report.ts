@@ -20,7 +20,7 @@ import type {PostponedTest} from './postponed-lines';
 import type {PrintOptions} from './print-lines';
 import type {ExplainedProblems} from './problem-lines';
 import type {NotRun, ReportEnd, UnreachedTests} from './report-ending';
-import {endingLines, hasBailed, previewLines, unwrittenLines} from './report-ending';
+import {endingLines, hasBailed, unwrittenLines} from './report-ending';
 import {groupLines, labLine, partLines} from './run-summary';
 import type {SummaryLine} from './run-summary';
 
@@ -181,7 +181,7 @@ export class LabReport {
   tellFirst(end: ReportEnd & {readonly explained: ExplainedProblems}): void {
     this.summary ??= this.writeResults();
     const lines = this.options.screen === undefined ? this.describeEnd(end)
-      : previewLines(end.explained, this.withPresentSize());
+      : this.describePreview(end.explained);
     this.write(lines);
     this.firstPart = {told: end.explained, lines};
   }
@@ -194,6 +194,11 @@ export class LabReport {
     const lines = this.describeEnd(end);
     erase?.(firstPart.lines);
     this.write(lines);
+  }
+
+  private describePreview(explained: ExplainedProblems): Lines {
+    const {previewLines} = require('./screen-preview') as typeof import('./screen-preview');
+    return previewLines(explained, this.withPresentSize());
   }
 
   private withPresentSize(): LabReportOptions {

@@ -10,7 +10,7 @@ import {LabFailure} from '../world/lab-failure';
 import {findQuote} from './code-quote';
 import type {CodeReader} from './code-quote';
 import type {Look} from './look';
-import {tidy} from './look';
+import {paintFor, tidy} from './look';
 import {renderParts, withQuote} from './render-failure';
 import {paintQuote} from './report-quotes';
 import {wrap} from '../world/text-layout';
@@ -34,6 +34,16 @@ export interface PlainTest {
   readonly part?: string;
   /** A lab's example has its file here: 'tests/4-commit/commit.test.ts'. */
   readonly exampleFile?: string;
+}
+
+export function plainFailureLines(
+  test: PlainTest, number: number, look: Look & {readonly readCode?: CodeReader},
+): readonly string[] {
+  return [
+    `  ${number}) ${tidy(test.path.join(', '), look)}`,
+    `       ${paintFor(look).bold(tidy(test.title, look))}:`,
+    ...renderError(test.error, look, look.readCode).map(line => `     ${line}`),
+  ];
 }
 
 /** The lines of a failed test, not indented. */

@@ -5,7 +5,7 @@
  * Promises: what to do comes last; the wall clock appears in one line only, 'Took 0.8 s'.
  * Read next: load-report.ts; problem-lines.ts.
  */
-import {capInCourse, courseLines, isCourseCopy} from '../scenario/course';
+import {capInCourse, courseLines} from '../scenario/course';
 import {pointsAtHome} from '../scenario/home-score';
 import {allLabs} from '../scenario/labs';
 import {failedToLoad, headingOf} from '../scenario/outcome';
@@ -14,7 +14,7 @@ import {addPoints, roundPoints} from '../scenario/points';
 import {groupedBy} from '../system/grouped-by';
 import type {CodeQuote} from './code-quote';
 import type {LabReportOptions} from './lab-report';
-import {countRows, paintFor, tidy} from './look';
+import {paintFor, tidy} from './look';
 import type {PlainTest} from './plain-test';
 import type {ExplainedProblems} from './problem-lines';
 import type {QuotingLook} from './report-quotes';
@@ -92,15 +92,13 @@ export interface Ending {
 
 export function endingLines(ending: Ending): string[] {
   const room = findShortRoom(ending.options);
-  if (room === undefined || hasProblem(ending) || hasPassed(ending)) {
-    return usualEndingLines(ending);
-  }
+  if (room === undefined || hasProblem(ending) || hasPassed(ending)) return usualLines(ending);
   const {shortEndingLines} = require('./short-ending') as typeof import('./short-ending');
-  return shortEndingLines(ending, room, usualEndingLines);
+  return shortEndingLines(ending, room, usualLines);
 }
 
 /** Returns undefined unless the report has a last screen, and the terminal is too short for it. */
-function findShortRoom({screen, size}: LabReportOptions): ScreenRoom | undefined {
+export function findShortRoom({screen, size}: LabReportOptions): ScreenRoom | undefined {
   if (screen === undefined || size === undefined) return undefined;
   const missingRows = USUAL_TERMINAL_ROWS - size.rows;
   if (missingRows <= 0) return undefined;
@@ -118,7 +116,7 @@ function hasPassed({results, plainTests, end: {typeErrors = []}}: Ending): boole
 }
 
 /** Code that does not load comes first. Its failures and its type errors are not told again. */
-function usualEndingLines(ending: Ending): string[] {
+function usualLines(ending: Ending): string[] {
   const {results, end, options} = ending;
   const hasStoppedTests = results.some(({shown}) => failedToLoad(shown));
   if (!hasStoppedTests && (end.typeErrors ?? []).length === 0) return linesOfLoadedCode(ending);
@@ -175,24 +173,6 @@ function linesOfLoadedCode(ending: Ending): string[] {
     if (options.brief !== true || linesUsed + lines.length + countToCome <= REPORT_LINES_MAX) break;
   }
   return [...plainFailures, ...lines];
-}
-
-/** A terminal shows these rows during the search. The finished report then takes their place. */
-export function previewLines(
-  explained: ExplainedProblems, options: LabReportOptions,
-): readonly string[] {
-  const {layOutLastScreen} = require('./last-screen') as typeof import('./last-screen');
-  const {quotingLooks} = require('./report-quotes') as typeof import('./report-quotes');
-  const [look] = quotingLooks({...explained, typeErrors: []}, options);
-  const {screen, size} = options;
-  const layout = {
-    rowsMax: screen!.rows - 1, columns: size?.columns, typeErrorsAbove: 0,
-    shortRoom: findShortRoom(options),
-  };
-  const lines = spaced([layOutLastScreen(explained, {...options, ...look}, layout).screen]);
-  // The cursor needs a row too, and rows that have scrolled away cannot be erased.
-  while (size !== undefined && countRows(lines, size.columns) >= size.rows) lines.pop();
-  return lines;
 }
 
 function linesWithoutProblems(ending: Ending): string[] {
@@ -255,7 +235,7 @@ function noteLines(ending: Ending, fitting: {readonly isFitted: boolean}): strin
   return [
     ...skippedLines(ending.plainTests).map(line => tidy(line, options)),
     ...typeErrorLines(end.typeErrors ?? [], options, fitting),
-    ...notRunLines(ending.notRun, options.verboseCommand).map(line => tidy(line, options)),
+    ...notRunNotes(ending),
     ...unreachedLines(ending),
     ...postponedNotes(options, fitting),
     ...remarkLines(ending),
@@ -303,14 +283,10 @@ function remarkLines({results, hasLabLines, options}: Ending): readonly string[]
 
 /** Tests that are no scenarios have no rule to group them by, so each is told in full. */
 function plainFailureBlocks({plainTests, options}: Ending): readonly (readonly string[])[] {
-  return plainTests.filter(({state}) => state === 'failed').map((test, position) => {
-    const {renderError} = require('./plain-test') as typeof import('./plain-test');
-    return [
-      `  ${position + 1}) ${tidy(test.path.join(', '), options)}`,
-      `       ${paintFor(options).bold(tidy(test.title, options))}:`,
-      ...renderError(test.error, options, options.readCode).map(line => `     ${line}`),
-    ];
-  });
+  const failed = plainTests.filter(({state}) => state === 'failed');
+  if (failed.length === 0) return [];
+  const {plainFailureLines} = require('./plain-test') as typeof import('./plain-test');
+  return failed.map((test, position) => plainFailureLines(test, position + 1, options));
 }
 
 function spaced(blocks: readonly (readonly string[])[]): string[] {
@@ -331,12 +307,10 @@ function skippedLines(tests: readonly PlainTest[]): string[] {
   }))];
 }
 
-function notRunLines(notRun: readonly NotRun[], verboseCommand?: string): readonly string[] {
-  const lines = leftOutLines(notRun.filter(test => !test.needsNode), verboseCommand);
-  const titles = notRun.filter(test => test.needsNode).map(({title}) => `  ${title}`);
-  if (titles.length === 0) return lines;
-  const remark = isCourseCopy() ? ', but graded as usual' : '';
-  return [...lines, `Not run in a browser${remark}:`, ...titles];
+function notRunNotes({notRun, options}: Ending): readonly string[] {
+  if (notRun.length === 0) return [];
+  const {notRunLines} = require('./not-run-lines') as typeof import('./not-run-lines');
+  return notRunLines(notRun, options.verboseCommand).map(line => tidy(line, options));
 }
 
 /** Returns true if --bail has kept tests from running. The run's points are then unknown. */
@@ -354,22 +328,6 @@ function unreachedLines(ending: Ending): readonly string[] {
   const reason = ending.options.bails === true
     ? '--bail stops after the first failure' : 'a unit test or a hook has stopped the run';
   return [`${counted(count, 'test')} did not run, because ${reason}.`];
-}
-
-function leftOutLines(notRun: readonly NotRun[], verboseCommand?: string): readonly string[] {
-  return [...new Set(notRun.map(({loop}) => loop))].flatMap(loop => {
-    const alike = notRun.filter(one => one.loop === loop);
-    if (loop !== undefined) {
-      return `${counted(alike.length, 'test')} did not run: three others were stopped at the ` +
-        `same line, in ${loop}.`;
-    }
-    const worth = points(alike.reduce((sum, one) => sum + one.points, 0));
-    return [
-      `${counted(alike.length, 'long test')} for ${worth} of the points did not run, because ` +
-        'several failures were slow or had to be stopped.',
-      `To run all tests${verboseCommand ? `: ${verboseCommand}` : ', add --verbose.'}`,
-    ];
-  });
 }
 
 export function typeErrorLines(

@@ -1,0 +1,33 @@
+/**
+ * Tells which scenarios a run has left out, and why.
+ *
+ * Read next: report-ending.ts.
+ */
+import {isCourseCopy} from '../scenario/course';
+import {roundPoints} from '../scenario/points';
+import {counted} from '../world/text-layout';
+import type {NotRun} from './report-ending';
+
+export function notRunLines(notRun: readonly NotRun[], verboseCommand?: string): readonly string[] {
+  const lines = leftOutLines(notRun.filter(test => !test.needsNode), verboseCommand);
+  const titles = notRun.filter(test => test.needsNode).map(({title}) => `  ${title}`);
+  if (titles.length === 0) return lines;
+  const remark = isCourseCopy() ? ', but graded as usual' : '';
+  return [...lines, `Not run in a browser${remark}:`, ...titles];
+}
+
+function leftOutLines(notRun: readonly NotRun[], verboseCommand?: string): readonly string[] {
+  return [...new Set(notRun.map(({loop}) => loop))].flatMap(loop => {
+    const alike = notRun.filter(one => one.loop === loop);
+    if (loop !== undefined) {
+      return `${counted(alike.length, 'test')} did not run: three others were stopped at the ` +
+        `same line, in ${loop}.`;
+    }
+    const worth = roundPoints(alike.reduce((sum, one) => sum + one.points, 0));
+    return [
+      `${counted(alike.length, 'long test')} for ${worth} of the points did not run, because ` +
+        'several failures were slow or had to be stopped.',
+      `To run all tests${verboseCommand ? `: ${verboseCommand}` : ', add --verbose.'}`,
+    ];
+  });
+}
