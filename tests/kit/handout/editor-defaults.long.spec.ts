@@ -44,6 +44,28 @@ function sampleScripts(files: Iterable<string>): readonly string[] {
   return [...scriptsByKind.values()];
 }
 
+/** Returns the copy's folder. */
+function installCopy(files: CopyFiles): string {
+  const copy = fs.realpathSync(makeScratchFolder('flotilla-editor-'));
+  writeFiles(files, copy);
+  fs.symlinkSync(path.join(root, 'node_modules'), path.join(copy, 'node_modules'), 'junction');
+  return copy;
+}
+
+describe('the editor in a copy with only lab 12', () => {
+  it('shows no error where the harness names the core labs', async () => {
+    const copy = installCopy(copyFiles(choose('12')));
+    const server = new LanguageServer(copy);
+    try {
+      const files = ['harness/raft/given/solution.ts', 'skeleton/own-raft/raft.ts'];
+      expect(await server.listErrors(files)).to.deep.equal([]);
+    } finally {
+      await server.stop();
+      removeFolder(copy);
+    }
+  });
+});
+
 describe('the editor in a copy with electives and a compiled lab', () => {
   let files: CopyFiles;
   let copy: string;
@@ -51,9 +73,7 @@ describe('the editor in a copy with electives and a compiled lab', () => {
 
   before(() => {
     files = copyFiles(choose('1,3-7,9,12,13'));
-    copy = fs.realpathSync(makeScratchFolder('flotilla-editor-'));
-    writeFiles(new Map([...files, ...ADDED_FILES]), copy);
-    fs.symlinkSync(path.join(root, 'node_modules'), path.join(copy, 'node_modules'), 'junction');
+    copy = installCopy(new Map([...files, ...ADDED_FILES]));
     server = new LanguageServer(copy);
   });
 
