@@ -18,6 +18,7 @@ import {findQuote, possiblePlaces} from './code-quote';
 import type {CodeReader, QuotedPlace} from './code-quote';
 import {hasDelay} from './deciding-delay';
 import {claimSentences} from './failure-card';
+import {findLoadErrors} from './load-report';
 import {tidy} from './look';
 import type {Look} from './look';
 import {findOwnFile, ownCodeReader} from './own-code';
@@ -63,6 +64,17 @@ export function writeMarker({file, line, severity, claim}: Marker, look: Look): 
   const text = sentence.length > CLAIM_LENGTH_MAX
     ? `${sentence.slice(0, CLAIM_LENGTH_MAX)}…` : sentence;
   return `${name}:${line}: ${severity}: ${tidy(text, look)}`;
+}
+
+/** Mocha runs no test if a file of tests does not load, so such a run has no report. */
+export function markUnloadedFile(error: unknown, file: string, owner: Subject): Marker {
+  const name = path.relative(owner.folder, file).replaceAll(path.sep, '/');
+  const [unparsed] = findLoadErrors([], [{file: `${owner.name}/${name}`}], owner);
+  if (unparsed !== undefined) {
+    return {file, line: unparsed.brokenFile.line ?? 1, severity: 'error', claim: unparsed.claim};
+  }
+  const place = findThrower(error, owner) ?? {file, line: 1};
+  return {...place, severity: 'error', claim: describeError(error)};
 }
 
 function markLoadError({results, subject}: MarkedRun): Marker | undefined {

@@ -34,6 +34,11 @@ export function tellUnloadedTests(error: unknown, file: string, run: TestRun): v
   if (error instanceof WrongUse || !hasOwn) throw error;
   const heading = 'Your tests could not be loaded.';
   tellLoadError(error, {heading, files, owner, plain: run.options.plain === true});
+  if (run.options.problemLine !== true) return;
+  const {markUnloadedFile, writeMarker} =
+    require('../report/problem-marker') as typeof import('../report/problem-marker');
+  const marker = markUnloadedFile(withOwnFrames(error), file, owner);
+  output.print(`\n${writeMarker(marker, output.look(run.options))}\n`);
 }
 
 /** Prints the error with its line. It prefers the short report on a file that does not parse. */

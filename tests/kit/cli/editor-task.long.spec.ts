@@ -20,7 +20,8 @@ interface Task {
 
 const APPEND = 'append(entry: LogEntry): number {';
 const SLIP = `${APPEND} if (entry) throw new Error('a slip');`;
-const TESTS = ['log', '--grep', 'a log that grows'];
+/** The seed keeps a watch from moving on through all labs. */
+const TESTS = ['log', '--grep', 'a log that grows', '--seed', '1'];
 const tasksText = fs.readFileSync(path.join(root, '.vscode/tasks.json'), 'utf8');
 const [task] = (JSON.parse(tasksText) as {readonly tasks: readonly [Task]}).tasks;
 const {pattern, background} = task.problemMatcher;
@@ -103,6 +104,14 @@ describe('a mistake in a folder with a space in its name', () => {
     const words = ['test', ...TESTS, '--subject', folder];
     expect(readMarkers(flotilla(words).out.split('\n'))).to.deep.equal([]);
     expectMarker(flotilla(words, {'npm_config_problem_line': 'true'}).out.split('\n'));
+  });
+
+  it('gives way to a file of tests that does not load', () => {
+    const file = path.join(folder, 'tests/slip.test.ts');
+    fs.writeFileSync(file, '\n\nthrow new Error(\'too early\');\n');
+    const {out} = flotilla(['test', file, '--subject', folder, '--problem-line']);
+    expect(readMarkers(out.split('\n')).map(marker => marker.slice(1)))
+      .to.deep.equal([['3', 'error', 'too early']]);
   });
 
   it('gets no marker from another reporter', () => {

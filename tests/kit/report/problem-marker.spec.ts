@@ -85,7 +85,8 @@ describe('the marker of a run', () => {
   });
 
   it('puts code that does not load before all else', () => {
-    const broken = failure({claim: 'It is broken.', brokenFile: {file: 'skeleton/log.ts', line: 3}});
+    const brokenFile = {file: 'skeleton/log.ts', line: 3};
+    const broken = failure({claim: 'It is broken.', brokenFile});
     expect(lineFor({results: [failure({stack: [THROWER]}), broken]}))
       .to.equal('skeleton/log.ts:3: error: It is broken.');
   });
