@@ -58,6 +58,7 @@ export const part: Part = {
     'harness/cli/interrupts.ts': 'It tells a second Ctrl+C from an echo of the first.',
     'harness/cli/main.ts': 'It yields to the event loop before it exits.',
     'harness/cli/mocha-setup.ts': 'It ends a mocha that a unit test\'s timer keeps alive.',
+    'harness/cli/replay-last.ts': 'It reports how long a unit test took.',
     'harness/cli/search-progress.ts': 'It shows the speed of a search.',
     'harness/cli/test.ts': 'It reports how long the tests took.',
     'harness/cli/watch-process.ts': 'It compares the times of saved files with the clock.',

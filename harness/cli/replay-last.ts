@@ -102,19 +102,19 @@ function findBrokenToken({unit, brokenSteps}: Standing): string | undefined {
 
 /** @throws WrongUse */
 async function repeatUnitTest(
-  {file, fullTitle}: FailedUnitTest, subject: Subject, {values, plain = false}: ReplayOptions,
+  {file, fullTitle}: FailedUnitTest, subject: Subject, options: ReplayOptions,
 ): Promise<FinishedAnswer> {
   const shownFile = path.relative('.', file).replaceAll(path.sep, '/');
   if (!fs.existsSync(file)) {
     throw new WrongUse(`the last failure was in ${shownFile}, which is gone: run the tests again`);
   }
-  if (values !== undefined) {
+  if (options.values !== undefined) {
     throw new WrongUse('--values is for the labs\' tests, and the last failure is a unit test');
   }
   say(`The last failure is in ${shownFile}`);
   const hasPassed = await runTests({
     named: [], words: [shownFile], specs: {labs: [file], kit: []}, subject, seeds: undefined,
-    options: {plain, ...fullTitle !== undefined && {grep: fullTitle}},
+    options: {...options, ...fullTitle !== undefined && {grep: fullTitle}},
     typesChecked: Promise.resolve([]), clockMs: () => performance.now(),
   });
   return {exitCode: hasPassed ? EXIT.passed : EXIT.failed};

@@ -7,9 +7,12 @@
  */
 import {Watchdog} from '../host/watchdog';
 import {warnOfStaleBuild} from '../programs/stale-build';
+import {output} from '../report/output';
 import {isInCourse} from '../scenario/course-tests';
+import {loadDiagnosis} from '../scenario/diagnosis';
 import {findLab} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
+import type {Subject} from '../scenario/subject';
 import {shellWord} from '../system/shell-option';
 import {WrongUse} from '../system/wrong-use';
 import {escapeControls} from '../world/text-layout';
@@ -18,11 +21,19 @@ import {leave, print} from './leave';
 import {hostFor, noticeSlowTests} from '../runner/subject-host';
 import {DirectReplay} from '../runner/direct-replay';
 import {printReplay, readReplay, replayedScenario} from '../runner/replayed-run';
-import type {ReplayOptions} from '../runner/replayed-run';
+import type {Replay, ReplayOptions, RunLook, ScenarioReplay} from '../runner/replayed-run';
+import {sparedBy} from '../runner/token-run';
 import {withProgramFor} from './options';
 import type {ChosenReplay} from './replay-last';
 
 const LAST = 'last';
+
+interface ReplayedCode extends Pick<ChosenReplay, 'failedCase'> {
+  readonly subject: Subject;
+  readonly watchdog: Watchdog | undefined;
+}
+
+type PlannedRun = Pick<ScenarioReplay, 'definition'> & Pick<RunLook, 'listSteps'>;
 
 export async function replayCommand(word: string, options: ReplayOptions): Promise<void> {
   if (word !== LAST) return replayScenario({text: word}, options);
@@ -47,12 +58,13 @@ async function replayScenario(
   const programOfLab = lab.isFromScratch === true ? program : undefined;
   const subject =
     withProgramFor([lab], findSubject(options.subject), options.program ?? programOfLab);
-  const direct = DirectReplay.open(replayedScenario(replay, subject), failedCase);
   const watchdog = Watchdog.start();
   noticeSlowTests(watchdog);
+  const {definition, listSteps} = planRun(replay, {subject, watchdog, failedCase}, options);
   const host = await hostFor(subject, watchdog);
-  const {result} = await printReplay(replay, {subject, host, watchdog, direct}, options)
-    .finally(() => host.close());
+  const {result} =
+    await printReplay({...replay, definition}, {subject, host}, {...options, listSteps})
+      .finally(() => host.close());
   for (const line of warnOfStaleBuild(subject.program)) print(escapeControls(line));
   if (subject.name === 'reference' && options.subject === undefined && isInCourse()) {
     print('', 'This ran the reference solution, and no student\'s code. For a student\'s, run:',
@@ -60,4 +72,24 @@ async function replayScenario(
   }
   print(...closingLines);
   await leave(result.verdict === 'passed' ? 0 : 1);
+}
+
+/** The calls of --values, or the cases of a direct test, take the place of the steps. */
+function planRun(
+  replay: Replay, {subject, watchdog, failedCase}: ReplayedCode, options: ReplayOptions,
+): PlannedRun {
+  const {token} = replay;
+  const definition = replayedScenario(replay, subject);
+  const look = output.look(options);
+  if (options.values !== undefined) {
+    const listCalls = loadDiagnosis().watchFunction(options.values, definition, subject);
+    const run = {subject, seed: token.seed, watchdog, look, ...sparedBy(token, definition)};
+    return {definition, listSteps: () => listCalls(run)};
+  }
+  const direct = DirectReplay.open(definition, failedCase);
+  if (direct === undefined) return {definition};
+  return {
+    definition: direct.definition,
+    listSteps: ({verdict}) => direct.listCases(verdict === 'failed', look),
+  };
 }

@@ -5,7 +5,6 @@
  */
 import {isPrint} from '../host/box';
 import {scripts} from '../host/surroundings';
-import type {Guard} from '../host/watchdog';
 import {withDelaySteps} from '../report/deciding-delay';
 import {tidy} from '../report/look';
 import type {Look} from '../report/look';
@@ -29,14 +28,12 @@ import {crashedAfterPrints, kitVersion, replaysExactly} from '../scenario/token'
 import type {Token} from '../scenario/token';
 import {passedOverLines} from '../stories/passed-over-acts';
 import type {AnyAct, Story} from '../stories/story';
-import type {DirectReplay} from './direct-replay';
 import {withNeededDelay} from './needed-delay';
 import {withNeededInputs} from './needed-inputs';
 import {shrinkFailure} from './told-in-short';
 import type {StaffRun} from './told-in-short';
 import {digestOf, writtenDigest} from './subject-digest';
 import {isStoryFile, storyIn} from './story-file';
-import {loadDiagnosis} from '../scenario/diagnosis';
 import {tokenIn} from './token-file';
 import {scenarioNamed, sparedBy} from './token-run';
 import {runUnderWatch} from '../scenario/watched-test';
@@ -64,13 +61,7 @@ interface RunningCode extends Pick<RunOptions, 'subject' | 'host' | 'servedTests
   readonly staff?: StaffRun;
 }
 
-interface ReplayedCode extends RunningCode {
-  readonly watchdog: Guard | undefined;
-  /** This takes the place of a direct test's own run, and of its steps. */
-  readonly direct?: DirectReplay | undefined;
-}
-
-interface RunLook {
+export interface RunLook {
   readonly look: Look;
   /** Makes the lines that replace the run's steps. */
   readonly listSteps?: ((outcome: Outcome) => Promise<readonly string[]> | readonly string[]) |
@@ -94,22 +85,17 @@ export function replayedScenario({token, story}: Replay, subject: Subject): Scen
 }
 
 export async function printReplay(
-  replay: Replay, code: ReplayedCode, options: ReplayOptions,
+  replay: Replay & Partial<ScenarioReplay>, code: RunningCode,
+  options: Pick<ReplayOptions, 'plain'> & Pick<RunLook, 'listSteps'>,
 ): Promise<DrawnRun> {
   const {text, token} = replay;
-  const {subject, watchdog, direct} = code;
-  const definition = replayedScenario(replay, subject);
+  const {subject} = code;
+  const definition = replay.definition ?? replayedScenario(replay, subject);
   const look = output.look(options);
-  const listCalls = options.values === undefined ? undefined
-    : loadDiagnosis().watchFunction(options.values, definition, subject);
   print(`Subject: ${subject.program?.command ?? subject.name}`,
     ...newsAbout(token, text, digestOf(subject, token.lab)));
-  const listSteps: RunLook['listSteps'] = listCalls
-    ? () => listCalls({subject, seed: token.seed, watchdog, look, ...sparedBy(token, definition)})
-    : direct && (({verdict}) => direct.listCases(verdict === 'failed', look));
-  const replayed = direct?.definition ?? definition;
   return runUnderWatch(definition, {subject, runCount: 1},
-    () => printRun({...replay, definition: replayed}, code, {look, listSteps}));
+    () => printRun({...replay, definition}, code, {look, listSteps: options.listSteps}));
 }
 
 /** Runs a replay, and prints its steps and how it ended. */

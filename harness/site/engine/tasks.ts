@@ -265,7 +265,7 @@ function readReleasedReplay(text: string): ReturnType<typeof readReplay> {
 }
 
 async function replay(text: string, code: LiveOptions): Promise<Done> {
-  const drawn = await printReplay(readReleasedReplay(text), {...code, watchdog}, {});
+  const drawn = await printReplay(readReleasedReplay(text), code, {});
   sendPicture(drawn);
   return {kind: 'done', hasPassed: drawn.result.verdict === 'passed'};
 }
