@@ -14,8 +14,8 @@ import {progress} from '../system/progress';
 import {explain} from './main';
 import {runOnce} from './test';
 import type {RunEnded, WatchedRun} from './watch';
-import {ServedPictures} from './watch-pictures';
-import type {PictureAddress} from './watch-pictures';
+import {ServedPictures} from '../runner/watch-pictures';
+import type {PictureAddress} from '../runner/watch-pictures';
 import {WatchRoute} from './watch-route';
 
 const MEMORY_MOST = 1_500_000_000;

@@ -12,8 +12,8 @@ import {output} from '../report/output';
 import type {Subject} from '../scenario/subject';
 import {FolderWatch} from '../system/folder-watch';
 import type {TestOptions} from '../runner/test-options';
-import {PictureHost} from './watch-pictures';
-import type {PictureRequest} from './watch-pictures';
+import {PictureHost} from '../runner/watch-pictures';
+import type {PictureRequest} from '../runner/watch-pictures';
 
 const DIVIDER = '='.repeat(30);
 

@@ -3,10 +3,10 @@
  *
  * Promises: it serves only the files that it was given. It reads a file at each request, so a
  * reload shows the latest run.
- * Read next: play/keyed-server.ts; cli/watch-pictures.ts, which starts it.
+ * Read next: play/keyed-server.ts; runner/watch-pictures.ts, which starts it.
  */
 import fs from 'node:fs';
-import type {PictureService} from '../cli/watch-pictures';
+import type {PictureService} from '../runner/watch-pictures';
 import {KeyedServer, errorAnswer} from './play/keyed-server';
 import type {Answer, KeyedRequest} from './play/keyed-server';
 import {proxiedAddress} from './play/proxied-address';

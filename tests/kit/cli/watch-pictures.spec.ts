@@ -5,8 +5,8 @@ import http from 'node:http';
 import os from 'node:os';
 import path from 'node:path';
 import sinon from 'sinon';
-import {PictureHost, ServedPictures} from '../../../harness/cli/watch-pictures';
-import type {PictureAddress, PictureRequest} from '../../../harness/cli/watch-pictures';
+import {PictureHost, ServedPictures} from '../../../harness/runner/watch-pictures';
+import type {PictureAddress, PictureRequest} from '../../../harness/runner/watch-pictures';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 function connectTo(host: PictureHost): ServedPictures {

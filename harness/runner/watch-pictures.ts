@@ -2,7 +2,7 @@
  * Links to the pictures of a watch. Its parent process serves them, because that one stays.
  *
  * Promises: nothing listens before the first picture. Without a server, a report names the file.
- * Read next: watch.ts and watch-process.ts, the two sides; tutor/picture-server.ts.
+ * Read next: cli/watch.ts and cli/watch-process.ts, the two sides; tutor/picture-server.ts.
  */
 import crypto from 'node:crypto';
 import type {PictureLinks} from '../report/output';
