@@ -51,6 +51,10 @@ jobs:
       # Debian's Go is too old for the Go labs.
       - uses: actions/setup-go@v6
         with: {go-version: '1.26', cache: false}
+      # Debian has no VS Code, and conda-forge has code-server.
+      - uses: mamba-org/setup-micromamba@v2
+        with: {environment-name: editor, create-args: code-server, init-shell: none}
+      - run: echo "CODE_SERVER=$MAMBA_ROOT_PREFIX/envs/editor/bin/code-server" >> "$GITHUB_ENV"
       - run: npm ci
       - run: ${{ matrix.command }}
         # A step that runs out of time fails. A job that does is only cancelled.

@@ -32,6 +32,11 @@ const WITH_HEAVY_PROGRAM: readonly LeftOutTests[] = [
     reason: 'They need runc, and the right to start containers.',
   },
   {
+    file: 'handout/vs-code.long.spec.ts',
+    titles: ['marks a failing step, debugs it, and forgets it once it is fixed'],
+    reason: 'It needs code-server, which is VS Code in a browser.',
+  },
+  {
     file: 'site/site.long.spec.ts',
     titles: ['runs and saves work, off the network'],
     reason: 'It needs Firefox.',
