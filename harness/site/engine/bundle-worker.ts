@@ -25,6 +25,11 @@ const REPLACED_FILES: Readonly<Record<string, string>> = {
   'harness/report/output': path.join(__dirname, 'worker-output.ts'),
 };
 
+/** A report loads these only at a terminal, and a worker has none. */
+const TERMINAL_FILES: readonly string[] = [
+  'harness/report/last-screen', 'harness/report/screen-preview', 'harness/report/short-ending',
+];
+
 const DIRECT_TESTS = /^(harness\/guests|tests\/[^/]+)\/direct$/;
 
 const NODE_GLOBALS = ['Buffer', 'process', 'setImmediate', '__dirname', '__filename'];
@@ -166,6 +171,7 @@ function fromCopy(copy: string): esbuild.Plugin {
     if (place === undefined) return build.resolve(name, {kind, resolveDir: root, pluginData: copy});
     if (liesIn(place, 'harness/site') || liesIn(place, 'tests/kit')) return undefined;
     if (Object.hasOwn(REPLACED_FILES, place)) return {path: REPLACED_FILES[place]!};
+    if (asked.kind === 'require-call' && TERMINAL_FILES.includes(place)) return {external: true};
     const candidates = listCandidateFiles(place).map(candidate => path.join(copy, candidate));
     const file = candidates.find(fileSystem.isFile);
     return file === undefined ? {errors: [{text: `the copy has no ${place}`}]} : {path: file};

@@ -113,6 +113,13 @@ function testBundle(shared: Shared): void {
     expect([path.basename(copy), root].filter(place => scripts.includes(place))).to.deep.equal([]);
   });
 
+  it('lacks the code for an editor and for a terminal\'s last screen', () => {
+    const names = shared.built.inputs.map(file => path.basename(file, '.ts'));
+    expect(names).to.include('lab-report');
+    expect(names.filter(name => /screen|^(short-ending|editor-report|problem-marker)$/.test(name)))
+      .to.deep.equal([]);
+  });
+
   it('uses no global of Node.js', async () => {
     for (const file of shared.built.inputs.filter(input => input.endsWith('.ts'))) {
       expect(await usesNodeGlobal(file), file).to.equal(false);
