@@ -95,6 +95,7 @@ export class LabReport {
   private isFailureTold = false;
   private hasSummaryLines = false;
   private linesWritten = 0;
+  private firstNotice: Lines | undefined;
   private summary: WrittenResults | undefined;
   private firstPart: {readonly told: ExplainedProblems; readonly lines: Lines} | undefined;
 
@@ -143,6 +144,7 @@ export class LabReport {
   /** Prints lines at once, ahead of the results that are held back. */
   notice(lines: readonly string[] = []): void {
     if (lines.length === 0) return;
+    this.firstNotice ??= lines;
     this.start();
     this.write(lines);
   }
@@ -210,7 +212,7 @@ export class LabReport {
     this.summary ??= this.writeResults();
     const {results, summary, firstPart} = this;
     return endingLines({
-      ...summary, results, end, options: this.withPresentSize(),
+      ...summary, results, end, options: this.withPresentSize(), notice: this.firstNotice,
       plainTests: this.listToldPlainTests(), notRun: this.left, unreached: this.unreachedTests,
       linesUsed: summary.linesUsed + (firstPart?.lines.length ?? 0), told: firstPart?.told,
     });

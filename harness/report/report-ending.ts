@@ -86,13 +86,16 @@ export interface Ending {
   readonly linesUsed: number;
   /** In a run of several tests, this line says that some of them printed. */
   readonly printNotes?: readonly string[];
+  /** These lines about a broken step have been printed above the tests. */
+  readonly notice?: readonly string[] | undefined;
   /** Set if the first part has been printed, with these problems. Only the rest is then written. */
   readonly told?: ExplainedProblems | undefined;
 }
 
 export function endingLines(ending: Ending): string[] {
   const room = findShortRoom(ending.options);
-  if (room === undefined || hasProblem(ending) || hasPassed(ending)) return usualLines(ending);
+  if (room === undefined || hasProblem(ending)) return usualLines(ending);
+  if (hasPassed(ending) && ending.notice === undefined) return usualLines(ending);
   const {shortEndingLines} = require('./short-ending') as typeof import('./short-ending');
   return shortEndingLines(ending, room, usualLines);
 }

@@ -1,7 +1,8 @@
 /**
  * Ends a report for a short terminal, if the run has failed without a scenario's problem.
  *
- * The causes are code that does not load, a unit test, an unwritten function and a type error.
+ * The causes are code that does not load, a unit test, an unwritten function, a type error, and an
+ * earlier step that has broken.
  * Promises: the usual report stays whole, and a summary of its first failure precedes the sum.
  * Read next: short-screen.ts, the same for a scenario's problem.
  */
@@ -21,9 +22,9 @@ import {
   claimForms, findComparedValues, labelLines, shortRetryLines, textWidthIn,
 } from './short-screen';
 
-const READING_ORDER = ['claim', 'facts', 'place', 'quote', 'hint', 'next'] as const;
+const READING_ORDER = ['claim', 'facts', 'place', 'quote', 'hint', 'broken', 'next'] as const;
 const GROWTH_ORDER = [
-  'claim', 'hint', 'quote', 'claim', 'facts', 'claim', 'hint', 'next', 'next',
+  'claim', 'broken', 'hint', 'quote', 'claim', 'facts', 'claim', 'hint', 'next', 'next',
 ] as const;
 
 interface Summary {
@@ -46,11 +47,12 @@ export function shortEndingLines(
   const summary = summarizeLoadError(ending, look) ?? summarizeUnitTest(ending, look) ??
     summarizeUnwritten(ending) ?? summarizeTypeError(ending);
   const lines = writeUsual(ending);
-  if (summary === undefined) return lines;
+  const notice = ending.notice?.filter(line => line !== '') ?? [];
+  if (summary === undefined) return lines.toSpliced(-1, 0, ...repeatNotice(notice, room, look));
   const {claim, task, facts = [], place, quote = [], hint, isUnwritten = false} = summary;
   const retry = shortRetryLines(task, look);
   const fits = countRows([...lines.slice(0, -1), ...retry], room.columns) <= room.rowsMax;
-  if (fits && !isUnwritten) return lines.toSpliced(-1, 0, ...retry);
+  if (fits && !isUnwritten && notice.length === 0) return lines.toSpliced(-1, 0, ...retry);
 
   const {end} = ending;
   const usualNext = isUnwritten && end.nextLines?.length ? end.nextLines : retry;
@@ -67,11 +69,29 @@ export function shortEndingLines(
     place: [place === undefined ? [] : labelLines('Code:', place, look, 1)],
     quote: [[], quote],
     hint: [[], hintLines(2), hintLines(Infinity)],
+    broken: [[], notice.filter(isHeadline)],
     next: [shortRetryLines(task, look, 1), retry, usualNext],
   }, {...room, readingOrder: READING_ORDER, growthOrder: GROWTH_ORDER});
   const hasTakenNext = shown.get('next') === end.nextLines;
   const above = hasTakenNext ? writeUsual({...ending, end: {...end, nextLines: []}}) : lines;
   return above.toSpliced(-1, 0, '', ...[...shown.values()].flat());
+}
+
+/** A notice has a headline, the failure's claim, and a command on its last line. */
+function repeatNotice(notice: Lines, room: ScreenRoom, look: SizedLook): Lines {
+  if (notice.length === 0) return [];
+  const details = notice.slice(0, -1).filter(line => !isHeadline(line));
+  const firstDetail = clipLines(details, 1, look);
+  const shown = growSections({
+    headline: [notice.filter(isHeadline)],
+    details: [firstDetail, details],
+    command: [notice.slice(-1)],
+  }, {...room, readingOrder: ['headline', 'details', 'command'], growthOrder: ['details']});
+  return ['', ...[...shown.values()].flat()];
+}
+
+function isHeadline(line: string): boolean {
+  return !line.startsWith(' ');
 }
 
 function summarizeLoadError({results, end, options}: Ending, look: SizedLook): Summary | undefined {

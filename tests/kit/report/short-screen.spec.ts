@@ -21,6 +21,7 @@ interface Terminal {
 }
 
 interface Run {
+  readonly notice?: readonly string[];
   readonly result?: ScenarioResult;
   readonly plainTest?: PlainTest;
   readonly found?: Partial<ExplainedProblems>;
@@ -61,6 +62,7 @@ function print(run: Run, options: Omit<LabReportOptions, 'write'>): string {
   let text = '';
   const report = new LabReport({...options, write: more => { text += more; }});
   const results = run.result === undefined ? [] : [run.result];
+  report.notice(run.notice);
   for (const result of results) report.result(result);
   if (run.plainTest !== undefined) report.plainTest(run.plainTest);
   const explained = {problems: findProblems(results), fixFirst: SUSPECT, ...run.found};
@@ -118,6 +120,19 @@ describe('the last screen of a short terminal', () => {
     for (const terminal of TERMINALS) {
       expect(findVisibleText({result: DIRECT, found}, terminal))
         .to.match(/It broke.*Expected.*Got.*Fix lab 1 first/s);
+    }
+  });
+
+  it('repeats the notice of a broken earlier step', () => {
+    const headline = 'Lab 1: the log, step 2 passed before, but fails now.';
+    const details = Array<string>(6).fill(`  It broke ${'word '.repeat(17)}`);
+    const notice = ['', headline, ...details, '  npm test log step 2'];
+    const end = {nextLines: Array<string>(30).fill('.')};
+    for (const terminal of TERMINALS) {
+      expect(findVisibleText({notice, end, result: passed()}, terminal))
+        .to.match(/fails now\.\n {2}It broke.*npm test log step 2\n1 passed, 0 failed$/s);
+      expect(findVisibleText({notice, end, result: waiting('vote', 31)}, terminal))
+        .to.match(/vote\(\) is not written yet.*fails now/s);
     }
   });
 
