@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import {isOfPackage} from '../host/of-package';
 import {stackMapper} from '../host/register.js';
+import {USUAL_TERMINAL_ROWS} from '../report/look';
 import {output} from '../report/output';
 import type {LastRun} from '../runner/test-run';
 import {progress} from '../system/progress';
@@ -52,17 +53,20 @@ class WatchedRuns {
   /** No run is repeated for one save, even if the records cannot be saved. */
   private async follow(route: WatchRoute): Promise<void> {
     const seen = new Set<string>();
+    const names: string[] = [];
     let run: WatchedRun | undefined = route.start();
     while (run !== undefined && !seen.has(JSON.stringify(run))) {
       const {words, options, runner}: WatchedRun = run;
       const step = options.step === undefined ? '' : `, step ${options.step}`;
       if (seen.size > 0) process.stdout.write(`\nMoving on to ${words[0]}${step}.\n\n`);
       seen.add(JSON.stringify(run));
+      names.push(`${words[0]}${step}`);
       this.lastRun.movesOn = route.movesOn;
       const hasPassed = await loadRunner(runner)(words, options, performance.now(), this.lastRun);
       run = route.after(hasPassed, this.lastRun.progress);
       if (run !== undefined) delete this.lastRun.verdicts;
     }
+    if (names.length > 1) repeatSuccess(names.at(-2)!, names.at(-1)!);
   }
 
   readonly take = (message: WatchedRun | PictureAddress | 'overtaken'): void => {
@@ -70,6 +74,16 @@ class WatchedRuns {
     else if ('pictureAddress' in message) pictures.take(message);
     else void this.run(message);
   };
+}
+
+/**
+ * In a short terminal, the next step's failure pushes the success off the screen, and the fix looks
+ * like a mistake. This text has no line end, so it takes the empty row above "Waiting for a save".
+ */
+function repeatSuccess(passed: string, current: string): void {
+  const {rows = Infinity} = output.size() ?? {};
+  if (!output.isTerminal() || rows >= USUAL_TERMINAL_ROWS) return;
+  process.stdout.write(`You have passed ${passed}. The lines above are about ${current}.`);
 }
 
 function loadRunner(runner: WatchedRun['runner']): typeof runOnce {

@@ -16,6 +16,9 @@ export interface Look {
 
 export const PLAIN: Look = {plain: true, colour: false};
 
+/** A terminal with fewer rows gets a shorter last screen. */
+export const USUAL_TERMINAL_ROWS = 24;
+
 /**
  * What the option `--plain`, the environment and the terminal ask for, taken together. `terminal`
  * may be `stdout.isTTY`, which no pipe has.

@@ -14,7 +14,7 @@ import {addPoints, roundPoints} from '../scenario/points';
 import {groupedBy} from '../system/grouped-by';
 import type {CodeQuote} from './code-quote';
 import type {LabReportOptions} from './lab-report';
-import {paintFor, tidy} from './look';
+import {paintFor, tidy, USUAL_TERMINAL_ROWS} from './look';
 import type {PlainTest} from './plain-test';
 import type {ExplainedProblems} from './problem-lines';
 import type {QuotingLook} from './report-quotes';
@@ -23,8 +23,6 @@ import {sinceLastRun} from './since-last-run';
 import type {Verdicts} from './since-last-run';
 import {alignColumns, counted, cutAtWord, wrap} from '../world/text-layout';
 
-/** A terminal with fewer rows gets a shorter last screen. */
-export const USUAL_TERMINAL_ROWS = 24;
 /** VS Code pins the command over the first row of its terminal. */
 const PINNED_ROWS = 1;
 /** One screen. */
@@ -236,7 +234,7 @@ function linesForScreen(ending: Ending, explained: ExplainedProblems, rows: numb
 function noteLines(ending: Ending, fitting: {readonly isFitted: boolean}): string[] {
   const {results, end, options} = ending;
   return [
-    ...skippedLines(ending.plainTests).map(line => tidy(line, options)),
+    ...skippedNotes(ending),
     ...typeErrorLines(end.typeErrors ?? [], options, fitting),
     ...notRunNotes(ending),
     ...unreachedLines(ending),
@@ -297,17 +295,11 @@ function spaced(blocks: readonly (readonly string[])[]): string[] {
     .map(line => line.trimEnd());
 }
 
-function skippedLines(tests: readonly PlainTest[]): string[] {
-  const skipped = tests.filter(test => test.state === 'skipped');
+function skippedNotes({plainTests, options}: Ending): readonly string[] {
+  const skipped = plainTests.filter(test => test.state === 'skipped');
   if (skipped.length === 0) return [];
-  const reasons = new Set(skipped.map(({reason}) => reason));
-  return ['Skipped:', ...alignColumns([...reasons].flatMap(reason => {
-    const names = skipped.filter(test => test.reason === reason)
-      .map(({path, title}) => [...path, title].join(' · '));
-    const isCounted = reason !== undefined && names.length > 3;
-    return (isCounted ? [`${names.length} tests`] : names)
-      .map(name => ['', name, reason ?? 'no reason given']);
-  }))];
+  const {skippedLines} = require('./not-run-lines') as typeof import('./not-run-lines');
+  return skippedLines(skipped).map(line => tidy(line, options));
 }
 
 function notRunNotes({notRun, options}: Ending): readonly string[] {

@@ -31,8 +31,8 @@ const STEPS_MAX = 8;
 const EXPECTED = /^[Ee]xpected\b/;
 
 export const SHORT_GROWTH_ORDER: readonly SectionName[] = [
-  'claim', 'steps', 'facts', 'claim', 'facts', 'claim', 'suspects', 'advice', 'facts', 'stack',
-  'advice', 'types', 'suspects', 'facts', 'steps', 'picture', 'steps', 'cause', 'heading', 'next',
+  'claim', 'steps', 'facts', 'picture', 'claim', 'facts', 'claim', 'suspects', 'advice', 'facts',
+  'stack', 'advice', 'types', 'suspects', 'facts', 'steps', 'steps', 'cause', 'heading', 'next',
   'snippet', 'suspects', 'steps', 'why', 'steps', 'steps', 'stack', 'gap',
 ];
 

@@ -8,7 +8,7 @@ import type {Guard} from '../host/watchdog';
 import type {CodeReader} from '../report/code-quote';
 import type {ConsoleReportOptions} from '../report/console-report';
 import {output} from '../report/output';
-import {USUAL_TERMINAL_ROWS} from '../report/report-ending';
+import {USUAL_TERMINAL_ROWS} from '../report/look';
 import {verdictsOf} from '../report/since-last-run';
 import {allowsTrialEdits} from '../scenario/course';
 import {allLabs} from '../scenario/labs';

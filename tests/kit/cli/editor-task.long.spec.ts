@@ -60,10 +60,12 @@ describe('a mistake in a folder with a space in its name', () => {
   }
 
   /** @returns a function that waits for the lines of the next run. */
-  function startTask(nodeOptions: readonly string[]): () => Promise<readonly string[]> {
-    const words = [...nodeOptions, ...task.args, ...TESTS, '--subject', folder];
+  function startTask(
+    nodeOptions: readonly string[], {tests = TESTS, LINES = '24'} = {},
+  ): () => Promise<readonly string[]> {
+    const words = [...nodeOptions, ...task.args, ...tests, '--subject', folder];
     const proxies = {CODESPACE_NAME: '', VSCODE_PROXY_URI: '', JUPYTERHUB_SERVICE_PREFIX: ''};
-    child = spawn(process.execPath, words, {cwd: root, env: {...process.env, ...proxies}});
+    child = spawn(process.execPath, words, {cwd: root, env: {...process.env, ...proxies, LINES}});
     const printed = readline.createInterface(child.stdout!)[Symbol.asyncIterator]();
     return async (): Promise<readonly string[]> => {
       const lines: string[] = [];
@@ -91,6 +93,20 @@ describe('a mistake in a folder with a space in its name', () => {
     const passing = await nextRun();
     expect(passing.some(line => new RegExp(background.beginsPattern).test(line))).to.equal(true);
     expect(readMarkers(passing)).to.deep.equal([]);
+  });
+
+  it('leaves the passed step and the next picture in view in 11 rows', async () => {
+    const vote = path.join(folder, 'warm-up/vote.ts');
+    const unsolved = fs.readFileSync(path.join(root, 'skeleton/warm-up/vote.ts'), 'utf8');
+    fs.writeFileSync(vote, unsolved);
+    const nextRun = startTask(['--require', path.join(__dirname, 'fixtures/as-terminal.js')],
+      {tests: ['warm-up', '--step', '1'], LINES: '11'});
+    expect((await nextRun()).slice(-9).join('\n')).to.include('Picture http:');
+    const fix = '$&  if (server.votedFor !== null) return;\n';
+    const solved = unsolved.replace(/^export function onVoteForMe.*\n/m, fix);
+    fs.writeFileSync(vote, solved, {flag: 'r+'});
+    expect((await nextRun()).at(-2))
+      .to.equal('You have passed warm-up, step 1. The lines above are about warm-up, step 2.');
   });
 
   it('has a marker and the picture\'s path in a pipe', async () => {
