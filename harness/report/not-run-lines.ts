@@ -1,11 +1,12 @@
 /**
- * Tells which scenarios a run has left out, and why.
+ * Tells which tests a run has left out, and why.
  *
  * Read next: report-ending.ts.
  */
 import {isCourseCopy} from '../scenario/course';
 import {roundPoints} from '../scenario/points';
-import {counted} from '../world/text-layout';
+import {alignColumns, counted} from '../world/text-layout';
+import type {PlainTest} from './plain-test';
 import type {NotRun} from './report-ending';
 
 export function notRunLines(notRun: readonly NotRun[], verboseCommand?: string): readonly string[] {
@@ -30,4 +31,15 @@ function leftOutLines(notRun: readonly NotRun[], verboseCommand?: string): reado
       `To run all tests${verboseCommand ? `: ${verboseCommand}` : ', add --verbose.'}`,
     ];
   });
+}
+
+export function skippedLines(skipped: readonly PlainTest[]): readonly string[] {
+  const reasons = new Set(skipped.map(({reason}) => reason));
+  return ['Skipped:', ...alignColumns([...reasons].flatMap(reason => {
+    const names = skipped.filter(test => test.reason === reason)
+      .map(({path, title}) => [...path, title].join(' · '));
+    const isCounted = reason !== undefined && names.length > 3;
+    return (isCounted ? [`${names.length} tests`] : names)
+      .map(name => ['', name, reason ?? 'no reason given']);
+  }))];
 }
