@@ -46,6 +46,10 @@ export async function answerLast(options: ReplayOptions): Promise<ChosenReplay |
     const command = testCommandHere({words: [], options: subjectOptions(subject.named)});
     throw new WrongUse(`there is no run of ${subject.name} to replay yet. First run: ${command}`);
   }
+  if (note.kind === 'cut short') {
+    say('The last run ended early, so there is no failure to replay. Run the tests again.');
+    return {exitCode: EXIT.failed};
+  }
   if (note.kind === 'passed') return answerAfterPass(note, store.load(), options);
   if (note.kind === 'unit test') return repeatUnitTest(note, subject, options);
   return chooseScenario(note, subject);

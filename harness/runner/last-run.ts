@@ -50,7 +50,12 @@ export interface FailedUnitTest {
   readonly fullTitle?: string | undefined;
 }
 
-export type LastRunNote = PassedRun | FailedScenario | FailedUnitTest;
+/** The process has ended during the run, as when a unit test calls `process.exit`. */
+interface CutShortRun {
+  readonly kind: 'cut short';
+}
+
+export type LastRunNote = PassedRun | FailedScenario | FailedUnitTest | CutShortRun;
 
 export interface EndedRun {
   readonly results: readonly ScenarioResult[];

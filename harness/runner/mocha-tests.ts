@@ -151,10 +151,11 @@ async function runLoadedTests(mocha: Mocha, run: TestRun): Promise<number> {
   return failureCount;
 }
 
-/** A hook's failure comes back with the test that it ran for, or else with its suite. */
+/** A hook's failure comes back with the test that it ran for. That of `after` needs its suite. */
 function describeUnitTest(failed: Mocha.Test | Mocha.Hook): FailedUnitTest {
   const test = failed.type === 'test' ? failed : failed.ctx?.currentTest;
-  const fullTitle = (test ?? failed.parent)?.fullTitle() ?? '';
+  const isAfterAll = failed.type === 'hook' && failed.title.startsWith('"after all"');
+  const fullTitle = (isAfterAll ? failed.parent : test ?? failed.parent)?.fullTitle() ?? '';
   const file = test?.file ?? failed.file ?? failed.parent?.file ?? '';
   // A failure that run-guard.ts adds has never run, and no file has its title.
   const isOfGuard = failed.type === 'test' && failed.duration === undefined;

@@ -104,16 +104,25 @@ async function runAndNote(run: TestRun, setup: RunSetup): Promise<boolean> {
   const onUnitTestFailure = (failed: FailedUnitTest): void => {
     failedUnitTest ??= failed;
   };
+  const noteCutShort = (): void => writeNote(run, {kind: 'cut short'});
+  process.once('exit', noteCutShort);
   const hasFailed = await runWithMocha(
-    {...run, onUnitTestFailure}, {...setup, shown: {...setup.shown, explain}}, filesGone(run));
+    {...run, onUnitTestFailure}, {...setup, shown: {...setup.shown, explain}}, filesGone(run))
+    .finally(() => process.off('exit', noteCutShort));
 
-  const {progress, specs, subject} = run;
-  if (progress === undefined || IS_UNDER_TEST || specs?.labs.length === 0) return !hasFailed;
+  if (!leavesNote(run)) return !hasFailed;
   const results = [...setup.definitionsByResult.keys()];
-  const ended = {results, explained, failedUnitTest, program: subject.namedProgram};
-  const note = await describeEnd(run, ended);
-  notes.write(findLastRunFile(progress.store), JSON.stringify(note));
+  const ended = {results, explained, failedUnitTest, program: run.subject.namedProgram};
+  writeNote(run, await describeEnd(run, ended));
   return !hasFailed;
+}
+
+function leavesNote({progress, specs}: TestRun): boolean {
+  return progress !== undefined && !IS_UNDER_TEST && specs?.labs.length !== 0;
+}
+
+function writeNote(run: TestRun, note: LastRunNote): void {
+  if (leavesNote(run)) notes.write(findLastRunFile(run.progress!.store), JSON.stringify(note));
 }
 
 async function describeEnd({typesChecked}: TestRun, ended: EndedRun): Promise<LastRunNote> {

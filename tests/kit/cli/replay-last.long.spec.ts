@@ -143,6 +143,27 @@ describe('flotilla replay last', () => {
     expect(code).to.equal(1);
   });
 
+  it('repeats every test that ran before a failing after()', () => {
+    run('test', writeUnitTests(`let isLost = false;
+      after(() => { if (isLost) throw new Error('no abacus'); });
+      it('loses it', () => { isLost = true; });
+      it('adds', () => undefined);`));
+
+    const {code, out} = run('replay', 'last');
+
+    expect(out).to.include('no abacus');
+    expect(code).to.equal(1);
+  });
+
+  it('says that a test has cut the last run short', () => {
+    run('test', writeUnitTests('it(\'exits\', () => process.exit(0));'));
+
+    const {code, out} = run('replay', 'last');
+
+    expect(out).to.include('The last run ended early');
+    expect(code).to.equal(1);
+  });
+
   it('names code that does not load', () => {
     edit(mine.path, 'election.ts', OWN_VOTE, `${OWN_VOTE} }`);
     run('test', ...STANDS_AGAIN);
