@@ -19,7 +19,8 @@ const KIT_TESTS = path.join(LABS_TESTS, 'kit', path.sep);
 const HOOK_EVENT = /^(before|after)(All|Each)$/;
 /** Mocha calls the body of a test from this file. */
 const CALLER_OF_TESTS = /[\\/]mocha[\\/]lib[\\/]runnable\./;
-const MENTIONS_NODE_TEST = /^(?!\s*(\/\/|\*)).*(from |require\()['"]node:test['"]/m;
+const COMMENT_LINES = /^\s*(\/\/.*|\/\*[^]*?\*\/)/gm;
+const MENTIONS_NODE_TEST = /(from |require\()['"]node:test['"]/;
 /** A file may take other things from there, such as `mock`, and still give its tests to mocha. */
 const IMPORTS_NODES_IT = /^import (test|it|\{[^}]*\b(it|test)\b[^}]*\}) from ['"]node:test['"]/m;
 const SHORT_WORK = /^(Timeout|Immediate|FSReq\w+|(FileHandle)?CloseReq)$/;
@@ -192,7 +193,7 @@ function isGivenSpec(file: string): boolean {
 
 function usesNodeTest({file, hasTests}: TestFile): boolean {
   const text = fs.existsSync(file) ? fs.readFileSync(file, 'utf8').replace(/^\uFEFF/, '') : '';
-  return (hasTests ? IMPORTS_NODES_IT : MENTIONS_NODE_TEST).test(text);
+  return (hasTests ? IMPORTS_NODES_IT : MENTIONS_NODE_TEST).test(text.replace(COMMENT_LINES, ''));
 }
 
 function loadWords(): typeof import('./missed-tests') {

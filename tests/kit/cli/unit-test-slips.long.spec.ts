@@ -5,6 +5,7 @@ import path from 'node:path';
 import {packageFolder} from '../../../harness/host/folders.js';
 import {root} from '../../../harness/host/register.js';
 import {runNode} from '../../../harness/system/run-command';
+import {casesToTest} from '../full-size';
 import {copyOf, program} from './run-flotilla';
 
 const MOCHA = path.join(packageFolder('mocha'), 'bin/mocha.js');
@@ -33,6 +34,16 @@ const SLIPS: Readonly<Record<string, readonly [source: string, told: RegExp]>> =
   ],
 };
 
+type CommandName = keyof typeof COMMANDS;
+type Pair = readonly [slip: string, name: CommandName];
+
+const COMMAND_NAMES: readonly CommandName[] = ['run', 'test', 'mocha'];
+const ALL_PAIRS: readonly Pair[] =
+  Object.keys(SLIPS).flatMap(slip => COMMAND_NAMES.map((name): Pair => [slip, name]));
+/** The commands take turns, so the sample has every slip and every command. */
+const USUAL_PAIRS: readonly Pair[] = Object.keys(SLIPS)
+  .map((slip, position) => [slip, COMMAND_NAMES[position % COMMAND_NAMES.length]!]);
+
 describe('a file of unit tests', () => {
   let mine: ReturnType<typeof copyOf>;
   before(() => { mine = copyOf('reference'); });
@@ -51,23 +62,25 @@ describe('a file of unit tests', () => {
     return output.replace(/\s+/g, ' ');
   }
 
-  for (const [name, command] of Object.entries(COMMANDS)) {
-    for (const [slip, [source, told]] of Object.entries(SLIPS)) {
-      it(`fails under ${name} if it ${slip}`, async () => {
-        const output = await expectRun([...command, write(source)], 1);
+  for (const [slip, name] of casesToTest({usual: USUAL_PAIRS, full: ALL_PAIRS})) {
+    it(`fails under ${name} if it ${slip}`, async () => {
+      const [source, told] = SLIPS[slip]!;
+      const output = await expectRun([...COMMANDS[name], write(source)], 1);
 
-        expect(output).to.match(told).and.not.match(/nobody awaits|instead of it/);
-        if (told === LATE) expect(output).not.to.include('declares no test');
-      });
-    }
-
-    it(`passes under ${name} with only a skipped test, and a mock of node:test`, async () => {
-      const file = write('import {mock} from "node:test"; mock.fn(); it.skip("later", () => {});');
-      await expectRun([...command, file], 0);
+      expect(output).to.match(told).and.not.match(/nobody awaits|instead of it/);
+      if (told === LATE) expect(output).not.to.include('declares no test');
     });
   }
 
-  for (const name of ['test', 'mocha'] as const) {
+  for (const name of casesToTest<CommandName>({usual: ['run'], full: COMMAND_NAMES})) {
+    it(`passes under ${name} with only a skipped test, and a mock of node:test`, async () => {
+      const file = write('/*\nimport {it} from "node:test";\n*/\n' +
+        'import {mock} from "node:test"; mock.fn(); it.skip("later", () => {});');
+      await expectRun([...COMMANDS[name], file], 0);
+    });
+  }
+
+  for (const name of casesToTest<CommandName>({usual: ['mocha'], full: ['test', 'mocha']})) {
     it(`may be filtered out, imported or only a set-up under ${name}`, async () => {
       const files = [
         write(`import "./imported.test"; ${PASSING}`),
@@ -77,7 +90,9 @@ describe('a file of unit tests', () => {
       ];
       await expectRun([...COMMANDS[name], ...files, '--grep', 'passes'], 0);
     });
+  }
 
+  for (const name of casesToTest<CommandName>({usual: ['test'], full: ['test', 'mocha']})) {
     it(`may be empty under ${name} only if its folder is named`, async () => {
       const files = [write('', 'more/empty.test.ts'), write(PASSING, 'more/full.test.ts')];
       await expectRun([...COMMANDS[name], path.join(mine.path, 'more')], 0);
