@@ -12,10 +12,12 @@ import {writeFiles} from '../../../harness/instructor/handout/write-copy';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {submissionWarnings} from '../../../harness/submission/home-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {bySize, casesToTest} from '../full-size';
 import {makeScratchFolder} from '../submission/scratch-folder';
 import {LanguageServer} from './language-server';
 
 const PREVIEW = 'vscode.markdown.preview.editor';
+const SETTING_PREFIXES: readonly string[] = ['js/ts', 'typescript'];
 const UNIT_TEST = 'skeleton/tests/election.test.ts';
 const SCENARIO = 'skeleton/tests/mine.spec.ts';
 /** The student and later releases add these. */
@@ -37,10 +39,18 @@ function findEditor(files: CopyFiles, file: string): string {
   return longest?.[1] ?? 'default';
 }
 
+/** The usual sample treats the labs' folders as one, and the harness's too, except for raft/. */
+function nameKind(file: string): string {
+  const folderAndEnding = file.replace(/[^/.]+(?=\.)/, '');
+  const merged = folderAndEnding
+    .replace(/^(tests|labs)\/[^/]+\//, '$1/').replace(/^harness\/(?!raft\/).*\//, 'harness/');
+  return bySize({usual: merged, full: folderAndEnding});
+}
+
 /** Picks one script of each kind from every folder. */
 function sampleScripts(files: Iterable<string>): readonly string[] {
   const scripts = [...files].filter(file => /\.[jt]s$/.test(file));
-  const scriptsByKind = new Map(scripts.map(file => [file.replace(/[^/.]+(?=\.)/, ''), file]));
+  const scriptsByKind = new Map(scripts.map(file => [nameKind(file), file]));
   return [...scriptsByKind.values()];
 }
 
@@ -57,7 +67,8 @@ describe('the editor in a copy with only lab 12', () => {
     const copy = installCopy(copyFiles(choose('12')));
     const server = new LanguageServer(copy);
     try {
-      const files = ['harness/raft/given/solution.ts', 'skeleton/own-raft/raft.ts'];
+      const usual = ['harness/raft/given/solution.ts'];
+      const files = bySize({usual, full: [...usual, 'skeleton/own-raft/raft.ts']});
       expect(await server.listErrors(files)).to.deep.equal([]);
     } finally {
       await server.stop();
@@ -100,7 +111,7 @@ describe('the editor in a copy with electives and a compiled lab', () => {
   ];
   const forTests = [...forServers, '#testing', 'chai', 'mocha', 'sinon', '../../harness/scenario'];
 
-  for (const prefix of ['js/ts', 'typescript']) {
+  for (const prefix of casesToTest({usual: ['js/ts'], full: SETTING_PREFIXES})) {
     it(`offers a server only its own imports, by the settings of ${prefix}`, async () => {
       await server.configure(prefix);
       const offers = await listOffers('skeleton/election.ts');
@@ -111,7 +122,9 @@ describe('the editor in a copy with electives and a compiled lab', () => {
         'advanceCommitIndex from #solution/commit',
       ]);
     });
+  }
 
+  for (const prefix of casesToTest({usual: ['typescript'], full: SETTING_PREFIXES})) {
     it(`offers a test its tools and no rule of a lab, by the settings of ${prefix}`, async () => {
       await server.configure(prefix);
       const offers = await listOffers(UNIT_TEST);
