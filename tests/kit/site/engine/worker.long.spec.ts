@@ -348,7 +348,10 @@ async function expectSameReport(
   const {stdout} = spawnSync(process.execPath, words, {cwd: copy, env, encoding: 'utf8'});
   await worker.restart();
   const {text} = await worker.ask({kind: 'test', ...choice}, files);
-  expect(text.replace(/Took .*/, '')).to.equal(stdout.replace(/Took .*/, ''));
+  // Only a terminal must say how to open a picture, because the site shows it.
+  const advice = /;\s+open\s+it\s+in\s+a\s+browser/g;
+  expect(stdout.match(advice)?.length).to.equal(text.match(/^ *Picture /gm)?.length);
+  expect(text.replace(/Took .*/, '')).to.equal(stdout.replace(/Took .*/, '').replace(advice, ''));
   return text;
 }
 
