@@ -52,6 +52,7 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
     ['students.s100.override.points', 4, 'Ada'],
     ['students.s100.override.why', 'appealed', 'Ada'],
     ['students.s100.excused', [1], 'Ada'],
+    ['students.s100.alone', true, 'nobody'],
     ['students.s100.held', 'ask her', 'Ada'],
   ],
   points: [
