@@ -5,6 +5,7 @@
  */
 import {momentInWords} from '../points/lateness';
 import {momentWith, offsetMs} from '../points/calendar';
+import {listConfirmedCodes} from '../points/confirmations';
 import type {Extension} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
 import {signed} from '../reports/remarks';
@@ -33,6 +34,7 @@ export function actInWords(act: ActLine, history: readonly HistoryEntry[] = []):
       const students = [act.who, ...act.partners ?? []].map(who => whoInWords(who)).join(', ');
       return `Extended lab ${act.lab} for ${students} ${timeInWords(act.extension)}`;
     }
+    case 'worksheet': return `Read Moodle's worksheet for lab ${act.worksheet.labs.join(', ')}`;
     case 'forget': return 'Forgot a student';
     case 'readmit': return 'Readmitted a forgotten student';
     case 'withdraw': {
@@ -66,6 +68,10 @@ export function historyLines(
 function editInWords({lab, changes, sheet, save}: Edit): string {
   if (save !== undefined) return saveInWords(save.summary, lab, changes);
   if (sheet !== undefined) return sheetInWords(sheet.source, lab, sheet.cells);
+  const codes = changes.map(({text = '', points}) => (points ? [] : listConfirmedCodes(text)));
+  if (codes.length > 0 && codes.every(own => own.length > 0)) {
+    return `Confirmed ${[...new Set(codes.flat())].join(', ')}`;
+  }
   const byStudent = groupedBy(changes, ({who}) => JSON.stringify(who));
   return adjustmentInWords([...byStudent.values()].map(own => {
     const {who, column, points = 0, isAdded} = own[0]!;

@@ -14,6 +14,7 @@ import {dueDatesIn} from '../points/policy';
 import {HandIns} from '../journal/hand-ins';
 import {journalFile} from '../journal/journal';
 import type {Member} from '../journal/journal';
+import {hasMoodleName} from '../people/moodle-download';
 import {ANONYMOUS, People} from '../people/people';
 import type {Person} from '../people/register';
 import {listOf, runLineOf} from '../journal/run-line';
@@ -132,7 +133,7 @@ function allLate(lab: Lab, {arrivals, people, run: {policy}}: Download): string 
   };
   if (!arrivals.every(isLate)) return undefined;
   return `Everybody would be late for lab ${lab.number}, due ${momentInWords(dueDates[0]!)}. ` +
-    'Check that date, or give the times with --roster.';
+    `Check that date, or give the times with ${listOptions(arrivals)}.`;
 }
 
 function strangers({arrivals, people}: Download): readonly string[] {
@@ -142,7 +143,12 @@ function strangers({arrivals, people}: Download): readonly string[] {
     ANONYMOUS.test(submission.name) || owners().some(owner => listed.has(owner));
   if (listed.size === 0 || arrivals.some(fits)) return [];
   return [`Nobody in this download is in students.csv (it begins with ${
-    arrivals[0]!.submission.name}). --roster can say who is who.`];
+    arrivals[0]!.submission.name}). ${listOptions(arrivals)} can say who is who.`];
+}
+
+function listOptions(arrivals: readonly Arrival[]): string {
+  const isOfMoodle = hasMoodleName(arrivals.map(({submission}) => submission.name));
+  return isOfMoodle ? '--moodle (Moodle\'s grading worksheet) or --roster' : '--roster';
 }
 
 function whoHandedIn({number}: Lab, {owners}: People): ReadonlySet<Person> {

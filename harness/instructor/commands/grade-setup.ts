@@ -14,6 +14,8 @@ import {
   isSampleGradedOn, isSamplesFolder, SAMPLE_LABS, SAMPLE_POLICY, samplesFolder,
 } from '../grader/make-samples';
 import {studentsListedIn} from '../reports/formats/gradebook-people';
+import {recordWorksheet} from '../reports/formats/moodle-record';
+import type {MoodleWorksheet} from '../reports/formats/report-maker';
 import {newAct} from '../journal/acts';
 import type {ActLine} from '../journal/acts';
 import {NOT_IN_ROSTER} from '../journal/doubts';
@@ -136,12 +138,13 @@ export function setUp(
     ...course ? [] : notesOnStudents(policy, [...submissions, ...listed].map(namedAs)),
     ...ofEntries, ...ofTimes, ...notesOnTimes(submissions, labs, policy),
   ];
+  const act = gradingAct(course?.shown ?? folder, labs, policy);
   return {
     ...reporting, submissions, folder, isOneSubmission: course?.alone !== undefined,
     folderShown: path.relative(process.cwd(), folder) || '.', fileNames, isSample,
     run: {
       ...from, labs, policy, outFolder: reporting.outFolder, ...workers, listed, isSample,
-      act: gradingAct(course?.shown ?? folder, labs, policy),
+      act: withDates(act, reporting.files.moodle, {submissions, policy, filter}),
       ...isSample ? sampleSettings(options, from.policyFile) : {},
       ...options.roster === undefined ? {} : {missing: [...absent, ...elsewhere]},
       ...verdictsAsked(options), keepsCopies: true,
@@ -238,6 +241,16 @@ function gradingAct(download: string, labs: readonly Lab[], policy: Policy): Act
   const graded = labs.filter(lab => worthOf(policy, lab) > 0).map(({number}) => number);
   const labsLeftOut = labs.map(({number}) => number).filter(lab => !graded.includes(lab));
   return newAct({type: 'grade', labs: graded, source, ...labsLeftOut.length > 0 && {labsLeftOut}});
+}
+
+/** Adds the dates of Moodle's worksheet to a grading. They count in the lab that it is for. */
+function withDates(act: ActLine, given: MoodleWorksheet | undefined, {filter, ...use}: {
+  submissions: readonly Submission[]; policy: Policy; filter: ForgottenFilter;
+}): ActLine {
+  if (given === undefined || act.type !== 'grade') return act;
+  const labs = given.lab === undefined ? act.labs : [given.lab];
+  const worksheet = recordWorksheet(given, {...use, labs});
+  return filter.filterAct({...act, worksheet}) ?? act;
 }
 
 /** The samples go to a folder of their own if the results hold a real class. */

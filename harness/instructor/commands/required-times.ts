@@ -7,6 +7,7 @@
 import type {Lab} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
 import type {Submission} from '../grader/intake/submission';
+import {hasMoodleName} from '../people/moodle-download';
 import {nameList} from '../people/name-list';
 import {submissionsWithoutTime} from '../people/who-is-who';
 import {lateRuleInWords} from '../points/late-rule';
@@ -23,7 +24,10 @@ export function refuseFileTimes(
   const undated = submissionsWithoutTime(submissions, graded, policy)
     .filter(({isMarkedLate}) => isMarkedLate === undefined);
   if (undated.length === 0) return;
+  const names = undated.map(({name}) => name);
+  const sources = hasMoodleName(names)
+    ? '--moodle, which takes Moodle\'s grading worksheet, or with --roster (submitted_at)'
+    : '--roster (submitted_at) or --moodle';
   throw new WrongUse('--require-times: nothing was graded, because only the dates of their files ' +
-    `say when these were handed in: ${nameList(undated.map(({name}) => name))}. Give the times ` +
-    'with --roster (submitted_at) or --moodle');
+    `say when these were handed in: ${nameList(names)}. Give the times with ${sources}`);
 }

@@ -53,6 +53,7 @@ import type {SandboxPlan} from './sandbox-tier';
 import type {Shard} from './shards';
 import {shareOf} from './shards';
 import {inTime, policyThatStands, runsWithMembers} from '../journal/telling-runs';
+import {isNewWorksheet, worksheetIn} from '../journal/worksheets';
 import type {LastAnswer, WorkerOrders, WorkerTask} from './worker-messages';
 import {WorkerPool} from './worker-pool';
 
@@ -211,8 +212,8 @@ async function gradeWith(
     try {
       // A round of earlier attempts that finds nothing new leaves no line.
       const isEarlierRound = former.length > 0 && submissions.some(isEarlierAttempt);
-      const hasRoster = options.missing !== undefined;
-      if (!isEarlierRound && (hasRoster || !isRepeatedRun(run, former))) journal.append(run);
+      const hasNews = bringsLists(options, known) || !isRepeatedRun(run, former);
+      if (!isEarlierRound && hasNews) journal.append(run);
       else if (isEarlierRound || options.act !== undefined) journal.prepare(run);
       const list = listOf(options.listed, run.labs, known);
       if (list !== undefined) journal.append(list);
@@ -227,6 +228,12 @@ async function gradeWith(
   } finally {
     unlock();
   }
+}
+
+/** A roster or a new worksheet may change points, even if every submission is known. */
+function bringsLists({missing, act}: ClassOptions, {acts}: HandIns): boolean {
+  const worksheet = worksheetIn(act);
+  return missing !== undefined || worksheet !== undefined && isNewWorksheet(worksheet, acts);
 }
 
 async function keepSubmissions(
@@ -332,8 +339,11 @@ class ClassRun {
     const {people, known, run} = this.means;
     return people ?? new People([...runsWithMembers(known.runs), run], known);
   });
-  private readonly dueDates = computedOnce(() =>
-    knownDueDates(this.means.known, this.means.run, this.people()));
+  private readonly dueDates = computedOnce(() => {
+    const {known, run} = this.means;
+    const {act} = this.options;
+    return knownDueDates(act === undefined ? known : known.withAct(act), run, this.people());
+  });
 
   constructor(private readonly means: Means, private readonly options: ClassOptions) {}
 

@@ -12,6 +12,7 @@ import type {Student} from '../points/grade';
 import type {Extension} from '../points/policy';
 import type {Marks} from '../people/tombstone';
 import type {Edit, Place} from './edits';
+import type {WorksheetRecord} from './worksheets';
 
 /** The ids of the acts that put a line into the journal. Earlier kits wrote none. */
 export interface ActStamps {
@@ -133,7 +134,9 @@ export type ActDetails =
     readonly source: string;
     /** These labs were asked for too, but were worth 0 points. */
     readonly labsLeftOut?: readonly number[];
+    readonly worksheet?: WorksheetRecord;
   }
+  | {readonly type: 'worksheet'; readonly worksheet: WorksheetRecord}
   | {readonly type: 'regrade'; readonly labs: readonly number[]}
   | {readonly type: 'merge'}
   | ({readonly type: 'edit'} & Edit)
@@ -157,7 +160,7 @@ export type ActDetails =
 
 export type ActLine = ActDetails & Pick<ActStamps, 'merge'> & {
   readonly kind: 'act';
-  readonly schema: 4 | 5 | 6 | 7 | 8 | 9;
+  readonly schema: 4 | 5 | 6 | 7 | 8 | 9 | 10;
   readonly id: string;
   /** ISO 8601. */
   readonly at: string;
@@ -174,7 +177,7 @@ export type NumberedAct = ActLine & {readonly number: number};
 const ID_BYTES = 6;
 /** An older kit would not obey these acts, so it must refuse their journal. */
 const SCHEMA_BY_TYPE: Partial<Record<ActDetails['type'], ActLine['schema']>> =
-  {withdraw: 6, forget: 6, readmit: 6, adjust: 8, mark: 8, edit: 9};
+  {withdraw: 6, forget: 6, readmit: 6, adjust: 8, mark: 8, edit: 9, worksheet: 10};
 
 /** Readers find an act's line by this start, without parsing the other lines. */
 export const ACT_START = Buffer.from('{"kind":"act"');

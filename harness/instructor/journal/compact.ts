@@ -107,7 +107,8 @@ export function* linesThatStand(
 }
 
 function finalAct({merge: _merge, ...act}: ActLine): ActLine {
-  const staysUndoable = ['edit', 'adjust', 'mark', 'extend', 'withdraw'].includes(act.type);
+  const staysUndoable =
+    ['edit', 'adjust', 'mark', 'extend', 'withdraw', 'worksheet'].includes(act.type);
   return staysUndoable ? act : {...act, isFinal: true};
 }
 

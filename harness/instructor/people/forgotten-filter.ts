@@ -136,7 +136,7 @@ export class ForgottenFilter {
     });
   }
 
-  private filterAct(act: ActLine): ActLine | undefined {
+  filterAct(act: ActLine): ActLine | undefined {
     let left: ActLine | undefined = act;
     for (const student of this.students) {
       const isMeant = (who: StudentReference): boolean =>

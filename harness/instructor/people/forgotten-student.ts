@@ -11,6 +11,7 @@ import {nameKey, plainKey} from '../reports/formats/name-keys';
 import {isTextCell} from '../journal/acts';
 import type {ActLine, StudentReference} from '../journal/acts';
 import type {Edit, Owner} from '../journal/edits';
+import type {WorksheetRecord} from '../journal/worksheets';
 import {certainKeysOf, fullNameKey, isFullName} from './identity-keys';
 import type {People} from './people';
 import type {Person} from './register';
@@ -128,7 +129,16 @@ export function policyWithout(policy: Policy, student: SoughtStudent): Policy {
 export function actWithout(
   act: ActLine, student: SoughtStudent, isMeant: (who: StudentReference) => boolean,
 ): ActLine | undefined {
-  if (act.type === 'grade') return {...act, source: student.withoutMentions(act.source)};
+  const withoutRows = (record: WorksheetRecord): WorksheetRecord => ({
+    ...record,
+    entries: record.entries
+      .filter(({who}) => !isMeant(who) && !student.isMentionedIn(who.submission)),
+  });
+  if (act.type === 'grade') {
+    const source = student.withoutMentions(act.source);
+    return {...act, source, ...act.worksheet && {worksheet: withoutRows(act.worksheet)}};
+  }
+  if (act.type === 'worksheet') return {...act, worksheet: withoutRows(act.worksheet)};
   if (act.type === 'extend') {
     const {who: first, partners: others = [], ...rest} = act;
     const [who, ...partners] = [first, ...others].filter(member => !isMeant(member));

@@ -33,7 +33,14 @@ import type {Named} from '../points/student-rules';
 import type {Lab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 import {listedSections} from './listed-sections';
+import {GIVE_WORKSHEET, hasMoodleName} from './moodle-download';
 import {nameList} from './name-list';
+
+const UNDATED = 'No roster (submitted_at) says when these were handed in, so their files\' times ' +
+  'decide who is late';
+const UNDATED_ON_MOODLE = 'Moodle dates loose files at the download. For the true times, give ' +
+  `${GIVE_WORKSHEET}, or else a roster (submitted_at). Until then, the times of their files ` +
+  'decide whether these are late';
 
 export interface WhoIsWho extends Pick<Listed, 'submissions' | 'unknown' | 'absent' | 'elsewhere'> {
   readonly notes: readonly string[];
@@ -102,8 +109,7 @@ export function notesOnTimes(
     lateRuleInWords(policy.late).length > 0;
   const column = due.length === 1 ? `submitted_at_${due[0]!.number}` : 'submitted_at';
   return [
-    ...naming('No roster (submitted_at) says when these were handed in, so their files\' times ' +
-      'decide who is late', marked(undefined)),
+    ...naming(hasMoodleName(marked(undefined)) ? UNDATED_ON_MOODLE : UNDATED, marked(undefined)),
     ...!isMarkUsed ? [] : [
       'Canvas\' own mark says who is late, by the due date that is set there. If Canvas has a ' +
         'late policy too, it takes a second penalty off these points: use only one of the two',
@@ -132,14 +138,19 @@ export function notesOnCopies(submissions: readonly Submission[]): readonly stri
 /** A class that was unpacked after a lab was due looks late, and would lose its points. */
 export function notesOnLost(
   grades: readonly Pick<Grade, 'submission' | 'late'>[],
+  {isOfMoodle = hasMoodleName(grades.map(({submission}) => submission))} = {},
 ): readonly string[] {
   const lost = grades.flatMap(({submission, late}) => late
     .filter(({isByFileTimes, points}) => isByFileTimes === true && points > 0)
     .map(({lab}) => ({submission, lab})));
   const columns = [...new Set(lost.map(({lab}) => `submitted_at_${lab}`))].sort().join(', ');
+  const remedy = isOfMoodle
+    ? `give ${GIVE_WORKSHEET}, or else the times in a roster, column ${columns}, and grade the ` +
+      'download again: no test runs again'
+    : `if they were in time, say so in the roster, column ${columns}, and run this again: it ` +
+      'grades nobody again';
   return naming('Lost points for being late by the times of files alone, which unpacking or ' +
-    `copying changes (if they were in time, say so in the roster, column ${columns}, and run ` +
-    'this again: it grades nobody again)', [...new Set(lost.map(({submission}) => submission))]);
+    `copying changes (${remedy})`, [...new Set(lost.map(({submission}) => submission))]);
 }
 
 /** An instructor may name a submission by any of its files; results name it in one way. */

@@ -16,6 +16,10 @@ import type {Extension, Policy, StudentPolicy} from './policy';
 /** A student without a tutor group has the dates of the class. */
 export const NO_SECTION = '';
 
+export interface MoodleExtension extends Extension {
+  readonly isFromMoodle: true;
+}
+
 export interface DueFor {
   readonly entries: readonly StudentPolicy[];
   sectionsFor(lab: number): readonly string[];
@@ -31,8 +35,14 @@ export function ownDueDates(
     const base = sections.length === 0
       ? usual : latest(sections.map(section => dueIn(section, lab, policy)), policy);
     if (base === undefined) return [];
-    const extended = latest([base, ...entries.flatMap(({labs: own}) =>
-      extendedDates(base, own?.[lab] ?? {}, policy))], policy) ?? base;
+    const extend = (some: readonly Extension[]): string =>
+      latest([base, ...some.flatMap(one => extendedDates(base, one, policy))], policy) ?? base;
+    const extensions = entries.flatMap(({labs: own}) => own?.[lab] ?? []);
+    const extended = extend(extensions.filter(extension => !('isFromMoodle' in extension)));
+    const byMoodle = extend(extensions.filter(extension => 'isFromMoodle' in extension));
+    if (isLater(byMoodle, extended, policy)) {
+      return [{lab, dueAt: byMoodle, because: 'extension', isFromMoodle: true}];
+    }
     if (isLater(extended, base, policy)) return [{lab, dueAt: extended, because: 'extension'}];
     return usual === undefined || Date.parse(base) !== Date.parse(usual)
       ? [{lab, dueAt: base, because: 'tutor group'}] : [];

@@ -2,7 +2,7 @@
  * The extensions that the journal's acts give to each student.
  *
  * Promises: an extension holds for everybody who handed in that lab together. A student's newest
- * extension of a lab replaces the earlier one.
+ * extension of a lab replaces the earlier one. Her date in Moodle's worksheet counts beside it.
  * Read next: staff-entries.ts, for points by hand; row-grade.ts, which asks.
  */
 import type {StudentPolicy} from './policy';
@@ -10,15 +10,19 @@ import type {ActLine, ExtendEntry} from '../journal/acts';
 import type {Version} from '../journal/versions';
 import type {People, Row} from '../people/people';
 import type {Person} from '../people/register';
+import type {WorksheetEntry} from '../journal/worksheets';
+import type {MoodleExtension} from './due-dates';
+import {findMoodleEntries} from './moodle-dates';
 import {teamIn} from './reach';
 import type {ReachedSettings} from './reach';
 
 export class PersonalActs {
   private readonly extensions = new Map<Person, readonly ExtendEntry[]>();
   private readonly kept = new Map<Person, readonly ExtendEntry[]>();
+  private readonly moodleEntriesByLab = new Map<number, ReadonlyMap<Person, WorksheetEntry>>();
 
   constructor(
-    acts: readonly ActLine[], private readonly people: People,
+    private readonly acts: readonly ActLine[], private readonly people: People,
     private readonly reach?: ReachedSettings,
   ) {
     for (const act of acts.toSorted((a, b) => Number(a.at > b.at) - Number(a.at < b.at))) {
@@ -29,10 +33,26 @@ export class PersonalActs {
 
   /** The extensions of one lab, in the form of a policy's entries. */
   extensionsFor(row: Row, lab: number): readonly StudentPolicy[] {
-    return [
-      ...teamIn(row, lab, this.people).flatMap(person => this.extensions.get(person) ?? []),
+    const team = teamIn(row, lab, this.people);
+    const given = [
+      ...team.flatMap(person => this.extensions.get(person) ?? []),
       ...row.people.flatMap(person => this.kept.get(person) ?? []),
-    ].filter(entry => entry.lab === lab).map(({extension}) => ({labs: {[lab]: extension}}));
+    ].filter(entry => entry.lab === lab).map(({extension}) => extension);
+    const fromMoodle = team.flatMap(person => this.findMoodleExtension(person, lab) ?? []);
+    return [...given, ...fromMoodle].map(extension => ({labs: {[lab]: extension}}));
+  }
+
+  findMoodleExtension(person: Person, lab: number): MoodleExtension | undefined {
+    const entries =
+      this.moodleEntriesByLab.get(lab) ?? findMoodleEntries(this.acts, this.people, lab);
+    this.moodleEntriesByLab.set(lab, entries);
+    const due = entries.get(person)?.dueAt;
+    return due === undefined ? undefined : {due, isFromMoodle: true};
+  }
+
+  /** The extensions that a student has kept from partners who were forgotten. */
+  keptExtensions(person: Person): readonly ExtendEntry['extension'][] {
+    return (this.kept.get(person) ?? []).map(({extension}) => extension);
   }
 
   /** The excused days that the partners in this version have beyond the row's own. */

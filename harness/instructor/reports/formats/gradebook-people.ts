@@ -10,6 +10,7 @@ import {groupedBy} from '../../../system/grouped-by';
 import type {Student} from '../../points/grade';
 import type {Submission} from '../../grader/intake/submission';
 import {canvasNumber, isRoundedId} from '../../people/lists/saved-ids';
+import type {Table} from '../../people/lists/table';
 import {readGradebook} from './gradebook-table';
 import {moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
 import type {CanvasGradebook, MoodleWorksheet} from './report-maker';
@@ -22,6 +23,8 @@ export interface ListedStudent {
   readonly students?: readonly Student[];
   readonly handedInNothing?: true;
 }
+
+export const TEST_STUDENT = /^(?:Student, Test|Test Student)$/;
 
 export interface Gradebooks {
   readonly canvas?: CanvasGradebook;
@@ -41,16 +44,9 @@ function onWorksheet(
   {text}: MoodleWorksheet, submissions: readonly Pick<Submission, 'name'>[],
 ): readonly ListedStudent[] {
   const table = readGradebook(text, WORKSHEET);
-  const [name, email, id] = ['Full name', 'Email address', 'ID number']
-    .map(title => table.columnOf(title)) as [number, number, number];
   const rows = moodleRows(table);
-  const rowsById = groupedBy(rows, ({row}) => table.idCell(row, id));
-  // A spreadsheet may have rounded the ids, or made two of them equal.
-  const usableId = (text: string): string =>
-    (isRoundedId(text) || rowsById.get(text)!.length > 1 ? '' : text);
-  const studentIn = (row: number): Student => known({
-    id: usableId(table.idCell(row, id)), name: table.cell(row, name), email: table.cell(row, email),
-  });
+  const studentsByRow = studentsOnWorksheet(table);
+  const studentIn = (row: number): Student => studentsByRow[row]!;
   const found = submissions.flatMap(submission => {
     const students = rowsOfDownload(rows, submission.name).map(({row}) => studentIn(row))
       .filter(isCertain);
@@ -63,6 +59,19 @@ function onWorksheet(
   return [...found, ...others];
 }
 
+/** Lists the student of each row. */
+export function studentsOnWorksheet(table: Table): readonly Student[] {
+  const [name, email, id] = ['Full name', 'Email address', 'ID number']
+    .map(title => table.columnOf(title)) as [number, number, number];
+  const ids = table.rows.map((_, row) => table.idCell(row, id));
+  const rowsById = groupedBy(ids, text => text);
+  // A spreadsheet may have rounded the ids, or made two of them equal.
+  const usableId = (text: string): string =>
+    (isRoundedId(text) || rowsById.get(text)!.length > 1 ? '' : text);
+  return ids.map((text, row) =>
+    known({id: usableId(text), name: table.cell(row, name), email: table.cell(row, email)}));
+}
+
 /** Its other numbers are not always those of rosters. */
 function inCanvas({text}: CanvasGradebook): readonly ListedStudent[] {
   const table = readGradebook(text, {what: 'the Canvas gradebook', titles: ['ID', 'Section']});
@@ -70,7 +79,7 @@ function inCanvas({text}: CanvasGradebook): readonly ListedStudent[] {
     .map(title => table.columnOf(title)) as [number, number, number];
   return table.rows.flatMap((_, row) => {
     const canvasId = canvasNumber(table.cell(row, number));
-    if (!/^\d+$/.test(canvasId)) return [];
+    if (!/^\d+$/.test(canvasId) || TEST_STUDENT.test(table.cell(row, name))) return [];
     const address = table.cell(row, login);
     const student = known({
       name: table.cell(row, name).replace(/^([^,]+), *([^,]+)$/, '$2 $1'), canvasId,

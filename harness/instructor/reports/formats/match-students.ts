@@ -6,6 +6,7 @@
  * without a row, rows without points, and rows with another id than their student's are reported.
  * Read next: ../../people/student-index.ts; canvas.ts, moodle.ts.
  */
+import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
 import {counted} from '../../../world/text-layout';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {gradebookPoints} from '../../points/grade';
@@ -140,8 +141,10 @@ export function tellDoubts(
 ): void {
   const unsure = [...new Set(grades)].filter(({maybeAlso}) => maybeAlso !== undefined);
   if (unsure.length === 0) return;
-  tell(`${where}: no total for ${listed(unsure.map(({submission}) => submission))}, because a ` +
-    'name alone does not tell which submissions are theirs: name them in the roster');
+  const names = unsure.map(({submission}) => submission);
+  const worksheet = hasMoodleName(names) ? `give ${GIVE_WORKSHEET}, or else ` : '';
+  tell(`${where}: no total for ${listed(names)}, because a name alone does not tell which ` +
+    `submissions are theirs: ${worksheet}name them in the roster`);
 }
 
 function shownMember({grade: {submission, students}, student}: Member): string {

@@ -14,9 +14,12 @@ import type {Table} from '../../people/lists/table';
 import {readGradebook} from './gradebook-table';
 import {matchStudents} from './match-students';
 import {moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
+import type {MoodleRow} from './moodle-rows';
 import type {MoodleWorksheet} from './report-maker';
 
 const TITLE = 'Last modified (submission)';
+
+export type NamedSubmission = Pick<Submission, 'name' | 'student' | 'students'>;
 
 export interface Timed {
   readonly submissions: readonly Submission[];
@@ -31,19 +34,17 @@ export function withMoodleTimes(
   const table = readGradebook(text, WORKSHEET);
   try {
     const {moments, isByClock, serials} = momentsIn(table, clock);
-    const rows = moodleRows(table);
-    const ofDownload = (name: string): typeof rows => rowsOfDownload(rows, name);
-    const {grades: handedIn} = matchStudents(submissions.map(({name, ...whose}) =>
-      ({...ofDownload(name).length === 0 && whose, submission: name})), rows, ofDownload);
-    const times = new Map([...handedIn].filter(([row]) => moments[row] !== '')
-      .map(([row, {submission}]) => [submission, moments[row]!]));
+    const times = new Map([...matchSubmissions(submissions, moodleRows(table))]
+      .filter(([row]) => moments[row] !== '')
+      .map(([row, submission]) => [submission, moments[row]!]));
     return {
       submissions: submissions.map(submission => {
         const submittedAt = submission.submittedAt ?? times.get(submission.name);
         return submittedAt === undefined ? submission : {...submission, submittedAt};
       }),
       notes: [
-        ...isByClock ? [`${WORKSHEET.what}: its times are those of ${clock?.name}`] : [],
+        ...isByClock ? [`${WORKSHEET.what}: its times are those of ${clock?.name}, ` +
+          'provided that your Moodle profile has that time zone'] : [],
         ...serials === undefined ? [] : [`${WORKSHEET.what}: ${serials}`],
       ],
     };
@@ -53,11 +54,23 @@ export function withMoodleTimes(
   }
 }
 
-/** A dash stands where nothing was handed in. */
-function momentsIn(table: Table, clock: CourseClock | undefined): Moments {
+/** Gives the name of each row's submission, by the row's position. */
+export function matchSubmissions(
+  submissions: readonly NamedSubmission[], rows: readonly MoodleRow[],
+): ReadonlyMap<number, string> {
+  const ofDownload = (name: string): typeof rows => rowsOfDownload(rows, name);
+  const {grades: handedIn} = matchStudents(submissions.map(({name, ...whose}) =>
+    ({...ofDownload(name).length === 0 && whose, submission: name})), rows, ofDownload);
+  return new Map([...handedIn].map(([row, {submission}]) => [row, submission]));
+}
+
+/** Moodle writes a dash if nothing was handed in. Such a row gets an empty text. */
+export function readSubmissionTimes(table: Table): readonly string[] {
   const column = table.columnOf(TITLE);
-  return readMoments(table.rows.map(({line}, row) => ({
-    place: `${WORKSHEET.what}, line ${line}: ${TITLE}`,
-    text: table.cell(row, column).replace(/^-$/, ''),
-  })), clock);
+  return table.rows.map((_, row) => table.cell(row, column).replace(/^-$/, ''));
+}
+
+export function momentsIn(table: Table, clock: CourseClock | undefined): Moments {
+  return readMoments(readSubmissionTimes(table).map((text, row) =>
+    ({place: `${WORKSHEET.what}, line ${table.rows[row]!.line}: ${TITLE}`, text})), clock);
 }

@@ -13,6 +13,7 @@ import {gradebookPoints} from '../../points/grade';
 import type {Grade, Student} from '../../points/grade';
 import type {Table} from '../../people/lists/table';
 import {titleKey} from '../../people/lists/titles';
+import {GIVE_WORKSHEET, hasMoodleName} from '../../people/moodle-download';
 import {IN_TEXT, summarizeItems} from '../matters';
 import type {MatterItem} from '../matters';
 import {readGradebook} from './gradebook-table';
@@ -35,11 +36,7 @@ const IDENTITY_TITLES = [
   'Last modified (grade)',
 ];
 
-const WITH_NEW_WORKSHEET = 'and repeat course grade with a new worksheet';
-const LOCKED = {
-  words: ['grade is locked in Moodle', 'grades are locked in Moodle'],
-  remedy: `Unlock these grades in Moodle, ${WITH_NEW_WORKSHEET}`,
-} as const;
+const LOCKED = ['grade is locked in Moodle', 'grades are locked in Moodle'] as const;
 const ABOVE_MAXIMUM =
   ['grade is above Moodle\'s maximum', 'grades are above Moodle\'s maximum'] as const;
 
@@ -70,7 +67,9 @@ function importFile(grades: readonly Grade[], {tell, warn = tell}: ReportContext
   const graded = grades.filter(grade => gradebookPoints(grade) !== undefined);
   tellHeld(grades, 'moodle.csv', tell);
   const unknown = graded.filter(grade => !membersOf(grade).every(isKnown));
-  const remedy = 'Give the e-mails in the class list or in a roster (--roster)';
+  const remedy = hasMoodleName(unknown.map(({submission}) => submission))
+    ? `Grade the download again, and give ${GIVE_WORKSHEET}, or else a roster (--roster)`
+    : 'Give the e-mails in the class list or in a roster (--roster)';
   if (unknown.length > 0) {
     const gist = summarizeItems(unknown.map(({submission}) => ({submission})),
       ['submission is missing from moodle.csv', 'submissions are missing from moodle.csv']);
@@ -183,12 +182,17 @@ function filledIn(
     }
     if (shown !== '' && numberInCell(shown) !== pointsMost) otherScale.add(shown);
   }
-  upload.raise('Moodle lets nobody change the grade of', locked, LOCKED);
+  const again = describeRefill(part, context);
+  upload.raise('Moodle lets nobody change the grade of', locked, {
+    words: LOCKED,
+    remedy: `Unlock these grades in Moodle's gradebook, or untick "Overridden" there, ${again}`,
+  });
   upload.raise('Moodle skips points above its maximum, so these get no grade', skipped, {
     words: ABOVE_MAXIMUM,
-    remedy: `Lower the points or raise the maximum in Moodle, ${WITH_NEW_WORKSHEET}`,
+    remedy: `Lower the points or raise the maximum in Moodle, ${again}`,
   });
-  warnOfScale(upload, {part, pointsMost, otherScale, hasScale: table.columnOf('Scale') >= 0});
+  const hasScale = table.columnOf('Scale') >= 0;
+  warnOfScale(upload, {part, pointsMost, otherScale, hasScale}, again);
   if (isTotal(part)) {
     tellExcused(matched, 'moodle-worksheet.csv', tell);
     tellDoubts([...matched.grades.values()], 'moodle-worksheet.csv', tell);
@@ -196,6 +200,12 @@ function filledIn(
   tellKept(matched, 'moodle-worksheet.csv', tell);
   tellUnmatched(matched, 'moodle-worksheet.csv', tell);
   return upload.write(students, IDENTITY_TITLES);
+}
+
+function describeRefill({lab}: GradePart, {course}: ReportContext): string {
+  return course === undefined || lab === undefined
+    ? 'and grade again with a fresh worksheet'
+    : `and run course report ${lab} --moodle with a fresh worksheet`;
 }
 
 interface Scale {
@@ -206,8 +216,10 @@ interface Scale {
   readonly hasScale: boolean;
 }
 
-function warnOfScale(upload: Upload, {part, pointsMost, otherScale, hasScale}: Scale): void {
-  const remedy = `Set the assignment to ${pointsMost} points in Moodle, ${WITH_NEW_WORKSHEET}`;
+function warnOfScale(
+  upload: Upload, {part, pointsMost, otherScale, hasScale}: Scale, again: string,
+): void {
+  const remedy = `Set the assignment to ${pointsMost} points in Moodle, ${again}`;
   const gist = {headline: '1 assignment has another scale in Moodle', remedy, ...labsOfPart(part)};
   if (hasScale) upload.warn('Moodle skips all points, because it uses a scale', gist);
   for (const shown of otherScale) {

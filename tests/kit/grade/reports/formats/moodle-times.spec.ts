@@ -32,7 +32,7 @@ describe('times of a Moodle worksheet', () => {
     expect(timesOf(found)).to.deep.equal(
       ['2026-11-20T21:04:00+01:00', '2026-07-02T23:59:00+02:00', undefined, undefined]);
     expect(found.notes).to.deep.equal(['the Moodle worksheet: its times are those of ' +
-      'Europe/Berlin']);
+      'Europe/Berlin, provided that your Moodle profile has that time zone']);
   });
 
   it('may be numbers, if Excel saved the worksheet so, and that is told', () => {

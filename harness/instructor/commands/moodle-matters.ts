@@ -1,0 +1,222 @@
+/**
+ * Lists the doubts that Moodle's grading worksheets leave about dates and drafts.
+ *
+ * Promises: pure. They come from the journal, so they stand until their cause is gone or staff
+ * confirm them.
+ * Read next: points/moodle-dates.ts; reports/formats/moodle-record.ts.
+ */
+import {listWorksheets} from '../journal/worksheets';
+import type {WorksheetEntry, WorksheetRecord} from '../journal/worksheets';
+import type {ClassGrades} from '../points/class-grades';
+import {canConfirm, HOW_TO_CONFIRM} from '../points/confirmations';
+import {lastMomentMs} from '../points/due-day';
+import type {Grade, OwnDueDate} from '../points/grade';
+import {lateRuleInWords} from '../points/late-rule';
+import {momentInWords} from '../points/lateness';
+import {findMoodleEntries} from '../points/moodle-dates';
+import {dueDatesIn} from '../points/policy';
+import type {Matter} from '../reports/formats/report-maker';
+import {asHarmless, confirmableMatter, listingMatter} from '../reports/matters';
+import type {CountedWords} from '../reports/matters';
+
+/** A grade in the lab, with the worksheet's row of one of its students. */
+interface GradedRow {
+  readonly grade: Grade;
+  readonly entry: WorksheetEntry;
+}
+
+interface Listing {
+  readonly what: string;
+  readonly words: CountedWords;
+  readonly remedy: string;
+  readonly rows: readonly GradedRow[];
+}
+
+export function findMoodleMatters(grades: ClassGrades): readonly Matter[] {
+  return grades.labs.flatMap(({lab}) => {
+    const newest = listWorksheets(grades.acts, lab).at(-1);
+    return newest === undefined ? [] : new WorksheetCheck(grades, lab, newest).findMatters();
+  });
+}
+
+class WorksheetCheck {
+  private readonly rows: readonly GradedRow[];
+
+  constructor(
+    private readonly grades: ClassGrades,
+    private readonly lab: number,
+    private readonly newest: WorksheetRecord,
+  ) {
+    const entries = findMoodleEntries(grades.acts, grades.people, lab);
+    this.rows = grades.grades
+      .filter(({labs}) => labs.some(graded => graded.lab === lab))
+      .flatMap(grade => (grades.rowOf(grade)?.people ?? [])
+        .flatMap(person => entries.get(person) ?? [])
+        .map(entry => ({grade, entry})));
+  }
+
+  findMatters(): readonly Matter[] {
+    const {policy} = this.grades.run;
+    const ofColumn = [...this.findTie(), ...this.findOtherDate()];
+    if (lateRuleInWords(policy.late).length === 0) {
+      return [...asHarmless(ofColumn), ...this.findDrafts()];
+    }
+    return [
+      ...ofColumn, ...this.findUnread(), ...this.findDisagreements(), ...this.findRefunds(),
+      ...this.findBorrowedDates(), ...this.findDrafts(),
+    ];
+  }
+
+  private findTie(): readonly Matter[] {
+    const {commonestDates} = this.newest;
+    if (commonestDates.length < 2) return [];
+    return this.confirmable({
+      text: `In Moodle's worksheet for lab ${this.lab}, several due dates are equally common, so ` +
+        `none of them counts as an extension: ${commonestDates.map(momentInWords).join('; ')}`,
+      remedy: `If a student has one of them as an extension, ${this.howToExtend()}`,
+      headline: `${commonestDates.length} due dates are equally common in Moodle`,
+    }, ['tie', commonestDates]);
+  }
+
+  private findOtherDate(): readonly Matter[] {
+    const [commonest, ...others] = this.newest.commonestDates;
+    if (commonest === undefined || others.length > 0) return [];
+    const own = dueDatesIn(this.grades.run.policy, this.lab);
+    if (own.length === 0 || own.some(date => isSameMinute(date, commonest))) return [];
+    return this.confirmable({
+      text: `In Moodle's worksheet, lab ${this.lab} is due ${momentInWords(commonest)} for most ` +
+        `students, but the course's date counts: ${momentInWords(own[0]!)}`,
+      remedy: 'Correct the date that is wrong, or the time zone in your Moodle profile',
+      headline: '1 due date differs between Moodle and the course',
+    }, ['other date', commonest, own]);
+  }
+
+  private findUnread(): readonly Matter[] {
+    return this.list({
+      what: `These are late for lab ${this.lab}, and may have an extension in Moodle, because ` +
+        'their "Status" or "Due date" in its worksheet is missing or cannot be read',
+      words: ['late submission has an unread status', 'late submissions have an unread status'],
+      remedy: `Set Moodle's language to English, download the worksheet again, and ${
+        this.howToGiveWorksheet()}`,
+      rows: this.rows.filter(({grade, entry}) => entry.isUnread && this.isLate(grade)),
+    });
+  }
+
+  private findDisagreements(): readonly Matter[] {
+    const cause = 'A likely cause is the time zone in your Moodle profile, because the worksheet ' +
+      'has its times in that zone. Set it to the course\'s zone, and grade the download again ' +
+      'with a new worksheet. Another cause is a due date that differs between the two';
+    return [
+      ...this.list({
+        what: `Late for lab ${this.lab} here, but on time in Moodle`,
+        words: ['submission is late only here', 'submissions are late only here'],
+        remedy: cause,
+        rows: this.rows.filter(row => this.isLateOnlyHere(row)),
+      }),
+      ...this.list({
+        what: `On time for lab ${this.lab} here, but late in Moodle`,
+        words: ['submission is late only in Moodle', 'submissions are late only in Moodle'],
+        remedy: cause,
+        rows: this.rows.filter(row => this.isLateOnlyInMoodle(row)),
+      }),
+    ];
+  }
+
+  /** Lateness by the times of files has another cause, and is listed with its own remedy. */
+  private isLateOnlyHere({grade, entry}: GradedRow): boolean {
+    return entry.isLate === false &&
+      grade.late.some(({lab, isByFileTimes}) => lab === this.lab && isByFileTimes !== true);
+  }
+
+  /** Moodle knows neither the course's grace, nor the dates that the course gives a student. */
+  private isLateOnlyInMoodle({grade, entry}: GradedRow): boolean {
+    if (entry.isLate !== true || this.isLate(grade)) return false;
+    const own = this.findOwnDate(grade);
+    const isMoodlesDate = own?.isFromMoodle === true && isSameMinute(own.dueAt, entry.dueAt ?? '');
+    if (own !== undefined && !isMoodlesDate) return false;
+    const {policy} = this.grades.run;
+    const dueAt = own?.dueAt ?? policy.labs[this.lab]?.due;
+    if (dueAt === undefined) return false;
+    if (entry.submittedAt === undefined) return true;
+    // The worksheet leaves out the seconds, by which Moodle may find work late in the last minute.
+    if (isSameMinute(entry.submittedAt, dueAt)) return false;
+    return Date.parse(entry.submittedAt) <= lastMomentMs(dueAt, policy);
+  }
+
+  private findRefunds(): readonly Matter[] {
+    const hasAdjustment = ({adjustments = []}: Grade): boolean => adjustments
+      .some(({lab, points, isRubric}) => lab === this.lab && points > 0 && isRubric !== true);
+    return this.list({
+      what: `These have an extension from Moodle for lab ${this.lab}, and also an adjustment, ` +
+        'which may have been a refund of the late penalty',
+      words: ['student may be refunded twice', 'students may be refunded twice'],
+      remedy: 'If it was a refund, take it back with: course undo NUMBER (course history lists ' +
+        'the numbers)',
+      rows: this.rows.filter(({grade}) =>
+        this.findOwnDate(grade)?.isFromMoodle === true && hasAdjustment(grade)),
+    });
+  }
+
+  /** One worksheet may have been given for several labs, and its extensions be for the last. */
+  private findBorrowedDates(): readonly Matter[] {
+    const dueMs = (lab: number): number => Date.parse(this.grades.run.policy.labs[lab]?.due ?? '');
+    const later = this.newest.labs.find(lab => dueMs(lab) > dueMs(this.lab));
+    if (later === undefined) return [];
+    return this.list({
+      what: `One worksheet was given for labs ${this.lab} and ${later}, which have different due ` +
+        `dates. Its extensions also count in lab ${this.lab} for`,
+      words: ['extension may be for another lab', 'extensions may be for another lab'],
+      remedy: `Grade lab ${this.lab} by itself, with its own worksheet`,
+      rows: this.rows.filter(({grade}) => this.findOwnDate(grade)?.isFromMoodle === true),
+    });
+  }
+
+  private findDrafts(): readonly Matter[] {
+    const ifUnwanted = canConfirm(this.grades)
+      ? `run: course withdraw STUDENT ${this.lab}` : 'override its points in the policy';
+    return this.list({
+      what: `Graded in lab ${this.lab}, but in Moodle only a draft that was never submitted`,
+      words: ['submission is only a draft', 'submissions are only drafts'],
+      remedy: `If a draft should not count, ${ifUnwanted}`,
+      rows: this.rows.filter(({entry}) => entry.isDraft),
+    });
+  }
+
+  private list({what, words, remedy, rows}: Listing): readonly Matter[] {
+    const items = rows.map(({grade: {submission}}) => ({submission, labs: [this.lab]}));
+    // A row's name changes with each download, so the code depends on the worksheet's own words.
+    const facts = [...new Set(rows.map(({entry}) => JSON.stringify([entry.who, entry.dueAt])))];
+    return listingMatter(what, items, words, remedy)
+      .flatMap(matter => this.confirmable(matter, [words[0], facts.sort()]));
+  }
+
+  private confirmable(matter: Matter, facts: readonly unknown[]): readonly Matter[] {
+    const ofLab = {...matter, labs: [this.lab]};
+    if (!canConfirm(this.grades)) return [ofLab];
+    const remedy = `${matter.remedy}. If the points are right, run: ${HOW_TO_CONFIRM}`;
+    const allFacts = ['moodle', this.lab, ...facts];
+    return confirmableMatter({...ofLab, remedy}, allFacts, this.grades.grades);
+  }
+
+  private howToExtend(): string {
+    return canConfirm(this.grades) ? 'give it with course extend' : 'give it in the policy';
+  }
+
+  private howToGiveWorksheet(): string {
+    return canConfirm(this.grades)
+      ? `run: course report ${this.lab} --moodle WORKSHEET` : 'grade again with it';
+  }
+
+  private isLate({late}: Grade): boolean {
+    return late.some(({lab}) => lab === this.lab);
+  }
+
+  private findOwnDate({ownDueDates = []}: Grade): OwnDueDate | undefined {
+    return ownDueDates.find(({lab}) => lab === this.lab);
+  }
+}
+
+function isSameMinute(one: string, other: string): boolean {
+  const minuteOf = (moment: string): number => Math.floor(Date.parse(moment) / 60_000);
+  return minuteOf(one) === minuteOf(other);
+}

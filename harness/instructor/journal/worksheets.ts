@@ -1,0 +1,47 @@
+/**
+ * The journal's record of a grading worksheet from Moodle.
+ *
+ * A grading carries the record of its worksheet, so one undo takes back both. A worksheet that is
+ * given without a download is an act of its own.
+ * Read next: reports/formats/moodle-record.ts, which makes a record; points/moodle-dates.ts.
+ */
+import {isDeepStrictEqual} from 'node:util';
+import type {ActLine, StudentReference} from './acts';
+
+/** One row of a worksheet. All times are in ISO 8601. */
+export interface WorksheetEntry {
+  readonly who: StudentReference;
+  /** The later of the student's extension and her own due date, if she has either. */
+  readonly dueAt?: string;
+  /** This time is only compared with the graded one. It never dates a submission. */
+  readonly submittedAt?: string;
+  /** Absent if the row has no submission, or the kit does not understand its status. */
+  readonly isLate?: boolean;
+  readonly isDraft?: true;
+  /** True if the row may have an extension or a due date that the kit cannot read. */
+  readonly isUnread?: true;
+}
+
+export interface WorksheetRecord {
+  readonly labs: readonly number[];
+  /** The commonest date in the column "Due date". A tie has several, the earliest first. */
+  readonly commonestDates: readonly string[];
+  readonly entries: readonly WorksheetEntry[];
+}
+
+/** Lists the records of a lab, the oldest first. */
+export function listWorksheets(acts: readonly ActLine[], lab: number): readonly WorksheetRecord[] {
+  return acts
+    .filter(act => worksheetIn(act)?.labs.includes(lab))
+    .sort((a, b) => a.at.localeCompare(b.at))
+    .flatMap(act => worksheetIn(act) ?? []);
+}
+
+export function worksheetIn(act: ActLine | undefined): WorksheetRecord | undefined {
+  return act?.type === 'grade' || act?.type === 'worksheet' ? act.worksheet : undefined;
+}
+
+/** Returns false if the newest record of each of its labs says the same already. */
+export function isNewWorksheet(record: WorksheetRecord, acts: readonly ActLine[]): boolean {
+  return record.labs.some(lab => !isDeepStrictEqual(listWorksheets(acts, lab).at(-1), record));
+}

@@ -1,0 +1,46 @@
+/**
+ * Finds the row of Moodle's worksheets that counts for each student in a lab.
+ *
+ * A newer worksheet replaces the rows of the students whom it lists. The others keep theirs,
+ * because Moodle can export the worksheet of a single tutor group.
+ * Promises: pure. A row that cannot be read takes no date away.
+ * Read next: personal-acts.ts, which turns the dates into extensions; journal/worksheets.ts.
+ */
+import {computedOnce} from '../../system/computed-once';
+import type {ActLine} from '../journal/acts';
+import {listWorksheets} from '../journal/worksheets';
+import type {WorksheetEntry} from '../journal/worksheets';
+import type {People} from '../people/people';
+import type {Person} from '../people/register';
+
+export function findMoodleEntries(
+  acts: readonly ActLine[], people: People, lab: number,
+): ReadonlyMap<Person, WorksheetEntry> {
+  const standing = new Map<Person, WorksheetEntry>();
+  const ownersByName = computedOnce(() => new Map([...people.owners]
+    .filter(([{assignment}]) => assignment.includes(lab))
+    .map(([{submission}, owners]) => [submission, owners])));
+  // A submission's name may have had other owners in another lab.
+  const findPeople = ({who}: WorksheetEntry): readonly Person[] =>
+    (who.student === undefined ? ownersByName().get(who.submission) ?? [] : people.find(who));
+  for (const {entries} of listWorksheets(acts, lab)) {
+    const listed = new Map<Person, WorksheetEntry>();
+    for (const entry of entries) {
+      for (const person of findPeople(entry)) {
+        // The rows of an anonymous group all lead to the same people.
+        const rival = listed.get(person) ?? (entry.isUnread ? standing.get(person) : undefined);
+        listed.set(person, withLaterDate(entry, rival));
+      }
+    }
+    for (const [person, entry] of listed) standing.set(person, entry);
+  }
+  return standing;
+}
+
+function withLaterDate(entry: WorksheetEntry, rival: WorksheetEntry | undefined): WorksheetEntry {
+  const dueAt = rival?.dueAt;
+  if (dueAt === undefined) return entry;
+  if (entry.dueAt !== undefined && Date.parse(entry.dueAt) > Date.parse(dueAt)) return entry;
+  // Moodle's verdict on lateness belongs to the row with the date that counts.
+  return entry.isUnread ? {...entry, dueAt} : rival!;
+}

@@ -1,0 +1,196 @@
+/** The dates of Moodle's grading worksheet count in a course, and its doubts stay listed. */
+import {expect} from 'chai';
+import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
+import {compactCourse} from '../../../harness/instructor/commands/course-compact';
+import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {CourseJournal, currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {studentsOf} from '../../../harness/instructor/points/grade';
+import {makeWorksheetAct} from '../../../harness/instructor/reports/formats/moodle-record';
+import {readStatus} from '../../../harness/instructor/reports/formats/moodle-status';
+import {emailOf, idOf, NAMES, printedBy, TrialCourse} from './trial-course';
+
+interface SheetRow {
+  readonly status?: string;
+  /** The lab is due at noon of day 0. */
+  readonly day?: number;
+  readonly dueDay?: number;
+  readonly group?: string;
+}
+
+const SUBMITTED = 'Submitted for grading';
+const LATE = {day: 2, status: `${SUBMITTED} - 1 day 23 hours late -  - `};
+
+const dateOn = (day: number, time: string): string => `${10 + day} November 2020, ${time}`;
+const extendedTo = (day: number): SheetRow => ({
+  day: 2, status: `${SUBMITTED} - Extension granted until: Friday, ${dateOn(day, '12:00 PM')} -  - `,
+});
+
+function worksheetText(rows: readonly SheetRow[], {isAnonymous = false} = {}): string {
+  const lines = rows.map(({status = SUBMITTED, day = 0, dueDay, group = ''}, n) => [
+    `Participant ${501 + n}`, ...isAnonymous ? ['', ''] : [NAMES[n], emailOf(n)], status, group,
+    dueDay === undefined ? '' : dateOn(dueDay, '12:00 PM'), '', '10.00', dateOn(day, '11:00 AM'), '-',
+  ].map(cell => `"${cell}"`).join());
+  const titles = 'Identifier,Full name,Email address,Status,Group,Due date,Grade,Maximum Grade,' +
+    'Last modified (submission),Last modified (grade)';
+  return [titles, ...lines, ''].join('\n');
+}
+
+function grade(
+  course: TrialCourse, rows: readonly SheetRow[], options = {isAnonymous: false},
+): Promise<string> {
+  for (const [n, {group}] of rows.entries()) {
+    const own = `${options.isAnonymous ? 'Participant' : NAMES[n]}_${501 + n}`;
+    const name = group === undefined ? own : `${group}_11`;
+    course.handIn(`download/${name}_assignsubmission_file`, 10, {version: group ?? String(n)});
+  }
+  const moodle = course.write('worksheet.csv', worksheetText(rows, options));
+  return course.grade(1, 'download', {moodle});
+}
+
+function totals(course: TrialCourse, count: number): readonly (number | undefined)[] {
+  const {grades} = currentGrades(course.open());
+  return NAMES.slice(0, count).map((_, n) =>
+    grades.find(one => studentsOf(one).some(({id}) => id === idOf(n)))?.total);
+}
+
+describe('Moodle\'s worksheet in a course', () => {
+  let course: TrialCourse;
+  const status = (): string => statusLines(course.open()).join(' ').replace(/\s+/g, ' ');
+
+  beforeEach(() => {
+    course = new TrialCourse();
+  });
+  afterEach(() => course.remove());
+
+  it('gives an extension to its student, and leaves no doubt', async () => {
+    await grade(course, [{}, extendedTo(3), LATE]);
+    expect(totals(course, 3)).to.deep.equal([10, 10, 8]);
+    expect(status()).not.to.include('in Moodle');
+  });
+
+  it('gives an extension to the whole group', async () => {
+    await grade(course, [{...LATE, group: 'otters'}, {...extendedTo(3), group: 'otters'}]);
+    expect(totals(course, 2)).to.deep.equal([10, 10]);
+    expect(status()).not.to.include('late in Moodle');
+  });
+
+  it('gives an extension to an anonymous submission', async () => {
+    await grade(course, [LATE, extendedTo(3)], {isAnonymous: true});
+    const graded = currentGrades(course.open()).grades.filter(({labs}) => labs.length > 0);
+    expect(graded.map(({total}) => total)).to.deep.equal([8, 10]);
+  });
+
+  it('counts a due date only if it is later than the commonest one', async () => {
+    await grade(course, [{...LATE, dueDay: 1}, {...LATE, dueDay: 1}, {day: 2, dueDay: 3}]);
+    expect(totals(course, 3)).to.deep.equal([8, 8, 10]);
+    expect(status()).to.match(/lab 1 is due 11 Nov.* for most students/);
+  });
+
+  it('lists a tie of due dates', async () => {
+    await grade(course, [{dueDay: 0}, {day: 2, dueDay: 3}]);
+    expect(totals(course, 2)).to.deep.equal([10, 8]);
+    expect(status()).to.include('several due dates are equally common');
+  });
+
+  it('applies the latest of its own date and that of course extend', async () => {
+    await grade(course, [extendedTo(1), extendedTo(3)]);
+    await printedBy(() => {
+      extendDueDate(course.open(), {student: idOf(0), lab: '1', time: '2020-11-13 12:00'});
+      extendDueDate(course.open(), {student: idOf(1), lab: '1', time: '2020-11-11 12:00'});
+    });
+    expect(totals(course, 2)).to.deep.equal([10, 10]);
+  });
+
+  it('is replaced by a newer one, until that is undone', async () => {
+    await grade(course, [{}, extendedTo(3)]);
+    expect(await grade(course, [{}, LATE])).to.include('lab 1: 10 -> 8');
+    await printedBy(() => undoInCourse(course.open()));
+    expect(totals(course, 2)).to.deep.equal([10, 10]);
+  });
+
+  it('gives extensions without a download, but no times', async () => {
+    await grade(course, [LATE, LATE]);
+    const text = Buffer.from(worksheetText([{}, extendedTo(3)]));
+    const makeAct = (): ReturnType<typeof makeWorksheetAct> =>
+      makeWorksheetAct({text}, [1], currentGrades(course.open()), course.open().policy);
+    new CourseJournal(course.open()).record(makeAct());
+    expect(totals(course, 2)).to.deep.equal([8, 10]);
+    expect(makeAct()).to.equal(undefined);
+  });
+
+  it('keeps the dates of students whom a newer one leaves out', async () => {
+    await grade(course, [{}, extendedTo(3)]);
+    await course.grade(1, 'download', {moodle: course.write('part.csv', worksheetText([{}]))});
+    expect(totals(course, 2)).to.deep.equal([10, 10]);
+  });
+
+  it('keeps its dates through a merge and a compaction', async () => {
+    await grade(course, [{}, extendedTo(3)]);
+    const other = new TrialCourse();
+    try {
+      await printedBy(() => {
+        mergeIntoCourse(other.open(), [course.folder]);
+        compactCourse(other.open());
+      });
+      expect(totals(other, 2)).to.deep.equal([10, 10]);
+    } finally {
+      other.remove();
+    }
+  });
+
+  it('keeps nothing of a forgotten student, whose partner keeps the date', async () => {
+    const rows = [{...LATE, group: 'otters'}, {...extendedTo(3), group: 'otters'}];
+    await grade(course, rows);
+    await printedBy(() => forgetInCourse(course.open(), idOf(1)));
+    await grade(course, rows);
+    expect(totals(course, 1)).to.deep.equal([10]);
+    expect(JSON.stringify(currentGrades(course.open()).acts)).not.to.match(/ben@|Moog/);
+  });
+
+  it('lists an adjustment that may have been a refund', async () => {
+    await grade(course, [{}, LATE]);
+    const refund = {student: idOf(1), part: '1', points: '+2', reason: 'had an extension'};
+    await printedBy(() => adjustPoints(course.open(), refund));
+    expect(status()).not.to.include('refund');
+    await grade(course, [{}, extendedTo(3)]);
+    expect(status()).to.match(/may have been a refund of the late penalty: Ben Moog/);
+  });
+
+  it('lists both kinds of disagreement on lateness, and names the time zone', async () => {
+    await grade(course, [{day: 1}, {status: `${SUBMITTED} - 7 hours late`}]);
+    expect(status()).to.match(/but on time in Moodle: Ada Lovelace.*time zone in your Moodle/);
+    expect(status()).to.include('but late in Moodle: Ben Moog');
+  });
+
+  it('grades a draft, and lists it', async () => {
+    await grade(course, [{}, {status: 'Draft (not submitted) -  - '}]);
+    expect(totals(course, 2)).to.deep.equal([10, 10]);
+    expect(status()).to.include('never submitted: Ben Moog');
+  });
+
+  it('lists a late student whose status is in another language', async () => {
+    await grade(course, [{status: 'Zur Bewertung abgegeben'}, {day: 2, status: 'Verlängert'}]);
+    expect(status()).to.include('cannot be read: Ben Moog');
+  });
+
+  it('is named before a roster if a download comes without it', async () => {
+    course.handIn('download/Ada Lovelace_501_assignsubmission_file', 10, {day: 3});
+    const lines = (await course.grade(1, 'download')).split('\n');
+    const remedies = [...lines.filter(line => line.includes('roster')), status()];
+    expect(remedies).to.have.length.above(1);
+    for (const remedy of remedies) expect(remedy).to.match(/--moodle.*roster/);
+  });
+});
+
+describe('a status in Moodle\'s worksheet', () => {
+  it('is not late for an overdue assignment without a submission', () => {
+    expect(readStatus('No submission - Assignment is overdue by: 2 days 1 hour -  - '))
+      .to.deep.equal({extension: '', isDraft: false, isUnread: false});
+  });
+
+  it('is unread if a site has reworded the extension', () => {
+    expect(readStatus(`${SUBMITTED} - More time until 3 May 2027, 9:00`).isUnread).to.equal(true);
+  });
+});
