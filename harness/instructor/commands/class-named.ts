@@ -7,7 +7,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {strayIn, submissionsIn} from '../grader/intake/class-folder';
+import {listTestUploads, strayIn, submissionsIn} from '../grader/intake/class-folder';
 import {downloadsIn, platformsAlike} from '../grader/intake/downloads';
 import {isNearCode} from '../../submission/intake/near-names';
 import type {Submission} from '../grader/intake/submission';
@@ -66,6 +66,10 @@ export function submissionsNamed(
       `(${nameList(classes)})`);
   }
   if (all.length > 0) return all;
+  if (listTestUploads(folder, pattern).length > 0) {
+    throw new WrongUse(`"${named}" has only the upload of Canvas's test student, who is left ` +
+      'out of a class. To try that upload, use flotilla grade-one');
+  }
   throw new WrongUse(`no submission (a folder, a zip or a tarball) is in "${named}"`);
 }
 
@@ -92,6 +96,7 @@ export function notesOnFolder(
     ...code.length === 0 ? [] : [howToName(code) ?? 'Not graded, since nothing says whose they ' +
       `are: ${nameList(code)}. Put each into a folder with its student's name`],
     ...naming('Ignored, because they are not submissions', stray.filter(file => !isNearCode(file))),
+    ...naming('Ignored, because it is Canvas\'s test student', listTestUploads(folder, pattern)),
     ...pattern === undefined
       ? naming(`${DESCRIBE_NAMES}. Until then these count as several students`, sameEmail(unread))
       : naming(`Each a submission of its own, because "${pattern}" does not fit`, unread),

@@ -14,6 +14,7 @@ import type {Student} from '../points/grade';
 import type {Submission} from '../grader/intake/submission';
 import {CourseClock} from '../points/course-clock';
 import {refuseContradictions} from './contradictions';
+import {restoreSubmission} from './lists/member-lines';
 import {withRoster} from './lists/roster';
 import {statedOf} from '../grader/attempt-record';
 import type {HandIn} from '../journal/hand-ins';
@@ -28,8 +29,9 @@ export function linesOfRoster(
   named?: readonly number[],
 ): readonly JournalLine[] {
   const at = new Date().toISOString();
-  const {submissions, absent, elsewhere} = withRoster(
-    handIns.submissions.map(name => ({name, path: name})), roster, CourseClock.of(run.policy));
+  const stored = handIns.submissions
+    .map(name => restoreSubmission(name, handIns.of(name).at(-1)?.stated.platformName));
+  const {submissions, absent, elsewhere} = withRoster(stored, roster, CourseClock.of(run.policy));
   const classList = classListsIn(handIns.runs).at(-1)?.members ?? [];
   refuseContradictions({submissions, absent, elsewhere}, classList, 'students.csv');
   const owned = new Map<string, Owned[]>();

@@ -233,7 +233,8 @@ function handInMention(handIn: HandIn): Mention {
   const {submission, digest, isOldFormat, assignment, at = '', stated} = handIn;
   const {students = [], platformName} = stated;
   const mention = {submission, digest, platformName, students: named(students), isAbsent: false};
-  return isOldFormat ? oldMention(mention, students) : {...mention, at, labs: assignment, stated};
+  return isOldFormat ? oldMention(mention, students)
+    : {...mention, students: claimed(students, mention), at, labs: assignment, stated};
 }
 
 function memberMention(member: Member, line: RunLine | PeopleLine): Mention {
@@ -245,8 +246,8 @@ function memberMention(member: Member, line: RunLine | PeopleLine): Mention {
     platformName: member.platformName ?? platformNameIn(member.name),
     isCorrection: line.kind === 'people' && line.isCorrection === true,
   };
-  return line.schema < 4 || labs === undefined
-    ? oldMention(mention, students) : {...mention, at: line.at ?? '', labs};
+  return line.schema < 4 || labs === undefined ? oldMention(mention, students)
+    : {...mention, students: claimed(students, mention), at: line.at ?? '', labs};
 }
 
 /** A correction counts more than other claims that were made at the same time. */
@@ -267,6 +268,18 @@ function sightingFrom(
     ...sighting, byPlatform: studentBy(platformName), ...name === undefined ? {} : {name},
     ...account === undefined ? {} : {account},
   };
+}
+
+/**
+ * A number on Canvas makes a claim only if the download's own name lacks it. That holds for a team
+ * whose members have a copy each, also after one of them was forgotten.
+ */
+function claimed(
+  students: readonly Student[], {submission, platformName}: Omit<Mention, 'at' | 'students'>,
+): readonly Student[] {
+  const isByNumbers = submission !== '' && platformName?.number === undefined &&
+    students.every(({canvasId}) => canvasId !== undefined);
+  return isByNumbers ? students : named(students);
 }
 
 /** Students of whom more is known than their number on Canvas. */

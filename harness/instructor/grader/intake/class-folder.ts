@@ -12,6 +12,7 @@ import {downloadsIn, namesOf} from './downloads';
 import {isArchive, isForeignArchive, stemOf} from './open-file-tree';
 import {labelsIn} from './platforms/labels';
 import {isPushed} from './submission';
+import {isOfTestStudent} from './platforms/canvas';
 import type {Submission} from './submission';
 
 /** By name. Where two would share one, archives keep their ending. */
@@ -21,7 +22,8 @@ export function submissionsIn(folder: string, pattern?: string): readonly Submis
     entry, stem: (entry.isDirectory() ? entry.name : stemOf(entry.name)).normalize('NFC'),
   }));
   const labels = labelsIn(folder, stems.map(({entry}) => entry.name));
-  return [...downloads, ...stems.map(({entry, stem}) => {
+  const ofClass = downloads.filter(download => !isTestUpload(download));
+  return [...ofClass, ...stems.map(({entry, stem}) => {
     // An archive that cannot be read does not take the name from one that can.
     const isAlone = stems.filter(other => other.stem === stem && other.entry !== entry)
       .every(other => isForeignArchive(other.entry.name) && !isForeignArchive(entry.name));
@@ -31,6 +33,15 @@ export function submissionsIn(folder: string, pattern?: string): readonly Submis
       ...platformName === undefined ? {} : {platformName},
     };
   })].sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+/** Names the uploads of Canvas's test student, which are no submissions of the class. */
+export function listTestUploads(folder: string, pattern?: string): readonly string[] {
+  return sorted(folder, pattern).downloads.filter(isTestUpload).map(({name}) => name);
+}
+
+function isTestUpload({platformName}: Submission): boolean {
+  return platformName !== undefined && isOfTestStudent({platformName});
 }
 
 /** What else lies in the folder: notes, a roster, pipes. */
@@ -75,8 +86,9 @@ function sorted(folder: string, pattern?: string): Sorted {
   const entries = fs.readdirSync(folder, {withFileTypes: true})
     .filter(({name}) => !name.startsWith('.'));
   const downloads = downloadsIn(folder, entries, pattern);
-  const taken = new Set(downloads.flatMap(({uploads, ignored = [], attempts = []}) =>
-    [uploads, ignored, ...attempts.map(one => one.uploads)].flat().map(upload => upload.path)));
+  const taken = new Set(downloads.flatMap(({uploads, ignored = [], attempts = [], copies = []}) =>
+    [uploads, ignored, ...[...attempts, ...copies].map(one => one.uploads ?? [])]
+      .flat().map(upload => upload.path)));
   return {downloads, others: entries.filter(({name}) => !taken.has(path.join(folder, name)))};
 }
 

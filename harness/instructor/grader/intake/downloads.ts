@@ -38,9 +38,29 @@ export function downloadsIn(
   return [...described, ...PLATFORMS].flatMap(platform => {
     const found = platform.read([...left], folder);
     for (const {entry} of found) left.delete(entry);
-    return [...groupedBy(found, ({owner}) => owner).values()]
-      .map(own => downloadOf(folder, own));
+    return [...groupedBy(found, ({owner, team}) => team?.join('/') ?? owner).values()]
+      .map(own => (own[0]!.team === undefined ? downloadOf : teamDownloadOf)(folder, own));
   });
+}
+
+/**
+ * The name has all members, so it never stands for the work of one of them in another lab. The
+ * upload is marked late if any copy is, because an extension may be one member's own.
+ */
+function teamDownloadOf(folder: string, entries: readonly PlatformEntry[]): Download {
+  const inOrder = entries.toSorted((a, b) => (a.entry.name < b.entry.name ? -1 : 1));
+  const copies = [...groupedBy(inOrder, ({owner}) => owner).values()]
+    .map(own => downloadOf(folder, own));
+  const distinct = [...groupedBy(inOrder, ({fileNumber = ''}) => fileNumber).values()]
+    .map(same => same[0]!);
+  const {platform} = entries[0]!.platformName;
+  const students = copies.flatMap(({student}) => student ?? []);
+  return {
+    ...downloadOf(folder, distinct), name: copies.map(({name}) => name).join('+'), copies,
+    platformName: {platform, isCopiedPerMember: true},
+    ...students.length < 2 ? {} : {students},
+    isMarkedLate: copies.some(({isMarkedLate}) => isMarkedLate),
+  };
 }
 
 function downloadOf(folder: string, own: readonly PlatformEntry[]): Download {

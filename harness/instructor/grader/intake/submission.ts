@@ -32,6 +32,8 @@ export interface PlatformName {
   readonly number?: string;
   /** True if the number holds for one assignment only, as Moodle's do. */
   readonly isForAssignment?: true;
+  /** True if Canvas has written a team's upload once per member, to grade them individually. */
+  readonly isCopiedPerMember?: true;
 }
 
 /** A hand-in of a student of whom a platform keeps several. */
@@ -53,6 +55,8 @@ export interface Submission {
   readonly path: string;
   /** Where a platform keeps it as several files: all of them, `path` too. */
   readonly uploads?: readonly Upload[];
+  /** Each member's copy of a team's upload, if the download has those. `uploads` has one set. */
+  readonly copies?: readonly Submission[];
   /** In the order of time, the last one too, which is `uploads`; absent if there is only one. */
   readonly attempts?: readonly Attempt[];
   /** The student's uploads in attempts without code. */

@@ -26,6 +26,7 @@ import {nameList} from '../name-list';
 import type {TimeColumn} from './date-order';
 import {readGivenFile} from './given-file';
 import {ListMistake} from './list-mistake';
+import {joinRosterForms, listRosterForms} from './member-lines';
 import {readMoments} from './moments';
 import type {TimeCell} from './moments';
 import {areSimilarIds, EQUAL_IDS_ADVICE, isNumericId, SimilarIds} from './saved-ids';
@@ -70,43 +71,58 @@ const NOBODY = 'there is neither a file nor an id, an email or a name';
 
 /** @param clock by which times without an offset are told. @throws ListMistake */
 export function withRoster(
-  submissions: readonly Submission[], roster: string, clock?: CourseClock,
+  download: readonly Submission[], roster: string, clock?: CourseClock,
 ): Listed {
+  const forms = download.map(listRosterForms);
+  const submissions = forms.flat();
   const table = Table.read(readGivenFile(roster, 'list'), {
     what: roster, isHeader: titles => titles.some(title => rosterColumn(title)?.column === 'file'),
   });
   const {entries, notes, timeColumns} = new Roster(roster, table, clock).read();
-  const unknown: string[] = [];
   const entryOf = new Map(submissions.map(submission => [submission,
     callNames(submission).flatMap(name => entries.get(name) ?? [])[0]]));
   const used = new Set([...entryOf.values()]);
   const findRespelled = respelledEntries([...entries.values()], submissions, roster);
-  const listed = submissions.map(submission => {
+  const withLine = (submission: Submission): Submission => {
     // A list that names an archive is good for the folder that the same student hands in later.
     const entry = entryOf.get(submission) ?? [...entries.values()].find(one => !used.has(one) &&
       (stemOf(one.name) === submission.name || hasSameKey(one.student, submission.student))) ??
       findByStem(entries, submission) ?? findRespelled(submission, used);
-    if (entry === undefined) {
-      unknown.push(submission.name);
-      return submission;
-    }
+    if (entry === undefined) return submission;
     used.add(entry);
     return withEntry(submission, entry);
-  });
+  };
+  const found = forms.map(own => own.map(withLine));
+  const listed = download.map((submission, n) => joinRosterForms(submission, found[n]!, roster));
+  const omitted = download.filter((_, n) => found[n]!.every(form => forms[n]!.includes(form)));
+  // A roster of times need not list the students whom it does not have to identify.
+  const namesStudents = [...entries.values()].some(({student}) => student !== undefined);
+  const unknown = omitted.filter(({student}) =>
+    timeColumns.length === 0 || namesStudents && student?.canvasId === undefined);
   const without = [...entries.values()].filter(entry => !used.has(entry));
   const isHere = presenceTest(listed);
   const about = ({name, student, students, excused}: Entry): Absent => ({
     name: stemOf(name), ...definedFields({student, students, excused}),
   });
   return {
-    submissions: listed, unknown, timeColumns, missing: without.map(({name}) => name),
+    submissions: listed, unknown: unknown.map(({name}) => name), timeColumns,
+    missing: without.map(({name}) => name),
     absent: without.filter(entry => !isHere(entry)).map(about),
     elsewhere: without.filter(isHere).map(about),
     notes: [
       ...table.notes, ...notes, ...notesOnSeveral(roster, listed),
       ...notesOnSecondNames(roster, without, listed),
+      ...omitted.length > unknown.length ? notesOnUnusedTimes(roster, without) : [],
     ],
   };
+}
+
+/** Such a line may be a misspelling of a submission that the roster seems to leave out. */
+function notesOnUnusedTimes(roster: string, unused: readonly Entry[]): readonly string[] {
+  const timed = unused.filter(({submittedAt, submittedAtByLab}) => submittedAt ?? submittedAtByLab);
+  if (timed.length === 0) return [];
+  return [`${roster}: these times match no submission (correct the column "file", or remove the ` +
+    `lines): ${nameList(timed.map(({name}) => name))}`];
 }
 
 /** 'ada.rar' keeps its ending beside 'ada.zip', but one line is good for both. */

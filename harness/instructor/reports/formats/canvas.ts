@@ -10,13 +10,16 @@
  */
 import {allLabs} from '../../../scenario/labs';
 import {HOW_TO_CONFIRM, doubtCode} from '../../points/confirmations';
-import type {Grade} from '../../points/grade';
+import {studentsOf} from '../../points/grade';
+import type {Grade, Student} from '../../points/grade';
 import {worthOf} from '../../points/policy';
 import type {Table} from '../../people/lists/table';
 import {areSimilarIds, canvasNumber, lessChangedId} from '../../people/lists/saved-ids';
 import {titleKey} from '../../people/lists/titles';
 import {IN_TEXT, summarizeItems} from '../matters';
 import type {MatterItem} from '../matters';
+import {mayBeLatePolicy, warnOfCanvasRules} from './canvas-doubts';
+import {TEST_STUDENT} from './gradebook-people';
 import {readGradebook} from './gradebook-table';
 import {
   isTotal, listed, matchStudents, membersOf, mostOf, surePoints, tellDoubts, tellExcused, tellKept,
@@ -36,7 +39,6 @@ const ID_TITLES = ['SIS User ID', 'SIS Login ID', 'Integration ID', 'ID'];
 const IDENTITY_TITLES =
   ['Student', 'LastName', 'FirstName', ...ID_TITLES, 'Root Account', 'Section'];
 const ASSIGNMENT = /^(.*)\((\d+)\)$/s;
-const TEST_STUDENT = /^(?:Student, Test|Test Student)$/;
 /** Canvas takes a column with these words for one of its own totals. */
 const TITLE_OF_TOTAL = /(?:Current|Final) (?:Score|Points|Grade)|Override (?:Score|Grade|Status)/;
 
@@ -86,18 +88,27 @@ function filledIn(
     warnOfIgnoredTitle(upload, {...column, title: table.header[position]!});
     const excused: string[] = [];
     const unassigned: MatterItem[] = [];
-    for (const student of students) {
+    const lowered: MatterItem[] = [];
+    const cells = students.flatMap(student => {
       const grade = matched.grades.get(student.row);
-      const points = grade && surePoints(grade, column);
-      if (points === undefined) continue;
       const mark = table.cell(student.row, position).toUpperCase();
-      const cell = {column: position, part: column, submission: grade!.submission};
+      return grade === undefined ? [] : {student, grade, mark};
+    });
+    for (const exported of cells) {
+      const {student, grade, mark} = exported;
+      const points = surePoints(grade, column);
+      if (points === undefined) continue;
+      const cell = {
+        column: position, part: column, submission: grade.submission,
+        ...mayBeLatePolicy(exported, column, context) ? {replaced: lowered} : {},
+      };
       if (mark === 'EX') excused.push(cell.submission);
       else if (mark !== 'N/A') upload.fill(student, cell, String(points));
       else unassigned.push({...cell, shown: student.shown, ...labsOfPart(column)});
     }
     upload.raise(`Canvas would skip the points, because "${column.title}" is not assigned to`,
       unassigned, NOT_ASSIGNED);
+    warnOfCanvasRules({column, cells, lowered, grades}, context);
     if (isTotal(column)) {
       tellExcused(matched, 'canvas.csv', tell);
       tellDoubts([...matched.grades.values()], 'canvas.csv', tell);
@@ -112,7 +123,9 @@ function filledIn(
         String(most), gistOfScale(grades, column, context));
     }
   }
-  tellLoneMembers(matched, students, {...context, canConfirm: isForTerm === true});
+  const known = isForTerm ? grades.flatMap(studentsOf) : students.map(({student}) => student);
+  tellLoneMembers(matched, students,
+    {...context, canConfirm: isForTerm === true, key: chooseRosterKey(known)});
   tellWhoIsLeftOut(matched, tell);
   return upload.write(students, IDENTITY_TITLES);
 }
@@ -162,10 +175,17 @@ function repairIds(table: Table, rows: readonly StudentRow[], {grades}: Matched)
 
 const DECLARE_TEAMS = 'name Canvas\'s export of the groups under "teams" in course.json, or ';
 
+/** Chooses the column of a roster by which the class list knows most of its students. */
+function chooseRosterKey(students: readonly Student[]): string {
+  const key = (['id', 'email'] as const).find(field =>
+    2 * students.filter(student => student[field]).length > students.length);
+  return key ?? 'name';
+}
+
 /** Canvas names a group's download by the group, with the number of one member. */
 function tellLoneMembers(
   {grades}: Matched, rows: readonly StudentRow[],
-  {tell, groupUploads = [], canConfirm}: ReportContext & {canConfirm: boolean},
+  {tell, groupUploads = [], canConfirm, key}: ReportContext & {canConfirm: boolean; key: string},
 ): void {
   const groups = rows.flatMap(({row, shown, number}) => {
     const {submission = '', students} = grades.get(row) ?? {};
@@ -181,7 +201,7 @@ function tellLoneMembers(
   const advice = canConfirm ? `. For a student who worked alone, run ${HOW_TO_CONFIRM}` : '';
   tell(`canvas.csv: ${names}: these look like groups, and Canvas names only one member. ` +
     `For the others to get points, ${canConfirm ? DECLARE_TEAMS : ''}give a roster (--roster) ` +
-    `with a line for each member: file, id${advice}`,
+    `with a line for each member: file, ${key}${advice}`,
   {...summarizeItems(groups, ['group may lack members', 'groups may lack members']),
     remedy: IN_TEXT});
 }

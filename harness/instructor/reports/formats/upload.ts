@@ -35,6 +35,8 @@ interface FilledCell {
   readonly column: number;
   readonly part: GradePart;
   readonly submission: string;
+  /** A replaced mark goes into this list instead of the upload's own, to be explained. */
+  readonly replaced?: MatterItem[];
 }
 
 export class Upload {
@@ -47,7 +49,8 @@ export class Upload {
     private readonly context: ReportContext,
   ) {}
 
-  fill(student: StudentRow, {column, part, submission}: FilledCell, text: string): void {
+  fill(student: StudentRow, cell: FilledCell, text: string): void {
+    const {column, part, submission, replaced = this.replaced} = cell;
     const {memory} = this.context;
     const key = (mark: string): string =>
       `${this.table.header[column]} ${student.number} ${numberInCell(mark)}`;
@@ -55,7 +58,7 @@ export class Upload {
     const isOwn = key(exported) === key(text) || memory?.hasGiven(key(exported)) === true;
     if (exported !== '' && !isOwn) {
       const shown = `${exported} -> ${text} in ${partInWords(part)} of ${student.shown}`;
-      this.replaced.push({shown, submission, ...labsOfPart(part)});
+      replaced.push({shown, submission, ...labsOfPart(part)});
     }
     memory?.noteGiven(key(text));
     this.table.set(student.row, column, text);

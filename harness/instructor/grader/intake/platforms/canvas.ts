@@ -4,15 +4,18 @@
  * Canvas gives every file of a submission a number of its own, and writes them side by side. The
  * first number is the student's in every course. A download holds the last attempt only, and says
  * whether it was late, but not when it came. Of a group it has the name, and one member's number.
+ * A group that is graded individually has a copy of each file per member instead.
  * Promises: an instructor's own names with numbers in them are not taken for Canvas'; letters that
  * were lost while unpacking cost nobody anything, because the number says whose a file is.
  * Read next: submission/intake/readable-name.ts.
  */
 import type fs from 'node:fs';
+import {definedFields} from '../../../../host/json';
 import {groupedBy} from '../../../../system/grouped-by';
 import {isNamedByLab} from '../../../../submission/intake/imported-names';
 import {UUID_MARK} from '../../../../submission/intake/near-names';
 import {holdsCode, isArchive} from '../open-file-tree';
+import {findCopies, joinOwners} from './canvas-copies';
 import type {Platform, PlatformEntry} from './platform';
 import {readableName} from '../../../../submission/intake/readable-name';
 
@@ -39,23 +42,34 @@ const NUMBER_MARK = /-\d+(?=(?:\.test)?\.(?:ts|py|go|java|rs)$)/;
 const HUNT_FILE = /^hunt-\d+-\d+\.ts$/;
 /** Below this share of contradictions a class is still Canvas'. */
 const ODD_SHARE = 0.1;
+/** Canvas's "Student View" hands in as "Student, Test". */
+const TEST_STUDENT = /^(?:studenttest|teststudent)$/;
 
 export const CANVAS: Platform = {
   title: 'Canvas', example: 'lovelaceada_1234_5678_log.ts',
   alike: /^[^ ]+_(?:LATE_)?\d{3,}_(?:\d+_)?.+$/, isDistinct: false,
-  read(entries) {
+  read(entries, folder) {
     const all = withNumberedGroups(entries.filter(entry => entry.isFile() || entry.isDirectory())
       .flatMap(canvasEntry));
     const sure = all.filter(isSurelyNamed);
     const found = new Set(sure.map(({user}) => user)).size > 1 ? all
       : all.filter(one => isSurelyNamed(one) || GARBLED.test(one.who));
     const files = found.filter(({entry}) => entry.isFile());
-    if (files.some(({file}) => holdsCode(file)) && areCanvas(files)) return submissionsOf(found);
+    const copies = findCopies(found, folder);
+    const teams = joinOwners(copies.map(same => same.map(ownerOf)));
+    const copied = new Set(copies.flat());
+    if (files.some(({file}) => holdsCode(file)) && areCanvas(files, copied)) {
+      return submissionsOf(found, teams);
+    }
     const folders = found.filter(({entry}) => entry.isDirectory());
-    return folders.length > 0 && areCanvas(folders) && haveOwnNames(folders)
-      ? submissionsOf(folders) : [];
+    return folders.length > 0 && areCanvas(folders, copied) && haveOwnNames(folders)
+      ? submissionsOf(folders, teams) : [];
   },
 };
+
+export function isOfTestStudent({platformName}: Pick<PlatformEntry, 'platformName'>): boolean {
+  return platformName.platform === 'canvas' && TEST_STUDENT.test(platformName.name ?? '');
+}
 
 function canvasEntry(entry: fs.Dirent): readonly CanvasEntry[] {
   const [, hidden, hiddenUpload, hiddenFile = ''] = HIDDEN.exec(entry.name) ?? [];
@@ -97,11 +111,12 @@ function isSurelyNamed({who, user}: CanvasEntry): boolean {
 
 /**
  * A class may have names like 'kim_2026_11_lab.zip' of its own. On Canvas no two students have one
- * number, no two students' files have one, and hardly anybody hands in the archives of a class.
+ * number, only the copies of a file have one, and hardly anybody hands in the archives of a class.
  */
-function areCanvas(found: readonly CanvasEntry[]): boolean {
+function areCanvas(found: readonly CanvasEntry[], copied: ReadonlySet<CanvasEntry>): boolean {
   const odd = new Set([
-    ...contradictory(found, ({user}) => user), ...contradictory(found, ({upload}) => upload),
+    ...contradictory(found, ({user}) => user),
+    ...contradictory(found, ({upload}) => upload).filter(one => !copied.has(one)),
   ]);
   const archives = found.filter(({file, entry}) => isArchive(file) || entry.isDirectory());
   const students = new Set(found.map(ownerOf));
@@ -127,14 +142,19 @@ function ownerOf({who, user = ''}: CanvasEntry): string {
   return `${who}_${user}`;
 }
 
-function submissionsOf(found: readonly CanvasEntry[]): readonly PlatformEntry[] {
+function submissionsOf(
+  found: readonly CanvasEntry[], teams: ReadonlyMap<string, readonly string[]>,
+): readonly PlatformEntry[] {
   const names = new Map(found.filter(({who}) => !GARBLED.test(who))
     .map(({who, user}) => [user, who]));
-  const whole = found.map(one => (
-    GARBLED.test(one.who) ? {...one, who: names.get(one.user) ?? one.who} : one));
+  const whole = found.map(one => ({
+    ...one, who: GARBLED.test(one.who) ? names.get(one.user) ?? one.who : one.who,
+    team: teams.get(ownerOf(one)),
+  }));
   return [...groupedBy(whole, ownerOf).values()].flatMap(own => {
     const files = own.map(({file}) => file);
-    return own.map(one => entryOf(one, files));
+    return own.map(({team, ...one}) =>
+      ({...entryOf(one, files), ...definedFields({team, fileNumber: one.upload})}));
   });
 }
 

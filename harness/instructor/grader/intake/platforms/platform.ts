@@ -33,6 +33,10 @@ export interface PlatformEntry {
   readonly uploadedAs?: string;
   /** The platform's own verdict, where it gives one. */
   readonly isMarkedLate?: boolean;
+  /** The owners who share this entry's upload, if each of them has a copy. */
+  readonly team?: readonly string[];
+  /** All copies of one file have the same number. */
+  readonly fileNumber?: string;
 }
 
 export interface Platform {

@@ -1,0 +1,60 @@
+/**
+ * Lists the work that is late for the kit, although Canvas does not mark it LATE.
+ *
+ * Canvas marks work by each student's own due date, and no download has that date. So such a
+ * student probably has an extension that the kit does not know.
+ * Promises: no points change.
+ * Read next: points/unknown-times.ts, for the mark without a time.
+ */
+import {checksumOf} from '../../submission/checksum';
+import {versionsOf} from '../journal/versions';
+import type {ClassGrades} from '../points/class-grades';
+import {canConfirm, doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
+import {lastMomentMs} from '../points/due-day';
+import type {Grade} from '../points/grade';
+import {lateRuleInWords} from '../points/late-rule';
+import {momentInWords} from '../points/lateness';
+import type {Matter} from '../reports/formats/report-maker';
+import {listingMatter} from '../reports/matters';
+
+const MINUTE_MS = 60_000;
+
+export function findCanvasExtensions(classGrades: ClassGrades): readonly Matter[] {
+  if (lateRuleInWords(classGrades.run.policy.late).length === 0) return [];
+  const isInCourse = canConfirm(classGrades);
+  const items = classGrades.grades.flatMap(grade => grade.labs.flatMap(({lab}) => {
+    const submittedAt = findUnmarkedLateTime(grade, lab, classGrades);
+    if (submittedAt === undefined) return [];
+    const {submission} = grade;
+    const code = doubtCode(grade, ['late without LATE', lab, submittedAt]);
+    const facts = `${submission} (lab ${lab}, ${momentInWords(submittedAt)})`;
+    const shown = isInCourse ? `${facts} [${code}]` : facts;
+    return code === undefined ? [] : {shown, submission, labs: [lab]};
+  }));
+  const remedy = isInCourse
+    ? `Repeat each extension with course extend. If the work was late, run: ${HOW_TO_CONFIRM}`
+    : 'Repeat each extension in the policy\'s students. A course has course extend for that';
+  return listingMatter('These count as late, but Canvas does not mark their files LATE, so they ' +
+    'may have an extension there', items,
+  ['submission is late, but not in Canvas', 'submissions are late, but not in Canvas'], remedy);
+}
+
+/** Only the version that counts and the newest one can still move the points. */
+function findUnmarkedLateTime(
+  grade: Grade, lab: number, {rowOf, run: {policy}}: ClassGrades,
+): string | undefined {
+  const handIns = rowOf(grade)?.handIns ?? [];
+  const marked = handIns.filter(({asked, stated}) =>
+    asked.includes(lab) && stated.isMarkedLate !== undefined);
+  const dueAt = grade.ownDueDates?.find(date => date.lab === lab)?.dueAt ?? policy.labs[lab]?.due;
+  if (dueAt === undefined) return undefined;
+  const lastMs = lastMomentMs(dueAt, policy) + policy.late.graceMinutes * MINUTE_MS;
+  if (!marked.some(({stated}) => stated.submittedAt ?? stated.submittedAtByLab)) return undefined;
+  const versions = versionsOf(handIns).flat().filter(({found}) => found.lab === lab);
+  const {checksum} = grade.labs.find(graded => graded.lab === lab)!;
+  const counted = versions.find(({found}) => found.checksum === checksum);
+  return [counted, versions.at(-1)].find(version => {
+    const newest = marked.findLast(({digest}) => checksumOf(digest) === version?.found.checksum);
+    return newest?.stated.isMarkedLate === false && Date.parse(version!.submittedAt ?? '') > lastMs;
+  })?.submittedAt;
+}

@@ -1,0 +1,41 @@
+/**
+ * Says what the journal knows of the work behind the cells of a Canvas gradebook.
+ *
+ * Read next: formats/canvas-doubts.ts, which warns of it.
+ */
+import {computedOnce} from '../../system/computed-once';
+import type {Person} from '../people/register';
+import type {ClassGrades} from '../points/class-grades';
+import type {Grade} from '../points/grade';
+
+/** Each function asks about all labs if it is given none. */
+export interface CanvasWork {
+  /** Lists the groups of grades whose students are partners. Each has at least two. */
+  listPartners(lab?: number): readonly (readonly Grade[])[];
+  /** True if a download has had a copy of a team's upload for each member. */
+  isGradedIndividually(lab?: number): boolean;
+  isMarkedLate(grade: Grade, lab?: number): boolean;
+}
+
+export function findCanvasWork({grades, people, rowOf}: ClassGrades): CanvasWork {
+  const gradeByPerson = computedOnce(() => new Map(grades.flatMap(grade =>
+    (rowOf(grade)?.people ?? []).map(person => [person, grade] as const))));
+  const listTeams = (lab?: number): readonly (readonly Person[])[] => [
+    ...people.teams.all.filter(team => includesLab([team.lab], lab)).map(({members}) => members),
+    ...people.parts.filter(({handIn}) => includesLab(handIn.assignment, lab))
+      .map(({owners}) => owners),
+  ];
+  return {
+    listPartners: lab => listTeams(lab)
+      .map(team => [...new Set(team.flatMap(person => gradeByPerson().get(person) ?? []))])
+      .filter(partners => partners.length > 1),
+    isGradedIndividually: lab => people.parts.some(({handIn: {assignment, stated}}) =>
+      includesLab(assignment, lab) && stated.platformName?.isCopiedPerMember === true),
+    isMarkedLate: (grade, lab) => (rowOf(grade)?.handIns ?? []).some(({assignment, stated}) =>
+      includesLab(assignment, lab) && stated.isMarkedLate === true),
+  };
+}
+
+function includesLab(labs: readonly number[], lab: number | undefined): boolean {
+  return lab === undefined || labs.includes(lab);
+}
