@@ -1,5 +1,5 @@
 /**
- * `flotilla course grade`, `course merge` and `course report`: `grade` with a course's settings.
+ * `flotilla course grade` and `course merge`: `grade` with a course's settings.
  *
  * Promises: a shard writes only its own journal, so many may share the folder.
  * Read next: grade.ts, which does the grading; course-reports.ts.
@@ -31,7 +31,7 @@ import {makeSandboxPlanner} from '../grader/sandbox-plan';
 import type {SandboxPlanner} from '../grader/sandbox-plan';
 import {findOutdated, notesOnOutdated} from '../grader/outdated';
 import type {Today} from '../grader/outdated';
-import {areReportsBehind, hasStamp} from '../reports/report-stamp';
+import {areReportsBehind} from '../reports/report-stamp';
 import {labsWorthPoints} from '../journal/run-line';
 import {notesOnDateOrder} from '../people/lists/date-order';
 import {naming} from '../people/who-is-who';
@@ -45,6 +45,7 @@ import {dueDateFrom} from './course-adjust';
 import {notesOnClass} from './course-notes';
 import {copyForPreview, COURSE_UNCHANGED, tellPreview} from './course-preview';
 import {gradeOutdated, listKept} from './course-regrade';
+import {reportCourse} from './course-report';
 import {CourseChange, reportingOptionsFor} from './course-reports';
 import {listLeftBehind, notesOnDownload} from './course-withdraw';
 import {doubtsAboutDownload} from './download-doubts';
@@ -55,9 +56,9 @@ import {labsAsked} from './grade-options';
 import {report, reportMoved} from './grade-report';
 import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
-import {gradedScope, mergedScope, movesSince} from './moved-elsewhere';
+import {gradedScope, mergedScope} from './moved-elsewhere';
 import {checkRun, warn} from './run-checks';
-import {describeTeamEdit, findTeamMatters} from './team-matters';
+import {findTeamMatters} from './team-matters';
 import {adviseOnFailure} from './unfinished-acts';
 import {withDownloadWarnings} from './download-warnings';
 import {releasedVersions} from './unreleased';
@@ -72,11 +73,6 @@ export interface GradeRequest extends CourseGradeOptions {
   /** '1', '1-2' or 'log,network'. */
   readonly labs: string;
   readonly download: string;
-}
-
-interface ReportRequest {
-  /** Accepts an edit of the teams that gives graded work to other students. */
-  readonly anyway?: boolean;
 }
 
 type Grader = typeof runGrading;
@@ -315,31 +311,5 @@ export function mergeIntoCourse(course: CourseFolder, folders: readonly string[]
   return grades.absent.length > 0 ? 1 : code;
 }
 
-export async function courseReportCommand(options: CourseOption & ReportRequest): Promise<void> {
-  await leave(reportCourse(openCourse(options), options));
-}
-
-/** Returns the exit code. @throws WrongUse */
-export function reportCourse(course: CourseFolder, {anyway = false}: ReportRequest = {}): number {
-  const journal = new CourseJournal(course, {acceptsNewOwners: true});
-  const change = new CourseChange(course, {journal});
-  const ownerChanges = anyway ? [] : journal.findOwnerChanges();
-  if (ownerChanges.length > 0) {
-    const moves = movesSince(change.before, journal.currentGrades()).lines;
-    for (const line of describeTeamEdit(course, ownerChanges, moves)) change.say(line);
-    throw new WrongUse('nothing was changed, because that edit needs --anyway');
-  }
-  const hasNews = hasStamp(course.resultsFolder) &&
-    areReportsBehind(course.resultsFolder, change.journal.recordedGrades());
-  const grades = change.record();
-  const code = report(grades, change.reporting);
-  for (const note of notesOnClass(grades)) change.say(note);
-  // A pull has moved points before this command began, so only the others can be said to stand.
-  if (hasNews && movesSince(change.before, grades).lines.length === 0) {
-    change.tellMoves(grades, 'The reports now show every change in course history.',
-      {scope: () => false});
-  } else {
-    change.tellMoves(grades, 'The reports are up to date.');
-  }
-  return code;
-}
+// Earlier releases exported these names from here.
+export {courseReportCommand, reportCourse} from './course-report';

@@ -16,7 +16,7 @@ import {pairStudents, pointsByStudent} from '../points/point-changes';
 import type {StudentPoints} from '../points/point-changes';
 import {worthOf} from '../points/policy';
 import {areReportsBehind, listForgets} from '../reports/report-stamp';
-import {CourseChange, listAnswers, reportingOptionsFor} from './course-reports';
+import {CourseChange, reportingOptionsFor} from './course-reports';
 import {wholeLab} from './grade-options';
 import {setUpReporting} from './grade-reporting';
 import {LiveCourse} from './open/live-course';
@@ -29,7 +29,6 @@ const USUAL_PORT_COUNT = 10_000;
 
 interface Beginning {
   readonly before: readonly StudentPoints[];
-  readonly answersBefore: readonly string[];
   readonly forgets: readonly string[];
 }
 
@@ -37,7 +36,7 @@ export async function courseOpenCommand(
   labName: string, options: CourseOption & {readonly port?: string},
 ): Promise<void> {
   const course = openCourse(options);
-  const {folder, resultsFolder} = course;
+  const {folder} = course;
   const declared = wholeLab(labName, 'open');
   const lab = declared.number;
   if (worthOf(course.policy, declared) === 0) {
@@ -50,7 +49,6 @@ export async function courseOpenCommand(
   server.prepare();
   const beginning = {
     before: pointsByStudent(live.read().journal.recordedGrades()),
-    answersBefore: listAnswers(resultsFolder),
     forgets: listForgets(live.read().grades),
   };
   const follower = new ResultsFollower(live, line => print(escapeControls(line)));
@@ -80,10 +78,9 @@ function finishReports(live: LiveCourse, beginning: Beginning): void {
   try {
     const {course, journal, grades} = live.read();
     const before = withoutForgotten(beginning, grades);
-    const {answersBefore} = beginning;
-    const change = new CourseChange(course, {before, answersBefore, journal});
+    const change = new CourseChange(course, {before, journal});
     const summary = 'The reports show every saved mark.';
-    // Writing them without need would remove Moodle's worksheet, which only a grading can write.
+    // Writing them without need would remove Moodle's worksheet, which needs a fresh export.
     const isBehind = journal.hasUnrecordedEdits() ||
       areReportsBehind(course.resultsFolder, journal.recordedGrades());
     if (isBehind) change.finish(change.record(), summary);

@@ -47,7 +47,8 @@ export interface Reporting {
   readonly outFolder: string;
   readonly outShown: string;
   readonly makers: readonly ReportMaker[];
-  readonly files: Pick<ReportContext, 'canvas' | 'moodle' | 'questions' | 'course' | 'readFiles'>;
+  readonly files: Pick<
+    ReportContext, 'canvas' | 'moodle' | 'uploadLabs' | 'questions' | 'course' | 'readFiles'>;
   /** An earlier grading, to be compared with. */
   readonly former?: ClassGrades;
 }

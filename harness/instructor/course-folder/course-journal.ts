@@ -19,7 +19,7 @@ import type {Row} from '../people/people';
 import {ForgottenFilter} from '../people/forgotten-filter';
 import {HandIns} from '../journal/hand-ins';
 import {Journal, journalFile, lockResults} from '../journal/journal';
-import type {RunLine} from '../journal/journal';
+import type {PeopleLine, RunLine} from '../journal/journal';
 import {readActLines, readLines} from '../journal/journal-lines';
 import {policyLine} from '../journal/last-policy';
 import {classListsIn, hasSamePolicy, inTime, policyThatStands} from '../journal/telling-runs';
@@ -96,8 +96,12 @@ export class CourseJournal {
     return changedFiles(this.course, this.read()).length > 0;
   }
 
-  /** Records the files if they have changed, and then the act. @throws CannotWrite, FolderInUse */
-  record(act?: ActLine): void {
+  /**
+   * Records the files if they have changed, and then the act with its list of people.
+   *
+   * @throws CannotWrite, FolderInUse
+   */
+  record(act?: ActLine, list?: PeopleLine): void {
     this.whileLocked(() => {
       this.notes.push(...setUpGit(this.course.resultsFolder), ...this.reunite());
       const state = this.read();
@@ -107,7 +111,7 @@ export class CourseJournal {
       if (this.options.acceptsNewOwners !== true) refuseOwnerChanges(ownerChanges);
       const lists = ownerChanges.length === 0
         ? edits : edits.map(edit => ({...edit, hasNewOwners: true as const}));
-      const lines = [...lists, ...act === undefined ? [] : [act]];
+      const lines = [...lists, act, list].filter(line => line !== undefined);
       if (lines.length === 0) return;
       const journal = new Journal(this.file, state.wholeBytes);
       try {
@@ -115,7 +119,7 @@ export class CourseJournal {
       } finally {
         journal.close();
       }
-      if (act !== undefined && edits.length === 0) this.noteAct(state, act);
+      if (act !== undefined && lines.length === 1) this.noteAct(state, act);
     });
   }
 

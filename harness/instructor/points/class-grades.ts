@@ -45,8 +45,8 @@ import type {Version} from '../journal/versions';
 export interface ClassGrades {
   /** What was asked last. */
   readonly run: RunLine;
-  /** The newest run over a download of Canvas or Moodle. */
-  readonly lastDownload: RunLine | undefined;
+  /** The runs over downloads of Canvas or Moodle, with the newest last. */
+  readonly downloads: readonly RunLine[];
   /** Labs that anybody was to be graded in, and that are worth something, in order. */
   readonly labs: readonly ClassLab[];
   /** By name, in the order of names. Long texts and pictures are left out: `whole` has them. */
@@ -155,7 +155,7 @@ export function classGradesOf(
     run, labs, people, grades, acts: handIns.acts, entries: of.entries, waiting: of.waiting,
     listHistory: () => handIns.history,
     journal: {runs: handIns.runs, lists: handIns.lists, doubts: handIns.doubts},
-    lastDownload: runs.findLast(one => one.members.some(({uploads}) => uploads)),
+    downloads: runs.filter(one => one.members.some(({uploads}) => uploads)),
     rowOf: ({submission}) => rowOf.get(submission),
     gradeFrom: (row, some) => gradeOfRow({...row, handIns: some}, of),
     byFormerRules: version =>
@@ -248,7 +248,7 @@ function classOf(runs: readonly RunLine[], {handIns, people, teams}: {
     waiting: findWaiting(runs, handIns, people),
     isCourse: runs.some(({isClassList}) => isClassList),
     nowMs: Date.parse(run.at ?? ''), strictLabs: findStrictLabs(handIns, people),
-    withdrawnLabs: row => people.withdrawnLabs(row),
+    people,
     labsByName: new Map(handIns.submissions.map(name =>
       [name, handIns.of(name).flatMap(({asked}) => asked)])),
   };

@@ -30,7 +30,8 @@ import {
   areUploadsHeld, heldFolder, holdUploads, locateReports, releaseUploads,
 } from './held-uploads';
 import {InputDigests} from './input-digests';
-import {findUploads} from './last-download';
+import {findCanvasWork} from './canvas-work';
+import {findUploads} from './lab-downloads';
 import {notesOnLostFailures} from './lost-failures';
 import {MEMORY_FILE, ReportMemory} from './report-memory';
 import {hasUnreportedForget, STAMP_FILE, stampText} from './report-stamp';
@@ -41,6 +42,7 @@ import {SAMPLE_NAMES} from '../journal/sample-runs';
 import {removeUnusedFailures} from '../journal/unused-failures';
 import {ReportWriter, writeIfChanged} from './report-writer';
 import type {Remembered} from './report-writer';
+import {NOTE_FILE, noteUploads} from './upload-note';
 import {WRITTEN_FILE, WrittenFiles} from './written-files';
 
 /** By the name that `--format` takes. */
@@ -70,9 +72,6 @@ export const FORMER = 'former';
 
 /** The folder for the stories and pictures of `course replay`. */
 export const REPLAYS = 'replays';
-
-/** This file remembers which answers to a download were written. Git ignores its ending. */
-export const ANSWERS_FILE = '.answers.json';
 
 /** This file is written into the results folder. */
 export const MOVED_POINTS = 'moved-points.csv';
@@ -128,9 +127,10 @@ export function writeReportFiles(
     digests: new InputDigests(classGrades, outFolder, context.course.name),
   };
   const around = {
-    ...context, memory, ...findUploads(classGrades), whole, rubric: listUsedItems(classGrades),
+    ...context, ...findUploads(classGrades, context.uploadLabs),
+    memory, whole, rubric: listUsedItems(classGrades),
     policy: run.policy, kit: run.kit, matters,
-    unreached: classGrades.unreached,
+    unreached: classGrades.unreached, canvasWork: findCanvasWork(classGrades),
     findMarkedLabs: (grade: Grade) => findMarkedLabs(classGrades, grade),
     stampLab: remembered?.digests.stampLab.bind(remembered.digests),
     latestLabs: acts.findLast(act => act.type === 'grade')?.labs ?? run.labs,
@@ -151,6 +151,8 @@ export function writeReportFiles(
       forgetFindings(outFolder, classGrades);
       setAside = [];
     }
+    const zipLabs = around.uploadLabs;
+    noteUploads(outFolder, classGrades, {names, matters, zipLabs, asked: context});
     writeIfChanged(path.join(outFolder, STAMP_FILE), Buffer.from(stampText(classGrades)));
   }
   return {counts, setAside};
@@ -198,7 +200,7 @@ export function clearReports(outFolder: string): void {
 
 /** Removes the files that outlast the reports, and may tell of a forgotten student. */
 export function removeTraces(outFolder: string): void {
-  for (const name of [FORMER, VERDICTS, MOVED_POINTS, REPLAYS, ANSWERS_FILE]) {
+  for (const name of [FORMER, VERDICTS, MOVED_POINTS, REPLAYS, NOTE_FILE]) {
     removeNow(path.join(outFolder, name));
   }
   removeUnusedFailures(outFolder);

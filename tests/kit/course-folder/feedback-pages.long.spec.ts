@@ -1,4 +1,4 @@
-/** A course's feedback.zip answers its last download, whatever has happened since. */
+/** A course's feedback.zip answers a lab's downloads, whatever has happened since. */
 import {expect} from 'chai';
 import {unzipSync} from 'fflate';
 import fs from 'node:fs';
@@ -51,20 +51,16 @@ describe('feedback.zip of a course', () => {
     expect(pageOf(BEN)).to.match(/\b9 of 10\b/);
   });
 
-  it('gets a missing page back from a download that has the student, as status says', async () => {
-    const status = (): string => statusLines(trial.open()).join('\n');
-    trial.write(`again/${ADA}`, '// 7');
-    trial.write('again/raocy_4102_73_log.ts', '// 5');
+  it('keeps the page of a student whom a later download of the lab lacks', async () => {
+    const adaAgain = 'lovelaceada_4100_74_log.ts';
+    trial.write(`again/${adaAgain}`, '// 8');
     await trial.grade(1, 'again');
-    expect(pages()).not.to.have.property(BEN);
-    expect(status()).to.match(/no page .*moogben.* or grade a download that includes them/);
-    trial.write(`again/${BEN}`, '// 4');
-    await trial.grade(1, 'again');
+    expect(pages()).to.have.all.keys(adaAgain, BEN);
     expect(pageOf(BEN)).to.match(/\b4 of 10\b/);
-    expect(status()).not.to.include('no page');
+    expect(statusLines(trial.open()).join('\n')).not.to.include('no page');
   });
 
-  it('answers only the newest download, until that is undone', async () => {
+  it('answers only the lab that was graded last, until that is undone', async () => {
     trial.write('lab2/lovelaceada_4100_81_framing.ts', '// 5');
     await trial.grade(2, 'lab2');
     expect(pages()).to.have.all.keys('lovelaceada_4100_81_framing.ts');

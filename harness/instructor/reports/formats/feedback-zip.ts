@@ -171,17 +171,17 @@ function tellMatter(
   if (grades.length === 0) return;
   const gist = summarizeItems(grades.map(({submission}) => ({submission})), words);
   const names = listed(grades.map(({submission}) => submission));
-  context.tell(`feedback.zip: ${why}: ${names}`, {...gist, ...rest});
+  context.tell(`feedback.zip: ${why}: ${names}`, {...gist, ...rest, isHarmless: true});
 }
 
 function tellMissing(grades: readonly Grade[], context: ReportContext): void {
-  const hasLatestLab = ({labs}: Grade): boolean =>
-    labs.some(({lab}) => context.latestLabs?.includes(lab) !== false);
+  const hasLab = ({labs}: Grade): boolean =>
+    labs.some(({lab}) => context.uploadLabs?.includes(lab) !== false);
   const why = 'no page for these, because nothing of theirs is in this download';
   const remedy = 'Send them their page in feedback/, or grade a download that includes them';
-  tellMatter(context, why, grades.filter(hasLatestLab), {words: NO_PAGE, remedy});
+  tellMatter(context, why, grades.filter(hasLab), {words: NO_PAGE, remedy});
   // A student who missed the lab has no page of it to wait for.
-  const missing = grades.filter(grade => !hasLatestLab(grade)).map(({submission}) => submission);
+  const missing = grades.filter(grade => !hasLab(grade)).map(({submission}) => submission);
   if (missing.length > 0) context.tell(`feedback.zip: ${why}: ${listed(missing)}`);
 }
 
@@ -199,10 +199,6 @@ function tellPersonalParts(answers: readonly PlannedAnswer[], context: ReportCon
     {words: ONLY_SHARED, remedy: IN_TEXT, facts: members.map(describeResults)});
 }
 
-/**
- * Only names of the last download count. Those of another assignment may have the
- * number that somebody else has in this one.
- */
 function planAnswer(upload: Upload): PlannedAnswer | readonly [] {
   const folders = upload.files.flatMap(name => MOODLE.exec(name)?.[0] ?? []);
   const folder = folders.find(name => name.endsWith('_file')) ?? folders[0];

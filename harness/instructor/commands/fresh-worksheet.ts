@@ -1,0 +1,66 @@
+/**
+ * Takes in a worksheet from Moodle that comes without its download.
+ *
+ * Promises: it gives extensions, and the names of anonymous submissions. It changes no time, and no
+ * group's members, because Moodle shows today's groups.
+ * Read next: course-report.ts; newer-submissions.ts; reports/formats/moodle-record.ts.
+ */
+import {WrongUse} from '../../system/wrong-use';
+import type {CourseFolder} from '../course-folder/course';
+import type {PeopleLine} from '../journal/journal';
+import {listOf} from '../journal/run-line';
+import {listWorksheets} from '../journal/worksheets';
+import type {ClassGrades} from '../points/class-grades';
+import {studentsListedIn} from '../reports/formats/gradebook-people';
+import {readGradebook} from '../reports/formats/gradebook-table';
+import {makeWorksheetAct} from '../reports/formats/moodle-record';
+import {moodleRows, rowsOfDownload, WORKSHEET} from '../reports/formats/moodle-rows';
+import type {MoodleWorksheet} from '../reports/formats/report-maker';
+import {listNewestUploads} from '../reports/lab-downloads';
+import type {CourseChange} from './course-reports';
+import {forgottenIn} from './grade-setup';
+import {nameLabs} from './upload-files';
+
+const FROM_MOODLE = /_assignsubmission_/;
+const ANONYMOUS = /^Participant_\d+_/;
+const NO_TIMES = 'The worksheet has no submission time that the kit can read. Check in Moodle ' +
+  'that nobody has handed in since your download.';
+
+/** Moodle numbers its participants anew in each assignment. @throws WrongUse */
+export function refuseOtherAssignment(
+  {text}: MoodleWorksheet, labs: readonly number[], grades: ClassGrades,
+): void {
+  const rows = moodleRows(readGradebook(text, WORKSHEET));
+  const names = listNewestUploads(grades, labs).map(({name}) => name)
+    .filter(name => FROM_MOODLE.test(name));
+  if (names.length === 0 || names.some(name => rowsOfDownload(rows, name).length > 0)) return;
+  throw new WrongUse('this worksheet may belong to another assignment, because it has none of the ' +
+    `participants who were graded in ${nameLabs(labs)}. If it is the right one, add --anyway`);
+}
+
+/** Returns the grades that count afterwards. */
+export function recordFreshWorksheet(
+  worksheet: MoodleWorksheet, labs: readonly number[],
+  {course, change}: {readonly course: CourseFolder; readonly change: CourseChange},
+): ClassGrades {
+  const before = change.record();
+  const act = makeWorksheetAct(worksheet, labs, before, course.policy);
+  if (act !== undefined) {
+    const list = listRevealedNames(worksheet, labs, {course, grades: before});
+    change.journal.record(act, list && {...list, act: act.id});
+  }
+  const grades = change.journal.recordedGrades()!;
+  const {entries = []} = listWorksheets(grades.acts, labs[0]!).at(-1) ?? {};
+  if (entries.every(({submittedAt}) => submittedAt === undefined)) change.say(NO_TIMES);
+  return grades;
+}
+
+function listRevealedNames(
+  moodle: MoodleWorksheet, labs: readonly number[],
+  {course, grades}: {readonly course: CourseFolder; readonly grades: ClassGrades},
+): PeopleLine | undefined {
+  const anonymous = listNewestUploads(grades, labs).filter(({name}) => ANONYMOUS.test(name));
+  const revealed = studentsListedIn({moodle}, anonymous).filter(({name}) => name !== '');
+  const filter = forgottenIn(course.resultsFolder, [...course.classList().members, ...revealed]);
+  return listOf(filter.filterList(revealed), labs, {lists: grades.journal?.lists ?? []});
+}

@@ -1,0 +1,91 @@
+/**
+ * Says which files of the results go to the platform, and in which order.
+ *
+ * Promises: moodle.csv is never advised for a lab that uses Moodle's worksheet, because its import
+ * overrides the grades, and Moodle then takes no worksheet. The worksheet comes before feedback.zip,
+ * because Moodle skips the rows of students who got a feedback file after the export.
+ * Read next: course-reports.ts; reports/upload-note.ts.
+ */
+import {listWorksheets} from '../journal/worksheets';
+import type {ClassGrades} from '../points/class-grades';
+import {listGradedLabs} from '../reports/lab-downloads';
+import {findGradebook} from '../reports/reports';
+import {FEEDBACK_FILE, readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
+
+export interface UploadFiles {
+  /** These words follow "Upload". */
+  readonly shown: string;
+  /** The labs whose points are in the files. The default is all. */
+  readonly labs?: readonly number[];
+  /** This sentence replaces the advice to upload, if a worksheet must be filled in first. */
+  readonly instead?: string;
+}
+
+/** @param movedLabs are the labs in which this command has moved points. */
+export function findUploadFiles(
+  outFolder: string, outShown: string, grades: ClassGrades, movedLabs: readonly number[] = [],
+): UploadFiles | undefined {
+  const note = readUploadNote(outFolder);
+  const zipLabs = note[FEEDBACK_FILE]?.labs;
+  const zip = zipLabs && `${outShown}/${FEEDBACK_FILE} (${nameLabs(zipLabs)})`;
+  const gradebook = findGradebook(outFolder);
+  const currentLabs = note.askedLabs ?? listGradedLabs(grades).at(-1) ?? [];
+  const dueLabs = movedLabs.length > 0 && note.askedLabs === undefined
+    ? movedLabs : [...new Set([...currentLabs, ...movedLabs])];
+  const worksheetLabs = dueLabs.filter(lab => usesWorksheet(grades, lab));
+  if (gradebook === WORKSHEET_FILE) {
+    const labs = note[WORKSHEET_FILE]?.labs ?? currentLabs;
+    const others = nameOtherWorksheets(worksheetLabs.filter(lab => !labs.includes(lab)));
+    const files = [`${outShown}/${gradebook}`, ...zip === undefined ? [] : [zip]];
+    const shown = files.join(', and then ') + others;
+    // The worksheet of several labs gets the total.
+    return labs.length === 1 ? {shown, labs} : {shown};
+  }
+  const needsOnlyWorksheets = worksheetLabs.length > 0 && worksheetLabs.length === dueLabs.length;
+  if (needsOnlyWorksheets && gradebook !== 'canvas.csv') {
+    const isZipWaiting = zipLabs?.some(lab => dueLabs.includes(lab)) === true;
+    const order = isZipWaiting ? `${zip} must wait for the worksheet. ` : '';
+    return {shown: '', labs: dueLabs, instead: order + adviseWorksheets(grades, dueLabs)};
+  }
+  if (gradebook === undefined) return zip === undefined ? undefined : {shown: zip};
+  const file = `${outShown}/${gradebook}${gradebook === 'moodle.csv' ? nameLeftOut(grades) : ''}`;
+  const files = zip === undefined ? file : `${file} and ${zip}`;
+  return {shown: files + nameOtherWorksheets(worksheetLabs)};
+}
+
+export function usesWorksheet({acts, journal}: ClassGrades, lab: number): boolean {
+  if (listWorksheets(acts, lab).length > 0) return true;
+  // Journals of earlier kits have only the students whom a worksheet has named.
+  return journal?.lists.some(({isCorrection, members}) =>
+    isCorrection !== true && members.some(({labs}) => labs?.includes(lab))) === true;
+}
+
+export function adviseFreshWorksheet(labs: readonly number[]): string {
+  return `download a fresh worksheet, and run: course report ${labs.join()} --moodle fresh.csv`;
+}
+
+export function nameLabs(labs: readonly number[]): string {
+  return `${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(', ')}`;
+}
+
+/** Labs that were graded together have one assignment, and so one worksheet. */
+function adviseWorksheets(grades: ClassGrades, labs: readonly number[]): string {
+  const gradings = listGradedLabs(grades);
+  const assignments = labs.map(lab => gradings.findLast(graded => graded.includes(lab)) ?? [lab]);
+  const [first = [], ...others] = assignments;
+  if (others.every(other => other.join() === first.join())) {
+    return `To send the grades to Moodle, ${adviseFreshWorksheet(first)}`;
+  }
+  return `To send the grades to Moodle, download a fresh worksheet for each of ${nameLabs(labs)}, ` +
+    'and run: course report LAB --moodle fresh.csv';
+}
+
+function nameOtherWorksheets(labs: readonly number[]): string {
+  if (labs.length === 0) return '';
+  return `. For ${nameLabs(labs)}, run course report with a fresh worksheet (--moodle)`;
+}
+
+function nameLeftOut(grades: ClassGrades): string {
+  const labs = grades.labs.map(({lab}) => lab).filter(lab => usesWorksheet(grades, lab));
+  return labs.length === 0 ? '' : ` (ignore ${nameLabs(labs)} in the import)`;
+}

@@ -1,0 +1,113 @@
+/**
+ * The file names under which a platform takes a lab's pages, from all downloads of that lab.
+ *
+ * Promises: a student's own page never goes under a name that somebody else can open. Downloads of
+ * different assignments are never joined, because one number may mean different students in them.
+ * Read next: ./formats/feedback-zip.ts; ./shared-feedback.ts.
+ */
+import {checksumOf} from '../../submission/checksum';
+import {groupedBy} from '../../system/grouped-by';
+import type {RunLine} from '../journal/journal';
+import type {Person} from '../people/register';
+import type {ClassGrades} from '../points/class-grades';
+import type {Grade} from '../points/grade';
+import type {GroupUpload, ReportContext} from './formats/report-maker';
+
+/** One submission in a download of Canvas or Moodle. */
+export interface PlatformUpload {
+  readonly name: string;
+  readonly files: readonly string[];
+  readonly owners: readonly Person[];
+}
+
+/** Returns the labs of each grading, with the newest last. */
+export function listGradedLabs({acts}: ClassGrades): readonly (readonly number[])[] {
+  return acts.flatMap(act => (act.type === 'grade' ? [act.labs] : []));
+}
+
+/** Returns the labs that were graded last, among those that have a download. */
+export function chooseUploadLabs(grades: ClassGrades): readonly number[] {
+  const latest = listGradedLabs(grades).findLast(labs => findDownloads(grades, labs).length > 0);
+  return latest ?? grades.downloads.at(-1)?.labs ?? [];
+}
+
+/** @param askedLabs defaults to the labs that were graded last. */
+export function findUploads(
+  classGrades: ClassGrades, askedLabs: readonly number[] = chooseUploadLabs(classGrades),
+): Required<Pick<ReportContext, 'uploads' | 'groupUploads' | 'uploadLabs'>> {
+  const {grades, rowOf} = classGrades;
+  const gradeByPerson = new Map(grades.flatMap(grade =>
+    (rowOf(grade)?.people ?? []).map(person => [person, grade] as const)));
+  const uploads = new Map<string, readonly string[]>();
+  const groupUploads: GroupUpload[] = [];
+  for (const {name, files, owners} of listNewestUploads(classGrades, askedLabs)) {
+    const members = [...new Set(owners.flatMap(person => gradeByPerson.get(person) ?? []))];
+    const hasOutsider = owners.some(person => !gradeByPerson.has(person));
+    const [first] = members;
+    if (first === undefined) continue;
+    // Partners who share a grade may each have uploaded, and each upload gets an answer.
+    if (members.length > 1 || hasOutsider || uploads.has(first.submission)) {
+      const commonLabs = findCommonLabs(classGrades, members, owners);
+      groupUploads.push({name, files, members, commonLabs, hasOutsider});
+    } else {
+      // A later hand-in by mail may have given the grade another name.
+      uploads.set(first.submission, files);
+    }
+  }
+  const uploadLabs = findDownloads(classGrades, askedLabs).at(-1)?.labs ?? askedLabs;
+  return {uploads, groupUploads, uploadLabs};
+}
+
+/** An older download adds only the uploads of students whom no newer one has. */
+export function listNewestUploads(
+  grades: ClassGrades, labs: readonly number[],
+): readonly PlatformUpload[] {
+  const reached = new Set<Person>();
+  const takenFiles = new Set<string>();
+  const newest: PlatformUpload[] = [];
+  for (const download of findDownloads(grades, labs).toReversed()) {
+    const added = listUploads(grades, download)
+      .filter(({owners}) => owners.some(person => !reached.has(person)))
+      .filter(({files}) => !files.some(file => takenFiles.has(file)));
+    for (const person of added.flatMap(({owners}) => owners)) reached.add(person);
+    for (const file of added.flatMap(({files}) => files)) takenFiles.add(file);
+    newest.push(...added);
+  }
+  return newest;
+}
+
+/**
+ * Returns the downloads of one assignment, with the newest last. An assignment goes by its highest
+ * lab, because a course may grade the earlier labs again with each new one.
+ */
+function findDownloads({downloads}: ClassGrades, labs: readonly number[]): readonly RunLine[] {
+  const lab = Math.max(...labs);
+  const withLab = downloads.filter(download => download.labs.includes(lab));
+  const highestLab = Math.min(...withLab.map(download => Math.max(...download.labs)));
+  return withLab.filter(download => Math.max(...download.labs) === highestLab);
+}
+
+function listUploads({people}: ClassGrades, {members, labs}: RunLine): readonly PlatformUpload[] {
+  const handInsByName = groupedBy(
+    [...people.owners.keys()].filter(({assignment}) => assignment.some(lab => labs.includes(lab))),
+    ({submission}) => submission);
+  return members.flatMap(({name, uploads: files}) => {
+    const handIn = handInsByName.get(name)?.at(-1);
+    if (files === undefined || handIn === undefined) return [];
+    return {name, files, owners: people.ownersOf(handIn)};
+  });
+}
+
+function findCommonLabs(
+  {labs, people, rowOf}: ClassGrades, members: readonly Grade[], owners: readonly Person[],
+): readonly number[] {
+  const isJointWork = (member: Grade, lab: number): boolean => {
+    const handIns = rowOf(member)!.handIns.filter(({assignment}) => assignment.includes(lab));
+    const graded = member.labs.find(own => own.lab === lab);
+    const deciding = graded?.checksum === undefined ? handIns.slice(-1)
+      : rowOf(member)!.handIns.filter(({digest, asked}) =>
+        asked.includes(lab) && checksumOf(digest) === graded.checksum);
+    return deciding.some(handIn => owners.every(owner => people.ownersOf(handIn).includes(owner)));
+  };
+  return labs.map(({lab}) => lab).filter(lab => members.every(member => isJointWork(member, lab)));
+}

@@ -1,0 +1,79 @@
+/**
+ * Notes which labs the worksheet and the feedback.zip in a course's results are for.
+ *
+ * The note also has the worksheet's warnings, because the kit does not keep Moodle's export.
+ * Promises: no grade depends on it. A file that has left the results has no entry when it is read.
+ * Read next: reports.ts, which writes it; commands/upload-files.ts.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import type {ClassGrades} from '../points/class-grades';
+import type {Matter, ReportContext} from './formats/report-maker';
+import {locateReports} from './held-uploads';
+import {listGradedLabs} from './lab-downloads';
+import {writeIfChanged} from './report-writer';
+
+/** Git ignores its ending. */
+export const NOTE_FILE = '.answers.json';
+export const WORKSHEET_FILE = 'moodle-worksheet.csv';
+export const FEEDBACK_FILE = 'feedback.zip';
+
+interface NotedFile {
+  readonly labs: readonly number[];
+  readonly matters: readonly Matter[];
+}
+
+export interface UploadNote {
+  readonly [WORKSHEET_FILE]?: NotedFile | undefined;
+  readonly [FEEDBACK_FILE]?: Pick<NotedFile, 'labs'> | undefined;
+  /** These labs were named to `course report`. */
+  readonly askedLabs?: readonly number[] | undefined;
+}
+
+interface WrittenReports {
+  readonly names: ReadonlySet<string>;
+  readonly matters: readonly Matter[];
+  readonly zipLabs: readonly number[];
+  readonly asked: Asked;
+}
+
+type Asked = Pick<ReportContext, 'moodle' | 'uploadLabs'>;
+
+function findWorksheetLabs(
+  grades: ClassGrades, {moodle, uploadLabs}: Asked,
+): readonly number[] {
+  if (moodle?.lab !== undefined) return [moodle.lab];
+  return uploadLabs ?? listGradedLabs(grades).at(-1) ?? [];
+}
+
+/** @throws CannotWrite */
+export function noteUploads(
+  outFolder: string, grades: ClassGrades, {names, matters, zipLabs, asked}: WrittenReports,
+): void {
+  const worksheet = {
+    labs: findWorksheetLabs(grades, asked),
+    matters: matters.filter(({text}) => text.startsWith(WORKSHEET_FILE)),
+  };
+  const note: UploadNote = {
+    [WORKSHEET_FILE]: names.has(WORKSHEET_FILE) ? worksheet : undefined,
+    [FEEDBACK_FILE]: names.has(FEEDBACK_FILE) ? {labs: zipLabs} : undefined,
+    askedLabs: asked.uploadLabs,
+  };
+  const text = JSON.stringify(note);
+  const file = path.join(outFolder, NOTE_FILE);
+  if (text !== '{}' || fs.existsSync(file)) writeIfChanged(file, Buffer.from(text));
+}
+
+export function readUploadNote(outFolder: string): UploadNote {
+  const isThere = (name: string): boolean => fs.existsSync(locateReports(outFolder)(name));
+  try {
+    const note = JSON.parse(fs.readFileSync(path.join(outFolder, NOTE_FILE), 'utf8')) as UploadNote;
+    return {
+      [WORKSHEET_FILE]: isThere(WORKSHEET_FILE) ? note[WORKSHEET_FILE] : undefined,
+      [FEEDBACK_FILE]: isThere(FEEDBACK_FILE) ? note[FEEDBACK_FILE] : undefined,
+      askedLabs: note.askedLabs,
+    };
+  } catch {
+    return {};
+  }
+}

@@ -1,0 +1,168 @@
+/** `course report` writes any lab's files for upload, and the advice keeps to one way in Moodle. */
+import {expect} from 'chai';
+import {parse} from 'csv-parse/sync';
+import {unzipSync} from 'fflate';
+import fs from 'node:fs';
+import sinon from 'sinon';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {reportCourse} from '../../../harness/instructor/commands/course-report';
+import type {ReportRequest} from '../../../harness/instructor/commands/course-report';
+import {statusLines} from '../../../harness/instructor/commands/course-status';
+import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {emailOf, NAMES, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+
+const ON_TIME = 'Tuesday, 10 November 2020, 11:00 AM';
+const DAY_LATE = 'Wednesday, 11 November 2020, 11:00 AM';
+const EXTENDED = 'Submitted for grading - Extension granted until: Friday, 13 November 2020, 1:00 PM';
+const NEWER = 'Moodle has a newer submission for lab 1 than the kit has graded';
+
+interface WorksheetRow {
+  readonly time?: string;
+  readonly status?: string;
+  readonly isHidden?: boolean;
+}
+
+describe('a lab\'s files for upload', () => {
+  let trial: TrialCourse;
+
+  beforeEach(() => {
+    tickOnEachLook();
+    trial = new TrialCourse({platform: 'moodle', gradebook: {}});
+    const lines = [0, 1].map(student => `${NAMES[student]},${emailOf(student)}`);
+    trial.write('course/students.csv', ['name,email', ...lines].join('\n'));
+  });
+  afterEach(() => {
+    sinon.restore();
+    trial.remove();
+  });
+
+  function nameFolder(lab: number, student: number): string {
+    return `${NAMES[student]}_${lab}0${student}_assignsubmission_file`;
+  }
+
+  function writeWorksheet(lab: number, rows: readonly WorksheetRow[] = [{}, {}]): string {
+    const lines = rows.map(({time = ON_TIME, status = 'Submitted for grading', isHidden}, student) => {
+      const who = isHidden === true ? ',' : `${NAMES[student]},${emailOf(student)}`;
+      return `Participant ${lab}0${student},${who},"${status}",,10,"${time}"`;
+    });
+    const header =
+      'Identifier,Full name,Email address,Status,Grade,Maximum Grade,Last modified (submission)';
+    return trial.write('worksheet.csv', [header, ...lines].join('\n'));
+  }
+
+  /** Ada earns 8 points, and Ben 7. The download is gone afterwards. */
+  async function grade(lab: number, moodle?: string, students = [0, 1]): Promise<string> {
+    for (const student of students) trial.handIn(`dl/${nameFolder(lab, student)}`, 8 - student);
+    const printed = await trial.grade(lab, 'dl', moodle === undefined ? {} : {moodle});
+    removeFolder(trial.at('dl'));
+    return printed;
+  }
+
+  function report(request: ReportRequest = {}): Promise<string> {
+    return printedBy(() => reportCourse(trial.open(), request));
+  }
+
+  function adjust(part: string): Promise<string> {
+    return printedBy(() =>
+      adjustPoints(trial.open(), {student: emailOf(0), part, points: '-1', reason: 'style'}));
+  }
+
+  function lastLine(printed: string): string {
+    return printed.trimEnd().split('\n').at(-1)!;
+  }
+
+  function listAnswered(): readonly string[] {
+    const zip = unzipSync(fs.readFileSync(trial.at('course/results/feedback.zip')));
+    return Object.keys(zip).map(name => name.replace('/feedback.html', ''));
+  }
+
+  function readWorksheetGrades(): readonly string[] {
+    const text = trial.read('results/moodle-worksheet.csv');
+    return parse<{Grade: string}>(text, {columns: true, bom: true}).map(row => row.Grade);
+  }
+
+  function readStatus(): string {
+    return statusLines(trial.open()).join('\n');
+  }
+
+  it('writes the zip of the named lab, and otherwise of the lab that was graded last', async () => {
+    await grade(1);
+    await grade(2);
+    expect(lastLine(await report({labs: '1'}))).to.include('feedback.zip (lab 1)');
+    expect(listAnswered()).to.have.members([nameFolder(1, 0), nameFolder(1, 1)]);
+    expect(lastLine(await report())).to.include('feedback.zip (lab 2)');
+    expect(listAnswered()).to.have.members([nameFolder(2, 0), nameFolder(2, 1)]);
+  });
+
+  it('joins the downloads of a lab, but not those of another', async () => {
+    await grade(1);
+    await grade(2, undefined, [0]);
+    expect(listAnswered()).to.deep.equal([nameFolder(2, 0)]);
+    await grade(1, undefined, [1]);
+    expect(listAnswered()).to.have.members([nameFolder(1, 0), nameFolder(1, 1)]);
+  });
+
+  it('fills in a fresh worksheet of an earlier lab, and puts it before the zip', async () => {
+    await grade(1, writeWorksheet(1));
+    await grade(2, writeWorksheet(2));
+    expect(lastLine(await adjust('1')))
+      .to.include('course report 1 --moodle fresh.csv').and.not.include('Upload');
+    expect(lastLine(await report({labs: '1', moodle: writeWorksheet(1)})))
+      .to.match(/Upload \S+moodle-worksheet\.csv, and then \S+feedback\.zip \(lab 1\)$/);
+    expect(readWorksheetGrades()).to.deep.equal(['7', '7']);
+  });
+
+  it('keeps to the worksheet when the results have lost all but the journal', async () => {
+    await grade(1, writeWorksheet(1));
+    fs.rmSync(trial.at('course/results/.answers.json'));
+    expect(lastLine(await report()))
+      .to.include('course report 1 --moodle fresh.csv').and.not.include('moodle.csv');
+    expect(lastLine(await grade(2))).to.include('moodle.csv (ignore lab 1 in the import)');
+  });
+
+  it('takes an extension from a fresh worksheet, until that is undone', async () => {
+    await grade(1, writeWorksheet(1, [{time: DAY_LATE}, {}]));
+    expect(readWorksheetGrades()).to.deep.equal(['7', '7']);
+    const moodle = writeWorksheet(1, [{time: DAY_LATE, status: EXTENDED}, {}]);
+    expect(await report({moodle})).to.include('7 -> 8');
+    expect(readWorksheetGrades()).to.deep.equal(['8', '7']);
+    expect(await printedBy(() => undoInCourse(trial.open()))).to.include('8 -> 7');
+  });
+
+  it('takes no time from a fresh worksheet, and doubts a newer submission', async () => {
+    await grade(1, writeWorksheet(1));
+    const moodle = writeWorksheet(1, [{}, {time: DAY_LATE}]);
+    const printed = await report({labs: '1', moodle});
+    expect(printed).to.include(`${NEWER}: ${nameFolder(1, 1)}\n`).and.not.include('Upload');
+    expect(readWorksheetGrades()).to.deep.equal(['8', '7']);
+    expect(readStatus()).to.include(NEWER);
+    await grade(1, moodle, [1]);
+    expect(readStatus()).not.to.include(NEWER);
+  });
+
+  it('doubts a first submission that came after the download', async () => {
+    await grade(1, writeWorksheet(1, [{}, {time: '-', status: 'No submission'}]), [0]);
+    expect(readStatus()).not.to.include(NEWER);
+    expect(await report({moodle: writeWorksheet(1)})).to.include(NEWER);
+  });
+
+  it('learns the names of anonymous submissions from a fresh worksheet', async () => {
+    trial.handIn('dl/Participant_100_assignsubmission_file', 8);
+    trial.handIn('dl/Participant_101_assignsubmission_file', 7);
+    await trial.grade(1, 'dl', {moodle: writeWorksheet(1, [{isHidden: true}, {isHidden: true}])});
+    await report({moodle: writeWorksheet(1)});
+    expect(readWorksheetGrades()).to.deep.equal(['8', '7']);
+    expect(trial.read('results/moodle.csv')).to.match(/Ada Lovelace,8,/);
+  });
+
+  it('refuses an ungraded lab and another lab\'s worksheet, and changes nothing', async () => {
+    await grade(1, writeWorksheet(1));
+    const journal = trial.read('results/journal.jsonl');
+    expect(() => reportCourse(trial.open(), {labs: '2'})).to.throw('lab 2 has no grades to report');
+    expect(() => reportCourse(trial.open(), {labs: '1', moodle: writeWorksheet(2)}))
+      .to.throw('may belong to another assignment');
+    expect(trial.read('results/journal.jsonl')).to.equal(journal);
+    expect(readWorksheetGrades()).to.deep.equal(['8', '7']);
+  });
+});
