@@ -98,8 +98,12 @@ function addGradingCommands(course: Command): void {
     .action(lazily(load, 'courseMergeCommand'));
   addCourseCommand(course, 'report')
     .description('rewrite the reports, for example after you edit course.json or students.csv')
-    .option('--anyway', 'accept an edit of the teams that gives graded work to other students')
-    .action(lazily(load, 'courseReportCommand'));
+    .argument('[labs]', 'write the files for upload of this lab (default: the lab graded last)')
+    .option('--moodle <file>', 'fill in this fresh Moodle worksheet, and take extensions from it')
+    .option('--anyway', 'accept an edit of the teams that gives graded work to other students, ' +
+      'or a worksheet that seems to be for another lab')
+    .action(lazily(() =>
+      require('./course-report') as typeof import('./course-report'), 'courseReportCommand'));
 }
 
 function addRunOptions(command: Command): Command {
@@ -184,6 +188,11 @@ function addCorrectingCommands(course: Command): void {
     .argument('[reason...]',
       'the reason, which the student sees; with 0 points, it is only a comment')
     .action(lazily(load, 'courseAdjustCommand'));
+  addCourseCommand(course, 'confirm')
+    .description('settle items of course status that you have checked and found right')
+    .argument('<codes...>', 'the items\' codes, such as 4be07a')
+    .action(lazily(() =>
+      require('./course-confirm') as typeof import('./course-confirm'), 'courseConfirmCommand'));
   addCourseCommand(course, 'extend')
     .description('give a student, and their group, more time for a lab')
     .argument('<student>', STUDENT)

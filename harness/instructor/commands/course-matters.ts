@@ -5,8 +5,7 @@
  * graded.
  * Promises: one line for each matter, however many students it concerns. A matter stays for as long
  * as its cause does. Nothing is written.
- * Read next: course-notes.ts; gradebook-matters.ts; download-findings.ts; reports/html/flags.ts,
- * for matters of single submissions.
+ * Read next: result-matters.ts; course-notes.ts; gradebook-matters.ts; flag-matters.ts.
  */
 import path from 'node:path';
 import type {CourseFolder} from '../course-folder/course';
@@ -19,12 +18,11 @@ import {keptFolderBeside} from '../journal/kept-files';
 import {kitDigest} from '../grader/kit-digest';
 import {shardJournalsBeside} from '../journal/one-journal';
 import {findOutdated, notesOnOutdated} from '../grader/outdated';
-import {notesOnLost} from '../people/who-is-who';
 import {FINDINGS, Findings} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
 import {notesOnLostFailures} from '../reports/lost-failures';
 import {
-  IN_TEXT, joinedMatter, listingMatter, matterTexts, summarizeItems,
+  asHarmless, asRepeated, IN_TEXT, joinedMatter, listingMatter, matterTexts, summarizeItems,
 } from '../reports/matters';
 import type {CountedWords, MatterItem} from '../reports/matters';
 import {findPairMatters, listStandingPairs} from '../reports/similar-pairs';
@@ -32,15 +30,11 @@ import {countOf} from '../../report/markup';
 import {allLabs} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 import {
-  describeHandIn, findClassMatters, findDoubledBonus, findOutranked, findOverriddenAdjustments,
-  findTimeMatters, mapGradesByPerson,
+  describeHandIn, findClassMatters, findDoubledBonus, findOverriddenAdjustments, mapGradesByPerson,
 } from './course-notes';
-import {findDownloadMatters, findTestMatters} from './download-findings';
-import {findDoubtfulPushes, findDownloadGaps} from './download-gaps';
-import {notesOnExtras} from './extra-notes';
+import {findDownloadGaps} from './download-gaps';
 import {notesOnOffsets} from './grade-options';
-import {notesOnDoubts} from './grade-report';
-import {findGuessMatters} from './guess-matters';
+import {findCommonMatters} from './result-matters';
 import {findIgnoredSectionColumns} from './section-matters';
 import {findTeamMatters} from './team-matters';
 import {unreleasedChanges} from './unreleased';
@@ -48,21 +42,33 @@ import {lastMomentMs} from '../points/due-day';
 
 export function courseMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
   const findings = new Findings(course.resultsFolder);
-  const held = grades.grades.filter(grade => grade.held !== undefined);
   return [
-    ...findUnfinished(grades), ...findUnmerged(course), ...findReleaseMatters(course),
-    ...findTestMatters(findings, grades), ...findDownloadMatters(findings, grades),
-    ...findDownloadGaps(grades), ...findDoubtfulPushes(grades),
-    ...findOutdatedMatters(course, grades), ...findUngradedLabs(course, grades),
-    ...findTimeMatters(grades), ...findOutranked(grades),
+    ...asRepeated(findUnfinished(grades)), ...findUnmerged(course),
+    ...asHarmless(findReleaseMatters(course)), ...findCommonMatters(findings, grades),
+    ...findOutdatedMatters(course, grades), ...asHarmless(findUngradedLabs(course, grades)),
     ...joinedMatter(notesOnOffsets(course.policy), 'due dates', IN_TEXT),
     ...joinedMatter(course.classList().notes, 'students.csv',
       'Correct students.csv, and run: course report'),
     ...joinedMatter(course.classList().teamNotes ?? [], 'the teams',
       'Correct that file, and run: course report'),
     ...findIgnoredSectionColumns(course), ...findTeamMatters(grades),
-    ...findClassMatters(grades), ...findPointMatters(grades), ...findGuessMatters(grades),
+    ...findClassMatters(grades), ...findDoubledBonus(grades),
+    ...findOverriddenAdjustments(grades),
     ...findPairMatters(listStandingPairs(findings, grades)),
+    ...asHarmless(findHousekeeping(course, findings, grades)),
+  ];
+}
+
+/** A grade that is held back is in no file for upload. */
+function findHousekeeping(
+  course: CourseFolder, findings: Findings, grades: ClassGrades,
+): readonly Matter[] {
+  const held = grades.grades.filter(grade => grade.held !== undefined);
+  const textless = grades.grades.filter(grades.hasLostTexts);
+  return [
+    ...summarized(notesOnLostFailures({...grades, grades: textless}),
+      textless.map(({submission}) => ({submission})),
+      ['page lacks the texts of its failures', 'pages lack the texts of their failures']),
     ...listingMatter('Held back', held.map(({submission}) => ({submission})),
       ['grade is held back', 'grades are held back'],
       'To release a grade, remove its "held" from course.json, and run: course report'),
@@ -154,28 +160,6 @@ function findUngradedLabs({policy}: CourseFolder, grades: ClassGrades): readonly
   return listingMatter('Due, and not graded yet', items,
     ['lab is due and not graded', 'labs are due and not graded'],
     'Download the submissions, and run: course grade LAB DOWNLOAD');
-}
-
-function findPointMatters(classGrades: ClassGrades): readonly Matter[] {
-  const {grades, hasLostTexts} = classGrades;
-  const lateByFiles = grades.flatMap(({submission, late}) => late
-    .filter(({isByFileTimes, points}) => isByFileTimes === true && points > 0)
-    .map(({lab}) => ({submission, labs: [lab]})));
-  const namesakes = grades.filter(({maybeAlso}) => maybeAlso !== undefined);
-  const textless = grades.filter(hasLostTexts);
-  const toItems = (some: typeof grades): readonly MatterItem[] =>
-    some.map(({submission}) => ({submission}));
-  return [
-    ...findDoubledBonus(classGrades), ...findOverriddenAdjustments(classGrades),
-    ...summarized(notesOnLost(grades), lateByFiles,
-      ['submission is late by the times of files', 'submissions are late by the times of files']),
-    ...summarized(notesOnDoubts(grades), toItems(namesakes),
-      ['name may be of several students', 'names may be of several students']),
-    ...joinedMatter(notesOnExtras(classGrades), 'the points of exams and hunts',
-      'Correct or complete that list, and run: course report'),
-    ...summarized(notesOnLostFailures({...classGrades, grades: textless}), toItems(textless),
-      ['page lacks the texts of its failures', 'pages lack the texts of their failures']),
-  ];
 }
 
 /** Gives a headline to notes that other commands print too. Each note says what to do. */

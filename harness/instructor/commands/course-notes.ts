@@ -7,11 +7,12 @@ import {settledPoints, studentsOf} from '../points/grade';
 import type {Grade} from '../points/grade';
 import {worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
-import {HOW_TO_CONFIRM, doubtCode} from '../points/confirmations';
+import {canConfirm, HOW_TO_CONFIRM, doubtCode} from '../points/confirmations';
 import {isArchive} from '../grader/intake/open-file-tree';
 import {SubmissionEntries} from '../points/named-entries';
 import {namedStudents} from '../journal/acts';
 import type {HandIn} from '../journal/hand-ins';
+import {listOwnerOptions} from '../people/moodle-download';
 import {nameList} from '../people/name-list';
 import type {Person} from '../people/register';
 import {studentLabel} from '../points/point-changes';
@@ -20,16 +21,15 @@ import type {UnknownTime} from '../points/unknown-times';
 import {naming, notesOnStudents} from '../people/who-is-who';
 import type {Matter} from '../reports/formats/report-maker';
 import {
-  IN_TEXT, joinedMatter, listingMatter, matterTexts, summarizeItems,
+  asHarmless, confirmableByText, IN_TEXT, joinedMatter, listingMatter, matterTexts, summarizeItems,
 } from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {hasDoubledAdjustment} from '../marking/outdated-marks';
 import {findLab} from '../../scenario/labs';
 import {groupedBy} from '../../system/grouped-by';
 
-const IF_WRONG = 'to confirm or correct them, grade again with --roster';
-const BY_NAME = `Matched by name alone (${IF_WRONG})`;
-const CARRIED_OVER = `The same students as under these names in another lab (${IF_WRONG})`;
+const BY_NAME = 'Matched by name alone';
+const CARRIED_OVER = 'The same students as under these names in another lab';
 const RESTORED_IDS =
   'A spreadsheet seems to have changed ids in students.csv, so the earlier ones still count';
 
@@ -56,7 +56,8 @@ function notesOnEndings({people}: ClassGrades, names?: ReadonlySet<string>): rea
 
 export function findClassMatters(grades: ClassGrades): readonly Matter[] {
   return [
-    ...findListMatters(grades), ...findUnsureMatches(grades), ...findRestoredIds(grades),
+    ...findListMatters(grades), ...confirmableByText(findUnsureMatches(grades), grades),
+    ...asHarmless(findRestoredIds(grades)),
     ...joinedMatter(notesOnPolicyNames(grades, {onlyDoubts: true}),
       'students or sections in course.json',
       'Correct or remove these entries in course.json'),
@@ -81,8 +82,9 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
     headline: 'students.csv lists 0 students',
   };
   return [
-    ...listed.size === 0 ? [ofEmptyList] : strangers.map(matter =>
-      ({...matter, text: `${matter.text}. Add them there, or name their students with --roster`})),
+    ...listed.size === 0 ? asHarmless([ofEmptyList]) : strangers.map(matter =>
+      ({...matter, text: `${matter.text}. Add them there, or name their students with ${
+        listOwnerOptions(grades.people)}`})),
     ...listingMatter('Taken off students.csv, and so in no report (put them back, or if they ' +
       'have left, add "ID": {} to the students in course.json)',
     listItems(person => removed.has(person) && !isKnownToHaveLeft(person, grades)),
@@ -141,7 +143,7 @@ export function findTimeMatters(
     const items = own.map(({grade: {submission}, lab}) =>
       ({shown: `${submission} (lab ${lab})`, submission, labs: [lab]}));
     const what = `Canvas marks these late but gives no time, so ${guess} (to give the times, ` +
-      'repeat course grade with --roster or --at)';
+      `${canConfirm(grades) ? 'repeat course grade' : 'grade again'} with --roster or --at)`;
     return listingMatter(what, items, [`submission is ${late}`, `submissions are ${late}`],
       IN_TEXT);
   });
@@ -232,12 +234,12 @@ export function notesOnSuggestions(
   const {byName, carriedOver} = findSuggestions(grades, graded);
   const matches = byName.map(({handIn, students}) => `  ${handIn.submission}: ${students}`);
   return [
-    ...naming(CARRIED_OVER, carriedOver.map(({submission}) => submission)),
-    ...matches.length === 0 ? [] : [`${BY_NAME}:`, ...matches],
+    ...naming(withRemedy(CARRIED_OVER, grades), carriedOver.map(({submission}) => submission)),
+    ...matches.length === 0 ? [] : [`${withRemedy(BY_NAME, grades)}:`, ...matches],
   ];
 }
 
-/** A match stays in doubt until a roster confirms it, or its submission is withdrawn. */
+/** A match stays in doubt until staff or a roster confirm it, or its submission is withdrawn. */
 function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
   const {people} = grades;
   const newest = new Map(people.parts.map(part =>
@@ -250,12 +252,16 @@ function findUnsureMatches(grades: ClassGrades): readonly Matter[] {
   const matches = byName.map(({handIn, students}) =>
     ({...describe(handIn), shown: `${handIn.submission} as ${students}`}));
   return [
-    ...listingMatter(BY_NAME, matches,
+    ...listingMatter(withRemedy(BY_NAME, grades), matches,
       ['submission was matched by name alone', 'submissions were matched by name alone'], IN_TEXT),
-    ...listingMatter(CARRIED_OVER, carriedOver.map(describe),
+    ...listingMatter(withRemedy(CARRIED_OVER, grades), carriedOver.map(describe),
       ['submission was matched by another lab', 'submissions were matched by another lab'],
       IN_TEXT),
   ];
+}
+
+function withRemedy(match: string, {people}: ClassGrades): string {
+  return `${match} (to confirm or correct them, grade again with ${listOwnerOptions(people)})`;
 }
 
 function findSuggestions(

@@ -4,46 +4,38 @@
  * Promises: a gradebook that cannot be filled in is refused before the command changes anything.
  * Read next: grade-reporting.ts; moved-elsewhere.ts.
  */
-import fs from 'node:fs';
 import path from 'node:path';
 import {chooseColumn, chooseOwnColumn} from '../course-folder/canvas-columns';
 import type {LabColumn} from '../course-folder/canvas-columns';
 import {readStudentTable} from '../course-folder/class-list';
 import type {CourseFolder} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
-import {
-  findMarkingMatters, findOwnerlessMarks, findUnmarked, findUnsettledMarks,
-} from '../marking/marking-matters';
+import {findMarkingMatters} from '../marking/marking-matters';
 import {columnsOfClass} from '../points/extras';
 import {gradebookPoints} from '../points/grade';
 import {RULES_VERSION, worthOf} from '../points/policy';
 import type {Matter, ReportContext, ReportedCourse} from '../reports/formats/report-maker';
-import {IN_TEXT} from '../reports/matters';
-import {TOTALS_FILE} from '../reports/formats/totals-csv';
+import {asHarmless, asRepeated, IN_TEXT} from '../reports/matters';
 import type {ActLine} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
 import {keptFolderBeside, readKeptFiles} from '../journal/kept-files';
 import {changesIn, pairStudents, pointsByStudent} from '../points/point-changes';
 import type {StudentPoints} from '../points/point-changes';
-import {locateReports} from '../reports/held-uploads';
-import {findGradebook, writeReports} from '../reports/reports';
+import {writeReports} from '../reports/reports';
 import {naming} from '../people/who-is-who';
 import {tidy} from '../../report/look';
 import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {WrongUse} from '../../system/wrong-use';
-import {courseMatters, notesOnUnfinished} from './course-matters';
-import {hasDownloadWarnings} from './download-findings';
-import {findDoubtfulPushes} from './download-gaps';
-import {
-  describeRemoval, findUploadMatters, findWorksheetGaps, MADE_BY_GRADING, rememberAnswers,
-} from './gradebook-matters';
-import {findGuessMatters} from './guess-matters';
+import {courseMatters} from './course-matters';
+import {findUploadMatters} from './gradebook-matters';
+import {findFlagMatters} from './flag-matters';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
 import type {MoveOptions, Scope} from './moved-elsewhere';
-import {findTeamMatters} from './team-matters';
+import {adviseInCourse} from './upload-advice';
+import {findUploadFiles} from './upload-files';
 
 /** @throws WrongUse */
 export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
@@ -67,22 +59,29 @@ export function reportedCourse(course: CourseFolder): ReportedCourse {
   return {
     name: course.name,
     findMatters: (grades, writing) => [
-      ...courseMatters(course, grades), ...findColumnMatters(course, grades),
+      ...courseMatters(course, grades),
+      ...asRepeated(asHarmless(findColumnMatters(course, grades))),
       ...findGradebookMatters(course, grades, writing), ...findMarkingMatters(grades),
     ],
     readFiles: checksum => readKeptFiles(keptFolderBeside(course.resultsFolder), checksum),
   };
 }
 
+/** Lists all that `course status` and the class page have, and that the last line counts. */
+export function findAllMatters(course: CourseFolder, grades: ClassGrades): readonly Matter[] {
+  return [...reportedCourse(course).findMatters(grades), ...findFlagMatters(grades)];
+}
+
 function findGradebookMatters(
-  course: CourseFolder, grades: ClassGrades, writing?: Pick<ReportContext, 'moodle'>,
+  course: CourseFolder, grades: ClassGrades,
+  writing?: Pick<ReportContext, 'moodle' | 'uploadLabs'>,
 ): readonly Matter[] {
-  const {moodle} = writing ?? {};
+  const {moodle, uploadLabs} = writing ?? {};
   try {
     const options = reportingOptionsFor(course);
     const format = [...options.format ?? [], ...moodle === undefined ? [] : ['moodle']];
     const reporting = setUpReporting({...options, format, dryRun: true});
-    const files = {...reporting.files, ...moodle && {moodle}};
+    const files = {...reporting.files, ...moodle && {moodle}, ...uploadLabs && {uploadLabs}};
     return findUploadMatters({...reporting, files}, grades, {isWriting: writing !== undefined});
   } catch (error) {
     if (!(error instanceof WrongUse)) throw error;
@@ -154,10 +153,10 @@ function findColumnMatters(course: CourseFolder, {grades}: ClassGrades): readonl
   return [...ofLabs, ...ofOwnColumns];
 }
 
-/** Lists the answers to a download that the results have, even if they are held back. */
-export function listAnswers(outFolder: string): readonly string[] {
-  const locate = locateReports(outFolder);
-  return MADE_BY_GRADING.filter(name => fs.existsSync(locate(name)));
+function listMovedLabs(before: readonly StudentPoints[], grades: ClassGrades): readonly number[] {
+  const cells = pairStudents(before, pointsByStudent(grades)).flatMap(changesIn)
+    .map(({cell}) => cell);
+  return grades.labs.map(({lab}) => lab).filter(lab => cells.includes(`lab ${lab}`));
 }
 
 interface ChangeOptions {
@@ -165,8 +164,6 @@ interface ChangeOptions {
   readonly journal?: CourseJournal;
   /** The default is what the course's journal says. */
   readonly before?: readonly StudentPoints[];
-  /** The default is the answers to a download that the results have now. */
-  readonly answersBefore?: readonly string[];
 }
 
 /** One command's change to a course: it remembers the points before, and reports at the end. */
@@ -174,15 +171,13 @@ export class CourseChange {
   readonly reporting: Reporting;
   readonly journal: CourseJournal;
   readonly before: readonly StudentPoints[];
-  private readonly answersBefore: readonly string[];
 
   /** @throws WrongUse */
   constructor(private readonly course: CourseFolder, options: ChangeOptions = {}) {
-    const {reporting, journal, before, answersBefore} = options;
+    const {reporting, journal, before} = options;
     this.reporting = reporting ?? setUpReporting(reportingOptionsFor(course));
     this.journal = journal ?? new CourseJournal(course);
     this.journal.refuseNewOwners();
-    this.answersBefore = answersBefore ?? listAnswers(this.reporting.outFolder);
     this.before = before ?? pointsByStudent(this.journal.recordedGrades());
   }
 
@@ -234,47 +229,19 @@ export class CourseChange {
   }
 
   tellMoves(grades: ClassGrades, summary: string, options?: MoveOptions): void {
-    const {outShown} = this.reporting;
+    const {outFolder, outShown} = this.reporting;
     const {lines, verdict} = movesSince(this.before, grades, options);
     for (const note of this.journal.takeNotes()) this.say(note);
-    const upload = findGradebook(this.reporting.outFolder);
-    for (const name of this.answersBefore.filter(one => !this.hasReport(one))) {
-      this.say(describeRemoval(name));
-    }
-    rememberAnswers(this.reporting, grades);
-    for (const {text} of findColumnMatters(this.course, grades)) this.say(text);
-    if (upload === 'moodle-worksheet.csv') {
-      for (const {text} of findWorksheetGaps(grades)) this.say(text);
-    }
-    const unsettled = findUnsettledMarks(grades);
-    for (const {text} of unsettled) this.say(text);
-    const unfinished = [
-      ...notesOnUnfinished(grades),
-      ...naming('Graded by other tests than the rest (run: course regrade)', grades.others),
-    ];
-    for (const note of unfinished) this.say(note);
-    let advice = 'Upload';
-    const hasDoubts = [...findGuessMatters(grades), ...findOwnerlessMarks(grades)].length > 0 ||
-      findDoubtfulPushes(grades).length > 0 || findTeamMatters(grades).length > 0 ||
-      hasDownloadWarnings(this.course.resultsFolder, grades);
-    if (hasDoubts) advice = 'Check course status before you upload';
-    const ofImport = upload === 'moodle.csv' ? findGradebookMatters(this.course, grades) : [];
-    if (ofImport.some(({stopsImport}) => stopsImport)) {
-      advice = 'Check the grades above the maximum before you upload';
-    }
-    if (findUnmarked(grades).length > 0) advice = 'Collect the missing marks before you upload';
-    if (unsettled.length > 0) advice = 'Settle the marks above before you upload';
-    if (unfinished.length > 0) advice = 'Finish the grading before you upload';
-    const next =
-      upload === undefined ? `See ${outShown}/${TOTALS_FILE}` : `${advice} ${outShown}/${upload}`;
+    const matters = findAllMatters(this.course, grades);
+    for (const {text} of matters.filter(({isRepeated}) => isRepeated)) this.say(text);
+    const others = 'Graded by other tests than the rest (run: course regrade)';
+    for (const note of naming(others, grades.others)) this.say(note);
+    const upload = findUploadFiles(outFolder, outShown, grades, listMovedLabs(this.before, grades));
+    const next = adviseInCourse(matters, upload, outShown);
     for (const line of [...lines, `${summary} ${verdict} ${next}`]) this.say(line);
   }
 
   say(line: string): void {
     process.stdout.write(`${tidy(line, this.reporting.look)}\n`);
-  }
-
-  private hasReport(name: string): boolean {
-    return fs.existsSync(path.join(this.reporting.outFolder, name));
   }
 }

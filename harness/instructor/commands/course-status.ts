@@ -8,31 +8,25 @@ import {leave, print} from '../../cli/leave';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
-import {HOW_TO_CONFIRM} from '../points/confirmations';
 import type {Grade} from '../points/grade';
 import {momentInWords} from '../points/lateness';
-import {findMarkedLabs} from '../points/marked-by-hand';
 import {worthOf} from '../points/policy';
-import type {Matter} from '../reports/formats/report-maker';
-import {FLAG_REMEDIES, flagCode, flagsOf, flagTitle} from '../reports/html/flags';
 import {countLabStates, countStudents, LAB_STATES} from '../reports/lab-states';
 import type {ClassGrades} from '../points/class-grades';
 import {journalFile} from '../journal/journal';
-import {nameList} from '../people/name-list';
 import {pointsByStudent} from '../points/point-changes';
 import {explainNewRules} from '../points/rule-changes';
+import {describeMatter, NO_OBSTACLE} from '../reports/matters';
 import {areReportsBehind} from '../reports/report-stamp';
 import {historyIn} from '../journal/undo';
 import {listReleases} from '../handout/releases';
 import {allLabs} from '../../scenario/labs';
-import {groupedBy} from '../../system/grouped-by';
-import {alignColumns, counted, cut, escapeControls} from '../../world/text-layout';
+import {alignColumns, counted, escapeControls} from '../../world/text-layout';
 import {historyLines} from './act-words';
-import {reportedCourse} from './course-reports';
+import {findAllMatters} from './course-reports';
 import {movesSince} from './moved-elsewhere';
 import {describeTeamEdit} from './team-matters';
 
-const FLAG_WIDTH = 100;
 const REPORTS_BEHIND =
   'The reports may be older than the journal. Before you upload, run: course report';
 
@@ -61,13 +55,15 @@ export function statusLines(course: CourseFolder): readonly string[] {
   const journal = new CourseJournal(course, {acceptsNewOwners: true});
   const grades = journal.currentGrades();
   const recorded = journal.recordedGrades();
+  const matters = findAllMatters(course, grades);
   const looks = [
     ...areReportsBehind(course.resultsFolder, recorded) ? [REPORTS_BEHIND] : [],
     ...journal.notesOnDamage(),
     ...journal.notesOnForgotten(),
     ...describeEdits(course, journal, grades),
-    ...reportedCourse(course).findMatters(grades).map(describeMatter),
-    ...notesOnFlags(grades),
+    ...matters.filter(({isHarmless}) => !isHarmless).map(describeMatter),
+    ...matters.filter(({isHarmless}) => isHarmless)
+      .map(matter => `${describeMatter(matter)} [${NO_OBSTACLE}]`),
   ];
   return [
     `${course.name}: ${counted(countStudents(everybodyIn(grades)), 'student')}`, '',
@@ -127,32 +123,6 @@ function describeEdits(
     `The reports are older than ${cause}. Write them again with: course report`,
     ...edits.map(line => `  ${line}`),
   ];
-}
-
-function describeMatter({text, remedy, code}: Matter): string {
-  const line = remedy === undefined ? text : `${text.replace(/\.$/, '')}. ${remedy}`;
-  if (code === undefined) return line;
-  return `${line} [to accept that, run for any student: ${HOW_TO_CONFIRM.replace('CODE', code)}]`;
-}
-
-/** One line for each kind of flag. The class page has each submission's reason. */
-function notesOnFlags(grades: ClassGrades): readonly string[] {
-  const flagged = grades.grades.flatMap(grade =>
-    flagsOf(grade, findMarkedLabs(grades, grade)).map(flag => ({...flag, grade})));
-  return [...groupedBy(flagged, flagTitle)].map(([word, own]) => {
-    const names = nameList(own.map(({grade}) => grade.submission));
-    const codes = own.flatMap(flag => {
-      const code = flagCode(flag.grade, flag);
-      return code === undefined ? [] : `${flag.grade.submission} [${code}]`;
-    });
-    const advice = codes.length === 0 ? ''
-      : `. To take a submission off this list, run ${HOW_TO_CONFIRM}: ${nameList(codes)}`;
-    const first = own[0]!;
-    const whose = own.every(({text}) => text === first.text) ? '' : `${first.grade.submission}: `;
-    const reason = whose + cut(first.text, FLAG_WIDTH);
-    const problem = `${counted(own.length, 'submission')}, ${word}: ${names} (${reason})`;
-    return `${problem}. ${FLAG_REMEDIES[first.kind]}${advice}`;
-  });
 }
 
 async function printAndLeave(lines: readonly string[]): Promise<void> {

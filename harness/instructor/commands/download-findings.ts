@@ -27,7 +27,7 @@ import {HOW_TO_CONFIRM, doubtCode} from '../points/confirmations';
 import {Findings} from '../reports/findings';
 import type {StoredFinding} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, joinedMatter, listingMatter} from '../reports/matters';
+import {confirmableByText, IN_TEXT, joinedMatter, listingMatter} from '../reports/matters';
 import type {Setup} from './grade-setup';
 
 export type GradingAct = Extract<ActLine, {type: 'grade'}>;
@@ -137,14 +137,12 @@ export function findDownloadMatters(findings: Findings, grades: ClassGrades): re
     const warned = joinedMatter(warnings, download,
       'Correct the download or its roster and grade it again, or grade a newer download')
       .map(matter => ({...matter, text: `In ${source}: ${matter.text}`}));
-    return [...overruled, ...warned, ...findLeftBehind(act, finding, grades)]
-      .map(matter => ({...matter, labs}));
+    const ofLabs = (matter: Matter): Matter => ({...matter, labs});
+    return [
+      ...confirmableByText([...overruled, ...warned].map(ofLabs), grades),
+      ...findLeftBehind(act, finding, grades).map(ofLabs),
+    ];
   });
-}
-
-export function hasDownloadWarnings(resultsFolder: string, grades: ClassGrades): boolean {
-  return listStanding(new Findings(resultsFolder), grades)
-    .some(({finding}) => finding.warnings.length > 0);
 }
 
 function listStanding(findings: Findings, grades: ClassGrades): readonly Download[] {

@@ -10,7 +10,7 @@ import {LabAttempts} from '../grader/lacking-attempts';
 import type {HandIn} from '../journal/hand-ins';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {HOW_TO_CONFIRM, doubtCode} from '../points/confirmations';
+import {canConfirm, HOW_TO_CONFIRM, doubtCode} from '../points/confirmations';
 import type {Grade} from '../points/grade';
 import {worthOf} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
@@ -50,7 +50,7 @@ export function findDownloadGaps(
       gaps.push({...where, why: UNRECORDED, line: older});
     }
   }
-  const isCourse = isOfCourse(grades);
+  const isCourse = canConfirm(grades);
   const ifLost = isCourse ? `if the download is lost, run ${HOW_TO_CONFIRM}; otherwise ` : '';
   const byRemedy =
     groupedBy(gaps, gap => `${gap.why} (${ifLost}${describeRemedy(gap, gradings, isCourse)})`);
@@ -72,23 +72,21 @@ export function findDoubtfulPushes(grades: ClassGrades): readonly Matter[] {
     attempts.listDoubts().flatMap(doubt => {
       const code = doubtCode(grade, ['push', doubt]);
       if (code === undefined) return [];
-      return {lab, text: withCode(oneLine(`${grade.submission}: ${doubt}`), code, grades)};
+      const {submission} = grade;
+      const text = withCode(oneLine(`${submission}: ${doubt}`), code, grades);
+      return {lab, text, item: {code, submission, labs: [lab]}};
     }));
   const labs = [...new Set(doubts.map(({lab}) => lab))].sort((a, b) => a - b);
   const texts = [...new Set(doubts.map(({text}) => text))];
   let remedy = 'Correct or delete such a push in the download, and grade that again';
-  if (isOfCourse(grades)) remedy += `. If the points are right, run ${HOW_TO_CONFIRM}`;
+  if (canConfirm(grades)) remedy += `. If the points are right, run ${HOW_TO_CONFIRM}`;
+  const codedItems = doubts.map(({item}) => item);
   return joinedMatter(texts, 'pushes', IN_TEXT)
-    .map(matter => ({...matter, labs, text: `${matter.text}. ${remedy}`}));
+    .map(matter => ({...matter, labs, codedItems, text: `${matter.text}. ${remedy}`}));
 }
 
-/** Only a course has a command that confirms a doubt. */
 function withCode(text: string, code: string, grades: ClassGrades): string {
-  return isOfCourse(grades) ? `${text} [${code}]` : text;
-}
-
-function isOfCourse({journal}: ClassGrades): boolean {
-  return journal?.runs.some(({isClassList}) => isClassList) === true;
+  return canConfirm(grades) ? `${text} [${code}]` : text;
 }
 
 function dueDateOf({ownDueDates = []}: Grade, lab: number, {run}: ClassGrades): string | undefined {

@@ -32,12 +32,19 @@ export function refuseLostPoints(policy: Policy, policyFile: string, outFolder: 
   }
 }
 
+const COUNTS_NOTHING = 'so it counts nothing.';
+
 type Counted = Pick<ClassGrades, 'run' | 'extraStrangers' | 'extraConflicts'> &
   Partial<Pick<ClassGrades, 'extras' | 'grades'>>;
 
 /** A line each. */
 export function notesOnExtras(classGrades: Counted): readonly string[] {
   return EXTRAS.flatMap(extra => notesOnList(extra, classGrades));
+}
+
+/** A policy may name a list long before its exam. */
+export function isAboutEmptyList(note: string): boolean {
+  return note.endsWith(COUNTS_NOTHING);
 }
 
 function notesOnList({kind, heading, handedIn}: Extra, counted: Counted): readonly string[] {
@@ -52,7 +59,7 @@ function notesOnList({kind, heading, handedIn}: Extra, counted: Counted): readon
   return [
     ...hasChanged(list, policyFile) ? [
       `${heading}: ${file} has changed since the policy was read. ${howToCount(policyFile)}`,
-    ] : lines?.length ? [] : [`${heading}: ${whyEmpty}, so it counts nothing.`],
+    ] : lines?.length ? [] : [`${heading}: ${whyEmpty}, ${COUNTS_NOTHING}`],
     ...strangers.length === 0 ? [] : [
       `In ${file}, but nobody in the class, or several students: ${nameList(strangers)}`,
     ],

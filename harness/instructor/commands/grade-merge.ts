@@ -26,7 +26,7 @@ import {counted} from '../../world/text-layout';
 import {FolderInUse} from '../../system/folder-lock';
 import {refuseLostPoints} from './extra-notes';
 import {labsAsked, policyAsked, policyEditedSince} from './grade-options';
-import {report, sayWhatIsNext} from './grade-report';
+import {findOpenDoubts, report, sayWhatIsNext} from './grade-report';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {mergedScope, movesSince} from './moved-elsewhere';
@@ -136,6 +136,6 @@ function tell(merged: Merged, reporting: Reporting, {first, last}: {
   if (missingShards.length > 0) print(`Missing shards: ${missingShards.join(', ')}`);
   const code = report(merged, reporting);
   for (const line of last) print(tidy(line, reporting.look));
-  sayWhatIsNext(merged, reporting);
+  sayWhatIsNext(merged, reporting, {doubts: findOpenDoubts(merged, reporting)});
   return missingShards.length + absent.length > 0 ? 1 : code;
 }

@@ -14,6 +14,7 @@ import type {Matter} from '../reports/formats/report-maker';
 import {TOTALS_FILE} from '../reports/formats/totals-csv';
 import {Findings} from '../reports/findings';
 import {gradeTable} from '../reports/grade-table';
+import {listDoubts, matterTexts} from '../reports/matters';
 import {pastedCodeLines} from '../reports/pasted-code';
 import type {ClassGrades} from '../points/class-grades';
 import {compare} from '../points/compare';
@@ -25,16 +26,16 @@ import {paintFor, tidy} from '../../report/look';
 import {counted} from '../../world/text-layout';
 import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
-import {findDownloadMatters, findTestMatters} from './download-findings';
-import {findDoubtfulPushes, findDownloadGaps} from './download-gaps';
-import {notesOnExtras} from './extra-notes';
-import {findGuessMatters} from './guess-matters';
+import {findFlagMatters} from './flag-matters';
+import {findUploadMatters} from './gradebook-matters';
+import {findCommonMatters, findResultMatters, findUngraded} from './result-matters';
+import {adviseWithoutCourse} from './upload-advice';
+import {findUploadFiles} from './upload-files';
 import {OPEN_SEEDS} from './grade-options';
 import {troubleOf} from './grade-progress';
 import type {Reporting} from './grade-reporting';
 import {nameList} from '../people/name-list';
 import {waitsForSandbox} from '../grader/sandbox/sandbox-identity';
-import {notesOnLost} from '../people/who-is-who';
 
 /** Lines of a list, and tests on one of them. */
 const [MOVED_TOLD, TESTS_TOLD] = [12, 3];
@@ -66,12 +67,11 @@ export function report(
   }
   print('');
   const notGraded = grades.filter(({slips}) => slips.length > 0);
-  // A course has its own words for these, at the end.
-  const left = reporting.files.course === undefined ? {} : {others: [], absent: []};
-  for (const line of remarksOnClass({...classGrades, ...left})) say(line);
-  if (reporting.files.course === undefined) {
-    for (const {text} of findDownloadGaps(classGrades)) say(text);
-  }
+  const told = findResultMatters(classGrades);
+  // A course prints the repeated matters at its end.
+  const matters = reporting.files.course === undefined
+    ? [...findUngraded(classGrades), ...told] : told.filter(({isRepeated}) => !isRepeated);
+  for (const line of [...matterTexts(matters), ...notesOnFailures(classGrades)]) say(line);
   for (const line of [...pastedCodeLines(shown), ...unclearFileLines(shown)]) say(line);
   if (classGrades.run.shard === undefined) {
     const written = writeAll(classGrades, reporting, say);
@@ -118,10 +118,15 @@ export function reportMoved(
   print(`  ${more > 0 ? `and ${more} more, ` : ''}all in ${outShown}/${MOVED_POINTS}`);
 }
 
+interface Ending {
+  readonly doubts: readonly Matter[];
+  readonly isInEarnest?: boolean;
+}
+
 /** When all else is said: what to set before grading in earnest, and the files to open. */
 export function sayWhatIsNext(
   {run, grades}: Pick<ClassGrades, 'run' | 'grades'>, {look, outFolder}: Reporting,
-  {isInEarnest = true} = {},
+  {doubts, isInEarnest = true}: Ending,
 ): void {
   // A policy that sets the cap to 1 has decided against it.
   const hasDecided = run.policy.safety?.labAtMost !== undefined;
@@ -131,7 +136,7 @@ export function sayWhatIsNext(
     print(paintFor(look).dim(OPEN_SEEDS));
   }
   if (run.shard !== undefined || grades.length === 0) return;
-  print(nameGradesFile(outFolder));
+  print(nameGradesFile(outFolder, doubts));
   print(`Open ${classPagePath(outFolder)}`);
 }
 
@@ -144,11 +149,25 @@ function describeMissingCap(unsafeCount: number): string {
 }
 
 /** A gradebook may lack some students and labs, so it is not said to have the grades. */
-export function nameGradesFile(outFolder: string): string {
+export function nameGradesFile(outFolder: string, doubts: readonly Matter[] = []): string {
   const gradebook = findGradebook(outFolder);
   const file = pathForCaller(path.join(outFolder, gradebook ?? TOTALS_FILE));
-  if (gradebook !== undefined) return `The gradebook to upload is ${file}`;
-  return `The grades are in ${file}`;
+  return adviseWithoutCourse(doubts, file, {isGradebook: gradebook !== undefined});
+}
+
+/** Returns the matters that can change a grade in the written results of a run without a course. */
+export function findOpenDoubts(grades: ClassGrades, reporting: Reporting): readonly Matter[] {
+  if (grades.run.shard !== undefined) return [];
+  const {labs} = findUploadFiles(reporting.outFolder, reporting.outShown, grades) ?? {};
+  return listDoubts([...findMatters(grades, reporting), ...findFlagMatters(grades)], labs);
+}
+
+/** Only a course can confirm a matter, so these have no codes. */
+function findMatters(grades: ClassGrades, reporting: Reporting): readonly Matter[] {
+  return [
+    ...findUngraded(grades), ...findCommonMatters(new Findings(reporting.outFolder), grades),
+    ...findUploadMatters(reporting, grades, {isWriting: true}),
+  ].map(({code: _code, ...matter}) => matter);
 }
 
 export function classPagePath(outFolder: string): string {
@@ -162,21 +181,12 @@ function pathForCaller(file: string): string {
   return way.startsWith('..') ? file : way;
 }
 
-/** A course has a longer list, in course-matters.ts. */
-function findPlainMatters(grades: ClassGrades, outFolder: string): readonly Matter[] {
-  const findings = new Findings(outFolder);
-  return [
-    ...findTestMatters(findings, grades), ...findDownloadMatters(findings, grades),
-    ...findDownloadGaps(grades), ...findDoubtfulPushes(grades), ...findGuessMatters(grades),
-  ];
-}
-
 /** Returns a line that counts the files. */
 function writeAll(
-  classGrades: ClassGrades, {outFolder, outShown, makers, files}: Reporting,
-  tell: (line: string) => void,
+  classGrades: ClassGrades, reporting: Reporting, tell: (line: string) => void,
 ): string {
-  const matters = files.course === undefined ? findPlainMatters(classGrades, outFolder) : [];
+  const {outFolder, outShown, makers, files} = reporting;
+  const matters = files.course === undefined ? findMatters(classGrades, reporting) : [];
   const context = {...files, matters, tell};
   const {counts, setAside} = writeReports(classGrades, {outFolder, makers, context});
   if (setAside.length > 0) {
@@ -194,16 +204,10 @@ function howToMerge({outShown}: Reporting): string {
     `elsewhere: npm run grade -- merge ${outShown} --out results`;
 }
 
-export function remarksOnClass(classGrades: ClassGrades): readonly string[] {
-  const {absent, others, grades} = classGrades;
+function notesOnFailures(classGrades: ClassGrades): readonly string[] {
+  const {grades} = classGrades;
   const notGraded = grades.filter(({slips}) => !slips.every(waitsForSandbox));
   return [
-    ...others.length === 0 ? [] : [
-      `Graded by another kit or policy than the rest: ${nameList(others)}. Grade again without ` +
-        '--only to update them.',
-    ],
-    ...absent.length === 0 ? [] : [`Not graded yet: ${nameList(absent)}`],
-    ...notesOnPoints(classGrades),
     ...notesOnPrograms(classGrades),
     ...notGraded.length === 0 ? [] : [
       `The grader itself failed on ${counted(notGraded.length, 'submission')}. Nobody should ` +
@@ -221,24 +225,6 @@ export function notesOnPrograms({grades}: ClassGrades): readonly string[] {
     'These submissions for lab 12 are not in TypeScript, and were not graded. Grade their ' +
       'download again on a machine with sandbox tier 1 or 2:',
     ...waiting.map(({submission}) => `  ${submission}`),
-  ];
-}
-
-export function notesOnPoints(classGrades: ClassGrades): readonly string[] {
-  const {grades} = classGrades;
-  return [
-    ...notesOnLost(grades), ...notesOnDoubts(grades), ...notesOnExtras(classGrades),
-    ...findGuessMatters(classGrades).map(({text}) => text),
-  ];
-}
-
-/** Names alone never make two students one, so a person has to say it. */
-export function notesOnDoubts(grades: readonly Grade[]): readonly string[] {
-  const unsure = grades.filter(({maybeAlso}) => maybeAlso !== undefined);
-  return unsure.length === 0 ? [] : [
-    'Several students may have these names, and their submissions are counted apart: ' +
-      `${nameList(unsure.map(({submission}) => submission))}. Give a roster (--roster) with a ` +
-      'line for each: file,id,email',
   ];
 }
 

@@ -24,7 +24,9 @@ import {keepDoubtsAboutTests, keepDownloadFindings} from './download-findings';
 import {tellDryRun} from './grade-dry-run';
 import {GradeProgress} from './grade-progress';
 import type {ProgressWords} from './grade-progress';
-import {classPagePath, nameGradesFile, report, reportMoved, sayWhatIsNext} from './grade-report';
+import {
+  classPagePath, findOpenDoubts, nameGradesFile, report, reportMoved, sayWhatIsNext,
+} from './grade-report';
 import type {Reporting} from './grade-reporting';
 import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
@@ -84,8 +86,12 @@ async function gradeAndLeave(setup: Setup, options: GradeOptions): Promise<void>
   if (shard === undefined) reportMoved(classGrades.moved, setup);
   if (shard === undefined && !isTour) tellMoves(before, classGrades, setup);
   tellSimilar();
-  if (isTour) print(...tourEnding(classPagePath(setup.outFolder), nameGradesFile(setup.outFolder)));
-  else sayWhatIsNext(classGrades, setup, {isInEarnest: !setup.isSample});
+  if (isTour) {
+    print(...tourEnding(classPagePath(setup.outFolder), nameGradesFile(setup.outFolder)));
+  } else {
+    const doubts = findOpenDoubts(classGrades, setup);
+    sayWhatIsNext(classGrades, setup, {doubts, isInEarnest: !setup.isSample});
+  }
   await leave(code);
 }
 

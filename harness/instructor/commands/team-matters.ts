@@ -77,10 +77,11 @@ function findOtherOwners(grades: ClassGrades): readonly Matter[] {
       .flatMap(person => gradesByPerson.get(person) ?? []);
     const codes = concerned.map(grade => doubtCode(grade, ['owners', shown]));
     if (codes.length === 0 || codes.includes(undefined)) return [];
-    return shown.map(text => ({shown: `${text} [${codes[0]}]`, labs: [lab]}));
+    const {submission} = concerned[0]!;
+    return shown.map(text => ({shown: `${text} [${codes[0]}]`, submission, labs: [lab]}));
   });
   return listingMatter('Graded with other teams than this course declares (correct the file of ' +
-    `teams, or if it is right, run for one of these students: ${HOW_TO_CONFIRM})`, items,
+    `teams, or if it is right, run ${HOW_TO_CONFIRM})`, items,
   ['submission was graded with other teams', 'submissions were graded with other teams'], IN_TEXT);
 }
 

@@ -14,6 +14,7 @@ const FLAGS_BY_TERM_COMMAND: ReadonlyMap<string, readonly string[]> = new Map([
   ['release', []],
   ['grade', ['--at', '--roster', '--dry-run']],
   ['status', []],
+  ['confirm', []],
   ['replay', []],
   ['open', []],
   ['sheet', ['--section']],

@@ -10,7 +10,7 @@ import {isFromAdjust, namedStudents} from '../journal/acts';
 import {nameList} from '../people/name-list';
 import {ANONYMOUS} from '../people/people';
 import type {ClassGrades} from '../points/class-grades';
-import {doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
+import {classDoubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
 import {haveSameSides} from '../points/entries';
 import type {Entry} from '../points/entries';
 import {columnPoints, columnsOfClass} from '../points/extras';
@@ -18,7 +18,7 @@ import {settledPoints} from '../points/grade';
 import {worthOf} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
 import type {Matter} from '../reports/formats/report-maker';
-import {IN_TEXT, listingMatter} from '../reports/matters';
+import {asRepeated, IN_TEXT, listingMatter} from '../reports/matters';
 import type {MatterItem} from '../reports/matters';
 import {MarkedLab} from './edits/marked-lab';
 import {makeUnmarkedRule} from './edits/unmarked';
@@ -30,10 +30,12 @@ import {countingChecksum, listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
 
 export function findMarkingMatters(grades: ClassGrades): readonly Matter[] {
-  return [...findUnmarked(grades), ...findUnsettledMarks(grades), ...findOwnerlessMarks(grades)];
+  return [
+    ...findUnmarked(grades), ...asRepeated(findUnsettledMarks(grades)),
+    ...findOwnerlessMarks(grades),
+  ];
 }
 
-/** No command advises an upload while one of these is open. */
 export function findUnsettledMarks(grades: ClassGrades): readonly Matter[] {
   const outdated = findOutdatedMarks(grades);
   const listItems = (cause: OutdatedMark['cause']): readonly MatterItem[] => {
@@ -77,7 +79,8 @@ export function findUnmarked(grades: ClassGrades): readonly Matter[] {
 
 function findGroupGaps(grades: ClassGrades, lab: number): readonly Matter[] {
   const items = findLackingMembers(grades, lab).flatMap(({member: {grade, label}, entries}) => {
-    const code = findOpenCode(grades, ['lacking', label, ...entries.map(({id}) => id).sort()]);
+    const ids = entries.map(({id}) => id).sort();
+    const code = classDoubtCode(grades.grades, ['lacking', label, ...ids]);
     if (code === undefined) return [];
     const lacking = new Set(entries.map(entry => `${KIND_WORDS[entry.kind]} ${quoteValue(entry)}`));
     const shown = oneLine(`${label} (${[...lacking].join('; ')}) [${code}]`, Infinity);
@@ -103,7 +106,7 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
   if (unmarked.length === 0) return [];
   // The code stays the same while the marking goes on, and changes with the submissions.
   const work = students.map(({label, grade}) => `${label} ${countingChecksum(grade, lab)}`).sort();
-  const code = findOpenCode(grades, ['unmarked', lab, ...work]);
+  const code = classDoubtCode(grades.grades, ['unmarked', lab, ...work]);
   if (code === undefined) return [];
   const verb = unmarked.length === 1 ? 'is' : 'are';
   const headline = `${counted(unmarked.length, 'student')} ${verb} not marked in lab ${lab}`;
@@ -111,14 +114,6 @@ function findRubricGaps(grades: ClassGrades, lab: number): readonly Matter[] {
     nameBySection(unmarked)}`;
   const submissions = listSubmissions(unmarked);
   return [{text, remedy: IN_TEXT, headline, code, labs: [lab], submissions}];
-}
-
-/** Returns undefined once staff have confirmed these facts, on any student. */
-function findOpenCode({grades}: ClassGrades, facts: readonly unknown[]): string | undefined {
-  return doubtCode({
-    adjustments: grades.flatMap(({adjustments = []}) => adjustments),
-    comments: grades.flatMap(({comments = []}) => comments),
-  }, facts);
 }
 
 /** A column has been begun once anybody has a mark in it. */

@@ -67,7 +67,7 @@ export class StudentFinder {
       `${nameList(found.map(({label}) => label))}. Name one by id or e-mail`);
   }
 
-  private describe(person: Person): FoundStudent {
+  describe(person: Person): FoundStudent {
     const names = this.namesByPerson.get(person) ?? [];
     const found = {person, who: referenceTo(person, names), label: studentLabel(person, names)};
     return withChecksum(found, this.people);

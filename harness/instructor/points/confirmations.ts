@@ -1,16 +1,33 @@
 /**
  * Lets staff settle a doubt that has turned out to be harmless, and so has no cause to remove.
  *
- * Such a doubt has a code, which staff put into the reason of an adjustment or into a comment.
+ * Such a doubt has a code, which `course confirm` puts into a comment. A code also counts in the
+ * reason of an adjustment.
  * Promises: pure. The code changes with the facts, so a new doubt is listed again.
  * Read next: commands/course-matters.ts; reports/html/flags.ts.
  */
 import crypto from 'node:crypto';
+import type {ClassGrades} from './class-grades';
 import type {Grade} from './grade';
 
-export const HOW_TO_CONFIRM = 'course adjust STUDENT LAB 0 "checked CODE"';
+export const HOW_TO_CONFIRM = 'course confirm CODE';
 
 const CONFIRMATION = /^checked [0-9a-f]{6}$\n*/gm;
+
+/** Only a course has a command that confirms a doubt. */
+export function canConfirm({journal}: Pick<ClassGrades, 'journal'>): boolean {
+  return journal?.runs.some(({isClassList}) => isClassList) === true;
+}
+
+export function confirmationText(code: string): string {
+  return `checked ${code}`;
+}
+
+/** Returns the codes in a text that only confirms doubts. Any other text has none. */
+export function listConfirmedCodes(text: string): readonly string[] {
+  if (withoutConfirmations(text) !== '') return [];
+  return [...new Set(text.match(/\b[0-9a-f]{6}\b/g))];
+}
 
 /** Removes the lines that only confirm a doubt. They are no mark, and tell a student nothing. */
 export function withoutConfirmations(text: string): string {
@@ -25,4 +42,14 @@ export function doubtCode(
   const code = crypto.createHash('sha256').update(JSON.stringify(facts)).digest('hex').slice(0, 6);
   const texts = [...adjustments.map(({reason}) => reason), ...comments.map(({text}) => text)];
   return texts.some(text => text.includes(code)) ? undefined : code;
+}
+
+/** Returns the code of a doubt about the whole class, or undefined once any student has it. */
+export function classDoubtCode(
+  grades: readonly Grade[], facts: readonly unknown[],
+): string | undefined {
+  return doubtCode({
+    adjustments: grades.flatMap(({adjustments = []}) => adjustments),
+    comments: grades.flatMap(({comments = []}) => comments),
+  }, facts);
 }

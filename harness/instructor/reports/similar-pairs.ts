@@ -106,7 +106,7 @@ export function findPairMatters(pairs: readonly StandingPair[]): readonly Matter
       `is a lead and no proof (see report/${SIMILAR_PAGE}): ` +
       nameList(submissions.map(names => names.join(' and ')));
     const remedy = 'Read the code. To dismiss a harmless pair, delete the file that the page names';
-    return {text, remedy, headline, labs, submissions, page: SIMILAR_PAGE};
+    return {text, remedy, headline, labs, submissions, page: SIMILAR_PAGE, isHarmless: true};
   });
 }
 

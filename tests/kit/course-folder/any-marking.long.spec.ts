@@ -84,10 +84,10 @@ function checkLists({trial, page, known, events, printed}: DrawnMarking): void {
   // The other students get no marks, so a review or a rubric that has begun is never complete.
   const hasBegun =
     things.some(thing => ['review', 'use'].includes(thing.kind) && known.isShown(thing));
-  let advice = hasBegun ? 'Collect the missing marks' : 'Upload';
-  if (disputed.length + outdated.length > 0) advice = 'Settle the marks';
+  const isOpen = hasBegun || disputed.length + outdated.length > 0;
+  const advice = isOpen ? 'Check course status' : 'Upload';
   if (printed === '') return;
-  expect(printed.match(/Upload|Settle the marks|Collect the missing marks/g), printed)
+  expect(printed.match(/Upload|Check course status/g), printed)
     .to.deep.equal([advice]);
   events.add(advice);
 }

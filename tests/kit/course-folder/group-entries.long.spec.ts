@@ -41,7 +41,7 @@ describe('entries', () => {
   const adjust = (student: string, part: string, points: string, reason = ''): Promise<string> =>
     printedBy(() => adjustPoints(trial.open(), {student, part, points, reason}));
   const confirm = (line: string | undefined): Promise<string> =>
-    adjust('ada', '1', '0', `checked ${/[[ ]([0-9a-f]{6})[\]"]/.exec(line!)![1]}`);
+    adjust('ada', '1', '0', `checked ${/[[ ]([0-9a-f]{6})\]/.exec(line!)![1]}`);
   const sendForGroup = (edit: object): string =>
     expectSaved(page.send({...edit, isForGroup: true})).notes.join();
   const setForGroup = (address: EntryAddress, typed: string | EntryValue): string =>

@@ -76,7 +76,7 @@ for (const {kind, name, file} of PLATFORMS) {
 
     it('lists a confirmed personal part again when it grows, and in the next lab', async () => {
       const confirm = async (): Promise<void> => {
-        await adjust('s100', '0', /checked \w{6}/.exec(matter())![0]);
+        await adjust('s100', '0', `checked ${/course confirm (\w{6})/.exec(matter())![1]}`);
         expect(matter()).to.equal('');
       };
       await gradePair();

@@ -99,7 +99,8 @@ for (const {kind, file} of EXTRAS) {
       expect(status()).to.match(/column decided .*: s101 as the submission/);
       trial.write(`course/${file}`, 'id,right,questions\ns101,3,4');
       expect(points()).to.equal('0,3,0');
-      const [, reason = ''] = /column decided .*"(checked \w+)"\): s101 as the st/.exec(status())!;
+      const [, code] = /column decided .*confirm (\w+)\): s101 as the st/.exec(status())!;
+      const reason = `checked ${code}`;
       await printedBy(() =>
         adjustPoints(trial.open(), {student: 's102', part: '1', points: '0', reason}));
       expect(status()).not.to.include('column decided');

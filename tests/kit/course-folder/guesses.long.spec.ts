@@ -398,7 +398,7 @@ describe('an input with two readings', () => {
       ['14', '15', '16', '2', '3', '4', '5'].join('\n'));
     for (const name of ['anna-lee', '14-2', '15-16', '3+4', '5']) trial.handIn(`first/${name}`, 8);
     await trial.grade(1, 'first');
-    expect(status()).to.match(/by name alone .*: 14-2 as 14, 2, anna-lee as 11, 12$/m);
+    expect(status()).to.match(/by name alone .*: 14-2 as 14, 2, anna-lee as 11, 12 \[to accept/);
   });
 
   it('lists the lines of an exam that contradict each other or the header', () => {

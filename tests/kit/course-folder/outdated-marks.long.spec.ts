@@ -134,7 +134,7 @@ describe('a mark', () => {
     expect(await undo()).to.include('Upload');
     await resubmit('s101');
     expect(await withdraw()).to.include('Upload');
-    expect(await withdraw()).to.include('Settle the marks');
+    expect(await withdraw()).to.include('before you upload');
     expect(labels('s101')).to.deep.equal(['a submission that does not count']);
   });
 

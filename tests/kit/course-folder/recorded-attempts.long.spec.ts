@@ -162,7 +162,7 @@ describe('the journal of schema 9', () => {
     trial.reports = ['html'];
     compactJournal(trial.at(`course/${JOURNAL}`));
     expect(await printedBy(() => reportCourse(trial.open())))
-      .to.include(COMMAND).and.include('Finish the grading');
+      .to.include(COMMAND).and.include('can still change a grade');
     expect(trial.read('results/report/index.html')).to.include('needs its download again');
     expect(await trial.regrade()).to.include(COMMAND).and.not.include('up to date');
     trial.corrections[1] = 1;

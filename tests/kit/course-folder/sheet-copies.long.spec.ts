@@ -94,7 +94,7 @@ describe('a sheet that lacks values which it has given', () => {
   it('lists a corrected value that stays, however the other file grows', async () => {
     const other = sheet.copyTo('kim.csv');
     await sheet.set('s100', {[REVIEW]: '2'}).give();
-    expect(await other.set('s102', {[REVIEW]: '1'}).give()).to.match(/: 1 cell.*Settle the marks/);
+    expect(await other.set('s102', {[REVIEW]: '1'}).give()).to.match(/: 1 cell.*you upload/);
     expect(await other.give()).to.include('Nothing is new');
     for (const id of Object.keys(MARKS)) other.set(id, {comment: 'Tidy.'});
     await other.set('s103', {[REVIEW]: '1'}).give();

@@ -188,7 +188,7 @@ describe('a matter of a course', () => {
     await trial.grade(1, 'first/s100');
     expect(await trial.grade(1, 'late/s100')).to.include('Another submission counts');
     const {text} = await expectStanding('1 newer submission does not count', 's100 (lab 1)');
-    expect(text).to.include('if the times are right, run course adjust');
+    expect(text).to.include('if the times are right, run course confirm');
   });
 
   it('keeps a lookalike that was added to files which are graded already', async () => {
@@ -229,8 +229,9 @@ describe('a matter of a course', () => {
       .to.include('refuses the whole file').and.not.include('Upload');
     await expectStanding('2 grades are above Moodle', '11 of 10 in lab 1 of s100');
 
-    const reason = `checked ${find('2 grades are above Moodle')?.code}`;
-    expect(statusLines(trial.open()).join()).to.include(reason);
+    const {code} = find('2 grades are above Moodle')!;
+    const reason = `checked ${code}`;
+    expect(statusLines(trial.open()).join()).to.include(`course confirm ${code}`);
     await printedBy(() => adjustPoints(trial.open(), {...bonus, points: '0', reason}));
     expect(find('2 grades are above Moodle')).to.equal(undefined);
     await printedBy(() => adjustPoints(trial.open(), {...bonus, reason: 'another bonus'}));
@@ -238,7 +239,7 @@ describe('a matter of a course', () => {
   });
 
   it('keeps the warnings of Moodle\'s worksheet, and then its removal', async () => {
-    const REMOVED = '1 file for upload was removed: moodle-worksheet.csv';
+    const REMOVED = '1 file for upload is missing: moodle-worksheet.csv';
     trial.write('lab1/Ada Lovelace_11_assignsubmission_file/log.ts', '// 8');
     trial.write('lab1/Ben Moog_12_assignsubmission_file/log.ts', '// 7');
     const moodle = trial.write('worksheet.csv', [
@@ -249,7 +250,7 @@ describe('a matter of a course', () => {
     await trial.grade(1, 'lab1', {moodle});
     expect(find('1 grade is locked in Moodle')?.labs).to.deep.equal([1]);
     expect(find(REMOVED)).to.equal(undefined);
-    await expectStanding(REMOVED, 'moodle-worksheet.csv may be outdated, and was removed');
+    await expectStanding(REMOVED, 'no current worksheet for lab 1');
     await printedBy(() => reportCourse(trial.open()));
     expect(find(REMOVED)).to.not.equal(undefined);
     await trial.grade(1, 'lab1', {moodle});
@@ -263,6 +264,6 @@ describe('a matter of a course', () => {
     await trial.grade(1, path.relative(trial.root, trial.handIn('s102', 5)));
     await expectStanding('1 student gets no page from feedback.zip', 'in this download: s102');
     fs.rmSync(trial.at('course/results/feedback.zip'));
-    expect(find('1 file for upload was removed: feedback.zip')).to.not.equal(undefined);
+    expect(find('1 file for upload is missing: feedback.zip')).to.not.equal(undefined);
   });
 });

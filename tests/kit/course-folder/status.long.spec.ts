@@ -111,7 +111,7 @@ describe('the status of a course', () => {
     const regrade = (how = grader()): Promise<string> =>
       printedBy(() => regradeCourse(trial.open(), {}, how)).catch(String);
     expect(await regrade(grader({count: 1}))).to.include('Stopped');
-    expect(await adjust()).to.include('Finish the grading before you upload');
+    expect(await adjust()).to.include('Check course status before you upload');
     expect(await regrade()).to.include('Upload');
     expect(status()).to.include('Nothing needs a look');
   });
@@ -203,7 +203,7 @@ describe('the status of a course', () => {
     await grade('2', 'lab1', grader({sandbox: {tier: 4, name: 'none', isSecure: false}}));
     const remedy = 'Download the submissions, and run: course grade LAB DOWNLOAD';
     expect(status()).to.include(`not graded yet: lab 1. ${remedy}`)
-      .and.match(/weak sandbox: .*\)\. Repeat its course grade with --force.* a secure sandbox$/m);
+      .and.match(/weak sandbox: .*\)\. Repeat its course grade with --force.* sandbox \[need not/);
     expect(classPage()).to.include(remedy);
   });
 

@@ -6,6 +6,7 @@
  * grading in this process has no control, which has its own specs.
  */
 import sinon from 'sinon';
+import {kitDigest} from '../../../harness/instructor/grader/kit-digest';
 import {ALWAYS, REPORT_MAKERS} from '../../../harness/instructor/reports/reports';
 
 export const ALL_REPORTS: readonly string[] = [...ALWAYS];
@@ -19,6 +20,8 @@ const kernelLock = require('../../../harness/system/kernel-lock') as
   typeof import('../../../harness/system/kernel-lock');
 const control = require('../../../harness/instructor/grader/class-control') as
   typeof import('../../../harness/instructor/grader/class-control');
+const outdated = require('../../../harness/instructor/grader/outdated') as
+  typeof import('../../../harness/instructor/grader/outdated');
 const trials = new Set<Trial>();
 /** A spec's own `sinon.restore()` does not reach this. */
 const sandbox = sinon.createSandbox();
@@ -26,6 +29,7 @@ const sandbox = sinon.createSandbox();
 export function beginShortcuts(trial: Trial): void {
   if (trials.size === 0) {
     skipUnwantedReports();
+    takeFakeKitAsCurrent();
     sandbox.replace(kernelLock, 'holdKernelLock', () => () => undefined);
     sandbox.replace(control, 'controlClass', () => Promise.resolve());
     process.env['GIT_AUTHOR_NAME'] ??= AUTHOR;
@@ -38,6 +42,15 @@ export function endShortcuts(trial: Trial): void {
   if (trials.size > 0) return;
   sandbox.restore();
   if (process.env['GIT_AUTHOR_NAME'] === AUTHOR) delete process.env['GIT_AUTHOR_NAME'];
+}
+
+/** A fake worker has a digest such as 'code 1'. Otherwise all its grades would need a regrade. */
+function takeFakeKitAsCurrent(): void {
+  const {findOutdated} = outdated;
+  sandbox.replace(outdated, 'findOutdated', (grades, today) => {
+    const isFake = today.kitDigest === kitDigest() && grades.run.kitDigest.startsWith('code ');
+    return findOutdated(grades, isFake ? {...today, kitDigest: grades.run.kitDigest} : today);
+  });
 }
 
 function skipUnwantedReports(): void {

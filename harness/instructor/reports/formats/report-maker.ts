@@ -12,6 +12,7 @@ import type {Policy} from '../../points/policy';
 import type {UsedItem} from '../../points/rubric-use';
 import type {AskedAbout} from '../../exams/ask-submission';
 import type {ClassGrades} from '../../points/class-grades';
+import type {CanvasWork} from '../canvas-work';
 
 export interface ReportContext {
   readonly policy: Policy;
@@ -21,10 +22,13 @@ export interface ReportContext {
   readonly canvas?: CanvasGradebook;
   /** The worksheet to fill in, if the instructor named one. */
   readonly moodle?: MoodleWorksheet;
-  /** Names of files or folders in the folder that was graded, by submission. */
+  /** The labs whose downloads feedback.zip answers. The default is those that were graded last. */
+  readonly uploadLabs?: readonly number[];
+  /** Names of files or folders in those downloads, by submission. */
   readonly uploads?: ReadonlyMap<string, readonly string[]>;
-  /** The other uploads of that folder, each of which belongs to more than one grade. */
+  /** The other uploads of those downloads, each of which belongs to more than one grade. */
   readonly groupUploads?: readonly GroupUpload[];
+  readonly canvasWork?: CanvasWork;
   readonly rubric?: readonly UsedItem[];
   /** Questions to ask in person, by submission, if the instructor wants them. */
   readonly questions?: ReadonlyMap<string, AskedAbout>;
@@ -75,7 +79,7 @@ export interface GivenMarks {
   noteGiven(mark: string): void;
 }
 
-/** Something that staff should settle before they upload. */
+/** Something that staff should settle. No command advises an upload that it can change. */
 export interface Matter {
   /** The matter as every command prints it. Codes of confirmation may depend on its words. */
   readonly text: string;
@@ -92,12 +96,25 @@ export interface Matter {
   readonly submissions?: readonly (readonly string[])[];
   /** A page that tells more, as a path below results/report/. */
   readonly page?: string;
+  /** It cannot change a grade, so it does not stand in the way of an upload. */
+  readonly isHarmless?: true;
+  /** Every command that changes a course prints its text, and does not only count it. */
+  readonly isRepeated?: true;
   /** The platform may refuse the whole gradebook for this. */
   readonly stopsImport?: true;
   /** A confirmation ends when these change, even if the text stays the same. */
   readonly facts?: readonly unknown[];
-  /** Staff can confirm the whole matter with this code, on any student. */
+  /** Staff can confirm the whole matter with this code. */
   readonly code?: string;
+  /** Staff can confirm these items one by one. */
+  readonly codedItems?: readonly CodedItem[];
+}
+
+export interface CodedItem {
+  readonly code: string;
+  /** The confirmation is recorded for the students of this submission. */
+  readonly submission: string;
+  readonly labs?: readonly number[] | undefined;
 }
 
 export type MatterGist = Omit<Matter, 'text'>;
@@ -105,7 +122,9 @@ export type MatterGist = Omit<Matter, 'text'>;
 export interface ReportedCourse {
   readonly name: string;
   /** @param writing is given if the reports are about to be written. */
-  findMatters(grades: ClassGrades, writing?: Pick<ReportContext, 'moodle'>): readonly Matter[];
+  findMatters(
+    grades: ClassGrades, writing?: Pick<ReportContext, 'moodle' | 'uploadLabs'>,
+  ): readonly Matter[];
   /** The kept files of a hand-in. */
   readFiles(checksum: string): GradedTexts | undefined;
 }

@@ -23,7 +23,7 @@ describe('the last lines of grade', () => {
 
   function lastLines(lab: LabGrade, policy: Policy = DEFAULT_POLICY): Promise<string> {
     const graded = {run: madeRun(['kim'], {policy}), grades: [madeGrade('kim', {labs: [lab]})]};
-    return printedBy(() => sayWhatIsNext(graded, setUpReporting({out})));
+    return printedBy(() => sayWhatIsNext(graded, setUpReporting({out}), {doubts: []}));
   }
 
   it('name totals.csv, unless there is a gradebook to upload', async () => {
@@ -31,6 +31,15 @@ describe('the last lines of grade', () => {
     fs.writeFileSync(path.join(out, 'canvas.csv'), '');
     expect(await lastLines(madeLab(1)))
       .to.match(/^The gradebook to upload is .*canvas\.csv\nOpen /m);
+  });
+
+  it('count the doubts instead of advising an upload', async () => {
+    fs.writeFileSync(path.join(out, 'canvas.csv'), '');
+    const graded = {run: madeRun(['kim']), grades: [madeGrade('kim')]};
+    const doubts = [{text: 'A line matches nobody', remedy: 'Correct it'}];
+    expect(await printedBy(() => sayWhatIsNext(graded, setUpReporting({out}), {doubts})))
+      .to.match(/^1 item can still change a grade\. Check the class page .*canvas\.csv\nOpen /m)
+      .and.not.include('The gradebook to upload');
   });
 
   it('say how to cap a lab that can lose data, until a policy decides', async () => {

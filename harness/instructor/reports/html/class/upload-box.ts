@@ -7,6 +7,7 @@
  */
 import {groupedBy} from '../../../../system/grouped-by';
 import type {Matter} from '../../formats/report-maker';
+import {findConfirmCommand, NO_OBSTACLE} from '../../matters';
 import {linkTo} from '../class-view';
 import type {ClassView} from '../class-view';
 import type {FlagKind} from '../flags';
@@ -74,9 +75,12 @@ function matterItem(matter: Matter, {entries}: ClassView, lab: number | undefine
     return entry === undefined ? brief(name, 80) : linkTo(entry, {lab: lab ?? matter.labs?.[0]});
   };
   const lines = submissions.map(names => joined(names.map(link), ' and '));
+  const command = findConfirmCommand(matter);
   return item(brief(headline, HEADLINE_LENGTH_MAX), [
     html`<p>${brief(text, 1000)}</p>`,
     remedy === undefined ? NOTHING : html`<p>${remedy}.</p>`,
+    command === undefined ? NOTHING : html`<p>To accept that, run: ${command}</p>`,
+    matter.isHarmless ? html`<p>This ${NO_OBSTACLE}.</p>` : NOTHING,
     page === undefined ? NOTHING : html`<p><a href="${page}">See them side by side</a></p>`,
     namedLines(lines),
   ]);

@@ -1,0 +1,77 @@
+/**
+ * `flotilla course confirm`: settles the items of `course status` that staff have found right.
+ *
+ * It records the comment "checked CODE" for each student whom the item concerns, in one act.
+ * Promises: no points change. One unknown code refuses the whole command.
+ * Read next: points/confirmations.ts.
+ */
+import {leave} from '../../cli/leave';
+import {WrongUse} from '../../system/wrong-use';
+import {openCourse} from '../course-folder/course';
+import type {CourseFolder, CourseOption} from '../course-folder/course';
+import {makeAdjustAct} from '../marking/adjust-entries';
+import type {AdjustLine} from '../marking/adjust-entries';
+import {StudentFinder} from '../people/find-student';
+import type {ClassGrades} from '../points/class-grades';
+import {confirmationText} from '../points/confirmations';
+import type {Grade} from '../points/grade';
+import {oneLine} from '../reports/formats/plain-text';
+import type {CodedItem, Matter} from '../reports/formats/report-maker';
+import {actInWords} from './act-words';
+import {CourseChange, findAllMatters} from './course-reports';
+import {recordOnce} from './unfinished-acts';
+
+export async function courseConfirmCommand(
+  codes: readonly string[], options: CourseOption,
+): Promise<void> {
+  confirmItems(openCourse(options), codes);
+  await leave(0);
+}
+
+/** @param words are codes, which may still have their brackets. @throws WrongUse */
+export function confirmItems(course: CourseFolder, words: readonly string[]): void {
+  const codes = [...new Set(words.map(word => word.toLowerCase().replace(/^\[|\]?,?$/g, '')))];
+  const change = new CourseChange(course);
+  const grades = change.journal.currentGrades();
+  const matters = findAllMatters(course, grades);
+  recordOnce(change.journal.file, {
+    request: ['confirm', ...codes],
+    record(id) {
+      const lines = codes.flatMap(code => listLines(code, matters, grades));
+      change.record({...makeAdjustAct(lines, grades, () => undefined).act, id});
+    },
+    finish: act => change.finish(change.record(), `${actInWords(act)}.`, () => false),
+  });
+}
+
+/** @throws WrongUse */
+function listLines(
+  code: string, matters: readonly Matter[], grades: ClassGrades,
+): readonly AdjustLine[] {
+  const finder = new StudentFinder(grades.people);
+  const items = matters.flatMap(matter => findItems(code, matter, grades));
+  const lines = items.flatMap(({submission, labs}) => {
+    const grade = grades.grades.find(one => one.submission === submission);
+    if (grade === undefined) return [];
+    const points = {lab: chooseLab(grade, labs, grades), points: 0, reason: confirmationText(code)};
+    return grades.rowOf(grade)!.people.map(person => ({...finder.describe(person), points}));
+  });
+  if (lines.length > 0) return [...new Map(lines.map(line => [line.person, line])).values()];
+  throw new WrongUse(`no open item has the code "${oneLine(code)}", so nothing was confirmed. ` +
+    'An item gets a new code when its facts change. For today\'s codes, run: course status');
+}
+
+function findItems(code: string, matter: Matter, {grades}: ClassGrades): readonly CodedItem[] {
+  const {codedItems = [], text, labs} = matter;
+  const isOfWhole = matter.code === code ||
+    /^[0-9a-f]{6}$/.test(code) && text.includes(`course confirm ${code}`);
+  if (!isOfWhole) return codedItems.filter(item => item.code === code);
+  // Any student can hold the confirmation of a whole matter.
+  const holder = grades.find(grade => grade.labs.some(({lab}) => labs?.includes(lab) ?? true));
+  return [holder ?? grades[0] ?? []].flat().map(({submission}) => ({code, submission, labs}));
+}
+
+/** A code counts in any lab, but a comment needs one. */
+function chooseLab(grade: Grade, labs: CodedItem['labs'], grades: ClassGrades): number {
+  return labs?.[0] ?? (grade.labs.at(-1) ?? grades.labs.at(-1))?.lab ?? 1;
+}

@@ -1,0 +1,41 @@
+/**
+ * Turns the flags of single submissions into matters, one for each kind and place.
+ *
+ * The class page draws the same flags itself, with each submission's reason.
+ * Read next: reports/html/flags.ts.
+ */
+import {groupedBy} from '../../system/grouped-by';
+import {counted, cut} from '../../world/text-layout';
+import {nameList} from '../people/name-list';
+import type {ClassGrades} from '../points/class-grades';
+import {HOW_TO_CONFIRM} from '../points/confirmations';
+import {findMarkedLabs} from '../points/marked-by-hand';
+import type {Matter} from '../reports/formats/report-maker';
+import {FLAG_REMEDIES, flagCode, flagsOf, flagTitle} from '../reports/html/flags';
+
+const REASON_WIDTH = 100;
+
+export function findFlagMatters(grades: ClassGrades): readonly Matter[] {
+  const flagged = grades.grades.flatMap(grade => flagsOf(grade, findMarkedLabs(grades, grade))
+    .map(flag => ({...flag, submission: grade.submission, code: flagCode(grade, flag)})));
+  return [...groupedBy(flagged, flagTitle)].map(([title, own]) => {
+    const first = own[0]!;
+    const {kind, labs} = first;
+    const codedItems = own.flatMap(({code, submission}) =>
+      (code === undefined ? [] : {code, submission, labs}));
+    const codes = codedItems.map(({code, submission}) => `${submission} [${code}]`);
+    const advice = codes.length === 0 ? ''
+      : `. To take a submission off this list, run ${HOW_TO_CONFIRM}: ${nameList(codes)}`;
+    const whose = own.every(({text}) => text === first.text) ? '' : `${first.submission}: `;
+    const reason = whose + cut(first.text, REASON_WIDTH);
+    const names = nameList(own.map(({submission}) => submission));
+    return {
+      text: `${counted(own.length, 'submission')}, ${title}: ${names} (${reason})`,
+      remedy: `${FLAG_REMEDIES[kind]}${advice}`,
+      codedItems,
+      ...labs && {labs},
+      // The instructor has agreed to this before the run, and some machines have no other.
+      ...kind === 'sandbox' && {isHarmless: true},
+    };
+  });
+}

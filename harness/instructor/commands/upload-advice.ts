@@ -1,0 +1,34 @@
+/**
+ * Words the end of a command: what to upload, or how many matters stand in the way.
+ *
+ * Promises: it advises an upload only if no matter can change a grade in those files.
+ * Read next: upload-files.ts, which chooses the files; result-matters.ts.
+ */
+import type {Matter} from '../reports/formats/report-maker';
+import {TOTALS_FILE} from '../reports/formats/totals-csv';
+import {countDoubts, listDoubts} from '../reports/matters';
+import type {UploadFiles} from './upload-files';
+
+export function adviseInCourse(
+  matters: readonly Matter[], upload: UploadFiles | undefined, outShown: string,
+): string {
+  const doubts = listDoubts(matters, upload?.labs);
+  const check = `${countDoubts(doubts)}. Check course status`;
+  if (upload !== undefined && upload.instead === undefined) {
+    return `${doubts.length === 0 ? 'Upload' : `${check} before you upload`} ${upload.shown}`;
+  }
+  const next = upload?.instead ?? `See ${outShown}/${TOTALS_FILE}`;
+  return doubts.length === 0 ? next : `${check}. ${next}`;
+}
+
+/** @param file is the gradebook, if `isGradebook` is true, and otherwise the table of totals. */
+export function adviseWithoutCourse(
+  doubts: readonly Matter[], file: string, {isGradebook}: {readonly isGradebook: boolean},
+): string {
+  const check = `${countDoubts(doubts)}. Check the class page`;
+  if (isGradebook) {
+    if (doubts.length === 0) return `The gradebook to upload is ${file}`;
+    return `${check} before you upload ${file}`;
+  }
+  return `${doubts.length === 0 ? '' : `${check}. `}The grades are in ${file}`;
+}

@@ -1,0 +1,107 @@
+/** One list decides the last line, the status and the class page. `course confirm` shortens it. */
+import {expect} from 'chai';
+import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
+import {courseHistory, statusLines} from '../../../harness/instructor/commands/course-status';
+import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {adviseInCourse} from '../../../harness/instructor/commands/upload-advice';
+import {WrongUse} from '../../../harness/system/wrong-use';
+import {printedBy, TrialCourse} from './trial-course';
+
+const UPLOAD = /\. Upload \S*canvas\.csv/;
+const ONE_DOUBT = '1 item can still change a grade. Check course status before you upload';
+
+describe('the advice to upload', () => {
+  const doubt = {text: 'A doubt', remedy: 'Settle it', labs: [1]};
+
+  it('counts only the matters that can change a grade in that file', () => {
+    const matters = [doubt, {...doubt, labs: [2], isHarmless: true as const}];
+    const advise = (labs: readonly number[]): string =>
+      adviseInCourse(matters, {shown: 'sheet.csv', labs}, 'results');
+    expect(advise([2])).to.equal('Upload sheet.csv');
+    expect(advise([1, 2])).to.equal(`${ONE_DOUBT} sheet.csv`);
+  });
+
+  it('counts them even if there is nothing to upload', () => {
+    expect(adviseInCourse([doubt], undefined, 'results'))
+      .to.equal('1 item can still change a grade. Check course status. See results/totals.csv');
+  });
+});
+
+describe('a doubt in a course', () => {
+  let trial: TrialCourse;
+  beforeEach(() => {
+    trial = new TrialCourse({gradebook: {}});
+  });
+  afterEach(() => trial.remove());
+
+  const status = (): string => statusLines(trial.open()).join('\n');
+  const listCodes = (): readonly string[] =>
+    [...new Set(status().match(/(?<=\[|course confirm )[0-9a-f]{6}\b/g))];
+  const confirm = (codes: readonly string[]): Promise<string> =>
+    printedBy(() => confirmItems(trial.open(), codes));
+
+  function gradeLatePair(): Promise<string> {
+    trial.handIn('one/s100+s101', 8, {day: 2});
+    trial.handIn('one/s102', 7);
+    return trial.grade(1, 'one');
+  }
+
+  it('is in the last line, the status and the page, until it is confirmed', async () => {
+    trial.reports = ['html'];
+    expect(await gradeLatePair()).to.include(ONE_DOUBT);
+    expect(status()).to.match(/times of files.*s100\+s101 in lab 1/);
+    const codes = listCodes();
+    expect(trial.read('results/report/index.html')).to.include(`course confirm ${codes[0]}`);
+    const gradebook = trial.gradebook();
+
+    expect(await confirm(codes)).to.match(UPLOAD);
+    expect(status()).to.not.include('times of files');
+    expect(trial.read('results/report/index.html')).to.not.include('late by the times of files');
+    expect(trial.gradebook()).to.deep.equal(gradebook);
+    expect(courseHistory(trial.open()).at(-1)).to.include(`Confirmed ${codes[0]}`);
+
+    expect(await printedBy(() => undoInCourse(trial.open()))).to.include(ONE_DOUBT);
+  });
+
+  it('returns when somebody else is late by the dates of files', async () => {
+    await gradeLatePair();
+    await confirm(listCodes());
+    trial.handIn('one/s103', 6, {day: 1});
+    expect(await trial.grade(1, 'one')).to.include(ONE_DOUBT);
+  });
+
+  it('can still be confirmed with course adjust', async () => {
+    await gradeLatePair();
+    const request = {student: 's102', part: '1', points: '0', reason: `checked ${listCodes()[0]}`};
+    expect(await printedBy(() => adjustPoints(trial.open(), request))).to.match(UPLOAD);
+  });
+
+  it('stays if one of the codes is unknown', async () => {
+    await gradeLatePair();
+    const history = courseHistory(trial.open());
+    expect(() => confirmItems(trial.open(), [...listCodes(), 'ffffff']))
+      .to.throw(WrongUse, 'no open item has the code "ffffff"');
+    expect(courseHistory(trial.open())).to.deep.equal(history);
+  });
+
+  it('is confirmed for all members of a group at once, even with its brackets', async () => {
+    trial.handIn('one/s100+s101', 8);
+    await trial.grade(1, 'one', {at: '2019-11-10 10:00'});
+    const request = {student: 's100', part: '1', points: '0', reason: 'Well done.'};
+    await printedBy(() => adjustPoints(trial.open(), request));
+    expect(status()).to.include('over half a year');
+    const codes = listCodes().map(code => `[${code}]`);
+    expect(await confirm(codes)).to.match(UPLOAD);
+    expect(status()).to.not.include('over half a year');
+  });
+
+  it('is raised by a line of a list that matches nobody, but not by a list to come', async () => {
+    trial.edit({quiz: {points: 10, file: 'exam.csv'}});
+    trial.handIn('one/s100', 8);
+    expect(await trial.grade(1, 'one')).to.match(UPLOAD);
+    trial.write('course/exam.csv', 'name,right,questions\nAda Lovelance,8,10\n');
+    expect(await trial.grade(1, 'one')).to.include(ONE_DOUBT);
+    expect(await confirm(listCodes())).to.match(UPLOAD);
+  });
+});
