@@ -127,8 +127,7 @@ export function setUp(
   const {submissions, notes: ofTimes} = withTimes(known, {reporting, policy, course});
   if (options.requireTimes === true) refuseFileTimes(submissions, labs, policy);
   const listed = filter.filterList(inGradebooks);
-  refuseContradictions(download, listed, 'the gradebook');
-  refuseContradictions(download, course?.classList ?? [], 'students.csv');
+  checkAgainstLists(download, listed, course);
   const ofEntries = course ? [] : notesOnLostSettings(filter.filterPolicy(asked), known);
   const ofDates = notesOnDateOrder(all.timeColumns ?? [], labs, policy);
   const ofDownload = [...ofFolder, ...notesOnOwners(download, course), ...ofDates];
@@ -138,13 +137,13 @@ export function setUp(
     ...course ? [] : notesOnStudents(policy, [...submissions, ...listed].map(namedAs)),
     ...ofEntries, ...ofTimes, ...notesOnTimes(submissions, labs, policy),
   ];
-  const act = gradingAct(course?.shown ?? folder, labs, policy);
   return {
     ...reporting, submissions, folder, isOneSubmission: course?.alone !== undefined,
     folderShown: path.relative(process.cwd(), folder) || '.', fileNames, isSample,
     run: {
       ...from, labs, policy, outFolder: reporting.outFolder, ...workers, listed, isSample,
-      act: withDates(act, reporting.files.moodle, {submissions, policy, filter}),
+      act: withDates(gradingAct(course?.shown ?? folder, labs, policy), reporting.files.moodle,
+        {submissions, policy, filter}),
       ...isSample ? sampleSettings(options, from.policyFile) : {},
       ...options.roster === undefined ? {} : {missing: [...absent, ...elsewhere]},
       ...verdictsAsked(options), keepsCopies: true,
@@ -153,6 +152,13 @@ export function setUp(
     notes: said.map(line => tidy(line, reporting.look)),
     warnings: chooseWarnings([...ofDownload, ...ofEntries, ...ofTimes], filter),
   };
+}
+
+function checkAgainstLists(
+  download: WhoIsWho, listed: readonly Member[], course: CourseSource | undefined,
+): void {
+  refuseContradictions(download, listed, 'the gradebook');
+  refuseContradictions(download, course?.classList ?? [], 'students.csv');
 }
 
 function sampleSettings(

@@ -70,9 +70,10 @@ class WorksheetCheck {
   private findTie(): readonly Matter[] {
     const {commonestDates} = this.newest;
     if (commonestDates.length < 2) return [];
+    const dates = commonestDates.map(date => momentInWords(date));
     return this.confirmable({
       text: `In Moodle's worksheet for lab ${this.lab}, several due dates are equally common, so ` +
-        `none of them counts as an extension: ${commonestDates.map(momentInWords).join('; ')}`,
+        `none of them counts as an extension: ${dates.join('; ')}`,
       remedy: `If a student has one of them as an extension, ${this.howToExtend()}`,
       headline: `${commonestDates.length} due dates are equally common in Moodle`,
     }, ['tie', commonestDates]);

@@ -42,7 +42,8 @@ import {gatherFolder} from '../journal/one-journal';
 import {movedPointsIn} from '../points/moved-points';
 import type {MovedPoints} from '../points/moved-points';
 import {
-  isRepeatedRun, labsOfSubmission, labsWorthPoints, listOf, policyForWorkers, runLineOf,
+  bringsLists, isRepeatedRun, labsOfSubmission, labsWorthPoints, listOf, policyForWorkers,
+  runLineOf,
 } from '../journal/run-line';
 import {hasRivalHandIns} from './rival-hand-ins';
 import {ProcessShortage} from './sandbox/process-shortage';
@@ -53,7 +54,6 @@ import type {SandboxPlan} from './sandbox-tier';
 import type {Shard} from './shards';
 import {shareOf} from './shards';
 import {inTime, policyThatStands, runsWithMembers} from '../journal/telling-runs';
-import {isNewWorksheet, worksheetIn} from '../journal/worksheets';
 import type {LastAnswer, WorkerOrders, WorkerTask} from './worker-messages';
 import {WorkerPool} from './worker-pool';
 
@@ -228,12 +228,6 @@ async function gradeWith(
   } finally {
     unlock();
   }
-}
-
-/** A roster or a new worksheet may change points, even if every submission is known. */
-function bringsLists({missing, act}: ClassOptions, {acts}: HandIns): boolean {
-  const worksheet = worksheetIn(act);
-  return missing !== undefined || worksheet !== undefined && isNewWorksheet(worksheet, acts);
 }
 
 async function keepSubmissions(

@@ -17,6 +17,7 @@ import type {Member, PeopleLine, RunLine} from './journal';
 import {kitDigest} from '../grader/kit-digest';
 import {policyLine} from './last-policy';
 import {hasSamePolicy} from './telling-runs';
+import {isNewWorksheet, worksheetIn} from './worksheets';
 import type {RunMember} from '../people/sightings';
 import {ALIAS} from '../people/tombstone';
 
@@ -77,6 +78,12 @@ export function listOf(
     list.isCorrection !== true && labsIn(list.members) === labsIn(members));
   return members.length === 0 || JSON.stringify(newest?.members) === JSON.stringify(members)
     ? undefined : {kind: 'people', schema: 4, at: new Date().toISOString(), members};
+}
+
+/** A roster or a new worksheet may change points, even if every submission is known. */
+export function bringsLists({missing, act}: ClassOptions, {acts}: HandIns): boolean {
+  const worksheet = worksheetIn(act);
+  return missing !== undefined || worksheet !== undefined && isNewWorksheet(worksheet, acts);
 }
 
 export function isSameRun(former: RunLine | undefined, run: RunLine): boolean {

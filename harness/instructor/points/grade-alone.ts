@@ -3,6 +3,7 @@
  *
  * Read next: settle.ts; class-grades.ts, where earlier grades stand.
  */
+import {isDeepStrictEqual} from 'node:util';
 import {definedFields} from '../../host/json';
 import type {Lab} from '../../scenario/labs';
 import type {LabFound, SubmissionFound} from '../grader/found';
@@ -14,10 +15,14 @@ import {roundPoints, studentsOf} from './grade';
 import type {Grade} from './grade';
 import type {Submission} from '../grader/intake/submission';
 import {digestOf, worthOf} from './policy';
-import type {Policy} from './policy';
+import type {Policy, StudentPolicy} from './policy';
 import {ExtraResults} from './extra-results';
 import {SubmissionEntries} from './named-entries';
 import {timeWithoutList} from '../journal/hand-in-times';
+import type {ActLine} from '../journal/acts';
+import type {Member} from '../journal/journal';
+import {worksheetIn} from '../journal/worksheets';
+import type {WorksheetEntry} from '../journal/worksheets';
 import {settle} from './settle';
 import type {LabHandIn} from './settle';
 
@@ -27,6 +32,10 @@ export interface AloneOptions {
   readonly policy: Policy;
   /** The tutor groups and extensions that a journal has for its students. */
   readonly dueFor?: DueFor | undefined;
+  /** The grading that is under way. The journal cannot yet tell whose its worksheet's rows are. */
+  readonly act?: ActLine;
+  /** The students whom that worksheet names for each submission. */
+  readonly listed?: readonly Member[];
   /** Gives all hand-ins of a lab, the newest last, where the submission has a history. */
   readonly handInsOf?: (lab: LabFound) => readonly LabHandIn[] | undefined;
 }
@@ -34,13 +43,15 @@ export interface AloneOptions {
 export function gradeAlone(
   found: SubmissionFound,
   submission: Submission,
-  {labs: asked, policy, dueFor, handInsOf}: AloneOptions,
+  options: AloneOptions,
 ): Grade {
+  const {labs: asked, policy, dueFor, handInsOf} = options;
+  const {entries, sectionsFor} = dueFor ?? dueRulesAlone(submission, policy);
   const {name, student, students, submittedAt, submittedAtByLab, excused} = submission;
   const {labs, labFiles, slips, typeErrorQuote, ...rest} = found;
   const named = {names: [name], students: studentsOf(submission)};
   const settled = settle({
-    ...dueFor ?? dueRulesAlone(submission, policy),
+    entries: [...entries, ...findWorksheetDates(submission, options)], sectionsFor,
     answers: new ExtraResults(policy, [named]).sharedBy(named), typeErrors: found.typeErrors,
     ...excused === undefined ? {} : {excused},
     labs: labs.map(lab => {
@@ -69,6 +80,18 @@ export function dueDateAlone(
 ): string | undefined {
   const [own] = ownDueDates(dueFor ?? dueRulesAlone(submission, policy), policy, [lab]);
   return own?.dueAt ?? policy.labs[lab]?.due;
+}
+
+function findWorksheetDates(
+  {name}: Submission, {act, listed = []}: AloneOptions,
+): readonly StudentPolicy[] {
+  const {labs = [], entries = []} = worksheetIn(act) ?? {};
+  const students = listed.filter(member => member.name === name).flatMap(studentsOf);
+  const isOwn = ({who}: WorksheetEntry): boolean =>
+    who.submission === name || students.some(student => isDeepStrictEqual(student, who.student));
+  return entries.filter(isOwn)
+    .flatMap(({dueAt}) => dueAt ?? [])
+    .flatMap(due => labs.map(lab => ({labs: {[lab]: {due}}})));
 }
 
 function dueRulesAlone(submission: Submission, policy: Policy): DueFor {

@@ -2,14 +2,17 @@
 import {expect} from 'chai';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/commands/course-adjust';
 import {compactCourse} from '../../../harness/instructor/commands/course-compact';
-import {mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
+import {gradeCourse, mergeIntoCourse} from '../../../harness/instructor/commands/course-grade';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
-import {CourseJournal, currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {
+  CourseJournal, currentGrades,
+} from '../../../harness/instructor/course-folder/course-journal';
 import {studentsOf} from '../../../harness/instructor/points/grade';
+import type {Grade} from '../../../harness/instructor/points/grade';
 import {makeWorksheetAct} from '../../../harness/instructor/reports/formats/moodle-record';
 import {readStatus} from '../../../harness/instructor/reports/formats/moodle-status';
-import {emailOf, idOf, NAMES, printedBy, TrialCourse} from './trial-course';
+import {emailOf, gradeWithFake, idOf, NAMES, printedBy, TrialCourse} from './trial-course';
 
 interface SheetRow {
   readonly status?: string;
@@ -24,13 +27,15 @@ const LATE = {day: 2, status: `${SUBMITTED} - 1 day 23 hours late -  - `};
 
 const dateOn = (day: number, time: string): string => `${10 + day} November 2020, ${time}`;
 const extendedTo = (day: number): SheetRow => ({
-  day: 2, status: `${SUBMITTED} - Extension granted until: Friday, ${dateOn(day, '12:00 PM')} -  - `,
+  day: 2,
+  status: `${SUBMITTED} - Extension granted until: Friday, ${dateOn(day, '12:00 PM')} -  - `,
 });
 
 function worksheetText(rows: readonly SheetRow[], {isAnonymous = false} = {}): string {
   const lines = rows.map(({status = SUBMITTED, day = 0, dueDay, group = ''}, n) => [
     `Participant ${501 + n}`, ...isAnonymous ? ['', ''] : [NAMES[n], emailOf(n)], status, group,
-    dueDay === undefined ? '' : dateOn(dueDay, '12:00 PM'), '', '10.00', dateOn(day, '11:00 AM'), '-',
+    dueDay === undefined ? '' : dateOn(dueDay, '12:00 PM'), '', '10.00',
+    dateOn(day, '11:00 AM'), '-',
   ].map(cell => `"${cell}"`).join());
   const titles = 'Identifier,Full name,Email address,Status,Group,Due date,Grade,Maximum Grade,' +
     'Last modified (submission),Last modified (grade)';
@@ -68,6 +73,17 @@ describe('Moodle\'s worksheet in a course', () => {
     await grade(course, [{}, extendedTo(3), LATE]);
     expect(totals(course, 3)).to.deep.equal([10, 10, 8]);
     expect(status()).not.to.include('in Moodle');
+  });
+
+  it('counts already in the line of progress', async () => {
+    course.handIn('late/Ben Moog_502_assignsubmission_file', 10, {version: 'late'});
+    const moodle = course.write('late.csv', worksheetText([{}, extendedTo(3)]));
+    const shown: number[] = [];
+    const watcher = {onGraded: ({total}: Grade): number => shown.push(total)};
+    const request = {labs: '1', download: course.at('late'), moodle, anyway: true};
+    await printedBy(() => gradeCourse(course.open(), request,
+      setup => gradeWithFake({...setup, run: {...setup.run, watcher}})));
+    expect(shown).to.deep.equal([10]);
   });
 
   it('gives an extension to the whole group', async () => {

@@ -183,14 +183,7 @@ function filledIn(
     if (shown !== '' && numberInCell(shown) !== pointsMost) otherScale.add(shown);
   }
   const again = describeRefill(part, context);
-  upload.raise('Moodle lets nobody change the grade of', locked, {
-    words: LOCKED,
-    remedy: `Unlock these grades in Moodle's gradebook, or untick "Overridden" there, ${again}`,
-  });
-  upload.raise('Moodle skips points above its maximum, so these get no grade', skipped, {
-    words: ABOVE_MAXIMUM,
-    remedy: `Lower the points or raise the maximum in Moodle, ${again}`,
-  });
+  raiseRefusals(upload, {locked, skipped}, again);
   const hasScale = table.columnOf('Scale') >= 0;
   warnOfScale(upload, {part, pointsMost, otherScale, hasScale}, again);
   if (isTotal(part)) {
@@ -200,6 +193,20 @@ function filledIn(
   tellKept(matched, 'moodle-worksheet.csv', tell);
   tellUnmatched(matched, 'moodle-worksheet.csv', tell);
   return upload.write(students, IDENTITY_TITLES);
+}
+
+function raiseRefusals(
+  upload: Upload, {locked, skipped}: Record<'locked' | 'skipped', readonly MatterItem[]>,
+  again: string,
+): void {
+  upload.raise('Moodle lets nobody change the grade of', locked, {
+    words: LOCKED,
+    remedy: `Unlock these grades in Moodle's gradebook, or untick "Overridden" there, ${again}`,
+  });
+  upload.raise('Moodle skips points above its maximum, so these get no grade', skipped, {
+    words: ABOVE_MAXIMUM,
+    remedy: `Lower the points or raise the maximum in Moodle, ${again}`,
+  });
 }
 
 function describeRefill({lab}: GradePart, {course}: ReportContext): string {
