@@ -133,6 +133,15 @@ describe('in a course on Canvas,', () => {
       expect(pointsIn(2)).to.equal('8,0,8,0,0');
     });
 
+    it('count once if they come anonymously, and then with names', async () => {
+      download(['anon_aB1_9001', 'anon_cD2_9001'], {folder: 'hidden'});
+      await trial.grade(1, 'hidden', {anyway: false});
+      download(PAIRS.slice(0, 2));
+      await trial.grade(1, 'lab');
+      expect(pointsIn(1)).to.equal('8,8,0,0,0');
+      expect(status()).to.not.include('anon_');
+    });
+
     it('count each of several files once', () => {
       download(PAIRS.slice(0, 2));
       download(['lovelaceada_4100_9002', 'moogben_4101_9002'], {file: 'commit.ts'});

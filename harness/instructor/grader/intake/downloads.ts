@@ -55,8 +55,10 @@ function teamDownloadOf(folder: string, entries: readonly PlatformEntry[]): Down
     .map(same => same[0]!);
   const {platform} = entries[0]!.platformName;
   const students = copies.flatMap(({student}) => student ?? []);
+  // An anonymous name must keep its form, or the same files would count twice once names are shown.
+  const named = students.length === 0 ? copies.slice(0, 1) : copies;
   return {
-    ...downloadOf(folder, distinct), name: copies.map(({name}) => name).join('+'), copies,
+    ...downloadOf(folder, distinct), name: named.map(({name}) => name).join('+'), copies,
     platformName: {platform, isCopiedPerMember: true},
     ...students.length < 2 ? {} : {students},
     isMarkedLate: copies.some(({isMarkedLate}) => isMarkedLate),
