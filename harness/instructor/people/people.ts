@@ -162,6 +162,13 @@ export class People {
     return [...new Set(entries.map(({lab}) => lab))].sort((a, b) => a - b);
   }
 
+  /** Lists the hand-ins that staff have withdrawn from this lab of a row. */
+  withdrawnHandIns({people}: Row, lab: number): readonly HandIn[] {
+    const entries = this.withdrawn
+      .filter(entry => entry.lab === lab && people.includes(entry.person));
+    return [...new Set(entries.map(({handIn}) => handIn))];
+  }
+
   /** Finds nobody if students of different submissions have handed in these files. */
   private findRevealed(checksum: string): readonly Person[] {
     const groups = (this.ownersByChecksum().get(checksum) ?? []).map(([, people]) => people);

@@ -12,6 +12,7 @@ import type {Verdict} from '../../scenario/outcome';
 import {roundPoints} from '../../scenario/points';
 import {gradedExtras} from './extras';
 import type {ColumnGrade, ExtraGrade} from './extras';
+import type {LabAccount} from './lab-account';
 import type {Reveal, Visibility} from './policy';
 
 /** Why a scenario did not pass. */
@@ -218,6 +219,8 @@ export interface OwnDueDate {
   /** ISO 8601. */
   readonly dueAt: string;
   readonly because: 'extension' | 'tutor group';
+  /** True if the extension is from Moodle's worksheet, and later than any other. */
+  readonly isFromMoodle?: true;
 }
 
 /** Points that the instructor has added to a lab, or taken off. */
@@ -329,6 +332,10 @@ export interface Grade {
   readonly hoursLeft?: number;
   /** Due dates that are not those of the class, in the order of labs; absent if there is none. */
   readonly ownDueDates?: readonly OwnDueDate[];
+  /** Each lab's attempts and due date, for the pages. A submission graded alone has none. */
+  readonly accounts?: readonly LabAccount[];
+  /** Pages tell times by this zone of the course. */
+  readonly timeZone?: string;
   /** Why the instructor holds the grade back. While it is there, no report for students has any. */
   readonly held?: string;
   /** An instructor's word, which counts instead. */

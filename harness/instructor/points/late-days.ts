@@ -11,6 +11,7 @@
  */
 import {roundPoints} from './grade';
 import type {LabGrade, Lateness} from './grade';
+import type {SpareTime} from './lab-account';
 import {lateRuleFrom} from './late-rule';
 import type {LateRule} from './late-rule';
 import {daysLate, hoursLate} from './calendar';
@@ -31,13 +32,6 @@ export interface HandedIn extends HandInTime {
   readonly partnerDays?: number;
 }
 
-/** Time that costs nothing, in the unit of the course's rule. */
-interface TimeLeft {
-  /** This is negative once a partner's days have been used. */
-  readonly excused: number;
-  readonly free: number;
-}
-
 interface Choice {
   readonly handedIn: HandedIn;
   readonly late?: Lateness;
@@ -46,7 +40,7 @@ interface Choice {
 interface Chosen {
   readonly choices: readonly Choice[];
   readonly points: number;
-  readonly left: TimeLeft;
+  readonly left: SpareTime;
 }
 
 export interface LateDays {
@@ -76,6 +70,15 @@ export function countLateDays(
     ...given.excused + given.free === 0 ? {}
       : {[rule.unit === 'hour' ? 'hoursLeft' : 'daysLeft']: Math.max(0, left.excused) + left.free},
   };
+}
+
+/** Returns what lateness would take from a hand-in that may spend all of this time. */
+export function latenessIfCounted(
+  handedIn: HandedIn, spare: SpareTime, policy: Policy,
+): Lateness | undefined {
+  if (!isHandInLate(handedIn, policy)) return undefined;
+  const rule = lateRuleFrom(policy.late);
+  return waysToPay(delayOf(handedIn, policy, rule), spare, rule)[0]!.late;
 }
 
 /** The newest that was in time, and whatever came too late. Without a due date: the newest. */
@@ -135,13 +138,13 @@ function daysLateOf({grade, submittedAt}: HandedIn, policy: Policy): number {
 }
 
 function bestOf(
-  labs: readonly (readonly HandedIn[])[], given: TimeLeft,
+  labs: readonly (readonly HandedIn[])[], given: SpareTime,
   {policy, earning}: {readonly policy: Policy; readonly earning: HandedIn | undefined},
 ): Chosen {
   const rule = lateRuleFrom(policy.late);
   const delays = new Map(labs.flat().map(one => [one, delayOf(one, policy, rule)]));
   const known = new Map<string, Chosen>();
-  const from = (first: number, left: TimeLeft): Chosen => {
+  const from = (first: number, left: SpareTime): Chosen => {
     const lab = labs[first];
     if (lab === undefined) return {choices: [], points: 0, left};
     const key = `${first} ${left.excused} ${left.free}`;
@@ -188,7 +191,7 @@ interface Delay {
 
 interface Payment {
   readonly late?: Lateness;
-  readonly left: TimeLeft;
+  readonly left: SpareTime;
 }
 
 function delayOf(handedIn: HandedIn, policy: Policy, {unit}: LateRule): Delay | undefined {
@@ -209,7 +212,7 @@ function delayOf(handedIn: HandedIn, policy: Policy, {unit}: LateRule): Delay | 
 }
 
 /** Lists the ways in which free time may cover a delay. The one that spends the most is first. */
-function waysToPay(delay: Delay | undefined, left: TimeLeft, rule: LateRule): readonly Payment[] {
+function waysToPay(delay: Delay | undefined, left: SpareTime, rule: LateRule): readonly Payment[] {
   if (delay === undefined) return [{left}];
   const {grade, units} = delay;
   const unpaid = (cost: Cost): readonly Payment[] => [{late: lateness(delay, cost, rule), left}];

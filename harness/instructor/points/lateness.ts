@@ -33,6 +33,11 @@ export function daysInWords(lateness: Lateness): string {
     (penalty === undefined ? '' : `, which costs ${shareInWords(penalty.share, penalty.of)}`);
 }
 
+/** The excused and the free time of a lab, in the unit that the course counts in. */
+export function coveredTime(late: Lateness | undefined): number {
+  return late?.hours?.free ?? late?.daysFree ?? 0;
+}
+
 export interface FreeTime {
   readonly unit: 'late day' | 'late hour';
   readonly used: number;
@@ -44,18 +49,32 @@ export interface FreeTime {
 export function freeTime({late, daysLeft, hoursLeft}: Grade): FreeTime {
   return {
     unit: hoursLeft === undefined ? 'late day' : 'late hour', left: hoursLeft ?? daysLeft,
-    used: late.reduce((sum, {hours, daysFree}) => sum + (hours?.free ?? daysFree), 0),
+    used: late.reduce((sum, lateness) => sum + coveredTime(lateness), 0),
   };
 }
 
 /** 'handed in 16 November 2026, 02:12 UTC+01:00, due 14 November 2026, 23:59 UTC+01:00'. */
 export function datesInWords(lateness: Lateness): string {
   const {submittedAt, dueAt, isByFileTimes, isTimeUnknown, timeZone} = lateness;
-  const [handedIn, due] = [submittedAt, dueAt].map(iso => (timeZone === undefined
-    ? momentInWords(iso, dueAt) : momentInWords(iso, inTimeZone(iso, timeZone))));
+  const [handedIn, due] = [submittedAt, dueAt].map(iso => courseMoment(iso, {timeZone, dueAt}));
   if (isTimeUnknown === true) return `marked late by Canvas, which gives no time; due ${due}`;
   const told = `handed in ${handedIn}, due ${due}`;
   return isByFileTimes === true ? `${told}; only the files' own times say so` : told;
+}
+
+/** Without a time zone, the offset of a lab's due date is the course's clock. */
+export interface LabClock {
+  readonly timeZone?: string | undefined;
+  readonly dueAt?: string | undefined;
+}
+
+export function labClock({timeZone, accounts}: Grade, lab: number): LabClock {
+  return {timeZone, dueAt: accounts?.find(account => account.lab === lab)?.dueAt};
+}
+
+/** Words a moment by the course's clock. */
+export function courseMoment(iso: string, {timeZone, dueAt}: LabClock): string {
+  return momentInWords(iso, timeZone === undefined ? dueAt : inTimeZone(iso, timeZone));
 }
 
 /** The moment by the clock of a time zone, which changes its offset twice a year. */

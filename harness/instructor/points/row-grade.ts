@@ -7,6 +7,7 @@
 import {waitsForSandbox} from '../grader/sandbox/sandbox-identity';
 import {definedFields} from '../../host/json';
 import type {LabFound} from '../grader/found';
+import {withSources} from './account-sources';
 import {roundPoints} from './grade';
 import type {Grade} from './grade';
 import type {StudentPolicy} from './policy';
@@ -17,13 +18,13 @@ import type {RunLine} from '../journal/journal';
 import type {FailureTexts} from './failure-texts';
 import {deadlineMs} from './missed-labs';
 import type {Waiting} from './missed-labs';
-import type {Row} from '../people/people';
+import type {People, Row} from '../people/people';
 import type {ExtraResults} from './extra-results';
 import type {PersonalActs} from './personal-acts';
 import type {ReachedSettings} from './reach';
 import {findRefusals} from './refusals';
 import {sectionsIn} from '../people/sections';
-import {settle} from './settle';
+import {settleWithAccounts} from './settle';
 import type {Settled, Unsettled} from './settle';
 import type {StaffComments} from './staff-comments';
 import type {StaffEntries} from './staff-entries';
@@ -53,7 +54,7 @@ export interface Class {
   readonly isCourse: boolean;
   /** Only these labs can be overdue. */
   readonly strictLabs: readonly number[];
-  withdrawnLabs(row: Row): readonly number[];
+  readonly people: People;
 }
 
 /** Of a row with hand-ins, without long texts and pictures, and sharing what others have, too. */
@@ -190,19 +191,28 @@ function isHandedIn(row: Row, lab: number, {waiting}: Class): boolean {
     waiting.some(entry => entry.lab === lab && entry.people.some(who => row.people.includes(who)));
 }
 
+function listWithdrawn(row: Row, lab: number, {people}: Class): readonly Version[] {
+  const versions = versionsOf(people.withdrawnHandIns(row, lab)).flat();
+  return versions.filter(({found}) => found.lab === lab);
+}
+
 type LabStandings =
   Pick<Grade, 'notGraded' | 'missed' | 'overdue' | 'pending' | 'refusals' | 'withdrawn'>;
 
 function settledFor(
   row: Row, {labs, typeErrors = []}: Partial<Unsettled> & Pick<Unsettled, 'labs'>, of: Class,
-): Settled & LabStandings & Pick<Grade, 'comments'> {
+): Settled & LabStandings & Pick<Grade, 'comments' | 'accounts' | 'timeZone'> {
   const {run: {policy}, labs: ofClass, extras, entries} = of;
-  const settled = settle({
-    ...dueFor(row, of), typeErrors, isCourse: of.isCourse,
+  const dates = dueFor(row, of);
+  const withdrawn = of.people.withdrawnLabs(row);
+  const withdrawnByLab = new Map(ofClass.map(({lab}) =>
+    [lab, withdrawn.includes(lab) ? listWithdrawn(row, lab, of) : []]));
+  const {accounts: ofAllLabs, ...settled} = settleWithAccounts({
+    ...dates, typeErrors, isCourse: of.isCourse,
     labs: labs.filter(([first]) => ofClass.some(({lab}) => lab === first?.found.lab)),
     answers: extras.of(row.team ?? row, row.students[0]),
     adjustments: entries.adjustmentsFor(row),
-  }, policy);
+  }, policy, withdrawnByLab);
   const missing = ofClass.filter(({lab}) =>
     settled.excused?.includes(lab) !== true && settled.labs.every(one => one.lab !== lab));
   const notGraded = missing.map(({lab}) => lab);
@@ -214,7 +224,9 @@ function settledFor(
     .filter(({lab}) => !settled.excused?.includes(lab));
   const pending = notGraded
     .filter(lab => isHandedIn(row, lab, of) && refusals.every(refusal => refusal.lab !== lab));
-  const withdrawn = of.withdrawnLabs(row);
+  const accounts = ofAllLabs
+    .filter(({lab, attempts}) => attempts.length > 0 || missed.includes(lab))
+    .map(account => withSources(account, {row, dueFor: dates, of}));
   const comments = of.comments.forRow(row, settled);
   // A student without any grade also counts the labs that can never become overdue.
   const undated = missing.filter((_, n) => deadlines[n] === Infinity);
@@ -227,6 +239,7 @@ function settledFor(
     ...refusals.length === 0 ? {} : {refusals},
     ...withdrawn.length === 0 ? {} : {withdrawn},
     ...comments.length === 0 ? {} : {comments},
+    accounts, ...definedFields({timeZone: policy.timeZone}),
     pointsMost:
       roundPoints(unearned.reduce((sum, lab) => sum + lab.pointsMost, settled.pointsMost)),
   };

@@ -11,7 +11,7 @@ import {EXTRAS, gradedExtras} from './extras';
 import type {ExtraGrades, ExtraKind} from './extras';
 import type {LabFound} from '../grader/found';
 import {pointsByHand, roundPoints, sumOf} from './grade';
-import type {Grade, LabGrade} from './grade';
+import type {Grade, LabGrade, OwnDueDate} from './grade';
 import {hasRules3} from './policy';
 import type {Policy, StudentPolicy} from './policy';
 import type {Adjustment} from '../journal/acts';
@@ -19,8 +19,10 @@ import {ownDueDates, withDueDates} from './due-dates';
 import type {AnswersByKind} from './extra-results';
 import {inOrderOfTime} from '../journal/hand-in-order';
 import {withMoment} from '../journal/hand-in-times';
+import type {LabAccount} from './lab-account';
 import {countLateDays} from './late-days';
 import type {HandedIn, LateDays} from './late-days';
+import {listAttempts} from './list-attempts';
 import {joinRepeatedHandIns} from './repeated-hand-ins';
 import {sharedLabGrade} from './settled-labs';
 import {chargesTypeErrors, chargeTypeErrors, chooseWithTypeErrors} from './type-penalty';
@@ -54,31 +56,76 @@ export type Settled = Pick<Grade,
   'hoursLeft' | 'ownDueDates' | 'held' | 'override' | 'total' | 'columns' | 'adjustments' |
   'typeErrors'>;
 
+/** A grade, with the steps that led to it. */
+interface Settlement {
+  readonly settled: Settled;
+  readonly charged: ChargedChoice;
+  readonly excusedDays: number;
+  /** The hand-ins of each lab that is not excused, before and after repetitions are joined. */
+  readonly timed: readonly (readonly HandedIn[])[];
+  readonly candidates: readonly (readonly HandedIn[])[];
+}
+
 export function settle(unsettled: Unsettled, policy: Policy): Settled {
+  return settleInSteps(unsettled, policy).settled;
+}
+
+/** @param withdrawnByLab has every lab that needs an account, in order. */
+export function settleWithAccounts(
+  unsettled: Unsettled, policy: Policy, withdrawnByLab: ReadonlyMap<number, readonly LabHandIn[]>,
+): Settled & {readonly accounts: readonly LabAccount[]} {
+  const {settled, charged, excusedDays, timed, candidates} = settleInSteps(unsettled, policy);
+  const own = ownDueDates(unsettled, policy, [...withdrawnByLab.keys()]);
+  const dates = {policy, own};
+  const labs = [...withdrawnByLab].map(([lab, withdrawn]) => {
+    const isOfLab = ([first]: readonly HandedIn[]): boolean => first?.grade.lab === lab;
+    const all = unsettled.labs.find(([first]) => first?.found.lab === lab) ?? [];
+    return {
+      lab,
+      standing: timed.find(isOfLab) ?? withTimes(all, unsettled, dates),
+      withdrawn: withTimes(withdrawn, unsettled, dates),
+      candidates: candidates.find(isOfLab) ?? [],
+    };
+  });
+  const accounts = listAttempts(labs, {policy: withDueDates(policy, own), charged, excusedDays})
+    .map(account => ({...account, because: own.find(({lab}) => lab === account.lab)?.because}));
+  return {...settled, accounts};
+}
+
+/** Gives each hand-in of a lab its points and its moment, and sorts them. */
+function withTimes(
+  handIns: readonly LabHandIn[], unsettled: Unsettled,
+  dates: {readonly policy: Policy; readonly own: readonly OwnDueDate[]},
+): readonly HandedIn[] {
+  const timed = handIns.map(({found, ...when}) =>
+    ({...withMoment(when, found.lab, dates), grade: sharedLabGrade(found, dates.policy)}));
+  return inOrderOfTime(timed, unsettled);
+}
+
+function settleInSteps(unsettled: Unsettled, policy: Policy): Settlement {
   const {entries, sectionsFor, labs, excused: byRoster = [], answers = {}} = unsettled;
   const {excused: byPolicy = [], excusedDays = 0, override, held} = joinSettings(entries);
   const excused = [...new Set([...byRoster, ...byPolicy])].sort((a, b) => a - b);
   const own = ownDueDates({entries, sectionsFor}, policy,
     labs.flatMap(([first]) => first?.found.lab ?? []).filter(lab => !excused.includes(lab)));
   const ownPolicy = withDueDates(policy, own);
-  const graded = labs.map(handIns => {
-    const timed = handIns.map(({found, ...when}) =>
-      ({...withMoment(when, found.lab, {policy, own}), grade: sharedLabGrade(found, policy)}));
-    return joinRepeatedHandIns(inOrderOfTime(timed, unsettled), ownPolicy);
-  }).filter(([first]) => first !== undefined && !excused.includes(first.grade.lab));
+  const timed = labs
+    .filter(([first]) => first !== undefined && !excused.includes(first.found.lab))
+    .map(handIns => withTimes(handIns, unsettled, {policy, own}));
+  const graded = timed.map(handIns => joinRepeatedHandIns(handIns, ownPolicy));
   const extras = {
     ...settleExtras(answers, policy), ...settleByHand(unsettled.adjustments ?? [], excused, policy),
   };
   const {adjustments = []} = extras;
   const adjusted = graded.map(handIns => withAdjustment(handIns, adjustments));
-  const {choice, typeErrors, typePenalty} = chooseHandIns(adjusted, ownPolicy,
+  const charged = chooseHandIns(adjusted, ownPolicy,
     {excusedDays, adjustments, typeErrors: unsettled.typeErrors});
-  const {counted, late, ...timeLeft} = choice;
+  const {choice: {counted, late, ...timeLeft}, typeErrors, typePenalty} = charged;
   const settled = counted.map(one => withHistory(one, adjusted));
   const parts = [...settled, ...gradedExtras(extras)];
   const points = roundPoints(sumOf(parts, 'points'));
   const lost = sumOf(late, 'points') + typePenalty;
-  return {
+  const grade = {
     labs: settled, ...excused.length === 0 ? {} : {excused},
     points, pointsMost: roundPoints(sumOf(parts, 'pointsMost')),
     ...extras, typeErrors, typePenalty, late,
@@ -87,6 +134,7 @@ export function settle(unsettled: Unsettled, policy: Policy): Settled {
     total: override?.points ??
       Math.max(0, roundPoints(points - lost + pointsByHand({labs: settled, late, ...extras}))),
   };
+  return {settled: grade, charged, excusedDays, timed, candidates: adjusted};
 }
 
 type LabAdjustments = NonNullable<Grade['adjustments']>;

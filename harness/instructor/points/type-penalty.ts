@@ -17,6 +17,8 @@ export interface ChargedChoice {
   readonly choice: LateDays;
   readonly typeErrors: readonly string[];
   readonly typePenalty: number;
+  /** The hand-in that has these errors, if the choice has named one. */
+  readonly source?: HandedIn | undefined;
 }
 
 interface Chooser {
@@ -52,7 +54,7 @@ export function chooseWithTypeErrors(labs: Labs, chooser: Chooser): ChargedChoic
   const typePenalty = roundPoints(pointsAfter(choice) - bestTotal);
   const richest = [...best, ...choices]
     .toSorted((a, b) => pointsAfter(b.choice) - pointsAfter(a.choice))[0]!;
-  return {choice, typeErrors: richest.typeErrors, typePenalty};
+  return {...richest, choice, typePenalty};
 }
 
 /** Lists a choice for each hand-in that may be the newest, without the labs that came after it. */
@@ -69,7 +71,7 @@ function listChoices(labs: Labs, {policy, choose}: Chooser): readonly ChargedCho
       return lab.filter(handIn => !isHandInLate(handIn, policy) || !isAfter(handIn, newest));
     });
     const choice = choose(allowed.filter(lab => lab.length > 0), newest);
-    return chargeTypeErrors(choice, newest?.typeErrors ?? [], policy);
+    return {...chargeTypeErrors(choice, newest?.typeErrors ?? [], policy), source: newest};
   });
 }
 

@@ -12,6 +12,7 @@ import {withoutConfirmations} from '../points/confirmations';
 import {gradedExtras} from '../points/extras';
 import {exactPoints, pointsByHand, roundPoints, sumOf} from '../points/grade';
 import type {CappedPart, Grade, LabGrade, ScenarioGrade, StaffComment} from '../points/grade';
+import type {Attempt, LabAccount} from '../points/lab-account';
 import type {Visibility} from '../points/policy';
 import {inSafetyOrder} from '../points/safety';
 import {findAnswered, findMistakes} from './mistakes';
@@ -73,9 +74,22 @@ export function revealed(whole: Grade, seen: ReadonlySet<Visibility> = AT_ONCE):
   return {
     ...comments.length === 0 ? {} : {comments},
     ...grade, slips: grade.slips.map(slipForStudent),
+    ...definedFields({accounts: grade.accounts?.map(account => accountForStudent(account, seen))}),
     labs: grade.labs.map(({pastedCode: _forStaff, ...lab}) => withBroken(withSeenLabs(lab, seen),
       lab.scenarios.map(one => toldOf(one, one.isHidden ? ++hidden : 0, seen)))),
   };
+}
+
+/** A student must not learn of a partner's excuse, or whose date applied. */
+function accountForStudent(whole: LabAccount, seen: ReadonlySet<Visibility>): LabAccount {
+  const {forStaff: _forStaff, ...account} = whole;
+  if (account.visibilities.every(visibility => seen.has(visibility))) return account;
+  return {...account, attempts: account.attempts.map(withoutPoints)};
+}
+
+/** The reasons that compare two attempts' points go too. */
+function withoutPoints({result: _result, ...attempt}: Attempt): Attempt {
+  return attempt.standing === 'fewer points' ? {...attempt, standing: 'no gain'} : attempt;
 }
 
 function slipForStudent(slip: string): string {

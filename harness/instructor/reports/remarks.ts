@@ -13,7 +13,7 @@ import type {
   Capped, FunctionToFix, Grade, LabGrade, OwnDueDate, ScenarioGrade, StaffComment,
 } from '../points/grade';
 import {gradedSymptom} from './graded-problems';
-import {freeTime, momentInWords} from '../points/lateness';
+import {courseMoment, freeTime} from '../points/lateness';
 import {inSafetyOrder} from '../points/safety';
 import {findNamedLines, fitsFile} from '../points/staff-text';
 import {refusalSentences} from './lab-states';
@@ -97,7 +97,7 @@ export function remarksOn(grade: Grade): readonly string[] {
     ...[...renamedFiles, ...fileOrigins].map(text => `${text}.`),
     ...grade.release === undefined ? [] : [`Written in release ${grade.release} of the labs.`],
     ...labs.flatMap(capInWords),
-    ...ownDueDates.map(dueDateInWords),
+    ...ownDueDates.map(date => dueDateInWords(date, grade)),
     ...adjustmentsInWords(withoutRubric(grade)),
     ...excused.length === 0 ? [] : [`Excused, and not counted: ${labsInWords(excused)}.`],
     ...missed.length === 0 ? [] : [`Not handed in, and so 0 points: ${labsInWords(missed)}.`],
@@ -191,9 +191,9 @@ export function signed(points: number): string {
 }
 
 /** Also where nothing was late: the date of the class would mislead its reader. */
-function dueDateInWords({lab, dueAt, because}: OwnDueDate): string {
-  return `Lab ${lab} was due ${momentInWords(dueAt)}: ` +
-    (because === 'extension' ? 'an extension.' : 'the date of the tutor group.');
+function dueDateInWords({lab, dueAt, because}: OwnDueDate, {timeZone}: Grade): string {
+  return `Lab ${lab} was due ${courseMoment(dueAt, {timeZone})}: ` +
+    (because === 'extension' ? 'an extension.' : 'the date of a tutor group.');
 }
 
 /** The rule that broke is left out where its test may not tell. */

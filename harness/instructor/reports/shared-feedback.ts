@@ -4,7 +4,7 @@
  * Promises: a shared part is built from named fields only, so a new field of a grade stays out. It
  * never has a total, an exam, a hunt, lateness, a due date, an excuse or an override. These stay
  * out even if they are equal, because their absence would otherwise tell that they are not.
- * Read next: formats/feedback-zip.ts; last-download.ts, which finds the groups.
+ * Read next: formats/feedback-zip.ts; lab-downloads.ts, which finds the groups.
  */
 import {isDeepStrictEqual} from 'node:util';
 import {definedFields} from '../../host/json';
@@ -30,7 +30,8 @@ export function haveEqualPages({members, commonLabs, hasOutsider}: GroupUpload):
 
 /** Returns the grade of a group whose members have equal pages, under all their names. */
 export function joinEqualGrades(group: GroupUpload): Grade {
-  return {...group.members[0]!, ...nameGroup(group)};
+  const {accounts: _personal, ...grade} = group.members[0]!;
+  return {...grade, ...nameGroup(group)};
 }
 
 /** The result's sums are 0, and no report may show them. */
@@ -87,7 +88,8 @@ function nameGroup(
 /** The order in which staff gave their marks makes no difference. */
 function describePage(grade: Grade): unknown {
   const {
-    submission: _name, student: _first, students: _all, maybeAlso: _others, times: _times, ...page
+    submission: _name, student: _first, students: _all, maybeAlso: _others, times: _times,
+    accounts: _accounts, ...page
   } = grade;
   const sorted = (items: readonly object[] = []): readonly string[] =>
     items.map(item => JSON.stringify(item)).sort();

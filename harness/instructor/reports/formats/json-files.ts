@@ -19,7 +19,8 @@ export const jsonFiles = makerInTurn('json', function* write(grades, context) {
 });
 
 /** Fields that only feedback needs are left out, because earlier schemas refuse them. */
-export function resultJson({typeErrorQuote: _quote, ...grade}: Grade): string {
+export function resultJson(whole: Grade): string {
+  const {typeErrorQuote: _quote, accounts: _accounts, timeZone: _timeZone, ...grade} = whole;
   const labs = grade.labs.map(({brokenEarlier: _brokenEarlier, ...lab}) => ({
     ...lab,
     scenarios: lab.scenarios.map(({

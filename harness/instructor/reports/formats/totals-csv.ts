@@ -6,9 +6,10 @@
  * Read next: grades-csv.ts, which has the details; points/settle.ts, which computes the total.
  */
 import {stringify} from 'csv-stringify/sync';
-import {columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
+import {counted} from '../../../world/text-layout';
+import {EXTRAS, columnPoints, columnsOfClass, extrasOfClass} from '../../points/extras';
 import {exactPoints, gradebookPoints, settledPoints, studentsOf} from '../../points/grade';
-import type {Grade, LabGrade} from '../../points/grade';
+import type {Grade, LabGrade, Lateness} from '../../points/grade';
 import {refusalSentences} from '../lab-states';
 import {labsInWords} from '../remarks';
 import {membersOf} from './match-students';
@@ -29,9 +30,9 @@ interface Summand {
 export function totalsCsv(grades: readonly Grade[]): string {
   const students = grades.flatMap(studentsOf);
   const fields = STUDENT_FIELDS.filter(field => students.some(student => student[field]));
-  const counted = grades.filter(hasTotal);
-  const summands = listSummands(counted);
-  const columns = columnsOfClass(counted).map(({name}) => name);
+  const withTotal = grades.filter(hasTotal);
+  const summands = listSummands(withTotal);
+  const columns = columnsOfClass(withTotal).map(({name}) => name);
   const header = [
     'submission',
     ...fields.map(field => `student ${field}`),
@@ -126,7 +127,12 @@ function addUp(summands: readonly Summand[], grade: Grade): number {
 function listNotes(grade: Grade, columns: readonly string[]): readonly string[] {
   const {held, override, slips, maybeAlso} = grade;
   if (held !== undefined) return ['Held back.'];
-  const notes = [...describeMissingLabs(grade), ...refusalSentences(grade)];
+  const notes = [
+    ...describeMissingLabs(grade),
+    ...refusalSentences(grade),
+    ...grade.late.map(describeLateness),
+    ...describeMissingLines(grade),
+  ];
   const unmarked = columns.filter(name => columnPoints(grade, name) === undefined);
   if (unmarked.length > 0) notes.push(`No mark: ${unmarked.join(', ')}.`);
   if (slips.length > 0) notes.push('The grader could not finish, so points may be missing.');
@@ -135,6 +141,21 @@ function listNotes(grade: Grade, columns: readonly string[]): readonly string[] 
   }
   if (override !== undefined) notes.push(`The total is set by an override: ${override.why}`);
   return notes;
+}
+
+function describeLateness({lab, daysLate, hours, points, isTimeUnknown}: Lateness): string {
+  const delay = hours === undefined ? counted(daysLate, 'day') : counted(hours.late, 'hour');
+  const cost = points === 0 ? 'nothing' : counted(points, 'point');
+  if (isTimeUnknown === true) return `Canvas marks lab ${lab} as late, which cost ${cost}.`;
+  return `Lab ${lab} was ${delay} late, which cost ${cost}.`;
+}
+
+/** A student without a line has 0 points, like one whose answers were all wrong. */
+function describeMissingLines(grade: Grade): readonly string[] {
+  if (!hasTotal(grade)) return [];
+  return EXTRAS
+    .filter(({kind}) => grade[kind] !== undefined && grade[kind].answers === undefined)
+    .map(({kind}) => `No line in the list of the ${kind}.`);
 }
 
 /** A lab that was refused is left out, because the refusal explains it. */

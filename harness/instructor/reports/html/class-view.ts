@@ -6,7 +6,7 @@
 import {allLabs} from '../../../scenario/labs';
 import {groupedBy} from '../../../system/grouped-by';
 import type {Grade, LabGrade} from '../../points/grade';
-import {momentInWords} from '../../points/lateness';
+import {courseMoment, labClock} from '../../points/lateness';
 import {DEFAULT_POLICY, worthOf} from '../../points/policy';
 import type {Policy} from '../../points/policy';
 import type {Matter, ReportContext} from '../formats/report-maker';
@@ -97,11 +97,11 @@ export function shortLabName({lab, name}: Pick<LabGrade, 'lab' | 'name'>): strin
 }
 
 /** Returns '4 → 9', with the dates where they are known. The one that counts is marked. */
-export function submissionsInWords({handIns = []}: LabGrade): Content {
+export function submissionsInWords(grade: Grade, {lab, handIns = []}: LabGrade): Content {
   const counts = html`<span class="passed"> ✔<span class="unseen"> counts</span></span>`;
   return joined(handIns.map(({submittedAt, points, isCounted}) => {
     const day = submittedAt === undefined ? ''
-      : ` (${momentInWords(submittedAt).replace(/ \d{4},.*/, '')})`;
+      : ` (${courseMoment(submittedAt, labClock(grade, lab)).replace(/ \d{4},.*/, '')})`;
     return html`${pointsText(points)}${isCounted ? counts : ''}${day}`;
   }), ' → ');
 }

@@ -1,16 +1,23 @@
 /** Journals as kit 0.1.0 first wrote them: they say what they said then. */
 import {expect} from 'chai';
+import type {Grade} from '../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import type {Policy} from '../../../../harness/instructor/points/policy';
 import {FORMER, madeGrade, madeLab, madeScenario, runBy, standingFrom} from './made-grades';
 
 const kim = madeGrade('kim', {labs: [madeLab(1), madeLab(2, 4)]});
 
+/** The accounts only explain a grade, and kit 0.1.0 had none. */
+function asStored({accounts: _accounts, ...grade}: Grade): Grade {
+  return grade;
+}
+
 describe('a journal of schema 1', () => {
   it('has the newest grade of each, in the order of names, and knows who is absent', () => {
     const {grades, absent} = standingFrom(FORMER.run(['lee', 'max', 'kim'], {labs: [1, 2]}),
       FORMER.line(kim), FORMER.line(madeGrade('lee')), FORMER.line(madeGrade('gone')));
-    expect(grades).to.deep.equal([kim, {...madeGrade('lee'), notGraded: [2], pending: [2]}]);
+    expect(grades.map(asStored))
+      .to.deep.equal([kim, {...madeGrade('lee'), notGraded: [2], pending: [2]}]);
     expect(absent).to.deep.equal(['max']);
   });
 
@@ -31,7 +38,7 @@ describe('a journal of schema 1', () => {
       FORMER.line(grade));
     const broke = ['Log Matching'];
     const [lab] = grade.labs;
-    expect(whole(slim!)).to.deep.equal({...grade, labs: [{
+    expect(asStored(whole(slim!))).to.deep.equal({...grade, labs: [{
       ...lab, safetyBroken: broke, scenarios: [lab!.scenarios[0], {...lab!.scenarios[1], broke}],
     }]});
     expect(slim?.labs[0]?.scenarios[1]).to.not.have.any.keys('text', 'picture');
@@ -47,7 +54,7 @@ describe('a journal of schema 1', () => {
   it('says who was graded by another kit than was asked for', () => {
     const old = standingFrom(FORMER.run(['kim'], {kitDigest: 'code 2'}), FORMER.line(kim));
     expect(old.others).to.deep.equal(['kim']);
-    expect(old.grades).to.deep.equal([kim]);
+    expect(old.grades.map(asStored)).to.deep.equal([kim]);
   });
 
   it('settles dates, overrides and reveals by the newest policy, without a regrade', () => {

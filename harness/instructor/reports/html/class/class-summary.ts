@@ -1,7 +1,8 @@
 /**
  * Says in two lines and one chart how a class did in some labs.
  *
- * Promises: the counts of students add up to the class. Points include lateness and adjustments.
+ * Promises: the counts of students add up to the class, but the headline leaves out those who are
+ * excused. Points include lateness and adjustments.
  * Read next: class-figures.ts.
  */
 import {settledPoints, sumOf} from '../../../points/grade';
@@ -22,9 +23,10 @@ export interface ClassSummary {
 
 export function summariseClass(view: ClassView, scope: ClassScope): ClassSummary {
   const everybody = [...view.entries.map(({grade}) => grade), ...view.unreached ?? []];
-  const passing = countStudents(everybody.filter(grade => passesEveryTest(grade, scope)));
-  const students = countOf(countStudents(everybody), 'student');
-  const others = countStudents(everybody) - passing;
+  const expected = everybody.filter(grade => !isExcused(grade, scope));
+  const passing = countStudents(expected.filter(grade => passesEveryTest(grade, scope)));
+  const students = countOf(countStudents(expected), 'student');
+  const others = countStudents(expected) - passing;
   const counts = labStatesInWords(everybody, scope.labs);
   const sentences =
     [explainFailures(scope, others), medianInWords(view, scope), `Students: ${counts}.`];
@@ -44,6 +46,11 @@ ${histogram(barsOf(shares, 5), {label: 'Points', stepWidth: 54})}</section>`;
 function nameLabs(view: ClassView, {labs, lab}: ClassScope): string {
   if (lab !== undefined) return `Lab ${lab}`;
   return labs.length === view.labs.length ? 'All labs' : `Labs ${labs.join(', ')}`;
+}
+
+/** Over several labs, a student is left out only if she is excused from all of them. */
+function isExcused({excused = []}: Grade, {labs}: ClassScope): boolean {
+  return labs.length > 0 && labs.every(lab => excused.includes(lab));
 }
 
 function passesEveryTest(grade: Grade, {labs}: ClassScope): boolean {

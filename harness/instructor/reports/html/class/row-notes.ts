@@ -43,7 +43,8 @@ export function rowNotes(entry: Entry, {lab, first}: NoteScope): Content {
     ...(grade.adjustments ?? []).filter(isMeant).map(({lab: number, points, reason}) =>
       `${prefix(number)}${signedText(points)} by hand (${brief(reason, 60)})`),
     ...labs.filter(({handIns = []}) => new Set(handIns.map(({points}) => points)).size > 1)
-      .map(graded => html`${prefix(graded.lab)}submitted again, ${submissionsInWords(graded)}`),
+      .map(graded =>
+        html`${prefix(graded.lab)}submitted again, ${submissionsInWords(grade, graded)}`),
     ...lab === undefined ? notesOnTerm(grade) : [],
   ];
   return [

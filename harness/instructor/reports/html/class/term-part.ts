@@ -83,7 +83,8 @@ first</summary>${scrolling('Labs that were handed in again', html`<table><thead>
 <th scope="col">Submission</th><th scope="col">Lab</th><th scope="col">Points of each</th></tr>
 </thead><tbody>${newestFirst.map(({entry, lab}) => html`<tr>
 <th scope="row">${linkTo(entry, {lab: lab.lab})}</th>
-<td>${lab.lab}</td><td>${submissionsInWords(lab)}</td></tr>`)}</tbody></table>`)}</details>`;
+<td>${lab.lab}</td><td>${
+  submissionsInWords(entry.grade, lab)}</td></tr>`)}</tbody></table>`)}</details>`;
 }
 
 function lateDays(entries: readonly Entry[]): Content {

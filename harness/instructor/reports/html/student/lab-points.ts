@@ -9,7 +9,6 @@ import {settledPoints} from '../../../points/grade';
 import type {Grade, LabGrade, Lateness} from '../../../points/grade';
 import {datesInWords, daysInWords} from '../../../points/lateness';
 import {withoutRubric} from '../../remarks';
-import {submissionsInWords} from '../class-view';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, pointsText, signedText} from '../markup';
 import {folded} from '../page';
@@ -42,10 +41,8 @@ export function labArithmetic(grade: Grade, lab: LabGrade): Content {
   }
   const settled = settledPoints(grade, lab.lab) ?? points;
   const result = `${pointsText(settled)} of ${pointsText(pointsMost)}`;
-  const again = lab.handIns === undefined ? NOTHING
-    : html`<p>This lab was submitted more than once, and earned ${submissionsInWords(lab)}.</p>`;
   return folded('How these points were calculated', html`<table class="sums"><tbody>${rows}</tbody>
-<tfoot>${sumRow(`Lab ${lab.lab}`, result)}</tfoot></table>${earlierLabsInWords(lab)}${again}`);
+<tfoot>${sumRow(`Lab ${lab.lab}`, result)}</tfoot></table>${earlierLabsInWords(lab)}`);
 }
 
 export function sumRow(name: Content, points: string): Content {

@@ -19,6 +19,7 @@ import type {LabCode} from '../code/submitted-code';
 import type {Content} from '../markup';
 import {NOTHING, brief, countOf, html, joined, pointsText, signedText} from '../markup';
 import {staffNote} from '../prose';
+import {attemptList} from './attempt-list';
 import {CodePane} from './code-pane';
 import {labArithmetic, pointNotes} from './lab-points';
 import {problemCard} from './problem-card';
@@ -56,7 +57,7 @@ export function labTab(grade: Grade, lab: LabGrade, {reader, code}: LabSetting):
 <p class="lead">${summarise(lab, mistakes)} ${columnsInWords(grade, lab)}</p>
 ${broken.map(notice => html`<p>${notice}</p>`)}
 ${pointNotes(grade, lab)}${staffComments(ofStudent, pane)}${cards}${unwrittenCard(lab, pane)}
-${testList(lab, {reader, pane})}${labArithmetic(grade, lab)}
+${testList(lab, {reader, pane})}${labArithmetic(grade, lab)}${attemptList(grade, lab.lab)}
 ${isHidden ? html`<p class="quiet">The code is not shown while names are hidden.</p>` : NOTHING}
 </div>${pane.write()}`;
 }

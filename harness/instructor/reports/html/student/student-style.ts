@@ -61,6 +61,9 @@ details.card:not([open]) h3 { font-size: 16px; }
 .sums tbody th { font-weight: 400; }
 .sums tfoot :is(th, td) { border-bottom: 0; font-weight: 700; }
 .sums .reason { white-space: pre-line; }
+.attempts { padding-left: 22px; }
+.attempts li { margin: 8px 0; }
+.comment > ul { margin-bottom: 0; padding-left: 20px; }
 .fold .fold { margin: 4px 0; font-size: 14px; }
 .fold .fold > summary { color: var(--ink); }
 `;

@@ -4,6 +4,7 @@
  * Promises: every point can be followed from the labs' tabs to the total.
  * Read next: lab-points.ts.
  */
+import {checksumOf} from '../../../../submission/checksum';
 import {gradedExtras} from '../../../points/extras';
 import {pointsByHand} from '../../../points/grade';
 import type {Grade} from '../../../points/grade';
@@ -14,6 +15,7 @@ import type {Content} from '../markup';
 import {NOTHING, brief, briefLines, countOf, html, pointsText, signedText} from '../markup';
 import {factList, folded} from '../page';
 import {staffNote} from '../prose';
+import {attemptList, nameChargedAttempt} from './attempt-list';
 import {sumRow} from './lab-points';
 import type {Reader} from './reader';
 
@@ -27,8 +29,8 @@ export function totalTab(grade: Grade, reader: Reader): Content {
 <h2><bdi translate="no">${reader.studentName}</bdi>: <span class="count">${
   pointsText(grade.total)} of ${pointsText(grade.pointsMost)}</span></h2>
 ${sumTable(grade)}${remarks.length === 0 ? NOTHING : html`<ul>${remarks}</ul>`}
-${notesWithoutTab(grade)}${typeErrors(grade)}${gradedFiles(grade)}${howItWasGraded(grade, reader)}
-</div>`;
+${notesWithoutTab(grade)}${attemptsWithoutTab(grade)}${typeErrors(grade)}${gradedFiles(grade)}
+${howItWasGraded(grade, reader)}</div>`;
 }
 
 /** This tab replaces the total on the page that a group shares. */
@@ -63,6 +65,22 @@ function notesWithoutTab(grade: Grade): Content {
   ];
 }
 
+/** A lab has no tab if it was missed or is excused, or if all its attempts were withdrawn. */
+function attemptsWithoutTab(grade: Grade): Content {
+  const {accounts = [], labs} = grade;
+  return accounts
+    .filter(account => labs.every(({lab}) => lab !== account.lab))
+    .map(({lab}) => attemptList(grade, lab));
+}
+
+/** The penalty of a grading before schema 8 is for the submission that the grade describes. */
+function typePenaltySource(grade: Grade): Content {
+  const {accounts, digest} = grade;
+  if (accounts === undefined) return NOTHING;
+  const source = nameChargedAttempt(grade) ?? `the submission with checksum ${checksumOf(digest)}`;
+  return html`<div class="quiet reason">From ${source}</div>`;
+}
+
 function sumTable(grade: Grade): Content {
   const outOf = ({points, pointsMost}: Pick<Grade, 'points' | 'pointsMost'>): string =>
     `${pointsText(points)} of ${pointsText(pointsMost)}`;
@@ -76,7 +94,7 @@ function sumTable(grade: Grade): Content {
   ];
   if (grade.typePenalty > 0) {
     const errors = countOf(grade.typeErrors.length, 'type error');
-    rows.push(sumRow(errors, signedText(-grade.typePenalty)));
+    rows.push(sumRow(html`${errors}${typePenaltySource(grade)}`, signedText(-grade.typePenalty)));
   }
   if (grade.adjustments !== undefined) {
     rows.push(sumRow('From your instructor', signedText(pointsByHand(grade))));

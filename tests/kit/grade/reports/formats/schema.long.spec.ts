@@ -12,12 +12,15 @@ import {context, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario, WHOLE}
   from './example-grades';
 import {problemsOf, schema, validatorFor} from './grade-schema';
 import {interfacesOf} from './type-fields';
+import type {Field} from './type-fields';
 
 /** The JSON result leaves these out, so that it still fits the schemas of earlier releases. */
 const ONLY_IN_FEEDBACK = [
   'quote', 'typeErrorQuote', 'card', 'recording', 'brokenEarlier', 'isRuleOnly', 'isLucky',
   'isMasked',
 ];
+/** These are fields of the grade itself. The result does have a lateness's `timeZone`. */
+const ONLY_ON_PAGES = ['accounts', 'timeZone'];
 
 function changed(changes: Readonly<Record<string, unknown>>): unknown {
   return {...PLAIN, ...changes};
@@ -28,11 +31,14 @@ describe('the schema of a grade', () => {
     path.join(root, 'harness/instructor/points/grade.ts'),
     path.join(root, 'harness/instructor/points/extras.ts'),
     path.join(root, 'harness/instructor/handout/pasted/find-pasted.ts'));
+  const fieldsInResult = (type: string): readonly Field[] => fieldsOf(type)
+    .filter(({name}) => !ONLY_IN_FEEDBACK.includes(name))
+    .filter(({name}) => type !== 'Grade' || !ONLY_ON_PAGES.includes(name));
   const definitions = {Grade: schema, ...schema.$defs};
 
   for (const [name, definition] of Object.entries(definitions)) {
     it(`has the fields of the type ${name}, as optional as they are there`, () => {
-      const fields = fieldsOf(name).filter(field => !ONLY_IN_FEEDBACK.includes(field.name));
+      const fields = fieldsInResult(name);
       expect(Object.keys(definition.properties ?? {}).sort()).to.deep.equal(
         fields.map(field => field.name).sort());
       expect([...definition.required ?? []].sort()).to.deep.equal(
@@ -40,7 +46,7 @@ describe('the schema of a grade', () => {
     });
 
     it(`allows the same words as ${name}`, () => {
-      const fields = fieldsOf(name).filter(field => !ONLY_IN_FEEDBACK.includes(field.name));
+      const fields = fieldsInResult(name);
       for (const field of fields.filter(({words}) => words.length > 0)) {
         const allowed = definition.properties?.[field.name]?.enum ?? [];
         expect([...allowed].map(String).sort(), field.name).to.deep.equal([...field.words].sort());

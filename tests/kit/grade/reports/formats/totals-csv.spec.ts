@@ -50,17 +50,34 @@ describe('totals.csv', () => {
       .to.equal(`submission,${LAB_1},lab 4 lab-4 (of 10),total,note\nben,4.76,3,7.76,\n`);
   });
 
+  it('tells a missing line of an exam from wrong answers', () => {
+    const quiz = {points: 0, pointsMost: 3};
+    const wrong = madeGrade('ada', {quiz: {...quiz, answers: {right: 0, questions: 3}}});
+    expect(rowsOf(wrong, madeGrade('kim', {quiz})).map(row => row['note']))
+      .to.deep.equal(['', 'No line in the list of the quiz.']);
+  });
+
+  for (const [late, note] of [
+    [{...lateBy(0), hours: {late: 30, free: 30}}, 'Lab 1 was 30 hours late, which cost nothing.'],
+    [{...lateBy(2), isTimeUnknown: true}, 'Canvas marks lab 1 as late, which cost 2 points.'],
+  ] as const) {
+    it(`notes: ${note}`, () => {
+      expect(rowsOf(madeGrade('kim', {late: [late]}))[0]!['note']).to.equal(note);
+    });
+  }
+
   it('shows a lab after lateness and adjustments, and all else that counts', () => {
     const kim = madeGrade('kim', {
       late: [lateBy(1)], adjustments: [{lab: 1, points: -0.25, reason: 'untidy'}],
-      columns: [DESIGN], quiz: {points: 2, pointsMost: 3}, hunt: {points: 1, pointsMost: 2},
+      columns: [DESIGN], quiz: {points: 2, pointsMost: 3, answers: {right: 2, questions: 3}},
+      hunt: {points: 1, pointsMost: 2, answers: {right: 1, questions: 2}},
       typePenalty: 0.5, total: 15.25,
     });
     const ada = madeGrade('ada', {override: {points: 7, why: 'oral check'}, total: 7});
     expect(totalsCsv([kim, ada]).split('\n')).to.deep.equal([
       `submission,${LAB_1},design (of 5),quiz (of 3),hunt (of 2),type penalty,` +
         'change by override,total,note',
-      'kim,8.75,4,2,1,-0.5,,15.25,',
+      'kim,8.75,4,2,1,-0.5,,15.25,"Lab 1 was 2 days late, which cost 1 point."',
       'ada,10,,,,0,-3,7,No mark: design. The total is set by an override: oral check',
       '',
     ]);

@@ -1,0 +1,86 @@
+/**
+ * Tells staff whose extension, tutor group and excused days applied to a lab.
+ *
+ * Promises: it names nobody while the platform hides the students' names.
+ * Read next: attempt-list.ts; points/account-sources.ts.
+ */
+import type {
+  GrantedExtension, SpentTime, StaffAccount, TutorGroupDate,
+} from '../../../points/lab-account';
+import {courseMoment} from '../../../points/lateness';
+import type {LabClock} from '../../../points/lateness';
+import type {Content} from '../markup';
+import {NOTHING, brief, countOf, html} from '../markup';
+
+interface Wording {
+  readonly clock: LabClock;
+  readonly hidesNames: boolean;
+}
+
+const SOURCES: Readonly<Record<GrantedExtension['source'], string>> = {
+  'policy': 'in the policy',
+  'command': 'from course extend',
+  'Moodle': 'from Moodle\'s worksheet',
+  'forgotten partner': 'that was kept when a partner was forgotten',
+};
+
+export function staffAccount(account: StaffAccount, wording: Wording): Content {
+  const lines = [...describeDates(account, wording), ...describeSpentTime(account, wording)];
+  if (lines.length === 0) return NOTHING;
+  const items = lines.map(line => html`<li>${brief(line, 600)}</li>`);
+  return html`<div class="comment"><b>Only staff see this</b><ul>${items}</ul></div>`;
+}
+
+function describeDates(account: StaffAccount, wording: Wording): readonly string[] {
+  const {classDueAt, tutorGroups = [], extensions = []} = account;
+  if (tutorGroups.length + extensions.length === 0) return [];
+  const lines = [
+    `The class has ${dateInWords(classDueAt, wording)}.`,
+    ...tutorGroups.map(group => describeTutorGroup(group, wording)),
+    ...extensions.map(extension => describeExtension(extension, wording)),
+  ];
+  if (tutorGroups.length > 0 && extensions.length > 0) {
+    lines.push('An extension by days or hours is added to the latest date of these tutor groups.');
+  }
+  return [...lines, 'Everybody who handed in this lab together gets the latest of their dates.'];
+}
+
+function describeTutorGroup({name, dueAt, students}: TutorGroupDate, wording: Wording): string {
+  const members = students.length === 0
+    ? 'a member, by an earlier list or a roster' : namesInWords(students, wording);
+  const subject = name === '' ? 'A student without a tutor group' : `The tutor group ${name}`;
+  return `${subject} has ${dateInWords(dueAt, wording)}. That concerns ${members}.`;
+}
+
+function describeExtension({student, source, dueAt}: GrantedExtension, wording: Wording): string {
+  const holder = student === undefined ? 'this submission' : namesInWords([student], wording);
+  return `An extension ${SOURCES[source]} gives ${holder} ${dateInWords(dueAt, wording)}.`;
+}
+
+function describeSpentTime(account: StaffAccount, wording: Wording): readonly string[] {
+  const {spent, excusedStudents = []} = account;
+  if (spent === undefined) return [];
+  const {unit, excused, free, excusedDaysGiven} = spent;
+  const lines = [`This lab used ${countOf(excused, `excused ${unit}`)} and ${
+    countOf(free, `free ${unit}`)}.`];
+  if (excused > 0) {
+    const holder = excusedStudents.length === 0
+      ? 'this group' : namesInWords(excusedStudents, wording);
+    lines.push(`The policy gives ${holder} ${countOf(excusedDaysGiven, 'excused day')} for the ` +
+      'course. They are used first, and cover everybody in the same submission.');
+  }
+  return spent.freeGiven === 0 ? lines : [...lines, describeFreeTime(spent)];
+}
+
+function describeFreeTime({unit, freeGiven, freeLeft}: SpentTime): string {
+  return `The course gives each student ${countOf(freeGiven, `free ${unit}`)}. ` +
+    `That leaves ${freeLeft} after this lab.`;
+}
+
+function dateInWords(dueAt: string | undefined, {clock}: Wording): string {
+  return dueAt === undefined ? 'no due date' : `until ${courseMoment(dueAt, clock)}`;
+}
+
+function namesInWords(students: readonly string[], {hidesNames}: Wording): string {
+  return hidesNames ? countOf(students.length, 'member') : students.join(' and ');
+}
