@@ -10,7 +10,7 @@ import {exitOnSignals} from '../../system/exit-on-signals.js';
 import {leave} from '../../cli/leave';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
-import {CourseJournal, currentGrades} from '../course-folder/course-journal';
+import {currentGrades} from '../course-folder/course-journal';
 import {openDownload, withScratchFolder} from '../course-folder/download';
 import {conflictedCopies} from '../course-folder/sharing';
 import {CourseClock} from '../points/course-clock';

@@ -34,8 +34,8 @@ export function refuseOtherAssignment(
   const names = listNewestUploads(grades, labs).map(({name}) => name)
     .filter(name => FROM_MOODLE.test(name));
   if (names.length === 0 || names.some(name => rowsOfDownload(rows, name).length > 0)) return;
-  throw new WrongUse('this worksheet may belong to another assignment, because it has none of the ' +
-    `participants who were graded in ${nameLabs(labs)}. If it is the right one, add --anyway`);
+  throw new WrongUse('this worksheet may belong to another assignment, because it has none of ' +
+    `the participants who were graded in ${nameLabs(labs)}. If it is the right one, add --anyway`);
 }
 
 /** Returns the grades that count afterwards. */

@@ -41,8 +41,16 @@ export function findUploadMatters(
     ...hasWorksheet || files.course === undefined ? [] : findMissingWorksheet(grades),
     ...isZipLost ? [describeLostZip(zipLabs)] : [],
   ];
-  const found = [...matters, ...findNewerSubmissions(grades), ...missing];
+  const currentLabs = askedLabs ?? listGradedLabs(grades).at(-1) ?? [];
+  const isByWorksheet = currentLabs.some(lab => usesWorksheet(grades, lab));
+  const ofFiles = isByWorksheet ? matters.map(asHarmlessIfOfImport) : matters;
+  const found = [...ofFiles, ...findNewerSubmissions(grades), ...missing];
   return [...withoutConfirmed(found, grades), ...ofWorksheet ?? []];
+}
+
+/** A fault of moodle.csv changes no grade that goes to Moodle in the worksheet. */
+function asHarmlessIfOfImport(matter: Matter): Matter {
+  return matter.text.startsWith('moodle.csv') ? {...matter, isHarmless: true} : matter;
 }
 
 function findMissingWorksheet(grades: ClassGrades): readonly Matter[] {

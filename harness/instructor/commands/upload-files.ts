@@ -2,7 +2,7 @@
  * Says which files of the results go to the platform, and in which order.
  *
  * Promises: moodle.csv is never advised for a lab that uses Moodle's worksheet, because its import
- * overrides the grades, and Moodle then takes no worksheet. The worksheet comes before feedback.zip,
+ * overrides the grades, and Moodle then takes no worksheet. The worksheet comes before the zip,
  * because Moodle skips the rows of students who got a feedback file after the export.
  * Read next: course-reports.ts; reports/upload-note.ts.
  */
@@ -35,7 +35,7 @@ export function findUploadFiles(
   const worksheetLabs = dueLabs.filter(lab => usesWorksheet(grades, lab));
   if (gradebook === WORKSHEET_FILE) {
     const labs = note[WORKSHEET_FILE]?.labs ?? currentLabs;
-    const others = nameOtherWorksheets(worksheetLabs.filter(lab => !labs.includes(lab)));
+    const others = adviseOtherWorksheets(grades, worksheetLabs.filter(lab => !labs.includes(lab)));
     const files = [`${outShown}/${gradebook}`, ...zip === undefined ? [] : [zip]];
     const shown = files.join(', and then ') + others;
     // The worksheet of several labs gets the total.
@@ -50,7 +50,7 @@ export function findUploadFiles(
   if (gradebook === undefined) return zip === undefined ? undefined : {shown: zip};
   const file = `${outShown}/${gradebook}${gradebook === 'moodle.csv' ? nameLeftOut(grades) : ''}`;
   const files = zip === undefined ? file : `${file} and ${zip}`;
-  return {shown: files + nameOtherWorksheets(worksheetLabs)};
+  return {shown: files + adviseOtherWorksheets(grades, worksheetLabs)};
 }
 
 export function usesWorksheet({acts, journal}: ClassGrades, lab: number): boolean {
@@ -74,15 +74,14 @@ function adviseWorksheets(grades: ClassGrades, labs: readonly number[]): string 
   const assignments = labs.map(lab => gradings.findLast(graded => graded.includes(lab)) ?? [lab]);
   const [first = [], ...others] = assignments;
   if (others.every(other => other.join() === first.join())) {
-    return `To send the grades to Moodle, ${adviseFreshWorksheet(first)}`;
+    return `To send ${nameLabs(first)} to Moodle, ${adviseFreshWorksheet(first)}`;
   }
-  return `To send the grades to Moodle, download a fresh worksheet for each of ${nameLabs(labs)}, ` +
+  return `To send ${nameLabs(labs)} to Moodle, download a fresh worksheet for each, ` +
     'and run: course report LAB --moodle fresh.csv';
 }
 
-function nameOtherWorksheets(labs: readonly number[]): string {
-  if (labs.length === 0) return '';
-  return `. For ${nameLabs(labs)}, run course report with a fresh worksheet (--moodle)`;
+function adviseOtherWorksheets(grades: ClassGrades, labs: readonly number[]): string {
+  return labs.length === 0 ? '' : `. ${adviseWorksheets(grades, labs)}`;
 }
 
 function nameLeftOut(grades: ClassGrades): string {

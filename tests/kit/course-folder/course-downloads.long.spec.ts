@@ -81,7 +81,7 @@ describe('a download in a course', () => {
       expect(trial.gradebook())
         .to.include({s100: '8,6,,14', s101: '8,0,,8', s102: '0,6,,6', s103: '0,0,,0'});
       const printed = await printedBy(() => reportCourse(trial.open()));
-      expect(printed.includes('moodle-worksheet.csv may be outdated')).to.equal(list === 'moodle');
+      expect(printed.includes('course report 2 --moodle fresh.csv')).to.equal(list === 'moodle');
     });
   }
 

@@ -14,7 +14,8 @@ import {emailOf, NAMES, printedBy, tickOnEachLook, TrialCourse} from './trial-co
 
 const ON_TIME = 'Tuesday, 10 November 2020, 11:00 AM';
 const DAY_LATE = 'Wednesday, 11 November 2020, 11:00 AM';
-const EXTENDED = 'Submitted for grading - Extension granted until: Friday, 13 November 2020, 1:00 PM';
+const EXTENDED =
+  'Submitted for grading - Extension granted until: Friday, 13 November 2020, 1:00 PM';
 const NEWER = 'Moodle has a newer submission for lab 1 than the kit has graded';
 
 interface WorksheetRow {
@@ -42,7 +43,8 @@ describe('a lab\'s files for upload', () => {
   }
 
   function writeWorksheet(lab: number, rows: readonly WorksheetRow[] = [{}, {}]): string {
-    const lines = rows.map(({time = ON_TIME, status = 'Submitted for grading', isHidden}, student) => {
+    const lines = rows.map((row, student) => {
+      const {time = ON_TIME, status = 'Submitted for grading', isHidden} = row;
       const who = isHidden === true ? ',' : `${NAMES[student]},${emailOf(student)}`;
       return `Participant ${lab}0${student},${who},"${status}",,10,"${time}"`;
     });
@@ -121,6 +123,13 @@ describe('a lab\'s files for upload', () => {
     expect(lastLine(await grade(2))).to.include('moodle.csv (ignore lab 1 in the import)');
   });
 
+  it('names the worksheet of another lab in which a command has moved points', async () => {
+    await grade(1, writeWorksheet(1, [{time: DAY_LATE}, {}]));
+    trial.edit({late: {penaltyPerDay: 0.2}});
+    expect(lastLine(await grade(2, writeWorksheet(2))))
+      .to.include('feedback.zip (lab 2)').and.include('course report 1 --moodle fresh.csv');
+  });
+
   it('takes an extension from a fresh worksheet, until that is undone', async () => {
     await grade(1, writeWorksheet(1, [{time: DAY_LATE}, {}]));
     expect(readWorksheetGrades()).to.deep.equal(['7', '7']);
@@ -150,7 +159,9 @@ describe('a lab\'s files for upload', () => {
   it('learns the names of anonymous submissions from a fresh worksheet', async () => {
     trial.handIn('dl/Participant_100_assignsubmission_file', 8);
     trial.handIn('dl/Participant_101_assignsubmission_file', 7);
-    await trial.grade(1, 'dl', {moodle: writeWorksheet(1, [{isHidden: true}, {isHidden: true}])});
+    const moodle = writeWorksheet(1, [{isHidden: true}, {isHidden: true}]);
+    await trial.grade(1, 'dl', {moodle});
+    expect(readStatus()).to.match(/moodle\.csv: 2 submissions left out.*need not delay an upload/);
     await report({moodle: writeWorksheet(1)});
     expect(readWorksheetGrades()).to.deep.equal(['8', '7']);
     expect(trial.read('results/moodle.csv')).to.match(/Ada Lovelace,8,/);
