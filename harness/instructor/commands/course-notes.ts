@@ -12,7 +12,7 @@ import {isArchive} from '../grader/intake/open-file-tree';
 import {SubmissionEntries} from '../points/named-entries';
 import {namedStudents} from '../journal/acts';
 import type {HandIn} from '../journal/hand-ins';
-import {listOwnerOptions} from '../people/moodle-download';
+import {findHiddenStudents, listOwnerOptions} from '../people/moodle-download';
 import {nameList} from '../people/name-list';
 import type {Person} from '../people/register';
 import {studentLabel} from '../points/point-changes';
@@ -73,8 +73,9 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
   const listItems = (isMeant: (person: Person) => boolean): readonly MatterItem[] =>
     graded.filter(([person]) => owners.has(person) && isMeant(person)).map(([person, own]) =>
       ({shown: studentLabel(person, own), submission: gradesByPerson.get(person)?.submission}));
+  const hidden = findHiddenStudents(grades);
   const strangers = listingMatter('Handed in, but not in students.csv',
-    listItems(person => !listed.has(person) && !removed.has(person)),
+    listItems(person => !listed.has(person) && !removed.has(person) && !hidden.has(person)),
     ['student is not in students.csv', 'students are not in students.csv'], IN_TEXT);
   const ofEmptyList = {
     text: 'students.csv lists nobody, so the class is whoever has handed in',
@@ -85,6 +86,10 @@ function findListMatters(grades: ClassGrades, names?: ReadonlySet<string>): read
     ...listed.size === 0 ? asHarmless([ofEmptyList]) : strangers.map(matter =>
       ({...matter, text: `${matter.text}. Add them there, or name their students with ${
         listOwnerOptions(grades.people)}`})),
+    ...asHarmless(listingMatter('Moodle hides the names of these students, so only its worksheet ' +
+      'takes their points', listItems(person => hidden.has(person)),
+    ['name is hidden by Moodle', 'names are hidden by Moodle'],
+    'Once Moodle shows the names, run: course report LAB --moodle WORKSHEET')),
     ...listingMatter('Taken off students.csv, and so in no report (put them back, or if they ' +
       'have left, add "ID": {} to the students in course.json)',
     listItems(person => removed.has(person) && !isKnownToHaveLeft(person, grades)),

@@ -98,6 +98,14 @@ describe('Moodle\'s worksheet in a course', () => {
     expect(graded.map(({total}) => total)).to.deep.equal([8, 10]);
   });
 
+  it('needs no roster while Moodle hides the names', async () => {
+    course.edit({gradebook: undefined});
+    course.write('course/students.csv', `name,email\n${NAMES[0]},${emailOf(0)}\n`);
+    const printed = await grade(course, [{}, {}], {isAnonymous: true});
+    expect(printed).to.include('Moodle hides the names').and.not.include('--roster');
+    expect(printed).to.match(/Upload \S*moodle-worksheet.csv/);
+  });
+
   it('counts a due date only if it is later than the commonest one', async () => {
     await grade(course, [{...LATE, dueDay: 1}, {...LATE, dueDay: 1}, {day: 2, dueDay: 3}]);
     expect(totals(course, 3)).to.deep.equal([8, 8, 10]);

@@ -70,7 +70,7 @@ export function readSubmissionTimes(table: Table): readonly string[] {
   return table.rows.map((_, row) => table.cell(row, column).replace(/^-$/, ''));
 }
 
-export function momentsIn(table: Table, clock: CourseClock | undefined): Moments {
+function momentsIn(table: Table, clock: CourseClock | undefined): Moments {
   return readMoments(readSubmissionTimes(table).map((text, row) =>
     ({place: `${WORKSHEET.what}, line ${table.rows[row]!.line}: ${TITLE}`, text})), clock);
 }
