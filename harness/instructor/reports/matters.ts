@@ -84,9 +84,11 @@ function confirmCommand(code: string): string {
   return HOW_TO_CONFIRM.replace('CODE', code);
 }
 
-/** Returns the command that confirms a whole matter, unless its words already have it. */
-export function findConfirmCommand({text, remedy = '', code}: Matter): string | undefined {
-  if (code === undefined || `${text} ${remedy}`.includes(code)) return undefined;
+/** Returns the command that confirms a whole matter, unless its words already have a code. */
+export function findConfirmCommand(matter: Matter): string | undefined {
+  const {text, remedy = '', code, codedItems} = matter;
+  if (code === undefined || codedItems !== undefined) return undefined;
+  if (`${text} ${remedy}`.includes(code)) return undefined;
   return confirmCommand(code);
 }
 

@@ -166,7 +166,8 @@ describe('the status of a course', () => {
   });
 
   const MATTERS: readonly [string, string, () => unknown][] = [
-    ['a changed kit', 'course regrade 1): s100, s101', () => trial.grade(1, 'lab1')],
+    ['a changed kit', 'course regrade 1): s100, s101', () => grade('1', 'lab1',
+      grading => grader()({...grading, run: {...grading.run, kitDigest: 'an older kit'}}))],
     ['changed seeds', 'course regrade 1): s100, s101', async () => {
       await grade('1', 'lab1');
       trial.edit({seeds: 2});

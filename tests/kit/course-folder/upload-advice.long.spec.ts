@@ -6,7 +6,7 @@ import {courseHistory, statusLines} from '../../../harness/instructor/commands/c
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {adviseInCourse} from '../../../harness/instructor/commands/upload-advice';
 import {WrongUse} from '../../../harness/system/wrong-use';
-import {printedBy, TrialCourse} from './trial-course';
+import {handedInOn, printedBy, TrialCourse} from './trial-course';
 
 const UPLOAD = /\. Upload \S*canvas\.csv/;
 const ONE_DOUBT = '1 item can still change a grade. Check course status before you upload';
@@ -94,6 +94,13 @@ describe('a doubt in a course', () => {
     const codes = listCodes().map(code => `[${code}]`);
     expect(await confirm(codes)).to.match(UPLOAD);
     expect(status()).to.not.include('over half a year');
+  });
+
+  it('is raised by a partner who may be missing', async () => {
+    trial.write('one/otters_4100_90001_log.ts', '// 8\n');
+    expect(await trial.grade(1, 'one', {at: handedInOn(0)})).to.include(ONE_DOUBT);
+    expect(listCodes()).to.have.length(1);
+    expect(await confirm(listCodes())).to.match(UPLOAD);
   });
 
   it('is raised by a line of a list that matches nobody, but not by a list to come', async () => {
