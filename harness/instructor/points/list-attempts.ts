@@ -144,7 +144,7 @@ function whyItDoesNotCount(
   return earned < earnedByCounted ? 'fewer points' : 'no gain';
 }
 
-/** Nobody knows which of two attempts came first if only one has a time. */
+/** The order of two attempts is unknown if only one has a time. */
 function isUnordered(handIn: HandedIn, other: HandedIn): boolean {
   if (handIn.dated === undefined) return false;
   return (handIn.submittedAt === undefined) !== (other.submittedAt === undefined);

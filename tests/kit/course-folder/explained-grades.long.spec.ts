@@ -140,6 +140,15 @@ describe('the account of a lab', () => {
       .and.include('7 after lateness. ✔ Counts. No other attempt gives a higher total');
   });
 
+  it('says that an attempt only repeats an earlier one', async () => {
+    await upload(8, 0);
+    course.handIn('again/s100', 8, {version: 's100 1'});
+    course.write('again/s100/replication.ts', '// Only a later lab has changed.');
+    await course.grade(1, 'again', {at: handedInOn(2)});
+    expect(studentText(course, 's100')).to.include('✔ Counts. The other attempts only repeat it.')
+      .and.include('Does not count. It repeats an earlier attempt');
+  });
+
   it('splits hours into excused and free ones', async () => {
     await upload(9, 2);
     await edit({late: {penaltyPerHour: 0.01, hoursFree: 30}, students: {s100: {excusedDays: 1}}});
