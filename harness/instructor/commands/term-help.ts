@@ -24,7 +24,7 @@ const FLAGS_BY_TERM_COMMAND: ReadonlyMap<string, readonly string[]> = new Map([
   ['withdraw', []],
   ['undo', []],
   ['regrade', ['--student', '--dry-run']],
-  ['report', []],
+  ['report', ['--moodle']],
 ]);
 
 /** The program's help only names these. */
