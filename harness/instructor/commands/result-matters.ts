@@ -28,8 +28,8 @@ import {findMoodleMatters} from './moodle-matters';
 export function findCommonMatters(findings: Findings, grades: ClassGrades): readonly Matter[] {
   return [
     ...findTestMatters(findings, grades), ...findDownloadMatters(findings, grades),
-    ...findDoubtfulPushes(grades), ...confirmableByText(findTimeMatters(grades), grades),
-    ...findOutranked(grades), ...findResultMatters(grades),
+    ...findResultMatters(grades), ...findDoubtfulPushes(grades),
+    ...confirmableByText(findTimeMatters(grades), grades), ...findOutranked(grades),
   ];
 }
 

@@ -203,7 +203,9 @@ describe('course open', () => {
       if (process.platform === 'win32') this.skip();
       await opened.send(await opened.edit('Cleo', 'adjustment', '-1'));
       expect(await opened.stop('SIGINT')).to.equal(0);
-      expect(opened.output).to.include('lab 1: 10 -> 9').and.match(/Upload .*canvas\.csv\n$/);
+      // The real kit of this process finds that the fake worker's grades need a regrade.
+      expect(opened.output).to.include('lab 1: 10 -> 9')
+        .and.match(/\. 1 item can still change a grade\. .* upload .*canvas\.csv\n$/);
       expect(opened.output, 'the forgotten student').not.to.match(/Ben|s101/);
       expect(uploadedLab('s102')).to.equal('9');
       expect(statusLines(trial.open()).join()).not.to.include('reports');
