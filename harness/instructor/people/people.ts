@@ -13,7 +13,7 @@ import {groupedBy} from '../../system/grouped-by';
 import {studentsOf} from '../points/grade';
 import type {Student} from '../points/grade';
 import {hasRules3} from '../points/policy';
-import type {StudentReference, Withdrawal} from '../journal/acts';
+import type {ActLine, StudentReference, Withdrawal} from '../journal/acts';
 import {inOrder} from '../journal/hand-in-order';
 import type {HandIn, HandIns} from '../journal/hand-ins';
 import {areSamePeople, DeclaredTeams} from './declared-teams';
@@ -76,7 +76,7 @@ export class People {
   private readonly seen = new Map<Person, Seen>();
   /** A row has a smaller copy of a hand-in that was withdrawn from one of its labs. */
   private readonly originals = new Map<HandIn, HandIn>();
-  private readonly withdrawn: {person: Person; handIn: HandIn; lab: number}[] = [];
+  private readonly withdrawn: {person: Person; handIn: HandIn; lab: number; act: ActLine}[] = [];
   private readonly ownersByChecksum = computedOnce(() =>
     groupedBy([...this.owners], ([{digest}]) => checksumOf(digest)));
 
@@ -169,6 +169,12 @@ export class People {
     return [...new Set(entries.map(({handIn}) => handIn))];
   }
 
+  listWithdrawals({people}: Row, lab: number): readonly ActLine[] {
+    const entries = this.withdrawn
+      .filter(entry => entry.lab === lab && people.includes(entry.person));
+    return [...new Set(entries.map(({act}) => act))];
+  }
+
   /** Finds nobody if students of different submissions have handed in these files. */
   private findRevealed(checksum: string): readonly Person[] {
     const groups = (this.ownersByChecksum().get(checksum) ?? []).map(([, people]) => people);
@@ -221,13 +227,14 @@ export class People {
     return part?.owners ?? [];
   }
 
-  private withdraw(person: Person, withdrawal: Withdrawal): void {
+  private withdraw(person: Person, withdrawal: Withdrawal & ActLine): void {
     const seen = this.seen.get(person);
     if (seen === undefined) return;
     const handIns = seen.handIns.flatMap(handIn => {
       if (!isWithdrawnBy(handIn, withdrawal)) return handIn;
-      this.withdrawn.push({person, handIn: this.original(handIn), lab: withdrawal.lab});
-      const rest = withoutLab(handIn, withdrawal.lab);
+      const {lab} = withdrawal;
+      this.withdrawn.push({person, handIn: this.original(handIn), lab, act: withdrawal});
+      const rest = withoutLab(handIn, lab);
       if (rest !== undefined) this.originals.set(rest, this.original(handIn));
       return rest ?? [];
     });

@@ -10,6 +10,7 @@ import type {Person} from '../people/register';
 import {NO_SECTION, isSameSection, ownDueDates} from './due-dates';
 import type {DueFor} from './due-dates';
 import type {GrantedExtension, LabAccount, TutorGroupDate} from './lab-account';
+import {lateCostsInWords} from './late-rule';
 import type {StudentPolicy} from './policy';
 import {teamIn} from './reach';
 import type {Class} from './row-grade';
@@ -26,6 +27,7 @@ interface LabOfRow {
 export function withSources(account: LabAccount, setting: Omit<LabOfRow, 'lab'>): LabAccount {
   const {lab, because, forStaff: {spent} = {}} = account;
   const place = {...setting, lab};
+  const {late} = setting.of.run.policy;
   const usedExcuse = spent !== undefined && spent.excused > 0;
   const forStaff = {
     spent,
@@ -33,6 +35,9 @@ export function withSources(account: LabAccount, setting: Omit<LabOfRow, 'lab'>)
     tutorGroups: listTutorGroups(place),
     extensions: because === 'extension' ? listExtensions(place) : [],
     excusedStudents: usedExcuse ? listExcused(place, spent.excusedDaysGiven) : [],
+    members: listMembers(place).map(person => nameMember(person, place)),
+    withdrawals: setting.of.people.listWithdrawals(setting.row, lab).map(({at, by}) => ({at, by})),
+    lateCosts: account.attempts.some(({delay}) => delay) ? lateCostsInWords(late) : [],
   };
   return {...account, forStaff};
 }

@@ -68,6 +68,12 @@ export interface StaffAccount {
   readonly excusedStudents?: readonly string[];
   readonly tutorGroups?: readonly TutorGroupDate[];
   readonly extensions?: readonly GrantedExtension[];
+  /** Everybody who handed in this lab together. */
+  readonly members?: readonly string[];
+  /** Each has its time in ISO 8601, and its author if the journal has one. */
+  readonly withdrawals?: readonly {readonly at: string; readonly by?: string | undefined}[];
+  /** The sentences on the cost of lateness. It is empty if no attempt was late. */
+  readonly lateCosts?: readonly string[];
 }
 
 export interface SpentTime extends SpareTime {

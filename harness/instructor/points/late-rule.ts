@@ -85,19 +85,24 @@ function percent(share: number): string {
 
 /** Words the rule for students, a sentence per line. There are none if lateness costs nothing. */
 export function lateRuleInWords(late: LatePolicy): readonly string[] {
-  const {unit, unitsPerDay, free, most, spend} = lateRuleFrom(late);
-  const hasLimit = most !== DEFAULT_POLICY.late.daysMost * unitsPerDay;
-  const costs = [
-    ...!hasLimit ? [] : [most === 0 ? 'A late lab earns nothing.'
-      : `A lab that is more than ${counted(most, unit)} late earns nothing.`],
-    ...penaltyInWords(late),
-  ];
+  const {unit, free, spend} = lateRuleFrom(late);
+  const costs = lateCostsInWords(late);
   return [
     ...free === 0 ? [] : [`You have ${counted(free, `free late ${unit}`)} for the course, used ${
       spend === 'best' ? 'where it helps you most' : 'in the order of the labs'}.`],
     ...costs.length === 0 || late.graceMinutes === 0 ? []
       : [`Up to ${counted(late.graceMinutes, 'minute')} after the due date is still on time.`],
     ...costs,
+  ];
+}
+
+export function lateCostsInWords(late: LatePolicy): readonly string[] {
+  const {unit, unitsPerDay, most} = lateRuleFrom(late);
+  const hasLimit = most !== DEFAULT_POLICY.late.daysMost * unitsPerDay;
+  return [
+    ...!hasLimit ? [] : [most === 0 ? 'A late lab earns nothing.'
+      : `A lab that is more than ${counted(most, unit)} late earns nothing.`],
+    ...penaltyInWords(late),
   ];
 }
 

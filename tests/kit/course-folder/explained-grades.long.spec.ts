@@ -59,6 +59,14 @@ describe('the pages of five hard grades', () => {
       .to.include('On time. 10 points. Does not count. The staff withdrew it.');
   });
 
+  it('tell staff who withdrew it, who the partners were, and what lateness costs', () => {
+    expect(staffText(course, 's104')).to.match(/An attempt was withdrawn by .+ on 1 January 2021/);
+    expect(staffText(course, 's101'))
+      .to.include('Ben Moog (s101) and Finn Hale (s105) were partners here.')
+      .and.match(/Each late day, or part of one, costs 20\s?%/);
+    expect(studentText(course, 's104')).not.to.include('withdrawn by');
+  });
+
   for (const {id, partner, forStudent, forStaff} of [
     {id: 's101', partner: /Finn|s105|course extend/,
       forStudent: 'Due 12 November 2020, 12:00 UTC+01:00: an extension.',

@@ -25,8 +25,14 @@ const SOURCES: Readonly<Record<GrantedExtension['source'], string>> = {
 };
 
 export function staffAccount(account: StaffAccount, wording: Wording): Content {
-  const lines = [...describeDates(account, wording), ...describeSpentTime(account, wording)];
+  const {members = [], withdrawals = [], lateCosts = []} = account;
+  const lines = [
+    ...withdrawals.map(({at, by = 'staff'}) =>
+      `An attempt was withdrawn by ${by} on ${courseMoment(at, wording.clock)}.`),
+    ...describeDates(account, wording), ...lateCosts, ...describeSpentTime(account, wording),
+  ];
   if (lines.length === 0) return NOTHING;
+  if (members.length > 1) lines.unshift(`${namesInWords(members, wording)} were partners here.`);
   const items = lines.map(line => html`<li>${brief(line, 600)}</li>`);
   return html`<div class="comment"><b>Only staff see this</b><ul>${items}</ul></div>`;
 }
