@@ -114,8 +114,8 @@ export function notesOnTimes(
       'Canvas\' own mark says who is late, by the due date that is set there. If Canvas has a ' +
         'late policy too, it takes a second penalty off these points: use only one of the two',
       ...naming('Canvas marks these late but gives no time, so they count as late by the least ' +
-        `amount. SpeedGrader shows the time: put it into a roster (file, ${column}) and run ` +
-        'this again, which grades nobody again', marked(true)),
+        'amount, which an extension covers. SpeedGrader shows the time: put it into a roster ' +
+        `(file, ${column}) and run this again, which grades nobody again`, marked(true)),
     ],
   ];
 }

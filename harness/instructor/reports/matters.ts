@@ -26,7 +26,7 @@ export interface MatterItem {
 export const IN_TEXT = undefined;
 
 /** Lists say this of a harmless matter. */
-export const NO_OBSTACLE = 'need not delay an upload';
+export const NO_OBSTACLE = 'puts no grade in doubt';
 
 const ITEM_CODE = /\[([0-9a-f]{6})\]/;
 

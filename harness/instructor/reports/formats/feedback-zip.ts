@@ -196,7 +196,7 @@ function tellPersonalParts(answers: readonly PlannedAnswer[], context: ReportCon
   const why = 'a group\'s file has only what its members share. These have a personal part too, ' +
     'so send them their page in feedback/';
   tellMatter(context, why, [...new Set(members)],
-    {words: ONLY_SHARED, remedy: IN_TEXT, facts: members.map(describeResults)});
+    {words: ONLY_SHARED, remedy: IN_TEXT, facts: members.map(describeResults), isRepeated: true});
 }
 
 function planAnswer(upload: Upload): PlannedAnswer | readonly [] {
