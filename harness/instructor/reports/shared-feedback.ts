@@ -30,8 +30,12 @@ export function haveEqualPages({members, commonLabs, hasOutsider}: GroupUpload):
 
 /** Returns the grade of a group whose members have equal pages, under all their names. */
 export function joinEqualGrades(group: GroupUpload): Grade {
-  const {accounts: _personal, ...grade} = group.members[0]!;
-  return {...grade, ...nameGroup(group)};
+  return {...withoutAccounts(group.members[0]!), ...nameGroup(group)};
+}
+
+/** A lab's account may have an attempt that only one member has made. */
+export function withoutAccounts({accounts: _personal, ...grade}: Grade): Grade {
+  return grade;
 }
 
 /** The result's sums are 0, and no report may show them. */

@@ -52,6 +52,11 @@ for (const {kind, name, file} of PLATFORMS) {
       return String(Buffer.from(content!));
     }
 
+    it('has no list of attempts, even if the two have one grade', async () => {
+      await gradePair();
+      expect(readFeedback()).to.match(TOTAL).and.not.include('Due date and attempts');
+    });
+
     it('is their whole page if both have the same marks, in any order', async () => {
       await gradePair();
       await adjust('s100', '-1', 'Vague names');

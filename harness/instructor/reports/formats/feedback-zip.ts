@@ -9,6 +9,7 @@
  * Read next: ../html/html-report.ts, for pages; ../../grader/intake/downloads.ts, for the names.
  */
 import zlib from 'node:zlib';
+import {studentsOf} from '../../points/grade';
 import type {Grade} from '../../points/grade';
 import {feedbackOf, releasedOf} from '../feedback';
 import {fileNamesOf} from '../html/file-names';
@@ -17,6 +18,7 @@ import {IN_TEXT, summarizeItems} from '../matters';
 import type {CountedWords} from '../matters';
 import {
   describeResults, findSharedPart, haveEqualPages, joinEqualGrades, listWithPersonalPart,
+  withoutAccounts,
 } from '../shared-feedback';
 import {groupText, groupsOf} from './groups';
 import {listed} from './match-students';
@@ -95,6 +97,9 @@ export const feedbackZip = makerInTurn('feedback', function* write(grades, conte
   const files = fileNamesOf(grades.map(({submission}) => submission));
   const feedbackFor = ({members: [grade], group}: Upload): Feedback => {
     if (group !== undefined) return groupFeedback(group, context);
+    if (studentsOf(grade!).length > 1) {
+      return wholeFeedback(() => withoutAccounts(wholeOf(grade!, context)), context);
+    }
     const {page, text} = wholeFeedback(() => wholeOf(grade!, context), context);
     const written = feedbackFile(files[grades.indexOf(grade!)]!);
     return {text, page: () => context.readWritten?.(written) ?? page()};
