@@ -11,6 +11,7 @@ import {notesOnLost} from '../people/who-is-who';
 import type {ClassGrades} from '../points/class-grades';
 import {canConfirm} from '../points/confirmations';
 import type {Grade} from '../points/grade';
+import {coveredTime} from '../points/lateness';
 import type {Findings} from '../reports/findings';
 import type {Matter} from '../reports/formats/report-maker';
 import {
@@ -37,6 +38,7 @@ export function findCommonMatters(findings: Findings, grades: ClassGrades): read
 export function findResultMatters(grades: ClassGrades): readonly Matter[] {
   return [
     ...findLateByFiles(grades),
+    ...findDaysSpentByFiles(grades),
     ...findCanvasExtensions(grades),
     ...findNamesakes(grades),
     ...findExtraMatters(grades),
@@ -71,6 +73,29 @@ function findLateByFiles(classGrades: ClassGrades): readonly Matter[] {
     const work = [...new Set(own.map(grade => identifyLateWork(grade, lab)))].sort();
     const matter = {text, remedy: IN_TEXT, ...gist};
     return offerConfirmation(matter, ['file times', lab, work], classGrades);
+  });
+}
+
+/** Lateness that costs nothing in its own lab still takes the free time that another lab needs. */
+function findDaysSpentByFiles(classGrades: ClassGrades): readonly Matter[] {
+  const spent = classGrades.grades.flatMap(grade => {
+    const chargedLabs = grade.late.filter(({points}) => points > 0).map(({lab}) => lab);
+    if (chargedLabs.length === 0) return [];
+    return grade.late
+      .filter(late => late.isByFileTimes === true && late.points === 0 && coveredTime(late) > 0)
+      .map(({lab}) => ({grade, lab, submission: grade.submission, labs: chargedLabs}));
+  });
+  const times = hasMoodleDownload(classGrades.people) ? GIVE_WORKSHEET : 'the times in a roster';
+  return [...groupedBy(spent, ({lab}) => lab)].flatMap(([lab, own]) => {
+    const what = `Used free time in lab ${lab} by the times of files alone, and lost points for ` +
+      `lateness in another lab (give ${times}, and grade lab ${lab}'s download again)`;
+    const work = [...new Set(own.map(({grade}) => identifyLateWork(grade, lab)))].sort();
+    const words = [
+      'submission used free time by the times of files',
+      'submissions used free time by the times of files',
+    ] as const;
+    return listingMatter(what, own, words, IN_TEXT)
+      .flatMap(matter => offerConfirmation(matter, ['free time', lab, work], classGrades));
   });
 }
 

@@ -71,6 +71,15 @@ describe('a doubt in a course', () => {
     expect(await trial.grade(1, 'one')).to.include(ONE_DOUBT);
   });
 
+  it('is raised by late days that the dates of files have taken from another lab', async () => {
+    trial.edit({late: {penaltyPerDay: 0.1, daysFree: 2}});
+    trial.handIn('one/s100', 8, {day: 2});
+    expect(await trial.grade(1, 'one')).to.match(UPLOAD);
+    expect(await trial.grade(2, 'one', {at: handedInOn(2)})).to.include(ONE_DOUBT);
+    expect(status()).to.match(/Used free time in lab 1.*s100/);
+    expect(await confirm(listCodes())).to.match(UPLOAD);
+  });
+
   it('can still be confirmed with course adjust', async () => {
     await gradeLatePair();
     const request = {student: 's102', part: '1', points: '0', reason: `checked ${listCodes()[0]}`};
