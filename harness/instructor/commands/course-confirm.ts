@@ -2,23 +2,31 @@
  * `flotilla course confirm`: settles the items of `course status` that staff have found right.
  *
  * It records the comment "checked CODE" for each student whom the item concerns, in one act.
- * Promises: no points change. One unknown code refuses the whole command.
+ * Promises: no points change, and the files for upload stay those of the same lab. One unknown code
+ * refuses the whole command.
  * Read next: points/confirmations.ts.
  */
 import {leave} from '../../cli/leave';
 import {WrongUse} from '../../system/wrong-use';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
+import {CourseJournal} from '../course-folder/course-journal';
 import {makeAdjustAct} from '../marking/adjust-entries';
 import type {AdjustLine} from '../marking/adjust-entries';
 import {StudentFinder} from '../people/find-student';
 import type {ClassGrades} from '../points/class-grades';
 import {confirmationText} from '../points/confirmations';
 import type {Grade} from '../points/grade';
+import {pointsByStudent} from '../points/point-changes';
 import {oneLine} from '../reports/formats/plain-text';
 import type {CodedItem, Matter} from '../reports/formats/report-maker';
+import {areReportsBehind} from '../reports/report-stamp';
+import {readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
 import {actInWords} from './act-words';
+import {setUpLabReporting} from './course-report';
 import {CourseChange, findAllMatters} from './course-reports';
+import type {Reporting} from './grade-reporting';
+import {movesSince} from './moved-elsewhere';
 import {recordOnce} from './unfinished-acts';
 
 export async function courseConfirmCommand(
@@ -31,7 +39,8 @@ export async function courseConfirmCommand(
 /** @param words are codes, which may still have their brackets. @throws WrongUse */
 export function confirmItems(course: CourseFolder, words: readonly string[]): void {
   const codes = [...new Set(words.map(word => word.toLowerCase().replace(/^\[|\]?,?$/g, '')))];
-  const change = new CourseChange(course);
+  const journal = new CourseJournal(course);
+  const change = new CourseChange(course, {journal, reporting: keepUploads(course, journal)});
   const grades = change.journal.currentGrades();
   const matters = findAllMatters(course, grades);
   recordOnce(change.journal.file, {
@@ -42,6 +51,18 @@ export function confirmItems(course: CourseFolder, words: readonly string[]): vo
     },
     finish: act => change.finish(change.record(), `${actInWords(act)}.`, () => false),
   });
+}
+
+/** The worksheet cannot be filled in again, so it stays only if nothing else has changed. */
+function keepUploads(course: CourseFolder, journal: CourseJournal): Reporting {
+  const {askedLabs = [], [WORKSHEET_FILE]: worksheet} = readUploadNote(course.resultsFolder);
+  const reporting = setUpLabReporting(course, {}, askedLabs);
+  if (worksheet === undefined) return reporting;
+  const [recorded, current] = [journal.recordedGrades(), journal.currentGrades()];
+  const keepsWorksheet =
+    [recorded, current].every(grades => !areReportsBehind(course.resultsFolder, grades)) &&
+    movesSince(pointsByStudent(recorded), current).lines.length === 0;
+  return {...reporting, files: {...reporting.files, keepsWorksheet}};
 }
 
 /** @throws WrongUse */

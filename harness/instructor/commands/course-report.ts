@@ -86,7 +86,7 @@ function refuseUngraded(labs: readonly number[], grades: ClassGrades): void {
 }
 
 /** @throws WrongUse */
-function setUpLabReporting(
+export function setUpLabReporting(
   course: CourseFolder, {moodle}: ReportRequest, labs: readonly number[],
 ): Reporting {
   const options = reportingOptionsFor(course);

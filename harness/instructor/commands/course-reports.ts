@@ -74,7 +74,7 @@ export function findAllMatters(course: CourseFolder, grades: ClassGrades): reado
 
 function findGradebookMatters(
   course: CourseFolder, grades: ClassGrades,
-  writing?: Pick<ReportContext, 'moodle' | 'uploadLabs'>,
+  writing?: Pick<ReportContext, 'moodle' | 'uploadLabs' | 'keepsWorksheet'>,
 ): readonly Matter[] {
   const {moodle, uploadLabs} = writing ?? {};
   try {
@@ -82,7 +82,8 @@ function findGradebookMatters(
     const format = [...options.format ?? [], ...moodle === undefined ? [] : ['moodle']];
     const reporting = setUpReporting({...options, format, dryRun: true});
     const files = {...reporting.files, ...moodle && {moodle}, ...uploadLabs && {uploadLabs}};
-    return findUploadMatters({...reporting, files}, grades, {isWriting: writing !== undefined});
+    const isWriting = writing !== undefined && writing.keepsWorksheet !== true;
+    return findUploadMatters({...reporting, files}, grades, {isWriting});
   } catch (error) {
     if (!(error instanceof WrongUse)) throw error;
     const text = `No report can be written: ${error.message}`;

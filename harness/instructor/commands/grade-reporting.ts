@@ -48,7 +48,8 @@ export interface Reporting {
   readonly outShown: string;
   readonly makers: readonly ReportMaker[];
   readonly files: Pick<
-    ReportContext, 'canvas' | 'moodle' | 'uploadLabs' | 'questions' | 'course' | 'readFiles'>;
+    ReportContext,
+    'canvas' | 'moodle' | 'uploadLabs' | 'keepsWorksheet' | 'questions' | 'course' | 'readFiles'>;
   /** An earlier grading, to be compared with. */
   readonly former?: ClassGrades;
 }

@@ -8,7 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type {ClassGrades} from '../points/class-grades';
-import {classDoubtCode} from '../points/confirmations';
+import {classDoubtCode, hasConfirmed} from '../points/confirmations';
 import {columnsOfClass} from '../points/extras';
 import {findCanvasWork} from '../reports/canvas-work';
 import {chooseAnswered} from '../reports/formats/feedback-zip';
@@ -33,7 +33,8 @@ export function findUploadMatters(
   const written: UploadNote = isWriting ? {} : readUploadNote(outFolder);
   const askedLabs = files.uploadLabs ?? written.askedLabs;
   const {matters, zipLabs} = tryUploads(uploads, grades, askedLabs);
-  const ofWorksheet = written[WORKSHEET_FILE]?.matters;
+  const ofWorksheet = written[WORKSHEET_FILE]?.matters.filter(({code}) =>
+    code === undefined || !grades.grades.some(grade => hasConfirmed(grade, code)));
   const hasWorksheet = files.moodle !== undefined || ofWorksheet !== undefined;
   const isZipLost = zipLabs !== undefined && !isWriting && !areReportsBehind(outFolder, grades) &&
     !fs.existsSync(path.join(outFolder, FEEDBACK_FILE));

@@ -8,6 +8,8 @@
  */
 import {listWorksheets} from '../journal/worksheets';
 import type {ClassGrades} from '../points/class-grades';
+import {lateRuleFrom} from '../points/late-rule';
+import {coveredTime} from '../points/lateness';
 import {listGradedLabs} from '../reports/lab-downloads';
 import {findGradebook} from '../reports/reports';
 import {FEEDBACK_FILE, readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
@@ -15,7 +17,7 @@ import {FEEDBACK_FILE, readUploadNote, WORKSHEET_FILE} from '../reports/upload-n
 export interface UploadFiles {
   /** These words follow "Upload". */
   readonly shown: string;
-  /** The labs whose points are in the files. The default is all. */
+  /** The labs that decide the points in the files. The default is all. */
   readonly labs?: readonly number[];
   /** This sentence replaces the advice to upload, if a worksheet must be filled in first. */
   readonly instead?: string;
@@ -39,7 +41,7 @@ export function findUploadFiles(
     const files = [`${outShown}/${gradebook}`, ...zip === undefined ? [] : [zip]];
     const shown = files.join(', and then ') + others;
     // The worksheet of several labs gets the total.
-    return labs.length === 1 ? {shown, labs} : {shown};
+    return labs.length === 1 ? {shown, labs: listDecidingLabs(grades, labs[0]!)} : {shown};
   }
   const needsOnlyWorksheets = worksheetLabs.length > 0 && worksheetLabs.length === dueLabs.length;
   if (needsOnlyWorksheets && gradebook !== 'canvas.csv') {
@@ -51,6 +53,18 @@ export function findUploadFiles(
   const file = `${outShown}/${gradebook}${gradebook === 'moodle.csv' ? nameLeftOut(grades) : ''}`;
   const files = zip === undefined ? file : `${file} and ${zip}`;
   return {shown: files + adviseOtherWorksheets(grades, worksheetLabs)};
+}
+
+/** A late student's points also depend on the free time that her other labs have taken. */
+function listDecidingLabs({grades, labs, run}: ClassGrades, lab: number): readonly number[] {
+  const hasFreeTime = lateRuleFrom(run.policy.late).free > 0;
+  const lateness = grades
+    .filter(({late}) => late.some(own => own.lab === lab))
+    .filter(({late}) => hasFreeTime || late.some(own => coveredTime(own) > 0))
+    .flatMap(({late}) => late);
+  if (lateness.length === 0) return [lab];
+  return labs.map(graded => graded.lab)
+    .filter(other => other <= lab || lateness.some(own => own.lab === other));
 }
 
 export function usesWorksheet({acts, journal}: ClassGrades, lab: number): boolean {

@@ -10,6 +10,8 @@ import crypto from 'node:crypto';
 import type {ClassGrades} from './class-grades';
 import type {Grade} from './grade';
 
+type StaffTexts = Pick<Grade, 'adjustments' | 'comments'>;
+
 export const HOW_TO_CONFIRM = 'course confirm CODE';
 
 const CONFIRMATION = /^checked [0-9a-f]{6}$\n*/gm;
@@ -35,13 +37,14 @@ export function withoutConfirmations(text: string): string {
 }
 
 /** Returns the code of a doubt, or undefined once staff have confirmed it. */
-export function doubtCode(
-  {adjustments = [], comments = []}: Pick<Grade, 'adjustments' | 'comments'>,
-  facts: readonly unknown[],
-): string | undefined {
+export function doubtCode(grade: StaffTexts, facts: readonly unknown[]): string | undefined {
   const code = crypto.createHash('sha256').update(JSON.stringify(facts)).digest('hex').slice(0, 6);
+  return hasConfirmed(grade, code) ? undefined : code;
+}
+
+export function hasConfirmed({adjustments = [], comments = []}: StaffTexts, code: string): boolean {
   const texts = [...adjustments.map(({reason}) => reason), ...comments.map(({text}) => text)];
-  return texts.some(text => text.includes(code)) ? undefined : code;
+  return texts.some(text => text.includes(code));
 }
 
 /** Returns the code of a doubt about the whole class, or undefined once any student has it. */

@@ -42,7 +42,7 @@ import {SAMPLE_NAMES} from '../journal/sample-runs';
 import {removeUnusedFailures} from '../journal/unused-failures';
 import {ReportWriter, writeIfChanged} from './report-writer';
 import type {Remembered} from './report-writer';
-import {NOTE_FILE, noteUploads} from './upload-note';
+import {NOTE_FILE, noteUploads, WORKSHEET_FILE} from './upload-note';
 import {WRITTEN_FILE, WrittenFiles} from './written-files';
 
 /** By the name that `--format` takes. */
@@ -142,7 +142,8 @@ export function writeReportFiles(
     ...grades.flatMap(grade => namesOf(grade)),
     ...classGrades.people.teams.all.map(({name}) => name),
   ]);
-  let setAside = tidied(outFolder, new Set([...names, MEMORY_FILE]), formerNames);
+  const kept = context.keepsWorksheet === true ? [WORKSHEET_FILE] : [];
+  let setAside = tidied(outFolder, new Set([...names, ...kept, MEMORY_FILE]), formerNames);
   memory.save();
   remembered?.written.save();
   if (context.course !== undefined) {

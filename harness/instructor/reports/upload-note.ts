@@ -37,7 +37,7 @@ interface WrittenReports {
   readonly asked: Asked;
 }
 
-type Asked = Pick<ReportContext, 'moodle' | 'uploadLabs'>;
+type Asked = Pick<ReportContext, 'moodle' | 'uploadLabs' | 'keepsWorksheet'>;
 
 function findWorksheetLabs(
   grades: ClassGrades, {moodle, uploadLabs}: Asked,
@@ -54,8 +54,9 @@ export function noteUploads(
     labs: findWorksheetLabs(grades, asked),
     matters: matters.filter(({text}) => text.startsWith(WORKSHEET_FILE)),
   };
+  const kept = asked.keepsWorksheet === true ? readUploadNote(outFolder) : {};
   const note: UploadNote = {
-    [WORKSHEET_FILE]: names.has(WORKSHEET_FILE) ? worksheet : undefined,
+    [WORKSHEET_FILE]: names.has(WORKSHEET_FILE) ? worksheet : kept[WORKSHEET_FILE],
     [FEEDBACK_FILE]: names.has(FEEDBACK_FILE) ? {labs: zipLabs} : undefined,
     askedLabs: asked.uploadLabs,
   };

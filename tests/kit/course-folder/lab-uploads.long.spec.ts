@@ -5,6 +5,7 @@ import {unzipSync} from 'fflate';
 import fs from 'node:fs';
 import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
+import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
 import {reportCourse} from '../../../harness/instructor/commands/course-report';
 import type {ReportRequest} from '../../../harness/instructor/commands/course-report';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
@@ -55,7 +56,9 @@ describe('a lab\'s files for upload', () => {
 
   /** Ada earns 8 points, and Ben 7. The download is gone afterwards. */
   async function grade(lab: number, moodle?: string, students = [0, 1]): Promise<string> {
-    for (const student of students) trial.handIn(`dl/${nameFolder(lab, student)}`, 8 - student);
+    for (const student of students) {
+      trial.handIn(`dl/${nameFolder(lab, student)}`, 8 - student, {version: `lab ${lab}`});
+    }
     const printed = await trial.grade(lab, 'dl', moodle === undefined ? {} : {moodle});
     removeFolder(trial.at('dl'));
     return printed;
@@ -148,6 +151,43 @@ describe('a lab\'s files for upload', () => {
     expect(readStatus()).to.include(NEWER);
     await grade(1, moodle, [1]);
     expect(readStatus()).not.to.include(NEWER);
+  });
+
+  it('counts a doubt in an earlier lab that shares its free days with this one', async () => {
+    const moodle = (lab: number, time: string): string =>
+      writeWorksheet(lab, [{time, status: 'Submitted for grading - 23 hours late'}, {}]);
+    await grade(1, writeWorksheet(1));
+    await report({labs: '1', moodle: moodle(1, DAY_LATE)});
+    expect(lastLine(await grade(2, moodle(2, DAY_LATE)))).to.include('Upload');
+    trial.edit({late: {penaltyPerDay: 0.1, daysFree: 1}});
+    expect(lastLine(await report({labs: '2', moodle: moodle(2, DAY_LATE)})))
+      .to.include('can still change a grade');
+  });
+
+  describe('after course confirm', () => {
+    beforeEach(async () => {
+      await grade(1, writeWorksheet(1, [{time: DAY_LATE}, {}]));
+      await grade(2, writeWorksheet(2));
+      await report({labs: '1', moodle: writeWorksheet(1, [{time: DAY_LATE}, {time: DAY_LATE}])});
+    });
+
+    function confirmAll(): Promise<string> {
+      const codes = readStatus().match(/(?<=course confirm )[0-9a-f]{6}/g)!;
+      return printedBy(() => confirmItems(trial.open(), codes));
+    }
+
+    it('are still the same', async () => {
+      expect(lastLine(await confirmAll()))
+        .to.match(/Upload \S+moodle-worksheet\.csv, and then \S+feedback\.zip \(lab 1\)$/);
+      expect(readWorksheetGrades()).to.deep.equal(['7', '7']);
+      expect(listAnswered()).to.have.members([nameFolder(1, 0), nameFolder(1, 1)]);
+    });
+
+    it('lose the worksheet if an edit has moved points meanwhile', async () => {
+      trial.edit({late: {penaltyPerDay: 0.2}});
+      expect(lastLine(await confirmAll())).to.include('course report 1 --moodle fresh.csv');
+      expect(fs.existsSync(trial.at('course/results/moodle-worksheet.csv'))).to.equal(false);
+    });
   });
 
   it('doubts a first submission that came after the download', async () => {

@@ -24,6 +24,8 @@ export interface ReportContext {
   readonly moodle?: MoodleWorksheet;
   /** The labs whose downloads feedback.zip answers. The default is those that were graded last. */
   readonly uploadLabs?: readonly number[];
+  /** True if the worksheet in the results is still right, and stays. */
+  readonly keepsWorksheet?: boolean;
   /** Names of files or folders in those downloads, by submission. */
   readonly uploads?: ReadonlyMap<string, readonly string[]>;
   /** The other uploads of those downloads, each of which belongs to more than one grade. */
@@ -123,7 +125,7 @@ export interface ReportedCourse {
   readonly name: string;
   /** @param writing is given if the reports are about to be written. */
   findMatters(
-    grades: ClassGrades, writing?: Pick<ReportContext, 'moodle' | 'uploadLabs'>,
+    grades: ClassGrades, writing?: Pick<ReportContext, 'moodle' | 'uploadLabs' | 'keepsWorksheet'>,
   ): readonly Matter[];
   /** The kept files of a hand-in. */
   readFiles(checksum: string): GradedTexts | undefined;
