@@ -273,9 +273,11 @@ function onlyThose(
 ): ReadonlySet<string> | undefined {
   if (only === undefined || only.length === 0) return undefined;
   const names = submissions.map(({name}) => name);
-  const unknown = only.find(name => !submissions.some(submission => isCalled(submission, name)));
+  const isMeant = (submission: Submission, name: string): boolean =>
+    [submission, ...submission.copies ?? []].some(form => isCalled(form, name));
+  const unknown = only.find(name => !submissions.some(submission => isMeant(submission, name)));
   if (unknown === undefined) {
-    return new Set(submissions.filter(submission => only.some(name => isCalled(submission, name)))
+    return new Set(submissions.filter(submission => only.some(name => isMeant(submission, name)))
       .map(({name}) => name));
   }
   throw new WrongUse(`no submission in the folder is called "${unknown}"; there are ` +

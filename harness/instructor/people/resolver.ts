@@ -12,6 +12,7 @@ import {oneLine} from '../reports/formats/plain-text';
 import type {Student} from '../points/grade';
 import {studentLabel} from '../points/point-changes';
 import {isFullName} from './identity-keys';
+import {nameCopies} from './lists/member-lines';
 import {nameList} from './name-list';
 import type {People} from './people';
 import type {Person} from './register';
@@ -198,13 +199,16 @@ export function cellsOfStudent(
   return cells.flatMap(([column, word]) => (word ? {word, column} : []));
 }
 
-/** Lists the names of all submissions and of the declared teams. */
+/** Lists the names of all submissions, of their copies on Canvas, and of the declared teams. */
 export function listTeamNames(
   {owners, teams}: Pick<People, 'owners' | 'teams'>,
 ): readonly TeamName<Person>[] {
   return [
     ...[...owners].map(([{submission, assignment}, members]) =>
       ({name: submission, members, labs: assignment})),
+    ...[...owners].flatMap(([{submission, assignment}, team]) =>
+      nameCopies(submission, team, ({student}) => student)
+        .map(copy => ({...copy, labs: assignment}))),
     ...teams.all.map(({name, members, lab}) => ({name, members, labs: [lab]})),
   ];
 }

@@ -26,6 +26,7 @@ import {
   accountKey, fullNameKey, isForOneAssignment, platformNameIn, studentBy,
 } from './identity-keys';
 import type {Member, PeopleLine, RunLine, Stated} from '../journal/journal';
+import {listCopies} from './lists/member-lines';
 import {OldClaims, oldMention} from './old-claims';
 import type {StudentIndex} from './student-index';
 import {classListsIn, inTime} from '../journal/telling-runs';
@@ -85,6 +86,9 @@ export interface RunMember extends Member {
 
 export type Owners = Pick<Sighting, 'students' | 'isSuggested' | 'isCarriedOver'>;
 
+/** Kits before 0.9.0 called such a copy by its whole file name: 'leekim_LATE_4102_9001_work'. */
+const COPY_AS_NAME = /^(.+?)_(?:LATE_)?(\d+)_\d{3,}_/;
+
 export class Sightings {
   /** The newest first. */
   readonly lists: readonly SightingList[];
@@ -95,6 +99,8 @@ export class Sightings {
   /** Each has a lab and a name without its ending: '3 s17'. */
   private readonly stemKeys: ReadonlySet<string>;
   private readonly claimsByName: ReadonlyMap<string, readonly Mention[]>;
+  /** The students who have a copy of a team's upload on Canvas, by names like 'leekim_4102'. */
+  private readonly studentByCopy: ReadonlyMap<string, Student | undefined>;
   private readonly oldClaims: OldClaims;
   private readonly classLists: readonly StudentIndex<Student>[];
   /** Kits before 0.9.0 gave a folder to nobody if its name had no space. */
@@ -125,6 +131,7 @@ export class Sightings {
     ].filter(({submission, students}) => submission !== '' && students.length > 0)
       .sort(compareClaims);
     this.claimsByName = groupedBy(claims, ({submission}) => submission);
+    this.studentByCopy = new Map(all.flatMap(listCopies).map(({name, student}) => [name, student]));
     this.oldClaims =
       new OldClaims(claims.filter(({isOld}) => isOld), hasRules3(policy) ? groupKey : fullNameKey);
     this.parts = all.flatMap(handIn => this.partsOf(handIn));
@@ -176,6 +183,9 @@ export class Sightings {
       findInClassLists(this.classLists, mention.submission);
     if (owners !== undefined) return owners;
     if (claims.length > 0) return this.carriedOver(mention, claims);
+    const [, who, number] = COPY_AS_NAME.exec(mention.submission) ?? [];
+    const copyOwner = this.studentByCopy.get(`${who}_${number}`);
+    if (copyOwner !== undefined) return {students: [copyOwner]};
     // An archive keeps its ending if another submission has the same name.
     const stem = stemOf(mention.submission);
     if (stem !== mention.submission && this.stemKeys.has(`${lab} ${stem}`)) {

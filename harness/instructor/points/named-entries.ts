@@ -4,6 +4,7 @@
  * Promises: pure. A name that fits nobody, or several students, has no effect.
  * Read next: people/resolver.ts; reach.ts, which says whom else an entry reaches.
  */
+import {nameCopies} from '../people/lists/member-lines';
 import {Resolver} from '../people/resolver';
 import type {Meaning} from '../people/resolver';
 import {plainKey} from '../reports/formats/name-keys';
@@ -48,7 +49,8 @@ export class SubmissionEntries {
     });
     for (const {name, members} of teams) this.membersByName.set(name, members);
     const students = [...new Set(teams.flatMap(({members}) => members))];
-    const resolver = new Resolver(students.map(student => [student, student]), teams);
+    const copies = teams.flatMap(({name, members}) => nameCopies(name, members, one => one));
+    const resolver = new Resolver(students.map(one => [one, one]), [...teams, ...copies]);
     this.entries = resolveEntries(policy, resolver);
   }
 

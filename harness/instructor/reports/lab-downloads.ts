@@ -18,7 +18,16 @@ export interface PlatformUpload {
   readonly name: string;
   readonly files: readonly string[];
   readonly owners: readonly Person[];
+  /** The digest of a team's files, if the journal has them under several names. */
+  readonly copiedDigest?: string;
 }
+
+interface StoredUpload extends PlatformUpload {
+  readonly digest: string;
+}
+
+/** The part of a name from Canvas that a team's copies share: the file's number and its name. */
+const CANVAS_FILE = /^(?:(?:LATE_)?anon_[A-Za-z0-9]+|.+?_\d+)_(\d{3,}_.+)$/s;
 
 /** Returns the labs of each grading, with the newest last. */
 export function listGradedLabs({acts}: ClassGrades): readonly (readonly number[])[] {
@@ -40,14 +49,15 @@ export function findUploads(
     (rowOf(grade)?.people ?? []).map(person => [person, grade] as const)));
   const uploads = new Map<string, readonly string[]>();
   const groupUploads: GroupUpload[] = [];
-  for (const {name, files, owners} of listNewestUploads(classGrades, askedLabs)) {
+  for (const upload of listNewestUploads(classGrades, askedLabs)) {
+    const {name, files, owners} = upload;
     const members = [...new Set(owners.flatMap(person => gradeByPerson.get(person) ?? []))];
     const hasOutsider = owners.some(person => !gradeByPerson.has(person));
     const [first] = members;
     if (first === undefined) continue;
     // Partners who share a grade may each have uploaded, and each upload gets an answer.
     if (members.length > 1 || hasOutsider || uploads.has(first.submission)) {
-      const commonLabs = findCommonLabs(classGrades, members, owners);
+      const commonLabs = findCommonLabs(classGrades, members, upload);
       groupUploads.push({name, files, members, commonLabs, hasOutsider});
     } else {
       // A later hand-in by mail may have given the grade another name.
@@ -65,8 +75,9 @@ export function listNewestUploads(
   const reached = new Set<Person>();
   const takenFiles = new Set<string>();
   const newest: PlatformUpload[] = [];
-  for (const download of findDownloads(grades, labs).toReversed()) {
-    const added = listUploads(grades, download)
+  const downloads = findDownloads(grades, labs).map(download => listUploads(grades, download));
+  for (const uploads of joinCopies(downloads).toReversed()) {
+    const added = uploads
       .filter(({owners}) => owners.some(person => !reached.has(person)))
       .filter(({files}) => !files.some(file => takenFiles.has(file)));
     for (const person of added.flatMap(({owners}) => owners)) reached.add(person);
@@ -87,19 +98,41 @@ function findDownloads({downloads}: ClassGrades, labs: readonly number[]): reado
   return withLab.filter(download => Math.max(...download.labs) === highestLab);
 }
 
-function listUploads({people}: ClassGrades, {members, labs}: RunLine): readonly PlatformUpload[] {
+function listUploads({people}: ClassGrades, {members, labs}: RunLine): readonly StoredUpload[] {
   const handInsByName = groupedBy(
     [...people.owners.keys()].filter(({assignment}) => assignment.some(lab => labs.includes(lab))),
     ({submission}) => submission);
   return members.flatMap(({name, uploads: files}) => {
     const handIn = handInsByName.get(name)?.at(-1);
     if (files === undefined || handIn === undefined) return [];
-    return {name, files, owners: people.ownersOf(handIn)};
+    return {name, files, owners: people.ownersOf(handIn), digest: handIn.digest};
   });
 }
 
+/**
+ * Gives each copy of a team's upload on Canvas to the whole team. A newer download may lack one
+ * member's copy, and kits before 0.9.0 stored each copy as a submission of its own.
+ */
+function joinCopies(
+  downloads: readonly (readonly StoredUpload[])[],
+): readonly (readonly PlatformUpload[])[] {
+  const keyOf = ({files, digest}: StoredUpload): string =>
+    JSON.stringify([digest, files.map(file => CANVAS_FILE.exec(file)?.[1] ?? file).sort()]);
+  const copiesByKey = groupedBy(downloads.flat(), keyOf);
+  return downloads.map(uploads => [...groupedBy(uploads, keyOf)].map(([key, copies]) => {
+    const {digest, ...first} = copies[0]!;
+    const all = copiesByKey.get(key)!;
+    if (all.every(({name}) => name === first.name)) return first;
+    return {
+      name: copies.map(({name}) => name).join('+'), files: copies.flatMap(({files}) => files),
+      owners: [...new Set(all.flatMap(({owners}) => owners))], copiedDigest: digest,
+    };
+  }));
+}
+
 function findCommonLabs(
-  {labs, people, rowOf}: ClassGrades, members: readonly Grade[], owners: readonly Person[],
+  {labs, people, rowOf}: ClassGrades, members: readonly Grade[],
+  {owners, copiedDigest}: PlatformUpload,
 ): readonly number[] {
   const isJointWork = (member: Grade, lab: number): boolean => {
     const handIns = rowOf(member)!.handIns.filter(({assignment}) => assignment.includes(lab));
@@ -107,7 +140,8 @@ function findCommonLabs(
     const deciding = graded?.checksum === undefined ? handIns.slice(-1)
       : rowOf(member)!.handIns.filter(({digest, asked}) =>
         asked.includes(lab) && checksumOf(digest) === graded.checksum);
-    return deciding.some(handIn => owners.every(owner => people.ownersOf(handIn).includes(owner)));
+    return deciding.some(handIn => handIn.digest === copiedDigest ||
+      owners.every(owner => people.ownersOf(handIn).includes(owner)));
   };
   return labs.map(({lab}) => lab).filter(lab => members.every(member => isJointWork(member, lab)));
 }

@@ -5,14 +5,17 @@ import fs from 'node:fs';
 import sinon from 'sinon';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
-import {reportCourse} from '../../../harness/instructor/commands/course-grade';
+import {gradeCourse, reportCourse} from '../../../harness/instructor/commands/course-grade';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse} from '../../../harness/instructor/commands/course-undo';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
 import {submissionsIn} from '../../../harness/instructor/grader/intake/class-folder';
+import type {Submission} from '../../../harness/instructor/grader/intake/submission';
 import {gatherInto} from '../../../harness/instructor/journal/one-journal';
 import {merge} from '../../../harness/instructor/journal/merge';
 import {linesOfRoster} from '../../../harness/instructor/people/roster-correction';
-import {handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
+import {studentsOf} from '../../../harness/instructor/points/grade';
+import {gradeWithFake, handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
 const PAIRS = [
   'lovelaceada_4100_9001', 'moogben_4101_9001', 'ashcleo_LATE_4102_9003', 'roedan_LATE_4103_9003',
@@ -46,6 +49,19 @@ describe('in a course on Canvas,', () => {
       const packed = zipSync({'log.ts': code}, {mtime: handedInOn(0)});
       trial.write(`${folder}/${name}_${file}`, file.endsWith('.zip') ? packed : code);
     }
+  }
+
+  /** Stores a pair's upload as kits before 0.9.0 did, with a submission for each copy. */
+  async function gradeCopiesApart(asStored: (copy: Submission) => Submission): Promise<void> {
+    download(PAIRS.slice(0, 2));
+    const request = {labs: '1', download: trial.at('lab'), anyway: true};
+    await printedBy(() => gradeCourse(trial.open(), request, setup =>
+      gradeWithFake({...setup, submissions: setup.submissions[0]!.copies!.map(asStored)})));
+  }
+
+  function excusedOf(id: string): readonly number[] | undefined {
+    const {grades} = currentGrades(trial.open());
+    return grades.find(grade => studentsOf(grade).some(student => student.id === id))!.excused;
   }
 
   function exportMark(id: string, mark: string): void {
@@ -118,11 +134,69 @@ describe('in a course on Canvas,', () => {
       expect(trial.read('results/journal.jsonl')).to.not.match(/moog/i);
     });
 
-    it('refuse a roster that gives them two times', async () => {
+    it('take the earlier of a roster\'s two times, and say so', async () => {
       download(PAIRS);
-      const times = roster(
-        'file,submitted_at', `roedan_4103,${handedInOn(2)}`, `ashcleo_4102,${handedInOn(1)}`);
-      expect(await trial.grade(1, 'lab', times).catch(String)).to.include('are one upload');
+      await trial.grade(1, 'lab', roster(
+        'file,submitted_at', `roedan_4103,${handedInOn(2)}`, `ashcleo_4102,${handedInOn(3)}`));
+      expect(pointsIn(1)).to.equal('8,8,6,6,0');
+      expect(status()).to.match(/ashcleo_4102\+roedan_4103 is one upload.*different times/);
+    });
+
+    it('are on time if one member\'s extension has spared her copy the mark', async () => {
+      download(['lovelaceada_4100_9001', 'moogben_LATE_4101_9001']);
+      await trial.grade(1, 'lab');
+      expect(pointsIn(1)).to.equal('8,8,0,0,0');
+    });
+
+    for (const lines of [
+      ['lovelaceada_4100_9001_log.ts,3', 'moogben_4101_9001_log.ts,2'],
+      ['lovelaceada_4100,3'],
+    ]) {
+      it(`leave a roster's excuse to its member: ${lines.join(' ')}`, async () => {
+        download(PAIRS.slice(0, 2));
+        await trial.grade(1, 'lab', roster('file,excused', ...lines));
+        expect([excusedOf('s100'), excusedOf('s101')])
+          .to.deep.equal([[3], lines.length === 2 ? [2] : undefined]);
+      });
+    }
+
+    it('let commands and the policy name a member by her copy', async () => {
+      trial.edit({students: {moogben_4101: {excused: [2]}}});
+      download(PAIRS);
+      await trial.grade(1, 'lab', {only: ['moogben_4101']});
+      await adjust('moogben_4101', '-3', 'did not contribute');
+      expect(pointsIn(1)).to.match(/^8,5,/);
+      expect([excusedOf('s100'), excusedOf('s101')]).to.deep.equal([undefined, [2]]);
+      expect(status()).to.not.include('nothing was handed in: moogben');
+    });
+
+    it('get one shared page if an earlier kit has stored them apart', async () => {
+      await gradeCopiesApart(copy => copy);
+      await adjust('s101', '-3', 'copied from a friend');
+      const answers = unzipSync(fs.readFileSync(trial.at('course/results/feedback.zip')));
+      expect(Object.keys(answers)).to.deep.equal(['lovelaceada_4100_9001_log.ts']);
+      expect(Buffer.from(Object.values(answers)[0]!).toString())
+        .to.match(/lab 1/i).and.not.include('a friend');
+    });
+
+    it('keep their shared page if a newer download lacks one copy', async () => {
+      download(PAIRS.slice(0, 2));
+      await trial.grade(1, 'lab');
+      download(PAIRS.slice(0, 1), {folder: 'newer'});
+      await trial.grade(1, 'newer');
+      await adjust('s100', '-3', 'copied from a friend');
+      const answers = unzipSync(fs.readFileSync(trial.at('course/results/feedback.zip')));
+      expect(Buffer.from(answers['lovelaceada_4100_9001_log.ts']!).toString())
+        .to.match(/lab 1/i).and.not.include('a friend');
+    });
+
+    it('count once if an earlier kit has stored them under their file names', async () => {
+      await gradeCopiesApart(({name, path, uploads}) =>
+        ({name: `${name}_9001_log`, path, uploads: uploads!}));
+      await adjust('moogben_4101_9001_log', '-3', 'did not contribute');
+      await trial.grade(1, 'lab');
+      expect(pointsIn(1)).to.equal('8,5,0,0,0');
+      expect(currentGrades(trial.open()).grades).to.have.length(5);
     });
 
     it('leave a member\'s later lab her own', async () => {

@@ -45,7 +45,7 @@ export function downloadsIn(
 
 /**
  * The name has all members, so it never stands for the work of one of them in another lab. The
- * upload is marked late if any copy is, because an extension may be one member's own.
+ * upload is late only if all copies are, because one member's extension holds for her team.
  */
 function teamDownloadOf(folder: string, entries: readonly PlatformEntry[]): Download {
   const inOrder = entries.toSorted((a, b) => (a.entry.name < b.entry.name ? -1 : 1));
@@ -61,7 +61,7 @@ function teamDownloadOf(folder: string, entries: readonly PlatformEntry[]): Down
     ...downloadOf(folder, distinct), name: named.map(({name}) => name).join('+'), copies,
     platformName: {platform, isCopiedPerMember: true},
     ...students.length < 2 ? {} : {students},
-    isMarkedLate: copies.some(({isMarkedLate}) => isMarkedLate),
+    isMarkedLate: copies.every(({isMarkedLate}) => isMarkedLate),
   };
 }
 

@@ -6,47 +6,87 @@
  * Read next: roster.ts; grader/intake/platforms/canvas-copies.ts.
  */
 import {definedFields} from '../../../host/json';
+import {groupedBy} from '../../../system/grouped-by';
 import type {PlatformName, Submission} from '../../grader/intake/submission';
-import {ListMistake} from './list-mistake';
+import type {HandIn} from '../../journal/hand-ins';
+import type {Student} from '../../points/grade';
 
 /** Makes a submission of a name in the journal. The name of a team's upload has its copies. */
 export function restoreSubmission(name: string, platformName?: PlatformName): Submission {
   if (platformName?.isCopiedPerMember !== true) return {name, path: name};
-  const copies = name.split('+').map(own => {
+  return {name, path: name, copies: splitCopies(name)};
+}
+
+function splitCopies(name: string): readonly Submission[] {
+  return name.split('+').map(own => {
     const [, canvasId] = /_(\d+)$/.exec(own) ?? [];
     return {name: own, path: own, ...canvasId === undefined ? {} : {student: {canvasId}}};
   });
-  return {name, path: name, copies};
+}
+
+/** Lists the members' copies behind a hand-in. Other hand-ins than a team's upload have none. */
+export function listCopies({submission, stated}: HandIn): readonly Submission[] {
+  return restoreSubmission(submission, stated.platformName).copies ?? [];
+}
+
+/** Lists the names of the copies in the name of a team's upload, each with its one member. */
+export function nameCopies<Member>(
+  name: string, team: readonly Member[], studentOf: (member: Member) => Student | undefined,
+): readonly {readonly name: string; readonly members: readonly Member[]}[] {
+  if (!name.includes('+')) return [];
+  return splitCopies(name).flatMap(({name: own, student}) => {
+    const members = team.filter(one => student && studentOf(one)?.canvasId === student.canvasId);
+    return members.length === 0 ? [] : {name: own, members};
+  });
 }
 
 /** Lists the forms in which a roster may name a submission: as a whole, and by each copy. */
 export function listRosterForms(submission: Submission): readonly Submission[] {
-  const {copies, path} = submission;
-  return copies === undefined ? [submission] : [{name: submission.name, path}, ...copies];
+  const {name, copies} = submission;
+  return copies === undefined ? [submission] : [{name, path: name}, ...copies];
 }
 
-/** @param forms are those of `listRosterForms`, with their lines. @throws ListMistake */
-export function joinRosterForms(
-  submission: Submission, forms: readonly Submission[], roster: string,
-): Submission {
+/** @param forms are those of `listRosterForms`, with their lines. */
+export function joinRosterForms(submission: Submission, forms: readonly Submission[]): Submission {
   const [whole, ...copies] = forms as readonly [Submission, ...Submission[]];
   if (submission.copies === undefined) return whole;
-  const agreed = <Field extends keyof Submission>(field: Field): Submission[Field] | undefined => {
-    const values = forms.map(form => form[field]).filter(value => value !== undefined);
-    if (new Set(values.map(value => JSON.stringify(value))).size < 2) return values[0];
-    throw new ListMistake(`${roster}: ${copies.map(({name}) => name).join(' and ')} are one ` +
-      'upload, but their lines have different times or excused labs. Make them agree, ' +
-      'and give one member an extension or an excuse in the policy');
-  };
   const members = copies.flatMap(({student}) => student ?? []);
   const isNamed = members.some(({id, email, name}) => id ?? email ?? name);
-  const students = forms.find(form => form.students !== undefined)?.students ??
-    (isNamed ? members : []);
+  const ofGroup = forms.find(form => form.students !== undefined);
+  const students = ofGroup?.students ?? (isNamed ? members : []);
+  const timesByLab = groupedBy(
+    forms.flatMap(({submittedAtByLab = {}}) => Object.entries(submittedAtByLab)), ([lab]) => lab);
+  const earliestByLab = [...timesByLab]
+    .map(([lab, times]) => [lab, findEarliest(times.map(([, time]) => time))!] as const);
   return {
     ...submission, ...students.length < 2 ? {} : {student: students[0]!, students},
+    ...earliestByLab.length === 0 ? {} : {submittedAtByLab: Object.fromEntries(earliestByLab)},
     ...definedFields({
-      submittedAt: agreed('submittedAt'), submittedAtByLab: agreed('submittedAtByLab'),
-      isTimeByRoster: agreed('isTimeByRoster'), excused: agreed('excused'),
+      submittedAt: findEarliest(forms.map(({submittedAt}) => submittedAt)),
+      isTimeByRoster: forms.find(({isTimeByRoster}) => isTimeByRoster)?.isTimeByRoster,
+      excused: whole.excused ?? ofGroup?.excused,
     }),
   };
+}
+
+/** An excuse in the line of one member's copy is her own. */
+export function listOwnExcuses(
+  [, ...copies]: readonly Submission[],
+): readonly Pick<Submission, 'name' | 'student' | 'excused'>[] {
+  return copies
+    .filter(({excused, students}) => excused !== undefined && students === undefined)
+    .map(({name, student, excused}) => ({name, ...definedFields({student, excused})}));
+}
+
+export function notesOnTwoTimes(forms: readonly Submission[], roster: string): readonly string[] {
+  const times = forms
+    .filter(({submittedAt, submittedAtByLab}) => submittedAt ?? submittedAtByLab)
+    .map(({submittedAt, submittedAtByLab}) => JSON.stringify([submittedAt, submittedAtByLab]));
+  if (new Set(times).size < 2) return [];
+  return [`${roster}: ${forms[0]!.name} is one upload, but its members' lines have different ` +
+    'times. The earliest counts until you make them agree'];
+}
+
+function findEarliest(times: readonly (string | undefined)[]): string | undefined {
+  return times.flatMap(time => time ?? []).sort((a, b) => Date.parse(a) - Date.parse(b))[0];
 }

@@ -26,9 +26,10 @@ import {nameList} from '../name-list';
 import type {TimeColumn} from './date-order';
 import {readGivenFile} from './given-file';
 import {ListMistake} from './list-mistake';
-import {joinRosterForms, listRosterForms} from './member-lines';
+import {joinRosterForms, listOwnExcuses, listRosterForms, notesOnTwoTimes} from './member-lines';
 import {readMoments} from './moments';
 import type {TimeCell} from './moments';
+import {notesOnSeveral, notesOnUnusedTimes} from './roster-notes';
 import {areSimilarIds, EQUAL_IDS_ADVICE, isNumericId, SimilarIds} from './saved-ids';
 import {describeSplitIds, describeSplitLabs} from './split-numbers';
 import {Table} from './table';
@@ -93,7 +94,7 @@ export function withRoster(
     return withEntry(submission, entry);
   };
   const found = forms.map(own => own.map(withLine));
-  const listed = download.map((submission, n) => joinRosterForms(submission, found[n]!, roster));
+  const listed = download.map((submission, n) => joinRosterForms(submission, found[n]!));
   const omitted = download.filter((_, n) => found[n]!.every(form => forms[n]!.includes(form)));
   // A roster of times need not list the students whom it does not have to identify.
   const namesStudents = [...entries.values()].some(({student}) => student !== undefined);
@@ -108,21 +109,14 @@ export function withRoster(
     submissions: listed, unknown: unknown.map(({name}) => name), timeColumns,
     missing: without.map(({name}) => name),
     absent: without.filter(entry => !isHere(entry)).map(about),
-    elsewhere: without.filter(isHere).map(about),
+    elsewhere: [...without.filter(isHere).map(about), ...found.flatMap(listOwnExcuses)],
     notes: [
       ...table.notes, ...notes, ...notesOnSeveral(roster, listed),
       ...notesOnSecondNames(roster, without, listed),
+      ...found.flatMap(own => notesOnTwoTimes(own, roster)),
       ...omitted.length > unknown.length ? notesOnUnusedTimes(roster, without) : [],
     ],
   };
-}
-
-/** Such a line may be a misspelling of a submission that the roster seems to leave out. */
-function notesOnUnusedTimes(roster: string, unused: readonly Entry[]): readonly string[] {
-  const timed = unused.filter(({submittedAt, submittedAtByLab}) => submittedAt ?? submittedAtByLab);
-  if (timed.length === 0) return [];
-  return [`${roster}: these times match no submission (correct the column "file", or remove the ` +
-    `lines): ${nameList(timed.map(({name}) => name))}`];
 }
 
 /** 'ada.rar' keeps its ending beside 'ada.zip', but one line is good for both. */
@@ -191,23 +185,6 @@ function respelledEntries(
       !exactIds.has(entry.student?.id ?? '') && mayHaveSameName(entry.student ?? {}, student));
     return free.length === 1 ? free[0] : undefined;
   };
-}
-
-/** A student has one grade, and the list cannot say which of two submissions counts. */
-function notesOnSeveral(roster: string, submissions: readonly Submission[]): readonly string[] {
-  const owned = new Map<string, string[]>();
-  for (const submission of submissions) {
-    for (const {id, email} of studentsOf(submission)) {
-      const key = id ?? email;
-      if (key !== undefined) owned.set(key, [...owned.get(key) ?? [], submission.name]);
-    }
-  }
-  const several = [...owned].filter(([, names]) => names.length > 1)
-    .map(([student, names]) => `${student} (${names.join(', ')})`);
-  return several.length === 0 ? [] : [
-    `${roster}: of students with several submissions here the newest counts; if groups have ` +
-      `changed, give each lab its own roster: ${several.join('; ')}`,
-  ];
 }
 
 /** The list counts more than what a platform says, but takes nobody out of a platform's group. */
