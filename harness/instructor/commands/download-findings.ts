@@ -20,6 +20,7 @@ import type {RunLine} from '../journal/journal';
 import {labsWorthPoints} from '../journal/run-line';
 import {inTime} from '../journal/telling-runs';
 import {ForgottenFilter} from '../people/forgotten-filter';
+import {hasMoodleName} from '../people/moodle-download';
 import {ANONYMOUS} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
@@ -134,8 +135,11 @@ export function findDownloadMatters(findings: Findings, grades: ClassGrades): re
       remedy: IN_TEXT,
       headline: `${countOf(doubts.length, 'doubt')} about ${download}`,
     }];
+    const names = findRun(act, grades)?.members.map(({name}) => name) ?? [];
+    const lists =
+      hasMoodleName(names) ? ', its worksheet (--moodle) or its roster,' : ' or its roster';
     const warned = joinedMatter(warnings, download,
-      'Correct the download or its roster and grade it again, or grade a newer download')
+      `Correct the download${lists} and grade it again, or grade a newer download`)
       .map(matter => ({...matter, text: `In ${source}: ${matter.text}`}));
     const ofLabs = (matter: Matter): Matter => ({...matter, labs});
     return [

@@ -12,6 +12,7 @@ import {findUnseenOwnerChanges, summarizeOwnerChanges} from '../course-folder/te
 import type {OwnerChange} from '../course-folder/team-edits';
 import {areSamePeople} from '../people/declared-teams';
 import type {TeamPart} from '../people/declared-teams';
+import {hasMoodleName} from '../people/moodle-download';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
@@ -96,9 +97,11 @@ function findDifferences(grades: ClassGrades): readonly Matter[] {
       ...describeHandIn(part.handIn, grades, gradesByPerson), labs: [lab],
       shown: `${part.handIn.submission} in lab ${lab} counts for ${listOwners(part.owners)}`,
     })));
+  const list = hasMoodleName(items.map(({shown}) => shown))
+    ? 'a worksheet (--moodle) or a --roster' : 'a --roster';
   return listingMatter('Not as the teams are declared', items,
     ['submission differs from the teams', 'submissions differ from the teams'],
-    'Correct the file of teams, or grade that download again with a --roster that agrees with it');
+    `Correct the file of teams, or grade that download again with ${list} that agrees with it`);
 }
 
 function differsFromTeams({handIn, owners}: TeamPart, lab: number, people: People): boolean {

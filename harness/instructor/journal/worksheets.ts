@@ -29,8 +29,19 @@ export interface WorksheetRecord {
   readonly entries: readonly WorksheetEntry[];
 }
 
-/** Lists the records of a lab, the oldest first. */
+/**
+ * Lists the records of a lab, the oldest first. A course may grade a lab again with each later one.
+ * Those assignments have other dates, so their worksheets count only if the lab's own has none.
+ */
 export function listWorksheets(acts: readonly ActLine[], lab: number): readonly WorksheetRecord[] {
+  const gradings = acts.filter(act => act.type === 'grade').filter(({labs}) => labs.includes(lab));
+  const highestLab = Math.min(...gradings.map(({labs}) => Math.max(...labs)));
+  const given = listGiven(acts, lab);
+  const own = given.filter(({labs}) => Math.max(...labs) <= highestLab);
+  return own.length > 0 ? own : given;
+}
+
+function listGiven(acts: readonly ActLine[], lab: number): readonly WorksheetRecord[] {
   return acts
     .filter(act => worksheetIn(act)?.labs.includes(lab))
     .sort((a, b) => a.at.localeCompare(b.at))
@@ -43,5 +54,5 @@ export function worksheetIn(act: ActLine | undefined): WorksheetRecord | undefin
 
 /** Returns false if the newest record of each of its labs says the same already. */
 export function isNewWorksheet(record: WorksheetRecord, acts: readonly ActLine[]): boolean {
-  return record.labs.some(lab => !isDeepStrictEqual(listWorksheets(acts, lab).at(-1), record));
+  return record.labs.some(lab => !isDeepStrictEqual(listGiven(acts, lab).at(-1), record));
 }

@@ -3,7 +3,7 @@
  *
  * A newer worksheet replaces the rows of the students whom it lists. The others keep theirs,
  * because Moodle can export the worksheet of a single tutor group.
- * Promises: pure. A row that cannot be read takes no date away.
+ * Promises: pure. A row that cannot be read, or that is clearly older, takes no date away.
  * Read next: personal-acts.ts, which turns the dates into extensions; journal/worksheets.ts.
  */
 import {computedOnce} from '../../system/computed-once';
@@ -27,14 +27,27 @@ export function findMoodleEntries(
     const listed = new Map<Person, WorksheetEntry>();
     for (const entry of entries) {
       for (const person of findPeople(entry)) {
+        const earlier = standing.get(person);
+        const keepsDate = entry.isUnread === true || wasExportedBefore(entry, earlier);
         // The rows of an anonymous group all lead to the same people.
-        const rival = listed.get(person) ?? (entry.isUnread ? standing.get(person) : undefined);
+        const rival = listed.get(person) ?? (keepsDate ? earlier : undefined);
         listed.set(person, withLaterDate(entry, rival));
       }
     }
     for (const [person, entry] of listed) standing.set(person, entry);
   }
   return standing;
+}
+
+/**
+ * Downloads may be graded in any order, so a row may lack a submission that another one had. A row
+ * with a date of its own always counts, because a corrected time zone moves its times too.
+ */
+function wasExportedBefore(
+  {dueAt, submittedAt}: WorksheetEntry, other: WorksheetEntry | undefined,
+): boolean {
+  if (dueAt !== undefined || other?.submittedAt === undefined) return false;
+  return submittedAt === undefined || Date.parse(submittedAt) < Date.parse(other.submittedAt);
 }
 
 function withLaterDate(entry: WorksheetEntry, rival: WorksheetEntry | undefined): WorksheetEntry {

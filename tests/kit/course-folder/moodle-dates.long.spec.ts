@@ -150,6 +150,34 @@ describe('Moodle\'s worksheet in a course', () => {
     expect(totals(course, 2)).to.deep.equal([10, 10]);
   });
 
+  it('keeps an extension if the download of the due date is graded last', async () => {
+    await grade(course, [{}, extendedTo(3)]);
+    course.handIn('older/Ada Lovelace_501_assignsubmission_file', 10, {version: '0'});
+    const text = worksheetText([{}, {status: 'No submission', day: 1}])
+      .replace(dateOn(1, '11:00 AM'), '-');
+    await course.grade(1, 'older', {moodle: course.write('older.csv', text)});
+    expect(totals(course, 2)).to.deep.equal([10, 10]);
+  });
+
+  it('stands when a later assignment grades its lab again', async () => {
+    await grade(course, [extendedTo(3), LATE]);
+    const moodle = course.write('next.csv', worksheetText([LATE, extendedTo(3)]));
+    await course.grade(2, 'download', {labs: '1-2', moodle});
+    const lateLabs = currentGrades(course.open()).grades.slice(0, 2)
+      .map(({late}) => late.map(({lab}) => lab));
+    expect(lateLabs).to.deep.equal([[2], [1]]);
+  });
+
+  it('is named before a roster if the teams differ, or the download has a warning', async () => {
+    course.write('course/teams.csv', 'id,team\ns100,A\ns102,A\n');
+    course.edit({teams: {'1-3': 'teams.csv'}});
+    await grade(course, [{group: 'otters'}, {group: 'otters'}]);
+    const roster = course.write('roster.csv', 'file,id\nbeavers,s104\n');
+    await course.grade(1, 'download', {roster, moodle: course.at('worksheet.csv')});
+    expect(status()).to.include('again with a worksheet (--moodle) or a --roster');
+    expect(status()).to.include('its worksheet (--moodle) or its roster');
+  });
+
   it('keeps its dates through a merge and a compaction', async () => {
     await grade(course, [{}, extendedTo(3)]);
     const other = new TrialCourse();
