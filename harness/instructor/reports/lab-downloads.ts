@@ -8,6 +8,8 @@
 import {checksumOf} from '../../submission/checksum';
 import {groupedBy} from '../../system/grouped-by';
 import type {RunLine} from '../journal/journal';
+import {hasMoodleName} from '../people/moodle-download';
+import {ANONYMOUS} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
 import type {Grade} from '../points/grade';
@@ -99,13 +101,16 @@ function findDownloads({downloads}: ClassGrades, labs: readonly number[]): reado
 }
 
 function listUploads({people}: ClassGrades, {members, labs}: RunLine): readonly StoredUpload[] {
-  const handInsByName = groupedBy(
-    [...people.owners.keys()].filter(({assignment}) => assignment.some(lab => labs.includes(lab))),
-    ({submission}) => submission);
+  const handInsByName = groupedBy([...people.owners.keys()], ({submission}) => submission);
   return members.flatMap(({name, uploads: files}) => {
-    const handIn = handInsByName.get(name)?.at(-1);
+    const handIns = handInsByName.get(name) ?? [];
+    const handIn = handIns.findLast(({assignment}) => assignment.some(lab => labs.includes(lab)));
     if (files === undefined || handIn === undefined) return [];
-    return {name, files, owners: people.ownersOf(handIn), digest: handIn.digest};
+    // Moodle gives a group's file to today's members, and some may have joined for a later lab.
+    const later = hasMoodleName([name]) && !ANONYMOUS.test(name)
+      ? handIns.filter(({assignment}) => Math.max(...assignment) > Math.max(...labs)) : [];
+    const owners = new Set([handIn, ...later].flatMap(own => people.ownersOf(own)));
+    return {name, files, owners: [...owners], digest: handIn.digest};
   });
 }
 

@@ -108,6 +108,22 @@ describe('a lab\'s files for upload', () => {
     expect(listAnswered()).to.have.members([nameFolder(1, 0), nameFolder(1, 1)]);
   });
 
+  it('gives no personal page to a group in Moodle that has since gained a member', async () => {
+    const folder = 'Blue_8_assignsubmission_file';
+    for (const [lab, students] of [[1, [0]], [2, [0, 1]]] as const) {
+      trial.handIn(`lab${lab}/${folder}`, 8, {version: `lab ${lab}`});
+      const lines = students.map(student => `${folder},${emailOf(student)}`);
+      const roster = trial.write('roster.csv', ['file,email', ...lines].join('\n'));
+      await trial.grade(lab, `lab${lab}`, {roster});
+    }
+    await adjust('1');
+    await report({labs: '1'});
+    const zip = unzipSync(fs.readFileSync(trial.at('course/results/feedback.zip')));
+    expect(String(Buffer.from(zip[`${folder}/feedback.html`]!)))
+      .to.include('feedback that your whole group shares').and.not.include('Total ·');
+    expect(readStatus()).to.include('have a personal part too');
+  });
+
   it('fills in a fresh worksheet of an earlier lab, and puts it before the zip', async () => {
     await grade(1, writeWorksheet(1));
     await grade(2, writeWorksheet(2));
