@@ -311,5 +311,5 @@ export function mergeIntoCourse(course: CourseFolder, folders: readonly string[]
   return grades.absent.length > 0 ? 1 : code;
 }
 
-// Earlier releases exported these names from here.
+/** @public Earlier releases exported these names from here. */
 export {courseReportCommand, reportCourse} from './course-report';

@@ -86,28 +86,12 @@ function filledIn(
       continue;
     }
     warnOfIgnoredTitle(upload, {...column, title: table.header[position]!});
-    const excused: string[] = [];
-    const unassigned: MatterItem[] = [];
-    const lowered: MatterItem[] = [];
     const cells = students.flatMap(student => {
       const grade = matched.grades.get(student.row);
       const mark = table.cell(student.row, position).toUpperCase();
       return grade === undefined ? [] : {student, grade, mark};
     });
-    for (const exported of cells) {
-      const {student, grade, mark} = exported;
-      const points = surePoints(grade, column);
-      if (points === undefined) continue;
-      const cell = {
-        column: position, part: column, submission: grade.submission,
-        ...mayBeLatePolicy(exported, column, context) ? {replaced: lowered} : {},
-      };
-      if (mark === 'EX') excused.push(cell.submission);
-      else if (mark !== 'N/A') upload.fill(student, cell, String(points));
-      else unassigned.push({...cell, shown: student.shown, ...labsOfPart(column)});
-    }
-    upload.raise(`Canvas would skip the points, because "${column.title}" is not assigned to`,
-      unassigned, NOT_ASSIGNED);
+    const {excused, lowered} = fillColumn(upload, {column, position, cells}, context);
     warnOfCanvasRules({column, cells, lowered, grades}, context);
     if (isTotal(column)) {
       tellExcused(matched, 'canvas.csv', tell);
@@ -128,6 +112,36 @@ function filledIn(
     {...context, canConfirm: isForTerm === true, key: chooseRosterKey(known)});
   tellWhoIsLeftOut(matched, tell);
   return upload.write(students, IDENTITY_TITLES);
+}
+
+interface ExportedColumn {
+  readonly column: CanvasColumn;
+  readonly position: number;
+  readonly cells: readonly {student: StudentRow; grade: Grade; mark: string}[];
+}
+
+/** Returns the students who stay excused, and the marks that Canvas may have lowered itself. */
+function fillColumn(
+  upload: Upload, {column, position, cells}: ExportedColumn, context: ReportContext,
+): {readonly excused: readonly string[]; readonly lowered: readonly MatterItem[]} {
+  const excused: string[] = [];
+  const unassigned: MatterItem[] = [];
+  const lowered: MatterItem[] = [];
+  for (const exported of cells) {
+    const {student, grade, mark} = exported;
+    const points = surePoints(grade, column);
+    if (points === undefined) continue;
+    const cell = {
+      column: position, part: column, submission: grade.submission,
+      ...mayBeLatePolicy(exported, column, context) ? {replaced: lowered} : {},
+    };
+    if (mark === 'EX') excused.push(cell.submission);
+    else if (mark !== 'N/A') upload.fill(student, cell, String(points));
+    else unassigned.push({...cell, shown: student.shown, ...labsOfPart(column)});
+  }
+  upload.raise(`Canvas would skip the points, because "${column.title}" is not assigned to`,
+    unassigned, NOT_ASSIGNED);
+  return {excused, lowered};
 }
 
 function warnOfIgnoredTitle(upload: Upload, column: CanvasColumn): void {
