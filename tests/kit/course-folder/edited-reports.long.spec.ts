@@ -23,8 +23,8 @@ const PAGES = {Ada: 'feedback/lovelaceada_4100.html', Ben: 'feedback/moogben_410
 const EDITS: Readonly<Record<string, readonly Edit[]>> = {
   'due dates': [
     ['labs.7.due', dueOn(9), 'nobody'],
-    ['labs.1.due', dueOn(1), 'Ada'],
-    ['timeZone', 'Asia/Tokyo', 'Ada'],
+    ['labs.1.due', dueOn(1), 'both'],
+    ['timeZone', 'Asia/Tokyo', 'both'],
     ['sections.Raft.labs.1.due', dueOn(2), 'both'],
   ],
   'late days': [
@@ -194,8 +194,9 @@ describe('the pages of a course', () => {
     const expected = {nobody: [], unseen: [], Ada: [PAGES.Ada], both: [PAGES.Ada, PAGES.Ben]};
     expect(changed, label).to.deep.equal(expected[concerned]);
     if (concerned === 'both' || concerned === 'unseen') return;
-    // Ada has made each mistake, so an edit for her may concern its pages.
-    const mayStay = (name: string): boolean => concerned === 'Ada' && name.includes('mistakes/');
+    // Ada has made each mistake, and has a file in the zip, so an edit for her may concern those.
+    const mayStay = (name: string): boolean =>
+      concerned === 'Ada' && (name.includes('mistakes/') || name === 'feedback.zip');
     const needless = pages.filter(name => before[name] === after[name] && !mayStay(name));
     expect(needless, label).to.deep.equal([]);
     if (concerned === 'nobody') expect(pages, label).to.deep.equal([]);

@@ -58,7 +58,9 @@ describe('a term that follows docs/first-term.md', () => {
     fs.writeFileSync(at('s3.zip'), zipOn('2026-10-19'));
     instructor = new Instructor(home);
     for (const [, language = '', block = ''] of PAGE.matchAll(/^```(\w*)\n([^]*?)^```/gm)) {
-      instructor.follow(language, block);
+      // Here Kim is late by the dates of her files alone.
+      const doubt = '1 item can still change a grade. Check course status. ';
+      instructor.follow(language, block.replace('See results/totals.csv', `${doubt}$&`));
     }
   });
   after(() => removeFolder(home));

@@ -204,7 +204,7 @@ describe('the status of a course', () => {
     await grade('2', 'lab1', grader({sandbox: {tier: 4, name: 'none', isSecure: false}}));
     const remedy = 'Download the submissions, and run: course grade LAB DOWNLOAD';
     expect(status()).to.include(`not graded yet: lab 1. ${remedy}`)
-      .and.match(/weak sandbox: .*\)\. Repeat its course grade with --force.* sandbox \[need not/);
+      .and.match(/weak sandbox: .*\)\. Repeat its course grade with --force.* sandbox \[puts no/);
     expect(classPage()).to.include(remedy);
   });
 
