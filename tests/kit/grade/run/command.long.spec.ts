@@ -90,7 +90,9 @@ describe('the command grade', function suite() {
 
   it('ends with the page to open, as a path from where it was called', () => {
     expect(lastOf(second.stdout)).to.equal(`Open ${page('out')}`);
-    expect(second.stdout).to.include(`\nThe grades are in ${path.join('out', 'totals.csv')}\n`);
+    // Zed's zip was refused.
+    expect(second.stdout).to.include('\n1 item can still change a grade. Check the class page. ' +
+      `The grades are in ${path.join('out', 'totals.csv')}\n`);
     expect(second.stdout).to.match(OPEN_SEEDS);
     expect(second.stdout.match(/graded before, unchanged/g)).to.have.length(3);
     expect(fs.existsSync(at(page('out')))).to.equal(true);
