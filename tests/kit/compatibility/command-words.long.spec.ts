@@ -11,10 +11,10 @@ import {lostFrom} from './kept-fields';
 import {keptCommands, programIn, scriptsIn, takenFrom} from './taken-lines';
 import type {TakenLine} from './taken-lines';
 
-/** A command may gain a list of optional arguments, as long as an old line leaves it empty. */
-function withoutAddedLists(today: TakenLine, former: TakenLine): TakenLine {
+/** A command may gain optional arguments, as long as an old line leaves them empty. */
+function withoutAddedArguments(today: TakenLine, former: TakenLine): TakenLine {
   const kept = today.arguments.filter((value, position) =>
-    position < former.arguments.length || !Array.isArray(value) || value.length > 0);
+    position < former.arguments.length || [value ?? []].flat().length > 0);
   return {...today, arguments: kept};
 }
 
@@ -25,7 +25,7 @@ for (const release of RELEASES) {
     for (const command of new Set(kept.lines.map(line => line.command))) {
       it(`take what they took: ${command}`, () => {
         for (const former of kept.lines.filter(line => line.command === command)) {
-          const today = withoutAddedLists(takenFrom(programIn(root), former.line), former);
+          const today = withoutAddedArguments(takenFrom(programIn(root), former.line), former);
           expect(lostFrom(former, today), former.line).to.deep.equal([]);
         }
       });
