@@ -72,7 +72,8 @@ describe('a term that follows docs/first-term.md', () => {
     expect(read('student-kit/HANDOUT.md'))
       .to.match(/^\| \[2 · the network\].* 30 October 2026, 23:59/m);
     expect(fs.readdirSync(at('raft26/results/feedback'))).to.have.length(3);
-    expect(read('results/totals.csv')).to.match(/,s3,Max Born,max@uni\.example,5\.6,5\.6,$/m);
+    expect(read('results/totals.csv')).to.include(',s3,Max Born,max@uni.example,5.6,5.6,' +
+      '"Lab 1 was 3 days late, which cost 2.4 points."\n');
   });
 
   it('gives the zip of hand-in the points of home, under the same checksum', () => {
