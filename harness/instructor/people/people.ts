@@ -67,7 +67,7 @@ export class People {
   readonly restoredIds: readonly {readonly listed: string; readonly id: string}[];
   /** The owners of each hand-in, in the order of time. */
   readonly owners = new Map<HandIn, readonly Person[]>();
-  /** The same hand-ins, each with the students whom its source names. */
+  /** Each part has a hand-in, its owners, and the students whom its source names. */
   readonly parts: readonly TeamPart[];
   readonly teams: DeclaredTeams;
   readonly runs: readonly RunLine[];
