@@ -13,8 +13,8 @@ import {isSamePlace, quotePlace} from './code-quote';
 import {hasDelay} from './deciding-delay';
 import {paintFor, tidy} from './look';
 import {
-  labelledLines, nextStepLines, otherProblemLines, problemHeading, repairedLines, retryLines,
-  suspectLines, withoutRepaired,
+  labelledLines, lossAboveLines, nextStepLines, otherProblemLines, problemHeading, repairedLines,
+  retryLines, suspectLines, withoutRepaired,
 } from './problem-lines';
 import type {ExplainedProblems, ProblemOptions} from './problem-lines';
 import {FailureWriter, withQuote} from './render-failure';
@@ -30,7 +30,7 @@ const COMPARED = /^ {2}(?:Call|[Ee]xpected|Got)\b/;
 
 const READING_ORDER = [
   'heading', 'claim', 'facts', 'why', 'snippet', 'steps', 'stack', 'cause', 'types', 'advice',
-  'picture', 'gap', 'suspects', 'next',
+  'picture', 'gap', 'loss', 'suspects', 'next',
 ] as const;
 export type SectionName = (typeof READING_ORDER)[number];
 export type Sections = Readonly<Record<SectionName, Forms>>;
@@ -74,6 +74,7 @@ export function layOutLastScreen(
     advice: indentForms(adviceForms(writer, look)),
     picture: indentForms([[], writer.picture()]),
     gap: [[], ['']],
+    loss: [lossAboveLines(explained, {...look, width: look.width ?? WIDTH})],
     suspects: suspectForms(explained, options) ?? indentForms([writer.places(1), writer.places(3)]),
     next: [explained.isSearching === true ? indent(replay) : nextCommandLines(explained, options)],
   };

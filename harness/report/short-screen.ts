@@ -2,7 +2,8 @@
  * The sections of a last screen for a terminal of fewer than 24 rows, such as VS Code's panel.
  *
  * Promises: the shortest forms take one row each for the claim, the expected value, the actual
- * value or the deciding step, the first suspect and the next command. Only a command can take more.
+ * value or the deciding step, another problem's loss of data, the first suspect and the next
+ * command. Only a command can take more.
  * Read next: last-screen.ts, which prints the whole form of a shortened section above the screen.
  */
 import {handoutOf} from '../scenario/outcome';

@@ -12,7 +12,7 @@ import {
 import type {FailureCard} from '../../report/failure-card';
 import {describeStoppedTests} from '../../report/load-report';
 import type {LoadError} from '../../report/load-report';
-import {withoutRepaired} from '../../report/problem-lines';
+import {listOtherProblems, withoutRepaired} from '../../report/problem-lines';
 import type {ExplainedProblems} from '../../report/problem-lines';
 import {quoteBrokenFile, quoteFailure, quoteFixFirst} from '../../report/report-quotes';
 import type {FixFirst} from '../../scenario/diagnosis';
@@ -21,6 +21,8 @@ import type {ScenarioResult} from '../../scenario/outcome';
 export interface ProblemCard extends FailureCard {
   readonly testTitle: string;
   readonly testCount: number;
+  /** Only the cards after the first problem's have this field. */
+  readonly losesData?: boolean;
   readonly token: string;
   readonly claim: string;
   /** The student's code at the line that the failure names, or else at the line to fix. */
@@ -36,7 +38,7 @@ export function describeProblems(
   explained: ExplainedProblems, {isVerbose = false} = {}, read: CodeReader = () => undefined,
 ): readonly ProblemCard[] {
   const {problems, fixFirst, advice} = explained;
-  const others = isVerbose ? problems.slice(1) : withoutRepaired(explained).problems;
+  const others = isVerbose ? listOtherProblems(explained) : withoutRepaired(explained).problems;
   const first = describeFailure(toldResult(explained), problems[0]!.failures.length, read);
   const quote = first.quote ?? quoteFixFirst(fixFirst, read);
   const hint = advice?.hint ?? first.hint;
@@ -46,7 +48,9 @@ export function describeProblems(
   }
   return [
     withFixFirst({...first, quote, hint, typeError: advice?.typeError}, fixFirst),
-    ...others.map(({failures}) => describeFailure(failures[0], failures.length, read)),
+    ...others.map(({harm, failures}) => (
+      {...describeFailure(failures[0], failures.length, read), losesData: harm === 'data'}
+    )),
   ];
 }
 

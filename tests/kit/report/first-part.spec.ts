@@ -7,7 +7,7 @@ import type {ExplainedProblems} from '../../../harness/report/problem-lines';
 import {findProblems} from '../../../harness/report/problems';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {describeProblems} from '../../../harness/site/engine/problem-cards';
-import {safetyStory} from './stories';
+import {progressStory, safetyStory} from './stories';
 import {failed} from './trace-builder';
 
 const SUSPECT = {kind: 'function', place: 'vote (skeleton/a.ts:1)', isUnsure: true} as const;
@@ -63,8 +63,10 @@ describe('the first part of a report', () => {
 
   it('only counts the other problems if the first part has left no room for one', () => {
     const options = {brief: true, linesAround: 30};
-    const {finished} = printInParts([safetyStory(), failWithPlace()], {}, options);
-    expect(finished).to.include('Not shown: 1 other problem.').and.not.include('It broke.');
+    const stall = progressStory();
+    const {finished} = printInParts([safetyStory(), stall], {}, options);
+    expect(finished).to.include('Not shown: 1 other problem.')
+      .and.not.include(stall.shown.failure!.parts.claim.slice(0, 30));
   });
 
   it('is followed by the failure\'s own places only if the search finds nothing', () => {

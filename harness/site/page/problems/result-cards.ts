@@ -120,6 +120,15 @@ export class ResultCards {
       });
       return Object.assign(turn, {id, ariaLabel, title: ariaLabel});
     });
-    return makeTag('span', {className: 'pager'}, back!, `${position + 1} of ${count}`, on!);
+    const place = `${position + 1} of ${count}`;
+    return makeTag('span', {className: 'pager'}, back!, place, ...markLoss(found, position), on!);
   }
+}
+
+/** The page shows one card at a time, so the pager points to a later one that can lose data. */
+function markLoss({problems}: FoundProblems, position: number): readonly HTMLElement[] {
+  const lossAt = problems.findIndex(({losesData}) => losesData);
+  if (lossAt <= position) return [];
+  const title = `Problem ${lossAt + 1} can lose data or give wrong answers`;
+  return [makeTag('strong', {title, ariaLabel: title, role: 'img'}, ' !')];
 }
