@@ -9,7 +9,7 @@
 import {checksumOf} from '../../submission/checksum';
 import {versionsOf} from '../journal/versions';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
+import {canConfirm, doubtCode, HOW_TO_CONFIRM, withCode} from '../points/confirmations';
 import {lastMomentMs} from '../points/due-day';
 import type {Grade} from '../points/grade';
 import {lateRuleInWords} from '../points/late-rule';
@@ -21,17 +21,16 @@ const MINUTE_MS = 60_000;
 
 export function findCanvasExtensions(classGrades: ClassGrades): readonly Matter[] {
   if (lateRuleInWords(classGrades.run.policy.late).length === 0) return [];
-  const isInCourse = canConfirm(classGrades);
   const items = classGrades.grades.flatMap(grade => grade.labs.flatMap(({lab}) => {
     const submittedAt = findUnmarkedLateTime(grade, lab, classGrades);
     if (submittedAt === undefined) return [];
     const {submission} = grade;
     const code = doubtCode(grade, ['late without LATE', lab, submittedAt]);
+    if (code === undefined) return [];
     const facts = `${submission} (lab ${lab}, ${momentInWords(submittedAt)})`;
-    const shown = isInCourse ? `${facts} [${code}]` : facts;
-    return code === undefined ? [] : {shown, submission, labs: [lab]};
+    return {shown: withCode(facts, code, classGrades), submission, labs: [lab]};
   }));
-  const remedy = isInCourse
+  const remedy = canConfirm(classGrades)
     ? `Repeat each extension with course extend. If the work was late, run: ${HOW_TO_CONFIRM}`
     : 'Repeat each extension in the policy\'s students. A course has course extend for that';
   return listingMatter('These count as late, but Canvas does not mark their files LATE, so they ' +

@@ -7,7 +7,9 @@ import {settledPoints, studentsOf} from '../points/grade';
 import type {Grade} from '../points/grade';
 import {worthOf} from '../points/policy';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, HOW_TO_CONFIRM, doubtCode} from '../points/confirmations';
+import {
+  adviseConfirming, canConfirm, doubtCode, HOW_TO_CONFIRM, withCode,
+} from '../points/confirmations';
 import {isArchive} from '../grader/intake/open-file-tree';
 import {SubmissionEntries} from '../points/named-entries';
 import {namedStudents} from '../journal/acts';
@@ -155,18 +157,20 @@ export function findTimeMatters(
 }
 
 /** Lists the newest submissions that would earn more if their times were wrong. */
-export function findOutranked({grades}: ClassGrades): readonly Matter[] {
+export function findOutranked(classGrades: ClassGrades): readonly Matter[] {
+  const {grades} = classGrades;
   const items = grades.flatMap(grade => grade.labs.flatMap(({lab, points, handIns = []}) => {
     const newest = handIns.at(-1);
     const penalty = grade.late.find(late => late.lab === lab)?.points ?? 0;
     if (newest === undefined || newest.isCounted || newest.points <= points - penalty) return [];
     const code = doubtCode(grade, ['outranked', lab, newest.submittedAt, newest.points]);
+    if (code === undefined) return [];
     const {submission} = grade;
-    const shown = `${submission} (lab ${lab}) [${code}]`;
-    return code === undefined ? [] : {shown, submission, labs: [lab]};
+    const shown = withCode(`${submission} (lab ${lab})`, code, classGrades);
+    return {shown, submission, labs: [lab]};
   }));
   const what = 'An earlier submission counts, although the newest one would earn more on time ' +
-    `(--at corrects a time; if the times are right, run ${HOW_TO_CONFIRM})`;
+    `(--at corrects a time${adviseConfirming('if the times are right,', classGrades)})`;
   return listingMatter(what, items,
     ['newer submission does not count', 'newer submissions do not count'], IN_TEXT);
 }

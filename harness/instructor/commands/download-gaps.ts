@@ -10,7 +10,7 @@ import {LabAttempts} from '../grader/lacking-attempts';
 import type {HandIn} from '../journal/hand-ins';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {canConfirm, HOW_TO_CONFIRM, doubtCode} from '../points/confirmations';
+import {canConfirm, HOW_TO_CONFIRM, doubtCode, withCode} from '../points/confirmations';
 import type {Grade} from '../points/grade';
 import {worthOf} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';
@@ -83,10 +83,6 @@ export function findDoubtfulPushes(grades: ClassGrades): readonly Matter[] {
   const codedItems = doubts.map(({item}) => item);
   return joinedMatter(texts, 'pushes', IN_TEXT)
     .map(matter => ({...matter, labs, codedItems, text: `${matter.text}. ${remedy}`}));
-}
-
-function withCode(text: string, code: string, grades: ClassGrades): string {
-  return canConfirm(grades) ? `${text} [${code}]` : text;
 }
 
 function dueDateOf({ownDueDates = []}: Grade, lab: number, {run}: ClassGrades): string | undefined {

@@ -9,7 +9,7 @@ import {countOf} from '../../report/markup';
 import {isFromAdjust, namedStudents} from '../journal/acts';
 import {readGivenFile, UnreadableFile} from '../people/lists/given-file';
 import type {ClassGrades} from '../points/class-grades';
-import {HOW_TO_CONFIRM, doubtCode} from '../points/confirmations';
+import {adviseConfirming, doubtCode, withCode} from '../points/confirmations';
 import {findDoubtfulTimes} from '../points/doubtful-times';
 import type {DoubtfulTime} from '../points/doubtful-times';
 import {findRepeatedNames, JsonMistake} from '../points/json-text';
@@ -34,12 +34,12 @@ export function findGuessMatters(grades: ClassGrades): readonly Matter[] {
 
 /** Returns no item once staff have confirmed these facts. */
 function unlessConfirmed(
-  item: MatterItem, facts: readonly unknown[], {grades}: ClassGrades,
+  item: MatterItem, facts: readonly unknown[], grades: ClassGrades,
 ): readonly MatterItem[] {
-  const grade = grades.find(({submission}) => submission === item.submission);
+  const grade = grades.grades.find(({submission}) => submission === item.submission);
   if (grade === undefined) return [item];
   const code = doubtCode(grade, facts);
-  return code === undefined ? [] : [{...item, shown: `${item.shown} [${code}]`}];
+  return code === undefined ? [] : [{...item, shown: withCode(item.shown!, code, grades)}];
 }
 
 function findGivenTimeMatters(grades: ClassGrades): readonly Matter[] {
@@ -50,6 +50,7 @@ function findGivenTimeMatters(grades: ClassGrades): readonly Matter[] {
       const item = {shown, submission, labs: [lab]};
       return doubt === 'reused' ? item : unlessConfirmed(item, [doubt, lab, submittedAt], grades);
     });
+  const ifRight = adviseConfirming('if they are right,', grades);
   return [
     ...listingMatter('These new files were given the time of an earlier submission, so the ' +
       'roster may be an old one (grade them again with a time of their own; if you repaired ' +
@@ -57,8 +58,7 @@ function findGivenTimeMatters(grades: ClassGrades): readonly Matter[] {
     ['submission has the time of an earlier one', 'submissions have the time of earlier ones'],
     IN_TEXT),
     ...listingMatter('These times are over half a year from the due date (write them as ' +
-      `2026-11-30 23:59 in the roster, and grade again; if they are right, run ${HOW_TO_CONFIRM})`,
-    listItems('other semester'),
+      `2026-11-30 23:59 in the roster, and grade again${ifRight})`, listItems('other semester'),
     ['time is far from its due date', 'times are far from their due dates'], IN_TEXT),
   ];
 }
@@ -76,8 +76,8 @@ function findLateSplitMatters(grades: ClassGrades): readonly Matter[] {
   const items = findLateSplits(grades).flatMap(({submission, lost}) =>
     unlessConfirmed({shown: `${submission} (${lost.join(', ')})`, submission}, lost, grades));
   return listingMatter('Late work has split a group, so these students do not share what their ' +
-    'partner has (if it was meant for both, give it to each, or withdraw the late work; ' +
-    `otherwise run ${HOW_TO_CONFIRM})`, items,
+    'partner has (if it was meant for both, give it to each, or withdraw the late work' +
+    `${adviseConfirming('otherwise', grades)})`, items,
   ['student lacks what a former partner has', 'students lack what a former partner has'], IN_TEXT);
 }
 

@@ -11,7 +11,7 @@ import {labInputsKey} from '../journal/lab-inputs';
 import type {Row} from '../people/people';
 import type {Person} from '../people/register';
 import type {ClassGrades} from '../points/class-grades';
-import {doubtCode, HOW_TO_CONFIRM} from '../points/confirmations';
+import {adviseConfirming, canConfirm, doubtCode, withCode} from '../points/confirmations';
 import {settledPoints} from '../points/grade';
 import type {Grade} from '../points/grade';
 import {studentLabel} from '../points/point-changes';
@@ -69,13 +69,16 @@ function findRivalUploads(grades: ClassGrades, byPerson: GradesByPerson): readon
       const code = teamCode(team, ['rivals', lab, rivals.map(({digest}) => digest)], byPerson);
       if (code === undefined) return [];
       const scores = rivals.map(handIn => describeUpload(handIn, {lab, row, grade, grades}));
-      const shown = `lab ${lab}, ${scores.join(' and ')} [${code}]`;
+      const shown = withCode(`lab ${lab}, ${scores.join(' and ')}`, code, grades);
       return {shown, submission: grade.submission, labs: [lab]};
     }));
   });
-  return listingMatter('Members of one team have uploaded different work (course withdraw ' +
-    `STUDENT LAB CHECKSUM takes one out; if the right one counts, run ${HOW_TO_CONFIRM})`, items,
-  ['team has uploaded different work', 'teams have uploaded different work'], IN_TEXT);
+  const howToRemove = canConfirm(grades)
+    ? 'course withdraw STUDENT LAB CHECKSUM takes one out'
+    : 'if the wrong one counts, override its points in the policy';
+  const remedy = howToRemove + adviseConfirming('if the right one counts,', grades);
+  return listingMatter(`Members of one team have uploaded different work (${remedy})`, items,
+    ['team has uploaded different work', 'teams have uploaded different work'], IN_TEXT);
 }
 
 /** Returns the last upload under each name, for the last download in which they differ. */
@@ -117,12 +120,11 @@ function findPartnersApart(grades: ClassGrades, byPerson: GradesByPerson): reado
       const code = teamCode([person, leaver], ['apart', lab, checksums], byPerson);
       if (code === undefined) return [];
       const facts = `${describe(person, lab)} in lab ${lab}, and ${describe(leaver, lab)}`;
-      const shown = `${facts} [${code}]`;
-      return {shown, submission: grade.submission, labs: [lab]};
+      return {shown: withCode(facts, code, grades), submission: grade.submission, labs: [lab]};
     })));
   return listingMatter('These students stay on a shared submission, while their partner\'s own ' +
-    'one counts (if that is for both, declare the team, or grade it under a name such as s1+s2; ' +
-    `otherwise run ${HOW_TO_CONFIRM})`, items,
+    'one counts (if that is for both, declare the team, or grade it under a name such as s1+s2' +
+    `${adviseConfirming('otherwise', grades)})`, items,
   ['student lacks a partner\'s submission', 'students lack a partner\'s submission'], IN_TEXT);
 }
 

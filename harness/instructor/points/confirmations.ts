@@ -21,6 +21,16 @@ export function canConfirm({journal}: Pick<ClassGrades, 'journal'>): boolean {
   return journal?.runs.some(({isClassList}) => isClassList) === true;
 }
 
+/** Ends a remedy with words such as '; otherwise run course confirm CODE', but only in a course. */
+export function adviseConfirming(condition: string, grades: ClassGrades): string {
+  return canConfirm(grades) ? `; ${condition} run ${HOW_TO_CONFIRM}` : '';
+}
+
+/** Results without a course show no code, because no command takes it. */
+export function withCode(text: string, code: string, grades: ClassGrades): string {
+  return canConfirm(grades) ? `${text} [${code}]` : text;
+}
+
 export function confirmationText(code: string): string {
   return `checked ${code}`;
 }

@@ -2,9 +2,13 @@
 import {expect} from 'chai';
 import {adjustPoints} from '../../../harness/instructor/commands/course-adjust';
 import {confirmItems} from '../../../harness/instructor/commands/course-confirm';
+import {findOutranked} from '../../../harness/instructor/commands/course-notes';
 import {courseHistory, statusLines} from '../../../harness/instructor/commands/course-status';
 import {undoInCourse} from '../../../harness/instructor/commands/course-undo';
+import {findGuessMatters} from '../../../harness/instructor/commands/guess-matters';
 import {adviseInCourse} from '../../../harness/instructor/commands/upload-advice';
+import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {describeMatter} from '../../../harness/instructor/reports/matters';
 import {WrongUse} from '../../../harness/system/wrong-use';
 import {handedInOn, printedBy, TrialCourse} from './trial-course';
 
@@ -103,6 +107,21 @@ describe('a doubt in a course', () => {
     const codes = listCodes().map(code => `[${code}]`);
     expect(await confirm(codes)).to.match(UPLOAD);
     expect(status()).to.not.include('over half a year');
+  });
+
+  it('has no code, and does not name course confirm, in results without a course', async () => {
+    trial.handIn('early/s100', 6);
+    await trial.grade(1, 'early', {at: '2019-11-10 10:00'});
+    trial.handIn('late/s100', 8);
+    await trial.grade(1, 'late', {at: handedInOn(5)});
+    const inCourse = currentGrades(trial.open());
+    const runs = inCourse.journal!.runs.filter(({isClassList}) => !isClassList);
+    const [text, plainText] = [inCourse, {...inCourse, journal: {...inCourse.journal!, runs}}]
+      .map(grades => [...findGuessMatters(grades), ...findOutranked(grades)])
+      .map(matters => matters.map(describeMatter).join('\n'));
+    expect(text!.match(/right, run course confirm CODE\).*\[[0-9a-f]{6}\]/g)).to.have.length(2);
+    expect(plainText).to.include('over half a year').and.include('An earlier submission counts');
+    expect(plainText).not.to.match(/course confirm|\[[0-9a-f]{6}\]/);
   });
 
   it('is raised by a partner who may be missing', async () => {
