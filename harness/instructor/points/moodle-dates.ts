@@ -13,6 +13,9 @@ import type {WorksheetEntry} from '../journal/worksheets';
 import type {People} from '../people/people';
 import type {Person} from '../people/register';
 
+/** No two time zones are further apart. */
+const ZONE_GAP_MAX_MS = 26 * 60 * 60 * 1000;
+
 export function findMoodleEntries(
   acts: readonly ActLine[], people: People, lab: number,
 ): ReadonlyMap<Person, WorksheetEntry> {
@@ -39,15 +42,15 @@ export function findMoodleEntries(
   return standing;
 }
 
-/**
- * Downloads may be graded in any order, so a row may lack a submission that another one had. A row
- * with a date of its own always counts, because a corrected time zone moves its times too.
- */
+/** Downloads may be graded in any order, so a row may lack a submission that another one had. */
 function wasExportedBefore(
   {dueAt, submittedAt}: WorksheetEntry, other: WorksheetEntry | undefined,
 ): boolean {
-  if (dueAt !== undefined || other?.submittedAt === undefined) return false;
-  return submittedAt === undefined || Date.parse(submittedAt) < Date.parse(other.submittedAt);
+  if (other?.submittedAt === undefined) return false;
+  if (submittedAt === undefined) return true;
+  // A corrected time zone moves a row's date together with its time, and that date must count.
+  const toleranceMs = dueAt === undefined ? 0 : ZONE_GAP_MAX_MS;
+  return Date.parse(submittedAt) < Date.parse(other.submittedAt) - toleranceMs;
 }
 
 function withLaterDate(entry: WorksheetEntry, rival: WorksheetEntry | undefined): WorksheetEntry {

@@ -159,6 +159,25 @@ describe('Moodle\'s worksheet in a course', () => {
     expect(totals(course, 2)).to.deep.equal([10, 10]);
   });
 
+  for (const [what, time] of [['no', '-'], ['an earlier', dateOn(0, '11:00 AM')]] as const) {
+    it(`keeps an extension against a shorter one in a row with ${what} submission`, async () => {
+      await grade(course, [{}, extendedTo(3)]);
+      course.handIn('older/Ada Lovelace_501_assignsubmission_file', 10, {version: '0'});
+      const text = worksheetText([{}, extendedTo(1)]).replace(dateOn(2, '11:00 AM'), time);
+      await course.grade(1, 'older', {moodle: course.write('older.csv', text)});
+      expect(totals(course, 2)).to.deep.equal([10, 10]);
+    });
+  }
+
+  it('takes an earlier date from a row whose times have moved by a time zone', async () => {
+    await grade(course, [{}, {...extendedTo(3), day: 4}]);
+    expect(totals(course, 2)).to.deep.equal([10, 9]);
+    const text = Buffer.from(worksheetText([{}, {...extendedTo(2), day: 3}]));
+    const act = makeWorksheetAct({text}, [1], currentGrades(course.open()), course.open().policy);
+    new CourseJournal(course.open()).record(act);
+    expect(totals(course, 2)).to.deep.equal([10, 8]);
+  });
+
   it('stands when a later assignment grades its lab again', async () => {
     await grade(course, [extendedTo(3), LATE]);
     const moodle = course.write('next.csv', worksheetText([LATE, extendedTo(3)]));
