@@ -5,6 +5,7 @@ import {TrialCourse} from './trial-course';
 const TYPED = 'id,team\ns100,Ötter\ns101,Ötter\ns102,\n';
 const CANVAS_TITLES = 'name,canvas_user_id,user_id,login_id,sections,group_name,canvas_group_id';
 const MOODLE_TITLES = 'Grouping,Group,"First name","Last name","Email address"';
+const CONFLICT = '<<<<<<< HEAD\ns101,a\n=======\ns102,a\n>>>>>>> main\n';
 
 describe('a file of teams', () => {
   let course: TrialCourse;
@@ -65,12 +66,20 @@ describe('a file of teams', () => {
     ['id,team\ns100,a\n,a\n', 'pairs.csv:3: this line of "a" names no student'],
     ['id,partner\ns100,s101\n', 'and a column "team"; it has id, partner'],
     [`${MOODLE_TITLES}\nTutors,Mon,Ben,Moog,\nPairs,a,Ben,Moog,\n`, 'Export only the grouping'],
+    [`id,team\ns100,a\n${CONFLICT}`, 'pairs.csv has a conflict from git at line 3'],
+    [`${CONFLICT}id,team\ns100,a\n`, 'pairs.csv has a conflict from git at line 1'],
+    ['id,team\r\ns100,a\r\ns101,a\r\n>>>>>>> main\r\n', 'has a conflict from git at line 4'],
   ] as const;
   for (const [text, message] of mistakes) {
     it(`is refused with: ${message}`, () => {
       expect(() => readTeams(text)).to.throw(message).with.property('name', 'WrongUse');
     });
   }
+
+  it('names a conflict from git in the class list as such', () => {
+    course.write('course/students.csv', course.read('students.csv') + CONFLICT);
+    expect(() => readTeams(TYPED)).to.throw('students.csv has a conflict from git');
+  });
 
   const settings = [
     [{'1-3': 'pairs.csv', '3-4': 'pairs.csv'}, 'lab 3 is in both "1-3" and "3-4"'],

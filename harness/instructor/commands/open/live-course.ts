@@ -120,8 +120,8 @@ export class LiveCourse {
   }
 
   private open(): CourseFolder {
-    const {folder, file, studentsFile, resultsFolder} = this.paths;
-    const conflicted = [file, studentsFile, journalFile(resultsFolder)].find(hasGitConflict);
+    const {folder, file, resultsFolder} = this.paths;
+    const conflicted = [file, journalFile(resultsFolder)].find(hasGitConflict);
     if (conflicted !== undefined) {
       const name = path.relative(folder, conflicted);
       throw new WrongUse(`${name} has a conflict from git: resolve it`);

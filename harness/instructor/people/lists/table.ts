@@ -45,6 +45,7 @@ interface Layout {
 const DELIMITERS = [',', ';', '\t'];
 /** How a file tells Excel its separator. */
 const SEPARATOR_LINE = /^"?sep=([,;\t|])"?[\r\n]/i;
+const CONFLICT_MARKER = /^(?:<{7}|>{7}) /;
 /** A title, and details of an export, may stand above the columns. */
 const HEADER_WITHIN = 40;
 const LINES_MAX = 500_000;
@@ -80,6 +81,7 @@ export class Table {
     const text = ListText.read(Buffer.from(bytes), form.what);
     refuseHugeTable(text, form);
     const {delimiter, rows, header} = layoutOf(text, form);
+    refuseGitConflict(rows, form);
     const [titles, ...others] = rows.slice(Math.max(0, header)).filter(isFilled);
     return new Table(text, delimiter, titles, others, notesOn(text, rows, form.what));
   }
@@ -175,6 +177,14 @@ function refuseHugeTable({units}: ListText, {what}: ListForm): void {
         `${what} is too large: a list may have at most ${max.toLocaleString('en')} ${things}`);
     }
   }
+}
+
+/** Otherwise both sides of the conflict would count, and git's own lines would be students. */
+function refuseGitConflict(rows: readonly Row[], {what}: ListForm): void {
+  const marker = rows.find(({cells: [first = '']}) => CONFLICT_MARKER.test(first));
+  if (marker === undefined) return;
+  throw new ListMistake(`${what} has a conflict from git at line ${marker.line}. Keep the lines ` +
+    'that are right, and delete the lines <<<<<<<, ======= and >>>>>>>');
 }
 
 function isFilled({cells}: Row): boolean {
