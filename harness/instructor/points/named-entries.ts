@@ -54,7 +54,10 @@ export class SubmissionEntries {
     this.entries = resolveEntries(policy, resolver);
   }
 
-  /** A group has one result here, so a setting for one member alone cannot count. */
+  /**
+   * A group has one result here, so it cannot have the override or the excuse of one member alone.
+   * Her hold does count, because she can read that result.
+   */
   settingsFor(submission: string): readonly StudentPolicy[] {
     const members = this.membersByName.get(submission) ?? [];
     return this.entries
@@ -62,8 +65,8 @@ export class SubmissionEntries {
       .map(({kind, settings}) => {
         const isForOne = kind === 'student' && settings.alone === true && members.length > 1;
         if (!isForOne) return settings;
-        const {override: _override, held: _held, excused: _excused, ...dates} = settings;
-        return dates;
+        const {override: _override, excused: _excused, ...shared} = settings;
+        return shared;
       });
   }
 

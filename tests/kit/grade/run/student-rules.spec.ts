@@ -51,10 +51,11 @@ describe('a name in a policy\'s students', () => {
       .to.deep.equal(['several', 'nobody']);
   });
 
-  it('gives a group with one result only the dates of an entry for one member alone', () => {
+  it('gives a group with one result the hold and the days of one member alone', () => {
     const pair = {names: ['otters'], students: [...KIM.students, ...LEE.students]};
-    const students = {17: {alone: true, held: 'why', excusedDays: 2}};
+    const shared = {alone: true, held: 'why', excusedDays: 2};
+    const students = {17: {...shared, excused: [1], override: {points: 3, why: 'oral exam'}}};
     const entries = new SubmissionEntries({...DEFAULT_POLICY, students}, [pair]);
-    expect(entries.settingsFor('otters')).to.deep.equal([{alone: true, excusedDays: 2}]);
+    expect(entries.settingsFor('otters')).to.deep.equal([shared]);
   });
 });
