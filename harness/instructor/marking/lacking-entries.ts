@@ -10,6 +10,7 @@ import type {ClassGrades} from '../points/class-grades';
 import {withoutConfirmations} from '../points/confirmations';
 import {agree, compareActs, findSlot, listLineage} from '../points/entries';
 import type {Entry, Version} from '../points/entries';
+import {isColumnOfNoLab} from '../points/policy';
 import {countingChecksum, listMembers, listSheetStudents} from './sheet-students';
 import type {SheetStudent} from './sheet-students';
 
@@ -36,8 +37,7 @@ export function findLackingMembers(grades: ClassGrades, lab: number): readonly L
 
 function isLacking(grades: ClassGrades, member: SheetStudent, entry: Entry): boolean {
   const {kind, lab, column, item} = entry;
-  // A column of no lab is personal.
-  if (column !== undefined && grades.run.policy.columns?.[column]?.lab === undefined) return false;
+  if (isColumnOfNoLab(grades.run.policy, column)) return false;
   const own = grades.entries.all(member.person)
     .filter(other => other.kind === kind && other.column === column && other.item === item)
     .filter(other => other.lab === lab || kind === 'column')

@@ -2,7 +2,7 @@
  * Finds the labs in which staff have marked the very submission that a student has now.
  *
  * Promises: pure. A mark on other files does not count, and nor does a list of adjustments for the
- * class, or a comment on a mistake.
+ * class, a comment on a mistake, or a mark in a column of no lab.
  * Read next: reports/html/flags.ts, where such a mark settles code that the tests could not judge.
  */
 import {isFromAdjust, namedStudents} from '../journal/acts';
@@ -12,6 +12,7 @@ import type {ClassGrades} from './class-grades';
 import {withoutConfirmations} from './confirmations';
 import type {Version} from './entries';
 import type {Grade} from './grade';
+import {isColumnOfNoLab} from './policy';
 
 /** In a group, each member needs a mark. */
 export function findMarkedLabs(grades: ClassGrades, grade: Grade): readonly number[] {
@@ -30,8 +31,10 @@ export function findMarkedLabs(grades: ClassGrades, grade: Grade): readonly numb
   });
 }
 
-function listStandingMarks({entries}: ClassGrades, person: Person): readonly Version[] {
-  return entries.standing(person).flatMap(({history, seen}) => {
+function listStandingMarks({entries, run}: ClassGrades, person: Person): readonly Version[] {
+  const ofLabs = entries.standing(person)
+    .filter(({column}) => !isColumnOfNoLab(run.policy, column));
+  return ofLabs.flatMap(({history, seen}) => {
     // `course adjust` takes back nobody's look at the work, even if it replaces their mark.
     const start = history.findLastIndex(({act}) => !isFromAdjust(act));
     return history.filter(({id}, n) => n >= start || seen.includes(id)).filter(isMark);

@@ -226,6 +226,11 @@ export function hasOpenSeeds(policy: Policy, digest = digestOf(policy)): boolean
   return policy.hiddenSeeds.count > 0 && digestOf(open) === digest;
 }
 
+/** A mark in such a column, such as a midterm, is personal and says nothing about a submission. */
+export function isColumnOfNoLab({columns}: Policy, column: string | undefined): boolean {
+  return column !== undefined && columns?.[column]?.lab === undefined;
+}
+
 /** False for a policy that a kit before 0.9.0 has stored. */
 export function hasRules3({rulesVersion}: Pick<Policy, 'rulesVersion'>): boolean {
   return (rulesVersion ?? 1) >= 3;

@@ -55,6 +55,14 @@ describe('a submission that the tests could not judge', () => {
     expect(status()).to.include('does not compile in labs 1, 2');
   });
 
+  it('is settled by a mark in a column of its lab, but not in one of no lab', async () => {
+    trial.edit({columns: {midterm: {points: 10}, style: {points: 2, lab: 1}}});
+    await mark('s100', {'midterm (of 10)': '7'});
+    expect(status()).to.include('does not compile');
+    await mark('s100', {'style (of 2)': '1'});
+    expect(status()).not.to.include('does not compile');
+  });
+
   it('is repaired without a late penalty, in the way that status says', async () => {
     trial.edit({late: {penaltyPerDay: 0.1}});
     await trial.grade(1, 'lab1', {at: '2020-11-10 11:00'});
