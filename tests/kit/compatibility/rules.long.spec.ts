@@ -65,6 +65,24 @@ describe('the version of the rules', () => {
     expect(await report()).to.include('Nobody\'s points moved.');
   });
 
+  it('has the extensions of a team and from Moodle in a course of schema 10', async () => {
+    await unpackCourse('schema-10', 'teams.tar.br');
+    const dueDates = pointsByStudent(recorded()).flatMap(({who, grade: {ownDueDates = []}}) =>
+      ownDueDates.map(({dueAt, isFromMoodle = false}) =>
+        [who.student?.id, new Date(dueAt).getUTCDate(), isFromMoodle]));
+    expect(dueDates).to.have.deep.members(
+      [['s7', 11, false], ['s8', 11, false], ['s9', 13, true], ['s10', 13, true]]);
+    expect(totalsById()).to.include({s9: 7, s10: 7});
+  });
+
+  it('has a confirmed item in a course of schema 10, which an undo reopens', async () => {
+    await unpackCourse('schema-10', 'teams.tar.br');
+    const status = () => statusLines(trial.open()).join('\n');
+    expect(status()).not.to.include('only a draft');
+    await printedBy(() => undoInCourse(trial.open(), recorded().acts.length));
+    expect(status()).to.include('only a draft');
+  });
+
   it('gives a journal a schema that older kits refuse, also after compact', async () => {
     await unpackCourse('rules-2');
     await report();

@@ -2,8 +2,11 @@
  * Makes the fixture of a course whose totals depend on whom its settings reach.
  *
  * s1 has an override, and uploads lab 2 for s2 too. A roster excuses s4 from lab 1, who then joins
- * s3. The submission of s5 is withdrawn before a roster adds s6 to it. With a third argument, the
- * course also declares s7 and s8 as a team.
+ * s3. The submission of s5 is withdrawn before a roster adds s6 to it.
+ *
+ * A third argument adds what is new in schema 10. s7 and s8 are a declared team with an extension.
+ * s9 and s10 hand in late on Moodle. The grading's worksheet has the extension of s9. A later one
+ * has that of s10, and calls her work a draft, which the last act confirms.
  * Read next: ../README.md, which says how to call it; ../rules.long.spec.ts, which reads it.
  */
 import {execFileSync} from 'node:child_process';
@@ -23,34 +26,93 @@ const SETTINGS = {
   labs: {1: {points: 10}}, students: {s1: {override: {points: 3, why: 'oral exam'}}},
 };
 const LAB_1 = 'file,id,excused\ns1,s1,\ns2,s2,\ns3,s3,\n,s4,1\notters,s5,\ns7,s7,\n';
+const SETTINGS_OF_SCHEMA_10 = {
+  teams: {'1-2': 'pairs.csv'}, late: {penaltyPerDay: 0.1},
+  labs: {1: {points: 10, due: '2020-11-10 12:00'}},
+};
+const SUBMITTED = 'Submitted for grading';
+const EXTENDED = 'Extension granted until: Friday, 13 November 2020, 12:00 PM';
 
-async function makeTeamsFixture(kit: string, archive: string, hasTeams: boolean): Promise<void> {
-  const root = makeScratchFolder('flotilla-teams-');
-  const folder = path.join(root, 'course');
-  const write = (name: string, text: string): void =>
-    writeFilesInto(root, [[name, Buffer.from(text)]]);
-  const run = (cwd: string, ...words: readonly string[]): void => {
-    execFileSync(process.execPath, [path.join(kit, 'harness/cli/flotilla.js'), 'course', ...words],
-      {cwd, stdio: 'inherit'});
-  };
+class CourseMaker {
+  readonly root = makeScratchFolder('flotilla-teams-');
+  readonly folder = path.join(this.root, 'course');
+
+  constructor(private readonly kit: string) {}
+
+  write(name: string, text: string): void {
+    writeFilesInto(this.root, [[name, Buffer.from(text)]]);
+  }
+
+  handInLab1(folder: string): void {
+    const log = fs.readFileSync(path.join(this.kit, 'reference/log.ts'), 'utf8');
+    this.write(`${folder}/log.ts`, log);
+  }
+
+  /** Runs a command of `course`, and returns what it has printed. */
+  run(words: readonly string[], cwd = this.folder): string {
+    const program = path.join(this.kit, 'harness/cli/flotilla.js');
+    const printed =
+      execFileSync(process.execPath, [program, 'course', ...words], {cwd, encoding: 'utf8'});
+    process.stdout.write(printed);
+    return printed;
+  }
+
+  grade(lab: string, download: string, options: readonly string[]): void {
+    this.run(['grade', lab, `../${download}`, ...options, '--jobs', '1', '--anyway']);
+  }
+}
+
+function startCourse(maker: CourseMaker, isSchema10: boolean): void {
+  const ids = Array.from({length: isSchema10 ? 10 : 8}, (_, n) => `s${n + 1}`);
+  const lines = ids.map(id => `${id},Learner ${id},${id}@school.example`);
+  maker.write('class.csv', ['id,name,email', ...lines].join('\n'));
+  maker.run(['new', 'course', '--zone', 'Europe/Berlin', '--students', 'class.csv'], maker.root);
+  if (isSchema10) maker.write('course/pairs.csv', 'id,team\ns7,voles\ns8,voles\n');
+  const settings = {...SETTINGS, ...isSchema10 && SETTINGS_OF_SCHEMA_10};
+  maker.write('course/course.json', JSON.stringify(settings));
+}
+
+function gradeChangingPairs(maker: CourseMaker): void {
   const grade = (lab: string, roster: string): void => {
-    write('roster.csv', roster);
-    const options = ['--roster', '../roster.csv', '--jobs', '1', '--anyway'];
-    run(folder, 'grade', lab, `../lab${lab}`, ...options);
+    maker.write('roster.csv', roster);
+    maker.grade(lab, `lab${lab}`, ['--roster', '../roster.csv', '--at', '2020-11-10 11:00']);
   };
-  const ids = [1, 2, 3, 4, 5, 6, 7, 8].map(number => `s${number}`);
-  write('class.csv', ['id,name', ...ids.map(id => `${id},Learner ${id}`)].join('\n'));
-  const log = fs.readFileSync(path.join(kit, 'reference/log.ts'), 'utf8');
-  for (const name of ['s1', 's2', 's3', 'otters', 's7']) write(`lab1/${name}/log.ts`, log);
-  for (const name of ['s1', 's3+s4']) write(`lab2/${name}/framing.ts`, 'export {};');
-  run(root, 'new', 'course', '--zone', 'Europe/Berlin', '--students', 'class.csv');
-  const teams = hasTeams ? {teams: {'1-2': 'pairs.csv'}} : {};
-  if (hasTeams) write('course/pairs.csv', 'id,team\ns7,voles\ns8,voles\n');
-  write('course/course.json', JSON.stringify({...SETTINGS, ...teams}));
+  for (const name of ['s1', 's2', 's3', 'otters', 's7']) maker.handInLab1(`lab1/${name}`);
+  for (const name of ['s1', 's3+s4']) maker.write(`lab2/${name}/framing.ts`, 'export {};');
   grade('1', LAB_1);
-  run(folder, 'withdraw', 's5', '1');
+  maker.run(['withdraw', 's5', '1']);
   grade('1', `${LAB_1}otters,s6,\n`);
   grade('2', 'file,id\ns1,s1\ns1,s2\ns3+s4,s3\ns3+s4,s4\n');
+}
+
+/** @param statusById the cell "Status" of each student's row. */
+function writeWorksheet(maker: CourseMaker, statusById: Readonly<Record<string, string>>): void {
+  const titles = 'Identifier,Full name,Email address,Status,Grade,Maximum Grade,' +
+    'Last modified (submission),Last modified (grade)';
+  const rows = Object.entries(statusById).map(([id, status]) =>
+    `Participant 50${id.slice(1)},Learner ${id},${id}@school.example,"${status}",,10.00,` +
+    '"12 November 2020, 11:00 AM",-');
+  maker.write('worksheet.csv', [titles, ...rows, ''].join('\n'));
+}
+
+function addActsOfSchema10(maker: CourseMaker): void {
+  maker.run(['extend', 'voles', '1', '1d']);
+  maker.handInLab1('moodle/Learner s9_509_assignsubmission_file');
+  maker.handInLab1('moodle/Learner s10_5010_assignsubmission_file');
+  writeWorksheet(maker, {s9: `${SUBMITTED} - ${EXTENDED}`, s10: SUBMITTED});
+  maker.grade('1', 'moodle', ['--moodle', '../worksheet.csv']);
+  writeWorksheet(maker, {s10: `Draft (not submitted) - ${EXTENDED}`});
+  maker.run(['report', '1', '--moodle', '../worksheet.csv']);
+  const [, code] = /only a draft.*?course\s+confirm\s+(\w{6})/s.exec(maker.run(['status']))!;
+  maker.run(['confirm', code!]);
+}
+
+async function makeTeamsFixture(kit: string, archive: string, isSchema10: boolean): Promise<void> {
+  const maker = new CourseMaker(kit);
+  const {root, folder} = maker;
+  startCourse(maker, isSchema10);
+  gradeChangingPairs(maker);
+  if (isSchema10) addActsOfSchema10(maker);
   for (const name of filesBelow(folder)) {
     if (!KEPT.includes(name)) fs.rmSync(path.join(folder, name));
   }
