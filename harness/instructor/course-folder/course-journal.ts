@@ -91,7 +91,7 @@ export class CourseJournal {
     if (this.options.acceptsNewOwners !== true) refuseOwnerChanges(this.findOwnerChanges());
   }
 
-  /** True if `record` would add course.json or students.csv to the journal. */
+  /** True if `record` would add an edit of the course's files to the journal. */
   hasUnrecordedEdits(): boolean {
     return changedFiles(this.course, this.read()).length > 0;
   }

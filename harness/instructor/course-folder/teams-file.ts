@@ -108,15 +108,18 @@ export class TeamsFile {
     const {canvasId, ...words} = student;
     const number = cellsOfStudent(canvasId === undefined ? {} : {canvasId});
     const cells = [...number, ...cellsOfStudent(words)];
-    // Moodle gives an empty group a line too.
-    if (cells.length === 0 && (team === undefined || this.isFromMoodle)) return undefined;
-    if (cells.length === 0) throw this.mistake(row, `this line of "${team}" names no student`);
+    if (cells.length === 0) {
+      // Moodle gives an empty group a line too.
+      if (team === undefined || this.isFromMoodle) return undefined;
+      throw this.mistake(row, `this line of "${team}" names no student`);
+    }
     const {kind, people, cell, contradiction} = resolver.resolveLine(cells);
     if (contradiction !== undefined) throw this.mistake(row, contradiction);
     const [member] = people;
     const isByName = cell?.column === 'name';
     const isFound = kind === 'student' && !(isByName && isNamesake(member!, student));
-    if (team === undefined && (isFound || this.isExport)) return isFound ? member : undefined;
+    if (team === undefined && isFound) return member;
+    if (team === undefined && this.isExport) return undefined;
     const label = oneLine(studentLabel({student}, student.logins ?? []) || student.name!);
     if (kind === 'several') {
       throw this.mistake(row, `"${label}" fits several students. Name one by id or e-mail`);

@@ -7,7 +7,7 @@
  * | results, their time, a withdrawal, excused days | the submission's owners   | people.ts      |
  * | an extension, a tutor group, a team's excuse    | that lab's team           | teamIn         |
  * | an entry that a page saves for the group        | a copy for each member    | group-saves.ts |
- * | the policy's override, hold or excuse           | she and constant partners | widen          |
+ * | the policy's override, hold or excuse           | her and constant partners | widen          |
  *
  * Promises: pure. A student whom the last row reaches without naming her is in `listUnnamed`.
  * Read next: named-entries.ts; former-reach.ts, for the policies that older kits have stored.
@@ -17,6 +17,7 @@ import {definedFields} from '../../host/json';
 import {groupedBy} from '../../system/grouped-by';
 import type {HandIns} from '../journal/hand-ins';
 import {runsWithMembers} from '../journal/telling-runs';
+import {areSamePeople} from '../people/declared-teams';
 import type {People, Row} from '../people/people';
 import type {Person} from '../people/register';
 import {classResolver} from '../people/resolver';
@@ -102,7 +103,7 @@ export class Reach implements ReachedSettings {
     const isOfGroup = ({kind, name, people}: NamedEntry<Person>): boolean => {
       if (kind === 'student') return group.includes(people[0]!);
       const isTheirName = keys.includes(groupKey(name)) && people.some(one => group.includes(one));
-      return isTheirName || isSameGroup(group, people);
+      return isTheirName || areSamePeople(group, people);
     };
     return Math.max(0, ...this.entries.filter(isOfGroup).map(one => one.settings.excusedDays ?? 0));
   }
@@ -129,11 +130,11 @@ export class Reach implements ReachedSettings {
 
   /** The first override counts, so an entry for her alone comes before all others. */
   private grantsFor(person: Person): readonly Grant[] {
-    const isHers = ({entry}: Grant): number =>
-      Number(entry.kind === 'student' && entry.settings.alone === true);
+    const isHersAlone = ({entry}: Grant): boolean =>
+      entry.kind === 'student' && entry.settings.alone === true;
     return this.grants
       .filter(({reached}) => reached.includes(person))
-      .sort((a, b) => isHers(b) - isHers(a));
+      .sort((a, b) => Number(isHersAlone(b)) - Number(isHersAlone(a)));
   }
 
   private grantsOf(entry: NamedEntry<Person>): readonly Grant[] {
@@ -189,10 +190,6 @@ function listAbsentTeams(people: People, {runs}: HandIns): readonly TeamName<Per
     }
   }
   return [...newest.values()];
-}
-
-function isSameGroup(one: readonly Person[], other: readonly Person[]): boolean {
-  return one.length === other.length && one.every(person => other.includes(person));
 }
 
 /** The reason for a hold or an override makes no difference. */
