@@ -79,6 +79,13 @@ for (const {kind, name, file} of PLATFORMS) {
       expect(matter()).to.include('personal part').and.include('Ben').and.not.include('Ada');
     });
 
+    it('names the file of a page that has a personal part', async () => {
+      await gradePair();
+      await adjust('s101', '0', 'Come and see me');
+      const [, page] = /The page is (feedback\/\S+\.html)/.exec(matter())!;
+      expect(trial.read(`results/${page}`)).to.include('Come and see me');
+    });
+
     it('lists a confirmed personal part again when it grows, and in the next lab', async () => {
       const confirm = async (): Promise<void> => {
         await adjust('s100', '0', `checked ${/course confirm (\w{6})/.exec(matter())![1]}`);

@@ -9,12 +9,13 @@
  * Read next: ../html/html-report.ts, for pages; ../../grader/intake/downloads.ts, for the names.
  */
 import zlib from 'node:zlib';
+import {nameList} from '../../people/name-list';
 import {studentsOf} from '../../points/grade';
 import type {Grade} from '../../points/grade';
 import {feedbackOf, releasedOf} from '../feedback';
 import {fileNamesOf} from '../html/file-names';
 import {feedbackFile, groupPage, studentPage} from '../html/html-report';
-import {IN_TEXT, summarizeItems} from '../matters';
+import {summarizeItems} from '../matters';
 import type {CountedWords} from '../matters';
 import {
   describeResults, findSharedPart, haveEqualPages, joinEqualGrades, listWithPersonalPart,
@@ -147,7 +148,7 @@ export function chooseAnswered(
     listMembers(uploads.filter(({files}) => files.some(name => pattern.test(name))));
   const [ofCanvas, unnumbered, withHeld] = [named(CANVAS), named(UNNUMBERED), listMembers(held)];
   const tell = (why: string, some: readonly Grade[]): void =>
-    tellMatter(context, why, some, {words: NO_PAGE, remedy: IN_TEXT});
+    tellMatter(context, why, some, {words: NO_PAGE, remedy: listPages(some, all)});
   tell('no page for these, because a partner\'s grade is held back. Send them their page in ' +
     'feedback/', without.filter(grade => withHeld.has(grade)));
   const unexplained = without.filter(grade => !withHeld.has(grade));
@@ -156,12 +157,12 @@ export function chooseAnswered(
   tell('Moodle drops the page of a folder without a number. Send these their page in feedback/',
     grades.filter(grade => unnumbered.has(grade)));
   const others = unexplained.filter(grade => !ofCanvas.has(grade));
-  if (answers.length > 0 || held.length > 0) tellMissing(others, context);
+  if (answers.length > 0 || held.length > 0) tellMissing(others, all, context);
   else if (others.length > 0) {
     context.tell('feedback.zip: not written, because nothing that was graded is named as in ' +
       'a download of Canvas or Moodle. grades.csv has the name of each student\'s page');
   }
-  tellPersonalParts(answers, context);
+  tellPersonalParts(answers, all, context);
   return answers;
 }
 
@@ -179,18 +180,31 @@ function tellMatter(
   context.tell(`feedback.zip: ${why}: ${names}`, {...gist, ...rest, isHarmless: true});
 }
 
-function tellMissing(grades: readonly Grade[], context: ReportContext): void {
+/** Names the files to send. They stay out of a matter's text, because its code depends on that. */
+function listPages(some: readonly Grade[], all: readonly Grade[]): string {
+  const files = fileNamesOf(all.map(({submission}) => submission));
+  const pages = [...new Set(some)].map(grade => feedbackFile(files[all.indexOf(grade)]!));
+  return `${pages.length === 1 ? 'The page is' : 'The pages are'} ${nameList(pages)}`;
+}
+
+function tellMissing(
+  grades: readonly Grade[], all: readonly Grade[], context: ReportContext,
+): void {
   const hasLab = ({labs}: Grade): boolean =>
     labs.some(({lab}) => context.uploadLabs?.includes(lab) !== false);
   const why = 'no page for these, because nothing of theirs is in this download';
-  const remedy = 'Send them their page in feedback/, or grade a download that includes them';
-  tellMatter(context, why, grades.filter(hasLab), {words: NO_PAGE, remedy});
+  const waiting = grades.filter(hasLab);
+  const remedy = 'Send them their page, or grade a download that includes them. ' +
+    listPages(waiting, all);
+  tellMatter(context, why, waiting, {words: NO_PAGE, remedy});
   // A student who missed the lab has no page of it to wait for.
   const missing = grades.filter(grade => !hasLab(grade)).map(({submission}) => submission);
   if (missing.length > 0) context.tell(`feedback.zip: ${why}: ${listed(missing)}`);
 }
 
-function tellPersonalParts(answers: readonly PlannedAnswer[], context: ReportContext): void {
+function tellPersonalParts(
+  answers: readonly PlannedAnswer[], all: readonly Grade[], context: ReportContext,
+): void {
   const uploads = answers.map(({upload}) => upload);
   const withOwnFile = listMembers(uploads.filter(({group}) => group === undefined));
   const members = uploads
@@ -200,8 +214,12 @@ function tellPersonalParts(answers: readonly PlannedAnswer[], context: ReportCon
     .filter(member => !withOwnFile.has(member));
   const why = 'a group\'s file has only what its members share. These have a personal part too, ' +
     'so send them their page in feedback/';
-  tellMatter(context, why, [...new Set(members)],
-    {words: ONLY_SHARED, remedy: IN_TEXT, facts: members.map(describeResults), isRepeated: true});
+  tellMatter(context, why, [...new Set(members)], {
+    words: ONLY_SHARED,
+    remedy: listPages(members, all),
+    facts: members.map(describeResults),
+    isRepeated: true,
+  });
 }
 
 function planAnswer(upload: Upload): PlannedAnswer | readonly [] {
