@@ -180,6 +180,15 @@ describe('a lab\'s files for upload', () => {
       .to.include('can still change a grade');
   });
 
+  it('counts a fault of the worksheet, but not the same fault of moodle.csv', async () => {
+    await grade(1, writeWorksheet(1));
+    const bonus = {student: emailOf(0), part: '1', points: '+5', reason: 'demo'};
+    await printedBy(() => adjustPoints(trial.open(), bonus));
+    expect(lastLine(await report({moodle: writeWorksheet(1)})))
+      .to.include('1 item can still change a grade');
+    expect(readStatus()).to.match(/moodle\.csv: Moodle refuses.*puts no grade in doubt/);
+  });
+
   describe('after course confirm', () => {
     beforeEach(async () => {
       await grade(1, writeWorksheet(1, [{time: DAY_LATE}, {}]));
