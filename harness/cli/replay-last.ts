@@ -6,13 +6,13 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import type {Standing} from '../progress/standing';
 import {output} from '../report/output';
 import {findShrunkFile, readLastRun} from '../runner/last-run';
 import type {FailedScenario, FailedUnitTest, PassedRun} from '../runner/last-run';
 import {ProgressStore} from '../runner/progress-store';
 import type {ReplayOptions} from '../runner/replayed-run';
 import {findLastRunFile, runTests} from '../runner/test-run';
-import type {Standing} from '../progress/standing';
 import {registry} from '../scenario/registry';
 import {findSubject} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
@@ -43,8 +43,8 @@ export async function answerLast(options: ReplayOptions): Promise<ChosenReplay |
   const store = new ProgressStore(subject);
   const note = readLastRun(findLastRunFile(store));
   if (note === undefined) {
-    const command = testCommandHere({words: [], options: subjectOptions(subject.named)});
-    throw new WrongUse(`there is no run of ${subject.name} to replay yet. First run: ${command}`);
+    throw new WrongUse(`there is nothing to replay, because the code in ${subject.name}/ has not ` +
+      `been tested yet. To test it: ${commandToTest([], subject)}`);
   }
   if (note.kind === 'cut short') {
     say('The last run ended early, so there is no failure to replay. Run the tests again.');
@@ -65,7 +65,7 @@ function chooseScenario(note: FailedScenario, subject: Subject): ChosenReplay {
 
   const chosen = {text: shrunkFile ?? token, program, failedCase};
   if (earlierLab === undefined) return chosen;
-  const command = testCommandHere({words: [earlierLab], options: subjectOptions(subject.named)});
+  const command = commandToTest([earlierLab], subject);
   const advice = `In the last run, lab ${earlierLab} failed too. Fix it first: ${command}`;
   return {...chosen, closingLines: ['', advice]};
 }
@@ -122,6 +122,10 @@ async function repeatUnitTest(
     typesChecked: Promise.resolve([]), clockMs: () => performance.now(),
   });
   return {exitCode: hasPassed ? EXIT.passed : EXIT.failed};
+}
+
+function commandToTest(words: readonly string[], {named}: Subject): string {
+  return testCommandHere({words, options: subjectOptions(named)});
 }
 
 function say(line: string): void {

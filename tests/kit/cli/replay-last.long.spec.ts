@@ -51,7 +51,7 @@ describe('flotilla replay last', () => {
 
     const {code, err} = run('replay', 'last');
 
-    expect(err).to.match(/^flotilla: there is no run of mine to replay yet\. First run: .*\n$/);
+    expect(err).to.match(/^flotilla: .* mine\/ has not been tested yet\. To test it: .*\n$/);
     expect(code).to.equal(2);
   });
 
