@@ -13,6 +13,7 @@ import {computedOnce} from '../system/computed-once';
 import {isTestSource} from '../system/source-names';
 import {addRunCheck, failAfterRun, markAsLate, readRawStack} from './run-guard';
 import type {RunCheck, RunProblem} from './run-guard';
+import {SHORT_WORK} from './unit-test-rejections';
 
 const LABS_TESTS = path.join(root, 'tests', path.sep);
 const KIT_TESTS = path.join(LABS_TESTS, 'kit', path.sep);
@@ -23,7 +24,6 @@ const COMMENT_LINES = /^\s*(\/\/.*|\/\*[^]*?\*\/)/gm;
 const MENTIONS_NODE_TEST = /(from |require\()['"]node:test['"]/;
 /** A file may take other things from there, such as `mock`, and still give its tests to mocha. */
 const IMPORTS_NODES_IT = /^import (test|it|\{[^}]*\b(it|test)\b[^}]*\}) from ['"]node:test['"]/m;
-const SHORT_WORK = /^(Timeout|Immediate|FSReq\w+|(FileHandle)?CloseReq)$/;
 /** A file without tests gets this long to declare a late one, which then explains the failure. */
 const WAIT_MS_MAX = 5000;
 const PAUSE_MS = 20;
@@ -187,7 +187,7 @@ function findRealPath(file: string): string {
 }
 
 /** A spec of the kit or of a lab may have no test for this machine or this copy. */
-function isGivenSpec(file: string): boolean {
+export function isGivenSpec(file: string): boolean {
   return file.startsWith(KIT_TESTS) || (file.startsWith(LABS_TESTS) && file.endsWith('.spec.ts'));
 }
 

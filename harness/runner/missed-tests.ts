@@ -7,6 +7,7 @@ import path from 'node:path';
 import {isOfPackage} from '../host/of-package';
 import {root} from '../host/register.js';
 import type {LateTest} from './declared-tests';
+import {shortenPath} from './run-guard';
 import type {RunProblem} from './run-guard';
 
 const HARNESS = path.join(root, 'harness', path.sep);
@@ -49,8 +50,4 @@ export function describeLateTests(tests: readonly LateTest[]): RunProblem {
 function isStudentsFrame(line: string): boolean {
   return /^\s+at .*:\d+/.test(line) && !/[( ]node:/.test(line) && !line.includes(HARNESS) &&
     !isOfPackage(line);
-}
-
-function shortenPath(file: string): string {
-  return file.replace(process.cwd() + path.sep, '');
 }

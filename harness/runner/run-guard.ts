@@ -172,7 +172,7 @@ export function settleOnly(rootSuite: Mocha.Suite): void {
   if (suites.some(({tests}) => tests.some(test => test.scenario !== undefined))) {
     const more = others.length === 0 ? '' : `, and ${others.length} more`;
     warn(`.only is ignored in a run with a lab's tests: "${first.fullTitle()}" in ` +
-      `${shorten(first.file ?? '')}${more}. Run that file alone to narrow it.`);
+      `${shortenPath(first.file ?? '')}${more}. Run that file alone to narrow it.`);
   } else {
     suites[0]!.filterOnly();
   }
@@ -205,7 +205,7 @@ function describeEarlyExit(caller: string | undefined): string | undefined {
   if (caller === undefined) {
     return moment && `the process ended ${moment}. Does it wait for something that never happens?`;
   }
-  const ended = `process.exit() at ${shorten(caller)} ended the process`;
+  const ended = `process.exit() at ${shortenPath(caller)} ended the process`;
   if (moment !== undefined) return `${ended} ${moment}.`;
   if (runs.lastEnded === undefined) return `${ended} before the first test.`;
   // An editor's test explorer ends its own process after the run.
@@ -246,7 +246,7 @@ function countTests(count: number): string {
   return count === 1 ? '1 test' : `${count} tests`;
 }
 
-function shorten(file: string): string {
+export function shortenPath(file: string): string {
   return file.replace(process.cwd() + path.sep, '');
 }
 

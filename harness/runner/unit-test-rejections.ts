@@ -17,7 +17,7 @@ const KIT_TESTS = path.join(root, 'tests/kit', path.sep);
 const startImmediate = setImmediate;
 const startTimer = setTimeout;
 /** These kinds of Node's resources are timers, and requests for files and addresses. */
-const SHORT_WORK = /^(Timeout|Immediate|FSReq\w+|(FileHandle)?CloseReq|Get\w+ReqWrap)$/;
+export const SHORT_WORK = /^(Timeout|Immediate|FSReq\w+|(FileHandle)?CloseReq|Get\w+ReqWrap)$/;
 const HANDLE = /^(TCP\w*|UDP|Process)Wrap$/;
 
 export class UnitTestRejections {

@@ -9,7 +9,7 @@ import fs from 'node:fs';
 import type {PictureService} from '../runner/watch-pictures';
 import {KeyedServer, errorAnswer} from './play/keyed-server';
 import type {Answer, KeyedRequest} from './play/keyed-server';
-import {proxiedAddress} from './play/proxied-address';
+import {UNKNOWN_HUB, proxiedAddress} from './play/proxied-address';
 
 export class PictureServer extends KeyedServer implements PictureService {
   protected readonly bodyBytesMax: number = 0;
@@ -19,7 +19,7 @@ export class PictureServer extends KeyedServer implements PictureService {
     const local = await this.listen();
     const address = proxiedAddress(local, process.env) ?? local;
     // A hub that does not know its own name has no address that a click could open.
-    if (!address.startsWith('https://YOUR-HUB')) return address;
+    if (!address.startsWith(UNKNOWN_HUB)) return address;
     this.close();
     return undefined;
   }

@@ -5,6 +5,9 @@
  * Read next: play-server.ts; ./play-command.ts, which prints it.
  */
 
+/** The user must replace this with the name of her hub. */
+export const UNKNOWN_HUB = 'https://YOUR-HUB';
+
 type Variables = Readonly<Record<string, string | undefined>>;
 
 /**
@@ -36,5 +39,5 @@ function codeServer(port: string, {VSCODE_PROXY_URI: pattern}: Variables): strin
 function jupyterHub(port: string, variables: Variables): string | undefined {
   const {JUPYTERHUB_PUBLIC_URL: address, JUPYTERHUB_SERVICE_PREFIX: prefix} = variables;
   if (!prefix) return undefined;
-  return `${address || `https://YOUR-HUB${prefix}`}`.replace(/\/?$/, `/proxy/${port}`);
+  return (address || UNKNOWN_HUB + prefix).replace(/\/?$/, `/proxy/${port}`);
 }
