@@ -7,7 +7,7 @@
 import type {RootHookObject} from 'mocha';
 import {supplyNewerBuiltIns} from '../host/newer-built-ins';
 import {kitModules} from '../host/surroundings';
-import {noteFilteredScenario, watchDeclarations} from '../runner/declared-tests';
+import {isGivenSpec, noteFilteredScenario, watchDeclarations} from '../runner/declared-tests';
 import type {PlainMochaSession} from '../runner/mocha-session';
 import {guardRuns} from '../runner/run-guard';
 import {unitTestHooks} from '../runner/unit-test-hooks';
@@ -74,6 +74,26 @@ function useRunningMocha(): void {
   if (running !== undefined) kitModules.redirect(name => (name === 'mocha' ? running : undefined));
 }
 
+/** Mocha would print the whole stack of a student's file that does not load. */
+function explainLoadErrors(): void {
+  const {prototype} = (require('mocha') as {Mocha: typeof import('mocha')}).Mocha;
+  const loadFiles = Reflect.get(prototype, 'loadFilesAsync');
+  prototype.loadFilesAsync = async function loadExplained(this: Mocha, ...given) {
+    // A test may start a mocha of its own, whose errors must not end the process.
+    prototype.loadFilesAsync = loadFiles;
+    let loading = '';
+    this.suite.on('pre-require', (_context, file) => { loading = file; });
+    try {
+      await loadFiles.apply(this, given);
+    } catch (error) {
+      if (isGivenSpec(loading)) throw error;
+      const {endWithLoadError} =
+        require('../runner/unloaded-tests') as typeof import('../runner/unloaded-tests');
+      endWithLoadError(error, loading, subject.folder);
+    }
+  };
+}
+
 // Editors find a test's line in a stack. Mocha's own command lifts this limit too.
 Error.stackTraceLimit = Infinity;
 const session = new SessionOnDemand();
@@ -81,6 +101,7 @@ registry.mochaSession = session;
 useRunningMocha();
 guardRuns();
 watchDeclarations(tests ?? []);
+if (isSingleRun) explainLoadErrors();
 // A unit test runs the student's code outside a box, but it needs the same built-ins.
 supplyNewerBuiltIns();
 const hooks = unitTestHooks(subject, {tests: tests ?? [subject.folder]});

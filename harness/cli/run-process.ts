@@ -13,7 +13,6 @@ import {refuseMisspelledImport} from '../host/import-advice';
 import {supplyNewerBuiltIns} from '../host/newer-built-ins';
 import {root} from '../host/register.js';
 import {watchDeclarations} from '../runner/declared-tests';
-import {removeFakeClock} from '../runner/fake-clock';
 import {loadedMocha} from '../runner/mocha-run';
 import {hasEndlessWork, limitUnitTests} from '../runner/unit-test-limits';
 import {isTestSource} from '../system/source-names';
@@ -53,8 +52,11 @@ function leadImportsTo(solution: string): void {
 async function runTests(file: string, solution: string): Promise<void> {
   watchDeclarations([file]);
   const rootHooks = limitUnitTests(solution);
-  const mocha = await loadedMocha([file], {rootHooks})
-    .catch((error: unknown) => endWithLoadError(error, file, solution));
+  const mocha = await loadedMocha([file], {rootHooks}).catch((error: unknown) => {
+    const {endWithLoadError} =
+      require('../runner/unloaded-tests') as typeof import('../runner/unloaded-tests');
+    return endWithLoadError(error, file, solution);
+  });
   // Mocha reports an uncaught error as a failure while it runs.
   process.off('uncaughtException', endWithError);
   mocha.run(failures => {
@@ -64,18 +66,6 @@ async function runTests(file: string, solution: string): Promise<void> {
     if (failures > 0) process.on('exit', () => { process.exitCode = 1; });
     if (hasEndlessWork()) void leave(process.exitCode);
   });
-}
-
-function endWithLoadError(error: unknown, file: string, solution: string): never {
-  removeFakeClock();
-  const {tellLoadError} =
-    require('../runner/unloaded-tests') as typeof import('../runner/unloaded-tests');
-  const folder = file.startsWith(solution + path.sep) ? solution : path.dirname(file);
-  tellLoadError(error, {
-    heading: `${path.basename(file)} does not load, so none of its tests has run.`,
-    files: [file], owner: {name: path.basename(folder), folder}, plain: false,
-  });
-  process.exit(1);
 }
 
 /** Node.js would head the error with a line of the compiled code. */

@@ -12,6 +12,7 @@ import {ownCodeReader} from '../report/own-code';
 import {renderError} from '../report/plain-test';
 import type {Subject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
+import {removeFakeClock} from './fake-clock';
 import {isLabExample} from './lab-examples';
 import type {TestRun} from './test-run';
 
@@ -41,8 +42,19 @@ export function tellUnloadedTests(error: unknown, file: string, run: TestRun): v
   output.print(`\n${writeMarker(marker, output.look(run.options))}\n`);
 }
 
+/** Ends `flotilla run` or plain mocha. @param solution is the folder of the student's code. */
+export function endWithLoadError(error: unknown, file: string, solution: string): never {
+  removeFakeClock();
+  const folder = file.startsWith(solution + path.sep) ? solution : path.dirname(file);
+  tellLoadError(error, {
+    heading: `${path.basename(file)} does not load, so no test has run.`,
+    files: [file], owner: {name: path.basename(folder), folder}, plain: false,
+  });
+  process.exit(1);
+}
+
 /** Prints the error with its line. It prefers the short report on a file that does not parse. */
-export function tellLoadError(error: unknown, {heading, files, owner, plain}: UnloadedFiles): void {
+function tellLoadError(error: unknown, {heading, files, owner, plain}: UnloadedFiles): void {
   const own = files.filter(place => place.startsWith(owner.folder + path.sep))
     .map(place => ({file: owner.name + place.slice(owner.folder.length).replaceAll('\\', '/')}));
   const look = output.look({plain});

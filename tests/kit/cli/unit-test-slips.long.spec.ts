@@ -68,6 +68,7 @@ describe('a file of unit tests', () => {
       const output = await expectRun([...COMMANDS[name], write(source)], 1);
 
       expect(output).to.match(told).and.not.match(/nobody awaits|instead of it/);
+      expect(output).not.to.match(/harness.host.register/);
       if (told === LATE) expect(output).not.to.include('declares no test');
     });
   }
