@@ -10,7 +10,7 @@ import path from 'node:path';
 import {root} from '../host/register.js';
 import {liesIn, toKitPath} from '../parts/kit-files';
 import {isLabExample, listLabExamples} from '../runner/lab-examples';
-import {hideSlowNotices} from '../runner/mocha-run';
+import {hideSlowNotices, protectLastRun} from '../runner/mocha-run';
 import {NOT_TEST_FOLDERS} from '../runner/spec-choice';
 import {CARRIED_TESTS} from '../scenario/course-tests';
 import {allLabs, folderOf, warmUp} from '../scenario/labs';
@@ -64,7 +64,10 @@ function settingsFor(parsed: ParsedOptions): object {
   if (flag !== undefined && named.length > 0 && named.every(isKitTest)) {
     throw new WrongUse(`--${flag} is for the labs' tests, and tests/kit has none`);
   }
-  if (named.some(isKitTest)) hideSlowNotices();
+  if (named.some(isKitTest)) {
+    hideSlowNotices();
+    protectLastRun();
+  }
   const isBare = named.length === 0;
   const isWatching = parsed['watch'] === true;
   const isParallel = parsed['parallel'] === true;

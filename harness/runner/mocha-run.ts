@@ -19,7 +19,10 @@ const LASTING = /^(ProcessWrap|TCPServerWrap|FSEventWrap|Timeout)$/;
 export async function loadedMocha(
   files: readonly string[], options: Mocha.MochaOptions, onLoading?: (file: string) => void,
 ): Promise<Mocha> {
-  if (files.some(file => path.resolve(file).startsWith(KIT_TESTS))) hideSlowNotices();
+  if (files.some(file => path.resolve(file).startsWith(KIT_TESTS))) {
+    hideSlowNotices();
+    protectLastRun();
+  }
   guardRuns();
   const {Mocha: Runner} = require('mocha') as {Mocha: typeof import('mocha')};
   const mocha = new Runner({timeout: HANGS_AFTER_MS, ...options});
@@ -35,9 +38,12 @@ export async function loadedMocha(
 
 /** The kit's own tests compare the output of commands, which must not depend on their speed. */
 export function hideSlowNotices(): void {
-  // Their commands also leave this checkout's notes of the last run alone (test-run.ts).
-  process.env['FLOTILLA_TESTED_KIT'] = root;
   process.env['FLOTILLA_SLOW_NOTICE'] = 'off';
+}
+
+/** The commands of the kit's own tests must not replace the note that `replay last` reads. */
+export function protectLastRun(): void {
+  process.env['FLOTILLA_TESTED_KIT'] = root;
 }
 
 /** Mocha runs no `after` of a suite that `--grep` leaves out, so it would never end. */
