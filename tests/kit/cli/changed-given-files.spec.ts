@@ -95,6 +95,14 @@ describe('the check of a copy\'s given files', () => {
     expect(fs.readFileSync(path.join(copy, 'package-lock.json'), 'utf8')).to.equal(TEXT);
   });
 
+  it('leaves the lock file out of the command if git does not have it', () => {
+    fs.rmSync(path.join(copy, 'package-lock.json'));
+    runGit(copy, ['init', '--quiet', '--template=']);
+    commit();
+    write('package.json', 'Mine.');
+    expect(describeChangedGivenFiles(copy).at(-1)).to.match(/ -- package\.json$/);
+  });
+
   it('names the lock file to a student without git too', () => {
     write('package.json', '{}');
     expect(describeChangedGivenFiles(copy).at(-1)).to.include('them and package-lock.json');

@@ -110,6 +110,11 @@ describe('the marker of a run', () => {
     expect(line).to.not.include('\u001b');
   });
 
+  it('cuts a message that quotes a whole file', () => {
+    const error = errorWithFrames('word '.repeat(5_000), ['skeleton/tests/log.test.ts:5']);
+    expect(lineFor({plainTests: [unitTest(error)]})).to.match(/: error: (word ){200}\.\.\.$/);
+  });
+
   it('finds a unit test outside the subject', () => {
     const error = errorWithFrames(CLAIM, ['harness/raft/index.ts:2', 'reference/log.ts:5']);
     expect(lineFor({plainTests: [unitTest(error)]}))

@@ -33,6 +33,13 @@ describe('a submission', () => {
 
   const namesIn = ({texts}: Taken): readonly string[] => [...texts.keys()];
 
+  it('loses the given projects for the editor without a remark', async () => {
+    const files = {'log.ts': 'a', 'tsconfig.json': '{}', 'tests/tsconfig.json': '{}'};
+    const taken = await handIn(files, 'zip');
+    expect(namesIn(taken)).to.deep.equal(['log.ts']);
+    expect(taken.passedOver).to.deep.equal([]);
+  });
+
   for (const kind of ['folder', 'zip', 'tar', 'tar.gz', 'tgz'] as const) {
     it(`may be a ${kind} of the files, of skeleton/, or of a folder around it`, async () => {
       for (const around of ['', 'skeleton/', 'my-raft/', 'my-raft/skeleton/', 'a/b/skeleton/']) {
