@@ -62,7 +62,7 @@ export interface RuleRow extends Advice {
   /** True if the rule breaks only once data is gone, an answer is wrong, or servers disagree. */
   readonly isDamage?: boolean;
   /**
-   * The help that a failure of this rule gives. A report puts a 'limit' after a 'line'.
+   * The help that a failure of this rule gives. report/order-of-problems.ts sorts by it.
    * - limit: only the news that some count is too high, which may have many causes.
    * - line: the line of the student's code that broke the rule.
    */

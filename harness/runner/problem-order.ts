@@ -1,24 +1,23 @@
 /**
- * Decides which problem of a run is told first.
+ * Makes the further runs that the order of problems asks for.
  *
- * Read next: report/problems.ts; explain-problems.ts.
+ * Promises: the results that it adds are in no step's record.
+ * Read next: report/order-of-problems.ts, which has the order; look-ahead.ts.
  */
 import type {InProcessHost} from '../host/in-process-host';
-import {readUnit} from '../progress/read-unit';
-import {canStayOpen, findStepNumber} from '../progress/units';
-import {findProblems} from '../report/problems';
-import type {Problem} from '../report/problems';
-import {fullTitleOf} from '../report/scenario-list';
+import {putCauseFirst} from '../report/order-of-problems';
+import type {Order} from '../report/order-of-problems';
+import {findProblems, resultSymptom} from '../report/problems';
+import type {Problem, Symptom} from '../report/problems';
 import {withBulkNoted} from '../scenario/bounded-runs';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {PASSED_LABS_FOLDER, judgedAs, loadDiagnosis} from '../scenario/diagnosis';
-import type {FixFirst, FixFirstSearch, History, OpenSearch} from '../scenario/diagnosis';
-import {labNumbered} from '../scenario/labs';
-import {endedInTimeout} from '../scenario/loops';
+import type {EmptyingTrials, FixFirstSearch, History, OpenSearch} from '../scenario/diagnosis';
+import {endedInTimeout, waitedForLoop, wasEnded} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import type {ResultOptions} from '../scenario/results';
 import {codeForLab} from '../scenario/run';
-import {withObjectTestsFirst} from './object-tests-first';
+import {isInOpenStep, withStep} from './test-steps';
 
 export interface RunToOrder {
   /** In the order of the tests. */
@@ -30,53 +29,64 @@ export interface RunToOrder {
   readonly watchedHost: InProcessHost;
 }
 
-/** It has at most one of `earlierLab` and `search`. */
-interface FirstProblem {
-  readonly first: Problem;
-  readonly earlierLab?: FixFirst;
-  readonly search?: OpenSearch | undefined;
-}
-
-export interface OrderedProblems extends Omit<FirstProblem, 'first'> {
-  readonly problems: readonly Problem[];
+export interface OrderedProblems extends Order {
+  /** It has the run's results, and then the failures that a look ahead has found. */
+  readonly definitionsByResult: RunToOrder['definitionsByResult'];
 }
 
 /** At least one test must have failed. */
-export async function orderProblems(run: RunToOrder): Promise<OrderedProblems> {
-  const sorted = withOpenStepsLast(findProblems([...run.definitionsByResult.keys()]), run);
-  const found = withObjectTestsFirst(sorted, result => run.definitionsByResult.get(result)!);
-  const {first, ...nextStep} = await chooseProblem(found[0]!, found, run);
-  return {problems: [first, ...found.filter(problem => problem !== first)], ...nextStep};
-}
-
-/** A step that may stay open must not push a later lab's problem out of the report. */
-function withOpenStepsLast(
-  problems: readonly Problem[], {definitionsByResult}: RunToOrder,
-): readonly Problem[] {
-  const lastLab = Math.max(...problems.map(({failures}) => failures[0].lab));
-  const canWait = ({failures}: Problem): boolean => failures.every(result => {
-    const lab = labNumbered(result.lab);
-    if (result.lab === lastLab || lab?.usableAfterStep === undefined) return false;
-    const unit = readUnit({lab});
-    return canStayOpen(unit, findStepNumber(unit, fullTitleOf(definitionsByResult.get(result)!)));
+export async function orderProblems(given: RunToOrder): Promise<OrderedProblems> {
+  const definitionsByResult = new Map(given.definitionsByResult);
+  const run = {...given, definitionsByResult};
+  const results = [...definitionsByResult.keys()];
+  const lastLab = Math.max(...results.filter(hasFailed).map(({lab}) => lab));
+  const symptomOf = (failure: ScenarioResult): Symptom => {
+    const test = definitionsByResult.get(failure)!;
+    const canWait = test.lab < lastLab && isInOpenStep(test);
+    return {...withStep(resultSymptom(failure), test), canWait};
+  };
+  const order = await putCauseFirst(findProblems(results, symptomOf), {
+    symptomOf,
+    openSearch: problem => openSearch(problem, run),
+    listLaterFunctions: failure => listLaterFunctions(failure, run),
+    findCures: (failure, functions, trialsMax) => findCures(failure, {functions, trialsMax}, run),
+    testAhead: async (later, cured) => {
+      const added = await loadLookAhead().testAhead(
+        later, definitionsByResult.get(cured)!, codeForLab(run.running, cured));
+      for (const [result, test] of added) definitionsByResult.set(result, test);
+      return findProblems([...added.keys()], symptomOf);
+    },
   });
-  return [...problems.filter(problem => !canWait(problem)), ...problems.filter(canWait)];
+  return {...order, definitionsByResult};
 }
 
-/** A problem waits if it ran on an earlier lab that has a harmful problem in this run. */
-async function chooseProblem(
-  worst: Problem, problems: readonly Problem[], run: RunToOrder,
-): Promise<FirstProblem> {
-  const search = await openSearch(worst, run);
-  const failing = search?.earlierLab;
-  if (failing === undefined) return {first: worst, search};
-  const earlier = problems.find(({failures}) => failures.some(({lab, part}) =>
-    lab === failing.lab.number && part?.letter === failing.part?.letter));
-  if (earlier === undefined || earlier === worst) {
-    return {first: worst, earlierLab: {kind: 'earlier lab', ...failing}};
-  }
-  if (earlier.harm !== 'nothing') return chooseProblem(earlier, problems, run);
-  return {first: worst, search};
+function hasFailed({verdict}: ScenarioResult): boolean {
+  return verdict === 'failed';
+}
+
+function loadLookAhead(): typeof import('./look-ahead') {
+  return require('./look-ahead') as typeof import('./look-ahead');
+}
+
+function listLaterFunctions(
+  failure: ScenarioResult, {definitionsByResult, search}: RunToOrder,
+): readonly string[] {
+  if (search.isWholeStep !== true || search.watchdog === undefined) return [];
+  return loadLookAhead()
+    .listLaterFunctions(definitionsByResult.get(failure)!, [...definitionsByResult.values()]);
+}
+
+async function* findCures(
+  failure: ScenarioResult, asked: Pick<EmptyingTrials, 'functions' | 'trialsMax'>,
+  {definitionsByResult, running, search: {watchdog}, watchedHost}: RunToOrder,
+): AsyncIterable<string> {
+  const {subject, budget} = codeForLab(running, failure);
+  if (watchdog === undefined || subject.program !== undefined) return;
+  // Each trial would take as long as the failure did.
+  if (waitedForLoop(failure.shown) || wasEnded(failure.shown)) return;
+  const judged = judgedAs(definitionsByResult.get(failure)!, failure.shown);
+  const trials = {...asked, subject, watchdog, budget, host: watchedHost};
+  yield* loadDiagnosis().findCures(judged, trials);
 }
 
 async function openSearch(

@@ -52,6 +52,6 @@ export function fullNameOf({file, name}: SourceFunction): string {
   return `${path.basename(file, '.ts')}.${name}`;
 }
 
-function isLabelOf(known: SourceFunction, label: unknown): boolean {
+export function isLabelOf(known: SourceFunction, label: unknown): boolean {
   return typeof label === 'string' && path.basename(label) === fullNameOf(known);
 }

@@ -108,7 +108,9 @@ export class TrialTests {
   }
 }
 
-function trialOfFailure({definition, seed, isEndless, virtualMs, events = 0}: Judged): TrialTest {
+export function trialOfFailure(
+  {definition, seed, isEndless, virtualMs, events = 0}: Judged,
+): TrialTest {
   // A direct test stops at its first failed case, and an edit must pass the later ones too.
   const eventsMin = definition.options.isUngraded === true ? LONG_TEST_EVENTS_MAX : EVENTS_MIN;
   const enoughEvents = Math.max(eventsMin, 2 * events);

@@ -21,7 +21,8 @@ export function gradedSymptom(lab: number, failure: GradedFailure): Symptom {
   const symptom = {lab: `${lab}${part}`, rule, form};
   if (broke !== undefined) return {...symptom, harm: 'data'};
   if (listedProtection(rule, {form}) === 'nothing') return {...symptom, harm: 'nothing'};
-  return {...symptom, harm: rankHarm('progress', {rule, hasStopped: cause !== 'rule'})};
+  const harm = rankHarm('progress', {rule, hasStopped: cause !== 'rule'});
+  return {...symptom, harm, isStopped: cause === 'time'};
 }
 
 // Earlier releases exported this name from here.
