@@ -67,6 +67,10 @@ describe('the pages of five hard grades', () => {
     expect(studentText(course, 's104')).not.to.include('withdrawn by');
   });
 
+  it('tell staff only of the kind of days that a lab has used', () => {
+    expect(staffText(course, 's101')).to.include('This lab used 1 free day.');
+  });
+
   for (const {id, partner, forStudent, forStaff} of [
     {id: 's101', partner: /Finn|s105|course extend/,
       forStudent: 'Due 12 November 2020, 12:00 UTC+01:00: an extension.',
@@ -107,6 +111,11 @@ describe('the account of a lab', () => {
   afterEach(() => {
     sinon.restore();
     course.remove();
+  });
+
+  it('speaks of no partners if the student worked alone', async () => {
+    await gradeUploads(course, 1, [{ids: ['s106'], points: 8, at: handedInOn(2)}]);
+    expect(staffText(course, 's106')).to.include('Friday has until').and.not.include('together');
   });
 
   const upload = (points: number, day: number, ids = ['s100']): Promise<void> =>

@@ -38,7 +38,7 @@ export function staffAccount(account: StaffAccount, wording: Wording): Content {
 }
 
 function describeDates(account: StaffAccount, wording: Wording): readonly string[] {
-  const {classDueAt, tutorGroups = [], extensions = []} = account;
+  const {classDueAt, tutorGroups = [], extensions = [], members = []} = account;
   if (tutorGroups.length + extensions.length === 0) return [];
   const lines = [
     `The class has ${dateInWords(classDueAt, wording)}.`,
@@ -48,7 +48,12 @@ function describeDates(account: StaffAccount, wording: Wording): readonly string
   if (tutorGroups.length > 0 && extensions.length > 0) {
     lines.push('An extension by days or hours is added to the latest date of these tutor groups.');
   }
-  return [...lines, 'Everybody who handed in this lab together gets the latest of their dates.'];
+  if (members.length > 1) {
+    lines.push('Everybody who handed in this lab together gets the latest of their dates.');
+  } else if (tutorGroups.length + extensions.length > 1) {
+    lines.push('The latest of these dates counts.');
+  }
+  return lines;
 }
 
 function describeTutorGroup({name, dueAt, students}: TutorGroupDate, wording: Wording): string {
@@ -67,8 +72,10 @@ function describeSpentTime(account: StaffAccount, wording: Wording): readonly st
   const {spent, excusedStudents = []} = account;
   if (spent === undefined) return [];
   const {unit, excused, free, excusedDaysGiven} = spent;
-  const lines = [`This lab used ${countOf(excused, `excused ${unit}`)} and ${
-    countOf(free, `free ${unit}`)}.`];
+  const used = Object.entries({excused, free})
+    .filter(([, count]) => count > 0)
+    .map(([kind, count]) => countOf(count, `${kind} ${unit}`));
+  const lines = [`This lab used ${used.join(' and ')}.`];
   if (excused > 0) {
     const holder = excusedStudents.length === 0
       ? 'this group' : namesInWords(excusedStudents, wording);
