@@ -43,11 +43,14 @@ export function uploadBox(view: ClassView, {lab}: ClassScope): Content {
     const headline = `${countOf(count, 'submission')} ${count === 1 ? singular : plural}`;
     return count === 0 ? [] : [item(headline, namedLines(lines))];
   });
+  // The matters that can change a grade come first, as in `course status`.
+  const matters = view.matters.filter(concernsPage)
+    .sort((a, b) => Number(a.isHarmless ?? false) - Number(b.isHarmless ?? false));
   const items = [
     ...flagItems,
     ...view.common.map(({text}) => item('All submissions ran in a weak sandbox',
       html`<p>In each case ${text}. A hostile one could have meddled with its score.</p>`)),
-    ...view.matters.filter(concernsPage).map(matter => matterItem(matter, view, lab)),
+    ...matters.map(matter => matterItem(matter, view, lab)),
   ];
   if (view.progress !== undefined) {
     // The course's matters are collected only when the run ends.
