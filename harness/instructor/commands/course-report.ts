@@ -11,7 +11,7 @@ import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
 import {labNamesIn} from '../handout/choice';
 import type {ClassGrades} from '../points/class-grades';
-import {listGradedLabs} from '../reports/lab-downloads';
+import {listLatestLabs} from '../reports/lab-downloads';
 import {areReportsBehind, hasStamp} from '../reports/report-stamp';
 import {notesOnClass} from './course-notes';
 import {CourseChange, reportingOptionsFor} from './course-reports';
@@ -70,8 +70,8 @@ function chooseLabs({labs, moodle}: ReportRequest, journal: CourseJournal): read
   if (labs === undefined && moodle === undefined) return [];
   const grades = journal.currentGrades();
   const chosen = labs === undefined
-    ? listGradedLabs(grades).at(-1) : labsAsked(labNamesIn(labs)).map(({number}) => number);
-  if (chosen === undefined) throw new WrongUse('no lab is graded yet: run course grade first');
+    ? listLatestLabs(grades) : labsAsked(labNamesIn(labs)).map(({number}) => number);
+  if (chosen.length === 0) throw new WrongUse('no lab is graded yet: run course grade first');
   refuseUngraded(chosen, grades);
   return chosen;
 }

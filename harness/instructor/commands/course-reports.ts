@@ -14,7 +14,7 @@ import {findMarkingMatters} from '../marking/marking-matters';
 import {columnsOfClass} from '../points/extras';
 import {gradebookPoints} from '../points/grade';
 import {RULES_VERSION, worthOf} from '../points/policy';
-import type {Matter, ReportContext, ReportedCourse} from '../reports/formats/report-maker';
+import type {AskedUploads, Matter, ReportedCourse} from '../reports/formats/report-maker';
 import {asHarmless, asRepeated, IN_TEXT} from '../reports/matters';
 import type {ActLine} from '../journal/acts';
 import type {ClassGrades} from '../points/class-grades';
@@ -73,8 +73,7 @@ export function findAllMatters(course: CourseFolder, grades: ClassGrades): reado
 }
 
 function findGradebookMatters(
-  course: CourseFolder, grades: ClassGrades,
-  writing?: Pick<ReportContext, 'moodle' | 'uploadLabs' | 'keepsWorksheet'>,
+  course: CourseFolder, grades: ClassGrades, writing?: AskedUploads,
 ): readonly Matter[] {
   const {moodle, uploadLabs} = writing ?? {};
   try {

@@ -10,6 +10,7 @@ import type {CourseFolder} from '../course-folder/course';
 import type {PeopleLine} from '../journal/journal';
 import {listOf} from '../journal/run-line';
 import {listWorksheets} from '../journal/worksheets';
+import {hasMoodleName, isHiddenByMoodle} from '../people/moodle-download';
 import type {ClassGrades} from '../points/class-grades';
 import {studentsListedIn} from '../reports/formats/gradebook-people';
 import {readGradebook} from '../reports/formats/gradebook-table';
@@ -21,8 +22,6 @@ import type {CourseChange} from './course-reports';
 import {forgottenIn} from './grade-setup';
 import {nameLabs} from './upload-files';
 
-const FROM_MOODLE = /_assignsubmission_/;
-const ANONYMOUS = /^Participant_\d+_/;
 const NO_TIMES = 'The worksheet has no submission time that the kit can read. Check in Moodle ' +
   'that nobody has handed in since your download.';
 
@@ -32,7 +31,7 @@ export function refuseOtherAssignment(
 ): void {
   const rows = moodleRows(readGradebook(text, WORKSHEET));
   const names = listNewestUploads(grades, labs).map(({name}) => name)
-    .filter(name => FROM_MOODLE.test(name));
+    .filter(name => hasMoodleName([name]));
   if (names.length === 0 || names.some(name => rowsOfDownload(rows, name).length > 0)) return;
   throw new WrongUse('this worksheet may belong to another assignment, because it has none of ' +
     `the participants who were graded in ${nameLabs(labs)}. If it is the right one, add --anyway`);
@@ -59,7 +58,7 @@ function listRevealedNames(
   moodle: MoodleWorksheet, labs: readonly number[],
   {course, grades}: {readonly course: CourseFolder; readonly grades: ClassGrades},
 ): PeopleLine | undefined {
-  const anonymous = listNewestUploads(grades, labs).filter(({name}) => ANONYMOUS.test(name));
+  const anonymous = listNewestUploads(grades, labs).filter(({name}) => isHiddenByMoodle(name));
   const revealed = studentsListedIn({moodle}, anonymous).filter(({name}) => name !== '');
   const filter = forgottenIn(course.resultsFolder, [...course.classList().members, ...revealed]);
   return listOf(filter.filterList(revealed), labs, {lists: grades.journal?.lists ?? []});

@@ -13,7 +13,7 @@ import {columnsOfClass} from '../points/extras';
 import {findCanvasWork} from '../reports/canvas-work';
 import {chooseAnswered} from '../reports/formats/feedback-zip';
 import type {Matter, MatterGist, ReportContext} from '../reports/formats/report-maker';
-import {findUploads, listGradedLabs} from '../reports/lab-downloads';
+import {findUploads, listLatestLabs} from '../reports/lab-downloads';
 import {IN_TEXT, listingMatter} from '../reports/matters';
 import {ReportMemory} from '../reports/report-memory';
 import {areReportsBehind} from '../reports/report-stamp';
@@ -42,20 +42,20 @@ export function findUploadMatters(
     ...hasWorksheet || files.course === undefined ? [] : findMissingWorksheet(grades),
     ...isZipLost ? [describeLostZip(zipLabs)] : [],
   ];
-  const currentLabs = askedLabs ?? listGradedLabs(grades).at(-1) ?? [];
+  const currentLabs = askedLabs ?? listLatestLabs(grades);
   const isByWorksheet = currentLabs.some(lab => usesWorksheet(grades, lab));
-  const ofFiles = isByWorksheet ? matters.map(asHarmlessIfOfImport) : matters;
+  const ofFiles = isByWorksheet ? matters.map(ignoreImportFault) : matters;
   const found = [...ofFiles, ...findNewerSubmissions(grades), ...missing];
   return [...withoutConfirmed(found, grades), ...ofWorksheet ?? []];
 }
 
 /** A fault of moodle.csv changes no grade that goes to Moodle in the worksheet. */
-function asHarmlessIfOfImport(matter: Matter): Matter {
+function ignoreImportFault(matter: Matter): Matter {
   return matter.text.startsWith('moodle.csv') ? {...matter, isHarmless: true} : matter;
 }
 
 function findMissingWorksheet(grades: ClassGrades): readonly Matter[] {
-  const labs = listGradedLabs(grades).at(-1) ?? [];
+  const labs = listLatestLabs(grades);
   if (!labs.some(lab => usesWorksheet(grades, lab))) return [];
   return [{
     text: `The results have no current worksheet for ${nameLabs(labs)}`,

@@ -10,7 +10,7 @@ import {listWorksheets} from '../journal/worksheets';
 import type {ClassGrades} from '../points/class-grades';
 import {lateRuleFrom} from '../points/late-rule';
 import {coveredTime} from '../points/lateness';
-import {listGradedLabs} from '../reports/lab-downloads';
+import {listGradedLabs, listLatestLabs} from '../reports/lab-downloads';
 import {findGradebook} from '../reports/reports';
 import {FEEDBACK_FILE, readUploadNote, WORKSHEET_FILE} from '../reports/upload-note';
 
@@ -31,7 +31,7 @@ export function findUploadFiles(
   const zipLabs = note[FEEDBACK_FILE]?.labs;
   const zip = zipLabs && `${outShown}/${FEEDBACK_FILE} (${nameLabs(zipLabs)})`;
   const gradebook = findGradebook(outFolder);
-  const currentLabs = note.askedLabs ?? listGradedLabs(grades).at(-1) ?? [];
+  const currentLabs = note.askedLabs ?? listLatestLabs(grades);
   const dueLabs = movedLabs.length > 0 && note.askedLabs === undefined
     ? movedLabs : [...new Set([...currentLabs, ...movedLabs])];
   const worksheetLabs = dueLabs.filter(lab => usesWorksheet(grades, lab));

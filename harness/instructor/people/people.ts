@@ -163,16 +163,16 @@ export class People {
   }
 
   /** Lists the hand-ins that staff have withdrawn from this lab of a row. */
-  withdrawnHandIns({people}: Row, lab: number): readonly HandIn[] {
-    const entries = this.withdrawn
-      .filter(entry => entry.lab === lab && people.includes(entry.person));
-    return [...new Set(entries.map(({handIn}) => handIn))];
+  withdrawnHandIns(row: Row, lab: number): readonly HandIn[] {
+    return [...new Set(this.listWithdrawn(row, lab).map(({handIn}) => handIn))];
   }
 
-  listWithdrawals({people}: Row, lab: number): readonly ActLine[] {
-    const entries = this.withdrawn
-      .filter(entry => entry.lab === lab && people.includes(entry.person));
-    return [...new Set(entries.map(({act}) => act))];
+  listWithdrawals(row: Row, lab: number): readonly ActLine[] {
+    return [...new Set(this.listWithdrawn(row, lab).map(({act}) => act))];
+  }
+
+  private listWithdrawn({people}: Row, lab: number): typeof this.withdrawn {
+    return this.withdrawn.filter(entry => entry.lab === lab && people.includes(entry.person));
   }
 
   /** Finds nobody if students of different submissions have handed in these files. */

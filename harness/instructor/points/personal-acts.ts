@@ -42,7 +42,7 @@ export class PersonalActs {
     return [...given, ...fromMoodle].map(extension => ({labs: {[lab]: extension}}));
   }
 
-  findMoodleExtension(person: Person, lab: number): MoodleExtension | undefined {
+  private findMoodleExtension(person: Person, lab: number): MoodleExtension | undefined {
     const entries =
       this.moodleEntriesByLab.get(lab) ?? findMoodleEntries(this.acts, this.people, lab);
     this.moodleEntriesByLab.set(lab, entries);

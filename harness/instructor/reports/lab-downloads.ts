@@ -36,8 +36,13 @@ export function listGradedLabs({acts}: ClassGrades): readonly (readonly number[]
   return acts.flatMap(act => (act.type === 'grade' ? [act.labs] : []));
 }
 
+/** Returns the labs of the newest grading. */
+export function listLatestLabs(grades: ClassGrades): readonly number[] {
+  return listGradedLabs(grades).at(-1) ?? [];
+}
+
 /** Returns the labs that were graded last, among those that have a download. */
-export function chooseUploadLabs(grades: ClassGrades): readonly number[] {
+function chooseUploadLabs(grades: ClassGrades): readonly number[] {
   const latest = listGradedLabs(grades).findLast(labs => findDownloads(grades, labs).length > 0);
   return latest ?? grades.downloads.at(-1)?.labs ?? [];
 }

@@ -8,9 +8,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type {ClassGrades} from '../points/class-grades';
-import type {Matter, ReportContext} from './formats/report-maker';
+import type {AskedUploads, Matter} from './formats/report-maker';
 import {locateReports} from './held-uploads';
-import {listGradedLabs} from './lab-downloads';
+import {listLatestLabs} from './lab-downloads';
 import {writeIfChanged} from './report-writer';
 
 /** Git ignores its ending. */
@@ -34,16 +34,14 @@ interface WrittenReports {
   readonly names: ReadonlySet<string>;
   readonly matters: readonly Matter[];
   readonly zipLabs: readonly number[];
-  readonly asked: Asked;
+  readonly asked: AskedUploads;
 }
 
-type Asked = Pick<ReportContext, 'moodle' | 'uploadLabs' | 'keepsWorksheet'>;
-
 function findWorksheetLabs(
-  grades: ClassGrades, {moodle, uploadLabs}: Asked,
+  grades: ClassGrades, {moodle, uploadLabs}: AskedUploads,
 ): readonly number[] {
   if (moodle?.lab !== undefined) return [moodle.lab];
-  return uploadLabs ?? listGradedLabs(grades).at(-1) ?? [];
+  return uploadLabs ?? listLatestLabs(grades);
 }
 
 /** @throws CannotWrite */

@@ -19,6 +19,7 @@ import {titleKey} from '../../people/lists/titles';
 import {IN_TEXT, summarizeItems} from '../matters';
 import type {MatterItem} from '../matters';
 import {mayBeLatePolicy, warnOfCanvasRules} from './canvas-doubts';
+import type {ExportedCell} from './canvas-doubts';
 import {TEST_STUDENT} from './gradebook-people';
 import {readGradebook} from './gradebook-table';
 import {
@@ -117,7 +118,7 @@ function filledIn(
 interface ExportedColumn {
   readonly column: CanvasColumn;
   readonly position: number;
-  readonly cells: readonly {student: StudentRow; grade: Grade; mark: string}[];
+  readonly cells: readonly ExportedCell[];
 }
 
 /** Returns the students who stay excused, and the marks that Canvas may have lowered itself. */

@@ -127,7 +127,7 @@ function importTable(
     const text = 'Moodle refuses the whole file if one grade is above its item\'s maximum, ' +
       'unless your site allows unlimited grades. Lower these, or raise the maximum in Moodle: ' +
       names;
-    warn(text, {...summarizeItems(tooHigh, ABOVE_MAXIMUM), remedy: IN_TEXT, stopsImport: true});
+    warn(text, {...summarizeItems(tooHigh, ABOVE_MAXIMUM), remedy: IN_TEXT});
   }
   return stringify([
     ['Email address', 'ID number', 'Full name', ...parts.map(({title}) => plainCell(title))],

@@ -102,8 +102,6 @@ export interface Matter {
   readonly isHarmless?: true;
   /** Every command that changes a course prints its text, and does not only count it. */
   readonly isRepeated?: true;
-  /** The platform may refuse the whole gradebook for this. */
-  readonly stopsImport?: true;
   /** A confirmation ends when these change, even if the text stays the same. */
   readonly facts?: readonly unknown[];
   /** Staff can confirm the whole matter with this code. */
@@ -121,12 +119,12 @@ export interface CodedItem {
 
 export type MatterGist = Omit<Matter, 'text'>;
 
+export type AskedUploads = Pick<ReportContext, 'moodle' | 'uploadLabs' | 'keepsWorksheet'>;
+
 export interface ReportedCourse {
   readonly name: string;
   /** @param writing is given if the reports are about to be written. */
-  findMatters(
-    grades: ClassGrades, writing?: Pick<ReportContext, 'moodle' | 'uploadLabs' | 'keepsWorksheet'>,
-  ): readonly Matter[];
+  findMatters(grades: ClassGrades, writing?: AskedUploads): readonly Matter[];
   /** The kept files of a hand-in. */
   readFiles(checksum: string): GradedTexts | undefined;
 }
