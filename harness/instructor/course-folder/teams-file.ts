@@ -120,7 +120,7 @@ export class TeamsFile {
     const isFound = kind === 'student' && !(isByName && isNamesake(member!, student));
     if (team === undefined && isFound) return member;
     if (team === undefined && this.isExport) return undefined;
-    const label = oneLine(studentLabel({student}, student.logins ?? []) || student.name!);
+    const label = oneLine(studentLabel({student}, student.logins ?? []));
     if (kind === 'several') {
       throw this.mistake(row, `"${label}" fits several students. Name one by id or e-mail`);
     }

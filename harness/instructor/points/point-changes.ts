@@ -73,6 +73,7 @@ export function studentLabel(
   {student = {}}: Pick<StudentReference, 'student'> | Person, [submission]: readonly string[],
 ): string {
   const word = student.id ?? student.email ?? (submission || student.canvasId) ?? '';
+  if (word === '') return student.name ?? '';
   return student.name === undefined || student.name === word ? word : `${student.name} (${word})`;
 }
 

@@ -50,6 +50,16 @@ describe('a file of teams', () => {
       .to.deep.equal(['Pair', 'Pair (72)']);
   });
 
+  it('takes an emoji for a team\'s name', () => {
+    expect(readTeams('id,team\ns100,🦦\ns101,🦦\n').slice(0, 2)).to.deep.equal(['🦦', '🦦']);
+  });
+
+  it('is refused if the class list cannot tell who a member is', () => {
+    course.write('course/students.csv', 'id,name\ns100,Kim Lee\ns101,Kim Lee\n,Ben Moog\n');
+    expect(() => readTeams('name,team\nKim Lee,a\n')).to.throw('"Kim Lee" fits several students');
+    expect(() => readTeams('name,team\nBen Moog,a\n')).to.throw('"Ben Moog" needs an id or e-mail');
+  });
+
   it('gets a warning if each team has only one line', () => {
     readTeams('id,partner,team\ns100,s101,a\ns102,s103,b\n');
     expect(course.open().classList().teamNotes?.join()).to.include('has no team of two or more');
