@@ -10,7 +10,9 @@ import {makeCourse} from '../../../harness/instructor/commands/course-new';
 import {statusLines} from '../../../harness/instructor/commands/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/commands/course-undo';
 import {openCourse} from '../../../harness/instructor/course-folder/course';
-import {currentGrades} from '../../../harness/instructor/course-folder/course-journal';
+import {
+  CourseJournal, currentGrades,
+} from '../../../harness/instructor/course-folder/course-journal';
 import {pointsByStudent} from '../../../harness/instructor/points/point-changes';
 import {handedInOn, printedBy, tickOnEachLook, TrialCourse} from './trial-course';
 
@@ -216,6 +218,11 @@ describe('declared teams', () => {
           .to.match(/^WrongUse: your edit of the teams .* in lab 1\..*course report --anyway$/);
       }
       expect(course.read('results/journal.jsonl')).to.equal(journal);
+    });
+
+    it('is refused by the journal itself, whichever command writes', () => {
+      declare(SWAPPED);
+      expect(() => new CourseJournal(course.open()).record()).to.throw('course report --anyway');
     });
 
     it('may also be the removal of the teams, or their first declaration', async () => {

@@ -117,4 +117,16 @@ describe('a journal', () => {
     fs.writeFileSync(file, '{"kind": "rooms", "schema": 11}\n');
     expect(() => read()).to.throw(/newer version of the kit \(schema 11/);
   });
+
+  it('with newer rules is refused, even if its schema is known', () => {
+    const run = madeRun(['kim']);
+    const newer = {...run, policy: {...run.policy, rulesVersion: 4}};
+    fs.writeFileSync(file, `${JSON.stringify(newer)}\n`);
+    expect(() => read()).to.throw('newer version of the kit (version 4 of the rules');
+  });
+
+  it('stores a run with a schema that kits before 0.9.0 refuse', () => {
+    write([madeRun(['kim'])]);
+    expect(JSON.parse(fs.readFileSync(file, 'utf8'))).to.include({schema: 10});
+  });
 });
