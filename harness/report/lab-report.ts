@@ -20,7 +20,7 @@ import type {PostponedTest} from './postponed-lines';
 import type {PrintOptions} from './print-lines';
 import type {ExplainedProblems} from './problem-lines';
 import type {NotRun, ReportEnd, UnreachedTests} from './report-ending';
-import {endingLines, hasBailed, unwrittenLines} from './report-ending';
+import {earlyLines, endingLines, hasBailed, unwrittenLines} from './report-ending';
 import {groupLines, labLine, partLines} from './run-summary';
 import type {SummaryLine} from './run-summary';
 
@@ -78,6 +78,11 @@ interface WrittenResults {
   readonly printNotes: Lines;
 }
 
+interface FirstPart {
+  readonly told: ExplainedProblems;
+  readonly lines: Lines;
+}
+
 export class LabReport {
   private readonly paint: Paint;
   private readonly results: ScenarioResult[] = [];
@@ -97,7 +102,7 @@ export class LabReport {
   private linesWritten = 0;
   private firstNotice: Lines | undefined;
   private summary: WrittenResults | undefined;
-  private firstPart: {readonly told: ExplainedProblems; readonly lines: Lines} | undefined;
+  private firstPart: FirstPart | undefined;
 
   constructor(readonly options: LabReportOptions) {
     this.paint = paintFor(options);
@@ -179,6 +184,16 @@ export class LabReport {
     return this.results.some(({shown}) => failedToLoad(shown));
   }
 
+  /** A step's first problem is sure, and no test has had its turn yet. Writes that problem. */
+  tellEarly(explained: ExplainedProblems): void {
+    this.start();
+    const lines = this.options.screen === undefined
+      ? earlyLines(explained, this.withPresentSize(), this.linesWritten)
+      : this.describePreview(explained);
+    this.write(lines);
+    this.firstPart = {told: explained, lines};
+  }
+
   /** The tests are over, and the search for suspects begins. Writes the first problem. */
   tellFirst(end: ReportEnd & {readonly explained: ExplainedProblems}): void {
     this.summary ??= this.writeResults();
@@ -193,9 +208,10 @@ export class LabReport {
     const {firstPart, options: {screen, erase}} = this;
     if (screen === undefined || firstPart === undefined) return this.write(this.describeEnd(end));
     this.firstPart = undefined;
-    const lines = this.describeEnd(end);
+    // After an early part, the results are still to be written, and they belong in its place.
+    const lines = this.summary && this.describeEnd(end);
     erase?.(firstPart.lines);
-    this.write(lines);
+    this.write(lines ?? this.describeEnd(end));
   }
 
   private describePreview(explained: ExplainedProblems): Lines {
@@ -211,10 +227,11 @@ export class LabReport {
   private describeEnd(end: ReportEnd): Lines {
     this.summary ??= this.writeResults();
     const {results, summary, firstPart} = this;
+    const below = firstPart === undefined || firstPart.told.isEarly === true ? [] : firstPart.lines;
     return endingLines({
       ...summary, results, end, options: this.withPresentSize(), notice: this.firstNotice,
       plainTests: this.listToldPlainTests(), notRun: this.left, unreached: this.unreachedTests,
-      linesUsed: summary.linesUsed + (firstPart?.lines.length ?? 0), told: firstPart?.told,
+      linesUsed: summary.linesUsed + below.length, told: firstPart?.told,
     });
   }
 

@@ -29,6 +29,8 @@ const PINNED_ROWS = 1;
 const REPORT_LINES_MAX = 45;
 /** The first part of a brief report leaves this many lines for the suspects. */
 const SUSPECT_LINES = 5;
+/** An early part leaves these for the lab's line, the sums, the advice and one other problem. */
+const LINES_AFTER_EARLY_PART = 12;
 const WIDTH = 100;
 /** A brief report lists this many type errors beside a problem. */
 const TYPE_ERRORS_MAX = 2;
@@ -98,6 +100,24 @@ export function endingLines(ending: Ending): string[] {
   return shortEndingLines(ending, room, usualLines);
 }
 
+/** Writes a step's first problem while its other tests are still to run. */
+export function earlyLines(
+  explained: ExplainedProblems, options: LabReportOptions, linesWritten: number,
+): readonly string[] {
+  const texts = require('./problem-lines') as typeof import('./problem-lines');
+  const {quotingLooks} = require('./report-quotes') as typeof import('./report-quotes');
+  const linesUsed = linesWritten + (options.linesAround ?? 0);
+  const room = REPORT_LINES_MAX - linesUsed - LINES_AFTER_EARLY_PART - SUSPECT_LINES;
+  let lines: readonly string[] = [];
+  for (const look of quotingLooks({...explained, typeErrors: []}, options)) {
+    lines = texts.firstProblemLines(explained, {...options, ...look, isEarly: true}, room);
+    if (options.brief !== true || lines.length <= room) break;
+  }
+  const hasEarlierLab = explained.fixFirst?.kind === 'earlier lab';
+  const next = hasEarlierLab ? texts.nextStepLines(explained, options) : [];
+  return [...lines.map(line => line.trimEnd()), ...spaced([next])];
+}
+
 /** Returns undefined unless the report has a last screen, and the terminal is too short for it. */
 export function findShortRoom({screen, size}: LabReportOptions): ScreenRoom | undefined {
   if (screen === undefined || size === undefined) return undefined;
@@ -109,6 +129,11 @@ export function findShortRoom({screen, size}: LabReportOptions): ScreenRoom | un
 
 function hasProblem({results}: Ending): boolean {
   return results.some(({verdict, shown}) => verdict === 'failed' && !failedToLoad(shown));
+}
+
+/** The first part has the load errors and the failed unit tests, unless it came before the tests. */
+function hasToldOtherFailures({told}: Ending): boolean {
+  return told !== undefined && told.isEarly !== true;
 }
 
 function hasPassed({results, plainTests, end: {typeErrors = []}}: Ending): boolean {
@@ -125,7 +150,7 @@ function usualLines(ending: Ending): string[] {
   const {findLoadErrors, listOtherTypeErrors, loadReportLines} =
     require('./load-report') as typeof import('./load-report');
   const errors = findLoadErrors(results, end.typeErrors, options.testedSubject);
-  const lines = ending.told !== undefined ? []
+  const lines = hasToldOtherFailures(ending) ? []
     : loadReportLines(errors, options.readCode ?? (() => undefined), options);
   // A brief report shows only the first few, so the one in the failing code leads.
   const leading = end.explained?.advice?.typeError;
@@ -160,8 +185,8 @@ function linesOfLoadedCode(ending: Ending): string[] {
   // Problem 1 explains the mistake better than an example does, and needs the room.
   const plainTests = ending.plainTests
     .filter(({exampleFile}) => exampleFile === undefined || options.brief !== true);
-  const plainFailures = ending.told === undefined
-    ? spaced(plainFailureBlocks({...ending, plainTests})) : [];
+  const plainFailures = hasToldOtherFailures(ending) ? []
+    : spaced(plainFailureBlocks({...ending, plainTests}));
   let lines: string[] = [];
   for (const look of quotingLooks({...explained, typeErrors: end.typeErrors ?? []}, options)) {
     const quoting = {...ending, options: {...options, ...look}};

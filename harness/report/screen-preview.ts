@@ -11,7 +11,7 @@ import type {ExplainedProblems} from './problem-lines';
 import {findShortRoom} from './report-ending';
 import {quotingLooks} from './report-quotes';
 
-/** A terminal shows these rows during the search. The finished report then takes their place. */
+/** A terminal shows these rows until the finished report takes their place. */
 export function previewLines(
   explained: ExplainedProblems, options: LabReportOptions,
 ): readonly string[] {
@@ -21,7 +21,8 @@ export function previewLines(
     rowsMax: screen!.rows - 1, columns: size?.columns, typeErrorsAbove: 0,
     shortRoom: findShortRoom(options),
   };
-  const lines = ['', ...layOutLastScreen(explained, {...options, ...look}, layout).screen]
+  const isEarly = explained.isEarly === true;
+  const lines = ['', ...layOutLastScreen(explained, {...options, ...look, isEarly}, layout).screen]
     .map(line => line.trimEnd());
   // The cursor needs a row too, and rows that have scrolled away cannot be erased.
   while (size !== undefined && countRows(lines, size.columns) >= size.rows) lines.pop();

@@ -18,10 +18,11 @@ const FURTHER_EVENTS_MAX = 15_000;
 
 type Run = (definition: ScenarioDefinition) => Promise<ScenarioResult>;
 
+/** Returns the first test that has failed, if any has. */
 export async function tellFirstNews(
   definitions: readonly ScenarioDefinition[], run: Run,
   {report, before}: {readonly report: LabReport; readonly before: Verdicts | undefined},
-): Promise<void> {
+): Promise<ScenarioDefinition | undefined> {
   const rows = definitions.filter(({options}) => options.isRow);
   const short = definitions.filter(({seeds, options}) =>
     !options.isSearched && (seeds.length === 1 || options.pasts));
@@ -40,8 +41,9 @@ export async function tellFirstNews(
     const resultsByTest = new Map([[definition, result]]);
     await runFurther(further, run, resultsByTest);
     report.news(worstFailure(definitions.flatMap(test => resultsByTest.get(test) ?? [])));
-    return;
+    return definition;
   }
+  return undefined;
 }
 
 /** Stops after a direct test's failure, which nothing outranks, and after a slow failure. */

@@ -1,7 +1,7 @@
 /**
  * Sets up a run of tests and its report, for a terminal or a browser.
  *
- * Read next: test-run.ts; turns.ts.
+ * Read next: test-run.ts; turns.ts; run-explainer.ts.
  */
 import type {Host} from '../host/box';
 import type {Guard} from '../host/watchdog';
@@ -10,7 +10,6 @@ import type {ConsoleReportOptions} from '../report/console-report';
 import {output} from '../report/output';
 import {USUAL_TERMINAL_ROWS} from '../report/look';
 import {verdictsOf} from '../report/since-last-run';
-import {allowsTrialEdits} from '../scenario/course';
 import {allLabs} from '../scenario/labs';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {failedToLoad} from '../scenario/outcome';
@@ -25,7 +24,8 @@ import {testCommandHere} from '../system/npm-test';
 import {shellOption, shellWord} from '../system/shell-option';
 import type {FinishedRun} from './explain-problems';
 import {MINE} from './own-scenarios';
-import {WATCH_LINES} from './test-options';
+import type {RunningTests} from './run-explainer';
+import {WATCH_LINES, isSelection, isVerbose, isWholeStep} from './test-options';
 import type {TestOptions} from './test-options';
 import {TRACE_EVENTS_MAX, TraceWriter} from './trace-writer';
 import {isWarmUp, labWord} from '../stories/lab-words';
@@ -58,50 +58,41 @@ export function setUpRun(run: TestRun, host: Host, watchdog: Guard | undefined):
   return {definitionsByResult, running, shown};
 }
 
-function reportOptions(
-  run: TestRun, tests: Pick<FinishedRun, 'definitionsByResult' | 'running' | 'traces' | 'watchdog'>,
-): ConsoleReportOptions {
+function reportOptions(run: TestRun, tests: RunningTests): ConsoleReportOptions {
   const {options, typesChecked, clockMs, lastRun, linesAround = 0} = run;
-  const isVerbose = options.verbose === true || options.trace === true;
+  const brief = !isVerbose(options);
   const signal = lastRun?.signal;
+  const loadExplainer = computedOnce(() => {
+    const {RunExplainer} = require('./run-explainer') as typeof import('./run-explainer');
+    return new RunExplainer(run, tests);
+  });
   return {
     subject: subjectLine(run),
     labNames: new Map(allLabs().map(lab => [lab.number, lab.name])),
     tracePathOf: result => tests.traces.pathOf(result),
     commandFor: result => commandForTest(result, run), testedSubject: run.subject,
     readCode: readerOnDemand(run.subject), verboseCommand: writeRunCommand(run, ['--verbose']),
-    screen: isVerbose ? undefined : chooseScreen(run), measure: output.size,
-    typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options), brief: !isVerbose,
+    screen: brief ? chooseScreen(run) : undefined, measure: output.size,
+    typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options), brief,
     isSummary: isSummary(run), hasNews: true, signal, before: lastRun?.verdicts, linesAround,
     plain: options.plain === true, isSelection: isSelection(options), bails: options.bail === true,
     openingLines: async look => run.progress?.recheck(look, {host: tests.running.host, signal}),
     brokenLines: look => run.progress?.brokenLines(look),
     nextLines: async look =>
       run.progress?.finish([...tests.definitionsByResult.keys()], await typesChecked, look),
+    explainEarly: canExplainEarly(run)
+      ? (look, ahead) => loadExplainer().explainEarly(look, ahead) : undefined,
     explain: async (look, tellFirst) => {
-      const results = [...withoutLoadFailures(tests.definitionsByResult).keys()];
-      if (results.every(({verdict}) => verdict !== 'failed')) return undefined;
-      output.showProgress('Running the tests that explain the failure');
-      const {explainProblems} =
-        require('./explain-problems') as typeof import('./explain-problems');
-      const search = {
-        watchdog: allowsTrialEdits() ? tests.watchdog : undefined,
-        isSelection: isSelection(options), recordsValues: options.verbose === true,
-      };
-      const {withEarlierDirectTests} =
-        require('./unselected-direct-tests') as typeof import('./unselected-direct-tests');
-      // --id and --grep ask for particular tests, so their failure stays the one that is told.
-      const isWholeStep = options.step !== undefined && (options.id ?? options.grep) === undefined;
-      const definitionsByResult = withoutLoadFailures(isWholeStep
-        ? await withEarlierDirectTests(tests.definitionsByResult, tests.running)
-        : tests.definitionsByResult);
-      return explainProblems({
-        ...tests, definitionsByResult, search, look, isVerbose, signal, tellFirst,
-        typeErrors: await typesChecked,
-        historyFor: failed => run.progress?.historyFor(failed),
-      });
+      const hasProblem = [...tests.definitionsByResult.keys()]
+        .some(({verdict, shown}) => verdict === 'failed' && !failedToLoad(shown));
+      return hasProblem ? loadExplainer().explain(look, tellFirst) : undefined;
     },
   };
+}
+
+/** In a lab from scratch, the crash that fails the most tests comes first. */
+function canExplainEarly({options, named}: TestRun): boolean {
+  return isWholeStep(options) && named.every(({lab}) => lab.isFromScratch !== true);
 }
 
 /** A step, the warm-up and a watch are read at a glance. A pipe gets the usual report. */
@@ -111,13 +102,6 @@ function chooseScreen(run: TestRun): ConsoleReportOptions['screen'] {
   const isOnlyWarmUp = run.named.length > 0 && run.named.every(({lab}) => isWarmUp(lab.number));
   const isStep = run.options.step !== undefined || isOnlyWarmUp;
   return isStep ? {rows: SCREEN_ROWS, command: writeRunCommand(run)} : undefined;
-}
-
-/** Code that does not load has a report of its own, and needs no diagnosis. */
-function withoutLoadFailures(
-  all: FinishedRun['definitionsByResult'],
-): FinishedRun['definitionsByResult'] {
-  return new Map([...all].filter(([{shown}]) => !failedToLoad(shown)));
 }
 
 /** A run that passes quotes nothing, and need not load the reader. */
@@ -159,10 +143,6 @@ function writeRunCommand(
 export function keepVerdicts(lastRun: LastRun, results: readonly ScenarioResult[]): void {
   const verdicts = verdictsOf(results);
   lastRun.verdicts = new Map([...lastRun.verdicts ?? [], ...verdicts]);
-}
-
-function isSelection({grep, id, step}: TestOptions): boolean {
-  return (grep ?? id ?? step) !== undefined;
 }
 
 function subjectLine({subject: {name, program}, named, options}: TestRun): string {

@@ -42,3 +42,15 @@ export type ChooseChanged = (words: readonly string[], options: TestOptions) => 
 
 /** cli/watch.ts prints an empty line and "Waiting for a save" after each run. */
 export const WATCH_LINES = 2;
+
+export function isSelection({grep, id, step}: TestOptions): boolean {
+  return (grep ?? id ?? step) !== undefined;
+}
+
+export function isWholeStep({grep, id, step}: TestOptions): boolean {
+  return step !== undefined && (grep ?? id) === undefined;
+}
+
+export function isVerbose({verbose, trace}: TestOptions): boolean {
+  return verbose === true || trace === true;
+}

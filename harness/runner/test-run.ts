@@ -101,13 +101,19 @@ async function runAndNote(run: TestRun, setup: RunSetup): Promise<boolean> {
     explained = await setup.shown.explain?.(look, tellFirst);
     return explained;
   };
+  const explainEarly: RunSetup['shown']['explainEarly'] = async (look, ahead) => {
+    const told = await setup.shown.explainEarly?.(look, ahead);
+    if (told !== undefined) await prepareEarlyPart(run, setup, told);
+    return told;
+  };
   const onUnitTestFailure = (failed: FailedUnitTest): void => {
     failedUnitTest ??= failed;
   };
   const noteCutShort = (): void => writeNote(run, {kind: 'cut short'});
   process.once('exit', noteCutShort);
+  const shown = {...setup.shown, explain, explainEarly};
   const hasFailed = await runWithMocha(
-    {...run, onUnitTestFailure}, {...setup, shown: {...setup.shown, explain}}, filesGone(run))
+    {...run, onUnitTestFailure}, {...setup, shown}, filesGone(run))
     .finally(() => process.off('exit', noteCutShort));
 
   if (!leavesNote(run)) return !hasFailed;
@@ -115,6 +121,17 @@ async function runAndNote(run: TestRun, setup: RunSetup): Promise<boolean> {
   const ended = {results, explained, failedUnitTest, program: run.subject.namedProgram};
   writeNote(run, await describeEnd(run, ended));
   return !hasFailed;
+}
+
+async function prepareEarlyPart(
+  run: TestRun, {shown}: RunSetup, explained: ExplainedProblems,
+): Promise<void> {
+  // A terminal erases the early part later, so no notice may be printed below it.
+  if (shown.screen !== undefined) noticeSlowTests(undefined);
+  // The student may press Ctrl-C as soon as they have read the problem, and then replay it.
+  const {failures: results} = explained.problems[0]!;
+  const ended = {results, explained, failedUnitTest: undefined, program: run.subject.namedProgram};
+  if (leavesNote(run)) writeNote(run, await describeEnd(run, ended));
 }
 
 function leavesNote({progress, specs}: TestRun): boolean {

@@ -2,7 +2,7 @@
  * Gives each scenario its result when its turn comes, under mocha or on the site.
  *
  * Promises: a scenario runs at most once. One that has run early only waits for its turn.
- * Read next: first-news.ts; slow-failures.ts; mocha-tests.ts.
+ * Read next: first-news.ts; run-explainer.ts; slow-failures.ts; mocha-tests.ts.
  */
 import {variables} from '../host/surroundings';
 import type {ConsoleReportOptions} from '../report/console-report';
@@ -28,6 +28,8 @@ export interface TurnOptions {
 export class Turns {
   private readonly resultsByTest = new Map<ScenarioDefinition, ScenarioResult>();
   private readonly loops = new RepeatedLoop();
+  /** The report may have told the failure of one of these, so none is left out. */
+  private readonly ranAhead = new Set<ScenarioDefinition>();
   private slowFailures: SlowFailures | undefined;
   private mayLeaveOutLongTests = false;
   private testCount: number | undefined;
@@ -50,20 +52,37 @@ export class Turns {
     if (hasLoaded) report.notice(opening);
     // With --bail, a test that ran early might never get its turn.
     if (shown.bails === true) return;
-    await tellFirstNews(runnable, test => this.runOnce(test), {report, before: shown.before});
+    const failed =
+      await tellFirstNews(runnable, test => this.runOnce(test), {report, before: shown.before});
+    if (failed === undefined) return;
+    const run = (test: ScenarioDefinition): Promise<ScenarioResult> => {
+      this.ranAhead.add(test);
+      return this.runOnce(test);
+    };
+    const {plain, colour} = report.options;
+    const explained = await shown.explainEarly?.({plain, colour}, {tests: runnable, failed, run});
+    if (explained === undefined) return;
+    report.tellEarly(explained);
+    if (shown.write === undefined) await output.flush();
   }
 
   async take(definition: ScenarioDefinition): Promise<ScenarioResult | NotRun> {
     if (!canRunHere(definition)) return {...describeScenario(definition), needsNode: true};
-    const loop = this.loops.placeIn(definition.lab);
-    if (loop !== undefined) return {...describeScenario(definition), loop};
-    const isLeftOut = await this.slowFailures?.leavesOut(definition, this.running);
-    if (isLeftOut === true) return describeScenario(definition);
+    const leftOut = this.ranAhead.has(definition) ? undefined : await this.leaveOut(definition);
+    if (leftOut !== undefined) return leftOut;
     const result = await this.runOnce(definition);
     await this.running.onResult?.(definition, result);
     this.loops.note(result);
     if (result.verdict === 'failed') this.noteFailure(definition, result);
     return result;
+  }
+
+  /** Returns undefined if the test must run. */
+  private async leaveOut(definition: ScenarioDefinition): Promise<NotRun | undefined> {
+    const loop = this.loops.placeIn(definition.lab);
+    if (loop !== undefined) return {...describeScenario(definition), loop};
+    const isLeftOut = await this.slowFailures?.leavesOut(definition, this.running);
+    return isLeftOut === true ? describeScenario(definition) : undefined;
   }
 
   private noteFailure(definition: ScenarioDefinition, result: ScenarioResult): void {

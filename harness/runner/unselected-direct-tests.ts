@@ -1,22 +1,23 @@
 /**
- * Runs the direct tests that a selection has left out, up to the step of a test that failed.
+ * Runs the direct and object tests that a selection has left out, up to a failed test's step.
  *
  * A student may skip a step, and a mistake in it then fails the tests of a later one.
  * Promises: tests of later steps do not run, because their code may not be written yet.
- * Read next: run-setup.ts; diagnosis/fix-first.ts.
+ * Read next: run-explainer.ts; diagnosis/fix-first.ts.
  */
-import {readUnit} from '../progress/read-unit';
 import {findStepNumber} from '../progress/units';
 import {fullTitleOf} from '../report/scenario-list';
+import {canRunHere} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
-import {labNumbered} from '../scenario/labs';
 import {isCostly} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
 import {resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
+import {readUnitOf, testsOneFunctionOrObject} from './test-steps';
 
 type DefinitionsByResult = ReadonlyMap<ScenarioResult, ScenarioDefinition>;
+type Running = Pick<ResultOptions, 'subject' | 'host'>;
 
 export interface DirectResult {
   readonly definition: ScenarioDefinition;
@@ -24,38 +25,49 @@ export interface DirectResult {
   readonly step: number;
 }
 
-/** Puts these tests before the others, so that a report tells their failure first. */
-export async function withEarlierDirectTests(
-  definitionsByResult: DefinitionsByResult, running: ResultOptions,
+/**
+ * Runs the tests of one function or object that the steps before a failed test's step have.
+ * An object's random tests and its large tests are left out, because they take long.
+ */
+export async function runEarlierSteps(
+  failed: ScenarioDefinition, selected: readonly ScenarioDefinition[], running: Running,
 ): Promise<DefinitionsByResult> {
-  const [, failed] = [...definitionsByResult].find(([{verdict}]) => verdict === 'failed') ?? [];
-  if (failed === undefined) return definitionsByResult;
-  const added = await runUnselectedDirectTests(failed, [...definitionsByResult.values()], running);
-  const entries = added.map(({definition, result, step}) => {
+  const unit = readUnitOf(failed);
+  const isQuick = ({seeds, options}: ScenarioDefinition): boolean =>
+    options.isUngraded === true || seeds.length === 1 && options.isSearched !== true;
+  const earlier = registry.homeScenariosOf(unit).filter(test =>
+    testsOneFunctionOrObject(test) && isQuick(test) && canRunHere(test) &&
+    !selected.includes(test) && stepOf(test) < stepOf(failed));
+  return new Map((await runUntilCostly(earlier, running)).map(({definition, result, step}) => {
     const title = `${result.title} (a test of step ${step})`;
-    return [{...result, title, isOutsideStep: true}, definition] as const;
-  });
-  return new Map([...entries, ...definitionsByResult]);
+    return [{...result, title, isOutsideStep: true}, definition];
+  }));
 }
 
 /** The results come in the order of their steps. */
-export async function runUnselectedDirectTests(
-  failed: ScenarioDefinition, selected: readonly ScenarioDefinition[],
-  {subject, host}: Pick<ResultOptions, 'subject' | 'host'>,
+export function runUnselectedDirectTests(
+  failed: ScenarioDefinition, selected: readonly ScenarioDefinition[], running: Running,
 ): Promise<readonly DirectResult[]> {
-  const lab = labNumbered(failed.lab)!;
-  const part = lab.parts?.find(({letter}) => letter === failed.part);
-  const unit = readUnit({lab, ...part && {part}});
-  const lastStep = findStepNumber(unit, fullTitleOf(failed));
+  const direct = registry.homeScenariosOf(readUnitOf(failed))
+    .filter(({options}) => options.isUngraded === true);
+  // A direct test that has failed needs no later one to explain it.
+  const candidates = direct.includes(failed) ? direct.slice(0, direct.indexOf(failed)) : direct;
+  const tests = candidates
+    .filter(test => !selected.includes(test) && stepOf(test) <= stepOf(failed));
+  return runUntilCostly(tests, running);
+}
+
+function stepOf(test: ScenarioDefinition): number {
+  return findStepNumber(readUnitOf(test), fullTitleOf(test));
+}
+
+async function runUntilCostly(
+  tests: readonly ScenarioDefinition[], {subject, host}: Running,
+): Promise<readonly DirectResult[]> {
   const results: DirectResult[] = [];
-  for (const definition of registry.homeScenariosOf(unit)) {
-    // A direct test that has failed needs no later one to explain it.
-    if (definition === failed && failed.options.isUngraded === true) break;
-    if (definition.options.isUngraded !== true || selected.includes(definition)) continue;
-    const step = findStepNumber(unit, fullTitleOf(definition));
-    if (step > lastStep) continue;
+  for (const definition of tests) {
     const result = await resultOf(definition, {subject, host, explain: false});
-    results.push({definition, result, step});
+    results.push({definition, result, step: stepOf(definition)});
     // Each further test might wait for the same loop.
     if (isCostly(result.shown)) break;
   }

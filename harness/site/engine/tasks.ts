@@ -117,7 +117,8 @@ async function test(task: TestTask, code: TestedCode, signal: AbortSignal): Prom
     return explained;
   };
   const otherPrintsHint = 'The Console tab has more of them.';
-  const shown = {...setup.shown, explain, postponed, otherPrintsHint};
+  const explainEarly = task.isUnreported ? undefined : sendEarlyExplanation(setup);
+  const shown = {...setup.shown, explain, explainEarly, postponed, otherPrintsHint};
   // The page tests each outdated lab in the background, so such a run has no others to repeat.
   if (task.isUnreported) delete shown.openingLines;
   const turns = new Turns(setup.running, {run: runTest, signal});
@@ -171,6 +172,14 @@ async function planTests(
     output.send({kind: 'verdict', test: {...verdictOf(definition), isPostponed: true, neededLab}});
   }
   return {tests: asked.filter(test => !postponed.has(test)), postponed: [...postponed.values()]};
+}
+
+function sendEarlyExplanation(setup: RunSetup): RunSetup['shown']['explainEarly'] {
+  return async (look, ahead) => {
+    const known = await setup.shown.explainEarly?.(look, ahead);
+    if (known !== undefined) sendExplanation(known, setup);
+    return known;
+  };
 }
 
 /** Beside code that does not load, the first card is about that code, so this one waits. */
