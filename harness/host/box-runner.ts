@@ -381,6 +381,10 @@ export class BoxRunner implements LoadingBox {
       }),
       log: line => this.log(line),
       noteWrongCall: this.noteWrongCall,
+      halt: error => {
+        this.fail(error);
+        this.limit.halt();
+      },
       progress: () => this.progress(),
       beginLongWork: () => this.beginLongWork(),
       runWithLease: (leftMs, call) => this.clock.tickers.runWithLease(leftMs, call),
@@ -425,8 +429,7 @@ export class BoxRunner implements LoadingBox {
   /** The line of a function's definition in a student's file, for values it returned. */
   private lineOf(module: string, name: string): number | null {
     const source = this.spec.modules[module];
-    if (source === undefined) return null;
-    return definitionLine(source.file, name);
+    return source === undefined ? null : definitionLine(source.file, name);
   }
 }
 

@@ -60,6 +60,8 @@ export interface GuestContext<
    * @param problem is a sentence: 'S9 is not one of server.others.'
    */
   readonly noteWrongCall?: (call: string, problem: string) => void;
+  /** Ends this box as if nobody had caught the error. None of the student's code runs after it. */
+  readonly halt?: (error: Error) => void;
   /** Says that a long input gets somewhere, which begins a new step with new limits. */
   readonly progress?: () => void;
   /**

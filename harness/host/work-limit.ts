@@ -131,6 +131,12 @@ export class WorkLimit {
     this.count += COUNT_PER_CAUGHT_ERROR;
   }
 
+  /** Makes each further turn and call of this step throw, so that no `catch` can go on. */
+  halt(): void {
+    this.isStopped = true;
+    this.countMax = -1;
+  }
+
   private get isSearchOver(): boolean {
     return this.isStopped || this.count > this.countMax + SEARCH_SHARE * this.limits.countMax;
   }
@@ -143,8 +149,7 @@ export class WorkLimit {
   /** The code may catch the error, so each later turn and call throws it again. */
   private stop(exceeded: ExceededLimit): never {
     if (!this.isStopped) this.onExceeded(exceeded);
-    this.isStopped = true;
-    this.countMax = -1;
+    this.halt();
     throw STOPPED;
   }
 }

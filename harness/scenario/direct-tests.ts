@@ -5,7 +5,7 @@
  * that is faster.
  * Read next: guests/direct/direct-test.ts, the form of such a test.
  */
-import type {CaseStory, Mismatch} from '../guests/direct/case-story';
+import type {CaseStory, Mismatch, Overrun} from '../guests/direct/case-story';
 import type {DirectAnswer, DirectNews, DirectRequest} from '../guests/direct/direct-guest';
 import type {DirectTest} from '../guests/direct/direct-test';
 import {kitModules, path, root} from '../host/surroundings';
@@ -93,10 +93,14 @@ export async function runInBox(
   {world, addBox}: Scene, found: TestInFile, {news, tellsStory}: BoxRun,
 ): Promise<void> {
   const {test: {name, caseMsMax = CASE_MS_MAX}, file} = found;
+  let overrun: Overrun | undefined;
   world.observe({
     effectKinds: ['changed'],
     effect: (_box, effect) => {
-      if (effect.kind === 'changed') Object.assign(news, JSON.parse(effect.fields) as DirectNews);
+      if (effect.kind !== 'changed') return;
+      const {overrun: reported, ...progress} = JSON.parse(effect.fields) as DirectNews;
+      overrun ??= reported;
+      Object.assign(news, progress);
     },
   });
   addBox('direct', BOX, [BOX]);
@@ -108,7 +112,10 @@ export async function runInBox(
     answer = hasEnded ? JSON.parse(call.value!) as DirectAnswer : {mismatch: NEVER_ENDS};
   } catch (error) {
     if (!(error instanceof LabFailure)) throw error;
-    throw loadFailures().failureOfFault(error.parts, {...found, story: news.story});
+    const stopped = {...found, story: news.story};
+    if (overrun === undefined) throw loadFailures().failureOfFault(error.parts, stopped);
+    const {failureOfOverrun} = require('./direct-overrun') as typeof import('./direct-overrun');
+    throw failureOfOverrun(overrun, {...stopped, stack: error.parts.stack ?? []});
   }
   const {mismatch, assertion} = answer;
   const failed = {...found, story: news.story};

@@ -6,10 +6,13 @@
 import type {GuestContext} from '../../host/guest';
 import type {TestServerOptions} from '../testing/server-options';
 import type {TestServer} from '../testing/test-server';
-import type {CaseStep, CaseStory, Mismatch} from './case-story';
+import {CallCounts} from './call-counts';
+import type {CallBound} from './call-counts';
+import type {CaseStep, CaseStory, Mismatch, Overrun} from './case-story';
 import {asCode, findDetail, findDifference} from './expected-values';
 import type {Difference} from './expected-values';
 
+export {CALLS_MAX} from './call-counts';
 export type {Mismatch};
 
 /** Matches 'read(), 50 times', 'data = snapshot()' and 'S1 wins term 3: leadershipBegan()'. */
@@ -23,6 +26,14 @@ interface Stretch {
   readonly why?: string | undefined;
   readonly situation?: string | undefined;
 }
+
+interface CaseBox extends Pick<GuestContext, 'beginLongWork' | 'noteWrongCall'> {
+  /** Ends the box, so that the student's code cannot catch the failure and go on. */
+  readonly stopAt?: (overrun: Overrun) => void;
+}
+
+/** The student's code reaches the surroundings through these methods of a server. */
+const COUNTED_METHODS = ['send', 'append', 'startElection', 'resetElectionTimer'];
 
 /** Ends a case at its first mismatch. */
 export class CaseFailed extends Error {
@@ -43,11 +54,14 @@ export class CaseRun {
   /** The last `read` since the last step. Its text is the name of its result. */
   private lastRead: string | undefined;
   private isInStep = false;
+  private readonly counts = new CallCounts();
+  /** The time at which the running `wait` began. */
+  private waitBeganAtMs: number | undefined;
 
   /** @param tell gets the story before each call, because the call may never return. */
   constructor(
     private readonly tell?: (story: CaseStory) => void,
-    private readonly box: Pick<GuestContext, 'beginLongWork' | 'noteWrongCall'> = {},
+    private readonly box: CaseBox = {},
   ) {}
 
   /** Raises the box's limit on one loop, for a case with very large data. */
@@ -95,6 +109,7 @@ export class CaseRun {
     const {noteWrongCall = () => undefined} = this.box;
     Object.defineProperties(server, Object.getOwnPropertyDescriptors(standIns));
     Object.defineProperty(server, 'noteWrongCall', {value: noteWrongCall});
+    for (const name of COUNTED_METHODS) this.countMethod(server, name);
     const {currentTerm, votedFor, nextIndex, matchIndex, votesGranted} = server.state;
     this.given(`${self} is a ${role} in a cluster of ${servers}`);
     this.given({
@@ -151,8 +166,12 @@ export class CaseRun {
 
   /** Lets virtual time pass. With 0, it lets promises settle. */
   async wait(ms: number): Promise<void> {
-    if (ms > 0) this.follow(ms);
+    if (ms > 0) {
+      this.follow(ms);
+      this.waitBeganAtMs = this.nowMs;
+    }
     await this.settle(ms);
+    this.waitBeganAtMs = undefined;
   }
 
   /** Gives a design time to finish the last call in a timer. A failure does not show this wait. */
@@ -216,6 +235,45 @@ export class CaseRun {
     throw new CaseFailed({...mismatch, why: mismatch.why ?? this.stretch.why});
   }
 
+  /**
+   * Counts a call of a function that the test plays, and stops the case if there are too many.
+   *
+   * @param things can follow "the number of": 'calls of disk.append'.
+   */
+  count(things: string, bound: CallBound = {}): void {
+    const overrun = this.counts.add(things, this.nowMs, bound);
+    if (overrun !== undefined) this.stopAt(overrun);
+  }
+
+  /** Fails while the student's code is still running, even if that code catches errors. */
+  stopAt(overrun: Overrun): never {
+    const {name, count, expected, why} = overrun;
+    this.cutWaitShort();
+    this.tellStory();
+    this.box.stopAt?.(overrun);
+    throw new CaseFailed({name, actual: String(count), expected, why});
+  }
+
+  private countMethod(server: TestServer, name: string): void {
+    const method = Reflect.get(server, name) as (...values: unknown[]) => unknown;
+    const things = name === 'send' ? 'messages' : `calls of server.${name}`;
+    const value = (...values: unknown[]): unknown => {
+      this.count(things);
+      return Reflect.apply(method, server, values);
+    };
+    Object.defineProperty(server, name, {value, configurable: true, writable: true});
+  }
+
+  /** Makes the story show only as much of a wait as has passed. */
+  private cutWaitShort(): void {
+    const last = this.steps.at(-1);
+    if (last === undefined || this.waitBeganAtMs === undefined) return;
+    const passedMs = Math.ceil(this.nowMs - this.waitBeganAtMs);
+    const after = [...last.after.slice(0, -1), ...passedMs > 0 ? [passedMs] : []];
+    this.steps.splice(-1, 1, {...last, after});
+    this.waitBeganAtMs = undefined;
+  }
+
   private within<Result>(stretch: Stretch, body: () => Result): Result {
     const outer = this.stretch;
     const enter = (next: Stretch): void => {
@@ -238,6 +296,7 @@ export class CaseRun {
 
   private takeStep<Result>(step: CaseStep, action: () => Result): Result {
     this.lastRead = undefined;
+    this.counts.clear();
     this.steps.push(step);
     this.isInStep = true;
     this.tellStory();

@@ -38,6 +38,22 @@ export interface Mismatch {
   readonly detail?: Mismatch | undefined;
 }
 
+/** A count at which a test has stopped a flood or a loop. */
+export interface Overrun {
+  /** The subject of "is" and "must be": 'the number of calls of disk.append'. */
+  readonly name: string;
+  readonly count: number;
+  /** The test's bound: 'at most 18'. */
+  readonly expected: string;
+  readonly why: string;
+  /** True if most calls came at earlier times, so that the function on the stack is in no loop. */
+  readonly isFlood?: boolean;
+  /** The function to blame for a flood, if the test knows it: 'timing.resultsReceived'. */
+  readonly culprit?: string | undefined;
+  /** True if the loop is in the outermost function, and the others on the stack only serve it. */
+  readonly isInOutermost?: boolean;
+}
+
 /** Reasons by the name of an expectation: 'votedFor', 'result.term', 'the election timer'. */
 export type Reasons = Readonly<Record<string, string>>;
 

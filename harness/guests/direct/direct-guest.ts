@@ -8,7 +8,7 @@ import type {Json} from '../../host/json';
 import {path, root} from '../../host/surroundings';
 import type {FailedAssertion} from '../assertions';
 import {CaseFailed, CaseRun} from './case-run';
-import type {CaseStory, Mismatch} from './case-story';
+import type {CaseStory, Mismatch, Overrun} from './case-story';
 import type {DirectTest} from './direct-test';
 
 export type DirectRequest = {
@@ -24,6 +24,8 @@ export type DirectRequest = {
 export interface DirectNews {
   readonly passedCase?: number;
   readonly story?: CaseStory;
+  /** The fault that follows this is the test's own doing. */
+  readonly overrun?: Overrun;
 }
 
 export interface DirectAnswer {
@@ -71,9 +73,14 @@ async function runCases(context: GuestContext, request: DirectRequest): Promise<
   const {tests} = require(`../../../tests/${file}`) as {readonly tests: readonly DirectTest[]};
   const {cases} = tests.find(test => test.name === name)!;
   const report = (news: DirectNews): void => context.changed(news);
+  const stopAt = (overrun: Overrun): void => {
+    const {culprit, ...rest} = overrun;
+    report({overrun: culprit === undefined ? rest : overrun});
+    context.halt?.(new Error(`The test has stopped this code: ${rest.name} is ${rest.count}`));
+  };
   for (let position = firstCase; position < cases.length; position++) {
     const tell = tellsStory ? (story: CaseStory) => report({story}) : undefined;
-    const run = new CaseRun(tell, context);
+    const run = new CaseRun(tell, {...context, stopAt});
     try {
       await cases[position]!(run);
     } catch (error) {

@@ -13,6 +13,7 @@ import type {ReadRules, TimingRules} from '../../raft/timed-server';
 import type {TestServerOptions} from '../testing/server-options';
 import type {TestServer} from '../testing/test-server';
 import {YOUR_FILES} from '../testing/your-files';
+import {isFlood} from './call-counts';
 import type {CaseRun} from './case-run';
 
 export interface SentMessage {
@@ -30,6 +31,27 @@ export interface RunningOptions extends TestServerOptions {
 
 export type Answering = 'everything' | 'nothing' | 'only heartbeats';
 
+/** A test's own bound on the messages to each server. */
+export interface SendingBound {
+  /** The subject of "is": 'the number of requests to S2'. */
+  readonly name: (to: ServerId) => string;
+  readonly max: number;
+  readonly why: string;
+  /** Selects the messages that count. By default all do. */
+  readonly isCounted?: (sent: SentMessage) => boolean;
+}
+
+/** Up to this multiple of its bound a test runs on, because the exact count helps a student. */
+const OVERRUN_FACTOR = 3;
+/** An answer takes 1 ms, so a leader that replies to each one passes this after 0.1 s. */
+const REPLIES = {
+  max: 100, withinMs: 1_000, culprit: 'timing.resultsReceived',
+  why: 'Each request brings an answer, so a leader that sends again after every answer never ' +
+    'stops. Send only if the follower lacks entries and is not busy.',
+};
+/** A design may begin a round of reads in every millisecond, but not several. */
+const ALL_MESSAGES = {max: 2_000, withinMs: 1_000};
+
 export class RunningServer {
   readonly server: TestServer & GivenServer;
   readonly timing: TimingRules;
@@ -41,6 +63,10 @@ export class RunningServer {
   private readonly answering = new Map<ServerId, Answering>();
   private readonly lastIndexByFollower = new Map<ServerId, number>();
   private isLeading = false;
+  private isInResultsReceived = false;
+  /** The messages that resultsReceived has sent. */
+  private readonly replies = new Set<SentMessage>();
+  private watched: {readonly bound: SendingBound; readonly counted: SentMessage[]} | undefined;
 
   /** Starts the server. Each follower answers every request after 1 ms, except RequestVote. */
   constructor(private readonly run: CaseRun, options: RunningOptions) {
@@ -58,7 +84,13 @@ export class RunningServer {
     this.timing = timing;
     this.reads = reads;
     this.server.connect(timing, hasReads ? reads : undefined);
-    this.dispatch = new Dispatch(this.server, {timing, reads} as Classes, () => undefined);
+    const resultsReceived = (from: ServerId): void => {
+      this.isInResultsReceived = true;
+      timing.resultsReceived(from);
+      this.isInResultsReceived = false;
+    };
+    const classes = {timing: {resultsReceived}, reads} as Classes;
+    this.dispatch = new Dispatch(this.server, classes, () => undefined);
     run.call(timing, 'start');
   }
 
@@ -112,6 +144,16 @@ export class RunningServer {
     });
   }
 
+  /**
+   * Waits, and stops the case as soon as a server has got far more messages than the bound allows.
+   * The test must still check the exact bound afterwards.
+   */
+  async waitWithin(ms: number, bound: SendingBound): Promise<void> {
+    this.watched = {bound, counted: []};
+    await this.run.wait(ms);
+    this.watched = undefined;
+  }
+
   /** Gives the server a follower's answer to this request now. */
   answer({to, message}: SentMessage): void {
     const results = this.resultsFor(to, message);
@@ -125,15 +167,41 @@ export class RunningServer {
     const send: GivenServer['send'] = (to, message) => {
       const sent = {atMs: this.nowMs, to, message};
       this.sent.push(sent);
+      this.count(sent);
       if (this.getsAnswer(sent)) setTimeout(() => this.answer(sent), 1);
     };
     const append: GivenServer['append'] = command => {
+      this.run.count('calls of server.append');
       // The student's timer may have made this call, and then nothing else would follow it.
       setImmediate(() => this.settle());
       return GivenServer.prototype.append.call(server, command);
     };
     // An assignment would throw, because the prototype is frozen.
     Object.defineProperties(server, {send: {value: send}, append: {value: append}});
+  }
+
+  private count(sent: SentMessage): void {
+    const {run} = this;
+    if (this.isInResultsReceived) this.replies.add(sent);
+    this.checkWatchedBound(sent);
+    if (this.isInResultsReceived) run.count(`its requests to ${sent.to}`, REPLIES);
+    run.count(`messages to ${sent.to}`, ALL_MESSAGES);
+  }
+
+  private checkWatchedBound(sent: SentMessage): void {
+    if (this.watched === undefined) return;
+    const {bound: {name, max, why, isCounted}, counted} = this.watched;
+    if (isCounted?.(sent) === false) return;
+    counted.push(sent);
+    const toSame = counted.filter(({to}) => to === sent.to);
+    const count = toSame.length;
+    if (count <= OVERRUN_FACTOR * max) return;
+    const areMostReplies = toSame.filter(one => this.replies.has(one)).length > count / 2;
+    this.run.stopAt({
+      name: name(sent.to), count, expected: `at most ${max}`, why,
+      isFlood: isFlood(toSame.map(({atMs}) => atMs)),
+      ...areMostReplies && {culprit: REPLIES.culprit, why: REPLIES.why},
+    });
   }
 
   private getsAnswer({to, message}: SentMessage): boolean {

@@ -39,7 +39,10 @@ export class PlayedWorkers {
         return Date.now();
       },
       give: (worker, task) => this.give(worker, task),
-      finish: outputs => void this.finishes.push(structuredClone(outputs)),
+      finish: outputs => {
+        run.count('calls of coordinator.finish');
+        this.finishes.push(structuredClone(outputs));
+      },
     };
   }
 
@@ -117,6 +120,7 @@ export class PlayedWorkers {
 
   /** A mismatch waits until the student's function has returned, because it may catch errors. */
   private give(worker: string, task: Rules.Task): void {
+    this.run.count('calls of coordinator.give');
     const name = nameOf(task);
     const current = this.taskName(worker);
     if (current !== undefined) {

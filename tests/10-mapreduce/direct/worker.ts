@@ -4,15 +4,24 @@
  * Read next: coordinator.ts.
  */
 import type * as Worker from '#solution/mapreduce/worker';
+import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import {anyValueThat, directCase, directTest} from '../../../harness/guests/direct/direct-test';
 
 const FILE = 'mapreduce/worker';
 
 /** Each word of a text gives the pair [word, 'name:position']. A reduce joins the values. */
-const JOB: Worker.Job = {
-  map: (name, text) => text.split(' ').map((word, position) => [word, `${name}:${position}`]),
-  reduce: (key, values) => `${key}(${values.join(' ')})`,
-};
+function playJob(run: CaseRun): Worker.Job {
+  return run.named<Worker.Job>('job', {
+    map: (name, text) => {
+      run.count('calls of job.map');
+      return text.split(' ').map((word, position) => [word, `${name}:${position}`]);
+    },
+    reduce: (key, values) => {
+      run.count('calls of job.reduce');
+      return `${key}(${values.join(' ')})`;
+    },
+  });
+}
 
 export const tests = [
   directTest({
@@ -37,7 +46,7 @@ export const tests = [
     const worker = run.load<typeof Worker>(FILE);
     run.given("job.map returns [['gull', 'a:0'], ['fog', 'a:1'], ['gull', 'a:2']]");
     const split = {name: 'a', text: 'gull fog gull'};
-    const partitions = run.call(worker, 'runMap', run.named('job', JOB), split, reduces);
+    const partitions = run.call(worker, 'runMap', playJob(run), split, reduces);
     run.expect('the number of partitions', partitions?.length, reduces,
       'Each reduce task has a partition, even if that is empty.');
     for (const [key, values] of Object.entries({gull: ['a:0', 'a:2'], fog: ['a:1']})) {
@@ -61,7 +70,7 @@ export const tests = [
     const worker = run.load<typeof Worker>(FILE);
     run.given("job.reduce('a', ['2', '1']) returns 'a(2 1)'");
     const pairs = [['a', '2'], ['constructor', '5'], ['a', '1'], ['a', '2']] as const;
-    const output = run.call(worker, 'runReduce', run.named('job', JOB), pairs);
+    const output = run.call(worker, 'runReduce', playJob(run), pairs);
     const sorted = Array.isArray(output) ? output.toSorted() : output;
     run.expect('the sorted result', sorted, [['a', 'a(2 1 2)'], ['constructor', 'constructor(5)']]);
   }),

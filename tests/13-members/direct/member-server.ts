@@ -119,14 +119,17 @@ function notedCalls(run: CaseRun, server: MemberTestServer): NotedCalls {
     stoodAtMs: [],
     steppedDownAtMs: [],
     sendPreVote(to, request): void {
+      run.count('calls of server.sendPreVote');
       checkReceiver('sendPreVote', [to, request]);
       server.preVotes.push({to, request: {...request}});
     },
     sendTimeoutNow(target): void {
+      run.count('calls of server.sendTimeoutNow');
       checkReceiver('sendTimeoutNow', [target]);
       server.timeoutNows.push(target);
     },
     standForElection(): void {
+      run.count('calls of server.standForElection');
       server.stoodAtMs.push(run.nowMs);
       if (state.role === 'leader') return;
       Object.assign(state, {
@@ -135,6 +138,7 @@ function notedCalls(run: CaseRun, server: MemberTestServer): NotedCalls {
       });
     },
     stepDown(): void {
+      run.count('calls of server.stepDown');
       if (state.role !== 'leader') return;
       server.steppedDownAtMs.push(run.nowMs);
       Object.assign(state, {role: 'follower', leaderId: null, nextIndex: {}, matchIndex: {}});

@@ -110,15 +110,15 @@ export const tests = [
     const candidate = startServer(run);
     run.given(`nobody answers, and rpcTimeoutMs is ${SETTINGS.rpcTimeoutMs}`);
     const waitMs = 10 * TIMEOUT_MS;
-    await run.wait(waitMs);
     // A voter gets one request per election, and one per rpcTimeoutMs. An early one does no harm.
     const max = waitMs / TIMEOUT_MS + waitMs / SETTINGS.rpcTimeoutMs;
+    const name = (voter: string): string => `the number of requests to ${voter}`;
+    const why = 'Until rpcTimeoutMs is over, the answer may still be on its way. A candidate ' +
+      'need not ask again at all.';
+    await candidate.waitWithin(waitMs, {name, max, why});
     for (const voter of candidate.server.others) {
-      expectAtMost(run, `the number of requests to ${voter}`, {
-        count: candidate.sent.filter(({to}) => to === voter).length, max,
-        why: 'Until rpcTimeoutMs is over, the answer may still be on its way. A candidate need ' +
-          'not ask again at all.',
-      });
+      const count = candidate.sent.filter(({to}) => to === voter).length;
+      expectAtMost(run, name(voter), {count, max, why});
     }
   }),
 ];

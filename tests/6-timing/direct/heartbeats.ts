@@ -14,23 +14,19 @@ import {
 const BEGAN = 'timing.leadershipBegan';
 const ENDED = 'timing.leadershipEnded';
 const INTERVALS = 12;
-/** A follower answers after 1 ms, so a leader that replies to each answer sends more than this. */
-const FLOOD_PER_INTERVAL = 100;
-const FLOOD = 'One request per interval is enough. Each request brings an answer, so a leader ' +
-  'that sends again after every answer never stops.';
 
 /** Checks the requests of the next intervals: no long gap, and not too many. */
 async function expectSteadyHeartbeats(
-  run: CaseRun, leader: RunningServer, whyNotMore: string,
+  run: CaseRun, leader: RunningServer, why: string,
 ): Promise<void> {
   const fromMs = leader.nowMs;
-  await run.wait(INTERVALS * INTERVAL_MS);
+  const name = (to: string): string => `the number of requests to ${to} in ${INTERVALS} intervals`;
+  const max = 1.5 * INTERVALS;
+  await leader.waitWithin(INTERVALS * INTERVAL_MS, {name, max, why});
   expectHeartbeats(run, leader, fromMs);
   for (const follower of leader.server.others) {
     const count = requestsTo(leader, follower, fromMs).length;
-    const name = `the number of requests to ${follower} in ${INTERVALS} intervals`;
-    const why = count > FLOOD_PER_INTERVAL * INTERVALS ? FLOOD : whyNotMore;
-    expectAtMost(run, name, {count, max: 1.5 * INTERVALS, why});
+    expectAtMost(run, name(follower), {count, max, why});
   }
 }
 

@@ -19,6 +19,8 @@ const SETTLING_MS = 20;
 const TURNS_MAX = 16;
 /** No case needs more syncs and rewrites than this. */
 const WRITES_MAX = 6;
+/** A driver that repeats an input only this often runs on, and its messages show the mistake. */
+const REPEATS_MAX = 5;
 
 const EACH_ONCE = 'Each message leaves once, in the machine\'s order, as soon as every sync and ' +
   'rewrite before it has resolved.';
@@ -43,10 +45,12 @@ class TestedDriver {
   safeAtLastSend: readonly Json[] = [];
   timerCount = 0;
   timerEffects: string | undefined;
-  readonly driver: Driver;
+  private readonly driver: Driver;
   private safeRecords: readonly Json[] = [];
   private records: readonly Json[] = [];
   private readonly unfinishedWrites: (() => void)[] = [];
+  /** The machine's steps with an input, minus its arrivals. An input is known by its effects. */
+  private readonly repeatsByInput = new Map<string, number>();
 
   constructor(private readonly run: CaseRun) {
     run.given('a new driver, and parts.now() is 0');
@@ -55,27 +59,14 @@ class TestedDriver {
     this.driver = new Driver({
       machine: {
         step: input => {
-          if (input?.kind === 'timer') this.timerCount++;
+          this.countInput(input);
           const effects = this.findEffects(input);
           return Promise.resolve(effects === undefined ? [] : parseEffects(effects));
         },
       },
-      disk: {
-        append: record => {
-          if (typeof record !== 'string') {
-            run.noteWrongCall('disk.append', [record], 'It takes the `record` of the effect.');
-          }
-          this.records = [...this.records, record];
-        },
-        sync: () => this.write(this.records),
-        rewrite: records => {
-          if (!Array.isArray(records)) {
-            run.noteWrongCall('disk.rewrite', [records], 'It takes the `records` of the effect.');
-          }
-          return this.write(records);
-        },
-      },
+      disk: this.playDisk(),
       send: (to, message) => {
+        run.count('calls of parts.send');
         if (to !== 'S2' || typeof message !== 'string') {
           run.noteWrongCall('parts.send', [to, message],
             'It takes the `to` and the `message` of the effect.');
@@ -83,14 +74,24 @@ class TestedDriver {
         this.sent.push(message);
         this.safeAtLastSend = this.safeRecords;
       },
-      answer: () => undefined, failed: () => undefined, now: () => run.nowMs - startedAtMs,
+      answer: () => run.count('calls of parts.answer'),
+      failed: () => run.count('calls of parts.failed'),
+      now: () => {
+        run.count('calls of parts.now');
+        return run.nowMs - startedAtMs;
+      },
     });
     run.act('start([])', () => this.driver.start([]));
   }
 
   receive(effects: string): void {
     const text = `an input arrives whose effects are [${effects}]`;
-    this.run.act(text, () => this.driver.receive('S2', effects), 'receive');
+    this.run.act(text, () => this.receiveSilently(effects), 'receive');
+  }
+
+  receiveSilently(effects: string): void {
+    this.repeatsByInput.set(effects, (this.repeatsByInput.get(effects) ?? 0) - 1);
+    this.driver.receive('S2', effects);
   }
 
   /** Lets inputs arrive during a sync, so that they are one batch when it has resolved. */
@@ -128,6 +129,45 @@ class TestedDriver {
   expectWriting(): void {
     if (this.unfinishedWrites.length > 0) return;
     this.run.failInWords({name: 'disk.sync', actual: 'not called', expected: 'called'});
+  }
+
+  private playDisk(): DriverParts['disk'] {
+    const {run} = this;
+    return {
+      append: record => {
+        run.count('calls of disk.append');
+        if (typeof record !== 'string') {
+          run.noteWrongCall('disk.append', [record], 'It takes the `record` of the effect.');
+        }
+        this.records = [...this.records, record];
+      },
+      sync: () => {
+        run.count('calls of disk.sync');
+        return this.write(this.records);
+      },
+      rewrite: records => {
+        run.count('calls of disk.rewrite');
+        if (!Array.isArray(records)) {
+          run.noteWrongCall('disk.rewrite', [records], 'It takes the `records` of the effect.');
+        }
+        return this.write(records);
+      },
+    };
+  }
+
+  private countInput(input: MachineInput): void {
+    this.run.count('calls of machine.step');
+    if (input?.kind === 'timer') this.timerCount++;
+    if (input?.kind !== 'receive' || typeof input.message !== 'string') return;
+    const repeats = (this.repeatsByInput.get(input.message) ?? 0) + 1;
+    this.repeatsByInput.set(input.message, repeats);
+    if (repeats <= REPEATS_MAX) return;
+    this.run.stopAt({
+      name: 'the number of times that machine.step got the same input',
+      count: repeats + 1, expected: '1', isInOutermost: true,
+      why: 'Each input is taken once (rule 1). An input that stays in the queue is taken again ' +
+        'and again, and the loop over the queue never ends.',
+    });
   }
 
   private findEffects(input: MachineInput): string | undefined {
@@ -178,9 +218,9 @@ export const tests = [
       tested.sent.length = 0;
       const text = `an input with [send A], and after ${turns} awaits one with [send B]`;
       await run.act(text, async () => {
-        tested.driver.receive('S2', 'send A');
+        tested.receiveSilently('send A');
         for (let turn = 0; turn < turns; turn++) await Promise.resolve();
-        tested.driver.receive('S2', 'send B');
+        tested.receiveSilently('send B');
       }, 'receive');
       await run.settle(SETTLING_MS);
       const isSecondLost = tested.sent.length === 1 && tested.sent[0] === 'A';

@@ -17,6 +17,12 @@ const SERVERS = ['S1', 'S2', 'S3'];
 const TIMEOUT_MS = 200;
 /** A client with a ticker acts "at once" within this time. */
 const AT_ONCE_MS = 10;
+/** No case allows more than 200 requests in all. */
+const REQUESTS = {
+  max: 400, withinMs: 1_000,
+  why: 'A client sends one request, and then waits for its results or for a timer. A client that ' +
+    'does not pause floods the servers.',
+};
 const PENDING = Symbol('pending');
 
 const BEFORE_RESULTS = 'No server has answered yet, so the operation may not have happened. Its ' +
@@ -34,6 +40,7 @@ class TestedClient {
     this.client = new KvClient({
       self: 'C1', servers: [...SERVERS], requestTimeoutMs: TIMEOUT_MS, log: () => undefined,
       send: (to, message: KvMessage) => {
+        run.count('requests', REQUESTS);
         if (!SERVERS.includes(to)) {
           run.noteWrongCall('side.send', [to, message],
             'The first argument must be a name from side.servers.');

@@ -15,6 +15,8 @@ import {throughJson} from './kv-commands';
 
 /** A design may answer, submit or take a snapshot in a timer. It gets this long for that. */
 const SETTLING_MS = 50;
+/** One step of a test makes up to 500 requests, and a design may answer each several times. */
+const MANY_CALLS = {max: 2_000};
 const MUST_ANSWER = 'This server leads, and Raft has done everything that it was asked to do for ' +
   'this request. The client is waiting for the outcome.';
 
@@ -58,6 +60,7 @@ export class PlayedRaft implements RaftService {
   }
 
   readonly submit = (command: Command): {index: number; term: number} | null => {
+    this.run.count('calls of raft.submit', MANY_CALLS);
     if (this.leaderId !== this.self) return null;
     if (!isRecord(command) || !('session' in command && 'operation' in command)) {
       this.run.noteWrongCall('raft.submit', [command], 'apply gets exactly this value later, and ' +
@@ -68,11 +71,13 @@ export class PlayedRaft implements RaftService {
   };
 
   readonly read = (): Promise<boolean> => {
+    this.run.count('calls of raft.read', MANY_CALLS);
     if (this.leaderId !== this.self) return Promise.resolve(false);
     return new Promise(resolve => this.waitingReads.push(resolve));
   };
 
   readonly takeSnapshot = (index: number, data: Json): void => {
+    this.run.count('calls of raft.takeSnapshot', MANY_CALLS);
     if (!isCount(index) || index > this.lastApplied) {
       this.run.noteWrongCall('raft.takeSnapshot', [index, data],
         'The first argument must be the index of an entry that has been applied.');
@@ -86,6 +91,7 @@ export class PlayedRaft implements RaftService {
   async request(command: KvCommand): Promise<Asked> {
     const asked: Asked = {};
     const respond = this.run.named('respond', (answer: KvAnswer): void => {
+      this.run.count('calls of respond', MANY_CALLS);
       if (typeof answer?.ok !== 'boolean') {
         this.run.noteWrongCall('respond', [answer],
           'An answer is {ok: true, outcome} or {ok: false, leaderHint}.');

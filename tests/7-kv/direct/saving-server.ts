@@ -6,7 +6,7 @@
  * Read next: saving-inputs.ts.
  */
 import type {Changes, Json, Outgoing, PersistenceRules, RaftServer, ServerDisk} from '#raft';
-import {CaseRun} from '../../../harness/guests/direct/case-run';
+import {CALLS_MAX, CaseRun} from '../../../harness/guests/direct/case-run';
 import {asCode} from '../../../harness/guests/direct/expected-values';
 import {logTerms} from '../../../harness/guests/testing/drawn-log';
 import {TestDisk} from '../../../harness/guests/testing/test-disk';
@@ -38,9 +38,16 @@ interface PersistenceFile {
 class WatchedDisk extends TestDisk {
   crashStates: (readonly Json[])[] = [];
   syncs = 0;
+  private callsMax = CALLS_MAX;
 
   constructor(private readonly run: CaseRun, records: readonly Json[]) {
     super(records);
+    this.allowFor(records.length);
+  }
+
+  /** A design may write a record for each entry that it adds, and for each that it removes. */
+  allowFor(entryCount: number): void {
+    this.callsMax = Math.max(this.callsMax, CALLS_MAX + 2 * entryCount);
   }
 
   get written(): readonly Json[] {
@@ -48,17 +55,20 @@ class WatchedDisk extends TestDisk {
   }
 
   override append(record: Json): void {
+    this.run.count('calls of disk.append', {max: this.callsMax});
     expectPlainJson(this.run, record, 'the argument of disk.append');
     super.append(record);
     this.crashStates.push(this.written);
   }
 
   override sync(): void {
+    this.run.count('calls of disk.sync', {max: this.callsMax});
     super.sync();
     this.syncs++;
   }
 
   override rewrite(records: readonly Json[]): void {
+    this.run.count('calls of disk.rewrite');
     if (!Array.isArray(records)) {
       this.run.failInWords({
         name: 'the argument of disk.rewrite', actual: asCode(records),
@@ -121,7 +131,9 @@ export class SavingServer {
     const sent: Answered['sent'][number][] = [];
     disk.crashStates = [];
     disk.syncs = 0;
+    disk.allowFor(state.log.lastIndex - state.log.lastIncludedIndex);
     const send = (message: Outgoing): void => {
+      run.count('calls of send');
       sent.push({outgoing: message, synced: disk.synced});
     };
     const result: unknown = run.act(`${text}: answer(${describeChanges(changes)}, …)`, () =>

@@ -135,14 +135,19 @@ export const tests = [
   }, async run => {
     const leader = await startSending(run);
     const fromMs = leader.nowMs;
-    await run.wait(4 * SETTINGS.rpcTimeoutMs);
-    expectHeartbeats(run, leader, fromMs);
-    const count = snapshotsToS2(leader).length;
-    expectAtMost(run, 'the number of snapshots that went to S2', {
-      count, max: 9,
+    const name = 'the number of snapshots that went to S2';
+    const bound = {
+      max: 9,
       why: 'A snapshot makes a follower busy, as entries do. Until it answers or rpcTimeoutMs is ' +
         'over, it gets only server.sendHeartbeat.',
+    };
+    await leader.waitWithin(4 * SETTINGS.rpcTimeoutMs, {
+      ...bound, name: () => name,
+      isCounted: ({to, message}) => to === 'S2' && message.type === 'InstallSnapshot',
     });
+    expectHeartbeats(run, leader, fromMs);
+    const count = snapshotsToS2(leader).length;
+    expectAtMost(run, name, {...bound, count});
     if (count > 1) return;
     run.failInWords({
       name: 'the snapshot', actual: 'not sent again', expected: 'sent to S2 again',

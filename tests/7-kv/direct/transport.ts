@@ -23,6 +23,12 @@ const BUSY_ROUND_MS = 30_000;
 const BUSY_ROUNDS_MAX = 10;
 /** After the busy rounds and these failures, a pause that grows by 20 ms each time is too long. */
 const RARE_MESSAGES = 110;
+/** The page allows 10 attempts a second for each server. */
+const ATTEMPTS = {
+  max: 200, withinMs: 1_000,
+  why: 'After an attempt to connect, wait for at least parts.reconnectMs. Otherwise a server ' +
+    'that is away keeps this one busy.',
+};
 const UNREACHED = 'A server that comes back hears nothing from this one until the next attempt. ' +
   'Meanwhile it gets no entries, and may keep starting elections.';
 
@@ -33,10 +39,12 @@ interface Transport {
 /** The test plays the other end of this connection. */
 class PlayedConnection implements Connection {
   readonly bytesQueued = 0;
-  readonly write = (): void => undefined;
-  readonly close = (): void => undefined;
+  readonly write = (): void => this.run.count('calls of connection.write');
+  readonly close = (): void => this.run.count('calls of connection.close');
   private readonly byteListeners: ((bytes: Uint8Array) => void)[] = [];
   private readonly closeListeners: (() => void)[] = [];
+
+  constructor(private readonly run: CaseRun) {}
 
   onBytes(listener: (bytes: Uint8Array) => void): void {
     this.byteListeners.push(listener);
@@ -78,12 +86,16 @@ class TestedTransport {
     this.transport = run.act('new Transport(parts)', () => new file.Transport({
       self: 'S1', servers: ['S1', 'S2', 'S3'],
       reconnectMs: RECONNECT_MS, queuedBytesMax: 10, frameBytesMax: FRAME_BYTES_MAX,
-      deliver: (from, message) => this.delivered.push([from, message]),
+      deliver: (from, message) => {
+        run.count('calls of parts.deliver');
+        this.delivered.push([from, message]);
+      },
       sockets: {
         listen: accept => {
           this.accept = accept;
         },
         connect: server => {
+          run.count('calls of sockets.connect', ATTEMPTS);
           if (server !== 'S2' && server !== 'S3') {
             run.noteWrongCall('sockets.connect', [server], 'It takes the name of another server.');
           }
@@ -99,7 +111,7 @@ class TestedTransport {
       return run.setUp('a transport that listens', () =>
         run.failInWords({name: 'sockets.listen', actual: 'not called', expected: 'called'}));
     }
-    const connection = new PlayedConnection();
+    const connection = new PlayedConnection(run);
     accept(connection);
     return connection;
   }
@@ -239,7 +251,7 @@ export const tests = [
     const {transport} = new TestedTransport(run, server => {
       if (server === 'S2') attemptTimes.push(run.nowMs);
       if (manner === 'refuses') return Promise.reject(new Error('The connection was refused.'));
-      const connection = new PlayedConnection();
+      const connection = new PlayedConnection(run);
       void run.settle(1).then(() => connection.end());
       return Promise.resolve(connection);
     });

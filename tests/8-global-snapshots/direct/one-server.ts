@@ -45,8 +45,14 @@ export class OneServer {
     this.server = run.named('server', {
       id: 'S1', tokens: 10, memory: this.rules.memoryAtFirst(),
       linksFrom: [...linksFrom], linksTo: [...linksTo],
-      sendMarker: (to, snapshot) => void this.markers.push({to, snapshot}),
-      finish: (snapshot, part) => void this.parts.push({snapshot, part: structuredClone(part)}),
+      sendMarker: (to, snapshot) => {
+        run.count('calls of server.sendMarker');
+        this.markers.push({to, snapshot});
+      },
+      finish: (snapshot, part) => {
+        run.count('calls of server.finish');
+        this.parts.push({snapshot, part: structuredClone(part)});
+      },
     });
   }
 

@@ -119,8 +119,14 @@ export class OneServer {
 
   private newServer(id: string, servers: readonly string[]): Paxos.PaxosServer {
     const disk: Paxos.Disk = {
-      append: record => void this.unsynced.push(JSON.parse(JSON.stringify(record)) as object),
-      sync: () => void this.synced.push(...this.unsynced.splice(0)),
+      append: record => {
+        this.run.count('calls of disk.append');
+        this.unsynced.push(JSON.parse(JSON.stringify(record)) as object);
+      },
+      sync: () => {
+        this.run.count('calls of disk.sync');
+        this.synced.push(...this.unsynced.splice(0));
+      },
     };
     return this.run.named('server', {id, servers, state: this.paxos.initialState(), disk});
   }

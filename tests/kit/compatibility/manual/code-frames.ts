@@ -170,4 +170,16 @@ export const CODE_FRAMES: readonly CodeFrame[] = [
     command: RUN_ON_REFERENCE,
     prints: /the set-up has worked/,
   },
+  {
+    fits: /run\.count\(/,
+    complete: example => `
+      import {CaseRun} from 'flotilla/harness/guests/direct/case-run';
+      const run = new CaseRun();
+      const records: string[] = [];
+      ${example}
+      disk.append('r1');
+      console.log(records);`,
+    command: RUN_ON_REFERENCE,
+    prints: /r1/,
+  },
 ];

@@ -7,11 +7,14 @@ import type {Mutant} from '../mutant';
 import {DIRECT_MISTAKES} from './direct-mistakes';
 import type {DirectMistake} from './direct-mistakes';
 import {CHANGE_MISTAKES} from './direct-mistakes-changes';
+import {ENDLESS_MISTAKES} from './direct-mistakes-endless';
 import {QUORUM_MISTAKES} from './direct-mistakes-quorums';
 import {TIMED_MISTAKES} from './direct-mistakes-timed';
 
-export const MISTAKES: readonly DirectMistake[] =
-  [...DIRECT_MISTAKES, ...TIMED_MISTAKES, ...QUORUM_MISTAKES, ...CHANGE_MISTAKES];
+export const MISTAKES: readonly DirectMistake[] = [
+  ...DIRECT_MISTAKES, ...TIMED_MISTAKES, ...QUORUM_MISTAKES, ...CHANGE_MISTAKES,
+  ...ENDLESS_MISTAKES,
+];
 
 export function asMutant({mistake, harms, lab, test, file, edits}: DirectMistake): Mutant {
   return {
