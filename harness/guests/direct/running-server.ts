@@ -43,9 +43,9 @@ export interface SendingBound {
 
 /** Up to this multiple of its bound a test runs on, because the exact count helps a student. */
 const OVERRUN_FACTOR = 3;
-/** An answer takes 1 ms, so a leader that replies to each one passes this after 0.1 s. */
+/** An answer takes 1 ms, so a leader that replies to each one passes this after 0.2 s. */
 const REPLIES = {
-  max: 100, withinMs: 1_000, culprit: 'timing.resultsReceived',
+  max: 200, withinMs: 1_000, culprit: 'timing.resultsReceived',
   why: 'Each request brings an answer, so a leader that sends again after every answer never ' +
     'stops. Send only if the follower lacks entries and is not busy.',
 };

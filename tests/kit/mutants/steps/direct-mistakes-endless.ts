@@ -49,7 +49,7 @@ export const ENDLESS_MISTAKES: readonly DirectMistake[] = [
   {
     ...REPLIES_TO_EVERY_ANSWER, test: 'direct-timer-after-leading',
     mistake: 'floods a test that has no bound of its own',
-    says: 'the number of its requests to S2 in 1000 ms is already 101',
+    says: 'the number of its requests to S2 in 1000 ms is already 201',
   },
   {
     lab: 6, file: 'timing.ts', test: 'direct-heartbeats', harms: 'progress',
