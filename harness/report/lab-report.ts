@@ -20,7 +20,7 @@ import type {PostponedTest} from './postponed-lines';
 import type {PrintOptions} from './print-lines';
 import type {ExplainedProblems} from './problem-lines';
 import type {NotRun, ReportEnd, UnreachedTests} from './report-ending';
-import {earlyLines, endingLines, hasBailed, unwrittenLines} from './report-ending';
+import {endingLines, hasBailed, unwrittenLines} from './report-ending';
 import {groupLines, labLine, partLines} from './run-summary';
 import type {SummaryLine} from './run-summary';
 
@@ -186,6 +186,7 @@ export class LabReport {
 
   /** A step's first problem is sure, and no test has had its turn yet. Writes that problem. */
   tellEarly(explained: ExplainedProblems): void {
+    const {earlyLines} = require('./early-part') as typeof import('./early-part');
     this.start();
     const lines = this.options.screen === undefined
       ? earlyLines(explained, this.withPresentSize(), this.linesWritten)

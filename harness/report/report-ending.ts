@@ -26,11 +26,9 @@ import {alignColumns, counted, cutAtWord, wrap} from '../world/text-layout';
 /** VS Code pins the command over the first row of its terminal. */
 const PINNED_ROWS = 1;
 /** One screen. */
-const REPORT_LINES_MAX = 45;
+export const REPORT_LINES_MAX = 45;
 /** The first part of a brief report leaves this many lines for the suspects. */
-const SUSPECT_LINES = 5;
-/** An early part leaves these for the lab's line, the sums, the advice and one other problem. */
-const LINES_AFTER_EARLY_PART = 12;
+export const SUSPECT_LINES = 5;
 const WIDTH = 100;
 /** A brief report lists this many type errors beside a problem. */
 const TYPE_ERRORS_MAX = 2;
@@ -100,24 +98,6 @@ export function endingLines(ending: Ending): string[] {
   return shortEndingLines(ending, room, usualLines);
 }
 
-/** Writes a step's first problem while its other tests are still to run. */
-export function earlyLines(
-  explained: ExplainedProblems, options: LabReportOptions, linesWritten: number,
-): readonly string[] {
-  const texts = require('./problem-lines') as typeof import('./problem-lines');
-  const {quotingLooks} = require('./report-quotes') as typeof import('./report-quotes');
-  const linesUsed = linesWritten + (options.linesAround ?? 0);
-  const room = REPORT_LINES_MAX - linesUsed - LINES_AFTER_EARLY_PART - SUSPECT_LINES;
-  let lines: readonly string[] = [];
-  for (const look of quotingLooks({...explained, typeErrors: []}, options)) {
-    lines = texts.firstProblemLines(explained, {...options, ...look, isEarly: true}, room);
-    if (options.brief !== true || lines.length <= room) break;
-  }
-  const hasEarlierLab = explained.fixFirst?.kind === 'earlier lab';
-  const next = hasEarlierLab ? texts.nextStepLines(explained, options) : [];
-  return [...lines.map(line => line.trimEnd()), ...spaced([next])];
-}
-
 /** Returns undefined unless the report has a last screen, and the terminal is too short for it. */
 export function findShortRoom({screen, size}: LabReportOptions): ScreenRoom | undefined {
   if (screen === undefined || size === undefined) return undefined;
@@ -131,7 +111,7 @@ function hasProblem({results}: Ending): boolean {
   return results.some(({verdict, shown}) => verdict === 'failed' && !failedToLoad(shown));
 }
 
-/** The first part has the load errors and the failed unit tests, unless it came before the tests. */
+/** The first part has the load errors and the failed unit tests, unless it came early. */
 function hasToldOtherFailures({told}: Ending): boolean {
   return told !== undefined && told.isEarly !== true;
 }
