@@ -16,7 +16,7 @@
  * Read next: problems.ts; runner/problem-order.ts, which makes the runs.
  */
 import {RULE_TABLE} from '../rules/table';
-import type {FixFirst, OpenSearch} from '../scenario/diagnosis';
+import type {FixFirst, OpenSearch, Trial} from '../scenario/diagnosis';
 import {labNumbered} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
 import type {Problem, Symptom} from './problems';
@@ -36,10 +36,8 @@ export interface OrderingRuns {
   openSearch(problem: Problem): Promise<OpenSearch | undefined>;
   /** Lists the functions whose direct tests begin in a later step, and have not run. */
   listLaterFunctions(failure: ScenarioResult): readonly string[];
-  /** Empties one function at a time, and yields it if the failed test then passes. */
-  findCures(
-    failure: ScenarioResult, functions: readonly string[], trialsMax: number,
-  ): AsyncIterable<string>;
+  /** Repeats a failed test without one function at a time, for as long as the caller asks. */
+  emptyInTurn(failure: ScenarioResult, functions: readonly string[]): AsyncIterable<Trial>;
   /** Runs the direct tests of a later function that has cured a failure. */
   testAhead(later: string, cured: ScenarioResult): Promise<readonly Problem[]>;
 }
@@ -104,28 +102,41 @@ export function withWidestCrashFirst(sorted: readonly Problem[]): readonly Probl
 export async function putCauseFirst(
   sorted: readonly Problem[], runs: OrderingRuns,
 ): Promise<Order> {
-  const first = await findCause(sorted, runs) ?? sorted[0]!;
+  const first = await findCause(sorted, runs, TRIALS_MAX);
   return putEarlierLabFirst(first, withFirst(first, sorted), runs);
 }
 
-/** Emptying finds code that does too much, and never code that is missing. */
+/**
+ * Returns the first problem, unless the experiment clears it. Emptying finds code that does too
+ * much, and never code that is missing.
+ */
 async function findCause(
-  [first, ...others]: readonly Problem[], runs: OrderingRuns,
-): Promise<Problem | undefined> {
-  const [told] = first!.failures;
+  problems: readonly Problem[], runs: OrderingRuns, trialsMax: number,
+): Promise<Problem> {
+  const first = problems[0]!;
+  const [told] = first.failures;
   const isAtOwnCheck = ({failures}: Problem): boolean =>
     pointsAtItsCode(runs.symptomOf(failures[0]));
-  const rivals = others.filter(other =>
-    isAtOwnCheck(first!) && isAtOwnCheck(other) && other.failures[0].lab === told.lab);
-  const suspects = [...rivals.flatMap(rival => testedBy(rival) ?? []),
-    ...runs.listLaterFunctions(told)].filter(name => name !== testedBy(first!));
-  if (suspects.length === 0) return undefined;
-  for await (const cure of runs.findCures(told, [...new Set(suspects)], TRIALS_MAX)) {
-    const cause = rivals.find(rival => testedBy(rival) === cure) ??
-      (await runs.testAhead(cure, told)).find(isAtOwnCheck);
-    if (cause !== undefined) return cause;
+  const rivals = !isAtOwnCheck(first) ? [] : problems.filter(other => isAtOwnCheck(other) &&
+    other.failures[0].lab === told.lab && blamedBy(other) !== blamedBy(first));
+  const failing = rivals.flatMap(rival => blamedBy(rival) ?? []);
+  const suspects = [...new Set([...failing, ...runs.listLaterFunctions(told)])];
+  if (suspects.length === 0 || trialsMax === 0) return first;
+
+  let trialsLeft = trialsMax;
+  let cause: Problem | undefined;
+  for await (const {emptied, hasPassed} of runs.emptyInTurn(told, suspects)) {
+    trialsLeft--;
+    if (hasPassed) {
+      cause = rivals.find(rival => blamedBy(rival) === emptied) ??
+        (await runs.testAhead(emptied, told)).find(isAtOwnCheck);
+    }
+    if (cause !== undefined || trialsLeft === 0) break;
   }
-  return undefined;
+  if (cause === undefined) return first;
+  // The emptied function may itself be a victim, which a later one calls at the wrong time.
+  const later = problems.includes(cause) ? problems.slice(problems.indexOf(cause)) : [cause];
+  return findCause(later, runs, trialsLeft);
 }
 
 /** A problem waits if it ran on an earlier lab that has a harmful problem in this run. */
@@ -144,8 +155,8 @@ async function putEarlierLabFirst(
   return earlier.harm === 'nothing' ? {problems, search} : putEarlierLabFirst(earlier, all, runs);
 }
 
-/** Undefined unless a direct test tells the problem. */
-function testedBy({failures: [told]}: Problem): string | undefined {
+/** Names the function that a direct test blames. Other tests blame none. */
+function blamedBy({failures: [told]}: Problem): string | undefined {
   const {isDirect, functions: [name] = []} = told.shown.failure!.parts;
   return isDirect === true && typeof name === 'string' ? name : undefined;
 }

@@ -12,7 +12,7 @@ import type {Problem, Symptom} from '../report/problems';
 import {withBulkNoted} from '../scenario/bounded-runs';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {PASSED_LABS_FOLDER, judgedAs, loadDiagnosis} from '../scenario/diagnosis';
-import type {EmptyingTrials, FixFirstSearch, History, OpenSearch} from '../scenario/diagnosis';
+import type {FixFirstSearch, History, OpenSearch, Trial} from '../scenario/diagnosis';
 import {endedInTimeout, waitedForLoop, wasEnded} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import type {ResultOptions} from '../scenario/results';
@@ -49,7 +49,7 @@ export async function orderProblems(given: RunToOrder): Promise<OrderedProblems>
     symptomOf,
     openSearch: problem => openSearch(problem, run),
     listLaterFunctions: failure => listLaterFunctions(failure, run),
-    findCures: (failure, functions, trialsMax) => findCures(failure, {functions, trialsMax}, run),
+    emptyInTurn: (failure, functions) => emptyInTurn(failure, functions, run),
     testAhead: async (later, cured) => {
       const added = await loadLookAhead().testAhead(
         later, definitionsByResult.get(cured)!, codeForLab(run.running, cured));
@@ -76,17 +76,17 @@ function listLaterFunctions(
     .listLaterFunctions(definitionsByResult.get(failure)!, [...definitionsByResult.values()]);
 }
 
-async function* findCures(
-  failure: ScenarioResult, asked: Pick<EmptyingTrials, 'functions' | 'trialsMax'>,
+async function* emptyInTurn(
+  failure: ScenarioResult, functions: readonly string[],
   {definitionsByResult, running, search: {watchdog}, watchedHost}: RunToOrder,
-): AsyncIterable<string> {
+): AsyncIterable<Trial> {
   const {subject, budget} = codeForLab(running, failure);
   if (watchdog === undefined || subject.program !== undefined) return;
   // Each trial would take as long as the failure did.
   if (waitedForLoop(failure.shown) || wasEnded(failure.shown)) return;
   const judged = judgedAs(definitionsByResult.get(failure)!, failure.shown);
-  const trials = {...asked, subject, watchdog, budget, host: watchedHost};
-  yield* loadDiagnosis().findCures(judged, trials);
+  const trials = {functions, subject, watchdog, budget, host: watchedHost};
+  yield* loadDiagnosis().emptyInTurn(judged, trials);
 }
 
 async function openSearch(

@@ -7,7 +7,7 @@
 import {isFunction, nodesIn} from '../../host/function-facts';
 import {scripts} from '../../host/surroundings';
 import {LONG_EVENTS, isTableOrStory, runUpTo} from '../../scenario/bounded-runs';
-import type {EmptyingTrials, Judged} from '../../scenario/diagnosis';
+import type {EmptyingTrials, Judged, Trial} from '../../scenario/diagnosis';
 import {RerunBudget} from '../../scenario/rerun-budget';
 import {modulesOf} from '../../scenario/subject';
 import {ParsedFile} from '../code/parsed-file';
@@ -18,7 +18,7 @@ import type {SourceFunction} from '../ranking/functions';
 import {TrialRuns} from './trial-runs';
 import {trialOfFailure} from './trial-tests';
 
-export async function* findCures(failure: Judged, trials: EmptyingTrials): AsyncIterable<string> {
+export async function* emptyInTurn(failure: Judged, trials: EmptyingTrials): AsyncIterable<Trial> {
   const {subject, watchdog, functions} = trials;
   // The shrinking and the search for suspects still need their part.
   const budget = (trials.budget ?? new RerunBudget()).half();
@@ -28,14 +28,12 @@ export async function* findCures(failure: Judged, trials: EmptyingTrials): Async
   const suspects = functions.flatMap(label =>
     ran.filter(known => isLabelOf(known, label)).map(known => ({label, known})));
   const runs = new TrialRuns(subject, watchdog, budget);
-  let trialsLeft = trials.trialsMax;
   try {
     for (const {label, known} of suspects) {
-      if (trialsLeft === 0 || runs.hasWaited || !budget.allows(failure.events)) return;
-      const emptied = emptyFunction(known, failure, trials);
-      if (emptied === undefined || !runs.load(emptied)) continue;
-      trialsLeft--;
-      if (await runs.run(trialOfFailure(failure)) === 'passed') yield label;
+      if (runs.hasWaited || !budget.allows(failure.events)) return;
+      const edited = emptyFunction(known, failure, trials);
+      if (edited === undefined || !runs.load(edited)) continue;
+      yield {emptied: label, hasPassed: await runs.run(trialOfFailure(failure)) === 'passed'};
     }
   } finally {
     await runs.close();

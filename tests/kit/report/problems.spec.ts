@@ -60,13 +60,13 @@ describe('the problems of a run', () => {
     expect(grouped(STALLS, risk, lostVote)).to.deep.equal(['vote', 'risk', 'stalls']);
   });
 
-  it('put a limit after the lines of its lab, even if a direct test reports it', () => {
+  it('put a limit after the lines of any lab, even if a direct test reports it', () => {
     const limit = failure('limit', {rule: 'events-come-to-an-end', isDirect: true});
     const timers = failure('timers', {rule: 'timers-do-not-multiply'});
     expect(grouped(limit, timers, THROWS, STALLS))
       .to.deep.equal(['throws', 'timers', 'limit', 'stalls']);
     expect(grouped(STALLS, limit)).to.deep.equal(['limit', 'stalls']);
-    expect(grouped(limit, {...timers, lab: 7})).to.deep.equal(['limit', 'timers']);
+    expect(grouped(limit, {...timers, lab: 7})).to.deep.equal(['timers', 'limit']);
   });
 
   it('join failures by rule, whatever they say or have found', () => {
