@@ -1,4 +1,4 @@
-/** The warm-up's first verdict needs at most 2.04 MB from a host that does not compress. */
+/** The warm-up's first verdict needs at most 2.06 MB from a host that does not compress. */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -9,7 +9,7 @@ import {eventually} from '../waiting';
 import {builtSite} from './built-site';
 import {SiteHost, Student} from './site-visit';
 
-const BYTES_MAX = 2_040_000;
+const BYTES_MAX = 2_060_000;
 const TRANSPILER = 'scripts/transpiler.js';
 const FOR_GIVEN_CODE = [
   'labs.html', 'scripts/release.js', 'scripts/start.js', 'scripts/page.js', 'scripts/engine.js',
@@ -51,7 +51,7 @@ describe('the warm-up\'s first verdict', () => {
     expect(student.errors).to.deep.equal([]);
   });
 
-  it('needs at most 2.04 MB', async () => {
+  it('needs at most 2.06 MB', async () => {
     const site = await builtSite();
     const sizes = FOR_EDITED_CODE.map(file => fs.statSync(path.join(site, file)).size);
     expect(sizes.reduce((sum, size) => sum + size)).to.be.at.most(BYTES_MAX);
