@@ -95,6 +95,7 @@ export class WorkerPage {
       picture: answers.find(answer => answer.kind === 'picture')?.picture,
       done: answers.find(answer => answer.kind === 'done'),
       last: answers.at(-1)!,
+      kinds: answers.map(({kind}) => kind),
     };
   }
 

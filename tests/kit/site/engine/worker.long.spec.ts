@@ -296,6 +296,14 @@ function testOtherTasks(shared: Shared): void {
     expect(text).to.include('rang 42');
   });
 
+  it('explains a step once, before the verdicts of its cluster\'s tests', async () => {
+    const commit = REFERENCE['commit.ts']!.replace('=== state.currentTerm', '< state.currentTerm');
+    const {kinds} = await shared.worker
+      .ask({kind: 'test', lab: '4', step: 3}, {...REFERENCE, 'commit.ts': commit});
+    expect(kinds.filter(kind => /^(verdict|explanation|problems)$/.test(kind)).join(' '))
+      .to.match(/^(verdict )+explanation (verdict )+problems$/);
+  });
+
   it('refuses an unknown lab, and a file outside skeleton/', async () => {
     expect((await shared.worker.ask({kind: 'test', lab: '99'}, {})).last.kind).to.equal('refused');
     expect((await shared.worker.ask(ONE_ELECTION, {'../a.ts': ''})).last.kind).to.equal('refused');
