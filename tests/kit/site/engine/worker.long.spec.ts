@@ -89,6 +89,7 @@ describe('the site\'s worker', () => {
       describe('names the line', () => testPlaces(shared));
       describe('runs tests', () => testTests(shared));
       describe('takes other tasks', () => testOtherTasks(shared));
+      describe('in a failing step', () => testEarlyExplanation(shared));
       describe('needs no other lab for the warm-up', () => testWarmUpAlone(shared));
       describe('prints the terminal\'s report', () => testReports(shared));
     });
@@ -296,14 +297,6 @@ function testOtherTasks(shared: Shared): void {
     expect(text).to.include('rang 42');
   });
 
-  it('explains a step once, before the verdicts of its cluster\'s tests', async () => {
-    const commit = REFERENCE['commit.ts']!.replace('=== state.currentTerm', '< state.currentTerm');
-    const {kinds} = await shared.worker
-      .ask({kind: 'test', lab: '4', step: 3}, {...REFERENCE, 'commit.ts': commit});
-    expect(kinds.filter(kind => /^(verdict|explanation|problems)$/.test(kind)).join(' '))
-      .to.match(/^(verdict )+explanation (verdict )+problems$/);
-  });
-
   it('refuses an unknown lab, and a file outside skeleton/', async () => {
     expect((await shared.worker.ask({kind: 'test', lab: '99'}, {})).last.kind).to.equal('refused');
     expect((await shared.worker.ask(ONE_ELECTION, {'../a.ts': ''})).last.kind).to.equal('refused');
@@ -317,6 +310,16 @@ function testOtherTasks(shared: Shared): void {
     const recorded = later.done!.records!['warm-up']!.tests;
     expect(recorded.length).to.be.above(later.tests.length);
     expect(recorded.filter(test => test.verdict !== 'passed')).to.deep.equal([]);
+  });
+}
+
+function testEarlyExplanation(shared: Shared): void {
+  it('explains a step once, before the verdicts of its cluster\'s tests', async () => {
+    const commit = REFERENCE['commit.ts']!.replace('=== state.currentTerm', '< state.currentTerm');
+    const {kinds} = await shared.worker
+      .ask({kind: 'test', lab: '4', step: 3}, {...REFERENCE, 'commit.ts': commit});
+    expect(kinds.filter(kind => /^(verdict|explanation|problems)$/.test(kind)).join(' '))
+      .to.match(/^(verdict )+explanation (verdict )+problems$/);
   });
 }
 
