@@ -34,7 +34,7 @@ import {
   findOnlyTested, fullNameOf, isTestOf, startFromTest,
 } from './ranking/function-under-test';
 import {listTestedFunctions} from './trials/avoidance';
-import {listAccusedSkipped} from './trials/bypasses';
+import {listAccusedSkipped, mayBeDetour} from './trials/bypasses';
 import {findRepairs} from './trials/repair-search';
 import type {Repair} from './trials/repair-search';
 import {suspectValues} from './values/suspect-values';
@@ -123,7 +123,7 @@ async function nameFunction(inquiry: Inquiry): Promise<NamedFunction | undefined
   const best = full.length > 0 ? full : repairs;
   const listed = listInOrder([...full, ...repairs], ranked, inquiry);
   const isOfFirst = ({suspect}: Repair): boolean => suspect === listed[0];
-  if (full.length > 0 && full.every(repair => isOfFirst(repair) && repair.skipped.length === 0)) {
+  if (full.length > 0 && full.every(repair => isOfFirst(repair) && !mayBeDetour(repair))) {
     return describeFunction(listed[0]!, full);
   }
   const ran = evidence.functions.filter(known => inquiry.hasRun(known));
@@ -133,7 +133,8 @@ async function nameFunction(inquiry: Inquiry): Promise<NamedFunction | undefined
 
   const [first, ...rivals] = listed;
   if (first === undefined) return undefined;
-  const showsLine = best.every(repair => isOfFirst(repair) && !repair.switchesOff);
+  const showsLine = best.every(repair =>
+    isOfFirst(repair) && !repair.switchesOff && repair.bypassedHelpers.length === 0);
   const named = {...describeFunction(first, showsLine ? best : []), isUnsure: true};
   if (rivals.length > 0) {
     // In a list, the remark must say whose line it is.
@@ -170,9 +171,11 @@ function listInOrder(
   const listed = [...new Set([
     ...repairs.flatMap(repair => listAccusedSkipped(repair, evidence)),
     ...telling.map(({suspect}) => suspect),
+    ...telling.flatMap(({bypassedHelpers}) => bypassedHelpers),
     ...leaders.filter(leader => !skipped.includes(leader)).slice(0, 1),
     ...repairs.map(({suspect}) => suspect),
     ...skipped,
+    ...repairs.flatMap(({bypassedHelpers}) => bypassedHelpers),
     ...leaders,
     ...suspects.filter(suspect => uncleared.includes(suspect)),
     ...uncleared,

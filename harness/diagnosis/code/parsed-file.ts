@@ -100,11 +100,16 @@ export class ParsedFile {
     return {file: this.path, code: instrument(this.code, probes)};
   }
 
-  /** Returns the file as it would be after an edit. A shorter text keeps the old line ends. */
-  withEdit({at, until = at, text}: TextEdit): ParsedFile {
+  /** Returns the file as it would be after an edit. */
+  withEdit(edit: TextEdit): ParsedFile {
+    return new ParsedFile(this.path, this.editedWithMap(edit).code);
+  }
+
+  /** A shorter text keeps the old line ends, so that the source map still gives the lines. */
+  editedWithMap({at, until = at, text}: TextEdit): EditedFile {
     const lineEnds = this.code.slice(at, until).split('\n').length - text.split('\n').length;
     const padded = text + '\n'.repeat(Math.max(0, lineEnds));
-    const edited = this.compiled.slice(0, at) + padded + this.compiled.slice(until);
-    return new ParsedFile(this.path, edited);
+    const code = this.compiled.slice(0, at) + padded + this.compiled.slice(until);
+    return {file: this.path, code};
   }
 }
