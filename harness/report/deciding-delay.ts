@@ -36,6 +36,11 @@ export function hasDelay({shown}: ScenarioResult): boolean {
   return shown.failure?.delaySteps !== undefined;
 }
 
+/** A simpler run that lacks the deciding delay would not lead to the student's line. */
+export function keepsDelay(short: ScenarioResult, original: ScenarioResult): boolean {
+  return hasDelay(short) || !hasDelay(original);
+}
+
 /** Returns a trace of the failing run with the steps of its deciding delay, if it has one. */
 export function withDelaySteps(
   trace: Trace, failure: Pick<FailureReport, 'delaySteps'> | undefined,

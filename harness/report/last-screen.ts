@@ -10,7 +10,7 @@ import type {ScenarioResult} from '../scenario/outcome';
 import {ERROR_OF_TEST} from '../scenario/test-error';
 import {counted, wrap} from '../world/text-layout';
 import {isSamePlace, quotePlace} from './code-quote';
-import {hasDelay} from './deciding-delay';
+import {keepsDelay} from './deciding-delay';
 import {paintFor, tidy} from './look';
 import {
   labelledLines, lossAboveLines, nextStepLines, otherProblemLines, problemHeading, repairedLines,
@@ -108,8 +108,7 @@ function chooseToldRun(
   {problems, short, advice}: ExplainedProblems, options: ProblemOptions,
 ): {readonly result: ScenarioResult; readonly look: FailureOptions & ProblemOptions} {
   const [first] = problems[0]!.failures;
-  // A simpler run that lacks the deciding delay would not lead to the student's line.
-  const isShort = short !== undefined && (hasDelay(short.result) || !hasDelay(first));
+  const isShort = short !== undefined && keepsDelay(short.result, first);
   const result = isShort ? short.result : first;
   const quotes = options.quotes?.ofFailures;
   const look = {

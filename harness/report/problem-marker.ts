@@ -16,7 +16,7 @@ import type {Subject} from '../scenario/subject';
 import {LabFailure} from '../world/lab-failure';
 import {findQuote, possiblePlaces} from './code-quote';
 import type {CodeReader, QuotedPlace} from './code-quote';
-import {hasDelay} from './deciding-delay';
+import {keepsDelay} from './deciding-delay';
 import {claimSentences} from './failure-card';
 import {findLoadErrors} from './load-report';
 import {tidy} from './look';
@@ -104,7 +104,7 @@ function markProblem({results, explained, subject}: MarkedRun): Marker | undefin
 
 /** The last screen tells the shortened run, unless that lacks the deciding delay. */
 function chooseToldResult(first: ScenarioResult, short?: ScenarioResult): ScenarioResult {
-  return short !== undefined && (hasDelay(short) || !hasDelay(first)) ? short : first;
+  return short !== undefined && keepsDelay(short, first) ? short : first;
 }
 
 /** A proven line says more than the line that threw, and that says more than a function. */
