@@ -12,7 +12,7 @@ import type {StoryAct} from '../stories/story';
 import type {Trace} from '../world/trace';
 import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
-import {output} from './output';
+import {describePicture} from './picture-advice';
 import {FAILURE_WIDTH} from './render-failure';
 import {changesTold} from './describe-step';
 import type {TracedFailure} from './deciding-step';
@@ -39,7 +39,7 @@ export function renderShort(short: ShortRun, {replay, picture, ...look}: ShortOp
     paint.bold(`The same failure in ${sizeOf(story)}`), '', ...actLines(short, look), '',
     ...claim.map(line => paint.bold(paint.red(line))), ...harmLines(short.harm?.told, look), '',
     `${paint.bold('Replay')}  ${replay}`,
-    ...picture === undefined ? [] : [`${paint.bold('Picture')} ${withAdvice(picture)}`],
+    ...picture === undefined ? [] : [`${paint.bold('Picture')} ${describePicture(picture)}`],
   ];
 }
 
@@ -125,7 +125,7 @@ function endOf(replay: string, picture: string | undefined, paint: Paint): strin
     `${paint.bold('Replay')}  ${replay}`,
     ...playCommandFor(replay) === undefined ? []
       : [`${paint.bold('Play')}    ${playCommandFor(replay)}`],
-    ...picture === undefined ? [] : [`${paint.bold('Picture')} ${withAdvice(picture)}`],
+    ...picture === undefined ? [] : [`${paint.bold('Picture')} ${describePicture(picture)}`],
   ];
 }
 
@@ -162,9 +162,4 @@ function doubledIn({steps}: Trace): ReadonlySet<number> {
     }
   }
   return times;
-}
-
-function withAdvice(picture: string): string {
-  const advice = output.adviseOnPicture?.(picture);
-  return advice === undefined ? picture : `${picture} (${advice})`;
 }
