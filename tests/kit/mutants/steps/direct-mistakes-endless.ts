@@ -20,8 +20,24 @@ function loopsIn(lab: number, file: string, loops: readonly Loop[]): readonly Di
   }));
 }
 
+/** The code makes a call in a loop before a statement, although the reference has none there. */
+function loopBefore(
+  place: Pick<DirectMistake, 'lab' | 'file' | 'test'>, statement: string, call: string,
+): DirectMistake {
+  const counted = /\w+\.\w+(?=\()/.exec(call)![0];
+  return {
+    ...place, harms: 'progress',
+    mistake: `calls ${counted.replace('.', ' ')} for ever in ${place.test}`,
+    edits: [[statement, `for (;;) ${call};\n${statement}`]],
+    says: `the number of calls of ${counted} is already`, why: NEVER_ENDS,
+  };
+}
+
+const DRIVER = {lab: 7, file: 'driver.ts', test: 'direct-append-alone'};
+const AFTER_APPEND = 'this.hasUnsynced = true;';
+
 export const KEEPS_ITS_QUEUE: DirectMistake = {
-  lab: 7, file: 'driver.ts', test: 'direct-append-alone', harms: 'progress',
+  ...DRIVER, harms: 'progress',
   mistake: 'never empties its queue',
   edits: [['const batch = this.inputs;\n      this.inputs = [];', 'const batch = this.inputs;']],
   says: 'work() seems to go on forever: after receive(…), the number of times that machine.step ' +
@@ -100,6 +116,16 @@ export const ENDLESS_MISTAKES: readonly DirectMistake[] = [
   ...loopsIn(6, 'timing.ts', [
     ['first-electiontimerreset', 'this.server.startElection();', 'server.startElection'],
   ]),
+  loopBefore(
+    {lab: 6, file: 'reads.ts', test: 'direct-no-op'},
+    'this.firstIndexOfTerm = this.server.append(null);', 'this.server.append(null)',
+  ),
+  {
+    lab: 13, file: 'members/transfer.ts', test: 'direct-transfer-ready', harms: 'progress',
+    mistake: 'sends heartbeats to its target for ever',
+    edits: [['this.server.sendTimeoutNow(target);', 'for (;;) this.server.sendHeartbeat(target);']],
+    says: 'the number of messages is already 1001', why: NEVER_ENDS,
+  },
   ...loopsIn(7, 'persistence.ts', [
     ['direct-restores-vote', 'this.disk.append(this.vote());', 'disk.append'],
     ['direct-restores-vote', 'this.disk.sync();\n  }', 'disk.sync'],
@@ -119,6 +145,14 @@ export const ENDLESS_MISTAKES: readonly DirectMistake[] = [
     ]],
     says: 'calls of raft.read is already 2001', why: NEVER_ENDS,
   },
+  loopBefore(
+    {lab: 7, file: 'kv-server.ts', test: 'direct-write'},
+    'const place = this.raft.submit(request);', 'this.raft.submit(request)',
+  ),
+  loopBefore(
+    {lab: 7, file: 'transport.ts', test: 'direct-frame-limit'},
+    'let isRefused = false;', 'connection.close()',
+  ),
   ...loopsIn(7, 'transport.ts', [
     ['direct-frame-limit', 'this.parts.deliver(from, frame.message);', 'parts.deliver'],
     [
@@ -130,6 +164,10 @@ export const ENDLESS_MISTAKES: readonly DirectMistake[] = [
     ['direct-append-alone', 'disk.append(effect.record);', 'disk.append'],
     ['direct-append-alone', 'this.parts.send(effect.to, effect.message);', 'parts.send'],
   ]),
+  ...[
+    'disk.sync()', 'disk.rewrite([])', 'this.parts.now()', 'this.parts.answer(1, null)',
+    'this.parts.failed(new Error())', 'this.parts.machine.step({kind: \'timer\'})',
+  ].map(call => loopBefore(DRIVER, AFTER_APPEND, call)),
   ...loopsIn(8, 'global-snapshots/snapshots.ts', [
     ['direct-start-markers', 'server.sendMarker(link, snapshot);', 'server.sendMarker'],
     ['direct-last-marker', 'server.finish(snapshot, {tokens, underWay});', 'server.finish'],
@@ -145,6 +183,10 @@ export const ENDLESS_MISTAKES: readonly DirectMistake[] = [
   ...loopsIn(10, 'mapreduce/worker.ts', [
     ['direct-map-places', 'for (const pair of job.map(', 'job.map'],
   ]),
+  loopBefore(
+    {lab: 10, file: 'mapreduce/worker.ts', test: 'direct-reduce-once'},
+    'return [...valuesOf]', 'job.reduce(\'a\', [])',
+  ),
   ...loopsIn(13, 'members/pre-vote.ts', [
     ['direct-asks-voters', 'this.server.sendPreVote(voter, {', 'server.sendPreVote'],
   ]),
