@@ -29,7 +29,8 @@ self.findHiddenParts = problem => {
   return [...card.querySelectorAll(':scope > :not(.details)')]
     .filter(part => part.getBoundingClientRect().bottom > innerHeight + 1)
     .map(part => part.textContent);
-};`;
+};
+self.showProblems = problems => cards.showProblems({problems, typeErrors: []});`;
 
 async function findMutantCards(lab: number): Promise<readonly ProblemCard[]> {
   const tests = registry.scenariosOf(findLab(String(lab))).filter(test => !test.options.needsNode);
@@ -71,6 +72,18 @@ describe('a failure\'s card at 1366×768', () => {
   after(async () => {
     await browser?.close();
     host?.close();
+  });
+
+  it('has a mark in its pager only if a later problem can lose data', async () => {
+    const [card] = await findMutantCards(1);
+    const problems = [card, {...card, losesData: true}];
+    await page.evaluate(`showProblems(${JSON.stringify(problems)})`);
+    expect(await page.textContent('.pager')).to.include('1 of 2 !');
+    expect(await page.getAttribute('.pager strong', 'aria-label'))
+      .to.include('Problem 2 can lose data');
+
+    await page.evaluate(`showProblems(${JSON.stringify([card, card])})`);
+    expect(await page.textContent('.pager')).to.include('1 of 2').and.not.include('!');
   });
 
   for (const lab of casesToTest({usual: [1, 5], full: [1, 2, 3, 4, 5, 6, 7]})) {
