@@ -13,8 +13,8 @@ import {isSamePlace, quotePlace} from './code-quote';
 import {keepsDelay} from './deciding-delay';
 import {paintFor, tidy} from './look';
 import {
-  labelledLines, lossAboveLines, nextStepLines, otherProblemLines, problemHeading, repairedLines,
-  retryLines, suspectLines, withoutRepaired,
+  labelledLines, lossAboveLines, nextStepLines, otherProblemLines, ownLossLines, problemHeading,
+  repairedLines, retryLines, suspectLines, withoutRepaired,
 } from './problem-lines';
 import type {ExplainedProblems, ProblemOptions} from './problem-lines';
 import {FailureWriter, withQuote} from './render-failure';
@@ -80,11 +80,16 @@ export function layOutLastScreen(
   };
   const sections = shortRoom === undefined ? usual
     : shortSections(usual, {explained, result, look, writer}, shortRoom);
-  const shown = growSections(sections, {
+  const plan = {
     readingOrder: READING_ORDER,
     growthOrder: shortRoom === undefined ? GROWTH_ORDER : SHORT_GROWTH_ORDER,
     ...shortRoom ?? {rowsMax, columns: Math.min(columns, WIDTH)},
-  });
+  };
+  let shown = growSections(sections, plan);
+  const ownLoss = ownLossLines(explained, {...look, width: look.width ?? WIDTH});
+  if (ownLoss.length > 0 && shown.get('heading')!.length === 0) {
+    shown = growSections({...sections, heading: [ownLoss]}, plan);
+  }
   const leftOut = READING_ORDER.flatMap(name => {
     const whole = sections[name].at(-1)!;
     const hasSpareSteps = look.story === undefined && shortRoom === undefined;

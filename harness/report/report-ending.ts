@@ -98,11 +98,11 @@ export function endingLines(ending: Ending): string[] {
   return shortEndingLines(ending, room, usualLines);
 }
 
-/** Returns undefined unless the report has a last screen, and the terminal is too short for it. */
+/** Returns undefined unless the report has a last screen, and the terminal is too small for it. */
 export function findShortRoom({screen, size}: LabReportOptions): ScreenRoom | undefined {
   if (screen === undefined || size === undefined) return undefined;
-  const missingRows = USUAL_TERMINAL_ROWS - size.rows;
-  if (missingRows <= 0) return undefined;
+  const missingRows = Math.max(0, USUAL_TERMINAL_ROWS - size.rows);
+  if (missingRows === 0 && size.columns >= WIDTH) return undefined;
   // The sum takes the report's last row.
   return {rowsMax: screen.rows - missingRows - PINNED_ROWS - 1, columns: size.columns};
 }

@@ -1,5 +1,5 @@
 /**
- * The sections of a last screen for a terminal of fewer than 24 rows, such as VS Code's panel.
+ * The sections of a last screen for a terminal below 24 rows or 100 columns, as in VS Code.
  *
  * Promises: the shortest forms take one row each for the claim, the expected value, the actual
  * value or the deciding step, another problem's loss of data, the first suspect and the next

@@ -1,4 +1,4 @@
-/** In a terminal of fewer than 24 rows, the rows that stay in view are enough to start on a fix. */
+/** In a short or narrow terminal, the rows that stay in view are enough to start on a fix. */
 import {expect} from 'chai';
 import {LabReport} from '../../../harness/report/lab-report';
 import type {LabReportOptions} from '../../../harness/report/lab-report';
@@ -45,7 +45,8 @@ const TYPE_ERRORS = Array.from({length: 20}, (_, count) => (
   {file: 'skeleton/a.ts', line: count + 1, column: 1, text: 'TS1: No such name.'}
 ));
 const TERMINALS: readonly Terminal[] = [11, 12, 15, 19, 23].flatMap(rows =>
-  [80, 125].flatMap(columns => [{rows, columns}, {rows, columns, isWatch: true}]));
+  [80, 125].flatMap(columns => [{rows, columns}, {rows, columns, isWatch: true}]))
+  .concat([{rows: 24, columns: 80}, {rows: 24, columns: 80, isWatch: true}]);
 
 /** A step is marked only after the experiments on the run's messages. */
 function withDecidingStep({shown}: ScenarioResult): ScenarioResult {
@@ -120,6 +121,14 @@ describe('the last screen of a short terminal', () => {
     for (const terminal of TERMINALS) {
       expect(findVisibleText({result: DIRECT, found}, terminal))
         .to.match(/It broke.*Expected.*Got.*Fix lab 1 first/s);
+    }
+  });
+
+  it('says that the problem on the screen can lose data', () => {
+    const result = withDecidingStep(safetyStory());
+    for (const terminal of TERMINALS) {
+      const visible = findVisibleText({result}, terminal);
+      expect(visible.match(/bug can lose data/g), visible).to.have.length(1);
     }
   });
 
