@@ -10,6 +10,9 @@ import type {Overrun} from './case-story';
 /** A loop that never ends reaches this within milliseconds. No correct design comes near it. */
 export const CALLS_MAX = 1_000;
 
+/** A flood counts as one if it grows by at most this factor from one instant to the next. */
+const GROWTH_MAX = 20;
+
 const NEVER_ENDS = 'No correct solution needs that many. Look for a loop whose condition never ' +
   'changes, or for a function that keeps causing its own next call.';
 
@@ -23,10 +26,13 @@ export interface CallBound {
   readonly culprit?: string;
 }
 
-/** A loop makes its calls in one instant, and a flood spreads them over time. */
+/**
+ * A loop makes nearly all its calls in one instant, and a flood spreads them over time. A flood
+ * that multiplies makes most of its calls in the last instant too, so a majority does not tell.
+ */
 export function isFlood(timesMs: readonly number[]): boolean {
   const lastMs = timesMs.at(-1);
-  return timesMs.filter(atMs => atMs !== lastMs).length > timesMs.length / 2;
+  return timesMs.filter(atMs => atMs !== lastMs).length > timesMs.length / GROWTH_MAX;
 }
 
 export class CallCounts {

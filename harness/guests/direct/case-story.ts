@@ -46,7 +46,7 @@ export interface Overrun {
   /** The test's bound: 'at most 18'. */
   readonly expected: string;
   readonly why: string;
-  /** True if most calls came at earlier times, so that the function on the stack is in no loop. */
+  /** True if the calls were spread over time, so that the function on the stack is in no loop. */
   readonly isFlood?: boolean;
   /** The function to blame for a flood, if the test knows it: 'timing.resultsReceived'. */
   readonly culprit?: string | undefined;
