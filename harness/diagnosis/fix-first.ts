@@ -22,6 +22,7 @@ import {writeTestCommand} from '../system/test-command';
 import {isEmptyConstructor, usesInitialValue} from './code/initial-values';
 import {onlyComputes} from './code/pure-functions';
 import {blameIn, listSuspects} from './ranking/clues';
+import {withLoopFirst} from './ranking/counted-loops';
 import {earlierLabThatFails} from './ranking/earlier-labs';
 import {holderOf, ranIn, withHelpers} from './ranking/evidence';
 import type {Evidence} from './ranking/evidence';
@@ -157,7 +158,7 @@ async function rank(inquiry: Inquiry): Promise<RankedEvidence | undefined> {
   const functions = evidence.functions.filter(known => !isEmptySetUp(known, inquiry));
   const withCode = {...evidence, functions};
   const ranking = tested === undefined ? rankSuspects(withCode) : startFromTest(tested, withCode);
-  return {evidence, withCode, ranking};
+  return {evidence, withCode, ranking: withLoopFirst(ranking, withCode, inquiry)};
 }
 
 /** Lists the suspects for the report. An edit that switches a function off is no evidence. */

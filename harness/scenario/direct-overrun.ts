@@ -34,6 +34,7 @@ export function failureOfOverrun(overrun: Overrun, stopped: StoppedCase): LabFai
     return new LabFailure({
       ...blame(parts, outermost, 'seems to go on forever'),
       ...!isInSetUp && {functions: parts.functions ?? []},
+      isCountedLoop: true,
       stack: overrun.isInOutermost === true ? stack.slice(-1) : stack,
     });
   }

@@ -155,6 +155,26 @@ describe('a flood', () => {
   });
 });
 
+describe('a count of a direct test', () => {
+  const REPLY = 'if (hasMore && !this.isWaitingFor(from)) this.sendTo(from);';
+  const WRONG_REPLIES = {
+    'a loop': 'while (hasMore) this.sendTo(from);',
+    'a flood that multiplies': 'for (const other of this.followers) {\n' +
+      'this.sendTo(other);\nthis.sendTo(other);\n}',
+  };
+
+  for (const [kind, reply] of Object.entries(WRONG_REPLIES)) {
+    it(`blames ${kind} on its cause, and not on the helper that sends`, async () => {
+      const found = await blame({
+        lab: '6', edits: {'timing.ts': [[REPLY, reply]]},
+        selects: ({name}) => name === 'direct-heartbeats-carry',
+      });
+
+      expect(found.name).to.equal('resultsReceived');
+    });
+  }
+});
+
 describe('the failure of a direct test', () => {
   it('is proof if it ran only one function', async () => {
     const found = await blame({

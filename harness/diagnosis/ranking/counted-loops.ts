@@ -1,0 +1,36 @@
+/**
+ * Orders the suspects of a loop that a direct test has stopped by counting.
+ *
+ * The stack begins with the function that made the last call, which is often a correct helper.
+ * Read next: scenario/direct-overrun.ts, which makes such a failure.
+ */
+import {nodesIn} from '../../host/function-facts';
+import {holderOf} from './evidence';
+import type {Evidence} from './evidence';
+import type {SourceFunction} from './functions';
+import type {Inquiry} from './inquiry';
+import type {Ranking} from './ranking';
+
+/** A loop over a collection ends by itself, unless that collection grows. */
+const LOOPS_WITH_CONDITION = ['WhileStatement', 'DoWhileStatement', 'ForStatement'];
+
+/** The innermost function with a loop leads, as it does after the box's own limit on a loop. */
+export function withLoopFirst(ranking: Ranking, evidence: Evidence, inquiry: Inquiry): Ranking {
+  const {isCountedLoop, stack = []} = evidence.failing[0]!.parts;
+  if (isCountedLoop !== true) return ranking;
+  const onStack = stack.flatMap(frame => holderOf(frame, evidence.functions) ?? [])
+    .filter(known => evidence.isOfLab(known.file));
+  const looping = onStack.find(known => hasLoop(known, inquiry));
+  if (looping === undefined) return {...ranking, hasThrown: false};
+  return {
+    suspects: [...new Set([looping, ...ranking.suspects])],
+    leaders: [...new Set([looping, ...ranking.leaders])],
+    hasThrown: true,
+  };
+}
+
+function hasLoop(known: SourceFunction, inquiry: Inquiry): boolean {
+  const syntax = inquiry.parsed(known.file).functionAt(known);
+  const nodes = syntax === undefined ? [] : nodesIn(syntax);
+  return nodes.some(({type}) => LOOPS_WITH_CONDITION.includes(type));
+}
