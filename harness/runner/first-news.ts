@@ -46,7 +46,7 @@ export async function tellFirstNews(
   return undefined;
 }
 
-/** Stops after a direct test's failure, which nothing outranks, and after a slow failure. */
+/** Stops after a direct test's failure, which is rarely outranked, and after a slow failure. */
 async function runFurther(
   tests: readonly ScenarioDefinition[], run: Run,
   resultsByTest: Map<ScenarioDefinition, ScenarioResult>,

@@ -1,5 +1,5 @@
 /**
- * Makes the further runs that the order of problems asks for.
+ * Makes the further runs that the order of problems asks for, and starts the search for suspects.
  *
  * Promises: the results that it adds are in no step's record.
  * Read next: report/order-of-problems.ts, which has the order; look-ahead.ts.
@@ -12,7 +12,9 @@ import type {Problem, Symptom} from '../report/problems';
 import {withBulkNoted} from '../scenario/bounded-runs';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {PASSED_LABS_FOLDER, judgedAs, loadDiagnosis} from '../scenario/diagnosis';
-import type {FixFirstSearch, History, OpenSearch, Trial} from '../scenario/diagnosis';
+import type {
+  Diagnosis, FixFirstSearch, FunctionToFix, History, OpenSearch, Trial,
+} from '../scenario/diagnosis';
 import {endedInTimeout, waitedForLoop, wasEnded} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import type {ResultOptions} from '../scenario/results';
@@ -89,9 +91,23 @@ async function* emptyInTurn(
   yield* loadDiagnosis().emptyInTurn(judged, trials);
 }
 
-async function openSearch(
+async function openSearch(problem: Problem, run: RunToOrder): Promise<OpenSearch | undefined> {
+  const question = prepareSearch(problem, run);
+  return question && loadDiagnosis().openSearch(...question);
+}
+
+/** Searches for the suspects of a problem whose earlier labs have been checked already. */
+export async function findFunction(
+  problem: Problem, run: RunToOrder,
+): Promise<FunctionToFix | undefined> {
+  const question = prepareSearch(problem, run);
+  return question && loadDiagnosis().functionToFix(...question);
+}
+
+/** Returns undefined if the problem gets no search. */
+function prepareSearch(
   {failures}: Problem, {definitionsByResult, running, search, watchedHost, historyFor}: RunToOrder,
-): Promise<OpenSearch | undefined> {
+): Parameters<Diagnosis['openSearch']> | undefined {
   const {subject, host: plainHost, budget} = codeForLab(running, failures[0]);
   if (subject.program !== undefined) return undefined;
   if (failures[0].shown.failure!.parts.namesItsMistake === true) return undefined;
@@ -101,8 +117,8 @@ async function openSearch(
   const judged = [...definitionsByResult].map(([{shown}, test]) => judgedAs(test, shown));
   const problem = failures.map(result => definitionsByResult.get(result)!);
   const history = historyFor?.(problem[0]!);
-  return loadDiagnosis().openSearch(withBulkNoted(judged, outcomes), subject, {
+  return [withBulkNoted(judged, outcomes), subject, {
     ...search, problem, history, plainHost, budget,
     host: watchedHost, notesFolder: PASSED_LABS_FOLDER,
-  });
+  }];
 }

@@ -148,4 +148,12 @@ describe('a step that fails for a mistake in a later one', () => {
     const ran = [...records.values()].flatMap(({tests}) => tests.filter(({verdict}) => verdict));
     expect(ran.map(({title}) => title).join()).to.include(STEP_3).and.not.include(STEP_4);
   });
+
+  it('has pictures for the first three problems, of which a loss of data has moved up', () => {
+    const {out} = flotilla(['test', 'timing', '--step', '3', '--verbose', '--subject', mine.path]);
+    const problems = out.split(/^Problem \d+ /m).slice(1, 5);
+    expect(problems[1]).to.include('this bug can lose data');
+    const hasPicture = (text: string): boolean => /^ +Picture /m.test(text);
+    expect(problems.map(hasPicture)).to.deep.equal([true, true, true, false]);
+  });
 });
