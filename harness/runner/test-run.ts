@@ -26,7 +26,10 @@ import type {ChosenSpecs} from './spec-choice';
 import {hostFor, noticeSlowTests} from './subject-host';
 import type {TestOptions} from './test-options';
 
-/** A test of this checkout has started the command. Loading such a test sets the variable too. */
+/**
+ * True if a test of this checkout has started the command. The variable is read before any test
+ * loads, because a command that runs such tests then sets it for them (mocha-run.ts).
+ */
 const IS_UNDER_TEST = process.env['FLOTILLA_TESTED_KIT'] === root;
 
 export type ResultsByTest = ReadonlyMap<ScenarioDefinition, ScenarioResult>;
@@ -101,15 +104,18 @@ async function runAndNote(run: TestRun, setup: RunSetup): Promise<boolean> {
     explained = await setup.shown.explain?.(look, tellFirst);
     return explained;
   };
+  const noteCutShort = (): void => writeNote(run, {kind: 'cut short'});
   const explainEarly: RunSetup['shown']['explainEarly'] = async (look, ahead) => {
     const told = await setup.shown.explainEarly?.(look, ahead);
-    if (told !== undefined) await prepareEarlyPart(run, setup, told);
+    if (told === undefined) return undefined;
+    await prepareEarlyPart(run, setup, told);
+    // That problem can be replayed however the run ends.
+    process.off('exit', noteCutShort);
     return told;
   };
   const onUnitTestFailure = (failed: FailedUnitTest): void => {
     failedUnitTest ??= failed;
   };
-  const noteCutShort = (): void => writeNote(run, {kind: 'cut short'});
   process.once('exit', noteCutShort);
   const shown = {...setup.shown, explain, explainEarly};
   const hasFailed = await runWithMocha(

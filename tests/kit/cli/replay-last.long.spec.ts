@@ -1,11 +1,13 @@
 /**
  * `flotilla replay last` after each way in which a run can end, and replays under a debugger.
  */
+import {spawn} from 'node:child_process';
+import {once} from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import {expect} from 'chai';
 import {root} from '../../../harness/host/register.js';
-import {copyOf, edit, flotilla} from './run-flotilla';
+import {copyOf, edit, flotilla, program} from './run-flotilla';
 import type {Ran} from './run-flotilla';
 
 /** Commands that the kit's tests start would otherwise leave no note. */
@@ -162,6 +164,21 @@ describe('flotilla replay last', () => {
 
     expect(out).to.include('The last run ended early');
     expect(code).to.equal(1);
+  });
+
+  it('knows a step\'s early problem, although the reader has closed the pipe', async () => {
+    edit(mine.path, 'commit.ts', '=== state.currentTerm', '!== state.currentTerm');
+    const words = ['test', 'commit', '--step', '3', '--subject', mine.path];
+    const env = {...process.env, ...AS_STUDENT};
+    const child = spawn(process.execPath, [program, ...words], {cwd: root, env});
+    let text = '';
+    child.stdout.on('data', (chunk: Buffer) => {
+      text += chunk.toString();
+      if (text.includes('Problem 1')) child.stdout.destroy();
+    });
+    await once(child, 'close');
+
+    expect(run('replay', 'last').out).to.include('The last failure: advanceCommitIndex');
   });
 
   it('names code that does not load', () => {
