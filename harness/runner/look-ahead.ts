@@ -62,7 +62,7 @@ function withStepTold(
   const curedStep = findStepNumber(readUnitOf(cured), fullTitleOf(cured));
   const name = calls.split('.').at(-1)!;
   const what = `This test belongs to step ${step}. A test of step ${curedStep} runs ${name} too, ` +
-    'and passes if that function is empty.';
+    `and passes if ${calls} is empty.`;
   const failure = result.shown.failure!;
   const facts = [...failure.parts.facts ?? [], {who: 'Step', what}];
   return {
