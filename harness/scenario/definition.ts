@@ -127,6 +127,11 @@ export interface ScenarioOptions extends UsualOptions {
   /** A browser cannot weigh memory, for example. The site names such a test as not run. */
   readonly needsNode?: boolean;
   /**
+   * In lab 13, a course whose Raft has no snapshots leaves such a test out. `snapshotEvery` and
+   * `snapshotBytes` imply this.
+   */
+  readonly needsSnapshots?: boolean;
+  /**
    * The rules that protect nothing and that this scenario is about. Checks which run in many
    * scenarios let a run go on when it breaks any other such rule (see rules/table.ts).
    */

@@ -42,7 +42,8 @@ export function directTests(sourcesByName: Readonly<Record<string, string>>): vo
     const members = all.filter(({test}) => groupTitle(test) === group);
     section(members[0]!.source, group, () => {
       for (const found of members) {
-        const options = {name: found.test.name, points: 0, isUngraded: true};
+        const {name, needsSnapshots} = found.test;
+        const options = {name, points: 0, isUngraded: true, ...needsSnapshots && {needsSnapshots}};
         const body = (scene: Scene): Promise<void> => runAllCases(scene, found);
         registry.directFiles.set(body, path.join(root, 'tests', `${found.file}.ts`));
         scenario(found.test.title, options, body);

@@ -13,7 +13,7 @@ import {
 lab('13b', 'changes', () => {
   section('dissertation §5.1', 'members in snapshots', () => {
     scenario('the members outlast two snapshots and a restart of every server', {
-      points: 0.3, name: 'snapshot-keeps-members', servers: 4, voters: 3,
+      points: 0.3, name: 'snapshot-keeps-members', servers: 4, voters: 3, needsSnapshots: true,
     }, async ({cluster}) => {
       await beginWithS1(cluster);
       await makeChanges(cluster, 'S1', 'add S4', 'promote S4');
@@ -30,7 +30,7 @@ lab('13b', 'changes', () => {
     });
 
     scenario('a configuration in the log counts before the one in the snapshot', {
-      points: 0.2, name: 'change-after-snapshot', servers: 4, voters: 3,
+      points: 0.2, name: 'change-after-snapshot', servers: 4, voters: 3, needsSnapshots: true,
     }, async ({cluster}) => {
       // Lost elections make the snapshot's term larger than its index.
       for (let count = 0; count < 8; count++) await standInVain(cluster, 'S1');
@@ -47,7 +47,7 @@ lab('13b', 'changes', () => {
     });
 
     scenario('a server learns the members from the leader’s snapshot, and leads them', {
-      points: 0.2, name: 'members-by-snapshot', servers: 5, voters: 3,
+      points: 0.2, name: 'members-by-snapshot', servers: 5, voters: 3, needsSnapshots: true,
     }, async ({cluster}) => {
       await beginWithS1(cluster);
       cluster.crash('S3');
@@ -62,7 +62,7 @@ lab('13b', 'changes', () => {
     });
 
     scenario('a snapshot leaves out a later configuration, which may yet be overwritten', {
-      points: 0.3, name: 'snapshot-before-change', servers: 4,
+      points: 0.3, name: 'snapshot-before-change', servers: 4, needsSnapshots: true,
     }, async ({cluster}) => {
       await beginWithS1(cluster);
       cluster.isolate('S1');

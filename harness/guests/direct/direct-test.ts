@@ -27,6 +27,8 @@ export interface DirectHead {
   readonly why?: string | Reasons;
   /** True if the test passes as soon as one function is written, however roughly. */
   readonly isFirst?: boolean;
+  /** True if a case has a log that begins after a snapshot; see `ScenarioOptions`. */
+  readonly needsSnapshots?: boolean;
   /** The virtual time that a case may take. The default is two minutes. */
   readonly caseMsMax?: number;
   /** A large test names its size for the notice about slow tests: '12000 clients'. */

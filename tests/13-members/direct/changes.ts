@@ -119,7 +119,7 @@ export const tests = [
   }),
 
   directTest({
-    step: 5, name: 'direct-change-after-snapshot', calls: CHANGE_FOR,
+    step: 5, name: 'direct-change-after-snapshot', calls: CHANGE_FOR, needsSnapshots: true,
     title: 'changeFor is not busy if the snapshot ends with an entry of currentTerm',
     why: {result: 'A snapshot has only committed entries, and log.termAt knows its last term.'},
   }, inEachState({

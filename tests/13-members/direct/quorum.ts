@@ -254,7 +254,7 @@ export const tests = [
   ], expectCommit),
 
   directCase({
-    ...COMMITS, name: 'direct-commits-after-snapshot',
+    ...COMMITS, name: 'direct-commits-after-snapshot', needsSnapshots: true,
     title: 'advanceCommitIndex works on a log that begins after a snapshot',
     why: {
       commitIndex: 'An index is no position in the log. A matchIndex may even lie before the ' +
