@@ -57,12 +57,16 @@ export function changeFor(server: MemberServer, change: MemberChange): Members |
  * Says whether this server may stand for election, or go on leading. A leader steps down as soon
  * as this is false.
  *
- * A voter may. So may a removed voter, until it knows that its removal is committed. Any other
- * server may not, if its configuration is committed. Before that, either answer is right.
+ * A voter may. So may a removed voter, until it knows that its removal is committed. It was a voter
+ * in the configuration before the latest one. Return false for any other server, such as a learner.
+ * The tests also accept true until that server knows that its configuration is committed. But a
+ * learner can then win an election, only to step down again.
  * Danger: S1 appends its own removal and restarts. The others need its vote, but have shorter logs.
  * Only S1 can win, so if it never stands, the cluster never has a leader again.
  */
 export function mayLead(server: MemberServer): boolean {
   const {voters, index} = server.configuration;
-  return voters.includes(server.self) || index > server.state.commitIndex;
+  if (voters.includes(server.self)) return true;
+  const wasVoter = configurationAt(server, index - 1).voters.includes(server.self);
+  return wasVoter && index > server.state.commitIndex;
 }

@@ -368,4 +368,14 @@ function promise({state, disk}: PaxosServer, ballot: Ballot): void {
       ],
     },
   },
+  {
+    folder: '13-members/learner-may-stand',
+    design: 'Any server stands until it knows that its configuration is committed, even a learner.',
+    edits: {
+      'members/configuration.ts': [
+        [`  const wasVoter = configurationAt(server, index - 1).voters.includes(server.self);
+  return wasVoter && `, '  return '],
+      ],
+    },
+  },
 ];

@@ -42,13 +42,4 @@ export const freedoms: readonly Freedom[] = [
       '  if (index > commitIndex)',
     ]]},
   },
-  {
-    id: 'learner-never-stands', change: 'a learner does not stand, whatever is committed',
-    allowedBy: {page: `skeleton/${CONFIGURATION}`, says: 'Before that, either answer is right.'},
-    edits: {[CONFIGURATION]: [[
-      '  return voters.includes(server.self) ||',
-      '  if (server.configuration.learners.includes(server.self)) return false;\n' +
-      '  return voters.includes(server.self) ||',
-    ]]},
-  },
 ];

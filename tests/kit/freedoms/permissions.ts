@@ -78,6 +78,8 @@ export const permissions: readonly Permission[] = [
     shownBy: 'the solution of the Go labs, whose deadline runs on in every role'},
   {page: 'labs/12-own-raft/README.md', says: 'A leader may send new entries at once, in batches',
     shownBy: 'the designs at each pace'},
+  {page: 'labs/13-members/README.md', says: 'may also return true for a learner or a spare',
+    shownBy: '13-members/learner-may-stand'},
   {page: 'labs/6-timing/README.md', says: 'you may add fields', shownBy: 'the reference'},
   {page: 'skeleton/timing.ts', says: 'what you may ask of `server`', shownBy: 'no permission'},
   {page: 'skeleton/timing.ts', says: 'you may resend to servers that have not answered',

@@ -185,7 +185,7 @@ export const mutants = mutantsOf(13, 'members/configuration.ts', {
   'CF-leaves-at-once': {
     mistake: 'steps down as soon as it has appended its own removal',
     harms: 'progress',
-    edits: [[' || index > server.state.commitIndex', '']],
+    edits: [['wasVoter && index > server.state.commitIndex', 'false']],
     caughtBy: ['leader-leaves'],
     says: /^S1 has role follower — it must be leader/,
   },
@@ -207,8 +207,8 @@ export const mutants = mutantsOf(13, 'members/configuration.ts', {
     mistake: 'lets a learner stand for election',
     harms: 'progress',
     edits: [[
-      'return voters.includes(server.self) ||',
-      'return [...voters, ...server.configuration.learners].includes(server.self) ||',
+      'if (voters.includes(server.self))',
+      'if ([...voters, ...server.configuration.learners].includes(server.self))',
     ]],
     caughtBy: ['stays-out'],
     says: /^S4 has currentTerm 2 — it must be 1/,
