@@ -207,6 +207,7 @@ export class BoxRecorder {
       snapshotIndex: Math.max(hint.snapshotIndex ?? 0,
         this.hasReportedLog ? 0 : this.restoredIndex),
       ...hint.progress === undefined || life === 'down' ? {} : {progress: hint.progress},
+      ...row?.voters === undefined ? {} : {voters: row.voters},
       ...cells.length > 0 ? {cells: Object.fromEntries(cells)}
         : life === 'down' && cellsBefore !== undefined ? {cells: cellsBefore} : {},
     };

@@ -22,6 +22,8 @@ const ROW_HEIGHT_MAX = 62;
 const CELL_WIDTH = {min: 27, max: 104};
 const FIELD_SIZE = 11;
 const NOTES_WIDTH = 225;
+const NARROW_WIDTH = 560;
+const VOTERS_HEADING = 'its voters';
 
 export interface GridExtras {
   /** A last row shows these entries, which a leader has committed. */
@@ -49,6 +51,8 @@ interface Layout {
   readonly cellHeight: number;
   readonly width: number;
   readonly fields: readonly (readonly [name: string, x: number])[];
+  /** In lab 13, a column between the labels and the logs has each server's voters. */
+  readonly votersColumn: {readonly x: number; readonly width: number} | undefined;
   readonly isBlamed: (entry: DrawnEntry) => boolean;
 }
 
@@ -103,7 +107,7 @@ export function drawGridRows(rows: readonly GridRow[], options: GridOptions): Ma
   const height = options.height - (hasWall ? WALL_HEIGHT : 0);
   const width = options.width - (notes === undefined ? 0 : NOTES_WIDTH);
   const layout = layOutGrid(rows, {...options, width, height});
-  const {columns, left, cellWidth, rowHeight, fields} = layout;
+  const {columns, left, cellWidth, rowHeight, fields, votersColumn} = layout;
   const leader = rows.filter(({state}) => state.progress !== undefined)
     .sort((a, b) => (b.state.term ?? 0) - (a.state.term ?? 0))[0];
   const isDense = textWidth(String(columns.at(-1)), 12) + 4 > cellWidth;
@@ -111,6 +115,8 @@ export function drawGridRows(rows: readonly GridRow[], options: GridOptions): Ma
     HEADER_HEIGHT + n * rowHeight + (n >= rowsAboveWall ? WALL_HEIGHT : 0);
   return viewSvg(options, rows.map(rowInWords).join('; '),
     fields.map(([name, x]) => textLine(name, {x, y: 9, size: FIELD_SIZE, look: 'soft middle'})),
+    votersColumn === undefined ? ''
+      : textLine(VOTERS_HEADING, {x: votersColumn.x, y: 9, size: FIELD_SIZE, look: 'soft'}),
     columns.map((index, n) => textLine(isDense && n % 2 === 1 ? '' : String(index), {
       x: left + (n + 0.5) * cellWidth, y: 9, look: 'soft middle',
     })),
@@ -121,7 +127,7 @@ export function drawGridRows(rows: readonly GridRow[], options: GridOptions): Ma
     rows.map((row, n) => element('g', {
       id: `log-${row.name.replace('✓ ', '')}`, class: classNames('log', row.state.look),
       transform: `translate(0 ${tenths(rowTop(n))})`,
-    }, drawLabel(row, layout), drawCells(row, layout), drawSnapshot(row, layout),
+    }, drawLabel(row, layout), drawVoters(row, layout), drawCells(row, layout), drawSnapshot(row, layout),
     row === leader || showsClaim(row) ? ''
       : drawProgress(leader?.state.progress?.[row.name], layout),
     drawReplaced(row, layout), drawNote(notes?.[row.name], layout))));
@@ -144,12 +150,15 @@ function layOutGrid(
   const {width, height, commandWidth = 0, columnsMin: countMin, isBlamed = () => false} = options;
   const rowHeight = Math.min(ROW_HEIGHT_MAX, (height - HEADER_HEIGHT) / Math.max(1, rows.length));
   const names = Object.keys(rows[0]?.fields ?? {});
-  let left = width < 560 || names.length > 0 ? 102 : rowHeight >= 30 ? 168 : 118;
+  let left = width < NARROW_WIDTH || names.length > 0 ? 102 : rowHeight >= 30 ? 168 : 118;
   const fields = names.map(name => {
     const fieldWidth = textWidth(name, FIELD_SIZE) + 4;
     left += fieldWidth;
     return [name, left - fieldWidth / 2] as const;
   });
+  const hasVoters = rows.some(({state}) => state.voters !== undefined);
+  const votersColumn = hasVoters ? {x: left + 4, width: votersWidth(rows, width)} : undefined;
+  left += votersColumn?.width ?? 0;
   const entries = rows.flatMap(({log}) => [...log.values()].slice(0, 30));
   const hasLabels = entries.some(({command}) => command !== undefined);
   const indexWidths = entries.map(({index}) => textWidth(String(index), 12) + 4);
@@ -159,17 +168,36 @@ function layOutGrid(
   const room = Math.floor((width - left - 4) / narrowest);
   const columns = chooseColumns(rows, {room: clamp(room, 2, 24), isBlamed, countMin});
   return {
-    columns, left, fields, rowHeight, width, isBlamed,
+    columns, left, fields, votersColumn, rowHeight, width, isBlamed,
     cellWidth: Math.min(CELL_WIDTH.max, (width - left - 4) / columns.length),
     cellHeight: rowHeight - clamp(rowHeight * 0.26, 7, 14),
   };
 }
 
-function rowInWords({name, state: {role, commitIndex}, log}: GridRow): string {
+/** The column has room for all servers, so that the logs do not move when the voters change. */
+function votersWidth(rows: readonly GridRow[], viewWidth: number): number {
+  const everybody = fitVoters(rows.map(({name}) => name).join(' '), viewWidth);
+  return Math.max(textWidth(everybody, FIELD_SIZE), textWidth(VOTERS_HEADING, FIELD_SIZE)) + 8;
+}
+
+/** A narrow view writes 'S1 S2 S3' as an entry does: 'S123'. */
+function fitVoters(voters: string, viewWidth: number): string {
+  return viewWidth < NARROW_WIDTH ? voters.replaceAll(' S', '') : voters;
+}
+
+function drawVoters({state: {voters}}: GridRow, layout: Layout): Content {
+  const {votersColumn, cellHeight, width} = layout;
+  if (voters === undefined || votersColumn === undefined) return '';
+  const place = {x: votersColumn.x, y: cellHeight / 2};
+  return textLine(fitVoters(voters, width), {...place, size: FIELD_SIZE});
+}
+
+function rowInWords({name, state: {role, commitIndex, voters}, log}: GridRow): string {
   if (name === CONFIRMED_ROW) return `confirmed up to index ${commitIndex}`;
   const terms = [...log.values()].slice(0, 12).reverse().map(({term}) => term);
   return `${name}, ${role}: ${terms.length === 0 ? 'no entries' : `terms ${terms.join(' ')}`}` +
-    `, known to be committed up to ${commitIndex}`;
+    `, known to be committed up to ${commitIndex}` +
+    (voters === undefined ? '' : `, ${VOTERS_HEADING} are ${voters}`);
 }
 
 function drawLabel({name, state, fields = {}}: GridRow, layout: Layout): Content {
@@ -178,14 +206,15 @@ function drawLabel({name, state, fields = {}}: GridRow, layout: Layout): Content
   if (name === CONFIRMED_ROW) {
     return textLine(name, {x: 2, y, size: 13, width: layout.left, look: 'strong'});
   }
-  const hasTwoLines = layout.left >= 168 && layout.fields.length === 0;
+  const labelWidth = layout.left - (layout.votersColumn?.width ?? 0);
+  const hasTwoLines = labelWidth >= 168 && layout.fields.length === 0;
   const termText = term === undefined ? '' : `term ${term}`;
   const more = look === 'played' ? termText && `claims ${termText}`
     : [termText, remark].filter(Boolean).join(' · ');
   return [
     textLine(name, {x: 2, y, size: clamp(layout.rowHeight * 0.45, 12, 17), look: 'name'}),
     textBlock(role, {
-      x: 33, y: hasTwoLines ? y - 6.5 : y, width: Math.min(layout.left, 168) - 35,
+      x: 33, y: hasTwoLines ? y - 6.5 : y, width: Math.min(labelWidth, 168) - 35,
       height: hasTwoLines ? 0 : layout.rowHeight, size: 12,
       look: look === 'leading' ? 'strong' : 'soft',
     }),

@@ -35,6 +35,8 @@ const PROGRESS_LEGEND =
   html`<span title="The leader knows that this log matches its own up to here."
 translate="no">● matchIndex</span><span title="The leader sends this entry next."
 translate="no">▲ nextIndex</span>`;
+const MEMBERS_LEGEND = html`<span title="Each server counts the voters of the latest such entry in
+its own log."><b translate="no">S123+4</b> is a configuration: voters S1 S2 S3, learner S4</span>`;
 /** This matches S1, R, "tea" and nextIndex. */
 export const NAME_OR_VALUE = /(\b[A-Z]\d+\b|\b[B-HJ-Z]\b|"\w+"|\b[A-Z]?[a-z]+[A-Z]\w+)/;
 /** A sentence of a failure has code between backticks. */
@@ -109,7 +111,9 @@ export function messageLegend({flights}: Timeline): Markup {
 export function logLegend({tableTitle, boxes}: Timeline): Content {
   if (tableTitle !== undefined) return '';
   const hasProgress = boxes.some(({states}) => states.some(({progress}) => progress !== undefined));
-  return html`<p class="legend">${COMMIT_LEGEND}${hasProgress ? PROGRESS_LEGEND : ''}</p>`;
+  const hasVoters = boxes.some(({states}) => states.some(({voters}) => voters !== undefined));
+  return html`<p class="legend">${COMMIT_LEGEND}${hasProgress ? PROGRESS_LEGEND : ''}${
+    hasVoters ? MEMBERS_LEGEND : ''}</p>`;
 }
 
 export function gridPanel(showing: Showing, size: Size): Markup {

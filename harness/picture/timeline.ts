@@ -58,6 +58,8 @@ export interface BoxState {
   readonly snapshotIndex: number;
   /** A leader's nextIndex and matchIndex, by follower. */
   readonly progress?: Readonly<Record<string, readonly [next: number, match: number]>>;
+  /** In lab 13, the voters of its own latest configuration: 'S1 S2 S3'. */
+  readonly voters?: string;
   /** Its row in the table that takes the place of the logs. */
   readonly cells?: Readonly<Record<string, string>>;
 }

@@ -13,6 +13,7 @@ export interface SampledRow {
   readonly role?: string;
   readonly currentTerm?: number;
   readonly votedFor?: string | null;
+  readonly voters?: string;
   readonly cells?: Readonly<Record<string, string | number | null>>;
 }
 

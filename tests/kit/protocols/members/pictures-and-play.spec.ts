@@ -5,6 +5,10 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
+import {drawGrid} from '../../../../harness/picture/grid';
+import {logLegend} from '../../../../harness/picture/panels';
+import {cursorAtTime} from '../../../../harness/picture/timeline';
+import type {Timeline} from '../../../../harness/picture/timeline';
 import {TimelineRecorder} from '../../../../harness/picture/timeline-recorder';
 import {readStory} from '../../../../harness/protocols';
 import {StepDescriber} from '../../../../harness/report/describe-step';
@@ -16,7 +20,7 @@ import {Game} from '../../../../harness/tutor/play/game';
 import {whatToPlay} from '../../../../harness/tutor/play/what-to-play';
 import type {Trace} from '../../../../harness/world/trace';
 import {insistOn} from '../../../13-members/b-expectations';
-import {runActs, subjectWith} from './broken-runs';
+import {electS1, runActs, subjectWith} from './broken-runs';
 
 function linesOf(trace: Trace): string {
   const describer = new StepDescriber(true, trace.notation);
@@ -52,6 +56,39 @@ describe('a run of lab 13', () => {
     expect(entries.map(({text}) => text)).to.include.members(['S123+4', 'S1234', 'S123']);
     expect(flights.map(({meaning}) => meaning)).to.include.members(['PreVote', 'TimeoutNow']);
     expect(tableTitle, 'the logs are drawn').to.equal(undefined);
+  });
+});
+
+describe('the picture of servers that disagree about the voters', () => {
+  let timeline: Timeline;
+  before(async () => {
+    const {trace} = await runActs(async cluster => {
+      await electS1(cluster);
+      await cluster.runFor(100);
+      cluster.isolate('S1');
+      await cluster.askToChange('S1', 'remove', 'S3');
+    }, {servers: 3});
+    timeline = new TimelineRecorder(trace).record();
+  });
+
+  function votersDrawnAt(atMs: number, width: number): readonly string[] {
+    const grid = String(drawGrid(timeline, cursorAtTime(timeline, atMs), {width, height: 300}));
+    const rows = grid.split('id="log-').slice(1);
+    return rows.map(row => /<text[^>]*>(S\d[ S\d]+)</.exec(row)?.[1] ?? '');
+  }
+
+  it('has the voters of each server at each moment', () => {
+    expect(votersDrawnAt(timeline.endMs, 800)).to.deep.equal(['S1 S2', 'S1 S2 S3', 'S1 S2 S3']);
+    expect(votersDrawnAt(timeline.endMs - 50, 800)[0]).to.equal('S1 S2 S3');
+  });
+
+  it('shortens them in a narrow view', () => {
+    expect(votersDrawnAt(timeline.endMs, 400)).to.deep.equal(['S12', 'S123', 'S123']);
+  });
+
+  it('explains a configuration in its legend, unlike a picture without voters', () => {
+    expect(String(logLegend(timeline))).to.match(/S123\+4.*voters S1 S2 S3, learner S4/);
+    expect(String(logLegend({...timeline, boxes: []}))).to.not.include('S123+4');
   });
 });
 
