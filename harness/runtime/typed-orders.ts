@@ -65,8 +65,11 @@ export async function carryOutOrder(line: string, parts: OrderParts): Promise<st
     return 'all servers stop';
   }
   const named = serverCalled(first, cluster);
-  if (named === undefined) return (await requestPatiently(line, cluster)).text;
-  return (await request(line.slice(first.length).trim(), named, cluster)).text;
+  if (named !== undefined) {
+    return (await request(line.slice(first.length).trim(), named, cluster)).text;
+  }
+  if (first === 'leader') return explainMissingServer(first, cluster);
+  return (await requestPatiently(line, cluster)).text;
 }
 
 function helpFor(cluster: OrderParts['cluster']): string {
@@ -105,10 +108,7 @@ function killServer(words: readonly string[], cluster: OrderParts['cluster']): s
 
 function killNamed(name: string, cluster: OrderParts['cluster']): string {
   const server = serverCalled(name, cluster);
-  if (server === undefined) {
-    if (name === 'leader') return 'nobody leads now';
-    return `no such server: type ${Object.keys(cluster.addresses).join(', ')} or leader`;
-  }
+  if (server === undefined) return explainMissingServer(name, cluster);
   const isDown = cluster.view().some(({id, pid}) => id === server && pid === null);
   if (isDown) return `${server} is down already`;
   cluster.kill(server);
@@ -117,10 +117,9 @@ function killNamed(name: string, cluster: OrderParts['cluster']): string {
 
 /** A killed one starts by itself. */
 function startServer(name: string, cluster: OrderParts['cluster']): string {
-  const server = cluster.view().find(({id}) => id === name.toUpperCase());
-  if (server === undefined) {
-    return `no such server: type ${Object.keys(cluster.addresses).join(' or ')}`;
-  }
+  const named = serverCalled(name, cluster);
+  const server = cluster.view().find(({id}) => id === named);
+  if (server === undefined) return explainMissingServer(name, cluster);
   const {id, pid, willRestart} = server;
   if (pid !== null) return `${id} runs already`;
   if (willRestart) return `${id} starts by itself in a moment`;
@@ -131,6 +130,11 @@ function startServer(name: string, cluster: OrderParts['cluster']): string {
 function serverCalled(name: string, cluster: OrderParts['cluster']): ServerId | undefined {
   if (name === 'leader') return cluster.leader();
   return Object.keys(cluster.addresses).find(id => id === name.toUpperCase());
+}
+
+function explainMissingServer(name: string, cluster: OrderParts['cluster']): string {
+  if (name === 'leader') return 'nobody leads now';
+  return `no such server: type ${Object.keys(cluster.addresses).join(', ')} or leader`;
 }
 
 interface Reply extends RequestOutcome {

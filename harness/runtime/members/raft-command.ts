@@ -58,8 +58,12 @@ export class MemberFrontEnd extends RespFrontEnd {
     const isChange = RULES_BY_WORD.has(word) && words.length === 2;
     const isList = word === 'members' && words.length === 1;
     if (!isChange && !isList) refuse(`ERR use one of these: ${MEMBER_ORDERS}`);
-    const [id, servers] = [name.toUpperCase(), Object.keys(this.addresses)];
-    if (isChange && !servers.includes(id)) refuse(`ERR no such server: use ${servers.join(', ')}`);
+    const servers = Object.keys(this.addresses);
+    // Only the leader uses this id, because any other server passes the words on.
+    const id = name === 'leader' ? this.self : name.toUpperCase();
+    if (isChange && !servers.includes(id)) {
+      refuse(`ERR no such server: use ${servers.join(', ')} or leader`);
+    }
     // A read shows that this server leads, and that its commitIndex is up to date.
     const read = await this.ask({op: 'get', key: ''});
     if (read.kind === 'moved') return this.passOn(read.leader, words);

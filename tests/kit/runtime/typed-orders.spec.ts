@@ -67,7 +67,10 @@ describe('a line typed at a running cluster', () => {
     ['kill S3', 'S3 is down already'],
     ['start s3', 'S3 starts', 'start S3'],
     ['start S2', 'S2 runs already'],
-    ['start S9', 'no such server: type S1 or S2 or S3'],
+    ['start leader', 'S2 runs already'],
+    ['leader get foo', 'asked get foo'],
+    ['set foo leader', 'asked set foo leader'],
+    ['start S9', 'no such server: type S1, S2, S3 or leader'],
     ['kill 4711', 'no such server: type S1, S2, S3 or leader'],
     ['S3 get foo', 'no answer at port 1'],
     ['kill S1 S2', '"S2" is one word too many: nothing was done'],
@@ -97,6 +100,12 @@ describe('a line typed at a running cluster', () => {
       const parts = [{leader: () => 'S1'}, {leader: () => 'S2'}];
       expect(await servers.order(line, {parts})).to.equal(answer);
       expect(servers.done).to.deep.equal(done === undefined ? [] : [done]);
+    });
+  }
+
+  for (const line of ['kill leader', 'start leader', 'leader get foo']) {
+    it(`without a leader, "${line}" says that there is none`, async () => {
+      expect(await servers.order(line, {leader: () => undefined})).to.equal('nobody leads now');
     });
   }
 

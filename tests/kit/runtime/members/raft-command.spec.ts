@@ -81,7 +81,9 @@ describe('a server of lab 13', () => {
     {line: 'add', reply: /^ERR use one of these/},
     {line: 'add S4 S5', reply: /^ERR use one of these/},
     {line: 'members S4', reply: /^ERR use one of these/},
-    {line: 'add S9', reply: /^ERR no such server: use S1, S2, S3, S4, S5$/},
+    {line: 'add S9', reply: /^ERR no such server: use S1, S2, S3, S4, S5 or leader$/},
+    {line: 'transfer leader', reply: /^S1 leads already$/},
+    {line: 'promote leader', answer: invalid, reply: /^ERR S1 is a voter: only a learner can/},
     {line: 'transfer S1', reply: /^S1 leads already$/},
     {line: 'add s2', answer: invalid, reply: /^ERR S2 is a voter: only a spare can be added$/},
     {line: 'promote S5', answer: invalid, reply: /^ERR S5 is a spare: only a learner can/},
@@ -108,6 +110,13 @@ describe('a server of lab 13', () => {
 
     server.report({commitIndex: 9});
     expect(await replyAfter(100)).to.equal('done');
+  });
+
+  it('removes itself if it leads and is asked to remove the leader', async () => {
+    server.answers = [{index: 8}];
+    server.type('raft REMOVE LEADER');
+    expect(await replyAfter(100)).to.equal('done');
+    expect(server.calls).to.deep.equal([['change', {kind: 'remove', id: 'S1'}]]);
   });
 
   it('does not take the commit of a later term for that of its change', async () => {
