@@ -5,6 +5,7 @@
  */
 import {scenario} from '../../harness/protocols/members';
 import {lab, section} from '../../harness/scenario';
+import {STILL_STANDS} from './b-because';
 import {
   beginChange, beginWithS1, expectLeaderAmong, handOver, makeChanges, MOMENT_MS, settle,
   standInVain, takeSnapshots,
@@ -13,7 +14,7 @@ import {
 lab('13b', 'changes', () => {
   section('dissertation §5.1', 'members in snapshots', () => {
     scenario('the members outlast two snapshots and a restart of every server', {
-      points: 0.3, name: 'snapshot-keeps-members', servers: 4, voters: 3, needsSnapshots: true,
+      points: 0.2, name: 'snapshot-keeps-members', servers: 4, voters: 3, needsSnapshots: true,
     }, async ({cluster}) => {
       await beginWithS1(cluster);
       await makeChanges(cluster, 'S1', 'add S4', 'promote S4');
@@ -76,6 +77,26 @@ lab('13b', 'changes', () => {
       await cluster.restart('S1');
       await standInVain(cluster, 'S1', 'S4');
       await cluster.one('y = 1', {servers: 4});
+    });
+
+    // S2 and S3 still count four voters, so they need the vote of S4, whose log is longer.
+    scenario('a removed server stands for election if only its snapshot says that it voted', {
+      points: 0.1, name: 'stands-after-snapshot', servers: 4, voters: 3, needsSnapshots: true,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      await makeChanges(cluster, 'S1', 'add S4', 'promote S4');
+      await handOver(cluster, 'S1', 'S4');
+      await settle(cluster, 'S4');
+      await takeSnapshots(cluster, 'S4');
+
+      cluster.switchOff('S1');
+      cluster.isolate('S4');
+      await beginChange(cluster, 'S4', 'remove S4');
+      await cluster.runFor(MOMENT_MS);
+      cluster.crash('S4');
+      await cluster.restart('S4');
+      cluster.heal();
+      await expectLeaderAmong(cluster, ['S4'], STILL_STANDS);
     });
   });
 });

@@ -203,6 +203,13 @@ export const mutants = mutantsOf(13, 'members/configuration.ts', {
     caughtBy: ['leader-leaves'],
     says: /^S1 has role leader — it must be follower/,
   },
+  'CF-only-first-voters-stand': {
+    mistake: 'asks the first configuration whether a removed server was a voter',
+    harms: 'progress',
+    edits: [['configurationAt(server, index - 1)', 'server.firstConfiguration']],
+    caughtBy: ['stands-after-snapshot'],
+    says: /^No election won by S4/,
+  },
   'CF-learner-stands': {
     mistake: 'lets a learner stand for election',
     harms: 'progress',

@@ -1,5 +1,5 @@
 /**
- * The reference's learner never stands, and its removed voter stands where it alone can win.
+ * The reference's learner never stands for election.
  *
  * The lab's tests also accept a learner that stands, so only this file keeps the reference strict.
  * Read next: ../../../../reference/members/configuration.ts.
@@ -7,18 +7,12 @@
 import {expect} from 'chai';
 import type {MemberCluster} from '../../../../harness/protocols/members';
 import {
-  beginChange, beginWithS1, expectLeaderAmong, expectRemovalCommitted, makeChanges, MOMENT_MS,
-  takeSnapshots, termOf,
+  beginChange, beginWithS1, expectRemovalCommitted, makeChanges, MOMENT_MS, takeSnapshots, termOf,
 } from '../../../13-members/b-expectations';
 import {runActs} from './broken-runs';
 import type {Acts, Mistake} from './broken-runs';
 
 const ANYBODY_STANDS: Mistake = ['anybody-stands', 'configuration', 'wasVoter && ', ''];
-
-const OVERLOOKS_THE_SNAPSHOT: Mistake = [
-  'overlooks-the-snapshot', 'configuration', 'configurationAt(server, index - 1)',
-  '(server.membersAt(index - 1) ?? server.firstConfiguration)',
-];
 
 async function expectNoStanding(cluster: MemberCluster, server: string): Promise<void> {
   const term = termOf(cluster, server);
@@ -55,26 +49,6 @@ const LEARNER_ACTS: Readonly<Record<string, Acts>> = {
   },
 };
 
-/** Only the snapshot says that S4 was a voter. S2 and S3 need its vote, but have shorter logs. */
-async function leaveAfterSnapshot(cluster: MemberCluster): Promise<void> {
-  await beginWithS1(cluster);
-  await makeChanges(cluster, 'S1', 'add S4', 'promote S4');
-  await cluster.letLead('S4');
-  await cluster.one('y = 1', {servers: 4});
-  await takeSnapshots(cluster, 'S4');
-  cluster.switchOff('S1');
-  cluster.isolate('S4');
-  await beginChange(cluster, 'S4', 'remove S4');
-  await cluster.runFor(MOMENT_MS);
-  cluster.crash('S4');
-  await cluster.restart('S4');
-  cluster.heal();
-
-  await expectLeaderAmong(cluster, ['S4']);
-  await expectRemovalCommitted(cluster, 'S4');
-  cluster.expectRole('S4', 'follower');
-}
-
 describe('mayLead of the reference', () => {
   for (const [situation, acts] of Object.entries(LEARNER_ACTS)) {
     it(`keeps a learner from standing ${situation}`, async () => {
@@ -85,13 +59,4 @@ describe('mayLead of the reference', () => {
       expect(lenient.outcome.failure?.parts.claim).to.match(/^S[34] has currentTerm 2/);
     });
   }
-
-  it('lets a removed voter stand whose promotion is in its snapshot', async () => {
-    const options = {servers: 4, isPlayed: false};
-    const right = await runActs(leaveAfterSnapshot, options);
-    const wrong = await runActs(leaveAfterSnapshot, {...options, mistake: OVERLOOKS_THE_SNAPSHOT});
-
-    expect(right.outcome.verdict, right.outcome.failure?.parts.claim).to.equal('passed');
-    expect(wrong.outcome.failure?.parts.claim).to.match(/^No election won by S4/);
-  });
 });

@@ -24,4 +24,12 @@ export const groups: readonly Group[] = [
       ],
     },
   },
+  {
+    file: 'members/configuration.ts', reason: 'allowed',
+    because: 'A learner that wins commits its configuration, and then steps down.',
+    sentence: {file: 'skeleton/members/configuration.ts', text: 'The tests also accept true'},
+    survivors: {
+      mayLead: [['without wasVoter', 'return wasVoter && index > server.state.commitIndex;']],
+    },
+  },
 ];
