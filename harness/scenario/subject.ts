@@ -186,12 +186,7 @@ function coreTable(subject: Subject, lab: number): Modules {
   const laidOver = Object.keys({...subject.overlay, ...subject.standIns});
   for (const file of new Set([...fileSystem.list(subject.folder), ...laidOver])) {
     if (!isModule(file) || others.has(file)) continue;
-    const standIn = subject.standIns?.[file];
-    const source = moduleOf(subject, file);
-    const members = subject.addedMembers?.[file] ?? [];
-    const original = {name: originalName(importName(file)), members};
-    modules[importName(file)] =
-      standIn === undefined ? source : {...source, file: standIn, original};
+    modules[importName(file)] = moduleOrStandIn(subject, file);
   }
   for (const [file, source] of compiledSources(subject, labNumbered(lab))) {
     if (!others.has(file)) modules[importName(file)] ??= source;
@@ -202,6 +197,14 @@ function coreTable(subject: Subject, lab: number): Modules {
     if (fileSystem.exists(placeholder)) modules[importName(file)] = {file: placeholder, shownAs};
   }
   return modules;
+}
+
+function moduleOrStandIn(subject: Subject, file: string): ModuleSource {
+  const standIn = subject.standIns?.[file];
+  const source = moduleOf(subject, file);
+  if (standIn === undefined) return source;
+  const members = subject.addedMembers?.[file] ?? [];
+  return {...source, file: standIn, original: {name: originalName(importName(file)), members}};
 }
 
 /** Turns 'shards/lock.ts' into '#solution/shards/lock'. */
@@ -281,11 +284,12 @@ function electiveTable(subject: Subject, folder: string): Modules {
   const solution = path.join(subject.folder, folder);
   const files = [
     ...fileSystem.exists(solution) ? fileSystem.list(solution) : [],
-    ...Object.keys(subject.overlay ?? {}).filter(file => path.dirname(file) === folder)
+    ...Object.keys({...subject.overlay, ...subject.standIns})
+      .filter(file => path.dirname(file) === folder)
       .map(file => path.basename(file)),
   ];
   return Object.fromEntries(files.filter(isModule).map(file =>
-    [`#solution/${folder}/${file.slice(0, -3)}`, moduleOf(subject, `${folder}/${file}`)]));
+    [`#solution/${folder}/${file.slice(0, -3)}`, moduleOrStandIn(subject, `${folder}/${file}`)]));
 }
 
 /** The kit tries an elective's files with these. */

@@ -8,6 +8,7 @@
 import {protocolOf} from '../../../scenario/definition';
 import {labsUsedBy, needsOf} from '../../../scenario/labs';
 import type {Lab, LabPart} from '../../../scenario/labs';
+import {replaceableElectiveFiles} from '../../handout/sealed/sealed-build';
 import type {BrokenLabFound} from '../found';
 import type {Finding} from './finding';
 import {firstLabWith} from './lab-files';
@@ -37,8 +38,9 @@ export function failingFiles(findings: readonly Finding[]): readonly string[] {
     return part === undefined
       ? lab.files.map(({file}) => file) : [...part.files, ...part.goesOnIn ?? []];
   });
-  // Nothing imports a student's tests, or the files of an elective.
-  return [...new Set(files)].filter(file => !file.includes('/'));
+  // Nothing runs on a student's tests, or on the other files of an elective.
+  const ofElectives = replaceableElectiveFiles();
+  return [...new Set(files)].filter(file => !file.includes('/') || ofElectives.includes(file));
 }
 
 /** Lists the parts of a lab, or the lab itself, whose files these findings show to be broken. */

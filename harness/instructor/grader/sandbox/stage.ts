@@ -78,6 +78,7 @@ export class Stage {
   /** A further file, of ours: what stands in for an earlier lab. Only before `compile`. */
   add(name: string, text: string): ModuleSource {
     const file = path.join(this.folder, 'given', name);
+    fs.mkdirSync(path.dirname(file), {recursive: true});
     fs.writeFileSync(file, text);
     return {file, shownAs: name};
   }

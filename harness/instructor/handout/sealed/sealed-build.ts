@@ -36,9 +36,22 @@ const buildInputs = computedOnce((): readonly string[] => [
 const referenceBuilds = computedOnce((): ReadonlyMap<string, string> =>
   buildsOf(textsOf(buildableFiles(allLabs()))));
 
+/** These are built apart, so that they change no name in a build that students have. */
+const electiveBuilds = computedOnce((): ReadonlyMap<string, string> =>
+  buildsOf(textsOf(replaceableElectiveFiles())));
+
+/** Lists the files of those parts of an elective on Raft that later parts run on. */
+export function replaceableElectiveFiles(): readonly string[] {
+  return allLabs().filter(({needs}) => needs?.isOnRaft === true).flatMap(({parts = []}) => {
+    const ofLastPart = parts.at(-1)?.files ?? [];
+    return parts.flatMap(({files}) => files).filter(file => !ofLastPart.includes(file));
+  });
+}
+
 /** @param file as a lab names it: 'log.ts'. @returns JavaScript that is valid as a .ts file. */
 export function sealedBuild(file: string): string {
-  const build = referenceBuilds().get(path.join(reference, file));
+  const builds = file.includes('/') ? electiveBuilds() : referenceBuilds();
+  const build = builds.get(path.join(reference, file));
   if (build === undefined) throw new Error(`no file of a lab is called ${file}`);
   return build;
 }
