@@ -5,7 +5,7 @@
  */
 import {listLastRun} from './standing';
 import type {CurrentTest, Standing} from './standing';
-import {canStayOpen, isFinale} from './units';
+import {canStayOpen, isFinale, isLeftOutStep} from './units';
 import type {Step} from './units';
 import {
   hasRunSkippedStep, hasShortWay, staysInElective, isShortWayFinished, listStepsOnWay,
@@ -120,7 +120,8 @@ export function findOpenStep(standing: Standing): Step | undefined {
 function paperStepsBefore({steps}: Standing, step: Step | undefined): readonly Step[] {
   const position = steps.findIndex(tally => tally.step === step);
   if (steps[position]?.state !== 'waiting') return [];
-  const earlier = steps.slice(0, position).map(tally => tally.step);
+  const earlier = steps.slice(0, position).map(tally => tally.step)
+    .filter(before => !isLeftOutStep(before));
   return earlier.slice(earlier.findLastIndex(({greps}) => greps.length > 0) + 1);
 }
 

@@ -11,6 +11,9 @@ import {readTestCommand} from './command-reader';
 /** A line of this form always gives tests to its step, as in every release. */
 const LINE_WITH_DASHES = /^npm test -- \S+(?: --grep "(.+?)")?/;
 
+/** A copy's page ends a step's heading with this if the copy has none of the step's tests. */
+export const LEFT_OUT_MARK = ' (left out)';
+
 export interface Step {
   readonly number: number;
   readonly title: string;
@@ -94,6 +97,7 @@ function stepsIn(
   const labWords = [id, lab.name, String(lab.number), `${lab.number}-${lab.name}`];
   const isTableComplete = Object.values(testsByStep).some(greps => greps.includes(''));
   return own.map(({number, title, text}) => {
+    if (isLeftOutStep({title})) return {number, title, greps: []};
     const stated = testsByStep[number];
     const greps = text.split('\n').flatMap(line => {
       const withDashes = LINE_WITH_DASHES.exec(line);
@@ -103,6 +107,10 @@ function stepsIn(
     });
     return {number, title, greps: [...greps, ...stated ?? []]};
   });
+}
+
+export function isLeftOutStep({title}: Pick<Step, 'title'>): boolean {
+  return title.endsWith(LEFT_OUT_MARK);
 }
 
 interface StepOfLab extends Pick<Step, 'number'> {

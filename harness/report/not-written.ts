@@ -4,6 +4,7 @@
  * Promises: leads to the first thing to do. Says nothing about scenarios that really failed.
  * Read next: lab-report.ts.
  */
+import {copySettings} from '../scenario/course';
 import {handoutOf} from '../scenario/outcome';
 import type {NotWrittenYet, ScenarioResult} from '../scenario/outcome';
 import {alignColumns, counted} from '../world/text-layout';
@@ -34,10 +35,12 @@ export function notWrittenLines(
   const earliestLab = Math.min(...all.map(({todo}) => todo.lab));
   const them = all.length === 1 ? 'it' : 'them';
   const waits = waiting.length === 1 ? 'waits' : 'wait';
+  const advice = copySettings().absentLabs?.[earliestLab] === undefined
+    ? `Start with ${handoutFor(earliestLab, waiting, labNames)}.`
+    : `That is work of lab ${earliestLab}, which is not part of this copy.`;
   return [
     ...alignColumns(all.map(each => row(each, all.length > 1))),
-    `${counted(waiting.length, 'test')} ${waits} for ${them}. `
-      + `Start with ${handoutFor(earliestLab, waiting, labNames)}.`,
+    `${counted(waiting.length, 'test')} ${waits} for ${them}. ${advice}`,
   ];
 }
 

@@ -33,12 +33,24 @@ export interface CourseLab {
 /** Keys are numbers of labs. */
 export type Course = Readonly<Record<string, CourseLab>>;
 
+/** The tests of one lab that a copy does not run. */
+export interface LeftOutTests {
+  readonly names: readonly string[];
+  /** These tests share the points of the others. The numbers replace those that they state. */
+  readonly weights: Readonly<Record<string, number>>;
+}
+
+export const NO_SNAPSHOTS = 'Your copy does not have lab 7, so your Raft takes no snapshots. ' +
+  'Tests that need one are left out, and the other tests of this part share their points.';
+
 export interface CopySettings {
   readonly role?: string;
   readonly build?: string;
   readonly course?: Course;
   /** The names of the labs that the copy was made without, by their numbers. */
   readonly absentLabs?: Readonly<Record<string, readonly string[]>>;
+  /** Keys are numbers of labs. */
+  readonly leftOutTests?: Readonly<Record<string, LeftOutTests>>;
   readonly handout?: {
     readonly guidance?: string;
     readonly selfStudy?: boolean;

@@ -6,7 +6,7 @@
  * Read next: tests/3-replication/, how it reads.
  */
 import {WrongUse} from '../system/wrong-use';
-import {pointsInCourse} from './course';
+import {copySettings, pointsInCourse} from './course';
 import {COURSE_PREFIX, loadingCourseSpec} from './course-tests';
 import type {AnyScene, Place, ScenarioDefinition, ScenarioOptions, Scene} from './definition';
 import {findLab, folderOf, warmUp} from './labs';
@@ -72,9 +72,12 @@ export function scenario(
   const stated = options.name ?? nameOf(title);
   if (place.courseFile !== undefined) checkCourseScenario(place.courseFile, stated, options);
   const name = place.courseFile === undefined ? stated : COURSE_PREFIX + stated;
+  const leftOut = copySettings().leftOutTests?.[place.lab];
+  if (leftOut?.names.includes(name) === true) return;
+  const points = leftOut?.weights[name] ?? options.points;
   const definition: ScenarioDefinition = {
     ...place, title, options, body, name,
-    points: pointsInCourse({lab: place.lab, name, points: options.points}),
+    points: pointsInCourse({lab: place.lab, name, points}),
     seeds: seedsOf(options),
   };
   registry.add(definition);

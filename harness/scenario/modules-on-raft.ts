@@ -7,7 +7,7 @@ import type {BoxSpec, ModuleSource} from '../host/box';
 import {sourcesOfModule} from '../host/definition-line';
 import {originalName} from '../host/joined-exports';
 import {fileSystem, path, root} from '../host/surroundings';
-import {PLACEHOLDERS, RAFT_FILES} from '../protocols/given-files';
+import {FINISHED, PLACEHOLDERS, RAFT_FILES} from '../protocols/given-files';
 import {modulesOf, modulesOfWholeRaft} from './subject';
 import type {Subject} from './subject';
 
@@ -15,6 +15,9 @@ type Modules = BoxSpec['modules'];
 
 /** The elective's own service takes the place of lab 7's, which need not be written. */
 const REPLACED = 'kv-server';
+
+/** Lab 7b goes on in these files of earlier labs. Its lab.ts may be absent from a copy. */
+export const CHANGED_FOR_SNAPSHOTS: readonly string[] = ['log', 'replication', 'timing'];
 
 export interface OnRaft {
   /** Number of the elective, and its file that all servers run alike: 'shards/shard-server'. */
@@ -47,7 +50,15 @@ export function modulesOnRaft(
 export function hasRaft(modules: Modules): boolean {
   const names = RAFT_FILES.map(file => `#solution/${file}`);
   return names.every(name => fileSystem.exists(modules[name]?.file ?? '')) &&
-    firstUnwritten(modules, name => names.includes(name)) === undefined;
+    firstUnwritten(modules, name => names.includes(name)) === undefined &&
+    !missesWorkOfSnapshots(modules);
+}
+
+/** A student whose lab 7 is compiled was never asked to prepare her own files for snapshots. */
+function missesWorkOfSnapshots(modules: Modules): boolean {
+  const isCompiled = (file: string): boolean =>
+    modules[`#solution/${file}`]?.shownAs === `${FINISHED}/${file}.ts`;
+  return isCompiled('compaction') && !CHANGED_FOR_SNAPSHOTS.every(isCompiled);
 }
 
 /** The first function among these files that is not written yet: 'restore() in skeleton/…'. */

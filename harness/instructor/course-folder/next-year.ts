@@ -22,7 +22,9 @@ interface LastYear {
 export function readLastYear(folder: string): LastYear | undefined {
   const {file, testsFolder} = coursePaths(folder);
   if (!fs.existsSync(file)) return undefined;
-  const {sections: _sections, compiledLabs: _compiledLabs, ...old} = readPolicy(file, allLabs());
+  const {
+    sections: _sections, compiledLabs: _compiledLabs, hasSnapshots: _hasSnapshots, ...old
+  } = readPolicy(file, allLabs());
   const labs = Object.entries(old.labs)
     .flatMap(([lab, {points}]) => (points === undefined ? [] : [[lab, {points}] as const]));
   const {platform, formats, handout} = readJson(fs.readFileSync(file)) as CourseSettings;

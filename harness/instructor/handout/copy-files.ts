@@ -28,6 +28,7 @@ import {
 import {compiledFile, declarationsOf, stillToWrite, unlockedFile} from './finished-files';
 import {withCommentsOf, withFullComments, withLinesIn} from './full-comments';
 import {huntedLab} from './hunt/hunted-builds';
+import {listLeftOutTests, withoutLeftOutTests} from './left-out-tests';
 import {readPageSources} from './page-sources';
 import {handoutPage, labPage, studentReadme} from './pages';
 import {studentLock, studentPackage} from './student-package';
@@ -81,8 +82,8 @@ export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFile
   put('HANDOUT.md', handoutPage(told));
   const forAssistants = assistantPage(choice);
   if (forAssistants !== undefined) put(ASSISTANT_FILE, forAssistants);
-  for (const [file, named] of choice.course === undefined ? [] : choice.labs.flatMap(pagesOfLab)) {
-    put(file, withCoursePoints(textOf(file), choice.course, named));
+  for (const [file, named] of choice.labs.flatMap(pagesOfLab)) {
+    if (copy.has(file)) put(file, withTestsOfCopy(textOf(file), named, choice));
   }
   if (choice.comments === 'full' || apart.length > 0) {
     const given = (file: KitPath): string => kept.get(file)?.toString('utf8') ?? textOf(file);
@@ -95,6 +96,13 @@ export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFile
     put(file, inJson(project));
   }
   return new Map([...withBookFitted(copy, choice)].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/** Fits a lab's page to the tests that the copy has, and to their points. */
+function withTestsOfCopy(page: string, named: NamedLab, choice: Choice): string {
+  const leftOut = listLeftOutTests(choice)[named.lab.number];
+  const fitted = leftOut === undefined ? page : withoutLeftOutTests(page, named.lab, leftOut);
+  return withCoursePoints(fitted, choice.course, {...named, leftOut});
 }
 
 function settingsFiles(student: ReturnType<typeof studentPackage>): ReadonlyMap<KitPath, string> {

@@ -8,13 +8,14 @@
  */
 import {groupsOf} from '../../report/scenario-list';
 import {capInWords, pointsInCourse} from '../../scenario/course';
-import type {Course, CourseLab} from '../../scenario/course';
+import type {Course, CourseLab, LeftOutTests} from '../../scenario/course';
 import {CARRIED_TESTS} from '../../scenario/course-tests';
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {folderOf} from '../../scenario/labs';
-import type {Lab, LabPart} from '../../scenario/labs';
+import type {Lab, LabPart, NamedLab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
 import {counted, wrap} from '../../world/text-layout';
+import {testsInCopy} from './left-out-tests';
 import {POINTS_COLUMN} from './page-checks';
 
 /** This begins the sentence about a course's own tests. */
@@ -56,11 +57,11 @@ export function withCourseCap(page: string, course: Course | undefined): string 
 /** A lab's page, or the page of one of its parts. */
 export function withCoursePoints(
   page: string, course: Course | undefined,
-  {lab, part}: {readonly lab: Lab; readonly part?: LabPart},
+  {lab, part, leftOut}: NamedLab & {readonly leftOut?: LeftOutTests | undefined},
 ): string {
   const own = course?.[lab.number];
   if (course === undefined || own === undefined) return page;
-  const scenarios = registry.scenariosOf(lab, part);
+  const scenarios = testsInCopy(registry.scenariosOf(lab, part), leftOut);
   const whole = withCourseTests(page, scenarios, course);
   const text = own.points === 0 ? whole : inNewPoints(whole, {
     course, own, scenarios, former: (part ?? lab).points, parts: lab.parts ?? [], lab,

@@ -10,7 +10,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type TypeScript from 'typescript';
 import {cachedOnDisk, root} from '../../host/register.js';
-import {folderOf} from '../../scenario/labs';
+import {folderOf, labsUsedBy} from '../../scenario/labs';
+import {lacksSnapshots} from '../points/left-out-labs';
+import {absentLabs} from './choice';
 import type {Choice, OwnedFile} from './choice';
 import {readTypeScriptVersion, requireTypeScript} from './lazy-typescript';
 import {sealedBuild} from './sealed/sealed-build';
@@ -24,8 +26,17 @@ interface Unwritten {
 
 /** The reference's file, without what is asked for by labs that are not unlocked. */
 export function unlockedFile(file: string, choice: Choice): string {
-  const skeleton = parse('skeleton', file);
-  const later = unwrittenIn(skeleton).filter(one => !isAskedBy(one, choice));
+  return referenceWithout(file, leftUnwritten(file, choice));
+}
+
+/** The reference's file as a student leaves it: she has written no TODO of an absent lab. */
+export function solvedFile(file: string, choice: Choice): string {
+  const absent = absentLabs(choice).map(({number}) => number);
+  const unwritten = unwrittenIn(parse('skeleton', file));
+  return referenceWithout(file, unwritten.filter(({lab}) => absent.includes(lab)));
+}
+
+function referenceWithout(file: string, later: readonly Unwritten[]): string {
   const reference = parse('reference', file);
   if (later.length === 0) return reference.text;
   const bodies = new Map(later.map(({name, body}) => [name, body]));
@@ -41,8 +52,22 @@ export function unlockedFile(file: string, choice: Choice): string {
 
 /** What an unlocked file leaves to write: 'RaftLog.discardThrough'. */
 export function stillToWrite(file: string, choice: Choice): readonly string[] {
-  return unwrittenIn(parse('skeleton', file)).filter(one => !isAskedBy(one, choice))
-    .map(({name}) => name);
+  return leftUnwritten(file, choice).map(({name}) => name);
+}
+
+function leftUnwritten(file: string, choice: Choice): readonly Unwritten[] {
+  return unwrittenIn(parse('skeleton', file))
+    .filter(one => !isAskedBy(one, choice) && !isNeededWhole(one.lab, choice));
+}
+
+/** Says whether the copy's tests run all of an absent lab, so that none of its TODOs may stay. */
+function isNeededWhole(number: number, {labs}: Choice): boolean {
+  const chosen = labs.map(lab => lab.number);
+  if (chosen.includes(number) || lacksSnapshots(chosen)) return false;
+  return labs
+    .filter(({needs}) => needs?.isOnRaft === true)
+    .flatMap(labsUsedBy)
+    .some(used => used.number === number);
 }
 
 /** A later part of a lab is unlocked if its handout asks for the function. */

@@ -8,7 +8,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {cacheFolder, packageFolder} from '../../host/folders.js';
-import {root} from '../../host/register.js';
 import {counted} from '../../world/text-layout';
 import type {Lab} from '../../scenario/labs';
 import {kitBuild} from '../../parts/build';
@@ -18,6 +17,7 @@ import type {Ran} from '../../system/run-command';
 import {filesOf, isUnlocked, neededFiles} from './choice';
 import type {Choice} from './choice';
 import type {CopyFiles} from './copy-files';
+import {solvedFile} from './finished-files';
 import {leaksIn} from './leaks';
 import {namesRefused} from './names';
 import {writeFiles} from './write-copy';
@@ -101,7 +101,7 @@ async function proveRuns(options: ProofOptions): Promise<void> {
   const words = isNamed ? labs.map(({number}) => String(number)) : [];
   await proveUnwritten(folder, {choice, labs, words, tell});
   for (const {file} of filesOf(choice.labs)) {
-    fs.copyFileSync(path.join(root, 'reference', file), path.join(folder, 'skeleton', file));
+    fs.writeFileSync(path.join(folder, 'skeleton', file), solvedFile(file, choice));
   }
   const written = expectCode(await testIn(folder, words), 0);
   const [, count] = expectText(written, /\n(\d+) passed, 0 failed\n$/);

@@ -15,6 +15,7 @@ import {absentFiles, absentLabs, filesOf, neededFiles, unlockedNames} from './ch
 import type {Choice} from './choice';
 import {givenImports, partsInCopy} from './copied-code';
 import {kitLockText} from './kit-lock';
+import {listLeftOutTests} from './left-out-tests';
 import {digestPages} from './page-sources';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -85,7 +86,9 @@ function labsNotHere(choice: Choice): Json {
   const labs = absentLabs(choice);
   if (labs.length === 0) return {};
   const files = filesOf(labs).filter(({file}) => !file.includes('/'));
+  const leftOutTests = listLeftOutTests(choice);
   return {
+    ...Object.keys(leftOutTests).length > 0 && {leftOutTests},
     absent: Object.fromEntries(files.map(({file, lab}) => [file, lab.number])),
     absentLabs: Object.fromEntries(labs.map(lab => [lab.number, wordsFor(lab)])),
   };

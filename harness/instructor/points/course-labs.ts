@@ -13,14 +13,17 @@ import type {Lab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
 import {lateRuleInWords} from './late-rule';
 import {momentInWords} from './lateness';
+import {lacksSnapshots, weighTests} from './left-out-labs';
 import {worthOf} from './policy';
 import type {Policy} from './policy';
 import {sharesOf} from './shares';
 
 /** @param measured the versions of this machine. Those of the policy override them. */
 export function courseFrom(policy: Policy, labs: readonly Lab[], measured: Versions = {}): Course {
-  return Object.fromEntries(labs.map(lab =>
-    [lab.number, {...courseLab(policy, lab), ...languagesFor(policy, lab, measured)}]));
+  const hasSnapshots = !lacksSnapshots(labs.map(({number}) => number));
+  return Object.fromEntries(labs.map(lab => [
+    lab.number, {...courseLab(policy, lab, {hasSnapshots}), ...languagesFor(policy, lab, measured)},
+  ]));
 }
 
 /** Students learn the commands and versions, and nothing else about the grader's machine. */
@@ -36,15 +39,15 @@ function languagesFor(policy: Policy, lab: Lab, measured: Versions): Partial<Cou
   return {languages, versions};
 }
 
-function courseLab(policy: Policy, lab: Lab): CourseLab {
+function courseLab(policy: Policy, lab: Lab, copy: {readonly hasSnapshots: boolean}): CourseLab {
   const points = worthOf(policy, lab);
   const due = dueInWords(policy, lab.number);
   const late = lateRuleInWords(policy.late);
   const rest = due === undefined ? {} : {due, ...late.length === 0 ? {} : {late}};
   // A student who tries an ungraded lab still sees how far they are.
   if (points === 0) return {points, share: 1, ...rest};
-  const scenarios = registry.scenariosOf(lab)
-    .map(({name, points: weight}) => ({name, weight, isHidden: false}));
+  const scenarios = [...weighTests(registry.scenariosOf(lab), copy)]
+    .map(([{name}, weight]) => ({name, weight, isHidden: false}));
   const whole = scenarios.reduce((sum, {weight}) => sum + weight, 0);
   const shareOf = sharesOf(
     {lab: lab.number, weights: {public: whole, hidden: 0}, scenarios}, points,

@@ -10,6 +10,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {isRecord} from '../../host/json';
 import {COURSE_PREFIX, useCourseTests} from '../../scenario/course-tests';
+import {needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
 import {listLanguages} from '../../programs/languages';
@@ -21,8 +22,9 @@ import {CourseClock} from './course-clock';
 import {readGivenFile, UnreadableFile} from '../people/lists/given-file';
 import {JsonMistake, readJson, TooDeep} from './json-text';
 import {readExtraPoints} from '../exams/extra-points';
-import {listCompiledLabs} from '../handout/releases';
+import {listCompiledLabs, listReleases} from '../handout/releases';
 import {lateRuleMistakes} from './late-rule';
+import {gradesSnapshots, lacksSnapshots} from './left-out-labs';
 import {DEFAULT_POLICY} from './policy';
 import type {Policy, ExtraPolicy} from './policy';
 import {compileValidator} from './schema-validator';
@@ -67,13 +69,27 @@ export function readPolicy(file: string, labs: readonly Lab[]): Policy {
     if (extra === undefined) return policy;
     const {points, file: list = usualList} = extra;
     return {...policy, [kind]: withLines({points, file: list}, file)};
-  }, withCompiledLabs(readRules(file, labs), file));
+  }, withReleases(readRules(file, labs), file));
+}
+
+function withReleases(policy: Policy, file: string): Policy {
+  if (path.basename(file) !== COURSE_FILE) return policy;
+  const folder = path.join(path.dirname(file), 'student-kit');
+  return withReleasedSnapshots(withCompiledLabs(policy, folder), folder);
+}
+
+/** A test that one release left out stays out, because a student may have finished on that one. */
+function withReleasedSnapshots(policy: Policy, folder: string): Policy {
+  const releases = listReleases(folder)
+    .filter(({labs}) => labs.some(number => needsOf(number).isOnRaft === true));
+  if (releases.length === 0) return policy;
+  const hasSnapshots = !releases.some(({labs}) => lacksSnapshots(labs));
+  return hasSnapshots === gradesSnapshots(policy) ? policy : {...policy, hasSnapshots};
 }
 
 /** A course may release a lab before one that it needs, although that one is worth points. */
-function withCompiledLabs(policy: Policy, file: string): Policy {
-  if (path.basename(file) !== COURSE_FILE) return policy;
-  const compiledLabs = listCompiledLabs(path.join(path.dirname(file), 'student-kit'))
+function withCompiledLabs(policy: Policy, folder: string): Policy {
+  const compiledLabs = listCompiledLabs(folder)
     .filter(number => policy.labs[number]?.points !== 0);
   return compiledLabs.length === 0 ? policy : {...policy, compiledLabs};
 }

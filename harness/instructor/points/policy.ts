@@ -7,7 +7,7 @@
  */
 import crypto from 'node:crypto';
 import type {Languages} from '../../programs/languages';
-import {leftOutLabs} from './left-out-labs';
+import {gradesSnapshots, leftOutLabs} from './left-out-labs';
 
 /** A kit refuses a journal with a newer version of the rules. */
 export const RULES_VERSION = 3;
@@ -127,6 +127,8 @@ export interface Policy {
   readonly standIns?: boolean;
   /** Labs that a release of the course supplied as compiled files. No file states this field. */
   readonly compiledLabs?: readonly number[];
+  /** Whether the released copies test snapshots, if the points say otherwise. No file states it. */
+  readonly hasSnapshots?: boolean;
   /** The share of its points that a lab or a part keeps at most, if it harms data. */
   readonly safety?: {readonly labAtMost?: number};
   /** The languages in which lab 12 may be written. The default is Python and Go. */
@@ -275,7 +277,11 @@ export function digestOf({rulesVersion: _version, ...settings}: Policy): string 
 export function runDigestOf(policy: Policy): string {
   const {seeds, hiddenSeeds, languages} = policy;
   const leftOut = leftOutLabs(policy);
-  return digestOfParts({seeds, hiddenSeeds, languages, ...leftOut.length === 0 ? {} : {leftOut}});
+  return digestOfParts({
+    seeds, hiddenSeeds, languages,
+    ...leftOut.length === 0 ? {} : {leftOut},
+    ...gradesSnapshots(policy) ? {} : {hasSnapshots: false},
+  });
 }
 
 function digestOfParts(parts: object): string {

@@ -7,7 +7,8 @@ const SNAPSHOT = {lastIncludedIndex: 6, lastIncludedTerm: 1, configuration: {...
 
 export const tests = [
   directTest({
-    step: 5, name: 'direct-configuration-in-snapshot', calls: CONFIGURATION_AT, needsSnapshots: true,
+    step: 5, name: 'direct-configuration-in-snapshot', calls: CONFIGURATION_AT,
+    needsSnapshots: true,
     title: 'configurationAt returns the snapshot’s configuration if the log has none up to there',
     why: {result: 'The snapshot has replaced the entry that named these members.'},
   }, [
@@ -19,7 +20,8 @@ export const tests = [
   }),
 
   directTest({
-    step: 5, name: 'direct-configuration-after-snapshot', calls: CONFIGURATION_AT, needsSnapshots: true,
+    step: 5, name: 'direct-configuration-after-snapshot', calls: CONFIGURATION_AT,
+    needsSnapshots: true,
     title: 'configurationAt prefers an entry of the log to the snapshot',
     why: {result: 'Every entry of the log is later than the snapshot’s configuration.'},
   }, [7, 8], (run, index) => {

@@ -63,10 +63,11 @@ function scenarioFound(
   own: Finding, standIn: Finding | undefined, {mayOwnRunCount}: {readonly mayOwnRunCount: boolean},
 ): ScenarioFound {
   const {definition: {name, part, section, group, title, points}, isHidden} = own.task;
+  const {weight = points} = own.task;
   const isAgain = standIn !== undefined && standIn !== own;
   const isCured = isAgain && standIn.verdict === 'passed';
   return {
-    name, ...part === undefined ? {} : {part}, section, group, title, isHidden, weight: points,
+    name, ...part === undefined ? {} : {part}, section, group, title, isHidden, weight,
     // A test that passes in the end needs no text. A broken log alone would fill hundreds.
     ...isCured && !mayOwnRunCount ? withoutText(runFound(own)) : runFound(own),
     ...isAgain ? {stoodIn: runFound(standIn)} : {},

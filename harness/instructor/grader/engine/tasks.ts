@@ -10,12 +10,15 @@ import {hasCases, isRandom} from '../../../scenario/definition';
 import type {ScenarioDefinition} from '../../../scenario/definition';
 import type {Lab} from '../../../scenario/labs';
 import {registry} from '../../../scenario/registry';
+import {gradesSnapshots, weighTests} from '../../points/left-out-labs';
 import type {Policy} from '../../points/policy';
 
 export interface Task {
   readonly lab: Lab;
   readonly definition: ScenarioDefinition;
   readonly isHidden: boolean;
+  /** The default is the test's points. It is more where tests of the same part are left out. */
+  readonly weight?: number;
   readonly seeds: readonly number[];
   /** Whether the policy asks for so few seeds that goals may be missed. */
   readonly hasFewSeeds: boolean;
@@ -39,14 +42,15 @@ const SECRET_CONFIRMED = 1;
 const KNOWN_CONFIRMED = {public: 2, hidden: 1} as const;
 const CASES_CONFIRMED = 3;
 
-/** All scenarios of a lab, public ones first. */
+/** All scenarios of a lab that the course grades, public ones first. */
 export function tasksOf(lab: Lab, policy: Policy): readonly Task[] {
-  const task = (definition: ScenarioDefinition, isHidden: boolean): Task =>
-    ({lab, definition, isHidden, ...seedsOf(definition, policy)});
-  return [
-    ...registry.scenariosOf(lab).map(one => task(one, false)),
-    ...registry.hiddenScenariosOf(lab).map(one => task(one, true)),
-  ];
+  const hasSnapshots = gradesSnapshots(policy);
+  return [registry.scenariosOf(lab), registry.hiddenScenariosOf(lab)]
+    .flatMap(tests => [...weighTests(tests, {hasSnapshots})])
+    .map(([definition, weight]) => ({
+      lab, definition, weight, isHidden: definition.isHidden === true,
+      ...seedsOf(definition, policy),
+    }));
 }
 
 /** The sample class is the kit's own code, so it needs no confirming, and one case shows enough. */
