@@ -127,7 +127,8 @@ export function drawGridRows(rows: readonly GridRow[], options: GridOptions): Ma
     rows.map((row, n) => element('g', {
       id: `log-${row.name.replace('✓ ', '')}`, class: classNames('log', row.state.look),
       transform: `translate(0 ${tenths(rowTop(n))})`,
-    }, drawLabel(row, layout), drawVoters(row, layout), drawCells(row, layout), drawSnapshot(row, layout),
+    }, drawLabel(row, layout), drawVoters(row, layout), drawCells(row, layout),
+    drawSnapshot(row, layout),
     row === leader || showsClaim(row) ? ''
       : drawProgress(leader?.state.progress?.[row.name], layout),
     drawReplaced(row, layout), drawNote(notes?.[row.name], layout))));
