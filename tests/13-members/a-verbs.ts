@@ -101,7 +101,7 @@ export async function waitForStepDown(
 }
 
 /** Short steps keep the cause of a failure among the last events of its report. */
-async function runChecking(
+export async function runChecking(
   cluster: MemberCluster, durationMs: number, check: () => void,
 ): Promise<void> {
   const endAtMs = cluster.nowMs + durationMs;

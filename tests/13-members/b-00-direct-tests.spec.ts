@@ -10,5 +10,6 @@ lab('13b', 'changes', () => {
   directTests({
     transfer: 'dissertation §3.10', configuration: 'dissertation §4.1',
     leaving: 'dissertation §4.2.2', snapshots: 'dissertation §5.1', changes: 'dissertation §4.1',
+    'changing-quorum': 'dissertation §6.2',
   });
 });

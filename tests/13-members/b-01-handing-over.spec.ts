@@ -10,8 +10,8 @@ import {
   ONLY_THE_TARGET, ONLY_TO_VOTERS, PAUSES,
 } from './b-because';
 import {
-  beginTransfer, beginWithS1, expectAnswer, expectCommand, expectTakeover, handOver, loseHeld,
-  MOMENT_MS, settle, termOf, TIMEOUT_NOW,
+  beginTransfer, beginWithS1, expectCommand, expectTakeover, expectTransferAnswer, handOver,
+  loseHeld, MOMENT_MS, settle, termOf, TIMEOUT_NOW,
 } from './b-expectations';
 
 const upTo = 'transfer';
@@ -51,9 +51,7 @@ lab('13b', 'changes', () => {
     }, async ({cluster}) => {
       await beginWithS1(cluster);
       for (const target of ['S1', 'S4']) {
-        const answer = await cluster.askToTransfer('S1', target);
-        const asked = `hand over to ${target}`;
-        expectAnswer(cluster, {leader: 'S1', asked, answer}, 'invalid', ONLY_TO_VOTERS);
+        await expectTransferAnswer(cluster, {leader: 'S1', target}, 'invalid', ONLY_TO_VOTERS);
         await expectCommand(cluster, 'S1', 'yes', ONLY_TO_VOTERS);
       }
     });

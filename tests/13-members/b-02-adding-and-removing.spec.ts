@@ -1,16 +1,17 @@
 /**
  * A leader adds, promotes and removes servers. No change here has to wait for another.
  *
- * Source: Ongaro's dissertation, §4.1, §4.2.1 and §4.2.3.
+ * Source: Ongaro's dissertation, §4.1, §4.2.1, §4.2.3 and §6.2.
  */
 import {scenario} from '../../harness/protocols/members';
 import {lab, section} from '../../harness/scenario';
+import {timeouts, waitForStepDown} from './a-verbs';
 import {
-  DISTURBS_NOBODY, FITS_THE_SERVER, ONLY_TO_VOTERS, PAUSES, VOTES_UNAWARE,
+  CHECKS_LATEST_VOTERS, DISTURBS_NOBODY, FITS_THE_SERVER, ONLY_TO_VOTERS, PAUSES, VOTES_UNAWARE,
 } from './b-because';
 import {
-  ask, beginChange, beginTransfer, beginWithS1, expectAnswer, expectLeaderAmong, expectRefusal,
-  makeChanges, MOMENT_MS, settle, standInVain, TIMEOUT_NOW,
+  ask, beginChange, beginTransfer, beginWithS1, expectAnswer, expectLeaderAmong, expectLeadingFor,
+  expectRefusal, expectTransferAnswer, makeChanges, MOMENT_MS, settle, standInVain, TIMEOUT_NOW,
 } from './b-expectations';
 
 const upTo = 'changes';
@@ -32,7 +33,7 @@ lab('13b', 'changes', () => {
     });
 
     scenario('a cluster grows to five voters, outlives two of them, and shrinks again', {
-      points: 0.3, name: 'grows-and-shrinks', servers: 6, voters: 3, upTo,
+      points: 0.25, name: 'grows-and-shrinks', servers: 6, voters: 3, upTo,
     }, async ({cluster}) => {
       await beginWithS1(cluster);
       await makeChanges(cluster, 'S1', 'add S4', 'add S5', 'add S6', 'promote S5', 'promote S4');
@@ -62,7 +63,7 @@ lab('13b', 'changes', () => {
     });
 
     scenario('a configuration counts before it is committed, for commits and for votes', {
-      points: 0.3, name: 'counts-at-once', servers: 4, voters: 3, upTo,
+      points: 0.25, name: 'counts-at-once', servers: 4, voters: 3, upTo,
     }, async ({cluster}) => {
       await beginWithS1(cluster);
       await makeChanges(cluster, 'S1', 'add S4');
@@ -77,7 +78,7 @@ lab('13b', 'changes', () => {
     });
 
     scenario('a configuration that is overwritten counts no more', {
-      points: 0.3, name: 'overwritten', servers: 4, upTo,
+      points: 0.25, name: 'overwritten', servers: 4, upTo,
     }, async ({cluster}) => {
       await beginWithS1(cluster);
       cluster.isolate('S1');
@@ -128,7 +129,7 @@ lab('13b', 'changes', () => {
     });
 
     scenario('a removed server disturbs nobody, and can be added again', {
-      points: 0.3, name: 'removed-is-quiet', servers: 4, upTo,
+      points: 0.25, name: 'removed-is-quiet', servers: 4, upTo,
     }, async ({cluster}) => {
       const term = await beginWithS1(cluster);
       cluster.hold({type: 'AppendEntriesResults', from: 'S4'});
@@ -150,14 +151,47 @@ lab('13b', 'changes', () => {
     }, async ({cluster}) => {
       await beginWithS1(cluster);
       await makeChanges(cluster, 'S1', 'add S4');
-      const answer = await cluster.askToTransfer('S1', 'S4');
-      const asked = 'hand over to S4';
-      expectAnswer(cluster, {leader: 'S1', asked, answer}, 'invalid', ONLY_TO_VOTERS);
+      await expectTransferAnswer(cluster, {leader: 'S1', target: 'S4'}, 'invalid', ONLY_TO_VOTERS);
 
       await makeChanges(cluster, 'S1', 'promote S4');
       cluster.hold(TIMEOUT_NOW);
       await beginTransfer(cluster, 'S1', 'S4');
       await expectRefusal(cluster, 'remove S4', 'busy', PAUSES);
+    });
+
+    scenario('a leader stays while its new voters answer, and not while only old ones do', {
+      points: 0.1, name: 'new-voters-answer', servers: 5, voters: 3, upTo,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      await makeChanges(cluster, 'S1', 'add S4', 'add S5', 'promote S4', 'promote S5');
+
+      cluster.partition(['S1', 'S4', 'S5'], ['S2', 'S3']);
+      await expectLeadingFor(cluster, 'S1', timeouts(cluster, 3));
+      cluster.heal();
+      await settle(cluster, 'S1');
+
+      cluster.partition(['S1', 'S2'], ['S3', 'S4', 'S5']);
+      await waitForStepDown(cluster, 'S1', CHECKS_LATEST_VOTERS);
+    });
+
+    // The three pauses cover every phase of a timeout, so a periodic check falls into one of them.
+    scenario('a leader stays if a learner that has just answered is promoted, and pauses', {
+      points: 0.1, name: 'promoted-pauses', servers: 4, voters: 3, upTo,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      cluster.switchOff('S3');
+      for (const phase of [0, 1 / 3, 2 / 3]) {
+        await makeChanges(cluster, 'S1', 'add S4');
+        const elapsedMs = cluster.nowMs % cluster.settings.electionTimeoutMs;
+        await expectLeadingFor(cluster, 'S1', timeouts(cluster, 2 + phase) - elapsedMs);
+
+        cluster.cutOneWay('S4', 'S1');
+        await beginChange(cluster, 'S1', 'promote S4');
+        await expectLeadingFor(cluster, 'S1', timeouts(cluster, 0.5));
+        cluster.heal();
+        await expectLeadingFor(cluster, 'S1', timeouts(cluster, 1));
+        await makeChanges(cluster, 'S1', 'remove S4');
+      }
     });
   });
 });

@@ -6,7 +6,10 @@
  */
 import {scenario} from '../../harness/protocols/members';
 import {lab, section} from '../../harness/scenario';
-import {LEARNER_CATCHES_UP, ONE_AT_A_TIME, OWN_COMMIT_FIRST} from './b-because';
+import {timeouts, waitFor} from './a-verbs';
+import {
+  LEARNER_CATCHES_UP, ONE_AT_A_TIME, OWN_COMMIT_FIRST, REPLICATES_TO_MEMBERS,
+} from './b-because';
 import {
   ask, beginChange, beginWithS1, expectAnswer, expectRefusal, loseHeld, makeChanges, MOMENT_MS,
   settle,
@@ -42,6 +45,24 @@ lab('13b', 'changes', () => {
         await cluster.release();
         await settle(cluster, 'S1');
       }
+    });
+
+    scenario('a change does not wait for a command that followed the change before it', {
+      points: 0.05, name: 'command-between', servers: 4, voters: 3, upTo,
+    }, async ({cluster}) => {
+      const wait = {withinMs: timeouts(cluster, 1), because: REPLICATES_TO_MEMBERS};
+      await beginWithS1(cluster);
+      await beginChange(cluster, 'S1', 'add S4');
+      const {index} = cluster.configurationOf('S1');
+      await waitFor(cluster, () => cluster.view('S2').log.length >= index,
+        {...wait, what: `copy of index ${index} on S2`});
+
+      cluster.hold({type: 'AppendEntries'});
+      await cluster.submit('S1', 'y = 1');
+      await waitFor(cluster, () => cluster.view('S1').state.commitIndex >= index,
+        {...wait, what: `commit of index ${index}`});
+
+      await beginChange(cluster, 'S1', 'remove S4');
     });
 
     // Without S4 and S5, the two servers S1 and S2 are a quorum. So are S3, S4 and S5, of all five.
@@ -90,7 +111,7 @@ lab('13b', 'changes', () => {
     });
 
     scenario('every kind of change waits for both commits, and no longer', {
-      points: 0.3, name: 'busy', servers: 6, voters: 3, upTo,
+      points: 0.25, name: 'busy', servers: 6, voters: 3, upTo,
     }, async ({cluster}) => {
       const changes = ['remove S3', 'promote S4', 'remove S4', 'add S6'] as const;
       await beginWithS1(cluster);

@@ -1,20 +1,24 @@
 /**
  * A server that is no voter leads or stands only while the cluster may still need it.
  *
- * Source: Ongaro's dissertation, §4.2.2.
+ * Source: Ongaro's dissertation, §4.2.2 and §6.2.
  */
 import {scenario} from '../../harness/protocols/members';
 import {lab, section} from '../../harness/scenario';
-import {LEADS_UNTIL_COMMITTED, LEAVES, STAYS_OUT, STILL_STANDS} from './b-because';
+import {copyLog} from './a-played-messages';
+import {timeouts, waitForStepDown} from './a-verbs';
 import {
-  beginChange, beginWithS1, expectLeaderAmong, expectRemovalCommitted, makeChanges, MOMENT_MS,
-  termOf,
+  LEADS_UNTIL_COMMITTED, LEAVES, LEAVES_UNCOUNTED, STAYS_OUT, STILL_STANDS,
+} from './b-because';
+import {
+  beginChange, beginWithS1, expectLeaderAmong, expectLeadingFor, expectRemovalCommitted, loseHeld,
+  makeChanges, MOMENT_MS, termOf,
 } from './b-expectations';
 
 lab('13b', 'changes', () => {
   section('dissertation §4.2.2', 'a leader leaves', () => {
     scenario('a leader that removes itself leads until that is committed, and no longer', {
-      points: 0.5, name: 'leader-leaves', servers: 3, cases: 2,
+      points: 0.4, name: 'leader-leaves', servers: 3, cases: 2,
     }, async ({cluster, seed}) => {
       await beginWithS1(cluster);
       // In the second case, the removal is committed but never applied.
@@ -71,6 +75,27 @@ lab('13b', 'changes', () => {
       await expectRemovalCommitted(cluster, 'S1');
       cluster.expectRole('S1', 'follower', LEAVES);
       await cluster.one('y = 2', {servers: 2});
+    });
+
+    // S3 answers only the test's copies of older entries, so the removal stays uncommitted.
+    scenario('a leader that removes itself stays while both voters answer, and not for one', {
+      points: 0.1, name: 'leaving-needs-both', servers: 3,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      const lastIndex = cluster.view('S1').log.length;
+      cluster.hold({type: 'AppendEntries', to: 'S3'});
+      await beginChange(cluster, 'S1', 'remove S1');
+      for (let round = 0; round < 9; round++) {
+        await expectLeadingFor(cluster, 'S1', timeouts(cluster, 0.25));
+        await copyLog(cluster, 'S1', {to: ['S3'], lastIndex});
+      }
+
+      cluster.isolate('S3');
+      loseHeld(cluster);
+      await waitForStepDown(cluster, 'S1', LEAVES_UNCOUNTED);
+
+      cluster.heal();
+      await cluster.one('y = 1', {servers: 2});
     });
   });
 });

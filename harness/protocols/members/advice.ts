@@ -7,12 +7,13 @@
 import {hasFeature} from '../../guests/members/contract';
 import type {Feature, MemberSettings} from '../../guests/members/contract';
 import type {FailedRun} from '../../scenario/advice';
-import type {FailureParts} from '../../world/lab-failure';
+import type {CodeName, FailureParts} from '../../world/lab-failure';
 
 const IS_QUORUM = 'members/quorum.isQuorum';
 const COMMITS = 'members/quorum.advanceCommitIndex';
 const COUNTS_VOTES = 'members/quorum.receiveRequestVoteResults';
 const FINDS_VOTERS = 'members/configuration.configurationAt';
+const MAY_LEAD = 'members/configuration.mayLead';
 
 export const REPLACED_FUNCTIONS = new Map([
   ['commit.advanceCommitIndex', COMMITS], ['election.receiveRequestVoteResults', COUNTS_VOTES],
@@ -46,7 +47,7 @@ const PROGRESS = {
 const NO_LEADER = {
   hint: 'No server leads. Who asks for a trial, who refuses it, and how many answers must say yes?',
   functions: ['members/pre-vote.receivePreVoteResults', 'members/pre-vote.handlePreVote',
-    COUNTS_VOTES, 'members/configuration.mayLead'],
+    COUNTS_VOTES, MAY_LEAD],
 };
 const STUCK_LEADER = {
   hint: 'Does the leader commit what a quorum stores, and step down if it hears no quorum?',
@@ -56,13 +57,18 @@ const STUCK_LEADER = {
 export function adviseOnMembers(
   {parts, servers}: FailedRun, settings: Pick<MemberSettings, 'upTo'>,
 ): FailureParts {
-  const isInUse = (name: string): boolean => {
+  const isInUse = (name: CodeName): boolean => {
+    if (typeof name !== 'string') return true;
+    if (name === MAY_LEAD) return hasFeature(settings, 'leaving');
     const file = /^members\/(.*)\./.exec(name)?.[1] ?? 'quorum';
     return hasFeature(settings, file === 'configuration' ? 'changes' : file as Feature);
   };
   const advice = ADVICE_BY_RULE.get(parts.rule ?? '');
   if (advice !== undefined) {
     return {...parts, why: OVERLAP, hint: advice.hint, functions: advice.functions.filter(isInUse)};
+  }
+  if (parts.field === 'role' && parts.functions !== undefined) {
+    return {...parts, functions: parts.functions.filter(isInUse)};
   }
   // A test that waits for something special gives its own reason.
   const isPlainWait = parts.rule === 'gets-there-in-time' && parts.why === undefined;

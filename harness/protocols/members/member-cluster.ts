@@ -7,9 +7,11 @@ import type {Explanation} from '../../cluster/boxes';
 import type {ChangeRefusal, Configuration, MemberChange} from '../../raft/members';
 import type {ServerId} from '../../raft/messages';
 import type {ClusterParts} from '../raft/cluster/cluster-parts';
+import {expectHeld} from '../raft/cluster/expectations';
 import {callServer} from '../raft/cluster/server-calls';
 import {TimedCluster} from '../raft/cluster/timed-cluster';
 import {findConfiguration} from './configurations';
+import {StepDowns} from './step-downs';
 
 export type Refusal = ChangeRefusal | 'not leader';
 
@@ -17,8 +19,11 @@ export type Refusal = ChangeRefusal | 'not leader';
 type Answer = {readonly index?: number; readonly refusal?: Refusal} | null;
 
 export class MemberCluster extends TimedCluster {
+  private readonly stepDowns = new StepDowns(this.settings.electionTimeoutMs);
+
   constructor(parts: ClusterParts, private readonly firstVoters: readonly ServerId[]) {
     super(parts);
+    parts.watch.add(this.stepDowns);
   }
 
   /** Returns the latest configuration in a server's log. The student's code is not asked. */
@@ -42,6 +47,23 @@ export class MemberCluster extends TimedCluster {
     });
     const answer = await callServer(this.world, leader, 'transfer', {target}) as Answer;
     return answer === null ? null : answer.refusal ?? 'begun';
+  }
+
+  /**
+   * A server that has led must still lead. The failure shows the step in which it stopped.
+   *
+   * @param refused is the request that it has just answered with 'not leader': 'remove S3'.
+   */
+  expectStillLeading(server: ServerId, refused?: string): void {
+    const stepDown = this.stepDowns.findLatest(server);
+    if (stepDown === undefined) return this.expectRole(server, 'leader');
+    const {circumstance, fact, because} = stepDown;
+    const outcome = refused === undefined ? '' : `, and later refused "${refused}"`;
+    const claim = `${server} stepped down ${circumstance}${outcome} — it must still lead.`;
+    expectHeld({
+      server, what: 'role', found: this.view(server).state.role, wanted: 'leader',
+      story: {claim, facts: [fact]},
+    }, this.nowMs, because);
   }
 
   /** Lab 6's advice is about timers. A trial may fail although they work: see advice.ts. */

@@ -7,12 +7,12 @@
 import type {CheckQuorum} from '#solution/members/check-quorum';
 import type {CaseRun} from '../../../harness/guests/direct/case-run';
 import {directCase, directTest} from '../../../harness/guests/direct/direct-test';
-import type {ServerId} from '../../../harness/raft';
-import {memberServer} from './member-server';
+import type {Members, ServerId} from '../../../harness/raft';
+import {changeMembers, memberServer} from './member-server';
 import type {MemberServerOptions, MemberTestServer} from './member-server';
 
-const BEGAN = 'members/check-quorum.leadershipBegan';
-const ANSWERED = 'members/check-quorum.followerAnswered';
+export const BEGAN = 'members/check-quorum.leadershipBegan';
+export const ANSWERED = 'members/check-quorum.followerAnswered';
 const CHECKS = {step: 3, calls: BEGAN, alsoCalls: [ANSWERED]};
 
 const TIMEOUT_MS = 500;
@@ -27,7 +27,7 @@ const TOO_LATE = 'While this leader sends heartbeats, its followers refuse every
   'step down after at most two electionTimeoutMs without a quorum.';
 
 /** S1 has just won term 3. */
-class CheckedLeader {
+export class CheckedLeader {
   readonly checkQuorum: CheckQuorum;
   private readonly server: MemberTestServer;
 
@@ -49,6 +49,10 @@ class CheckedLeader {
         this.run.call(this.checkQuorum, 'followerAnswered', follower);
       }
     }
+  }
+
+  change(members: Members): void {
+    changeMembers(this.run, this.server, members);
   }
 
   async loseAndWinAfter(ms: number): Promise<void> {

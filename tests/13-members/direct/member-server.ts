@@ -69,6 +69,14 @@ export function memberServer(run: CaseRun, options: MemberServerOptions = {}): M
   });
 }
 
+/** A leader appends an entry that names these members. They are in force at once. */
+export function changeMembers(run: CaseRun, server: MemberTestServer, members: Members): void {
+  const {log, currentTerm: term} = server.state;
+  const command = {members: {voters: [...members.voters], learners: [...members.learners]}};
+  server.configuration = frozen({...members, index: log.append({term, command})});
+  run.note(`${server.self} appends a configuration with ${describe(members)}`);
+}
+
 /** Returns a configuration that nobody can change, as a real server's is. */
 export function frozen({voters, learners, index}: Configuration): Configuration {
   return Object.freeze({

@@ -7,7 +7,7 @@
 import type {LogEntry, ServerId} from '../../../raft/messages';
 import {patternOf} from '../../../world/broken-rule';
 import {LabFailure} from '../../../world/lab-failure';
-import type {CodeName, Fact} from '../../../world/lab-failure';
+import type {CodeName, Fact, FailureParts} from '../../../world/lab-failure';
 import {isSameJson} from '../../../world/same-json';
 import {drawLogEnd} from './server-view';
 import type {ServerView} from './server-view';
@@ -28,11 +28,14 @@ interface Held {
   readonly wanted: unknown;
   /** `wanted` is the server's own earlier value, which need not have been right. */
   readonly isEarlier?: boolean;
+  /** These replace the usual texts, if the caller knows how the value came about. */
+  readonly story?: Pick<FailureParts, 'claim' | 'facts'>;
 }
 
 /** Compares as JSON. @throws LabFailure 'contract' */
 export function expectHeld(
-  {server, what, found, wanted, isEarlier}: Held, atMs: number, because: Because | undefined,
+  {server, what, found, wanted, isEarlier, story}: Held, atMs: number,
+  because: Because | undefined,
 ): void {
   if (isSameJson(found, wanted)) return;
   const {functions, ...why} = because ?? {};
@@ -45,6 +48,7 @@ export function expectHeld(
       : `${server} has ${what} ${show(found)} — it must be ${show(wanted)}.`,
     facts: [{who: server, what: `${what} ${show(found)}`, atMs}],
     compared: {actual: found, expected: wanted},
+    ...story,
     ...because === undefined ? {} : {why: why as Because},
     ...functions === undefined ? {} : {functions},
   });

@@ -3,6 +3,9 @@ import {mutantsOf} from '../mutants-of';
 
 const PERIOD = 'this.server.settings.electionTimeoutMs';
 const IS_HEARD = 'isQuorum(server, [server.self, ...answered])';
+const NOTES = 'this.answered.add(from);';
+const BEGINS = '    this.timer = setInterval(';
+const KEEPS_VOTERS = `    this.voters = this.server.configuration.voters;\n${BEGINS}`;
 
 export const mutants = mutantsOf(13, 'members/check-quorum.ts', {
   'C-answers-count-for-ever': {
@@ -54,6 +57,51 @@ export const mutants = mutantsOf(13, 'members/check-quorum.ts', {
     edits: [[`!${IS_HEARD}`, '2 * (answered.size + 1) <= server.servers.length']],
     caughtBy: ['bare-quorum', 'spare-answers'],
     says: /has role follower — it must be leader|No step-down of/,
+  },
+  'C-drops-learners-answers': {
+    mistake: 'notes only the answers of voters, so that a promoted learner counts as silent',
+    harms: 'progress',
+    edits: [[NOTES, `if (this.server.configuration.voters.includes(from)) ${NOTES}`]],
+    caughtBy: ['promoted-pauses'],
+    says: /^S1 stepped down although it had heard a quorum — it must still lead/,
+  },
+  'C-hears-first-voters': {
+    mistake: 'notes only the answers of those that voted when its term began',
+    harms: 'progress',
+    edits: [[BEGINS, KEEPS_VOTERS], [NOTES, `if (this.voters.includes(from)) ${NOTES}`]],
+    caughtBy: ['grows-and-shrinks', 'new-voters-answer'],
+    says: /^S1 stepped down although it had heard a quorum/,
+    golden: true,
+  },
+  'C-first-voters-suffice': {
+    mistake: 'also stays for a quorum of those that voted when its term began',
+    harms: 'progress',
+    edits: [[BEGINS, KEEPS_VOTERS], [
+      `!${IS_HEARD}`,
+      `!${IS_HEARD} &&\n` +
+      '      !isQuorum({configuration: {voters: this.voters}}, [server.self, ...answered])',
+    ]],
+    caughtBy: ['new-voters-answer'],
+    says: /^No step-down of S1/,
+  },
+  // After apache/kafka, pull request 16211.
+  'C-counts-itself-leaving': {
+    mistake: 'counts itself although it is removing itself',
+    harms: 'progress',
+    edits: [[
+      `!${IS_HEARD}`,
+      '2 * (1 + server.configuration.voters.filter(id => answered.has(id)).length) <=\n' +
+      '      server.configuration.voters.length',
+    ]],
+    caughtBy: ['leaving-needs-both'],
+    says: /^No step-down of S1/,
+  },
+  'C-must-be-a-voter': {
+    mistake: 'fails its next check while it removes itself, whoever answers',
+    harms: 'progress',
+    edits: [[`!${IS_HEARD}`, `!server.configuration.voters.includes(server.self) || !${IS_HEARD}`]],
+    caughtBy: ['leaving-needs-both'],
+    says: /^S1 stepped down although it had heard a quorum/,
   },
   'C-timer-runs-on': {
     mistake: 'leaves its timer running when it stops leading',

@@ -144,6 +144,13 @@ export const mutants = mutantsOf(13, 'members/configuration.ts', {
     caughtBy: ['change-under-load'],
     says: /answered "add S4" with busy — it must be yes/,
   },
+  'CF-index-of-the-end': {
+    mistake: 'gives a configuration the index at which its search began',
+    harms: 'progress',
+    edits: [['return {...members, index};', 'return {...members, index: lastIndex};']],
+    caughtBy: ['command-between'],
+    says: /answered "remove S4" with busy — it must be yes/,
+  },
   'CF-two-changes': {
     mistake: 'begins a change while another one is not committed',
     harms: 'data',

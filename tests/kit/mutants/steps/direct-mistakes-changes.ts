@@ -7,6 +7,14 @@ import type {DirectMistake} from './direct-mistakes';
 
 const TRANSFER = {lab: 13, file: 'members/transfer.ts'};
 const CONFIGURATION = {lab: 13, file: 'members/configuration.ts'};
+const CHECK_QUORUM = {lab: 13, file: 'members/check-quorum.ts'};
+
+const NOTES = 'this.answered.add(from);';
+const IS_HEARD = 'isQuorum(server, [server.self, ...answered])';
+const KEEPS_VOTERS = [
+  '    this.timer = setInterval(',
+  '    this.voters = this.server.configuration.voters;\n    this.timer = setInterval(',
+] as const;
 
 export const CHANGE_MISTAKES: readonly DirectMistake[] = [
   {
@@ -57,5 +65,39 @@ export const CHANGE_MISTAKES: readonly DirectMistake[] = [
       'if (commitIndex === log.lastIncludedIndex || log.termAt(commitIndex)',
     ]],
     says: 'the result is \'busy\'', why: 'log.termAt knows its last term',
+  },
+  {
+    ...CHECK_QUORUM, test: 'direct-new-voters-answer',
+    mistake: 'hears only the first voters of its term', harms: 'progress',
+    edits: [KEEPS_VOTERS, [NOTES, `if (this.voters.includes(from)) ${NOTES}`]],
+    says: 'server.stepDown is 1 — it must be 0', why: 'a list from leadershipBegan',
+  },
+  {
+    ...CHECK_QUORUM, test: 'direct-old-voters-answer',
+    mistake: 'counts the first voters of its term', harms: 'progress',
+    edits: [KEEPS_VOTERS, ['isQuorum(server,', 'isQuorum({configuration: {voters: this.voters}},']],
+    says: 'server.stepDown is 0 — it must be 1', why: 'Now there are five',
+  },
+  {
+    ...CHECK_QUORUM, test: 'direct-promoted-pauses',
+    mistake: 'drops the answers of learners', harms: 'progress',
+    edits: [[NOTES, `if (this.server.configuration.voters.includes(from)) ${NOTES}`]],
+    says: 'server.stepDown is 1 — it must be 0', why: 'A learner may be a voter by the next check',
+  },
+  {
+    ...CHECK_QUORUM, test: 'direct-leaves-unheard',
+    mistake: 'counts itself while it leaves', harms: 'progress',
+    edits: [[
+      IS_HEARD,
+      '(2 * (1 + server.configuration.voters.filter(id => answered.has(id)).length) >\n' +
+      '      server.configuration.voters.length)',
+    ]],
+    says: 'server.stepDown is 0 — it must be 1', why: 'S1 is no voter any more',
+  },
+  {
+    ...CHECK_QUORUM, test: 'direct-leaves-heard',
+    mistake: 'fails its check as soon as it is no voter', harms: 'progress',
+    edits: [[IS_HEARD, `(server.configuration.voters.includes(server.self) && ${IS_HEARD})`]],
+    says: 'server.stepDown is 1 — it must be 0', why: 'a quorum without S1',
   },
 ];

@@ -4,8 +4,9 @@
  * Read next: ../../../../harness/protocols/members/advice.ts.
  */
 import {expect} from 'chai';
+import {stepsThatMatter} from '../../../../harness/report/causal-steps';
 import type {FailureReport} from '../../../../harness/scenario/outcome';
-import {insistOn} from '../../../13-members/b-expectations';
+import {beginChange, beginTransfer, insistOn} from '../../../13-members/b-expectations';
 import {electS1, failureIn} from './broken-runs';
 import type {Acts, Mistake} from './broken-runs';
 
@@ -102,6 +103,79 @@ describe('a failure of lab 13', () => {
     }, {mistake});
     expect(parts.claim).to.equal('S2 has a snapshot up to index 3 with the voters S2 S3, ' +
       'learners S4 — it must have the voters S1 S2 S3, learners S4.');
+  });
+});
+
+describe('a refused change in lab 13', () => {
+  const expectStepDownShown = (failure: FailureReport): void => {
+    const lines = stepsThatMatter(failure, 8).map(({brief}) => brief);
+    expect(lines.join('\n')).to.include('role leader → follower');
+  };
+
+  it('suspects CheckQuorum if a timer ended the term of a leader that heard a quorum', async () => {
+    const mistake: Mistake = ['hears-nobody', 'check-quorum', 'this.answered.add(from);', ''];
+    const failure = await failureIn(async cluster => {
+      await electS1(cluster);
+      await cluster.runFor(700);
+      await insistOn(cluster, 'S1', 'add S4');
+    }, {mistake});
+    expect(failure.parts.claim).to.equal('S1 stepped down although it had heard a quorum, and ' +
+      'later refused "add S4" — it must still lead.');
+    expect(suspectsOf(failure)[0]).to.equal('followerAnswered members/check-quorum.ts');
+    expectStepDownShown(failure);
+  });
+
+  it('suspects mayLead if a change ended the term', async () => {
+    const mistake: Mistake = ['leaves-for-a-learner', 'configuration',
+      'export function mayLead(server: MemberServer): boolean {',
+      'export function mayLead(server) {\n  if (server.configuration.learners[0]) return false;'];
+    const failure = await failureIn(async cluster => {
+      await electS1(cluster);
+      await beginChange(cluster, 'S1', 'add S4');
+      await beginTransfer(cluster, 'S1', 'S2');
+    }, {mistake});
+    expect(failure.parts.claim).to.include('a quorum, and later refused "hand over to S2"');
+    expect(suspectsOf(failure)[0]).to.equal('mayLead members/configuration.ts');
+    expectStepDownShown(failure);
+  });
+
+  it('does not suspect mayLead before its step', async () => {
+    const failure = await failureIn(async cluster => {
+      await electS1(cluster);
+      await beginChange(cluster, 'S1', 'remove S1');
+      await beginChange(cluster, 'S1', 'add S4');
+    }, {upTo: 'changes'});
+    expect(suspectsOf(failure).join()).to.include('configurationAt').and.not.to.include('mayLead');
+  });
+
+  it('names a later term', async () => {
+    const failure = await failureIn(async cluster => {
+      await electS1(cluster);
+      await cluster.letLead('S2');
+      await cluster.runFor(100);
+      await beginChange(cluster, 'S1', 'add S4');
+    }, {});
+    expect(failure.parts.claim).to.include('S1 stepped down because it learned of term 2,');
+    expectStepDownShown(failure);
+  });
+
+  it('does not blame CheckQuorum if nobody answered', async () => {
+    const failure = await failureIn(async cluster => {
+      await electS1(cluster);
+      cluster.isolate('S1');
+      await cluster.runFor(1_100);
+      await beginChange(cluster, 'S1', 'add S4');
+    }, {});
+    expect(failure.parts.claim).to.include('S1 stepped down when it heard no quorum,');
+    expect(suspectsOf(failure).join()).not.to.include('check-quorum');
+  });
+
+  it('names the answer if the server still leads', async () => {
+    const {parts} = await failureIn(async cluster => {
+      await electS1(cluster);
+      await insistOn(cluster, 'S1', 'add S2');
+    }, {});
+    expect(parts.claim).to.equal('S1 has answered "add S2" with invalid — it must be yes.');
   });
 });
 

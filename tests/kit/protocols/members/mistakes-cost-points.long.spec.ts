@@ -1,0 +1,62 @@
+/**
+ * Every written mutant of lab 13 costs points. So does a direct test's mistake, if it does harm.
+ *
+ * Read next: ../../mutants/13-members/; ../../mutants/steps/direct-mistakes.ts.
+ */
+import {expect} from 'chai';
+import {InProcessHost} from '../../../../harness/host/in-process-host';
+import {findLab} from '../../../../harness/scenario/labs';
+import {registry} from '../../../../harness/scenario/registry';
+import {resultOf} from '../../../../harness/scenario/results';
+import {allMutants, compileAll, layOver} from '../../mutants/lay-over';
+import type {Mutant} from '../../mutants/mutant';
+import {MISTAKES, asMutant} from '../../mutants/steps/direct-mutants';
+
+/** Beside the rest of the reference, these mistakes break no promise in a running cluster. */
+const EXCUSES_BY_MISTAKE: ReadonlyMap<string, string> = new Map([
+  ['trusts nextIndex before a transfer',
+    'a new leader appends at once, so nextIndex passes the end of its log only with matchIndex'],
+  ['promotes a non-member',
+    'a non-member lacks a committed entry, so it is refused as behind, which the lab allows'],
+]);
+
+describe('a mistake in lab 13', () => {
+  const lab = findLab('13');
+  const host = new InProcessHost({});
+  const mutants = [
+    ...allMutants(), ...MISTAKES.filter(({harms}) => harms !== 'nothing').map(asMutant),
+  ].filter(mutant => mutant.lab === lab.number);
+  before(() => compileAll(mutants));
+  after(() => host.close());
+
+  /** Returns the name of a test with points that the mutant fails. Its own catchers run first. */
+  async function findLostTest(mutant: Mutant): Promise<string | undefined> {
+    const graded = [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)]
+      .filter(({points}) => points > 0);
+    const catchers = graded.filter(({name}) => mutant.caughtBy.includes(name));
+    const subject = layOver(mutant);
+    for (const test of new Set([...catchers, ...graded])) {
+      const {verdict} = await resultOf(test, {subject, host, explain: false});
+      if (verdict === 'failed') return test.name;
+    }
+    return undefined;
+  }
+
+  for (const mutant of mutants) {
+    const reason = EXCUSES_BY_MISTAKE.get(mutant.mistake);
+    if (reason === undefined) {
+      it(`costs points: ${mutant.id}`, async () => {
+        expect(await findLostTest(mutant), 'a failed test with points').to.be.a('string');
+      });
+    } else {
+      it(`keeps its points, because ${reason}: ${mutant.id}`, async () => {
+        expect(await findLostTest(mutant), 'take it off the list').to.equal(undefined);
+      });
+    }
+  }
+
+  it('is excused only if it exists', () => {
+    expect(mutants.map(({mistake}) => mistake))
+      .to.include.members([...EXCUSES_BY_MISTAKE.keys()]);
+  });
+});
