@@ -67,6 +67,23 @@ export const CHANGE_MISTAKES: readonly DirectMistake[] = [
     says: 'the result is \'busy\'', why: 'log.termAt knows its last term',
   },
   {
+    ...CONFIGURATION, test: 'direct-newcomer-may-lead',
+    mistake: 'looks for the earlier voters only in the entry before a removal', harms: 'progress',
+    edits: [[
+      'configurationAt(server, index - 1)',
+      '(server.membersAt(index - 1) ?? server.firstConfiguration)',
+    ]],
+    says: 'the result is false', why: 'S4 votes in the configuration before its removal',
+  },
+  {
+    ...CONFIGURATION, test: 'direct-may-lead-after-snapshot',
+    mistake: 'does not look for the earlier voters in the snapshot', harms: 'progress',
+    edits: [[
+      'wasVoter && ', 'wasVoter && index - 1 !== server.state.snapshot?.lastIncludedIndex && ',
+    ]],
+    says: 'the result is false', why: 'S4 votes in the snapshot',
+  },
+  {
     ...CHECK_QUORUM, test: 'direct-new-voters-answer',
     mistake: 'hears only the first voters of its term', harms: 'progress',
     edits: [KEEPS_VOTERS, [NOTES, `if (this.voters.includes(from)) ${NOTES}`]],
