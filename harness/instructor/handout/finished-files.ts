@@ -11,11 +11,11 @@ import path from 'node:path';
 import type TypeScript from 'typescript';
 import {cachedOnDisk, root} from '../../host/register.js';
 import {folderOf, labsUsedBy} from '../../scenario/labs';
-import {lacksSnapshots} from '../points/left-out-labs';
 import {absentLabs} from './choice';
 import type {Choice, OwnedFile} from './choice';
 import {readTypeScriptVersion, requireTypeScript} from './lazy-typescript';
 import {sealedBuild} from './sealed/sealed-build';
+import {lacksSnapshots} from './snapshot-tests';
 
 /** A function that is not written in the skeleton: where its body is, and who asks for it. */
 interface Unwritten {

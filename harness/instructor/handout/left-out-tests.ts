@@ -1,7 +1,7 @@
 /**
  * Writes into a students' copy which tests it leaves out, and says so on their lab's page.
  *
- * Read next: ../points/left-out-labs.ts, which has the rule; scenario/language.ts, which obeys it.
+ * Read next: snapshot-tests.ts, which has the rule; scenario/language.ts, which obeys it.
  */
 import {readUnit} from '../../progress/read-unit';
 import {LEFT_OUT_MARK, stepTextsIn, testsOfStep} from '../../progress/units';
@@ -13,8 +13,8 @@ import type {Lab} from '../../scenario/labs';
 import {addPoints, roundPoints} from '../../scenario/points';
 import {registry} from '../../scenario/registry';
 import {wrap} from '../../world/text-layout';
-import {isLeftOutWithSnapshots, lacksSnapshots, weighTests} from '../points/left-out-labs';
 import type {Choice} from './choice';
+import {isLeftOutWithSnapshots, lacksSnapshots, weighTests} from './snapshot-tests';
 
 const PAGE_WIDTH = 100;
 

@@ -10,7 +10,8 @@ import {hasCases, isRandom} from '../../../scenario/definition';
 import type {ScenarioDefinition} from '../../../scenario/definition';
 import type {Lab} from '../../../scenario/labs';
 import {registry} from '../../../scenario/registry';
-import {gradesSnapshots, weighTests} from '../../points/left-out-labs';
+import {weighTests} from '../../handout/snapshot-tests';
+import {gradesSnapshots} from '../../points/left-out-labs';
 import type {Policy} from '../../points/policy';
 
 export interface Task {
