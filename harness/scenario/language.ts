@@ -76,7 +76,8 @@ export function scenario(
   if (leftOut?.names.includes(name) === true) return;
   const points = leftOut?.weights[name] ?? options.points;
   const definition: ScenarioDefinition = {
-    ...place, title, options, body, name,
+    ...place, title, body, name,
+    options: points === options.points ? options : {...options, points},
     points: pointsInCourse({lab: place.lab, name, points}),
     seeds: seedsOf(options),
   };

@@ -44,10 +44,12 @@ describe('lab 13 in a course without lab 7', () => {
 
   for (const labs of ['1-6,13', '1-5,13', '13']) {
     it(`is worth 14 at home, with labs ${labs}`, async () => {
-      const {code, output} = await runFlotilla(solvedCopy(labs), ['test', '13', '--verbose']);
+      const copy = solvedCopy(labs);
+      const {code, output} = await runFlotilla(copy, ['test', '13', '--verbose']);
       expect(code, output).to.equal(0);
       expect(output).to.match(/^Lab 13b .* 9 +of +9\n14 of 14 points$/m);
       expect(output.includes('members in snapshots')).to.equal(labs === '13');
+      expect((await runFlotilla(copy, ['status'])).output).to.match(/Lab 13b .* 9 of 9 points/);
     });
 
     it(`is worth 14 in the grader, with labs ${labs}`, async () => {
