@@ -30,15 +30,20 @@ export function isLeftOutWithSnapshots({lab, options}: ScenarioDefinition): bool
 /**
  * Returns the tests that run, each with its weight. Every part keeps its sum.
  *
+ * A course's own tests may belong to no part. If none of those runs, all others share their points.
+ *
  * @param tests are all public tests of a lab, or all hidden ones.
  */
 export function weighTests(
   tests: readonly ScenarioDefinition[], {hasSnapshots}: {readonly hasSnapshots: boolean},
 ): ReadonlyMap<ScenarioDefinition, number> {
   const kept = tests.filter(test => hasSnapshots || !isLeftOutWithSnapshots(test));
+  const paidParts = kept.filter(({points}) => points > 0).map(({part}) => part);
+  const ofPaidParts = tests.filter(({part}) => paidParts.includes(part));
+  const labFactor = addPoints(tests) / addPoints(ofPaidParts);
   return new Map(kept.map(test => {
     const isOfPart = ({part}: ScenarioDefinition): boolean => part === test.part;
     const factor = addPoints(tests.filter(isOfPart)) / addPoints(kept.filter(isOfPart));
-    return [test, test.points === 0 ? 0 : test.points * factor];
+    return [test, test.points === 0 ? 0 : test.points * factor * labFactor];
   }));
 }

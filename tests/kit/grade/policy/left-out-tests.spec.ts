@@ -7,7 +7,7 @@ import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
 import {choose} from '../../../../harness/instructor/handout/choice';
 import {solvedFile, stillToWrite} from '../../../../harness/instructor/handout/finished-files';
 import {listLeftOutTests, testsInCopy} from '../../../../harness/instructor/handout/left-out-tests';
-import {lacksSnapshots} from '../../../../harness/instructor/handout/snapshot-tests';
+import {lacksSnapshots, weighTests} from '../../../../harness/instructor/handout/snapshot-tests';
 import {courseFrom} from '../../../../harness/instructor/points/course-labs';
 import {gradesSnapshots} from '../../../../harness/instructor/points/left-out-labs';
 import {DEFAULT_POLICY, runDigestOf} from '../../../../harness/instructor/points/policy';
@@ -76,6 +76,14 @@ describe('tests that need a snapshot', () => {
         .filter(task => task.isHidden === isHidden && task.definition.part === part)
         .map(({weight = 0}) => ({points: weight}))).toFixed(6)));
     expect(sumsIn(policyFor([1, 13]))).to.deep.equal(sumsIn(DEFAULT_POLICY));
+  });
+
+  it('give their points to the whole lab if their part has no other test', () => {
+    const ofKit = registry.scenariosOf(MEMBERS);
+    const {part: _part, ...withoutPart} = ofKit.find(({name}) => name === 'all-replaced')!;
+    const ofCourse = {...withoutPart, name: 'course-snapshots', points: 2};
+    const weights = weighTests([...ofKit, ofCourse], {hasSnapshots: false}).values();
+    expect(addPoints([...weights].map(points => ({points})))).to.be.closeTo(16, ROUNDING);
   });
 
   it('leave a lab its worth at home if the policy gives single tests their points', () => {
