@@ -31,6 +31,8 @@ export interface LabPart {
   readonly files: readonly string[];
   /** Files of earlier labs and parts that have to change for this part. */
   readonly goesOnIn?: readonly string[];
+  /** Files of earlier parts in which some mistakes fail only tests of this part. */
+  readonly testsFurther?: readonly string[];
   /** In the lab's folder. */
   readonly handout: string;
   readonly testsByStep?: Lab['testsByStep'];

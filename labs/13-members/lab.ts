@@ -26,6 +26,7 @@ const available: LabPart = {
 const changes: LabPart = {
   letter: 'b', name: 'changes', title: 'Change the cluster', points: 9, handout: 'README.md',
   files: ['members/transfer.ts', 'members/configuration.ts'],
+  testsFurther: available.files,
   testsByStep: {
     1: ['handing over'],
     2: ['adding and removing'],

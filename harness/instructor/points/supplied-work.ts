@@ -5,6 +5,8 @@
  * cannot tell which of the two has a mistake. So the stand-in may cure the part's own mistake, and
  * the earlier lab's mistake may fail a direct test of the file, which is never rerun. In any lab, a
  * test may fail on a stand-in only because that cannot keep a member that the student has added.
+ * A part may also test an earlier part's files further. A stand-in then cures mistakes that cost
+ * nothing in the earlier part.
  * Promises: pure. The points still count. Gradings before schema 8 do not say what was replaced.
  * Read next: grader/engine/stand-ins.ts; commands/guess-matters.ts, which lists them.
  */
@@ -35,7 +37,7 @@ export interface SuppliedWork {
   readonly lackingCount: number;
 }
 
-type Part = Pick<LabPart, 'goesOnIn'> & {readonly letter?: string};
+type Part = Pick<LabPart, 'goesOnIn' | 'testsFurther'> & {readonly letter?: string};
 
 const WHOLE_LAB: Part = {};
 
@@ -74,16 +76,16 @@ function isChecked({adjustments = [], comments = [], override}: Grade, graded: L
 }
 
 function findDoubt(
-  found: LabFound, {letter, goesOnIn = []}: Part, policy: Policy,
+  found: LabFound, {letter, goesOnIn = [], testsFurther = []}: Part, policy: Policy,
 ): Omit<SuppliedWork, 'submission' | 'checksum' | 'lab'> | undefined {
   const scenarios = found.scenarios.filter(test => test.part === letter);
   const brokenFiles = (found.brokenEarlier ?? [])
     .filter(broken => comesBefore(broken, found.lab, definedFields({part: letter})))
     .flatMap(({files}) => files);
-  const sharedFiles = goesOnIn.filter(file => brokenFiles.includes(file));
-  const isShared = sharedFiles.length > 0;
+  const sharedFiles = [...goesOnIn, ...testsFurther].filter(file => brokenFiles.includes(file));
+  const isShared = goesOnIn.some(file => brokenFiles.includes(file));
   const counts = {
-    gain: isShared ? countGain(found, letter, policy) : 0,
+    gain: sharedFiles.length > 0 ? countGain(found, letter, policy) : 0,
     notRerunCount: isShared ? countNotRerun(scenarios) : 0,
     changedCount: isShared ? countChangedFailures({...found, scenarios}) : 0,
     lackingCount: countLacking(found, letter, policy),

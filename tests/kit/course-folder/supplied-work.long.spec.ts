@@ -17,6 +17,13 @@ import {COMMENT, expectSaved, TrialPage} from './trial-page';
 type Broken = Omit<BrokenLabFound, 'test'>;
 type Test = Partial<ScenarioFound>;
 
+interface Circumstances {
+  readonly day?: number;
+  readonly other?: Test;
+  /** The graded lab's number. */
+  readonly number?: number;
+}
+
 const LOG: Broken = {lab: 1, files: ['log.ts']};
 const PASSED = {verdict: 'passed', seedsRun: 1, seedsPassed: 1} as const;
 const CURED = {stoodIn: PASSED};
@@ -44,7 +51,7 @@ describe('a stand-in for a file in which a later part continues', () => {
 
   function grade(
     broken: Broken, change: Test = CURED,
-    {day = 0, other}: {readonly day?: number; readonly other?: Test} = {},
+    {day = 0, other, number = 7}: Circumstances = {},
   ): Promise<string> {
     const scenarios = [
       foundScenario({name: 'fine', part: 'b', weight: 7, ...other}),
@@ -52,13 +59,14 @@ describe('a stand-in for a file in which a later part continues', () => {
     ];
     const brokenEarlier = [{...broken, test: {name: 'any', isHidden: false}}];
     const standIns = change.stoodIn === undefined ? 'not needed' : 'judged';
-    const lab = foundLab(7, 0, {scenarios, brokenEarlier, standIns, isByPart: true});
+    const lab = foundLab(number, 0, {scenarios, brokenEarlier, standIns, isByPart: true});
     const pool = fakePool({}, ({digest}) => ({labs: [{...lab, checksum: checksumOf(digest)}]}));
     const grader = {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool} as const;
     course.write(`day${day}/s100/compaction.ts`, `// Day ${day}.\n`);
+    if (number === 13) course.write(`day${day}/s100/members/quorum.ts`, '// Begun.\n');
     course.handIn(`day${day}/s100`, 10, {day});
     const download = course.at(`day${day}`);
-    const request = {labs: '7', download, at: handedInOn(day), anyway: true};
+    const request = {labs: String(number), download, at: handedInOn(day), anyway: true};
     return printedBy(() => gradeCourse(course.open(), request,
       ({submissions, run}) => gradeClass(submissions, {...run, kitDigest: 'code 1', grader})));
   }
@@ -98,6 +106,16 @@ describe('a stand-in for a file in which a later part continues', () => {
       await adjust('+3', `Checked ${checksum()}.`);
       expect(listed()).to.equal('');
       expect(Math.max(...read().grades.map(({total}) => total))).to.equal(10);
+    });
+  }
+
+  for (const [change, isListed] of [[CURED, true], [CHANGED, false]] as const) {
+    it(`is ${isListed ? '' : 'not '}listed for 13b if it won ${isListed ? 3 : 0}`, async () => {
+      course.remove();
+      course = new TrialCourse({labs: {13: LABS[7]}});
+      await grade({lab: 13, part: 'a', files: ['members/quorum.ts']}, change, {number: 13});
+      const line = `(lab 13b, members/quorum.ts, won 3 on stand-ins, checksum ${checksum()})`;
+      expect(listed()).to.satisfy((text: string) => isListed ? text.includes(line) : text === '');
     });
   }
 
