@@ -6,22 +6,19 @@
  * Read next: load-report.ts; problem-lines.ts.
  */
 import {capInCourse, courseLines} from '../scenario/course';
-import {pointsAtHome} from '../scenario/home-score';
-import {allLabs} from '../scenario/labs';
 import {failedToLoad, headingOf} from '../scenario/outcome';
 import type {LabName, ScenarioResult} from '../scenario/outcome';
-import {addPoints, roundPoints} from '../scenario/points';
-import {groupedBy} from '../system/grouped-by';
 import type {CodeQuote} from './code-quote';
 import type {LabReportOptions} from './lab-report';
 import {paintFor, tidy, USUAL_TERMINAL_ROWS} from './look';
 import type {PlainTest} from './plain-test';
+import {pointLines} from './point-lines';
 import type {ExplainedProblems} from './problem-lines';
 import type {QuotingLook} from './report-quotes';
 import type {ScreenRoom} from './screen-sections';
 import {sinceLastRun} from './since-last-run';
 import type {Verdicts} from './since-last-run';
-import {alignColumns, counted, cutAtWord, wrap} from '../world/text-layout';
+import {counted, cutAtWord, wrap} from '../world/text-layout';
 
 /** VS Code pins the command over the first row of its terminal. */
 const PINNED_ROWS = 1;
@@ -32,6 +29,11 @@ export const SUSPECT_LINES = 5;
 const WIDTH = 100;
 /** A brief report lists this many type errors beside a problem. */
 const TYPE_ERRORS_MAX = 2;
+
+interface Fitting {
+  readonly isFitted: boolean;
+  readonly typeErrorsMax?: number;
+}
 
 export interface TypeErrorLine {
   readonly file: string;
@@ -191,13 +193,13 @@ function linesWithoutProblems(ending: Ending): string[] {
 
 /** `countToCome` estimates the lines of the second part, if only the first is written. */
 function linesWithProblems(
-  ending: Ending, explained: ExplainedProblems,
+  ending: Ending, explained: ExplainedProblems, typeErrorsMax = TYPE_ERRORS_MAX,
 ): {readonly written: readonly string[]; readonly countToCome: number} {
   const texts = require('./problem-lines') as typeof import('./problem-lines');
   const {end, options, told} = ending;
   const isFitted = options.brief === true;
   const last = spaced([
-    [...noteLines(ending, {isFitted}), ...end.nextLines ?? []],
+    [...noteLines(ending, {isFitted, typeErrorsMax}), ...end.nextLines ?? []],
     [...texts.nextStepLines(explained, options), ...sumLines(ending, {isFitted})],
   ]);
   const room = REPORT_LINES_MAX - ending.linesUsed - last.length;
@@ -211,6 +213,10 @@ function linesWithProblems(
   if (told !== undefined) problems = texts.laterProblemLines({told, explained}, options, room);
   else if (isFitted) problems = texts.briefProblemLines(explained, options, room);
   else problems = texts.allProblemLines(explained, options);
+  // A first part that is printed already can give up no line, but the list of type errors can.
+  if (told !== undefined && problems.length > room && typeErrorsMax > 1) {
+    return linesWithProblems(ending, explained, 1);
+  }
   return {written: [...problems, ...last], countToCome: 0};
 }
 
@@ -236,7 +242,7 @@ function linesForScreen(ending: Ending, explained: ExplainedProblems, rows: numb
   ];
 }
 
-function noteLines(ending: Ending, fitting: {readonly isFitted: boolean}): string[] {
+function noteLines(ending: Ending, fitting: Fitting): string[] {
   const {results, end, options} = ending;
   return [
     ...skippedNotes(ending),
@@ -331,10 +337,11 @@ function unreachedLines(ending: Ending): readonly string[] {
 }
 
 export function typeErrorLines(
-  errors: readonly TypeErrorLine[], look: QuotingLook, {isFitted}: {readonly isFitted: boolean},
+  errors: readonly TypeErrorLine[], look: QuotingLook,
+  {isFitted, typeErrorsMax = TYPE_ERRORS_MAX}: Fitting,
 ): string[] {
   if (errors.length === 0) return [];
-  const shown = isFitted ? errors.slice(0, TYPE_ERRORS_MAX) : errors;
+  const shown = isFitted ? errors.slice(0, typeErrorsMax) : errors;
   const hidden = shown.length < errors.length ? `, ${errors.length - shown.length} not shown` : '';
   const heading = `${counted(errors.length, 'type error')} (the tests ran anyway)${hidden}:`;
   const lines = [paintFor(look).bold(heading)];
@@ -402,49 +409,4 @@ function unwrittenLine({results, options}: Ending, failed: number): string[] {
   const text = `${unwritten} of the ${failed} failed tests wait for functions not written ` +
     `yet: ${[...new Set(names)].join(', ')}`;
   return [cutAtWord(tidy(text, options), WIDTH, tidy('…', options))];
-}
-
-/** Points of each lab, and their sum if there are several. Electives have a sum of their own. */
-function pointLines(
-  results: readonly ScenarioResult[], notRun: readonly NotRun[], plainTests: readonly PlainTest[],
-): string[] {
-  const electives = new Set(allLabs().filter(({elective}) => elective !== undefined)
-    .map(({number}) => number));
-  const labs = new Map<string, {got: number; of: number; isElective: boolean}>();
-  const scenarios: readonly (NotRun | ScenarioResult)[] = [...results, ...notRun];
-  for (const [heading, tests] of groupedBy(scenarios.filter(test => !test.isHidden), headingOf)) {
-    const got = pointsAtHome(tests.filter(test => 'verdict' in test));
-    labs.set(heading, {got, of: addPoints(tests), isElective: electives.has(tests[0]!.lab)});
-  }
-  const rows = [...labs].filter(([, {of}]) => of > 0);
-  const sums = [false, true].flatMap(which => {
-    const some = rows.filter(([, {isElective}]) => isElective === which);
-    if (some.length === 0) return [];
-    const [got, of] = (['got', 'of'] as const).map(part =>
-      points(some.reduce((sum, [, lab]) => sum + lab[part], 0)));
-    return [`${got} of ${of}`];
-  });
-  if (sums.length === 0) return [];
-  const all = sums.length === 1 ? `${sums[0]} points` : `${sums[0]} points, electives ${sums[1]}`;
-  const total = all + notePointlessFailures(results, plainTests);
-  if (rows.length === 1) return [total];
-  return [...alignColumns(rows.map(([lab, {got, of}]) => (
-    [lab, points(got), 'of', points(of)]
-  )), ['left', 'right', 'left', 'right']), total];
-}
-
-/** Full points beside a failure would look like a mistake. */
-function notePointlessFailures(
-  results: readonly ScenarioResult[], plainTests: readonly PlainTest[],
-): string {
-  const failures = results.filter(({verdict}) => verdict === 'failed');
-  const examples = plainTests.filter(test => test.state === 'failed' && test.exampleFile);
-  const count = failures.length + examples.length;
-  if (count === 0 || failures.some(failure => failure.points > 0)) return '';
-  return ` (the failed ${count === 1 ? 'test has' : 'tests have'} no points)`;
-}
-
-/** Points may be halves; sums of them must not show what binary fractions do. */
-function points(count: number): string {
-  return String(roundPoints(count));
 }

@@ -69,6 +69,20 @@ describe('the first part of a report', () => {
       .and.not.include(stall.shown.failure!.parts.claim.slice(0, 30));
   });
 
+  it('is followed by one type error only, if it has left no room for two', () => {
+    const printWith = (noticeLineCount: number): string => {
+      const result = failWithPlace();
+      const problems = findProblems([result]);
+      const {report, lines} = openReport([result], {brief: true});
+      report.notice(Array<string>(noticeLineCount).fill('An earlier step fails.'));
+      report.tellFirst({explained: {problems, isSearching: true, isEarly: true}});
+      report.end({explained: {problems}, typeErrors: [ERROR, {...ERROR, line: 3}]});
+      return lines.join('\n');
+    };
+    expect(printWith(1)).to.include('2 type errors (the tests ran anyway):');
+    expect(printWith(35)).to.include('(the tests ran anyway), 1 not shown:');
+  });
+
   it('is followed by the failure\'s own places only if the search finds nothing', () => {
     const print = (found: Partial<ExplainedProblems>) =>
       printInParts([failWithPlace()], found, {brief: true});
