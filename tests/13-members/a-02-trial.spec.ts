@@ -6,8 +6,9 @@
 import {scenario} from '../../harness/protocols/members';
 import {lab, section} from '../../harness/scenario';
 import {
-  ANYBODY_ANSWERS, CANNOT_WIN, COMES_BACK, HAS_LEADER, LEARNS_TERM, MISSES_LEADER, NO_PROMISE,
-  NO_QUORUM, TRIAL_IS_OVER, TRIAL_SUCCEEDS, VOTERS_COMMIT,
+  ANYBODY_ANSWERS, CANNOT_WIN, COMES_BACK, HAS_LEADER, LEARNS_TERM, MISSES_LEADER, NEEDS_A_TRIAL,
+  NO_PROMISE, NO_QUORUM, OUTLASTS_A_NO, RAISES_NO_TERM, TERM_ENDS_TRIAL, TRIAL_IS_OVER,
+  TRIAL_SUCCEEDS, VOTERS_COMMIT,
 } from './a-because';
 import {
   PRE_VOTES, PRE_VOTE_RESULTS, Trials, appendAlone, cutOff, raiseTerm,
@@ -34,18 +35,28 @@ async function expectOnlyS1Stands({cluster}: MemberScene): Promise<void> {
   await waitForLeader(cluster, TRIAL_SUCCEEDS, ['S1', 'S2']);
 }
 
+/** S1 is in term 3 and asks about term 4. The test plays the other voters. */
+async function waitForTrialOfS1(scene: MemberScene): Promise<Trials> {
+  const {cluster} = scene;
+  const trials = new Trials(scene);
+  cluster.switchOff(...listVoters(cluster, 'S1'));
+  await raiseTerm(cluster, 'S1', 3);
+  await trials.waitForNext('S1', TRIAL_SUCCEEDS);
+  return trials;
+}
+
 lab('13a', 'available', () => {
   section('dissertation §9.6', 'a trial first', () => {
     scenario('a crashed leader is replaced after a trial', {
-      ...THREE_OF_FIVE, points: 0.2, name: 'trial-succeeds',
+      ...THREE_OF_FIVE, points: 0.15, name: 'trial-succeeds',
     }, scene => goOnWithBareQuorum(scene, TRIAL_SUCCEEDS));
 
     scenario('Cloudflare\'s half-broken switch causes no election', {
-      ...THREE, points: 0.25, name: 'half-broken-switch',
+      ...THREE, points: 0.2, name: 'half-broken-switch',
     }, halfBreakSwitch);
 
     scenario('a server that returns from a partition does not depose the leader', {
-      ...THREE, points: 0.15, name: 'returning-server',
+      ...THREE, points: 0.1, name: 'returning-server',
     }, async ({cluster}) => {
       const leader = await waitForLeader(cluster, TRIAL_SUCCEEDS);
       const [away = ''] = cluster.others(leader);
@@ -86,7 +97,7 @@ lab('13a', 'available', () => {
     });
 
     scenario('an answer to a trial changes nothing, and even a spare machine gives one', {
-      ...THREE_OF_FIVE, points: 0.15, name: 'no-promise',
+      ...THREE_OF_FIVE, points: 0.1, name: 'no-promise',
     }, async scene => {
       const {cluster} = scene;
       const trials = new Trials(scene);
@@ -214,6 +225,59 @@ lab('13a', 'available', () => {
       await waitForLeader(cluster, COMES_BACK);
 
       await cluster.one('all are back', {servers: 3});
+    });
+
+    scenario('a trial of a server in a much later term raises nobody\'s term', {
+      ...THREE, points: 0.05, name: 'trial-from-later-term',
+    }, async scene => {
+      const {cluster} = scene;
+      const trials = new Trials(scene);
+      const leader = await waitForLeader(cluster, TRIAL_SUCCEEDS);
+      const [follower = '', sender = ''] = cluster.others(leader);
+      await cluster.one('before', {servers: 3});
+      cluster.switchOff(sender);
+
+      for (const voter of [follower, leader]) {
+        await withoutNewTerm(cluster, RAISES_NO_TERM,
+          () => trials.ask({voter, sender, nextTerm: 40}));
+      }
+    });
+
+    scenario('a trial goes on after a refusal that brings no later term', {
+      ...THREE_OF_FIVE, points: 0.05, name: 'yes-after-no',
+    }, async scene => {
+      const trials = await waitForTrialOfS1(scene);
+
+      await trials.sayNo('S1', 'S2', {term: 3, nextTerm: 4});
+      await trials.sayYes('S1', ['S3'], 4);
+
+      scene.cluster.expectTerm('S1', 4, OUTLASTS_A_NO);
+    });
+
+    scenario('a yes starts no election after a refusal has brought a later term', {
+      ...THREE_OF_FIVE, points: 0.05, name: 'yes-after-later-term',
+    }, async scene => {
+      const {cluster} = scene;
+      const trials = await waitForTrialOfS1(scene);
+
+      await trials.sayNo('S1', 'S2', {term: 9, nextTerm: 4});
+      cluster.expectTerm('S1', 9, LEARNS_TERM);
+
+      await withoutNewTerm(cluster, TERM_ENDS_TRIAL, () => trials.sayYes('S1', ['S3'], 4));
+    });
+
+    scenario('a yes to a trial from before a restart starts no election', {
+      ...THREE_OF_FIVE, points: 0.05, name: 'yes-after-restart',
+    }, async scene => {
+      const {cluster} = scene;
+      const trials = await waitForTrialOfS1(scene);
+
+      cluster.crash('S1');
+      await cluster.restart('S1');
+
+      const nextTerm = cluster.view('S1').state.currentTerm + 1;
+      await withoutNewTerm(cluster, NEEDS_A_TRIAL,
+        () => trials.sayYes('S1', ['S2', 'S3'], nextTerm));
     });
   });
 });

@@ -77,6 +77,30 @@ export const TRIAL_IS_OVER: Because = {
     'date, and an election would depose a leader that works.',
 };
 
+export const OUTLASTS_A_NO: Because = {
+  source: 'dissertation §9.6', functions: [COUNTS_ANSWERS],
+  text: 'One voter may refuse because it has a better log or still hears a leader. The others can ' +
+    'be a quorum without it, so a refusal ends a trial only if it brings a later term.',
+};
+
+export const TERM_ENDS_TRIAL: Because = {
+  source: 'dissertation §9.6', functions: [COUNTS_ANSWERS],
+  text: 'A later term ends a trial, even if a refusal brings it. The yes was about an earlier ' +
+    'nextTerm, and nobody has agreed to the term that this server would start now.',
+};
+
+export const NEEDS_A_TRIAL: Because = {
+  source: 'dissertation §9.6', functions: [COUNTS_ANSWERS],
+  text: 'A yes counts only in a running trial, and a server that has just started has none. The ' +
+    'answers to a trial from before its crash are out of date.',
+};
+
+export const RAISES_NO_TERM: Because = {
+  source: 'dissertation §9.6', functions: [ANSWERS_TRIAL],
+  text: 'An answer to a trial changes nothing, whatever term its sender is in. Otherwise a ' +
+    'server that cannot win would depose a working leader just by asking.',
+};
+
 export const CANNOT_WIN: Because = {
   source: 'dissertation §9.6', functions: [ANSWERS_TRIAL, BEGINS_TRIAL],
   text: 'A voter says yes only if it could really vote: nextTerm is later than its own term, and ' +

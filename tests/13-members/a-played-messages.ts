@@ -115,15 +115,18 @@ export class Trials {
   }
 
   /** Asks in the name of a sender that has the same log as the voter. */
-  async expectAnswer(
-    {voter, sender, nextTerm}: Question, wanted: 'yes' | 'no', because: Because,
-  ): Promise<void> {
+  async ask({voter, sender, nextTerm}: Question): Promise<void> {
     const {log, state: {currentTerm}} = this.cluster.view(voter);
-    const countBefore = this.sent.length;
     await this.give(voter, sender, {
       type: 'PreVote', nextTerm: nextTerm ?? currentTerm + 1,
       lastLogIndex: log.length, lastLogTerm: log.at(-1)?.term ?? 0,
     });
+  }
+
+  async expectAnswer(question: Question, wanted: 'yes' | 'no', because: Because): Promise<void> {
+    const {voter} = question;
+    const countBefore = this.sent.length;
+    await this.ask(question);
     const isGranted = this.sent.slice(countBefore).some(({from, message}) =>
       from === voter && message.type === 'PreVoteResults' && message.voteGranted);
     this.cluster.expectSame(voter, 'answered a PreVote with', isGranted ? 'yes' : 'no', wanted,
@@ -136,6 +139,12 @@ export class Trials {
         type: 'PreVoteResults', term: nextTerm - 1, nextTerm, voteGranted: true,
       });
     }
+  }
+
+  async sayNo(
+    server: ServerId, sender: ServerId, terms: Pick<PreVoteResults, 'term' | 'nextTerm'>,
+  ): Promise<void> {
+    await this.give(server, sender, {type: 'PreVoteResults', ...terms, voteGranted: false});
   }
 
   private async give(server: ServerId, sender: ServerId, message: TrialMessage): Promise<void> {

@@ -5,6 +5,7 @@
  */
 import {scenario} from '../../harness/protocols/members';
 import {lab, section} from '../../harness/scenario';
+import {copyLog} from './a-played-messages';
 import {timeouts, waitForStepDown} from './a-verbs';
 import {
   CHECKS_LATEST_VOTERS, DISTURBS_NOBODY, FITS_THE_SERVER, ONLY_TO_VOTERS, PAUSES, VOTES_UNAWARE,
@@ -47,7 +48,7 @@ lab('13b', 'changes', () => {
     });
 
     scenario('a change that does not fit its server is refused', {
-      points: 0.2, name: 'invalid-changes', servers: 5, voters: 3, upTo,
+      points: 0.15, name: 'invalid-changes', servers: 5, voters: 3, upTo,
     }, async ({cluster}) => {
       await beginWithS1(cluster);
       await makeChanges(cluster, 'S1', 'add S4');
@@ -59,6 +60,19 @@ lab('13b', 'changes', () => {
       const answer = await ask(cluster, 'S1', 'promote S5');
       if (answer === 'behind') return;
       const asked = 'promote S5';
+      expectAnswer(cluster, {leader: 'S1', asked, answer}, 'invalid', FITS_THE_SERVER);
+    });
+
+    scenario('a spare machine is not promoted, even if it has the whole log', {
+      points: 0.05, name: 'promote-spare', servers: 4, voters: 3, upTo,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      await copyLog(cluster, 'S1', {to: ['S4']});
+
+      // A leader need not note the answer of a spare, which it may then take to be behind.
+      const asked = 'promote S4';
+      const answer = await ask(cluster, 'S1', asked);
+      if (answer === 'behind') return;
       expectAnswer(cluster, {leader: 'S1', asked, answer}, 'invalid', FITS_THE_SERVER);
     });
 

@@ -3,6 +3,7 @@ import {mutantsOf} from '../mutants-of';
 
 const GRANTS = 'nextTerm > currentTerm && isUpToDate && !hasLeader';
 const ANSWERS = '    return {term: currentTerm, nextTerm, voteGranted};';
+const HANDLES = '  handlePreVote(request: PreVoteArguments): PreVoteResults {\n';
 const HEARS = 'Date.now() - this.leaderHeardAtMs < settings.electionTimeoutMs';
 const BEGINS = '    this.supporters = new Set([self]);\n';
 const IS_ENOUGH = '!isQuorum(server, supporters)';
@@ -86,6 +87,13 @@ export const mutants = mutantsOf(13, 'members/pre-vote.ts', {
     caughtBy: ['half-broken-switch'],
     says: /changed currentTerm from \d to \d/,
   },
+  'V-enters-senders-term': {
+    mistake: 'enters the term that the sender of a trial is in',
+    harms: 'progress',
+    edits: [[HANDLES, `${HANDLES}    observeTerm(this.server, request.nextTerm - 1);\n`]],
+    caughtBy: ['trial-from-later-term'],
+    says: /changed currentTerm from \d to 39/,
+  },
   'V-yes-resets-timer': {
     mistake: 'resets its election timer with each yes, as for a real vote',
     harms: 'progress',
@@ -148,6 +156,16 @@ export const mutants = mutantsOf(13, 'members/pre-vote.ts', {
     edits: [[' || results.nextTerm !== server.state.currentTerm + 1', '']],
     caughtBy: ['false-yes'],
     says: /changed currentTerm from \d to \d/,
+  },
+  'V-trial-outlives-term': {
+    mistake: 'goes on with its trial after a refusal has raised its term',
+    harms: 'progress',
+    edits: [
+      [BEGINS, `${BEGINS}    this.nextTerm = currentTerm + 1;\n`],
+      ['!== server.state.currentTerm + 1', '!== this.nextTerm'],
+    ],
+    caughtBy: ['yes-after-later-term'],
+    says: /^S1 .*changed currentTerm from 9 to 10/,
   },
   'V-counts-a-no': {
     mistake: 'counts every answer as a yes',

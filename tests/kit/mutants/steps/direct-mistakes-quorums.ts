@@ -57,7 +57,7 @@ export const QUORUM_MISTAKES: readonly DirectMistake[] = [
   {
     ...PRE_VOTE, mistake: 'gives up a trial at the first no', harms: 'progress',
     test: 'direct-outlasts-a-no',
-    edits: [['voteGranted) return;', 'voteGranted) return this.leaderHeard();']],
+    edits: [['voteGranted) return;', 'voteGranted) return void (this.supporters = undefined);']],
     says: 'standForElection is 0 — it must be 1', why: 'The others can elect without it',
   },
   {
