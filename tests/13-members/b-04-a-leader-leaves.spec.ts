@@ -11,8 +11,8 @@ import {
   LEADS_UNTIL_COMMITTED, LEAVES, LEAVES_UNCOUNTED, STAYS_OUT, STILL_STANDS,
 } from './b-because';
 import {
-  beginChange, beginWithS1, expectLeaderAmong, expectLeadingFor, expectRemovalCommitted, loseHeld,
-  makeChanges, MOMENT_MS, termOf,
+  beginChange, beginWithS1, expectLeaderAmong, expectLeadingFor, expectRemovalCommitted, handOver,
+  loseHeld, makeChanges, MOMENT_MS, settle, termOf,
 } from './b-expectations';
 
 lab('13b', 'changes', () => {
@@ -58,7 +58,7 @@ lab('13b', 'changes', () => {
 
     // S2 and S3 still count four voters, so they need the vote of S1, whose log is longer.
     scenario('a removed server stands for election if only it has its removal', {
-      points: 0.4, name: 'still-stands', servers: 4,
+      points: 0.3, name: 'still-stands', servers: 4,
     }, async ({cluster}) => {
       await beginWithS1(cluster);
       cluster.switchOff('S4');
@@ -75,6 +75,25 @@ lab('13b', 'changes', () => {
       await expectRemovalCommitted(cluster, 'S1');
       cluster.expectRole('S1', 'follower', LEAVES);
       await cluster.one('y = 2', {servers: 2});
+    });
+
+    // S4 has appended entries since its promotion, so the entry before its removal names nobody.
+    scenario('a removed server stands for election although it was not among the first voters', {
+      points: 0.1, name: 'newcomer-stands', servers: 4, voters: 3,
+    }, async ({cluster}) => {
+      await beginWithS1(cluster);
+      await makeChanges(cluster, 'S1', 'add S4', 'promote S4');
+      await handOver(cluster, 'S1', 'S4');
+      await settle(cluster, 'S4');
+
+      cluster.switchOff('S1');
+      cluster.isolate('S4');
+      await beginChange(cluster, 'S4', 'remove S4');
+      await cluster.runFor(MOMENT_MS);
+      cluster.crash('S4');
+      await cluster.restart('S4');
+      cluster.heal();
+      await expectLeaderAmong(cluster, ['S4'], STILL_STANDS);
     });
 
     // S3 answers only the test's copies of older entries, so the removal stays uncommitted.

@@ -214,7 +214,7 @@ export const mutants = mutantsOf(13, 'members/configuration.ts', {
     mistake: 'asks the first configuration whether a removed server was a voter',
     harms: 'progress',
     edits: [['configurationAt(server, index - 1)', 'server.firstConfiguration']],
-    caughtBy: ['stands-after-snapshot'],
+    caughtBy: ['newcomer-stands', 'stands-after-snapshot'],
     says: /^No election won by S4/,
   },
   'CF-learner-stands': {

@@ -5,6 +5,7 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
+import {isLeftOutWithSnapshots} from '../../../../harness/instructor/handout/snapshot-tests';
 import {findLab} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
 import {resultOf} from '../../../../harness/scenario/results';
@@ -20,6 +21,16 @@ const EXCUSES_BY_MISTAKE: ReadonlyMap<string, string> = new Map([
     'a non-member lacks a committed entry, so it is refused as behind, which the lab allows'],
 ]);
 
+/** These do no harm in a Raft without snapshots, so a course without lab 7 lets them pass. */
+const MISTAKES_ABOUT_SNAPSHOTS: readonly string[] = [
+  'misses the first entry after the snapshot',
+  'returns to the first configuration after a snapshot',
+  'prefers the snapshot to the log',
+  'takes the number of entries for the last index',
+  'looks for its own commit only after the snapshot',
+  'does not look for the earlier voters in the snapshot',
+];
+
 describe('a mistake in lab 13', () => {
   const lab = findLab('13');
   const host = new InProcessHost({});
@@ -31,8 +42,9 @@ describe('a mistake in lab 13', () => {
 
   /** Returns the name of a test with points that the mutant fails. Its own catchers run first. */
   async function findLostTest(mutant: Mutant): Promise<string | undefined> {
+    const mayNeedSnapshots = MISTAKES_ABOUT_SNAPSHOTS.includes(mutant.mistake);
     const graded = [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)]
-      .filter(({points}) => points > 0);
+      .filter(test => test.points > 0 && (mayNeedSnapshots || !isLeftOutWithSnapshots(test)));
     const catchers = graded.filter(({name}) => mutant.caughtBy.includes(name));
     const subject = layOver(mutant);
     for (const test of new Set([...catchers, ...graded])) {
@@ -57,6 +69,6 @@ describe('a mistake in lab 13', () => {
 
   it('is excused only if it exists', () => {
     expect(mutants.map(({mistake}) => mistake))
-      .to.include.members([...EXCUSES_BY_MISTAKE.keys()]);
+      .to.include.members([...EXCUSES_BY_MISTAKE.keys(), ...MISTAKES_ABOUT_SNAPSHOTS]);
   });
 });
