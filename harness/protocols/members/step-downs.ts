@@ -20,12 +20,13 @@ export interface StepDown {
 }
 
 const ANSWERED = 'members/check-quorum.followerAnswered';
+const IS_QUORUM = 'members/quorum.isQuorum';
 const MAY_LEAD = 'members/configuration.mayLead';
 const FINDS_VOTERS = 'members/configuration.configurationAt';
 
 const HEARS_QUORUM: Because = {
   source: 'dissertation §6.2',
-  functions: [ANSWERED, 'members/check-quorum.leadershipBegan', FINDS_VOTERS],
+  functions: [ANSWERED, 'members/check-quorum.leadershipBegan', IS_QUORUM, FINDS_VOTERS],
   text: 'A leader that hears from a quorum in every election timeout stays. The voters can ' +
     'change during its term, so even a learner’s answer may count at the next check.',
 };

@@ -6,7 +6,9 @@
 import {expect} from 'chai';
 import {stepsThatMatter} from '../../../../harness/report/causal-steps';
 import type {FailureReport} from '../../../../harness/scenario/outcome';
-import {beginChange, beginTransfer, insistOn} from '../../../13-members/b-expectations';
+import {
+  beginChange, beginTransfer, expectLeadingFor, insistOn,
+} from '../../../13-members/b-expectations';
 import {electS1, failureIn} from './broken-runs';
 import type {Acts, Mistake} from './broken-runs';
 
@@ -123,6 +125,19 @@ describe('a refused change in lab 13', () => {
       'later refused "add S4" — it must still lead.');
     expect(suspectsOf(failure)[0]).to.equal('followerAnswered members/check-quorum.ts');
     expectStepDownShown(failure);
+  });
+
+  it('also suspects isQuorum, which CheckQuorum asks', async () => {
+    const named = 'const named = new Set(ids);';
+    const mistake: Mistake = ['no-quorum-without-itself', 'quorum', named,
+      `if (!voters.includes(server.self)) return false;\n  ${named}`];
+    const failure = await failureIn(async cluster => {
+      await electS1(cluster);
+      await beginChange(cluster, 'S1', 'remove S1');
+      await expectLeadingFor(cluster, 'S1', 1_100);
+    }, {mistake});
+    expect(failure.parts.claim).to.include('S1 stepped down although it had heard a quorum');
+    expect(suspectsOf(failure)).to.include('isQuorum members/quorum.ts');
   });
 
   it('suspects mayLead if a change ended the term', async () => {
