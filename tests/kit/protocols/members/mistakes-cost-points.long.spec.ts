@@ -1,5 +1,5 @@
 /**
- * Every written mutant of lab 13 costs points. So does a direct test's mistake, if it does harm.
+ * Every written mutant of lab 13 costs points. So does a direct test's mistake, unless excused.
  *
  * Read next: ../../mutants/13-members/; ../../mutants/steps/direct-mistakes.ts.
  */
@@ -17,8 +17,10 @@ import {MISTAKES, asMutant} from '../../mutants/steps/direct-mutants';
 const EXCUSES_BY_MISTAKE: ReadonlyMap<string, string> = new Map([
   ['trusts nextIndex before a transfer',
     'a new leader appends at once, so nextIndex passes the end of its log only with matchIndex'],
-  ['promotes a non-member',
-    'a non-member lacks a committed entry, so it is refused as behind, which the lab allows'],
+  ['counts a voter that is named twice as two', 'no caller of isQuorum names a server twice'],
+  ['always names its own server', 'every caller of isQuorum names its own server'],
+  ['walks through the named servers once for each voter',
+    'every caller of isQuorum gives it an array or a set'],
 ]);
 
 /** These do no harm in a Raft without snapshots, so a course without lab 7 lets them pass. */
@@ -34,9 +36,8 @@ const MISTAKES_ABOUT_SNAPSHOTS: readonly string[] = [
 describe('a mistake in lab 13', () => {
   const lab = findLab('13');
   const host = new InProcessHost({});
-  const mutants = [
-    ...allMutants(), ...MISTAKES.filter(({harms}) => harms !== 'nothing').map(asMutant),
-  ].filter(mutant => mutant.lab === lab.number);
+  const mutants = [...allMutants(), ...MISTAKES.map(asMutant)]
+    .filter(mutant => mutant.lab === lab.number);
   before(() => compileAll(mutants));
   after(() => host.close());
 
