@@ -79,8 +79,8 @@ export const TRIAL_IS_OVER: Because = {
 
 export const OUTLASTS_A_NO: Because = {
   source: 'dissertation §9.6', functions: [COUNTS_ANSWERS],
-  text: 'One voter may refuse because it has a better log or still hears a leader. The others can ' +
-    'be a quorum without it, so a refusal ends a trial only if it brings a later term.',
+  text: 'One voter may refuse because it has a better log or still hears a leader. The others ' +
+    'can be a quorum without it, so a refusal ends a trial only if it brings a later term.',
 };
 
 export const TERM_ENDS_TRIAL: Because = {
