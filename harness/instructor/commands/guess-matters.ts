@@ -16,6 +16,7 @@ import {findRepeatedNames, JsonMistake} from '../points/json-text';
 import {findLateInputs} from '../points/late-inputs';
 import {findLateSplits} from '../points/late-splits';
 import {momentInWords} from '../points/lateness';
+import {findMissingLab7} from '../points/missing-lab-7';
 import {findSuppliedWork} from '../points/supplied-work';
 import type {Matter} from '../reports/formats/report-maker';
 import {IN_TEXT, listingMatter} from '../reports/matters';
@@ -28,7 +29,8 @@ export function findGuessMatters(grades: ClassGrades): readonly Matter[] {
     ...findGivenTimeMatters(grades), ...findRepeatedSettings(grades.run.policyFile),
     ...findOverruledEntries(grades), ...findOwnerlessChanges(grades), ...findLoneSections(grades),
     ...findLateInputMatters(grades), ...findLateSplitMatters(grades),
-    ...findSuppliedWorkMatters(grades), ...findPartnerMatters(grades),
+    ...findMissingLab7Matters(grades), ...findSuppliedWorkMatters(grades),
+    ...findPartnerMatters(grades),
   ];
 }
 
@@ -79,6 +81,18 @@ function findLateSplitMatters(grades: ClassGrades): readonly Matter[] {
     'partner has (if it was meant for both, give it to each, or withdraw the late work' +
     `${adviseConfirming('otherwise', grades)})`, items,
   ['student lacks what a former partner has', 'students lack what a former partner has'], IN_TEXT);
+}
+
+function findMissingLab7Matters(grades: ClassGrades): readonly Matter[] {
+  const items = findMissingLab7(grades).flatMap(({submission, lab, checksum, fact}) => {
+    const item = {shown: `${submission} (lab ${lab}, ${fact})`, submission, labs: [lab]};
+    return unlessConfirmed(item, ['without lab 7', lab, checksum], grades);
+  });
+  return listingMatter('The policy counts lab 7, but these submissions lack it, so tests with ' +
+    'snapshots may fail correct work and call it unsafe (if the students\' copy has no lab 7, ' +
+    'put "7": {"points": 0} into the policy\'s "labs", do the same for any other lab that it ' +
+    `lacks, and grade again${adviseConfirming('otherwise', grades)})`, items,
+  ['submission lacks lab 7', 'submissions lack lab 7'], IN_TEXT);
 }
 
 function findSuppliedWorkMatters(grades: ClassGrades): readonly Matter[] {
