@@ -21,15 +21,28 @@ export function noticesOnBrokenLabs(labs: readonly LabGrade[]): readonly BrokenN
   const groups = groupedBy(affected, lab => `${brokenInWords(lab)} ${lab.counted}`);
   return [...groups.values()].map(group => {
     const first = group[0]!;
-    const numbers = LIST.format(group.map(({lab}) => String(lab)));
-    const later = `${group.length === 1 ? 'lab' : 'labs'} ${numbers}`;
+    const later = nameLabs(group.map(({lab}) => String(lab)));
+    const rerun = nameLabs(group.flatMap(listRerun));
     const points = first.counted === 'own' ? ''
-      : `The points of ${later} come from a run with a correct version of that code. `;
+      : `The points of ${rerun} come from a run with a correct version of that code. `;
     return {
       headline: `${brokenInWords(first)} still broken in the files that were graded for ${later}.`,
       advice: points + adviseRepair(group),
     };
   });
+}
+
+/** If only a lab's own parts are broken, stand-ins serve just the parts after the first one. */
+function listRerun({lab, brokenEarlier = [], scenarios}: LabGrade): readonly string[] {
+  const parts = [...new Set(scenarios.map(({part = ''}) => `${lab}${part}`))].sort();
+  const names = brokenEarlier.map(({name}) => name).sort();
+  const isOnlyOwn = names.length > 0 && names.every(name => parts.includes(name));
+  const later = isOnlyOwn ? parts.filter(part => part > names[0]!) : [];
+  return later.length === 0 ? [String(lab)] : later;
+}
+
+function nameLabs(names: readonly string[]): string {
+  return `${names.length === 1 ? 'lab' : 'labs'} ${LIST.format(names)}`;
 }
 
 function adviseRepair(labs: readonly LabGrade[]): string {

@@ -126,6 +126,15 @@ describe('a lab on top of a broken one', () => {
       .to.include('Lab 4a is still broken');
   });
 
+  it('says that only the parts after a broken one have their points from stand-ins', () => {
+    const tests = [{...onOwn(BROAD), part: 'a'}, {...cured, part: 'b'}];
+    const ownPart = {...BROKEN_LOG, lab: 4, part: 'a'};
+    expect(studentPage(gradeOf(tests, {brokenEarlier: [ownPart]}), 'kit'))
+      .to.include('The points of lab 4b come from');
+    expect(studentPage(gradeOf(tests, {brokenEarlier: [BROKEN_LOG, ownPart]}), 'kit'))
+      .to.include('The points of lab 4 come from');
+  });
+
   it('names a broken lab without a rerun, unless the test\'s functions are not written', () => {
     const page = (test: Test): string => studentPage(gradeOf([test]), 'kit');
     expect(page(onOwn(BROAD))).to.include('Lab 1 is still broken');
