@@ -58,10 +58,23 @@ function withNotesOnSteps(page: string, lab: Lab): string {
     if (leftOut.length === 0) continue;
     const newText = leftOut.length === ofStep.length
       ? `${number}. ${title}${LEFT_OUT_MARK}\n\n${paragraph(`Skip this step. ${NO_SNAPSHOTS}`)}`
-      : text + paragraph(`This step has fewer tests in your copy. ${NO_SNAPSHOTS}`);
+      : withoutSnapshotText(text) + noteOnFewerTests(leftOut.length, ofStep.length);
     fitted = fitted.replace(text, () => newText);
   }
   return fitted;
+}
+
+/** A paragraph that speaks of snapshots describes tests which the step has lost. */
+function withoutSnapshotText(step: string): string {
+  const [heading, ...paragraphs] = step.split('\n\n');
+  const isAboutSnapshots = (text: string): boolean => /^\w/.test(text) && /snapshot/i.test(text);
+  return [heading, ...paragraphs.filter(text => !isAboutSnapshots(text))].join('\n\n');
+}
+
+function noteOnFewerTests(leftOutCount: number, testCount: number): string {
+  const verb = leftOutCount === 1 ? 'runs' : 'run';
+  return paragraph(`In the full course, this step has ${testCount} tests, and ${leftOutCount} of ` +
+    `them ${verb} your code on a log that a snapshot has shortened. ${NO_SNAPSHOTS}`);
 }
 
 function withSharedPoints(page: string, lab: Lab, leftOut: LeftOutTests): string {

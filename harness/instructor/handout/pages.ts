@@ -281,7 +281,8 @@ function absentNotes(choice: Choice): readonly string[] {
   return [
     `${absent.length === 1 ? `Lab ${list} is` : `Labs ${list} are`} not part of this copy.`,
     ...needed.length === 0 ? [] : [
-      'Your labs need some files of those labs. They are\n' +
+      `Your labs need some files of ${absent.length === 1 ? 'that lab' : 'those labs'}. ` +
+      'They are\n' +
       '  in `harness/raft/finished/`, compiled.',
     ],
   ];

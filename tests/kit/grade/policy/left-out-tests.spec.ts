@@ -3,10 +3,14 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {root} from '../../../../harness/host/register.js';
 import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
 import {choose} from '../../../../harness/instructor/handout/choice';
 import {solvedFile, stillToWrite} from '../../../../harness/instructor/handout/finished-files';
-import {listLeftOutTests, testsInCopy} from '../../../../harness/instructor/handout/left-out-tests';
+import {
+  listLeftOutTests, testsInCopy, withoutLeftOutTests,
+} from '../../../../harness/instructor/handout/left-out-tests';
+import {studentReadme} from '../../../../harness/instructor/handout/pages';
 import {lacksSnapshots, weighTests} from '../../../../harness/instructor/handout/snapshot-tests';
 import {courseFrom} from '../../../../harness/instructor/points/course-labs';
 import {gradesSnapshots} from '../../../../harness/instructor/points/left-out-labs';
@@ -122,6 +126,20 @@ describe('tests that need a snapshot', () => {
   it('would find the TODOs of lab 7 in the log of the proof’s student', () => {
     expect(solvedFile('log.ts', choose('1-6,13'))).to.include('todo(7, \'discardThrough\'');
     expect(solvedFile('log.ts', choose('1-7,13'))).not.to.include('todo(');
+  });
+
+  it('are not described on the copy’s page, which says why its steps have fewer', () => {
+    const whole = fs.readFileSync(path.join(root, 'labs/13-members/README.md'), 'utf8');
+    const page = withoutLeftOutTests(whole, MEMBERS, listLeftOutTests(choose('1-6,13'))[13]!);
+    expect(whole).to.include('An operator changes the members');
+    expect(page).to.not.include('An operator changes the members').and.not.include('for step 5');
+    expect(page).to.include('In its first test').and.include('npm test 13b step 6');
+    expect(page).to.match(/this step has \d+ tests, and 1 of them runs your code/);
+  });
+
+  it('belong to a copy whose README speaks of one absent lab', () => {
+    expect(studentReadme(choose('1-6,13'))).to.include('some files of that lab.');
+    expect(studentReadme(choose('1-5,13'))).to.include('some files of those labs.');
   });
 
   describe('in a course', () => {
