@@ -1,14 +1,15 @@
 /**
  * Tells which entries of a group's members were made together.
  *
- * Promises: pure. It follows the journal's record, so equal values from two acts are never twins.
- * A member's entry leaves its twins once somebody changes it for that member alone.
+ * Such entries are each other's counterparts.
+ * Promises: pure. It follows the journal's record, so equal values from two acts do not count.
+ * A member's entry leaves its counterparts once somebody changes it for that member alone.
  * Read next: marking/edits/group-saves.ts, which writes the record.
  */
 import crypto from 'node:crypto';
 import type {Side, Version} from './entries';
 
-/** Returns the id that a version shares with its twins. Only a page makes twins. */
+/** Returns the id that a version shares with its counterparts. Only a page makes counterparts. */
 export function findTogetherId(version: Version): string | undefined {
   const {act, together, isPersonal, kind, column, item, text, points, place} = version;
   const hasRecord = isPersonal !== undefined;
@@ -26,7 +27,7 @@ export function findTogetherIdOfSide({parts}: Side): string | undefined {
   return parts.length === 1 ? findTogetherId(parts[0]!) : undefined;
 }
 
-/** The partner's side may have added points on top of the twin. */
+/** The partner's side may have added points on top of the counterpart. */
 export function wereMadeTogether(own: Side, partners: Side): boolean {
   const id = findTogetherIdOfSide(own);
   return id !== undefined && id === findTogetherId(partners.parts[0]!);

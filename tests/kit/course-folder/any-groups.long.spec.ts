@@ -115,8 +115,8 @@ class MarkedGroup {
       const key = `${member} ${field}`;
       const isReached =
         before === '' ? this.read(member, field) === '' : this.marks.get(key)?.step === origin;
-      if (!isReached && this.read(member, field) === before) this.events.add('equal, but no twin');
-      if (isReached && member !== id && before !== '') this.events.add('edited twin');
+      if (!isReached && this.read(member, field) === before) this.events.add('only equal');
+      if (isReached && member !== id && before !== '') this.events.add('edited counterpart');
       if (isReached) this.marks.set(key, {value, step});
     }
   }
@@ -152,7 +152,7 @@ describe('any marking of a group', () => {
   beforeEach(() => void tickOnEachLook());
   afterEach(() => sinon.restore());
 
-  it('reaches a partner only with a new entry, or with an edit of a twin', async () => {
+  it('reaches a partner only with a new entry, or with an edit of a counterpart', async () => {
     const events = new Set<string>();
     await fc.assert(fc.asyncProperty(anySteps, anySteps, async (early, late) => {
       const trial = new TrialCourse({columns: COLUMNS, formats: ['moodle']});
@@ -170,6 +170,6 @@ describe('any marking of a group', () => {
       }
     }), {...randomRuns({usual: 11, full: 300}), seed: SEED, examples: [[EQUAL_BY_CHANCE, []]]});
     expect([...events])
-      .to.have.members(['edited twin', 'equal, but no twin', 'listed', 'pressed twice']);
+      .to.have.members(['edited counterpart', 'only equal', 'listed', 'pressed twice']);
   });
 });

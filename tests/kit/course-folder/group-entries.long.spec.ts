@@ -89,7 +89,7 @@ describe('entries', () => {
       expect(findStatus(LACKING)).to.equal(undefined);
     });
 
-    it('are no twins just because a sheet gave them equal values', async () => {
+    it('are no counterparts just because a sheet gave them equal values', async () => {
       const cells = {adjustment: '-1', [REASON]: 'Late', comment: 'Good.'};
       await (await TrialSheet.write(trial)).set('s103', cells).set('s104', cells).give();
       setForGroup(ADJUSTMENT, {value: '-2', reason: 'Late'});
@@ -108,7 +108,7 @@ describe('entries', () => {
       expect(findStatus(LACKING)).to.equal(undefined);
     });
 
-    it('stay twins if each was confirmed by itself, and are removed as twins only', async () => {
+    it('stay counterparts if each was confirmed by itself, and only those are removed', async () => {
       setForGroup(ADJUSTMENT, LATE);
       for (const name of ['Dan', 'Eve']) page.add(name, COMMENT, 'Equal, but personal.');
       trial.handIn('pair/otters', 8);
@@ -122,7 +122,7 @@ describe('entries', () => {
         .to.deep.equal(['', 'Equal, but personal.']);
     });
 
-    it('are twins if one save of 0.7.0 made them', async () => {
+    it('are counterparts if one save of 0.7.0 made them', async () => {
       setForGroup(ADJUSTMENT, LATE);
       for (const name of ['Dan', 'Eve']) page.set(name, REVIEW_MARK, '1');
       await adjust('dan', '1', '0', 'Personal.');
@@ -133,7 +133,7 @@ describe('entries', () => {
       expect(findStatus(LACKING)).to.equal(undefined);
     });
 
-    it('are no twins if one sheet of 0.7.0 made them', async () => {
+    it('are no counterparts if one sheet of 0.7.0 made them', async () => {
       const cells = {adjustment: '-1', [REASON]: 'Late'};
       await (await TrialSheet.write(trial)).set('s103', cells).set('s104', cells).give();
       dropRecords();
@@ -141,7 +141,7 @@ describe('entries', () => {
       expect(totals()).to.deep.equal([5, 6]);
     });
 
-    it('are twins if one save of 0.6.0 made them', () => {
+    it('are counterparts if one save of 0.6.0 made them', () => {
       const entries = ['s103', 's104'].map(id =>
         ({who: {student: {id}, submission: 'otters'}, cell: 'comment', value: 'Typo'} as const));
       const save = {source: 'the page', sheet: 'page', location: 'page', copy: 'a', summary: 'Set'};
@@ -285,6 +285,20 @@ describe('entries', () => {
       page.set('rubric', address, VAGUE);
       page.tick('Ben', VAGUE.value);
       expect(totals(CLASS)).to.deep.equal([7, 6, 9]);
+    });
+
+    it('stay apart if they belong to different labs', () => {
+      const changes = new Changes(currentGrades(trial.open()));
+      const content = {text: VAGUE.value, points: -1};
+      const ids = [1, 2].map(lab => changes.set({subject: RUBRIC, lab, kind: 'item'}, content).id);
+      new CourseJournal(trial.open()).record(changes.toAct({lab: 1, save: {id: '', summary: ''}}));
+      const {entries} = currentGrades(trial.open());
+      const twinIds = entries.all(RUBRIC).map(item => entries.twinsOf(item).map(({id}) => id));
+      expect(twinIds).to.have.deep.members(ids.map(id => [id]));
+
+      page.editItem(VAGUE.value, {...VAGUE, points: '-2'});
+      const items = currentGrades(trial.open()).entries.all(RUBRIC);
+      expect(items.map(({lab, points}) => [lab, points])).to.have.deep.members([[1, -2], [2, -1]]);
     });
 
     it('are shown once on a line that had both', () => {

@@ -35,7 +35,7 @@ export interface Decision {
   readonly isForGroup?: boolean;
   apply(changes: Changes): unknown;
   /** Does the same to a partner's entry. Without this, the partner needs the very same choice. */
-  readonly applyToTwin?: (changes: Changes, twin: Field) => unknown;
+  readonly applyToCounterpart?: (changes: Changes, counterpart: Field) => unknown;
 }
 
 interface Row {
@@ -204,12 +204,12 @@ function keepOrRemove(fields: readonly Field[], {isOneMark = false} = {}): reado
     {
       label: `Keep${all}`, summary: `Confirmed ${marks}`, fields,
       apply: changes => fields.map(({stored}) => changes.keep(stored!)),
-      applyToTwin: (changes, {stored}) => changes.keep(stored!),
+      applyToCounterpart: (changes, {stored}) => changes.keep(stored!),
     },
     {
       label: `Remove${all}`, summary: `Removed ${marks}`, fields,
       apply: changes => fields.map(({stored}) => changes.remove(stored!)),
-      applyToTwin: (changes, {stored}) => changes.remove(stored!),
+      applyToCounterpart: (changes, {stored}) => changes.remove(stored!),
     },
   ];
 }

@@ -65,50 +65,53 @@ export function addForPartners(plan: Plan, {marked, address}: Field, saving: Sav
 
 export function changeForPartners(plan: Plan, field: Field, saving: Saving): void {
   repeatForPartners(plan, partner => {
-    const twin = findTwin(field, partner);
-    if (twin === undefined) return explainMissingTwin(field, partner);
-    if (listSides(twin).length > 1) return IN_DISPUTE;
-    setField(plan.changes, withoutAddedPoints(twin), saving);
+    const counterpart = findCounterpart(field, partner);
+    if (counterpart === undefined) return explainMissingCounterpart(field, partner);
+    if (listSides(counterpart).length > 1) return IN_DISPUTE;
+    setField(plan.changes, withoutAddedPoints(counterpart), saving);
     return undefined;
   });
 }
 
 export function settleForPartners(plan: Plan, decision: Decision, choice: string): void {
   const {marked, changes} = plan;
-  const {applyToTwin, isForGroup = plan.isForGroup} = decision;
+  const {applyToCounterpart, isForGroup = plan.isForGroup} = decision;
   const fields = decision.fields.filter(field => !isPersonalField(field));
   if (fields.length === 0 && decision.fields.length > 0) return;
   repeatForPartners({...plan, isForGroup}, partner => {
-    const twins = fields.flatMap(field => findTwin(field, partner) ?? []);
-    if (twins.length === 0 && fields.length > 0) return NOT_TOGETHER;
-    if (applyToTwin === undefined) {
+    const counterparts = fields.flatMap(field => findCounterpart(field, partner) ?? []);
+    if (counterparts.length === 0 && fields.length > 0) return NOT_TOGETHER;
+    if (applyToCounterpart === undefined) {
       const same = findDecisions(marked, partner, choice)
-        .find(({fields: [first]}) => first?.stored === twins[0]?.stored);
+        .find(({fields: [first]}) => first?.stored === counterparts[0]?.stored);
       same?.apply(changes);
       return same === undefined ? 'who has other marks' : undefined;
     }
-    if (twins.some(twin => listSides(twin).length > 1)) return IN_DISPUTE;
-    for (const twin of twins) applyToTwin(changes, withoutAddedPoints(twin));
+    if (counterparts.some(counterpart => listSides(counterpart).length > 1)) return IN_DISPUTE;
+    for (const counterpart of counterparts) {
+      applyToCounterpart(changes, withoutAddedPoints(counterpart));
+    }
     return undefined;
   });
 }
 
-function findTwin(field: Field, partner: Owner): Field | undefined {
-  const isTwin = (other: Field): boolean => listSides(field).some(own => listSides(other)
+function findCounterpart(field: Field, partner: Owner): Field | undefined {
+  const isCounterpart = (other: Field): boolean => listSides(field).some(own => listSides(other)
     .some(side => wereMadeTogether(own, side) && agree(own.parts[0]!, side.parts[0]!)));
-  const twin = listFields(field.marked, partner)
-    .find(other => other.stored?.kind === field.stored?.kind && isTwin(other));
-  return twin && withFormerLine(twin);
+  const counterpart = listFields(field.marked, partner)
+    .find(other => other.stored?.kind === field.stored?.kind && isCounterpart(other));
+  return counterpart && withFormerLine(counterpart);
 }
 
 /** Points that `course adjust` gave to the partner alone stay on top of the group's value. */
-function withoutAddedPoints(twin: Field): Field {
-  const {subject, parts} = twin.stored!;
-  if (parts.length === 1) return twin;
-  return {...twin, stored: twin.marked.grades.entries.asSeen(subject, [parts[0]!.id])[0]};
+function withoutAddedPoints(counterpart: Field): Field {
+  const {subject, parts} = counterpart.stored!;
+  if (parts.length === 1) return counterpart;
+  const [stored] = counterpart.marked.grades.entries.asSeen(subject, [parts[0]!.id]);
+  return {...counterpart, stored};
 }
 
-function explainMissingTwin(field: Field, partner: Owner): string {
+function explainMissingCounterpart(field: Field, partner: Owner): string {
   const other = findField(field.marked, partner, field.address);
   if (other.stored === undefined) return NOT_TOGETHER;
   if (other.stored.isRemoved) {

@@ -196,7 +196,7 @@ export interface Settling {
 }
 
 export type Edit = (Setting | Ticking | Settling) & {
-  /** True if the partners get a new entry too, and if an edit reaches the entry's twins. */
+  /** True if the partners get a new entry too, and if an edit reaches the entry's counterparts. */
   readonly isForGroup?: boolean;
   /** The page draws 8 to 64 letters, digits or hyphens. It sends the same id when it retries. */
   readonly id: string;

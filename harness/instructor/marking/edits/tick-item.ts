@@ -63,9 +63,9 @@ class Tick {
     repeatForPartners(this.plan, partner => {
       if (this.isDisputed(partner)) return IN_DISPUTE;
       const uses = this.listStanding(partner);
-      const twins = uses.filter(use => own.some(first => wereMadeTogether(first, use)));
-      for (const twin of twins) changes.remove({...twin, origin});
-      return twins.length === 0 && uses.length > 0 ? NOT_TOGETHER : undefined;
+      const counterparts = uses.filter(use => own.some(first => wereMadeTogether(first, use)));
+      for (const counterpart of counterparts) changes.remove({...counterpart, origin});
+      return counterparts.length === 0 && uses.length > 0 ? NOT_TOGETHER : undefined;
     });
   }
 
