@@ -1,4 +1,8 @@
-/** totals.csv has the final points, and its rows add up. */
+/**
+ * totals.csv has the final points, and its rows add up.
+ *
+ * Only the first two tests pin the whole header. The others read cells by their titles.
+ */
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
 import fc from 'fast-check';
@@ -11,10 +15,16 @@ import {HOSTILE, hostile, REFUSED} from './example-grades';
 type Row = Readonly<Record<string, string>>;
 
 const LAB_1 = 'lab 1 lab-1 (of 10)';
+const SUMMAND_TITLE = /^lab \d+$|\(of \d+\)$|^type penalty$|^change by override$/;
 const DESIGN = {name: 'design', title: 'Design', points: 4, pointsMost: 5, reason: ''};
 
 function rowsOf(...grades: readonly Grade[]): readonly Row[] {
   return parse(totalsCsv(grades), {columns: true});
+}
+
+/** Returns the cells that make up the total, in the order of their columns. */
+function pointsIn(row: Row): readonly string[] {
+  return Object.entries(row).filter(([title]) => SUMMAND_TITLE.test(title)).map(([, cell]) => cell);
 }
 
 function lateBy(points: number): Lateness {
@@ -50,6 +60,18 @@ describe('totals.csv', () => {
       .to.equal(`submission,${LAB_1},lab 4 lab-4 (of 10),total,note\nben,4.76,3,7.76,\n`);
   });
 
+  it('has its columns in a fixed order, if everything counts', () => {
+    const kim = madeGrade('kim', {
+      student: {id: 's1', name: 'Kim', email: 'kim@example.edu'}, late: [lateBy(1)],
+      columns: [DESIGN], quiz: {points: 2, pointsMost: 3}, hunt: {points: 1, pointsMost: 2},
+      typePenalty: 0.5, override: {points: 7, why: 'oral check'}, total: 7,
+    });
+    expect(Object.keys(rowsOf(kim)[0]!)).to.deep.equal([
+      'submission', 'student id', 'student name', 'student email', LAB_1, 'design (of 5)',
+      'quiz (of 3)', 'hunt (of 2)', 'type penalty', 'change by override', 'total', 'note',
+    ]);
+  });
+
   it('tells a missing line of an exam from wrong answers', () => {
     const quiz = {points: 0, pointsMost: 3};
     const wrong = madeGrade('ada', {quiz: {...quiz, answers: {right: 0, questions: 3}}});
@@ -74,20 +96,19 @@ describe('totals.csv', () => {
       typePenalty: 0.5, total: 15.25,
     });
     const ada = madeGrade('ada', {override: {points: 7, why: 'oral check'}, total: 7});
-    expect(totalsCsv([kim, ada]).split('\n')).to.deep.equal([
-      `submission,${LAB_1},design (of 5),quiz (of 3),hunt (of 2),type penalty,` +
-        'change by override,total,note',
-      'kim,8.75,4,2,1,-0.5,,15.25,"Lab 1 was 2 days late, which cost 1 point."',
-      'ada,10,,,,0,-3,7,No mark: design. The total is set by an override: oral check',
-      '',
-    ]);
+    const [kimRow, adaRow] = rowsOf(kim, ada);
+    expect(pointsIn(kimRow!)).to.deep.equal(['8.75', '4', '2', '1', '-0.5', '']);
+    expect(pointsIn(adaRow!)).to.deep.equal(['10', '', '', '', '0', '-3']);
+    expect(kimRow).to.include({total: '15.25', note: 'Lab 1 was 2 days late, which cost 1 point.'});
+    expect(adaRow).to.include(
+      {total: '7', note: 'No mark: design. The total is set by an override: oral check'});
   });
 
   it('has rows that add up, also with a penalty above the points or an override', () => {
     fc.assert(fc.property(anyGrade, grade => {
-      const {submission: _who, note: _note, total, ...summands} = rowsOf(grade)[0]!;
-      const cells = Object.values(summands);
-      expect(Number(total)).to.equal(grade.total);
+      const row = rowsOf(grade)[0]!;
+      const cells = pointsIn(row);
+      expect(Number(row['total'])).to.equal(grade.total);
       expect(cells.reduce((sum, cell) => sum + Number(cell), 0)).to.be.closeTo(grade.total, 1e-9);
       for (const cell of cells) expect(cell).to.match(/^-?\d+(\.\d{1,3})?$/);
     }), {seed: 1, numRuns: 200});
@@ -95,17 +116,21 @@ describe('totals.csv', () => {
 
   it('has a row for each member of a group', () => {
     const students = [{id: 's1', name: 'Kim'}, {id: 's2'}];
-    expect(totalsCsv([madeGrade('pair', {student: students[0]!, students})])).to.equal(
-      `submission,student id,student name,${LAB_1},total,note\n` +
-      'pair,s1,Kim,10,10,\npair,s2,,10,10,\n');
+    const rows = rowsOf(madeGrade('pair', {student: students[0]!, students}));
+    const shared = {submission: 'pair', [LAB_1]: '10', total: '10', note: ''};
+    expect(rows).to.have.length(2);
+    expect(rows[0]).to.include({...shared, 'student id': 's1', 'student name': 'Kim'});
+    expect(rows[1]).to.include({...shared, 'student id': 's2', 'student name': ''});
+    expect(rows[0]).to.not.have.property('student email');
   });
 
   it('tells nothing of a grade that is held back, not even by a column', () => {
     const kim = madeGrade('kim', {
       held: 'a suspicion', typePenalty: 1, columns: [DESIGN], override: {points: 3, why: 'copied'},
     });
-    expect(totalsCsv([madeGrade('ada'), kim]))
-      .to.equal(`submission,${LAB_1},total,note\nada,10,10,\nkim,,,Held back.\n`);
+    const [adaRow, kimRow] = rowsOf(madeGrade('ada'), kim);
+    expect(adaRow).to.deep.equal(rowsOf(madeGrade('ada'))[0]);
+    expect(Object.values(kimRow!).filter(cell => cell !== '')).to.deep.equal(['kim', 'Held back.']);
   });
 
   const WITHOUT_POINTS: readonly (readonly [Partial<Grade>, string, string])[] = [
@@ -122,14 +147,16 @@ describe('totals.csv', () => {
   for (const [change, points, note] of WITHOUT_POINTS) {
     it(`explains a lab without points: ${note}`, () => {
       const [, kim] = rowsOf(madeGrade('ada'), madeGrade('kim', {labs: [], ...change}));
-      expect(kim).to.deep.equal({submission: 'kim', [LAB_1]: points, total: points, note});
+      expect(kim).to.include({submission: 'kim', total: points, note});
+      expect(pointsIn(kim!)).to.deep.equal([points]);
     });
   }
 
   it('gives a refused submission no 0', () => {
-    expect(rowsOf({...REFUSED, quiz: {points: 0, pointsMost: 3}})).to.deep.equal([
-      {submission: 'mallory', total: '', note: 'Refused in all labs: skeleton/log.ts is a link.'},
-    ]);
+    const rows = rowsOf({...REFUSED, quiz: {points: 0, pointsMost: 3}});
+    expect(rows.map(pointsIn)).to.deep.equal([[]]);
+    expect(rows[0]).to.include(
+      {submission: 'mallory', total: '', note: 'Refused in all labs: skeleton/log.ts is a link.'});
   });
 
   for (const [name, text] of Object.entries(HOSTILE)) {
