@@ -13,7 +13,7 @@ import {fullTitleOf} from '../report/scenario-list';
 import {runUnselectedDirectTests} from '../runner/unselected-direct-tests';
 import {judgedAs} from '../scenario/diagnosis';
 import type {
-  EarlierLab, FixFirst, FixFirstSearch, FunctionToFix, Judged, OpenSearch,
+  EarlierLab, FixFirstSearch, FunctionToFix, Judged, OpenSearch,
 } from '../scenario/diagnosis';
 import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
@@ -56,14 +56,6 @@ interface RankedEvidence {
   /** This evidence leaves out empty constructors. */
   readonly withCode: Evidence;
   readonly ranking: Ranking;
-}
-
-export async function findFixFirst(
-  judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
-): Promise<FixFirst | undefined> {
-  const open = await openSearch(judged, subject, search);
-  if (open?.earlierLab === undefined) return open?.findFunction();
-  return {kind: 'earlier lab', ...open.earlierLab};
 }
 
 export async function openSearch(

@@ -4,7 +4,7 @@
  * Read next: harness/diagnosis/fix-first.ts.
  */
 import {expect} from 'chai';
-import {findFixFirst, functionToFix} from '../../../harness/diagnosis/fix-first';
+import {functionToFix, openSearch} from '../../../harness/diagnosis/fix-first';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Reach} from '../../../harness/host/reach';
 import {Watchdog} from '../../../harness/host/watchdog';
@@ -14,7 +14,7 @@ import {runUnselectedDirectTests} from '../../../harness/runner/unselected-direc
 import {isTableOrStory} from '../../../harness/scenario/bounded-runs';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {judgedAs} from '../../../harness/scenario/diagnosis';
-import type {FixFirst, FixFirstSearch, FunctionToFix} from '../../../harness/scenario/diagnosis';
+import type {FixFirstSearch, FunctionToFix} from '../../../harness/scenario/diagnosis';
 import {findNamed} from '../../../harness/scenario/labs';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';
@@ -42,10 +42,10 @@ function isDirect({options}: ScenarioDefinition): boolean {
   return options.isUngraded === true;
 }
 
-async function diagnose(
+async function diagnose<Answer>(
   {lab, edits, selects = isDirect, isSelection = false, search}: Draft,
-  question: typeof findFixFirst,
-): Promise<FixFirst | undefined> {
+  question: (...asked: Parameters<typeof openSearch>) => Promise<Answer>,
+): Promise<Answer> {
   const id = JSON.stringify(edits);
   const subject = layOver({id, change: id, edits});
   const watchdog = Watchdog.start();
@@ -251,9 +251,9 @@ describe('the failure of a direct test', () => {
   ] as const;
   for (const [lab, earlier, file, right, wrong] of EARLIER_MISTAKES) {
     it(`in lab ${lab} waits for its cause in ${file}`, async () => {
-      const found = await diagnose({lab, edits: {[file]: [[right, wrong]]}}, findFixFirst);
+      const found = await diagnose({lab, edits: {[file]: [[right, wrong]]}}, openSearch);
 
-      expect(found).to.have.nested.property('lab.number', earlier);
+      expect(found).to.have.nested.property('earlierLab.lab.number', earlier);
     });
   }
 });

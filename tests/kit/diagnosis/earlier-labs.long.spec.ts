@@ -3,14 +3,14 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {findFixFirst} from '../../../harness/diagnosis/fix-first';
+import {openSearch} from '../../../harness/diagnosis/fix-first';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {inMacrotask} from '../../../harness/host/macrotask';
 import {Reach} from '../../../harness/host/reach';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {isTableOrStory} from '../../../harness/scenario/bounded-runs';
 import {judgedAs} from '../../../harness/scenario/diagnosis';
-import type {FixFirst} from '../../../harness/scenario/diagnosis';
+import type {EarlierLab, FunctionToFix} from '../../../harness/scenario/diagnosis';
 import {findNamed} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
@@ -39,7 +39,9 @@ describe('an earlier lab that fails', () => {
   });
   after(() => removeFolder(folder));
 
-  async function diagnose(lab: string, earlier: Edit): Promise<FixFirst | undefined> {
+  async function diagnose(
+    lab: string, earlier: Edit,
+  ): Promise<EarlierLab | FunctionToFix | undefined> {
     const overlay: Record<string, string> = {};
     for (const [file, find, replacement] of [earlier, MISTAKES_BY_LAB[lab]!]) {
       const text = readKitFile(`reference/${file}`);
@@ -54,7 +56,8 @@ describe('an earlier lab that fails', () => {
         await new Promise<void>(inMacrotask);
         const {verdict, shown} = await resultOf(test, {subject, host, explain: false});
         if (verdict !== 'failed') continue;
-        return await findFixFirst([judgedAs(test, shown)], subject, {host});
+        const search = await openSearch([judgedAs(test, shown)], subject, {host});
+        return search?.earlierLab ?? await search?.findFunction();
       }
       return expect.fail('No test found the later mistake.');
     } finally {
@@ -72,6 +75,6 @@ describe('an earlier lab that fails', () => {
 
   it('is named if it fails in what the later lab uses', async () => {
     const found = await diagnose('4', ['log.ts', /\.at\(-1\)\?\.term/, '.at(0)?.term']);
-    expect(found).to.deep.include({kind: 'earlier lab', lab: findNamed('log').lab});
+    expect(found).to.deep.include({lab: findNamed('log').lab});
   });
 });

@@ -10,7 +10,7 @@ import {Reach} from '../../../harness/host/reach';
 import type {WatchedHost} from '../../../harness/host/reach';
 import {earlierLabThatFails} from '../../../harness/diagnosis/ranking/earlier-labs';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
-import {findFixFirst, functionToFix} from '../../../harness/diagnosis/fix-first';
+import {functionToFix, openSearch} from '../../../harness/diagnosis/fix-first';
 import {judgedAs} from '../../../harness/scenario/diagnosis';
 import type {Judged} from '../../../harness/scenario/diagnosis';
 import {findLab, findNamed} from '../../../harness/scenario/labs';
@@ -53,10 +53,10 @@ describe('the function to fix first', () => {
     const host = new InProcessHost({reach: new Reach()});
     const test = registry.find(findLab('commit'), 'earlier-leadership');
     const {shown} = await resultOf(test, {subject, host, explain: false});
-    const found = await findFixFirst([judgedAs(test, shown)], subject, {host});
+    const search = await openSearch([judgedAs(test, shown)], subject, {host});
     await host.close();
 
-    expect(found).to.deep.include({kind: 'earlier lab', lab: findLab('log')});
+    expect(search?.earlierLab).to.deep.include({lab: findLab('log')});
   });
 
   it('waits for a leak in an earlier lab only if no ordinary test has failed', async () => {
@@ -66,16 +66,16 @@ describe('the function to fix first', () => {
     const passed = ['1', '3', '4', '5', '6', '7a', '7b']
       .flatMap(lab => registry.scenariosNamed(findNamed(lab))).filter(hasNoLeak)
       .map((one): Judged => ({definition: one, verdict: 'passed', seed: 1, isEndless: false}));
-    const kindAfter = async (hasLongLife: boolean): Promise<string | undefined> => {
+    const waitsAfter = async (hasLongLife: boolean): Promise<boolean> => {
       const host = new InProcessHost({reach: new Reach()});
       const failed: Judged = {...passed[0]!, definition, verdict: 'failed', hasLongLife};
-      const found = await findFixFirst([...passed, failed], subject, {host});
+      const search = await openSearch([...passed, failed], subject, {host});
       await host.close();
-      return found?.kind;
+      return search!.earlierLab !== undefined;
     };
 
-    expect(await kindAfter(true)).to.equal('earlier lab');
-    expect(await kindAfter(false)).to.equal(undefined);
+    expect(await waitsAfter(true)).to.equal(true);
+    expect(await waitsAfter(false)).to.equal(false);
   });
 
   it('waits for an earlier part whose mistake is in a file that it only extends', async () => {

@@ -5,7 +5,7 @@
  */
 import {expect} from 'chai';
 import path from 'node:path';
-import {findFixFirst} from '../../../harness/diagnosis/fix-first';
+import {openSearch} from '../../../harness/diagnosis/fix-first';
 import {earlierLabThatFails} from '../../../harness/diagnosis/ranking/earlier-labs';
 import {tryOnOthers} from '../../../harness/diagnosis/trials/repair-search';
 import {InProcessHost} from '../../../harness/host/in-process-host';
@@ -13,7 +13,7 @@ import {Reach} from '../../../harness/host/reach';
 import {root} from '../../../harness/host/register.js';
 import {Watchdog} from '../../../harness/host/watchdog';
 import {judgedAs} from '../../../harness/scenario/diagnosis';
-import type {FixFirst, FunctionToFix, Judged} from '../../../harness/scenario/diagnosis';
+import type {FunctionToFix, Judged} from '../../../harness/scenario/diagnosis';
 import {findLab, findNamed} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
@@ -33,7 +33,7 @@ function draftWith(edits: Freedom['edits']): Subject {
 /** The first test that fails is the problem, and any others are failures of other problems. */
 async function diagnose(
   lab: string, tests: readonly string[], subject: Subject, watchdog?: Watchdog,
-): Promise<FixFirst | undefined> {
+): Promise<FunctionToFix | undefined> {
   const plainHost = new InProcessHost({watchdog});
   const host = new InProcessHost({watchdog, reach: new Reach()});
   try {
@@ -43,7 +43,9 @@ async function diagnose(
       judged.push(judgedAs(test, shown));
     }
     const problem = [judged.find(({verdict}) => verdict === 'failed')!.definition];
-    return await findFixFirst(judged, subject, {host, plainHost, watchdog, problem});
+    const search = await openSearch(judged, subject, {host, plainHost, watchdog, problem});
+    expect(search?.earlierLab).to.equal(undefined);
+    return await search?.findFunction();
   } finally {
     await Promise.all([plainHost.close(), host.close()]);
   }

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {findPlaces} from '../../../harness/diagnosis/code/places';
-import {findFixFirst} from '../../../harness/diagnosis/fix-first';
+import {openSearch} from '../../../harness/diagnosis/fix-first';
 import {functionNamed} from '../../../harness/diagnosis/values/replay-values';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Reach} from '../../../harness/host/reach';
@@ -12,7 +12,7 @@ import {placeName} from '../../../harness/instructor/grader/verdicts/names';
 import {ProgressStore} from '../../../harness/runner/progress-store';
 import {digestOf} from '../../../harness/runner/subject-digest';
 import {judgedAs} from '../../../harness/scenario/diagnosis';
-import type {FixFirst} from '../../../harness/scenario/diagnosis';
+import type {EarlierLab, FunctionToFix} from '../../../harness/scenario/diagnosis';
 import {findLab} from '../../../harness/scenario/labs';
 import {firstUnwritten} from '../../../harness/scenario/modules-on-raft';
 import type {Outcome} from '../../../harness/scenario/outcome';
@@ -124,7 +124,9 @@ function testFailures(): void {
 }
 
 function testDiagnosis(): void {
-  async function fixFirst(lab: string, names: readonly string[]): Promise<FixFirst | undefined> {
+  async function fixFirst(
+    lab: string, names: readonly string[],
+  ): Promise<EarlierLab | FunctionToFix | undefined> {
     const subject = solution.subject();
     const judged = [];
     for (const name of names) {
@@ -132,7 +134,12 @@ function testDiagnosis(): void {
     }
     const host = new InProcessHost({reach: new Reach()});
     const watchdog = {enter: () => undefined, progress: () => undefined, leave: () => undefined};
-    return findFixFirst(judged, subject, {host, watchdog}).finally(() => host.close());
+    try {
+      const search = await openSearch(judged, subject, {host, watchdog});
+      return search?.earlierLab ?? await search?.findFunction();
+    } finally {
+      await host.close();
+    }
   }
 
   it('names a helper in an added file', async () => {
