@@ -4,6 +4,7 @@
  * Read next: lab-commands.ts, which has the first of them.
  */
 import {existsInKit} from '../parts/kit-files';
+import {TEST_OPTIONS} from '../runner/test-options';
 
 type CommandAction = (...values: never[]) => Promise<void>;
 
@@ -21,9 +22,8 @@ export function lazily<Name extends string>(
 export const HAS_REFERENCE = existsInKit('reference');
 
 /** The help text of --program. */
-export const PROGRAM =
-  'lab 12: the server\'s main file or command, such as raft.ts or "java Raft"';
+export const PROGRAM: string = TEST_OPTIONS.program.help;
 
 /** The help text of --subject. */
-export const SUBJECT = HAS_REFERENCE
-  ? 'the code to run: skeleton, reference, or a folder' : 'the code to run: skeleton, or a folder';
+export const SUBJECT: string =
+  HAS_REFERENCE ? TEST_OPTIONS.subject.help : TEST_OPTIONS.subject.studentHelp;

@@ -3,10 +3,14 @@
  *
  * Read next: test.ts.
  */
+import {Option} from 'commander';
 import type {Command} from 'commander';
+import {TEST_OPTIONS} from '../runner/test-options';
+import type {TestOptionRow} from '../runner/test-options';
 import {isSelfStudy} from '../scenario/course';
 import {testCommandHere} from '../system/npm-test';
 import {HAS_REFERENCE, lazily, PROGRAM, SUBJECT} from './command-words';
+import {collect} from './options';
 
 const TEST_WORDS = 'a number, name or file, such as 5, election or terms; a test file or folder' +
   (HAS_REFERENCE ? '; a part of the kit, such as site' : '');
@@ -23,32 +27,21 @@ function addTest(program: Command): void {
   const test = program.command('test')
     .description('run the tests of some labs (default: all except electives)')
     .argument('[labs...]', TEST_WORDS)
-    .option('--subject <subject>', SUBJECT)
-    .option('--program <command>', PROGRAM)
-    .option('--step <number>', 'run only the tests of this step of the lab\'s page')
-    .option('--grep <text>', 'run only tests with this text in their title or group')
-    .option('--id <name>', 'run only the test with this name, as reports and replay tokens show it')
-    .option('--seed <number>', 'run random tests with this seed only')
-    .option('--seeds <count>',
-      'run random tests with seeds 1 to <count>, or a range such as 201-400')
-    .option('-b, --bail', 'stop after the first failing test, and explain it')
-    .option('--list', 'list the tests and their points, without running them')
-    .option('--watch', 'run again whenever you save, and move on when the tests pass')
-    .option('--verbose', 'show every test and every problem, with values')
-    .option('--trace', 'write every test\'s full trace to traces/')
-    .option('--plain', 'no colours, ASCII only')
-    .option('--problem-line', 'for editors: also print the first problem as FILE:LINE: error: TEXT')
-    .option('--reporter <name>', 'print with a mocha reporter, such as dot, json or xunit')
-    .option('--reporter-option <key=value>', 'an option of that reporter, such as output=lab.xml',
-      (text: string, former: readonly string[] = []) => [...former, text])
     .addHelpText('after', describeTestExamples)
     .action(lazily(() => require('./test') as typeof import('./test'), 'testCommand'));
-  if (HAS_REFERENCE) {
-    test.option('--all', 'also run the electives, the hidden tests and the long tests')
-      .option('--rest', 'run only the tests that --all adds')
-      .option('--changed [commit]',
-        'run only what uncommitted changes can affect, or all changes since a commit');
+  for (const [name, row] of Object.entries<TestOptionRow>(TEST_OPTIONS)) {
+    if (HAS_REFERENCE || row.needsReference !== true) test.addOption(makeTestOption(name, row));
   }
+}
+
+/** @throws Error if the parser would store the value under another name than the table's. */
+export function makeTestOption(name: string, row: TestOptionRow): Option {
+  const {flags, help, studentHelp = help, isRepeatable} = row;
+  const option = new Option(flags, HAS_REFERENCE ? help : studentHelp);
+  if (option.attributeName() !== name) {
+    throw new Error(`TEST_OPTIONS must call ${flags} "${option.attributeName()}", not "${name}"`);
+  }
+  return isRepeatable === true ? option.argParser<readonly string[]>(collect) : option;
 }
 
 function describeTestExamples(): string {

@@ -14,8 +14,24 @@ const SEED_COUNT_MAX = 1_000_000;
 
 /** An option that npm swallowed, or undefined. */
 export function swallowed(name: string): string | undefined {
-  const value = process.env[`npm_config_${name.replace(/-/g, '_')}`];
+  const value = process.env[npmVariable(name)];
   return value === '' ? undefined : value;
+}
+
+/** npm leaves an empty variable for `name` when it has swallowed `--no-name`. */
+export function isSwallowedAsOff(name: string): boolean {
+  return process.env[npmVariable(name)] === '';
+}
+
+/** Keeps a swallowed option from the processes that this one starts. */
+export function forgetSwallowed(name: string): void {
+  delete process.env[npmVariable(name)];
+}
+
+/** Both `problem-line` and `problemLine` give npm_config_problem_line. */
+function npmVariable(name: string): string {
+  const snakeCase = name.replace(/[A-Z]/g, '-$&').replaceAll('-', '_').toLowerCase();
+  return `npm_config_${snakeCase}`;
 }
 
 /** An option that may be given more than once. */
