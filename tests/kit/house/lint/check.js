@@ -2,7 +2,7 @@
  * `npm run check`: the types of the kit with the skeleton and with the reference, and the linters.
  *
  * The type checker and ESLint keep caches in build/check/, so a second run is quick.
- * Further arguments go to ESLint: `npm run check -- --prune-suppressions`.
+ * Read next: check-command.ts.
  */
 'use strict';
 require('../../../../harness/host/register.js');
@@ -10,7 +10,6 @@ const {refuseMissingPackages} = require('../../../../harness/host/installed-pack
 
 refuseMissingPackages(['eslint', 'knip', 'oxlint', 'oxlint-tsgolint']);
 
-void require('./checks.ts').runChecks(process.argv.slice(2)).then(failures => {
-  for (const failure of failures) process.stdout.write(`${failure}\n`);
-  process.exitCode = failures.length === 0 ? 0 : 1;
+void require('./check-command.ts').checkCommand(process.argv.slice(2)).then(exitCode => {
+  process.exitCode = exitCode;
 });

@@ -1,7 +1,8 @@
 /**
- * Runs the type checker, ESLint, Oxlint and knip on the whole kit.
+ * Runs the type checker, ESLint, Oxlint and knip.
  *
- * Read next: check.js, the command; ../lint.long.spec.ts, the same as tests.
+ * Each function gives its tool's output if the tool fails, and '' if it passes.
+ * Read next: check-command.ts, the command; ../lint.long.spec.ts, the same as tests.
  */
 import {execFile} from 'node:child_process';
 import fs from 'node:fs';
@@ -13,7 +14,7 @@ import type {KitPath} from '../../../../harness/parts/declaration';
 import {readCacheFile, writeCacheFile} from '../../../../harness/system/cache-file.js';
 import {compilerEnvironment, typeCheckers} from '../../../../harness/system/native-compiler.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
-import {describeStaleEntries, readOldFiles} from './old-files';
+import {readOldFiles} from './old-files';
 
 /**
  * The first has all of the kit, with the skeleton. The second has the reference, the code that
@@ -48,14 +49,8 @@ const UNUSED_IN_SKELETON = /^skeleton\/.*: error TS6(?:133|192|196): /;
 const DEAD_CODE_ADVICE =
   'Use this code or delete it. If it is in use, see "Dead code" in CONTRIBUTING.md.';
 
-/** Each check gives its tool's output if it fails, and '' if it passes. */
-export async function runChecks(eslintWords: readonly string[]): Promise<readonly string[]> {
-  const staleEntries = describeStaleEntries();
-  if (staleEntries !== '') return [staleEntries];
-  const outputs =
-    await Promise.all([checkProjects(), lintKit(eslintWords), lintWithTypes(), findDeadCode()]);
-  return outputs.filter(output => output !== '');
-}
+/** The linters' path for the whole kit. */
+export const WHOLE_KIT: readonly string[] = ['.'];
 
 /** Stops at the first project with errors, because the next would repeat most of them. */
 export async function checkProjects(): Promise<string> {
@@ -88,9 +83,11 @@ function isExcused(error: string, project: KitPath, oldFiles: ReadonlySet<KitPat
 }
 
 /** Runs Oxlint. It has no cache, because a call goes wrong when another file becomes async. */
-export function lintWithTypes(kit = root): Promise<string> {
+export function lintWithTypes(kit = root, paths = WHOLE_KIT): Promise<string> {
   const oxlint = path.join(packageFolder('oxlint'), 'bin/oxlint');
-  return failureOutput(process.execPath, [oxlint, '--format', 'unix', '.'], kit);
+  // All of the named files may be ones that Oxlint ignores.
+  const leniency = paths === WHOLE_KIT ? [] : ['--no-error-on-unmatched-pattern'];
+  return failureOutput(process.execPath, [oxlint, '--format', 'unix', ...leniency, ...paths], kit);
 }
 
 /** Runs knip on the product alone, and then on the kit's tests. */
@@ -105,15 +102,28 @@ export async function findDeadCode(kit = root): Promise<string> {
   return findings.length === 0 ? '' : [...findings, DEAD_CODE_ADVICE].join('\n');
 }
 
-export function lintKit(words: readonly string[] = []): Promise<string> {
-  return withToolCache(`${CACHES}/eslint.json`, cache => failureOutput(process.execPath, [
-    // Parsing makes much short-lived garbage, and a larger young generation collects it less often.
-    '--max-semi-space-size=64', INLINE_LITTLE, ...OPTIMIZE_LATE,
-    path.join(packageFolder('eslint'), 'bin/eslint.js'), '.',
+export function lintKit(
+  words: readonly string[] = [], kit = root, paths = WHOLE_KIT,
+): Promise<string> {
+  return withToolCache(path.join(kit, CACHES, 'eslint.json'), cache => runEslint([
+    ...paths, '--no-warn-ignored',
     '--cache', '--cache-strategy', 'content', '--cache-location', cache,
     '--suppressions-location', ESLINT_SUPPRESSIONS,
     '--max-warnings', '0', ...words,
-  ]));
+  ], kit));
+}
+
+/** With --version, ESLint reads its options and then stops. */
+export function checkEslintOptions(words: readonly string[]): Promise<string> {
+  return runEslint(['--version', ...words], root);
+}
+
+function runEslint(words: readonly string[], kit: string): Promise<string> {
+  return failureOutput(process.execPath, [
+    // Parsing makes much short-lived garbage, and a larger young generation collects it less often.
+    '--max-semi-space-size=64', INLINE_LITTLE, ...OPTIMIZE_LATE,
+    path.join(packageFolder('eslint'), 'bin/eslint.js'), ...words,
+  ], kit);
 }
 
 /** The tools believe their caches, so each run starts from a copy that has a checksum. */
