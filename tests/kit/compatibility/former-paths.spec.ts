@@ -118,6 +118,15 @@ describe('former paths', () => {
     });
   });
 
+  it('lead to the helpers of the kit\'s own tests that a released manual has named', () => {
+    expect(imported('../chapters/figure.ts'))
+      .to.equal(imported('../../../harness/tools/figures/figure'));
+    expect(imported('flotilla/tests/kit/chapters/diagram-rows')).to.respondTo('makeTimeDiagram');
+    expect(imported('../mutants/steps/extended-by-step'))
+      .to.nested.include({'EXTENDED_BY_STEP.4.3': 'advanceCommitIndex'})
+      .and.to.have.nested.property('EXTENDED_BY_STEP.7a.3', 'answer restore');
+  });
+
   it('are followed for the students\' copy and the digest', () => {
     expect(resolveImport('../../harness/once/was-here', 'tests/1-log/ours.spec.ts'))
       .to.equal('harness/world/notation.ts');
