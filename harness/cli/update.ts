@@ -29,7 +29,8 @@ export function mergeCourse(folder: string, address: string): string {
     return output.trim();
   };
   if (git('rev-parse', '--show-prefix') !== '') {
-    throw new WrongUse('this copy is only a part of its repository: update it with the zip');
+    throw new WrongUse(
+      'this folder lies inside a larger git repository, so update it from the release\'s zip');
   }
   git('fetch', '--quiet', '--', address, 'main');
   if (runUserGit(folder, ['merge-base', 'HEAD', 'FETCH_HEAD']).output === undefined) {

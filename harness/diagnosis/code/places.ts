@@ -38,7 +38,10 @@ export function findPlaces(
   return typeof codeName === 'string' ? places.slice(0, 1) : places;
 }
 
-/** A constructor only stores settings, and a method's own name is no use of the word. */
+/**
+ * Lists the functions whose code has this word. A constructor does not count, because it only
+ * stores settings. Nor does a call such as `this.word()`, where the word only names a method.
+ */
 function findUsers(file: string, code: string): readonly FunctionText[] {
   const escaped = code.replace(/\W/g, '\\$&');
   const use = new RegExp(`(?<![\\w"])${escaped}(?![\\w"])`);

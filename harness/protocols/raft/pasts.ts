@@ -3,8 +3,8 @@
  * leader has replaced its entries.
  *
  * Promises: after its past the server has the log and the term that the row begins with. It has
- * the row's vote too, unless the row moves on to a later term at once. Then it is still what the
- * past made it, because a handler that reads the old term's state too early fails only there.
+ * the row's vote too, unless the row moves on to a later term at once. In that case it keeps the
+ * state from its past. Only such a row catches a handler that reads the old term's state too early.
  * Read next: scenario/past.ts; tests/5-election/ballot.ts, for a table that uses them.
  */
 import type {RaftMessage, ServerId} from '../../raft/messages';

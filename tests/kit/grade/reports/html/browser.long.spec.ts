@@ -261,7 +261,7 @@ describe('the HTML report in a browser', () => {
       expect(await shown()).to.deep.equal([]);
     });
 
-    it('tell medians and averages of whom they leave, and say so', async () => {
+    it('show the median and the average of the remaining students, with their count', async () => {
       const figures = page.locator('table.class thead tr.figures');
       expect(await figures.filter({visible: true}).count()).to.equal(0);
       await choice('group').selectOption(ODD);
