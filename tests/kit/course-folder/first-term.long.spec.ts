@@ -5,6 +5,7 @@
  * Releases skip their proof, because ../install/installed-kit.long.spec.ts tests that.
  */
 import {expect} from 'chai';
+import {parse} from 'csv-parse/sync';
 import {zipSync} from 'fflate';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -72,8 +73,11 @@ describe('a term that follows docs/first-term.md', () => {
     expect(read('student-kit/HANDOUT.md'))
       .to.match(/^\| \[2 · the network\].* 30 October 2026, 23:59/m);
     expect(fs.readdirSync(at('raft26/results/feedback'))).to.have.length(3);
-    expect(read('results/totals.csv')).to.include(',s3,Max Born,max@uni.example,5.6,5.6,' +
-      '"Lab 1 was 3 days late, which cost 2.4 points."\n');
+    const totals = parse<Record<string, string>>(read('results/totals.csv'), {columns: true});
+    expect(totals.find(row => row['student id'] === 's3')).to.include({
+      'student name': 'Max Born', 'student email': 'max@uni.example', 'lab 1 log (of 8)': '5.6',
+      total: '5.6', note: 'Lab 1 was 3 days late, which cost 2.4 points.',
+    });
   });
 
   it('gives the zip of hand-in the points of home, under the same checksum', () => {
