@@ -41,9 +41,11 @@ export function readMochaFlags(parsed: Readonly<Record<string, unknown>>): Mocha
   for (const command of program.commands) {
     for (const option of command.options) {
       const name = option.name();
-      if (parsed[name] === undefined || SHARED_WITH_MOCHA.includes(name)) continue;
-      refuseUnlessObeyed(option, parsed[name], command);
-      flags[name] = parsed[name];
+      // Mocha reads --no-x as x=false.
+      const value = parsed[option.negate ? name.replace('no-', '') : name];
+      if (value === undefined || SHARED_WITH_MOCHA.includes(name)) continue;
+      refuseUnlessObeyed(option, value, command);
+      flags[name] = value;
     }
   }
   const serial = NOT_PARALLEL.find(name => name in flags);
