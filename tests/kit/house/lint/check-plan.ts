@@ -55,7 +55,7 @@ export function planChangedCheck(
   }
   const notes = [
     describeLinting(files.length, fitsCommandLine),
-    'Skipped knip, and the types of the reference, of JavaScript and of the browser pages.',
+    'Skipped knip, and the type checks with the reference, of JavaScript and of browser pages.',
     'Run npm run check without --changed before you send your change.',
   ];
   return {checks, notes};
