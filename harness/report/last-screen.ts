@@ -90,12 +90,8 @@ export function layOutLastScreen(
   if (ownLoss.length > 0 && shown.get('heading')!.length === 0) {
     shown = growSections({...sections, heading: [ownLoss]}, plan);
   }
-  const leftOut = READING_ORDER.flatMap(name => {
-    const whole = sections[name].at(-1)!;
-    const hasSpareSteps = look.story === undefined && shortRoom === undefined;
-    const isDispensable = name === 'gap' || name === 'steps' && hasSpareSteps;
-    return isDispensable || whole.join() === shown.get(name)!.join() ? [] : whole;
-  });
+  const hasSpareSteps = look.story === undefined && shortRoom === undefined;
+  const leftOut = listLeftOutLines(sections, shown, hasSpareSteps ? ['gap', 'steps'] : ['gap']);
   const more = writer.command('More', options.verboseCommand ?? '');
   const others = withoutRepaired(explained);
   return {
@@ -107,6 +103,16 @@ export function layOutLastScreen(
     ],
     screen: [...shown.values()].flat(),
   };
+}
+
+/** Gives the whole form of each section that the screen has shortened, except dispensable ones. */
+function listLeftOutLines(
+  sections: Sections, shown: ReadonlyMap<SectionName, Lines>, dispensable: readonly SectionName[],
+): Lines {
+  return READING_ORDER.flatMap(name => {
+    const whole = sections[name].at(-1)!;
+    return dispensable.includes(name) || whole.join() === shown.get(name)!.join() ? [] : whole;
+  });
 }
 
 function chooseToldRun(
