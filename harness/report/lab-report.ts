@@ -15,7 +15,6 @@ import {counted, wrap} from '../world/text-layout';
 import type {CodeReader} from './code-quote';
 import type {Paint} from './look';
 import {paintFor, tidy, visibleWidth} from './look';
-import {describePicture} from './picture-advice';
 import type {PlainTest} from './plain-test';
 import type {PostponedTest} from './postponed-lines';
 import type {PrintOptions} from './print-lines';
@@ -134,7 +133,9 @@ export class LabReport {
     const {remark} = result.shown;
     if (remark !== undefined) this.print(...this.fit('      ', remark));
     const trace = this.options.tracePathOf?.(result) ?? null;
-    if (trace !== null) this.print(this.clean(`      ${describePicture(trace)}`));
+    if (trace === null) return;
+    const {describePicture} = require('./picture-advice') as typeof import('./picture-advice');
+    this.print(this.clean(`      ${describePicture(trace)}`));
   }
 
   /** Names a test at once, until one fails. It quotes no failure: the report may show another. */

@@ -20,7 +20,7 @@ const NOT_NEEDED = new RegExp([
   'harness/host/instrumenter/(counters|statement-marks)', 'node_modules/acorn',
   'harness/scenario/(bounded-runs|failing-story|harm|short)',
   'harness/report/(?!console-report|lab-report|look|report-ending|run-summary|scenario-list|' +
-    'mocha-reporter|since-last-run|output)',
+    'mocha-reporter|since-last-run|output|point-lines)',
   'harness/runner/(told-in-short|other-reporter-run|spec-)',
 ].join('|'));
 /** These labs' tests provoke errors in the student's code, and note their lines. */
