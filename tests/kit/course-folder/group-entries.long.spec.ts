@@ -108,7 +108,7 @@ describe('entries', () => {
       expect(findStatus(LACKING)).to.equal(undefined);
     });
 
-    it('stay counterparts if each was confirmed by itself, and only those are removed', async () => {
+    it('stay counterparts if each was confirmed alone, and only those are removed', async () => {
       setForGroup(ADJUSTMENT, LATE);
       for (const name of ['Dan', 'Eve']) page.add(name, COMMENT, 'Equal, but personal.');
       trial.handIn('pair/otters', 8);
