@@ -31,6 +31,7 @@ const USUAL_WORDS: ProgressWords = {
 
 export class GradeProgress implements RunWatcher {
   private count = 0;
+  private jobs = 1;
   private known = 0;
   private graded = 0;
   private failed = 0;
@@ -60,8 +61,9 @@ export class GradeProgress implements RunWatcher {
     else progress.show(activity);
   }
 
-  onStart({count, sandbox, programs, damaged, isPolicyGone}: RunStart): void {
+  onStart({count, jobs = 1, sandbox, programs, damaged, isPolicyGone}: RunStart): void {
     this.count = count;
+    this.jobs = jobs;
     this.startedAt = Date.now();
     print(...this.words.sandbox(sandbox, programs));
     if (damaged.length > 0) {
@@ -130,7 +132,9 @@ export class GradeProgress implements RunWatcher {
   /** By how long those that were graded now took. */
   private timeLeft(): readonly string[] {
     if (this.graded === 0) return [];
-    const each = (Date.now() - this.startedAt) / this.graded;
+    // When the first job ends, the others have worked just as long.
+    const firstRound = Math.min(this.jobs, this.count - this.known);
+    const each = (Date.now() - this.startedAt) / Math.max(this.graded, firstRound);
     const seconds = Math.round(each * (this.count - this.done) / 1000);
     return [seconds < 90 ? `${seconds} s left` : `${Math.round(seconds / 60)} min left`];
   }

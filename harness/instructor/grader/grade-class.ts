@@ -126,6 +126,7 @@ export interface RunWatcher {
 export interface RunStart {
   /** How many submissions are looked at. */
   readonly count: number;
+  readonly jobs?: number;
   readonly sandbox: SandboxReport;
   readonly programs?: SandboxPlan['programs'];
   /** Numbers of lines of the journal that cannot be read. */
@@ -342,10 +343,10 @@ class ClassRun {
   constructor(private readonly means: Means, private readonly options: ClassOptions) {}
 
   async grade(tasks: readonly WorkerTask[], damaged: readonly number[]): Promise<void> {
-    const {policy, watcher} = this.options;
+    const {policy, watcher, jobs} = this.options;
     const {plan, orders, known, pool} = this.means;
     watcher?.onStart?.({
-      count: tasks.length, sandbox: plan.expected, programs: plan.programs, damaged,
+      count: tasks.length, jobs, sandbox: plan.expected, programs: plan.programs, damaged,
       isPolicyGone: isPolicyGone(policyThatStands(known.runs), policy),
     });
     const runnable: WorkerTask[] = [];
