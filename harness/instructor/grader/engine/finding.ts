@@ -46,6 +46,15 @@ export interface Finding {
   readonly told: Told;
   /** True where a limit of time or memory had a part in it. */
   readonly isByLimit?: true;
+  /** Present while the failure's report is unfinished (put-off-failures.ts). */
+  readonly putOff?: PutOffWork;
+}
+
+export interface PutOffWork {
+  /** The report shows this seed. */
+  readonly seed: number;
+  /** False if the report would not name the faults that the failure needs in any case. */
+  readonly needsSearch: boolean;
 }
 
 export function findingOf(

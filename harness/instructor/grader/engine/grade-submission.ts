@@ -31,10 +31,11 @@ import type {Finding} from './finding';
 import {FixFirstByLab} from './fix-first-by-lab';
 import {KnownLoops} from './known-loops';
 import {belongsToLab} from './lab-files';
-import {labFound} from './lab-found';
+import {labFound, listReported} from './lab-found';
 import {LabStates} from './lab-states';
 import {
   canUseStandIns, didBetterOnOwn, failingFiles, findingsInPart, isToRepeat, partsInOrder,
+  withNewer,
 } from './stand-ins';
 import {nothingFound, submissionFound} from './submission-found';
 import {SubmissionRunner} from './submission-runner';
@@ -145,6 +146,7 @@ class Grading {
     const findings = await this.runOnOwnFiles();
     for (const lab of this.states.openLabs()) await this.runWithStandIns(lab);
     for (const lab of this.states.openLabs()) await this.runPostponed(lab);
+    for (const lab of this.states.graded) await this.finishReports(lab);
     if (this.explainsLast) {
       const ownStage = await this.runner.openOwnStage();
       await this.explainOwnFailures(ownStage, findings);
@@ -198,7 +200,8 @@ class Grading {
 
   private async runBatch(ownStage: OwnStage, labs: readonly Lab[]): Promise<readonly Finding[]> {
     const tasks = labs.flatMap(lab => chosenTasks(lab, this.options));
-    const findings = await this.runner.runOnOwnFiles(ownStage, tasks);
+    const earlier = this.states.gradedFindings().flatMap(({own}) => own);
+    const findings = await this.runner.runOnOwnFiles(ownStage, tasks, earlier);
     for (const lab of labs) {
       this.states.noteOwnRun(lab, findings.filter(({task}) => task.lab === lab));
       this.reportProgress();
@@ -259,7 +262,16 @@ class Grading {
     this.reportProgress();
   }
 
-  /** Step 4 finds the function to fix first in each lab that fails even with stand-ins. */
+  /** Step 4 does the work that step 1 has put off, for the failures that feedback may show. */
+  private async finishReports(lab: Lab): Promise<void> {
+    const unfinished = listReported(this.states.findings(lab)!)
+      .filter(({putOff}) => putOff !== undefined);
+    if (unfinished.length === 0) return;
+    this.states.replaceOwn(lab, await this.runner.finishReports(unfinished));
+    this.reportProgress();
+  }
+
+  /** Step 5 finds the function to fix first in each lab that fails even with stand-ins. */
   private async explainStandInFailures(): Promise<void> {
     const unexplained = this.fixFirst.listUnexplained(this.states.gradedFindings());
     // In a lesser sandbox the code may have kept what it saw of the stand-ins, and could tell it.
@@ -300,8 +312,4 @@ function chosenTasks(
   const tasks = tasksOf(lab, policy)
     .filter(({definition}) => only === undefined || only.includes(definition.name));
   return hasOneSeed ? tasks.map(onFirstSeed) : tasks;
-}
-
-function withNewer(findings: readonly Finding[], newer: readonly Finding[]): readonly Finding[] {
-  return findings.map(finding => newer.find(({task}) => task === finding.task) ?? finding);
 }

@@ -33,19 +33,30 @@ export function labFound({
   const failsInBrokenLab = labsFailedDirectly(own)
     .some(({number}) => brokenEarlier?.some(broken => broken.lab === number));
   const namesBrokenLabs = standIns !== undefined || (failsInBrokenLab && !isLeftOut);
-  const failedOnStandIns = own.filter((_, n) => standIns?.[n]?.verdict !== 'passed');
-  const mayOwnRunCount = didBetterOnOwn(failedOnStandIns, standIns ?? []);
+  const reported = new Set(listReported({own, standIns}));
   return {
     lab: lab.number, name: lab.name,
     title: lab.elective === undefined ? lab.title : `${lab.title}, an elective`,
     points: worthByDefault(lab), weights: weightsOf(lab),
-    scenarios: own.map((finding, n) => scenarioFound(finding, standIns?.[n], {mayOwnRunCount})),
+    scenarios: own.map((finding, n) =>
+      scenarioFound(finding, standIns?.[n], {keepsText: reported.has(finding)})),
     standIns: isLeftOut ? 'left out' : standIns === undefined ? 'not needed' : 'judged',
     ...namesBrokenLabs && brokenEarlier !== undefined ? {brokenEarlier} : {},
     ...lab.parts === undefined ? {} : {isByPart: true},
     ...fixFirst === undefined ? {} : {fixFirst},
     ...slips.length === 0 ? {} : {slips},
   };
+}
+
+/**
+ * Lists the findings of the own run whose reports feedback may show.
+ * A test that passes in the end needs no text. A broken log alone would fill hundreds.
+ */
+export function listReported(
+  {own, standIns = own}: Pick<LabFindings, 'own' | 'standIns'>,
+): readonly Finding[] {
+  const failedOnStandIns = own.filter((_, n) => standIns[n]?.verdict !== 'passed');
+  return didBetterOnOwn(failedOnStandIns, standIns) ? own : failedOnStandIns;
 }
 
 /** Whether nothing was lost, so that nothing could be won. */
@@ -60,16 +71,14 @@ export function weightsOf(lab: Lab): Weights {
 }
 
 function scenarioFound(
-  own: Finding, standIn: Finding | undefined, {mayOwnRunCount}: {readonly mayOwnRunCount: boolean},
+  own: Finding, standIn: Finding | undefined, {keepsText}: {readonly keepsText: boolean},
 ): ScenarioFound {
   const {definition: {name, part, section, group, title, points}, isHidden} = own.task;
   const {weight = points} = own.task;
   const isAgain = standIn !== undefined && standIn !== own;
-  const isCured = isAgain && standIn.verdict === 'passed';
   return {
     name, ...part === undefined ? {} : {part}, section, group, title, isHidden, weight,
-    // A test that passes in the end needs no text. A broken log alone would fill hundreds.
-    ...isCured && !mayOwnRunCount ? withoutText(runFound(own)) : runFound(own),
+    ...keepsText ? runFound(own) : withoutText(runFound(own)),
     ...isAgain ? {stoodIn: runFound(standIn)} : {},
   };
 }

@@ -19,7 +19,8 @@ import {LOOPS_FOR_PROOF} from './known-loops';
 import {isFull} from './lab-found';
 import type {LabFindings} from './lab-found';
 import {
-  failingFiles, followsFailedPart, isToRepeat, labsFailedDirectly, listBroken, withUsedLabs,
+  failingFiles, followsFailedPart, isToRepeat, labsFailedDirectly, listBroken, withNewer,
+  withUsedLabs,
 } from './stand-ins';
 
 type LabState =
@@ -66,6 +67,15 @@ export class LabStates {
 
   finish(findings: LabFindings): void {
     this.stateByLab.set(findings.lab, {stage: 'finished', findings});
+  }
+
+  /** A test that was not repeated on stand-ins has one finding in both runs, and keeps it so. */
+  replaceOwn(lab: Lab, newer: readonly Finding[]): void {
+    const findings = this.findings(lab)!;
+    const own = withNewer(findings.own, newer);
+    const standIns =
+      findings.standIns?.map((finding, n) => (finding === findings.own[n] ? own[n]! : finding));
+    this.finish({...findings, own, standIns});
   }
 
   /** Returns undefined until the lab has had a run. */

@@ -3,6 +3,7 @@
  *
  * A failure is run again alone, because another world in its process may have caused it. Code that
  * stalls fails dozens of long tests, and their second runs would take longer than a whole lab.
+ * After a broken earlier lab, short failures are spared too (put-off-failures.ts).
  * Promises: a failure is spared only if three of the same rule were the same alone, and no failure
  * of the lab was different. A failure by a limit of time or memory is never spared.
  * Read next: run-tasks.ts; known-loops.ts, which does a similar thing for endless loops.
@@ -29,7 +30,11 @@ export class RepeatedFailures {
   }
 
   isProven(outcome: Outcome): boolean {
-    return !this.hasDiffered && outcome.events >= LONG_EVENTS &&
+    return outcome.events >= LONG_EVENTS && this.hasRuleRepeated(outcome);
+  }
+
+  hasRuleRepeated(outcome: Outcome): boolean {
+    return !this.hasDiffered &&
       (this.repeatsByRule.get(ruleIfSparable(outcome) ?? '') ?? 0) >= REPEATS_FOR_PROOF;
   }
 }
@@ -44,6 +49,10 @@ export function longFailuresLast(ran: readonly Ran[]): readonly Ran[] {
 /** A long stall is not rerun with faults switched off, because each such run may stall too. */
 export function isLongStall({failure, events}: Outcome): boolean {
   return failure?.parts.kind === 'progress' && events >= LONG_EVENTS;
+}
+
+export function isSparable(outcome: Outcome): boolean {
+  return ruleIfSparable(outcome) !== undefined;
 }
 
 function ruleIfSparable(outcome: Outcome): string | undefined {

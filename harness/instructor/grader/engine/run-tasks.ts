@@ -5,12 +5,14 @@
  * alone, in a process that saw none of what passed, and that is its last word. What a limit ended
  * is run alone in a process that saw nothing at all. What passes is confirmed.
  * Long failures that are known to repeat are not run again (repeated-failures.ts).
+ * After a broken earlier lab, the reports of failures stay unfinished (put-off-failures.ts).
  * Promises: the same tasks and files give the same findings in the same order, whatever else the
  * machine does; findings hold no more than a grade needs.
  * Read next: lab-runs.ts; confirm.ts; finding.ts.
  */
 import type {Host} from '../../../host/box';
 import type {ProcessHostOptions} from '../../../host/process-host';
+import {definedFields} from '../../../host/json';
 import {endedInLoop, endedInTimeout, wasEnded} from '../../../scenario/loops';
 import type {ScenarioResult} from '../../../scenario/outcome';
 import {resultFrom} from '../../../scenario/results';
@@ -32,6 +34,7 @@ import type {Ran} from './lab-runs';
 import type {LimitWatch} from './limit-watch';
 import {choosePictured} from './pictures';
 import type {ProcessBudget} from './process-budget';
+import {followsBrokenLab, withFullReport, workToPutOff} from './put-off-failures';
 import {RecordingHost} from '../../../host/recording-host';
 import {RenewableHost} from './renewable-host';
 import {RepeatedFailures, isLongStall, longFailuresLast} from './repeated-failures';
@@ -53,6 +56,8 @@ export interface Grounds {
   readonly isKitCode?: boolean;
   /** The loops that earlier runs of the same files have found. */
   readonly loops?: KnownLoops;
+  /** The findings that are known already. Without them, no work on a failure is put off. */
+  readonly earlier?: readonly Finding[];
   /** Watch the processes of boxes, and those of students' own tests. */
   readonly limits?: {readonly boxes: LimitWatch; readonly tests: LimitWatch};
 }
@@ -78,10 +83,21 @@ export async function runTasks(
   return run.confirmed(findings);
 }
 
+/** Finishes the reports that were put off. A failure that does not repeat stays marked. */
+export function finishReports(
+  findings: readonly Finding[], grounds: Grounds,
+): Promise<readonly Finding[]> {
+  return new TaskRun(grounds).finishReports(findings);
+}
+
 interface JudgedTask {
   readonly result: ScenarioResult;
-  readonly broke: readonly string[];
-  readonly isByLimit: boolean;
+  readonly finding: Finding;
+}
+
+interface Leeway {
+  /** True if an earlier lab is known to fail, so that stand-ins may cure the task's failure. */
+  readonly mayPutOff: boolean;
 }
 
 class TaskRun {
@@ -125,15 +141,15 @@ class TaskRun {
     ran: readonly Ran[], host: FreshHost,
   ): Promise<readonly Finding[]> {
     const judgedByTask = new Map<Task, JudgedTask>();
+    const {earlier} = this.grounds;
+    const failures = earlier?.filter(({verdict}) => verdict !== 'passed');
     for (const one of longFailuresLast(ran)) {
-      judgedByTask.set(one.task, await this.judge(one, host));
+      const mayPutOff = failures !== undefined && followsBrokenLab(one.task, failures);
+      const judged = await this.judge(one, host, {mayPutOff});
+      judgedByTask.set(one.task, judged);
+      if (judged.finding.verdict !== 'passed') failures?.push(judged.finding);
     }
-    const {mayTell} = this.grounds;
-    const findings = ran.map(({task}): Finding => {
-      const {result, broke, isByLimit} = judgedByTask.get(task)!;
-      const finding = findingOf(task, result, {mayTell, picture: null, broke});
-      return isByLimit ? {...finding, isByLimit} : finding;
-    });
+    const findings = ran.map(({task}) => judgedByTask.get(task)!.finding);
     const pictured = choosePictured(findings);
     return findings.map(finding => {
       if (!pictured.has(finding)) return finding;
@@ -142,12 +158,15 @@ class TaskRun {
     });
   }
 
-  private async judge({task, runs}: Ran, host: FreshHost): Promise<JudgedTask> {
+  private async judge(ran: Ran, host: FreshHost, {mayPutOff}: Leeway): Promise<JudgedTask> {
+    const {task} = ran;
     const {subject, mayTell, limits} = this.grounds;
     const limitsBefore = limits?.boxes.count;
-    const last = await this.lastRuns(task, runs, host);
+    const last = await this.lastRuns(ran, host, {mayPutOff});
+    const putOff = mayPutOff ? workToPutOff(last) : undefined;
     // A cached verdict is checked by its text, so this must not depend on the other tests.
-    const explain = mayTell && !last.some(({outcome}) => isLongStall(outcome));
+    const explain = mayTell && putOff === undefined &&
+      !last.some(({outcome}) => isLongStall(outcome));
     const result = await resultFrom(task.definition, last, {
       subject, host, explain, together: FAULTS_TOGETHER,
       ...task.hasFewSeeds ? {seeds: task.seeds} : {},
@@ -155,12 +174,33 @@ class TaskRun {
     const isByLimit = limits?.boxes.count !== limitsBefore ||
       last.some(({outcome}) => endedInTimeout(outcome)) ||
       this.withTests.has(task) && (limits?.tests.count ?? 0) > 0;
-    return {result, broke: brokenIn(result, last), isByLimit};
+    const broke = brokenIn(result, last);
+    const finding = findingOf(task, result, {mayTell, picture: null, broke});
+    return {result, finding: {...finding, ...isByLimit && {isByLimit}, ...definedFields({putOff})}};
+  }
+
+  async finishReports(findings: readonly Finding[]): Promise<readonly Finding[]> {
+    const {subject, limits} = this.grounds;
+    const host = new FreshHost(() => this.freshHost());
+    const options = {subject, host, together: FAULTS_TOGETHER};
+    try {
+      const finished: Finding[] = [];
+      for (const finding of findings) {
+        const limitsBefore = limits?.boxes.count;
+        const again = await this.runAlone(finding.task, finding.putOff!.seed, host);
+        const full = await withFullReport(finding, again, options);
+        const isByLimit = limits?.boxes.count !== limitsBefore;
+        finished.push(isByLimit ? {...full, isByLimit} : full);
+      }
+      return finished;
+    } finally {
+      await host.close();
+    }
   }
 
   /** A seed that a neighbour's end left without a run gets one, if nothing of its own ends it. */
   private async lastRuns(
-    task: Task, runs: readonly SeedRun[], host: FreshHost,
+    {task, runs}: Ran, host: FreshHost, {mayPutOff}: Leeway,
   ): Promise<readonly SeedRun[]> {
     const last: SeedRun[] = [];
     const repeats = this.repeatsByLab.get(task.lab) ?? new RepeatedFailures();
@@ -168,7 +208,8 @@ class TaskRun {
     for (const [n, seed] of task.seeds.entries()) {
       const known = runs[n];
       const isLast = known !== undefined && (known.outcome.verdict !== 'failed' ||
-        this.loops.isProven(known.outcome) || repeats.isProven(known.outcome));
+        this.loops.isProven(known.outcome) || repeats.isProven(known.outcome) ||
+        mayPutOff && repeats.hasRuleRepeated(known.outcome));
       const hasLooped = known !== undefined && endedInLoop(known.outcome);
       const run = isLast ? known
         : hasLooped && await this.runUntilLoop(task, seed, host) ||

@@ -70,7 +70,9 @@ export function isToRepeat(finding: Finding): boolean {
 }
 
 /** A lab may go on in an earlier lab's file. Nothing can stand in for the object that is tested. */
-export function canUseStandIns({task: {lab, definition: {options}}}: Finding): boolean {
+export function canUseStandIns(
+  {task: {lab, definition: {options}}}: Pick<Finding, 'task'>,
+): boolean {
   const {module, servers} = options;
   const needed = needsOf(lab.number).labs;
   if (needed.length === 0) return protocolOf(options).usesEarlierLabs?.(options) === true;
@@ -99,6 +101,13 @@ export function didBetterOnOwn(own: readonly Finding[], standIns: readonly Findi
   const listUnsafeParts = (findings: readonly Finding[]): readonly unknown[] =>
     findings.filter(({told}) => told.broke !== undefined).map(({task}) => task.definition.part);
   return listUnsafeParts(standIns).some(part => !listUnsafeParts(own).includes(part));
+}
+
+/** Replaces each finding for whose task there is a newer one. */
+export function withNewer(
+  findings: readonly Finding[], newer: readonly Finding[],
+): readonly Finding[] {
+  return findings.map(finding => newer.find(({task}) => task === finding.task) ?? finding);
 }
 
 // Earlier releases exported this name from here.

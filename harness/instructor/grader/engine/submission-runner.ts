@@ -14,7 +14,7 @@ import type {Taken} from '../intake/submission';
 import {ProgramStage} from '../sandbox/program-stage';
 import type {Sandbox} from '../sandbox/sandbox';
 import type {Stage} from '../sandbox/stage';
-import {KnownVerdicts} from '../verdicts/known-verdicts';
+import {KnownVerdicts, mayBeKept} from '../verdicts/known-verdicts';
 import type {Search, VerdictsOptions} from '../verdicts/known-verdicts';
 import type {CompiledLabs} from './compiled-labs';
 import type {Finding} from './finding';
@@ -23,11 +23,12 @@ import {KnownLoops} from './known-loops';
 import {ProcessBudget} from './process-budget';
 import type {Patience} from './process-budget';
 import {findOnProgram, languageOfLab} from './program-findings';
-import {runTasks} from './run-tasks';
+import {finishReports, runTasks} from './run-tasks';
 import type {Grounds} from './run-tasks';
 import {makeGrounds} from './stage-grounds';
 import type {GroundsOptions} from './stage-grounds';
 import {addStandIns} from './stand-in-subject';
+import {withNewer} from './stand-ins';
 import {testsSeed} from './tasks';
 import type {Task} from './tasks';
 import {hasUnkeptChange} from './unkept-changes';
@@ -52,6 +53,8 @@ export interface OwnStage {
   readonly subject: Subject;
   readonly compile: Stage['compile'];
 }
+
+type RunChoices = Pick<Grounds, 'subject' | 'mayTell' | 'earlier'>;
 
 /** A test that has passed has shown that its answers take no time. */
 const CONFIRMING: Patience = {silencesMost: 2, minutesMost: 5};
@@ -88,15 +91,20 @@ export class SubmissionRunner {
     return {stage, subject, compile: computedOnce(() => stage.compile())};
   }
 
+  /** @param earlier the findings of the labs that have run on these files before. */
   runOnOwnFiles(
-    {stage, subject, compile}: OwnStage, tasks: readonly Task[],
+    {stage, subject, compile}: OwnStage, tasks: readonly Task[], earlier: readonly Finding[] = [],
   ): Promise<readonly Finding[]> {
-    const find = async (uncached: readonly Task[]): Promise<readonly Finding[]> => {
+    // In a lesser sandbox the code could later tell what it saw of the stand-ins.
+    const mayPutOff = this.sandbox.report.isSecure && this.options.policy.standIns !== false;
+    const find: Search['find'] = async (uncached, recalled = []) => {
       const ofPrograms = await this.runOnPrograms(stage, uncached);
       const inTypeScript = uncached.filter(({lab}) => this.isInTypeScript(lab));
       if (inTypeScript.length === 0) return ofPrograms;
       await compile();
-      const findings = await this.runOnStage(stage, inTypeScript, {subject, mayTell: true});
+      const findings = await this.runOnStage(stage, inTypeScript, {
+        subject, mayTell: true, ...mayPutOff && {earlier: [...earlier, ...recalled]},
+      });
       return [...findings, ...ofPrograms];
     };
     return this.findOrRecall({basis: 'own', tasks, find});
@@ -125,6 +133,25 @@ export class SubmissionRunner {
     const mayTell = this.sandbox.report.isSecure;
     const findings = await this.runOnStage(stage, tasks, {subject, mayTell});
     await stage.close();
+    return findings;
+  }
+
+  /**
+   * Finishes one lab's reports that were put off, which happens only in a secure sandbox.
+   * If a failure does not repeat, all of these tests run again, with nothing spared.
+   */
+  async finishReports(unfinished: readonly Finding[]): Promise<readonly Finding[]> {
+    const {stage, subject, compile} = await this.openOwnStage();
+    await compile();
+    const asOwn = {subject, mayTell: true};
+    let findings = await this.onStage(stage, asOwn, grounds => finishReports(unfinished, grounds));
+    if (findings.some(({putOff}) => putOff !== undefined)) {
+      const again = await this.runOnStage(stage, unfinished.map(({task}) => task), asOwn);
+      // A limit that is reached only now must not hide a broken safety rule.
+      findings = withNewer(findings, again.filter(mayBeKept));
+    }
+    await stage.close();
+    this.known?.replaceOwn(findings);
     return findings;
   }
 
@@ -159,13 +186,20 @@ export class SubmissionRunner {
     return findings;
   }
 
-  private async runOnStage(
-    stage: Stage, tasks: readonly Task[], {subject, mayTell}: Pick<Grounds, 'subject' | 'mayTell'>,
+  private runOnStage(
+    stage: Stage, tasks: readonly Task[], choices: RunChoices,
   ): Promise<readonly Finding[]> {
+    return this.onStage(stage, choices, grounds => runTasks(tasks, grounds));
+  }
+
+  private async onStage(
+    stage: Stage, choices: RunChoices, run: (grounds: Grounds) => Promise<readonly Finding[]>,
+  ): Promise<readonly Finding[]> {
+    const {mayTell} = choices;
     const budget = mayTell ? this.budget.own : this.budget.standIns;
     const loops = mayTell ? this.setup.loops : new KnownLoops();
     const grounds = makeGrounds(stage, this.gaps, this.options);
-    const findings = await runTasks(tasks, {...grounds, budget, loops, subject, mayTell});
+    const findings = await run({...grounds, ...choices, budget, loops});
     // A broken sandbox gives no verdict, and nothing of it may be cached.
     await this.sandbox.expectSound();
     this.gaps.expectNone();

@@ -36,8 +36,8 @@ export interface Search {
   readonly basis: Basis;
   /** In the order of their labs. */
   readonly tasks: readonly Task[];
-  /** Finds what is not known. */
-  find(tasks: readonly Task[]): Promise<readonly Finding[]>;
+  /** Finds what is not known. It also gets the findings that this search has so far. */
+  find(tasks: readonly Task[], recalled?: readonly Finding[]): Promise<readonly Finding[]>;
 }
 
 export interface VerdictsOptions {
@@ -114,6 +114,16 @@ export class KnownVerdicts {
     return withFewPictures(tasks.flatMap(task => found.get(task) ?? []));
   }
 
+  /** Stores findings on the student's own files in place of those with unfinished reports. */
+  replaceOwn(findings: readonly Finding[]): void {
+    const kept = findings.filter(mayBeKept);
+    for (const {name, lab} of this.placesOf(kept.map(({task}) => task), 'own')) {
+      const ofLab = kept.filter(({task}) => task.lab === lab);
+      this.store.add(name,
+        new Map(ofLab.map(finding => [this.nameOf(finding.task), verdictOf(finding)])));
+    }
+  }
+
   private placesOf(tasks: readonly Task[], basis: Basis): readonly Place[] {
     const about = {...this.about, rooms: this.options.rooms};
     return [...new Set(tasks.map(({lab}) => lab))].map(lab => ({
@@ -169,7 +179,8 @@ export class KnownVerdicts {
     try {
       const wanted = new Set(claimed.flatMap(({tasks, missing}) =>
         tasks.filter(task => missing.includes(task) || this.isChecked(task))));
-      const findings = new Map((await find([...wanted])).map(one => [one.task, one]));
+      const fresh = await find([...wanted], [...found.values()]);
+      const findings = new Map(fresh.map(one => [one.task, one]));
       for (const {name, basis, tasks} of claimed) {
         const news = new Map<string, Verdict | null>();
         for (const task of tasks) {

@@ -1,5 +1,6 @@
 /** Long failures get no second run once their rule has repeated, and only then. */
 import {expect} from 'chai';
+import type {Finding} from '../../../../harness/instructor/grader/engine/finding';
 import {ProcessBudget} from '../../../../harness/instructor/grader/engine/process-budget';
 import {runTasks} from '../../../../harness/instructor/grader/engine/run-tasks';
 import {tasksOf} from '../../../../harness/instructor/grader/engine/tasks';
@@ -19,8 +20,14 @@ interface FailingTest extends Partial<Pick<FailureParts, 'rule' | 'cause' | 'kin
 
 const story = tasksOf(findLab('3'), DEFAULT_POLICY)[0]!;
 
+function countRuns(...tests: readonly FailingTest[]): Promise<readonly number[]> {
+  return countRunsAfter([], tests);
+}
+
 /** Grades tests that have no servers, and only claim to be long. Returns how often each ran. */
-async function countRuns(...tests: readonly FailingTest[]): Promise<readonly number[]> {
+async function countRunsAfter(
+  earlier: readonly Finding[], tests: readonly FailingTest[],
+): Promise<readonly number[]> {
   const runs = tests.map(() => 0);
   const tasks = tests.map(({events, passesAlone = false, faults = [], ...parts}, n): Task => ({
     ...story, seeds: [1], confirmedSeeds: new Set(),
@@ -35,7 +42,7 @@ async function countRuns(...tests: readonly FailingTest[]): Promise<readonly num
     },
   }));
   await runTasks(tasks, {
-    subject: findReference()!, mayTell: true, newHost: () => new InProcessHost(),
+    subject: findReference()!, mayTell: true, earlier, newHost: () => new InProcessHost(),
     budget: {running: new ProcessBudget(), confirming: new ProcessBudget()},
     servedTests: {run: () => Promise.reject(new Error('none of these has tests'))},
   });
@@ -68,5 +75,28 @@ describe('a failure in grading', () => {
   it('runs again if any failure of its lab has passed alone', async () => {
     expect(await countRuns(LONG, SHORT, SHORT, SHORT, {...SHORT, passesAlone: true}))
       .to.deep.equal([2, 2, 2, 2, 2]);
+  });
+
+  describe('after a failure in another lab', () => {
+    const FAULTY = {...SHORT, faults: ['loss']};
+    const failureIn = (lab: string): Finding => ({
+      task: tasksOf(findLab(lab), DEFAULT_POLICY)[0]!,
+      verdict: 'failed', seedsRun: 1, seedsPassed: 0, told: {},
+    });
+
+    it('is not tried without its faults, and runs once if its rule has repeated', async () => {
+      expect(await countRunsAfter([failureIn('1')], [FAULTY, FAULTY, FAULTY, FAULTY]))
+        .to.deep.equal([2, 2, 2, 1]);
+    });
+
+    it('runs again if any failure of its lab has passed alone', async () => {
+      const tests = [{...SHORT, passesAlone: true}, SHORT, SHORT, SHORT, SHORT];
+      expect(await countRunsAfter([failureIn('1')], tests)).to.deep.equal([2, 2, 2, 2, 2]);
+    });
+
+    it('is spared nothing if its own lab does not use that one', async () => {
+      expect(await countRunsAfter([failureIn('5')], [FAULTY, FAULTY, FAULTY, FAULTY]))
+        .to.deep.equal([3, 3, 3, 3]);
+    });
   });
 });

@@ -7,7 +7,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {findIn} from '../../../../harness/instructor/grader/engine/grade-submission';
-import type {GradingOptions} from '../../../../harness/instructor/grader/engine/grade-submission';
+import type {
+  GradingOptions, SandboxOptions,
+} from '../../../../harness/instructor/grader/engine/grade-submission';
 import type {Grade} from '../../../../harness/instructor/points/grade';
 import {gradeAlone} from '../../../../harness/instructor/points/grade-alone';
 import {KeptSandbox} from '../../../../harness/instructor/grader/sandbox/kept-sandbox';
@@ -19,13 +21,14 @@ export interface SuiteGrader {
   /** Makes an empty folder for a submission. It is removed after the suite. */
   newFolder(): string;
   grade(
-    folder: string, options: Pick<GradingOptions, 'labs' | 'policy' | 'only' | 'verdicts'>,
+    folder: string,
+    options: Pick<GradingOptions, 'labs' | 'policy' | 'only' | 'verdicts' | 'order'>,
   ): Promise<Grade>;
 }
 
 /** Call it inside a `describe`, because it adds hooks. */
-export function suiteGrader(): SuiteGrader {
-  const kept = new KeptSandbox(() => findSandbox({slot: 0}));
+export function suiteGrader(limits: Pick<SandboxOptions, 'atMost'> = {}): SuiteGrader {
+  const kept = new KeptSandbox(() => findSandbox({slot: 0, ...limits}));
   const {typeErrors} = Stage.prototype;
   let workFolder = '';
   before(() => {
