@@ -7,6 +7,7 @@
  */
 import type {Verdict} from '../../scenario/outcome';
 import type {FunctionToFix, Grade, LabGrade, ScenarioGrade} from '../points/grade';
+import type {SlipCode} from './slip-codes';
 
 /** What a scenario came to in one run. */
 export interface RunFound extends Pick<ScenarioGrade,
@@ -106,6 +107,8 @@ export interface SubmissionFound extends Pick<Grade,
   'kit' | 'sandbox' | 'digest' | 'refused' | 'files' | 'passedOver' |
   'renamedFiles' | 'unclearFiles' | 'fileOrigins' | 'release' | 'typeErrors' | 'slips' |
   'typeErrorQuote' | 'times' | 'unfinished'> {
+  /** The code of the only slip, if that has one. Kits before 0.9.0 stored none. */
+  readonly slipCode?: SlipCode;
   /** By number: every lab, whether it was graded or not. */
   readonly labFiles: Readonly<Record<string, LabFiles>>;
   /** Those that were graded. */

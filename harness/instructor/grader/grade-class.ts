@@ -53,8 +53,9 @@ import type {PlannedRun} from './sandbox-plan';
 import type {SandboxPlan} from './sandbox-tier';
 import type {Shard} from './shards';
 import {shareOf} from './shards';
+import {slipsOfFailure} from './slip-codes';
 import {inTime, policyThatStands, runsWithMembers} from '../journal/telling-runs';
-import type {LastAnswer, WorkerOrders, WorkerTask} from './worker-messages';
+import type {Failure, LastAnswer, WorkerOrders, WorkerTask} from './worker-messages';
 import {WorkerPool} from './worker-pool';
 
 export interface ClassOptions extends PolicyFrom, PlannedRun, Pick<Trial, 'releasedVersions'> {
@@ -383,7 +384,7 @@ class ClassRun {
       return;
     }
     const {found, key} = answer.kind === 'graded' ? answer
-      : {found: this.notGraded(answer.why), key: 'slipped'};
+      : {found: this.notGraded(answer), key: 'slipped'};
     journal.append(
       {kind: 'found', schema: 9, ...about, labs, key, runDigest, kitDigest: digest, found});
     this.tellGraded(found, submission);
@@ -407,7 +408,7 @@ class ClassRun {
     const {submission, at, digest, labFiles, assignment, actIds} = handIn;
     const {record: _inFirstLine, ...stated} = handIn.stated;
     const isGraded = answer.kind === 'graded' && answer.found.digest === digest;
-    let found = this.notGraded(answer.kind === 'failed' ? answer.why : 'its files have changed');
+    let found = this.notGraded(answer.kind === 'failed' ? answer : {why: 'its files have changed'});
     if (isGraded) {
       const first = known.of(submission).find(other => other.grading?.digest === digest)?.grading;
       const {passedOver = [], renamedFiles, unclearFiles, fileOrigins, release} = first ?? {};
@@ -436,11 +437,11 @@ class ClassRun {
   }
 
   /** Not graded, and not for anything its student did. */
-  private notGraded(why: string): SubmissionFound {
+  private notGraded(failure: Failure): SubmissionFound {
     const {run, plan} = this.means;
     return {
       kit: run.kit, sandbox: plan.expected, digest: '', files: [], passedOver: [], typeErrors: [],
-      slips: [`not graded: ${why}`], labFiles: {}, labs: [],
+      ...slipsOfFailure(failure), labFiles: {}, labs: [],
     };
   }
 }

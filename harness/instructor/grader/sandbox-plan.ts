@@ -72,7 +72,8 @@ export function makeSandboxPlanner(
 export async function answerForProgram(
   {submission, keysDone}: WorkerTask, {kitDigest, runDigest}: Omit<GradedBy, 'tier'>,
 ): Promise<LastAnswer> {
-  const waiting = {kind: 'failed', why: NEEDS_BETTER_SANDBOX} as const;
+  const code = {kind: 'needs better sandbox'} as const;
+  const waiting = {kind: 'failed', why: NEEDS_BETTER_SANDBOX, code} as const;
   const taken = await takenOrRefused(submission).catch(() => undefined);
   if (taken === undefined || taken instanceof Refused) return waiting;
   const {digest} = taken;

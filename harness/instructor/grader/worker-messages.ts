@@ -9,6 +9,7 @@ import type {LabFiles, SubmissionFound} from './found';
 import type {Grade} from '../points/grade';
 import type {Submission} from './intake/submission';
 import type {Policy} from '../points/policy';
+import type {SlipCode} from './slip-codes';
 import type {VerdictCounts, VerdictsOptions} from './verdicts/known-verdicts';
 import type {DigestsByName} from './verdicts/shared-digests';
 
@@ -75,9 +76,15 @@ export type LastAnswer =
       readonly labFiles: Readonly<Record<string, LabFiles>>}
   | Trouble;
 
+/** The reason why a submission was not graded. */
+export interface Failure {
+  readonly why: string;
+  readonly code?: SlipCode;
+}
+
 export type Trouble =
   /** The grader itself failed. */
-  | {readonly kind: 'failed'; readonly why: string}
+  | ({readonly kind: 'failed'} & Failure)
   /** The machine has too few processes even for the kit's own solution. */
   | {readonly kind: 'no processes'; readonly why: string}
   /** There is no room to work in: no submission's fault, and no other would fare better. */

@@ -104,9 +104,10 @@ async function answer(
       if (isLasting) return {kind: 'no processes', why: shortage.reason};
       return {kind: 'failed', why: shortage.message};
     }
-    const isExplained = error instanceof NeedsOtherNode || error instanceof ControlFailed ||
-      error instanceof ProgramForbidden;
-    if (isExplained) return {kind: 'failed', why: error.message};
+    if (error instanceof NeedsOtherNode || error instanceof ProgramForbidden) {
+      return {kind: 'failed', why: error.message, code: error.slipCode};
+    }
+    if (error instanceof ControlFailed) return {kind: 'failed', why: error.message};
     const {code, stack, message} = error as NodeJS.ErrnoException;
     const kind = NO_ROOM.has(code ?? '') ? 'no room' : 'failed';
     return {kind, why: kind === 'failed' ? stack ?? message : message};

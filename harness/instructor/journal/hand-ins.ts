@@ -12,6 +12,7 @@ import {crc32} from 'node:zlib';
 import {allLabs} from '../../scenario/labs';
 import {withoutText} from '../grader/found';
 import type {LabFiles, LabFound, ScenarioFound, SubmissionFound} from '../grader/found';
+import {slipsInTodaysWords} from '../grader/slip-codes';
 import type {Policy} from '../points/policy';
 import {isCancelled, undoneIds, withNumbers} from './acts';
 import type {ActLine, NumberedAct} from './acts';
@@ -246,12 +247,12 @@ export class HandIns {
   ): HandIn {
     const {found, key, kitDigest, runDigest, failures} = line;
     const isInline = place.lists === undefined;
-    const {labs, labFiles, ...rest} = found;
+    const {labs, labFiles, slipCode: _code, ...rest} = found;
     return {
       ...about, digest: found.digest, labFiles,
       asked: about.isDated && found.digest !== '' ? about.assignment : labs.map(({lab}) => lab),
       grading: {
-        ...rest, slips: [...found.slips, ...labs.flatMap(({slips = []}) => slips)],
+        ...rest, slips: [...slipsInTodaysWords(found), ...labs.flatMap(({slips = []}) => slips)],
         schema: line.schema, key, kitDigest, runDigest, place,
         files: isInline ? this.common.share(found.files) : found.files,
         at: writtenAt(line), failures,

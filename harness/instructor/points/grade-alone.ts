@@ -48,7 +48,7 @@ export function gradeAlone(
   const {labs: asked, policy, dueFor, handInsOf} = options;
   const {entries, sectionsFor} = dueFor ?? dueRulesAlone(submission, policy);
   const {name, student, students, submittedAt, submittedAtByLab, excused} = submission;
-  const {labs, labFiles, slips, typeErrorQuote, ...rest} = found;
+  const {labs, labFiles, slips, slipCode: _code, typeErrorQuote, ...rest} = found;
   const named = {names: [name], students: studentsOf(submission)};
   const settled = settle({
     entries: [...entries, ...findWorksheetDates(submission, options)], sectionsFor,

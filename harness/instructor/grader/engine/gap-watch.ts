@@ -9,22 +9,19 @@ import type {BatchEffects, Effect} from '../../../host/box';
 import {LACKING_IN_DENO, VERSION_GAPS, describeGap} from '../../../host/version-gaps';
 import type {VersionGap} from '../../../host/version-gaps';
 import {WrongUse} from '../../../system/wrong-use';
-
-const ADVICE = 'Grade it with the newest Node.js';
+import {describeSlipCode} from '../slip-codes';
+import type {OtherNodeCode} from '../slip-codes';
 
 /** Other submissions can still be graded. */
 export class NeedsOtherNode extends WrongUse {
+  readonly slipCode: OtherNodeCode;
+
   constructor({feature, nodeVersion}: VersionGap, isOfDeno = false) {
     const runtime = isOfDeno ? 'Deno' : `Node.js ${process.versions.node}`;
-    const place = isOfDeno ? ', in a sandbox of tier 1 or 2' : '';
-    super(`the submission uses ${feature}, which ${runtime} lacks. ` +
-      `${ADVICE} ${nodeVersion}${place}`);
+    const slipCode = {kind: 'needs other node', feature, runtime, nodeVersion} as const;
+    super(describeSlipCode(slipCode));
+    this.slipCode = slipCode;
   }
-}
-
-/** Says whether the reason why a submission has no grade is a `NeedsOtherNode`. */
-export function asksForOtherNode(slip: string): boolean {
-  return slip.includes(ADVICE);
 }
 
 export class GapWatch {

@@ -63,6 +63,8 @@ interface BuiltFile {
 
 /** A program in another language may not run in this sandbox. */
 export class ProgramForbidden extends WrongUse {
+  readonly slipCode = {kind: 'needs better sandbox'} as const;
+
   constructor() {
     super(NEEDS_BETTER_SANDBOX);
   }

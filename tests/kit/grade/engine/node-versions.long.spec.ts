@@ -48,6 +48,9 @@ describe('a submission that was written on another Node.js', () => {
     expect(out.replace(/\s+/g, ' ')).to.include(advice);
     expect(code).to.equal(2);
     expect(resultOf('bob').labs).to.deep.equal([]);
+    expect(resultOf('bob')).to.not.have.property('slipCode');
+    expect(fs.readFileSync(path.join(results, 'journal.jsonl'), 'utf8'))
+      .to.include('"slipCode":{"kind":"needs other node"');
     const {typeErrors, labs: [lab]} = resultOf('ada');
     expect(typeErrors).to.deep.equal([]);
     expect(lab?.scenarios.filter(({verdict}) => verdict === 'failed')).to.deep.equal([]);
