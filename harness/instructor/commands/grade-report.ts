@@ -6,7 +6,7 @@
 import path from 'node:path';
 import {EXIT} from '../../cli/exit-codes';
 import {print} from '../../cli/leave';
-import {asksForOtherNode} from '../grader/slip-codes';
+import {asksForOtherNode} from '../grader/engine/gap-watch';
 import type {Grade} from '../points/grade';
 import {hasOpenSeeds, NEW_COURSE_CAP} from '../points/policy';
 import {oneLine} from '../reports/formats/plain-text';

@@ -6,43 +6,26 @@
  * Promises: an error that a kit before 0.9.0 stored without a code is recognized by its text.
  * Read next: journal/hand-ins.ts, which reads the codes.
  */
+import {describeOtherNode} from './engine/gap-watch';
+import type {OtherNodeCode} from './engine/gap-watch';
 import {NEEDS_BETTER_SANDBOX} from './sandbox/sandbox-identity';
 
 /** Journals store this, so its names must stay. */
 export type SlipCode = {readonly kind: 'needs better sandbox'} | OtherNodeCode;
-
-export interface OtherNodeCode {
-  readonly kind: 'needs other node';
-  readonly feature: string;
-  /** The runtime that lacks the feature: 'Deno', or Node.js with its version. */
-  readonly runtime: string;
-  /** The major version of Node.js that has the feature. */
-  readonly nodeVersion: number;
-}
 
 interface StoredSlips {
   readonly slips: readonly string[];
   readonly slipCode?: SlipCode;
 }
 
-const NODE_ADVICE = 'Grade it with the newest Node.js';
-
 // Old journals have these two texts. They must stay as they are when a sentence is reworded.
 const FORMER_SANDBOX_TEXT = 'lab 12 is not in TypeScript, so it needs sandbox tier 1 or 2';
 const FORMER_NODE_TEXT =
   /the submission uses (.+), which (.+) lacks\. Grade it with the newest Node\.js (\d+)/;
 
-export function describeSlipCode(code: SlipCode): string {
+function describeSlipCode(code: SlipCode): string {
   if (code.kind === 'needs better sandbox') return NEEDS_BETTER_SANDBOX;
-  const {feature, runtime, nodeVersion} = code;
-  const place = runtime === 'Deno' ? ', in a sandbox of tier 1 or 2' : '';
-  return `the submission uses ${feature}, which ${runtime} lacks. ` +
-    `${NODE_ADVICE} ${nodeVersion}${place}`;
-}
-
-/** Says whether the reason why a submission has no grade is a `NeedsOtherNode`. */
-export function asksForOtherNode(slip: string): boolean {
-  return slip.includes(NODE_ADVICE);
+  return describeOtherNode(code);
 }
 
 /** Returns what a journal stores about a submission that was not graded. */

@@ -9,8 +9,18 @@ import type {BatchEffects, Effect} from '../../../host/box';
 import {LACKING_IN_DENO, VERSION_GAPS, describeGap} from '../../../host/version-gaps';
 import type {VersionGap} from '../../../host/version-gaps';
 import {WrongUse} from '../../../system/wrong-use';
-import {describeSlipCode} from '../slip-codes';
-import type {OtherNodeCode} from '../slip-codes';
+
+const ADVICE = 'Grade it with the newest Node.js';
+
+/** Journals store this, so its names must stay (../slip-codes.ts). */
+export interface OtherNodeCode {
+  readonly kind: 'needs other node';
+  readonly feature: string;
+  /** The runtime that lacks the feature: 'Deno', or Node.js with its version. */
+  readonly runtime: string;
+  /** The major version of Node.js that has the feature. */
+  readonly nodeVersion: number;
+}
 
 /** Other submissions can still be graded. */
 export class NeedsOtherNode extends WrongUse {
@@ -19,9 +29,20 @@ export class NeedsOtherNode extends WrongUse {
   constructor({feature, nodeVersion}: VersionGap, isOfDeno = false) {
     const runtime = isOfDeno ? 'Deno' : `Node.js ${process.versions.node}`;
     const slipCode = {kind: 'needs other node', feature, runtime, nodeVersion} as const;
-    super(describeSlipCode(slipCode));
+    super(describeOtherNode(slipCode));
     this.slipCode = slipCode;
   }
+}
+
+export function describeOtherNode({feature, runtime, nodeVersion}: OtherNodeCode): string {
+  const place = runtime === 'Deno' ? ', in a sandbox of tier 1 or 2' : '';
+  return `the submission uses ${feature}, which ${runtime} lacks. ` +
+    `${ADVICE} ${nodeVersion}${place}`;
+}
+
+/** Says whether the reason why a submission has no grade is a `NeedsOtherNode`. */
+export function asksForOtherNode(slip: string): boolean {
+  return slip.includes(ADVICE);
 }
 
 export class GapWatch {

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import type {SubmissionFound} from '../../../../harness/instructor/grader/found';
 import {answerForProgram} from '../../../../harness/instructor/grader/sandbox-plan';
 import {waitsForSandbox} from '../../../../harness/instructor/grader/sandbox/sandbox-identity';
-import {asksForOtherNode} from '../../../../harness/instructor/grader/slip-codes';
+import {asksForOtherNode} from '../../../../harness/instructor/grader/engine/gap-watch';
 import {foundLine, madeRun, standingFrom} from './made-grades';
 
 const OTHER_WORDS = ['not graded: a sentence of another version'];
