@@ -125,6 +125,9 @@ describe('former paths', () => {
     expect(imported('../mutants/steps/extended-by-step'))
       .to.nested.include({'EXTENDED_BY_STEP.4.3': 'advanceCommitIndex'})
       .and.to.have.nested.property('EXTENDED_BY_STEP.7a.3', 'answer restore');
+    expect(imported('../progress/direct-mistakes.ts')).to.have.property('DIRECT_MISTAKES');
+    expect(imported('../grade/formats/example-grades.ts')).to.have.property('HOSTILE');
+    expect(imported('../../../knip.config.js')).to.equal(imported('../house/lint/knip.config.js'));
   });
 
   it('are followed for the students\' copy and the digest', () => {
