@@ -263,12 +263,14 @@ class Grading {
   }
 
   /** Step 4 does the work that step 1 has put off, for the failures that feedback may show. */
-  private async finishReports(lab: Lab): Promise<void> {
+  private async finishReports(lab: Lab, tried: readonly Task[] = []): Promise<void> {
     const unfinished = listReported(this.states.findings(lab)!)
-      .filter(({putOff}) => putOff !== undefined);
+      .filter(({task, putOff}) => putOff !== undefined && !tried.includes(task));
     if (unfinished.length === 0) return;
     this.states.replaceOwn(lab, await this.runner.finishReports(unfinished));
     this.reportProgress();
+    // If a test has passed this time, the own run may count, and feedback shows all its failures.
+    await this.finishReports(lab, [...tried, ...unfinished.map(({task}) => task)]);
   }
 
   /** Step 5 finds the function to fix first in each lab that fails even with stand-ins. */

@@ -148,7 +148,8 @@ export class SubmissionRunner {
     if (findings.some(({putOff}) => putOff !== undefined)) {
       const again = await this.runOnStage(stage, unfinished.map(({task}) => task), asOwn);
       // A limit that is reached only now must not hide a broken safety rule.
-      findings = withNewer(findings, again.filter(mayBeKept));
+      const trusted = again.filter(one => mayBeKept(one) || one.told.cause === 'unconfirmed');
+      findings = withNewer(findings, trusted);
     }
     await stage.close();
     this.known?.replaceOwn(findings);

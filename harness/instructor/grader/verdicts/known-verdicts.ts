@@ -250,7 +250,8 @@ function isSame(one: Finding, other: Finding): boolean {
 
 /** Nobody loses points by it. */
 function contradicted(known: Finding, anew: Finding): Finding {
-  const better = anew.verdict === 'passed' ? anew : known;
+  // Finishing a report that was put off would erase this error.
+  const {putOff: _putOff, ...better} = anew.verdict === 'passed' ? anew : known;
   return {
     ...better, told: {
       ...better.told, cause: 'grader',

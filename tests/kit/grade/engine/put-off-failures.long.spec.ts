@@ -4,16 +4,20 @@ import fs from 'node:fs';
 import path from 'node:path';
 import sinon from 'sinon';
 import {root} from '../../../../harness/host/register.js';
+import type {Difference} from '../../../../harness/instructor/grader/engine/confirm';
 import type {Grade} from '../../../../harness/instructor/points/grade';
 import {DEFAULT_POLICY} from '../../../../harness/instructor/points/policy';
 import {findLab} from '../../../../harness/scenario/labs';
 import {copyFolder} from '../../../../harness/system/copy-folder';
+import {LabFailure} from '../../../../harness/world/lab-failure';
 import {editedText} from '../../mutants/edited-text';
 import {suiteGrader} from './suite-grader';
 import type {SuiteGrader} from './suite-grader';
 
 const putOff = require('../../../../harness/instructor/grader/engine/put-off-failures') as
   typeof import('../../../../harness/instructor/grader/engine/put-off-failures');
+const confirming = require('../../../../harness/instructor/grader/engine/confirm') as
+  typeof import('../../../../harness/instructor/grader/engine/confirm');
 const results = require('../../../../harness/scenario/results') as
   typeof import('../../../../harness/scenario/results');
 const runs = require('../../../../harness/scenario/run') as
@@ -105,6 +109,44 @@ describe('a failure after a broken earlier lab', () => {
     const {labs} = await grader.grade(cured, {...options, verdicts});
     expect(JSON.stringify(labs[1])).to.include('This seed passes if the test turns off');
     expect(labs).to.deep.equal((await grader.grade(cured, options)).labs);
+  });
+
+  describe('that passes when it is finished', () => {
+    const options = {...LAB_6_AFTER_5, only: [...LAB_6_AFTER_5.only!, 'speed']};
+    const failure =
+      new LabFailure({kind: 'progress', rule: 'gets-there-in-time', claim: 'No leader.'});
+
+    function failFirstRuns(count: number): void {
+      const {runSeed} = runs;
+      let failuresLeft = count;
+      sinon.stub(runs, 'runSeed').callsFake((definition, run) => {
+        const fails = definition.name === 'speed' && failuresLeft-- > 0;
+        const body = fails ? () => Promise.reject(failure) : definition.body;
+        return runSeed({...definition, body}, run);
+      });
+    }
+    afterEach(() => sinon.restore());
+
+    it('lets the own run count, with finished reports of the cured failures', async () => {
+      // It fails together and alone, first on the student's own labs and then on stand-ins.
+      failFirstRuns(4);
+      const {labs} = await grader.grade(cured, options);
+      const [passed, shown] = ['speed', 'explored-timing']
+        .map(name => labs[1]!.scenarios.find(test => test.name === name)!);
+      expect([labs[1]!.counted, passed!.verdict]).to.deep.equal(['own', 'passed']);
+      expect(shown!.text).to.include('This seed passes if the test turns off');
+    });
+
+    it('is reported to the staff if that pass is not confirmed', async () => {
+      const verdicts = {folder: grader.newFolder(), rooms: 'a kit'};
+      failFirstRuns(2);
+      await grader.grade(cured, {...options, verdicts});
+      const difference = {box: 'S1', inputNumber: 1, death: {message: 'gone'}} as Difference;
+      sinon.stub(confirming, 'confirm').resolves(new Map([['6-speed-s1', difference]]));
+      const policy = {...POLICY, standIns: false};
+      const {labs} = await grader.grade(cured, {...options, verdicts, policy});
+      expect(labs[1]!.scenarios.find(({name}) => name === 'speed')!.cause).to.equal('unconfirmed');
+    });
   });
 
   describe('that stand-ins repeat', () => {

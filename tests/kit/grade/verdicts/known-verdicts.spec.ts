@@ -204,4 +204,19 @@ describe('verdicts', () => {
     await search('passed');
     expect(ran[2]).to.include.members(checked);
   });
+
+  it('that have changed are not finished later, which would erase the slip', async () => {
+    const many = tasksOf(allLabs().find(({number}) => number === 7)!, DEFAULT_POLICY);
+    const putOff = {seed: 1, needsSearch: true};
+    const search = (some: readonly Task[], rule: string): Promise<readonly Finding[]> =>
+      knownFor().findings({
+        basis: 'own', tasks: some,
+        find: missing => Promise.resolve(missing.map(task =>
+          ({...passed(task), verdict: 'failed', told: {rule}, putOff}))),
+      });
+    await search(many.slice(1), 'one-vote');
+    const slips = (await search(many, 'log-matching')).filter(({told}) => told.cause === 'grader');
+    expect(slips).to.have.length.above(0);
+    expect(slips.filter(slip => slip.putOff !== undefined)).to.have.length(0);
+  });
 });
