@@ -42,7 +42,6 @@ import {SubmissionRunner} from './submission-runner';
 import type {OwnStage, RunnerOptions} from './submission-runner';
 import {onFirstSeed, tasksOf} from './tasks';
 import type {Task} from './tasks';
-import {isUntouchedFrom} from './untouched';
 
 /**
  * With 'all at once', the labs run in one batch, while the types are checked.
@@ -195,7 +194,7 @@ class Grading {
 
   private followsEndlessLoop(lab: Lab): boolean {
     if (this.loops.place === undefined || this.options.policy.standIns === false) return false;
-    return this.states.needsLoopingLab(lab) && !isUntouchedFrom(lab, this.taken.texts);
+    return this.states.needsLoopingLab(lab) && this.runner.isBegun(lab);
   }
 
   private async runBatch(ownStage: OwnStage, labs: readonly Lab[]): Promise<readonly Finding[]> {
@@ -237,7 +236,7 @@ class Grading {
       const files = [...broken].filter(file => !this.compiledLabs.files.includes(file)).sort();
       if (repeatable.some(isToRepeat) && files.length > 0) {
         this.options.onStandIns?.(files, tasks);
-        const isBegun = !isUntouchedFrom(lab, this.taken.texts);
+        const isBegun = this.runner.isBegun(lab);
         const repeated = isBegun ? await this.runner.runWithStandIns(files, tasks) : [];
         standIns = withNewer(standIns ?? own, repeated);
       }

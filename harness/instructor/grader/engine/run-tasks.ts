@@ -58,6 +58,8 @@ export interface Grounds {
   readonly loops?: KnownLoops;
   /** The findings that are known already. Without them, no work on a failure is put off. */
   readonly earlier?: readonly Finding[];
+  /** A lab that was not begun gets no run on stand-ins, so its work is not put off. */
+  readonly isBegun?: (lab: Task['lab']) => boolean;
   /** Watch the processes of boxes, and those of students' own tests. */
   readonly limits?: {readonly boxes: LimitWatch; readonly tests: LimitWatch};
 }
@@ -141,10 +143,11 @@ class TaskRun {
     ran: readonly Ran[], host: FreshHost,
   ): Promise<readonly Finding[]> {
     const judgedByTask = new Map<Task, JudgedTask>();
-    const {earlier} = this.grounds;
+    const {earlier, isBegun} = this.grounds;
     const failures = earlier?.filter(({verdict}) => verdict !== 'passed');
     for (const one of longFailuresLast(ran)) {
-      const mayPutOff = failures !== undefined && followsBrokenLab(one.task, failures);
+      const mayPutOff = failures !== undefined && followsBrokenLab(one.task, failures) &&
+        isBegun?.(one.task.lab) !== false;
       const judged = await this.judge(one, host, {mayPutOff});
       judgedByTask.set(one.task, judged);
       if (judged.finding.verdict !== 'passed') failures?.push(judged.finding);

@@ -32,6 +32,7 @@ import {withNewer} from './stand-ins';
 import {testsSeed} from './tasks';
 import type {Task} from './tasks';
 import {hasUnkeptChange} from './unkept-changes';
+import {isUntouchedFrom} from './untouched';
 
 export interface RunnerOptions extends GroundsOptions {
   /** The cache of verdicts. Without it every task is run, and no verdict is kept. */
@@ -54,7 +55,7 @@ export interface OwnStage {
   readonly compile: Stage['compile'];
 }
 
-type RunChoices = Pick<Grounds, 'subject' | 'mayTell' | 'earlier'>;
+type RunChoices = Pick<Grounds, 'subject' | 'mayTell' | 'earlier' | 'isBegun'>;
 
 /** A test that has passed has shown that its answers take no time. */
 const CONFIRMING: Patience = {silencesMost: 2, minutesMost: 5};
@@ -62,6 +63,7 @@ const CONFIRMING: Patience = {silencesMost: 2, minutesMost: 5};
 const STANDING_IN: Patience = {silencesMost: 3, minutesMost: 15};
 
 export class SubmissionRunner {
+  private readonly isBegunByLab = new Map<Lab, boolean>();
   readonly known: KnownVerdicts | undefined;
   private readonly budget = {
     own: {running: new ProcessBudget(), confirming: new ProcessBudget(CONFIRMING)},
@@ -104,6 +106,7 @@ export class SubmissionRunner {
       await compile();
       const findings = await this.runOnStage(stage, inTypeScript, {
         subject, mayTell: true, ...mayPutOff && {earlier: [...earlier, ...recalled]},
+        isBegun: lab => this.isBegun(lab),
       });
       return [...findings, ...ofPrograms];
     };
@@ -154,6 +157,12 @@ export class SubmissionRunner {
     await stage.close();
     this.known?.replaceOwn(findings);
     return findings;
+  }
+
+  isBegun(lab: Lab): boolean {
+    const isBegun = this.isBegunByLab.get(lab) ?? !isUntouchedFrom(lab, this.setup.texts);
+    this.isBegunByLab.set(lab, isBegun);
+    return isBegun;
   }
 
   isInTypeScript(lab: Lab): boolean {
