@@ -22,7 +22,7 @@ import {OWN_LAB_PAGE, inlineCode, isAction} from './snippets';
 /** These belong to npm, GNU parallel, redis-cli, Docker, javac and ESLint. */
 const FOREIGN_FLAGS = [
   '--allow-git', '--sshloginfile', '--cluster', '--fgrep', '--dry-run', '--parallel',
-  '--pid', '--privileged', '--release', '--suppressions-location',
+  '--pid', '--privileged', '--release', '--suppressions-location', '--fix',
 ];
 
 /** The names of the kit's own test files are not promised. These have another one today. */
