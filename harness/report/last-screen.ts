@@ -21,7 +21,7 @@ import {FailureWriter, withQuote} from './render-failure';
 import type {FailureOptions} from './render-failure';
 import {paintQuote} from './report-quotes';
 import {growSections, indent, indentForms} from './screen-sections';
-import type {Forms, Lines, ScreenRoom} from './screen-sections';
+import type {Forms, Lines, ScreenPlan, ScreenRoom} from './screen-sections';
 import {SHORT_GROWTH_ORDER, shortSections, textWidthIn} from './short-screen';
 
 const WIDTH = 100;
@@ -85,11 +85,8 @@ export function layOutLastScreen(
     growthOrder: shortRoom === undefined ? GROWTH_ORDER : SHORT_GROWTH_ORDER,
     ...shortRoom ?? {rowsMax, columns: Math.min(columns, WIDTH)},
   };
-  let shown = growSections(sections, plan);
   const ownLoss = ownLossLines(explained, {...look, width: look.width ?? WIDTH});
-  if (ownLoss.length > 0 && shown.get('heading')!.length === 0) {
-    shown = growSections({...sections, heading: [ownLoss]}, plan);
-  }
+  const shown = growWithLoss(sections, plan, ownLoss);
   const hasSpareSteps = look.story === undefined && shortRoom === undefined;
   const leftOut = listLeftOutLines(sections, shown, hasSpareSteps ? ['gap', 'steps'] : ['gap']);
   const more = writer.command('More', options.verboseCommand ?? '');
@@ -113,6 +110,21 @@ function listLeftOutLines(
     const whole = sections[name].at(-1)!;
     return dispensable.includes(name) || whole.join() === shown.get(name)!.join() ? [] : whole;
   });
+}
+
+/**
+ * The heading says that a problem can lose data. Without the heading, `lossLines` says so. If that
+ * line would cost the picture its row, only its mark stands before the claim.
+ */
+function growWithLoss(
+  sections: Sections, plan: ScreenPlan<SectionName>, lossLines: Lines,
+): ReadonlyMap<SectionName, Lines> {
+  const usual = growSections(sections, plan);
+  if (lossLines.length === 0 || usual.get('heading')!.length > 0) return usual;
+  const withLine = growSections({...sections, heading: [lossLines]}, plan);
+  if (withLine.get('picture')!.length >= usual.get('picture')!.length) return withLine;
+  const claim = usual.get('claim')!;
+  return new Map(usual).set('claim', claim.with(0, claim[0]!.replace(/^ /, '!')));
 }
 
 function chooseToldRun(

@@ -20,7 +20,7 @@ export interface SizedLook extends Look {
   readonly width: number;
 }
 
-interface ScreenPlan<Name extends string> extends ScreenRoom {
+export interface ScreenPlan<Name extends string> extends ScreenRoom {
   readonly readingOrder: readonly Name[];
   /** Each mention lets a section take its next form. */
   readonly growthOrder: readonly Name[];

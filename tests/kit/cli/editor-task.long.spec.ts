@@ -101,7 +101,8 @@ describe('a mistake in a folder with a space in its name', () => {
     fs.writeFileSync(vote, unsolved);
     const nextRun = startTask(['--require', path.join(__dirname, 'fixtures/as-terminal.js')],
       {tests: ['warm-up', '--step', '1'], LINES: '11'});
-    expect((await nextRun()).slice(-9).join('\n')).to.include('Picture http:');
+    const inView = (await nextRun()).slice(-9).join('\n');
+    expect(inView).to.include('Picture http:').and.match(/^! S1 and S3 are both leaders/m);
     const fix = '$&  if (server.votedFor !== null) return;\n';
     const solved = unsolved.replace(/^export function onVoteForMe.*\n/m, fix);
     fs.writeFileSync(vote, solved, {flag: 'r+'});
