@@ -3,7 +3,6 @@
  *
  * Read next: code-file.ts, which folds them.
  */
-import {diffArrays} from 'diff';
 import {isKitFile, readKitFile} from '../../../../parts/kit-files';
 
 /** Comparing takes the square of this many steps. A file that differs more is all the student's. */
@@ -15,6 +14,8 @@ export function findGivenLines(name: string, text: string): readonly boolean[] {
   const lines = trimLines(text);
   const skeleton = readKitLines(`skeleton/${name}`);
   if (skeleton.length === 0) return lines.map(() => false);
+  // Only a page with code needs this package.
+  const {diffArrays} = require('diff') as typeof import('diff');
   const changes = diffArrays(skeleton, lines, {maxEditLength: CHANGED_LINES_MAX}) ?? [];
   const isUnchanged = changes.filter(({removed}) => !removed)
     .flatMap(({added, value}) => value.map(() => !added));
