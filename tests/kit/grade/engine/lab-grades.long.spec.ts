@@ -19,7 +19,7 @@ import {passedWithout, tasksPassedWithout} from './passed-lab';
 const lab = findLab('4');
 const POLICY = {...DEFAULT_POLICY, hiddenShare: 0};
 const tasks = tasksOf(lab, POLICY).slice(0, 3)
-  .map(task => ({...task, definition: {...task.definition, points: 2}}));
+  .map(task => ({...task, weight: 2}));
 
 function graded(findings: LabFindings): LabGrade {
   return labGrade(labFound(findings), POLICY);
