@@ -14,13 +14,16 @@ import type {Ranking} from './ranking';
 /** A loop over a collection ends by itself, unless that collection grows. */
 const LOOPS_WITH_CONDITION = ['WhileStatement', 'DoWhileStatement', 'ForStatement'];
 
-/** The innermost function with a loop leads, as it does after the box's own limit on a loop. */
+/** The innermost function inside a loop leads, as it does after the box's own limit on a loop. */
 export function withLoopFirst(ranking: Ranking, evidence: Evidence, inquiry: Inquiry): Ranking {
   const {isCountedLoop, stack = []} = evidence.failing[0]!.parts;
   if (isCountedLoop !== true) return ranking;
-  const onStack = stack.flatMap(frame => holderOf(frame, evidence.functions) ?? [])
-    .filter(known => evidence.isOfLab(known.file));
-  const looping = onStack.find(known => hasLoop(known, inquiry));
+  const [looping] = stack.flatMap(frame => {
+    const known = holderOf(frame, evidence.functions);
+    if (known === undefined || !evidence.isOfLab(known.file)) return [];
+    const line = Number(/(\d+)\)?$/.exec(frame)?.[1]);
+    return isInLoop(line, known, inquiry) ? [known] : [];
+  });
   if (looping === undefined) return {...ranking, hasThrown: false};
   return {
     suspects: [...new Set([looping, ...ranking.suspects])],
@@ -29,8 +32,11 @@ export function withLoopFirst(ranking: Ranking, evidence: Evidence, inquiry: Inq
   };
 }
 
-function hasLoop(known: SourceFunction, inquiry: Inquiry): boolean {
-  const syntax = inquiry.parsed(known.file).functionAt(known);
+function isInLoop(line: number, known: SourceFunction, inquiry: Inquiry): boolean {
+  const file = inquiry.parsed(known.file);
+  const syntax = file.functionAt(known);
   const nodes = syntax === undefined ? [] : nodesIn(syntax);
-  return nodes.some(({type}) => LOOPS_WITH_CONDITION.includes(type));
+  return nodes
+    .filter(({type}) => LOOPS_WITH_CONDITION.includes(type))
+    .some(loop => (file.lineOf(loop) ?? 0) <= line && line <= (file.lastLineOf(loop) ?? Infinity));
 }

@@ -173,6 +173,18 @@ describe('a count of a direct test', () => {
       expect(found.name).to.equal('resultsReceived');
     });
   }
+
+  it('does not blame a helper whose own loop has ended', async () => {
+    const send = 'this.server.sendAppendEntries(follower);';
+    const found = await blame({
+      lab: '6', selects: ({name}) => name === 'direct-heartbeats-carry',
+      edits: {'timing.ts': [
+        [REPLY, WRONG_REPLIES['a loop']], [send, `for (let i = 0; i < 2; i++) void i;\n${send}`],
+      ]},
+    });
+
+    expect(found.name).to.equal('resultsReceived');
+  });
 });
 
 describe('the failure of a direct test', () => {
