@@ -6,8 +6,7 @@
  * Read next: scenario/direct-tests.ts; replayed-run.ts.
  */
 import type {CaseStory} from '../guests/direct/case-story';
-import type {DirectRequest} from '../guests/direct/direct-guest';
-import type {DirectTest} from '../guests/direct/direct-test';
+import type {DirectRequest, ListedTest} from '../guests/direct/direct-types';
 import {kitModules, path, root} from '../host/surroundings';
 import {tidy} from '../report/look';
 import type {Look} from '../report/look';
@@ -61,7 +60,7 @@ export class DirectReplay {
   static open(usual: ScenarioDefinition, firstCase = 0): DirectReplay | undefined {
     const testFile = registry.directFiles.get(usual.body);
     if (testFile === undefined) return undefined;
-    const {tests} = kitModules.load(testFile) as {readonly tests: readonly DirectTest[]};
+    const {tests} = kitModules.load(testFile) as {readonly tests: readonly ListedTest[]};
     const test = tests.find(({name}) => name === usual.name)!;
     const file = path.relative(path.join(root, 'tests'), testFile)
       .replaceAll(path.sep, '/').replace(/\.ts$/, '');

@@ -5,7 +5,7 @@
  * the methods of later steps, and fail if one of them does too much.
  * Read next: problem-order.ts; unselected-direct-tests.ts, for the earlier steps.
  */
-import type {DirectTest} from '../guests/direct/direct-test';
+import type {ListedTest} from '../guests/direct/direct-types';
 import {kitModules} from '../host/surroundings';
 import {findStepNumber} from '../progress/units';
 import {fullTitleOf} from '../report/scenario-list';
@@ -76,7 +76,7 @@ function listDirectTests(neighbour: ScenarioDefinition): readonly FunctionTest[]
   return registry.homeScenariosOf(readUnitOf(neighbour)).flatMap(definition => {
     const file = registry.directFiles.get(definition.body);
     if (file === undefined) return [];
-    const {tests} = kitModules.load(file) as {tests: readonly DirectTest[]};
+    const {tests} = kitModules.load(file) as {tests: readonly ListedTest[]};
     return tests.filter(({name}) => name === definition.name)
       .map(({calls, step}) => ({definition, calls, step}));
   });

@@ -6,8 +6,9 @@
  * Read next: guests/direct/direct-test.ts, the form of such a test.
  */
 import type {CaseStory, Mismatch, Overrun} from '../guests/direct/case-story';
-import type {DirectAnswer, DirectNews, DirectRequest} from '../guests/direct/direct-guest';
-import type {DirectTest} from '../guests/direct/direct-test';
+import type {
+  DirectAnswer, DirectNews, DirectRequest, ListedTest,
+} from '../guests/direct/direct-types';
 import {kitModules, path, root} from '../host/surroundings';
 import {LabFailure} from '../world/lab-failure';
 import {howMany} from '../world/text-layout';
@@ -24,7 +25,7 @@ const CASE_MS_MAX = 120_000;
 const NEVER_ENDS: Mismatch = {name: 'a promise', actual: 'still pending', expected: 'settled'};
 
 export interface TestInFile {
-  readonly test: DirectTest;
+  readonly test: ListedTest;
   readonly file: string;
   readonly source: string;
 }
@@ -55,11 +56,11 @@ export function directTests(sourcesByName: Readonly<Record<string, string>>): vo
 function loadTests(name: string, source: string): readonly TestInFile[] {
   const file = `${folderOf(labNumbered(registry.place!.lab)!)}/direct/${name}`;
   const loaded = kitModules.load(path.join(root, 'tests', `${file}.ts`));
-  return (loaded as {tests: readonly DirectTest[]}).tests.map(test => ({test, file, source}));
+  return (loaded as {tests: readonly ListedTest[]}).tests.map(test => ({test, file, source}));
 }
 
 /** progress/units.ts reads the step from this title. */
-function groupTitle({step, isFirst}: DirectTest): string {
+function groupTitle({step, isFirst}: ListedTest): string {
   return isFirst === true ? 'your first function' : `direct tests of step ${step}`;
 }
 

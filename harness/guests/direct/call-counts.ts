@@ -10,7 +10,7 @@ import type {Overrun} from './case-story';
 /** A loop that never ends reaches this within milliseconds. No correct design comes near it. */
 export const CALLS_MAX = 1_000;
 
-/** A flood counts as one if it grows by at most this factor from one instant to the next. */
+/** Calls are a flood, and no loop, if over one in this many came before the last instant. */
 const GROWTH_MAX = 20;
 
 const NEVER_ENDS = 'No correct solution needs that many. Look for a loop whose condition never ' +

@@ -6,32 +6,12 @@
 import type {Guest, GuestContext} from '../../host/guest';
 import type {Json} from '../../host/json';
 import {path, root} from '../../host/surroundings';
-import type {FailedAssertion} from '../assertions';
 import {CaseFailed, CaseRun} from './case-run';
-import type {CaseStory, Mismatch, Overrun} from './case-story';
+import type {CaseStory, Overrun} from './case-story';
 import type {DirectTest} from './direct-test';
+import type {DirectAnswer, DirectNews, DirectRequest} from './direct-types';
 
-export type DirectRequest = {
-  /** The path within tests/, without '.ts'. */
-  readonly file: string;
-  readonly name: string;
-  readonly firstCase: number;
-  /** True to run only that case, and to report its state and calls. */
-  readonly tellsStory: boolean;
-};
-
-/** The box reports these as changes of its state, so that they outlive a fault. */
-export interface DirectNews {
-  readonly passedCase?: number;
-  readonly story?: CaseStory;
-  /** The fault that follows this is the test's own doing. */
-  readonly overrun?: Overrun;
-}
-
-export interface DirectAnswer {
-  readonly mismatch?: Mismatch;
-  readonly assertion?: FailedAssertion & {readonly place: string; readonly why: string | undefined};
-}
+export type {DirectAnswer, DirectNews, DirectRequest};
 
 export function boot(context: GuestContext): Guest {
   return {

@@ -6,34 +6,10 @@
  * Read next: case-run.ts; scenario/direct-tests.ts.
  */
 import type {CaseRun} from './case-run';
-import type {Reasons} from './case-story';
+import type {DirectHead} from './direct-types';
 import type {ServerCase} from './server-case';
 
-export interface DirectHead {
-  /** The step of the lab's page that states the rule. */
-  readonly step: number;
-  /** The id for --id and replay tokens. It never changes. */
-  readonly name: string;
-  /** The rule, as a sentence that begins with the function's name. */
-  readonly title: string;
-  /** The file and the function to fix if the test fails: 'terms.becomeFollower'. */
-  readonly calls: string;
-  /** Other functions that the test needs, if a mistake in them would look the same. */
-  readonly alsoCalls?: readonly string[];
-  /**
-   * Reasons by the name of an expectation. A plain string is shown as the test's purpose, or as
-   * the reason if all cases of a `serverTest` expect one and the same thing.
-   */
-  readonly why?: string | Reasons;
-  /** True if the test passes as soon as one function is written, however roughly. */
-  readonly isFirst?: boolean;
-  /** True if a case has a log that begins after a snapshot; see `ScenarioOptions`. */
-  readonly needsSnapshots?: boolean;
-  /** The virtual time that a case may take. The default is two minutes. */
-  readonly caseMsMax?: number;
-  /** A large test names its size for the notice about slow tests: '12000 clients'. */
-  readonly work?: string;
-}
+export type {DirectHead};
 
 export interface DirectTest extends DirectHead {
   readonly cases: readonly ((run: CaseRun) => void | Promise<void>)[];

@@ -67,7 +67,7 @@ export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = [
   const checked = new Set<KitPath>();
   // Iterating over a set also visits the items that are added meanwhile.
   for (const file of files) {
-    for (const needed of neededFiles(file, owned, labs)) {
+    for (const needed of neededFiles(file, owned)) {
       if (checked.has(needed)) continue;
       if (isForInstructors(needed)) throw new Error(`${file} is handed out, and needs ${needed}`);
       checked.add(needed);
@@ -104,19 +104,13 @@ function electivePrograms({elective}: Lab): readonly KitPath[] {
  * Lists a file's imports, and the programs and data files that it names in quotes.
  * @param owned the files of the copy's parts. The harness may name others, and does without them.
  */
-function neededFiles(
-  file: KitPath, owned: ReadonlySet<KitPath>, labs: readonly Lab[],
-): readonly KitPath[] {
+function neededFiles(file: KitPath, owned: ReadonlySet<KitPath>): readonly KitPath[] {
   if (!isScript(file)) return [];
   const quoted = [...readKitFile(file).matchAll(QUOTED_FILE)]
     .flatMap(([, name = '']) => [path.posix.dirname(file), '', PROGRAMS]
       .map(folder => path.posix.join(folder, name)))
     .filter(named => (file.startsWith('tests/') ? isKitFile(named) : owned.has(named)));
-  const imported = importedFiles(file, {withTypes: false});
-  // Nothing checks the harness's types in a copy that hides Raft, so a type brings no such file.
-  const isNeeded = (one: KitPath): boolean =>
-    imported.includes(one) || !file.startsWith('harness/') || !givesRaftAway(one, labs);
-  const needed = [...importedFiles(file, {withTypes: true}).filter(isNeeded), ...quoted];
+  const needed = [...importedFiles(file, {withTypes: true}), ...quoted];
   return [...needed, ...needed.map(one => one.replace(/\.js$/, '.d.ts')).filter(isKitFile)];
 }
 

@@ -22,7 +22,7 @@ import {copiedCode} from './copied-code';
 import {withCoursePoints} from './course-pages';
 import {publicCourseTests} from './course-test-files';
 import {
-  EDITOR_EXTENSIONS, EDITOR_SETTINGS, EDITOR_TASKS, TEST_TYPE_SETTINGS, editorProjects,
+  EDITOR_EXTENSIONS, EDITOR_PROJECTS, EDITOR_SETTINGS, EDITOR_TASKS, TEST_TYPE_SETTINGS,
   editorSettings, mochaSettings, typeSettings,
 } from './editor-settings';
 import {compiledFile, declarationsOf, stillToWrite, unlockedFile} from './finished-files';
@@ -92,9 +92,6 @@ export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFile
     }
   }
   for (const [file, text] of settingsFiles(studentPackage(choice, packages))) put(file, text);
-  for (const [file, project] of editorProjects({declaresCoreLabs: !isFromScratch})) {
-    put(file, inJson(project));
-  }
   return new Map([...withBookFitted(copy, choice)].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
@@ -111,6 +108,7 @@ function settingsFiles(student: ReturnType<typeof studentPackage>): ReadonlyMap<
     ['package-lock.json', inJson(studentLock(student))],
     ['tsconfig.json', inJson(typeSettings())],
     ['tests/tsconfig.json', inJson(TEST_TYPE_SETTINGS)],
+    ...[...EDITOR_PROJECTS].map(([file, project]) => [file, inJson(project)] as const),
     ['.mocharc.js', mochaSettings()],
     ['.vscode/extensions.json', inJson(EDITOR_EXTENSIONS)],
   ]);

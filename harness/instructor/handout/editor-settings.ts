@@ -110,25 +110,21 @@ export function typeSettings(): object {
  * An editor takes the tsconfig.json that is nearest to a file, and offers imports from that
  * project's files. So a server's files and their tests are separate projects.
  */
-export function editorProjects({declaresCoreLabs = true} = {}): ReadonlyMap<KitPath, object> {
-  // The harness names the types of the core labs, so it cannot be checked without them.
-  const harnessOptions = {noCheck: !declaresCoreLabs};
-  return new Map<KitPath, object>([
-    ['harness/tsconfig.json', {extends: '../tests/tsconfig.json', compilerOptions: harnessOptions}],
-    ['labs/tsconfig.json', {extends: '../tests/tsconfig.json'}],
-    ['skeleton/tsconfig.json', {
-      extends: '../tsconfig.json',
-      compilerOptions: {types: ['node']},
-      include: ['.'],
-      exclude: ['tests'],
-    }],
-    ['skeleton/tests/tsconfig.json', {
-      extends: '../../tsconfig.json',
-      compilerOptions: {types: ['node', ...TEST_PACKAGES]},
-      include: ['..', ...Object.values(TEST_MODULES).map(({shownAs}) => `../../${shownAs}`)],
-    }],
-  ]);
-}
+export const EDITOR_PROJECTS: ReadonlyMap<KitPath, object> = new Map<KitPath, object>([
+  ['harness/tsconfig.json', {extends: '../tests/tsconfig.json'}],
+  ['labs/tsconfig.json', {extends: '../tests/tsconfig.json'}],
+  ['skeleton/tsconfig.json', {
+    extends: '../tsconfig.json',
+    compilerOptions: {types: ['node']},
+    include: ['.'],
+    exclude: ['tests'],
+  }],
+  ['skeleton/tests/tsconfig.json', {
+    extends: '../../tsconfig.json',
+    compilerOptions: {types: ['node', ...TEST_PACKAGES]},
+    include: ['..', ...Object.values(TEST_MODULES).map(({shownAs}) => `../../${shownAs}`)],
+  }],
+]);
 
 /** A copy has one file of mocha's settings, because an explorer may list the tests for each. */
 export function mochaSettings(): string {

@@ -14,7 +14,7 @@ import {isUnlocked} from './choice';
 import type {Choice} from './choice';
 import {copyFiles} from './copy-files';
 import type {CopyFiles} from './copy-files';
-import {EDITOR_TASKS, editorProjects} from './editor-settings';
+import {EDITOR_PROJECTS, EDITOR_TASKS} from './editor-settings';
 import {changedFiles, changesOfLab, changesOfText, newVersions} from './release-changes';
 import {isSameText} from './release-record';
 import {readCopyRecord} from './releases';
@@ -72,7 +72,7 @@ export function nextRelease(choice: Choice, last?: LastRelease): NextRelease {
 
 /** Earlier kits brought none of these files, and the labs work without the kit's versions. */
 function listOwnEditorFiles({headFiles, ids}: LastRelease, files: CopyFiles): readonly KitPath[] {
-  return [EDITOR_TASKS, ...editorProjects().keys()].filter(file =>
+  return [EDITOR_TASKS, ...EDITOR_PROJECTS.keys()].filter(file =>
     headFiles.has(file) && !ids.has(file) && !isSameText(headFiles.get(file), files.get(file)));
 }
 

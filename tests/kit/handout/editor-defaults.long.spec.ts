@@ -63,11 +63,12 @@ function installCopy(files: CopyFiles): string {
 }
 
 describe('the editor in a copy with only lab 12', () => {
-  it('shows no error where the harness names the core labs', async () => {
+  it('shows no error in the harness, although it lacks the given server', async () => {
     const copy = installCopy(copyFiles(choose('12')));
     const server = new LanguageServer(copy);
     try {
-      const usual = ['harness/raft/given/solution.ts'];
+      const usual = ['harness/runner/direct-replay.ts', 'harness/scenario/direct-tests.ts'];
+      for (const file of usual) expect(fs.existsSync(path.join(copy, file)), file).to.equal(true);
       const files = bySize({usual, full: [...usual, 'skeleton/own-raft/raft.ts']});
       expect(await server.listErrors(files)).to.deep.equal([]);
     } finally {
