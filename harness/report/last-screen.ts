@@ -3,7 +3,7 @@
  *
  * Each section begins in its shortest form, and grows in order of importance while there is room.
  * Promises: a section that does not fit is printed above the screen, except for older steps.
- * Read next: short-screen.ts, for a short terminal; report-ending.ts, which adds the rest.
+ * Read next: short-screen.ts, for a small terminal; report-ending.ts, which adds the rest.
  */
 import {handoutOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
@@ -33,6 +33,7 @@ const READING_ORDER = [
   'picture', 'gap', 'loss', 'suspects', 'next',
 ] as const;
 export type SectionName = (typeof READING_ORDER)[number];
+type ShownSections = ReadonlyMap<SectionName, Lines>;
 export type Sections = Readonly<Record<SectionName, Forms>>;
 
 /** Each mention lets a section take its next form. */
@@ -46,7 +47,7 @@ interface ScreenLayout {
   /** The terminal's width, if the rows are counted for it. */
   readonly columns?: number | undefined;
   readonly typeErrorsAbove: number;
-  /** A short terminal has only this room, which replaces `rowsMax` and `columns`. */
+  /** A small terminal has only this room, which replaces `rowsMax` and `columns`. */
   readonly shortRoom?: ScreenRoom | undefined;
 }
 
@@ -86,7 +87,7 @@ export function layOutLastScreen(
     ...shortRoom ?? {rowsMax, columns: Math.min(columns, WIDTH)},
   };
   const ownLoss = ownLossLines(explained, {...look, width: look.width ?? WIDTH});
-  const shown = growWithLoss(sections, plan, ownLoss);
+  const {shown, needsMark} = growWithLoss(sections, plan, ownLoss);
   const hasSpareSteps = look.story === undefined && shortRoom === undefined;
   const leftOut = listLeftOutLines(sections, shown, hasSpareSteps ? ['gap', 'steps'] : ['gap']);
   const more = writer.command('More', options.verboseCommand ?? '');
@@ -98,7 +99,7 @@ export function layOutLastScreen(
       ...indent(repairedLines(others.repairedCount)), ...leftOut,
       ...indent([...writer.cluster(5), ...writer.prints(4), ...replay, ...more]),
     ],
-    screen: [...shown.values()].flat(),
+    screen: [...(needsMark ? withMarkedClaim(shown) : shown).values()].flat(),
   };
 }
 
@@ -118,13 +119,17 @@ function listLeftOutLines(
  */
 function growWithLoss(
   sections: Sections, plan: ScreenPlan<SectionName>, lossLines: Lines,
-): ReadonlyMap<SectionName, Lines> {
+): {readonly shown: ShownSections; readonly needsMark?: true} {
   const usual = growSections(sections, plan);
-  if (lossLines.length === 0 || usual.get('heading')!.length > 0) return usual;
+  if (lossLines.length === 0 || usual.get('heading')!.length > 0) return {shown: usual};
   const withLine = growSections({...sections, heading: [lossLines]}, plan);
-  if (withLine.get('picture')!.length >= usual.get('picture')!.length) return withLine;
-  const claim = usual.get('claim')!;
-  return new Map(usual).set('claim', claim.with(0, claim[0]!.replace(/^ /, '!')));
+  if (withLine.get('picture')!.length >= usual.get('picture')!.length) return {shown: withLine};
+  return {shown: usual, needsMark: true};
+}
+
+function withMarkedClaim(shown: ShownSections): ShownSections {
+  const claim = shown.get('claim')!;
+  return new Map(shown).set('claim', claim.with(0, claim[0]!.replace(/^ /, '!')));
 }
 
 function chooseToldRun(

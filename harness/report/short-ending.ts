@@ -1,5 +1,5 @@
 /**
- * Ends a report for a short terminal, if the run has failed without a scenario's problem.
+ * Ends a report for a small terminal, if the run has failed without a scenario's problem.
  *
  * The causes are code that does not load, a unit test, an unwritten function, a type error, and an
  * earlier step that has broken.

@@ -132,6 +132,15 @@ describe('the last screen of a short terminal', () => {
     }
   });
 
+  it('marks the claim instead, if that line would push out the picture', () => {
+    const run = {result: withDecidingStep(safetyStory())};
+    const texts = [9, 10, 11, 12].map(rows =>
+      print(run, {...optionsFor({rows, columns: 300}), tracePathOf: () => 'traces/run.html'}));
+    const marked = texts.filter(text => /^! .*is broken/m.test(text));
+    expect(marked).to.not.have.length(0);
+    for (const text of marked) expect(text).to.match(/^! .*is broken.*Picture/ms);
+  });
+
   it('repeats the notice of a broken earlier step', () => {
     const headline = 'Lab 1: the log, step 2 passed before, but fails now.';
     const details = Array<string>(6).fill(`  It broke ${'word '.repeat(17)}`);
