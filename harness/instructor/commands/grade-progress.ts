@@ -61,7 +61,7 @@ export class GradeProgress implements RunWatcher {
     else progress.show(activity);
   }
 
-  onStart({count, jobs = 1, sandbox, programs, damaged, isPolicyGone}: RunStart): void {
+  onStart({count, jobs, sandbox, programs, damaged, isPolicyGone}: RunStart): void {
     this.count = count;
     this.jobs = jobs;
     this.startedAt = Date.now();

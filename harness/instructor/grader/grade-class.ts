@@ -127,7 +127,7 @@ export interface RunWatcher {
 export interface RunStart {
   /** How many submissions are looked at. */
   readonly count: number;
-  readonly jobs?: number;
+  readonly jobs: number;
   readonly sandbox: SandboxReport;
   readonly programs?: SandboxPlan['programs'];
   /** Numbers of lines of the journal that cannot be read. */

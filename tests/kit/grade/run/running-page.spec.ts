@@ -23,7 +23,7 @@ describe('the page of a run that is under way', () => {
     clock = {ms: Date.parse('2026-11-21T02:14:00Z')};
     journal = writtenJournal([madeRun(['ada', 'ben', 'cleo'])]);
     running = new RunningPage(path.dirname(journal), () => clock.ms);
-    running.onStart({count: 3, sandbox, damaged: [], isPolicyGone: false});
+    running.onStart({jobs: 1, count: 3, sandbox, damaged: [], isPolicyGone: false});
   });
 
   it('is there before anybody is graded', () => {
@@ -55,7 +55,7 @@ describe('the page of a run that is under way', () => {
   it('leaves the class page alone for a single late submission', () => {
     const before = page();
     const late = new RunningPage(path.dirname(journal), () => clock.ms);
-    late.onStart({count: 1, sandbox, damaged: [], isPolicyGone: false});
+    late.onStart({jobs: 1, count: 1, sandbox, damaged: [], isPolicyGone: false});
     late.onGraded();
     expect(page()).to.equal(before);
   });
