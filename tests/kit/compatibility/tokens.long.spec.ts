@@ -24,6 +24,7 @@ const VERSIONS = [
   {release: '6ddbd054', archive: 'reference', folder: ''},
   {release: '2de50f70', archive: 'reference', folder: ''},
   {release: '837bfbce', archive: 'reference', folder: ''},
+  {release: 'de28e06d', archive: 'reference', folder: ''},
 ];
 
 const labOf = ({token}: KeptRun): number => readToken(token)!.lab;
