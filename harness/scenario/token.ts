@@ -22,6 +22,7 @@ const CHANGED_LABS = new Map<string, readonly number[]>([
   ['0.6.0', []],
   ['0.7.0', []],
   ['0.8.0', []],
+  ['0.9.0', []],
 ]);
 
 const BEFORE_VERSION_0_5 = /^0\.[1-4]\./;
